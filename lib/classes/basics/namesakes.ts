@@ -24,8 +24,11 @@ function findDetails(namesakes: readonly Member[]): Map<string, string> {
       (same) => same.length,
       (member) => member[field],
     );
-    for (const { id, [field]: value } of namesakes)
-      if (!details.has(id) && value !== "" && counts.get(value) === 1) details.set(id, value);
+    for (const member of namesakes) {
+      const value = member[field];
+      const isUnique = value !== "" && counts.get(value) === 1;
+      if (isUnique && !details.has(member.id)) details.set(member.id, value);
+    }
   }
   // Ids sort by creation, so a new namesake does not change the others' numbers.
   const ids = namesakes.map(({ id }) => id).sort();

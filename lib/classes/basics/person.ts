@@ -30,9 +30,11 @@ export function joinName(given: string, family: string): string {
 
 /** Turns "Lovelace, Ada" around, and removes the space that pads a two-character Chinese name. */
 export function tidyName(name: string): string {
-  const [family = "", given, ...more] = name.split(",").map((part) => part.trim());
-  if (given && more.length === 0 && !/^(jr|sr|ii|iii|iv)\.?$/i.test(given))
-    return joinName(given, family);
+  const [family = "", given = "", ...more] = name.split(",").map((part) => part.trim());
+  const hasTwoParts = given !== "" && more.length === 0;
+  // A name such as "Martin King, Jr." has a comma too, but is already in order.
+  const endsWithSuffix = /^(jr|sr|ii|iii|iv)\.?$/i.test(given);
+  if (hasTwoParts && !endsWithSuffix) return joinName(given, family);
   return isChinese(name) ? name.replace(/\s/g, "") : name;
 }
 

@@ -47,23 +47,39 @@ export function periodsOf({ start, weeks, every, weekday }: Rhythm): Period[] {
  * No period stays empty while another has two pieces, and the last piece is in the last period.
  */
 export function spread(minutes: readonly number[], periods: number): number[] {
+  // With enough periods, each piece gets its own, at even distances.
   if (minutes.length <= periods)
     return minutes.map((_, index) => Math.ceil(((index + 1) * periods) / minutes.length) - 1);
-  // best[n] is the most even split of the first n pieces: the one with the least sum of squares.
-  let best: ({ cost: number; split: number[] } | undefined)[] = [{ cost: 0, split: [] }];
-  for (let period = 0; period < periods; period++) {
-    const next: typeof best = [];
-    for (let end = 1; end <= minutes.length; end++)
-      for (let start = end - 1, sum = 0; start >= 0; start--) {
-        sum += minutes[start] ?? 0;
-        const before = best[start];
-        if (before && before.cost + sum ** 2 < (next[end]?.cost ?? Infinity))
-          next[end] = {
-            cost: before.cost + sum ** 2,
-            split: [...before.split, ...Array<number>(end - start).fill(period)],
-          };
+  let best: BestSplits = [{ cost: 0, periodOfPiece: [] }];
+  for (let period = 0; period < periods; period++) best = addPeriod(best, minutes, period);
+  return best[minutes.length]?.periodOfPiece ?? [];
+}
+
+interface Split {
+  /** The sum of the squares of the periods' minutes. The most even split has the least. */
+  readonly cost: number;
+  readonly periodOfPiece: number[];
+}
+
+/** At index n, the most even split of the first n pieces among the periods so far, if there is one. */
+type BestSplits = (Split | undefined)[];
+
+/** Tries each run of pieces, from `start` up to `end`, as the work of one more period. */
+function addPeriod(earlier: BestSplits, minutes: readonly number[], period: number): BestSplits {
+  const best: BestSplits = [];
+  for (let end = 1; end <= minutes.length; end++) {
+    let periodMinutes = 0;
+    for (let start = end - 1; start >= 0; start--) {
+      periodMinutes += minutes[start] ?? 0;
+      const before = earlier[start];
+      if (!before) continue;
+      const cost = before.cost + periodMinutes ** 2;
+      const leastCost = best[end]?.cost ?? Infinity;
+      if (cost < leastCost) {
+        const added = Array<number>(end - start).fill(period);
+        best[end] = { cost, periodOfPiece: [...before.periodOfPiece, ...added] };
       }
-    best = next;
+    }
   }
-  return best[minutes.length]?.split ?? [];
+  return best;
 }

@@ -27,16 +27,22 @@ function tokenize(source: string): { hash: number; line: number }[] {
   const tokens = [];
   let line = 1;
   for (const { type, value } of jsTokens(source)) {
-    if (!/Comment|WhiteSpace|LineTerminator/.test(type) && value !== ";" && value !== ",") {
-      const kind = type === "PrivateIdentifier" ? "IdentifierName" : type;
-      const text = type === "Punctuator" || keywords.has(value) ? value : kind;
-      let hash = 0;
-      for (let at = 0; at < text.length; at++) hash = mix(hash, text.charCodeAt(at));
-      tokens.push({ hash, line });
-    }
+    const isLayout = /Comment|WhiteSpace|LineTerminator/.test(type);
+    const isSeparator = value === ";" || value === ",";
+    if (!isLayout && !isSeparator) tokens.push({ hash: hashToken(type, value), line });
     if (value.includes("\n")) line += value.split("\n").length - 1;
   }
   return tokens;
+}
+
+/** Keywords and punctuation keep their text. Any other token counts only by its type. */
+function hashToken(type: string, value: string): number {
+  const kind = type === "PrivateIdentifier" ? "IdentifierName" : type;
+  const keepsText = type === "Punctuator" || keywords.has(value);
+  const text = keepsText ? value : kind;
+  let hash = 0;
+  for (let at = 0; at < text.length; at++) hash = mix(hash, text.charCodeAt(at));
+  return hash;
 }
 
 function mix(hash: number, value: number): number {

@@ -1,7 +1,7 @@
 /** Tells the host whom a course would affect if it replaced the published one. */
 import { en as words } from "@/lib/i18n/messages/course-changes";
 import type { ClassSite } from "../model/access";
-import { findCourseProblems } from "./problems";
+import { type CourseProblem, findCourseProblems } from "./problems";
 import { computeVersions, filePrefix, loadPublishedVersions, type Versions } from "./versions";
 
 export interface Affected {
@@ -14,19 +14,25 @@ export interface Affected {
  * @param site the site with the new course
  */
 export async function listAffected(site: ClassSite): Promise<Affected[]> {
-  const [before, after] = [await loadPublishedVersions(site), await computeVersions(site)];
+  const before = await loadPublishedVersions(site);
+  const after = await computeVersions(site);
+  function isNew({ causes }: CourseProblem): boolean {
+    // If the published course has recorded no versions, any problem may be new.
+    if (!before) return true;
+    return causes.some((key) => before[key] !== after[key]);
+  }
   const all: Affected[] = [];
   for (const classRow of await site.db.class.findMany({ orderBy: { createdAt: "asc" } })) {
-    const lines = (await findCourseProblems(site, classRow))
-      .filter(({ causes }) => !before || causes.some((key) => before[key] !== after[key]))
-      .map(
-        ({ assignment: { title, section }, text }) =>
-          `${words.named(title.en, section)}: ${text.en}`,
-      );
+    const problems = await findCourseProblems(site, classRow);
+    const lines = problems.filter(isNew).map(describeProblem);
     all.push({ heading: `Class "${classRow.name}"`, lines });
   }
   all.push({ heading: "Drafts in accounts", lines: await listAffectedDrafts(site, before, after) });
   return all.filter(({ lines }) => lines.length > 0);
+}
+
+function describeProblem({ assignment, text }: CourseProblem): string {
+  return `${words.named(assignment.title.en, assignment.section)}: ${text.en}`;
 }
 
 async function listAffectedDrafts(
@@ -35,23 +41,27 @@ async function listAffectedDrafts(
   after: Versions,
 ): Promise<string[]> {
   const labs = await db.draft.groupBy({ by: ["lab"], _count: true, orderBy: { lab: "asc" } });
+  if (labs.length === 0) return [];
   if (!before)
-    return labs.length > 0
-      ? ["They were not checked, because the published version did not record its starters."]
-      : [];
+    return ["They were not checked, because the published version did not record its starters."];
   return labs.flatMap(({ lab, _count: count }) => {
-    const prefix = filePrefix(lab);
-    const keysIn = (versions: Versions) =>
-      Object.keys(versions).filter((key) => key.startsWith(prefix));
-    const changes = keysIn(before)
-      .filter((key) => before[key] !== after[key])
-      .map(
-        (key) =>
-          `${key.slice(prefix.length)} ${key in after ? "has a new starter" : "is no longer in the lab"}`,
-      );
-    if (changes.length === 0) return [];
-    const description =
-      keysIn(after).length > 0 ? changes.join("; ") : "the lab is no longer in the course";
-    return `${lab} (${count} ${count === 1 ? "draft" : "drafts"}): ${description}.`;
+    const changes = describeFileChanges(lab, before, after);
+    if (changes === undefined) return [];
+    return `${lab} (${count} ${count === 1 ? "draft" : "drafts"}): ${changes}.`;
   });
+}
+
+/** Says what has happened to the files that students write in a lab. Undefined if nothing has. */
+function describeFileChanges(lab: string, before: Versions, after: Versions): string | undefined {
+  const prefix = filePrefix(lab);
+  const fileKeysIn = (versions: Versions) =>
+    Object.keys(versions).filter((key) => key.startsWith(prefix));
+  const changedKeys = fileKeysIn(before).filter((key) => before[key] !== after[key]);
+  if (changedKeys.length === 0) return undefined;
+  if (fileKeysIn(after).length === 0) return "the lab is no longer in the course";
+  const changes = changedKeys.map((key) => {
+    const path = key.slice(prefix.length);
+    return key in after ? `${path} has a new starter` : `${path} is no longer in the lab`;
+  });
+  return changes.join("; ");
 }

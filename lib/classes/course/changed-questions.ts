@@ -63,13 +63,15 @@ async function compareDraws(
     taskId: { in: findScoredTasks(exam, source) },
     member: listedStudents,
   };
-  const draws: Comparison["draws"] = await db.draw.findMany({
+  const knownToDiffer = await db.draw.findMany({
     where: { ...where, comparedWith, difference: { not: null } },
     select: { id: true, difference: true },
   });
-  for (const draw of await db.draw.findMany({
+  const notYetCompared = await db.draw.findMany({
     where: { ...where, ...notComparedWith(comparedWith) },
-  })) {
+  });
+  const draws: Comparison["draws"] = [...knownToDiffer];
+  for (const draw of notYetCompared) {
     const today = await generateToday(examContent, source, draw.seed);
     const difference = today ? compareDraw(exam, source, parseDrawnQuestion(draw)!, today) : null;
     draws.push({ id: draw.id, difference });
@@ -88,8 +90,12 @@ async function* compareQuestions(context: Context, exam: Exam): AsyncGenerator<C
   });
   for (const [source, states] of group(stored, (each) => each.source)) {
     const version = await context.examContent?.version?.(source);
-    const matches = states.every((each) => each.comparedWith === version && !each.difference);
-    if (version !== undefined && !matches) yield compareDraws(context, exam, source, version);
+    // A question that the course no longer has cannot be compared.
+    if (version === undefined) continue;
+    const isKnownToMatch = states.every(
+      (each) => each.comparedWith === version && !each.difference,
+    );
+    if (!isKnownToMatch) yield compareDraws(context, exam, source, version);
   }
 }
 
@@ -99,9 +105,12 @@ export async function findChangedQuestions(
 ): Promise<ChangedQuestion[]> {
   const changed: ChangedQuestion[] = [];
   for await (const { source, draws } of compareQuestions(context, exam)) {
-    const change = differences.find((each) => draws.some(({ difference }) => difference === each));
+    // Of the differences that the papers have, the one that needs the most care is reported.
+    const found = new Set(draws.map(({ difference }) => difference));
+    const change = differences.find((each) => found.has(each));
     if (change) changed.push({ source, change });
   }
+  // Once the solutions are out, a question that becomes public gives nothing more away.
   if (exam.wereSolutionsOut) return changed;
   for (const source of await listExposedQuestions(context.examContent, exam))
     if (findScoredTasks(exam, source).length > 0) changed.push({ source, change: "public" });

@@ -33,15 +33,16 @@ export async function completeEarlierDrafts({ db, catalog }: ClassSite): Promise
  * file that the lab no longer has gets an empty starter, so it stays among the student's own files.
  */
 function starterOf(written: SourceFiles, { files, starter, translated }: CatalogLab): SourceFiles {
-  const given = new Set(files.filter(({ readonly }) => readonly).map(({ path }) => path));
+  const readOnly = new Set(files.filter(({ readonly }) => readonly).map(({ path }) => path));
+  const allFiles = Object.entries({ ...starter, ...written });
+  const editable = allFiles.filter(([path]) => !readOnly.has(path));
   return Object.fromEntries(
-    Object.entries({ ...starter, ...written })
-      .filter(([path]) => !given.has(path))
-      .map(([path, text]) => {
-        const en = starter[path] ?? "";
-        const zh = translated?.zh[path] ?? en;
-        const isChinese = zh.split("\n").some((line) => !en.includes(line) && text.includes(line));
-        return [path, isChinese ? zh : en];
-      }),
+    editable.map(([path, text]) => {
+      const en = starter[path] ?? "";
+      const zh = translated?.zh[path] ?? en;
+      const linesOnlyInChinese = zh.split("\n").filter((line) => !en.includes(line));
+      const isChinese = linesOnlyInChinese.some((line) => text.includes(line));
+      return [path, isChinese ? zh : en];
+    }),
   );
 }

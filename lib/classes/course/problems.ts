@@ -13,7 +13,7 @@ import { type Assignment, assignmentsOfExam, loadAssignments } from "../model/as
 import { appliesTo } from "../model/audience";
 import { findItem, findLabOf } from "../model/catalog";
 import { findTickedKey, loadExams } from "../model/exam";
-import { coversStage, describeOutline, givenOf } from "../model/given";
+import { coversStage, describeOutline, type Given, givenOf } from "../model/given";
 import { labItem, missionItem } from "../model/item";
 import { examIdOf } from "../model/kinds";
 import { findPrompt, nameQuestion } from "../model/question-names";
@@ -33,13 +33,16 @@ export interface CourseProblem {
   readonly question?: ChangedQuestion & { readonly prompt: Text | undefined };
 }
 
+/** The key of the assignment's own version. An item that combines stages has that of its lab. */
+function versionKeyOf(assignment: Assignment): string {
+  return assignment.kind === "lab" ? labItem(assignment.lab) : assignment.item;
+}
+
 function createProblem(
   kind: CourseProblem["kind"],
   assignment: Assignment,
   phrase: (words: typeof messages.en, locale: Locale) => string,
-  causes: readonly string[] = [
-    assignment.kind === "lab" ? labItem(assignment.lab) : assignment.item,
-  ],
+  causes: readonly string[] = [versionKeyOf(assignment)],
 ): CourseProblem {
   return {
     kind,
@@ -65,12 +68,11 @@ export async function findCourseProblems(
     (each) => examId === undefined || examIdOf(each) === examId,
   );
   const offered = assignments.filter(({ leftOut }) => !leftOut);
+  const gone = assignments.filter(({ leftOut }) => leftOut);
   return [
     ...(await listPoolProblems(site, classRow, offered)),
     ...(await listQuestionProblems(site, classRow, offered)),
-    ...assignments
-      .filter(({ leftOut }) => leftOut)
-      .map((each) => createProblem("gone", each, (words) => words.gone)),
+    ...gone.map((each) => createProblem("gone", each, (words) => words.gone)),
     ...offered.flatMap((assignment) => listLabProblems(site, assignment)),
     ...(await listMissionProblems(site, classRow, offered)),
     ...(await listTestProblems(site, classRow, offered)),
@@ -124,14 +126,24 @@ async function listPoolProblems(
 const without = (all: readonly string[], others: readonly string[]): string[] =>
   all.filter((each) => !others.includes(each));
 
+/** The stages that the lab has gained and lost since it was assigned. */
+function compareStages(
+  assignment: Assignment,
+  today: Given,
+): Record<"added" | "removed", string[]> {
+  // The lab's other stages do not concern an assignment of one stage.
+  if (assignment.kind === "stage") return { added: [], removed: [] };
+  return {
+    added: today.stages.filter((stage) => !coversStage(assignment.stages, stage, today)),
+    removed: without(assignment.stages, today.stages),
+  };
+}
+
+/** Reports a lab whose stages or files have changed, unless an instructor has declined that change. */
 function listLabProblems({ catalog }: ClassSite, assignment: Assignment): CourseProblem[] {
-  const now = givenOf(findItem(catalog, assignment.item) ?? assignment);
-  if (assignment.declinedOutline === describeOutline(now)) return [];
-  const isOneStage = assignment.kind === "stage";
-  const added = isOneStage
-    ? []
-    : now.stages.filter((stage) => !coversStage(assignment.stages, stage, now));
-  const removed = isOneStage ? [] : without(assignment.stages, now.stages);
+  const today = givenOf(findItem(catalog, assignment.item) ?? assignment);
+  if (assignment.declinedOutline === describeOutline(today)) return [];
+  const { added, removed } = compareStages(assignment, today);
   const paths = findLabOf(catalog, assignment)?.files.map(({ path }) => path) ?? [];
   const files = without(assignment.files, paths);
   if (added.length + removed.length + files.length === 0) return [];
@@ -148,7 +160,8 @@ async function listMissionProblems(
   const runs = { some: {}, every: { submissionId: null, finalReplay: null } };
   const unfinished = { member: { classId: classRow.id, ...listedStudents }, runs };
   const found: CourseProblem[] = [];
-  for (const key of await db.draw.groupBy({ by: ["assignmentId", "source"], where: unfinished })) {
+  const drawn = await db.draw.groupBy({ by: ["assignmentId", "source"], where: unfinished });
+  for (const key of drawn) {
     const assignment = assignments.find(({ id }) => id === key.assignmentId);
     const mission = await examContent?.mission(key.source);
     if (!assignment || !mission) continue;
@@ -156,16 +169,16 @@ async function listMissionProblems(
     const count = await db.draw.count({
       where: { ...unfinished, ...key, runs: { ...runs, none: onCurrentVersion } },
     });
-    if (count > 0)
-      found.push(
-        createProblem("mission", assignment, (words) => words.mission(mission.id, count), [
-          missionItem(mission.id),
-        ]),
-      );
+    if (count === 0) continue;
+    const causes = [missionItem(mission.id)];
+    found.push(
+      createProblem("mission", assignment, (words) => words.mission(mission.id, count), causes),
+    );
   }
   return found;
 }
 
+/** Reports the labs whose tests have changed since students' work was graded. */
 async function listTestProblems(
   site: ClassSite,
   classRow: ClassRow,
@@ -181,10 +194,9 @@ async function listTestProblems(
   });
   const changed = assignments.flatMap((assignment) => {
     const lab = findLabOf(catalog, assignment);
-    const isChanged = graded.some(
-      (each) => each.lab === lab?.id && each.labVersion !== lab.version,
-    );
-    return lab && isChanged ? { assignment, lab } : [];
+    if (!lab) return [];
+    const isChanged = graded.some((each) => each.lab === lab.id && each.labVersion !== lab.version);
+    return isChanged ? { assignment, lab } : [];
   });
   if (changed.length === 0) return [];
   const members = await db.classMember.findMany({ where, omit: { ltiScores: true } });
@@ -198,7 +210,8 @@ async function listTestProblems(
     const reruns = await loadReruns(site, classRow.id, { assignment, lab, students });
     const ids = reruns.flatMap(({ change, before }) => (change === "outdated" ? before.id : []));
     // One re-grade serves all assignments of a lab's stages.
-    if (ids.every((id) => listed.has(id))) continue;
+    const hasUnlistedAttempt = ids.some((id) => !listed.has(id));
+    if (!hasUnlistedAttempt) continue;
     for (const id of ids) listed.add(id);
     found.push(createProblem("tests", assignment, (words) => words.tests(ids.length)));
   }

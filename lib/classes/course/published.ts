@@ -5,7 +5,7 @@
 import type { ClassSite } from "../model/access";
 import { loadAssignments } from "../model/assignments";
 import { installedItem } from "../model/catalog";
-import { givenBeforeUpgrade } from "../model/given";
+import { type Absence, givenBeforeUpgrade } from "../model/given";
 import { isExam } from "../model/kinds";
 import { storeEarlierArchives } from "../scoring/archived-results";
 import { completeEarlierExams } from "../secrecy/exam-solutions";
@@ -50,9 +50,8 @@ export async function recordAbsences(site: ClassSite, classId: string): Promise<
     const isAbsent = leftOut || cannotStart;
     const wasAbsent = absences.some(({ until }) => until === undefined);
     if (isAbsent === wasAbsent) continue;
-    const next = isAbsent
-      ? [...absences, { from: now }]
-      : absences.map((each) => ({ until: now, ...each }));
+    const withEnd = ({ from, until = now }: Absence): Absence => ({ until, from });
+    const next = isAbsent ? [...absences, { from: now }] : absences.map(withEnd);
     await site.db.assignment.updateMany({
       where: { id },
       data: { absences: JSON.stringify(next) },

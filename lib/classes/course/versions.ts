@@ -22,6 +22,10 @@ export function getEntryKey({ kind, source }: Entry): string {
   return kind === "mission" ? missionItem(source) : `question:${source}`;
 }
 
+/** Becoming public, or for exams only, is a new version too. */
+const markExamOnly = (version: string, examOnly: boolean | undefined): string =>
+  examOnly ? `${version} examOnly` : version;
+
 export async function computeVersions({ catalog, examContent }: ClassSite): Promise<Versions> {
   const versions: Record<string, string> = {};
   for (const { id, files = [], examOnly } of catalog.items.values()) {
@@ -30,15 +34,16 @@ export async function computeVersions({ catalog, examContent }: ClassSite): Prom
     const mission =
       target.kind === "mission" ? await examContent?.mission(target.mission) : undefined;
     const version = (mission ?? lab)?.version ?? "";
-    versions[id] = examOnly ? `${version} examOnly` : version;
-    for (const path of files)
-      versions[filePrefix(labIdOf(target) ?? "") + path] ??= fingerprint(lab?.starter[path] ?? "");
+    versions[id] = markExamOnly(version, examOnly);
+    const prefix = filePrefix(labIdOf(target) ?? "");
+    // A lab and its stages list the same files, and each file's fingerprint is computed once.
+    for (const path of files) versions[prefix + path] ??= fingerprint(lab?.starter[path] ?? "");
   }
-  for (const { id, examOnly } of (await examContent?.generators()) ?? []) {
+  const questions = (await examContent?.generators()) ?? [];
+  for (const { id, examOnly } of questions) {
     const version = (await examContent?.version?.(id)) ?? "";
-    versions[getEntryKey({ kind: "question", source: id })] = examOnly
-      ? `${version} examOnly`
-      : version;
+    const key = getEntryKey({ kind: "question", source: id });
+    versions[key] = markExamOnly(version, examOnly);
   }
   return versions;
 }

@@ -14,7 +14,10 @@ import { compareScores, loadScores, type Reach, selectStudents, storeDifferences
 
 /** A query filter for the awaited grades that have arrived, by default in all classes. */
 export function selectArrivedGrades(reach?: Reach) {
-  const sender = reach?.memberIds && { user: { memberships: { some: selectStudents(reach) } } };
+  const isForSomeStudents = reach?.memberIds !== undefined;
+  const sender = isForSomeStudents
+    ? { user: { memberships: { some: selectStudents(reach) } } }
+    : {};
   return { change: { classId: reach?.classId }, submission: { status: "done", ...sender } };
 }
 
@@ -44,8 +47,9 @@ export async function storeArrivedGrades(
       .map(({ id }) => id);
     const lab = grades[0]?.submission.lab ?? "";
     const ofLab = assignments.filter((each) => labIdOf(each) === lab).map(({ item }) => item);
-    // A mission can be a task of any exam.
-    const affected = { classId, memberIds, items: site.catalog.labs.has(lab) ? ofLab : undefined };
+    // A mission can be a task of any exam, so its replay may affect all items.
+    const isLab = site.catalog.labs.has(lab);
+    const affected = { classId, memberIds, items: isLab ? ofLab : undefined };
     const before = await loadScores({ ...site, disregardedGrades }, affected, now);
     for (const { submissionId } of grades) disregardedGrades.delete(submissionId);
     const after = await loadScores({ ...site, disregardedGrades }, affected, now);

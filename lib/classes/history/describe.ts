@@ -1,6 +1,6 @@
 /** Describes an action for the history, by comparing the class's settings before and after it. */
 import * as z from "zod";
-import type { Scope } from "../model/access";
+import type { Member, Scope } from "../model/access";
 import { type Assignment, loadAssignments } from "../model/assignments";
 import { categoriesOf } from "../model/categories";
 import { isExam } from "../model/kinds";
@@ -42,14 +42,14 @@ async function loadState(scope: Scope, kind: ChangeKind, request: ActionRequest)
     where: { classId, id: { in: request.memberIds ?? [] } },
     select: { id: true, userId: true, name: true, section: true },
   });
-  const assignments = (await loadAssignments(scope, classId)).filter(
-    // Extending several assignments skips exams.
-    (each) => request.assignmentIds.includes(each.id) && !(isExam(each) && kind === "extend-many"),
-  );
+  const all = await loadAssignments(scope, classId);
+  const named = all.filter(({ id }) => request.assignmentIds.includes(id));
+  // Extending several assignments skips exams.
+  const assignments = kind === "extend-many" ? named.filter((each) => !isExam(each)) : named;
   // Terms are compared only if the action concerns a single assignment.
   const only = assignments.length === 1 ? assignments[0] : undefined;
   const weights = categoriesOf(classRow, []).map(({ name, weight }) => `${name} ${weight}%`);
-  const terms = only && (await describeAssignment(scope, only, classRow.timeZone));
+  const terms = only ? await describeAssignment(scope, only, classRow.timeZone) : {};
   return {
     titles: assignments.map(nameAssignment),
     seats: new Map(seats.map((seat) => [seat.id, seat])),
@@ -57,6 +57,7 @@ async function loadState(scope: Scope, kind: ChangeKind, request: ActionRequest)
   };
 }
 
+/** Lists the fields whose value has changed. A field that `before` lacks counts as empty. */
 function compareValues(before: Values, after: Values): Detail["values"] {
   return (Object.entries(after) as [Field, string][])
     .filter(([field, value]) => value !== (before[field] ?? ""))
@@ -65,11 +66,14 @@ function compareValues(before: Values, after: Values): Detail["values"] {
 
 /** The kind of an action's entry, and the values that cannot be read from the class afterward. */
 function describeRequest(name: ChangeKind, request: ActionRequest): [ChangeKind, Values] {
-  const { archived, mode, due, days } = request;
+  const { archived, mode, due = "", days } = request;
   if (name === "archive" && !archived) return ["restore", {}];
-  if (name !== "extend" && name !== "extend-many") return [name, {}];
+  const isExtension = name === "extend" || name === "extend-many";
+  if (!isExtension) return [name, {}];
   if (mode === "days") return [name, { days }];
-  return due && mode !== "remove" ? [name, { due: due.replace("T", " ") }] : ["unextend", {}];
+  // An extension without a date removes the earlier one.
+  if (mode === "remove" || due === "") return ["unextend", {}];
+  return [name, { due: due.replace("T", " ") }];
 }
 
 export interface DescribeOptions {
@@ -90,7 +94,10 @@ export async function describeAction<Output>(
   const marksBefore = changesMarks ? await db.adjustment.count(marks) : undefined;
   const before = await loadState(scope, name, request);
   const output = await run();
-  if (changesMarks && (await db.adjustment.count(marks)) === marksBefore) return output;
+  if (changesMarks) {
+    const marksAfter = await db.adjustment.count(marks);
+    if (marksAfter === marksBefore) return output;
+  }
   const assignmentIds = [...request.assignmentIds, ...listCreatedIds(output)];
   const after = await loadState(scope, name, { ...request, assignmentIds });
 
@@ -98,17 +105,34 @@ export async function describeAction<Output>(
   const entry = {
     kind,
     reason: request.reason,
+    // Deleted work has a title only before the action, and new work only after it.
     titles: before.titles.length > 0 ? before.titles : after.titles,
     values: [...compareValues({}, asked), ...compareValues(before.values, after.values)],
   };
-  const entries = [...before.seats.values()].map((seat): NewEntry => {
-    const current = after.seats.get(seat.id);
-    // The name of a person with an account must be erased with that account.
-    if (!current && seat.userId) return { ...entry, removedId: seat.userId };
-    if (!current) return { ...entry, titles: [{ en: seat.name, zh: seat.name }] };
-    const move = compareValues({ section: seat.section }, { section: current.section });
-    return { ...entry, memberId: seat.id, values: [...entry.values, ...move] };
-  });
-  await addEntries(db, scope, entries.length > 0 ? entries : [entry]);
+  const seats = [...before.seats.values()];
+  const memberEntries = seats.map((seat) =>
+    describeForMember(entry, seat, after.seats.get(seat.id)),
+  );
+  await addEntries(db, scope, memberEntries.length > 0 ? memberEntries : [entry]);
   return output;
+}
+
+type Seat = Pick<Member, "id" | "userId" | "name" | "section">;
+
+/**
+ * Adds a member to an entry, with their change of section if there was one.
+ * @param after their seat after the action, or undefined if the action has deleted it
+ */
+function describeForMember(
+  entry: NewEntry & Detail,
+  before: Seat,
+  after: Seat | undefined,
+): NewEntry {
+  if (after) {
+    const move = compareValues({ section: before.section }, { section: after.section });
+    return { ...entry, memberId: before.id, values: [...entry.values, ...move] };
+  }
+  // The name of a person with an account must be erased with that account, so it is not copied.
+  if (before.userId) return { ...entry, removedId: before.userId };
+  return { ...entry, titles: [{ en: before.name, zh: before.name }] };
 }

@@ -41,18 +41,13 @@ interface ExamChange {
 export async function addExamEntry(
   tx: Queryable,
   { classId, viewer, catalog }: Scope,
-  { examId, kind, reason, memberIds, values = {}, labels }: ExamChange,
+  { examId, kind, reason, memberIds, values, labels }: ExamChange,
 ): Promise<void> {
   const row = await tx.assignment.findFirstOrThrow({ where: { examId }, include: { exam: true } });
   // An exam of a single mission has the mission's title, or its item if the course has lost it.
   const name = parseKind(row).kind === "exam" ? row.exam!.title : row.item;
-  const detail = JSON.stringify({
-    titles: [catalog.items.get(row.item)?.title ?? { en: name, zh: name }],
-    values: Object.entries(values).flatMap(([field, value]) => {
-      const [before, after] = typeof value === "string" ? [undefined, value] : value;
-      return before === after ? [] : { field, before, after, label: labels?.[field as ExamField] };
-    }),
-  });
+  const title = catalog.items.get(row.item)?.title ?? { en: name, zh: name };
+  const detail = JSON.stringify({ titles: [title], values: listChangedValues(values, labels) });
   const entry = {
     classId,
     examId,
@@ -62,8 +57,16 @@ export async function addExamEntry(
     authorId: viewer.id,
     createdAt: new Date(),
   };
-  await tx.classChange.createMany({
-    data: (memberIds ?? [null]).map((memberId) => ({ ...entry, memberId })),
+  // A change that concerns everybody gets one entry, without a member.
+  const subjects = memberIds ?? [null];
+  await tx.classChange.createMany({ data: subjects.map((memberId) => ({ ...entry, memberId })) });
+}
+
+function listChangedValues(values: ExamChange["values"] = {}, labels: ExamChange["labels"] = {}) {
+  return Object.entries(values).flatMap(([field, value]) => {
+    const [before, after] = typeof value === "string" ? [undefined, value] : value;
+    if (before === after) return [];
+    return { field, before, after, label: labels[field as ExamField] };
   });
 }
 

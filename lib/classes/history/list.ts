@@ -54,15 +54,19 @@ function classifyAdjustment({ hundredths, marks }: Adjustment): ChangeKind {
   return marks === null ? "override" : "mark";
 }
 
-/** An adjustment from before release 1.2 is an entry itself. The score before it is unknown. */
+/**
+ * Attaches each adjustment to its entry. One from before release 1.2 has none, so it becomes an entry
+ * itself. The score before it is unknown.
+ */
 async function addAdjustments(
   scope: Scope,
   entries: readonly ClassChange[],
   adjustments: readonly Adjustment[],
 ): Promise<ClassChange[]> {
   const byEntry = group(adjustments, ({ changeId }) => changeId);
-  const assignments = byEntry.has(null) ? await loadAssignments(scope, scope.classId) : [];
-  const earlier = (byEntry.get(null) ?? []).map((adjustment): ClassChange => ({
+  const withoutEntry = byEntry.get(null) ?? [];
+  const assignments = withoutEntry.length > 0 ? await loadAssignments(scope, scope.classId) : [];
+  const earlier = withoutEntry.map((adjustment): ClassChange => ({
     id: adjustment.id,
     kind: classifyAdjustment(adjustment),
     memberId: adjustment.memberId,
@@ -86,8 +90,10 @@ async function listOpenedExams({ db, viewer }: Scope, memberId: string): Promise
     where: { memberId, sittingId: { not: null } },
     select: { id: true, assignment: { select: { examId: true } } },
   });
+  // An exam counts as opened if none of the student's draws in it is hidden.
   const opened = new Set(draws.map(({ assignment }) => assignment.examId));
-  for (const { id, assignment } of draws) if (hidden.has(id)) opened.delete(assignment.examId);
+  const hiddenDraws = draws.filter(({ id }) => hidden.has(id));
+  for (const { assignment } of hiddenDraws) opened.delete(assignment.examId);
   return opened;
 }
 
@@ -169,9 +175,10 @@ export async function listScoreChanges(
   scope: Scope,
   only: { memberId: string } | { changeIds: string[] },
 ): Promise<RecordedScore[]> {
-  await ("memberId" in only ? requireStudent(scope, { id: only.memberId }) : requireStaff(scope));
-  const where =
-    "memberId" in only ? { memberId: only.memberId } : { changeId: { in: only.changeIds } };
+  const isForStudent = "memberId" in only;
+  if (isForStudent) await requireStudent(scope, { id: only.memberId });
+  else await requireStaff(scope);
+  const where = isForStudent ? { memberId: only.memberId } : { changeId: { in: only.changeIds } };
   const rows = await scope.db.scoreChange.findMany({
     where: { ...where, change: { classId: scope.classId } },
     include: { member: { select: { name: true, role: true, removedAt: true } } },

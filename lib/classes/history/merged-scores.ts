@@ -34,9 +34,7 @@ export async function prepareMergeComparison(
     const ofRemaining = compareScores(remaining, after).filter(wasAdjusted);
     const ofDeleted = compareScores(renameSeat(before, memberId), after);
     // If an adjustment of the remaining seat fills an empty cell, it already has an entry of its own.
-    return [
-      ...ofRemaining,
-      ...ofDeleted.filter((cell) => cell.before !== "" || !wasAdjusted(cell)),
-    ];
+    const hasOwnEntry = (cell: ScoreDifference) => cell.before === "" && wasAdjusted(cell);
+    return [...ofRemaining, ...ofDeleted.filter((cell) => !hasOwnEntry(cell))];
   };
 }

@@ -18,6 +18,7 @@ import {
   compareTotals,
   loadScores,
   type Reach,
+  type ScoreDifference,
   selectStudents,
   storeDifferences,
 } from "./scores";
@@ -44,6 +45,7 @@ async function lockHistory<Context extends ClassSite, Output>(
   // Verifying new grades is slow, and SQLite runs no other query during a transaction.
   await refreshStudentTranscripts(site, selectStudents(options));
   return runInSnapshot(site.db, async (db) => {
+    // Writing the class's row, without changing it, takes the lock.
     const { count } = await db.class.updateMany({ where: { id }, data: { id } });
     if (count === 0) throw new Problem("not-found");
     // Each start of a sitting writes this row. A conflict costs least before any score is read.
@@ -71,8 +73,7 @@ export function recordScores<Context extends ClassSite, Output>(
   return lockHistory(site, options, async (inside, now) => {
     const { db } = inside;
     // The change adds its own entries. They are found by comparing the newest ones before and after.
-    const recent = { where: { classId, createdAt: { gte: new Date(now) } } };
-    const earlier = new Set((await db.classChange.findMany(recent)).map(({ id }) => id));
+    const existing = await loadEntriesSince(db, classId, now);
     const before = await loadScores(inside, options, now);
     const compare = mergedInto
       ? await prepareMergeComparison(inside, classId, mergedInto, now)
@@ -81,23 +82,49 @@ export function recordScores<Context extends ClassSite, Output>(
     const after = await loadScores(inside, reachAfter, now);
     options.check?.(before, after);
 
-    const added = (await db.classChange.findMany(recent)).filter(({ id }) => !earlier.has(id));
-    const entryIds = new Map(added.map(({ id, memberId }) => [memberId, id]));
-    /** The entry that names the member, or else the one for the whole class. */
-    function findEntry(memberId: string): string {
-      const id = entryIds.get(memberId) ?? entryIds.get(null);
-      if (!id) throw new Error(`A score of member ${memberId} changed without a history entry.`);
-      return id;
-    }
+    const existingIds = new Set(existing.map(({ id }) => id));
+    const recent = await loadEntriesSince(db, classId, now);
+    const findEntry = createEntryFinder(recent.filter(({ id }) => !existingIds.has(id)));
     const scores = compare(before, after);
-    // A total is recorded only if no score explains it, as after a change of weights.
-    const explained = new Set(scores.map(({ memberId }) => memberId));
-    const totals = options.items || mergedInto ? [] : compareTotals(before, after);
-    const unexplained = totals.filter(({ memberId }) => !explained.has(memberId));
-    await storeDifferences(db, [...scores, ...unexplained], findEntry);
+    const totals = canCompareTotals(options) ? findUnexplainedTotals(before, after, scores) : [];
+    await storeDifferences(db, [...scores, ...totals], findEntry);
     await linkAdjustments(db, reachAfter, now, findEntry);
     return output;
   });
+}
+
+function loadEntriesSince(db: Queryable, classId: string, since: number) {
+  return db.classChange.findMany({ where: { classId, createdAt: { gte: new Date(since) } } });
+}
+
+/** Returns a function that finds the entry that names a member, or else the one for the whole class. */
+function createEntryFinder(
+  entries: readonly { id: string; memberId: string | null }[],
+): (memberId: string) => string {
+  const idsByMember = new Map(entries.map(({ id, memberId }) => [memberId, id]));
+  const classEntryId = idsByMember.get(null);
+  return (memberId) => {
+    const id = idsByMember.get(memberId) ?? classEntryId;
+    if (!id) throw new Error(`A score of member ${memberId} changed without a history entry.`);
+    return id;
+  };
+}
+
+/** Totals are comparable only if both readings have all of the class's items, and the same seats. */
+function canCompareTotals({ items, mergedInto }: Options): boolean {
+  const hasAllItems = items === undefined;
+  const hasSameSeats = mergedInto === undefined;
+  return hasAllItems && hasSameSeats;
+}
+
+/** A total is recorded only if no changed score explains it, as after a change of weights. */
+function findUnexplainedTotals(
+  before: Gradebook,
+  after: Gradebook,
+  changedScores: readonly ScoreDifference[],
+): ScoreDifference[] {
+  const explained = new Set(changedScores.map(({ memberId }) => memberId));
+  return compareTotals(before, after).filter(({ memberId }) => !explained.has(memberId));
 }
 
 /** Attaches the overrides, excuses and marks that a change has added to its entries. */
@@ -124,6 +151,8 @@ export async function recordArrivedGrades(site: ClassSite, reach?: Reach): Promi
     where: selectArrivedGrades(reach),
     select: { change: { select: { classId: true } } },
   });
-  for (const id of new Set(arrived.map(({ change }) => change.classId)))
-    await lockHistory(site, { ...reach, classId: id }, () => Promise.resolve());
+  const classIds = new Set(arrived.map(({ change }) => change.classId));
+  // Taking the lock records the grades, so there is no other work to do under it.
+  for (const classId of classIds)
+    await lockHistory(site, { ...reach, classId }, () => Promise.resolve());
 }

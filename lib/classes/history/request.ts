@@ -49,11 +49,14 @@ export async function readRequest(
 
   const select = { id: true, item: true, examId: true };
   const all = await db.assignment.findMany({ where: { classId }, select });
-  const named = all.filter(({ id, examId }) => ids.includes(id) || examId === input.examId);
+  const isOfNamedExam = (examId: string | null) => examId !== null && examId === input.examId;
+  const named = all.filter(({ id, examId }) => ids.includes(id) || isOfNamedExam(examId));
   // A request that assigns work names items, because their assignments do not exist yet.
-  const newItems = [...input.assignments, input].flatMap(({ item }) => item ?? []);
+  const newItems = input.assignments.map(({ item }) => item);
+  if (input.item !== undefined) newItems.push(input.item);
   const items = [...named.map(({ item }) => item), ...newItems];
-  const assignments = input.allSections ? all.filter(({ item }) => items.includes(item)) : named;
+  const inAllSections = all.filter(({ item }) => items.includes(item));
+  const assignments = input.allSections ? inAllSections : named;
   return {
     ...input,
     reason: input.comment ?? reason,

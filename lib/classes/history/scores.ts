@@ -23,9 +23,12 @@ export interface ScoreDifference {
   readonly after: string;
 }
 
+const maxIdsInQuery = 500;
+
 /** A query filter for the students. A list that is too long for one query selects everybody. */
 export function selectStudents({ classId, memberIds }: Reach) {
-  const id = memberIds && memberIds.length <= 500 ? { in: [...memberIds] } : undefined;
+  const fitsInQuery = memberIds !== undefined && memberIds.length <= maxIdsInQuery;
+  const id = fitsInQuery ? { in: [...memberIds] } : undefined;
   return { classId, ...listedStudents, id };
 }
 
@@ -33,15 +36,14 @@ export async function loadScores(site: ClassSite, reach: Reach, now: number): Pr
   const { db } = site;
   const classRow = await db.class.findUniqueOrThrow({ where: { id: reach.classId } });
   const all = await loadAssignments(site, classRow.id);
-  const assignments = all.filter(({ item }) => reach.items?.includes(item) ?? true);
-  const students =
-    assignments.length > 0
-      ? await db.classMember.findMany({
-          where: selectStudents(reach),
-          omit: { ltiScores: true },
-          orderBy: { id: "asc" },
-        })
-      : [];
+  const { items } = reach;
+  const assignments = items === undefined ? all : all.filter(({ item }) => items.includes(item));
+  if (assignments.length === 0) return loadGradebookAt(site, classRow, assignments, [], now);
+  const students = await db.classMember.findMany({
+    where: selectStudents(reach),
+    omit: { ltiScores: true },
+    orderBy: { id: "asc" },
+  });
   return loadGradebookAt(site, classRow, assignments, students, now);
 }
 
@@ -55,7 +57,8 @@ function formatResult({ basis, counts, score, maximum }: Result): string {
 /** Cells are matched by item, because a student's assignment changes with their section. */
 export function compareScores(before: Gradebook, after: Gradebook): ScoreDifference[] {
   const cells = new Map<string, ScoreDifference>();
-  for (const [side, book] of Object.entries({ before, after }))
+  /** Fills one side of each cell that this gradebook has. */
+  function addSide(side: "before" | "after", book: Gradebook): void {
     for (const row of book.rows)
       for (const { assignment, result } of workOf(book, row)) {
         const { item, title } = assignment;
@@ -64,6 +67,9 @@ export function compareScores(before: Gradebook, after: Gradebook): ScoreDiffere
         const cell = cells.get(key) ?? { memberId, item, title, before: "", after: "" };
         cells.set(key, { ...cell, [side]: formatResult(result) });
       }
+  }
+  addSide("before", before);
+  addSide("after", after);
   return [...cells.values()].filter((cell) => cell.before !== cell.after);
 }
 

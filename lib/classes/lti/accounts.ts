@@ -41,14 +41,14 @@ export async function accountFor(
     return signedIn;
   }
   const alias = createHash("sha256").update(JSON.stringify(key)).digest("hex").slice(0, 20);
-  const email = person.email || alias + placeholderDomain;
+  const email = person.email === "" ? alias + placeholderDomain : person.email;
   try {
-    return viewerOf(
-      await db.user.create({
-        data: { email, name: person.name, locale, accounts: { create: key } },
-      }),
-    );
+    const user = await db.user.create({
+      data: { email, name: person.name, locale, accounts: { create: key } },
+    });
+    return viewerOf(user);
   } catch (error) {
+    // Another account has this address. Its owner has to sign in first, so that it can be linked.
     throw isUniqueViolation(error) ? new Problem("lti-sign-in") : error;
   }
 }
@@ -66,21 +66,24 @@ export async function repairAccount(
   if (!linked) return null;
   const { user } = linked;
   const name = isRealName(user.name, person) ? user.name : person.name;
-  const takesEmail =
-    !isRealEmail(user.email) &&
-    person.email !== "" &&
-    (await db.user.count({ where: { email: person.email } })) === 0;
+  const learnsEmail = !isRealEmail(user.email) && person.email !== "";
+  const takesEmail = learnsEmail && (await isEmailFree(db, person.email));
   if (name === user.name && !takesEmail) return user;
   const email = takesEmail ? person.email : user.email;
   return db.user.update({ where: { id: user.id }, data: { name, email } });
 }
 
+async function isEmailFree(db: Database, email: string): Promise<boolean> {
+  return (await db.user.count({ where: { email } })) === 0;
+}
+
 /** On a shared computer, the account that is signed in may be a classmate's. */
 async function isSamePerson(db: Database, { person, platformId }: Launch, viewer: Viewer) {
+  if (viewer.email === person.email) return true;
   const matchedSeat = {
     userId: viewer.id,
     ltiUserId: person.ltiUserId,
     class: { ltiCourses: { some: { platformId } } },
   };
-  return viewer.email === person.email || (await db.classMember.count({ where: matchedSeat })) > 0;
+  return (await db.classMember.count({ where: matchedSeat })) > 0;
 }

@@ -127,11 +127,12 @@ const messageSchema = z.discriminatedUnion("lti/claim/message_type", [
 
 /** Reads the claims of a verified token. Throws if they are not an LTI message that we support. */
 export function readLaunch(platformId: string, token: object) {
-  const claims = messageSchema.parse(
-    Object.fromEntries(
-      Object.entries(token).map(([name, value]) => [name.replace(`${spec}/`, ""), value]),
-    ),
-  );
+  // The schema names each claim without the long prefix that they share.
+  const shortened = Object.entries(token).map(([name, value]) => [
+    name.replace(`${spec}/`, ""),
+    value,
+  ]);
+  const claims = messageSchema.parse(Object.fromEntries(shortened));
   const context = claims["lti/claim/context"];
   const presentation = claims["lti/claim/launch_presentation"];
   const grades = claims["lti-ags/claim/endpoint"];

@@ -28,19 +28,22 @@ export function clientFor(platform: Platform, auth?: oidc.ClientAuth): oidc.Conf
 
 const maxPages = 500;
 
+/** Reads the URL from a header such as `Link: <https://lms.example/members?page=2>; rel="next"`. */
+function findNextPage({ headers }: Response): string | undefined {
+  return /<([^<>]+)>\s*;\s*rel="?next\b/.exec(headers.get("link") ?? "")?.[1];
+}
+
 /** Calls one of a platform's services. It asks for a token on first use. */
 export function openService(site: ClassSite, platform: Platform, scope: string) {
   let session: ReturnType<typeof authorize> | undefined;
 
   async function request(method: string, url: string, headers: HeadersInit, body?: string) {
-    const { config, token } = await (session ??= authorize(site, platform, scope));
+    session ??= authorize(site, platform, scope);
+    const { config, token } = await session;
     const response = await oidc
       .fetchProtectedResource(config, token, new URL(url), method, body, new Headers(headers))
       .catch(rethrowRefusal);
-    return {
-      text: await response.text(),
-      next: /<([^<>]+)>\s*;\s*rel="?next\b/.exec(response.headers.get("link") ?? "")?.[1],
-    };
+    return { text: await response.text(), next: findNextPage(response) };
   }
 
   return {
@@ -52,7 +55,8 @@ export function openService(site: ClassSite, platform: Platform, scope: string) 
     },
     async pages(first: string, accept: string): Promise<unknown[]> {
       const pages: unknown[] = [];
-      for (let url = first; pages.length < maxPages;) {
+      let url = first;
+      while (pages.length < maxPages) {
         const { text, next } = await request("GET", url, { accept });
         pages.push(JSON.parse(text));
         if (!next) return pages;
@@ -69,7 +73,8 @@ export type Service = ReturnType<typeof openService>;
 
 /** `openid-client` wraps whatever its fetch throws. */
 function rethrowRefusal(error: unknown): never {
-  throw error instanceof Error && error.cause instanceof ServiceError ? error.cause : error;
+  if (error instanceof Error && error.cause instanceof ServiceError) throw error.cause;
+  throw error;
 }
 
 const backdateSeconds = 60;

@@ -38,26 +38,32 @@ export function wantedColumns(
   assignments: readonly Assignment[],
   students: readonly { id: string; section: string }[],
 ): WantedColumn[] {
-  const graded = assignments.filter(
-    (each) =>
-      each.points > 0 &&
-      (each.section === "" || students.some((student) => appliesTo(each, student))),
-  );
-  const oldest = (some: readonly Assignment[]) => least(some, ({ id }) => id);
-  return [...group(graded, ({ item }) => item).values()].flatMap((ofItem) =>
-    [...group(ofItem, ({ points }) => points).values()].flatMap((same) => {
-      const first = oldest(same);
-      if (!first) return [];
-      const suffix = first === oldest(ofItem) ? "" : ` [${first.section}]`;
-      return {
-        resourceId: first.item + suffix,
-        label: { en: first.title.en + suffix, zh: first.title.zh + suffix },
-        points: first.points,
-        dueAt: first.dueAt,
-        assignmentIds: same.map(({ id }) => id),
-      };
-    }),
-  );
+  const isInCourse = (assignment: Assignment) =>
+    assignment.section === "" || students.some((student) => appliesTo(assignment, student));
+  const graded = assignments.filter(({ points }) => points > 0).filter(isInCourse);
+  const byItem = group(graded, ({ item }) => item);
+  return [...byItem.values()].flatMap(columnsOfItem);
+}
+
+/** Ids sort by creation. The list must not be empty. */
+const oldestOf = (assignments: readonly Assignment[]): Assignment =>
+  least(assignments, ({ id }) => id)!;
+
+/** One column for each number of points that an item has in its sections. */
+function columnsOfItem(assignments: readonly Assignment[]): WantedColumn[] {
+  const byPoints = group(assignments, ({ points }) => points);
+  return [...byPoints.values()].map((sharing) => {
+    const first = oldestOf(sharing);
+    // The column of the oldest assignment has the item's plain name. Any other one names a section.
+    const suffix = first === oldestOf(assignments) ? "" : ` [${first.section}]`;
+    return {
+      resourceId: first.item + suffix,
+      label: { en: first.title.en + suffix, zh: first.title.zh + suffix },
+      points: first.points,
+      dueAt: first.dueAt,
+      assignmentIds: sharing.map(({ id }) => id),
+    };
+  });
 }
 
 export const weightedTotalId = "weighted-total";
@@ -138,14 +144,19 @@ async function refreshColumns(
   const stored = await loadColumns(db, courseId);
   const pages = await service.pages(listUrl, "application/vnd.ims.lis.v2.lineitemcontainer+json");
   const listed = z.array(lineItemSchema).parse(pages.flat());
-  for (const column of stored)
-    if (!listed.some(({ id }) => isSameColumn(id, column.url))) await forgetColumn(db, column);
-  for (const item of listed) {
-    const known = stored.find(({ url }) => isSameColumn(url, item.id));
-    const linked = Boolean(item.resourceLinkId);
-    if (known && linked && !known.linked) await saveColumn(db, { ...known, linked });
-    if (!known && item.resourceId)
-      await saveColumn(db, { courseId, url: item.id, resourceId: item.resourceId, linked });
+  for (const column of stored) {
+    const isListed = listed.some(({ id }) => isSameColumn(id, column.url));
+    if (!isListed) await forgetColumn(db, column);
+  }
+  for (const { id: url, resourceId, resourceLinkId } of listed) {
+    const known = stored.find((column) => isSameColumn(column.url, url));
+    const linked = Boolean(resourceLinkId);
+    if (known) {
+      const hasGainedLink = linked && !known.linked;
+      if (hasGainedLink) await saveColumn(db, { ...known, linked });
+    } else if (resourceId) {
+      await saveColumn(db, { courseId, url, resourceId, linked });
+    }
   }
   return listed;
 }
@@ -169,43 +180,62 @@ export async function reconcileColumns(
   if (!lineItemsUrl || !scope) return [];
   const service = openService(site, course.platform, scope);
   const listed = await refreshColumns(db, service, courseId, lineItemsUrl);
-  if (scope !== scopes.columns) return [];
+  const isReadOnly = scope === scopes.readColumns;
+  if (isReadOnly) return [];
   const columns = await loadColumns(db, courseId);
   const itemOf = ({ url }: Column) => listed.find(({ id }) => isSameColumn(id, url));
   const locale = await courseLocale(site, course);
   const { timeZone } = await db.class.findUniqueOrThrow({ where: { id: course.classId } });
-  // The name of the weighted total stays free, because the class may get weights later.
-  const taken = [marking[locale].weights.total, ...listed.map(({ label }) => label ?? "")];
-  const names = new ColumnNames(timeZone, taken);
-  function nameFor({ resourceId, label, dueAt }: WantedColumn): string {
-    const isReserved =
-      resourceId === weightedTotalId && !listed.some((item) => item.label === label[locale]);
-    return isReserved ? label[locale] : names.claim(label[locale], dueAt);
+  const nameFor = createColumnNamer(listed, locale, timeZone);
+
+  async function createColumn(listUrl: string, content: WantedColumn): Promise<void> {
+    const { resourceId, points } = content;
+    const body = { resourceId, label: nameFor(content), scoreMaximum: points };
+    const response = await service.send("POST", listUrl, lineItemType, body);
+    const { id: url } = lineItemSchema.parse(JSON.parse(response));
+    await saveColumn(db, { courseId, url, resourceId, points });
   }
 
-  for (const each of wanted) {
-    const { resourceId, label, points } = each;
-    await attempt(label[locale], async () => {
-      const column = columnFor(columns, resourceId);
-      if (!column) {
-        const body = { resourceId, label: nameFor(each), scoreMaximum: points };
-        const created = await service.send("POST", lineItemsUrl, lineItemType, body);
-        const url = lineItemSchema.parse(JSON.parse(created)).id;
-        return void (await saveColumn(db, { courseId, url, resourceId, points }));
-      }
-      // Only when the points change here, so that an instructor can reweigh a column in the LMS.
-      const item = itemOf(column);
-      if (!item || column.points === points) return;
-      if (item.scoreMaximum !== points) {
-        await service.send("PUT", column.url, lineItemType, { ...item, scoreMaximum: points });
-        await onNewMaximum(column.url);
-      }
-      await saveColumn(db, { courseId, url: column.url, resourceId, points });
-    });
+  async function updateMaximum(
+    column: Column,
+    { resourceId, points }: WantedColumn,
+  ): Promise<void> {
+    // The maximum is sent only when the points change here, so an instructor can reweigh it in the LMS.
+    if (column.points === points) return;
+    const item = itemOf(column);
+    if (!item) return;
+    if (item.scoreMaximum !== points) {
+      await service.send("PUT", column.url, lineItemType, { ...item, scoreMaximum: points });
+      await onNewMaximum(column.url);
+    }
+    await saveColumn(db, { courseId, url: column.url, resourceId, points });
   }
-  return columns
-    .filter((column) => !column.linked && itemOf(column)?.resourceId === column.resourceId)
-    .map(({ url }) => url);
+
+  for (const content of wanted) {
+    const subject = content.label[locale];
+    const column = columnFor(columns, content.resourceId);
+    if (column) await attempt(subject, () => updateMaximum(column, content));
+    else await attempt(subject, () => createColumn(lineItemsUrl, content));
+  }
+  const wasCreatedHere = (column: Column) =>
+    !column.linked && itemOf(column)?.resourceId === column.resourceId;
+  return columns.filter(wasCreatedHere).map(({ url }) => url);
+}
+
+/** Returns a function that gives each new column a name that no other column in the LMS has. */
+function createColumnNamer(
+  listed: readonly LineItem[],
+  locale: Locale,
+  timeZone: string,
+): (column: WantedColumn) => string {
+  const labels = listed.map(({ label }) => label ?? "");
+  // The name of the weighted total is reserved, because the class may get weights later.
+  const names = new ColumnNames(timeZone, [marking[locale].weights.total, ...labels]);
+  return ({ resourceId, label, dueAt }) => {
+    const name = label[locale];
+    const getsReservedName = resourceId === weightedTotalId && !labels.includes(name);
+    return getsReservedName ? name : names.claim(name, dueAt);
+  };
 }
 
 export async function deleteColumn(site: ClassSite, course: Course, column: Column): Promise<void> {

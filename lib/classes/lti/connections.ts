@@ -1,5 +1,4 @@
 /** A class's LMS courses, as its instructors see and manage them. */
-import { group } from "d3-array";
 import * as z from "zod";
 import type { Text } from "@/lib/contract/text";
 import { Problem } from "@/lib/i18n/problem";
@@ -7,7 +6,14 @@ import { listedStudents, requireInstructor, type Scope } from "../model/access";
 import { loadAssignments } from "../model/assignments";
 import { readCategories } from "../model/categories";
 import { scopes } from "./claims";
-import { isGranted, wantedColumns, weightedColumns } from "./columns";
+import {
+  type Column,
+  type Course,
+  isGranted,
+  type WantedColumn,
+  wantedColumns,
+  weightedColumns,
+} from "./columns";
 
 /** Without an id, an action applies to all of the class's courses. */
 export const courseChoice = z.object({ courseId: z.string().max(200).optional() });
@@ -56,33 +62,33 @@ export async function getConnections(
     select: { id: true, section: true },
   });
   const weighted = weightedColumns(readCategories(classRow.categories));
-  const matched = new Set<string>();
   const courses = rows.map((course): Connection => {
     const enrolled = new Set(course.enrollments.map(({ memberId }) => memberId));
-    for (const id of enrolled) matched.add(id);
-    const own = students.filter(({ id }) => enrolled.has(id));
-    const wanted = [...wantedColumns(assignments, own), ...weighted];
-    const columns = group(course.columns, ({ resourceId }) => resourceId);
-    const links = (resourceId: string) =>
-      columns.get(resourceId)?.filter(({ linked }) => linked) ?? [];
-    const canCreate = course.lineItemsUrl !== null && isGranted(course, scopes.columns);
+    const ownStudents = students.filter(({ id }) => enrolled.has(id));
+    const wanted = [...wantedColumns(assignments, ownStudents), ...weighted];
     const { id, title, syncAt, syncedAt, error } = course;
-    return {
-      id,
-      title,
-      syncAt,
-      syncedAt,
-      error,
-      platform: course.platform.name,
-      withoutColumn: wanted
-        .filter(({ resourceId }) => !canCreate && !columns.has(resourceId))
-        .map(({ label }) => label),
-      duplicated: wanted
-        .filter(({ resourceId }) => links(resourceId).length > 1)
-        .map(({ label }) => label),
-    };
+    const platform = course.platform.name;
+    return { id, title, syncAt, syncedAt, error, platform, ...findColumnProblems(course, wanted) };
   });
+  const enrollments = rows.flatMap((course) => course.enrollments);
+  const matched = new Set(enrollments.map(({ memberId }) => memberId));
   return { courses, unmatched: students.filter(({ id }) => !matched.has(id)).length };
+}
+
+function findColumnProblems(
+  course: Course & { readonly columns: readonly Column[] },
+  wanted: readonly WantedColumn[],
+): Pick<Connection, "withoutColumn" | "duplicated"> {
+  const columnsFor = ({ resourceId }: WantedColumn) =>
+    course.columns.filter((column) => column.resourceId === resourceId);
+  const linksFor = (content: WantedColumn) => columnsFor(content).filter(({ linked }) => linked);
+  const missing = wanted.filter((content) => columnsFor(content).length === 0);
+  const duplicated = wanted.filter((content) => linksFor(content).length > 1);
+  const canCreate = course.lineItemsUrl !== null && isGranted(course, scopes.columns);
+  return {
+    withoutColumn: canCreate ? [] : missing.map(({ label }) => label),
+    duplicated: duplicated.map(({ label }) => label),
+  };
 }
 
 export async function disconnectCourse(scope: Scope, { courseId }: CourseChoice): Promise<void> {

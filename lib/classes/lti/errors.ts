@@ -13,7 +13,8 @@ export class ServiceError extends Error {
     super(`HTTP ${status} ${explanationIn(body) || statusText} (${url})`);
     this.status = status;
     this.url = url;
-    this.clockAhead = Math.round((Date.parse(headers.get("date") ?? "") - Date.now()) / 1000) || 0;
+    const lmsTime = Date.parse(headers.get("date") ?? "");
+    this.clockAhead = Number.isNaN(lmsTime) ? 0 : Math.round((lmsTime - Date.now()) / 1000);
   }
 }
 
@@ -38,12 +39,16 @@ function explanationIn(body: string): string {
   try {
     return textsIn(JSON.parse(body)).join(": ").slice(0, 200);
   } catch {
-    // Moodle's error page, or a proxy's.
-    const text = body.trimStart().startsWith("<")
-      ? (/class="errormessage">([^<]*)/.exec(body) ?? /<title>([^<]*)/i.exec(body))?.[1]
-      : body;
-    return (text ?? "").slice(0, 200).replace(/\s+/g, " ").trim();
+    const isHtml = body.trimStart().startsWith("<");
+    const text = isHtml ? messageInPage(body) : body;
+    return text.slice(0, 200).replace(/\s+/g, " ").trim();
   }
+}
+
+/** The message on Moodle's error page, or else the title of a page such as a proxy's. */
+function messageInPage(html: string): string {
+  const match = /class="errormessage">([^<]*)/.exec(html) ?? /<title>([^<]*)/i.exec(html);
+  return match?.[1] ?? "";
 }
 
 /** Follows no redirect, and throws a {@link ServiceError} for anything but a success. */

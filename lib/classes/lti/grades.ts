@@ -27,18 +27,25 @@ export async function sendDueGrades(
     include: { platform: true, class: true },
   });
   for (const course of due) {
-    const { id, syncAt, syncedAt } = course;
-    const { archivedAt } = course.class;
-    // An archived class is done once its final grades have arrived, or have been refused for a day.
-    const sentFinal = archivedAt && syncedAt && syncedAt > archivedAt;
-    const done = sentFinal && (!course.error || now - archivedAt.getTime() > dayMs);
-    if (signal?.aborted || done) continue;
+    if (signal?.aborted) continue;
+    if (isFinished(course, course.class.archivedAt, now)) continue;
+    // Of several processes, only the one that moves `syncAt` sends the scores.
+    const { id, syncAt } = course;
     const claimed = await site.db.ltiCourse.updateMany({
       where: { id, syncAt },
       data: { syncAt: new Date(now + leaseMs) },
     });
     if (claimed.count === 1) await sync(site, course, now, signal);
   }
+}
+
+/** An archived class is finished once its final grades have arrived, or have been refused for a day. */
+function isFinished({ syncedAt, error }: Course, archivedAt: Date | null, now: number): boolean {
+  if (archivedAt === null) return false;
+  const hasSentFinalGrades = syncedAt !== null && syncedAt > archivedAt;
+  if (!hasSentFinalGrades) return false;
+  const wasRefused = Boolean(error);
+  return !wasRefused || now - archivedAt.getTime() > dayMs;
 }
 
 export async function sendGradesNow(scope: Scope, choice: CourseChoice): Promise<void> {
@@ -57,22 +64,34 @@ async function sync(
   now: number,
   signal?: AbortSignal,
 ): Promise<string | null> {
-  // An instructor may press "Send scores now" while another process is sending. A class's courses
-  // share the lock, because a student's seat records the scores of all of them.
-  const { error, failures } = await withLock(site.db, `scores ${course.classId}`, () =>
-    sendScores(site, course, signal),
-  ).then(
-    (refusal) => ({ error: refusal, failures: 0 }),
-    (cause: unknown) => ({ error: reasonOf(cause), failures: course.failures + 1 }),
-  );
+  const { error, failures } = await trySending(site, course, signal);
+  // The wait doubles with each failure in a row.
+  const waitMs = Math.min(longestWaitMs, intervalMs * 2 ** failures);
   await site.db.ltiCourse.updateMany({
     where: { id: course.id },
     data: {
       error,
       failures,
-      syncAt: new Date(now + Math.min(longestWaitMs, intervalMs * 2 ** failures)),
+      syncAt: new Date(now + waitMs),
       ...(failures === 0 && { syncedAt: new Date(now) }),
     },
   });
   return error;
+}
+
+/** Returns the error's text and the number of failures in a row. A single refused request is no failure. */
+async function trySending(
+  site: ClassSite,
+  course: Course,
+  signal: AbortSignal | undefined,
+): Promise<Pick<Course, "error" | "failures">> {
+  // An instructor may press "Send scores now" while another process is sending. A class's courses
+  // share the lock, because a student's seat records the scores of all of them.
+  const lockName = `scores ${course.classId}`;
+  try {
+    const refusal = await withLock(site.db, lockName, () => sendScores(site, course, signal));
+    return { error: refusal, failures: 0 };
+  } catch (cause) {
+    return { error: reasonOf(cause), failures: course.failures + 1 };
+  }
 }

@@ -23,6 +23,7 @@ export async function beginLogin(
   const [platform, another] = await db.ltiPlatform.findMany({
     where: { issuer: params.get("iss") ?? "", clientId: params.get("client_id") ?? undefined },
   });
+  // The client id is optional, but without it the issuer must have only one registration.
   if (!platform || another)
     throw new Problem("lti-unregistered", {
       reason: `iss ${params.get("iss") ?? "(none)"}, client_id ${params.get("client_id") ?? "(none)"}`,
@@ -60,10 +61,14 @@ export async function verifyLaunch(
   } catch (error) {
     throw new Problem("lti-refused", { reason: reasonOf(error) });
   }
-  if (!platform.deployments.split(" ").some((id) => id === "*" || id === launch.deploymentId))
+  const deployments = platform.deployments.split(" ");
+  const isRegistered = deployments.includes("*") || deployments.includes(launch.deploymentId);
+  if (!isRegistered)
     throw new Problem("lti-unregistered", { reason: `deployment_id ${launch.deploymentId}` });
-  const kind = launch.role ?? launch.visitor;
-  if (!kind || (launch.deepLink && (kind === "student" || kind === "test-student")))
-    throw new Problem("lti-role");
+  const role = launch.role ?? launch.visitor;
+  if (role === null) throw new Problem("lti-role");
+  // A deep link request adds links to the course, which students may not do.
+  const isStudent = role === "student" || role === "test-student";
+  if (launch.deepLink && isStudent) throw new Problem("lti-role");
   return { launch, browser };
 }

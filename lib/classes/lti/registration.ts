@@ -78,9 +78,8 @@ async function exchangeSettings(configurationUrl: URL, params: URLSearchParams, 
     accept: "application/json",
     ...(token && { authorization: `Bearer ${token}` }),
   };
-  const lms = configurationSchema.parse(
-    await (await fetchFromLms(configurationUrl.href, { headers })).json(),
-  );
+  const configuration = await fetchFromLms(configurationUrl.href, { headers });
+  const lms = configurationSchema.parse(await configuration.json());
   // Accounts are keyed by issuer, so one server must not be able to register in another's name.
   if (new URL(lms.issuer).origin !== configurationUrl.origin)
     throw new Error(`${configurationUrl.origin} claims to be the issuer ${lms.issuer}`);
@@ -91,12 +90,14 @@ async function exchangeSettings(configurationUrl: URL, params: URLSearchParams, 
     body: JSON.stringify(registrationRequest(origin, isCanvas)),
   });
   const client = responseSchema.parse(await response.json());
+  // Canvas creates its deployments later, one for each installation, so any of them is allowed.
+  const deployment = client[toolConfigurationClaim]?.deployment_id;
+  const allowsAnyDeployment = isCanvas || !deployment;
   return platformSchema.parse({
     name: cleanText(params.get("name")) || configurationUrl.host,
     issuer: lms.issuer,
     clientId: client.client_id,
-    // Canvas creates its deployments later, one for each installation.
-    deployments: (!isCanvas && client[toolConfigurationClaim]?.deployment_id) || "*",
+    deployments: allowsAnyDeployment ? "*" : deployment,
     authUrl: lms.authorization_endpoint,
     tokenUrl: lms.token_endpoint,
     jwksUrl: lms.jwks_uri,

@@ -17,25 +17,33 @@ export async function confirmRole(
   seat: { role: string } | null,
 ): Promise<Role> {
   const claimed = launch.role ?? "student";
-  if (seat && rankOf({ role: claimed }) < rankOf(seat))
-    return (await listedRole(site, launch)) === claimed ? claimed : roleIn(seat);
-  if (launch.product !== "moodle" || claimed !== "instructor" || seat?.role === "instructor")
-    return claimed;
+  const wouldDemote = seat !== null && rankOf({ role: claimed }) < rankOf(seat);
+  if (wouldDemote) {
+    const isConfirmed = (await listedRole(site, launch)) === claimed;
+    return isConfirmed ? claimed : roleIn(seat);
+  }
+
+  const wouldBecomeInstructor = claimed === "instructor" && seat?.role !== "instructor";
+  const mayBeNonEditingTeacher = launch.product === "moodle" && wouldBecomeInstructor;
+  if (!mayBeNonEditingTeacher) return claimed;
   const listed = await listedRole(site, launch);
-  // A later launch can still promote an assistant. Nothing would demote an instructor.
-  return listed === "student" || (listed === "unreachable" && seat) ? "assistant" : claimed;
+  if (listed === "student") return "assistant";
+  // In doubt, the lower role is safer: a later launch can still promote an assistant, while nothing
+  // would demote an instructor. A course without a class needs an instructor to create one.
+  if (listed === "unreachable" && seat !== null) return "assistant";
+  return claimed;
 }
 
+/** The person's role in the course's roster. Undefined if there is no roster, or it lacks them. */
 async function listedRole(
   site: ClassSite,
   launch: Launch,
 ): Promise<Role | "unreachable" | undefined> {
   const { membersUrl } = launch.course;
   if (!membersUrl) return undefined;
+  const platform = await platformOf(site.db, launch);
   // Signing in must not depend on the LMS's services. A roster import shows why they fail.
-  const roster = await fetchRoster(site, await platformOf(site.db, launch), membersUrl).catch(
-    () => null,
-  );
+  const roster = await fetchRoster(site, platform, membersUrl).catch(() => null);
   if (!roster) return "unreachable";
   return roster.find(({ person }) => person.ltiUserId === launch.person.ltiUserId)?.role;
 }

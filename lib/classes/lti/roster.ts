@@ -35,7 +35,8 @@ export async function fetchRoster(
     .flatMap((page) => pageSchema.parse(page).members)
     .flatMap((member) => {
       const role = roleOf(member.roles);
-      if (!role || (member.status ?? "Active") !== "Active") return [];
+      const status = member.status ?? "Active";
+      if (role === null || status !== "Active") return [];
       return { person: personOf(member.user_id, member, member.lis_person_sourcedid), role };
     });
 }
@@ -53,13 +54,15 @@ export async function importMembers(scope: Scope, choice: CourseChoice): Promise
     );
     const courseId = course.id;
     const enrolled = await db.ltiEnrollment.findMany({ where: { courseId } });
-    const gone = new Set(enrolled.map(({ memberId }) => memberId));
+    const listedIds = new Set<string>();
     for (const { person, role } of roster) {
       await repairAccount(db, course.platform, person);
-      gone.delete((await enrollPerson(scope, course, person, role)).id);
+      const seat = await enrollPerson(scope, course, person, role);
+      listedIds.add(seat.id);
     }
     // Those who dropped the course keep their seats, but the LMS would refuse their scores.
-    for (const memberId of gone)
+    const dropped = enrolled.filter(({ memberId }) => !listedIds.has(memberId));
+    for (const { memberId } of dropped)
       await db.ltiEnrollment.deleteMany({ where: { courseId, memberId } });
   }
 }

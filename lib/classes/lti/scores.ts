@@ -1,7 +1,9 @@
 /** Compares the gradebook with the scores that an LMS course last accepted, and sends the difference. */
-import type { ClassSite } from "../model/access";
-import { parseAccepted, saveAccepted } from "../model/lms-scores";
-import { loadGradebook, workOf } from "../scoring/gradebook";
+import type { Locale } from "@/lib/i18n/locales";
+import type { ClassSite, Member } from "../model/access";
+import type { Assignment } from "../model/assignments";
+import { type AcceptedScores, parseAccepted, saveAccepted } from "../model/lms-scores";
+import { type Gradebook, loadGradebook, workOf } from "../scoring/gradebook";
 import type { Result } from "../scoring/result";
 import { canvas, scopes } from "./claims";
 import { openService, type Service } from "./client";
@@ -31,8 +33,28 @@ import {
 
 type Score = Pick<Result, "score" | "maximum" | "doneAt">;
 
-const outOfHundred = (percent: number | null): Score | undefined =>
-  percent === null ? undefined : { score: percent, maximum: 100 };
+/** A student of the LMS course, with their results here and the scores that the LMS has for them. */
+interface Student extends Member {
+  readonly work: ReturnType<typeof workOf>;
+  readonly percent: number | null;
+  readonly accepted: AcceptedScores;
+}
+
+/** The state of one round of sending a course's scores. */
+interface Delivery {
+  readonly site: ClassSite;
+  readonly course: Course;
+  readonly signal: AbortSignal | undefined;
+  readonly scoreService: Service;
+  readonly locale: Locale;
+  readonly students: readonly Student[];
+  /** The assignments whose columns are left as they are. */
+  readonly frozenIds: readonly string[];
+  /** The requests that the LMS has refused so far, each with its reason. */
+  readonly refusals: string[];
+  /** The time of the gradebook, so the LMS can discard a slow request that a newer one has overtaken. */
+  timestamp: string;
+}
 
 /**
  * Creates the missing columns, sends the scores that have changed, and empties the columns that no
@@ -45,129 +67,229 @@ export async function sendScores(
   course: Course,
   signal?: AbortSignal,
 ): Promise<string | null> {
-  const { db } = site;
-  const { id: courseId, platform } = course;
-  // The time of the snapshot, so the LMS can discard a slow request that a newer one has overtaken.
-  let timestamp = new Date().toISOString();
-  const book = await loadGradebook(
-    site,
-    await db.class.findUniqueOrThrow({ where: { id: course.classId } }),
-  );
-  const enrolled = await db.classMember.findMany({
-    where: { classId: course.classId, role: "student", enrollments: { some: { courseId } } },
-    select: { id: true, ltiScores: true },
-  });
-  const stored = new Map(enrolled.map(({ id, ltiScores }) => [id, parseAccepted(ltiScores)]));
-  const students = book.rows.flatMap((row) => {
-    const accepted = stored.get(row.student.id);
-    const { student, percent } = row;
-    return accepted ? { ...student, accepted, percent, work: workOf(book, row) } : [];
-  });
+  const timestamp = new Date().toISOString();
+  const classRow = await site.db.class.findUniqueOrThrow({ where: { id: course.classId } });
+  const book = await loadGradebook(site, classRow);
+  const students = await loadStudents(site, course, book);
   const wanted = [
     ...wantedColumns(book.assignments, students),
     ...weightedColumns(book.categories),
   ];
-  const locale = await courseLocale(site, course);
+  const delivery: Delivery = {
+    site,
+    course,
+    signal,
+    scoreService: openService(site, course.platform, scopes.score),
+    locale: await courseLocale(site, course),
+    students,
+    frozenIds: book.assignments.filter(isFrozen).map(({ id }) => id),
+    refusals: [],
+    timestamp,
+  };
 
-  const refusals: string[] = [];
-  /** Sends one request. If the LMS refuses it, this notes and returns the refusal instead of throwing. */
-  async function attempt(
-    subject: string,
-    change: () => Promise<unknown>,
-  ): Promise<ServiceError | null> {
-    signal?.throwIfAborted();
-    try {
-      await change();
-      return null;
-    } catch (error) {
-      if (!isRefusal(error) || isCourseConcluded(error) || error.url === platform.tokenUrl)
-        throw error;
-      refusals.push(`${subject}: ${reasonOf(error)}`);
-      return error;
-    }
-  }
-
-  /** When a column's maximum changes, Moodle rewrites its cells and turns the empty ones into zeros. */
-  async function onNewMaximum(url: string): Promise<void> {
-    for (const { id, accepted } of students) {
-      accepted.scores.set(url, "unknown");
-      await saveAccepted(db, id, accepted);
-    }
-    // It then refuses any score that is not from a later second.
-    timestamp = new Date(Date.now() + 1000).toISOString();
-  }
-
-  const deletable = await reconcileColumns(site, course, wanted, attempt, onNewMaximum).catch(
-    (error: unknown): string[] => {
-      // A course without a list of columns has been deleted, or is outside its dates.
-      if (!isRefusal(error) || error.status === 404 || isCourseConcluded(error)) throw error;
-      // Without access to that list, the columns that we know can still get their scores.
-      refusals.push(reasonOf(error));
-      return [];
-    },
-  );
+  const deletableUrls = await prepareColumns(delivery, wanted);
   if (!isGranted(course, scopes.score)) return `The LMS has not granted ${scopes.score}`;
-  const service = openService(site, platform, scopes.score);
-  // The stages of a lab that was deleted before release 1.1 are unknown, so the LMS keeps its partial credit.
-  const frozen = book.assignments
-    .filter(({ leftOut, partialCredit, stages }) => leftOut && partialCredit && stages.length === 0)
-    .map(({ id }) => id);
 
-  /**
-   * Gives a column the scores of some assignments, or empties it if there are none.
-   * @returns false if the LMS may be refusing the whole column
-   */
-  async function fillColumn(column: Column, content?: WantedColumn): Promise<boolean> {
-    const { url } = column;
-    const assignmentIds = content?.assignmentIds ?? [];
-    if (assignmentIds.some((id) => frozen.includes(id))) return true;
-    let acceptsScores = true;
-    for (const { id, name, ltiUserId: userId, accepted, percent, work } of students) {
-      const own = work.findLast(
-        (each) => each.result.counts && assignmentIds.includes(each.assignment.id),
-      )?.result;
-      const result = content?.resourceId === weightedTotalId ? outOfHundred(percent) : own;
-      const score = result && `${result.score}/${result.maximum}`;
-      if (accepted.scores.get(url) === score) continue;
-      const isNewSubmission = result?.doneAt !== undefined && !accepted.submitted.has(url);
-      const refusal = await attempt(`${content?.label[locale] ?? column.resourceId}, ${name}`, () =>
-        postScore(service, url, { userId, timestamp, ...scoreMessage(result) }, isNewSubmission),
-      );
-      // The column has been deleted in the LMS.
-      if (refusal?.status === 404) await forgetColumn(db, column);
-      if (isUnpublished(refusal)) return false;
-      if (refusal && mayConcernColumn(refusal)) acceptsScores = false;
-      if (refusal) continue;
-      if (score) accepted.scores.set(url, score);
-      else accepted.scores.delete(url);
-      if (isNewSubmission) accepted.submitted.add(url);
-      await saveAccepted(db, id, accepted);
-    }
-    return acceptsScores;
-  }
-
-  const columns = await loadColumns(db, courseId);
-  const unused = new Set(columns);
+  const columns = await loadColumns(site.db, course.id);
+  const handled: Column[] = [];
   for (const content of wanted) {
-    const column = columnFor(columns, content.resourceId);
-    if (!column) continue;
-    unused.delete(column);
-    const acceptsScores = await fillColumn(column, content);
-    if (!column.linked) continue;
-    // A column that this site created stands in for a link's, until that one accepts scores.
-    for (const own of unused) {
-      if (own.linked || own.resourceId !== content.resourceId) continue;
-      if (!acceptsScores) {
-        await fillColumn(own, content);
-        unused.delete(own);
-      } else if (deletable.includes(own.url)) {
-        const refusal = await attempt(content.label[locale], () => deleteColumn(site, course, own));
-        if (refusal === null) unused.delete(own);
-      }
-    }
+    const ofContent = await deliverContent(delivery, content, columns, deletableUrls);
+    handled.push(...ofContent);
   }
-  for (const column of unused) await fillColumn(column);
-  return refusals[0] ?? null;
+  const unused = columns.filter((column) => !handled.includes(column));
+  for (const column of unused) await emptyColumn(delivery, column);
+  return delivery.refusals[0] ?? null;
+}
+
+/** The stages of a lab that was deleted before release 1.1 are unknown, so the LMS keeps its partial credit. */
+const isFrozen = ({ leftOut, partialCredit, stages }: Assignment): boolean =>
+  leftOut && partialCredit && stages.length === 0;
+
+/** The gradebook's students who are enrolled in this course. */
+async function loadStudents(
+  { db }: ClassSite,
+  course: Course,
+  book: Gradebook,
+): Promise<Student[]> {
+  const enrolled = await db.classMember.findMany({
+    where: {
+      classId: course.classId,
+      role: "student",
+      enrollments: { some: { courseId: course.id } },
+    },
+    select: { id: true, ltiScores: true },
+  });
+  const acceptedById = new Map(enrolled.map(({ id, ltiScores }) => [id, parseAccepted(ltiScores)]));
+  return book.rows.flatMap((row) => {
+    const accepted = acceptedById.get(row.student.id);
+    if (!accepted) return [];
+    return { ...row.student, accepted, percent: row.percent, work: workOf(book, row) };
+  });
+}
+
+/** Sends one request. If the LMS refuses it, this notes and returns the refusal instead of throwing. */
+async function attempt(
+  { course, signal, refusals }: Delivery,
+  subject: string,
+  request: () => Promise<unknown>,
+): Promise<ServiceError | null> {
+  signal?.throwIfAborted();
+  try {
+    await request();
+    return null;
+  } catch (error) {
+    if (!isRefusal(error)) throw error;
+    const isTokenRefused = error.url === course.platform.tokenUrl;
+    // In these two cases, every other request would be refused too.
+    if (isTokenRefused || isCourseConcluded(error)) throw error;
+    refusals.push(`${subject}: ${reasonOf(error)}`);
+    return error;
+  }
+}
+
+/** Creates missing columns and updates maximums. Returns the URLs of the columns that may be deleted. */
+async function prepareColumns(
+  delivery: Delivery,
+  wanted: readonly WantedColumn[],
+): Promise<string[]> {
+  try {
+    return await reconcileColumns(
+      delivery.site,
+      delivery.course,
+      wanted,
+      (subject, request) => attempt(delivery, subject, request),
+      (url) => invalidateColumn(delivery, url),
+    );
+  } catch (error) {
+    if (!isRefusal(error)) throw error;
+    // A course without a list of columns has been deleted, or is outside its dates.
+    if (error.status === 404 || isCourseConcluded(error)) throw error;
+    // Without access to that list, the columns that we know can still get their scores.
+    delivery.refusals.push(reasonOf(error));
+    return [];
+  }
+}
+
+/**
+ * When a column's maximum changes, Moodle rewrites its cells and turns the empty ones into zeros.
+ * This marks the column's scores as unknown, so that all of them are sent again.
+ */
+async function invalidateColumn(delivery: Delivery, url: string): Promise<void> {
+  for (const { id, accepted } of delivery.students) {
+    accepted.scores.set(url, "unknown");
+    await saveAccepted(delivery.site.db, id, accepted);
+  }
+  // After that change, Moodle refuses any score that is not from a later second.
+  delivery.timestamp = new Date(Date.now() + 1000).toISOString();
+}
+
+/**
+ * Sends the scores of one wanted column. If that is a link's column, one that this site created
+ * earlier stands in for it until it accepts scores, and is then deleted.
+ * @returns the columns that it has filled or deleted
+ */
+async function deliverContent(
+  delivery: Delivery,
+  content: WantedColumn,
+  columns: readonly Column[],
+  deletableUrls: readonly string[],
+): Promise<Column[]> {
+  const { site, course, locale } = delivery;
+  const column = columnFor(columns, content.resourceId);
+  if (!column) return [];
+  const acceptsScores = await fillColumn(delivery, column, content);
+  if (!column.linked) return [column];
+
+  const standIns = columns.filter((each) => !each.linked && each.resourceId === content.resourceId);
+  if (!acceptsScores) {
+    for (const standIn of standIns) await fillColumn(delivery, standIn, content);
+    return [column, ...standIns];
+  }
+  const deleted: Column[] = [];
+  for (const standIn of standIns) {
+    if (!deletableUrls.includes(standIn.url)) continue;
+    const refusal = await attempt(delivery, content.label[locale], () =>
+      deleteColumn(site, course, standIn),
+    );
+    if (refusal === null) deleted.push(standIn);
+  }
+  return [column, ...deleted];
+}
+
+/** Returns false if the LMS may be refusing the whole column. */
+async function fillColumn(
+  delivery: Delivery,
+  column: Column,
+  content: WantedColumn,
+): Promise<boolean> {
+  if (content.assignmentIds.some((id) => delivery.frozenIds.includes(id))) return true;
+  const label = content.label[delivery.locale];
+  return updateCells(delivery, column, label, (student) => findScore(student, content));
+}
+
+async function emptyColumn(delivery: Delivery, column: Column): Promise<void> {
+  await updateCells(delivery, column, column.resourceId, () => undefined);
+}
+
+/** A student's score in a column, or undefined if none counts yet. */
+function findScore({ work, percent }: Student, content: WantedColumn): Score | undefined {
+  if (content.resourceId === weightedTotalId)
+    return percent === null ? undefined : { score: percent, maximum: 100 };
+  const own = work.findLast(
+    ({ assignment, result }) => result.counts && content.assignmentIds.includes(assignment.id),
+  );
+  return own?.result;
+}
+
+/**
+ * Updates each student's cell in a column.
+ * @param label names the column in a refusal
+ * @param scoreOf returns undefined for a cell that should be empty
+ * @returns false if the LMS may be refusing the whole column
+ */
+async function updateCells(
+  delivery: Delivery,
+  column: Column,
+  label: string,
+  scoreOf: (student: Student) => Score | undefined,
+): Promise<boolean> {
+  let acceptsScores = true;
+  for (const student of delivery.students) {
+    const refusal = await updateCell(delivery, column.url, label, student, scoreOf(student));
+    if (refusal === null) continue;
+    const isDeletedInLms = refusal.status === 404;
+    if (isDeletedInLms) await forgetColumn(delivery.site.db, column);
+    if (isUnpublished(refusal)) return false;
+    if (mayConcernColumn(refusal)) acceptsScores = false;
+  }
+  return acceptsScores;
+}
+
+/** Sends one score, unless the LMS already has it. Returns the LMS's refusal, or null. */
+async function updateCell(
+  delivery: Delivery,
+  url: string,
+  label: string,
+  { id, name, ltiUserId, accepted }: Student,
+  result: Score | undefined,
+): Promise<ServiceError | null> {
+  const { site, scoreService, timestamp } = delivery;
+  // An empty cell is undefined on both sides of the comparison.
+  const score = result ? `${result.score}/${result.maximum}` : undefined;
+  if (accepted.scores.get(url) === score) return null;
+
+  const isNewSubmission = result?.doneAt !== undefined && !accepted.submitted.has(url);
+  const message = { userId: ltiUserId, timestamp, ...scoreMessage(result) };
+  const refusal = await attempt(delivery, `${label}, ${name}`, () =>
+    postScore(scoreService, url, message, isNewSubmission),
+  );
+  if (refusal !== null) return refusal;
+
+  if (score === undefined) accepted.scores.delete(url);
+  else accepted.scores.set(url, score);
+  if (isNewSubmission) accepted.submitted.add(url);
+  await saveAccepted(site.db, id, accepted);
+  return null;
 }
 
 /** Canvas counts a score as another attempt unless it is told otherwise, and a teacher can limit those. */
@@ -183,7 +305,8 @@ async function postScore(
       [`${canvas}/submission`]: { new_submission: isNewSubmission },
     });
   } catch (error) {
-    if (!isNewSubmission || !isOutOfAttempts(error)) throw error;
+    const canRetryWithoutAttempt = isNewSubmission && isOutOfAttempts(error);
+    if (!canRetryWithoutAttempt) throw error;
     await postScore(service, columnUrl, message, false);
   }
 }

@@ -31,9 +31,10 @@ export async function enrollPerson(
     update: { courseId },
   });
   // The LMS only fills gaps: an instructor may have corrected the rest.
+  const takesEmail = !isRealEmail(seat.email) && person.email !== "";
   const details = {
     name: isRealName(seat.name, person) ? seat.name : person.name,
-    email: isRealEmail(seat.email) ? seat.email : person.email || seat.email,
+    email: takesEmail ? person.email : seat.email,
     studentNumber: seat.studentNumber || person.studentNumber,
   };
   return db.classMember.update({ where: { id: seat.id }, data: details });
@@ -59,11 +60,11 @@ async function seatFor(
       where: { id: known.id },
       data: { ltiUserId: null, ltiScores: "{}", enrollments: { deleteMany: {} } },
     });
-  const seat = await findUnmatched(db, classId, userId, [
-    userId && { userId },
-    email && { email, role },
-    studentNumber && { studentNumber, role },
-  ]);
+  const keys: Partial<Member>[] = [];
+  if (userId) keys.push({ userId });
+  if (email !== "") keys.push({ email, role });
+  if (studentNumber !== "") keys.push({ studentNumber, role });
+  const seat = await findUnmatched(db, classId, userId, keys);
   if (seat) return db.classMember.update({ where: { id: seat.id }, data: { ltiUserId } });
   return db.classMember.upsert({
     where,
@@ -72,6 +73,7 @@ async function seatFor(
   });
 }
 
+/** Whether the seat is free or this account's own. A person who has not launched can match any seat. */
 const isAvailable = (seat: Member, userId: string | undefined): boolean =>
   !userId || seat.userId === null || seat.userId === userId;
 
@@ -80,14 +82,12 @@ async function findUnmatched(
   db: Database,
   classId: string,
   userId: string | undefined,
-  keys: readonly (Partial<Member> | "" | false | undefined)[],
+  keys: readonly Partial<Member>[],
 ): Promise<Member | undefined> {
   for (const key of keys) {
-    const seat =
-      key &&
-      (await db.classMember.findFirst({
-        where: { classId, ltiUserId: null, removedAt: null, ...key },
-      }));
+    const seat = await db.classMember.findFirst({
+      where: { classId, ltiUserId: null, removedAt: null, ...key },
+    });
     if (seat && isAvailable(seat, userId)) return seat;
   }
   return undefined;
@@ -101,10 +101,11 @@ async function mergeWithRosterEntry(
   userId: string | undefined,
 ): Promise<Member> {
   if (known.role !== "student" || isRealEmail(known.email)) return known;
-  const entry = await findUnmatched(site.db, known.classId, known.userId ?? userId, [
-    email && { email, role: "student" },
-    !known.studentNumber && studentNumber && { studentNumber, role: "student" },
-  ]);
+  const keys: Partial<Member>[] = [];
+  if (email !== "") keys.push({ email, role: "student" });
+  const learnsStudentNumber = known.studentNumber === "" && studentNumber !== "";
+  if (learnsStudentNumber) keys.push({ studentNumber, role: "student" });
+  const entry = await findUnmatched(site.db, known.classId, known.userId ?? userId, keys);
   if (!entry) return known;
   const { classId } = known;
   const options = { classId, memberIds: [known.id], mergedInto: entry.id };

@@ -7,6 +7,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { createJsonReader } from "@/lib/db/json-column";
 import { type Database, isUniqueViolation } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
+import { minuteMs } from "../basics/time";
 import type { Launch } from "./claims";
 
 /** The steps of a launch or a registration. `browser` is the cookie of the browser that started it. */
@@ -21,8 +22,10 @@ interface Tickets {
 }
 
 /** Choosing a term's content and setting up an LMS take longer than a launch. */
-const lifetimeMs = (step: keyof Tickets): number =>
-  (step === "pick" || step === "register" ? 60 : 15) * 60_000;
+function lifetimeMs(step: keyof Tickets): number {
+  const takesLong = step === "pick" || step === "register";
+  return takesLong ? 60 * minuteMs : 15 * minuteMs;
+}
 
 export const randomSecret = () => randomBytes(32).toString("base64url");
 const idOf = (step: string, secret: string) =>
@@ -70,24 +73,29 @@ export async function redeemTicket<Step extends keyof Tickets>(
   return data;
 }
 
-const lockMs = 3 * 60_000;
+const lockMs = 3 * minuteMs;
 
 /** Runs `work` in one process at a time. The lock is a ticket with a fixed id, so it expires if its holder dies. */
 export async function withLock<T>(db: Database, name: string, work: () => Promise<T>): Promise<T> {
   const lock = { id: idOf("lock", name), data: randomSecret() };
+  await waitForLock(db, lock);
+  try {
+    return await work();
+  } finally {
+    await db.ltiTicket.deleteMany({ where: lock });
+  }
+}
+
+/** Creating the ticket takes the lock. That fails while another process holds it. */
+async function waitForLock(db: Database, lock: { id: string; data: string }): Promise<void> {
   for (;;) {
     try {
       await db.ltiTicket.create({ data: { ...lock, expiresAt: new Date(Date.now() + lockMs) } });
-      break;
+      return;
     } catch (error) {
       if (!isUniqueViolation(error)) throw error;
       await db.ltiTicket.deleteMany({ where: { id: lock.id, expiresAt: { lt: new Date() } } });
       await sleep(200);
     }
-  }
-  try {
-    return await work();
-  } finally {
-    await db.ltiTicket.deleteMany({ where: lock });
   }
 }

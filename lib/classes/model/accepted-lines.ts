@@ -26,18 +26,26 @@ interface DrawnMission {
 
 /** Kubernetes generates the suffixes of names from these characters. */
 const generatedSuffix = /(-[bcdfghjklmnpqrstvwxz2456789]{5,10})+(?![a-z0-9])/g;
+/** A table row of at least three columns that ends with an age, such as `5m12s`. */
 const trailingAge = /^(\S+ \S+ .*?)\b(\d+[ydhms])+$/;
+/** Only values that look like a name are replaced, because a number can be in a line by chance. */
+const resourceName = /^[a-z][a-z0-9-]{2,}$/;
 
 const normalizeSpaces = (line: string): string => line.trim().replace(/\s+/g, " ");
 
 /** Replaces the names that the student's seed picked, generated suffixes and a row's age. */
 function shapeOf(line: string, parameters: string): string {
-  const names = Object.entries(readParameters(parameters)).filter(([, value]) =>
-    /^[a-z][a-z0-9-]{2,}$/.test(String(value)),
-  );
+  const names = Object.entries(readParameters(parameters))
+    .map(([parameter, value]) => ({ parameter, name: String(value) }))
+    .filter(({ name }) => resourceName.test(name));
+  // Longer names go first, because `web` is also a part of `web-cache`.
+  names.sort((a, b) => b.name.length - a.name.length);
   let shape = normalizeSpaces(line);
-  for (const [name, value] of names.sort((a, b) => String(b[1]).length - String(a[1]).length))
-    shape = shape.replace(new RegExp(`(?<![\\w{])${String(value)}(?![\\w}])`, "g"), `{${name}}`);
+  for (const { parameter, name } of names) {
+    // A name matches only as a whole word, and not inside a placeholder from an earlier round.
+    const wholeName = new RegExp(`(?<![\\w{])${name}(?![\\w}])`, "g");
+    shape = shape.replace(wholeName, `{${parameter}}`);
+  }
   return shape.replace(generatedSuffix, "-*").replace(trailingAge, "$1*");
 }
 
@@ -46,9 +54,10 @@ export function findUnrecognizedLine(
   { source, parameters }: DrawnMission,
   diagnosis: MissionResult["diagnosis"],
 ): AcceptedLine | undefined {
-  if (diagnosis?.verdict !== "unsupported" || !diagnosis.cause || !diagnosis.line?.trim())
-    return undefined;
+  // This verdict means that the cause is right, but the mission's patterns do not match the line.
+  if (diagnosis?.verdict !== "unsupported") return undefined;
   const { cause, line } = diagnosis;
+  if (!cause || !line?.trim()) return undefined;
   return { mission: source, cause, line, shape: shapeOf(line, parameters) };
 }
 

@@ -114,6 +114,8 @@ export async function requireStudent(
   const student = await scope.db.classMember.findFirst({
     where: { ...which, classId: scope.classId, ...listedStudents },
   });
-  if (!student || (!isStaff(me) && me.id !== student.id)) throw new Problem("not-found");
+  if (!student) throw new Problem("not-found");
+  const mayLook = isStaff(me) || me.id === student.id;
+  if (!mayLook) throw new Problem("not-found");
   return { me, student };
 }

@@ -40,9 +40,9 @@ export const totalWeight = (weights: readonly number[]): number =>
 
 /** The categories that were chosen for single items, by item. A choice also applies to sections that get the item later. */
 export function chosenCategories(assignments: readonly Assignment[]): Map<string, string> {
-  return new Map(
-    assignments.flatMap(({ item, category }) => (category ? [[item, category] as const] : [])),
-  );
+  const chosen = new Map<string, string>();
+  for (const { item, category } of assignments) if (category) chosen.set(item, category);
+  return chosen;
 }
 
 export const readCategories = createJsonReader<Category[]>("Class.categories");
@@ -57,12 +57,10 @@ export function categoriesOf(
   const categoryOf = (assignment: Assignment) =>
     categories.find(({ name }) => name === chosen.get(assignment.item)) ??
     categories.find(({ kinds }) => kinds.includes(categoryKindOf(assignment)));
-  return categories.map((category) => ({
-    ...category,
-    assignmentIds: new Set(
-      assignments.filter((each) => categoryOf(each) === category).map(({ id }) => id),
-    ),
-  }));
+  return categories.map((category) => {
+    const own = assignments.filter((each) => categoryOf(each) === category);
+    return { ...category, assignmentIds: new Set(own.map(({ id }) => id)) };
+  });
 }
 
 /** The assignments whose points are missing from the weighted total. A class without categories has none. */

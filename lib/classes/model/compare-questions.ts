@@ -32,16 +32,21 @@ export function findKey(source: string, asked: Question, today: Generated): Solu
   return isSameQuestion ? matchOptions(asked, today) : undefined;
 }
 
+/** Translates today's solution to the ids of the asked options, by matching their texts. */
 function matchOptions(asked: Question, { question, solution }: Generated): Solution | undefined {
   const reasons: Record<string, QuestionText> = {};
   const key = splitOptions(solution.answer);
   const right: string[] = [];
   for (const { id, text } of asked.options) {
-    const today = question.options.find((each) => isSameText(each.text, text))?.id ?? "";
-    if (key.includes(today)) right.push(id);
-    if (solution.reasons[today]) reasons[id] = solution.reasons[today];
+    const today = question.options.find((each) => isSameText(each.text, text));
+    if (!today) continue;
+    if (key.includes(today.id)) right.push(id);
+    const reason = solution.reasons[today.id];
+    if (reason) reasons[id] = reason;
   }
-  const couldBeChosen = right.length === key.length && (asked.several || right.length === 1);
+  const hadAllRightOptions = right.length === key.length;
+  const allowedEnoughChoices = asked.several || right.length === 1;
+  const couldBeChosen = hadAllRightOptions && allowedEnoughChoices;
   return couldBeChosen ? { answer: joinOptions(right), reasons } : undefined;
 }
 
@@ -55,6 +60,15 @@ function listWording({ prompt, options, several }: Question, locale: Locale): un
   return [several, getDigest(prompt, locale), ...texts.sort()];
 }
 
+function hasSameWording(asked: Question, today: Question): boolean {
+  const isSameIn = (locale: Locale) =>
+    isDeepStrictEqual(listWording(asked, locale), listWording(today, locale));
+  // An untranslated question has one text for both languages. Translating it is no edit.
+  const wasUntranslated = asked.prompt.en === asked.prompt.zh;
+  return wasUntranslated ? locales.some(isSameIn) : locales.every(isSameIn);
+}
+
+/** How today's question differs from the one that was asked, or null if it does not. */
 export function findDifference(
   source: string,
   asked: Generated,
@@ -62,14 +76,11 @@ export function findDifference(
 ): Difference | null {
   const key = findKey(source, asked.question, today);
   const asksTheSame = isSameCase(asked.question, today.question);
-  if (key && key.answer !== asked.solution.answer) return asksTheSame ? "key" : "key-and-prompt";
+  const hasOtherKey = key !== undefined && key.answer !== asked.solution.answer;
+  if (hasOtherKey) return asksTheSame ? "key" : "key-and-prompt";
+  if (isFixedQuestion(source))
+    return hasSameWording(asked.question, today.question) ? null : "text";
   // A generator's texts vary anyway. It matters only if the student lacked today's right option.
-  if (!isFixedQuestion(source)) return asksTheSame && !key ? "text" : null;
-  const matches = locales.map((locale) =>
-    isDeepStrictEqual(listWording(asked.question, locale), listWording(today.question, locale)),
-  );
-  // An untranslated question has one text for both languages. Translating it is no edit.
-  const { en, zh } = asked.question.prompt;
-  const isSame = en === zh ? matches.includes(true) : !matches.includes(false);
-  return isSame ? null : "text";
+  const lackedRightOption = asksTheSame && key === undefined;
+  return lackedRightOption ? "text" : null;
 }

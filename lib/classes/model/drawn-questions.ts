@@ -91,5 +91,6 @@ export function findShownSolution(
   // The key of a reworded prompt may not answer the one that the student read.
   if (!today || !isSameCase(question, today.question)) return undefined;
   const published = findKey(source, question, today);
-  return published?.answer === solution.answer ? undefined : published;
+  const isStillDrawnKey = published?.answer === solution.answer;
+  return isStillDrawnKey ? undefined : published;
 }

@@ -61,17 +61,24 @@ export function clockOf(
   extension: Time | undefined,
   sitting?: SittingTimes,
 ): ExamClock {
-  const extraMs = Math.max(0, Number(extension ?? 0) - Number(terms.dueAt));
+  const extraMs = extension ? Math.max(0, Number(extension) - Number(terms.dueAt)) : 0;
   const limitMs = Number(terms.timeLimit) * minuteMs;
   const opensAt = Number(sitting?.opensAt ?? terms.opensAt);
   const closing = Number(sitting?.closesAt ?? terms.dueAt);
   const startedAt = sitting?.startedAt?.getTime();
   const { movesWithOpening } = terms;
+
+  // Until the student starts, the time limit does not run, and only the closing ends their time.
+  let runsFrom = startedAt ?? Infinity;
   // If the exam was moved to a later time after the student started, their clock may restart then.
-  const runsFrom = Math.max(startedAt ?? Infinity, movesWithOpening ? opensAt : 0);
+  if (movesWithOpening) runsFrom = Math.max(runsFrom, opensAt);
   const timeUpAt = Math.min(runsFrom + limitMs, closing) + extraMs;
+
   // Time that is added after the student has seen the solutions must not reopen their sitting.
-  const stoppedAt = (sitting?.handedInAt ?? sitting?.reviewedAt)?.getTime() ?? Infinity;
+  const stop = sitting?.handedInAt ?? sitting?.reviewedAt;
+  const stoppedAt = stop?.getTime() ?? Infinity;
+  // With this due date, `isPastDue` is true from the millisecond after the stop.
+  const dueAtStop = stoppedAt + 1 - dueMinuteMs;
   return {
     opensAt,
     closesAt: closing + extraMs,
@@ -80,7 +87,7 @@ export function clockOf(
     hasOwnClock: closing > opensAt + limitMs,
     movesWithOpening,
     endsAt: startedAt === undefined ? undefined : Math.min(timeUpAt, stoppedAt),
-    dueAt: Math.min(timeUpAt, stoppedAt + 1 - dueMinuteMs),
+    dueAt: Math.min(timeUpAt, dueAtStop),
   };
 }
 
@@ -104,9 +111,14 @@ export function clockOfSitting({ assignment, ...sitting }: SittingRow): ExamCloc
 
 export function phaseOf(clock: ExamClock, now: number): SittingPhase {
   const { opensAt, closesAt, endsAt, movesWithOpening } = clock;
-  if (now < opensAt && (endsAt === undefined || movesWithOpening)) return "waiting";
-  if (endsAt !== undefined) return now < endsAt ? "running" : "ended";
-  return now < closesAt ? "ready" : "missed";
+  const hasStarted = endsAt !== undefined;
+  if (!hasStarted) {
+    if (now < opensAt) return "waiting";
+    return now < closesAt ? "ready" : "missed";
+  }
+  // The exam was moved to a later time after the student had started.
+  if (movesWithOpening && now < opensAt) return "waiting";
+  return now < endsAt ? "running" : "ended";
 }
 
 interface SittingRoles<Sitting> {
@@ -131,12 +143,14 @@ export function classifySittings<Sitting extends SittingTimes & { hidesEarlierSc
   const isOver = (each: Sitting) => isPastDue(now, clockOf(terms, extension, each).dueAt);
   const started = sittings.findLast(({ startedAt }) => startedAt !== null);
   const planned = sittings.findLast((each) => each.startedAt === null && !isOver(each));
+  if (planned === undefined) return { planned, counted: started, current: started };
+  if (started === undefined) return { planned, counted: planned, current: planned };
+
   // A make-up that was scheduled before release 1.1 hides the earlier score even before it starts.
-  const counted = planned?.hidesEarlierScore ? planned : (started ?? planned);
-  if (planned === undefined) return { planned, counted, current: started };
-  const isRunning = started !== undefined && !isOver(started);
+  const counted = planned.hidesEarlierScore ? planned : started;
   const isMakeUpOpen = now >= Number(planned.opensAt);
-  return { planned, counted, current: isRunning && !isMakeUpOpen ? started : planned };
+  const current = isMakeUpOpen || isOver(started) ? planned : started;
+  return { planned, counted, current };
 }
 
 /** The regular sitting is round 0. */

@@ -72,6 +72,7 @@ type TaskRow = Pick<Task, "id" | "points" | "isDropped"> &
 function parseTasks(rows: readonly TaskRow[]): Task[] {
   let pool: string[] = [];
   return rows.map(({ id, kind, points, isDropped, ...row }) => {
+    // A task that repeats the pool of the previous one stores null.
     pool = readPool(row.pool) ?? pool;
     const repairs = parseRepairs(row.corrections);
     return { id, kind: kind as TaskKind, points, pool, isDropped, repairs };
@@ -116,7 +117,8 @@ export const findTasksWith = (tasks: readonly Task[], kind: TaskKind, source: st
 
 /** The key that an instructor has ticked for a question. All tasks with that question have it. */
 export function findTickedKey(tasks: readonly Task[], source: string): TickedKey | undefined {
-  return tasks.find(({ repairs }) => repairs.has(source))?.repairs.get(source)?.tickedKey;
+  const repaired = tasks.find(({ repairs }) => repairs.has(source));
+  return repaired?.repairs.get(source)?.tickedKey;
 }
 
 /** The catalog's items for all missions that these tasks may draw. */

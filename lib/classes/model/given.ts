@@ -45,7 +45,8 @@ export const givenOf = ({
 /** The snapshot for an assignment from before release 1.1. No stage had been split at that time. */
 export function givenBeforeUpgrade(item: Parameters<typeof givenOf>[0], upgradedAt: number): Given {
   const { title, stages, splitStages = [], files } = givenOf(item);
-  const unsplit = stages.filter((stage) => splitStages.every(({ id }) => id !== stage));
+  const splitIds = splitStages.map(({ id }) => id);
+  const unsplit = stages.filter((stage) => !splitIds.includes(stage));
   return { title, stages: unsplit, files, upgradedAt };
 }
 
@@ -55,7 +56,8 @@ export function coversStage(
   stage: string,
   { splitStages }: Pick<Given, "splitStages">,
 ): boolean {
-  return includesStage(ids, splitStages?.find(({ id }) => id === stage) ?? { id: stage });
+  const splitStage = splitStages?.find(({ id }) => id === stage);
+  return includesStage(ids, splitStage ?? { id: stage });
 }
 
 /** Identifies the stages and files of a lab, in any order. */

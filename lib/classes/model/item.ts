@@ -57,7 +57,8 @@ export function parseItem(item: string): Target {
     case "manual":
       return { kind: "manual" };
     default:
-      return { kind: "lab", lab: id, ...(stage !== "" && { selectedStages: stage.split(",") }) };
+      if (stage === "") return { kind: "lab", lab: id };
+      return { kind: "lab", lab: id, selectedStages: stage.split(",") };
   }
 }
 

@@ -15,7 +15,9 @@ export function mayReplace(
   column: Assignment,
   entry: { readonly marks: string | null } | undefined,
 ): boolean {
-  return mayMark(me, column) && (roleIn(me) === "instructor" || entry?.marks !== null);
+  if (!mayMark(me, column)) return false;
+  const isOverrideOrExcuse = entry !== undefined && entry.marks === null;
+  return !isOverrideOrExcuse || roleIn(me) === "instructor";
 }
 
 /** An instructor may undo any change of a grade, and an assistant only the scores that they entered. */

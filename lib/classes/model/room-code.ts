@@ -17,7 +17,8 @@ export function roomCodeOf(
   room: string,
 ): string | undefined {
   if (roomSecret === null) return undefined;
-  return codeFrom(createHmac("sha256", roomSecret).update(room).digest().subarray(0, codeLength));
+  const digest = createHmac("sha256", roomSecret).update(room).digest();
+  return codeFrom(digest.subarray(0, codeLength));
 }
 
 /** Throws `room-code-wrong`, or `too-many-requests` even for the right code once the tries are used up. */

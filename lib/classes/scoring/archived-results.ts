@@ -8,10 +8,10 @@ import { seal } from "./seal";
 
 /** Stores the results of the classes that an earlier release archived. */
 export async function storeEarlierArchives(site: ClassSite): Promise<void> {
+  // This filter matches a class that has students, and no stored results for any member.
   const members = { some: listedStudents, every: { archivedResults: null } };
-  for (const classRow of await site.db.class.findMany({
-    where: { archivedAt: { not: null }, members },
-  })) {
+  const classes = await site.db.class.findMany({ where: { archivedAt: { not: null }, members } });
+  for (const classRow of classes) {
     // Those releases gave the same result to work that the course no longer has.
     const assignments = (await loadAssignments(site, classRow.id)).map((each) => ({
       ...each,
@@ -22,8 +22,8 @@ export async function storeEarlierArchives(site: ClassSite): Promise<void> {
       const where = { id: classRow.id, archivedAt: classRow.archivedAt };
       // This locks the class, which another process may be storing or restoring.
       await tx.class.updateMany({ where, data: where });
-      if (await tx.class.count({ where: { ...where, members } }))
-        await storeResults(tx, site.gradeKey, book);
+      const stillLacksResults = (await tx.class.count({ where: { ...where, members } })) > 0;
+      if (stillLacksResults) await storeResults(tx, site.gradeKey, book);
     });
   }
 }

@@ -20,17 +20,18 @@ function singleMissionResult(
 ): Result {
   const deadline = { dueAt, acceptedUntil: sitting?.acceptedUntil ?? null };
   // Late work that an instructor has accepted counts as if it had arrived at the due time.
-  const accepted = runs.map((run) =>
-    isPastDue(run.receivedAt, dueAt) && isInTime(run.receivedAt, deadline)
-      ? { ...run, receivedAt: dueAt }
-      : run,
-  );
+  const countedRuns = runs.map((run) => {
+    const isAcceptedLate = isPastDue(run.receivedAt, dueAt) && isInTime(run.receivedAt, deadline);
+    return isAcceptedLate ? { ...run, receivedAt: dueAt } : run;
+  });
   const terms = { ...assignment, dueAt };
   const [task] = tasks;
   const isDecidedByStaff = task?.isSet === true || task?.correction !== undefined;
+  // A score or a repair that the staff gave the task acts as an override, unless there is one already.
+  const decidedScore = isDecidedByStaff ? scoreOfTasks(tasks) : undefined;
   const work = {
-    ...missionWork(accepted, { dueAt, isExam: true }, classClock.now),
-    adjustment: adjustment ?? (isDecidedByStaff ? scoreOfTasks(tasks) : undefined),
+    ...missionWork(countedRuns, { dueAt, isExam: true }, classClock.now),
+    adjustment: adjustment ?? decidedScore,
     openedReferenceAt,
   };
   return resultOf(terms, work, classClock);
@@ -52,13 +53,12 @@ export function examResult(
   const computeResult = resultsByKind[assignment.kind];
   const result = computeResult(assignment, work, circumstances, classClock);
   const { opensAt, closesAt } = (makeUp ?? work).clock;
-  return {
-    ...result,
-    dueAt: closesAt,
-    extended: closesAt !== assignment.dueAt,
-    ...(makeUp && { makeUpOpensAt: opensAt }),
-    ...(makeUp?.startedAt === null && { settled: circumstances.adjustment !== undefined }),
-  };
+  const dated = { ...result, dueAt: closesAt, extended: closesAt !== assignment.dueAt };
+  if (!makeUp) return dated;
+  const withMakeUp = { ...dated, makeUpOpensAt: opensAt };
+  if (makeUp.startedAt !== null) return withMakeUp;
+  // The student still has the make-up to do, unless an instructor has decided the score.
+  return { ...withMakeUp, settled: circumstances.adjustment !== undefined };
 }
 
 /** Students see this result too, so it has no score until the exam has closed for their section and for them. */
@@ -73,26 +73,24 @@ function resultOfTasks(
   if (clock.endsAt === undefined) return unstarted;
 
   const hasEnded = phaseOf(clock, now) === "ended";
-  const isFinal = isPastDue(now, clock.closesAt) && isPastDue(now, assignment.dueAt);
-  const waitsFor = holds.find((each) =>
-    tasks.some((task) => !task.isDropped && task.state === each),
-  );
-  const earned = isFinal && waitsFor !== "verifying" ? scoreOfTasks(tasks) : 0;
+  const hasClosed = isPastDue(now, clock.closesAt) && isPastDue(now, assignment.dueAt);
+  const countedTasks = tasks.filter(({ isDropped }) => !isDropped);
+  const hold = holds.find((each) => countedTasks.some(({ state }) => state === each));
+  const showsScore = hasClosed && hold !== "verifying";
+  const earned = showsScore ? scoreOfTasks(tasks) : 0;
+  const progress = hasEnded ? "done" : "started";
   const started: Result = {
     ...unstarted,
-    status: adjustment === "excused" ? "excused" : hasEnded ? "done" : "started",
+    status: adjustment === "excused" ? "excused" : progress,
     earned,
     attempts: 1,
     settled: hasEnded || unstarted.settled,
     doneAt: hasEnded ? clock.endsAt : undefined,
   };
   if (adjustment !== undefined) return started;
-  if (isFinal && !waitsFor) return { ...started, basis: "work", counts: true, score: earned };
   const pending: Result = { ...started, basis: "pending", counts: false, score: earned };
-  if (!isFinal) return pending;
-  return {
-    ...pending,
-    hold: waitsFor,
-    status: waitsFor === "verifying" ? "started" : "review",
-  };
+  if (!hasClosed) return pending;
+  if (hold === "verifying") return { ...pending, hold, status: "started" };
+  if (hold !== undefined) return { ...pending, hold, status: "review" };
+  return { ...started, basis: "work", counts: true, score: earned };
 }

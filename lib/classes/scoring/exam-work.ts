@@ -106,10 +106,8 @@ export async function loadExamWork(
     );
     const clock = clockOf(terms, extension, sitting);
     const latest = planned ?? sitting;
-    const makeUp =
-      latest && isMakeUp(latest)
-        ? { ...latest, clock: clockOf(terms, extension, latest) }
-        : undefined;
+    const hasMakeUp = latest !== undefined && isMakeUp(latest);
+    const makeUp = hasMakeUp ? { ...latest, clock: clockOf(terms, extension, latest) } : undefined;
     const base = { clock, sitting, makeUp };
     if (!exam || !sitting?.startedAt) return { ...base, tasks: [], runs: [], unrecognized: [] };
     const draws = drawsOf.get(sitting.id) ?? [];
@@ -117,6 +115,13 @@ export async function loadExamWork(
     const deadline = { dueAt: clock.dueAt, acceptedUntil: sitting.acceptedUntil };
     return { ...base, ...judgeSitting(exam, draws, ownRuns, deadline, now) };
   };
+}
+
+/** A run's result by this exam's rules. In an exam of tasks, it has none until it is replayed. */
+function resultInExam(exam: Exam, run: Run, draw: ScoredDraw): MissionResult | undefined {
+  if (exam.kind === "mission-exam") return allOrNothing(run);
+  if (!run.result) return undefined;
+  return withAcceptedLines(run.result, draw, exam.acceptedLines);
 }
 
 /** @param allRuns the student's runs in this exam, of any sitting */
@@ -130,10 +135,9 @@ function judgeSitting(
   const isSingleMission = exam.kind === "mission-exam";
   const judged = allRuns.flatMap((original) => {
     const draw = draws.find(({ id }) => id === original.drawId);
+    // A run without one of these draws belongs to another sitting.
     if (!draw) return [];
-    const result = isSingleMission
-      ? allOrNothing(original)
-      : original.result && withAcceptedLines(original.result, draw, exam.acceptedLines);
+    const result = resultInExam(exam, original, draw);
     return { draw, original, run: { ...original, result } };
   });
   const runs = judged.map(({ run }) => run);
@@ -141,10 +145,13 @@ function judgeSitting(
   const tasks = computeTaskResults(exam.tasks, draws, runs, { ...deadline, holdsAllLateWork }, now);
 
   // Of each task's diagnoses, only the one that counts is worth a review.
-  const counted = tasks.flatMap((task) => (task.isDropped ? [] : task.missionScore?.diagnosis));
+  const countedTasks = tasks.filter(({ isDropped }) => !isDropped);
+  const countedDiagnoses = countedTasks.map(({ missionScore }) => missionScore?.diagnosis);
   const unrecognized = judged.flatMap(({ draw, original, run }) => {
+    // The line comes from the original result, so that it stays listed after it has been accepted.
     const line = findUnrecognizedLine(draw, original.result?.diagnosis);
-    if (!line || !counted.includes(run.result?.diagnosis)) return [];
+    const isCounted = countedDiagnoses.includes(run.result?.diagnosis);
+    if (!line || !isCounted) return [];
     return { ...line, runId: run.id, isBeforeFix: original.result?.diagnosis?.isBeforeFix };
   });
   return { tasks, runs, unrecognized };

@@ -43,7 +43,9 @@ export function needsFinalReplay(
   { dueAt, isExam }: Deadline,
   now: number,
 ): boolean {
-  return isPastDue(now, dueAt) && (isExam || !isPastDue(receivedAt, dueAt));
+  if (!isPastDue(now, dueAt)) return false;
+  const wasInTime = !isPastDue(receivedAt, dueAt);
+  return isExam || wasInTime;
 }
 
 /** The browser completed the run within the stated limits, so the server should have been able to. */
@@ -52,12 +54,29 @@ const ranOutOfResources = ({ blocker, symptoms = {} }: Attempt): boolean =>
     (code) => blocker === `stop:${code}` || Object.values(symptoms).includes(code),
   );
 
+interface Submission {
+  readonly id: string;
+  readonly userId: string;
+  readonly status: string;
+}
+
+/** The outcome of one replay of a run. */
+type Replay = Pick<Run, "state" | "result">;
+
 /** @param attempt the submission's entry in the transcript, which has only verdicts that the server signed */
-function stateOf(submission: { status: string } | null, attempt: Attempt | undefined): RunState {
-  if (!submission) return "unfinished";
+function stateOf(submission: Submission, attempt: Attempt | undefined): RunState {
   if (!attempt) return submission.status === "done" ? "unverified" : "verifying";
   if (attempt.passed) return "passed";
   return ranOutOfResources(attempt) ? "unverified" : "failed";
+}
+
+/** A run can have two replays: the one that the browser asked for, and the server's final one. */
+function chooseReplay(reported: Replay | undefined, final: Replay | undefined): Replay {
+  if (final?.state === "passed") return final;
+  if (reported) return reported;
+  if (!final) return { state: "unfinished", result: undefined };
+  // A final replay that fails only shows that the student did not finish.
+  return final.state === "failed" ? { ...final, state: "unfinished" } : final;
 }
 
 /**
@@ -79,26 +98,22 @@ export async function loadRuns(
     },
     orderBy: [{ receivedAt: "asc" }, { id: "asc" }],
   });
-  const userIds = new Set(
-    rows.flatMap((row) => (row.submission ?? row.finalReplay?.submission)?.userId ?? []),
-  );
+  const submissions = rows.flatMap((row) => row.submission ?? row.finalReplay?.submission ?? []);
+  const userIds = new Set(submissions.map(({ userId }) => userId));
   const transcripts = await readTranscripts(site, [...userIds], "attempts");
-  type Submission = (typeof rows)[number]["submission"];
-  const isDisregarded = (submission: Submission) =>
-    site.disregardedGrades?.has(submission?.id ?? "");
-  const attemptOf = (submission: Submission = null) =>
-    isDisregarded(submission)
-      ? undefined
-      : transcripts.get(submission?.userId ?? "")?.find(({ id }) => id === submission?.id);
-  const getState = (submission: Submission = null): RunState =>
-    isDisregarded(submission) ? "verifying" : stateOf(submission, attemptOf(submission));
+
+  function readReplay(submission: Submission | null | undefined): Replay | undefined {
+    if (!submission) return undefined;
+    if (site.disregardedGrades?.has(submission.id))
+      return { state: "verifying", result: undefined };
+    const attempt = transcripts.get(submission.userId)?.find(({ id }) => id === submission.id);
+    return { state: stateOf(submission, attempt), result: attempt?.missionResult };
+  }
+
   const runs = rows.map(({ id, key, draw, submission, ...row }): Run => {
-    // A run can have two replays: the one that the browser asked for, and the server's final one.
-    const finalSubmission = row.finalReplay?.submission;
-    const finalState = getState(finalSubmission);
-    const usesReported = submission !== null && finalState !== "passed";
-    // A final replay that fails only shows that the student did not finish.
-    const unreportedState = finalState === "failed" ? "unfinished" : finalState;
+    const reported = readReplay(submission);
+    const final = readReplay(row.finalReplay?.submission);
+    const { state, result } = chooseReplay(reported, final);
     return {
       id,
       key,
@@ -107,8 +122,8 @@ export async function loadRuns(
       startedAt: row.createdAt.getTime(),
       playedAt: row.playedAt.getTime(),
       receivedAt: row.receivedAt.getTime(),
-      state: usesReported ? getState(submission) : unreportedState,
-      result: attemptOf(usesReported ? submission : finalSubmission)?.missionResult,
+      state,
+      result,
       isOpenEnded: !submission && !row.finalReplay,
     };
   });
@@ -126,19 +141,33 @@ export function missionWork(
   now: number,
 ): Pick<Work, "lab" | "undecided"> {
   const latest = runs.at(-1);
-  const [undecided] = runs.flatMap(({ state, receivedAt, isOpenEnded }) => {
-    const hold = isOpenEnded && needsFinalReplay(receivedAt, deadline, now) ? "verifying" : state;
-    return hold === "verifying" || hold === "unverified" ? { hold, at: receivedAt } : [];
-  });
+  if (!latest) return { undecided: undefined, lab: undefined };
+  const passed = runs.filter(({ state }) => state === "passed");
   return {
-    undecided,
-    lab: latest && {
+    undecided: findFirstUndecided(runs, deadline, now),
+    lab: {
       attempts: runs.length,
       latest: latest.id,
       lastAt: latest.receivedAt,
-      milestones: runs
-        .filter(({ state }) => state === "passed")
-        .map(({ id, receivedAt }) => ({ id, at: receivedAt, stages: [], passed: true })),
+      milestones: passed.map(({ id, receivedAt }) => ({
+        id,
+        at: receivedAt,
+        stages: [],
+        passed: true,
+      })),
     },
   };
+}
+
+/** The first run that still waits for a replay, or that the site failed to replay. */
+function findFirstUndecided(
+  runs: readonly Run[],
+  deadline: Deadline,
+  now: number,
+): Work["undecided"] {
+  for (const { state, receivedAt: at, isOpenEnded } of runs) {
+    if (isOpenEnded && needsFinalReplay(at, deadline, now)) return { hold: "verifying", at };
+    if (state === "verifying" || state === "unverified") return { hold: state, at };
+  }
+  return undefined;
 }

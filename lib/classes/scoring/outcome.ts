@@ -1,5 +1,6 @@
 /** Reduces a grader's report to the facts that scores and the staff's pages need. */
 import { createHash } from "node:crypto";
+import { group } from "d3-array";
 import { thrownWithoutCauses } from "@/lib/contract/causes";
 import { messageWithoutPlaces } from "@/lib/contract/missing-await";
 import { isMissionLab } from "@/lib/contract/mission";
@@ -36,15 +37,16 @@ export function outcomeOf(report: Report): AttemptOutcome {
   const { stop } = report;
   // If a run was caught tampering, the results that it reported before cannot be trusted either.
   const tests = stop?.code === "tampered" ? [] : report.tests;
-  const groups = [...new Set(tests.map((test) => test.group))];
-  const testsOf = (group: string) => tests.filter((test) => test.group === group);
-  const passing = groups.filter((group) =>
-    testsOf(group).every((test) => test.status === "passed"),
-  );
+  const testsByStage = [...group(tests, (test) => test.group)];
+  const passing = testsByStage
+    .filter(([, ofStage]) => ofStage.every((test) => test.status === "passed"))
+    .map(([stage]) => stage);
   const stages = keepWholePasses(report.splitStages ?? [], passing);
   const stagesWithoutParts = passing.filter((stage) => !stages.includes(stage));
   const score = scoreOf(report);
-  const missionResult = isMissionLab(report.lab) && missionResultOf({ ...report, tests });
+  const missionResult = isMissionLab(report.lab)
+    ? missionResultOf({ ...report, tests })
+    : undefined;
   const outcome = {
     version: report.labVersion,
     passed: report.verdict === "passed",
@@ -57,19 +59,25 @@ export function outcomeOf(report: Report): AttemptOutcome {
   };
   if (outcome.passed) return outcome;
   // Hidden tests run last, but belong to their stage.
-  const failed = groups
-    .flatMap(testsOf)
-    .filter((test) => test.status === "failed" || test.id === stop?.test);
+  const inStageOrder = testsByStage.flatMap(([, ofStage]) => ofStage);
+  return { ...outcome, ...describeFailure(report, inStageOrder) };
+}
+
+/** Finds the first failure among these tests, and the symptoms in its stage. */
+function describeFailure(
+  report: Report,
+  tests: Report["tests"],
+): Pick<AttemptOutcome, "blocker" | "symptoms"> {
+  const { stop } = report;
+  // The test during which the run was stopped counts as failed.
+  const failed = tests.filter((test) => test.status === "failed" || test.id === stop?.test);
   const [first] = failed;
   if (!first || stop?.code === "compile-error")
-    return { ...outcome, blocker: `stop:${stop?.code ?? "load-error"}` };
-  const all = symptomsOf(report);
+    return { blocker: `stop:${stop?.code ?? "load-error"}` };
+  const allSymptoms = symptomsOf(report);
   const inStage = failed.filter((test) => test.group === first.group);
-  return {
-    ...outcome,
-    blocker: first.id,
-    symptoms: Object.fromEntries(inStage.map(({ id }) => [id, all[id] ?? ""])),
-  };
+  const symptoms = Object.fromEntries(inStage.map(({ id }) => [id, allSymptoms[id] ?? ""]));
+  return { blocker: first.id, symptoms };
 }
 
 /** A digest of each failure. It leaves out line numbers and stack frames, which differ between two programs with the same bug. */

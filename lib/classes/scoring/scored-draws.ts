@@ -27,10 +27,14 @@ function readKey({ solution, correctedSolution }: DrawRow): Draw["key"] {
   if (solution === null) return undefined;
   // A solution that was cut short needs a new end to be JSON again.
   const start = leadingAnswer.exec(solution)?.[0];
-  return readSolution(start === undefined ? solution : `${start},"reasons":{}}`);
+  if (start === undefined) return readSolution(solution);
+  return readSolution(`${start},"reasons":{}}`);
 }
 
-/** PostgreSQL's JSON operators are no help here: they reject a text that contains `\u0000`. */
+/**
+ * A score needs only a solution's answer, so the query cuts off the long explanations that follow it.
+ * PostgreSQL's JSON operators are no help here: they reject a text that contains `\u0000`.
+ */
 function selectDraws(db: Queryable, sittingIds: string[]): Promise<DrawRow[]> {
   const placeholders = sittingIds.map((_, index) => `$${index + 1}`).join(", ");
   const statement = `

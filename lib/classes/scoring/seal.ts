@@ -24,6 +24,9 @@ const columns = {
   archived: "ArchivedResults.results",
 };
 
+/** The length of a SHA-256 digest in hexadecimal. */
+const signatureLength = 64;
+
 const sign = (key: string, owner: string, part: string, format: number, json: string): string =>
   createHmac("sha256", key)
     .update(`reconcile-transcript-${format} ${owner} ${part} `)
@@ -49,7 +52,7 @@ export function unseal<Part extends keyof Sealed>(
   sealed = "",
   format: number = formats[part],
 ): Sealed[Part] | undefined {
-  const json = sealed.slice(64);
+  const json = sealed.slice(signatureLength);
   if (!sealed.startsWith(sign(key, owner, part, format, json))) return undefined;
   const read = createJsonReader<Sealed[Part]>(columns[part]);
   return read(json);

@@ -27,19 +27,25 @@ export const formatScore = ({ score, maximum }: Result): string => `${score}/${m
  */
 function needsConfirmation(before: Result, after: Result | undefined): boolean {
   const isEntered = before.basis === "override" || before.status === "marked";
-  if (!before.counts || (before.score === 0 && !isEntered)) return false;
+  if (!before.counts) return false;
+  const hasNothingToLose = before.score === 0 && !isEntered;
+  if (hasNothingToLose) return false;
   // More time for overdue work is meant to reopen it.
   if (!after?.counts) return before.basis !== "overdue";
   if (after.maximum === 0) return before.maximum > 0;
   const gain = after.score / after.maximum - before.score / before.maximum;
   // Scores are rounded to hundredths of a point.
   const rounding = 0.005 / after.maximum + 0.005 / before.maximum;
-  return (isEntered ? Math.abs(gain) : -gain) > rounding;
+  if (isEntered) return Math.abs(gain) > rounding;
+  const loss = -gain;
+  return loss > rounding;
 }
 
 /** Any difference, including a gain, and partial credit that does not count yet. */
-const differs = (before: Result, after: Result | undefined): boolean =>
-  before.score !== after?.score || before.counts !== after.counts;
+function differs(before: Result, after: Result | undefined): boolean {
+  if (after === undefined) return true;
+  return before.score !== after.score || before.counts !== after.counts;
+}
 
 /** Throws a problem that lists these changes, if there are any. */
 export function refuseChanges(

@@ -52,8 +52,8 @@ export async function loadClassRecords(
   students: readonly Member[],
 ): Promise<ClassRecords> {
   const classId = subject.class.id;
-  const only = students.length === 1 ? students[0] : undefined;
-  const where = only ? { memberId: only.id } : { assignment: { classId } };
+  const onlyStudent = students.length === 1 ? students[0] : undefined;
+  const where = onlyStudent ? { memberId: onlyStudent.id } : { assignment: { classId } };
   const [extensions, adjustments] = await Promise.all([
     site.db.extension.findMany({ where }),
     site.db.adjustment.findMany({
@@ -65,8 +65,9 @@ export async function loadClassRecords(
   const hasDueWork = subject.assignments.some(({ dueAt }) => isPastDue(subject.now, dueAt));
   return {
     extensions: indexByCell(extensions, ({ dueAt }) => dueAt.getTime()),
+    // The adjustments are sorted newest first, so each cell gets its latest.
     adjustments: indexByCell(adjustments, (entry) => entry),
-    undecided: hasDueWork ? await loadUndecided(site, classId, only) : new Map(),
+    undecided: hasDueWork ? await loadUndecided(site, classId, onlyStudent) : new Map(),
   };
 }
 
@@ -93,12 +94,13 @@ export async function loadStudentWork(
 ): Promise<StudentWork[]> {
   const { db } = site;
   const userId = { in: userIdsOf(students) };
-  const lesson = { in: assignments.flatMap((each) => (each.kind === "lesson" ? each.lesson : [])) };
+  const lessonIds = assignments.flatMap((each) => (each.kind === "lesson" ? each.lesson : []));
+  const lesson = { in: lessonIds };
   const updatedAt = classRow.archivedAt ? { lte: classRow.archivedAt } : undefined;
   const hasRuns = assignments.some((each) => isExam(each) || isMission(each));
   const [summaries, lessons, drafts, views, runs, archived] = await Promise.all([
     loadSummaries(site, classRow, students),
-    lesson.in.length > 0 ? db.lessonProgress.findMany({ where: { userId, lesson } }) : [],
+    lessonIds.length > 0 ? db.lessonProgress.findMany({ where: { userId, lesson } }) : [],
     db.draft.groupBy({ by: ["userId"], where: { userId, updatedAt }, _max: { updatedAt: true } }),
     db.referenceView.findMany({ where: { userId } }),
     hasRuns ? loadRuns(site, students) : undefined,
@@ -119,6 +121,7 @@ export async function loadStudentWork(
   const draftsByUser = index(drafts, (draft) => draft.userId);
 
   return students.map((student): StudentWork => {
+    // A roster entry that nobody has claimed has no account, so the lookups by user find nothing.
     const user = student.userId ?? "";
     const until = visibleUntil(classRow, student);
     const ifVisible = (at: Date | null | undefined) =>

@@ -60,10 +60,12 @@ export function attemptsIn(
   disregarded?: ReadonlySet<string>,
 ): Attempt[] {
   const counted = attempts.flatMap(({ regradedIn = {}, ...attempt }) => {
-    const classIds = disregarded?.has(attempt.id) ? [everyClass] : [classId, everyClass];
+    const isDisregarded = disregarded?.has(attempt.id) === true;
+    const classIds = isDisregarded ? [everyClass] : [classId, everyClass];
     // A re-grade counts from the time at which the student first submitted that code.
     const originalTimes = classIds.flatMap((id) => regradedIn[id] ?? []);
-    if (attempt.regraded && originalTimes.length === 0) return [];
+    const isOtherClassRegrade = attempt.regraded && originalTimes.length === 0;
+    if (isOtherClassRegrade) return [];
     return { ...attempt, at: Math.min(attempt.at, ...originalTimes) };
   });
   return counted.sort((a, b) => a.at - b.at);

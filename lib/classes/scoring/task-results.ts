@@ -41,8 +41,23 @@ type Earned = Pick<
   "state" | "share" | "shareWithLateWork" | "runId" | "answer" | "lateAnswer" | "missionScore"
 >;
 
-export const isInTime = (receivedAt: number, { dueAt, acceptedUntil }: Deadline): boolean =>
-  !isPastDue(receivedAt, dueAt) || receivedAt <= Number(acceptedUntil ?? 0);
+/** Whether work arrived by the due time, or is late work that an instructor has accepted. */
+export function isInTime(receivedAt: number, { dueAt, acceptedUntil }: Deadline): boolean {
+  if (!isPastDue(receivedAt, dueAt)) return true;
+  return acceptedUntil !== null && receivedAt <= acceptedUntil.getTime();
+}
+
+/** The work that arrived after the deadline, and that no instructor has accepted. */
+interface LateWork {
+  readonly exists: boolean;
+  readonly wouldRaiseScore: boolean;
+}
+
+/** Whether the score has to wait for an instructor's decision. The task's state is then `offline`. */
+function needsReview(lateWork: LateWork, { holdsAllLateWork }: LateRule): boolean {
+  if (holdsAllLateWork) return lateWork.exists;
+  return lateWork.wouldRaiseScore;
+}
 
 /** A question with several right options needs exactly those, unless it allows only one choice. */
 function isRight(answer: string | null, key: Draw["key"]): boolean {
@@ -51,44 +66,71 @@ function isRight(answer: string | null, key: Draw["key"]): boolean {
 }
 
 function scoreQuestion(draw: Draw, deadline: LateRule): Earned {
-  const latest = draw.lateAnswer ?? draw.answer;
-  const answer = draw.lateAt && isInTime(draw.lateAt.getTime(), deadline) ? latest : draw.answer;
+  const latestAnswer = draw.lateAnswer ?? draw.answer;
+  const countsLateAnswer = draw.lateAt !== null && isInTime(draw.lateAt.getTime(), deadline);
+  const answer = countsLateAnswer ? latestAnswer : draw.answer;
+  const share = isRight(answer, draw.key) ? 1 : 0;
+  const shareWithLateWork = isRight(latestAnswer, draw.key) ? 1 : 0;
+  const isAnswered = answer !== null && answer !== "";
   const earned: Earned = {
-    share: Number(isRight(answer, draw.key)),
-    shareWithLateWork: Number(isRight(latest, draw.key)),
+    share,
+    shareWithLateWork,
     answer: answer ?? undefined,
-    state: answer ? "graded" : "unanswered",
+    state: isAnswered ? "graded" : "unanswered",
   };
-  if (deadline.holdsAllLateWork ? latest !== answer : earned.shareWithLateWork > earned.share)
-    return { ...earned, state: "offline", lateAnswer: latest ?? undefined };
-  return earned;
+  const lateWork = { exists: latestAnswer !== answer, wouldRaiseScore: shareWithLateWork > share };
+  if (!needsReview(lateWork, deadline)) return earned;
+  return { ...earned, state: "offline", lateAnswer: latestAnswer ?? undefined };
 }
 
 const scoreOfRuns = (runs: readonly Run[]) =>
   scoreMission(runs.flatMap(({ result }) => result ?? []));
 
-/** Scores a mission from the student's runs, and picks the run that the staff should watch. */
-function scoreRuns(all: readonly Run[], deadline: LateRule, now: number): Earned {
-  const runs = all.toSorted((a, b) => a.playedAt - b.playedAt);
+/** Scores a mission from the student's runs. */
+function scoreRuns(unsorted: readonly Run[], deadline: LateRule, now: number): Earned {
+  const runs = unsorted.toSorted((a, b) => a.playedAt - b.playedAt);
   const inTime = runs.filter(({ receivedAt }) => isInTime(receivedAt, deadline));
   const missionScore = scoreOfRuns(inTime);
   const { share } = missionScore;
   const shareWithLateWork = scoreOfRuns(runs).share;
-  const unverified = runs.findLast((run) => run.state === "unverified");
-  const hasOpenEnded = runs.some(({ isOpenEnded }) => isOpenEnded);
-
-  let state: TaskState = "graded";
-  if (runs.length === 0) state = "unanswered";
-  else if (hasOpenEnded && !isPastDue(now, deadline.dueAt)) state = "open";
-  else if (hasOpenEnded || runs.some((run) => run.state === "verifying")) state = "verifying";
-  else if (unverified && share < 1) state = "unverified";
-  else if (deadline.holdsAllLateWork ? inTime.length < runs.length : shareWithLateWork > share)
-    state = "offline";
-
-  const candidates = state === "offline" ? runs.filter((run) => !inTime.includes(run)) : inTime;
-  const best = candidates.findLast((run) => run.state === "passed") ?? candidates.at(-1);
-  const shown = state === "unverified" ? unverified : (best ?? runs.at(-1));
+  const lateWork = {
+    exists: inTime.length < runs.length,
+    wouldRaiseScore: shareWithLateWork > share,
+  };
+  const state = decideMissionState(runs, share, lateWork, deadline, now);
+  const shown = pickRunToWatch(state, runs, inTime);
   return { state, share, shareWithLateWork, runId: shown?.id, missionScore };
+}
+
+function decideMissionState(
+  runs: readonly Run[],
+  share: number,
+  lateWork: LateWork,
+  deadline: LateRule,
+  now: number,
+): TaskState {
+  if (runs.length === 0) return "unanswered";
+  // The server replays a run that the student has not completed only once their time is over.
+  const hasOpenEndedRun = runs.some(({ isOpenEnded }) => isOpenEnded);
+  if (hasOpenEndedRun) return isPastDue(now, deadline.dueAt) ? "verifying" : "open";
+  if (runs.some(({ state }) => state === "verifying")) return "verifying";
+  // A run that the site failed to replay matters only if it could still raise the score.
+  const hasUnverifiedRun = runs.some(({ state }) => state === "unverified");
+  if (hasUnverifiedRun && share < 1) return "unverified";
+  return needsReview(lateWork, deadline) ? "offline" : "graded";
+}
+
+/** The run that the staff should watch: one that they must decide about, or else one that counts. */
+function pickRunToWatch(
+  state: TaskState,
+  runs: readonly Run[],
+  inTime: readonly Run[],
+): Run | undefined {
+  if (state === "unverified") return runs.findLast((run) => run.state === "unverified");
+  const late = runs.filter((run) => !inTime.includes(run));
+  const candidates = state === "offline" ? late : inTime;
+  const lastPassed = candidates.findLast((run) => run.state === "passed");
+  return lastPassed ?? candidates.at(-1) ?? runs.at(-1);
 }
 
 /** Replaces the earned share with one that an instructor has decided. */
@@ -115,12 +157,18 @@ export function computeTaskResults(
     const correction = repairs.get(draw.source)?.correction;
     // Spreading two objects is much slower, and this runs for every answer of a class.
     const result = Object.assign(task, earned, { correction });
-    if (draw.hundredths === null)
-      return correction === "full-credit" ? withDecidedShare(result, 1) : result;
-    // The points of a single mission may have been lowered since.
-    return {
-      ...withDecidedShare(result, Math.min(1, draw.hundredths / Math.max(1, 100 * points))),
-      isSet: true,
-    };
+    if (draw.hundredths !== null) {
+      const setShare = shareOfSetScore(draw.hundredths, points);
+      return { ...withDecidedShare(result, setShare), isSet: true };
+    }
+    return correction === "full-credit" ? withDecidedShare(result, 1) : result;
   });
+}
+
+/** The share of a task's points that an instructor's score amounts to. */
+function shareOfSetScore(hundredths: number, points: number): number {
+  // A task without points must not lead to a division by zero.
+  const fullHundredths = Math.max(1, 100 * points);
+  // The points of a single mission may have been lowered since the score was set.
+  return Math.min(1, hundredths / fullHundredths);
 }

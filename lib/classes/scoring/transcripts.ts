@@ -29,13 +29,18 @@ export async function readTranscripts<Part extends keyof Transcript>(
       where: { userId: { in: batch } },
       select: { userId: true, stale: true, labs: part === "labs", attempts: part === "attempts" },
     });
-    const sealed = new Map(rows.map((row) => [row.userId, row.stale ? "" : row[part]]));
-    for (const userId of batch)
-      found.set(
-        userId,
-        unseal(store.gradeKey, userId, part, sealed.get(userId)) ??
-          (await refreshTranscript(store, userId))[part],
-      );
+    const fresh = rows.filter(({ stale }) => !stale);
+    const sealed = new Map(fresh.map((row) => [row.userId, row[part]]));
+    for (const userId of batch) {
+      const stored = unseal(store.gradeKey, userId, part, sealed.get(userId));
+      if (stored) {
+        found.set(userId, stored);
+        continue;
+      }
+      // The transcript is missing, stale or wrongly signed.
+      const refreshed = await refreshTranscript(store, userId);
+      found.set(userId, refreshed[part]);
+    }
   }
   return found;
 }
@@ -77,8 +82,10 @@ async function refreshTranscript(store: Store, userId: string): Promise<Transcri
     unseal(gradeKey, userId, "attempts", row.attempts) ??
     unseal(gradeKey, userId, "attempts", row.attempts, 1);
   const verified = await loadVerifiedAttempts(store, userId, stored ?? []);
-  const attempts = await withReferenceShares(store, await withRegrades(store, userId, verified));
+  const dated = await withRegrades(store, userId, verified);
+  const attempts = await withReferenceShares(store, dated);
   const transcript = { attempts, labs: summarize(attemptsIn(everyClass, attempts)) };
+  // A grade that has arrived in the meantime has changed the revision, so the transcript stays stale.
   await db.transcript.updateMany({
     where: { userId, revision: row.revision },
     data: {
@@ -125,8 +132,10 @@ async function withRegrades(
     const links = linksByRerun.get(attempt.id)?.filter(({ originalId }) => times.has(originalId));
     if (links === undefined) return { ...attempt, regraded: undefined, regradedIn: undefined };
     const regradedIn: Record<string, number> = {};
-    for (const { classId, originalId } of links)
-      regradedIn[classId] = Math.min(regradedIn[classId] ?? attempt.at, times.get(originalId)!);
+    for (const { classId, originalId } of links) {
+      const earliestSoFar = regradedIn[classId] ?? attempt.at;
+      regradedIn[classId] = Math.min(earliestSoFar, times.get(originalId)!);
+    }
     const isCopy = links.some(({ copied }) => copied);
     return { ...attempt, regraded: isCopy ? true : undefined, regradedIn };
   });
@@ -145,7 +154,8 @@ async function withReferenceShares(
   );
   for (const [lab, { milestones }] of summaries)
     for (const { id, referenceShare: measured } of milestones) {
-      if (measured !== undefined || shares.has(id)) continue;
+      const isMeasured = measured !== undefined || shares.has(id);
+      if (isMeasured) continue;
       const row = await db.submission.findUnique({ where: { id }, select: { files: true } });
       if (row) shares.set(id, await referenceShare(lab, unpackFiles(row.files)));
     }
@@ -160,14 +170,10 @@ async function verifyGrades({ db, gradeKey }: Store, ids: string[]): Promise<Att
     where: { id: { in: ids } },
     select: { id: true, userId: true, lab: true, filesHash: true, createdAt: true, grade: true },
   });
-  return rows.flatMap(({ grade, ...row }) =>
-    grade && gradeIsGenuine(gradeKey, { ...row, ...grade }, grade.signature)
-      ? {
-          id: row.id,
-          lab: row.lab,
-          at: row.createdAt.getTime(),
-          ...outcomeOf(readReport(grade.report)),
-        }
-      : [],
-  );
+  return rows.flatMap(({ grade, ...row }) => {
+    if (!grade) return [];
+    if (!gradeIsGenuine(gradeKey, { ...row, ...grade }, grade.signature)) return [];
+    const outcome = outcomeOf(readReport(grade.report));
+    return { id: row.id, lab: row.lab, at: row.createdAt.getTime(), ...outcome };
+  });
 }

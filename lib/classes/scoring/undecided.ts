@@ -58,7 +58,7 @@ export function firstUndecided(
   lab: LabSummary | undefined,
   visibleUntil: number,
 ): Undecided | undefined {
-  return all?.find(
-    ({ hold, at }) => at <= visibleUntil && (hold === "verifying" || at > (lab?.lastAt ?? 0)),
-  );
+  const lastGradedAt = lab?.lastAt ?? 0;
+  const visible = all?.filter(({ at }) => at <= visibleUntil);
+  return visible?.find(({ hold, at }) => hold === "verifying" || at > lastGradedAt);
 }

@@ -18,18 +18,20 @@ export async function loadAttempts(
   students: readonly Member[],
   lab?: string,
 ): Promise<Map<string, Attempt[]>> {
-  const until = new Map(
+  const untilByUser = new Map(
     students.map((student) => [student.userId, visibleUntil(classRow, student)]),
   );
+  const isOfLab = (attempt: Attempt) => !lab || attempt.lab === lab;
   const found = new Map<string, Attempt[]>();
-  for (const batch of batches(userIdsOf(students), 250))
-    for (const [userId, attempts] of await readTranscripts(site, batch, "attempts"))
-      found.set(
-        userId,
-        attemptsIn(classRow.id, attempts, site.disregardedGrades).filter(
-          (each) => each.at <= (until.get(userId) ?? 0) && (!lab || each.lab === lab),
-        ),
-      );
+  for (const batch of batches(userIdsOf(students), 250)) {
+    const transcripts = await readTranscripts(site, batch, "attempts");
+    for (const [userId, attempts] of transcripts) {
+      const until = untilByUser.get(userId) ?? 0;
+      const counted = attemptsIn(classRow.id, attempts, site.disregardedGrades);
+      const visible = counted.filter(({ at }) => at <= until);
+      found.set(userId, visible.filter(isOfLab));
+    }
+  }
   return found;
 }
 
@@ -39,13 +41,14 @@ export async function loadSummaries(
   classRow: ClassRow,
   students: readonly Member[],
 ): Promise<Map<string, LabSummaries>> {
-  // A transcript's summary has all of a student's own work, and none of this class's re-grades.
-  const hasRegrades = await site.db.regrade.findFirst({ where: { classId: classRow.id } });
-  const current = students.filter(
-    (each) => !hasRegrades && visibleUntil(classRow, each) === Infinity,
-  );
-  const others = students.filter((student) => !current.includes(student));
-  const summaries = await readTranscripts(site, userIdsOf(current), "labs");
+  // The summary in a transcript has all of a student's own work, and none of this class's re-grades.
+  // Where the class sees something else, the summary is computed from the attempts.
+  const anyRegrade = await site.db.regrade.findFirst({ where: { classId: classRow.id } });
+  const fitsStoredSummary = (student: Member) =>
+    anyRegrade === null && visibleUntil(classRow, student) === Infinity;
+  const fitting = students.filter(fitsStoredSummary);
+  const others = students.filter((student) => !fitsStoredSummary(student));
+  const summaries = await readTranscripts(site, userIdsOf(fitting), "labs");
   for (const [userId, attempts] of await loadAttempts(site, classRow, others))
     summaries.set(userId, summarize(attempts));
   return summaries;

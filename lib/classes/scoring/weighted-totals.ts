@@ -20,10 +20,11 @@ export function weightedTotalsOf(
 ): WeightedTotals {
   const plain = totalsOf(results);
   if (categories.length === 0) return { ...plain, byCategory: [] };
-  const parts = categories.map(({ weight, assignmentIds }) => ({
-    weight,
-    totals: totalsOf(results.filter((_, index) => assignmentIds.has(assignments[index]?.id ?? ""))),
-  }));
+  const parts = categories.map(({ weight, assignmentIds }) => {
+    const inCategory = assignments.map(({ id }) => assignmentIds.has(id));
+    const ownResults = results.filter((_, index) => inCategory[index]);
+    return { weight, totals: totalsOf(ownResults) };
+  });
   const counted = parts.filter(({ totals }) => totals.maximum > 0);
   const possible = sum(counted, ({ weight }) => weight);
   const earned = sum(counted, ({ weight, totals }) => (weight * totals.total) / totals.maximum);

@@ -15,8 +15,8 @@ export async function requireNotSitting(db: Database, viewer: Viewer): Promise<v
     where: { ...selectSeatsOf(viewer), role: "student" },
     select: { id: true, classId: true },
   });
-  if (seats.length > 0 && (await isClockRunning(db, seats, new Date(), "all-exams")))
-    throw new Problem("exam-sitting");
+  if (seats.length === 0) return;
+  if (await isClockRunning(db, seats, new Date(), "all-exams")) throw new Problem("exam-sitting");
 }
 
 /**
@@ -32,12 +32,15 @@ export async function mayOpenExamMission(
   const userId = viewer.id;
   const staff = { members: { some: { userId, role: { not: "student" } } } };
   const pool = { contains: JSON.stringify(mission) };
-  if (await db.examTask.count({ where: { kind: "mission", pool, exam: { class: staff } } }))
-    return true;
+  const tasksAsStaff = await db.examTask.count({
+    where: { kind: "mission", pool, exam: { class: staff } },
+  });
+  if (tasksAsStaff > 0) return true;
   const awaiting = await listSeatsAwaitingSolution(db, userId, mission, Date.now());
   // During the sitting, the page needs the mission's source files. Other checks refuse its other parts.
   if (awaiting.length > 0) return isClockRunning(db, awaiting, new Date(), "exams-of-tasks");
-  return (
-    (await db.draw.count({ where: { source: mission, question: null, member: { userId } } })) > 0
-  );
+  const ownDraws = await db.draw.count({
+    where: { source: mission, question: null, member: { userId } },
+  });
+  return ownDraws > 0;
 }

@@ -13,15 +13,19 @@ import { isExam } from "../model/kinds";
 
 /** Whether the exam is over in every section, with all extra time. Make-up sittings do not keep it open. */
 export async function isClosed(db: Queryable, examId: string, now: number): Promise<boolean> {
-  const where = { ...(await selectAllSections(db, examId)), ...notYetDue(new Date(now)) };
-  return (await db.assignment.count({ where })) === 0;
+  const allSections = await selectAllSections(db, examId);
+  const openSections = await db.assignment.count({
+    where: { ...allSections, ...notYetDue(new Date(now)) },
+  });
+  return openSections === 0;
 }
 
 /** A query filter for an exam's assignments. With a single mission, each section has an exam of its own. */
 async function selectAllSections(db: Queryable, examId: string) {
   const select = { classId: true, item: true };
   const first = await db.assignment.findFirst({ where: { examId }, select });
-  return first ? { ...first, examId: { not: null } } : { examId };
+  if (!first) return { examId };
+  return { classId: first.classId, item: first.item, examId: { not: null } };
 }
 
 async function hasOpenMakeUp(db: Queryable, examId: string, now: number): Promise<boolean> {
@@ -85,8 +89,10 @@ export async function findSolutionHold(
   if (!(await isClosed(db, exam.id, now))) return "open";
   if (exam.solutions === "after-close") return undefined;
   if (await hasOpenMakeUp(db, exam.id, now)) return "make-up";
-  // Solutions that are out stay out when somebody joins late. Release 1.1 waited for no absentee.
-  if (exam.wereSolutionsOut !== false) return undefined;
+  // Solutions that are out stay out when somebody joins late.
+  if (exam.wereSolutionsOut === true) return undefined;
+  // Null marks an exam from release 1.1 or earlier, which waited for no absentee.
+  if (exam.wereSolutionsOut === null) return undefined;
   return (await hasAbsentee(db, exam.id)) ? "absentee" : undefined;
 }
 

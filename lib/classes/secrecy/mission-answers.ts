@@ -182,12 +182,13 @@ export async function maySeeSolution(
   if (viewer.role !== "student") return true;
   const userId = viewer.id;
   const assigning = { archivedAt: null, assignments: { some: { item: missionItem(mission) } } };
-  if (await db.classMember.count({ where: { userId, role: { not: "student" }, class: assigning } }))
-    return true;
-  return (
-    policy === "after-pass" &&
-    (await db.labPass.count({ where: { userId, lab: missionLab(mission) } })) > 0
-  );
+  const staffSeats = await db.classMember.count({
+    where: { userId, role: { not: "student" }, class: assigning },
+  });
+  if (staffSeats > 0) return true;
+  if (policy !== "after-pass") return false;
+  const passes = await db.labPass.count({ where: { userId, lab: missionLab(mission) } });
+  return passes > 0;
 }
 
 /** Removes the commands that solve a mission from its answer, and keeps the debrief. */

@@ -11,6 +11,18 @@ import { selectSeatsOf } from "../model/own-seats";
 /** The role in which somebody may open a reference, or the reason why they may not. */
 type Access = "staff" | "student" | `reference-${"never" | "after-pass" | "sign-in" | "withheld"}`;
 
+/** A query filter for the assignments that withhold a lab's reference, in classes that are not archived. */
+const selectWithholding = (lab: string) => ({
+  ...assignmentsOfLab(lab),
+  withholdReference: true,
+  class: { archivedAt: null },
+});
+
+/** A query filter for the assignments of these seats' classes. */
+const inClassesOf = (seats: readonly { classId: string }[]) => ({
+  classId: { in: seats.map(({ classId }) => classId) },
+});
+
 export async function findReferenceAccess(
   db: Database,
   viewer: Viewer | null,
@@ -18,21 +30,32 @@ export async function findReferenceAccess(
   policy: ReferencePolicy,
   now = new Date(),
 ): Promise<Access> {
-  const withholding = {
-    ...assignmentsOfLab(lab),
-    withholdReference: true,
-    class: { archivedAt: null },
-  };
+  if (!viewer) return findGuestAccess(db, lab, policy, now);
+  return findUserAccess(db, viewer, lab, policy, now);
+}
 
-  if (!viewer) {
-    if (policy === "never") return "reference-never";
-    if (policy === "after-pass") return "reference-after-pass";
-    // Otherwise a student would only have to sign out.
-    if (await db.assignment.count({ where: { AND: [withholding, notYetDue(now)] } }))
-      return "reference-sign-in";
-    return "student";
-  }
+async function findGuestAccess(
+  db: Database,
+  lab: string,
+  policy: ReferencePolicy,
+  now: Date,
+): Promise<Access> {
+  if (policy === "never") return "reference-never";
+  if (policy === "after-pass") return "reference-after-pass";
+  // Every class counts for a guest. Otherwise a student would only have to sign out.
+  const withholding = await db.assignment.count({
+    where: { AND: [selectWithholding(lab), notYetDue(now)] },
+  });
+  return withholding > 0 ? "reference-sign-in" : "student";
+}
 
+async function findUserAccess(
+  db: Database,
+  viewer: Viewer,
+  lab: string,
+  policy: ReferencePolicy,
+  now: Date,
+): Promise<Access> {
   const seats = await db.classMember.findMany({
     where: { ...selectSeatsOf(viewer), removedAt: null, class: { archivedAt: null } },
     select: { id: true, classId: true, role: true },
@@ -41,27 +64,23 @@ export async function findReferenceAccess(
   const hasStaffAccount = viewer.role !== "student";
   // An instructor's account can also be a student in somebody else's class.
   if (hasStaffAccount && asStudent.length === 0) return "staff";
-  const inClasses = (list: typeof seats) => ({
-    classId: { in: list.map(({ classId }) => classId) },
-  });
+
   const ownSeats = { in: asStudent.map(({ id }) => id) };
-  if (
-    await db.assignment.count({
-      where: { AND: [withholding, inClasses(asStudent), notYetDue(now, ownSeats)] },
-    })
-  )
-    return "reference-withheld";
-  if (policy !== "always" && !hasStaffAccount) {
-    // The staff of a class that has assigned the lab may open it under any policy.
-    const assists = await db.assignment.count({
-      where: { ...assignmentsOfLab(lab), ...inClasses(seats.filter(isStaff)) },
-    });
-    if (assists) return "staff";
-    if (policy === "never") return "reference-never";
-    if (!(await db.labPass.count({ where: { userId: viewer.id, lab } })))
-      return "reference-after-pass";
-  }
-  return "student";
+  const withholding = await db.assignment.count({
+    where: { AND: [selectWithholding(lab), inClassesOf(asStudent), notYetDue(now, ownSeats)] },
+  });
+  if (withholding > 0) return "reference-withheld";
+  // The site's policy restricts only students' accounts.
+  if (policy === "always" || hasStaffAccount) return "student";
+
+  // The staff of a class that has assigned the lab may open it under any policy.
+  const assignedAsStaff = await db.assignment.count({
+    where: { ...assignmentsOfLab(lab), ...inClassesOf(seats.filter(isStaff)) },
+  });
+  if (assignedAsStaff > 0) return "staff";
+  if (policy === "never") return "reference-never";
+  const passes = await db.labPass.count({ where: { userId: viewer.id, lab } });
+  return passes > 0 ? "student" : "reference-after-pass";
 }
 
 /** Throws unless the viewer may open the lab's reference now. Records a student's first view. */

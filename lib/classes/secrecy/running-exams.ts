@@ -24,8 +24,10 @@ async function isExamOpen(db: Database, seats: Seats, now: Date): Promise<boolea
     },
     select: { item: true },
   });
+  if (unfinished.length === 0) return false;
+  // One section may have opened, while a different one has not finished.
   const opened = { item: { in: unfinished.map(({ item }) => item) }, opensAt: { lte: now } };
-  return unfinished.length > 0 && (await db.assignment.count({ where: opened })) > 0;
+  return (await db.assignment.count({ where: opened })) > 0;
 }
 
 async function hasRunningSitting(db: Database, now: Date, where: SittingFilter): Promise<boolean> {

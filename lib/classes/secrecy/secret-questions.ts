@@ -20,7 +20,8 @@ export async function listSecretQuestions(
   earlier: readonly string[] = [],
 ): Promise<string[]> {
   const secret = new Set(earlier);
-  for (const { id, examOnly } of (await content?.generators()) ?? []) if (examOnly) secret.add(id);
+  const questions = (await content?.generators()) ?? [];
+  for (const { id, examOnly } of questions) if (examOnly) secret.add(id);
   return listEntries(tasks, "question").filter((id) => secret.has(id));
 }
 
@@ -60,11 +61,9 @@ async function loadExamsOf(db: Scope["db"], classes: ClassFilter): Promise<Exam[
 export async function listEndangeredExams(scope: Scope, examId: string): Promise<string[]> {
   await requireStaff(scope);
   const members = { some: { userId: scope.viewer.id, role: "instructor" } };
+  const overlapping = await findOverlappingExams(scope, examId, { archivedAt: null, members });
   const titles: string[] = [];
-  for (const { id, title } of await findOverlappingExams(scope, examId, {
-    archivedAt: null,
-    members,
-  }))
+  for (const { id, title } of overlapping)
     if (!(await isOver(scope.db, id, Date.now()))) titles.push(title);
   return titles;
 }
@@ -77,10 +76,14 @@ export async function listEndangeredExams(scope: Scope, examId: string): Promise
 export async function findReleasedQuestions(scope: Scope, examId?: string): Promise<Set<string>> {
   await requireStaff(scope);
   const { db } = scope;
-  const exams = await (examId ? findOverlappingExams(scope, examId, {}) : loadExamsOf(db, {}));
+  const allClasses: ClassFilter = {};
+  const exams = examId
+    ? await findOverlappingExams(scope, examId, allClasses)
+    : await loadExamsOf(db, allClasses);
   const released = new Set<string>();
   for (const exam of exams) {
-    if (!exam.wereSolutionsOut && !(await areSolutionsShown(db, exam, Date.now()))) continue;
+    const isReleased = exam.wereSolutionsOut || (await areSolutionsShown(db, exam, Date.now()));
+    if (!isReleased) continue;
     const where = { task: { examId: exam.id }, member: { role: "student" } };
     for (const { source } of await db.draw.groupBy({ by: ["source"], where }))
       if (isFixedQuestion(source)) released.add(source);

@@ -47,6 +47,7 @@ type Obstacle =
   | { readonly kind: "extended"; readonly students: readonly Extension["member"][] };
 
 interface Conflict {
+  /** The assignment that needs the reference of `lab`. */
   readonly mission: Planned;
   readonly lab: string;
   readonly obstacle: Obstacle;
@@ -67,27 +68,51 @@ function findClassObstacles(
   now: number,
 ): Obstacle[] {
   const start = Math.max(now, mission.opensAt?.getTime() ?? now);
+  // If no assignment withholds the reference, this is -Infinity.
   const until = Math.max(...withholding.map(dueOf));
-  if (until + dueMinuteMs > start && until >= dueOf(mission)) return [{ kind: "withheld" }];
-  const isTooLate = ({ member, dueAt }: Extension) => {
+  const isWithheldAtStart = until + dueMinuteMs > start;
+  const isWithheldAtEnd = until >= dueOf(mission);
+  if (isWithheldAtStart && isWithheldAtEnd) return [{ kind: "withheld" }];
+
+  const obstacles: Obstacle[] = [];
+  if (isWithheldAtStart) obstacles.push({ kind: "delayed", until });
+  const students = listExtendedStudents(mission, withholding, extensions, start);
+  if (students.length > 0) obstacles.push({ kind: "extended", students });
+  return obstacles;
+}
+
+/**
+ * The students whose extension of the lab withholds its reference for too long.
+ * @param start the time from which they can work on the mission
+ */
+function listExtendedStudents(
+  mission: Planned,
+  withholding: readonly Planned[],
+  extensions: readonly Extension[],
+  start: number,
+): Extension["member"][] {
+  function endsTooLate({ member, dueAt }: Extension): boolean {
     // An exam needs the reference from its start. Homework needs it only before its due date.
     if (mission.isExam) return dueAt.getTime() + dueMinuteMs > start;
-    const own = extensions.find(
+    const missionExtension = extensions.find(
       (each) => each.assignmentId === mission.id && each.member.id === member.id,
     );
-    return dueAt.getTime() >= dueOf(own ?? mission);
-  };
-  const late = extensions.filter(
-    (each) =>
-      withholding.some(({ id }) => id === each.assignmentId) &&
-      appliesTo(mission, each.member) &&
-      isTooLate(each),
-  );
-  const students = [...new Map(late.map(({ member }) => [member.id, member])).values()];
-  return [
-    ...(until + dueMinuteMs > start ? [{ kind: "delayed", until } as const] : []),
-    ...(students.length > 0 ? [{ kind: "extended", students } as const] : []),
-  ];
+    return dueAt.getTime() >= dueOf(missionExtension ?? mission);
+  }
+  const withholdingIds = withholding.map(({ id }) => id);
+  const late = extensions
+    .filter(({ assignmentId }) => withholdingIds.includes(assignmentId))
+    .filter(({ member }) => appliesTo(mission, member))
+    .filter(endsTooLate);
+  const membersById = new Map(late.map(({ member }) => [member.id, member]));
+  return [...membersById.values()];
+}
+
+/** Whether an assignment's due date has passed for everyone, including those with an extension. */
+function isFinished(assignment: Planned, extensions: readonly Extension[], now: number): boolean {
+  const own = extensions.filter(({ assignmentId }) => assignmentId === assignment.id);
+  const lastDue = Math.max(dueOf(assignment), ...own.map(dueOf));
+  return lastDue + dueMinuteMs <= now;
 }
 
 /** Checks each reference that an unfinished assignment needs. */
@@ -97,28 +122,42 @@ function findConflicts(
   extensions: readonly Extension[],
   now: number,
 ): Conflict[] {
-  return assignments.flatMap((mission) => {
-    const extended = extensions.filter(({ assignmentId }) => assignmentId === mission.id);
-    if (Math.max(...[mission, ...extended].map(dueOf)) + dueMinuteMs <= now) return [];
-    return (catalog.items.get(mission.item)?.sourceLabs ?? []).flatMap((lab): Conflict[] => {
-      const bySite = (kind: "never" | "afterPass") => ({
-        mission,
-        lab,
-        obstacle: { kind },
-        withholding: [],
-      });
-      if (isNeverShown(references, catalog.items.has(labItem(lab)))) return [bySite("never")];
-      const withholding = assignments.filter(
-        ({ item, withholdReference }) => withholdReference && labIdOf(parseItem(item)) === lab,
-      );
-      const byClass = findClassObstacles(mission, withholding, extensions, now).map((obstacle) => ({
-        mission,
-        lab,
-        obstacle,
-        withholding,
-      }));
-      return references === "after-pass" ? [...byClass, bySite("afterPass")] : byClass;
-    });
+  function checkReference(mission: Planned, lab: string): Conflict[] {
+    const isInCourse = catalog.items.has(labItem(lab));
+    if (isNeverShown(references, isInCourse))
+      return [{ mission, lab, obstacle: { kind: "never" }, withholding: [] }];
+    const withholding = assignments.filter(
+      ({ item, withholdReference }) => withholdReference && labIdOf(parseItem(item)) === lab,
+    );
+    const obstacles = findClassObstacles(mission, withholding, extensions, now);
+    const conflicts = obstacles.map((obstacle): Conflict => ({
+      mission,
+      lab,
+      obstacle,
+      withholding,
+    }));
+    if (references === "after-pass")
+      conflicts.push({ mission, lab, obstacle: { kind: "afterPass" }, withholding: [] });
+    return conflicts;
+  }
+
+  const unfinished = assignments.filter((each) => !isFinished(each, extensions, now));
+  return unfinished.flatMap((mission) => {
+    const neededLabs = catalog.items.get(mission.item)?.sourceLabs ?? [];
+    return neededLabs.flatMap((lab) => checkReference(mission, lab));
+  });
+}
+
+/** The extensions of the students who are still in the class, by name. */
+function loadExtensions({ db, classId }: Scope): Promise<Extension[]> {
+  return db.extension.findMany({
+    where: { assignment: { classId }, member: { leftAt: null } },
+    select: {
+      assignmentId: true,
+      dueAt: true,
+      member: { select: { id: true, name: true, section: true } },
+    },
+    orderBy: { member: { name: "asc" } },
   });
 }
 
@@ -130,17 +169,7 @@ async function loadConflicts(scope: Scope, changes: readonly Planned[]) {
   const untouched = stored.filter((row) => !changes.some(({ id }) => id === row.id));
   const planned = [...untouched, ...changes];
   const needsReference = planned.some(({ item }) => scope.catalog.items.get(item)?.sourceLabs);
-  const extensions = needsReference
-    ? await db.extension.findMany({
-        where: { assignment: { classId }, member: { leftAt: null } },
-        select: {
-          assignmentId: true,
-          dueAt: true,
-          member: { select: { id: true, name: true, section: true } },
-        },
-        orderBy: { member: { name: "asc" } },
-      })
-    : [];
+  const extensions = needsReference ? await loadExtensions(scope) : [];
   const now = Date.now();
   return {
     before: findConflicts(scope, stored, extensions, now),
@@ -148,32 +177,48 @@ async function loadConflicts(scope: Scope, changes: readonly Planned[]) {
   };
 }
 
+function describeObstacle(
+  { mission, obstacle }: Conflict,
+  locale: Locale,
+  timeZone: string,
+): string {
+  const words = wordsFor(mission, locale);
+  if (obstacle.kind === "delayed") {
+    const format = { timeZone, dateStyle: "medium", timeStyle: "short" } as const;
+    return words.delayed(new Date(obstacle.until).toLocaleString(locale, format));
+  }
+  if (obstacle.kind === "extended")
+    return words.extended(obstacle.students.map(({ name }) => name));
+  return words[obstacle.kind];
+}
+
+/** "Break it" has its own wording for some of the messages. */
+function wordsFor({ item }: Planned, locale: Locale) {
+  const isBreakIt = parseItem(item).kind === "break-it";
+  return { ...messages[locale].staff, ...(isBreakIt && breakIt[locale].staff) };
+}
+
 function describeConflicts(
   { catalog }: Scope,
   conflicts: readonly Conflict[],
   timeZone: string,
 ): Text[] {
-  function textOf({ mission, lab, obstacle }: Conflict, locale: Locale): string {
-    const words = {
-      ...messages[locale].staff,
-      ...(parseItem(mission.item).kind === "break-it" && breakIt[locale].staff),
-    };
-    const needs = words.needs(
-      catalog.items.get(mission.item)?.title[locale] ?? mission.item,
-      catalog.labs.get(lab)?.title[locale] ?? lab,
-    );
-    const clock = { timeZone, dateStyle: "medium", timeStyle: "short" } as const;
-    const reason =
-      obstacle.kind === "delayed"
-        ? words.delayed(new Date(obstacle.until).toLocaleString(locale, clock))
-        : obstacle.kind === "extended"
-          ? words.extended(obstacle.students.map(({ name }) => name))
-          : words[obstacle.kind];
+  function textOf(conflict: Conflict, locale: Locale): string {
+    const { mission, lab } = conflict;
+    const missionTitle = catalog.items.get(mission.item)?.title[locale] ?? mission.item;
+    const labTitle = catalog.labs.get(lab)?.title[locale] ?? lab;
+    const needs = wordsFor(mission, locale).needs(missionTitle, labTitle);
+    const reason = describeObstacle(conflict, locale, timeZone);
     return [needs, reason].join(locale === "zh" ? "" : " ");
   }
   const texts = conflicts.map((each) => ({ en: textOf(each, "en"), zh: textOf(each, "zh") }));
-  // Several sections can have the same mission.
-  return [...new Map(texts.map((text) => [text.en, text])).values()];
+  // Several sections can have the same mission, so equal texts are listed once.
+  const distinct = new Map(texts.map((text) => [text.en, text]));
+  return [...distinct.values()];
+}
+
+function concernsMember({ obstacle }: Conflict, memberId: string): boolean {
+  return obstacle.kind === "extended" && obstacle.students.some(({ id }) => id === memberId);
 }
 
 /** The warnings about the missions that are not yet due: all, or only those about one mission or one student's extensions. */
@@ -183,14 +228,11 @@ export async function listSourceWarnings(
 ): Promise<Text[]> {
   const { timeZone, archivedAt } = await requireStaff(scope);
   if (archivedAt) return [];
-  const { before } = await loadConflicts(scope, []);
-  const wanted = before.filter(
-    ({ mission, obstacle }) =>
-      (!only.mission || mission.item === missionItem(only.mission)) &&
-      (!only.memberId ||
-        (obstacle.kind === "extended" && obstacle.students.some(({ id }) => id === only.memberId))),
-  );
-  return describeConflicts(scope, wanted, timeZone);
+  const { mission, memberId } = only;
+  let { before: conflicts } = await loadConflicts(scope, []);
+  if (mission) conflicts = conflicts.filter((each) => each.mission.item === missionItem(mission));
+  if (memberId) conflicts = conflicts.filter((each) => concernsMember(each, memberId));
+  return describeConflicts(scope, conflicts, timeZone);
 }
 
 const blocksExam = ({ mission, obstacle }: Conflict): boolean =>
@@ -211,10 +253,12 @@ export async function findSourceConflicts(
   const caused = after.filter(({ mission, withholding }) =>
     [mission, ...withholding].some((each) => changes.includes(each)),
   );
-  const isNew = ({ mission, lab }: Conflict) =>
-    !before.some((old) => blocksExam(old) && old.mission.id === mission.id && old.lab === lab);
   const warnings = describeConflicts(scope, caused, timeZone);
-  const blocking = caused.find((each) => blocksExam(each) && isNew(each));
-  const code = blocking?.obstacle.kind === "never" ? "exam-source-never" : "exam-source-withheld";
-  return { warnings, refusal: blocking && new Problem(code, { warnings }) };
+  const alreadyBlocking = before.filter(blocksExam);
+  const isNew = ({ mission, lab }: Conflict) =>
+    !alreadyBlocking.some((old) => old.mission.id === mission.id && old.lab === lab);
+  const blocking = caused.filter(blocksExam).find(isNew);
+  if (!blocking) return { warnings, refusal: undefined };
+  const code = blocking.obstacle.kind === "never" ? "exam-source-never" : "exam-source-withheld";
+  return { warnings, refusal: new Problem(code, { warnings }) };
 }
