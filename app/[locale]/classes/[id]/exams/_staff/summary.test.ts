@@ -2,6 +2,7 @@ import { expect, it } from "vitest";
 import type { SittingPhase, TaskResult, TaskState } from "@/lib/contract/exam";
 import {
   attendanceOf,
+  mayShowQuestions,
   type Progress,
   refreshInterval,
   summarizeBy,
@@ -62,4 +63,14 @@ it("keeps updating after the exam has closed, while a replay or a make-up is out
   expect(closed(row("running"))).toBe(10_000);
   expect(closed(row("waiting"))).toBe(30_000);
   expect(refreshInterval({ isClosed: false, rows: [] })).toBe(30_000);
+});
+
+it("folds a closed exam's questions until every make-up and retake has ended", () => {
+  const makeUp = { opensAt: 0, closesAt: 1, hasStarted: false, roomCode: "ABC" };
+  const isShown = (...rows: Progress[]) => mayShowQuestions({ isClosed: true, rows });
+  for (const phase of ["waiting", "ready", "ended"] as const)
+    expect(isShown(row("ended"), { ...row(phase), makeUp }), phase).toBe(false);
+  const started = { ...makeUp, hasStarted: true };
+  expect(isShown({ ...row("running"), makeUp: started })).toBe(false);
+  expect(isShown({ ...row("ended"), makeUp: started }, row("missed"))).toBe(true);
 });

@@ -80,18 +80,20 @@ export function mayStillSit({ phase, makeUp, result, student }: ExamRow): boolea
   return phase !== "ended" || makeUp?.hasStarted === false;
 }
 
+/** A retake that has not started leaves the phase at that of the earlier sitting. */
+const hasSittingAhead = ({ phase, makeUp }: Progress): boolean =>
+  phase === "waiting" || makeUp?.hasStarted === false;
+
+const isAtExam = ({ phase }: Progress): boolean => phase === "ready" || phase === "running";
+
+type ExamProgress = Pick<ExamOverview, "isClosed"> & { readonly rows: readonly Progress[] };
+
 /** The time between two updates of the page, in ms. Undefined once only an instructor can change the results. */
-export function refreshInterval(
-  exam: Pick<ExamOverview, "isClosed"> & { readonly rows: readonly Progress[] },
-): number | undefined {
-  const isActive = ({ phase, tasks }: Progress) =>
-    phase === "ready" ||
-    phase === "running" ||
-    tasks.some(({ state }) => state === "open" || state === "verifying");
+export function refreshInterval(exam: ExamProgress): number | undefined {
+  const isActive = (row: Progress) =>
+    isAtExam(row) || row.tasks.some(({ state }) => state === "open" || state === "verifying");
   if (exam.rows.some(isActive)) return 10_000;
-  const isExpected = ({ phase, makeUp }: Progress) =>
-    phase === "waiting" || makeUp?.hasStarted === false;
-  return !exam.isClosed || exam.rows.some(isExpected) ? 30_000 : undefined;
+  return !exam.isClosed || exam.rows.some(hasSittingAhead) ? 30_000 : undefined;
 }
 
 /** Whether a task that counts waits for an instructor's decision. An override or an excuse is one. */
@@ -109,7 +111,7 @@ export function byName(rows: readonly ExamRow[]): ExamRow[] {
   return rows.toSorted((a, b) => compareNames(a.student.name, b.student.name));
 }
 
-/** While students can sit an exam, those in the room may see the staff's page. */
-export function mayShowQuestions({ isClosed, rows }: ExamOverview): boolean {
-  return isClosed && !rows.some(({ phase }) => phase === "ready" || phase === "running");
+/** Until the last sitting has ended, students in the room may see the staff's page. */
+export function mayShowQuestions({ isClosed, rows }: ExamProgress): boolean {
+  return isClosed && !rows.some(isAtExam) && !rows.some(hasSittingAhead);
 }
