@@ -86,6 +86,11 @@ export function pathOfItem(item: string, classId?: string): string {
   }
 }
 
+/** The item for one or more stages of a lab. */
+export function itemOfStages(lab: string, stages: readonly string[]): string {
+  return stages.length === 1 ? stageItem(lab, stages[0]!) : labPartItem(lab, stages);
+}
+
 /** The lab and the stages of an item that combines several stages. Undefined for any other item. */
 export function parseLabPart(item: string): { lab: string; stages: readonly string[] } | undefined {
   const target = parseItem(item);

@@ -9,8 +9,8 @@ import {
 } from "@/lib/classes/model/catalog";
 import {
   breakItItem,
+  itemOfStages,
   labItem,
-  labPartItem,
   lessonItem,
   missionItem,
   parseItem,
@@ -96,8 +96,7 @@ function itemsOf(step: TrackStep, catalog: Catalog, locale: Locale): PlanItem[] 
   // A stage's id also stands for the stages that were split from it.
   const isIncluded = ({ splitFrom }: TrackStage) => stages.some(({ id }) => id === splitFrom);
   const ids = stages.filter((stage) => !isIncluded(stage)).map(({ id }) => id);
-  const id = ids.length === 1 ? stageItem(step.id, ids[0]!) : labPartItem(step.id, ids);
-  const found = findItem(catalog, id);
+  const found = findItem(catalog, itemOfStages(step.id, ids));
   if (!found) return [];
   const minutes = sum(stages, (stage) => stage.minutes);
   return [{ item: found.id, title: found.title[locale], minutes, points: found.points }];

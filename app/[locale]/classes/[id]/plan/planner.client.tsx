@@ -19,7 +19,6 @@ import {
   assignmentsOf,
   draftOf,
   isMission,
-  listStageItems,
   maxWeeks,
   type PlanItem,
   type PlanModule,
@@ -37,6 +36,7 @@ import {
   SyllabusUpload,
   TopicNotes,
 } from "./syllabus-fields.client";
+import { leaveOutAssigned } from "./unassigned";
 
 interface PlannerProps {
   locale: Locale;
@@ -86,28 +86,22 @@ export function Planner(props: PlannerProps) {
   const [settings, setSettings] = useDraftField("settings", defaults, kept);
 
   const { section } = settings;
-  const isAssigned = (item: string) =>
-    assigned.some(
-      (each) =>
-        each.item === item &&
-        (!section || !each.section || sectionKey(each.section) === sectionKey(section)),
-    );
-  /** The class may already have all of an item's stages, each as an assignment of its own. */
-  function isFree(item: string): boolean {
-    const stages = listStageItems(item);
-    return !isAssigned(item) && !(stages.length > 0 && stages.every(isAssigned));
-  }
+  const assignedItems = assigned
+    .filter((each) => !section || !each.section || sectionKey(each.section) === sectionKey(section))
+    .map(({ item }) => item);
   const syllabuses = uploaded ? [...props.syllabuses, uploaded] : props.syllabuses;
   const syllabus = syllabuses.find(({ id }) => id === sourceId);
   const source = syllabus ?? tracks.find(({ id }) => id === sourceId);
   const isWanted = ({ item, points }: PlanItem) =>
-    isFree(item) && (reading || points !== undefined) && (source || missions || !isMission(item));
+    (reading || points !== undefined) && (source || missions || !isMission(item));
+  const selectWork = (all: PlanModule["lessons"]) =>
+    leaveOutAssigned(all, assignedItems, assignable, locale)
+      .map((items) => items.filter(isWanted))
+      .filter((items) => items.length > 0);
   const offered = (source ? [source] : modules.filter(({ id }) => chosen.has(id))).flatMap(
     (each) => each.lessons,
   );
-  const lessons = offered
-    .map((items) => items.filter(isWanted))
-    .filter((items) => items.length > 0);
+  const lessons = selectWork(offered);
   const periods = draftOf(lessons, settings, edits, dueDates, syllabus?.topics);
   const assignments = assignmentsOf(periods, settings);
   const { minutes, points } = totalsOf(periods.flatMap(({ rows }) => rows));
@@ -192,9 +186,7 @@ export function Planner(props: PlannerProps) {
                     onChange={(on) => setChosen(setSelected(chosen, [id], on))}
                   >
                     {title}{" "}
-                    <small>
-                      {t.hours(toHours(totalsOf(lessons.flat().filter(isWanted)).minutes))}
-                    </small>
+                    <small>{t.hours(toHours(totalsOf(selectWork(lessons).flat()).minutes))}</small>
                   </Checkbox>
                 ))}
               </div>

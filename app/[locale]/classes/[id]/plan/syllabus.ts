@@ -38,7 +38,7 @@ export interface PlanSyllabus extends PlanModule {
 }
 
 /** Finds an item of the course. One that combines stages is made of those that the course has. */
-function findPlanItem(
+export function findPlanItem(
   known: ReadonlyMap<string, PlanItem>,
   item: string,
   locale: Locale,

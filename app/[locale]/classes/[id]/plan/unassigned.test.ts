@@ -1,0 +1,40 @@
+import { expect, it } from "vitest";
+import type { PlanItem } from "./draft";
+import { leaveOutAssigned } from "./unassigned";
+
+const stage = (id: string, points: number, ...stageNumbers: number[]): PlanItem => ({
+  ...{ item: `stage:queue:${id}`, title: id },
+  ...{ minutes: 10 * stageNumbers.length, points, stageNumbers },
+});
+/** The stages a1 and a2 were split from a. */
+const assignable = [
+  { item: "lab:queue", title: "Queue", minutes: 50, points: 18 },
+  ...[stage("a1", 2, 1), stage("a2", 2, 2), stage("a", 6, 1, 2, 3)],
+  ...[stage("b", 6, 4), stage("c", 6, 5)],
+];
+
+it.each([
+  ["lab:queue:a,b", "lab:queue:a,b", ""],
+  ["lab:queue:a,b", "lab:queue:b,a", ""],
+  ["lab:queue:a,b", "lab:queue", ""],
+  ["lab:queue:a,b", "stage:queue:c lab:other:a,b break-it:queue", "lab:queue:a,b"],
+  ["lab:queue:a,b,c", "stage:queue:b", "lab:queue:a,c"],
+  ["lab:queue:a,b", "lab:queue:b,c", "stage:queue:a"],
+  ["stage:queue:a stage:queue:b stage:queue:c", "lab:queue:a,b", "stage:queue:c"],
+  ["lab:queue", "lab:queue:a,gone", "lab:queue:b,c"],
+  ["lab:queue:a1,b", "stage:queue:a", "stage:queue:b"],
+  ["lab:queue:a,b", "lab:queue:a1,c", "lab:queue:a2,b"],
+  ["stage:queue:c lab:queue", "lab:queue:a,b", "stage:queue:c"],
+  ["lesson:intro mission:outage", "lesson:intro", "mission:outage"],
+])("plans %s for a class that has %s as %j", (planned, assigned, expected) => {
+  const items = planned.split(" ").map((item) => ({ item, title: item, minutes: 1, points: 1 }));
+  const rest = leaveOutAssigned([items], assigned.split(" "), assignable, "en").flat();
+  expect(rest.map(({ item }) => item).join(" ")).toBe(expected);
+});
+
+it("gives the rest its own title and minutes, its share of the points, and the same week", () => {
+  const planned = { item: "lab:queue:a,b,c", title: "All", minutes: 50, points: 30, week: 3 };
+  expect(leaveOutAssigned([[planned]], ["stage:queue:b"], assignable, "en")).toEqual([
+    [{ item: "lab:queue:a,c", title: "Queue · stages 1–3, 5", minutes: 40, points: 20, week: 3 }],
+  ]);
+});
