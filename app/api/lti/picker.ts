@@ -7,6 +7,7 @@ import {
   lessonItem,
   missionItem,
   parseItem,
+  parseLabPart,
 } from "@/lib/classes/model/item";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/lti";
@@ -41,10 +42,16 @@ export function pickerPage({ locale, ticket, multiple, offers, modules }: Picker
     manual: undefined,
   };
 
+  function describeState({ linked, assigned, covered }: Offer): string | undefined {
+    if (linked) return t.linked;
+    if (assigned) return t.assigned;
+    return covered ? t.covered : undefined;
+  }
+
   function row(offer: Offer, title = offer.title[locale]): string {
     const label = kindLabels[parseItem(offer.id).kind];
     const kind = label === undefined ? "" : `<span class="kind">${label}</span> `;
-    const state = offer.linked ? t.linked : offer.assigned && t.assigned;
+    const state = describeState(offer);
     const notes = [state && `<b>${state}</b>`, offer.points > 0 && t.points(offer.points)];
     const searchText = `${offer.title.en} ${offer.title.zh} ${offer.id}`.toLowerCase();
     return `<label data-text="${escapeHtml(searchText)}">
@@ -59,7 +66,7 @@ export function pickerPage({ locale, ticket, multiple, offers, modules }: Picker
       .map((offer) => row(offer))
       .join("");
 
-  function stagesOf(lab: string): string {
+  function stageRows(lab: string): string {
     const prefix = `${offers.find(({ id }) => id === labItem(lab))?.title[locale]} · `;
     const stages = offers
       .filter(({ id }) => isStageOf(lab, id))
@@ -67,10 +74,20 @@ export function pickerPage({ locale, ticket, multiple, offers, modules }: Picker
     return stages.length > 1 ? fold("stages", t.stages(stages.length), stages.join("")) : "";
   }
 
+  function labRows(lab: string): string[] {
+    const combined = offers.filter(({ id }) => parseLabPart(id)?.lab === lab);
+    return [
+      rowFor(labItem(lab)),
+      stageRows(lab),
+      ...combined.map((offer) => row(offer)),
+      rowFor(breakItItem(lab)),
+    ];
+  }
+
   const sections = modules.map(({ title, lessons }) => {
     const rows = lessons.flatMap((lesson) => [
       rowFor(lessonItem(lesson.id)),
-      ...lesson.labs.map(({ id }) => rowFor(labItem(id)) + stagesOf(id) + rowFor(breakItItem(id))),
+      ...lesson.labs.flatMap(({ id }) => labRows(id)),
       ...(lesson.missions ?? []).map(({ id }) => rowFor(missionItem(id))),
     ]);
     return fold("module", title, rows.join(""));

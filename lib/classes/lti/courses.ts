@@ -3,14 +3,14 @@
  * class.
  */
 import type { Viewer } from "@/lib/auth/viewer";
-import { type Database, isUniqueViolation } from "@/lib/db";
+import { type Database, isUniqueViolation, type Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { addEntry } from "../history/entries";
 import { recordScores } from "../history/record";
 import { type ClassInput, insertClass } from "../members/classes";
 import { claimSeat } from "../members/join";
 import { type ClassSite, type Member, rankOf, requireEditable, type Role } from "../model/access";
-import type { Item } from "../model/catalog";
+import { findItem, type Item, overlapsCombined } from "../model/catalog";
 import { serializeGiven } from "../model/given";
 import { pathOfItem } from "../model/item";
 import type { Launch } from "./claims";
@@ -39,9 +39,29 @@ export async function enterCourse(
       throw new Problem("lti-not-connected");
     return `/classes/connect?ticket=${await issueTicket(db, "connect", { launch, userId: viewer.id })}`;
   }
-  const { classId } = course;
   if (course.class.archivedAt) return "/classes";
   await db.ltiCourse.update({ where: { id: course.id }, data: launch.course });
+  await joinClass(site, viewer, launch, course);
+
+  const classPath = `/classes/${course.classId}`;
+  const linkedId = launch.item ?? "";
+  const item = findItem(site.catalog, linkedId);
+  if (!item || item.examOnly) return classPath;
+  await ensureAssigned(site, course.classId, item);
+  // The assignment keeps the link's id, whereas `item.id` leaves out stages that the lab has lost.
+  if (launch.lineItem) await recordLinkedColumn(db, course.id, launch.lineItem, linkedId);
+  return launch.role === "student" ? pathOfItem(item.id, course.classId) : classPath;
+}
+
+/** Gives the person who launched a roster entry in the class, with their role in the LMS. */
+async function joinClass(
+  site: ClassSite,
+  viewer: Viewer,
+  launch: Launch,
+  course: NonNullable<Awaited<ReturnType<typeof findCourse>>>,
+): Promise<void> {
+  const { db } = site;
+  const { classId } = course;
   const imported = { classId, userId: null, ltiUserId: launch.person.ltiUserId };
   const current =
     (await db.classMember.findFirst({ where: { classId, userId: viewer.id } })) ??
@@ -50,23 +70,16 @@ export async function enterCourse(
   const seat = await enrollPerson(site, course, launch.person, role, viewer.id);
   await claimSeat(site, viewer, seat);
   // One course cannot lower a role that another course of the class may have given.
-  const elsewhere = { memberId: seat.id, courseId: { not: course.id } };
-  if (
-    rankOf({ role }) >= rankOf(seat) ||
-    (await db.ltiEnrollment.count({ where: elsewhere })) === 0
-  )
-    await changeRole(site, seat, role);
-
-  const item = site.catalog.items.get(launch.item ?? "");
-  if (!item || item.examOnly) return `/classes/${classId}`;
-  await ensureAssigned(site, classId, item);
-  if (launch.lineItem) await recordLinkedColumn(db, course.id, launch.lineItem, item.id);
-  return launch.role === "student" ? pathOfItem(item.id, classId) : `/classes/${classId}`;
+  const lowersRole = rankOf({ role }) < rankOf(seat);
+  const inOtherCourses = { memberId: seat.id, courseId: { not: course.id } };
+  if (lowersRole && (await db.ltiEnrollment.count({ where: inOtherCourses })) > 0) return;
+  await changeRole(site, seat, role);
 }
 
 /** The LMS decides who teaches, but it cannot leave a class without an instructor. */
 async function changeRole(site: ClassSite, { id, classId }: Member, role: Role): Promise<void> {
-  if (await site.db.classMember.count({ where: { id, role } })) return;
+  const hasRole = (await site.db.classMember.count({ where: { id, role } })) > 0;
+  if (hasRole) return;
   await recordScores(site, { classId, memberIds: [id] }, async ({ db }) => {
     const others = { classId, role: "instructor", userId: { not: null }, id: { not: id } };
     const keepsInstructor =
@@ -79,15 +92,22 @@ async function changeRole(site: ClassSite, { id, classId }: Member, role: Role):
   });
 }
 
-/** Assigns an item to the whole class, unless the class or one of its sections has it. */
+/**
+ * Assigns an item to the whole class, unless the class or one of its sections has it. A stage that
+ * a combined assignment grades is not assigned again, because it would earn points twice.
+ */
 export async function ensureAssigned(site: ClassSite, classId: string, item: Item): Promise<void> {
-  const where = { classId, item: item.id };
-  if (await site.db.assignment.count({ where })) return;
+  async function isGraded(db: Queryable): Promise<boolean> {
+    const rows = await db.assignment.findMany({ where: { classId }, select: { item: true } });
+    const assigned = rows.map((row) => row.item);
+    return assigned.includes(item.id) || overlapsCombined(site.catalog, item.id, assigned);
+  }
+  if (await isGraded(site.db)) return;
   await recordScores(site, { classId, items: [item.id] }, async ({ db }) => {
     // Another launch may have assigned it in the meantime.
-    if (await db.assignment.count({ where })) return;
+    if (await isGraded(db)) return;
     await db.assignment.create({
-      data: { ...where, points: item.points, given: serializeGiven(item) },
+      data: { classId, item: item.id, points: item.points, given: serializeGiven(item) },
     });
     await addEntry(db, { classId }, { kind: "lms-assign", titles: [item.title] });
   });
@@ -113,9 +133,10 @@ export async function connectCourse(
     .$transaction(async (tx) => {
       const classId =
         "classId" in input ? input.classId : (await insertClass(tx, viewer, input)).id;
-      // A seat has one LMS user id, which means nothing on another platform.
+      // A roster entry has one LMS user id, so all courses of a class must be on the same platform.
       const sibling = await tx.ltiCourse.findFirst({ where: { classId } });
       if (sibling && sibling.platformId !== platformId) throw new Problem("lti-other-platform");
+      // The class's first course discards the ids and scores that an earlier connection has left.
       if (!sibling)
         await tx.classMember.updateMany({
           where: { classId },

@@ -5,7 +5,8 @@
 import { SignJWT } from "jose";
 import { Problem } from "@/lib/i18n/problem";
 import type { ClassSite } from "../model/access";
-import { assignable, type Item } from "../model/catalog";
+import { assignable, findItem, type Item, overlapsCombined } from "../model/catalog";
+import { parseLabPart } from "../model/item";
 import { type Launch, spec } from "./claims";
 import { validity } from "./client";
 import { ensureAssigned, findCourse } from "./courses";
@@ -19,9 +20,11 @@ export interface Offer extends Item {
   readonly assigned: boolean;
   /** The course already has a graded link to it. */
   readonly linked: boolean;
+  /** It is a stage that a combined assignment grades, so it has no points of its own. */
+  readonly covered: boolean;
 }
 
-/** The items that the picker offers, in course order. */
+/** The items that the picker offers, in course order, and then the class's combined items. */
 export async function offersFor({ db, catalog }: ClassSite, launch: Launch): Promise<Offer[]> {
   const course = await findCourse(db, launch);
   const [assignments, links] = course
@@ -30,15 +33,41 @@ export async function offersFor({ db, catalog }: ClassSite, launch: Launch): Pro
         db.ltiColumn.findMany({ where: { courseId: course.id, linked: true } }),
       ])
     : [[], []];
-  return assignable(catalog).map((item) => {
+  const assignedIds = [...new Set(assignments.map(({ item }) => item))];
+  const combined = assignedIds
+    .filter((id) => parseLabPart(id) !== undefined)
+    .flatMap((id) => {
+      const item = findItem(catalog, id);
+      // The link needs the assignment's id, even if the lab has lost one of its stages.
+      return item ? { ...item, id } : [];
+    });
+  const combinedIds = combined.map(({ id }) => id);
+  return [...assignable(catalog), ...combined].map((item) => {
     const assignment = assignments.find((each) => each.item === item.id);
+    const covered = !assignment && overlapsCombined(catalog, item.id, combinedIds);
     return {
       ...item,
-      points: assignment?.points ?? item.points,
+      points: covered ? 0 : (assignment?.points ?? item.points),
       assigned: assignment !== undefined,
       linked: links.some(({ resourceId }) => resourceId === item.id),
+      covered,
     };
   });
+}
+
+/** The link to an item. It asks the LMS for a column, unless an earlier link has one. */
+function createLink({ id, title, points, linked }: Offer, { locale }: Launch, origin: string) {
+  const needsColumn = points > 0 && !linked;
+  return {
+    type: "ltiResourceLink",
+    title: title[locale],
+    url: launchUrl(origin),
+    custom: { item: id },
+    window: { targetName: "_blank" },
+    ...(needsColumn && {
+      lineItem: { label: title[locale], scoreMaximum: points, resourceId: id },
+    }),
+  };
 }
 
 /** The signed message that the browser takes back to the LMS, with the chosen items. */
@@ -62,15 +91,7 @@ export async function deepLinkResponse(
   if (course && !course.class.archivedAt && launch.role === "instructor")
     for (const item of chosen) await ensureAssigned(site, course.classId, item);
 
-  const links = chosen.map(({ id, title, points, linked }) => ({
-    type: "ltiResourceLink",
-    title: title[locale],
-    url: launchUrl(origin),
-    custom: { item: id },
-    window: { targetName: "_blank" },
-    ...(points > 0 &&
-      !linked && { lineItem: { label: title[locale], scoreMaximum: points, resourceId: id } }),
-  }));
+  const links = chosen.map((offer) => createLink(offer, launch, origin));
   const { key, kid } = await toolKey(site);
   const jwt = await new SignJWT({
     ...validity(launch.clockAhead),

@@ -6,10 +6,12 @@ import { onEachDatabase } from "@/tests/helpers/databases";
 import type { LmsUser } from "@/tests/helpers/lms/course";
 import { actions } from "../actions";
 import { listMembers } from "../actions/members";
-import { enroll } from "../testing";
+import { listAssignments } from "../model/assignments";
+import { attempt, enroll } from "../testing";
 import { accountFor } from "./accounts";
 import { spec } from "./claims";
 import { enterCourse } from "./courses";
+import { offersFor } from "./deep-link";
 import { toolKey } from "./keys";
 import { savePlatform } from "./platforms";
 import { createRegistrationLink, register } from "./registration";
@@ -188,6 +190,31 @@ onEachDatabase("LTI launches", (databases) => {
       "assistant",
       "teacher",
     ]);
+  });
+
+  it("links to a combined assignment, and does not grade its stages again", async () => {
+    const db = await databases.fresh();
+    const { teacher, lms, launch, connect, open, pick, send } = await campus(db, "moodle");
+    const item = "lab:queue:one,two";
+    lms.course.members.push({ id: "ada", role: "student" });
+    await actions.assign(teacher, { item, points: 20 });
+    await connect();
+    await send();
+    const offers = await offersFor(teacher, await launch("teacher", "deep-link"));
+    expect(offers.filter(({ covered }) => covered)).toMatchObject([
+      { id: "stage:queue:one", points: 0 },
+      { id: "stage:queue:two", points: 0 },
+    ]);
+
+    await pick([item]);
+    await pick(["stage:queue:one"]);
+    expect((await open("ada", "1")).path).toBe("/labs/queue");
+    const ada = await open("ada", "0");
+    expect(ada.path).toBe("/labs/queue");
+    expect(await listAssignments(teacher)).toMatchObject([{ item }]);
+    await attempt(ada, "2020-01-01");
+    await send();
+    expect(lms.course.columns).toMatchObject([{ resourceLinkId: "0", scores: { ada: 20 } }]);
   });
 
   it.each(["moodle", "canvas"] as const)(

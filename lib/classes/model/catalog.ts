@@ -14,6 +14,7 @@ import {
   labPartPrefix,
   lessonItem,
   missionItem,
+  parseItem,
   parseLabPart,
   stageItem,
   stagePrefix,
@@ -74,12 +75,14 @@ const byId = <T extends { id: string }>(all: readonly T[]) =>
   new Map(all.map((one) => [one.id, one]));
 
 /** The stages of a lab, and the files that a student writes for the lab or for one stage. */
-function partsOf(
+function outlineOf(
   { groups, files }: CatalogLab,
   stage?: string,
 ): Pick<Item, "stages" | "splitStages" | "files"> {
   const included = selectStages(groups, stage === undefined ? [] : [stage]).map(({ id }) => id);
-  const isNeeded = (file: LabFile) => !stage || included.includes(file.stage ?? stage);
+  // A file that belongs to no stage is needed for all of them.
+  const isNeeded = (file: LabFile) =>
+    stage === undefined || file.stage === undefined || included.includes(file.stage);
   return {
     stages: groups.map(({ id }) => id),
     splitStages: listSplitStages(groups),
@@ -107,9 +110,13 @@ function pointsOfStage({ groups, points }: CatalogLab, { splitFrom }: StageRefer
 
 function itemsOfLab(lab: CatalogLab): Item[] {
   const { breakIt } = lab;
-  const exercise = breakIt && { title: breakIt.title, points: breakIt.points, ...partsOf(breakIt) };
+  const exercise = breakIt && {
+    title: breakIt.title,
+    points: breakIt.points,
+    ...outlineOf(breakIt),
+  };
   return [
-    { id: labItem(lab.id), title: lab.title, points: lab.points, ...partsOf(lab) },
+    { id: labItem(lab.id), title: lab.title, points: lab.points, ...outlineOf(lab) },
     ...lab.groups.map((stage) => ({
       id: stageItem(lab.id, stage.id),
       title: {
@@ -117,7 +124,7 @@ function itemsOfLab(lab: CatalogLab): Item[] {
         zh: `${lab.title.zh} · ${nameAssignedStage(lab, stage.id, "zh")}`,
       },
       points: pointsOfStage(lab, stage),
-      ...partsOf(lab, stage.id),
+      ...outlineOf(lab, stage.id),
     })),
     ...(exercise ? [{ id: breakItItem(lab.id), ...exercise, sourceLabs: [lab.id] }] : []),
   ];
@@ -173,11 +180,11 @@ function createLabPart(lab: CatalogLab, ids: readonly string[]): Item | undefine
     points: sum(named, (stage) => pointsOfStage(lab, stage)),
     stages: stages.map(({ id }) => id),
     splitStages: listSplitStages(stages),
-    files: [...new Set(namedIds.flatMap((id) => partsOf(lab, id).files ?? []))],
+    files: [...new Set(namedIds.flatMap((id) => outlineOf(lab, id).files ?? []))],
   };
 }
 
-/** Any stages can be combined, so the catalog's lists cannot hold those items. */
+/** An item that combines stages is created on demand, because there are too many to list. */
 function findIn(items: Catalog["items"], { labs }: Catalog, id: string): Item | undefined {
   const part = parseLabPart(id);
   if (!part) return items.get(id);
@@ -192,6 +199,29 @@ export const findItem = (catalog: Catalog, id: string): Item | undefined =>
 /** An item of the course, or of an installed lab that the course leaves out. */
 export const installedItem = (catalog: Catalog, id: string): Item | undefined =>
   findItem(catalog, id) ?? findIn(catalog.leftOut, catalog, id);
+
+/** The items of the stages that a stage's item or a combined item grades. Empty for any other item. */
+function listSelectedStages(catalog: Catalog, item: string): string[] {
+  const target = parseItem(item);
+  const lab = findLabOf(catalog, target);
+  if (!lab) return [];
+  const named = target.kind === "stage" ? [target.stage] : (parseLabPart(item)?.stages ?? []);
+  return selectStages(lab.groups, named).map(({ id }) => stageItem(lab.id, id));
+}
+
+/** Whether an item and an assigned one share a stage, and at least one of them combines stages. */
+export function overlapsCombined(
+  catalog: Catalog,
+  item: string,
+  assigned: readonly string[],
+): boolean {
+  const isCombined = (id: string) => parseLabPart(id) !== undefined;
+  const stages = listSelectedStages(catalog, item);
+  return assigned
+    .filter((other) => isCombined(item) || isCombined(other))
+    .flatMap((other) => listSelectedStages(catalog, other))
+    .some((stage) => stages.includes(stage));
+}
 
 /** The items that can be assigned by themselves. */
 export const assignable = ({ items }: Catalog): Item[] =>

@@ -2,6 +2,7 @@ import { classSite, siteOrigin } from "@/lib/site/classes";
 import { offersFor } from "@/lib/classes/lti/deep-link";
 import { verifyLaunch } from "@/lib/classes/lti/launch";
 import { issueTicket } from "@/lib/classes/lti/tickets";
+import { findItem } from "@/lib/classes/model/catalog";
 import { pathOfItem } from "@/lib/classes/model/item";
 import { getCourse } from "@/lib/content";
 import { courseLocale } from "@/lib/content/languages";
@@ -24,7 +25,7 @@ export const POST = launchStep(async (form, request) => {
     });
   if (launch.visitor) {
     const t = messages[locale];
-    const item = site.catalog.items.get(launch.item ?? "");
+    const item = findItem(site.catalog, launch.item ?? "");
     const page = `/${locale}${item ? pathOfItem(item.id) : ""}`;
     return framePage(locale, t.preview, `<p>${t.previewText}</p>${newTabButton(page, t.open)}`);
   }
