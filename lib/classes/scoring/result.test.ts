@@ -103,3 +103,13 @@ it("totals what is done, overdue or overridden, and nothing that is excused or n
   expect(totalsOf(results)).toEqual({ total: 160.5, maximum: 330, percent: 48.64 });
   expect(totalsOf(results.slice(4))).toEqual({ total: 0, maximum: 0, percent: null });
 });
+
+it("passes combined stages, but not the whole lab, with a run that only exceeded its limit", () => {
+  const run = { id: "run", lab: "queue", at: at(before), version: "1", passed: false };
+  const work = {
+    lab: summarize([{ ...run, stages: ["a", "b", "c"], tests: 3, testsPassed: 3 }])["queue"],
+  };
+  const combined = { selectedStages: ["a", "b"], stages: ["a", "b"] };
+  expect(resultAt(after, work, combined)).toMatchObject({ status: "done", score: 100 });
+  expect(resultAt(after, work)).toMatchObject({ status: "overdue", score: 0 });
+});

@@ -106,13 +106,17 @@ function passesStage(attempt: Milestone, stage: string, assignment: Assignment):
 /** Whether an attempt completes an assignment of its lab. It may fail stages that the assignment does not have. */
 export function fulfills(attempt: Milestone, assignment: Assignment): boolean {
   if (assignment.kind === "stage") return passesStage(attempt, assignment.stage, assignment);
-  const { stages, upgradedAt = 0 } = assignment;
   if (attempt.passed) return true;
-  // A run can pass each stage by itself, and still fail as a whole by exceeding a limit.
+  const { stages, upgradedAt = 0 } = assignment;
+  const passesStages =
+    stages.length > 0 && stages.every((each) => passesStage(attempt, each, assignment));
+  // Like a single stage, an assignment of several stages depends only on their tests.
+  if (assignment.kind === "lab" && assignment.selectedStages) return passesStages;
+  // A whole lab also has limits for the entire run, which can fail a run that passed every test.
   if (attempt.testsPassed === attempt.tests) return false;
   // Earlier releases required the whole lab, and an upgrade must change no score.
   if ((attempt.storedAt ?? 0) < upgradedAt) return false;
-  return stages.length > 0 && stages.every((each) => passesStage(attempt, each, assignment));
+  return passesStages;
 }
 
 /** If the whole class later gets more time than an extension gave, the later date counts. */

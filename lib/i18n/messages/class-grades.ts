@@ -83,6 +83,7 @@ export const en = {
   lab: {
     label: "Your assignment",
     all: "All stages must pass",
+    allSelected: "All of these stages must pass",
     partial: "Each stage earns points",
     stage: (title: string) => `Graded: ${title}`,
     submit: "Only submitted work counts.",
@@ -173,6 +174,7 @@ export const zh: typeof en = {
   lab: {
     label: "我的作业",
     all: "通过全部阶段才得分",
+    allSelected: "通过这些阶段才得分",
     partial: "按阶段给分",
     stage: (title) => `计分范围：${title}`,
     submit: "提交后才计入成绩。",

@@ -44,7 +44,8 @@ export function labAssignmentsView(
       const stage = assignment.kind === "stage" ? assignment.stage : undefined;
       const lab = findLabOf(catalog, assignment);
       const selected = assignment.kind === "lab" ? assignment.selectedStages : undefined;
-      const wholeLab = partialCredit ? words.partial : words.all;
+      const allOrNothing = selected ? words.allSelected : words.all;
+      const creditRule = partialCredit ? words.partial : allOrNothing;
       const facts = [
         result.dueAt !== null &&
           `${t.work.due} ${clockOf(locale, classRow.timeZone, true)(result.dueAt)}`,
@@ -53,7 +54,7 @@ export function labAssignmentsView(
           latePenalty > 0 &&
           `${t.work.lateRule} ${lateRule(locale, latePenalty)}`,
         selected && lab && words.stage(tracks[locale].stages(listStageNumbers(lab, selected))),
-        stage ? words.stage(nameAssignedStage(lab, stage, locale)) : wholeLab,
+        stage ? words.stage(nameAssignedStage(lab, stage, locale)) : creditRule,
         result.basis !== "excused" && words.points(result.score, result.maximum),
       ];
       return {
