@@ -120,9 +120,7 @@ async function importScores({ teacher, students }: Term, by: Scope, column: Colu
   const from = { changeId: latest!.id, by };
   column.imports.push(from);
   const cells = new Map((await loadRows()).map(({ student, cell }) => [student.id, cell]));
-  for (const row of allowed) {
-    // A score that repeats an earlier import's belongs to this import too.
-    if (!changed.includes(row) && !row.top?.from) continue;
+  for (const row of changed) {
     const id = cells.get(row.student.id)?.entry?.id ?? "";
     row.stack.push({ id, score: sum(row.scores), parts: row.parts, by, from });
   }

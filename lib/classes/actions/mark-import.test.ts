@@ -128,15 +128,16 @@ onEachDatabase("importing scores", (databases) => {
     ).rejects.toMatchObject({ code: "not-found" });
   });
 
-  it("keeps all scores of a second import when the first is undone, also one that both have", async () => {
-    const { teacher, importFile, listScores } = await setUp(await databases.fresh());
-    await actions.invite(teacher, { name: "Cy", role: "student" });
-    const undoFirst = await importFile("Ada\t9\nBo\t9\nCy\t9");
-    const undoSecond = await importFile("Ada\t7\nBo\t9\nCy\t");
+  it("stores only the scores that a second import changes, and keeps those when the first is undone", async () => {
+    const { teacher, importFile, listEntries, listScores } = await setUp(await databases.fresh());
+    const undoFirst = await importFile("Ada\t9\nBo\t9");
+    const [, ofBo] = await listEntries();
+    const undoSecond = await importFile("Ada\t7\nBo\t9", await hireAssistant(teacher));
+    expect((await listEntries())[1]).toEqual(ofBo);
     await undoFirst();
-    expect(await listScores()).toEqual([7, 9, undefined]);
+    expect(await listScores()).toEqual([7, undefined]);
     await undoSecond();
-    expect(await listScores()).toEqual([undefined, undefined, undefined]);
+    expect(await listScores()).toEqual([undefined, undefined]);
   });
 
   it("lets an assistant undo only their own import", async () => {

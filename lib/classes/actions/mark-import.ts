@@ -4,7 +4,7 @@
  */
 import { createHash } from "node:crypto";
 import * as z from "zod";
-import type { Database, Queryable } from "@/lib/db";
+import type { Database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { batches } from "../basics/batches";
 import { createNamer } from "../basics/namesakes";
@@ -12,7 +12,7 @@ import { type Criterion, maxCriteria } from "../basics/rubric";
 import { requireActive, requireMember, type Scope } from "../model/access";
 import { getColumn, type ManualAssignment } from "../model/assignments";
 import { mayMark } from "../model/marking-rights";
-import { findImport, importedMarks } from "../reports/mark-imports";
+import { findImport, madeByImport } from "../reports/mark-imports";
 import { getMarkingSheet } from "../reports/marking-sheet";
 import { identityKinds, isIdentified } from "../spreadsheets/identity";
 import { maxFileBytes, maxScoreColumns } from "../spreadsheets/limits";
@@ -76,6 +76,7 @@ async function planImport(
 ): Promise<MarksPreview> {
   const sheet = await getMarkingSheet(scope, assignmentId);
   const { rubric } = sheet.column.manual;
+  // A file has either one column with the totals, or a column for each criterion.
   if (![1, rubric.length].includes(file.mapping.scores.length)) throw new Problem("rubric-changed");
   const rows = planMarks(file.rows, sheet);
   const students = sheet.rows.map(({ student }) => student);
@@ -83,6 +84,7 @@ async function planImport(
   const missing = students
     .filter(({ id, leftAt }) => !matchedIds.has(id) && !leftAt)
     .map(createNamer(students));
+  // A cell's version changes with each edit, so the digest also notices an edit since the preview.
   const writes = rows.map(
     ({ student, entry }) => entry && [student?.id, student?.cell.version, entry],
   );
@@ -98,24 +100,7 @@ export async function previewMarks(scope: Scope, input: ScoreFileInput): Promise
   return planImport(scope, column.id, await readFile(scope, column, input));
 }
 
-/**
- * The scores of earlier imports that this file repeats. This import stores them again, so that they
- * stay if an earlier import is undone.
- */
-async function findRepeatedMarks(
-  tx: Queryable,
-  assignmentId: string,
-  rows: readonly PlannedMark[],
-) {
-  const unchanged = rows.filter(({ change }) => change === "none");
-  const entryIds = new Set(unchanged.map(({ student }) => student?.cell.entry?.id));
-  const imported = await tx.adjustment.findMany({ where: { assignmentId, ...importedMarks } });
-  return imported
-    .filter(({ id }) => entryIds.has(id))
-    .map(({ memberId, hundredths, marks, reason }) => ({ memberId, hundredths, marks, reason }));
-}
-
-/** Returns the number of scores that are new or replaced. */
+/** Stores only the scores that are new or different, and returns their number. */
 export async function importMarks(
   scope: Scope,
   input: z.infer<typeof importMarksSchema>,
@@ -136,10 +121,8 @@ export async function importMarks(
       const { hundredths, marks, comment } = entry;
       return { memberId: student.id, hundredths, marks: JSON.stringify(marks), reason: comment };
     });
-    if (changed.length === 0) return { count: 0 };
-    const repeated = await findRepeatedMarks(tx, column.id, rows);
     const origin = { assignmentId: column.id, authorId: scope.viewer.id };
-    const entries = [...changed, ...repeated].map((entry) => ({ ...entry, ...origin }));
+    const entries = changed.map((entry) => ({ ...entry, ...origin }));
     for (const data of batches(entries, 100)) await tx.adjustment.createMany({ data });
     return { count: changed.length };
   });
@@ -147,14 +130,14 @@ export async function importMarks(
 
 /**
  * Undoes all scores of one import. Each student's newest remaining entry applies, so scores that
- * were entered later stay. Repeating the request changes nothing.
+ * were changed later stay. Repeating the request changes nothing.
  */
 export async function undoImport(
   scope: Scope,
   { assignmentId, changeId }: z.infer<typeof undoImportSchema>,
 ): Promise<void> {
   await requireMarkable(scope, assignmentId);
-  const where = { assignmentId, changeId, change: importedMarks.change };
+  const where = { assignmentId, changeId, ...madeByImport };
   if ((await scope.db.adjustment.count({ where })) === 0) throw new Problem("not-found");
   const found = await findImport(scope, { changeId });
   if (found && !found.canUndo) throw new Problem("forbidden");

@@ -12,8 +12,8 @@ export interface MarkImport {
   readonly canUndo: boolean;
 }
 
-/** A query filter for the scores that an import has entered, and that are not undone. */
-export const importedMarks = { undoneAt: null, change: { kind: "import-marks" } } as const;
+/** A query filter for the scores that an import has entered. */
+export const madeByImport = { change: { kind: "import-marks" } } as const;
 
 /** Finds one import, or a column's latest. An import whose scores are all undone is not found. */
 export async function findImport(
@@ -23,7 +23,7 @@ export async function findImport(
   const { id: classId } = await requireStaff(scope);
   // All scores of an import have the same column and author, so any of them will do.
   const mark = await scope.db.adjustment.findFirst({
-    where: { ...which, ...importedMarks, assignment: { classId } },
+    where: { ...which, ...madeByImport, undoneAt: null, assignment: { classId } },
     orderBy: newestFirst,
   });
   if (!mark?.changeId) return undefined;

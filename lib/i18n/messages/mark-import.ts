@@ -47,7 +47,7 @@ export const en = {
   done: (n: number) => `Imported ${n} ${n === 1 ? "score" : "scores"}.`,
   undo: "Undo import",
   undoText:
-    "Each score from this import goes back to what it was before. Scores that were entered or imported later stay.",
+    "Each score from this import goes back to what it was before, even if a later file had the same score. Scores that have been changed since then stay.",
 };
 
 export const zh: typeof en = {
@@ -94,5 +94,6 @@ export const zh: typeof en = {
   submit: (n, skipped) => `导入 ${n} 个分数${skipped > 0 ? `，跳过 ${skipped} 行` : ""}`,
   done: (n) => `已导入 ${n} 个分数。`,
   undo: "撤销导入",
-  undoText: "这次导入的分数会全部恢复到导入之前。之后录入或导入的分数不受影响。",
+  undoText:
+    "这次导入的分数会恢复到导入之前，即使后来导入的文件里也有相同的分数。之后改动过的分数不受影响。",
 };
