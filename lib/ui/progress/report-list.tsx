@@ -1,4 +1,4 @@
-import type { ReactNode } from "react";
+import { Fragment, type ReactNode } from "react";
 import { thrownBesideMessage } from "@/lib/contract/causes";
 import { causeOf } from "@/lib/contract/habit";
 import type { LabManifest, LabMessage } from "@/lib/contract/lab";
@@ -131,6 +131,7 @@ export function FailureText({
   const habits = <HabitList habits={failure.habits} locale={locale} primer={primer} />;
   const { at } = failure;
   const thrown = causeOf(failure) ? failure.thrown : thrownBesideMessage(failure);
+  const compared = (["expected", "actual"] as const).filter((side) => failure[side] !== undefined);
   return (
     <div className={styles.failure}>
       {causeOf(failure) ? (
@@ -147,17 +148,17 @@ export function FailureText({
           </code>
         </p>
       )}
-      {failure.expected !== undefined && (
-        <>
-          <p>{text.expected}:</p>
-          <pre translate="no">{failure.expected}</pre>
-        </>
-      )}
-      {failure.actual !== undefined && (
-        <>
-          <p>{text.actual}:</p>
-          <pre translate="no">{failure.actual}</pre>
-        </>
+      {compared.length > 0 && (
+        <dl className={styles.compared}>
+          {compared.map((side) => (
+            <Fragment key={side}>
+              <dt>{text[side]}:</dt>
+              <dd>
+                <pre translate="no">{failure[side]}</pre>
+              </dd>
+            </Fragment>
+          ))}
+        </dl>
       )}
       {at && <p>{fill(text.at, { file: at.file, line: at.line, column: at.column })}</p>}
       <MissingAwaitList missingAwaits={failure.missingAwaits} locale={locale} />

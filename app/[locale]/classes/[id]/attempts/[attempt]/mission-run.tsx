@@ -5,6 +5,7 @@ import type { RunState } from "@/lib/contract/assigned-mission";
 import { judgedBy, missionLab } from "@/lib/contract/mission";
 import * as messages from "@/lib/i18n/messages/class-missions";
 import { missionOf } from "@/lib/site/missions";
+import { classNames } from "@/lib/ui/primitives/class-names";
 import { Link } from "@/lib/ui/primitives/link";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { Notice } from "@/lib/ui/primitives/notice";
@@ -18,6 +19,7 @@ import { ClassFrame } from "../../../_parts/frame";
 import { flagsOf } from "../../../_parts/marks";
 import type { ClassPage } from "../../../_parts/open-page";
 import { pageWhileSitting } from "../../../_parts/while-sitting";
+import layout from "./attempt.module.css";
 
 interface Props {
   page: ClassPage;
@@ -65,7 +67,7 @@ export async function MissionRun({ page, detail }: Props) {
             ),
         )}
       </div>
-      <div className={progress.facts}>
+      <div className={classNames(progress.facts, layout.facts)}>
         <StatusMark status={marks[run.state]}>{words.states[run.state]}</StatusMark>
         <span>{t.attempt.position(index + 1, history.length)}</span>
         <span>{words.started(page.time(run.startedAt))}</span>
