@@ -1,11 +1,13 @@
 /** Archiving stores every result, so that not even a new release's rules for scoring can change one. */
 import * as z from "zod";
 import { createNamer } from "../basics/namesakes";
-import { type ClassSite, requireInstructor, type Scope } from "../model/access";
+import { type ClassSite, type Member, requireInstructor, type Scope } from "../model/access";
+import type { Assignment } from "../model/assignments";
 import { clockOfSitting, phaseOf, withSittingTerms } from "../model/exam-clock";
 import { isExam, labIdOf } from "../model/kinds";
 import { storeResults } from "../scoring/archived-results";
 import { type Gradebook, loadGradebook, workOf } from "../scoring/gradebook";
+import type { Result } from "../scoring/result";
 import {
   type AffectedScore,
   formatScore,
@@ -22,11 +24,18 @@ export async function setArchived(
   { archived, askFirst }: z.infer<typeof archiveSchema>,
 ): Promise<void> {
   const classRow = await requireInstructor(scope);
-  if (archived === (classRow.archivedAt !== null)) return;
+  const wasArchived = classRow.archivedAt !== null;
+  if (archived === wasArchived) return;
   const archivedAt = archived ? new Date() : null;
   const book = await loadGradebook(scope, { ...classRow, archivedAt });
-  if (askFirst && archived) refuseChanges(await listUnfinishedWork(scope, book), "work-unfinished");
-  else if (askFirst) refuseChanges(listAffectedScores(await loadGradebook(scope, classRow), book));
+  if (askFirst && archived) {
+    const unfinished = await listUnfinishedWork(scope, book);
+    refuseChanges(unfinished, "work-unfinished");
+  }
+  if (askFirst && !archived) {
+    const archivedBook = await loadGradebook(scope, classRow);
+    refuseChanges(listAffectedScores(archivedBook, book));
+  }
   await scope.db.$transaction(async (tx) => {
     await tx.class.update({ where: { id: classRow.id }, data: { archivedAt } });
     await tx.archivedResults.deleteMany({ where: { member: { classId: classRow.id } } });
@@ -34,35 +43,41 @@ export async function setArchived(
   });
 }
 
-/** Open sittings and make-ups, and work that waits for its score, each with the score that would be stored. */
-async function listUnfinishedWork(site: ClassSite, book: Gradebook): Promise<AffectedScore[]> {
-  const classId = book.class.id;
-  const undecided = await loadUndecided(site, classId);
-  const sittings = await site.db.examSitting.findMany({
-    where: { assignment: { classId }, handedInAt: null },
+/** Loads the sittings and make-ups that are not over, each as `<member id> <assignment id>`. */
+async function loadOpenSittings({ db }: ClassSite, book: Gradebook): Promise<Set<string>> {
+  const sittings = await db.examSitting.findMany({
+    where: { assignment: { classId: book.class.id }, handedInAt: null },
     include: withSittingTerms,
   });
-  const open = new Set(
-    sittings.flatMap((sitting) => {
-      const phase = phaseOf(clockOfSitting(sitting), book.now);
-      return phase === "ended" || phase === "missed"
-        ? []
-        : `${sitting.memberId} ${sitting.assignmentId}`;
-    }),
-  );
+  const open = sittings.filter((sitting) => {
+    const phase = phaseOf(clockOfSitting(sitting), book.now);
+    return phase !== "ended" && phase !== "missed";
+  });
+  return new Set(open.map(({ memberId, assignmentId }) => `${memberId} ${assignmentId}`));
+}
+
+/** Open sittings and make-ups, and work that waits for its score, each with the score that would be stored. */
+async function listUnfinishedWork(site: ClassSite, book: Gradebook): Promise<AffectedScore[]> {
+  const undecided = await loadUndecided(site, book.class.id);
+  const openSittings = await loadOpenSittings(site, book);
+
+  function isUnfinished(student: Member, assignment: Assignment, result: Result): boolean {
+    if (result.hold) return true;
+    if (openSittings.has(`${student.id} ${assignment.id}`)) return true;
+    if (isExam(assignment)) return result.attempts > 0 && result.basis === "pending";
+    const submissions = undecided.get(`${student.userId} ${labIdOf(assignment)}`) ?? [];
+    const isQueued = submissions.some(({ hold }) => hold === "verifying");
+    return isQueued && !result.settled;
+  }
+
   const nameOf = createNamer(book.rows.map(({ student }) => student));
   return book.rows.flatMap((row) =>
-    workOf(book, row).flatMap(({ assignment, result }) => {
-      const { id, title } = assignment;
-      const { student } = row;
-      const isQueued = undecided
-        .get(`${student.userId} ${labIdOf(assignment)}`)
-        ?.some(({ hold }) => hold === "verifying");
-      const awaitsScore = isExam(assignment)
-        ? result.attempts > 0 && result.basis === "pending"
-        : isQueued && !result.settled;
-      if (!awaitsScore && !result.hold && !open.has(`${student.id} ${id}`)) return [];
-      return { student: nameOf(student), title, after: result.counts ? formatScore(result) : null };
-    }),
+    workOf(book, row)
+      .filter(({ assignment, result }) => isUnfinished(row.student, assignment, result))
+      .map(({ assignment, result }) => ({
+        student: nameOf(row.student),
+        title: assignment.title,
+        after: result.counts ? formatScore(result) : null,
+      })),
   );
 }

@@ -91,7 +91,8 @@ export async function assignMany(
 
   const rows = assignments.map(({ item, section, ...input }, index) => {
     const offered = findItem(scope.catalog, item);
-    if (offered?.id !== item || offered.examOnly) throw new Problem("not-found");
+    if (offered?.id !== item) throw new Problem("not-found");
+    if (offered.examOnly) throw new Problem("not-found");
     if (isAlreadyAssigned(assigned, item, section)) throw new Problem("already-assigned");
     assigned.push({ item, section });
     const values = resolveTerms(input, { item, ...getDefaultTerms(offered.points) }, timeZone);
@@ -119,7 +120,8 @@ function isAlreadyAssigned(
   section: string,
 ): boolean {
   const ofItem = assigned.filter((each) => each.item === item);
-  return ofItem.some((each) => section === "" || appliesTo(each, { section }));
+  if (section === "") return ofItem.length > 0;
+  return ofItem.some((each) => appliesTo(each, { section }));
 }
 
 export async function updateAssignment(
@@ -166,7 +168,8 @@ export async function unassign(
   await requireEditable(scope);
   const assignment = await getAssignment(scope, input.assignmentId);
   const examId = examIdOf(assignment);
-  const where = examId !== undefined && input.allSections ? { examId } : { id: assignment.id };
+  const deletesWholeExam = examId !== undefined && input.allSections === true;
+  const where = deletesWholeExam ? { examId } : { id: assignment.id };
   await scope.db.assignment.deleteMany({ where });
   // An exam is deleted with the last section that has it.
   if (examId !== undefined)

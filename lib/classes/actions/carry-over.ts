@@ -19,7 +19,8 @@ export function carryOverFiles(
   return Object.fromEntries(
     lab.files.map(({ path, readonly }) => {
       const starter = lab.starter[path] ?? "";
-      return [path, readonly ? starter : (own[path] ?? starter)];
+      if (readonly) return [path, starter];
+      return [path, own[path] ?? starter];
     }),
   );
 }
@@ -35,10 +36,9 @@ function findRename(
   { files }: Pick<CatalogLab, "files">,
 ): Rename | undefined {
   const gone = Object.keys(written).filter((path) => files.every((file) => file.path !== path));
-  const added = files.filter(
-    ({ path, readonly, stage }) =>
-      !readonly && !(path in written) && (!stage || stages.includes(stage)),
-  );
+  const editable = files.filter(({ readonly }) => !readonly);
+  const ofStages = editable.filter(({ stage }) => !stage || stages.includes(stage));
+  const added = ofStages.filter(({ path }) => !(path in written));
   if (gone.length !== 1 || added.length !== 1) return undefined;
   return { from: gone[0]!, to: added[0]!.path };
 }

@@ -34,15 +34,16 @@ export async function setCategories(
     if (weight === undefined) throw new Problem("weights-invalid");
     return { name, weight, kinds };
   });
-  if (stored.length > 0 && totalWeight(stored.map(({ weight }) => weight)) !== 100)
-    throw new Problem("weights-invalid");
-  if (
-    stored.some(({ name }) => name === "" || name.length > maxNameLength) ||
-    hasRepeats(stored.map(({ name }) => name)) ||
-    hasRepeats(categories.flatMap(({ kinds }) => kinds)) ||
-    hasRepeats(categories.flatMap(({ items }) => items))
-  )
+  const weights = stored.map(({ weight }) => weight);
+  if (weights.length > 0 && totalWeight(weights) !== 100) throw new Problem("weights-invalid");
+
+  const names = stored.map(({ name }) => name);
+  const hasInvalidName = names.some((name) => name === "" || name.length > maxNameLength);
+  const sharesKind = hasRepeats(categories.flatMap(({ kinds }) => kinds));
+  const sharesItem = hasRepeats(categories.flatMap(({ items }) => items));
+  if (hasInvalidName || hasRepeats(names) || sharesKind || sharesItem)
     throw new Problem("categories-invalid");
+
   await scope.db.$transaction(async (tx) => {
     await tx.class.update({ where: { id: classId }, data: { categories: JSON.stringify(stored) } });
     await tx.assignment.updateMany({ where: { classId }, data: { category: null } });

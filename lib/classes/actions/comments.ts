@@ -40,7 +40,8 @@ async function requireThread(scope: Scope, input: CommentInput) {
   if (run) return threadOfRun(run);
   const { student, files } = await getAttempt(scope, attemptId);
   const lines = Object.hasOwn(files, file) ? files[file]?.split("\n") : undefined;
-  if (lines?.[line - 1] === undefined) throw new Problem("comment-invalid");
+  const lineExists = lines?.[line - 1] !== undefined;
+  if (!lineExists) throw new Problem("comment-invalid");
   return { memberId: student.id, submissionId: attemptId, file, line };
 }
 
@@ -86,6 +87,7 @@ export async function reply(
 export async function deleteComment(scope: Scope, input: { commentId: string }): Promise<void> {
   const { classId, role, class: classRow } = await requireMember(scope);
   requireActive(classRow);
+  // Prisma ignores a filter that is undefined, so an instructor's query matches every author.
   const authorId = role === "instructor" ? undefined : scope.viewer.id;
   const { count } = await scope.db.lineComment.deleteMany({
     where: { id: input.commentId, authorId, member: { classId } },

@@ -21,7 +21,9 @@ export const copySchema = z.object({
 
 /** A copy is a new class. Instructors who came from an LMS have ordinary accounts, but may create classes too. */
 export async function mayCopy({ db, viewer, classId }: Scope): Promise<boolean> {
-  return viewer.role !== "student" || (await db.ltiCourse.count({ where: { classId } })) > 0;
+  if (viewer.role !== "student") return true;
+  const lmsCourses = await db.ltiCourse.count({ where: { classId } });
+  return lmsCourses > 0;
 }
 
 /** A new class with the same settings and assignments, and without people or an LMS. */
@@ -37,18 +39,18 @@ export async function copyClass(
   const earliest = assignments[0]?.dueAt ?? null;
   const days = earliest === null ? 0 : daysUntil(earliest, firstDue, timeZone);
   const shift = (at: Date) => new Date(addDays(at.getTime(), days, timeZone));
+  // An assignment is not copied if the course has left out its item.
   const offered = new Set(assignments.filter(({ leftOut }) => !leftOut).map(({ id }) => id));
-  const rows = (await loadAssignmentRows(scope.db, original.id)).filter(({ id }) =>
-    offered.has(id),
-  );
+  const allRows = await loadAssignmentRows(scope.db, original.id);
+  const rows = allRows.filter(({ id }) => offered.has(id));
   const now = Date.now();
   const { id } = await scope.db.$transaction(async (tx) => {
     const copy = await insertClass(tx, scope.viewer, classSchema.parse({ ...original, name }));
     const examIds = await copyExams(tx, original.id, copy.id);
     await tx.class.update({ where: { id: copy.id }, data: { categories: original.categories } });
     const data = rows.map((row, index) => {
-      const examId = examIds.get(row.examId ?? "");
-      // The item of an exam has that exam's id.
+      const examId = row.examId === null ? undefined : examIds.get(row.examId);
+      // An exam's item contains the exam's id, so the copy needs a new item.
       const item = row.kind === "exam" && examId !== undefined ? examItem(examId) : row.item;
       return {
         ...copyTerms(row, shift),

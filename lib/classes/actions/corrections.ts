@@ -89,12 +89,15 @@ export async function correctEntry(scope: Scope, input: CorrectionInput): Promis
     await storeKeys(tx, { taskId: { in: taskIds }, source }, keys, version);
 
     // Full credit without ticks says nothing about the key.
-    const namesKey = repair?.correction !== "full-credit" || repair.tickedKey !== undefined;
-    const keyChange = namesKey ? describeKeyChange(variants, keys) : {};
+    const isCreditOnly = repair?.correction === "full-credit" && repair.tickedKey === undefined;
+    const keyChange = isCreditOnly ? {} : describeKeyChange(variants, keys);
     await addRepairEntry(tx, scope, input, repair?.correction ?? "undo-correction", keyChange);
   });
-  if (correction === "none")
-    await recordDifferences(scope, await requireExam(scope.db, classId, examId));
+  if (correction === "none") {
+    // The papers have their original keys again, which may differ from the course's.
+    const exam = await requireExam(scope.db, classId, examId);
+    await recordDifferences(scope, exam);
+  }
 }
 
 /** Returns the repair to store, or undefined to undo one. Throws if the ticks cannot be a key. */
@@ -108,9 +111,10 @@ function decideRepair(
     case "ticked-key": {
       const tickedKey = parseTicks(options ?? [], variants, today);
       requireRightOption(tickedKey, variants);
-      // After another repair, the original key is a change too.
+      // Ticking the original key is refused as pointless, unless it replaces an earlier repair.
       const isRepaired = tasks.some(({ repairs }) => repairs.has(source));
-      if (!isRepaired) requireOtherKey(tickedKey, today ? [...variants, today] : variants);
+      const papers = today ? [...variants, today] : variants;
+      if (!isRepaired) requireOtherKey(tickedKey, papers);
       return { correction: "new-key", tickedKey };
     }
     case "full-credit":
@@ -140,7 +144,10 @@ async function storeRepair(
   }
 }
 
-/** @param version that of the course's question. A draw with a new key gets no notice about it */
+/**
+ * Resets the draws to their original keys, and then stores the new ones.
+ * @param version that of the course's question. A draw with a new key gets no notice about it
+ */
 async function storeKeys(
   tx: Queryable,
   drawn: { taskId: { in: string[] }; source: string },
@@ -149,7 +156,8 @@ async function storeKeys(
 ): Promise<void> {
   const original = { correctedSolution: null, comparedWith: null, difference: null };
   await tx.draw.updateMany({ where: drawn, data: original });
-  for (const [correctedSolution, alike] of group(keys, ([, key]) => JSON.stringify(key))) {
+  const drawsByKey = group(keys, ([, key]) => JSON.stringify(key));
+  for (const [correctedSolution, alike] of drawsByKey) {
     const data = { correctedSolution, comparedWith: version };
     const ids = alike.map(([id]) => id);
     for (const batch of batches(ids, 250))
@@ -169,7 +177,8 @@ function describeKeyChange(variants: readonly QuestionVariant[], keys: NewKeys):
     after.push({ question, solution: keys.get(id) ?? solution });
   }
   if (after.length === 0) return {};
-  const [oldKey, key] = [nameKeys(before), nameKeys(after)];
+  const oldKey = nameKeys(before);
+  const key = nameKeys(after);
   return oldKey.en === key.en ? { key } : { oldKey, key };
 }
 

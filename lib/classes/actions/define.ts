@@ -64,11 +64,10 @@ export function defineAction<Input, Output>(
     };
     /** Makes a change in one transaction, together with its entry and the scores that it moved. */
     const record = <Value>(change: (inside: Scope) => Promise<Value>): Promise<Value> =>
-      recordScores(scope, reach, (inside) =>
-        history === "own-entry"
-          ? change(inside)
-          : describeAction(inside, history, request, options, () => change(inside)),
-      );
+      recordScores(scope, reach, (inside) => {
+        if (history === "own-entry") return change(inside);
+        return describeAction(inside, history, request, options, () => change(inside));
+      });
     if (!options.isSlowToPrepare) return record((inside) => run(inside, input));
     // The action gets a database whose `$transaction` records. So the class is locked only during
     // that transaction, and not while the action prepares.

@@ -23,6 +23,7 @@ import { appliesTo } from "../model/audience";
 import { listMissingEntries } from "../model/available-entries";
 import type { Item } from "../model/catalog";
 import {
+  type Exam,
   loadExams,
   lockExam,
   missionItems,
@@ -136,7 +137,10 @@ const comparable = (tasks: ExamInput["tasks"]) =>
 
 function checkSections(times: ExamInput["times"]): void {
   const keys = new Set(times.map(({ section }) => sectionKey(section)));
-  if (keys.size === 0 || keys.size < times.length || (keys.has("") && keys.size > 1))
+  const repeatsSection = keys.size < times.length;
+  // An empty section is the whole class.
+  const mixesClassAndSections = keys.has("") && keys.size > 1;
+  if (keys.size === 0 || repeatsSection || mixesClassAndSections)
     throw new Problem("exam-sections-invalid");
 }
 
@@ -159,6 +163,27 @@ function planSections(
   });
 }
 
+/** Returns the warnings about the exam's missions. Throws if students could not open a reference that one needs. */
+async function checkMissions(
+  scope: Scope,
+  sections: readonly SectionPlan[],
+  tasks: ExamInput["tasks"],
+  timeZone: string,
+): Promise<readonly Text[]> {
+  const planned = sections.flatMap(({ row, ...times }) =>
+    missionItems(tasks).map((item) => ({ ...times, id: row?.id, item, isExam: true })),
+  );
+  const { warnings, refusal } = await findSourceConflicts(scope, planned, timeZone);
+  if (refusal) throw refusal;
+  return warnings;
+}
+
+/** An exam that already has a secret keeps it, so that its room codes stay the same. */
+function chooseRoomSecret(needsRoomCode: boolean, before: Exam | undefined): string | null {
+  if (!needsRoomCode) return null;
+  return before?.roomSecret ?? newRoomSecret();
+}
+
 /** Creates an exam or changes it. Its tasks are fixed once a student has started. */
 export async function saveExam(
   scope: Scope,
@@ -179,13 +204,9 @@ export async function saveExam(
 
   const stored = before ? await db.assignment.findMany({ where: { examId: before.id } }) : [];
   const sections = planSections(input, stored, timeZone);
-  const plannedMissions = sections.flatMap(({ row, ...times }) =>
-    missionItems(tasks).map((item) => ({ ...times, id: row?.id, item, isExam: true })),
-  );
-  const { warnings, refusal } = await findSourceConflicts(scope, plannedMissions, timeZone);
-  if (refusal) throw refusal;
+  const warnings = await checkMissions(scope, sections, tasks, timeZone);
 
-  const roomSecret = input.needsRoomCode ? (before?.roomSecret ?? newRoomSecret()) : null;
+  const roomSecret = chooseRoomSecret(input.needsRoomCode, before);
   const secret = await listSecretQuestions(scope.examContent, tasks, before?.secretQuestions);
   return db.$transaction(async (tx) => {
     const data = { title, roomSecret, secretQuestions: JSON.stringify(secret) };
@@ -198,17 +219,17 @@ export async function saveExam(
     await storeSections(tx, { classId, examId, timeLimit, category }, sections);
 
     const times = formatTimes(sections, timeZone);
-    await addExamEntry(tx, scope, {
-      examId,
-      reason,
-      kind: before ? "edit-exam" : "create-exam",
-      values: before
-        ? {
-            minutes: [String(stored[0]?.timeLimit), String(timeLimit)],
-            times: [formatTimes(stored, timeZone), times],
-          }
-        : { minutes: String(timeLimit), times },
-    });
+    const minutes = String(timeLimit);
+    if (before) {
+      const values = {
+        minutes: [String(stored[0]?.timeLimit), minutes],
+        times: [formatTimes(stored, timeZone), times],
+      } as const;
+      await addExamEntry(tx, scope, { examId, reason, kind: "edit-exam", values });
+    } else {
+      const values = { minutes, times };
+      await addExamEntry(tx, scope, { examId, reason, kind: "create-exam", values });
+    }
     return { id: examId, warnings };
   });
 }
@@ -251,8 +272,8 @@ async function replaceTasks(
   examId: string,
   tasks: ExamInput["tasks"],
 ): Promise<void> {
-  if (await tx.examSitting.count({ where: startedByStudents(examId) }))
-    throw new Problem("exam-started");
+  const started = await tx.examSitting.count({ where: startedByStudents(examId) });
+  if (started > 0) throw new Problem("exam-started");
   // The staff's trial sittings have the old tasks.
   await tx.examSitting.deleteMany({
     where: { assignment: { examId }, member: { role: { not: "student" } } },
@@ -269,11 +290,10 @@ async function removeSections(
   tx: Queryable,
   where: { examId: string; id: { notIn: string[] } },
 ): Promise<{ member: { id: string; section: string }; ms: number }[]> {
-  const OR = [
-    { sittings: { some: { member: { role: "student" } } } },
-    { adjustments: { some: { undoneAt: null } } },
-  ];
-  if (await tx.assignment.count({ where: { ...where, OR } })) throw new Problem("exam-started");
+  const hasSitting = { sittings: { some: { member: { role: "student" } } } };
+  const hasDecision = { adjustments: { some: { undoneAt: null } } };
+  const inUse = await tx.assignment.count({ where: { ...where, OR: [hasSitting, hasDecision] } });
+  if (inUse > 0) throw new Problem("exam-started");
   const extensions = await tx.extension.findMany({
     where: { assignment: where },
     include: { member: true, assignment: true },
@@ -323,7 +343,7 @@ export async function setSolutionPolicy(
   const exam = await requireExam(scope.db, classId, examId);
   await recordSolutionsOut(scope.db, exam);
   // The way in which an exam from before release 1.1 holds late work would give its solutions away.
-  const data = { solutions, ...(solutions !== "after-close" && { holdsAllLateWork: true }) };
+  const data = solutions === "after-close" ? { solutions } : { solutions, holdsAllLateWork: true };
   await scope.db.$transaction(async (tx) => {
     await tx.exam.update({ where: { id: examId }, data });
     await addExamEntry(tx, scope, { examId, reason, kind: `solutions-${solutions}` });

@@ -1,5 +1,6 @@
 /** Gives students later due dates for homework. */
 import * as z from "zod";
+import type { Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { batches } from "../basics/batches";
 import { addDays, parseLocalTime } from "../basics/time";
@@ -22,7 +23,8 @@ export async function extend(
     return;
   }
   const dueAt = parseLocalTime(input.due, timeZone);
-  if (dueAt.getTime() <= (assignment.dueAt ?? Infinity)) throw new Problem("extension-early");
+  const isLater = assignment.dueAt !== null && dueAt.getTime() > assignment.dueAt;
+  if (!isLater) throw new Problem("extension-early");
   await scope.db.extension.upsert({
     where: { assignmentId_memberId: key },
     create: { ...key, dueAt },
@@ -56,48 +58,62 @@ export async function extendMany(
   const assignments = chosen.filter((each) => !isExam(each));
   const skippedExams = chosen.filter(isExam).map(({ id }) => id);
   if (assignments.length === 0 && skippedExams.length > 0) throw new Problem("exam-not-extended");
-  const students = requireChosen(
-    await db.classMember.findMany({
-      where: { classId, ...listedStudents },
-      select: { id: true, section: true },
-    }),
-    input.memberIds,
-  );
-  const changes = assignments.map((assignment) => {
-    const { id: assignmentId, dueAt } = assignment;
-    const memberIds = students.filter((each) => appliesTo(assignment, each)).map(({ id }) => id);
-    if (input.mode === "remove") return { assignmentId, memberIds, until: null };
-    if (dueAt === null) throw new Problem("extension-early");
-    const until =
-      input.mode === "days"
-        ? new Date(addDays(dueAt, input.days, timeZone))
-        : parseLocalTime(input.due, timeZone);
-    if (until.getTime() <= dueAt) throw new Problem("extension-early");
-    return { assignmentId, memberIds, until };
+  const listed = await db.classMember.findMany({
+    where: { classId, ...listedStudents },
+    select: { id: true, section: true },
   });
+  const students = requireChosen(listed, input.memberIds);
+  const changes = assignments.map((assignment) => ({
+    assignmentId: assignment.id,
+    memberIds: students.filter((each) => appliesTo(assignment, each)).map(({ id }) => id),
+    until: resolveNewDueDate(input, assignment.dueAt, timeZone),
+  }));
   if (changes.every(({ memberIds }) => memberIds.length === 0)) throw new Problem("nothing-chosen");
   await db.$transaction(async (tx) => {
     // Locks the class, so that a double click cannot insert the same extension twice.
     await tx.class.update({ where: { id: classId }, data: { timeZone } });
     for (const { assignmentId, memberIds, until } of changes)
-      for (const batch of batches(memberIds, 250)) {
-        const where = { assignmentId, memberId: { in: batch } };
-        if (until === null) {
-          await tx.extension.deleteMany({ where });
-          continue;
-        }
-        await tx.extension.deleteMany({ where: { ...where, dueAt: { lt: until } } });
-        const longer = new Set(
-          (await tx.extension.findMany({ where })).map((each) => each.memberId),
-        );
-        await tx.extension.createMany({
-          data: batch
-            .filter((memberId) => !longer.has(memberId))
-            .map((memberId) => ({ assignmentId, memberId, dueAt: until })),
-        });
-      }
+      for (const batch of batches(memberIds, 250))
+        await storeExtensions(tx, assignmentId, batch, until);
   });
   return { skippedExams };
+}
+
+/** Returns the date that a request extends an assignment to, or null if it removes the extensions. */
+function resolveNewDueDate(
+  input: z.infer<typeof extendManySchema>,
+  dueAt: number | null,
+  timeZone: string,
+): Date | null {
+  if (input.mode === "remove") return null;
+  if (dueAt === null) throw new Problem("extension-early");
+  const until =
+    input.mode === "days"
+      ? new Date(addDays(dueAt, input.days, timeZone))
+      : parseLocalTime(input.due, timeZone);
+  if (until.getTime() <= dueAt) throw new Problem("extension-early");
+  return until;
+}
+
+/** Gives these students time at least until the date. With null, it removes their extensions. */
+async function storeExtensions(
+  tx: Queryable,
+  assignmentId: string,
+  memberIds: string[],
+  until: Date | null,
+): Promise<void> {
+  const where = { assignmentId, memberId: { in: memberIds } };
+  if (until === null) {
+    await tx.extension.deleteMany({ where });
+    return;
+  }
+  await tx.extension.deleteMany({ where: { ...where, dueAt: { lt: until } } });
+  const remaining = await tx.extension.findMany({ where });
+  const hasEnoughTime = new Set(remaining.map(({ memberId }) => memberId));
+  const needsTime = memberIds.filter((memberId) => !hasEnoughTime.has(memberId));
+  await tx.extension.createMany({
+    data: needsTime.map((memberId) => ({ assignmentId, memberId, dueAt: until })),
+  });
 }
 
 /** Returns the chosen rows. Throws `not-found` if one of the ids is unknown. */

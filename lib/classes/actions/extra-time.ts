@@ -55,10 +55,8 @@ async function requireTimeLeft(
   extensions: readonly (Date | undefined)[],
 ): Promise<void> {
   if (!isExam(assignment)) throw new Problem("forbidden");
-  const terms = examTermsOf(
-    assignment,
-    await tx.exam.findUnique({ where: { id: assignment.exam } }),
-  );
+  const exam = await tx.exam.findUnique({ where: { id: assignment.exam } });
+  const terms = examTermsOf(assignment, exam);
   const sittings = await tx.examSitting.findMany({
     where: { assignmentId: assignment.id, memberId },
     orderBy: { round: "asc" },
@@ -66,7 +64,7 @@ async function requireTimeLeft(
   const now = Date.now();
   for (const extension of extensions) {
     const { counted } = classifySittings(terms, extension, sittings, now);
-    if (isPastDue(now, clockOf(terms, extension, counted).dueAt))
-      throw new Problem("extra-time-over");
+    const { dueAt } = clockOf(terms, extension, counted);
+    if (isPastDue(now, dueAt)) throw new Problem("extra-time-over");
   }
 }

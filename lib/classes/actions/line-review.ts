@@ -26,12 +26,13 @@ export async function acceptLine(
   { examId, accepted, reason, ...named }: z.infer<typeof acceptLineSchema>,
 ): Promise<void> {
   const { id: classId } = await requireEditable(scope);
-  const found = linesToReview(await getExamOverview(scope, examId)).find(
-    (each) =>
-      each.mission === named.mission &&
-      each.cause === named.cause &&
-      [each, ...each.chosenBy].some(({ line }) => line === named.line),
+  const overview = await getExamOverview(scope, examId);
+  const ofCause = linesToReview(overview).filter(
+    ({ mission, cause }) => mission === named.mission && cause === named.cause,
   );
+  // The request may have the listed line, or one student's spelling of it.
+  const isNamed = ({ line }: { line: string }): boolean => line === named.line;
+  const found = ofCause.find((each) => isNamed(each) || each.chosenBy.some(isNamed));
   if (!found) throw new Problem("not-found");
   const { mission, cause, line, shape } = found;
   await scope.db.$transaction(async (tx) => {

@@ -42,8 +42,10 @@ async function checkColumn(
     pointsOfRubric(rubric) <= maxColumnPoints;
   if (!isValid) throw new Problem("rubric-invalid");
   // An LMS tells the columns of an imported file apart by their names.
-  if (await db.assignment.count({ where: { classId, columnName, id: { not: ownId } } }))
-    throw new Problem("column-exists");
+  const sameName = await db.assignment.count({
+    where: { classId, columnName, id: { not: ownId } },
+  });
+  if (sameName > 0) throw new Problem("column-exists");
   const points = pointsOfRubric(rubric);
   return { columnName, rubric: JSON.stringify(rubric), points, assistantsMayMark };
 }

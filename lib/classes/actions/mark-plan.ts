@@ -56,14 +56,17 @@ export interface PlannedMark extends RowPlan {
 const skip = (problem: MarkProblem | undefined): RowPlan => ({ change: "skip", problem });
 const isBlank = ({ scores }: ScoreRow): boolean => scores.every((cell) => cell === "");
 
+/** Its groups are the number, the unit, and the maximum if the unit is like "/10". */
+const numberWithUnit = /^(.+?)(%|分|pts?|points?|\/([\d., ]+))$/i;
+
 /** Reads "8.5", "8,5", "8.5 分", "8.5/10" or "85%", and rounds it to hundredths of a point. */
 function readHundredths(cell: string | null, points: number): number | MarkProblem {
   if (cell === null) return "no-column";
   if (cell === "") return "incomplete";
   if (cell === notCalculated) return "not-calculated";
   if (isFormulaError(cell)) return "formula-error";
-  const [, number = cell, unit, outOf] =
-    /^(.+?)(%|分|pts?|points?|\/([\d., ]+))$/i.exec(cell) ?? [];
+  // A cell without a unit does not match, and is a number as a whole.
+  const [, number = cell, unit, outOf] = numberWithUnit.exec(cell) ?? [];
   const max = unit === "%" ? 100 : points;
   const { value, problem } = readNumber(number, { min: 0, max });
   if (value === undefined) return "not-a-number";
@@ -72,6 +75,24 @@ function readHundredths(cell: string | null, points: number): number | MarkProbl
   const hundredths = value * (unit === "%" ? points : 100);
   // In binary, 8.075 * 100 is just below 807.5.
   return Math.round(Number(hundredths.toPrecision(12)));
+}
+
+/** Reads a row's total and its score in each criterion, or returns the first cell's problem. */
+function readRowScores(
+  { scores }: ScoreRow,
+  rubric: readonly Criterion[],
+): Omit<NewEntry, "comment"> | MarkProblem {
+  const hasOnlyTotal = scores.length !== rubric.length;
+  const criteria = hasOnlyTotal ? [] : rubric;
+  const parts: number[] = [];
+  for (const [index, text] of scores.entries()) {
+    const maximum = criteria[index]?.points ?? pointsOfRubric(rubric);
+    const part = readHundredths(text, maximum);
+    if (typeof part === "string") return part;
+    parts.push(part);
+  }
+  const marks = criteria.map(({ name, points }, at) => ({ name, points, score: parts[at]! / 100 }));
+  return { hundredths: sum(parts), marks };
 }
 
 /** Compares a row's scores and comment with those that its student has now. */
@@ -83,16 +104,9 @@ function planEntry(row: ScoreRow, rubric: readonly Criterion[], cell: SheetCell)
   const saysExcused = /^(ex|excused|免做)$/i.test(row.scores.join(""));
   if (isExcused && saysExcused) return { change: "none" };
 
-  const hasOnlyTotal = row.scores.length !== rubric.length;
-  const criteria = hasOnlyTotal ? [] : rubric;
-  const parts: number[] = [];
-  for (const [index, text] of row.scores.entries()) {
-    const part = readHundredths(text, criteria[index]?.points ?? pointsOfRubric(rubric));
-    if (typeof part === "string") return skip(part);
-    parts.push(part);
-  }
-  const hundredths = sum(parts);
-  const marks = criteria.map(({ name, points }, at) => ({ name, points, score: parts[at]! / 100 }));
+  const scores = readRowScores(row, rubric);
+  if (typeof scores === "string") return skip(scores);
+  const { hundredths, marks } = scores;
 
   const { comment } = row;
   const hasNewComment = comment !== "" && cleanCell(comment) !== cleanCell(current?.comment ?? "");
@@ -102,10 +116,12 @@ function planEntry(row: ScoreRow, rubric: readonly Criterion[], cell: SheetCell)
   const entry = { hundredths, marks, comment: hasNewComment ? comment : keptComment };
   if (!current) return { change: "add", entry };
 
+  // With only a total or a single criterion, comparing the totals is enough.
   const hasSameMarks = marks.length < 2 || isDeepStrictEqual(marks, current.marks);
   const hasSameScore = current.score === hundredths / 100 && hasSameMarks;
   if (hasSameScore && !hasNewComment) return { change: "none" };
   if (!cell.isEditable) return skip("protected");
+  // If only the comment is new, the scores for the criteria stay, even if the file lacks them.
   if (hasSameScore && current.marks)
     return { change: "replace", entry: { ...entry, marks: current.marks } };
   return { change: "replace", entry };
@@ -124,8 +140,11 @@ export function planMarks(rows: readonly ScoreRow[], sheet: MarkingSheet): Plann
   function planRow({ source, student, problem }: (typeof matched)[number]): RowPlan {
     const fileProblem = fileProblems.find((each) => each === source.problem);
     if (fileProblem) return skip(fileProblem);
-    if (!student) return skip(source.problem === "rounded-number" ? source.problem : problem);
-    if ((scoredByStudent.get(student)?.length ?? 0) > 1) return skip("repeated");
+    // An ID that the spreadsheet has rounded explains best why no student matches.
+    if (!student && source.problem === "rounded-number") return skip("rounded-number");
+    if (!student) return skip(problem);
+    const rowsOfStudent = scoredByStudent.get(student) ?? [];
+    if (rowsOfStudent.length > 1) return skip("repeated");
     return planEntry(source, sheet.column.manual.rubric, student.cell);
   }
 
@@ -134,8 +153,9 @@ export function planMarks(rows: readonly ScoreRow[], sheet: MarkingSheet): Plann
     const outcome = planRow(row);
     const warnings: MarkWarning[] = [];
     if (outcome.entry && row.hasOtherName) warnings.push("other-name");
-    if (outcome.change === "replace" && !student?.cell.entry?.marks)
-      warnings.push("replaces-decision");
+    // An entry without marks is an override or an excuse.
+    const hasMarks = student?.cell.entry?.marks !== undefined;
+    if (outcome.change === "replace" && !hasMarks) warnings.push("replaces-decision");
     // Assistants see the preview, so it must not have the seat's invitation code.
     const shown = student && { id: student.id, name: nameOf(student), cell: student.cell };
     return { ...outcome, source, student: shown, warnings };

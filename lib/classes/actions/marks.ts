@@ -66,11 +66,13 @@ export async function markStudent(
     const cell = toSheetCell(me, column, entries);
     const current = entries.find(({ undoneAt }) => !undoneAt);
     // A request that is repeated after a lost response must not add a second entry.
-    if (current?.marks === data.marks && current.reason === data.reason)
-      return { isConflict: false, cell };
-    if ((input.version ?? cell.version) !== cell.version) return { isConflict: true, cell };
+    const isRepeated = current?.marks === data.marks && current.reason === data.reason;
+    if (isRepeated) return { isConflict: false, cell };
+    const isOutdated = input.version !== undefined && input.version !== cell.version;
+    if (isOutdated) return { isConflict: true, cell };
     if (!cell.isEditable) throw new Problem("forbidden");
     await tx.adjustment.create({ data: { ...where, ...data, authorId: scope.viewer.id } });
-    return { isConflict: false, cell: toSheetCell(me, column, await loadCellEntries(tx, where)) };
+    const newEntries = await loadCellEntries(tx, where);
+    return { isConflict: false, cell: toSheetCell(me, column, newEntries) };
   });
 }

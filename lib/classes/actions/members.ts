@@ -34,15 +34,29 @@ export async function listMembers(scope: Scope) {
   });
 }
 
-async function checkPerson({ db, classId }: Scope, person: PersonInput, ownId = "") {
+/** Whether a seat other than `ownId` has the person's e-mail address or student ID. */
+async function isAlreadyListed(
+  { db, classId }: Scope,
+  { email, studentNumber }: PersonInput,
+  ownId: string,
+): Promise<boolean> {
+  const keys = [];
+  if (email !== "") keys.push({ email });
+  if (studentNumber !== "") keys.push({ studentNumber });
+  if (keys.length === 0) return false;
+  const count = await db.classMember.count({ where: { classId, id: { not: ownId }, OR: keys } });
+  return count > 0;
+}
+
+/**
+ * Returns the details to store, with the section spelled as the other members have it.
+ * @param ownId the seat that is being edited
+ */
+async function checkPerson(scope: Scope, person: PersonInput, ownId = "") {
+  const { db, classId } = scope;
   const { email, studentNumber, section } = person;
-  if (email && !isEmail(email)) throw new Problem("email-invalid");
-  const keys = [...(email ? [{ email }] : []), ...(studentNumber ? [{ studentNumber }] : [])];
-  if (
-    keys.length > 0 &&
-    (await db.classMember.count({ where: { classId, id: { not: ownId }, OR: keys } }))
-  )
-    throw new Problem("member-exists");
+  if (email !== "" && !isEmail(email)) throw new Problem("email-invalid");
+  if (await isAlreadyListed(scope, person, ownId)) throw new Problem("member-exists");
   const others = await db.classMember.findMany({
     where: { classId, id: { not: ownId }, removedAt: null },
     select: { section: true },
@@ -126,8 +140,10 @@ export async function reinstate(scope: Scope, input: { memberId: string }): Prom
 function deleteSeat({ db, classId }: Scope, { id, role }: { id: string; role: string }) {
   return db.$transaction(async (tx) => {
     await tx.classMember.deleteMany({ where: { id } });
+    if (role !== "instructor") return;
     const where = { classId, role: "instructor", userId: { not: null } };
-    if (role === "instructor" && (await tx.classMember.count({ where })) === 0)
-      throw new Problem("last-instructor");
+    const remaining = await tx.classMember.count({ where });
+    // Throwing rolls the deletion back.
+    if (remaining === 0) throw new Problem("last-instructor");
   });
 }

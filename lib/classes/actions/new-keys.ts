@@ -33,8 +33,10 @@ export async function loadPublishedKeys(
     const today = await examContent?.generate(source, draw.seed);
     const solution = today && findKey(source, drawn.question, today);
     if (!solution) throw new Problem("key-other-question");
-    for (const stored of [drawn.solution, drawn.corrected ?? drawn.solution])
-      hasNewAnswer ||= solution.answer !== stored.answer;
+    const current = drawn.corrected ?? drawn.solution;
+    const differsFromOriginal = solution.answer !== drawn.solution.answer;
+    const differsFromCurrent = solution.answer !== current.answer;
+    if (differsFromOriginal || differsFromCurrent) hasNewAnswer = true;
     keys.set(draw.id, solution);
   }
   if (!hasNewAnswer) throw new Problem("key-unchanged");
@@ -61,8 +63,8 @@ export function parseTicks(
 /** Throws if some student could not have answered correctly under the key. */
 export function requireRightOption(key: TickedKey, variants: readonly QuestionVariant[]): void {
   const papers = variants.filter(wasDrawnByStudent);
-  if (key.right.length === 0 || papers.some((paper) => applyTickedKey(key, paper) === undefined))
-    throw new Problem("key-without-option");
+  const missesPaper = papers.some((paper) => applyTickedKey(key, paper) === undefined);
+  if (key.right.length === 0 || missesPaper) throw new Problem("key-without-option");
 }
 
 /** Throws if the key is the one that the course and all papers have anyway. */

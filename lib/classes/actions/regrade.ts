@@ -4,6 +4,7 @@
  * counts only in the class that asked for it.
  */
 import { setImmediate as yieldToRequests } from "node:timers/promises";
+import type { Queryable } from "@/lib/db";
 import { readReport } from "@/lib/progress/stored-report";
 import { hashPacked, packFiles, unpackFiles } from "@/lib/progress/files";
 import { addEntry, checkReason, nameAssignment } from "../history/entries";
@@ -32,6 +33,17 @@ export async function regrade(scope: Scope, input: { assignmentId: string; reaso
   return { queued: outdated.length };
 }
 
+/** Puts a submission back into the queue if the site failed to grade it. Returns whether it did. */
+async function requeueAfterSiteError(tx: Queryable, submissionId: string): Promise<boolean> {
+  const { count } = await tx.grade.deleteMany({ where: { submissionId, verdict: "error" } });
+  if (count === 0) return false;
+  await tx.submission.update({
+    where: { id: submissionId },
+    data: { status: "queued", attempts: 0 },
+  });
+  return true;
+}
+
 /** Submits an attempt's code to today's version of the lab, unless the student already has. */
 function queueRerun(
   { db, classId }: Scope,
@@ -52,25 +64,19 @@ function queueRerun(
       data: { stale: true, revision: { increment: 1 } },
     });
     const stages = readReport(original.grade.report).tests.map(({ group }) => group);
-    const files = packFiles(carryOverFiles(unpackFiles(original.files), stages, lab));
+    const carriedOver = carryOverFiles(unpackFiles(original.files), stages, lab);
+    const files = packFiles(carriedOver);
     const key = { userId, lab: lab.id, labVersion: lab.version, filesHash: hashPacked(files) };
     const existing = await tx.submission.findUnique({
       where: { userId_lab_labVersion_filesHash: key },
     });
     const { id: rerunId } =
       existing ?? (await tx.submission.create({ data: { ...key, files, seed } }));
-    // If the site failed to grade that submission earlier, it goes back into the queue.
-    const siteErrors = await tx.grade.deleteMany({
-      where: { submissionId: rerunId, verdict: "error" },
-    });
-    if (siteErrors.count > 0)
-      await tx.submission.update({
-        where: { id: rerunId },
-        data: { status: "queued", attempts: 0 },
-      });
+    const isRequeued = await requeueAfterSiteError(tx, rerunId);
     const link = { originalId, rerunId, classId };
-    if (siteErrors.count > 0 || (await tx.regrade.count({ where: link })) === 0)
-      await tx.awaitedGrade.create({ data: { changeId, submissionId: rerunId } });
+    // The history waits for the grade, unless an earlier re-grade has already asked for it.
+    const awaitsGrade = isRequeued || (await tx.regrade.count({ where: link })) === 0;
+    if (awaitsGrade) await tx.awaitedGrade.create({ data: { changeId, submissionId: rerunId } });
     await tx.regrade.upsert({
       where: { originalId_rerunId_classId: link },
       create: { ...link, copied: !existing },

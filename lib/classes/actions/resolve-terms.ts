@@ -36,7 +36,7 @@ export function resolveTerms(
   const applies = (name: FormTerm): boolean => kindsWithTerm(name).includes(kind);
 
   const opensAt = resolveTime(input.opens, current.opensAt, timeZone);
-  const timeLimit = input.timeLimit === "" ? null : (input.timeLimit ?? current.timeLimit);
+  const timeLimit = resolveTimeLimit(input.timeLimit, current.timeLimit);
   const points = input.points === "" ? current.points : input.points;
   const partialCredit = input.partialCredit ?? current.partialCredit;
   const withholdReference = input.withholdReference ?? current.withholdReference;
@@ -57,6 +57,12 @@ export function resolveTerms(
   const dueAt = resolveTime(input.due, current.dueAt, timeZone);
   if (opensAt !== null && dueAt !== null && opensAt >= dueAt) throw new Problem("opens-late");
   return { ...common, dueAt, latePenalty: input.latePenalty };
+}
+
+/** A missing field keeps the current limit, and an empty one removes it. */
+function resolveTimeLimit(typed: TermsInput["timeLimit"], current: number | null): number | null {
+  if (typed === "") return null;
+  return typed ?? current;
 }
 
 /** A missing field keeps the current time, and an empty one removes it. */

@@ -7,7 +7,7 @@ import { newInviteCode } from "../basics/codes";
 import { addEntries, addEntry, checkReason, type NewEntry } from "../history/entries";
 import { recordScores } from "../history/record";
 import { changeSections } from "../members/section-change";
-import { requireEditable, type Scope } from "../model/access";
+import { type Member, requireEditable, type Scope } from "../model/access";
 import { columnKinds } from "../spreadsheets/columns";
 import { maxColumns, maxFileBytes, maxSheets } from "../spreadsheets/limits";
 import type { Roster } from "../spreadsheets/roster";
@@ -76,6 +76,7 @@ export async function importRoster(
     );
     busyMs = performance.now() - started;
   }
+  // Each move has its own entry in the history. Without any, the import as a whole gets one.
   if (moved === 0) await addEntry(scope.db, scope, { kind: "import-roster", reason });
 }
 
@@ -95,6 +96,32 @@ async function loadMembers({ db, classId }: Scope): Promise<KnownMember[]> {
   }
 }
 
+/** Loads the members whom these rows could be about. */
+function loadMatchingMembers(
+  { db, classId }: Scope,
+  rows: readonly PlannedRow[],
+): Promise<(KnownMember & Pick<Member, "userId">)[]> {
+  const isFilled = (value: string): boolean => value !== "";
+  const ids = rows.flatMap(({ memberId }) => memberId ?? []);
+  const emails = rows.map(({ email }) => email).filter(isFilled);
+  const numbers = rows.map(({ studentNumber }) => studentNumber).filter(isFilled);
+  const withOnlyName = rows.filter((row) => row.email === "" && row.studentNumber === "");
+  const names = withOnlyName.map(({ name }) => name).filter(isFilled);
+  return db.classMember.findMany({
+    where: {
+      classId,
+      removedAt: null,
+      OR: [
+        { id: { in: ids } },
+        { email: { in: emails } },
+        { studentNumber: { in: numbers } },
+        { name: { in: names } },
+      ],
+    },
+    select,
+  });
+}
+
 /** Returns the number of students who changed sections. Each gets an entry in the history. */
 async function importBatch(
   scope: Scope,
@@ -102,22 +129,7 @@ async function importBatch(
   reason: string,
 ): Promise<number> {
   const { db: tx, classId, viewer } = scope;
-  const anyOf = (valueOf: (row: PlannedRow) => string | undefined) => ({
-    in: rows.flatMap((row) => valueOf(row) || []),
-  });
-  const members = await tx.classMember.findMany({
-    where: {
-      classId,
-      removedAt: null,
-      OR: [
-        { id: anyOf((row) => row.memberId) },
-        { email: anyOf((row) => row.email) },
-        { studentNumber: anyOf((row) => row.studentNumber) },
-        { name: anyOf((row) => (row.email || row.studentNumber ? undefined : row.name)) },
-      ],
-    },
-    select,
-  });
+  const members = await loadMatchingMembers(scope, rows);
   const updates = rows.filter(({ change }) => change === "update");
   const additions = rows.filter(({ change }) => change === "add");
   const moves = members.map((student) => ({
@@ -125,15 +137,15 @@ async function importBatch(
     to: updates.find(({ memberId }) => memberId === student.id)?.section ?? student.section,
   }));
   await changeSections(tx, classId, moves, viewer);
+  // Another import may have added some of them since this one was planned.
+  const stillNew = planRoster(additions, members).filter(({ change }) => change === "add");
   await tx.classMember.createMany({
-    // Another import may have added some of them since this one was planned.
-    data: planRoster(additions, members)
-      .filter(({ change }) => change === "add")
-      .map((row) => ({ ...personOf(row), classId, inviteCode: newInviteCode() })),
+    data: stillNew.map((row) => ({ ...personOf(row), classId, inviteCode: newInviteCode() })),
   });
   for (const row of updates) {
     // An empty cell must not erase what the student has entered by joining in the meantime.
-    const data = Object.fromEntries(Object.entries(personOf(row)).filter(([, value]) => value));
+    const filledFields = Object.entries(personOf(row)).filter(([, value]) => value !== "");
+    const data = Object.fromEntries(filledFields);
     await tx.classMember.updateMany({ where: { id: row.memberId, removedAt: null }, data });
   }
   const entries = moves

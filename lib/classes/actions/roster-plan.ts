@@ -29,11 +29,49 @@ const byUnpaddedNumber = ({ name, studentNumber }: Person) =>
 /** The e-mail address and the student ID identify a person. Only without both does the name. */
 function keysOf(person: Person): string[] {
   const { email, studentNumber } = person;
-  const keys = [
-    email && `email ${email}`,
-    studentNumber && `number ${studentNumber.toLowerCase()}`,
-  ];
-  return keys.some(Boolean) ? keys.filter(Boolean) : [byName(person)];
+  const keys: string[] = [];
+  if (email !== "") keys.push(`email ${email}`);
+  if (studentNumber !== "") keys.push(`number ${studentNumber.toLowerCase()}`);
+  return keys.length > 0 ? keys : [byName(person)];
+}
+
+/** Returns a function that lists the members whom a row could be about. */
+function createMemberFinder(members: readonly KnownMember[]): (row: Person) => KnownMember[] {
+  const byKey = new Map<string, KnownMember>();
+  for (const member of members)
+    for (const key of [...keysOf(member), byName(member)]) byKey.set(key, member);
+  const unpadded = new Map(members.map((member) => [byUnpaddedNumber(member), member]));
+
+  return (row) => {
+    const exact = new Set(keysOf(row).flatMap((key) => byKey.get(key) ?? []));
+    if (exact.size > 0) return [...exact];
+    if (row.studentNumber === "") return [];
+    // Earlier releases dropped the leading zeros that a workbook only displays.
+    const member = unpadded.get(byUnpaddedNumber(row));
+    return member ? [member] : [];
+  };
+}
+
+/** Plans a row that is about a member. An empty cell keeps what the member has. */
+function planUpdate(row: RosterRow, member: KnownMember): PlannedRow {
+  // A row without a name has its ID or address in that place, which must not replace a real name.
+  const isUnnamed = row.name === row.studentNumber || row.name === row.email.split("@")[0];
+  const merged = {
+    name: isUnnamed ? member.name : row.name,
+    email: row.email || member.email,
+    studentNumber: row.studentNumber || member.studentNumber,
+    section: row.section || member.section,
+  };
+  const isUnchanged = JSON.stringify(merged) === JSON.stringify(personOf(member));
+  const change = isUnchanged ? "none" : "update";
+  const planned: PlannedRow = { ...row, ...merged, memberId: member.id, change };
+  const changesSection =
+    member.section !== "" && sectionKey(member.section) !== sectionKey(merged.section);
+  return changesSection ? { ...planned, movesFrom: member.section } : planned;
+}
+
+function skip(row: RosterRow, problem: RowProblem): PlannedRow {
+  return { ...row, change: "skip", problem };
 }
 
 /** Decides for each row whether it adds a student, updates one, changes nothing, or is skipped. */
@@ -41,42 +79,21 @@ export function planRoster(
   rows: readonly RosterRow[],
   members: readonly KnownMember[],
 ): PlannedRow[] {
-  const known = new Map(
-    members.flatMap((member) => [...keysOf(member), byName(member)].map((key) => [key, member])),
-  );
-  const unpadded = new Map(members.map((member) => [byUnpaddedNumber(member), member]));
-  const seen = new Set<string>();
+  const findMembers = createMemberFinder(members);
   const spell = sectionSpelling(members);
+  // A row is a duplicate if an earlier one has the same key, or is about the same member.
+  const seen = new Set<string>();
   return rows.map((read): PlannedRow => {
-    const row = read.problem ? read : { ...read, section: spell(read.section) };
-    const skip = (problem: RowProblem): PlannedRow => ({ ...row, change: "skip", problem });
-    if (row.problem) return skip(row.problem);
-    const keys = keysOf(row);
-    const [exact, another] = new Set(keys.flatMap((key) => known.get(key) ?? []));
-    // Earlier releases dropped the leading zeros that a workbook only displays.
-    const member = exact ?? (row.studentNumber ? unpadded.get(byUnpaddedNumber(row)) : undefined);
-    if (another || (member && member.role !== "student")) return skip("conflict");
-    if (member) keys.push(member.id);
-    if (keys.some((key) => seen.has(key))) return skip("duplicate");
+    if (read.problem) return skip(read, read.problem);
+    const row = { ...read, section: spell(read.section) };
+    const matches = findMembers(row);
+    const matchesStaff = matches.some(({ role }) => role !== "student");
+    if (matches.length > 1 || matchesStaff) return skip(row, "conflict");
+
+    const [member] = matches;
+    const keys = member ? [...keysOf(row), member.id] : keysOf(row);
+    if (keys.some((key) => seen.has(key))) return skip(row, "duplicate");
     for (const key of keys) seen.add(key);
-    if (!member) return { ...row, change: "add" };
-    // A row without a name has its ID or address in that place, which must not replace a real name.
-    const unnamed = [row.studentNumber, row.email.split("@")[0]].includes(row.name);
-    const merged = {
-      name: unnamed ? member.name : row.name,
-      email: row.email || member.email,
-      studentNumber: row.studentNumber || member.studentNumber,
-      section: row.section || member.section,
-    };
-    const isUnchanged = JSON.stringify(merged) === JSON.stringify(personOf(member));
-    const changesSection =
-      member.section !== "" && sectionKey(member.section) !== sectionKey(merged.section);
-    return {
-      ...row,
-      ...merged,
-      memberId: member.id,
-      change: isUnchanged ? "none" : "update",
-      ...(changesSection && { movesFrom: member.section }),
-    };
+    return member ? planUpdate(row, member) : { ...row, change: "add" };
   });
 }

@@ -38,19 +38,25 @@ export async function scheduleMakeUp(
   input: z.infer<typeof makeUpSchema>,
 ): Promise<void> {
   const { key, student, examId, timeLimit, timeZone } = await requireExaminee(scope, input);
-  const window = input.opens ? parseWindow(input, timeLimit, timeZone) : undefined;
-  if (window && window.dueAt.getTime() <= Date.now()) throw new Problem("make-up-past");
+  const change = { examId, reason: input.reason, memberIds: [student.id] };
+  const notStarted = { ...key, startedAt: null };
+  if (input.opens === "") {
+    await scope.db.$transaction(async (tx) => {
+      await lockExam(tx, examId);
+      const { count } = await tx.examSitting.deleteMany({ where: notStarted });
+      if (count > 0) await addExamEntry(tx, scope, { ...change, kind: "cancel-make-up" });
+    });
+    return;
+  }
+
+  const window = parseWindow(input, timeLimit, timeZone);
+  if (window.dueAt.getTime() <= Date.now()) throw new Problem("make-up-past");
   // Merging two seats relies on the one without an account having no sittings.
-  if (window && student.userId === null) throw new Problem("make-up-not-joined");
+  if (student.userId === null) throw new Problem("make-up-not-joined");
   await scope.db.$transaction(async (tx) => {
     await lockExam(tx, examId);
-    if (window) await keepSolutionsOut(tx, examId);
-    const { count } = await tx.examSitting.deleteMany({ where: { ...key, startedAt: null } });
-    const change = { examId, reason: input.reason, memberIds: [student.id] };
-    if (!window) {
-      if (count > 0) await addExamEntry(tx, scope, { ...change, kind: "cancel-make-up" });
-      return;
-    }
+    await keepSolutionsOut(tx, examId);
+    await tx.examSitting.deleteMany({ where: notStarted });
     const values = { times: formatTimes([window], timeZone) };
     await addExamEntry(tx, scope, { ...change, kind: "make-up", values });
     const { _max: last } = await tx.examSitting.aggregate({ where: key, _max: { round: true } });
@@ -102,6 +108,14 @@ export const taskScoreSchema = sittingKeySchema.extend({
   score: z.union([z.number(), z.string()]),
 });
 
+/** Returns a typed score in hundredths of a point, or null if the field is empty. */
+function parseTaskScore(typed: number | string, maximum: number): number | null {
+  if (String(typed).trim() === "") return null;
+  const score = parseScore(typed, maximum);
+  if (score === undefined) throw new Problem("score-invalid");
+  return Math.round(score * 100);
+}
+
 /** Sets a student's score in one task of the sitting that counts. */
 export async function setTaskScore(
   scope: Scope,
@@ -116,9 +130,7 @@ export async function setTaskScore(
       select: { id: true, hundredths: true, task: true },
     });
     if (!draw?.task) throw new Problem("not-found");
-    const score = String(typed).trim() === "" ? null : parseScore(typed, draw.task.points);
-    if (score === undefined) throw new Problem("score-invalid");
-    const hundredths = score === null ? null : Math.round(score * 100);
+    const hundredths = parseTaskScore(typed, draw.task.points);
     await tx.draw.update({ where: { id: draw.id }, data: { hundredths } });
     const shown = (value: number | null) => (value === null ? "" : String(value / 100));
     await addExamEntry(tx, scope, {

@@ -68,8 +68,9 @@ export async function listOrphans(db: Database, viewer: Viewer) {
 
 /** Makes an admin the instructor of a class that has none, so they can hand it on. */
 export async function adoptClass({ db, viewer, classId }: Scope): Promise<void> {
-  if (viewer.role !== "admin" || !(await db.class.count({ where: { id: classId, ...orphaned } })))
-    throw new Problem("not-found");
+  if (viewer.role !== "admin") throw new Problem("not-found");
+  const orphans = await db.class.count({ where: { id: classId, ...orphaned } });
+  if (orphans === 0) throw new Problem("not-found");
   await db.classMember.upsert({
     where: { classId_userId: { classId, userId: viewer.id } },
     create: { classId, ...instructorSeat(viewer) },

@@ -21,7 +21,9 @@ async function hasOpenExam(tx: Queryable, userId: string): Promise<boolean> {
   for (const sitting of sittings) {
     const { classId, item } = sitting.assignment;
     if (now.getTime() < clockOfSitting(sitting).closesAt) return true;
-    if (await tx.assignment.count({ where: { classId, item, dueAt: { gt: now } } })) return true;
+    const where = { classId, item, dueAt: { gt: now } };
+    const openSections = await tx.assignment.count({ where });
+    if (openSections > 0) return true;
   }
   return false;
 }

@@ -15,6 +15,18 @@ import { detachEarlierRecords } from "./wrong-claim";
 const codeGuesses = { name: "class-code", attempts: 20, windowMs: 15 * 60_000 };
 const seatGuesses = { ...codeGuesses, name: "class-seat" };
 
+/**
+ * Whether a code has nothing to give to the viewer.
+ * @param own the viewer's seat in the class
+ * @param invited the seat that the code is for, if it is a personal invitation
+ */
+function hasAlreadyJoined(own: Member | null, invited: Member | null): boolean {
+  if (own === null || own.leftAt !== null) return false;
+  if (invited === null) return true;
+  // Staff who try out a link must not use it up, unless it promotes them.
+  return isStaff(own) && rankOf(invited) <= rankOf(own);
+}
+
 /** Finds the class of a code, and the seat if the code is a personal invitation. Guesses are rate-limited. */
 export async function findInvitation(db: Database, viewer: Viewer, typed: string) {
   await countAttempt(db, codeGuesses, viewer.id);
@@ -27,13 +39,13 @@ export async function findInvitation(db: Database, viewer: Viewer, typed: string
   if (!found) throw new Problem("code-unknown");
   await forgetOneAttempt(db, codeGuesses, viewer.id);
   const own = await db.classMember.findFirst({ where: { classId: found.id, userId: viewer.id } });
-  // Staff who try out a link must not use it up, unless it promotes them.
-  const isMember = own !== null && own.leftAt === null;
-  const joined = isMember && (seat === null || (isStaff(own) && rankOf(seat) <= rankOf(own)));
-  if (!joined && (found.archivedAt || (!seat && found.admission === "closed")))
-    throw new Problem("class-closed");
+  const joined = hasAlreadyJoined(own, seat);
+  // A personal invitation also admits to a class that is closed.
+  const isClosed = found.archivedAt !== null || (seat === null && found.admission === "closed");
+  if (isClosed && !joined) throw new Problem("class-closed");
   // A student who has left returns to their own row. A removed one must be admitted like a new one.
-  const ownRow = own?.leftAt && !own.removedAt ? own : null;
+  const hasLeft = own !== null && own.leftAt !== null && own.removedAt === null;
+  const ownRow = hasLeft ? own : null;
   // Under another name, a returning student would not get all of their scores back.
   const name = own?.name ?? viewer.name;
   return { class: found, seat: seat ?? ownRow, joined, name };
@@ -55,20 +67,13 @@ export async function joinClass(
   const removed = await db.classMember.findFirst({
     where: { classId: id, userId: viewer.id, removedAt: { not: null } },
   });
+  const person = { name, email: viewer.email, studentNumber };
   try {
     if (seat) await claimSeat(site, viewer, seat);
-    else if (removed)
-      await claimSeat(site, viewer, { ...removed, name, email: viewer.email, studentNumber });
+    else if (removed) await claimSeat(site, viewer, { ...removed, ...person });
     else
       await db.classMember.create({
-        data: {
-          classId: id,
-          userId: viewer.id,
-          name,
-          email: viewer.email,
-          studentNumber,
-          joinedAt: new Date(),
-        },
+        data: { classId: id, userId: viewer.id, ...person, joinedAt: new Date() },
       });
   } catch (error) {
     // After a double click, the other request has already joined.
@@ -99,9 +104,14 @@ async function findSeat(
   const sameName = (seat: Member) => nameKey(seat.name) === nameKey(name);
   const hasNumber = (seat: Member) => seat.studentNumber.toLowerCase() === number.toLowerCase();
   const byNumber = number === "" ? undefined : seats.find(hasNumber);
-  if (!byNumber) return free.find((seat) => !seat.email && !seat.studentNumber && sameName(seat));
-  if (byNumber.userId !== null || !sameName(byNumber)) throw new Problem("not-on-roster");
-  return byNumber;
+  if (byNumber) {
+    const isTaken = byNumber.userId !== null;
+    if (isTaken || !sameName(byNumber)) throw new Problem("not-on-roster");
+    return byNumber;
+  }
+  // A name alone finds only an entry that has nothing else to identify its student.
+  const withOnlyName = free.filter((seat) => seat.email === "" && seat.studentNumber === "");
+  return withOnlyName.find(sameName);
 }
 
 type Claimant = Pick<Viewer, "id" | "email">;
@@ -127,19 +137,21 @@ export async function claimSeat(site: ClassSite, viewer: Claimant, seat: Member)
 export async function occupySeat(tx: Queryable, viewer: Claimant, seat: Member): Promise<void> {
   const { id, classId, name, email, studentNumber } = seat;
   const own = await tx.classMember.findFirst({ where: { classId, userId: viewer.id } });
-  if (own?.removedAt && nameKey(own.name) !== nameKey(name)) await detachEarlierRecords(tx, own);
+  const wasRemoved = own !== null && own.removedAt !== null;
+  if (wasRemoved && nameKey(own.name) !== nameKey(name)) await detachEarlierRecords(tx, own);
   if (own?.id === id) {
     // Removing a student erased these details.
-    const returned = own.removedAt === null ? {} : { name, email, studentNumber, removedAt: null };
-    await tx.classMember.update({ where: { id }, data: { ...returned, leftAt: null } });
+    const restored = wasRemoved ? { name, email, studentNumber, removedAt: null } : {};
+    await tx.classMember.update({ where: { id }, data: { ...restored, leftAt: null } });
     return;
   }
   if (own) await mergeSeats(tx, own.id, id);
+  const hasHigherRole = own !== null && rankOf(own) > rankOf(seat);
   const { count } = await tx.classMember.updateMany({
     where: { id, userId: null, removedAt: null },
     data: {
       userId: viewer.id,
-      role: own && rankOf(own) > rankOf(seat) ? own.role : seat.role,
+      role: hasHigherRole ? own.role : seat.role,
       email: email || viewer.email,
       studentNumber: studentNumber || own?.studentNumber,
       inviteCode: null,

@@ -11,13 +11,7 @@ export async function mergeSeats(tx: Queryable, fromId: string, intoId: string):
   await tx.adjustment.updateMany(move);
   await tx.classChange.updateMany(move);
   await tx.scoreChange.updateMany(move);
-  // If both entries have an extension for an assignment, the longer one is kept.
-  for (const { assignmentId, dueAt } of await tx.extension.findMany({ where: move.where })) {
-    const where = { assignmentId, memberId: intoId };
-    await tx.extension.deleteMany({ where: { ...where, dueAt: { lt: dueAt } } });
-    if (!(await tx.extension.count({ where })))
-      await tx.extension.create({ data: { ...where, dueAt } });
-  }
+  await mergeExtensions(tx, fromId, intoId);
   // Only a seat with an account has these, and only one of the two has an account.
   await tx.examSitting.updateMany(move);
   await tx.draw.updateMany(move);
@@ -36,6 +30,17 @@ export async function mergeSeats(tx: Queryable, fromId: string, intoId: string):
   }
 }
 
+/** If both seats have an extension for an assignment, the longer one is kept. */
+async function mergeExtensions(tx: Queryable, fromId: string, intoId: string): Promise<void> {
+  const extensions = await tx.extension.findMany({ where: { memberId: fromId } });
+  for (const { assignmentId, dueAt } of extensions) {
+    const where = { assignmentId, memberId: intoId };
+    await tx.extension.deleteMany({ where: { ...where, dueAt: { lt: dueAt } } });
+    const remaining = await tx.extension.count({ where });
+    if (remaining === 0) await tx.extension.create({ data: { ...where, dueAt } });
+  }
+}
+
 /** The merged seat has the section of `intoId`, if that has one. For the other seat, this is a move. */
 async function mergeSections(tx: Queryable, fromId: string, intoId: string): Promise<void> {
   const from = await tx.classMember.findUniqueOrThrow({ where: { id: fromId } });
@@ -43,6 +48,11 @@ async function mergeSections(tx: Queryable, fromId: string, intoId: string): Pro
   const section = into.section || from.section;
   await changeSections(tx, from.classId, [{ student: from, to: section }]);
   await tx.classMember.update({ where: { id: intoId }, data: { section } });
+  await moveKeptAssignments(tx, fromId, intoId);
+}
+
+/** Gives the remaining seat the assignments that the student keeps from another section. */
+async function moveKeptAssignments(tx: Queryable, fromId: string, intoId: string): Promise<void> {
   // If an instructor has set a score in the remaining seat, that decides the item.
   const decided = await tx.assignment.findMany({
     where: { adjustments: { some: { memberId: intoId, undoneAt: null } } },

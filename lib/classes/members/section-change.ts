@@ -38,28 +38,10 @@ export async function changeSections(
   const assignmentsByItem = [...group(rows, ({ item }) => item).values()];
   const now = Date.now();
   for (const batch of batches(actualMoves, 250)) {
-    const { hasStarted, extensionOf } = await loadWork(tx, batch);
-    const kept = [];
-    const excuses = [];
-    for (const { student, to } of batch)
-      for (const ofItem of assignmentsByItem) {
-        const memberId = student.id;
-        // These are the assignments of one item in the old section and in the new one.
-        const current = ofItem.find((each) => appliesTo(each, student));
-        const next = ofItem.find((each) => appliesTo(each, { section: to }));
-        if (current === next) continue;
-        if (current) {
-          const extension = extensionOf(current, student);
-          if (hasStarted(current, student) || !canSwitch(current, next, extension, now))
-            kept.push({ assignmentId: current.id, memberId });
-          else if (next && extension) await moveExtension(tx, memberId, current, next, extension);
-          continue;
-        }
-        // A student who had no section is being placed, like one who joins late.
-        if (!next || !instructor || student.section === "" || hasStarted(next, student)) continue;
-        if (next.points > 0 && isPastDue(now, dueAtWith(next, extensionOf(next, student))))
-          excuses.push({ assignmentId: next.id, memberId, ...excuseBy(instructor, to) });
-      }
+    const work = await loadWork(tx, batch);
+    const changes = batch.flatMap((move) => listItemChanges(move, assignmentsByItem));
+    const kept = await keepOrSwitch(tx, changes, work, now);
+    const excuses = instructor ? listExcuses(changes, work, instructor, now) : [];
     const memberId = { in: batch.map(({ student }) => student.id) };
     await tx.keptAssignment.deleteMany({ where: { memberId } });
     await tx.keptAssignment.createMany({ data: kept });
@@ -67,11 +49,65 @@ export async function changeSections(
   }
 }
 
-/** The author and the reason of an excuse for work that was due before the move. */
-const excuseBy = ({ id, locale }: Viewer, section: string) => ({
-  authorId: id,
-  reason: messages[locale].adjust.beforeMove(section),
-});
+/** An item for which a move would give a student another assignment, or none, or their first. */
+interface ItemChange extends Move {
+  /** The item's assignment in the old section. */
+  readonly current: AssignmentRow | undefined;
+  /** The item's assignment in the new section. */
+  readonly next: AssignmentRow | undefined;
+}
+
+function listItemChanges(move: Move, assignmentsByItem: readonly AssignmentRow[][]): ItemChange[] {
+  const items = assignmentsByItem.map((ofItem) => ({
+    ...move,
+    current: ofItem.find((each) => appliesTo(each, move.student)),
+    next: ofItem.find((each) => appliesTo(each, { section: move.to })),
+  }));
+  return items.filter(({ current, next }) => current !== next);
+}
+
+/**
+ * Returns the old sections' assignments that the students keep. Where a student switches to the new
+ * section's assignment instead, it moves their extension there.
+ */
+async function keepOrSwitch(
+  tx: Queryable,
+  changes: readonly ItemChange[],
+  { hasStarted, extensionOf }: Work,
+  now: number,
+): Promise<{ assignmentId: string; memberId: string }[]> {
+  const kept = [];
+  for (const { student, current, next } of changes) {
+    if (!current) continue;
+    const extension = extensionOf(current, student);
+    const keepsCurrent = hasStarted(current, student) || !canSwitch(current, next, extension, now);
+    if (keepsCurrent) kept.push({ assignmentId: current.id, memberId: student.id });
+    else if (next && extension) await moveExtension(tx, student.id, current, next, extension);
+  }
+  return kept;
+}
+
+/** Lists an excuse for each assignment that only the new section has, and that was due before the move. */
+function listExcuses(
+  changes: readonly ItemChange[],
+  { hasStarted, extensionOf }: Work,
+  instructor: Viewer,
+  now: number,
+) {
+  const excuses = [];
+  for (const { student, to, current, next } of changes) {
+    if (current || !next) continue;
+    // A student who had no section is being placed, like one who joins late.
+    if (student.section === "") continue;
+    if (hasStarted(next, student)) continue;
+    const dueAt = dueAtWith(next, extensionOf(next, student));
+    const wouldGetZero = next.points > 0 && isPastDue(now, dueAt);
+    if (!wouldGetZero) continue;
+    const reason = messages[instructor.locale].adjust.beforeMove(to);
+    excuses.push({ assignmentId: next.id, memberId: student.id, authorId: instructor.id, reason });
+  }
+  return excuses;
+}
 
 /** The due date for a student with this extension. */
 const dueAtWith = ({ dueAt }: AssignmentRow, extension = 0): number | null =>
@@ -100,15 +136,22 @@ async function moveExtension(
   to: AssignmentRow,
   extension: number,
 ): Promise<void> {
-  if (!from.dueAt || !to.dueAt || isExam(from) !== isExam(to)) return;
+  if (from.dueAt === null || to.dueAt === null) return;
+  if (isExam(from) !== isExam(to)) return;
   const shiftMs = isExam(to) ? Number(to.dueAt) - Number(from.dueAt) : 0;
   const dueAt = new Date(extension + shiftMs);
   await tx.extension.deleteMany({ where: { memberId, assignmentId: { in: [from.id, to.id] } } });
   await tx.extension.create({ data: { memberId, assignmentId: to.id, dueAt } });
 }
 
-/** Loads which assignments the moving students have started, and their extensions. */
-async function loadWork(tx: Queryable, moves: readonly Move[]) {
+/** What the moving students have done in their assignments. */
+interface Work {
+  readonly hasStarted: (row: AssignmentRow, student: Move["student"]) => boolean;
+  /** The student's extended due date, if they have one. */
+  readonly extensionOf: (row: AssignmentRow, student: Move["student"]) => number | undefined;
+}
+
+async function loadWork(tx: Queryable, moves: readonly Move[]): Promise<Work> {
   const where = { memberId: { in: moves.map(({ student }) => student.id) } };
   const select = { assignmentId: true, memberId: true } as const;
   const cellOf = (row: { assignmentId: string; memberId: string }) =>
@@ -122,16 +165,14 @@ async function loadWork(tx: Queryable, moves: readonly Move[]) {
     where: { userId: { in: moves.flatMap(({ student }) => student.userId ?? []) } },
   });
   const labs = new Set(submissions.map(({ userId, lab }) => `${userId} ${lab}`));
-  const extensions = new Map(
-    (await tx.extension.findMany({ where })).map((each) => [cellOf(each), each.dueAt.getTime()]),
-  );
+  const extensionRows = await tx.extension.findMany({ where });
+  const extensions = new Map(extensionRows.map((each) => [cellOf(each), each.dueAt.getTime()]));
   return {
-    hasStarted: (row: AssignmentRow, student: Move["student"]): boolean => {
+    hasStarted: (row, student) => {
       if (cells.has(`${row.id} ${student.id}`)) return true;
       // A mission's submissions include practice, so only its draw counts.
       return isLabWork(row) && labs.has(`${student.userId} ${row.lab}`);
     },
-    extensionOf: ({ id }: AssignmentRow, student: Move["student"]) =>
-      extensions.get(`${id} ${student.id}`),
+    extensionOf: (row, student) => extensions.get(`${row.id} ${student.id}`),
   };
 }

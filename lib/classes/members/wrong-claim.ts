@@ -11,8 +11,8 @@ const extensionKinds = ["extend", "extend-many", "extra-time"];
 export async function detachEarlierRecords(tx: Queryable, seat: Member): Promise<void> {
   const { id: memberId, classId, name, section, joinedAt, leftAt, removedAt } = seat;
   if (!joinedAt) return;
-  const createdAt = { lt: joinedAt };
-  const where = { memberId, createdAt };
+  const beforeClaim = { createdAt: { lt: joinedAt } };
+  const where = { memberId, ...beforeClaim };
   const adjustments = await tx.adjustment.findMany({ where, include: { assignment: true } });
   const kinds = (await tx.classChange.findMany({ where })).map(({ kind }) => kind);
   if (adjustments.length === 0 && kinds.length === 0) return;
@@ -24,9 +24,9 @@ export async function detachEarlierRecords(tx: Queryable, seat: Member): Promise
   await tx.adjustment.updateMany({ where, data });
   await tx.classChange.updateMany({ where, data });
   // Later entries, such as the removal, repeat the adjusted scores.
-  const item = { in: ["total", ...adjustments.map(({ assignment }) => assignment.item)] };
+  const adjustedItems = ["total", ...adjustments.map(({ assignment }) => assignment.item)];
   await tx.scoreChange.updateMany({
-    where: { memberId, OR: [{ change: { createdAt } }, { item }] },
+    where: { memberId, OR: [{ change: beforeClaim }, { item: { in: adjustedItems } }] },
     data,
   });
 

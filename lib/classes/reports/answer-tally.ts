@@ -104,7 +104,9 @@ async function listPapers(
   finalResults: ReadonlyMap<string, TaskResult>,
 ): Promise<Paper[]> {
   const today = await generateToday(examContent, source);
-  const correction = findTasksWith(tasks, "question", source)[0]?.repairs.get(source)?.correction;
+  // All tasks with the question have the same repair.
+  const [task] = findTasksWith(tasks, "question", source);
+  const correction = task?.repairs.get(source)?.correction;
   const papers = variants.map((variant): Paper => {
     const results = variant.draws.flatMap(
       ({ sittingId, taskId }) => finalResults.get(`${sittingId} ${taskId}`) ?? [],
@@ -142,7 +144,7 @@ function addPaper(wording: WordingTally, { question, key, answers }: Paper): voi
   wording.students += choices.length;
   wording.unanswered += choices.filter((ids) => ids.length === 0).length;
   for (const { id, text } of question.options) {
-    const verdict = key && (splitOptions(key.answer).includes(id) ? "right" : "wrong");
+    const verdict = judgeOption(id, key);
     const fingerprints = fingerprintOption(question.prompt, text);
     let tally = wording.options.find((each) =>
       sharesFingerprint(parseOptionId(each.id), fingerprints),
@@ -155,6 +157,12 @@ function addPaper(wording: WordingTally, { question, key, answers }: Paper): voi
     tally.chosen += choices.filter((ids) => ids.includes(id)).length;
     // A key by which no answer is scored must not make the verdict mixed.
     if (verdict === undefined || choices.length === 0) continue;
-    tally.verdict = (tally.verdict ?? verdict) === verdict ? verdict : "mixed";
+    const keysDisagree = tally.verdict !== undefined && tally.verdict !== verdict;
+    tally.verdict = keysDisagree ? "mixed" : verdict;
   }
+}
+
+function judgeOption(id: string, key: Solution | undefined): "right" | "wrong" | undefined {
+  if (!key) return undefined;
+  return splitOptions(key.answer).includes(id) ? "right" : "wrong";
 }

@@ -15,8 +15,9 @@ export async function getAttempt(scope: Scope, id: string) {
   const record = await getStudentRecord(scope, student.id);
   const history = record.attempts.filter(({ lab }) => lab === row.lab);
   const index = history.findIndex((each) => each.id === id);
-  const [attempt, before] = [history[index], history[index - 1]];
+  const attempt = history[index];
   if (!attempt) throw new Problem("not-found");
+  const before = history[index - 1];
   const previous = before && (await db.submission.findUnique({ where: { id: before.id } }));
   return {
     student,

@@ -17,12 +17,15 @@ export function calendarOf({ work }: Agenda, origin: string, locale: Locale): st
     const opensAt = result.makeUpOpensAt ?? assignment.opensAt;
     const end = new Date(result.dueAt);
     const title = `${assignment.title[locale]} (${classRow.name})`;
+    // An exam lasts from its opening to its end. Other work is an event at its due time.
+    const hasDuration = isExam(assignment) && opensAt !== null;
+    const event = hasDuration
+      ? { start: new Date(opensAt), end, summary: messages[locale].agenda.exam(title) }
+      : { start: end, summary: title };
     calendar.createEvent({
       id: `${assignment.id}@reconcile`,
       sequence: Math.floor(Date.now() / 60_000),
-      ...(isExam(assignment) && opensAt !== null
-        ? { start: new Date(opensAt), end, summary: messages[locale].agenda.exam(title) }
-        : { start: end, summary: title }),
+      ...event,
       url: `${origin}/${locale}${assignment.path}`,
     });
   }

@@ -26,6 +26,7 @@ export class ColumnNames {
     return candidate;
   }
 
+  /** Marks a name as in use, and returns whether it was free. */
   #take(name: string): boolean {
     const key = name.normalize("NFKC").replace(/\s+/g, " ").trim().toLowerCase();
     const isFree = !this.#taken.has(key);
@@ -46,11 +47,10 @@ export function distinctHeadings(headings: readonly Heading[], timeZone: string)
   const columns = headings.map((each) =>
     typeof each === "string" ? { text: each, assignment: { id: "", dueAt: null } } : { ...each },
   );
+  // Ids sort by age, and the empty id of the file's own headings comes first.
+  const oldestFirst = sort(columns, ({ assignment }) => assignment.id);
   const claimed = new Map(
-    sort(columns, ({ assignment }) => assignment.id).map((each) => [
-      each,
-      names.claim(each.text, each.assignment.dueAt),
-    ]),
+    oldestFirst.map((each) => [each, names.claim(each.text, each.assignment.dueAt)]),
   );
   return columns.map((each) => claimed.get(each) ?? each.text);
 }

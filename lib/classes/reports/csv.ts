@@ -68,6 +68,10 @@ const rubricCells = ({ rubric }: ManualColumn, result: Result | null): Cell[] =>
   formatComment(result?.comment ?? ""),
 ];
 
+function titleWithSection({ title, section }: Assignment, locale: Locale): string {
+  return section === "" ? title[locale] : `${title[locale]} [${section}]`;
+}
+
 /** The headings of an assignment's columns in the full export. */
 function listFactHeadings(assignment: Assignment, locale: Locale): string[] {
   const { score, status, attempts, stages } = messages[locale].work;
@@ -112,7 +116,7 @@ export function gradebookCsv(
     `${t.table.lastSeen} (${timeZone})`,
     ...book.assignments.flatMap((each) =>
       listFactHeadings(each, locale).map((fact) => ({
-        text: `${each.title[locale]}${each.section && ` [${each.section}]`} (${fact})`,
+        text: `${titleWithSection(each, locale)} (${fact})`,
         assignment: each,
       })),
     ),
@@ -140,21 +144,36 @@ export function scoreOr(result: Result | null | undefined, marks: Placeholders):
 }
 
 const referenceFlags = ["mostlyReference", "openedReference"] as const;
+type ReferenceFlag = (typeof referenceFlags)[number];
 
 /** One column for each assignment, for people to read. */
 function shortCsv(book: Gradebook, rows: readonly GradebookRow[], locale: Locale): string {
   const t = messages[locale];
   const { totals, left } = grades[locale];
+
+  function toHeading(assignment: Assignment): Heading {
+    const title = titleWithSection(assignment, locale);
+    return { text: hasScore(assignment) ? `${title} (${assignment.points})` : title, assignment };
+  }
+
+  function toCell(assignment: Assignment, result: Result | null): Cell {
+    if (hasScore(assignment)) return scoreOr(result, { pending: "", excused: t.status.excused });
+    return result === null ? null : t.status[result.status];
+  }
+
+  /** Lists the titles of the assignments in which a student's result has the flag. */
+  function listFlagged(results: GradebookRow["results"], flag: ReferenceFlag): Cell {
+    const flagged = book.assignments.filter((_, index) => results[index]?.[flag]);
+    return escapeFormulas(flagged.map(({ title }) => title[locale]).join(", "));
+  }
+
   const header = [
     ...personHeadings(locale),
     t.table.total,
     totals.maximum,
     book.categories.length > 0 ? marking[locale].weights.total : totals.percent,
     ...categoryHeadings(book, locale),
-    ...book.assignments.map((each) => ({
-      text: `${each.title[locale]}${each.section && ` [${each.section}]`}${hasScore(each) ? ` (${each.points})` : ""}`,
-      assignment: each,
-    })),
+    ...book.assignments.map(toHeading),
     left.column,
     ...referenceFlags.map((flag) => t.work[flag]),
   ];
@@ -164,31 +183,25 @@ function shortCsv(book: Gradebook, rows: readonly GradebookRow[], locale: Locale
     maximum,
     percent,
     ...categoryCells(byCategory),
-    ...results.map((result, index) =>
-      hasScore(book.assignments[index]!)
-        ? scoreOr(result, { pending: "", excused: t.status.excused })
-        : result && t.status[result.status],
-    ),
+    ...results.map((result, index) => toCell(book.assignments[index]!, result)),
     student.leftAt && toLocalTime(student.leftAt.getTime(), book.class.timeZone).slice(0, 10),
-    ...referenceFlags.map((flag) =>
-      escapeFormulas(
-        book.assignments
-          .flatMap(({ title }, index) => (results[index]?.[flag] ? title[locale] : []))
-          .join(", "),
-      ),
-    ),
+    ...referenceFlags.map((flag) => listFlagged(results, flag)),
   ]);
   return csvOf(book, header, lines);
 }
 
 /** An LMS has one column for a lab, also when each section has its own due date for it. */
 function lmsColumns({ assignments }: Gradebook, locale: Locale) {
-  const graded = assignments.flatMap((each, index) => (each.points > 0 ? { ...each, index } : []));
-  return groups(graded, ({ item, points }) => `${item} ${points}`).flatMap(([, same]) => {
+  const indexed = assignments.map((each, index) => ({ ...each, index }));
+  const graded = indexed.filter(({ points }) => points > 0);
+  const columns = groups(graded, ({ item, points }) => `${item} ${points}`);
+  return columns.flatMap(([, same]) => {
     const first = least(same, ({ id }) => id);
     if (!first) return [];
-    const split = graded.some(({ item, points }) => item === first.item && points !== first.points);
-    const sections = split ? ` [${same.map(({ section }) => section).join(", ")}]` : "";
+    // Sections that give the item different points have separate columns, which name them.
+    const ofItem = graded.filter(({ item }) => item === first.item);
+    const isSplit = ofItem.some(({ points }) => points !== first.points);
+    const sections = isSplit ? ` [${same.map(({ section }) => section).join(", ")}]` : "";
     return {
       title: { text: first.title[locale] + sections, assignment: first },
       points: first.points,

@@ -15,7 +15,8 @@ type Cell = string | number | undefined;
 /** A student's points in some of their tasks. The cell is empty until those are final. */
 function sumPoints({ phase }: ExamRow, tasks: readonly TaskResult[]): Cell {
   const isFinal = tasks.every(({ state }) => state === "graded" || state === "unanswered");
-  return phase === "ended" && isFinal && tasks.length > 0 ? scoreOfTasks(tasks) : "";
+  if (phase !== "ended" || !isFinal || tasks.length === 0) return "";
+  return scoreOfTasks(tasks);
 }
 
 /** Writes each student's score in the gradebook, followed by further columns. */
@@ -42,15 +43,18 @@ function writeCsv(
 /** The file has each student's points and drawn entry in each task. */
 export function examCsv(exam: ExamOverview, locale: Locale): string {
   const words = exams[locale];
-  const headings = exam.tasks.flatMap(({ kind, points, isDropped }, index) =>
-    [isDropped ? words.tasks.dropped : points, words.kinds[kind]].map(
-      (fact) => `${words.task(index + 1)} (${fact})`,
-    ),
-  );
+  const headings = exam.tasks.flatMap(({ kind, points, isDropped }, index) => {
+    const name = words.task(index + 1);
+    const maximum = isDropped ? words.tasks.dropped : points;
+    return [`${name} (${maximum})`, `${name} (${words.kinds[kind]})`];
+  });
   return writeCsv(exam, locale, headings, (row) =>
     exam.tasks.flatMap((_, index) => {
       const task = row.tasks[index];
-      return [task ? sumPoints(row, [{ ...task, isDropped: false }]) : "", task?.source];
+      if (!task) return ["", undefined];
+      // A dropped task's column still shows the points that the student earned in it.
+      const points = sumPoints(row, [{ ...task, isDropped: false }]);
+      return [points, task.source];
     }),
   );
 }

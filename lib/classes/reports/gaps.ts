@@ -1,12 +1,15 @@
 /** Finds the students whose total lacks something that their classmates' totals have. */
 import type { Member } from "../model/access";
 import { isExam } from "../model/kinds";
-import type { Gradebook } from "../scoring/gradebook";
+import type { Gradebook, GradebookRow } from "../scoring/gradebook";
 
 /** The students who have an item in no section. Those who have left are not listed. */
 export function studentsWithout({ assignments, rows }: Gradebook, item: string): Member[] {
+  // A result is null where an assignment is for another section.
+  const hasItem = ({ results }: GradebookRow): boolean =>
+    assignments.some((each, at) => each.item === item && Boolean(results[at]));
   return rows
-    .filter(({ results }) => !assignments.some((each, at) => each.item === item && results[at]))
+    .filter((row) => !hasItem(row))
     .map(({ student }) => student)
     .filter(({ leftAt }) => leftAt === null);
 }
@@ -23,8 +26,9 @@ export function examGaps(book: Gradebook) {
 export function categoryGaps({ categories, rows }: Gradebook) {
   const current = rows.filter(({ student }) => student.leftAt === null);
   return categories.flatMap((category, index) => {
-    const lacking = current.filter(({ byCategory }) => !byCategory[index]?.maximum);
-    const isGap = category.weight > 0 && lacking.length > 0 && lacking.length < current.length;
+    const lacking = current.filter(({ byCategory }) => (byCategory[index]?.maximum ?? 0) === 0);
+    const onlySomeLackIt = lacking.length > 0 && lacking.length < current.length;
+    const isGap = category.weight > 0 && onlySomeLackIt;
     return isGap ? { category, students: lacking.map(({ student }) => student) } : [];
   });
 }

@@ -42,12 +42,10 @@ export interface OverdueStudent {
 /** Lists the students with overdue labs or missions. Those with the most missing work come first. */
 export function listOverdueStudents(book: Gradebook): OverdueStudent[] {
   const students = book.rows.flatMap((row) => {
-    const overdue = workOf(book, row).filter(
-      ({ assignment, result }) =>
-        (isLabWork(assignment) || isMission(assignment)) &&
-        !assignment.leftOut &&
-        result.basis === "overdue",
-    );
+    const overdue = workOf(book, row).filter(({ assignment, result }) => {
+      const isLabOrMission = isLabWork(assignment) || isMission(assignment);
+      return isLabOrMission && !assignment.leftOut && result.basis === "overdue";
+    });
     if (overdue.length === 0 || row.student.leftAt) return [];
     const missing = overdue.filter(({ result }) => result.attempts === 0);
     return {
@@ -103,7 +101,8 @@ export interface BlockingTest {
 export function listBlockingTests({ students, assignment, now }: LabWork): BlockingTest[] {
   const blocks = students.flatMap(({ student, attempts, result }) => {
     const msByTest = new Map<string, number>();
-    for (const [index, { blocker, at }] of listAttemptsBeforePass(attempts, assignment).entries()) {
+    const beforePass = listAttemptsBeforePass(attempts, assignment);
+    for (const [index, { blocker, at }] of beforePass.entries()) {
       if (!blocker) continue;
       const until = attempts[index + 1]?.at ?? now;
       msByTest.set(blocker, (msByTest.get(blocker) ?? 0) + until - at);

@@ -49,15 +49,17 @@ export async function findRun(scope: Scope, id: string) {
   const { exam } = draw.assignment;
   if (exam && parseKind(draw.assignment).kind === "exam" && !isStaff(me)) {
     const hasOpenedResults = draw.sitting !== null && draw.sitting.reviewedAt !== null;
-    const isShown = hasOpenedResults && (await areSolutionsShown(scope.db, exam, Date.now()));
+    if (!hasOpenedResults) throw new Problem("not-found");
+    const isShown = await areSolutionsShown(scope.db, exam, Date.now());
     if (!isShown) throw new Problem("not-found");
   }
   const book = await loadGradebook(scope, me.class, student);
   const work = workOf(book, book.rows[0]).find(
     ({ assignment }) => assignment.id === draw.assignmentId,
   );
-  const all = (await loadRuns(scope, [student])).get(student.id)?.get(draw.assignmentId) ?? [];
-  const history = all.filter(({ drawId }) => drawId === row.drawId);
+  const runsByStudent = await loadRuns(scope, [student]);
+  const ofAssignment = runsByStudent.get(student.id)?.get(draw.assignmentId) ?? [];
+  const history = ofAssignment.filter(({ drawId }) => drawId === row.drawId);
   const run = history.find((each) => each.id === id);
   if (!work || !run) throw new Problem("not-found");
   // The server's final replay is shown only if the browser never reported the attempt as complete.

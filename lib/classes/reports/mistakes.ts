@@ -36,8 +36,10 @@ export function findLikelyMistakes(
   /** Counts the attempt's failures that other code has too. It is zero if that code does not fit. */
   function countExplained(other: Symptoms): number {
     const failedTests = stageTests.filter((id) => other[id]);
-    const fits = other[blocker] === symptoms[blocker] && failedTests.every((id) => symptoms[id]);
-    return fits ? failedTests.filter((id) => other[id] === symptoms[id]).length : 0;
+    const failsBlockerAlike = other[blocker] === symptoms[blocker];
+    const studentFailsThemToo = failedTests.every((id) => symptoms[id]);
+    if (!failsBlockerAlike || !studentFailsThemToo) return 0;
+    return failedTests.filter((id) => other[id] === symptoms[id]).length;
   }
 
   const most = Math.max(0, ...known.mutants.map((mutant) => countExplained(mutant.symptoms)));

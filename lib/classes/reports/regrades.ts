@@ -64,20 +64,21 @@ export async function loadReruns(
   ]);
   const rerunIds = new Map(links.map((link) => [link.originalId, link.rerunId]));
   const errors = new Set(failed.map(({ submissionId }) => submissionId));
+
+  function describeRerun(student: Member, before: Attempt, attempts: readonly Attempt[]): Rerun {
+    const rerunId = rerunIds.get(before.id);
+    const after = attempts.find(({ id }) => id === rerunId);
+    if (after)
+      return { student, before, after, change: compareGrades(before, after, { assignment, lab }) };
+    // A re-grade that the site failed to grade has to be queued again.
+    const isQueued = rerunId !== undefined && !errors.has(rerunId);
+    return { student, before, after, change: isQueued ? "waiting" : "outdated" };
+  }
+
+  const isOldOriginal = (attempt: Attempt): boolean =>
+    attempt.lab === lab.id && attempt.version !== lab.version && !attempt.regraded;
   return students.flatMap(({ student, attempts }) =>
-    attempts
-      .filter((each) => each.lab === lab.id && each.version !== lab.version && !each.regraded)
-      .map((before): Rerun => {
-        const rerunId = rerunIds.get(before.id);
-        const after = attempts.find(({ id }) => id === rerunId);
-        const state = rerunId && !errors.has(rerunId) ? "waiting" : "outdated";
-        return {
-          student,
-          before,
-          after,
-          change: after ? compareGrades(before, after, { assignment, lab }) : state,
-        };
-      }),
+    attempts.filter(isOldOriginal).map((before) => describeRerun(student, before, attempts)),
   );
 }
 

@@ -70,28 +70,40 @@ export function similarPairs<T extends { prints: readonly number[] }>(solutions:
       if (other > index) sharedWith.set(other, (sharedWith.get(other) ?? 0) + 1);
     return [...sharedWith].flatMap(([other, shared]) => {
       const share = shared / Math.min(own.length, rarePrints[other]!.length);
-      return shared >= minPrints && share >= minShare ? { a, b: solutions[other]!, share } : [];
+      const isSimilar = shared >= minPrints && share >= minShare;
+      return isSimilar ? { a, b: solutions[other]!, share } : [];
     });
   });
   return pairs.sort((x, y) => y.share - x.share);
 }
 
+/** The numbers of the lines that have a part of a shared fingerprint. */
+function findSharedLines(text: string, isShared: (hash: number) => boolean): number[] {
+  const lines = new Set<number>();
+  for (const { hash, from, to } of gramsOf(text)) {
+    if (!isShared(hash)) continue;
+    for (let line = from; line <= to; line++) lines.add(line);
+  }
+  return [...lines];
+}
+
 /** Two attempts, with the lines that they share beyond the starter. */
 export async function compareAttempts(scope: Scope, firstId: string, secondId: string) {
   await requireStaff(scope);
-  const [first, second] = [await getAttempt(scope, firstId), await getAttempt(scope, secondId)];
+  const first = await getAttempt(scope, firstId);
+  const second = await getAttempt(scope, secondId);
   const lab = scope.catalog.labs.get(first.attempt.lab);
   if (!lab || second.attempt.lab !== lab.id) throw new Problem("not-found");
   const starter = allHashes(lab, lab.starter);
   return [first, second].map((side) => {
-    const other = allHashes(lab, (side === first ? second : first).files);
-    const files = writtenFiles(lab, side.files).map(({ path, text }) => {
-      const marked = new Set<number>();
-      for (const { hash, from, to } of gramsOf(text))
-        if (other.has(hash) && !starter.has(hash))
-          for (let line = from; line <= to; line++) marked.add(line);
-      return { path, text, marked: [...marked] };
-    });
+    const otherSide = side === first ? second : first;
+    const other = allHashes(lab, otherSide.files);
+    const isShared = (hash: number): boolean => other.has(hash) && !starter.has(hash);
+    const files = writtenFiles(lab, side.files).map(({ path, text }) => ({
+      path,
+      text,
+      marked: findSharedLines(text, isShared),
+    }));
     return { student: side.student, attempt: side.attempt, files };
   });
 }

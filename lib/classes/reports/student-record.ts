@@ -14,7 +14,9 @@ export async function getStudentRecord(scope: Scope, memberId: string) {
   const work = workOf(book, row);
   // A mission's submissions include practice, which the class must not see.
   const assigned = work.flatMap(({ assignment }) => (isLabWork(assignment) ? assignment.lab : []));
-  const [attempts = []] = (await loadAttempts(scope, me.class, [student])).values();
+  const attemptsByUser = await loadAttempts(scope, me.class, [student]);
+  // The map has at most one entry, which is this student's.
+  const [attempts = []] = attemptsByUser.values();
   const changes = await listChanges(scope, { memberId });
   return {
     student,

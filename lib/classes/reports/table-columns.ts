@@ -35,9 +35,11 @@ export function countReadings(
   assignments: readonly Assignment[],
   { results }: GradebookRow,
 ): { read: number; assigned: number } {
-  const statuses = assignments.flatMap((each, at) =>
-    hasScore(each) ? [] : (results[at]?.status ?? []),
-  );
+  const statuses = assignments.flatMap((each, at) => {
+    const result = results[at];
+    if (hasScore(each) || !result) return [];
+    return [result.status];
+  });
   const count = (status: Result["status"]) => statuses.filter((each) => each === status).length;
   const assigned = statuses.length - count("excused") - count("unavailable");
   return { read: count("read"), assigned };

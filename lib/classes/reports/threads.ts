@@ -1,6 +1,6 @@
 /** Lists the comments on students' work, and finds the page that shows each. */
 import { requireStaff, requireStudent, type Scope } from "../model/access";
-import { loadAssignments } from "../model/assignments";
+import { type Assignment, loadAssignments } from "../model/assignments";
 import { appliesTo } from "../model/audience";
 import { examIdOf, labIdOf } from "../model/kinds";
 
@@ -23,7 +23,8 @@ export const onAssignedWork = (labs: string[]) => ({
 
 /** Lists comments, oldest first, each with the title of its work. Students can list only their own. */
 export async function listComments(scope: Scope, only: Partial<Subject> = {}) {
-  await (only.memberId ? requireStudent(scope, { id: only.memberId }) : requireStaff(scope));
+  if (only.memberId) await requireStudent(scope, { id: only.memberId });
+  else await requireStaff(scope);
   const { db, classId, catalog } = scope;
   const assignments = await loadAssignments(scope, classId);
   const rows = await db.lineComment.findMany({
@@ -37,15 +38,19 @@ export async function listComments(scope: Scope, only: Partial<Subject> = {}) {
     orderBy: [{ createdAt: "asc" }, { id: "asc" }],
   });
   return rows.flatMap(({ submission, run, ...comment }) => {
+    function isCommentedWork(work: Assignment): boolean {
+      if (submission) return labIdOf(work) === submission.lab;
+      const isItsExam = comment.examId !== null && examIdOf(work) === comment.examId;
+      const isItsMission = run !== null && work.id === run.draw.assignmentId;
+      return isItsExam || isItsMission;
+    }
     const assignment = assignments.find(
-      (each) =>
-        appliesTo(each, comment.member) &&
-        (submission
-          ? labIdOf(each) === submission.lab
-          : examIdOf(each) === comment.examId || each.id === run?.draw.assignmentId),
+      (each) => appliesTo(each, comment.member) && isCommentedWork(each),
     );
     if (!assignment) return [];
-    const { title } = catalog.labs.get(submission?.lab ?? "") ?? assignment;
+    // An attempt belongs to the whole lab, also if only one of its stages is assigned.
+    const lab = submission ? catalog.labs.get(submission.lab) : undefined;
+    const { title } = lab ?? assignment;
     return { ...comment, title, isByStudent: comment.authorId === comment.member.userId };
   });
 }

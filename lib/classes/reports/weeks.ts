@@ -10,7 +10,6 @@ export interface Week {
 
 /** @param assignments ordered by due date, an order that the weeks keep */
 export function groupByWeek(assignments: readonly Assignment[], timeZone: string): Week[] {
-  return groups(assignments, ({ dueAt }) => (dueAt === null ? null : weekOf(dueAt, timeZone))).map(
-    ([monday, list]) => ({ monday, assignments: list }),
-  );
+  const mondayOf = ({ dueAt }: Assignment) => (dueAt === null ? null : weekOf(dueAt, timeZone));
+  return groups(assignments, mondayOf).map(([monday, list]) => ({ monday, assignments: list }));
 }

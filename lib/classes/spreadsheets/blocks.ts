@@ -32,24 +32,36 @@ export function blocksOf(stored: readonly Line[]): Block[] {
     .map((line) => ({ ...line, written: line.cells, cells: line.cells.map(cleanCell) }))
     .filter(({ cells }) => cells.some(Boolean));
   const { header: firstHeader } = guessLayout(lines.map(({ cells }) => cells));
-  const heading = lines[firstHeader]?.cells.join();
-  const firstKinds = columnsByHeading(lines[firstHeader]?.cells ?? []);
-  function isHeader(cells: readonly string[]): boolean {
-    const kinds = columnsByHeading(cells);
-    if (knownCount(kinds) !== 1) return knownCount(kinds) > 1;
-    // A list of scores may have only one heading that we know. Then the same text counts.
-    if (knownCount(firstKinds) !== 1) return false;
-    const at = firstKinds.findIndex((kind) => kind !== "ignore");
-    const known = lines[firstHeader]!.cells[at]!;
-    return isRole(known) ? cells[at] === known : cells.includes(known);
+  const firstCells = lines[firstHeader]?.cells;
+
+  function startsBlock(cells: readonly string[], at: number): boolean {
+    if (at === 0) return true;
+    if (at <= firstHeader) return false;
+    const repeatsFirstHeader = cells.join() === firstCells?.join();
+    return !repeatsFirstHeader && isHeader(cells, firstCells ?? []);
   }
-  const starts = lines.flatMap(({ cells }, at) =>
-    at === 0 || (at > firstHeader && cells.join() !== heading && isHeader(cells)) ? [at] : [],
-  );
+  const starts = lines.flatMap(({ cells }, at) => (startsBlock(cells, at) ? [at] : []));
   return starts
     .map((start, index) => toBlock(lines.slice(start, starts[index + 1])))
     .filter(({ rows }) => rows.length > 0);
 }
+
+/** Whether a row is the header of a further list. */
+function isHeader(cells: readonly string[], firstHeader: readonly string[]): boolean {
+  const knownHeadings = knownCount(columnsByHeading(cells));
+  if (knownHeadings === 0) return false;
+  if (knownHeadings > 1) return true;
+  // A list of scores may have only one heading that we know. Then the same text counts.
+  const firstKinds = columnsByHeading(firstHeader);
+  if (knownCount(firstKinds) !== 1) return false;
+  const at = firstKinds.findIndex((kind) => kind !== "ignore");
+  const known = firstHeader[at]!;
+  // In another column, "Student" is more likely a role than a heading.
+  return isRole(known) ? cells[at] === known : cells.includes(known);
+}
+
+const looksLikeStudent = (cells: readonly string[]): boolean =>
+  cells.some((cell) => isEmail(cell) || looksLikeStudentNumber(cell));
 
 function toBlock(lines: readonly CleanLine[]): Block {
   const layout = guessLayout(lines.map(({ cells }) => cells));
@@ -58,9 +70,6 @@ function toBlock(lines: readonly CleanLine[]): Block {
     .map((line, at) => ({ ...line, aboveHeader: at < layout.header }))
     .filter(({ cells }) => cells.join() !== header?.join())
     // Titles are left out. A row that looks like a student is reported.
-    .filter(
-      ({ cells, aboveHeader }) =>
-        !aboveHeader || cells.some((cell) => isEmail(cell) || looksLikeStudentNumber(cell)),
-    );
+    .filter(({ cells, aboveHeader }) => !aboveHeader || looksLikeStudent(cells));
   return { header, columns: layout.columns, rows };
 }

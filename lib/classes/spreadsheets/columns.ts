@@ -54,12 +54,12 @@ function spellings(cell: string): string[] {
     .toLowerCase()
     .replace(/\(.*\)|[^\p{L}\p{N}]/gu, "");
   const halves = word.match(/\p{Script=Han}+|\P{Script=Han}+/gu) ?? [];
-  const known = (half: string) => headings.some(([, heading]) => heading.test(half));
-  // "课程 ID" is one heading, not a translation of "ID".
+  if (halves.length !== 2) return [word];
   const chinese = halves.find((half) => /\p{Script=Han}/u.test(half)) ?? "";
-  return halves.length === 2 && (known(chinese) || !halves.includes("id"))
-    ? [word, ...halves]
-    : [word];
+  const isKnown = headings.some(([, heading]) => heading.test(chinese));
+  // "课程 ID" is one heading, not a translation of "ID".
+  if (halves.includes("id") && !isKnown) return [word];
+  return [word, ...halves];
 }
 
 /** "Student" can be a heading, or a value in a column of roles. */
@@ -78,16 +78,26 @@ export function columnsByHeading(row: Row): ColumnKind[] {
     if (index >= 0 && !columns.includes(kind)) columns[index] = kind;
   }
   // So is a row with an ID, if its only heading is a word such as "Student".
-  if (knownCount(columns) === 1 && row.some(looksLikeStudentNumber) && row.some(isRole))
-    return columns.fill("ignore");
-  // Next to one half of a name, "Name" and "名字" mean the other half.
-  const missing = (["givenName", "familyName"] as const).filter((half) => !columns.includes(half));
-  const half = missing.length === 1 ? missing[0] : undefined;
-  const first = columns.map((kind) => (kind === "name" && half ? half : kind));
-  // Printed lists put several lists side by side, each under the same headings.
-  const labels = row.map((cell) => cell.toLowerCase().replace(/\s/g, ""));
-  const repeated = labels.map((label) => first[labels.indexOf(label)] ?? "ignore");
-  return listCount(repeated) > 1 ? repeated : first;
+  const isPerson =
+    knownCount(columns) === 1 && row.some(looksLikeStudentNumber) && row.some(isRole);
+  if (isPerson) return columns.fill("ignore");
+  return markRepeatedLists(row, completeNameHalves(columns));
+}
+
+/** Next to one half of a name, "Name" and "名字" mean the other half. */
+function completeNameHalves(columns: ColumnKind[]): ColumnKind[] {
+  const hasGivenName = columns.includes("givenName");
+  const hasFamilyName = columns.includes("familyName");
+  if (hasGivenName === hasFamilyName) return columns;
+  const missingHalf = hasGivenName ? "familyName" : "givenName";
+  return columns.map((kind) => (kind === "name" ? missingHalf : kind));
+}
+
+/** Printed lists put several lists side by side. Then a repeated heading has the kind of its first column. */
+function markRepeatedLists(header: Row, columns: ColumnKind[]): ColumnKind[] {
+  const labels = header.map((cell) => cell.toLowerCase().replace(/\s/g, ""));
+  const repeated = labels.map((label) => columns[labels.indexOf(label)] ?? "ignore");
+  return listCount(repeated) > 1 ? repeated : columns;
 }
 
 /** How many students a row holds: how often all columns that identify one are repeated. */
@@ -95,7 +105,7 @@ export function listCount(columns: readonly ColumnKind[]): number {
   const counts = columnKinds
     .filter((kind) => kind !== "ignore" && kind !== "section")
     .map((kind) => columns.filter((each) => each === kind).length)
-    .filter(Boolean);
+    .filter((count) => count > 0);
   return counts.length > 0 ? Math.min(...counts) : 1;
 }
 
@@ -124,64 +134,81 @@ const varied = (values: readonly string[]) => new Set(values).size * 2 > values.
 function columnsByContent(rows: readonly Row[]): ColumnKind[] {
   const width = Math.max(0, ...rows.map((row) => row.length));
   const values = Array.from({ length: width }, (_, at) => valuesOf(rows, at));
-  const where = (fits: (cell: string) => boolean) =>
-    values.flatMap((each, at) => (most(each, fits) && each.length * 3 >= rows.length ? [at] : []));
-  const [emails, numbers] = [where(isEmail), where(looksLikeNumber)];
-  const names = where((cell) => looksLikeName(cell) && !looksLikeNumber(cell));
-  const fullNames = where(looksLikeFullName).filter((at) => varied(values[at]!));
+  /** The indexes of the columns in which a third of the rows have a value, and most values fit. */
+  function findColumns(fits: (cell: string) => boolean): number[] {
+    return values.flatMap((each, at) => {
+      const isFilled = each.length * 3 >= rows.length;
+      return isFilled && most(each, fits) ? [at] : [];
+    });
+  }
+  const emails = findColumns(isEmail);
+  const numbers = findColumns(looksLikeNumber);
+  const names = findColumns((cell) => looksLikeName(cell) && !looksLikeNumber(cell));
+  const fullNames = findColumns(looksLikeFullName).filter((at) => varied(values[at]!));
+
+  // Several columns of names are lists side by side, if each or none of them has an ID or address.
   const keys = Math.max(emails.length, numbers.length);
-  const sideBySide = fullNames.length > 1 ? keys === 0 || keys === fullNames.length : false;
+  const sideBySide = fullNames.length > 1 && (keys === 0 || keys === fullNames.length);
   const lists = sideBySide ? fullNames.length : 1;
+
   const columns = values.map((): ColumnKind => "ignore");
-  const mark = (indexes: number[], kind: ColumnKind) =>
-    indexes.slice(0, lists).forEach((at) => (columns[at] = kind));
+  function mark(indexes: readonly number[], kind: ColumnKind): void {
+    for (const at of indexes.slice(0, lists)) columns[at] = kind;
+  }
   mark(sideBySide ? fullNames : names, "name");
   mark(numbers, "studentNumber");
   mark(emails, "email");
-  // Lists are sorted by family name, so it usually comes first. The instructor can swap them.
-  const [first = -1, second] = names;
-  const isHalf = (at: number) =>
-    most(values[at]!, (cell) => /^[\p{Script=Latin}\p{M}'’-]+$/u.test(cell));
-  if (
-    !sideBySide &&
-    second === first + 1 &&
-    isHalf(first) &&
-    isHalf(second) &&
-    varied(values[second]!)
-  )
-    [columns[first], columns[second]] = ["familyName", "givenName"];
+  if (sideBySide) return columns;
+
+  const [first, second] = names;
+  const areAdjacent = first !== undefined && second === first + 1;
+  if (areAdjacent && areNameHalves(values[first]!, values[first + 1]!)) {
+    // Lists are sorted by family name, so it usually comes first. The instructor can swap them.
+    columns[first] = "familyName";
+    columns[first + 1] = "givenName";
+  }
   return columns;
 }
+
+/** Whether the values of two columns look like family names and given names. */
+function areNameHalves(left: readonly string[], right: readonly string[]): boolean {
+  const isLatinWord = (cell: string) => /^[\p{Script=Latin}\p{M}'’-]+$/u.test(cell);
+  return most(left, isLatinWord) && most(right, isLatinWord) && varied(right);
+}
+
+/** The headings of other long numbers: phone numbers and national IDs. */
+const otherNumber = /phone|mobile|tel|电话|手机|身份证/;
 
 /** Corrects the headings' columns by what is under them. */
 function checkedByContent(header: Row, body: readonly Row[]): ColumnKind[] {
   const columns = columnsByHeading(header);
   if (listCount(columns) > 1) return columns;
-  const fill = (kind: ColumnKind, fits: (values: string[], heading: string) => boolean) => {
+
+  /** If no column has this kind yet, the first unused one that fits gets it. */
+  function fill(kind: ColumnKind, fits: (values: string[], heading: string) => boolean): void {
+    if (columns.includes(kind)) return;
     const at = columns.findIndex((taken, index) => {
+      if (taken !== "ignore") return false;
       const values = valuesOf(body, index);
-      return (
-        taken === "ignore" &&
-        values.length > 0 &&
-        fits(values, spellings(header[index] ?? "")[0] ?? "")
-      );
+      const [heading = ""] = spellings(header[index] ?? "");
+      return values.length > 0 && fits(values, heading);
     });
-    if (at >= 0 && !columns.includes(kind)) columns[at] = kind;
-  };
-  columns.forEach((kind, at) => {
+    if (at >= 0) columns[at] = kind;
+  }
+
+  for (const [at, kind] of columns.entries()) {
     const values = valuesOf(body, at);
-    if (identifies(kind) && values.length === 0) columns[at] = "ignore";
-    else if (kind === "studentNumber" && values.every(isEmail)) columns[at] = "ignore";
-  });
+    const isEmptyKey = identifies(kind) && values.length === 0;
+    const hasEmailsAsIds = kind === "studentNumber" && values.every(isEmail);
+    if (isEmptyKey || hasEmailsAsIds) columns[at] = "ignore";
+  }
   fill("email", (values) => most(values, isEmail));
   if (!columns.some(identifies)) {
     fill("studentNumber", (_, heading) => username.test(heading));
     fill(
       "studentNumber",
       (values, heading) =>
-        most(values, looksLikeNumber) &&
-        varied(values) &&
-        !/phone|mobile|tel|电话|手机|身份证/.test(heading),
+        most(values, looksLikeNumber) && varied(values) && !otherNumber.test(heading),
     );
   }
   if (!columns.includes("givenName") && !columns.includes("familyName"))
@@ -198,6 +225,7 @@ export interface Layout {
 }
 
 export function guessLayout(rows: readonly Row[]): Layout {
+  // A known heading scores ten times as much as a column that is guessed from its content.
   const scores = rows.slice(0, sampleRows).map((row) => knownCount(columnsByHeading(row)) * 10);
   const score = Math.max(0, ...scores);
   const header = score > 0 ? scores.indexOf(score) : -1;
@@ -212,8 +240,7 @@ export function countLookalikes(rows: readonly Row[], at: number): number {
   const values = valuesOf(rows, at);
   const counts = new Map<string, number>();
   for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1);
-  return values.filter(
-    (cell) =>
-      counts.get(cell) === 1 && (isEmail(cell) || looksLikeNumber(cell) || looksLikeFullName(cell)),
-  ).length;
+  const unique = values.filter((cell) => counts.get(cell) === 1);
+  return unique.filter((cell) => isEmail(cell) || looksLikeNumber(cell) || looksLikeFullName(cell))
+    .length;
 }

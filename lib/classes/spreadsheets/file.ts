@@ -34,6 +34,13 @@ export interface PlacedBlock extends Block, Pick<StoredSheet, "delimiter"> {
 
 const nameOf = ({ name }: StoredSheet) => clip(visibleText(name), maxNameLength);
 
+/** Returns the sheets to read: those that the instructor has chosen, or else a guess. */
+function chooseSheets(sheets: StoredSheet[], chosen: FileChoices["sheets"]): StoredSheet[] {
+  if (chosen) return sheets.filter((_, index) => chosen.includes(index));
+  const isSingleVisibleSheet = sheets.length === 1 && !sheets[0]?.isHidden;
+  return isSingleVisibleSheet ? sheets : likelySheets(sheets);
+}
+
 export function readBlocks(
   bytes: Uint8Array,
   choices: FileChoices,
@@ -42,11 +49,7 @@ export function readBlocks(
   const { includeHidden = false } = choices;
   const { encoding, sheets: all } = readTables(bytes, { includeHidden, maxColumns });
   const sheets = all.filter(({ table }) => table.lines.length + table.hiddenRows > 0);
-  const read = choices.sheets
-    ? sheets.filter((_, index) => choices.sheets?.includes(index))
-    : sheets.length === 1 && !sheets[0]?.isHidden
-      ? sheets
-      : likelySheets(sheets);
+  const read = chooseSheets(sheets, choices.sheets);
   const total = (count: (table: Table) => number) =>
     read.reduce((sum, { table }) => sum + count(table), 0);
   if (total(({ lines }) => lines.length) > maxLines) throw new Problem("roster-too-large");
@@ -71,6 +74,6 @@ export function readBlocks(
     });
   // If something was left out, the preview lets the instructor ask for it.
   const leftOut = sheets.length - read.length + outline.hiddenRows + outline.hiddenColumns;
-  if (blocks.length + leftOut === 0) throw new Problem("roster-empty");
+  if (blocks.length === 0 && leftOut === 0) throw new Problem("roster-empty");
   return { outline, blocks };
 }

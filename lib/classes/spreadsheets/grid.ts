@@ -104,22 +104,30 @@ export class Grid {
    * of its rows that has other content, such as a section's name beside its students.
    */
   #spreadMerges(isShown: (column: number) => boolean): void {
-    let [lastRow, spanned] = [0, 0];
+    let lastRow = 0;
     for (const row of this.#rows.keys()) lastRow = Math.max(lastRow, row);
-    for (const { top, left, bottom, right } of this.#merges) {
-      const first = this.#rows.get(top)?.get(left);
-      const end = Math.min(bottom, lastRow);
-      if ((spanned += Math.max(0, end - top)) > maxMergedRows)
-        throw new Problem("roster-too-large");
-      let shownIn = left;
-      while (shownIn < right && !isShown(shownIn)) shownIn++;
-      for (let row = top; row <= end; row++) {
-        const cells = this.#rows.get(row);
-        if (!cells) continue;
-        for (const column of cells.keys())
-          if (left <= column && column <= right) cells.delete(column);
-        if (first && (row === top || cells.size > 0)) cells.set(shownIn, first);
-      }
+    let spannedRows = 0;
+    for (const range of this.#merges) {
+      const bottom = Math.min(range.bottom, lastRow);
+      spannedRows += Math.max(0, bottom - range.top);
+      if (spannedRows > maxMergedRows) throw new Problem("roster-too-large");
+      this.#spreadMerge({ ...range, bottom }, isShown);
+    }
+  }
+
+  #spreadMerge(range: CellRange, isShown: (column: number) => boolean): void {
+    const { top, left, bottom, right } = range;
+    const first = this.#rows.get(top)?.get(left);
+    // The text goes into the range's first column that is not hidden.
+    let shownIn = left;
+    while (shownIn < right && !isShown(shownIn)) shownIn++;
+    for (let row = top; row <= bottom; row++) {
+      const cells = this.#rows.get(row);
+      if (!cells) continue;
+      for (const column of cells.keys())
+        if (left <= column && column <= right) cells.delete(column);
+      const getsText = row === top || cells.size > 0;
+      if (first && getsText) cells.set(shownIn, first);
     }
   }
 }

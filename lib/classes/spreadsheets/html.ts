@@ -38,7 +38,7 @@ class SheetBuilder {
 
   declareColumns(attributes: Attributes): void {
     const first = count(attributes, "ss:index") || this.#declaredColumns + 1;
-    const span = count(attributes, "span") || count(attributes, "ss:span") + 1;
+    const span = readSpan(attributes, "span", "ss:span");
     this.#declaredColumns = first + span - 1;
     if (isHidden(attributes)) this.grid.hideColumns(first, this.#declaredColumns);
   }
@@ -51,12 +51,13 @@ class SheetBuilder {
 
   addCell(text: string, attributes: Attributes): void {
     const top = this.#row;
-    const isIndexed = count(attributes, "ss:index") > this.#column;
-    let left = isIndexed ? count(attributes, "ss:index") : this.#column + 1;
+    // A cell follows the previous one, unless it names a later column or a cell from above is there.
+    let left = Math.max(this.#column + 1, count(attributes, "ss:index"));
     while ((this.#coveredUntil[left] ?? -1) >= top) left++;
-    const width = count(attributes, "colspan") || count(attributes, "ss:mergeacross") + 1;
-    const height = count(attributes, "rowspan") || count(attributes, "ss:mergedown") + 1;
-    const [right, bottom] = [left + Math.min(width, maxColumns) - 1, top + height - 1];
+    const width = readSpan(attributes, "colspan", "ss:mergeacross");
+    const height = readSpan(attributes, "rowspan", "ss:mergedown");
+    const right = left + Math.min(width, maxColumns) - 1;
+    const bottom = top + height - 1;
     this.grid.set(top, left, { text });
     if (isHidden(attributes)) this.#hiddenCells.add(left);
     else if (width === 1 && text.trim() !== "") this.#shownCells.add(left);
@@ -74,6 +75,13 @@ class SheetBuilder {
   }
 }
 
+/** The number of rows or columns that an element covers. Excel's attribute counts only the further ones. */
+function readSpan(attributes: Attributes, htmlName: string, excelName: string): number {
+  const span = count(attributes, htmlName);
+  return span > 0 ? span : count(attributes, excelName) + 1;
+}
+
+/** Reads an attribute as a whole number, which is 0 if it is missing or invalid. */
 function count(attributes: Attributes, name: string): number {
   const value = attributes[name] ?? "";
   return /^\s*\d{1,7}\s*$/.test(value) ? Number(value) : 0;
@@ -88,7 +96,8 @@ export function readHtml(html: string, view: View): StoredSheet[] {
     {
       onopentag(tag, attributes) {
         const sheet = sheets.at(-1)!;
-        if (parents.push(tag) > maxNesting) throw new Problem("roster-unreadable");
+        parents.push(tag);
+        if (parents.length > maxNesting) throw new Problem("roster-unreadable");
         if (tag === "worksheet") sheets.push(new SheetBuilder(attributes["ss:name"]));
         else if (tag === "col" || tag === "column") sheet.declareColumns(attributes);
         else if (rowTags.has(tag)) sheet.startRow(attributes);
@@ -113,7 +122,6 @@ export function readHtml(html: string, view: View): StoredSheet[] {
   );
   parser.end(html);
   // The first entry holds what is outside of any worksheet.
-  return (sheets.length > 1 ? sheets.slice(1) : sheets).map((sheet, index) =>
-    sheet.finish(view, index === activeSheet),
-  );
+  const shown = sheets.length > 1 ? sheets.slice(1) : sheets;
+  return shown.map((sheet, index) => sheet.finish(view, index === activeSheet));
 }

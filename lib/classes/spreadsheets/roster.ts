@@ -66,18 +66,22 @@ function readLists(
   const columns = chosen ?? first.columns;
   const likeFirst = ({ header }: Block) => header?.join() === first.header?.join();
   const rows: RosterRow[] = [];
-  for (const block of blocks)
+  for (const block of blocks) {
+    const kinds = likeFirst(block) ? columns : block.columns;
     for (const row of block.rows)
-      for (const student of readStudents(row, likeFirst(block) ? columns : block.columns)) {
-        const problem = row.aboveHeader ? "above-header" : student.problem;
-        rows.push({ line: row.line, ...block.place, ...student, ...(problem && { problem }) });
+      for (const student of readStudents(row, kinds)) {
+        const placed = { line: row.line, ...block.place, ...student };
+        rows.push(row.aboveHeader ? { ...placed, problem: "above-header" } : placed);
         if (rows.length > maxRows) throw new Problem("roster-too-large");
       }
+  }
   const body = blocks.filter(likeFirst).flatMap((block) => block.rows.map(({ cells }) => cells));
+  // Without a header, the first row's values label the columns.
+  const labels = first.header ?? body[0] ?? [];
   return {
     columns: columns.map((kind, index) => ({
       kind,
-      label: clip((first.header ?? body[0])?.[index] ?? "", 40),
+      label: clip(labels[index] ?? "", 40),
       lookalikes: kind === "ignore" ? countLookalikes(body, index) : 0,
     })),
     lists: listCount(columns),
@@ -109,9 +113,10 @@ export function readListedStudent(
   };
   const student = readStudent(columns, (kind) => row.cells[indexOf(kind)] ?? "");
   const used = [...new Set(columns)].filter((kind) => kind !== "ignore").map(indexOf);
-  const problem =
-    cellProblem(row, columns, used) ?? (isTotal(row, student) ? "unidentified" : student.problem);
-  return { ...shortened(student), ...(problem && { problem }) };
+  const studentProblem = isTotal(row, student) ? "unidentified" : student.problem;
+  const problem = cellProblem(row, columns, used) ?? studentProblem;
+  const person = shortened(student);
+  return problem ? { ...person, problem } : person;
 }
 
 /** @param used the indexes of one student's cells */
@@ -130,7 +135,11 @@ function cellProblem(
 /** A row of totals has a number in the column of IDs too. Sum is also a family name, so the label must be the only name. */
 function isTotal({ cells }: Line, { name, email, studentNumber }: Person): boolean {
   const isLabel = (cell: string) => /^((grand |sub)?total|sum|合计|总计|小计):?$/i.test(cell);
-  return email === "" && (isLabel(name) || (name === studentNumber && cells.some(isLabel)));
+  if (email !== "") return false;
+  if (isLabel(name)) return true;
+  // A row without a name has its ID in that place.
+  const isUnnamed = name === studentNumber;
+  return isUnnamed && cells.some(isLabel);
 }
 
 /** Only a malformed row has longer values, and the preview shows just their start. */
@@ -144,7 +153,9 @@ const shortened = ({ name, email, studentNumber, section }: Person): Person => (
 /** Undoes a spreadsheet's number format and Brightspace's prefix: #20,270,101.00 is the ID 20270101. */
 function plainNumber(marked: string): string {
   const cell = isFormulaError(marked) ? marked : marked.replace(/^#/, "");
-  return /^(\d+|\d{1,3}(?:[., ']\d{3})+)(?:[.,]00?)?$/.exec(cell)?.[1]?.replace(/\D/g, "") ?? cell;
+  // This matches digits, perhaps in groups of three, before an optional ".0" or ".00".
+  const integer = /^(\d+|\d{1,3}(?:[., ']\d{3})+)(?:[.,]00?)?$/.exec(cell)?.[1];
+  return integer === undefined ? cell : integer.replace(/\D/g, "");
 }
 
 const summaryLabel = /^(points possible|total|sum|合计|总计|小计)(\P{L}|$)/iu;
@@ -169,8 +180,19 @@ function readStudent(columns: readonly ColumnKind[], cell: (kind: ColumnKind) =>
   if (email && !isEmail(email)) return { ...person, problem: "bad-email" };
   if (/^\d([.,]\d+)?e\+\d+$/i.test(studentNumber)) return { ...person, problem: "rounded-number" };
   // Totals and signatures under the list end up here.
-  const hasKeys = columns.some(identifies);
-  const hasNumber = /^[\w./-]+$/.test(studentNumber) && (name !== "" || /\d/.test(studentNumber));
-  const identified = hasKeys ? email || hasNumber : name && !summaryLabel.test(name);
-  return identified ? person : { ...person, problem: "unidentified" };
+  if (!isStudent({ name, email, studentNumber }, columns))
+    return { ...person, problem: "unidentified" };
+  return person;
+}
+
+/** Whether a row identifies somebody. Only in a list without IDs and addresses is a name enough. */
+function isStudent(
+  { name, email, studentNumber }: Omit<Person, "section">,
+  columns: readonly ColumnKind[],
+): boolean {
+  if (!columns.some(identifies)) return name !== "" && !summaryLabel.test(name);
+  if (email !== "") return true;
+  if (!/^[\w./-]+$/.test(studentNumber)) return false;
+  // A word without a digit counts as an ID only next to a name.
+  return name !== "" || /\d/.test(studentNumber);
 }

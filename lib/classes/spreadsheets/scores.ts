@@ -11,7 +11,7 @@ import { type FileChoices, type FileOutline, type PlacedBlock, readBlocks } from
 import type { Line } from "./grid";
 import { findIdentity, type Identity, identityKinds, isIdentified } from "./identity";
 import { maxRows, maxScoreColumns } from "./limits";
-import { readListedStudent, type RosterRow } from "./roster";
+import { readListedStudent, type RosterRow, type RowProblem } from "./roster";
 import {
   type Candidate,
   type Mapping,
@@ -76,10 +76,13 @@ function findOffsets(columns: readonly ColumnKind[]): number[] {
  */
 function dropGuessedNames(block: PlacedBlock): PlacedBlock {
   const { header, columns } = block;
+  // Without IDs or addresses, only the names can identify the students.
+  if (!columns.some(identifies)) return block;
+  const afterIds = columns.findLastIndex(identifies) + 1;
   const isName = header
     ? columnsByHeading(header).includes("name")
-    : columns.indexOf("name") <= columns.findLastIndex(identifies) + 1;
-  if (isName || !columns.some(identifies)) return block;
+    : columns.indexOf("name") <= afterIds;
+  if (isName) return block;
   return { ...block, columns: columns.map((kind) => (kind === "name" ? "ignore" : kind)) };
 }
 
@@ -126,7 +129,8 @@ function isSplitAtComma(
 /** The columns of a block's first list, except for those without a heading or a value. */
 function listColumns({ header, columns, rows }: PlacedBlock): Candidate[] {
   const body = rows.filter((row) => !row.aboveHeader && !isMaximumRow(row));
-  const [, width = columns.length] = findOffsets(columns);
+  // The first list ends where a second one starts.
+  const width = findOffsets(columns)[1] ?? columns.length;
   return columns.slice(0, width).flatMap((_kind, index) => {
     const heading = header?.[index] ?? "";
     const values = body.map((row) => readCell(row, index)).filter(Boolean);
@@ -152,11 +156,17 @@ function locateColumn(
   index: number | null,
 ): number | null {
   if (index === null) return null;
+  const samePlace = index + offset;
+  if (!block.header) {
+    const hasSameLayout = block.columns.join() === first.columns.join();
+    return hasSameLayout ? samePlace : null;
+  }
   const heading = first.header?.[index];
-  if (!block.header) return block.columns.join() === first.columns.join() ? index + offset : null;
-  if (block.header[index + offset] === heading) return index + offset;
-  const [only, other] = block.header.flatMap((each, at) => (each === heading ? at : []));
-  return other === undefined && listCount(block.columns) === 1 ? (only ?? null) : null;
+  if (block.header[samePlace] === heading) return samePlace;
+  // A heading in another place counts only if it is unique, and the block has a single list.
+  const matches = block.header.flatMap((each, at) => (each === heading ? at : []));
+  if (matches.length !== 1 || listCount(block.columns) !== 1) return null;
+  return matches[0]!;
 }
 
 /** Replaces a block's guessed identity with the one that the instructor chose for the first list. */
@@ -174,43 +184,66 @@ function applyIdentity(first: PlacedBlock, block: PlacedBlock, identity: Identit
   return { ...block, columns };
 }
 
+/** The places of a list's scores and of its comment. Null if the list lacks the column. */
+interface ListColumns {
+  readonly scoresAt: readonly (number | null)[];
+  readonly commentAt: number | null;
+}
+
+/** Returns the problem of a row's position or of its score cells, which outranks one of its student. */
+function findRowProblem(
+  block: PlacedBlock,
+  row: PlacedBlock["rows"][number],
+  { scoresAt, commentAt }: ListColumns,
+): RowProblem | undefined {
+  if (row.aboveHeader) return "above-header";
+  if (row.struckOut?.some((at) => scoresAt.includes(at))) return "struck-out";
+  if (scoresAt.some((at) => isSplitAtComma(block, row, at, commentAt))) return "malformed";
+  return undefined;
+}
+
+/** Reads the rows of each of a block's lists. */
 function readRows(
   first: PlacedBlock,
   block: PlacedBlock,
   mapping: Mapping,
   rubric: readonly Criterion[],
 ): ScoreRow[] {
-  const criteria = mapping.scores.length === rubric.length ? rubric : [];
-  return findOffsets(block.columns).flatMap((offset, list) => {
+  const hasOnlyTotal = mapping.scores.length !== rubric.length;
+  const criteria = hasOnlyTotal ? [] : rubric;
+
+  /** @param position the place in `mapping.scores` of the column that is at `at` in this block */
+  function statesOtherMaximum(at: number | null, position: number): boolean {
+    if (at === null) return false;
+    const maximum = findMaximum(block, at);
+    const points = criteria[position]?.points ?? pointsOfRubric(rubric);
+    if (maximum === undefined || maximum === points) return false;
+    // The preview warns of the first list's maximum.
+    return maximum !== findMaximum(first, mapping.scores[position]!);
+  }
+
+  function readList(offset: number, list: number): ScoreRow[] {
     const scoresAt = mapping.scores.map((index) => locateColumn(first, block, offset, index));
     const commentAt = locateColumn(first, block, offset, mapping.comment);
-    const hasOtherMaximum = scoresAt.some((at, position) => {
-      const maximum = at === null ? undefined : findMaximum(block, at);
-      const points = criteria[position]?.points ?? pointsOfRubric(rubric);
-      if (maximum === undefined || maximum === points) return false;
-      // The preview warns of the first list's maximum.
-      return maximum !== findMaximum(first, mapping.scores[position]!);
-    });
+    const hasOtherMaximum = scoresAt.some(statesOtherMaximum);
     return block.rows.flatMap((row) => {
       const student = readListedStudent(row, block.columns, list);
       const scores = scoresAt.map((at) => (at === null ? null : readCell(row, at)));
-      if (isMaximumRow(row) || (student.name === "" && !scores.some(Boolean))) return [];
-      const comment = readComment(row, commentAt);
-      let { problem } = student;
-      if (scoresAt.some((at) => isSplitAtComma(block, row, at, commentAt))) problem = "malformed";
-      if (row.struckOut?.some((at) => scoresAt.includes(at))) problem = "struck-out";
-      if (row.aboveHeader) problem = "above-header";
+      const isEmpty = student.name === "" && !scores.some(Boolean);
+      if (isEmpty || isMaximumRow(row)) return [];
       return {
         line: row.line,
         ...block.place,
         ...student,
-        problem,
+        problem: findRowProblem(block, row, { scoresAt, commentAt }) ?? student.problem,
         scores,
-        comment,
+        comment: readComment(row, commentAt),
         hasOtherMaximum,
       };
     });
-  });
+  }
+
+  return findOffsets(block.columns).flatMap(readList);
 }
 
 function describeColumn(block: PlacedBlock, { index, heading, values }: Candidate): FileColumn {

@@ -3,7 +3,7 @@ import Papa from "papaparse";
 import { decodeFile } from "@/lib/i18n/decode";
 import { Problem } from "@/lib/i18n/problem";
 import { cleanCell } from "./cell-text";
-import { guessLayout, sampleRows } from "./columns";
+import { guessLayout, type Layout, sampleRows } from "./columns";
 import type { StoredSheet, View } from "./grid";
 import { isHtml, readHtml } from "./html";
 import { maxLines } from "./limits";
@@ -30,30 +30,38 @@ export function readTables(bytes: Uint8Array, view: View): Tables {
   return { encoding, sheets: isHtml(text) ? readHtml(text, view) : [readDelimited(text, view)] };
 }
 
-function readDelimited(original: string, { maxColumns }: View): StoredSheet {
-  const written = original.replace(/\r+\n?/g, "\n");
-  const text = written.normalize("NFKC");
-  const split = (delimiter: string, preview: number, source = text) =>
-    // People who type a list put a space after the comma, also before a quote.
-    Papa.parse<string[]>(source.replaceAll(`${delimiter} "`, `${delimiter}"`), {
-      delimiter,
-      newline: "\n",
-      preview,
-    }).data;
-  const sample = (delimiter: string) =>
-    split(delimiter, sampleRows).map((row) => row.slice(0, maxColumns).map(cleanCell));
-  // The first one wins a tie. Between tabs or semicolons, a comma can be part of a name or a number.
+/** @param rowLimit the number of rows to read, or 0 for all of them */
+function splitRows(text: string, delimiter: string, rowLimit = 0): string[][] {
+  // People who type a list put a space after the comma, also before a quote.
+  const tidied = text.replaceAll(`${delimiter} "`, `${delimiter}"`);
+  return Papa.parse<string[]>(tidied, { delimiter, newline: "\n", preview: rowLimit }).data;
+}
+
+/** Finds the delimiter under which the first rows look most like a list of students. */
+function guessDelimiter(text: string, maxColumns: number): Layout & { delimiter: string } {
   const firstLines = text.split("\n", sampleRows).filter(Boolean);
   const isInMostLines = (delimiter: string) =>
     firstLines.filter((line) => line.includes(delimiter)).length * 2 > firstLines.length;
+  // The first one wins a tie. Between tabs or semicolons, a comma can be part of a name or a number.
   const preferred = ["\t", ";"].filter(isInMostLines);
-  const { delimiter, columns } = [...new Set([...preferred, ",", ";", "\t", "|"])]
-    .map((each) => ({ delimiter: each, ...guessLayout(sample(each)) }))
-    .reduce((best, next) => (next.score > best.score ? next : best));
+  const candidates = new Set([...preferred, ",", ";", "\t", "|"]);
+  const layouts = [...candidates].map((delimiter) => {
+    const rows = splitRows(text, delimiter, sampleRows);
+    const sample = rows.map((row) => row.slice(0, maxColumns).map(cleanCell));
+    return { delimiter, ...guessLayout(sample) };
+  });
+  return layouts.reduce((best, next) => (next.score > best.score ? next : best));
+}
+
+function readDelimited(original: string, { maxColumns }: View): StoredSheet {
+  const written = original.replace(/\r+\n?/g, "\n");
+  // Normalizing turns full-width commas and semicolons into delimiters.
+  const text = written.normalize("NFKC");
+  const { delimiter, columns } = guessDelimiter(text, maxColumns);
+  const rows = splitRows(text, delimiter);
+  const writtenRows = written === text ? rows : splitRows(written, delimiter);
   const lines = [];
   let extraColumns = 0;
-  const rows = split(delimiter, 0);
-  const writtenRows = written === text ? rows : split(delimiter, 0, written);
   for (const [index, row] of rows.entries()) {
     // A full-width comma separates the cells of a typed list. In a row that already has all its
     // cells, it is punctuation.
@@ -62,8 +70,8 @@ function readDelimited(original: string, { maxColumns }: View): StoredSheet {
     const width = cells.findLastIndex(Boolean) + 1;
     if (width === 0) continue;
     extraColumns = Math.max(extraColumns, width - maxColumns);
-    if (lines.push({ line: index + 1, cells: cells.slice(0, maxColumns) }) > maxLines)
-      throw new Problem("roster-too-large");
+    lines.push({ line: index + 1, cells: cells.slice(0, maxColumns) });
+    if (lines.length > maxLines) throw new Problem("roster-too-large");
   }
   const table = { lines, hiddenRows: 0, hiddenColumns: 0, extraColumns };
   return { name: "", isHidden: false, isActive: true, delimiter, table };

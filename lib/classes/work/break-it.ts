@@ -39,16 +39,21 @@ export async function ensureBug(
           user: { memberships: { some: { classId: { in: classIds }, ...asStudent } } },
         },
       });
-      const uses = (bug: number) => taken.filter((draw) => draw.bug === String(bug)).length;
-      const fewest = min(bugs, uses);
-      const rarest = bugs.filter((bug) => uses(bug) === fewest);
-      const chosen = rarest[randomInt(rarest.length)]!;
+      const chosen = chooseRarest(bugs, taken);
       const bug = String(chosen);
       await tx.bugDraw.upsert({ where, create: { userId, lab, bug }, update: { bug } });
       return chosen;
     },
     { maxWait: 60_000, timeout: 60_000 },
   );
+}
+
+/** Chooses at random among the bugs that were drawn least often. */
+function chooseRarest(bugs: readonly number[], taken: readonly { bug: string }[]): number {
+  const countUses = (bug: number) => taken.filter((draw) => draw.bug === String(bug)).length;
+  const fewest = min(bugs, countUses);
+  const rarest = bugs.filter((bug) => countUses(bug) === fewest);
+  return rarest[randomInt(rarest.length)]!;
 }
 
 /** For a class's staff: the number of a member's bug, if one has been drawn. */

@@ -46,6 +46,7 @@ export interface PreparedDraw {
 function sortPools(tasks: readonly Task[], turn: number, seen: ReadonlySet<string>): Task[] {
   return groupTasks(tasks).flatMap((group) => {
     const [{ kind, pool: written }] = group;
+    // The pool is rotated, so that it starts with the entry whose turn it is.
     const pool = written.map((_, index) => written[(turn + index) % written.length]!);
     if (kind === "question" && group.length > 1) shuffle(pool);
     pool.sort((a, b) => Number(seen.has(a)) - Number(seen.has(b)));
@@ -116,7 +117,9 @@ export async function prepareDraws(
   for (const task of tasks) {
     const source = sources.get(task.id);
     const seen = earlier.filter((each) => each.source === source);
-    const prepared = source && (await prepareDraw(content, task, source, seen, asksDiagnosis));
+    const prepared = source
+      ? await prepareDraw(content, task, source, seen, asksDiagnosis)
+      : undefined;
     if (prepared) all.push(prepared);
     else if (!task.isDropped) throw new Problem("exam-task-missing");
   }

@@ -18,5 +18,7 @@ export async function staysInFastLane(
   submissionId: string,
   { stop }: Pick<Report, "stop">,
 ): Promise<boolean> {
-  return !stop && (await db.submission.count({ where: { id: submissionId, ...examReplays } })) > 0;
+  if (stop) return false;
+  const count = await db.submission.count({ where: { id: submissionId, ...examReplays } });
+  return count > 0;
 }

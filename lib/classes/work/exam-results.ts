@@ -96,8 +96,9 @@ async function findRefusalReason(
     return adjustment.hundredths === null ? "excused" : "overridden";
   }
   const hold = await findSolutionHold(db, exam, now);
+  if (hold) return hold;
   // Without a hold, only the student's own time is not over yet.
-  return hold ?? (isMakeUp(sitting) ? "make-up" : "open");
+  return isMakeUp(sitting) ? "make-up" : "open";
 }
 
 async function explainRefusal(scope: Scope, own: OwnExam, now: number): Promise<Problem> {
@@ -122,16 +123,16 @@ export async function getStudentResults(
 export async function openExamResults(scope: Scope, examId: string): Promise<ExamResults> {
   const now = Date.now();
   const own = await requireOwnExam(scope, examId, now);
-  if (!own.sitting || !(await releaseResultsIfDue(scope, own, now)))
-    throw await explainRefusal(scope, own, now);
+  if (!own.sitting) throw await explainRefusal(scope, own, now);
+  const isReleased = await releaseResultsIfDue(scope, own, now);
+  if (!isReleased) throw await explainRefusal(scope, own, now);
   // This includes the sittings that a make-up has replaced, which have no results of their own.
   await scope.db.examSitting.updateMany({
     where: { ...own.key, startedAt: { not: null }, reviewedAt: null },
     data: { reviewedAt: new Date(now) },
   });
   const results = await loadResults(scope, own.assignment, own.me, now);
+  if (!own.isTrial) return results;
   // Only students' attempts have a page.
-  return own.isTrial
-    ? { ...results, tasks: results.tasks.map((task) => ({ ...task, runId: undefined })) }
-    : results;
+  return { ...results, tasks: results.tasks.map((task) => ({ ...task, runId: undefined })) };
 }

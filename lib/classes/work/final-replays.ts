@@ -45,12 +45,14 @@ export async function queueFinalReplays(
       if (hasActed) submissionId = await submit(viewerOf(user), mission, { recording, sources });
     } catch (error) {
       if (!(error instanceof Problem)) throw error;
-      // A rate limit passes. Any other refusal, such as of a mission that was deleted, is final.
+      // After a rate limit, a later call tries again. Any other refusal, such as of a mission that
+      // was deleted, is final, and is recorded below as a replay without a submission.
       if (error.code === "too-many-requests") continue;
     }
     await db.$transaction(async (tx) => {
       // Locks the run, and skips it if more inputs have arrived in the meantime.
-      if ((await tx.missionRun.updateMany({ where: unchanged, data: { id } })).count === 0) return;
+      const { count } = await tx.missionRun.updateMany({ where: unchanged, data: { id } });
+      if (count === 0) return;
       const data = { runId: id, submissionId };
       await tx.finalReplay.upsert({ where: { runId: id }, create: data, update: data });
     });

@@ -52,15 +52,67 @@ export async function loadOwnAttempts(
 function usesOtherParts({ recording, sources }: SavedRun<Recording>): boolean {
   const switches = recording.inputs.filter((input) => input.type === "switch");
   const lineups = [recording, ...switches].map(({ lineup }) => lineup);
-  return [sources, ...lineups.flatMap(({ own, mistakes }) => [own, mistakes])].some(
-    (names) => Object.keys(names).length > 0,
-  );
+  const replacesPart = lineups.some(({ own, mistakes }) => own.length > 0 || mistakes.length > 0);
+  const hasOwnSources = Object.keys(sources).length > 0;
+  return replacesPart || hasOwnSources;
 }
 
 /** Whether `after` only adds inputs to `before`. A save at the end may be replaced by a newer one. */
 function continues(before: Recording, after: Recording): boolean {
-  const fixed = before.inputs.at(-1)?.type === "save" ? before.inputs.slice(0, -1) : before.inputs;
-  return after.end >= before.end && isDeepStrictEqual(fixed, after.inputs.slice(0, fixed.length));
+  const endsWithSave = before.inputs.at(-1)?.type === "save";
+  const fixed = endsWithSave ? before.inputs.slice(0, -1) : before.inputs;
+  const keepsInputs = isDeepStrictEqual(fixed, after.inputs.slice(0, fixed.length));
+  return after.end >= before.end && keepsInputs;
+}
+
+interface RunKey {
+  readonly drawId: string;
+  readonly key: string;
+}
+
+function findStoredRun(db: Database, runKey: RunKey) {
+  return db.missionRun.findUnique({
+    where: { drawId_key: runKey },
+    include: {
+      finalReplay: { select: { submission: { select: { grade: { select: { verdict: true } } } } } },
+    },
+  });
+}
+
+type StoredRun = NonNullable<Awaited<ReturnType<typeof findStoredRun>>>;
+
+/** Whether the server's own replay of a run has passed, or may yet pass. */
+function mayHavePassed({ finalReplay }: StoredRun): boolean {
+  const replayed = finalReplay?.submission;
+  if (!replayed) return false;
+  return replayed.grade?.verdict !== "failed";
+}
+
+/** The columns that a save writes. */
+interface RunData {
+  readonly recording: string;
+  readonly sources: string;
+  readonly playedAt: Date;
+  readonly receivedAt: Date;
+  readonly inputsInTime: number;
+}
+
+async function createRun(db: Database, runKey: RunKey, data: RunData): Promise<void> {
+  const count = await db.missionRun.count({ where: { drawId: runKey.drawId } });
+  if (count >= maxRuns) throw new Problem("too-many-attempts");
+  try {
+    await db.missionRun.create({ data: { ...runKey, ...data } });
+  } catch (error) {
+    // Another tab has saved this attempt in the meantime.
+    throw isUniqueViolation(error) ? new Problem("recording-conflict") : error;
+  }
+}
+
+/** Updates a run only if it is still as it was read, in case two tabs save at once. */
+async function updateRun(db: Database, row: StoredRun, data: RunData): Promise<void> {
+  const where = { id: row.id, recording: row.recording, submissionId: null };
+  const { count } = await db.missionRun.updateMany({ where, data });
+  if (count === 0) throw new Problem("recording-conflict");
 }
 
 /**
@@ -78,50 +130,41 @@ export async function storeRun(
 ): Promise<void> {
   await countAttempt(db, saveLimit, viewer.id);
   const { recording } = run;
-  if (recording.seed !== seed || (!hasBug(mission) && usesOtherParts(run)))
-    throw new Problem("recording-not-yours");
-  const playedAt = Math.min(run.playedAt, now);
+  if (recording.seed !== seed) throw new Problem("recording-not-yours");
+  if (!hasBug(mission) && usesOtherParts(run)) throw new Problem("recording-not-yours");
 
   const runKey = { drawId, key: run.key };
-  const row = await db.missionRun.findUnique({
-    where: { drawId_key: runKey },
-    include: {
-      finalReplay: { select: { submission: { select: { grade: { select: { verdict: true } } } } } },
-    },
-  });
-  const before = row && readRecording(row.recording);
-  const sources = JSON.stringify(run.sources);
-  const isSameWork =
-    row?.sources === sources && isDeepStrictEqual(before?.inputs, recording.inputs);
-  const isHandedIn = row !== null && row.submissionId !== null;
-  if (isHandedIn && isSameWork) return;
-  // Later inputs must not make a run late that the server's own replay has passed, or may yet pass.
-  const replayed = row?.finalReplay?.submission;
-  const mayHavePassed = Boolean(replayed) && replayed?.grade?.verdict !== "failed";
-  const isFinal = isHandedIn || (mayHavePassed && !isSameWork);
-  const diverges = before !== null && !continues(before, recording);
-  if (isFinal || diverges) throw new Problem("recording-conflict");
-  if (!row && (await db.missionRun.count({ where: { drawId } })) >= maxRuns)
-    throw new Problem("too-many-attempts");
-
-  const data = {
+  const row = await findStoredRun(db, runKey);
+  // After the due date, the count of the inputs that arrived in time no longer grows.
+  const storedInTime = row?.inputsInTime ?? 0;
+  const data: RunData = {
     recording: JSON.stringify(recording),
-    sources,
-    playedAt: new Date(playedAt),
-    // Waiting for the cluster to recover after the last command makes no one late.
-    receivedAt: row && isSameWork ? row.receivedAt : new Date(now),
-    inputsInTime: isPastDue(now, dueAt) ? (row?.inputsInTime ?? 0) : recording.inputs.length,
+    sources: JSON.stringify(run.sources),
+    playedAt: new Date(Math.min(run.playedAt, now)),
+    receivedAt: new Date(now),
+    inputsInTime: isPastDue(now, dueAt) ? storedInTime : recording.inputs.length,
   };
-  // Each write applies only to what was read above, in case two tabs save at once.
+
   if (row) {
-    const where = { id: row.id, recording: row.recording, submissionId: null };
-    if ((await db.missionRun.updateMany({ where, data })).count === 0)
-      throw new Problem("recording-conflict");
-    if (!isSameWork) await db.finalReplay.deleteMany({ where: { runId: row.id } });
-  } else
-    await db.missionRun.create({ data: { ...runKey, ...data } }).catch((error: unknown) => {
-      throw isUniqueViolation(error) ? new Problem("recording-conflict") : error;
-    });
+    const before = readRecording(row.recording);
+    const isSameWork =
+      row.sources === data.sources && isDeepStrictEqual(before.inputs, recording.inputs);
+    const isHandedIn = row.submissionId !== null;
+    if (isHandedIn && isSameWork) return;
+    if (isHandedIn || !continues(before, recording)) throw new Problem("recording-conflict");
+    if (isSameWork) {
+      // Waiting for the cluster to recover after the last command makes no one late.
+      await updateRun(db, row, { ...data, receivedAt: row.receivedAt });
+    } else {
+      // New inputs would make the run late, and so take a pass away.
+      if (mayHavePassed(row)) throw new Problem("recording-conflict");
+      await updateRun(db, row, data);
+      await db.finalReplay.deleteMany({ where: { runId: row.id } });
+    }
+  } else {
+    await createRun(db, runKey, data);
+  }
+
   // The work and its time are stored first, so a refused submission can be repeated without loss.
   if (run.isFinished)
     await db.missionRun.updateMany({

@@ -114,13 +114,16 @@ export async function getStanding(
     const work = missionWork(runs, { dueAt, isExam: false }, now);
     result = resultOf({ ...assignment, dueAt }, work, clock);
   }
+  // A sitting that has not started has no end of its own, so the exam's closing time stands in.
+  const examEndsAt = exam?.clock.endsAt ?? exam?.clock.closesAt;
+  const verdict = result.doneAt === undefined ? "unfinished" : "passed";
   return {
     now,
     opensAt: exam?.clock.opensAt ?? assignment.opensAt,
-    endsAt: exam ? (exam.clock.endsAt ?? exam.clock.closesAt) : null,
+    endsAt: examEndsAt ?? null,
     seed: draw?.seed,
     runs: Object.fromEntries(runs.map(({ key, state }) => [key, state])),
-    outcome: result.hold ?? (result.doneAt === undefined ? "unfinished" : "passed"),
+    outcome: result.hold ?? verdict,
   };
 }
 
@@ -140,6 +143,7 @@ export async function startMission(
   if (!isOpen(exam?.clock ?? assignment, now)) throw new Problem("mission-not-open");
   if (!exam && !known) await ensureDraw(scope.db, key, mission);
   if (exam && phaseOf(exam.clock, now) === "ready") await beginSitting(scope, exam, "", now);
+  // If there was no draw, one of the two steps above has made it, unless the exam is over.
   const draw = known ?? (await loadOwnDraw(scope, mission.id, now)).draw;
   if (!draw) throw new Problem("exam-missed");
   const attempts = await loadOwnAttempts(scope.db, draw.id, requested);

@@ -47,9 +47,11 @@ export async function releaseResultsIfDue(
   now: number,
 ): Promise<boolean> {
   const { isTrial, exam, clock } = own;
+  // A sitting that has not started has no end, and no results.
   if (clock.endsAt === undefined) return false;
   if (isTrial) return now >= clock.endsAt;
-  return isPastDue(now, clock.closesAt) && releaseSolutionsIfDue(scope.db, exam, now);
+  if (!isPastDue(now, clock.closesAt)) return false;
+  return releaseSolutionsIfDue(scope.db, exam, now);
 }
 
 /**
@@ -58,5 +60,7 @@ export async function releaseResultsIfDue(
  */
 export function requireWorkInTime({ sitting, clock }: OwnExam, madeAt: number, now: number): void {
   if (phaseOf(clock, now) === "waiting") throw new Problem("exam-not-open");
-  if (isPastDue(sitting?.reviewedAt ? now : madeAt, clock.dueAt)) throw new Problem("exam-over");
+  const hasSeenSolutions = Boolean(sitting?.reviewedAt);
+  const countsAsMadeAt = hasSeenSolutions ? now : madeAt;
+  if (isPastDue(countsAsMadeAt, clock.dueAt)) throw new Problem("exam-over");
 }

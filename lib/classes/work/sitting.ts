@@ -41,9 +41,24 @@ const saveLimit = { name: "exam-answers", attempts: 240, windowMs: minuteMs };
 const presenceEveryMs = 10_000;
 
 async function recordPresence({ db }: Scope, { sitting, clock }: OwnExam, now: number) {
-  const isFresh = now - Number(sitting?.seenAt ?? 0) < presenceEveryMs;
-  if (!sitting || isFresh || phaseOf(clock, now) !== "running") return;
+  if (!sitting || phaseOf(clock, now) !== "running") return;
+  const seenAt = sitting.seenAt?.getTime() ?? 0;
+  if (now - seenAt < presenceEveryMs) return;
   await db.examSitting.updateMany({ where: { id: sitting.id }, data: { seenAt: new Date(now) } });
+}
+
+function kindOfSitting({ isTrial, sitting }: OwnExam): ExamStanding["kind"] {
+  if (isTrial) return "trial";
+  return isMakeUp(sitting) ? "make-up" : "regular";
+}
+
+/** Only a student's regular sitting of an exam of a single mission has this. */
+function describeSingleMission(own: OwnExam): ExamStanding["singleMission"] {
+  const { me, isTrial, exam, assignment, sitting } = own;
+  const isRegular = !isTrial && sitting?.round === 0;
+  const [task] = exam.tasks;
+  if (exam.kind !== "mission-exam" || !isRegular || !task) return undefined;
+  return { taskId: task.id, owner: `${me.id}/${assignment.id}` };
 }
 
 async function loadStanding(
@@ -60,14 +75,12 @@ async function loadStanding(
         select: { taskId: true, answer: true, lateAnswer: true },
       })
     : [];
-  const isSingleMission = exam.kind === "mission-exam" && sitting?.round === 0 && !isTrial;
-  const [task] = exam.tasks;
   return {
     now,
     title: own.assignment.title[scope.viewer.locale],
     phase: phaseOf(clock, now),
     sittingId,
-    kind: isTrial ? "trial" : isMakeUp(sitting) ? "make-up" : "regular",
+    kind: kindOfSitting(own),
     opensAt: clock.opensAt,
     closesAt: clock.closesAt,
     minutes: clock.minutes,
@@ -83,10 +96,7 @@ async function loadStanding(
     ),
     hasReview,
     reviewPolicy: exam.solutions,
-    singleMission:
-      isSingleMission && task
-        ? { taskId: task.id, owner: `${own.me.id}/${own.assignment.id}` }
-        : undefined,
+    singleMission: describeSingleMission(own),
   };
 }
 
@@ -114,7 +124,9 @@ export async function beginSitting(
 ): Promise<void> {
   const { db, classId } = scope;
   const { me, isTrial, exam, key, sitting, clock } = own;
-  const expected = isTrial ? undefined : roomCodeOf(exam, sitting?.id ?? key.assignmentId);
+  // Only a make-up has a row before it starts. It has its own code, in place of the section's.
+  const roomId = sitting?.id ?? key.assignmentId;
+  const expected = isTrial ? undefined : roomCodeOf(exam, roomId);
   if (expected) await checkRoomCode(db, scope.viewer.id, expected, roomCode, now);
   const rank = await db.classMember.count({
     where: { classId, role: "student", section: me.section, id: { lt: me.id } },
@@ -137,7 +149,9 @@ export async function beginSitting(
     // An instructor may have replaced the tasks, or corrected a key, while the paper was prepared.
     const { tasks } = await requireExam(tx, classId, exam.id);
     const hasSameTasks = exam.tasks.every((task, index) => task.id === tasks[index]?.id);
-    if (row?.id !== sitting?.id || !hasSameTasks) throw new Problem("exam-changed");
+    // A regular sitting has no row yet, so then both ids are undefined.
+    const isSameSitting = row?.id === sitting?.id;
+    if (!isSameSitting || !hasSameTasks) throw new Problem("exam-changed");
     const stored = row
       ? await tx.examSitting.update({ where: { id: row.id }, data: started })
       : await tx.examSitting.create({ data: { ...key, round, ...window, ...started } });
@@ -211,7 +225,8 @@ async function storeAnswer(
   if (!draw?.question) throw new Problem("not-found");
   const answer = parseAnswer(readQuestion(draw.question), option);
   const answeredAt = new Date(Math.min(claimed, now));
-  if (draw.answeredAt && draw.answeredAt >= answeredAt) return;
+  const isOutdated = draw.answeredAt !== null && draw.answeredAt >= answeredAt;
+  if (isOutdated) return;
   requireWorkInTime(own, answeredAt.getTime(), now);
   // An answer that arrives late does not replace the one that arrived in time.
   const data = isPastDue(now, own.clock.dueAt)

@@ -35,15 +35,17 @@ export class Archive {
   #bytesRead = 0;
 
   constructor(bytes: Uint8Array) {
-    let [entries, size] = [0, 0];
+    let entries = 0;
+    let size = 0;
     const files = unzipSync(bytes, {
       filter({ name, originalSize, size: packedSize }) {
-        if (++entries > maxEntries) throw new Problem("roster-too-large");
+        entries++;
+        if (entries > maxEntries) throw new Problem("roster-too-large");
+        if (!/\.(xml|rels)$/i.test(name)) return false;
         // Drawings and pivot tables can be large, and hold no cells.
-        if (!/\.(xml|rels)$/i.test(name) || /\b(drawings|charts|pivotCache)\b/.test(name))
-          return false;
-        if ((size += Math.max(originalSize, packedSize)) > maxXmlBytes)
-          throw new Problem("roster-too-large");
+        if (/\b(drawings|charts|pivotCache)\b/.test(name)) return false;
+        size += Math.max(originalSize, packedSize);
+        if (size > maxXmlBytes) throw new Problem("roster-too-large");
         return true;
       },
     });
@@ -59,10 +61,11 @@ export class Archive {
     const bytes = this.#parts.get(partKey(part));
     if (!bytes) throw new Error(`${part} is missing`);
     // Many sheets can name the same part.
-    if ((this.#bytesRead += bytes.length) > maxXmlBytes) throw new Problem("roster-too-large");
+    this.#bytesRead += bytes.length;
+    if (this.#bytesRead > maxXmlBytes) throw new Problem("roster-too-large");
     const parents: string[] = [];
     let isComplete = false;
-    // Extensions have an alternative for readers that do not know them.
+    // Extensions are skipped, because they have an alternative for readers that do not know them.
     let extensionDepth = 0;
     new Parser(
       {
@@ -80,7 +83,10 @@ export class Archive {
           if (extensionDepth === 0) visitor.text?.(text, parents);
         },
         onclosetag() {
-          if (extensionDepth > 0) return void extensionDepth--;
+          if (extensionDepth > 0) {
+            extensionDepth--;
+            return;
+          }
           const tag = parents.pop() ?? "";
           visitor.close?.(tag);
           isComplete = parents.length === 0;
@@ -109,7 +115,13 @@ export class Archive {
   }
 }
 
+/** A file in UTF-16 starts with a byte order mark. */
+function detectEncoding(bytes: Uint8Array): string {
+  if (bytes[0] === 0xff) return "utf-16le";
+  if (bytes[0] === 0xfe) return "utf-16be";
+  return "utf-8";
+}
+
 function decodeXml(bytes: Uint8Array): string {
-  const encoding = bytes[0] === 0xff ? "utf-16le" : bytes[0] === 0xfe ? "utf-16be" : "utf-8";
-  return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+  return new TextDecoder(detectEncoding(bytes), { fatal: true }).decode(bytes);
 }

@@ -43,13 +43,21 @@ export function formatExactly(stored: string, format: string, countsFrom1904: bo
 
 /** Programs that export a list write all digits of a long ID. One that was typed in has lost its last ones. */
 function longInteger(stored: string, value: number): string {
-  const digits = /^\d+$/.test(stored) ? stored : Number.isSafeInteger(value) ? String(value) : "";
-  return /[1-9]/.test(digits.slice(precision)) ? digits : value.toExponential().toUpperCase();
+  const digits = listExactDigits(stored, value);
+  // If only zeros follow the digits that a spreadsheet keeps, the real ones may have been lost.
+  const isComplete = /[1-9]/.test(digits.slice(precision));
+  return isComplete ? digits : value.toExponential().toUpperCase();
+}
+
+/** All digits of a stored integer, or the empty string if they cannot be known. */
+function listExactDigits(stored: string, value: number): string {
+  if (/^\d+$/.test(stored)) return stored;
+  return Number.isSafeInteger(value) ? String(value) : "";
 }
 
 /** A format can add to text, as `"S"@` does, or hide it, as `;;;` does. */
 export function formatText(text: string, format: string): string {
-  return /@.|.@|;.*;.*;/.test(format) && typeOf(format) !== "invalid"
-    ? applyFormat(format, text, { throws: false })
-    : text;
+  const changesText = /@.|.@|;.*;.*;/.test(format);
+  if (!changesText || typeOf(format) === "invalid") return text;
+  return applyFormat(format, text, { throws: false });
 }

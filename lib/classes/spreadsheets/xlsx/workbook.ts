@@ -9,6 +9,7 @@ import { readSharedStrings } from "./strings";
 import { readStyles } from "./styles";
 import { readWorksheet } from "./worksheet";
 
+/** Whether a file starts like a zip archive. */
 export const isWorkbook = (bytes: Uint8Array): boolean =>
   bytes[0] === 0x50 && bytes[1] === 0x4b && bytes[2] === 3;
 
@@ -30,6 +31,7 @@ export function readWorkbook(bytes: Uint8Array, view: View): StoredSheet[] {
     styles: readList("styles", readStyles),
   };
   return sheets.flatMap((sheet, index) => {
+    // The attribute is usually `r:id`, but a file may choose another prefix.
     const id = Object.entries(sheet).find(([name]) => name.endsWith(":id"))?.[1];
     const { type, part } = related.find((each) => each.id === id) ?? {};
     // Charts and macros have tabs too.
@@ -46,7 +48,8 @@ export function readWorkbook(bytes: Uint8Array, view: View): StoredSheet[] {
 function readOutline(archive: Archive, part: string) {
   const sheets: Attributes[] = [];
   let activeTab: number | undefined;
-  let [countsFrom1904, recalculates] = [false, false];
+  let countsFrom1904 = false;
+  let recalculates = false;
   archive.visit(part, {
     open(tag, attributes) {
       if (tag === "sheet") sheets.push(attributes);

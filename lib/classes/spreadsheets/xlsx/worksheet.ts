@@ -4,7 +4,7 @@
  */
 import { parseDate } from "numfmt";
 import { notCalculated } from "../cell-text";
-import { type Cell, Grid } from "../grid";
+import { type Cell, type CellRange, Grid } from "../grid";
 import { maxCellLength } from "../limits";
 import { type Archive, type Attributes, isTrue } from "./archive";
 import { formatExactly, formatNumber, formatText } from "./number-format";
@@ -30,32 +30,42 @@ interface StoredCell {
 
 export function readWorksheet(archive: Archive, part: string, context: WorkbookContext): Grid {
   const grid = new Grid();
-  let [row, column, showsZeros] = [0, 0, true];
+  let row = 0;
+  let column = 0;
+  let showsZeros = true;
+  /** The cell whose element is open. */
   let cell: StoredCell | undefined;
-  function open(tag: string, attributes: Attributes): void {
-    const { r: position, hidden } = attributes;
-    if (cell) {
-      if (tag === "f") cell.formula = "";
-      else if (tag === "is") cell.inline = new RichText();
-      else cell.inline?.open(tag, attributes);
-    } else if (tag === "c") {
-      // A row or cell without a position follows the previous one.
-      [row, column] = position ? parsePosition(position) : [row, column + 1];
-      const style = context.styles[Number(attributes.s ?? 0)] ?? defaultStyle;
-      cell = { type: attributes.t ?? "n", style, value: "" };
-    } else if (tag === "row") {
-      [row, column] = [position ? parsePosition(`A${position}`)[0] : row + 1, 0];
-      // Filters and collapsed groups set `hidden` too.
-      if (isTrue(hidden) || (isTrue(attributes.customHeight) && isZero(attributes.ht)))
-        grid.hideRow(row);
-    } else if (tag === "col" && (isTrue(hidden) || isZero(attributes.width))) {
-      grid.hideColumns(Number(attributes.min), Number(attributes.max));
-    } else if (tag === "mergeCell") {
-      const [from = "", to = from] = (attributes.ref ?? "").split(":");
-      const [[top, left], [bottom, right]] = [parsePosition(from), parsePosition(to)];
-      grid.merge({ top, left, bottom, right });
-    } else if (tag === "sheetView") showsZeros = isTrue(attributes.showZeros ?? "1");
+
+  function openRow({ r: position, hidden, customHeight, ht }: Attributes): void {
+    // A row without a position follows the previous one.
+    row = position ? parsePosition(`A${position}`)[0] : row + 1;
+    column = 0;
+    const hasNoHeight = isTrue(customHeight) && isZero(ht);
+    // Filters and collapsed groups set `hidden` too.
+    if (isTrue(hidden) || hasNoHeight) grid.hideRow(row);
   }
+
+  function openCell({ r: position, s: styleIndex = "0", t: type = "n" }: Attributes): void {
+    // A cell without a position follows the previous one.
+    if (position) [row, column] = parsePosition(position);
+    else column++;
+    const style = context.styles[Number(styleIndex)] ?? defaultStyle;
+    cell = { type, style, value: "" };
+  }
+
+  function openColumns({ hidden, width, min, max }: Attributes): void {
+    if (isTrue(hidden) || isZero(width)) grid.hideColumns(Number(min), Number(max));
+  }
+
+  function open(tag: string, attributes: Attributes): void {
+    if (cell) openInsideCell(cell, tag, attributes);
+    else if (tag === "c") openCell(attributes);
+    else if (tag === "row") openRow(attributes);
+    else if (tag === "col") openColumns(attributes);
+    else if (tag === "mergeCell") grid.merge(parseRange(attributes.ref ?? ""));
+    else if (tag === "sheetView") showsZeros = isTrue(attributes.showZeros ?? "1");
+  }
+
   archive.visit(part, {
     open,
     text(text, parents) {
@@ -66,11 +76,8 @@ export function readWorksheet(archive: Archive, part: string, context: WorkbookC
     },
     close(tag) {
       if (tag !== "c" || !cell) return;
-      const {
-        text,
-        number,
-        isStruckOut = cell.style.isStruckOut,
-      } = contentOf(cell, context, showsZeros);
+      const content = contentOf(cell, context, showsZeros);
+      const { text, number, isStruckOut = cell.style.isStruckOut } = content;
       // A line break only wraps the cell's text.
       grid.set(row, column, { text: text.replace(/[\r\n]+/g, " "), number, isStruckOut });
       cell = undefined;
@@ -81,13 +88,26 @@ export function readWorksheet(archive: Archive, part: string, context: WorkbookC
 
 const isZero = (value: string | undefined) => Number.parseFloat(value ?? "") === 0;
 
+function openInsideCell(cell: StoredCell, tag: string, attributes: Attributes): void {
+  if (tag === "f") cell.formula = "";
+  else if (tag === "is") cell.inline = new RichText();
+  else cell.inline?.open(tag, attributes);
+}
+
+/** Reads "A1:B2", or a single position. */
+function parseRange(range: string): CellRange {
+  const [from = "", to = from] = range.split(":");
+  const [top, left] = parsePosition(from);
+  const [bottom, right] = parsePosition(to);
+  return { top, left, bottom, right };
+}
+
 function parsePosition(position: string): [row: number, column: number] {
   const [, letters, digits] = /^\$?([A-Z]{1,3})\$?(\d{1,7})$/.exec(position.toUpperCase()) ?? [];
   if (!letters) throw new Error(`"${position.slice(0, 20)}" is not the position of a cell`);
-  return [
-    Number(digits),
-    [...letters].reduce((sum, each) => sum * 26 + each.charCodeAt(0) - 64, 0),
-  ];
+  // The letters are a number in base 26, in which A is 1.
+  const column = [...letters].reduce((sum, each) => sum * 26 + each.charCodeAt(0) - 64, 0);
+  return [Number(digits), column];
 }
 
 function contentOf(cell: StoredCell, context: WorkbookContext, showsZeros: boolean): Cell {
@@ -100,9 +120,14 @@ function contentOf(cell: StoredCell, context: WorkbookContext, showsZeros: boole
   });
   if (cell.inline) return formatted(cell.inline.toCell());
   // Libraries write formulas without a result, or with 0, and leave the rest to the spreadsheet.
-  const hasNoResult = value === "" ? type !== "str" : value === "0" && context.recalculates;
-  if (formula !== undefined && hasNoResult)
-    return { text: /^=?"([^"]*)"$/.exec(formula)?.[1] ?? notCalculated };
+  // Only for the type "str" is an empty value a result.
+  const lacksResult = value === "" && type !== "str";
+  const hasPlaceholder = value === "0" && context.recalculates;
+  if (formula !== undefined && (lacksResult || hasPlaceholder)) {
+    // A formula such as ="007" needs no calculation.
+    const quotedText = /^=?"([^"]*)"$/.exec(formula)?.[1];
+    return { text: quotedText ?? notCalculated };
+  }
   if (value === "") return { text: "" };
   switch (type) {
     case "s": {
