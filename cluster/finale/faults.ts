@@ -31,8 +31,8 @@ export async function killLeader(run: FinaleRun): Promise<void> {
     place: "etcd",
     title: say(`elected \`${leader}\` as the new leader`, `选出了新的 Leader \`${leader}\``),
     say: say(
-      "The heartbeats stopped, so a member's election timer ran out. With its own vote and one more, it has a majority.",
-      "心跳停了，某个成员的选举定时器随即到期。自己的一票再加一票，就是多数。",
+      "The heartbeats stopped, so a member's election timer ran out. To win, it needs a majority: its own vote and one more.",
+      "心跳停了，某个成员的选举定时器随即到期。要当选，它需要多数票：自己的一票，再加一票。",
     ),
     decisions: run.decisionsOf("raft").filter(({ lab }) => lab === "raft-election"),
   });
@@ -96,6 +96,10 @@ export async function cutWatch(run: FinaleRun): Promise<void> {
 
   await run.type("fault kill apiserver");
   await run.pass(5);
+  const hasAskedAgain = (): boolean =>
+    run.decisionsOf("informer").some(({ file }) => file === "reflector.ts");
+  const silent = say("The informer did not ask again", "Informer 没有重新发起请求");
+  await run.expect(30, hasAskedAgain, silent);
   run.addStop({
     part: "informer",
     place: "replicasets",
@@ -112,6 +116,11 @@ export async function cutWatch(run: FinaleRun): Promise<void> {
   await run.type("fault heal");
   await run.expect(70, isReplaced, noNewPod);
   const replacedAt = run.tour.tracked("Pod")!.versions[0]!.time;
+  const relisted = run.decisionsOf("informer", undefined, replacedAt - 1);
+  run.check(
+    relisted.some(({ file }) => file === "process_deltas.ts"),
+    say("The informer did not report the deletion", "Informer 没有通知这次删除"),
+  );
   run.addStop({
     part: "informer",
     place: "replicasets",
@@ -121,7 +130,7 @@ export async function cutWatch(run: FinaleRun): Promise<void> {
       "网络恢复了。Informer 重新 list，和缓存对比之后告诉控制器：那个 Pod 已经没了。",
     ),
     send: [{ from: "api", to: "replicasets", label: "list" }],
-    decisions: inPipelineOrder(run.decisionsOf("informer", undefined, replacedAt - 1)),
+    decisions: inPipelineOrder(relisted),
     view: { step: "replicaset", wrote: "Pod" },
   });
   await showNewPod(run);
@@ -153,6 +162,7 @@ export async function failReconcile(run: FinaleRun): Promise<void> {
   const retries = (from?: number) =>
     run.decisionsOf("workqueue", from).filter(({ file }) => file === "rate_limiters.ts");
   await run.pass(3);
+  run.check(retries(start).length > 0, say("No backoff was chosen", "没有安排退避"));
   run.addStop({
     part: "workqueue",
     place: "replicasets",
@@ -165,7 +175,10 @@ export async function failReconcile(run: FinaleRun): Promise<void> {
   });
 
   await run.type("kubectl delete quota none");
-  await run.expect(30, isReplaced, noNewPod);
+  await run.pass(30, isReplaced);
+  // Events also queue the key, so only this retry proves the claim of the previous stop.
+  if (!isReplaced()) run.stops.pop();
+  run.check(isReplaced(), say("No retry created the pod", "Pod 没能通过重试创建出来"));
   await run.pass(0.1);
   run.addStop({
     part: "workqueue",
@@ -189,6 +202,7 @@ async function deletePod(run: FinaleRun): Promise<() => boolean> {
   const findName = () => run.tour.object<Pod>("Pod")?.metadata?.name;
   const old = findName();
   await run.type(`kubectl delete pod ${old}`);
+  await run.expect(10, () => findName() !== old, say("The pod was not deleted", "Pod 没有删掉"));
   return () => (findName() ?? old) !== old;
 }
 

@@ -65,11 +65,11 @@ function showWrite(run: FinaleRun, stored: Moment): void {
     time: admitted.at(-1)?.time ?? start,
     view: { step: "checks", revision: stored.revision - 1 },
   });
-  const leader = etcdLeader(run.live.cluster);
   const replicated = run.decisionsOf("raft", start, stored.time).filter(isReplication);
   const elected = run
-    .decisionsOf("raft", 0, start)
+    .decisionsOf("raft", 0, stored.time)
     .findLast(({ file, isYes }) => file === "raft.ts" && isYes);
+  const leader = elected?.process ?? etcdLeader(run.live.cluster);
   run.addStop({
     part: "raft",
     place: "etcd",
@@ -163,7 +163,7 @@ export async function showRunning(run: FinaleRun, title: Text, text: Text): Prom
   };
   await run.expect(patience, isServing, missed);
   await run.type("kubectl get pods", "curl web");
-  if (!tour.moments().packet) throw new Missed(missed);
+  run.check(tour.moments().packet, missed);
   const place = tour.object<Pod>("Pod")?.spec?.nodeName as PlaceId;
   run.addStop({ place, title, say: text, send: [{ from: "api", to: place, label: "Pod" }] });
 }

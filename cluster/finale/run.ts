@@ -120,7 +120,12 @@ export class FinaleRun {
   /** @param missed says what did not happen, if the time runs out */
   async expect(seconds: number, hasHappened: () => unknown, missed: Text): Promise<void> {
     await this.pass(seconds, hasHappened);
-    if (!hasHappened() || this.supervisor.problem) throw new Missed(missed);
+    this.check(hasHappened(), missed);
+  }
+
+  /** Ends the chapter, unless the deed that the next stop claims has happened and no code has failed. */
+  check(hasHappened: unknown, missed: Text): void {
+    if (!hasHappened || this.supervisor.problem) throw new Missed(missed);
   }
 
   /** The decisions of a part in a span of time, by default since the latest stop. */

@@ -2,8 +2,9 @@ import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { Finale } from "@/cluster/finale/finale";
-import { parts } from "@/cluster/finale/parts";
+import { partLabs, parts } from "@/cluster/finale/parts";
 import { chapterIds, type Chapter, type ChapterId } from "@/cluster/finale/protocol";
+import { finaleLabs } from "@/lib/content/built-in";
 import { finishedFiles } from "@/lib/contract/mix";
 import type { SourceFiles } from "@/lib/contract/report";
 import { compile } from "@/lib/grader/compile";
@@ -68,6 +69,10 @@ function expectComplete(chapters: Chapter[], work: Work) {
   }
 }
 
+it("runs the labs that the check of a course asks for", () => {
+  expect(partLabs.toSorted()).toEqual(finaleLabs.toSorted());
+});
+
 it("runs the files of a student who has done only the track's stages", async () => {
   const chapters = await play(onTrack, chapterIds);
   expectComplete(chapters, onTrack);
@@ -84,7 +89,7 @@ it("runs the files of a student who has done only the track's stages", async () 
   const [applied, leader, watch, reconcile] = chapters.map((chapter) => textOf([chapter]));
   expect(applied).toMatch(/for 300 seconds[^]*Rejected `n1`.*Insufficient cpu[^]*Chose `n2`/);
   expect(leader).toMatch(/became the leader of term [2-9][^]*It is on 2 of 3 members/);
-  expect(watch).toMatch(/Made a Reflector wait[^]*`onDelete`/);
+  expect(watch).toMatch(/Made a Reflector wait[^]*0 pods in `default`[^]*`onDelete`/);
   expect(reconcile).toMatch(/wait of 5 ms[^]*wait of 10 ms[^]*succeeded after/);
   expect(stopsOf(chapters).at(-1)!.transcript).toContain("Hello from web-");
 });
@@ -184,6 +189,31 @@ describe("names the part and the line", () => {
     );
     const [chapter] = await play({ ...onTrack, ...work });
     expect(chapter!.problem).toEqual({ kind: "waiting", at, call: "run" });
+  });
+});
+
+describe("claims no deed that did not happen", () => {
+  const deedsOf = ({ stops }: Chapter) =>
+    stops.flatMap(({ part, title }) => (part ? title.en : []));
+
+  it("of a queue that drops a failed key", async () => {
+    const retry = /this\.addAfter\(item, (.*)\);/;
+    const { work } = change("workqueue", "rate_limiting.ts", retry, "$1;");
+    const [, chapter] = await play(work, ["apply", "reconcile"]);
+    expect(deedsOf(chapter!)).toEqual([]);
+    expect(chapter!.stops.at(-1)!.title.en).toBe("No retry created the pod");
+    expect(chapter!.problem).toBeDefined();
+  });
+
+  it.each([
+    ["hangs", "await new Promise(() => {});", "waiting"],
+    ["throws", "this.#backoff.step = null!;", "threw"],
+  ])("of a Reflector that %s when its watch breaks", async (_, failure, kind) => {
+    const { work } = change("informer", "reflector.ts", / cancel\(\);/, failure);
+    const [applied, chapter] = await play(work, ["apply", "watch"]);
+    expect(applied!.problem).toBeUndefined();
+    expect(deedsOf(chapter!)).toEqual([]);
+    expect(chapter!.problem).toMatchObject({ kind, at: { file: "reflector.ts" } });
   });
 });
 

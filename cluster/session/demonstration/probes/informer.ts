@@ -119,12 +119,14 @@ export const informer: Probes = {
         });
         watchResults(store, "replace", (_, [items, version]) => {
           if (!followsPods()) return;
-          const count = countOf(items.length, "pod");
+          // The page shows no pods of other namespaces.
+          const listed = items.filter(isInDefault).length;
+          const count = countOf(listed, "pod");
           report({
             call: "run",
-            en: `Replaced the store's contents with the list: ${count} at version ${code(version)}.`,
-            zh: `用 list 的结果替换了缓存：版本 ${code(version)}，共 ${items.length} 个 Pod。`,
-            marks: markResponse("list", { en: count, zh: `${items.length} 个 Pod` }),
+            en: `Replaced the store's contents with the list at version ${code(version)}, which has ${count} in ${code("default")}.`,
+            zh: `用 list 的结果替换了缓存：版本 ${code(version)}，${code("default")} 里有 ${listed} 个 Pod。`,
+            marks: markResponse("list", { en: count, zh: `${listed} 个 Pod` }),
           });
         });
         for (const method of ["add", "delete"] as const)

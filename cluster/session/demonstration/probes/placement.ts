@@ -68,7 +68,7 @@ export const placement: Probes = {
             report({
               call: "normalizeScore",
               en: `Gave ${code(name)} a score of ${score} out of 100 for ${nameWorkload(pod)}.`,
-              zh: `为 ${nameWorkload(pod)} 给 ${code(name)} 打了 ${score} 分（满分 100）。`,
+              zh: `调度 ${nameWorkload(pod)} 时，给 ${code(name)} 打了 ${score} 分（满分 100）。`,
               marks: { places: { ...highlight("scheduler"), ...highlight(name, pointsOf(score)) } },
             });
         });
