@@ -53,6 +53,7 @@ const labs = await Promise.all(
 await publishCluster(root, {
   contents: await buildKit(root, labs),
   labs: JSON.stringify(Object.fromEntries(labs.map(forCompiler))),
+  parts: labs,
   worker: await bundleWorker("cluster/session/worker/worker.ts"),
   finale: await bundleWorker("cluster/finale/worker.ts"),
 });

@@ -32,6 +32,7 @@ if (added.length > 0) {
   await publishCluster(root, {
     contents: { ...contents, bugs },
     labs,
+    parts,
     worker: read("cluster/worker.js"),
     finale: read("cluster/finale.js"),
   });

@@ -6,6 +6,7 @@ import { engineName } from "@/lib/grader/engine/name";
 import { headOf } from "@/lib/grader/mutant";
 import { digest, writeWhole } from "@/lib/files";
 import { compilerDigest } from "@/lib/grader/publish/tool-digests";
+import type { LabSources } from "@/lib/lab-folder/sources";
 import { root as platform } from "../launcher/root.mjs";
 import { countedBundle } from "./cluster/counted-bundle";
 import { mutantPatchPath } from "./cluster/mission-bugs";
@@ -15,6 +16,8 @@ interface BuiltCluster {
   readonly contents: Omit<Kit, "version">;
   /** The text of labs.json, which tells the compiler about each lab that has a part in the cluster. */
   readonly labs: string;
+  /** The sources of those labs. */
+  readonly parts: readonly LabSources[];
   readonly worker: string;
   /** The worker of the finale's page. */
   readonly finale: string;
@@ -31,10 +34,17 @@ function writersSources({ table }: Kit): Record<string, string> {
   );
 }
 
+/** The starter of a lab's editable files, with which the page compares a student's draft. */
+function starterFile({ definition, starter }: LabSources): [name: string, text: string] {
+  const editable = definition.files.filter((file) => !file.readonly);
+  const texts = Object.fromEntries(editable.map((file) => [file.path, starter[file.path]]));
+  return [`starters/${definition.id}.json`, JSON.stringify(texts)];
+}
+
 /** Writes build/cluster for the commands, public/_reconcile/cluster for the page, and the server's replay. */
 export async function publishCluster(
   root: string,
-  { contents, labs, worker, finale }: BuiltCluster,
+  { contents, labs, parts, worker, finale }: BuiltCluster,
 ): Promise<void> {
   const kit = { ...contents, version: digest(JSON.stringify(contents), worker) };
   const data = {
@@ -51,6 +61,7 @@ export async function publishCluster(
   const served = {
     ...data,
     ...writersSources(kit),
+    ...Object.fromEntries(parts.map(starterFile)),
     "bugs.json": JSON.stringify(Object.fromEntries(patches)),
   };
   const version = digest(...Object.values(served));

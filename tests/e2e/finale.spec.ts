@@ -2,7 +2,9 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "@playwright/test";
 import { strFromU8, unzipSync } from "fflate";
 import { finaleWords } from "@/cluster/ui/finale/words";
-import { centralLabs, finishedOnTrack } from "@/tests/first-track/track";
+import { sameCode } from "@/lib/contract/stage-code";
+import { messages } from "@/lib/i18n/messages";
+import { centralLabs } from "@/tests/first-track/track";
 import { expectAccessibleInBothThemes } from "./helpers/axe";
 import { button } from "./helpers/controls";
 import { finishTrack } from "./helpers/finished-track";
@@ -30,6 +32,8 @@ test("a student runs kubectl apply on their five parts, breaks the cluster, and 
   await test.step("before any lab, the reference stands in", async () => {
     await page.goto("/en/labs/cluster/finale");
     await expect(title).toHaveText(words.start.title(0));
+    const navigation = page.getByRole("navigation", { name: messages.en.site.mainNavigation });
+    await expect(navigation.locator("[aria-current]")).toHaveCount(1);
     await advanceTo("The reference admission chain let the Deployment in");
     const next = page.locator("[aria-live]").getByRole("link", { name: /Continue with Stage 1/ });
     await expect(next).toHaveAttribute("href", "/en/labs/admission-chain#stage-mutate");
@@ -57,6 +61,7 @@ test("a student runs kubectl apply on their five parts, breaks the cluster, and 
     await finishTrack(page);
     await page.goto("/en/labs/cluster/finale");
     await expect(title).toHaveText(words.start.title(5));
+    await expect(page.locator("[aria-live]").getByText(words.withDraft)).toHaveCount(5);
     await advanceTo("Your admission chain", "Your Raft", "Your informer", "Your work queue");
     await advanceTo("added 2 tolerations", "Your scheduler chose the node n2");
     await expectAccessibleInBothThemes(page);
@@ -75,12 +80,14 @@ test("a student runs kubectl apply on their five parts, breaks the cluster, and 
     await expect(page.getByRole("heading", { name: words.closing.title })).toBeInViewport();
   });
 
-  await test.step("the download has their files, and no reference was requested", async () => {
+  await test.step("the download has all that they wrote, and no reference was requested", async () => {
     const downloading = page.waitForEvent("download");
     await button(page, words.closing.download).click();
     const archive = Object.entries(unzipSync(readFileSync(await (await downloading).path())));
     const written = centralLabs.flatMap((lab) =>
-      Object.entries(finishedOnTrack(lab)).map(([file, text]) => [`${lab.id}/${file}`, text]),
+      Object.entries(lab.written)
+        .filter(([file, text]) => !sameCode(text, lab.manifest.starter[file]))
+        .map(([file, text]) => [`${lab.id}/${file}`, text]),
     );
     const saved = archive.map(([path, bytes]) => [path, strFromU8(bytes)]);
     expect(Object.fromEntries(saved)).toEqual(Object.fromEntries(written));
@@ -90,5 +97,27 @@ test("a student runs kubectl apply on their five parts, breaks the cluster, and 
   await test.step("the free cluster runs the same parts", async () => {
     await page.getByRole("link", { name: words.closing.freeCluster }).click();
     await expect(page.getByRole("radio", { name: /: Mine$/ })).toHaveCount(centralLabs.length);
+  });
+});
+
+test.describe("on a phone", () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+
+  test("a guest taps through the first stops, in Chinese and with reduced motion", async ({
+    page,
+  }) => {
+    const main = page.locator("[data-main]");
+    const title = page.locator("[aria-live] h2");
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    await page.goto("/zh/labs/cluster/finale");
+    await expect(title).toHaveText(finaleWords.zh.start.title(0));
+    await expect(main).toContainText("kubectl apply");
+    for (const text of ["放行了 Deployment", "提交到了 etcd"]) {
+      await main.tap();
+      await expect(title).toContainText(text);
+    }
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(
+      390,
+    );
   });
 });

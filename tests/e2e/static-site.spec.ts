@@ -299,6 +299,19 @@ test("a link opens a run for another visitor, who asks why and reads the source"
   await expect(step.locator("mark")).toContainText(".create(pod)");
 });
 
+test("the finale runs for a guest, with the reference standing in", async ({ page }) => {
+  const site = `${host}/a/b/`;
+  const problems = watchForProblems(page, site);
+  const main = page.locator("[data-main]");
+  await page.goto(`${site}en/labs/cluster/finale/`);
+  await expect(main).toContainText("kubectl apply");
+  await main.click();
+  await expect(page.locator("[aria-live] h2")).toContainText(
+    "The reference admission chain let the Deployment in",
+  );
+  expect(problems).toEqual([]);
+});
+
 test("a generated question loads from the export's own folder", async ({ page }) => {
   const site = `${host}/a/b/`;
   const problems = watchForProblems(page, site);

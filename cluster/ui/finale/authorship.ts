@@ -1,8 +1,8 @@
 /** Whose code each part of the finale is. */
-import { labsOf, type Part } from "@/cluster/finale/parts";
+import { labsOf, partOf, type Part } from "@/cluster/finale/parts";
 import type { Decision } from "@/cluster/finale/protocol";
 import { listOwnFiles } from "../store/mix-files";
-import type { Compiled } from "../store/services";
+import type { Compiled, OwnParts } from "../store/services";
 
 export type Author = "mine" | "partly" | "reference";
 
@@ -13,6 +13,24 @@ const authorOf = (areOwn: readonly boolean[]): Author =>
 export function authorOfPart(part: Part, files: Compiled["files"]): Author {
   const isOwn = (lab: string, file: string): boolean => listOwnFiles(files[lab]).includes(file);
   return authorOf(labsOf(part).flatMap((lab) => part.files[lab]!.map((file) => isOwn(lab, file))));
+}
+
+/** Whether a lab's running files come from a draft, which no test has checked. */
+export const runsDraft = (lab: string, { own, origins }: OwnParts): boolean =>
+  lab in own && origins?.[lab] === "draft";
+
+type Gap = "unavailable" | "incomplete" | "edited" | "draftEdited";
+
+/**
+ * Why a lab whose stages are done doesn't run all of the student's latest code.
+ * @param isEdited whether the draft differs from the files that run
+ */
+export function findGap(lab: string, running: OwnParts, isEdited: boolean): Gap | undefined {
+  if (!running.own[lab]) return "unavailable";
+  const own = listOwnFiles(running.files[lab]);
+  if (partOf(lab)!.files[lab]!.some((file) => !own.includes(file))) return "incomplete";
+  if (!isEdited) return undefined;
+  return runsDraft(lab, running) ? "draftEdited" : "edited";
 }
 
 export const authorOfDecisions = (decisions: readonly Decision[]): Author =>

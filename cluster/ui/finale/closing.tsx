@@ -23,7 +23,7 @@ interface Props {
 
 /** The end of the track: the five parts, the student's files, and where to go from here. */
 export function Closing({ chapters, freeCluster }: Props): ReactNode {
-  const { words: all, found } = useFinale();
+  const { words: all, found, labs, services } = useFinale();
   const words = all.closing;
   const [hasFailed, setFailed] = useState(false);
   const sources = ownSources(partLabs, found?.files ?? {});
@@ -31,7 +31,15 @@ export function Closing({ chapters, freeCluster }: Props): ReactNode {
 
   async function downloadCode(): Promise<void> {
     const { strToU8, zipSync } = await import("fflate");
-    const files = Object.entries(sources).map(([path, text]) => [path, strToU8(text)]);
+    // The drafts also have the student's code in files that are not finished, and so don't run.
+    const texts: Record<string, string> = {};
+    for (const lab of Object.keys(labs))
+      for (const [file, text] of Object.entries(await services.loadChangedFiles(lab)))
+        texts[`${lab}/${file}`] = text;
+    const files = Object.entries({ ...texts, ...sources }).map(([path, text]) => [
+      path,
+      strToU8(text),
+    ]);
     const archive = new Uint8Array(zipSync(Object.fromEntries(files)));
     download("my-kubernetes.zip", new Blob([archive], { type: "application/zip" }));
     setFailed(false);

@@ -4,7 +4,7 @@ import { labsOf, type Part } from "@/cluster/finale/parts";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { Link } from "@/lib/ui/primitives/link";
 import { useIsEdited } from "../demonstration/use-is-edited";
-import { ownSources, type Author } from "./authorship";
+import { findGap, ownSources, runsDraft, type Author } from "./authorship";
 import { useFinale } from "./context";
 import styles from "./part-status.module.css";
 
@@ -20,9 +20,18 @@ export function AuthorBadge({ author }: { readonly author: Author }): ReactNode 
 
 export function PartSize({ part }: { readonly part: Part }): ReactNode {
   const { words, running } = useFinale();
-  const texts = Object.values(ownSources(labsOf(part), running?.files ?? {}));
-  const lines = texts.reduce((sum, text) => sum + text.trimEnd().split("\n").length, 0);
-  return lines > 0 && <span className={styles.notes}>{words.size(lines, texts.length)}</span>;
+  if (!running) return null;
+  const labs = labsOf(part);
+  const count = Object.keys(ownSources(labs, running.files)).length;
+  const hasDraft = labs.some((lab) => runsDraft(lab, running));
+  return (
+    count > 0 && (
+      <span className={styles.notes}>
+        {words.size(count)}
+        {hasDraft && words.withDraft}
+      </span>
+    )
+  );
 }
 
 /** Says why a part doesn't run the student's latest code, and where they can continue. */
@@ -49,11 +58,11 @@ function LabNote({ id }: { readonly id: string }): ReactNode {
   if (!lab) return <span>{words.notInCourse}</span>;
   if (setAside.includes(id)) return <span>{words.setAside}</span>;
   if (lab.next) return <Link href={lab.next.href}>{words.continueLab(lab.next.label)}</Link>;
-  const note = !running.own[id] ? words.unavailable : isEdited && words.edited;
+  const gap = findGap(id, running, isEdited);
   return (
-    note && (
+    gap && (
       <span>
-        {note} <Link href={lab.href}>{words.openLab}</Link>
+        {words.gaps[gap]} <Link href={lab.href}>{words.openLab}</Link>
       </span>
     )
   );

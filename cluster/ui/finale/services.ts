@@ -15,6 +15,8 @@ export interface FinaleServices {
   /** Compiles the student's code with `rounds: 0`. */
   readonly ownParts: () => Promise<OwnParts>;
   readonly loadDraft: (lab: string) => Promise<SourceFiles | undefined>;
+  /** The files of a lab's draft that differ from the starter. */
+  readonly loadChangedFiles: (lab: string) => Promise<SourceFiles>;
 }
 
 /** A lab of the course, as far as this reader has come in it. */

@@ -13,7 +13,7 @@ const enNames: Names = {
 const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 const en = {
-  title: "Your own Kubernetes",
+  title: "Five parts, one cluster",
   summary:
     "Follow one kubectl apply through the five components that you wrote. Then break the cluster, and watch your code recover.",
   label: "Finale",
@@ -65,12 +65,16 @@ const en = {
   close: "Close",
   openLab: "Open the lab",
   continueLab: (stage: string) => `Continue with ${stage}`,
-  size: (lines: number, files: number) =>
-    `${lines.toLocaleString("en")} lines in ${files} ${files === 1 ? "file" : "files"}`,
+  size: (files: number) => `${files} ${files === 1 ? "file" : "files"} of yours`,
+  withDraft: ", with a draft that may not pass the tests",
   notInCourse: "This course doesn't include its lab.",
-  unavailable: "Your files couldn't be loaded. Open the lab, and run its tests again.",
   setAside: "You replaced your code with the reference for this run.",
-  edited: "Your draft has changed. The version that last passed the tests runs here.",
+  gaps: {
+    unavailable: "Your finished files are missing or don't compile. Run the lab's tests again.",
+    incomplete: "The reference stands in for some of your files. Run the lab's tests again.",
+    edited: "Your draft has changed. The version that last passed the tests runs here.",
+    draftEdited: "Your draft has changed. Reload this page to run it.",
+  },
   problem: {
     threw: (name: string, file: string, line: number) =>
       `${name} threw an error in ${file}, line ${line}`,
@@ -130,7 +134,7 @@ const join = (left: string, right: string): string =>
   /[\w`]$/.test(left) || /^[\w`]/.test(right) ? `${left} ${right}` : left + right;
 
 const zh: typeof en = {
-  title: "你自己的 Kubernetes",
+  title: "五个组件，一个集群",
   summary: "跟着一条 kubectl apply 走过你写的五个组件，再亲手制造故障，看你的代码怎样恢复。",
   label: "终点站",
   picture: "集群",
@@ -180,11 +184,16 @@ const zh: typeof en = {
   close: "关闭",
   openLab: "打开实验",
   continueLab: (stage) => `继续${stage}`,
-  size: (lines, files) => `${files} 个文件，共 ${lines} 行`,
+  size: (files) => `你的 ${files} 个文件`,
+  withDraft: "，其中的草稿不一定能通过测试",
   notInCourse: "本课程不包含对应的实验。",
-  unavailable: "你的文件没能加载。请打开实验，重新运行一次测试。",
   setAside: "这次运行里，你用参考实现换下了自己的代码。",
-  edited: "你的草稿有改动。这里运行的是最近一次通过测试的版本。",
+  gaps: {
+    unavailable: "没有找到你写完的文件，或者它们无法编译。请重新运行一次实验的测试。",
+    incomplete: "你的部分文件由参考实现代替了。请重新运行一次实验的测试。",
+    edited: "你的草稿有改动。这里运行的是最近一次通过测试的版本。",
+    draftEdited: "你的草稿有改动。刷新本页即可运行新的草稿。",
+  },
   problem: {
     threw: (name, file, line) => `${join(name, "在")} ${file} 第 ${line} 行抛出了错误`,
     looped: (name, file, line) => `${join(name, "在")} ${file} 第 ${line} 行陷入了死循环`,

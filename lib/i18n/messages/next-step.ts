@@ -17,7 +17,7 @@ export const en = {
   skip: "Mark it as read and skip to: {name}",
   finished: "You have finished the track “{title}”.",
   finishesTrack: "Mark this lesson as read to finish the track “{title}”.",
-  finale: "Finale: Run your own Kubernetes",
+  finale: "Finale: Five parts, one cluster",
   anotherTrack: "Pick another track",
   wholeCourse: "Continue with the whole course",
 };
@@ -38,7 +38,7 @@ export const zh: typeof en = {
   skip: "标为已读，跳到：{name}",
   finished: "你已学完路线“{title}”。",
   finishesTrack: "把这一课标为已读，就学完了路线“{title}”。",
-  finale: "终点站：运行你自己的 Kubernetes",
+  finale: "终点站：五个组件，一个集群",
   anotherTrack: "换一条路线",
   wholeCourse: "继续学习完整课程",
 };

@@ -37,7 +37,7 @@ export const en = {
   position: (number: number, all: number) => `Step ${number} of ${all}`,
   finale: {
     kind: "Finale",
-    title: "Run your own Kubernetes",
+    title: "Five parts, one cluster",
     summary:
       "Follow one `kubectl apply` through your five components, then break the cluster and watch them recover. You can open it at any time: the reference solutions stand in for unfinished parts.",
   },
@@ -72,7 +72,7 @@ export const zh: typeof en = {
   position: (number, all) => `第 ${number} 步，共 ${all} 步`,
   finale: {
     kind: "终点站",
-    title: "运行你自己的 Kubernetes",
+    title: "五个组件，一个集群",
     summary:
       "跟着一次 `kubectl apply` 走过你写的五个组件，再制造故障，看它们怎样恢复。随时都可以打开，没写完的部分由参考实现代替。",
   },

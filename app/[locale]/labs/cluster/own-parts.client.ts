@@ -1,11 +1,12 @@
 import { packMix } from "@/cluster/ui/store/mix-files";
 import type { CodeOrigin, OwnParts } from "@/cluster/ui/store/services";
-import { filesAfterMilestone, type LabWithMilestone } from "@/lib/contract/mix";
+import { filesAfterMilestone, type LabWithMilestone, type Mix } from "@/lib/contract/mix";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { CompiledFor, CompileResult } from "@/lib/grader/compile";
 import type { OwnedProgress } from "@/lib/progress/client";
 import { currentReader, knownProgress } from "@/lib/progress/client/reader";
 import { loadMix } from "@/lib/progress/client/runs";
+import { fetchStarter, listWritten } from "./draft-files.client";
 import { openWorker } from "./open-worker.client";
 import { loadDraft, passingFiles } from "./passing-files.client";
 import type { ClusterUrls } from "./services.client";
@@ -21,7 +22,7 @@ interface Options extends Pick<CompiledFor, "rounds"> {
 interface FoundCode {
   readonly files: SourceFiles | undefined;
   /** In a mix, the paths of the finished files. */
-  readonly own?: readonly string[];
+  readonly own?: readonly string[] | undefined;
   readonly origin: CodeOrigin;
 }
 
@@ -49,20 +50,21 @@ export async function ownParts(
       wanted.map(async (id) => {
         const lab = (await known)[id];
         if (!lab) return;
-        const found: FoundCode | undefined = whole.includes(id)
-          ? await passingFiles(progress, id)
-          : await findMix(progress, id, lab, urls.assets);
-        if (!found) withoutCode.add(id);
-        if (!found?.files) return;
-        const { files, own: finished, origin } = found;
-        const result = await compiler.call<CompileResult>({ lab: { ...lab, rounds }, files });
-        if (typeof result === "string" || !result.ok) return;
-        own[id] = result.modules.filter(({ path }) =>
-          finished ? finished.includes(path) : !(path in lab.starter),
-        );
-        const texts = own[id].map(({ path }) => [path, files[path] ?? ""] as const);
-        sources[id] = finished ? packMix({ own: finished, files }) : Object.fromEntries(texts);
-        origins[id] = origin;
+        const find = whole.includes(id) ? findWhole : findMixes;
+        const versions = await find({ progress, id, lab, urls });
+        if (versions.length === 0) withoutCode.add(id);
+        for (const { files, own: finished, origin } of versions) {
+          if (!files) continue;
+          const result = await compiler.call<CompileResult>({ lab: { ...lab, rounds }, files });
+          if (typeof result === "string" || !result.ok) continue;
+          own[id] = result.modules.filter(({ path }) =>
+            finished ? finished.includes(path) : !(path in lab.starter),
+          );
+          const texts = own[id].map(({ path }) => [path, files[path] ?? ""] as const);
+          sources[id] = finished ? packMix({ own: finished, files }) : Object.fromEntries(texts);
+          origins[id] = origin;
+          return;
+        }
       }),
     );
     compiler.close();
@@ -71,19 +73,50 @@ export async function ownParts(
   return { own, files: sources, unavailable, origins };
 }
 
+interface Search {
+  readonly progress: OwnedProgress;
+  readonly id: string;
+  readonly lab: PartLab;
+  readonly urls: ClusterUrls;
+}
+
+const listEditable = ({ files }: PartLab): string[] =>
+  files.flatMap(({ path, readonly }) => (readonly ? [] : path));
+
+/** The student may have reset a file since they passed the lab, so a draft runs only if it is complete. */
+async function findWhole({ progress, id, lab, urls }: Search): Promise<FoundCode[]> {
+  const found = await passingFiles(progress, id);
+  if (found.origin !== "draft" || !found.files) return [found];
+  const written = listWritten({ ...lab, starter: await fetchStarter(urls, id) }, found.files);
+  const isComplete = listEditable(lab).every((path) => written.includes(path));
+  return [isComplete ? found : { files: undefined, origin: "draft" }];
+}
+
 /**
- * A tested mix stays in one browser, and lasts for one release. Without one, a student who has
- * reached the lab's milestone gets the finished files of their draft.
+ * Returns the mixes to try, the best one first. A tested mix stays in one browser, lasts for one
+ * release, and may lack the latest finished files. From the lab's milestone on, the draft has those.
  */
-async function findMix(
-  progress: OwnedProgress,
-  id: string,
-  lab: PartLab,
-  assets: string,
-): Promise<FoundCode | undefined> {
-  const mix = await loadMix(progress, id).catch(() => undefined);
-  if (mix?.assets === assets) return { files: mix.files, own: mix.own, origin: "mix" };
-  const own = filesAfterMilestone(id, lab, currentReader().stages);
-  if (own.length > 0) return { files: await loadDraft(id), own, origin: "draft" };
-  return mix && { files: undefined, origin: "mix" };
+async function findMixes(search: Search): Promise<FoundCode[]> {
+  const { progress, id, lab, urls } = search;
+  const stored = await loadMix(progress, id).catch(() => undefined);
+  const mix = stored?.assets === urls.assets ? stored : undefined;
+  const tested: FoundCode = { files: mix?.files, own: mix?.own, origin: "mix" };
+  const isInMix = (path: string): boolean => mix?.own.includes(path) ?? false;
+  const finished = filesAfterMilestone(id, lab, currentReader().stages);
+  if (finished.every(isInMix)) return stored ? [tested] : [];
+  const drafted = await mixDraft(search, finished).catch(() => undefined);
+  return !drafted || drafted.own.every(isInMix) ? [tested] : [drafted, tested];
+}
+
+/** Takes the draft's finished files, unless they were reset, and the starter of the others. */
+async function mixDraft(
+  { id, lab, urls }: Search,
+  finished: readonly string[],
+): Promise<FoundCode & Pick<Mix, "own">> {
+  const [draft = {}, starter] = await Promise.all([loadDraft(id), fetchStarter(urls, id)]);
+  const written = listWritten({ ...lab, starter }, draft);
+  const own = finished.filter((path) => written.includes(path));
+  const textOf = (path: string): string => (own.includes(path) ? draft : starter)[path] ?? "";
+  const files = Object.fromEntries(listEditable(lab).map((path) => [path, textOf(path)]));
+  return { files, own, origin: "draft" };
 }

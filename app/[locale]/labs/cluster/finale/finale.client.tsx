@@ -6,6 +6,7 @@ import type { StageReference } from "@/lib/contract/split-stages";
 import { isStepDone, type StepLink, type TrackProgress } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
 import { useReader } from "@/lib/progress/client/use-reader";
+import { loadChangedFiles } from "../draft-files.client";
 import { openWorker } from "../open-worker.client";
 import { ownParts } from "../own-parts.client";
 import { loadDraft } from "../passing-files.client";
@@ -36,6 +37,7 @@ export function OwnFinale({ urls, labs, ...page }: Props): ReactNode {
         openWorker(urls.frame, `${urls.assets}/finale.js`, `${urls.assets}/kit.json`),
       ownParts: () => ownParts(urls, ids, { runsMixes: true, rounds: 0 }),
       loadDraft,
+      loadChangedFiles: (lab) => loadChangedFiles(urls, lab),
     };
   });
   const entries = labs.map((lab) => [lab.id, describeLab(lab, reader, page.locale)]);

@@ -22,9 +22,7 @@ export default async function FinaleRoute({ params }: LocaleProps) {
   const locale = await pageLocale(params);
   const labs = (await Promise.all(partLabs.map((id) => outlineOf(id, locale)))).flat();
   if (labs.length === 0) notFound();
-  const track = (await getCourse(locale)).tracks.find(({ steps }) =>
-    partLabs.every((lab) => steps.some(({ kind, id }) => kind === "lab" && id === lab)),
-  );
+  const track = (await getCourse(locale)).tracks.find(({ finale }) => finale);
   return (
     <Page className={styles.page}>
       <OwnFinale

@@ -1,0 +1,104 @@
+import { beforeEach, expect, it, vi } from "vitest";
+import { listOwnFiles } from "@/cluster/ui/store/mix-files";
+import { compile } from "@/lib/grader/compile";
+import { loadChangedFiles } from "./draft-files.client";
+import { ownParts } from "./own-parts.client";
+import type { ClusterUrls } from "./services.client";
+
+const browser = vi.hoisted(() => ({
+  reader: { passed: [] as string[], verified: [], stages: [] as string[] },
+  mix: undefined as object | undefined,
+  draft: {} as Record<string, string>,
+}));
+vi.mock("@/lib/progress/client/reader", () => ({
+  knownProgress: async () => ({}),
+  currentReader: () => browser.reader,
+}));
+vi.mock("@/lib/progress/client/runs", () => ({ loadMix: async () => browser.mix }));
+vi.mock("./passing-files.client", () => ({
+  loadDraft: async () => browser.draft,
+  passingFiles: async () => ({ files: browser.draft, origin: "draft" }),
+}));
+vi.mock("./open-worker.client", () => ({
+  openWorker: () => ({
+    call: async ({ files, lab }: { files: never; lab: never }) => compile(files, lab),
+    close() {},
+  }),
+}));
+
+const urls = { assets: "/now" } as ClusterUrls;
+const stub = (name: string) =>
+  `export function ${name}() {\n  throw new Error("not written yet: ${name}");\n}\n`;
+const code = (name: string) => `export function ${name}() {\n  return 1;\n}\n`;
+const starter = { "a.ts": stub("a"), "b.ts": "export function b() {}\n", "c.ts": stub("c") };
+const stages = ["a", "b", "c"];
+const lab = {
+  files: stages.map((stage) => ({ path: `${stage}.ts`, stage })),
+  groups: stages.map((id) => ({ id })),
+  milestoneStage: "b",
+  starter: {},
+  api: [],
+};
+const served: Record<string, object> = {
+  "/now/labs.json": { queue: lab },
+  "/now/starters/queue.json": starter,
+};
+
+beforeEach(() => {
+  vi.stubGlobal("fetch", async (url: string) => Response.json(served[url]));
+  browser.reader = { passed: [], verified: [], stages: ["queue/a", "queue/b"] };
+  browser.mix = undefined;
+  browser.draft = { "a.ts": code("a"), "b.ts": code("b"), "c.ts": stub("c") };
+});
+
+function storeMix(...names: string[]) {
+  const files = Object.fromEntries(names.map((name) => [`${name}.ts`, code(name)]));
+  browser.mix = { own: Object.keys(files), files: { ...starter, ...files }, assets: urls.assets };
+}
+
+/** Where the running files come from, and their paths. */
+async function running() {
+  const { files, origins, unavailable } = await ownParts(urls, ["queue"], { runsMixes: true });
+  return unavailable.length > 0 ? "unavailable" : [origins?.queue, ...listOwnFiles(files.queue)];
+}
+
+it("prefers a tested mix only if it has all finished files", async () => {
+  storeMix("a", "b");
+  expect(await running()).toEqual(["mix", "a.ts", "b.ts"]);
+  storeMix("a");
+  expect(await running()).toEqual(["draft", "a.ts", "b.ts"]);
+});
+
+it.each([
+  ["was reset", starter["b.ts"]],
+  ["does not compile", "export function b( {"],
+])("keeps a smaller tested mix if the draft's further file %s", async (_, text) => {
+  storeMix("a");
+  browser.draft["b.ts"] = text;
+  expect(await running()).toEqual(["mix", "a.ts"]);
+});
+
+it("runs no file that has a stub or is the starter", async () => {
+  browser.draft["a.ts"] =
+    `const mine = 1;\n${stub("a").replace("not written yet: ", "尚未实现：")}`;
+  expect(await running()).toEqual(["draft", "b.ts"]);
+  browser.draft["b.ts"] = `// 注释\n${starter["b.ts"]}`;
+  expect(await running()).toBe("unavailable");
+});
+
+it("runs the finished files beside an unfinished one that does not compile", async () => {
+  browser.draft["c.ts"] = "export function c( {";
+  expect(await running()).toEqual(["draft", "a.ts", "b.ts"]);
+});
+
+it("runs the draft of a passed lab only if it is complete", async () => {
+  browser.reader.passed = ["queue"];
+  expect(await running()).toBe("unavailable");
+  browser.draft["c.ts"] = code("c");
+  expect(await running()).toEqual(["draft", "a.ts", "b.ts", "c.ts"]);
+});
+
+it("counts an unfinished file among the changed ones, and not the starter", async () => {
+  browser.draft = { ...starter, "c.ts": `${code("begun")}${stub("c")}` };
+  expect(Object.keys(await loadChangedFiles(urls, "queue"))).toEqual(["c.ts"]);
+});
