@@ -1,4 +1,7 @@
-/** Finds or creates the account of a person whom an LMS has signed in with a launch. */
+/**
+ * Finds or creates the account of a person who arrives by a launch, which is a signed link from an
+ * LMS. A platform is an LMS that an admin has registered.
+ */
 import { createHash } from "node:crypto";
 import { type UserRow, type Viewer, viewerOf } from "@/lib/auth/viewer";
 import { type Database, isUniqueViolation } from "@/lib/db";
@@ -8,13 +11,19 @@ import { type Platform, platformOf } from "./platforms";
 
 type Issuer = Pick<Platform, "issuer" | "clientId">;
 
-/** The key leaves out the platform's row id, so people keep their accounts if an admin registers it again. */
+/**
+ * The key leaves out the platform's row id, so people keep their accounts if an admin registers it
+ * again.
+ */
 const keyOf = ({ issuer, clientId }: Issuer, { ltiUserId }: LmsPerson) => ({
   provider: `lti:${issuer} ${clientId}`,
   providerAccountId: ltiUserId,
 });
 
-/** An LMS can hide addresses and names. Such an account gets a made-up address, and its id as its name. */
+/**
+ * An LMS can hide a person's e-mail address and name. Their account then gets a made-up address in
+ * this domain, and has their LMS user id as its name.
+ */
 const placeholderDomain = "@lti.invalid";
 export const isRealEmail = (email: string): boolean =>
   email !== "" && !email.endsWith(placeholderDomain);
@@ -22,8 +31,9 @@ export const isRealName = (name: string, { ltiUserId }: LmsPerson): boolean =>
   name !== cleanText(ltiUserId);
 
 /**
- * The account of the person who launched, created if they are new. Many platforms let people edit
- * their address, so an existing account is linked only while its owner is signed in to it.
+ * Returns the account of the person who launched, and creates it if they are new. Many platforms
+ * let people edit their e-mail address, so a matching address does not prove who owns an account.
+ * An existing account is therefore linked only while its owner is signed in to it.
  */
 export async function accountFor(
   db: Database,
@@ -53,7 +63,10 @@ export async function accountFor(
   }
 }
 
-/** Returns the person's account, if any, after filling in a name or address that the LMS used to hide. */
+/**
+ * Returns the person's account, if any, after filling in a name or address that the LMS used to
+ * hide.
+ */
 export async function repairAccount(
   db: Database,
   platform: Issuer,
@@ -77,7 +90,10 @@ async function isEmailFree(db: Database, email: string): Promise<boolean> {
   return (await db.user.count({ where: { email } })) === 0;
 }
 
-/** On a shared computer, the account that is signed in may be a classmate's. */
+/**
+ * Whether the signed-in account belongs to the person who launched. On a shared computer, it may be
+ * a classmate's. So it needs the same e-mail address, or a roster entry with their LMS user id.
+ */
 async function isSamePerson(db: Database, { person, platformId }: Launch, viewer: Viewer) {
   if (viewer.email === person.email) return true;
   const matchedSeat = {

@@ -61,13 +61,19 @@ const vocabulary = "http://purl.imsglobal.org/vocab";
 const isTestUser = (roles: readonly string[]): boolean =>
   roles.includes(`${vocabulary}/lti/system/person#TestUser`);
 
-/** Such as `Learner` or `Instructor#TeachingAssistant`. Moodle's roster has only these short forms. */
+/**
+ * Removes the URL prefix from roles, which leaves names such as `Learner` or
+ * `Instructor#TeachingAssistant`. Moodle's roster has only these short forms.
+ */
 const shortRoles = (roles: readonly string[]): string[] =>
   roles.map((role) =>
     role.replace(/^http:\/\/purl\.imsglobal\.org\/vocab\/lis\/v2\/membership[#/]/, ""),
   );
 
-/** A person's role in the class. Only their roles in the course count: a professor may be a student in it. */
+/**
+ * A person's role in the class. Only their roles in the LMS course count, and not those in the
+ * institution, because a professor may take a course as a student.
+ */
 export function roleOf(roles: readonly string[]): Role | null {
   if (isTestUser(roles)) return null;
   const short = shortRoles(roles);
@@ -78,7 +84,10 @@ export function roleOf(roles: readonly string[]): Role | null {
   return main.includes("Learner") ? "student" : null;
 }
 
-/** These people do not join the class, but can open its links. Designers and admins can also add links. */
+/**
+ * Recognizes the LMS's test student, and its course designers and admins. They do not join the
+ * class, but can open its links. Designers and admins can also add links.
+ */
 function visitorOf(roles: readonly string[]): "test-student" | "designer" | null {
   if (isTestUser(roles)) return "test-student";
   if (roleOf(roles)) return null;

@@ -14,7 +14,9 @@ export function clientFor(platform: Platform, auth?: oidc.ClientAuth): oidc.Conf
       jwks_uri: platform.jwksUrl,
     },
     platform.clientId,
-    // Moodle's launches expire after a minute. A state works once, so tolerance allows no replay.
+    // Moodle's launch tokens expire after a minute, so a small difference between the clocks would
+    // reject them. The tolerance does not let anyone reuse a token, because each launch has a
+    // `state` value that is accepted only once.
     { id_token_signed_response_alg: "RS256", [oidc.clockTolerance]: 5 * 60 },
     auth,
   );
@@ -71,7 +73,7 @@ export function openService(site: ClassSite, platform: Platform, scope: string) 
 
 export type Service = ReturnType<typeof openService>;
 
-/** `openid-client` wraps whatever its fetch throws. */
+/** `openid-client` wraps the errors of our fetch function. This rethrows the LMS's own error. */
 function rethrowRefusal(error: unknown): never {
   if (error instanceof Error && error.cause instanceof ServiceError) throw error.cause;
   throw error;
@@ -79,7 +81,11 @@ function rethrowRefusal(error: unknown): never {
 
 const backdateSeconds = 60;
 
-/** The times of a message that we sign. Platforms refuse one that was issued in their future. */
+/**
+ * The time claims of a message that we sign. A platform refuses a message that seems to come from
+ * the future, so the times are set back a little.
+ * @param clockAhead how many seconds the LMS's clock is ahead of ours
+ */
 export function validity(clockAhead: number): { iat: number; nbf: number; exp: number } {
   const now = Math.floor(Date.now() / 1000) + clockAhead;
   return { iat: now - backdateSeconds, nbf: now - backdateSeconds, exp: now + 5 * 60 };

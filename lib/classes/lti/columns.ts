@@ -1,4 +1,9 @@
-/** Keeps one column (line item) in an LMS course for each graded assignment. */
+/**
+ * Keeps one gradebook column (in LTI, a line item) in an LMS course for each graded assignment.
+ *
+ * An item is a piece of work, such as a lab, that can be assigned to each section separately. A
+ * column is `linked` if the LMS created it for a link to this site that an instructor added.
+ */
 import { group, least } from "d3-array";
 import * as z from "zod";
 import type { Text } from "@/lib/contract/text";
@@ -18,7 +23,9 @@ type CourseRow = Awaited<ReturnType<Database["ltiCourse"]["findFirstOrThrow"]>>;
 export type Course = CourseRow & { readonly platform: Platform };
 export type Column = Awaited<ReturnType<Database["ltiColumn"]["findFirstOrThrow"]>>;
 
-/** Whether the LMS allows a service. If no launch has listed its scopes, this assumes that it does. */
+/**
+ * Whether the LMS allows a service. If no launch has listed its scopes, this assumes that it does.
+ */
 export const isGranted = (course: CourseRow, scope: string): boolean =>
   course.scopes?.split(" ").includes(scope) ?? true;
 
@@ -68,7 +75,10 @@ function columnsOfItem(assignments: readonly Assignment[]): WantedColumn[] {
 
 export const weightedTotalId = "weighted-total";
 
-/** LTI cannot set an LMS's weights, so a class with categories sends its weighted total as one more column. */
+/**
+ * LTI cannot set an LMS's weights, so a class with categories sends its weighted total as one more
+ * column.
+ */
 export function weightedColumns(categories: readonly Category[]): WantedColumn[] {
   if (categories.length === 0) return [];
   const label = { en: marking.en.weights.total, zh: marking.zh.weights.total };
@@ -82,8 +92,8 @@ export function isSameColumn(a: string, b: string): boolean {
 }
 
 /**
- * The column that gets an item's scores. The LMS creates a column for each graded link, and this site
- * creates one for work without a link. A link's column is preferred, and then the oldest.
+ * The column that gets an item's scores. The LMS creates a column for each graded link, and this
+ * site creates one for work without a link. A link's column is preferred, and then the oldest.
  */
 export function columnFor(columns: readonly Column[], resourceId: string): Column | undefined {
   const candidates = columns.filter((column) => column.resourceId === resourceId);
@@ -97,7 +107,11 @@ export function loadColumns(db: Database, courseId: string): Promise<Column[]> {
   });
 }
 
-/** A launch names its link's column. That is the only way to recognize one without a resource id. */
+/**
+ * Records which item a link's column is for. When someone follows the link, the LMS sends us the
+ * column's URL. If the LMS lists the column without a resource id, this is the only way to match
+ * it.
+ */
 export async function recordLinkedColumn(
   db: Database,
   courseId: string,
@@ -140,7 +154,8 @@ async function refreshColumns(
   courseId: string,
   listUrl: string,
 ): Promise<LineItem[]> {
-  // Read first: a launch may record a column that is newer than the list.
+  // The stored columns are read before the LMS's list. In the other order, a column that a launch
+  // records in between would be missing from the list, and would be forgotten below.
   const stored = await loadColumns(db, courseId);
   const pages = await service.pages(listUrl, "application/vnd.ims.lis.v2.lineitemcontainer+json");
   const listed = z.array(lineItemSchema).parse(pages.flat());
@@ -200,7 +215,8 @@ export async function reconcileColumns(
     column: Column,
     { resourceId, points }: WantedColumn,
   ): Promise<void> {
-    // The maximum is sent only when the points change here, so an instructor can reweigh it in the LMS.
+    // The maximum is sent only when the points change here, so an instructor can reweigh it in the
+    // LMS.
     if (column.points === points) return;
     const item = itemOf(column);
     if (!item) return;

@@ -1,6 +1,7 @@
 /**
  * Connects an LMS's course to a class, and adds each person who launches from that course to the
- * class.
+ * class. A launch is a visit through a signed link in the LMS. The link can name an item, which is
+ * a piece of work such as a lesson or a lab.
  */
 import type { Viewer } from "@/lib/auth/viewer";
 import { type Database, isUniqueViolation, type Queryable } from "@/lib/db";
@@ -26,7 +27,10 @@ export function findCourse(db: Database, { platformId, course: { contextId } }: 
   });
 }
 
-/** Adds the person who launched to the course's class. Returns the page to show, without the language. */
+/**
+ * Adds the person who launched to the course's class. Returns the page to show, without the
+ * language.
+ */
 export async function enterCourse(
   site: ClassSite,
   viewer: Viewer,
@@ -48,7 +52,8 @@ export async function enterCourse(
   const item = findItem(site.catalog, linkedId);
   if (!item || item.examOnly) return classPath;
   await ensureAssigned(site, course.classId, item);
-  // The assignment keeps the link's id, whereas `item.id` leaves out stages that the lab has lost.
+  // An item's id can list stages of a lab. If the lab has lost one of them, `item.id` omits it, but
+  // the assignment still has the id from the link. So the column is recorded under that id.
   if (launch.lineItem) await recordLinkedColumn(db, course.id, launch.lineItem, linkedId);
   return launch.role === "student" ? pathOfItem(item.id, course.classId) : classPath;
 }
@@ -69,7 +74,8 @@ async function joinClass(
   const role = await confirmRole(site, launch, current ?? { role: "student" });
   const seat = await enrollPerson(site, course, launch.person, role, viewer.id);
   await claimSeat(site, viewer, seat);
-  // One course cannot lower a role that another course of the class may have given.
+  // A class can be connected to several LMS courses. If the person is in another one too, their
+  // higher role may come from there, so this course does not lower it.
   const lowersRole = rankOf({ role }) < rankOf(seat);
   const inOtherCourses = { memberId: seat.id, courseId: { not: course.id } };
   if (lowersRole && (await db.ltiEnrollment.count({ where: inOtherCourses })) > 0) return;
@@ -93,8 +99,9 @@ async function changeRole(site: ClassSite, { id, classId }: Member, role: Role):
 }
 
 /**
- * Assigns an item to the whole class, unless the class or one of its sections has it. A stage that
- * a combined assignment grades is not assigned again, because it would earn points twice.
+ * Assigns an item to the whole class, unless the class or one of its sections has it. An assignment
+ * can combine several stages of a lab. An item that shares a stage with such an assignment is not
+ * assigned either, because that stage would earn points twice.
  */
 export async function ensureAssigned(site: ClassSite, classId: string, item: Item): Promise<void> {
   async function isGraded(db: Queryable): Promise<boolean> {

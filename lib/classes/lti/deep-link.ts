@@ -20,11 +20,17 @@ export interface Offer extends Item {
   readonly assigned: boolean;
   /** The course already has a graded link to it. */
   readonly linked: boolean;
-  /** It is a stage that a combined assignment grades, so it has no points of its own. */
+  /**
+   * It overlaps an assignment that combines several stages of a lab. That assignment already awards
+   * the points, so this item is offered with none.
+   */
   readonly covered: boolean;
 }
 
-/** The items that the picker offers, in course order, and then the class's combined items. */
+/**
+ * The items that an instructor can pick. The course's own come first, in order, followed by the
+ * class's assignments that combine several stages of a lab.
+ */
 export async function offersFor({ db, catalog }: ClassSite, launch: Launch): Promise<Offer[]> {
   const course = await findCourse(db, launch);
   const [assignments, links] = course
@@ -38,7 +44,8 @@ export async function offersFor({ db, catalog }: ClassSite, launch: Launch): Pro
     .filter((id) => parseLabPart(id) !== undefined)
     .flatMap((id) => {
       const item = findItem(catalog, id);
-      // The link needs the assignment's id, even if the lab has lost one of its stages.
+      // The id lists the stages, and `findItem` omits any that the lab has lost. The link has to
+      // match the assignment, so it keeps the original id.
       return item ? { ...item, id } : [];
     });
   const combinedIds = combined.map(({ id }) => id);

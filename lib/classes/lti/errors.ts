@@ -18,7 +18,10 @@ export class ServiceError extends Error {
   }
 }
 
-/** OAuth uses the first two. Moodle uses `reason` or only the status line, and Canvas the others. */
+/**
+ * The JSON fields in which an LMS may explain an error. OAuth uses `error` and `error_description`.
+ * Moodle uses `reason`, or only the HTTP status line. Canvas uses the other three.
+ */
 const explainingFields = [
   "error",
   "error_description",

@@ -1,7 +1,8 @@
 /**
- * Decides when each LMS course gets its scores, through LTI Assignment and Grade Services 2.0. A
- * loop compares the gradebook with the LMS every minute, so a pass, a due date, an excuse and an
- * outage need no code of their own. ./scores.ts does the comparison.
+ * Decides when each LMS course gets its scores, through LTI Assignment and Grade Services 2.0.
+ * Every minute, a loop compares the gradebook with the scores that the LMS has accepted, and sends
+ * the difference (./scores.ts). So the code that changes a score does not have to notify the LMS,
+ * and the scores catch up by themselves after an outage.
  */
 import { Problem } from "@/lib/i18n/problem";
 import { dayMs } from "../basics/time";
@@ -39,7 +40,9 @@ export async function sendDueGrades(
   }
 }
 
-/** An archived class is finished once its final grades have arrived, or have been refused for a day. */
+/**
+ * An archived class is finished once its final grades have arrived, or have been refused for a day.
+ */
 function isFinished({ syncedAt, error }: Course, archivedAt: Date | null, now: number): boolean {
   if (archivedAt === null) return false;
   const hasSentFinalGrades = syncedAt !== null && syncedAt > archivedAt;
@@ -79,14 +82,18 @@ async function sync(
   return error;
 }
 
-/** Returns the error's text and the number of failures in a row. A single refused request is no failure. */
+/**
+ * Returns the error's text, and the number of rounds in a row that have failed. If the LMS refuses
+ * only some requests, such as one student's score, that is reported but is not a failed round.
+ */
 async function trySending(
   site: ClassSite,
   course: Course,
   signal: AbortSignal | undefined,
 ): Promise<Pick<Course, "error" | "failures">> {
-  // An instructor may press "Send scores now" while another process is sending. A class's courses
-  // share the lock, because a student's seat records the scores of all of them.
+  // An instructor may press "Send scores now" while another process is sending. All LMS courses of
+  // a class share one lock, because they all record their sent scores in the same field of a
+  // student's roster entry.
   const lockName = `scores ${course.classId}`;
   try {
     const refusal = await withLock(site.db, lockName, () => sendScores(site, course, signal));

@@ -1,13 +1,16 @@
 /**
  * The RSA key with which this site signs its messages to an LMS. It is stored encrypted with the
- * grade secret.
+ * grade secret (`gradeKey`), which is the secret with which the server signs grades.
  */
 import { createHmac, createPrivateKey, createPublicKey, generateKeyPair } from "node:crypto";
 import { promisify } from "node:util";
 import { importPKCS8 } from "jose";
 import type { ClassSite } from "../model/access";
 
-/** The tool's signing key, made on first use. A new grade secret leads to a new key. */
+/**
+ * Returns the site's signing key, and creates it on first use. The key's id is derived from the
+ * grade secret, so changing that secret creates a new key.
+ */
 export async function toolKey({ db, gradeKey: passphrase }: ClassSite) {
   const id = createHmac("sha256", passphrase).update("lti-key").digest("hex").slice(0, 16);
   const row =

@@ -12,7 +12,8 @@ export const launchUrl = (origin: string) => `${origin}/api/lti/launch`;
 
 /**
  * Answers a platform's login request with the URL to send the browser back to.
- * @param browser the value of a cookie that identifies the browser, so that only it can finish the launch
+ * @param browser the value of a cookie that identifies the browser, so that only it can finish the
+ * launch
  */
 export async function beginLogin(
   db: Database,
@@ -42,7 +43,10 @@ export async function beginLogin(
   });
 }
 
-/** Checks state, signature, issuer, audience, expiry, nonce and deployment. A state works once. */
+/**
+ * Verifies the token that the LMS has posted: its state, signature, issuer, audience, expiry, nonce
+ * and deployment. Each `state` from `beginLogin` is accepted once, so a launch cannot be replayed.
+ */
 export async function verifyLaunch(
   db: Database,
   form: URLSearchParams,

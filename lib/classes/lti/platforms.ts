@@ -16,7 +16,8 @@ export const platformSchema = z.object({
   name: z.string().overwrite(visibleText).pipe(text),
   issuer: text,
   clientId: text,
-  // Canvas has a deployment for each course that installs the tool.
+  // The ids of the site's installations in the LMS. The list can be long, because Canvas creates
+  // one for each course that installs the site.
   deployments: z
     .string()
     .trim()

@@ -1,4 +1,8 @@
-/** Tells an LMS's refusals from its outages, and says how much each refusal covers. */
+/**
+ * Classifies an LMS's errors. A refusal means that the LMS is working, but has rejected the
+ * request. It can concern one student's score, a column of the LMS's gradebook, or the whole
+ * course.
+ */
 import { ServiceError } from "./errors";
 
 export const isRefusal = (error: unknown): error is ServiceError =>

@@ -9,7 +9,10 @@ import { type Platform, platformSchema, webUrl } from "./platforms";
 import { issueTicket, readTicket, redeemTicket } from "./tickets";
 import { registrationRequest, toolConfigurationClaim } from "./tool";
 
-/** The LMS opens this link in a frame, without our cookies, so the link itself is the admin's permission. */
+/**
+ * The LMS opens this link in a frame, without our cookies, so the link itself is the admin's
+ * permission.
+ */
 export async function createRegistrationLink(
   db: Database,
   viewer: Viewer,
@@ -20,7 +23,10 @@ export async function createRegistrationLink(
   return { url: `${origin}/api/lti/register?ticket=${ticket}` };
 }
 
-/** Checks the link and what the LMS has added to it, without contacting anyone. Returns the LMS's configuration URL. */
+/**
+ * Checks the link and what the LMS has added to it, without contacting anyone. Returns the LMS's
+ * configuration URL.
+ */
 export async function checkRegistration(db: Database, params: URLSearchParams): Promise<URL> {
   const ticket = await readTicket(db, "register", params.get("ticket") ?? "").catch(linkExpired);
   const admin = { id: ticket.adminId, role: "admin", disabledAt: null };

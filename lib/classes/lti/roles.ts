@@ -5,11 +5,14 @@ import { platformOf } from "./platforms";
 import { fetchRoster } from "./roster";
 
 /**
- * The role that a launch gives. In two cases the launch is not enough, and the course's roster decides:
- * - After Moodle's "Switch role to Student", a teacher launches as a learner. The roster is unchanged.
- * - Moodle's non-editing teachers launch as instructors. Its roster lists them as learners.
+ * The role that a launch gives. In two cases the launch is not enough, and the LMS course's roster
+ * decides:
+ * - After Moodle's "Switch role to Student", a teacher launches as a learner. The roster still
+ *   lists them as a teacher, so they keep their role.
+ * - Moodle's non-editing teachers launch as instructors, but its roster lists them as learners.
+ *   They become assistants.
  *
- * @param seat their seat in the class, or null if the course has no class yet
+ * @param seat their membership in the class, or null if the course has no class yet
  */
 export async function confirmRole(
   site: ClassSite,
@@ -28,8 +31,9 @@ export async function confirmRole(
   if (!mayBeNonEditingTeacher) return claimed;
   const listed = await listedRole(site, launch);
   if (listed === "student") return "assistant";
-  // In doubt, the lower role is safer: a later launch can still promote an assistant, while nothing
-  // would demote an instructor. A course without a class needs an instructor to create one.
+  // If the roster is unreachable, the lower role is safer. A later launch can promote an assistant,
+  // but would not check an instructor again. The exception is a course that has no class yet,
+  // because only an instructor can create one.
   if (listed === "unreachable" && seat !== null) return "assistant";
   return claimed;
 }

@@ -60,7 +60,8 @@ export async function importMembers(scope: Scope, choice: CourseChoice): Promise
       const seat = await enrollPerson(scope, course, person, role);
       listedIds.add(seat.id);
     }
-    // Those who dropped the course keep their seats, but the LMS would refuse their scores.
+    // People who have dropped the LMS course stay in the class. Only their enrollment in the course
+    // is deleted, so that we stop sending scores that the LMS would refuse.
     const dropped = enrolled.filter(({ memberId }) => !listedIds.has(memberId));
     for (const { memberId } of dropped)
       await db.ltiEnrollment.deleteMany({ where: { courseId, memberId } });

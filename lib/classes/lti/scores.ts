@@ -1,4 +1,7 @@
-/** Compares the gradebook with the scores that an LMS course last accepted, and sends the difference. */
+/**
+ * Compares the gradebook with the scores that an LMS course last accepted, and sends the
+ * difference.
+ */
 import type { Locale } from "@/lib/i18n/locales";
 import type { ClassSite, Member } from "../model/access";
 import type { Assignment } from "../model/assignments";
@@ -33,7 +36,9 @@ import {
 
 type Score = Pick<Result, "score" | "maximum" | "doneAt">;
 
-/** A student of the LMS course, with their results here and the scores that the LMS has for them. */
+/**
+ * A student of the LMS course, with their results here and the scores that the LMS has for them.
+ */
 interface Student extends Member {
   readonly work: ReturnType<typeof workOf>;
   readonly percent: number | null;
@@ -52,15 +57,18 @@ interface Delivery {
   readonly frozenIds: readonly string[];
   /** The requests that the LMS has refused so far, each with its reason. */
   readonly refusals: string[];
-  /** The time of the gradebook, so the LMS can discard a slow request that a newer one has overtaken. */
+  /**
+   * The time at which the gradebook was read. It is sent with each score, so that the LMS can
+   * discard a slow request that a newer one has overtaken.
+   */
   timestamp: string;
 }
 
 /**
  * Creates the missing columns, sends the scores that have changed, and empties the columns that no
  * assignment uses any more. Throws if the LMS is down or the course is closed.
- * @returns the first request that the LMS refused, as for a student who dropped out, or null. Such a
- * refusal does not stop the other requests
+ * @returns the first request that the LMS refused, as for a student who dropped out, or null. Such
+ * a refusal does not stop the other requests
  */
 export async function sendScores(
   site: ClassSite,
@@ -101,7 +109,11 @@ export async function sendScores(
   return delivery.refusals[0] ?? null;
 }
 
-/** The stages of a lab that was deleted before release 1.1 are unknown, so the LMS keeps its partial credit. */
+/**
+ * Whether an assignment's scores in the LMS must be left as they are. Partial credit is computed
+ * from a lab's stages, and those are unknown if the lab left the course before release 1.1. Sending
+ * scores would then erase the partial credit that the LMS already has.
+ */
 const isFrozen = ({ leftOut, partialCredit, stages }: Assignment): boolean =>
   leftOut && partialCredit && stages.length === 0;
 
@@ -127,7 +139,9 @@ async function loadStudents(
   });
 }
 
-/** Sends one request. If the LMS refuses it, this notes and returns the refusal instead of throwing. */
+/**
+ * Sends one request. If the LMS refuses it, this notes and returns the refusal instead of throwing.
+ */
 async function attempt(
   { course, signal, refusals }: Delivery,
   subject: string,
@@ -147,7 +161,10 @@ async function attempt(
   }
 }
 
-/** Creates missing columns and updates maximums. Returns the URLs of the columns that may be deleted. */
+/**
+ * Creates missing columns and updates maximums. Returns the URLs of the columns that may be
+ * deleted.
+ */
 async function prepareColumns(
   delivery: Delivery,
   wanted: readonly WantedColumn[],
@@ -162,7 +179,8 @@ async function prepareColumns(
     );
   } catch (error) {
     if (!isRefusal(error)) throw error;
-    // A course without a list of columns has been deleted, or is outside its dates.
+    // A 404 for the list of columns means that the course has been deleted, or is outside its
+    // dates. No score can be sent then, nor to a course that has concluded.
     if (error.status === 404 || isCourseConcluded(error)) throw error;
     // Without access to that list, the columns that we know can still get their scores.
     delivery.refusals.push(reasonOf(error));
@@ -184,8 +202,10 @@ async function invalidateColumn(delivery: Delivery, url: string): Promise<void> 
 }
 
 /**
- * Sends the scores of one wanted column. If that is a link's column, one that this site created
- * earlier stands in for it until it accepts scores, and is then deleted.
+ * Sends the scores that belong in one column. The LMS may have two columns for the same work: one
+ * that this site created, and one that the LMS created for an instructor's link (`linked`). The
+ * link's column is preferred, but may refuse scores, for example while it is unpublished. Until it
+ * accepts them, the site's column gets the scores too. After that, the site's column is deleted.
  * @returns the columns that it has filled or deleted
  */
 async function deliverContent(
@@ -292,7 +312,11 @@ async function updateCell(
   return null;
 }
 
-/** Canvas counts a score as another attempt unless it is told otherwise, and a teacher can limit those. */
+/**
+ * Posts one score. Canvas counts each score as another attempt unless `new_submission` is false,
+ * and a teacher can limit the attempts. If none is left, the score is sent again with that flag
+ * off.
+ */
 async function postScore(
   service: Service,
   columnUrl: string,
@@ -311,7 +335,10 @@ async function postScore(
   }
 }
 
-/** A message without a score empties the cell. Canvas counts any progress but "Initialized" as a submission. */
+/**
+ * Builds the body of a score request. A body without a score empties the cell. Canvas shows any
+ * progress but "Initialized" as a submission, so only finished work is sent as "Completed".
+ */
 function scoreMessage(result: Score | undefined): object {
   if (!result) return { activityProgress: "Initialized", gradingProgress: "NotReady" };
   const { score, maximum, doneAt } = result;

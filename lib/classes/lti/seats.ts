@@ -13,7 +13,8 @@ import type { LmsPerson } from "./claims";
 
 /**
  * Finds or makes the person's seat, and records that they are in the course.
- * @param userId their account, if they have launched. The seat is then free or their own.
+ * @param userId their account, if they have opened the site from the LMS (a launch). The returned
+ * seat then belongs to this account, or to none yet. A roster import passes no account.
  */
 export async function enrollPerson(
   site: ClassSite,
@@ -30,7 +31,8 @@ export async function enrollPerson(
     create: key,
     update: { courseId },
   });
-  // The LMS only fills gaps: an instructor may have corrected the rest.
+  // The LMS's data only fills in missing details, because an instructor may have corrected the
+  // others.
   const takesEmail = !isRealEmail(seat.email) && person.email !== "";
   const details = {
     name: isRealName(seat.name, person) ? seat.name : person.name,
@@ -40,7 +42,10 @@ export async function enrollPerson(
   return db.classMember.update({ where: { id: seat.id }, data: details });
 }
 
-/** Finds the person's seat by their LMS id, their account, their address or their student ID, or creates one. */
+/**
+ * Finds the person's seat by their LMS id, their account, their address or their student ID, or
+ * creates one.
+ */
 async function seatFor(
   site: ClassSite,
   classId: string,
@@ -73,7 +78,10 @@ async function seatFor(
   });
 }
 
-/** Whether the seat is free or this account's own. A person who has not launched can match any seat. */
+/**
+ * Whether the seat has no account, or belongs to this one. A roster import has no account to
+ * compare with, so it can match any seat.
+ */
 const isAvailable = (seat: Member, userId: string | undefined): boolean =>
   !userId || seat.userId === null || seat.userId === userId;
 
@@ -93,7 +101,11 @@ async function findUnmatched(
   return undefined;
 }
 
-/** While the LMS hid a student's address and number, they may have got a second seat. */
+/**
+ * Merges a student's two seats. While the LMS hid their e-mail address and student ID, they could
+ * not be matched with their entry in the roster, and got a second seat (`known`). Once the LMS
+ * sends those details, this finds the entry and merges the second seat into it.
+ */
 async function mergeWithRosterEntry(
   site: ClassSite,
   known: Member,

@@ -1,6 +1,7 @@
 /**
- * A ticket is a short-lived secret that carries data from one request of a launch to the next. The
- * database has only its hash.
+ * A ticket is a short-lived secret that carries data from one request of a launch to the next. A
+ * launch is the series of requests by which an LMS signs a person in to this site. The database has
+ * only the secret's hash.
  */
 import { createHash, randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -10,18 +11,25 @@ import { Problem } from "@/lib/i18n/problem";
 import { minuteMs } from "../basics/time";
 import type { Launch } from "./claims";
 
-/** The steps of a launch or a registration. `browser` is the cookie of the browser that started it. */
+/**
+ * The steps of a launch or a registration. `browser` is the cookie of the browser that started it.
+ */
 interface Tickets {
   login: { platformId: string; nonce: string; browser: string };
   enter: { launch: Launch; browser: string };
-  /** Like `enter`, but shown only to the browser that started the launch. */
+  /**
+   * Like `enter`, but this ticket is given only to the browser that started the launch. So it needs
+   * no `browser` value to check.
+   */
   "enter-own": { launch: Launch };
   pick: { launch: Launch };
   connect: { launch: Launch; userId: string };
   register: { adminId: string };
 }
 
-/** Choosing a term's content and setting up an LMS take longer than a launch. */
+/**
+ * A person needs time to pick a semester's links or to set up an LMS, so those tickets last longer.
+ */
 function lifetimeMs(step: keyof Tickets): number {
   const takesLong = step === "pick" || step === "register";
   return takesLong ? 60 * minuteMs : 15 * minuteMs;
@@ -75,7 +83,10 @@ export async function redeemTicket<Step extends keyof Tickets>(
 
 const lockMs = 3 * minuteMs;
 
-/** Runs `work` in one process at a time. The lock is a ticket with a fixed id, so it expires if its holder dies. */
+/**
+ * Runs `work` in one process at a time. The lock is a ticket with a fixed id, so it expires if its
+ * holder dies.
+ */
 export async function withLock<T>(db: Database, name: string, work: () => Promise<T>): Promise<T> {
   const lock = { id: idOf("lock", name), data: randomSecret() };
   await waitForLock(db, lock);

@@ -16,7 +16,11 @@ export const toolUrls = (origin: string) => ({
   jwks: `${origin}/api/lti/jwks`,
 });
 
-/** The body of a dynamic registration. Only Canvas knows the placements. */
+/**
+ * The body of the request with which this site registers itself in an LMS (LTI Dynamic
+ * Registration). Placements are the menus in which the LMS offers the site. They are a Canvas
+ * extension, so no other LMS gets them.
+ */
 export function registrationRequest(origin: string, isCanvas: boolean): object {
   const { launch, login, jwks } = toolUrls(origin);
   const message = { label: name, target_link_uri: launch };

@@ -1,4 +1,7 @@
-/** A person's own work across their active classes, for the home page and the lab page. */
+/**
+ * A person's own work across their active classes, for the home page and the lab page. A seat is
+ * the person's membership in one class.
+ */
 import type { Viewer } from "@/lib/auth/viewer";
 import { listMemberships } from "../members/classes";
 import { type ClassSite, isStaff, type Membership } from "../model/access";
@@ -20,7 +23,10 @@ async function loadOwnWork(site: ClassSite, seats: readonly Membership[]) {
   return work.sort((a, b) => (a.result.dueAt ?? never) - (b.result.dueAt ?? never));
 }
 
-/** The viewer's assignments and unread comments. It leaves out work that has no page for the student. */
+/**
+ * The viewer's assignments and unread comments. It leaves out the assignments that a student cannot
+ * open: those that the course no longer has, and the columns that are marked by hand.
+ */
 export async function getAgenda(site: ClassSite, viewer: Viewer) {
   const seats = (await listMemberships(site.db, viewer)).filter((seat) => !seat.class.archivedAt);
   const work = await loadOwnWork(site, seats);
@@ -47,7 +53,8 @@ export type Agenda = Awaited<ReturnType<typeof getAgenda>>;
 
 /** The viewer's open assignments of one lab, and the comments on their attempts at it. */
 export async function getLabAgenda(site: ClassSite, viewer: Viewer, lab: string) {
-  // Every signed-in visit to a lab asks, so a lab that is not assigned costs only this query.
+  // This function runs on every signed-in visit to a lab. The query selects only the classes that
+  // have assigned the lab, so an unassigned lab needs no further query.
   const seats = await site.db.classMember.findMany({
     where: {
       userId: viewer.id,

@@ -1,6 +1,10 @@
 /**
- * Counts how many students chose each option of a quiz's question. Each paper has the options in its
- * own order, so they are matched by their wording. A generator's options differ for each student.
+ * Counts how many students chose each option of an exam's question. Students get the options in
+ * different orders, so the options are matched by their wording. A question's key is the list of
+ * its right options.
+ *
+ * Only the fixed questions from the lessons' quizzes are counted. Generated questions have
+ * different options for each student, so there is nothing to add up.
  */
 import { group } from "d3-array";
 import { splitOptions } from "@/lib/contract/chosen-options";
@@ -29,13 +33,16 @@ import {
 import type { ExamOverview, ExamRow } from "./exam-overview";
 
 export interface OptionTally {
-  /** Names the option in the request `correct-entry`. */
+  /** Identifies the option when an instructor corrects the key (the request `correct-entry`). */
   readonly id: string;
   readonly text: QuestionText;
   /** The number of students who had the option, and the number who chose it. */
   offered: number;
   chosen: number;
-  /** Whether the key has it. It is `mixed` if students drew different keys, and undefined without a key. */
+  /**
+   * Whether the option is right. It is `mixed` if it was right for some students and wrong for
+   * others, and undefined if there is no key to show.
+   */
   verdict: "right" | "wrong" | "mixed" | undefined;
 }
 
@@ -62,8 +69,10 @@ export const isFinalResult = (phase: ExamRow["phase"], { state }: TaskResult): b
   phase === "ended" && (state === "graded" || state === "unanswered");
 
 /**
- * Returns the tallies of those of the `sources` that are a quiz's questions. They include the options
- * that only the course or a replaced sitting has, so that an instructor can tick those too.
+ * Returns the tallies by question id. `sources` are ids, and those that are not a quiz's questions
+ * are skipped. The tallies also list the options that appear only in the course's current version,
+ * or in an attempt that a make-up has replaced. An instructor who corrects the key can then mark
+ * those as right too.
  */
 export async function tallyAnswers(
   scope: Scope,
@@ -95,7 +104,10 @@ function indexFinalResults(rows: readonly ExamRow[]): Map<string, TaskResult> {
   return results;
 }
 
-/** Lists a question's papers, starting with those that have answers. The course's own comes last. */
+/**
+ * Lists a question's papers, starting with the one that has the most answers. The last one is the
+ * question as the course has it today, and has no answers.
+ */
 async function listPapers(
   { examContent }: Scope,
   { tasks }: ExamOverview,
@@ -104,7 +116,7 @@ async function listPapers(
   finalResults: ReadonlyMap<string, TaskResult>,
 ): Promise<Paper[]> {
   const today = await generateToday(examContent, source);
-  // All tasks with the question have the same repair.
+  // An instructor's correction applies to every task that has the question, so any task will do.
   const [task] = findTasksWith(tasks, "question", source);
   const correction = task?.repairs.get(source)?.correction;
   const papers = variants.map((variant): Paper => {
@@ -155,7 +167,7 @@ function addPaper(wording: WordingTally, { question, key, answers }: Paper): voi
     }
     tally.offered += choices.length;
     tally.chosen += choices.filter((ids) => ids.includes(id)).length;
-    // A key by which no answer is scored must not make the verdict mixed.
+    // A paper without answers has scored nobody, so its key must not make the verdict `mixed`.
     if (verdict === undefined || choices.length === 0) continue;
     const keysDisagree = tally.verdict !== undefined && tally.verdict !== verdict;
     tally.verdict = keysDisagree ? "mixed" : verdict;

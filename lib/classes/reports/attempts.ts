@@ -5,7 +5,10 @@ import { requireMember, requireStudent, type Scope } from "../model/access";
 import { labIdOf } from "../model/kinds";
 import { getStudentRecord } from "./student-record";
 
-/** A verified attempt at a lab that this class has assigned to its author. */
+/**
+ * Loads one graded attempt, with its code, its report and the student's other attempts at the lab.
+ * The attempt is found only if this class has assigned the lab to that student.
+ */
 export async function getAttempt(scope: Scope, id: string) {
   const { db } = scope;
   await requireMember(scope);

@@ -5,7 +5,10 @@ import * as messages from "@/lib/i18n/messages/classes";
 import { isExam } from "../model/kinds";
 import type { Agenda } from "./agenda";
 
-/** A student's due dates and exams, extensions included. Importing a newer file updates the same events. */
+/**
+ * A student's due dates and exams, extensions included. Importing a newer file updates the same
+ * events.
+ */
 export function calendarOf({ work }: Agenda, origin: string, locale: Locale): string {
   const calendar = ical({
     name: messages[locale].agenda.title,

@@ -39,15 +39,16 @@ export type Heading =
   string | { readonly text: string; readonly assignment: Pick<Assignment, "id" | "dueAt"> };
 
 /**
- * The file's own headings keep their text, and then the oldest assignment of each name does. So a
- * new assignment never takes over a column that an LMS has from an earlier import.
+ * Makes an export's headings unique. Fixed headings, such as the student's name, keep their text.
+ * Among assignments with the same name, the oldest keeps it and the others get a suffix. An LMS
+ * matches imported columns by name, so a new assignment never overwrites an older one's column.
  */
 export function distinctHeadings(headings: readonly Heading[], timeZone: string): string[] {
   const names = new ColumnNames(timeZone);
   const columns = headings.map((each) =>
     typeof each === "string" ? { text: each, assignment: { id: "", dueAt: null } } : { ...each },
   );
-  // Ids sort by age, and the empty id of the file's own headings comes first.
+  // Ids sort by age. The fixed headings have an empty id, so they get their names first.
   const oldestFirst = sort(columns, ({ assignment }) => assignment.id);
   const claimed = new Map(
     oldestFirst.map((each) => [each, names.claim(each.text, each.assignment.dueAt)]),

@@ -15,7 +15,8 @@ import { distinctHeadings, type Heading } from "./column-names";
 
 /** An apostrophe keeps a spreadsheet from running text as a formula. */
 function escapeFormulas(text: string): string {
-  // Where Excel splits at semicolons, a cell can also start in the middle of ours.
+  // In some regions, Excel splits a line at semicolons. Text after a semicolon then starts a new
+  // cell, so it is escaped too.
   return text.replace(/\s+/g, " ").replace(/(^|;)(?=[ "]*[=+\-@＝＋－＠])/g, "$1'");
 }
 
@@ -57,7 +58,10 @@ const categoryHeadings = ({ categories }: Gradebook, locale: Locale): string[] =
 const categoryCells = (byCategory: GradebookRow["byCategory"]): Cell[] =>
   byCategory.map(({ percent }) => percent);
 
-/** A column that is marked by hand has these in place of a lab's attempts and stages. */
+/**
+ * The headings for an assignment that is marked by hand: one for each criterion of its rubric, and
+ * one for the comment. They replace the "attempts" and "stages" headings that a lab has.
+ */
 const rubricHeadings = ({ rubric }: ManualColumn, locale: Locale): string[] => [
   ...rubric.map(({ name }) => name),
   marking[locale].sheet.comment,
@@ -100,7 +104,10 @@ function listFacts(assignment: Assignment, result: Result | null, locale: Locale
   }
 }
 
-/** Four columns for each lab. Programs read this file, so its layout does not change. */
+/**
+ * The full export. Each lab has four columns: score, status, attempts and passed stages. Programs
+ * read this file, so its layout must not change.
+ */
 export function gradebookCsv(
   book: Gradebook,
   rows: readonly GradebookRow[],
@@ -137,7 +144,7 @@ interface Placeholders {
   readonly excused: Cell;
 }
 
-/** A score that counts, or else what the format writes in its place. */
+/** Returns the score if it counts, or else the placeholder for pending or excused work. */
 export function scoreOr(result: Result | null | undefined, marks: Placeholders): Cell {
   if (result?.counts) return result.score;
   return result?.basis === "excused" ? marks.excused : marks.pending;
@@ -190,7 +197,10 @@ function shortCsv(book: Gradebook, rows: readonly GradebookRow[], locale: Locale
   return csvOf(book, header, lines);
 }
 
-/** An LMS has one column for a lab, also when each section has its own due date for it. */
+/**
+ * The columns of an export for an LMS. Each section can have its own assignment of the same item,
+ * such as a lab. Those assignments share one column if they have the same points.
+ */
 function lmsColumns({ assignments }: Gradebook, locale: Locale) {
   const indexed = assignments.map((each, index) => ({ ...each, index }));
   const graded = indexed.filter(({ points }) => points > 0);
@@ -223,13 +233,16 @@ function withWeightedTotal(book: Gradebook, locale: Locale, marks: Placeholders)
   return [...columns, { title: marking[locale].weights.total, points: 100, cellIn }];
 }
 
-/** Canvas matches students by SIS ID, then by login, then by name. It needs these English headings. */
+/**
+ * Canvas matches students by SIS ID, then by login, then by name. It needs these English headings.
+ */
 function canvasCsv(book: Gradebook, rows: readonly GradebookRow[], locale: Locale): string {
   const columns = withWeightedTotal(book, locale, { pending: "", excused: "EX" });
   const header = ["Student", "ID", "SIS User ID", "SIS Login ID", "Section"];
   const byName = group(book.rows, ({ student }) => student.name);
-  // Canvas gives a row whose IDs it does not know to the first student of that name. With a
-  // suffix, it finds nobody and asks the teacher.
+  // If Canvas does not know a row's IDs, it gives the scores to the first student of that name. So
+  // a name that several students share gets a suffix. Canvas then finds no match, and asks the
+  // teacher who is meant.
   const nameOf = ({ name, studentNumber, email }: GradebookRow["student"]) =>
     byName.get(name)?.length === 1 ? name : `${name} (${studentNumber || email || "?"})`;
   const lines = rows.map((row) => [
@@ -252,7 +265,8 @@ function moodleCsv(book: Gradebook, rows: readonly GradebookRow[], locale: Local
   const columns = withWeightedTotal(book, locale, { pending: "-", excused: "-" });
   const lines = rows.map((row) => {
     const { name, email, studentNumber } = row.student;
-    // Moodle gives a row with an empty identifier to the student above it. This one it refuses.
+    // If a row's identifier is empty, Moodle gives its scores to the student in the row above. This
+    // placeholder matches nobody, so Moodle reports an error instead.
     const unknown = `unknown: ${name}`;
     return [
       escapeFormulas(email || unknown),

@@ -40,7 +40,10 @@ function writeCsv(
   return csvText([header, ...lines]);
 }
 
-/** The file has each student's points and drawn entry in each task. */
+/**
+ * The export by task. Each task has two columns: the student's points, and the id of the question
+ * or mission that the student got for it.
+ */
 export function examCsv(exam: ExamOverview, locale: Locale): string {
   const words = exams[locale];
   const headings = exam.tasks.flatMap(({ kind, points, isDropped }, index) => {
@@ -59,7 +62,10 @@ export function examCsv(exam: ExamOverview, locale: Locale): string {
   );
 }
 
-/** The file has a column for each question or mission, which is empty for those without it. */
+/**
+ * The export by question. It has a column of points for each question or mission. A cell is empty
+ * if the student did not get that question or mission.
+ */
 export function writeCsvByQuestion(exam: ExamOverview, locale: Locale): string {
   const sources = [...new Set(taskKinds.flatMap((kind) => listEntries(exam.tasks, kind)))];
   return writeCsv(exam, locale, sources, (row) => {

@@ -1,4 +1,8 @@
-/** The staff's view of an exam: its settings, who is sitting it, and each task's results. */
+/**
+ * The staff's view of an exam: its settings, who is sitting it, and each task's results. A sitting
+ * is one student's attempt at the exam, regular or make-up. An exam has an assignment for each
+ * section that takes it, or one for the whole class, and that assignment sets its time.
+ */
 import type { SittingPhase, SolutionPolicy, TaskResult } from "@/lib/contract/exam";
 import { scoreOfTasks } from "@/lib/contract/exam-tasks";
 import type { Text } from "@/lib/contract/text";
@@ -45,11 +49,14 @@ export interface ExamRow {
         readonly roomCode: string | undefined;
       }
     | undefined;
-  /** Those of the sitting that counts, in the exam's order. Empty until the student starts. */
+  /** The task results of the sitting that counts, in order. Empty until the student starts. */
   readonly tasks: TaskResult[];
   /** The sum over the tasks so far. `result` has no score until the exam closes. */
   readonly score: number;
-  /** The instructor's override of the whole exam, which `result` cuts to the current maximum. */
+  /**
+   * The score with which an instructor has overridden the whole exam, as it was entered. In
+   * `result`, it is capped at the exam's current maximum.
+   */
   readonly override?: number | undefined;
   readonly unrecognized: ExamWork["unrecognized"];
 }
@@ -78,7 +85,7 @@ export interface ExamOverview {
     readonly roomCode: string | undefined;
   }[];
   readonly rows: ExamRow[];
-  /** The students who have no time for this exam, usually because they are in no section. */
+  /** The students for whom this exam is not scheduled, usually because they are in no section. */
   readonly leftOut: Member[];
   readonly acceptedLines: readonly AcceptedLine[];
 }
@@ -130,7 +137,10 @@ async function loadOverrides(
   );
 }
 
-/** @param columns the assignments of the exam's item, which may include another section's exam */
+/**
+ * @param columns the assignments that share this exam's place (`item`) in the gradebook. They may
+ * include a different exam that another section takes instead
+ */
 async function loadStudentRows(
   scope: Scope,
   classRow: ClassRow,
@@ -157,7 +167,10 @@ async function loadStudentRows(
   return { rows, leftOut };
 }
 
-/** Also records a release of the solutions that is due, since the page announces it as final. */
+/**
+ * Loads the overview. If it is time to release the solutions, this also stores that release. The
+ * page tells the staff that the release is final, so a later change of dates must not undo it.
+ */
 export async function getExamOverview(scope: Scope, examId: string): Promise<ExamOverview> {
   const { db, classId } = scope;
   const classRow = await requireStaff(scope);
@@ -194,7 +207,10 @@ export async function getExamOverview(scope: Scope, examId: string): Promise<Exa
   };
 }
 
-/** @param assignmentId the section's assignment. An exam for the whole class needs none */
+/**
+ * Returns the code that the staff show in the exam room, and that students enter to start.
+ * @param assignmentId the section's assignment. It can be omitted if the exam has only one
+ */
 export async function getRoomCode(scope: Scope, examId: string, assignmentId?: string) {
   const { id: classId } = await requireStaff(scope);
   const exam = await requireExam(scope.db, classId, examId);

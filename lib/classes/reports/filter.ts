@@ -23,7 +23,10 @@ export interface TableQuery {
   readonly section?: string;
   /** One of {@link filters}. */
   readonly show?: string;
-  /** `name`, `total`, `percent`, `seen`, `read`, `category-<index>` or an assignment's id; a leading minus reverses it. */
+  /**
+   * `name`, `total`, `percent`, `seen`, `read`, `category-<index>` or an assignment's id; a leading
+   * minus reverses it.
+   */
   readonly sort?: string;
 }
 
@@ -122,7 +125,10 @@ function rankResult(kind: AssignmentKind, result: Result | null | undefined): nu
   }
 }
 
-/** For paging through a lab's attempts: those of the students before and after one, by name. */
+/**
+ * Finds the students before and after this one, in order of name, with their attempts at a lab. The
+ * staff use them to page through the class's attempts.
+ */
 export function findNeighbors(book: Gradebook, memberId: string, lab: string) {
   const isOfLab = book.assignments.map((each) => labIdOf(each) === lab);
   const attempts = selectRows(book, { sort: "name" }).flatMap(({ student, results }) => {

@@ -1,9 +1,12 @@
-/** Finds the students whose total lacks something that their classmates' totals have. */
+/** Finds the students whose total leaves out an exam or a category that counts for classmates. */
 import type { Member } from "../model/access";
 import { isExam } from "../model/kinds";
 import type { Gradebook, GradebookRow } from "../scoring/gradebook";
 
-/** The students who have an item in no section. Those who have left are not listed. */
+/**
+ * The students to whom none of an item's assignments applies. An item is a piece of work, such as
+ * an exam, that can be assigned to each section separately. Students who have left are not listed.
+ */
 export function studentsWithout({ assignments, rows }: Gradebook, item: string): Member[] {
   // A result is null where an assignment is for another section.
   const hasItem = ({ results }: GradebookRow): boolean =>
@@ -14,7 +17,7 @@ export function studentsWithout({ assignments, rows }: Gradebook, item: string):
     .filter(({ leftAt }) => leftAt === null);
 }
 
-/** The exams that some students have no time for. */
+/** The exams that are not scheduled for some students, each with those students. */
 export function examGaps(book: Gradebook) {
   const exams = new Map(book.assignments.filter(isExam).map((each) => [each.item, each]));
   return [...exams.values()]

@@ -17,7 +17,9 @@ export interface StuckStudent {
   readonly lastSeen: number | null;
 }
 
-/** Lists a student once for each lab in which they are stuck. The most recently active come first. */
+/**
+ * Lists a student once for each lab in which they are stuck. The most recently active come first.
+ */
 export function listStuckStudents(book: Gradebook): StuckStudent[] {
   // Several assignments of one lab share their latest attempt.
   const byAttempt = new Map<string | undefined, StuckStudent>();
@@ -39,7 +41,9 @@ export interface OverdueStudent {
   readonly unfinished: number;
 }
 
-/** Lists the students with overdue labs or missions. Those with the most missing work come first. */
+/**
+ * Lists the students with overdue labs or missions. Those with the most missing work come first.
+ */
 export function listOverdueStudents(book: Gradebook): OverdueStudent[] {
   const students = book.rows.flatMap((row) => {
     const overdue = workOf(book, row).filter(({ assignment, result }) => {
@@ -78,7 +82,10 @@ export function rankLabsByTrouble(book: Gradebook): LabTrouble[] {
   return labs.sort((a, b) => b.blocked - a.blocked || b.attempts - a.attempts);
 }
 
-/** A student who experiments after finishing an assignment needs no help, so those attempts are left out. */
+/**
+ * A student who experiments after finishing an assignment needs no help, so those attempts are left
+ * out.
+ */
 export function listAttemptsBeforePass(
   attempts: readonly Attempt[],
   assignment: Assignment,
@@ -97,7 +104,10 @@ export interface BlockingTest {
   readonly medianMs: number;
 }
 
-/** A test blocks a student from an attempt in which it is the first failure, until their next attempt. */
+/**
+ * A test blocks a student from an attempt in which it is the first failure, until their next
+ * attempt.
+ */
 export function listBlockingTests({ students, assignment, now }: LabWork): BlockingTest[] {
   const blocks = students.flatMap(({ student, attempts, result }) => {
     const msByTest = new Map<string, number>();

@@ -13,7 +13,11 @@ export interface LineToReview extends AcceptedLine {
     readonly student: Member;
     readonly line: string;
     readonly runId: string;
-    /** If false, accepting the line earns this student nothing. Older results don't say. */
+    /**
+     * Whether the line was printed before the student fixed the incident. Only such a line counts
+     * as evidence, so if this is false, accepting it earns this student nothing. It is undefined in
+     * results that were stored without this fact.
+     */
     readonly isBeforeFix: boolean | undefined;
   }[];
 }

@@ -1,4 +1,7 @@
-/** Finds the imports of scores that can be undone. An import has the id of its entry in the history. */
+/**
+ * Finds the imports of scores that can be undone. Each import is one entry in the class's history
+ * of changes, and is identified by that entry's id (`changeId`).
+ */
 import { newestFirst } from "../history/entries";
 import { requireMember, requireStaff, type Scope } from "../model/access";
 import { getColumn, type ManualAssignment } from "../model/assignments";

@@ -1,4 +1,7 @@
-/** The scores of a column that is marked by hand. Each is an adjustment, so it has the history and the undo of an override. */
+/**
+ * Loads the scores of a column that is marked by hand. Each score is stored in the `Adjustment`
+ * table, like an instructor's override. So it appears in the history, and it can be undone.
+ */
 import { group, sum } from "d3-array";
 import type { Text } from "@/lib/contract/text";
 import type { Queryable } from "@/lib/db";

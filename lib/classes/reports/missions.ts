@@ -1,4 +1,6 @@
-/** Loads students' work in an assigned mission: the overview, and one attempt with its recording. */
+/**
+ * Loads students' work in an assigned mission: the overview, and one attempt with its recording.
+ */
 import { withRecoveryTime } from "@/lib/contract/recording";
 import { readReport } from "@/lib/progress/stored-report";
 import { Problem } from "@/lib/i18n/problem";
@@ -11,7 +13,10 @@ import { columnOf, getGradebook, loadGradebook, workOf } from "../scoring/gradeb
 import { loadRuns } from "../scoring/mission-runs";
 import { areSolutionsShown } from "../secrecy/exam-solutions";
 
-/** For the staff: each assignment of a mission in this class, with every student's variant and result. */
+/**
+ * For the staff: each assignment of a mission in this class, with every student's variant and
+ * result.
+ */
 export async function getMissionOverview(scope: Scope, mission: string) {
   const book = await getGradebook(scope);
   const assignments = book.assignments.filter((each) => missionIdOf(each) === mission);
@@ -45,7 +50,8 @@ export async function findRun(scope: Scope, id: string) {
   if (!row) return undefined;
   const { draw } = row;
   const { me, student } = await requireStudent(scope, { id: draw.memberId });
-  // The replay of an exam's task shows its solution, like the results, which a student opens first.
+  // The replay of an exam's task reveals the task's solution. So a student may see it only while
+  // the exam's solutions are shown, and only after they have opened their results.
   const { exam } = draw.assignment;
   if (exam && parseKind(draw.assignment).kind === "exam" && !isStaff(me)) {
     const hasOpenedResults = draw.sitting !== null && draw.sitting.reviewedAt !== null;
@@ -71,7 +77,10 @@ export async function findRun(scope: Scope, id: string) {
     mission: draw.source,
     run,
     history,
-    /** The browser never reported it as complete, so the server let the cluster run on. */
+    /**
+     * The browser never reported the attempt as complete, so the server replayed it with extra time
+     * for the last command to take effect. `recording` then includes that time.
+     */
     hasFinalReplay: Boolean(replayed),
     recording: replayed
       ? JSON.stringify(withRecoveryTime(readRecording(row.recording)))

@@ -27,13 +27,16 @@ export function findLikelyMistakes(
 ): string[] {
   const { blocker = "", symptoms = {} } = attempt;
   const test = lab.tests.find(({ id }) => id === blocker);
-  // Hidden tests do not say how they failed.
+  // A hidden test does not report how it failed, so there is nothing to compare. The mutants'
+  // failures also apply only to the lab's current version.
   if (!test || test.hidden || attempt.version !== lab.version) return [];
   const stageTests = lab.tests
     .filter(({ group, hidden }) => group === test.group && !hidden)
     .map(({ id }) => id);
 
-  /** Counts the attempt's failures that other code has too. It is zero if that code does not fit. */
+  /**
+   * Counts the attempt's failures that other code has too. It is zero if that code does not fit.
+   */
   function countExplained(other: Symptoms): number {
     const failedTests = stageTests.filter((id) => other[id]);
     const failsBlockerAlike = other[blocker] === symptoms[blocker];

@@ -1,7 +1,9 @@
 /**
- * Stores how a lab's mutants fail. Grading all of them would add many minutes to a build, so a
- * mutant is graded only when a page has to explain a failure of the test that catches it. The
- * result is kept until the lab changes.
+ * Stores how a lab's mutants fail. A mutant is the reference solution with one typical mistake, and
+ * a student whose code fails in the same way has probably made that mistake.
+ *
+ * Grading all mutants would add many minutes to a build. So a mutant is graded only when a page has
+ * to explain a failure of the test that catches it. The result is kept until the lab changes.
  */
 import type { Report, SourceFiles } from "@/lib/contract/report";
 import { createJsonReader } from "@/lib/db/json-column";
@@ -22,7 +24,10 @@ export interface WrongSolution {
 const readSymptoms = createJsonReader<Symptoms>("MutantRun.symptoms");
 const hashOf = (files: SourceFiles) => hashPacked(packFiles(files));
 
-/** Returns the stored failures that could explain these attempts, and the code that is not graded yet. */
+/**
+ * Returns the stored failures that could explain these attempts, and the code that is not graded
+ * yet.
+ */
 export async function loadKnownFailures(
   db: Database,
   lab: CatalogLab,

@@ -7,8 +7,9 @@ import type { Scope } from "../model/access";
 import { getLabWork } from "./lab-work";
 
 /**
- * For the staff: each student's latest score for the open problem of an assignment's lab, with the
- * largest lead first. It is not the best one, because that would reward resubmitting until a seed is lucky.
+ * For the staff: each student's latest score for the open problem of an assignment's lab, sorted by
+ * its lead over the best baseline. The list uses the latest score and not the best, because scores
+ * vary with the random seed. Using the best would reward resubmitting until a seed is lucky.
  */
 export async function listScores(scope: Scope, assignmentId: string) {
   const { lab, students } = await getLabWork(scope, assignmentId);

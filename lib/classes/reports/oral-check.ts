@@ -8,11 +8,17 @@ import { requireStaff, type Scope } from "../model/access";
 import type { Attempt } from "../scoring/summary";
 import { type AttemptDetail, getAttempt } from "./attempts";
 
-/** A stage can be assigned by itself, so one passed stage is enough. "Break it" has no code to ask about. */
+/**
+ * An attempt needs only one passed stage, because a single stage of a lab can be an assignment. A
+ * "Break it" exercise never qualifies, because it has no solution code to ask about.
+ */
 export const allowsOralCheck = ({ lab, stages }: Pick<Attempt, "lab" | "stages">): boolean =>
   stages.length > 0 && !parseBreakItId(lab);
 
-/** An attempt that the viewer may examine. Its author may not, because the page has the answers. */
+/**
+ * Loads an attempt for an oral check. Only the staff may do so, and not the student who wrote it,
+ * because the page shows the answers to the questions.
+ */
 export async function getExaminedAttempt(scope: Scope, id: string): Promise<AttemptDetail> {
   await requireStaff(scope);
   const detail = await getAttempt(scope, id);

@@ -36,8 +36,8 @@ const hasFurtherStage = (attempt: Attempt, other: Attempt, lab: CatalogLab): boo
   attempt.stages.some((stage) => !coversStage(other.stages, stage, { splitStages: lab.groups }));
 
 /**
- * Lists every attempt that another version of the lab graded, with the state of its re-grade. Any of
- * them may be the student's best one under today's tests.
+ * Lists every attempt that another version of the lab graded, with the state of its re-grade. Any
+ * of them may be the student's best one under today's tests.
  */
 export async function loadReruns(
   { db }: ClassSite,

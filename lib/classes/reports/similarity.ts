@@ -1,4 +1,7 @@
-/** Finds solutions that resemble each other or the reference, by their fingerprints. */
+/**
+ * Finds solutions that resemble each other or the lab's reference solution. Code is compared by its
+ * fingerprints, which are hashes of short runs of tokens.
+ */
 import { setImmediate as yieldToRequests } from "node:timers/promises";
 import type { SourceFiles } from "@/lib/contract/report";
 import { Problem } from "@/lib/i18n/problem";
@@ -16,10 +19,15 @@ import {
 import { getAttempt } from "./attempts";
 import { getLabWork } from "./lab-work";
 
-/** A pair is listed from this share of the shorter solution. */
+/**
+ * A pair is listed if it has at least this share of the shorter solution's fingerprints in common.
+ */
 const minShare = 0.6;
 
-/** Compares the attempts that count for an assignment. A match shows where to look, and proves nothing. */
+/**
+ * Compares the attempts that count for an assignment. A match tells the staff which code to read,
+ * but is no proof of copying.
+ */
 export async function findSimilar(scope: Scope, assignmentId: string, reference: SourceFiles) {
   const { lab, students } = await getLabWork(scope, assignmentId);
   const match = referenceMatcher(lab, reference);

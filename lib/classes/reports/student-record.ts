@@ -12,7 +12,8 @@ export async function getStudentRecord(scope: Scope, memberId: string) {
   const book = await loadGradebook(scope, me.class, student);
   const [row] = book.rows;
   const work = workOf(book, row);
-  // A mission's submissions include practice, which the class must not see.
+  // Only the attempts at assigned labs are listed. Missions are left out, because their submissions
+  // include the student's private practice, which the class must not see.
   const assigned = work.flatMap(({ assignment }) => (isLabWork(assignment) ? assignment.lab : []));
   const attemptsByUser = await loadAttempts(scope, me.class, [student]);
   // The map has at most one entry, which is this student's.

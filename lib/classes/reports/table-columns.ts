@@ -1,4 +1,7 @@
-/** The columns of the gradebook's page. The exports have one for each assignment instead. */
+/**
+ * The columns of the gradebook's page. On the page, an exam has one column for all sections,
+ * whereas the CSV exports for people and programs list each section's assignment separately.
+ */
 import { groups } from "d3-array";
 import type { Assignment } from "../model/assignments";
 import { hasScore, isExam } from "../model/kinds";

@@ -16,12 +16,17 @@ interface Subject {
 export const commentPath = ({ memberId, submissionId, runId, examId }: Subject): string =>
   examId ? `/exams/${examId}/students/${memberId}` : `/attempts/${submissionId ?? runId}`;
 
-/** A query filter that leaves out the comments on other labs, whose attempts have no page in the class. */
+/**
+ * A query filter that leaves out the comments on other labs, whose attempts have no page in the
+ * class.
+ */
 export const onAssignedWork = (labs: string[]) => ({
   OR: [{ submissionId: null }, { submission: { lab: { in: labs } } }],
 });
 
-/** Lists comments, oldest first, each with the title of its work. Students can list only their own. */
+/**
+ * Lists comments, oldest first, each with the title of its work. Students can list only their own.
+ */
 export async function listComments(scope: Scope, only: Partial<Subject> = {}) {
   if (only.memberId) await requireStudent(scope, { id: only.memberId });
   else await requireStaff(scope);

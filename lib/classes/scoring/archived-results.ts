@@ -1,4 +1,7 @@
-/** Stores the results of an archived class, which are no longer computed. */
+/**
+ * Stores the results of an archived class. Its gradebook then shows the stored results instead of
+ * computing them, so later changes to the course cannot alter them.
+ */
 import type { Queryable } from "@/lib/db";
 import { batches } from "../basics/batches";
 import { type ClassSite, listedStudents } from "../model/access";
@@ -6,13 +9,17 @@ import { loadAssignments } from "../model/assignments";
 import { type Gradebook, loadGradebookWith, workOf } from "./gradebook";
 import { seal } from "./seal";
 
-/** Stores the results of the classes that an earlier release archived. */
+/**
+ * Finds the archived classes that have no stored results, and stores them. Such classes exist
+ * because older releases archived a class without storing its results.
+ */
 export async function storeEarlierArchives(site: ClassSite): Promise<void> {
   // This filter matches a class that has students, and no stored results for any member.
   const members = { some: listedStudents, every: { archivedResults: null } };
   const classes = await site.db.class.findMany({ where: { archivedAt: { not: null }, members } });
   for (const classRow of classes) {
-    // Those releases gave the same result to work that the course no longer has.
+    // `leftOut` marks an assignment that the course no longer has. Older releases scored it like
+    // any other, so the flag is cleared to get the results that they showed.
     const assignments = (await loadAssignments(site, classRow.id)).map((each) => ({
       ...each,
       leftOut: false,
@@ -20,7 +27,8 @@ export async function storeEarlierArchives(site: ClassSite): Promise<void> {
     const book = await loadGradebookWith(site, classRow, assignments);
     await site.db.$transaction(async (tx) => {
       const where = { id: classRow.id, archivedAt: classRow.archivedAt };
-      // This locks the class, which another process may be storing or restoring.
+      // This update changes nothing, but it locks the class's row. Another process may be storing
+      // the same results, or restoring the class from the archive.
       await tx.class.updateMany({ where, data: where });
       const stillLacksResults = (await tx.class.count({ where: { ...where, members } })) > 0;
       if (stillLacksResults) await storeResults(tx, site.gradeKey, book);
@@ -35,7 +43,8 @@ export async function storeResults(
 ): Promise<void> {
   const rows = book.rows.map((row) => {
     const memberId = row.student.id;
-    // Work that is on hold only until the server has verified it still gets its score.
+    // A result that waits for the server's grade is not stored. The gradebook keeps computing it,
+    // so the student still gets the score when the grade arrives.
     const final = workOf(book, row).filter(({ result }) => result.hold !== "verifying");
     const results = Object.fromEntries(
       final.map(({ assignment, result }) => [assignment.id, result]),

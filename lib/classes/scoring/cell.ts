@@ -40,7 +40,9 @@ export function computeCell(
       );
     }
     case "mission": {
-      // Only runs count, because a mission's submissions include practice on seeds that the student chose.
+      // A mission is scored from its runs, which are the student's attempts at the variant that was
+      // assigned to them. Its submissions are not used, because they also include practice on
+      // variants that the student chose.
       const runs = work.runs?.get(assignment.id) ?? [];
       const deadline = { dueAt: dueAtOf(assignment, extension), isExam: false };
       const { lab, undecided } = missionWork(runs, deadline, clock.now);

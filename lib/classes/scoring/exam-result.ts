@@ -1,4 +1,7 @@
-/** Turns a student's work in an exam into the gradebook's cell. */
+/**
+ * Turns a student's work in an exam into the gradebook's cell. An exam is either a list of tasks or
+ * a single mission, which is an incident to fix in a simulated cluster.
+ */
 import { scoreOfTasks } from "@/lib/contract/exam-tasks";
 import { isPastDue } from "../basics/time";
 import type { ExamAssignment } from "../model/assignments";
@@ -11,7 +14,10 @@ import { isInTime } from "./task-results";
 /** The instructor's override or excuse, and when the student first opened a withheld solution. */
 type Circumstances = Pick<Work, "adjustment" | "openedReferenceAt">;
 
-/** In an exam of a single mission, the student sees the verdict at once. So a pass counts at once too. */
+/**
+ * In an exam of a single mission, the student sees the verdict at once. So a pass counts at once
+ * too.
+ */
 function singleMissionResult(
   assignment: ExamAssignment,
   { clock: { dueAt }, sitting, tasks, runs }: ExamWork,
@@ -27,7 +33,8 @@ function singleMissionResult(
   const terms = { ...assignment, dueAt };
   const [task] = tasks;
   const isDecidedByStaff = task?.isSet === true || task?.correction !== undefined;
-  // A score or a repair that the staff gave the task acts as an override, unless there is one already.
+  // The staff can set the task's score, or correct a faulty task, for example with full credit. The
+  // task's score then acts as an override, unless the whole exam already has one.
   const decidedScore = isDecidedByStaff ? scoreOfTasks(tasks) : undefined;
   const work = {
     ...missionWork(countedRuns, { dueAt, isExam: true }, classClock.now),
@@ -42,7 +49,11 @@ const holds = ["verifying", "unverified", "offline"] as const;
 
 const resultsByKind = { exam: resultOfTasks, "mission-exam": singleMissionResult };
 
-/** The gradebook's cell for an exam. A make-up sets its dates at once, but its score only when it starts. */
+/**
+ * The gradebook's cell for an exam. A make-up is a second sitting for one student. The cell shows
+ * the make-up's dates as soon as it is scheduled, but the score comes from the make-up only once
+ * the student has started it.
+ */
 export function examResult(
   assignment: ExamAssignment,
   work: ExamWork,
@@ -61,7 +72,11 @@ export function examResult(
   return { ...withMakeUp, settled: circumstances.adjustment !== undefined };
 }
 
-/** Students see this result too, so it has no score until the exam has closed for their section and for them. */
+/**
+ * Computes the result of an exam that is a list of tasks. Students see this result too, and a score
+ * would reveal which answers are right. So it has no score until the exam has closed, both for the
+ * student's section and for the student, who may have extra time.
+ */
 function resultOfTasks(
   assignment: ExamAssignment,
   { clock, tasks }: ExamWork,

@@ -1,6 +1,10 @@
 /**
- * Loads students' work in exams. A sitting is one student's attempt at an exam, regular or make-up,
- * and has a draw for each task: the question or mission that they got.
+ * Loads students' work in exams. A sitting is one student's attempt at an exam, regular or make-up.
+ * It has a draw for each task, which is the question or mission that the student got.
+ *
+ * A run is one attempt at a mission, and the server grades it by replaying its recording. In a run,
+ * the student can give a diagnosis: they name the incident's cause, and quote a line of output as
+ * evidence.
  */
 import { group } from "d3-array";
 import type { TaskResult } from "@/lib/contract/exam";
@@ -44,14 +48,19 @@ export interface ExamWork {
   readonly tasks: TaskResult[];
   /** The attempts in the sitting that counts. */
   readonly runs: readonly Run[];
-  /** The lines that the missions did not recognize as evidence of a right cause, accepted or not. */
+  /**
+   * The lines that the student quoted for a right cause, but that the mission did not recognize as
+   * evidence. An instructor can accept such a line, and it stays in this list afterwards.
+   */
   readonly unrecognized: readonly (AcceptedLine & {
     readonly runId: string;
     readonly isBeforeFix: boolean | undefined;
   })[];
 }
 
-/** An exam of a single mission earns all points or none, so a run needs no more detail than this. */
+/**
+ * An exam of a single mission earns all points or none, so a run needs no more detail than this.
+ */
 const allOrNothing = ({ state }: Run): MissionResult => ({
   goals: [],
   reviewPoints: 0,
@@ -65,9 +74,10 @@ export type ExamWorkLookup = (
 ) => ExamWork;
 
 /**
- * Returns a function that gives one of these members' work in one exam. The caller has checked access.
- * @param assignments the only ones for which that function may be called
- * @param runs theirs, from `loadRuns`
+ * Returns a function that gives one of these members' work in one exam. The caller has checked
+ * access.
+ * @param assignments the assignments for which the returned function may be called
+ * @param runs these members' runs, from `loadRuns`
  */
 export async function loadExamWork(
   { db }: ClassSite,
@@ -144,7 +154,8 @@ function judgeSitting(
   const holdsAllLateWork = exam.holdsAllLateWork && !isSingleMission;
   const tasks = computeTaskResults(exam.tasks, draws, runs, { ...deadline, holdsAllLateWork }, now);
 
-  // Of each task's diagnoses, only the one that counts is worth a review.
+  // A student may give a diagnosis in several runs of a task, but only one of them is scored.
+  // Accepting a line from another one would change no score, so those lines are not listed.
   const countedTasks = tasks.filter(({ isDropped }) => !isDropped);
   const countedDiagnoses = countedTasks.map(({ missionScore }) => missionScore?.diagnosis);
   const unrecognized = judged.flatMap(({ draw, original, run }) => {

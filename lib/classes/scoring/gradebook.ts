@@ -31,7 +31,7 @@ export interface Gradebook {
   /** Empty if the class is graded by points alone. */
   readonly categories: readonly FilledCategory[];
   readonly rows: readonly GradebookRow[];
-  /** The moment that it describes. For an archived class, that is when it was archived. */
+  /** The time that the gradebook describes. For an archived class, it is the time of archiving. */
   readonly now: number;
 }
 
@@ -39,7 +39,7 @@ export async function getGradebook(scope: Scope): Promise<Gradebook> {
   return loadGradebook(scope, await requireStaff(scope));
 }
 
-/** For one student, or for all of them. The caller has checked access. */
+/** Loads the gradebook of all students, or of `only` one. The caller has checked access. */
 export async function loadGradebook(
   site: ClassSite,
   classRow: ClassRow,

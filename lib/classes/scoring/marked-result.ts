@@ -3,7 +3,7 @@ import { marksOf } from "../basics/rubric";
 import type { Assignment } from "../model/assignments";
 import type { Result } from "./result";
 
-/** An override, an excuse or a mark. */
+/** A score that the staff have entered for one student, or their decision to excuse the student. */
 export interface AdjustmentEntry {
   /** Null for an excuse. */
   readonly hundredths: number | null;
@@ -35,7 +35,7 @@ export function markedResult({ points }: Assignment, entry: AdjustmentEntry | un
   };
   if (!entry) return unmarked;
   if (entry.hundredths === null) return { ...unmarked, status: "excused", basis: "excused" };
-  // The rubric may have lost points since.
+  // The column's maximum may have been lowered since the score was entered.
   const score = Math.min(entry.hundredths / 100, points);
   return {
     ...unmarked,

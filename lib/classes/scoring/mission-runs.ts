@@ -14,7 +14,7 @@ import { readTranscripts } from "./transcripts";
 
 export interface Run {
   readonly id: string;
-  /** The name that the browser gave it. */
+  /** The id that the browser gave the run, before the server had stored it. */
   readonly key: string;
   readonly assignmentId: string;
   readonly memberId: string;
@@ -37,7 +37,11 @@ interface Deadline {
   readonly isExam: boolean;
 }
 
-/** Whether it is time to replay an open-ended run. The student can still finish late homework themselves. */
+/**
+ * Whether it is time for the final replay of a run that the browser never reported as complete.
+ * That replay happens after the due date. Homework that was continued after the due date gets none,
+ * because the student may still be working on it and can finish it late.
+ */
 export function needsFinalReplay(
   receivedAt: number,
   { dueAt, isExam }: Deadline,
@@ -48,7 +52,10 @@ export function needsFinalReplay(
   return isExam || wasInTime;
 }
 
-/** The browser completed the run within the stated limits, so the server should have been able to. */
+/**
+ * Whether the replay hit a limit on time, memory or output. The browser completed the same run
+ * within those limits, so this counts as the site's failure and not as the student's.
+ */
 const ranOutOfResources = ({ blocker, symptoms = {} }: Attempt): boolean =>
   ["too-slow", "out-of-memory", "too-much-output"].some(
     (code) => blocker === `stop:${code}` || Object.values(symptoms).includes(code),
@@ -63,7 +70,10 @@ interface Submission {
 /** The outcome of one replay of a run. */
 type Replay = Pick<Run, "state" | "result">;
 
-/** @param attempt the submission's entry in the transcript, which has only verdicts that the server signed */
+/**
+ * @param attempt the submission's verified grade. It is undefined if the submission is not graded
+ * yet, or has no verdict that the server signed
+ */
 function stateOf(submission: Submission, attempt: Attempt | undefined): RunState {
   if (!attempt) return submission.status === "done" ? "unverified" : "verifying";
   if (attempt.passed) return "passed";
@@ -134,7 +144,9 @@ export async function loadRuns(
   );
 }
 
-/** Presents one student's runs like the attempts at a lab, so that the same rules can score them. */
+/**
+ * Presents one student's runs like the attempts at a lab, so that the same rules can score them.
+ */
 export function missionWork(
   runs: readonly Run[],
   deadline: Deadline,

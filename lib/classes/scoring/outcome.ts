@@ -1,4 +1,9 @@
-/** Reduces a grader's report to the facts that scores and the staff's pages need. */
+/**
+ * Reduces a grader's report to the facts that scores and the staff's pages need.
+ *
+ * A lab's tests are grouped in stages. The course sometimes splits a stage: the stage keeps its id,
+ * and some of its tests move to new stages, which are called its parts.
+ */
 import { createHash } from "node:crypto";
 import { group } from "d3-array";
 import { thrownWithoutCauses } from "@/lib/contract/causes";
@@ -19,17 +24,23 @@ export interface AttemptOutcome {
   readonly passed: boolean;
   readonly testsPassed: number;
   readonly tests: number;
-  /** The stages whose tests all passed, including hidden ones and those of split-off stages. */
+  /** The stages whose tests all passed, including hidden tests and the tests of their parts. */
   readonly stages: readonly string[];
-  /** The stages whose own tests passed, while a stage that was split from them failed. */
+  /** The stages whose own tests passed, but that have a part that failed. */
   readonly stagesWithoutParts?: readonly string[] | undefined;
   /** The first test that failed, or `stop:<code>` if the run ended without one. */
   readonly blocker?: string;
-  /** How the tests of the blocker's stage failed. Later stages usually fail because they are not written yet. */
+  /**
+   * How the tests in the blocker's stage failed. Later stages are left out, because they usually
+   * fail only for lack of code that the student has yet to write.
+   */
   readonly symptoms?: Symptoms;
-  /** The score for the lab's open problem, and its lead over the best baseline. */
+  /**
+   * The score for the lab's open problem, which is an optional task with a numeric result. `lead`
+   * compares it with the best of the lab's baseline solutions.
+   */
   readonly score?: { readonly total: number; readonly lead: number };
-  /** The goals and the diagnosis of a replay. */
+  /** For a mission: the goals that the student reached, and the cause that they named. */
   readonly missionResult?: MissionResult;
 }
 
@@ -58,7 +69,8 @@ export function outcomeOf(report: Report): AttemptOutcome {
     ...(missionResult && { missionResult }),
   };
   if (outcome.passed) return outcome;
-  // Hidden tests run last, but belong to their stage.
+  // Hidden tests run last, so the report lists them at its end. Sorting the tests by stage makes
+  // the first failure one from the earliest stage that fails.
   const inStageOrder = testsByStage.flatMap(([, ofStage]) => ofStage);
   return { ...outcome, ...describeFailure(report, inStageOrder) };
 }
@@ -80,7 +92,10 @@ function describeFailure(
   return { blocker: first.id, symptoms };
 }
 
-/** A digest of each failure. It leaves out line numbers and stack frames, which differ between two programs with the same bug. */
+/**
+ * Returns a digest of each failure. It leaves out line numbers and stack frames, which differ
+ * between two programs with the same bug.
+ */
 export function symptomsOf({ tests, stop }: Report): Symptoms {
   const symptoms: Record<string, string> = {};
   for (const { id, status, failure } of tests) {

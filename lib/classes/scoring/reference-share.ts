@@ -7,14 +7,18 @@ import type { SourceFiles } from "@/lib/contract/report";
 import { gramsOf, winnow } from "../basics/winnow";
 import type { CatalogLab } from "../model/catalog";
 
-/** From this share of its fingerprints, a submission counts as mostly the reference. */
+/** A submission is flagged if the reference has at least this share of its fingerprints. */
 export const mostlyReference = 0.85;
 /** With fewer fingerprints, code is too short to compare. */
 export const minPrints = 12;
 
 type Lab = Pick<CatalogLab, "files" | "starter" | "openProblem">;
 
-/** The files that earn the grade. Original code for an open problem must not hide a copied solution. */
+/**
+ * Returns the editable files that earn the grade. The files of the lab's open problem, an optional
+ * task, are left out. Original code in them would lower the matching share, and so could hide a
+ * copied solution.
+ */
 export function writtenFiles(lab: Lab, files: SourceFiles): { path: string; text: string }[] {
   const ungraded = openProblemFiles(lab);
   return lab.files
@@ -32,7 +36,10 @@ export interface Fingerprints {
   readonly share: number;
 }
 
-/** Returns a function that compares submissions with the reference. It returns undefined for code that is too short. */
+/**
+ * Returns a function that compares submissions with the reference. It returns undefined for code
+ * that is too short.
+ */
 export function referenceMatcher(
   lab: Lab,
   reference: SourceFiles,

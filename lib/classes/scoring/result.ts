@@ -1,4 +1,9 @@
-/** The rules that turn a student's work on one assignment into a status and a score. */
+/**
+ * The rules that turn a student's work on one assignment into a status and a score.
+ *
+ * A lab's tests are grouped in stages. A milestone is an attempt that passed the lab, or a set of
+ * its stages, for the first time. Only milestones can earn points.
+ */
 import type { Mark } from "../basics/rubric";
 import { dayMs, daysLate, isPastDue } from "../basics/time";
 import type { Assignment } from "../model/assignments";
@@ -7,7 +12,10 @@ import { isExam, isMission } from "../model/kinds";
 import { mostlyReference } from "./reference-share";
 import type { Blocker, LabSummary, Milestone } from "./summary";
 
-/** Students mark a lesson as `read` themselves. `done` and `late` come only from grades that the server signed. */
+/**
+ * Students mark a lesson as `read` themselves. `done` and `late` come only from grades that the
+ * server signed.
+ */
 export const statuses = [
   "done",
   "late",
@@ -28,7 +36,8 @@ export type Status = (typeof statuses)[number];
  * - `work`: the student's submissions, or the scores in a column that is marked by hand
  * - `overdue`: unfinished after the due date, so zero or partial credit
  * - `override`: an instructor
- * - `pending`: unfinished and not yet due, not yet open, on hold, or not in the course when it was due; left out of the total
+ * - `pending`: unfinished and not yet due, not yet open, on hold, or not in the course when it was
+ *   due; left out of the total
  * - `excused`: left out of the total
  */
 export type Basis = "work" | "overdue" | "override" | "pending" | "excused";
@@ -36,12 +45,16 @@ export type Basis = "work" | "overdue" | "override" | "pending" | "excused";
 /**
  * Why work that was handed in has no score yet:
  * - `verifying`: the server has not graded or replayed it yet
- * - `unverified`: that failed through the site's fault
- * - `offline`: it passed, and the browser says that it was in time, but it arrived after the exam
+ * - `unverified`: the server failed to grade it, through the site's fault
+ * - `offline`: it arrived after the exam, but the browser says that it was done in time, so an
+ *   instructor has to decide
  */
 export type Hold = "verifying" | "unverified" | "offline";
 
-/** One student's standing on one assignment: the same for the table, the CSVs, the LMS and the student. */
+/**
+ * One student's standing on one assignment: the same for the table, the CSVs, the LMS and the
+ * student.
+ */
 export interface Result {
   readonly status: Status;
   readonly basis: Basis;
@@ -98,12 +111,17 @@ export interface ClassClock {
 
 function passesStage(attempt: Milestone, stage: string, assignment: Assignment): boolean {
   if (attempt.passed || coversStage(attempt.stages, stage, assignment)) return true;
-  // A lab that was assigned after the split scores each part by itself.
+  // The course may have split this stage, by moving some of its tests to new stages. If the lab was
+  // assigned after that, the new stages earn their own points. So this stage needs only its
+  // remaining tests, and `stagesWithoutParts` lists the stages that passed those.
   const scoresParts = assignment.kind === "lab" && assignment.splitStages !== undefined;
   return scoresParts && (attempt.stagesWithoutParts ?? []).includes(stage);
 }
 
-/** Whether an attempt completes an assignment of its lab. It may fail stages that the assignment does not have. */
+/**
+ * Whether an attempt completes an assignment of its lab. It may fail stages that the assignment
+ * does not have.
+ */
 export function fulfills(attempt: Milestone, assignment: Assignment): boolean {
   if (assignment.kind === "stage") return passesStage(attempt, assignment.stage, assignment);
   if (attempt.passed) return true;
@@ -112,9 +130,12 @@ export function fulfills(attempt: Milestone, assignment: Assignment): boolean {
     stages.length > 0 && stages.every((each) => passesStage(attempt, each, assignment));
   // Like a single stage, an assignment of several stages depends only on their tests.
   if (assignment.kind === "lab" && assignment.selectedStages) return passesStages;
-  // A whole lab also has limits for the entire run, which can fail a run that passed every test.
+  // If every test passed and the attempt still failed, it broke a limit on the run as a whole. It
+  // then does not complete an assignment of the whole lab.
   if (attempt.testsPassed === attempt.tests) return false;
-  // Earlier releases required the whole lab, and an upgrade must change no score.
+  // The lab may have gained stages since it was assigned, so passing the assigned ones is enough.
+  // But an attempt that was stored before the site's upgrade (`upgradedAt`) had to pass the whole
+  // lab. It keeps that rule, so that the upgrade changes no score.
   if ((attempt.storedAt ?? 0) < upgradedAt) return false;
   return passesStages;
 }
@@ -158,7 +179,7 @@ function earnedPoints(
 interface Progress {
   /** The first attempt that completed the assignment. */
   readonly pass: Milestone | undefined;
-  /** The pass came after the due date. Without a pass, the due date is over. */
+  /** Whether the pass came after the due date or, without a pass, whether that date is over. */
   readonly isLate: boolean;
   /** The course lacked the work when it was due, so the student could not do it. */
   readonly wasImpossible: boolean;
@@ -174,11 +195,13 @@ function findHold(
 ): Hold | undefined {
   if (adjustment !== undefined || (pass && !isLate)) return undefined;
   if (undecided && undecided.at < (pass?.at ?? Infinity)) {
-    // A lab waits only if it was submitted in time, and would otherwise count as late or overdue.
+    // A mission's score always waits for the ungraded attempt. A lab's score waits only if that
+    // attempt was submitted in time, and the lab would otherwise count as late or overdue.
     const wasInTime = !isPastDue(undecided.at, dueAt);
     if (isMission(assignment) || (isLate && wasInTime)) return undecided.hold;
   }
-  // After an exam, the server accepts only work that the browser says was done in time.
+  // Any pass that gets here is late. After an exam, the server accepts only work that the browser
+  // says was done in time, so a late pass waits for an instructor's decision.
   return pass && isExam(assignment) ? "offline" : undefined;
 }
 
@@ -217,7 +240,7 @@ export function resultOf(
   const hold = findHold(assignment, work, progress, dueAt);
   const status = decideStatus(assignment, work, progress, hold);
 
-  // Without a due date, there is no later moment at which partial credit would start to count.
+  // Partial credit normally starts to count at the due date. Without one, it counts at once.
   const hasWorkToCount = doneAt !== undefined || (dueAt === null && earned > 0);
   let basis: Basis = "pending";
   if (adjustment !== undefined) basis = adjustment === "excused" ? "excused" : "override";

@@ -1,6 +1,8 @@
 /**
- * Reads the parts of draws that decide a score. A large class has tens of thousands of draws, so
- * the query is raw SQL. It goes through Prisma, because `$sql` cannot join its transactions.
+ * A draw is the question or mission that a student got for one task of an exam. This file reads
+ * only the columns that decide a score. A large class has tens of thousands of draws, so the query
+ * is raw SQL, for speed. It is sent through Prisma, because our other SQL client (`$sql`) cannot
+ * take part in a Prisma transaction.
  */
 import { setImmediate as yieldToRequests } from "node:timers/promises";
 import type { Queryable } from "@/lib/db";
@@ -21,19 +23,19 @@ interface DrawRow extends Omit<ScoredDraw, "key"> {
 
 const leadingAnswer = /^\{"answer":"(?:[^"\\]|\\.)*"/;
 
-/** A mission has no key. */
+/** Returns a question's answer key. A mission has no stored solution, so it gets undefined. */
 function readKey({ solution, correctedSolution }: DrawRow): Draw["key"] {
   if (correctedSolution !== null) return readSolution(correctedSolution);
   if (solution === null) return undefined;
-  // A solution that was cut short needs a new end to be JSON again.
+  // The query may have cut the JSON off after the answer. This closes it, so that it parses.
   const start = leadingAnswer.exec(solution)?.[0];
   if (start === undefined) return readSolution(solution);
   return readSolution(`${start},"reasons":{}}`);
 }
 
 /**
- * A score needs only a solution's answer, so the query cuts off the long explanations that follow it.
- * PostgreSQL's JSON operators are no help here: they reject a text that contains `\u0000`.
+ * A score needs only a solution's answer, so the query cuts off the long explanations that follow
+ * it. PostgreSQL's JSON operators are no help here: they reject a text that contains `\u0000`.
  */
 function selectDraws(db: Queryable, sittingIds: string[]): Promise<DrawRow[]> {
   const placeholders = sittingIds.map((_, index) => `$${index + 1}`).join(", ");

@@ -1,4 +1,7 @@
-/** Signs data that is derived from signed grades, so that writing to the database forges no pass. */
+/**
+ * Signs the data that is computed from grades and then stored. Grades are signed themselves.
+ * Without a signature on this data too, anyone who can write to the database could forge a pass.
+ */
 import { createHmac } from "node:crypto";
 import { createJsonReader } from "@/lib/db/json-column";
 import type { Result } from "./result";
@@ -13,8 +16,9 @@ export interface Sealed {
 }
 
 /**
- * The signature covers these version numbers, so a higher one makes the stored values invalid. A
- * transcript is then rebuilt. Archived results cannot be, so their version must stay readable.
+ * The version of each value's format. The signature covers it, so raising a version invalidates the
+ * stored values. `labs` and `attempts` are a cache (the transcript), and are then rebuilt from the
+ * grades. Archived results cannot be rebuilt, so their old versions must stay readable.
  */
 const formats: Record<keyof Sealed, number> = { labs: 2, attempts: 2, archived: 1 };
 

@@ -22,15 +22,16 @@ const mostListed = 20;
 export const formatScore = ({ score, maximum }: Result): string => `${score}/${maximum}`;
 
 /**
- * Whether a change needs a confirmation. It does if a score loses a share of its points, or if a
- * score that a person entered changes its share in either direction.
+ * Whether a change needs a confirmation. It does if the score falls as a percentage of its maximum.
+ * For a score that a person entered, a rise in that percentage needs one too.
  */
 function needsConfirmation(before: Result, after: Result | undefined): boolean {
   const isEntered = before.basis === "override" || before.status === "marked";
   if (!before.counts) return false;
   const hasNothingToLose = before.score === 0 && !isEntered;
   if (hasNothingToLose) return false;
-  // More time for overdue work is meant to reopen it.
+  // A score that stops counting needs a confirmation, unless the work was overdue. An instructor
+  // who gives more time for overdue work intends to reopen it.
   if (!after?.counts) return before.basis !== "overdue";
   if (after.maximum === 0) return before.maximum > 0;
   const gain = after.score / after.maximum - before.score / before.maximum;
@@ -41,7 +42,9 @@ function needsConfirmation(before: Result, after: Result | undefined): boolean {
   return loss > rounding;
 }
 
-/** Any difference, including a gain, and partial credit that does not count yet. */
+/**
+ * Whether a result changes at all. This includes gains, and partial credit that does not count yet.
+ */
 function differs(before: Result, after: Result | undefined): boolean {
   if (after === undefined) return true;
   return before.score !== after.score || before.counts !== after.counts;
@@ -85,7 +88,8 @@ export function listAffectedScores(
 export function refuseSideEffects(before: Gradebook, after: Gradebook): void {
   const affected = listAffectedScores(before, after, needsConfirmation);
   if (affected.length === 0) return;
-  // Gains alone need no confirmation, but a list without them would mislead.
+  // The other changes, such as gains, need no confirmation. They are listed too, so that the
+  // instructor sees the whole effect.
   const others = listAffectedScores(
     before,
     after,

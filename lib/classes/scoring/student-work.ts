@@ -38,14 +38,18 @@ interface ClassRecords {
   readonly undecided: ReadonlyMap<string, readonly Undecided[]>;
 }
 
-/** The class and the assignments whose results are computed, and the moment that those describe. */
+/** The class, the assignments to score, and the time for which the results are computed. */
 export interface GradebookBasis {
   readonly class: ClassRow;
   readonly assignments: readonly Assignment[];
   readonly now: number;
 }
 
-/** Call this before reading the grades, so that a submission that is graded in between is in one of the two. */
+/**
+ * Loads the extensions, the adjustments, and the submissions that have no grade yet (`undecided`).
+ * Call this before reading the grades. In the other order, a submission that is graded between the
+ * two reads would be in neither of them, and would count as missing.
+ */
 export async function loadClassRecords(
   site: ClassSite,
   subject: GradebookBasis,

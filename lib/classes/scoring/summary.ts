@@ -8,15 +8,22 @@ import type { AttemptOutcome } from "./outcome";
 export interface Attempt extends AttemptOutcome {
   readonly id: string;
   readonly lab: string;
-  /** When the code was first submitted. Waiting in the queue or for a re-grade makes no one late. */
+  /**
+   * When the code was first submitted. Waiting in the queue or for a re-grade makes no one late.
+   */
   readonly at: number;
   /** When its submission was stored, which for a re-grade is later than `at`. */
   readonly storedAt?: number;
-  /** Its `at` in each class that asked for it as a re-grade, by class id. */
+  /**
+   * If classes asked for this attempt as a re-grade of earlier code: the time at which that code
+   * was first submitted, by class id. In such a class, the attempt counts from that time.
+   */
   readonly regradedIn?: Readonly<Record<string, number>>;
   /** An instructor had this code graded again; it is not one of the student's own attempts. */
   readonly regraded?: boolean;
-  /** The share of its code that matches the reference, from 0 to 1. Measured for milestones only. */
+  /**
+   * The share of its code that matches the reference, from 0 to 1. Measured for milestones only.
+   */
   readonly referenceShare?: number;
 }
 
@@ -102,7 +109,10 @@ function updateBlocker(previous: Blocker | undefined, attempt: Attempt): Blocker
   return regraded ? previous : { ...previous, attempts: previous.attempts + 1 };
 }
 
-/** The stages whose own tests an attempt passed, whatever became of their split-off parts. */
+/**
+ * The stages whose own tests an attempt passed. The course may have moved some of a stage's tests
+ * to new stages, and this list includes the stage even if those failed.
+ */
 function listOwnPasses({ stages, stagesWithoutParts = [] }: Milestone): string[] {
   return [...stages, ...stagesWithoutParts];
 }

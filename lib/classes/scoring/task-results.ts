@@ -1,4 +1,8 @@
-/** Computes one student's results in an exam's tasks from their stored work. */
+/**
+ * Computes one student's results in an exam's tasks from their stored work. A task is a question or
+ * a mission, and a run is one attempt at a mission. A share is the fraction of a task's points that
+ * the student has earned, from 0 to 1.
+ */
 import { splitOptions } from "@/lib/contract/chosen-options";
 import type { TaskResult, TaskState } from "@/lib/contract/exam";
 import type { Solution } from "@/lib/contract/generated-question";
@@ -12,7 +16,7 @@ export interface Draw {
   readonly id: string;
   readonly taskId: string | null;
   readonly source: string;
-  /** The key of a question, after any repair. */
+  /** A question's right answer, including any correction by an instructor. */
   readonly key: Pick<Solution, "answer" | "acceptsAny"> | undefined;
   readonly answer: string | null;
   /** An answer that arrived after the student's time, and the time of its arrival. */
@@ -24,14 +28,15 @@ export interface Draw {
 
 export interface Deadline {
   readonly dueAt: number;
-  /** The instructor has accepted the work that had arrived by then. */
+  /** If set, an instructor has accepted the late work that arrived up to this time. */
   readonly acceptedUntil: Date | null;
 }
 
 interface LateRule extends Deadline {
   /**
-   * All late work puts the score on hold until an instructor decides. If only better work did, as in
-   * exams from before release 1.1, the hold would tell the student that their answer is right.
+   * If true, any late work puts the score on hold until an instructor decides. If false, as in
+   * exams from before release 1.1, only late work that would raise the score does. That rule has a
+   * drawback: the hold itself tells the student that their late answer is right.
    */
   readonly holdsAllLateWork: boolean;
 }
@@ -53,13 +58,18 @@ interface LateWork {
   readonly wouldRaiseScore: boolean;
 }
 
-/** Whether the score has to wait for an instructor's decision. The task's state is then `offline`. */
+/**
+ * Whether the score has to wait for an instructor's decision. The task's state is then `offline`.
+ */
 function needsReview(lateWork: LateWork, { holdsAllLateWork }: LateRule): boolean {
   if (holdsAllLateWork) return lateWork.exists;
   return lateWork.wouldRaiseScore;
 }
 
-/** A question with several right options needs exactly those, unless it allows only one choice. */
+/**
+ * An answer must choose exactly the right options. The exception is `acceptsAny`: the question
+ * allows one choice, but an instructor has accepted several options, so any of them is right.
+ */
 function isRight(answer: string | null, key: Draw["key"]): boolean {
   if (answer === null || key === undefined) return false;
   return key.acceptsAny ? splitOptions(key.answer).includes(answer) : answer === key.answer;
@@ -120,7 +130,9 @@ function decideMissionState(
   return needsReview(lateWork, deadline) ? "offline" : "graded";
 }
 
-/** The run that the staff should watch: one that they must decide about, or else one that counts. */
+/**
+ * The run that the staff should watch: one that they must decide about, or else one that counts.
+ */
 function pickRunToWatch(
   state: TaskState,
   runs: readonly Run[],
@@ -169,6 +181,6 @@ export function computeTaskResults(
 function shareOfSetScore(hundredths: number, points: number): number {
   // A task without points must not lead to a division by zero.
   const fullHundredths = Math.max(1, 100 * points);
-  // The points of a single mission may have been lowered since the score was set.
+  // In an exam of a single mission, the points may have been lowered since the score was set.
   return Math.min(1, hundredths / fullHundredths);
 }

@@ -77,7 +77,8 @@ async function refreshTranscript(store: Store, userId: string): Promise<Transcri
       create: { userId },
       update: { stale: true },
     }));
-  // The first format has the same outcomes, which saves reading every report again.
+  // A transcript that is signed in format 1 has the same outcomes as one in the current format. So
+  // it is accepted too, which saves reading every report again.
   const stored =
     unseal(gradeKey, userId, "attempts", row.attempts) ??
     unseal(gradeKey, userId, "attempts", row.attempts, 1);
@@ -85,7 +86,8 @@ async function refreshTranscript(store: Store, userId: string): Promise<Transcri
   const dated = await withRegrades(store, userId, verified);
   const attempts = await withReferenceShares(store, dated);
   const transcript = { attempts, labs: summarize(attemptsIn(everyClass, attempts)) };
-  // A grade that has arrived in the meantime has changed the revision, so the transcript stays stale.
+  // Each new grade changes the row's revision. If one has arrived during this refresh, the update
+  // matches no row, so the transcript stays stale and is refreshed again later.
   await db.transcript.updateMany({
     where: { userId, revision: row.revision },
     data: {
@@ -119,7 +121,11 @@ async function loadVerifiedAttempts(
   });
 }
 
-/** Gives each re-grade the time of its earliest original, in each class that asked for it. */
+/**
+ * A re-grade grades the code of an earlier submission, its original, again. It must not make the
+ * student late. So for each class that asked for it, this records when the earliest original was
+ * submitted.
+ */
 async function withRegrades(
   { db }: Store,
   userId: string,

@@ -11,7 +11,8 @@ export type Undecided = NonNullable<Work["undecided"]>;
 
 /**
  * Returns a class's undecided submissions, or one member's, by `<user id> <lab>` and oldest first.
- * There are few of them, so the queries start from their status.
+ * Few submissions are undecided, so the queries select by status instead of reading each student's
+ * submissions.
  */
 export async function loadUndecided(
   { db }: ClassSite,

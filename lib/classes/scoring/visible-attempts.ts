@@ -1,4 +1,7 @@
-/** Reads the part of each student's transcript that a class may see. */
+/**
+ * Reads the part of each student's transcript that a class may see. A transcript is the cached list
+ * of a user's graded attempts, with a summary for each lab.
+ */
 import { batches } from "../basics/batches";
 import type { ClassRow, ClassSite, Member } from "../model/access";
 import { type Attempt, attemptsIn, type LabSummaries, summarize } from "./summary";
@@ -41,8 +44,9 @@ export async function loadSummaries(
   classRow: ClassRow,
   students: readonly Member[],
 ): Promise<Map<string, LabSummaries>> {
-  // The summary in a transcript has all of a student's own work, and none of this class's re-grades.
-  // Where the class sees something else, the summary is computed from the attempts.
+  // The stored summary covers all of a student's own attempts, and none of this class's re-grades.
+  // So it does not fit if the class has re-grades, or may not see the student's later attempts. In
+  // those cases, the summary is computed from the attempts.
   const anyRegrade = await site.db.regrade.findFirst({ where: { classId: classRow.id } });
   const fitsStoredSummary = (student: Member) =>
     anyRegrade === null && visibleUntil(classRow, student) === Infinity;

@@ -3,7 +3,10 @@ import { sum } from "d3-array";
 import type { FilledCategory } from "../model/categories";
 import { type Result, roundToHundredths, type Totals, totalsOf } from "./result";
 
-/** In a class with categories, `percent` is the weighted total. `total` and `maximum` are always plain points. */
+/**
+ * In a class with categories, `percent` is the weighted total. `total` and `maximum` are always
+ * plain points.
+ */
 export interface WeightedTotals extends Totals {
   /** In the order of the categories. */
   readonly byCategory: readonly Totals[];
