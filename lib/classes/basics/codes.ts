@@ -1,7 +1,7 @@
 /** The codes with which people join a class or start an exam. */
 import { randomInt } from "node:crypto";
 
-/** No 0, O, 1, I or L: codes are copied from a projector. */
+/** Leaves out 0, O, 1, I and L, which are easy to confuse when a code is read from a projector. */
 const alphabet = "23456789ABCDEFGHJKMNPQRSTUVWXYZ";
 
 const randomCode = (length: number) =>

@@ -15,7 +15,10 @@ type Member = Person & Named;
 /** The details that can tell namesakes apart, in order of preference. */
 const detailFields = ["studentNumber", "email", "section"] as const;
 
-/** For each namesake, the first detail that none of the others has, or else a number. */
+/**
+ * Takes members who have the same name, and finds for each the first detail that none of the others
+ * has. A member without such a detail gets a number, such as "#2".
+ */
 function findDetails(namesakes: readonly Member[]): Map<string, string> {
   const details = new Map<string, string>();
   for (const field of detailFields) {

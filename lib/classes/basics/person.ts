@@ -14,7 +14,9 @@ const email = z.email();
 export const isEmail = (text: string) =>
   text.length <= 254 && text.includes("@") && email.safeParse(text).success;
 
-/** Cleans a typed student ID in the same way as a roster's cell, so that the two can be compared. */
+/**
+ * Cleans a typed student ID in the same way as a roster's cell, so that the two can be compared.
+ */
 export const cleanStudentNumber = (typed: string): string =>
   clip(visibleText(typed.normalize("NFKC")), maxNameLength);
 

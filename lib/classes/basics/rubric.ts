@@ -12,7 +12,10 @@ export interface Criterion {
   readonly points: number;
 }
 
-/** A student's score for one criterion. It has a copy of the criterion, because the rubric can be edited later. */
+/**
+ * A student's score for one criterion. It has a copy of the criterion, because the rubric
+ * can be edited later.
+ */
 export interface Mark extends Criterion {
   readonly score: number;
 }
@@ -28,7 +31,10 @@ export const pointsOfRubric = (rubric: readonly Criterion[]): number =>
 export const readRubric = createJsonReader<Criterion[]>("Assignment.rubric");
 const readMarks = createJsonReader<Mark[]>("Adjustment.marks");
 
-/** An override or an excuse has no marks. */
+/**
+ * Parses the marks of a score that the staff entered by hand. It returns undefined for a score
+ * override or an excuse from the work, which are stored in the same table but have no marks.
+ */
 export const marksOf = ({ marks }: { readonly marks: string | null }): Mark[] | undefined =>
   marks === null ? undefined : readMarks(marks);
 
@@ -41,7 +47,10 @@ export function parseScore(typed: number | string, maximum: number): number | un
   return value === undefined || problem ? undefined : Math.round(value * 100) / 100;
 }
 
-/** The scores in `marks` for each criterion of the current rubric. A criterion that was added since has none. */
+/**
+ * The scores in `marks` for each criterion of the current rubric. A criterion that was
+ * added since has none.
+ */
 export function scoresFor(
   rubric: readonly Criterion[],
   marks: readonly Mark[] = [],
@@ -49,7 +58,8 @@ export function scoresFor(
   return rubric.map(({ name, points }, index) => {
     const sameName = marks.find((each) => each.name === name);
     if (sameName) return sameName.score;
-    // A criterion counts as renamed if it has the place and the points of one that is gone.
+    // No mark has this name, so the criterion is new or renamed. It counts as renamed if the mark
+    // at the same position has the same maximum points, and a name that the rubric no longer has.
     const inPlace = marks[index];
     const isRenamed =
       marks.length === rubric.length &&

@@ -1,12 +1,15 @@
-/** The arithmetic of the term planner. It runs in the browser, on dates without a time zone. */
+/**
+ * Date calculations for the page that spreads a course's work over the weeks of a term. They run in
+ * the browser, on dates without a time zone.
+ */
 
-/** `2027-03-01`, some days later. Empty if `date` is not a date. */
+/** Adds days to a date such as `2027-03-01`. It returns "" if `date` is not a valid date. */
 export function addToDate(date: string, days: number): string {
   const shifted = new Date(Date.parse(`${date}T00:00Z`) + days * 86_400_000);
   return Number.isNaN(shifted.getTime()) ? "" : shifted.toISOString().slice(0, 10);
 }
 
-/** The first date on or after `date` that falls on a weekday (0 is Sunday). */
+/** The first date on or after `date` that falls on the given day of the week (0 is Sunday). */
 export function nextWeekday(date: string, weekday: number): string {
   return addToDate(date, (weekday - new Date(`${date}T00:00Z`).getUTCDay() + 7) % 7);
 }
@@ -36,7 +39,8 @@ export function periodsOf({ start, weeks, every, weekday }: Rhythm): Period[] {
       firstWeek,
       lastWeek,
       start: addToDate(start, (firstWeek - 1) * 7),
-      // Work is never due on the day that its week starts: that weekday means the next one.
+      // The search starts on the second day of the period's last week. So if the week starts on the
+      // due weekday, work is due seven days later, and not on the week's first day.
       due: nextWeekday(addToDate(start, (lastWeek - 1) * 7 + 1), weekday),
     };
   });
@@ -61,7 +65,9 @@ interface Split {
   readonly periodOfPiece: number[];
 }
 
-/** At index n, the most even split of the first n pieces among the periods so far, if there is one. */
+/**
+ * At index n, the most even split of the first n pieces among the periods so far, if there is one.
+ */
 type BestSplits = (Split | undefined)[];
 
 /** Tries each run of pieces, from `start` up to `end`, as the work of one more period. */

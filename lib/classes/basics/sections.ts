@@ -1,7 +1,10 @@
 /** Sections that differ only in case are one section. */
 export const sectionKey = (section: string): string => section.toLowerCase();
 
-/** Returns a function that gives each section its first spelling, starting with those of `members`. */
+/**
+ * Returns a function that maps all spellings of a section, such as "A" and "a", to the first one
+ * that it has seen. It sees the sections of `members` first, so their spellings win.
+ */
 export function sectionSpelling(
   members: readonly { section: string }[],
 ): (section: string) => string {

@@ -9,7 +9,10 @@ export const dayMs = 24 * 60 * minuteMs;
 export const dueMinuteMs = 60_000;
 const wallClock = "yyyy-MM-dd'T'HH:mm";
 
-/** A wall-clock time that happens twice means the later one. */
+/**
+ * Converts a time to milliseconds. When clocks go back, a wall-clock time happens twice, and this
+ * returns the later moment.
+ */
 const latest = (time: DateTime): number =>
   Math.max(...time.getPossibleOffsets().map((each) => each.toMillis()));
 
@@ -21,7 +24,10 @@ export function parseLocalTime(text: string, zone: string): Date {
   return new Date(latest(time));
 }
 
-/** When clocks go back, a wall-clock time names two moments. One that was not edited must not move. */
+/**
+ * Parses a time from a form, but keeps the stored moment if the text was not edited. When clocks go
+ * back, a wall-clock time happens twice, so parsing the same text again could move it by an hour.
+ */
 export function parseEditedTime(
   text: string,
   stored: number | null | undefined,
@@ -67,7 +73,10 @@ export function isPastDue(at: number, dueAt: number | null): boolean {
   return dueAt !== null && at >= dueAt + dueMinuteMs;
 }
 
-/** Days late, rounded up. A late day ends at the due time on the zone's clock, so it can have 23 or 25 hours. */
+/**
+ * Days late, rounded up. A late day ends at the due time on the zone's clock, so it can
+ * have 23 or 25 hours.
+ */
 export function daysLate(at: number, dueAt: number | null, zone: string): number {
   if (dueAt === null || !isPastDue(at, dueAt)) return 0;
   let days = Math.max(1, Math.floor((at - dueAt) / dayMs));

@@ -5,7 +5,10 @@
  */
 import jsTokens from "js-tokens";
 
-/** Matches shorter than `gramSize` tokens are noise. One of `gramSize + windowSize - 1` is always found. */
+/**
+ * A match of fewer than `gramSize` tokens is ignored, because it is likely to be chance. A match of
+ * at least `gramSize + windowSize - 1` tokens is always found.
+ */
 export const gramSize = 14;
 export const windowSize = 6;
 

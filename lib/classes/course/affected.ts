@@ -1,4 +1,8 @@
-/** Tells the host whom a course would affect if it replaced the published one. */
+/**
+ * Before the site's operator publishes a new version of the course, this file lists the classes and
+ * the students' drafts that it would affect. A draft is a student's saved code for a lab, and a
+ * starter is the initial content of one of its files.
+ */
 import { en as words } from "@/lib/i18n/messages/course-changes";
 import type { ClassSite } from "../model/access";
 import { type CourseProblem, findCourseProblems } from "./problems";

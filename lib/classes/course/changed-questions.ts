@@ -1,6 +1,9 @@
 /**
- * Finds the questions of an exam that the course has changed. Comparing every paper is too slow for
- * a page, so each draw stores its result until the question gets another version.
+ * Finds the questions of an exam that the course has changed since students got them.
+ *
+ * A draw is the database row that stores one student's copy of a question, or "paper". Its `source`
+ * is the question's id, and a key is the set of right options. Comparing every draw on each page
+ * load would be too slow, so a draw stores the result until the question's version changes.
  */
 import { setImmediate as yieldToRequests } from "node:timers/promises";
 import { group } from "d3-array";
@@ -45,7 +48,9 @@ function compareDraw(
   { question, solution, corrected }: DrawnQuestion,
   today: Generated,
 ): Difference | null {
-  // A ticked key is meant to differ from the course's, so only a third key is a change.
+  // An instructor who has corrected the key by ticking options knows that it differs from the
+  // course's. So nothing is reported while the course still has the key that the student drew.
+  // Otherwise the course's key is compared with the corrected one, if there is one.
   const isTicked = findTickedKey(exam.tasks, source) !== undefined;
   const hasDrawnKey = findKey(source, question, today)?.answer === solution.answer;
   const expected = isTicked && hasDrawnKey ? solution : (corrected ?? solution);
@@ -119,7 +124,8 @@ export async function findChangedQuestions(
 
 export async function recordDifferences(context: Context, exam: Exam): Promise<void> {
   for await (const { comparedWith, draws } of compareQuestions(context, exam)) {
-    // A repair in the meantime has stored this version, with a newer result.
+    // An instructor may have corrected the question since the comparison. Those draws already have
+    // this version and a newer result, which must not be overwritten.
     const outdated = notComparedWith(comparedWith);
     for (const [difference, alike] of group(draws, (draw) => draw.difference))
       for (const batch of batches(alike, 250))
@@ -140,7 +146,9 @@ export async function recordQuestions(context: Context, classId: string): Promis
   }
 }
 
-/** Ends the notice about a question's text or key, until it changes again. */
+/**
+ * Dismisses the staff's notice that a question's text or key has changed, until it changes again.
+ */
 export async function keepQuestion(context: Context, exam: Exam, source: string): Promise<void> {
   const comparedWith = await context.examContent?.version?.(source);
   await context.db.draw.updateMany({

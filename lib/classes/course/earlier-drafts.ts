@@ -10,9 +10,12 @@ import type { CatalogLab } from "../model/catalog";
 
 const batchSize = 200;
 
-/** Gives each such draft the starter that its lab has now, so that it notices every later change. */
+/**
+ * Gives each such draft the starter that its lab has now, so that it notices every later change.
+ */
 export async function completeEarlierDrafts({ db, catalog }: ClassSite): Promise<void> {
-  // "Break it" has no translation here, and a starter in the wrong language would look like a change.
+  // Labs without `translated`, such as the "Break it" exercises, are skipped. Their Chinese starter
+  // is not available here, and storing the English one could look like a change to the lab.
   const labs = [...catalog.labs.values()].filter(({ translated }) => translated);
   const where = { starter: null, lab: { in: labs.map(({ id }) => id) } };
   for (;;) {

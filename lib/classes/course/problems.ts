@@ -1,4 +1,8 @@
-/** Finds where a class no longer matches its course. The class's pages and `update` both show this list. */
+/**
+ * Finds where a class no longer matches its course, for example because an assigned lab was changed
+ * or removed. The class's pages show this list, and so does the command `update`, which publishes a
+ * new version of the course.
+ */
 import type { Text } from "@/lib/contract/text";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/course-changes";
@@ -27,13 +31,16 @@ import { getEntryKey } from "./versions";
 export interface CourseProblem {
   readonly kind: "gone" | "lab" | "pool" | "question" | "mission" | "tests";
   readonly assignment: Assignment;
-  /** The parts of the course that cause it, as keys of `Versions`. */
+  /** The parts of the course that cause the problem, as keys of `Versions` (see ./versions.ts). */
   readonly causes: readonly string[];
   readonly text: Text;
   readonly question?: ChangedQuestion & { readonly prompt: Text | undefined };
 }
 
-/** The key of the assignment's own version. An item that combines stages has that of its lab. */
+/**
+ * The key under which `Versions` has the assigned work. A combination of a lab's stages has no
+ * version of its own, so it uses the lab's.
+ */
 function versionKeyOf(assignment: Assignment): string {
   return assignment.kind === "lab" ? labItem(assignment.lab) : assignment.item;
 }
@@ -104,7 +111,11 @@ async function listQuestionProblems(
   return found;
 }
 
-/** An exam that is over needs nothing from the course, and dropping its task would change scores. */
+/**
+ * Reports the exams that can draw missions or questions that the course no longer has. An exam that
+ * is over is skipped: nobody will draw from it again, and an instructor who reacted by dropping the
+ * task would change the students' scores.
+ */
 async function listPoolProblems(
   site: ClassSite,
   classRow: ClassRow,
@@ -139,7 +150,9 @@ function compareStages(
   };
 }
 
-/** Reports a lab whose stages or files have changed, unless an instructor has declined that change. */
+/**
+ * Reports a lab whose stages or files have changed, unless an instructor has declined that change.
+ */
 function listLabProblems({ catalog }: ClassSite, assignment: Assignment): CourseProblem[] {
   const today = givenOf(findItem(catalog, assignment.item) ?? assignment);
   if (assignment.declinedOutline === describeOutline(today)) return [];
@@ -150,13 +163,18 @@ function listLabProblems({ catalog }: ClassSite, assignment: Assignment): Course
   return [createProblem("lab", assignment, (words) => words.lab({ added, removed, files }))];
 }
 
-/** A recording may replay differently on a new version of its mission. */
+/**
+ * Reports the missions that have changed while students had unfinished work on them. The server
+ * grades a mission by replaying a recording of the student's run, and a recording may replay
+ * differently on a new version.
+ */
 async function listMissionProblems(
   { db, examContent }: ClassSite,
   classRow: ClassRow,
   assignments: readonly Assignment[],
 ): Promise<CourseProblem[]> {
-  // These draws have runs, but the server has replayed none of them.
+  // A draw is one student's variant of a mission. This selects the draws that have runs, none of
+  // which the server has replayed yet.
   const runs = { some: {}, every: { submissionId: null, finalReplay: null } };
   const unfinished = { member: { classId: classRow.id, ...listedStudents }, runs };
   const found: CourseProblem[] = [];
@@ -187,7 +205,8 @@ async function listTestProblems(
   const { db, catalog } = site;
   if (!assignments.some((each) => findLabOf(catalog, each) !== undefined)) return [];
   const where = { classId: classRow.id, ...listedStudents };
-  // This query spares most classes the reading of all attempts.
+  // Loading all attempts is slow. This cheap query first checks whether any work was graded with
+  // another version of its lab, which in most classes is not so.
   const graded = await db.submission.groupBy({
     by: ["lab", "labVersion"],
     where: { user: { memberships: { some: where } } },
@@ -209,7 +228,8 @@ async function listTestProblems(
       .map((student) => ({ student, attempts: attempts.get(student.userId ?? "") ?? [] }));
     const reruns = await loadReruns(site, classRow.id, { assignment, lab, students });
     const ids = reruns.flatMap(({ change, before }) => (change === "outdated" ? before.id : []));
-    // One re-grade serves all assignments of a lab's stages.
+    // Several assignments can be stages of the same lab, and one re-grade fixes them all. So an
+    // assignment is reported only if it has an attempt that no earlier one has covered.
     const hasUnlistedAttempt = ids.some((id) => !listed.has(id));
     if (!hasUnlistedAttempt) continue;
     for (const id of ids) listed.add(id);

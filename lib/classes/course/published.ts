@@ -1,6 +1,6 @@
 /**
- * Publishing a course restarts the server, which then calls this file. It records how the new course
- * affects each class, and fills in the columns that earlier releases left empty.
+ * Publishing a course restarts the server, which then calls this file. It records how the new
+ * course affects each class, and fills in the columns that earlier releases left empty.
  */
 import type { ClassSite } from "../model/access";
 import { loadAssignments } from "../model/assignments";
@@ -14,7 +14,10 @@ import { completeEarlierDrafts } from "./earlier-drafts";
 import { findIncompletePools } from "./incomplete-pools";
 import { storeVersions } from "./versions";
 
-/** It changes no score, and may be repeated or run by several processes at once. */
+/**
+ * Runs all of these steps. It changes no score, and is safe to repeat or to run in several
+ * processes at once.
+ */
 export async function recordPublished(site: ClassSite): Promise<void> {
   await completeEarlierAssignments(site);
   await completeEarlierExams(site.db);
@@ -27,7 +30,11 @@ export async function recordPublished(site: ClassSite): Promise<void> {
     await recordQuestions(site, id);
 }
 
-/** Earlier releases scored by the course's current stages, so their assignments keep those. */
+/**
+ * Fills in `given`, the snapshot of the assigned work, for assignments from releases that stored
+ * none. Those releases scored by the course's current stages, so the snapshot is taken from the
+ * current course.
+ */
 async function completeEarlierAssignments({ db, catalog }: ClassSite): Promise<void> {
   for (const { item } of await db.assignment.groupBy({ by: ["item"], where: { given: null } })) {
     const installed = installedItem(catalog, item);
@@ -38,8 +45,9 @@ async function completeEarlierAssignments({ db, catalog }: ClassSite): Promise<v
 }
 
 /**
- * Starts an absence for each assignment that students can no longer do, because the course lacks its
- * work. It ends the absence of each one that they can do again.
+ * An absence is a period in which students cannot do an assignment, because the course lacks its
+ * work. This starts one for each assignment that has become impossible, and ends it for each one
+ * that is possible again.
  */
 export async function recordAbsences(site: ClassSite, classId: string): Promise<void> {
   const incomplete = await findIncompletePools(site, classId);

@@ -8,8 +8,12 @@ import { missionItem, parseItem } from "../model/item";
 import { labIdOf } from "../model/kinds";
 
 /**
- * A version for each item of the catalog, `question:<generator>`, and `file:<lab>:<path>` that students
- * write. It is empty where only the part's existence matters.
+ * Maps each part of the course to its version. There are three kinds of key:
+ * - the id of something that can be assigned, such as `lab:workqueue`
+ * - `question:<id>` for a question or a generator of questions
+ * - `file:<lab>:<path>` for the initial content of a file that students write
+ *
+ * The version is empty if it only matters that the part exists, as for a lesson.
  */
 export type Versions = Readonly<Record<string, string>>;
 
@@ -22,7 +26,7 @@ export function getEntryKey({ kind, source }: Entry): string {
   return kind === "mission" ? missionItem(source) : `question:${source}`;
 }
 
-/** Becoming public, or for exams only, is a new version too. */
+/** Adds the flag `examOnly` to a version, so that changing the flag counts as a new version. */
 const markExamOnly = (version: string, examOnly: boolean | undefined): string =>
   examOnly ? `${version} examOnly` : version;
 

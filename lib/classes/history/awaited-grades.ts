@@ -1,7 +1,8 @@
 /**
- * A re-grade or a second replay changes a score only later, when the grader has finished. Until
- * then, the table `AwaitedGrade` links its submission to the history's entry. This file then
- * records the effect: the difference between the scores with and without that grade.
+ * When the staff ask for work to be graded again, the class's history gets an entry at once, but
+ * scores change only when the grader has finished. Until then, the table `AwaitedGrade` links each
+ * submission to that entry. When the grade arrives, this file records its effect: the difference
+ * between the scores with and without it.
  */
 import { group } from "d3-array";
 import type { Queryable } from "@/lib/db";
@@ -38,7 +39,9 @@ export async function storeArrivedGrades(
   const select = { id: true, userId: true };
   const students = await db.classMember.findMany({ where: selectStudents(reach), select });
   const assignments = await loadAssignments(site, classId);
-  // Each request is measured in turn: first without its grades and those of later requests, then with its own.
+  // Grades from several requests may have arrived. To measure each request separately, all new
+  // grades are ignored at first. The loop adds them one request at a time, and compares the scores
+  // before and after each step.
   const disregardedGrades = new Set(arrived.map(({ submissionId }) => submissionId));
   for (const [changeId, grades] of group(arrived, (each) => each.changeId)) {
     const senders = new Set(grades.map(({ submission }) => submission.userId));

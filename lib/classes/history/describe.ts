@@ -46,7 +46,8 @@ async function loadState(scope: Scope, kind: ChangeKind, request: ActionRequest)
   const named = all.filter(({ id }) => request.assignmentIds.includes(id));
   // Extending several assignments skips exams.
   const assignments = kind === "extend-many" ? named.filter((each) => !isExam(each)) : named;
-  // Terms are compared only if the action concerns a single assignment.
+  // An assignment's settings, such as its due date, are compared only if the action concerns a
+  // single assignment.
   const only = assignments.length === 1 ? assignments[0] : undefined;
   const weights = categoriesOf(classRow, []).map(({ name, weight }) => `${name} ${weight}%`);
   const terms = only ? await describeAssignment(scope, only, classRow.timeZone) : {};
@@ -77,7 +78,10 @@ function describeRequest(name: ChangeKind, request: ActionRequest): [ChangeKind,
 }
 
 export interface DescribeOptions {
-  /** It enters or undoes marks. A repeated or conflicting request saves none, and gets no entry. */
+  /**
+   * Set if the action enters or undoes marks (scores entered by hand). A repeated or conflicting
+   * request saves no marks, and then gets no entry in the history.
+   */
   readonly changesMarks?: boolean;
 }
 
@@ -132,7 +136,8 @@ function describeForMember(
     const move = compareValues({ section: before.section }, { section: after.section });
     return { ...entry, memberId: before.id, values: [...entry.values, ...move] };
   }
-  // The name of a person with an account must be erased with that account, so it is not copied.
+  // The action has deleted the member's roster entry. If they have an account, the history refers
+  // to it and does not copy their name, so that deleting the account also erases the name.
   if (before.userId) return { ...entry, removedId: before.userId };
   return { ...entry, titles: [{ en: before.name, zh: before.name }] };
 }

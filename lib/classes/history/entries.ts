@@ -1,4 +1,6 @@
-/** The stored form of the history's entries. */
+/**
+ * A class's history is the log of the changes made to it. This file defines and stores its entries.
+ */
 import * as z from "zod";
 import type { Text } from "@/lib/contract/text";
 import { createJsonReader } from "@/lib/db/json-column";
@@ -31,11 +33,14 @@ export interface NewEntry extends Partial<Detail> {
   readonly kind: ChangeKind;
   readonly reason?: string;
   readonly memberId?: string;
-  /** The account of a member whose seat the change has deleted. */
+  /** If the change has deleted a member from the roster, the id of that member's account. */
   readonly removedId?: string | null;
 }
 
-/** A change that an LMS makes has no viewer. */
+/**
+ * Where a change was made, and by whom. `viewer` is missing if a connected learning management
+ * system made it, and not a person.
+ */
 interface Origin {
   readonly classId: string;
   readonly viewer?: { readonly id: string };

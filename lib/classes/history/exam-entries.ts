@@ -1,4 +1,7 @@
-/** Adds the staff's decisions about an exam to the class's history, in the transaction that makes them. */
+/**
+ * Adds the staff's decisions about an exam to the class's history, in the transaction
+ * that makes them.
+ */
 import type { Correction, SolutionPolicy } from "@/lib/contract/exam";
 import type { Text } from "@/lib/contract/text";
 import type { Queryable } from "@/lib/db";
@@ -44,7 +47,8 @@ export async function addExamEntry(
   { examId, kind, reason, memberIds, values, labels }: ExamChange,
 ): Promise<void> {
   const row = await tx.assignment.findFirstOrThrow({ where: { examId }, include: { exam: true } });
-  // An exam of a single mission has the mission's title, or its item if the course has lost it.
+  // An exam of a single mission uses the mission's title. If the course no longer has that mission,
+  // the assignment's `item`, such as `mission:<id>`, is shown instead.
   const name = parseKind(row).kind === "exam" ? row.exam!.title : row.item;
   const title = catalog.items.get(row.item)?.title ?? { en: name, zh: name };
   const detail = JSON.stringify({ titles: [title], values: listChangedValues(values, labels) });

@@ -1,4 +1,8 @@
-/** Reads the history, for the whole class or for one student. */
+/**
+ * Reads a class's history (its log of changes), for the whole class or for one student. An
+ * adjustment is a decision by the staff about one score: an override, an excuse from the work, or
+ * marks entered by hand.
+ */
 import { group } from "d3-array";
 import { hiddenDrawIds } from "@/lib/progress/own-submissions";
 import { isStaff, requireStaff, requireStudent, type Scope } from "../model/access";
@@ -30,7 +34,11 @@ export interface ClassChange extends Detail {
   readonly reason: string;
   readonly author: string | undefined;
   readonly createdAt: Date;
-  /** Its overrides, excuses and marks. The class's list has only those from before release 1.2. */
+  /**
+   * The adjustments that this change made. They are all loaded for one student's history. The
+   * history of the whole class loads only those from before release 1.2, which have no stored
+   * entry.
+   */
   readonly adjustments: readonly Adjustment[];
 }
 
@@ -55,8 +63,9 @@ function classifyAdjustment({ hundredths, marks }: Adjustment): ChangeKind {
 }
 
 /**
- * Attaches each adjustment to its entry. One from before release 1.2 has none, so it becomes an entry
- * itself. The score before it is unknown.
+ * Attaches each adjustment to the history entry that made it. An adjustment from before release 1.2
+ * has no entry, so one is built for it here. That entry cannot show the previous score, which was
+ * not recorded.
  */
 async function addAdjustments(
   scope: Scope,
@@ -90,7 +99,8 @@ async function listOpenedExams({ db, viewer }: Scope, memberId: string): Promise
     where: { memberId, sittingId: { not: null } },
     select: { id: true, assignment: { select: { examId: true } } },
   });
-  // An exam counts as opened if none of the student's draws in it is hidden.
+  // A draw is the question or mission that the student got for one task. It is hidden while they
+  // may not see its score, so an exam counts as opened if none of their draws in it is hidden.
   const opened = new Set(draws.map(({ assignment }) => assignment.examId));
   const hiddenDraws = draws.filter(({ id }) => hidden.has(id));
   for (const { assignment } of hiddenDraws) opened.delete(assignment.examId);
@@ -120,8 +130,10 @@ const revealsSolution: Partial<Record<ChangeKind, boolean>> = {
 } satisfies Record<ExamChangeKind, boolean>;
 
 /**
- * The details of a task's score or of a repair can give a solution away. Until students have the
- * solutions, they see only how it changed the exam's score, which their gradebook shows anyway.
+ * Filters a student's history, because the details of a decision about an exam, such as a corrected
+ * answer, can give a solution away. Until the student has the exam's solutions, such an entry is
+ * shown only if it changed their score, and then without its values and its reason. Their gradebook
+ * shows the change of score anyway.
  */
 async function hideSolutions(
   scope: Scope,
@@ -156,7 +168,8 @@ export async function listChanges(
 ): Promise<ClassChange[]> {
   if (only && "memberId" in only) return listStudentChanges(scope, only.memberId);
   await requireStaff(scope);
-  // Notices ask for one kind and show no scores, so they need not lock the class.
+  // A query by kind comes from a notice on a page, which shows no scores. So it skips
+  // `recordArrivedGrades`, which would lock the class to bring the recorded scores up to date.
   if (only && "kind" in only) return loadEntries(scope, only);
   await recordArrivedGrades(scope, { classId: scope.classId });
   const entries = await loadEntries(scope, only);

@@ -6,15 +6,19 @@ import type { ClassSite } from "../model/access";
 import type { Gradebook } from "../scoring/gradebook";
 import { compareScores, loadScores, type ScoreDifference } from "./scores";
 
-/** Gives a one-student gradebook another member id, so that it can be compared with that member's. */
+/**
+ * Gives a one-student gradebook another member id, so that it can be compared with that member's.
+ */
 function renameSeat(book: Gradebook, id: string): Gradebook {
   return { ...book, rows: book.rows.map((row) => ({ ...row, student: { ...row.student, id } })) };
 }
 
 /**
- * Call this before the merge. It returns a function that takes the deleted seat's scores from before
- * the merge and the remaining seat's from after it, and lists the differences. They include the
- * changes to scores that the staff had set in the remaining seat.
+ * Call this before the merge. It returns a function that takes the deleted seat's scores from
+ * before the merge and the remaining seat's from after it, and lists the differences.
+ *
+ * The merge can also change scores that the staff had set by hand (adjustments) in the remaining
+ * seat. So those scores are read now, and their changes are listed too.
  * @param memberId the seat that remains
  */
 export async function prepareMergeComparison(
@@ -33,7 +37,9 @@ export async function prepareMergeComparison(
   return (before, after) => {
     const ofRemaining = compareScores(remaining, after).filter(wasAdjusted);
     const ofDeleted = compareScores(renameSeat(before, memberId), after);
-    // If an adjustment of the remaining seat fills an empty cell, it already has an entry of its own.
+    // If the deleted seat had no score where the remaining seat has an adjustment, that looks like
+    // a new score. It is left out, because the history recorded it when the staff made the
+    // adjustment.
     const hasOwnEntry = (cell: ScoreDifference) => cell.before === "" && wasAdjusted(cell);
     return [...ofRemaining, ...ofDeleted.filter((cell) => !hasOwnEntry(cell))];
   };

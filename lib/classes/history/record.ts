@@ -1,7 +1,9 @@
 /**
- * Records which scores a change moves. The scores are read before and after the change, in one
- * transaction and for the same moment. So the change is never blamed for a student's concurrent
- * work, or for a due date that passes.
+ * Records in a class's history which scores a change by the staff affects. The scores are read
+ * before and after the change, in one transaction and with the same value of `now`. So a student's
+ * concurrent work, or a due date that passes, is never attributed to the change.
+ *
+ * A seat is an entry of the class's roster. An item is a piece of work that can be assigned.
  */
 import { group } from "d3-array";
 import type { Queryable } from "@/lib/db";
@@ -48,7 +50,9 @@ async function lockHistory<Context extends ClassSite, Output>(
     // Writing the class's row, without changing it, takes the lock.
     const { count } = await db.class.updateMany({ where: { id }, data: { id } });
     if (count === 0) throw new Problem("not-found");
-    // Each start of a sitting writes this row. A conflict costs least before any score is read.
+    // The exam's row is written each time a student starts the exam, which can conflict with this
+    // transaction and force a retry. Locking it now makes that happen before the slow reading of
+    // scores.
     if (examId)
       await db.exam.updateMany({ where: { id: examId, classId: id }, data: { id: examId } });
     const inside = { ...site, db };
@@ -72,7 +76,8 @@ export function recordScores<Context extends ClassSite, Output>(
   const reachAfter = mergedInto ? { classId, memberIds: [mergedInto] } : options;
   return lockHistory(site, options, async (inside, now) => {
     const { db } = inside;
-    // The change adds its own entries. They are found by comparing the newest ones before and after.
+    // The change adds its own entries. They are found by comparing the newest ones before
+    // and after.
     const existing = await loadEntriesSince(db, classId, now);
     const before = await loadScores(inside, options, now);
     const compare = mergedInto
@@ -97,7 +102,9 @@ function loadEntriesSince(db: Queryable, classId: string, since: number) {
   return db.classChange.findMany({ where: { classId, createdAt: { gte: new Date(since) } } });
 }
 
-/** Returns a function that finds the entry that names a member, or else the one for the whole class. */
+/**
+ * Returns a function that finds the entry that names a member, or else the one for the whole class.
+ */
 function createEntryFinder(
   entries: readonly { id: string; memberId: string | null }[],
 ): (memberId: string) => string {
@@ -110,14 +117,19 @@ function createEntryFinder(
   };
 }
 
-/** Totals are comparable only if both readings have all of the class's items, and the same seats. */
+/**
+ * Totals are comparable only if both readings have all of the class's items, and the same seats.
+ */
 function canCompareTotals({ items, mergedInto }: Options): boolean {
   const hasAllItems = items === undefined;
   const hasSameSeats = mergedInto === undefined;
   return hasAllItems && hasSameSeats;
 }
 
-/** A total is recorded only if no changed score explains it, as after a change of weights. */
+/**
+ * Lists the changed totals of students who have no changed score. That happens, for example, when
+ * the weights of the categories change. Other students' totals need no record of their own.
+ */
 function findUnexplainedTotals(
   before: Gradebook,
   after: Gradebook,

@@ -29,8 +29,11 @@ export interface ActionRequest extends z.infer<typeof inputSchema> {
 }
 
 /**
- * @param parsed the body after the action's own schema. A field that the action ignores is gone, so
- * it cannot hide a changed score from the history
+ * Finds the students and the assignments that a request concerns. The history compares only their
+ * scores.
+ * @param parsed the body after the action's own schema has removed the fields that it ignores.
+ * Otherwise an extra field, such as `memberId`, could narrow the comparison and hide a changed
+ * score
  * @param body the body as it was sent, which may also have a reason
  */
 export async function readRequest(
@@ -41,7 +44,8 @@ export async function readRequest(
   const input = inputSchema.parse(parsed);
   const { reason } = reasonSchema.parse(body);
   checkReason(reason);
-  // An undo names only its adjustment, which has the student and the work.
+  // A request to undo an adjustment (a score that the staff set by hand) has only its id. The
+  // student and the assignment are read from the adjustment.
   const where = { id: input.adjustmentId, member: { classId } };
   const adjustment = input.adjustmentId ? await db.adjustment.findFirst({ where }) : null;
   const { assignmentId, memberId } = adjustment ?? input;

@@ -1,4 +1,7 @@
-/** Reads a part of the gradebook, and finds the scores that differ between two readings. */
+/**
+ * Reads a part of the gradebook, and finds the scores that differ between two readings. An item is
+ * the id of a piece of assigned work, such as `lab:workqueue`.
+ */
 import type { Text } from "@/lib/contract/text";
 import type { Queryable } from "@/lib/db";
 import * as messages from "@/lib/i18n/messages/class-history";
@@ -54,7 +57,10 @@ function formatResult({ basis, counts, score, maximum }: Result): string {
   return score > 0 ? `(${score}/${maximum})` : "";
 }
 
-/** Cells are matched by item, because a student's assignment changes with their section. */
+/**
+ * Lists the scores that differ. They are matched by item and not by assignment, because a student
+ * who changes sections gets a different assignment for the same work.
+ */
 export function compareScores(before: Gradebook, after: Gradebook): ScoreDifference[] {
   const cells = new Map<string, ScoreDifference>();
   /** Fills one side of each cell that this gradebook has. */
@@ -73,7 +79,10 @@ export function compareScores(before: Gradebook, after: Gradebook): ScoreDiffere
   return [...cells.values()].filter((cell) => cell.before !== cell.after);
 }
 
-/** Both readings must have all of the class's items. */
+/**
+ * Lists the students whose total has changed. Both gradebooks must have been read with all of the
+ * class's items, or their totals are incomplete.
+ */
 export function compareTotals(before: Gradebook, after: Gradebook): ScoreDifference[] {
   const title = { en: messages.en.total, zh: messages.zh.total };
   const format = (percent: number | null = null) => (percent === null ? "" : `${percent}%`);

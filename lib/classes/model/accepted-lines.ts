@@ -1,7 +1,10 @@
 /**
- * In an exam, a student names a mission's cause and chooses a line of output as evidence. If the
- * mission's patterns do not recognize that line, an instructor can accept it. This file compares
- * such lines across students, whose variants print different names.
+ * A mission is a troubleshooting exercise. In an exam, the student gives a diagnosis: they name the
+ * cause of the fault, and choose a line of output as evidence. If the mission's patterns do not
+ * recognize that line, an instructor can accept it.
+ *
+ * Each student gets a variant of the mission that prints different names. This file compares lines
+ * without those names, so that accepting a line for one student accepts it for all.
  */
 import type { MissionResult } from "@/lib/contract/mission-score";
 import { createJsonReader } from "@/lib/db/json-column";
@@ -33,7 +36,10 @@ const resourceName = /^[a-z][a-z0-9-]{2,}$/;
 
 const normalizeSpaces = (line: string): string => line.trim().replace(/\s+/g, " ");
 
-/** Replaces the names that the student's seed picked, generated suffixes and a row's age. */
+/**
+ * Replaces the parts of a line that differ between students with placeholders: the names in the
+ * student's variant, the suffixes that Kubernetes generates, and the age at the end of a table row.
+ */
 function shapeOf(line: string, parameters: string): string {
   const names = Object.entries(readParameters(parameters))
     .map(([parameter, value]) => ({ parameter, name: String(value) }))
@@ -49,7 +55,9 @@ function shapeOf(line: string, parameters: string): string {
   return shape.replace(generatedSuffix, "-*").replace(trailingAge, "$1*");
 }
 
-/** The line of a diagnosis that names the right cause, if the mission did not recognize that line. */
+/**
+ * The line of a diagnosis that names the right cause, if the mission did not recognize that line.
+ */
 export function findUnrecognizedLine(
   { source, parameters }: DrawnMission,
   diagnosis: MissionResult["diagnosis"],
@@ -66,7 +74,10 @@ export const isSameLine = (a: AcceptedLine, b: AcceptedLine): boolean =>
   a.cause === b.cause &&
   (a.shape === b.shape || normalizeSpaces(a.line) === normalizeSpaces(b.line));
 
-/** The result with the accepted lines as evidence. Such a line must still be from before the fix. */
+/**
+ * Changes the verdict to "shown" (the evidence shows the cause) if an instructor has accepted the
+ * student's line. A line that was printed after the student's fix never counts as evidence.
+ */
 export function withAcceptedLines(
   result: MissionResult,
   draw: DrawnMission,

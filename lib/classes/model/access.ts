@@ -40,9 +40,12 @@ export interface ClassSite {
   readonly references?: ReferencePolicy;
   /** The course's missions and questions. Without them, no exam can start. */
   readonly examContent?: ExamContent;
-  /** Compares files with a lab's reference: the share of them that matches, from 0 to 1. */
+  /** Returns the share of these files that matches the lab's reference solution, from 0 to 1. */
   readonly referenceShare?: (lab: string, files: SourceFiles) => Promise<number>;
-  /** Submissions whose re-grade or replay is treated as pending, to measure its effect. */
+  /**
+   * The ids of submissions whose new grade is treated as if it had not arrived yet. The history
+   * computes scores with and without a new grade, to find out which scores that grade changed.
+   */
   readonly disregardedGrades?: ReadonlySet<string>;
 }
 
@@ -73,7 +76,10 @@ export const rankOf = (seat: { role: string }): number => roles.indexOf(roleIn(s
 /** Instructors and teaching assistants: they see every student's work and can comment on it. */
 export const isStaff = (seat: { role: string }): boolean => roleIn(seat) !== "student";
 
-/** Outsiders, admins and students who have left get `not-found`: they cannot even tell that the class exists. */
+/**
+ * Returns the viewer's seat in the class. Anybody without one, even an admin, gets `not-found`, and
+ * so does a student who has left. They cannot even tell that the class exists.
+ */
 export async function requireMember({ db, viewer, classId }: Scope): Promise<Membership> {
   const member = await db.classMember.findUnique({
     where: { classId_userId: { classId, userId: viewer.id } },

@@ -1,6 +1,7 @@
 /**
- * Loads the rows of the table `Assignment`, and parses their kind. They suit code that writes, or
- * that has no catalog. ./assignments.ts adds the titles and stages that scores and pages need.
+ * Loads the rows of the table `Assignment`, and parses their kind. Use these plain rows in code
+ * that writes to the table, or that has no access to the course's catalog. ./assignments.ts adds
+ * the titles and stages that scores and pages need.
  */
 import { group } from "d3-array";
 import type { Database, Queryable } from "@/lib/db";
@@ -13,7 +14,9 @@ import type { KindFields } from "./kinds";
 export type StoredAssignment = Awaited<ReturnType<Database["assignment"]["findFirstOrThrow"]>>;
 export type AssignmentRow = StoredAssignment & Audience & KindFields;
 
-/** Decides an assignment's kind from its columns. All other code asks the result. */
+/**
+ * Decides an assignment's kind from its columns. Other code reads `kind` and never repeats this.
+ */
 export function parseKind(row: StoredAssignment): KindFields {
   const target = parseItem(row.item);
   const timeLimit = row.timeLimit ?? 0;

@@ -13,18 +13,23 @@ import { pathOfItem } from "./item";
 import { type AssignmentKind, isExam, type KindFields } from "./kinds";
 import type { Terms } from "./terms";
 
-/** The terms that are parsed, or that only some kinds have. */
+/**
+ * The settings whose stored value is not used as it is: it is parsed, or only some kinds have it.
+ */
 type ParsedTerm = "opensAt" | "dueAt" | "timeLimit" | "columnName" | "rubric" | "assistantsMayMark";
 
 interface CommonFields extends Omit<Terms, ParsedTerm>, Audience, Given {
   readonly id: string;
   readonly item: string;
-  /** Its page, without the language. For a column that is marked by hand, only the staff can open it. */
+  /**
+   * Its page, without the language. For a column that is marked by hand, only the staff
+   * can open it.
+   */
   readonly path: string;
   readonly opensAt: number | null;
   readonly dueAt: number | null;
   readonly absences: readonly Absence[];
-  /** The course no longer has the item, so it has no page. Its results still count. */
+  /** The course no longer has the assigned work, so it has no page. Its results still count. */
   readonly leftOut: boolean;
 }
 
@@ -33,7 +38,10 @@ export type AssignmentOf<Kind extends AssignmentKind> = Extract<Assignment, { ki
 export type ExamAssignment = AssignmentOf<ExamKind>;
 export type ManualAssignment = AssignmentOf<"manual">;
 
-/** The fields that have the same source for every kind. The title comes from the course. */
+/**
+ * Parses the fields that every kind of assignment has. `given` is a snapshot of the work from when
+ * it was assigned. Its title is used only if the work is no longer installed.
+ */
 function parseCommonFields(catalog: Catalog, row: AssignmentRow): CommonFields {
   const item = installedItem(catalog, row.item);
   const fallback = item ?? { title: inBothLanguages(row.item) };
@@ -102,7 +110,11 @@ export async function getAssignment(scope: Scope, id: string): Promise<Assignmen
   return found;
 }
 
-/** A query filter for assignments that are not yet due. Extensions count: everyone's, or those of the given members. */
+/**
+ * A query filter for assignments that are not yet due. An assignment also matches while a student's
+ * extension of it is running.
+ * @param memberId if given, only the extensions of these members count
+ */
 export function notYetDue(now: Date, memberId?: { in: string[] }) {
   const cutoff = new Date(now.getTime() - dueMinuteMs);
   return {

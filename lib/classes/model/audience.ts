@@ -5,13 +5,15 @@ export interface Audience {
   /** Empty for the whole class. */
   readonly section: string;
   /**
-   * Release 0.2.0 could assign one item to both section "A" and section "a". For such a pair, the
-   * exact spelling decides, so that no student has the item twice.
+   * Set if the same work is assigned to two spellings of a section, such as "A" and "a", which data
+   * from release 0.2.0 can contain. The student's section must then match exactly, so that no
+   * student has the work twice.
    */
   readonly matchCase?: boolean;
   /**
-   * The students who have changed sections, by member id. The value is true if they kept this
-   * assignment, and false if they kept another assignment of the same item.
+   * A student who changes sections can keep an assignment of their former section. This map has
+   * such students, by member id. The value is true if they kept this assignment, and false if they
+   * kept another section's assignment of the same work.
    */
   readonly kept?: ReadonlyMap<string, boolean>;
 }

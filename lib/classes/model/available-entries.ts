@@ -38,14 +38,16 @@ export function chooseTaskEntries(
   tasks: readonly Task[],
   missing: readonly Entry[],
 ): Map<string, string> {
-  // Dropped tasks choose last, so that they cannot use up a question that a counted task needs.
+  // A dropped task is one that no longer counts toward the score. Dropped tasks choose last, so
+  // that they cannot use up a question that a counted task needs.
   const counted = tasks.filter(({ isDropped }) => !isDropped);
   const dropped = tasks.filter(({ isDropped }) => isDropped);
   const ordered = [...counted, ...dropped];
   const pools = ordered.map((task) => listAvailable(task, missing));
   const chosen = chooseEntries(pools);
 
-  // Release 1.1 allowed more tasks than questions. Such an exam must still start, so it repeats some.
+  // An exam that was set up in release 1.1 can have more tasks than questions. Students must still
+  // be able to start it, so some of its questions are asked twice.
   const mayRepeat = chosen.includes(undefined) && !hasEnoughEntries(counted);
   const entries = new Map<string, string>();
   for (const [index, task] of ordered.entries()) {

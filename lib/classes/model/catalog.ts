@@ -1,4 +1,11 @@
-/** The catalog lists the lessons, labs, stages and missions that the course offers for assignment. */
+/**
+ * The catalog lists the lessons, labs, stages and missions that the course offers for assignment. A
+ * lab is a programming exercise, and a stage is one step of it with its own tests. A mission is a
+ * troubleshooting exercise.
+ *
+ * The course can split a stage into smaller ones. Each new stage names the original in `splitFrom`,
+ * and an assignment of the original includes the new stages.
+ */
 import { sum } from "d3-array";
 import { parseBreakItId } from "@/lib/contract/break-it";
 import type { LabFile, LabManifest } from "@/lib/contract/lab";
@@ -34,7 +41,7 @@ export interface CatalogLab extends Pick<
 
 /** Something that can be assigned. */
 export interface Item {
-  /** As `parseItem` reads it. */
+  /** The item's name, such as `stage:workqueue:dedup`. `parseItem` parses it. */
   readonly id: string;
   readonly title: Text;
   readonly points: number;
@@ -44,16 +51,22 @@ export interface Item {
   readonly splitStages?: readonly StageReference[] | undefined;
   /** The files that a student writes for it. */
   readonly files?: readonly string[];
-  /** The labs whose reference solution it shows: for a mission with a bug, and for "Break it". */
+  /**
+   * The labs whose reference solution students see while they work on this item. It is set for
+   * "Break it", and for a mission in which students fix a bug in that solution.
+   */
   readonly sourceLabs?: readonly string[] | undefined;
-  /** Set for a mission that only an exam's pool can have. */
+  /** Set for a mission that can be used only in exams, and not as homework. */
   readonly examOnly?: boolean | undefined;
 }
 
 /** What the course offers, in course order. */
 export interface Catalog {
   readonly items: ReadonlyMap<string, Item>;
-  /** The items of labs that are installed, but not in the course. Assignments from earlier may name them. */
+  /**
+   * The items of labs that are installed, but not in the course. An assignment that was made before
+   * its lab left the course can still refer to one.
+   */
   readonly leftOut: ReadonlyMap<string, Item>;
   /** All installed labs, including those that are not in the course, and their exercises. */
   readonly labs: ReadonlyMap<string, CatalogLab>;
@@ -154,7 +167,7 @@ export function createCatalog(
   };
 }
 
-/** The places in the lab, from 1, of these stages and of those that were split from them. */
+/** The positions in the lab, counted from 1, of these stages and of those split from them. */
 export function listStageNumbers({ groups }: CatalogLab, ids: readonly string[]): number[] {
   return selectStages(groups, ids).map((stage) => groups.indexOf(stage) + 1);
 }
@@ -184,7 +197,10 @@ function createLabPart(lab: CatalogLab, ids: readonly string[]): Item | undefine
   };
 }
 
-/** An item that combines stages is created on demand, because there are too many to list. */
+/**
+ * Looks an item up by its id. An item that combines several stages is created on demand, because a
+ * lab has too many combinations to list.
+ */
 function findIn(items: Catalog["items"], { labs }: Catalog, id: string): Item | undefined {
   const part = parseLabPart(id);
   if (!part) return items.get(id);
@@ -200,7 +216,10 @@ export const findItem = (catalog: Catalog, id: string): Item | undefined =>
 export const installedItem = (catalog: Catalog, id: string): Item | undefined =>
   findItem(catalog, id) ?? findIn(catalog.leftOut, catalog, id);
 
-/** The items of the stages that a stage's item or a combined item grades. Empty for any other item. */
+/**
+ * Returns the item id of each stage that `item` grades, if `item` is one stage or a combination of
+ * stages. For any other item, including a whole lab, the list is empty.
+ */
 function listSelectedStages(catalog: Catalog, item: string): string[] {
   const target = parseItem(item);
   const lab = findLabOf(catalog, target);
@@ -223,7 +242,7 @@ export function overlapsCombined(
     .some((stage) => stages.includes(stage));
 }
 
-/** The items that can be assigned by themselves. */
+/** The items that can be assigned directly, which are all but the missions for exams only. */
 export const assignable = ({ items }: Catalog): Item[] =>
   [...items.values()].filter(({ examOnly }) => !examOnly);
 
@@ -232,7 +251,9 @@ export function findLabOf({ labs }: Catalog, work: KindFields | Target): Catalog
   return isLabWork(work) ? labs.get(work.lab) : undefined;
 }
 
-/** A query filter for the assignments of a lab and of its stages, or of the exercise with this id. */
+/**
+ * A query filter for the assignments of a lab and of its stages, or of the exercise with this id.
+ */
 export function assignmentsOfLab(lab: string) {
   const exercise = parseBreakItId(lab);
   const item = exercise && !exercise.bug ? breakItItem(exercise.lab) : labItem(lab);

@@ -38,7 +38,10 @@ export function categoryKindOf({ kind }: Assignment): string {
 export const totalWeight = (weights: readonly number[]): number =>
   sum(weights, (weight) => Math.round(weight * 100)) / 100;
 
-/** The categories that were chosen for single items, by item. A choice also applies to sections that get the item later. */
+/**
+ * Maps an item (the id of the assigned work) to the category that an instructor chose for it. The
+ * choice belongs to the item, so it also applies to sections that are assigned the item later.
+ */
 export function chosenCategories(assignments: readonly Assignment[]): Map<string, string> {
   const chosen = new Map<string, string>();
   for (const { item, category } of assignments) if (category) chosen.set(item, category);
@@ -63,7 +66,10 @@ export function categoriesOf(
   });
 }
 
-/** The assignments whose points are missing from the weighted total. A class without categories has none. */
+/**
+ * The assignments whose points are missing from the weighted total. A class without
+ * categories has none.
+ */
 export function uncategorized(
   categories: readonly FilledCategory[],
   assignments: readonly Assignment[],

@@ -11,23 +11,32 @@ import type { QuestionText } from "@/lib/contract/rich-text";
 import { digestText } from "@/lib/contract/text-digest";
 import { locales, type Locale } from "@/lib/i18n/locales";
 
-/** A text without a digest is stored as it was written, as are all texts in papers from 1.1. */
+/**
+ * Returns a hash that identifies a text's wording. Formatted text is stored with such a digest. A
+ * text without one is stored exactly as its author wrote it, so the digest can be computed here.
+ */
 export const getDigest = (text: QuestionText, locale: Locale): string =>
   text.digests?.[locale] ?? digestText(text[locale]);
 
-/** A translation may have been added since the exam. */
+/**
+ * Whether two texts have the same wording. A match in one language is enough, because a translation
+ * may have been added since the exam.
+ */
 export const isSameText = (a: QuestionText, b: QuestionText): boolean =>
   locales.some((locale) => getDigest(a, locale) === getDigest(b, locale));
 
+/** Whether two questions ask the same thing: they have the same prompt and the same given data. */
 export const isSameCase = (a: Question, b: Question): boolean =>
   isSameText(a.prompt, b.prompt) && isDeepStrictEqual(a.given, b.given);
 
 /**
- * Today's solution, with the ids of the options that the student saw. It is undefined if it answers
- * another question, or if the student could not have chosen it.
+ * Returns today's solution, with the ids of the options that the student saw. It returns undefined
+ * if today's question asks something else, or if the student could not have given today's answer.
+ * @param source the id of the fixed question or of the generator
  */
 export function findKey(source: string, asked: Question, today: Generated): Solution | undefined {
-  // A fixed question is known by its id, so its key also fits papers with an earlier prompt.
+  // A fixed question stays the same question as long as it has the same id. So today's key also
+  // applies to a student who saw an earlier wording of its prompt.
   const isSameQuestion = isFixedQuestion(source) || isSameCase(asked, today.question);
   return isSameQuestion ? matchOptions(asked, today) : undefined;
 }
@@ -50,7 +59,10 @@ function matchOptions(asked: Question, { question, solution }: Generated): Solut
   return couldBeChosen ? { answer: joinOptions(right), reasons } : undefined;
 }
 
-/** The ways in which a question can differ, starting with the one that needs the most care. */
+/**
+ * The ways in which a question can have changed, most serious first: both its key and its prompt,
+ * only its key, or only its text.
+ */
 export const differences = ["key-and-prompt", "key", "text"] as const;
 export type Difference = (typeof differences)[number];
 
@@ -80,7 +92,8 @@ export function findDifference(
   if (hasOtherKey) return asksTheSame ? "key" : "key-and-prompt";
   if (isFixedQuestion(source))
     return hasSameWording(asked.question, today.question) ? null : "text";
-  // A generator's texts vary anyway. It matters only if the student lacked today's right option.
+  // A generator's texts vary, so different wording alone is not a change. It counts as one only if
+  // the question is the same, but the student's options did not allow today's right answer.
   const lackedRightOption = asksTheSame && key === undefined;
   return lackedRightOption ? "text" : null;
 }

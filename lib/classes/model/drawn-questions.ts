@@ -1,4 +1,8 @@
-/** Loads the questions that were drawn in an exam, and decides which key is shown for each. */
+/**
+ * Loads the questions that students got in an exam, and decides which key (the set of right
+ * options) is shown for each. A draw is the database row that stores the question or mission that
+ * one student got for one task. Its `source` is the id of that question or mission.
+ */
 import { setImmediate as yieldToRequests } from "node:timers/promises";
 import type { Correction } from "@/lib/contract/exam";
 import type { Generated, Solution } from "@/lib/contract/generated-question";
@@ -11,7 +15,7 @@ import { readQuestion, readSolution } from "./json-columns";
 
 /** A question as one student got it. `solution` is the key that the course had at that time. */
 export interface DrawnQuestion extends Generated {
-  /** The key that replaces it after a repair. */
+  /** The key that replaces `solution`, if an instructor has corrected the question. */
   readonly corrected: Solution | undefined;
 }
 
@@ -27,7 +31,9 @@ export function parseDrawnQuestion(draw: QuestionColumns): DrawnQuestion | undef
   };
 }
 
-/** A question in one wording and one order of its options, with all draws that have it so. */
+/**
+ * A question in one wording and one order of its options, with all draws that are identical to it.
+ */
 export interface QuestionVariant extends DrawnQuestion {
   readonly source: string;
   readonly draws: {
@@ -38,7 +44,10 @@ export interface QuestionVariant extends DrawnQuestion {
   }[];
 }
 
-/** The variants in which these tasks have asked these questions. A large class shares only a few. */
+/**
+ * Loads the draws of these questions in these tasks, and groups the identical ones. Even a large
+ * class has only a few different variants.
+ */
 export async function loadVariants(
   db: Queryable,
   taskIds: readonly string[],
@@ -66,7 +75,10 @@ export async function loadVariants(
 export const wasDrawnByStudent = ({ draws }: QuestionVariant): boolean =>
   draws.some(({ isTrial }) => !isTrial);
 
-/** The question as the course has it today. A changed generator may find no case for an old seed. */
+/**
+ * Generates the question as the course has it today. It returns undefined if that fails, which can
+ * happen when a generator has changed and cannot make a question from an old seed.
+ */
 export async function generateToday(
   content: ExamContent | undefined,
   source: string,
@@ -76,8 +88,11 @@ export async function generateToday(
 }
 
 /**
- * The key to show as right. Full credit suggests that the drawn key is wrong, so it is then shown
- * only if an instructor has ticked it. Returns undefined if the course has no better one either.
+ * Returns the key to show as the right answer. A key that an instructor has corrected comes first.
+ *
+ * If the instructor only gave everybody full credit, the original key is probably wrong, so it is
+ * not shown. The course's current key is shown instead, if it differs from the original and answers
+ * the same question. Otherwise the result is undefined.
  * @param today the question as the course has it now, which is needed only after full credit
  */
 export function findShownSolution(

@@ -1,4 +1,8 @@
-/** A draw is the variant of a mission that the server chose for one student. A seed decides the variant. */
+/**
+ * A mission is a troubleshooting exercise. A random seed decides its variant: which faults it has,
+ * and which names and numbers it uses. A draw is the stored variant that the server chose for one
+ * student.
+ */
 import { randomInt } from "node:crypto";
 import { least } from "d3-array";
 import { judgedBy, type Judging, type Mission } from "@/lib/contract/mission";
@@ -11,7 +15,10 @@ export interface DrawKey {
   readonly memberId: string;
 }
 
-/** If one variant in ten is still free, this many draws miss it once in a billion times. */
+/**
+ * How many random variants are tried for each student, to find one that no classmate has. If one
+ * variant in ten is still unused, the chance that all 200 tries miss is about one in a billion.
+ */
 const candidateCount = 200;
 
 export interface SeedVariant {
@@ -31,7 +38,10 @@ function drawVariant(mission: Mission): SeedVariant {
 export const drawVariants = (mission: Mission): SeedVariant[] =>
   Array.from({ length: candidateCount }, () => drawVariant(mission));
 
-/** The variant that the fewest classmates have, and among those, the causes that the fewest have. */
+/**
+ * Chooses the candidate that the fewest classmates already have. In a tie, it chooses the one whose
+ * faults the fewest classmates have.
+ */
 export function chooseLeastTaken(
   candidates: readonly SeedVariant[],
   taken: readonly Omit<SeedVariant, "seed">[],
@@ -39,7 +49,8 @@ export function chooseLeastTaken(
   return least(candidates, ({ causes, parameters }) => {
     const sameCauses = taken.filter((other) => other.causes === causes);
     const same = sameCauses.filter((other) => other.parameters === parameters);
-    // The factor makes one equal variant weigh at least as much as any number of equal causes.
+    // The factor makes one classmate with the identical variant weigh at least as much as any
+    // number of classmates who only have the same faults.
     return same.length * taken.length + sameCauses.length;
   })!;
 }
@@ -52,7 +63,12 @@ export function findDraw(db: Queryable, key: DrawKey, sittingId: string | null =
   });
 }
 
-/** The rules by which a run is judged, without a diagnosis. A draw stores them, so an edit cannot change its score. */
+/**
+ * Copies the fields of a mission that decide whether an attempt is complete. A draw stores this
+ * copy, so that a later edit of the mission cannot change the student's score.
+ *
+ * An exam that also asks the student to name the cause of the fault uses `examJudging` instead.
+ */
 export const plainJudging = ({ traffic, goals, rules, review }: Mission): Judging => ({
   traffic,
   goals,
@@ -60,11 +76,17 @@ export const plainJudging = ({ traffic, goals, rules, review }: Mission): Judgin
   review,
 });
 
-/** The rules that a draw has stored. Before release 0.4.0 it stored none, and today's rules apply. */
+/**
+ * Parses the completion rules that a draw has stored. It returns null for a draw from before
+ * release 0.4.0, which has none. The mission's current rules then apply.
+ */
 export const judgingOf = ({ judging }: { readonly judging: string | null }): Judging | null =>
   judging === null ? null : readJudging(judging);
 
-/** The mission with the rules that were stored when this user drew the seed. Any other seed gets today's rules. */
+/**
+ * The mission with the rules that were stored when this user drew the seed. Any other
+ * seed gets today's rules.
+ */
 export async function loadMissionForSeed(
   db: Database,
   userId: string,
@@ -79,13 +101,14 @@ export async function loadMissionForSeed(
   return row ? judgedBy(mission, judgingOf(row)) : mission;
 }
 
-/** Draws the student's variant of homework, unless they have one. */
+/** Chooses and stores a student's variant of a homework mission, unless they already have one. */
 export async function ensureDraw(db: Database, key: DrawKey, mission: Mission): Promise<void> {
   const candidates = drawVariants(mission);
   const { assignmentId } = key;
   const judging = JSON.stringify(plainJudging(mission));
   await db.$transaction(async (tx) => {
-    // Locks the assignment: a whole class may start in the same second.
+    // This write changes nothing, but locks the assignment. A whole class may start in the same
+    // second, and each student's choice must take the earlier choices into account.
     await tx.assignment.update({ where: { id: assignmentId }, data: { id: assignmentId } });
     const taken = await tx.draw.findMany({
       where: { assignmentId },

@@ -8,7 +8,7 @@ import type { ExamRules } from "./exam-rules";
 
 type Time = Date | number | null;
 
-/** An exam's assignment, as a row or as loaded. It always has all three times. */
+/** The times of an exam's assignment. Their types allow null, but an exam always has all three. */
 interface AssignedTimes {
   readonly opensAt: Time;
   readonly dueAt: Time;
@@ -46,15 +46,17 @@ export interface ExamClock extends ClockRule {
   /** The end of their work, once they have started. */
   readonly endsAt: number | undefined;
   /**
-   * The due date to pass to `isPastDue`, which allows one more minute. A student who has handed in
-   * gets no such minute, so this is then a minute before they did.
+   * The due date to pass to `isPastDue`, which accepts work for one more minute after a due date. A
+   * student who has handed in must not get that minute, so for them this is one minute before they
+   * handed in.
    */
   readonly dueAt: number;
 }
 
 /**
  * Computes one student's times.
- * @param extension the student's own due date. Its distance from the assignment's is their extra time
+ * @param extension the student's own due date. Its distance from the assignment's is
+ * their extra time
  */
 export function clockOf(
   terms: ExamTerms,
@@ -70,7 +72,8 @@ export function clockOf(
 
   // Until the student starts, the time limit does not run, and only the closing ends their time.
   let runsFrom = startedAt ?? Infinity;
-  // If the exam was moved to a later time after the student started, their clock may restart then.
+  // With `movesWithOpening`, postponing the exam restarts the clock of a student who has already
+  // started: their time limit runs from the new opening time.
   if (movesWithOpening) runsFrom = Math.max(runsFrom, opensAt);
   const timeUpAt = Math.min(runsFrom + limitMs, closing) + extraMs;
 
@@ -146,7 +149,8 @@ export function classifySittings<Sitting extends SittingTimes & { hidesEarlierSc
   if (planned === undefined) return { planned, counted: started, current: started };
   if (started === undefined) return { planned, counted: planned, current: planned };
 
-  // A make-up that was scheduled before release 1.1 hides the earlier score even before it starts.
+  // A planned make-up normally counts only once it starts. One that was scheduled before release
+  // 1.1 has `hidesEarlierScore`, and counts at once.
   const counted = planned.hidesEarlierScore ? planned : started;
   const isMakeUpOpen = now >= Number(planned.opensAt);
   const current = isMakeUpOpen || isOver(started) ? planned : started;

@@ -1,11 +1,17 @@
-/** The stored rules in which an exam of a single mission differs from other exams. */
+/**
+ * There are two kinds of exam: a list of tasks, and a single mission (a troubleshooting exercise)
+ * with a time limit. Each exam stores these rules, in which the two kinds differ.
+ */
 
 export interface ExamRules {
-  /** A mission asks the student to name its cause. */
+  /** Besides fixing a mission's fault, the student must name its cause. */
   readonly asksDiagnosis: boolean;
-  /** Students know the mission by name, so the other missions need not be withheld to hide it. */
+  /**
+   * Students are told which mission the exam uses. If they are not, the hints of all missions must
+   * be withheld during the exam, because withholding only some would reveal which ones it uses.
+   */
   readonly showsTitle: boolean;
-  /** A sitting that has started must wait again if the exam is moved to a later time. */
+  /** If the exam is postponed, a student who has already started must wait for the new opening. */
   readonly movesWithOpening: boolean;
 }
 

@@ -27,7 +27,10 @@ export interface Task {
   readonly repairs: ReadonlyMap<string, Repair>;
 }
 
-/** It has the pools and the room code's secret, so it is never sent to a student. */
+/**
+ * An exam includes its pools and the secret from which the code to start it is derived. So this
+ * object must never be sent to a student.
+ */
 export interface Exam extends ExamRules {
   readonly id: string;
   readonly kind: ExamKind;
@@ -35,11 +38,20 @@ export interface Exam extends ExamRules {
   readonly title: string;
   readonly roomSecret: string | null;
   readonly solutions: SolutionPolicy;
-  /** Whether students could ever see the solutions. Null until the first start after release 1.1. */
+  /**
+   * Whether the solutions have ever been visible to students. It is null for an exam from release
+   * 1.1 or earlier, until the server fills it in at its next start.
+   */
   readonly wereSolutionsOut: boolean | null;
-  /** The questions that have been for exams only while they were in a pool. */
+  /**
+   * The questions of the pools that the course has, at some point, marked as for exams only. The
+   * list is kept so that the staff can be warned if the course later publishes one of them.
+   */
   readonly secretQuestions: readonly string[];
-  /** All late work waits for a review. If false, only work that would raise the score does. */
+  /**
+   * If true, the staff must review all work that arrives late. If false, they review only late work
+   * that would raise the score.
+   */
   readonly holdsAllLateWork: boolean;
   readonly acceptedLines: readonly AcceptedLine[];
   readonly tasks: Task[];
@@ -95,7 +107,10 @@ export const pointsOfTasks = (
   tasks: readonly { readonly points: number; readonly isDropped?: boolean }[],
 ): number => tasks.reduce((sum, task) => sum + (task.isDropped ? 0 : task.points), 0);
 
-/** The rows that store these tasks. Every autosave reads them, so a repeated pool is left out. */
+/**
+ * Converts tasks to database rows. A task with the same pool as the previous one stores null
+ * instead. This keeps the rows small, because they are read each time a student's work is saved.
+ */
 export const toTaskRows = (tasks: readonly Pick<Task, "kind" | "points" | "pool">[]) =>
   tasks.map(({ kind, points, pool }, position) => {
     const previous = tasks[position - 1];
@@ -115,7 +130,10 @@ export function listEntries(
 export const findTasksWith = (tasks: readonly Task[], kind: TaskKind, source: string): Task[] =>
   tasks.filter((task) => task.kind === kind && task.pool.includes(source));
 
-/** The key that an instructor has ticked for a question. All tasks with that question have it. */
+/**
+ * Returns the options that an instructor has ticked as the right answer to a question. All tasks
+ * with that question store the same correction, so the first one is enough.
+ */
 export function findTickedKey(tasks: readonly Task[], source: string): TickedKey | undefined {
   const repaired = tasks.find(({ repairs }) => repairs.has(source));
   return repaired?.repairs.get(source)?.tickedKey;

@@ -8,18 +8,25 @@ import type { Text } from "@/lib/contract/text";
 import { createJsonReader } from "@/lib/db/json-column";
 import type { Item } from "./catalog";
 
-/** An item as it was when it was assigned, or when an instructor last adopted it. */
+/** The work as it was when it was assigned, or when an instructor last accepted a newer version. */
 export interface Given {
   readonly title: Text;
   /** The ids of its lab's stages, in order. */
   readonly stages: readonly string[];
-  /** The stages that were once part of a larger one. A pass of that larger stage counts for them. */
+  /**
+   * The stages that were once part of a larger one. A pass of that larger stage counts for them.
+   */
   readonly splitStages?: readonly StageReference[] | undefined;
   /** The files that a student writes for it. */
   readonly files: readonly string[];
-  /** For an assignment from before release 1.1: the time of the upgrade, which stored these fields. */
+  /**
+   * For an assignment from before release 1.1: the time of the upgrade, which stored these fields.
+   */
   readonly upgradedAt?: number | undefined;
-  /** The {@link describeOutline} of a changed lab that an instructor has decided not to adopt. */
+  /**
+   * Set if the lab has changed, and an instructor has decided to keep this snapshot. It holds the
+   * {@link describeOutline} of the changed lab, so that the same change is not reported again.
+   */
   readonly declinedOutline?: string | undefined;
 }
 
@@ -42,7 +49,10 @@ export const givenOf = ({
   files,
 });
 
-/** The snapshot for an assignment from before release 1.1. No stage had been split at that time. */
+/**
+ * Builds the snapshot for an assignment from before release 1.1, which stored none. No stage had
+ * been split into smaller ones at that time, so the stages that came from a split are left out.
+ */
 export function givenBeforeUpgrade(item: Parameters<typeof givenOf>[0], upgradedAt: number): Given {
   const { title, stages, splitStages = [], files } = givenOf(item);
   const splitIds = splitStages.map(({ id }) => id);
@@ -50,7 +60,9 @@ export function givenBeforeUpgrade(item: Parameters<typeof givenOf>[0], upgraded
   return { title, stages: unsplit, files, upgradedAt };
 }
 
-/** Whether a list of stage ids names one of an item's stages, or the stage that it was split from. */
+/**
+ * Whether a list of stage ids names one of an item's stages, or the stage that it was split from.
+ */
 export function coversStage(
   ids: readonly string[],
   stage: string,
@@ -60,7 +72,7 @@ export function coversStage(
   return includesStage(ids, splitStage ?? { id: stage });
 }
 
-/** Identifies the stages and files of a lab, in any order. */
+/** Returns a string that is equal for two labs with the same stages and files, in any order. */
 export const describeOutline = ({ stages, files }: Given): string =>
   JSON.stringify([stages.toSorted(), files.toSorted()]);
 

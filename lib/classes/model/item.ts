@@ -5,7 +5,9 @@
 import { breakItId, breakItPath } from "@/lib/contract/break-it";
 import { missionLab } from "@/lib/contract/mission";
 
-/** An item that combines stages has all of their ids. */
+/**
+ * The limit is generous, because an item that combines several stages contains all of their ids.
+ */
 export const maxItemLength = 500;
 
 /** The work that an item names. `lab` is always the id under which that work is submitted. */
@@ -37,10 +39,13 @@ export const manualItem = (id: string): string => `manual:${id}`;
 /** The items of all stages of a lab start with this text. */
 export const stagePrefix = (lab: string): string => stageItem(lab, "");
 
-/** The items of all parts of a lab start with this text. */
+/** An item that combines several stages of this lab starts with this text. */
 export const labPartPrefix = (lab: string): string => labPartItem(lab, []);
 
-/** A name without a known prefix is read as a lab, which the catalog then lacks. */
+/**
+ * Parses an item. One with an unknown prefix is not an error here: it is parsed as a lab, and fails
+ * later, when the course's catalog does not have it.
+ */
 export function parseItem(item: string): Target {
   const [prefix, id = "", stage = ""] = item.split(":");
   switch (prefix) {

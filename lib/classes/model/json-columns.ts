@@ -1,4 +1,7 @@
-/** The readers of the JSON columns whose types are in lib/contract. The others are beside their types. */
+/**
+ * Readers that parse the database's JSON columns whose types are declared in lib/contract. The
+ * reader of any other JSON column is in the file that declares its type.
+ */
 import type { Question, Solution } from "@/lib/contract/generated-question";
 import type { Judging } from "@/lib/contract/mission";
 import type { Recording } from "@/lib/contract/recording";

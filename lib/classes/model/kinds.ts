@@ -1,4 +1,7 @@
-/** The kinds of assignment, and the questions that code asks about them. The browser imports this file too. */
+/**
+ * The kinds of assignment, and the questions that code asks about them. The browser
+ * imports this file too.
+ */
 import type { ExamKind } from "@/lib/db/exam-kinds";
 import type { ManualColumn } from "../basics/rubric";
 import type { Target } from "./item";
@@ -16,13 +19,16 @@ interface ExamFields {
 export type KindFields =
   | TargetOf<"lesson" | "lab" | "stage" | "break-it" | "mission">
   | (TargetOf<"exam"> & ExamFields)
-  /** An exam of a single mission. It has the mission's item, and each section has its own exam. */
+  /**
+   * An exam of a single mission. Its assignment names the mission as the assigned work, and each
+   * section gets a separate exam.
+   */
   | (Omit<TargetOf<"mission">, "kind"> & { readonly kind: "mission-exam" } & ExamFields)
   | (TargetOf<"manual"> & { readonly manual: ManualColumn });
 
 export type AssignmentKind = KindFields["kind"];
 
-/** An assignment, or the target of an item. */
+/** Either an assignment, or a piece of work that could be assigned. */
 type Work = KindFields | Target;
 type Only<Each, Kind> = Extract<Each, { kind: Kind }>;
 

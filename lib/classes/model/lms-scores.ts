@@ -1,7 +1,7 @@
 /**
- * Remembers which scores an LMS has accepted for one student, so that only changes are sent again.
- * `ClassMember.ltiScores` stores them as strings: `7/10 <column's URL>` or `submitted <column's
- * URL>`.
+ * Remembers which of a student's scores an LMS (a learning management system, such as Canvas) has
+ * accepted, so that only changes are sent again. `ClassMember.ltiScores` stores them as strings:
+ * `7/10 <column's URL>` or `submitted <column's URL>`. A column is one of the LMS's gradebook.
  */
 import { createJsonReader } from "@/lib/db/json-column";
 import type { Database } from "@/lib/db";
@@ -15,7 +15,7 @@ export interface AcceptedScores {
 
 const submittedMark = "submitted";
 
-/** Older connections have the same strings as the values of an object. */
+/** The strings are stored as an array. Older rows have them as the values of an object instead. */
 const readEntries = createJsonReader<string[] | Record<string, string>>("ClassMember.ltiScores");
 
 export function parseAccepted(json: string): AcceptedScores {
@@ -41,7 +41,10 @@ export async function saveAccepted(
   await db.classMember.updateMany({ where: { id: memberId }, data: { ltiScores } });
 }
 
-/** Merges stored values and marks their scores as unknown, so that each column is sent again or emptied. */
+/**
+ * Merges values of `ltiScores`, and replaces each score with "unknown". No real score equals that,
+ * so the next sync sends each column's score again, or clears it if the student has none.
+ */
 export function invalidateAccepted(...stored: string[]): string {
   const urls = new Set(stored.flatMap((json) => [...parseAccepted(json).scores.keys()]));
   return JSON.stringify([...urls].map((url) => `unknown ${url}`));

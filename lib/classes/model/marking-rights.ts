@@ -9,7 +9,10 @@ export function mayMark(me: Membership, column: Assignment): boolean {
   return roleIn(me) === "assistant" && column.manual.assistantsMayMark;
 }
 
-/** Only an instructor may replace an override or an excuse, which are the entries without marks. */
+/**
+ * Whether a member may replace a student's current entry in a column. An entry without `marks` is a
+ * score override or an excuse from the work, and only an instructor may replace those.
+ */
 export function mayReplace(
   me: Membership,
   column: Assignment,
@@ -20,7 +23,9 @@ export function mayReplace(
   return !isOverrideOrExcuse || roleIn(me) === "instructor";
 }
 
-/** An instructor may undo any change of a grade, and an assistant only the scores that they entered. */
+/**
+ * An instructor may undo any change of a grade, and an assistant only the scores that they entered.
+ */
 export function mayUndo(
   me: Membership,
   column: Assignment,

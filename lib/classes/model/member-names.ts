@@ -1,7 +1,10 @@
 import { createNamer, type Namer } from "../basics/namesakes";
 import { isStaff, type Membership, type Scope } from "./access";
 
-/** Names the class's members for the viewer. Students get no details about their classmates. */
+/**
+ * Returns a function that gives a member's display name. For the staff, it adds a detail such as
+ * the student ID when two members have the same name. Students never get such details.
+ */
 export async function loadNamer({ db }: Scope, me: Membership): Promise<Namer> {
   if (!isStaff(me)) return createNamer([]);
   // Removed members count too, because the history still names them.

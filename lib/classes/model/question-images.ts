@@ -3,8 +3,10 @@ import type { QuestionText } from "@/lib/contract/rich-text";
 import type { Scope } from "./access";
 
 /**
- * Copies a value, and gives each of its texts only the images that it shows. A draw names an image
- * by its digest, so a later exam's image never appears in an earlier paper.
+ * Copies a value, and attaches to each of its formatted texts the images that the text shows. A
+ * stored text refers to an image by a hash of its content. So if the course replaces an image for a
+ * later exam, the new image never appears in a question that was asked earlier.
+ * @param source the id of the question
  * @param value plain data, such as a question or a solution
  */
 export async function withImages<Value extends object>(
@@ -20,7 +22,8 @@ export async function withImages<Value extends object>(
       return Object.fromEntries(Object.entries(part).map(([key, each]) => [key, addImages(each)]));
     const text = JSON.stringify(part.rich);
     const shown = available.filter(([address]) => text.includes(address));
-    // With a digest, a student could confirm a guess at a comment such as <!-- correct -->.
+    // `digests` are hashes of the author's source text, including hidden comments such as <!--
+    // correct -->. They are removed, because a student could hash a guess and compare it.
     return { ...part, digests: undefined, images: Object.fromEntries(shown) };
   }
   return addImages(value) as Value;

@@ -1,4 +1,7 @@
-/** Names an exam's questions and their keys in notices, dialogs and the history. */
+/**
+ * Names an exam's questions and their keys (the right options) in notices, dialogs and the history.
+ * A `source` is the id of a fixed question from a quiz, or of a generator of questions.
+ */
 import { splitOptions } from "@/lib/contract/chosen-options";
 import type { Generated } from "@/lib/contract/generated-question";
 import type { Text } from "@/lib/contract/text";
@@ -14,7 +17,11 @@ export function shortenPrompt(prompt: string): string {
   return line.length > maxLength ? `${clip(line, maxLength).trimEnd()}…` : line;
 }
 
-/** Only a quiz's question has a prompt. A generator's text varies, so its id names it. */
+/**
+ * Returns the prompt of a fixed question. Despite its name, `generators()` lists the fixed
+ * questions too. For a real generator the result is undefined, because it writes a different prompt
+ * for each student.
+ */
 export async function findPrompt(
   content: ExamContent | undefined,
   source: string,
@@ -23,7 +30,10 @@ export async function findPrompt(
   return questions?.find(({ id }) => id === source)?.prompt;
 }
 
-/** The id follows the prompt, because several prompts can start with the same words. */
+/**
+ * Names a question by the start of its prompt, followed by its id, because several prompts can
+ * start with the same words. Without a prompt, the name is only the id.
+ */
 export function nameQuestion(source: string, prompt: Text | undefined): Text {
   if (!prompt) return { en: source, zh: source };
   return {
@@ -32,7 +42,11 @@ export function nameQuestion(source: string, prompt: Text | undefined): Text {
   };
 }
 
-/** Quotes the right options, as in `“A” or “B”`. Papers with different keys each get their part. */
+/**
+ * Quotes the right options, as in `“A” or “B”`. If students' copies of the question have different
+ * keys, each key is listed once, and they are separated by slashes.
+ * @param papers the question as each student got it
+ */
 export function nameKeys(papers: readonly Generated[]): Text {
   function nameIn(locale: Locale): string {
     const names = papers.map(({ question, solution }) => {

@@ -1,4 +1,8 @@
-/** Reads and writes `ExamTask.corrections`: an instructor's repairs of a task's missions and questions. */
+/**
+ * Reads and writes the column `ExamTask.corrections`. If one of an exam's missions or questions
+ * turns out to be faulty, an instructor can repair it: everybody who got it receives full credit,
+ * or is graded with a new key (the set of right options).
+ */
 import type { Correction } from "@/lib/contract/exam";
 import { createJsonReader } from "@/lib/db/json-column";
 import type { TickedKey } from "./ticked-key";
@@ -6,8 +10,9 @@ import type { TickedKey } from "./ticked-key";
 export interface Repair {
   readonly correction: Correction;
   /**
-   * Set if the instructor ticked the right options. With full credit, they only decide which options
-   * students see as right. A new key without them came from the course.
+   * Set if the instructor chose the right options by ticking them. With full credit, the ticks do
+   * not affect scores, and only decide which options students see as right. If a "new-key" repair
+   * has no ticks, its key was taken from the course.
    */
   readonly tickedKey?: TickedKey | undefined;
 }

@@ -1,4 +1,7 @@
-/** The code that a supervisor gives out. Each section and each make-up sitting has its own. */
+/**
+ * An exam can require a room code to start, which the supervisor gives out in the exam room. Each
+ * section and each make-up exam has its own code.
+ */
 import { createHmac, randomBytes } from "node:crypto";
 import { countAttempt } from "@/lib/auth/rate-limit";
 import type { Database } from "@/lib/db";
@@ -21,7 +24,10 @@ export function roomCodeOf(
   return codeFrom(digest.subarray(0, codeLength));
 }
 
-/** Throws `room-code-wrong`, or `too-many-requests` even for the right code once the tries are used up. */
+/**
+ * Throws `room-code-wrong`, or `too-many-requests` even for the right code once the tries
+ * are used up.
+ */
 export async function checkRoomCode(
   db: Database,
   userId: string,

@@ -1,4 +1,7 @@
-/** Derives the request of an assignment's form, and its types, from the table in ./terms.ts. */
+/**
+ * An assignment's terms are the settings that an instructor decides, such as its due date. This
+ * file derives the schema and the types of the form that edits them from the table in ./terms.ts.
+ */
 import * as z from "zod";
 import type { ItemKind } from "./item";
 import { termDeclarations, type Terms } from "./terms";
@@ -24,7 +27,10 @@ const fieldSchemas = Object.values(termDeclarations).flatMap(({ form }) =>
 export const termsSchema = z.object(Object.fromEntries(fieldSchemas) as FieldSchemas);
 export type TermsInput = z.infer<typeof termsSchema>;
 
-/** The fields as a page sends them. It must name each one, also those that it leaves out. */
+/**
+ * The fields as a page sends them. The page must list every field, with undefined for those that it
+ * does not send, so that the compiler notices a forgotten one.
+ */
 export type TermsFields = Record<keyof FieldSchemas, string | undefined>;
 
 /** The kinds of item to which a term applies. */

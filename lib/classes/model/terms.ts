@@ -42,7 +42,10 @@ interface Declaration<Value> {
 
 type Declarations = { readonly [Name in TermName]: Declaration<Terms[Name]> };
 
-/** The kinds that are marked true. Every kind needs an answer, so a new one cannot be overlooked. */
+/**
+ * Lists the kinds that are marked true. The argument must mention every kind, so adding a new kind
+ * causes a compile error here until somebody decides about it.
+ */
 function listKinds(answers: Record<ItemKind, boolean>): ItemKind[] {
   return (Object.keys(answers) as ItemKind[]).filter((kind) => answers[kind]);
 }
@@ -81,7 +84,8 @@ export const termDeclarations = {
     history: { field: "due", format: formatTime },
   },
   points: {
-    // An empty field keeps the points, which for a new assignment are those that the course suggests.
+    // An empty field keeps the points, which for a new assignment are those that the
+    // course suggests.
     form: { field: "points", schema: orEmpty(integer(0, 1000)).default(""), kinds: scoredKinds },
     copy: unchanged,
     history: { field: "points", format: String },

@@ -1,9 +1,11 @@
 /**
- * An instructor can correct a quiz's question in one exam, by ticking the options that count. Each
- * paper has the options in its own order and under its own ids, so the ticks are stored by wording.
+ * An instructor can correct the key (the right answer) of a quiz's question in one exam, by ticking
+ * the options that count as right. A paper is one student's copy of the question. Each paper has
+ * the options in its own order and under its own ids, so the ticks are stored by wording.
  *
- * A tick says that one text answers one prompt. If the course later rewords either, the papers with
- * the new wording keep the course's key for that part.
+ * A tick applies to one wording of the option and of the prompt. If the course later rewords
+ * either, the tick does not apply to papers with the new wording, and the course's key decides
+ * there.
  */
 import { joinOptions, splitOptions } from "@/lib/contract/chosen-options";
 import type { Generated, Question, Solution } from "@/lib/contract/generated-question";
@@ -19,15 +21,16 @@ export interface TickedKey {
 }
 
 /**
- * Identifies an option with its prompt, once for each language. One equal fingerprint makes two
- * options the same, because a translation may have been added between two sittings.
+ * Returns an option's fingerprints: for each language, a hash of the prompt and the option's text.
+ * Two options are the same if they share any fingerprint, because a translation may have been added
+ * after some students took the exam.
  */
 export function fingerprintOption(prompt: QuestionText, option: QuestionText): string[] {
   const wordings = locales.map((each) => `${getDigest(prompt, each)} ${getDigest(option, each)}`);
   return [...new Set(wordings)].map((wording) => digestText(wording).slice(0, 12));
 }
 
-/** A page and its request name an option by its fingerprints. */
+/** In the instructor's form, an option's id is its fingerprints, joined by dots. */
 export const toOptionId = (fingerprints: readonly string[]): string => fingerprints.join(".");
 export const parseOptionId = (id: string): string[] => id.split(".");
 
@@ -68,7 +71,8 @@ export function applyTickedKey(
     const isRight = verdict ?? wasRight;
     if (verdict !== undefined) knowsAnOption = true;
     if (isRight) right.push(id);
-    // The explanation of an option that has changed sides would argue for the old key.
+    // If the correction turns an option from right to wrong or back, its explanation is dropped,
+    // because it would still argue for the old key.
     const reason = solution.reasons[id];
     if (reason && isRight === wasRight) reasons[id] = reason;
   }

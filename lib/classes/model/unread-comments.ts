@@ -1,8 +1,9 @@
 import { isStaff, type Member } from "./access";
 
 /**
- * Selects the comments that wait for a member: the staff's comments for a student, and students'
- * comments for the staff, who share one read mark.
+ * A query filter for the comments that a member has not read. A student gets the staff's comments
+ * to them. The staff get the students' comments, and once one of them has read a comment, it counts
+ * as read for all of them.
  */
 export function unreadBy(member: Member) {
   const { classId } = member;

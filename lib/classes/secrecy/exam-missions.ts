@@ -1,4 +1,8 @@
-/** Keeps a mission's causes and evidence from those who could use them in an exam. */
+/**
+ * A mission is a troubleshooting exercise. This file keeps its possible causes, and the evidence
+ * for them, from students who could use them in an exam. A seat is an entry of a class's roster,
+ * and a sitting is one student's attempt at an exam.
+ */
 import type { Viewer } from "@/lib/auth/viewer";
 import type { Database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
@@ -7,8 +11,8 @@ import { listSeatsAwaitingSolution } from "./exam-solutions";
 import { isClockRunning } from "./running-exams";
 
 /**
- * Throws while the viewer's clock runs in any exam. It holds for every mission, because refusing
- * only the drawn ones would name them.
+ * Throws while the viewer is taking any exam. The check does not depend on which mission they ask
+ * for, because refusing only the exam's missions would reveal which ones those are.
  */
 export async function requireNotSitting(db: Database, viewer: Viewer): Promise<void> {
   const seats = await db.classMember.findMany({
@@ -37,7 +41,9 @@ export async function mayOpenExamMission(
   });
   if (tasksAsStaff > 0) return true;
   const awaiting = await listSeatsAwaitingSolution(db, userId, mission, Date.now());
-  // During the sitting, the page needs the mission's source files. Other checks refuse its other parts.
+  // The student got this mission in an exam whose solutions are still hidden. They may open it only
+  // while their clock runs, because the exam's page needs the mission's source files. Its hints and
+  // its answer are refused by other checks.
   if (awaiting.length > 0) return isClockRunning(db, awaiting, new Date(), "exams-of-tasks");
   const ownDraws = await db.draw.count({
     where: { source: mission, question: null, member: { userId } },

@@ -1,7 +1,10 @@
 /**
  * Decides when an exam's students may see its solutions. Solutions are "out" once students could
- * see them. That is stored in `Exam.wereSolutionsOut`, so that a student who joins later, or a new
- * make-up, does not hide them again.
+ * see them. That is stored in `Exam.wereSolutionsOut`, so that a student who joins later does not
+ * hide them again.
+ *
+ * A sitting is one student's attempt at the exam, and a make-up is an additional sitting at another
+ * time. A seat is an entry of a class's roster.
  */
 import type { Queryable } from "@/lib/db";
 import { isPastDue } from "../basics/time";
@@ -11,7 +14,10 @@ import { appliesTo } from "../model/audience";
 import { clockOfSitting, withSittingTerms } from "../model/exam-clock";
 import { isExam } from "../model/kinds";
 
-/** Whether the exam is over in every section, with all extra time. Make-up sittings do not keep it open. */
+/**
+ * Whether the exam is over in every section, with all extra time. Make-up sittings do not
+ * keep it open.
+ */
 export async function isClosed(db: Queryable, examId: string, now: number): Promise<boolean> {
   const allSections = await selectAllSections(db, examId);
   const openSections = await db.assignment.count({
@@ -20,7 +26,10 @@ export async function isClosed(db: Queryable, examId: string, now: number): Prom
   return openSections === 0;
 }
 
-/** A query filter for an exam's assignments. With a single mission, each section has an exam of its own. */
+/**
+ * A query filter for an exam's assignments in all sections. An exam of a single mission is stored
+ * as a separate exam for each section, so the filter matches the assigned item, not the exam's id.
+ */
 async function selectAllSections(db: Queryable, examId: string) {
   const select = { classId: true, item: true };
   const first = await db.assignment.findFirst({ where: { examId }, select });
@@ -76,7 +85,13 @@ interface SolutionState {
   readonly wereSolutionsOut: boolean | null;
 }
 
-/** What keeps an exam's solutions hidden: an instructor, a section's time, a make-up, or a student who missed it. */
+/**
+ * The reason why an exam's solutions are hidden:
+ * - `withheld`: an instructor has chosen to hide them
+ * - `open`: the exam has not ended in every section
+ * - `make-up`: a make-up has not ended
+ * - `absentee`: a student has missed the exam, and may still get a make-up
+ */
 export type SolutionHold = "withheld" | "open" | "make-up" | "absentee";
 
 /** Returns undefined if the solutions may be shown. */
@@ -91,7 +106,8 @@ export async function findSolutionHold(
   if (await hasOpenMakeUp(db, exam.id, now)) return "make-up";
   // Solutions that are out stay out when somebody joins late.
   if (exam.wereSolutionsOut === true) return undefined;
-  // Null marks an exam from release 1.1 or earlier, which waited for no absentee.
+  // Null marks an exam from release 1.1 or earlier. Those releases did not wait for absent
+  // students, so its solutions are already out.
   if (exam.wereSolutionsOut === null) return undefined;
   return (await hasAbsentee(db, exam.id)) ? "absentee" : undefined;
 }
@@ -105,7 +121,9 @@ export async function areSolutionsShown(
 }
 
 /**
- * The clock alone can release solutions, so code that hands them out calls this to record it.
+ * Checks whether the solutions may be shown, and if so, records that they are out. Solutions can
+ * become visible just because time passes, and no code runs at that moment. So any code that hands
+ * them out must call this.
  * @returns whether the solutions are shown
  */
 export async function releaseSolutionsIfDue(
@@ -118,7 +136,10 @@ export async function releaseSolutionsIfDue(
   return isShown;
 }
 
-/** An exam that no student has started has shown nothing. */
+/**
+ * Records that the solutions are out. It does nothing if no student has started the exam, because
+ * then nobody has solutions to see.
+ */
 async function markSolutionsOut(db: Queryable, id: string): Promise<void> {
   const started = { startedAt: { not: null }, member: { role: "student" } };
   await db.exam.updateMany({
@@ -132,7 +153,10 @@ export async function recordSolutionsOut(db: Queryable, exam: SolutionState): Pr
   if (await areSolutionsShown(db, exam, Date.now())) await markSolutionsOut(db, exam.id);
 }
 
-/** Stops solutions that are out from waiting for a make-up that is about to be scheduled. */
+/**
+ * Call this before scheduling a make-up, which would normally hide the solutions until it ends. If
+ * they are already out, this changes the policy to "after-close", so that they stay visible.
+ */
 export async function keepSolutionsOut(db: Queryable, id: string): Promise<void> {
   const exam = await db.exam.findUniqueOrThrow({ where: { id } });
   if (!(await releaseSolutionsIfDue(db, exam, Date.now()))) return;

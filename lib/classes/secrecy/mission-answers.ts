@@ -1,4 +1,10 @@
-/** Decides who may see a mission's hints and answer while a class has assigned it. */
+/**
+ * Decides who may see the hints and the answer of a mission (a troubleshooting exercise) while a
+ * class has assigned it.
+ *
+ * A seat is an entry of a class's roster. An exam is either a single mission or a list of tasks.
+ * Each task has a pool: the missions or questions from which each student gets one.
+ */
 import type { Viewer } from "@/lib/auth/viewer";
 import type { ReferencePolicy } from "@/lib/config/references";
 import { type Answer, type MissionAnswer, missionLab } from "@/lib/contract/mission";
@@ -29,7 +35,10 @@ export async function requireMissionPartAllowed(
   if (refusal !== undefined) throw refusal;
 }
 
-/** Every class counts for a guest. Otherwise a student would only have to sign out. */
+/**
+ * A guest (a visitor who is not signed in) is refused if any class withholds this part. Otherwise a
+ * student would only have to sign out to see it.
+ */
 async function findGuestRefusal(
   db: Database,
   mission: string,
@@ -84,7 +93,10 @@ async function findUserRefusal(
   return (await exists(db, homework)) ? new Problem("mission-withheld") : undefined;
 }
 
-/** Every reason has the same code, which programs know. */
+/**
+ * Builds the error for an exam whose solutions are hidden. Only its message and details depend on
+ * the reason. The code is always the same, because API clients rely on it.
+ */
 function explainHold(reason: SolutionHold): Problem {
   const code = "exam-solutions-withheld";
   if (reason === "withheld") return new Problem(code, { reason });
@@ -137,7 +149,11 @@ function withholdingAssignments(mission: string, now: Date) {
   };
 }
 
-/** Whether any class has assigned this mission as an exam, or withholds its solution. Anybody may ask, so the pools of exams don't count. */
+/**
+ * Whether any class has assigned this mission as an exam, or withholds its solution. Exams that
+ * only have it in a pool do not count: anybody can request this result, so it would reveal the
+ * pools.
+ */
 export async function isWithheldAnywhere(
   db: Database,
   mission: string,
@@ -148,8 +164,9 @@ export async function isWithheldAnywhere(
 }
 
 /**
- * Call this when the viewer gets a mission's solution. If a class is withholding it, they may be a
- * student who has yet to join, so the gradebook has to be able to say that they opened it.
+ * Call this when the viewer gets a mission's solution. It records the view if a class that they are
+ * not in is withholding that solution. They may join that class later, and its gradebook must then
+ * be able to show that they have seen the solution.
  */
 export async function recordSolutionView(
   db: Database,
@@ -191,7 +208,10 @@ export async function maySeeSolution(
   return passes > 0;
 }
 
-/** Removes the commands that solve a mission from its answer, and keeps the debrief. */
+/**
+ * Removes the commands that solve a mission from its answer. It keeps the debrief, which is the
+ * text that explains the fault.
+ */
 export function withoutSolution(
   answer: MissionAnswer,
   policy: Exclude<ReferencePolicy, "always">,

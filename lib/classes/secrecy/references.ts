@@ -1,4 +1,7 @@
-/** Decides who may open a lab's reference solution. */
+/**
+ * Decides who may open a lab's reference solution, or "reference" for short. Both the site's policy
+ * and a class's assignments can withhold it. A seat is an entry of a class's roster.
+ */
 import type { Viewer } from "@/lib/auth/viewer";
 import type { ReferencePolicy } from "@/lib/config/references";
 import type { Database } from "@/lib/db";
@@ -11,7 +14,10 @@ import { selectSeatsOf } from "../model/own-seats";
 /** The role in which somebody may open a reference, or the reason why they may not. */
 type Access = "staff" | "student" | `reference-${"never" | "after-pass" | "sign-in" | "withheld"}`;
 
-/** A query filter for the assignments that withhold a lab's reference, in classes that are not archived. */
+/**
+ * A query filter for the assignments that withhold a lab's reference, in classes that are
+ * not archived.
+ */
 const selectWithholding = (lab: string) => ({
   ...assignmentsOfLab(lab),
   withholdReference: true,
@@ -42,7 +48,8 @@ async function findGuestAccess(
 ): Promise<Access> {
   if (policy === "never") return "reference-never";
   if (policy === "after-pass") return "reference-after-pass";
-  // Every class counts for a guest. Otherwise a student would only have to sign out.
+  // A guest is refused if any class withholds the reference. Otherwise a student would only have to
+  // sign out to see it.
   const withholding = await db.assignment.count({
     where: { AND: [selectWithholding(lab), notYetDue(now)] },
   });

@@ -1,4 +1,7 @@
-/** Finds out whether an exam is in progress, during which hints and solutions are withheld. */
+/**
+ * Finds out whether an exam is in progress, during which hints and solutions are withheld. A seat
+ * is a student's entry in a class's roster, and a sitting is one student's attempt at an exam.
+ */
 import type { Database } from "@/lib/db";
 import { ofExamKind } from "@/lib/db/exam-kinds";
 import { dayMs } from "../basics/time";
@@ -11,10 +14,12 @@ type Seats = readonly { readonly id: string; readonly classId: string }[];
 type Examinees = Seats | "all-students";
 type SittingFilter = NonNullable<Parameters<Database["examSitting"]["count"]>[0]>["where"];
 
-/** A day each for the time limit and for extra time. */
+/** No sitting lasts longer than this: at most a day of time limit, plus a day of extra time. */
 const longestSittingMs = 2 * dayMs;
 
-/** Whether one of the seats' classes is between an exam's first opening and its last section's end. */
+/**
+ * Whether one of the seats' classes is between an exam's first opening and its last section's end.
+ */
 async function isExamOpen(db: Database, seats: Seats, now: Date): Promise<boolean> {
   const unfinished = await db.assignment.findMany({
     where: {
@@ -55,9 +60,12 @@ export function isClockRunning(
 }
 
 /**
- * Whether an exam of several tasks is running for a visitor. For a student, it runs while it is open
- * in their class, and during their own make-up. A guest may be a student who has signed out, but an
- * exam can be open for a week, so for guests it runs only while some student's clock does.
+ * Whether an exam of several tasks is running for a visitor. For a student, it runs while it is
+ * open in their class, and during their own make-up exam.
+ *
+ * A guest may be a student who has signed out, so all classes count. But an exam can be open for a
+ * week, which is too long to restrict every guest. So for guests, it runs only while some student's
+ * clock is running.
  */
 export async function isExamRunning(
   db: Database,

@@ -1,6 +1,9 @@
 /**
  * A question that is for exams only is secret, because no lesson shows it. It stops being secret if
  * the course publishes it, or if an exam releases its solution. This file finds both cases.
+ *
+ * A fixed question has the same text and answer for every student, unlike a generated one. So its
+ * solution in one exam gives away the answer in every other exam that uses it.
  */
 import { isFixedQuestion } from "@/lib/contract/exam-pools";
 import { requireStaff, type Scope } from "../model/access";
@@ -13,7 +16,10 @@ interface ClassFilter {
   members?: { some: { userId: string; role: string } };
 }
 
-/** The tasks' questions that are for exams only, or that were so `earlier`. */
+/**
+ * Lists the tasks' questions that are for exams only now, or that are in `earlier`.
+ * @param earlier the questions that were recorded as secret before
+ */
 export async function listSecretQuestions(
   content: ExamContent | undefined,
   tasks: readonly Pick<Task, "kind" | "pool">[],

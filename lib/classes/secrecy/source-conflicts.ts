@@ -1,7 +1,10 @@
 /**
- * A mission with a bug shows a lab's reference solution as the source to fix. This file finds the
- * assigned missions whose source the site or the class keeps from students. The exercise "Break it"
- * shows a reference solution too, and is treated like such a mission.
+ * Some missions (troubleshooting exercises) ask students to fix a bug in a lab's reference
+ * solution, so they have to show that solution, or "reference". The site's policy or the class may
+ * be withholding the same reference, and students then cannot do the mission. This file finds such
+ * conflicts.
+ *
+ * The exercise "Break it" shows a reference too, and is treated like such a mission.
  */
 import { isNeverShown } from "@/lib/config/references";
 import type { Text } from "@/lib/contract/text";
@@ -221,7 +224,10 @@ function concernsMember({ obstacle }: Conflict, memberId: string): boolean {
   return obstacle.kind === "extended" && obstacle.students.some(({ id }) => id === memberId);
 }
 
-/** The warnings about the missions that are not yet due: all, or only those about one mission or one student's extensions. */
+/**
+ * The warnings about the missions that are not yet due: all, or only those about one
+ * mission or one student's extensions.
+ */
 export async function listSourceWarnings(
   scope: Scope,
   only: { mission?: string; memberId?: string } = {},
