@@ -9,8 +9,12 @@ import { refreshStaleTranscripts } from "./scoring/transcripts";
 const intervalMs = 15_000;
 
 /**
- * Keeps unfinished missions, transcripts and LMS gradebooks up to date until `signal` aborts. Any number of processes may run it.
- * @param isPublished false for a preview, whose course students do not have
+ * Runs until `signal` aborts, and any number of processes may run it at once. It first records
+ * which content the course has. Then it regularly refreshes students' stored results (transcripts),
+ * adds new grades to the classes' histories, sends grades to learning management systems, and
+ * queues unfinished attempts at missions for grading.
+ * @param isPublished false if this server shows a preview of the course. Students do not have that
+ * content, so it is not recorded
  */
 export async function keepClassesCurrent(
   site: () => Promise<ClassSite>,

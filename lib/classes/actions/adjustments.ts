@@ -1,4 +1,7 @@
-/** Overrides and excuses. Entries are never edited: the newest one that is not undone applies. */
+/**
+ * An adjustment overrides a student's score in an assignment, or excuses the student from it.
+ * Adjustments are never edited: the newest one that has not been undone applies.
+ */
 import * as z from "zod";
 import { visibleText } from "@/lib/i18n/names";
 import { Problem } from "@/lib/i18n/problem";
@@ -22,7 +25,7 @@ export const excuseSchema = z.object({
 });
 export const overrideSchema = excuseSchema.extend({ score: z.union([z.number(), z.string()]) });
 
-/** Overrides a score. Without one, it excuses the student. */
+/** Overrides a student's score. If the input has no `score`, it excuses the student instead. */
 export async function addAdjustment(
   scope: Scope,
   input: z.infer<typeof excuseSchema> & { score?: number | string },
@@ -51,7 +54,7 @@ function toHundredths(score: number | string, maximum: number): number {
   return Math.round(value * 100);
 }
 
-/** The entry stays in the history, and the one before it applies again. */
+/** Marks an adjustment as undone. It stays in the history, and the previous one applies again. */
 export async function undoAdjustment(scope: Scope, input: { adjustmentId: string }): Promise<void> {
   const { id: classId } = requireActive(await requireStaff(scope));
   const where = { id: input.adjustmentId, member: { classId, removedAt: null } };

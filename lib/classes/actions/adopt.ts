@@ -1,6 +1,7 @@
 /**
- * When the course changes a lab that is already assigned, an instructor either adopts its new
- * stages or keeps the old ones.
+ * An assignment stores, in `given`, the stages and files that its lab had when it was assigned.
+ * When the course later changes the lab, an instructor either adopts the new stages or keeps the
+ * old ones.
  */
 import * as z from "zod";
 import { Problem } from "@/lib/i18n/problem";
@@ -16,7 +17,10 @@ export const adoptSchema = z.object({
   askFirst: z.boolean().optional(),
 });
 
-/** Gives an assignment the stages and files that its lab has now. With `askFirst`, it refuses to change a score. */
+/**
+ * Gives an assignment the stages and files that its lab has now. With `askFirst`, it throws if that
+ * would change a score, so that the instructor can confirm first.
+ */
 export async function adoptLab(
   scope: Scope,
   { assignmentId, askFirst }: z.infer<typeof adoptSchema>,

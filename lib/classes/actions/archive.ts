@@ -1,4 +1,7 @@
-/** Archiving stores every result, so that not even a new release's rules for scoring can change one. */
+/**
+ * Archives and restores a class. Results are normally computed from the students' work. Archiving
+ * stores them, so that they stay the same even if a later release changes the scoring rules.
+ */
 import * as z from "zod";
 import { createNamer } from "../basics/namesakes";
 import { type ClassSite, type Member, requireInstructor, type Scope } from "../model/access";
@@ -18,7 +21,10 @@ import { loadUndecided } from "../scoring/undecided";
 
 export const archiveSchema = z.object({ archived: z.boolean(), askFirst: z.boolean().optional() });
 
-/** With `askFirst`, it refuses to cut work short by archiving, or to change a score by restoring. */
+/**
+ * Archives or restores the class. With `askFirst`, it throws if archiving would interrupt
+ * unfinished work, or if restoring would change a score, so that the instructor can confirm first.
+ */
 export async function setArchived(
   scope: Scope,
   { archived, askFirst }: z.infer<typeof archiveSchema>,
@@ -43,7 +49,10 @@ export async function setArchived(
   });
 }
 
-/** Loads the sittings and make-ups that are not over, each as `<member id> <assignment id>`. */
+/**
+ * Loads the exam sittings that are not over, including make-up exams. A sitting is one student's
+ * try at an exam. Each is returned as `<member id> <assignment id>`.
+ */
 async function loadOpenSittings({ db }: ClassSite, book: Gradebook): Promise<Set<string>> {
   const sittings = await db.examSitting.findMany({
     where: { assignment: { classId: book.class.id }, handedInAt: null },
@@ -56,7 +65,10 @@ async function loadOpenSittings({ db }: ClassSite, book: Gradebook): Promise<Set
   return new Set(open.map(({ memberId, assignmentId }) => `${memberId} ${assignmentId}`));
 }
 
-/** Open sittings and make-ups, and work that waits for its score, each with the score that would be stored. */
+/**
+ * Lists the exams that students have not finished, and the work that still waits for its score.
+ * Each entry has the score that archiving would store now.
+ */
 async function listUnfinishedWork(site: ClassSite, book: Gradebook): Promise<AffectedScore[]> {
   const undecided = await loadUndecided(site, book.class.id);
   const openSittings = await loadOpenSittings(site, book);

@@ -1,4 +1,7 @@
-/** Assigns lessons, labs and missions, edits their terms, and removes assignments of any kind. */
+/**
+ * Assigns lessons, labs and missions, edits their terms (dates, points and late penalty), and
+ * removes assignments of any kind.
+ */
 import * as z from "zod";
 import type { Text } from "@/lib/contract/text";
 import { isUniqueViolation, type Queryable } from "@/lib/db";
@@ -24,14 +27,15 @@ export const assignSchema = termsSchema.extend({
 });
 type NewAssignment = z.infer<typeof assignSchema>;
 
-/** An entry with an `assignmentId` has new terms for that assignment. */
+/** An entry with an `assignmentId` previews an edit. One without it previews a new assignment. */
 export const previewSchema = z.object({
   assignments: z.array(assignSchema.extend({ assignmentId: z.string().optional() })).max(1000),
 });
 
 /**
- * Some missions ask students to fix a bug in a lab's reference solution. There is a warning for
- * each such mission whose reference the students could not open.
+ * Some missions ask students to fix a bug in a lab's reference solution, so students must be able
+ * to open that solution. The class's assignments can hide it, and each mission that is affected
+ * gets a warning.
  */
 interface WithWarnings {
   readonly warnings: readonly Text[];
@@ -42,7 +46,10 @@ function toPlanned(assignment: Omit<Planned, "isExam"> & FormValues): Planned {
   return { ...assignment, isExam: asksForExam(assignment) };
 }
 
-/** Returns the warnings. Throws instead if students could not open a reference in an exam. */
+/**
+ * Returns a warning for each mission that needs a reference solution which students could not open.
+ * If the mission is in an exam, it throws instead.
+ */
 async function checkReferences(
   scope: Scope,
   planned: readonly Planned[],
@@ -113,7 +120,9 @@ export async function assignMany(
   }
 }
 
-/** Whether a student of the section would get the item twice. An empty section is the whole class. */
+/**
+ * Whether a student of the section would get the item twice. An empty section is the whole class.
+ */
 function isAlreadyAssigned(
   assigned: readonly { item: string; section: string }[],
   item: string,
@@ -146,7 +155,10 @@ export async function updateAssignment(
   return { warnings };
 }
 
-/** Extra time is stored as a due date, so it has to move with the exam. */
+/**
+ * Moves the students' extensions by as much as their exam has moved. Extra time in an exam is
+ * stored as a later due date, so its length would otherwise change.
+ */
 export async function shiftExtensions(
   tx: Queryable,
   assignmentId: string,

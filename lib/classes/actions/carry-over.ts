@@ -5,8 +5,10 @@ import type { CatalogLab } from "../model/catalog";
 const importOf = (path: string): string => `./${path.replace(/\.ts$/, "")}`;
 
 /**
- * An earlier attempt as the files of today's lab. A file that the attempt lacks is the starter. If
- * exactly one file has gone, and the attempt's stages have exactly one new file, that is a rename.
+ * Returns an earlier attempt's code as the files that the lab has today. A file that is read-only,
+ * or that the attempt lacks, gets the starter code. If the lab has lost exactly one of the
+ * attempt's files, and has exactly one new file in the attempt's stages, the file is treated as
+ * renamed.
  * @param stages the stages that the lab had at the time of the attempt
  */
 export function carryOverFiles(

@@ -15,7 +15,10 @@ export async function replaceCode(scope: Scope): Promise<void> {
   await scope.db.class.update({ where: { id }, data: { code: newClassCode() } });
 }
 
-/** Students keep their accounts, submissions and passes. */
+/**
+ * Deletes a class, which must be archived. Its students keep their accounts, submissions and
+ * passes.
+ */
 export async function deleteClass(scope: Scope): Promise<void> {
   const { id, archivedAt } = await requireInstructor(scope);
   if (!archivedAt) throw new Problem("class-active");

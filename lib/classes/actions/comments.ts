@@ -1,6 +1,7 @@
 /**
- * The comments on one line of a lab, on an attempt at a mission, or on a student's exam form a
- * thread. The student and the staff can both start one.
+ * Handles the comments on the work of a student. Comments form a thread, which is about one
+ * line of a lab's code, one attempt at a mission, or one student's exam. The student and the staff
+ * can both start a thread.
  */
 import * as z from "zod";
 import { countAttempt } from "@/lib/auth/rate-limit";
@@ -29,7 +30,10 @@ type CommentInput = z.infer<typeof commentSchema>;
 const maxTextLength = 4000;
 const studentCommentLimit = { name: "class-reply", attempts: 100, windowMs: 15 * 60_000 };
 
-/** Returns the database fields that identify a new comment's thread. Students may comment only on their own work. */
+/**
+ * Returns the database fields that identify a new comment's thread. Students may comment only on
+ * their own work.
+ */
 async function requireThread(scope: Scope, input: CommentInput) {
   if ("examId" in input) {
     const { student } = await requireExamOf(scope, input.examId, input.memberId);
@@ -45,7 +49,10 @@ async function requireThread(scope: Scope, input: CommentInput) {
   return { memberId: student.id, submissionId: attemptId, file, line };
 }
 
-/** An attempt in an exam shares the exam's thread, which the student can read while the replay is withheld. */
+/**
+ * Returns the thread for a run, which is an attempt at a mission. A run in an exam uses the exam's
+ * thread, because the student can read that thread even while the run itself is hidden from them.
+ */
 export function threadOfRun({ student, assignment, run }: RunDetail): Thread {
   const memberId = student.id;
   return isExam(assignment) ? { memberId, examId: assignment.exam } : { memberId, runId: run.id };

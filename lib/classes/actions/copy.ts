@@ -19,14 +19,18 @@ export const copySchema = z.object({
   firstDue: z.string().max(40).default(""),
 });
 
-/** A copy is a new class. Instructors who came from an LMS have ordinary accounts, but may create classes too. */
+/**
+ * Copying creates a class, which an account with the site role `student` normally may not do. But
+ * instructors who sign in through an LMS (learning management system) have that role too. So they
+ * may copy a class that is connected to an LMS.
+ */
 export async function mayCopy({ db, viewer, classId }: Scope): Promise<boolean> {
   if (viewer.role !== "student") return true;
   const lmsCourses = await db.ltiCourse.count({ where: { classId } });
   return lmsCourses > 0;
 }
 
-/** A new class with the same settings and assignments, and without people or an LMS. */
+/** Creates a class with the same settings and assignments. Members and LMS links are not copied. */
 export async function copyClass(
   scope: Scope,
   { name, firstDue }: z.infer<typeof copySchema>,
@@ -63,7 +67,8 @@ export async function copyClass(
       };
     });
     await tx.assignment.createMany({ data });
-    // An exam of a single mission has got no assignment if the course no longer has that mission.
+    // If an exam consists of one mission that the course no longer has, its assignment was not
+    // copied above. This deletes the copies of such exams.
     await tx.exam.deleteMany({ where: { classId: copy.id, assignments: { none: {} } } });
     return copy;
   });

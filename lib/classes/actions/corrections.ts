@@ -1,6 +1,10 @@
 /**
- * Repairs a question or a mission for everybody who drew it in an exam, in whichever task. The
- * original keys stay, so a repair can be undone.
+ * Repairs a faulty question or mission of an exam, for every student who got it.
+ *
+ * Each task of an exam has a pool of entries (questions or missions), and `source` is an entry's
+ * id. A draw is the entry that one student got for one task, and a key is a question's right
+ * answer. A repair gives full credit or a new key. Draws also keep their original key, so a repair
+ * can be undone.
  */
 import { group } from "d3-array";
 import * as z from "zod";
@@ -34,20 +38,26 @@ import {
 } from "./new-keys";
 
 export const correctionSchema = decisionSchema.extend({
-  /** Any task that has the entry. It tells a mission from a generator with the same id. */
+  /**
+   * The id of any task whose pool has the entry. A mission and a question generator can have the
+   * same id, and the task's kind then says which of them `source` means.
+   */
   taskId: z.string().max(200).optional(),
   source: z.string().max(200),
   /**
-   * - `ticked-key`: the `options` become the key of a quiz's question
+   * - `ticked-key`: the `options` that the instructor ticked become the question's key
    * - `new-key`: the course's current key replaces the one that students drew
    * - `full-credit`: everybody gets the points. Students see the `options` as right
    * - `none`: undoes a repair
-   * - `keep`: only ends the notice that the course's question has changed
+   * - `keep`: changes no score, and only dismisses the notice that the question has changed
    */
   correction: z.enum([...corrections, "ticked-key", "none", "keep"]),
-  /** The ids of the ticked options, from `tallyAnswers`. Without it, full credit keeps earlier ticks. */
+  /**
+   * The ids of the options that the instructor ticked as right. If a `full-credit` request leaves
+   * this out, the options that were ticked in an earlier repair stay.
+   */
   options: z.array(z.string().max(100)).max(200).optional(),
-  /** The notice that `keep` ends. */
+  /** The notice that `keep` dismisses: the question has been edited, or has become public. */
   notice: z.enum(["edited", "public"]).default("edited"),
 });
 type CorrectionInput = z.infer<typeof correctionSchema>;
@@ -70,7 +80,8 @@ export async function correctEntry(scope: Scope, input: CorrectionInput): Promis
   const { id: classId } = await requireEditable(scope);
   const taskIds = (await requireTasks(scope.db, classId, input)).map(({ id }) => id);
   if (correction === "keep") return endNotice(scope, input);
-  // Only a quiz's question has the same options for everybody.
+  // A fixed question comes from a quiz, and has the same options for everybody. A generated
+  // question differs between students, so an instructor cannot tick one key for all of them.
   const hasOptions = isFixedQuestion(source);
   if (correction === "ticked-key" && !hasOptions) throw new Problem("key-unknown-option");
 
@@ -88,13 +99,14 @@ export async function correctEntry(scope: Scope, input: CorrectionInput): Promis
     await storeRepair(tx, tasks, source, repair);
     await storeKeys(tx, { taskId: { in: taskIds }, source }, keys, version);
 
-    // Full credit without ticks says nothing about the key.
+    // Full credit without ticked options sets no key, so the history entry quotes none.
     const isCreditOnly = repair?.correction === "full-credit" && repair.tickedKey === undefined;
     const keyChange = isCreditOnly ? {} : describeKeyChange(variants, keys);
     await addRepairEntry(tx, scope, input, repair?.correction ?? "undo-correction", keyChange);
   });
   if (correction === "none") {
-    // The papers have their original keys again, which may differ from the course's.
+    // The draws have their original keys again. If those differ from the course's current keys, the
+    // instructor must get a notice about it.
     const exam = await requireExam(scope.db, classId, examId);
     await recordDifferences(scope, exam);
   }
@@ -146,7 +158,8 @@ async function storeRepair(
 
 /**
  * Resets the draws to their original keys, and then stores the new ones.
- * @param version that of the course's question. A draw with a new key gets no notice about it
+ * @param version the current version of the question in the course. A draw that gets a new key is
+ * marked as compared with this version, so it causes no notice that the question has changed
  */
 async function storeKeys(
   tx: Queryable,

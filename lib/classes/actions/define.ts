@@ -1,4 +1,6 @@
-/** Turns a function into an action: it parses the request, and records the change in the history. */
+/**
+ * Turns a function into an action: it parses the request, and records the change in the history.
+ */
 import * as z from "zod";
 import { replaceTransactions } from "@/lib/db/snapshot";
 import { describeAction, type DescribeOptions } from "../history/describe";
@@ -24,11 +26,14 @@ interface Options extends DescribeOptions {
   readonly history: Recording;
   /** Whether its form asks for an optional reason. By default it does if the action is recorded. */
   readonly asksReason?: boolean | ((values: PageValues) => boolean);
-  /** With `askFirst: true` in the request, it is refused if it would affect an existing score. */
+  /**
+   * Whether a request may send `askFirst: true`. The action then fails if it would affect an
+   * existing score, so that the user can confirm first.
+   */
   readonly canAskFirst?: boolean;
-  /** It reads a file or runs generators, and then writes everything in one transaction. */
+  /** Set if the action does slow work, such as reading a file, before its one transaction. */
   readonly isSlowToPrepare?: boolean;
-  /** It is recorded but cannot change a score, so the gradebook need not be read. */
+  /** Set if the action cannot change a score, so that recording it need not read the gradebook. */
   readonly changesNoScore?: boolean;
 }
 
@@ -69,8 +74,8 @@ export function defineAction<Input, Output>(
         return describeAction(inside, history, request, options, () => change(inside));
       });
     if (!options.isSlowToPrepare) return record((inside) => run(inside, input));
-    // The action gets a database whose `$transaction` records. So the class is locked only during
-    // that transaction, and not while the action prepares.
+    // The action gets a database client whose `$transaction` goes through `record`, which locks the
+    // class. So the class is locked only during that transaction, and not during the slow work.
     const db = replaceTransactions(scope.db, (work) => record((inside) => work(inside.db)));
     return run({ ...scope, db }, input);
   }

@@ -1,4 +1,11 @@
-/** An instructor's changes to an exam. */
+/**
+ * An instructor's changes to an exam.
+ *
+ * An exam is a list of tasks. Each task has a pool of entries (missions or questions), from which
+ * each student gets one. Each section that takes the exam has an assignment with its own times. A
+ * sitting is one student's try at the exam, and a make-up is an additional sitting. A room code is
+ * a code that students must enter to start.
+ */
 import { isDeepStrictEqual } from "node:util";
 import * as z from "zod";
 import {
@@ -46,7 +53,10 @@ const id = z.string().max(200);
 /** A form sends "true" or "false". */
 const flag = z.union([z.boolean(), z.stringbool()]);
 
-/** Wall-clock times in the class's zone. Without `closes`, everybody's clock starts at `opens`. */
+/**
+ * Local times in the class's time zone. Without `closes`, the exam closes one time limit after
+ * `opens`, so all students take it at the same time.
+ */
 export const windowSchema = z.object({
   opens: z.string().max(40),
   closes: z.string().max(40).default(""),
@@ -100,7 +110,10 @@ export function parseWindow(
   return { opensAt, dueAt };
 }
 
-/** The missions and questions that a pool can have. A generator has its lesson's title. */
+/**
+ * Lists the missions and questions that a pool can have. A fixed question's title is its prompt. A
+ * generated question has no fixed prompt, so it gets the title of its lesson.
+ */
 export async function listTaskSources(
   scope: Scope,
 ): Promise<{ missions: Item[]; generators: (QuestionSource & { title: Text })[] }> {
@@ -125,13 +138,14 @@ async function checkPools({ examContent }: Scope, tasks: ExamInput["tasks"]): Pr
     throw new Problem("exam-tasks-invalid");
   const missing = await listMissingEntries(examContent, tasks);
   if (missing.length > 0) throw new Problem("exam-tasks-invalid");
-  // Requests written for release 1.1 have no count, and may repeat a question. The form sends one.
+  // The form always sends `count`. API clients written for release 1.1 do not, and their exams may
+  // repeat a question. So only a request with a count needs enough different entries.
   const hasCount = tasks.some(({ count }) => count !== undefined);
   if (hasCount && !hasEnoughEntries(expandPools(tasks)))
     throw new Problem("exam-too-few-questions");
 }
 
-/** The order within a pool does not make it another task. */
+/** Sorts each pool, so that two tasks compare as equal if only the order of their pools differs. */
 const comparable = (tasks: ExamInput["tasks"]) =>
   tasks.map(({ kind, points, pool }) => ({ kind, points, pool: pool.toSorted() }));
 
@@ -163,7 +177,10 @@ function planSections(
   });
 }
 
-/** Returns the warnings about the exam's missions. Throws if students could not open a reference that one needs. */
+/**
+ * Returns the warnings about the exam's missions. A mission can ask students to fix a lab's
+ * reference solution, and this throws if they could not open that solution during the exam.
+ */
 async function checkMissions(
   scope: Scope,
   sections: readonly SectionPlan[],
@@ -178,7 +195,7 @@ async function checkMissions(
   return warnings;
 }
 
-/** An exam that already has a secret keeps it, so that its room codes stay the same. */
+/** Room codes are derived from a secret. An exam that has one keeps it, so its codes stay valid. */
 function chooseRoomSecret(needsRoomCode: boolean, before: Exam | undefined): string | null {
   if (!needsRoomCode) return null;
   return before?.roomSecret ?? newRoomSecret();
@@ -274,7 +291,7 @@ async function replaceTasks(
 ): Promise<void> {
   const started = await tx.examSitting.count({ where: startedByStudents(examId) });
   if (started > 0) throw new Problem("exam-started");
-  // The staff's trial sittings have the old tasks.
+  // Staff can try out an exam. Their sittings refer to the old tasks, so they are deleted too.
   await tx.examSitting.deleteMany({
     where: { assignment: { examId }, member: { role: { not: "student" } } },
   });
@@ -283,8 +300,9 @@ async function replaceTasks(
 }
 
 /**
- * Refuses to delete a student's sitting or an instructor's decision on a score. Returns the extra
- * time that students had in the removed sections, which they keep in a section that replaces theirs.
+ * Deletes the exam's assignments for the sections that no longer take it. It throws if one of them
+ * has a student's sitting, an override or an excuse. It returns the students' extra time in those
+ * sections, so that the caller can give it to them again in a section that replaces theirs.
  */
 async function removeSections(
   tx: Queryable,
@@ -334,7 +352,10 @@ export async function dropTask(
   });
 }
 
-/** It also works in an archived class, whose material a later term may use again. */
+/**
+ * Sets when students may see the exam's solutions. This also works in an archived class, because an
+ * instructor may want to hide the solutions before a later term reuses the questions.
+ */
 export async function setSolutionPolicy(
   scope: Scope,
   { examId, solutions, reason }: z.infer<typeof solutionsSchema>,
@@ -342,7 +363,10 @@ export async function setSolutionPolicy(
   const { id: classId } = await requireInstructor(scope);
   const exam = await requireExam(scope.db, classId, examId);
   await recordSolutionsOut(scope.db, exam);
-  // The way in which an exam from before release 1.1 holds late work would give its solutions away.
+  // Without `holdsAllLateWork`, as in exams from before release 1.1, late work waits for a review
+  // only if it would raise the score. A student who sees it waiting learns that the answer is
+  // right. So any policy that can keep the solutions hidden after the exam closes turns the flag
+  // on.
   const data = solutions === "after-close" ? { solutions } : { solutions, holdsAllLateWork: true };
   await scope.db.$transaction(async (tx) => {
     await tx.exam.update({ where: { id: examId }, data });
@@ -357,7 +381,8 @@ export async function replaceRoomCode(
 ): Promise<void> {
   const { id: classId } = await requireEditable(scope);
   const { kind } = await requireExam(scope.db, classId, examId);
-  // The released requests for an exam of a single mission cannot carry a code.
+  // An exam of a single mission can be started through the API for assigned missions, whose
+  // requests have no field for a room code. So such an exam cannot have one.
   if (kind === "mission-exam") throw new Problem("not-found");
   await scope.db.exam.update({ where: { id: examId }, data: { roomSecret: newRoomSecret() } });
 }

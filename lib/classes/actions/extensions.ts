@@ -45,8 +45,8 @@ export const extendManySchema = z.intersection(
 
 /**
  * Extends each chosen assignment for each chosen student who has it. Days count from the
- * assignment's own due date, and a student who already has more time keeps it.
- * Exams are left as they are, and their ids are returned: an extension would open one again for days.
+ * assignment's own due date, and a student who already has more time keeps it. Exams are skipped,
+ * because an extension would reopen an exam for days. The ids of the skipped exams are returned.
  */
 export async function extendMany(
   scope: Scope,
@@ -79,7 +79,9 @@ export async function extendMany(
   return { skippedExams };
 }
 
-/** Returns the date that a request extends an assignment to, or null if it removes the extensions. */
+/**
+ * Returns the date that a request extends an assignment to, or null if it removes the extensions.
+ */
 function resolveNewDueDate(
   input: z.infer<typeof extendManySchema>,
   dueAt: number | null,

@@ -44,9 +44,9 @@ export async function giveExtraTime(
 }
 
 /**
- * An assistant may neither reopen a sitting nor end one. So this throws unless the student has time
- * left both before and after the change.
- * @param extensions the student's due dates before and after it
+ * A teaching assistant may change extra time, but must not thereby reopen a student's exam or end
+ * it. So this throws unless the student has time left both before and after the change.
+ * @param extensions the student's extended due dates before and after the change
  */
 async function requireTimeLeft(
   tx: Queryable,

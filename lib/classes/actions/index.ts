@@ -79,7 +79,11 @@ import {
 } from "./sittings";
 import { verifyAgain } from "./verify-again";
 
-/** Wraps an action that edits an exam's tasks, and then records whether students can start that exam. */
+/**
+ * Wraps an action that edits an exam's tasks. The edit can change whether the course has the
+ * content that students need to start the exam. So the wrapper then updates the class's absences,
+ * which are the periods in which an assignment cannot be done because its content is missing.
+ */
 function withAbsencesRecorded<Input, Output>(run: (scope: Scope, input: Input) => Promise<Output>) {
   return async (scope: Scope, input: Input): Promise<Output> => {
     const output = await run(scope, input);
@@ -91,7 +95,10 @@ function withAbsencesRecorded<Input, Output>(run: (scope: Scope, input: Input) =
 const text = z.string().max(200);
 const nothing = z.object({});
 
-/** Every change to a class, by its name in `POST /api/classes/<id>/<action>`. Each checks access itself. */
+/**
+ * Every change to a class, by its name in `POST /api/classes/<id>/<action>`. Each checks access
+ * itself.
+ */
 export const actions = {
   update: defineAction(classSchema, updateClass, { history: "update" }),
   "replace-code": defineAction(nothing, replaceCode, { history: "none" }),

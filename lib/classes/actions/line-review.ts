@@ -1,6 +1,7 @@
 /**
- * In an exam, a student can name a mission's right cause, but quote a line of output that the
- * mission does not recognize as evidence. This action lets an instructor accept that line.
+ * For a mission in an exam, a student names the cause of a failure, and quotes a line of output as
+ * evidence. The cause can be right although the mission does not recognize that line. This action
+ * lets an instructor accept the line.
  */
 import * as z from "zod";
 import { Problem } from "@/lib/i18n/problem";
@@ -30,7 +31,8 @@ export async function acceptLine(
   const ofCause = linesToReview(overview).filter(
     ({ mission, cause }) => mission === named.mission && cause === named.cause,
   );
-  // The request may have the listed line, or one student's spelling of it.
+  // The review lists similar lines as one entry. The request may name the entry's own line, or the
+  // exact line that one of the students quoted.
   const isNamed = ({ line }: { line: string }): boolean => line === named.line;
   const found = ofCause.find((each) => isNamed(each) || each.chosenBy.some(isNamed));
   if (!found) throw new Problem("not-found");

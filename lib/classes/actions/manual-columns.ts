@@ -1,4 +1,7 @@
-/** Columns for work that is marked by hand. Each is an assignment without dates, whose item is `manual:<id>`. */
+/**
+ * Columns for work that is marked by hand. Each is an assignment without dates, whose item is
+ * `manual:<id>`.
+ */
 import { randomUUID } from "node:crypto";
 import * as z from "zod";
 import type { Queryable } from "@/lib/db";
@@ -19,7 +22,10 @@ export const addColumnSchema = columnSchema.extend({
 });
 export const updateColumnSchema = columnSchema.extend({ assignmentId: z.string().max(200) });
 
-/** Makes people who mark at once take turns. The update only locks the row. */
+/**
+ * Locks the column until the transaction ends, so that simultaneous changes to its scores run one
+ * after the other. The update changes no value, and only takes the row's lock.
+ */
 export async function lockColumn(tx: Queryable, { id, item }: ManualAssignment): Promise<void> {
   const { count } = await tx.assignment.updateMany({ where: { id }, data: { item } });
   if (count === 0) throw new Problem("not-found");
@@ -41,7 +47,8 @@ async function checkColumn(
     rubric.every(({ points }) => Number.isInteger(points) && points > 0) &&
     pointsOfRubric(rubric) <= maxColumnPoints;
   if (!isValid) throw new Problem("rubric-invalid");
-  // An LMS tells the columns of an imported file apart by their names.
+  // Names must be unique, because a learning management system that imports our exported grades
+  // tells the columns apart by their names.
   const sameName = await db.assignment.count({
     where: { classId, columnName, id: { not: ownId } },
   });

@@ -44,7 +44,10 @@ export interface MarksPreview extends Omit<ScoreFile, "rows"> {
   readonly rows: readonly PlannedMark[];
   /** The names of the students whom no row matches. */
   readonly missing: readonly string[];
-  /** Identifies the new scores and the ones that they replace. The import has to send it back. */
+  /**
+   * A hash of the new scores and the ones that they replace. The import request sends it back, and
+   * is refused if the hash has changed since the preview.
+   */
   readonly digest: string;
 }
 

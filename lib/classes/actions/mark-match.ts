@@ -48,7 +48,8 @@ export function createMatcher<Student extends Person>(
     if (byEmail.length > 0 || byNumber.length > 0)
       return { student, hasOtherName: hasName && byName.length === 0 };
 
-    // Only the name matches. With another ID or address, this may be a namesake in another class.
+    // Only the name matches. If the row and the student both have an ID, or both an e-mail address,
+    // then those differ. The row may then be about somebody else with the same name.
     const hasOtherEmail = row.email !== "" && student.email !== "";
     const hasOtherNumber = row.studentNumber !== "" && student.studentNumber !== "";
     return hasOtherEmail || hasOtherNumber ? { problem: "mismatch" } : { student };

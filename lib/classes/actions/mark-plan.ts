@@ -10,8 +10,8 @@ import type { ScoreRow } from "../spreadsheets/scores";
 import { createMatcher, type MatchProblem } from "./mark-match";
 
 /**
- * The reader's problems that make the import skip a row. After any other, such as a bad e-mail
- * address, another cell may still identify the student.
+ * The problems from reading the file that always make the import skip a row. With any other
+ * problem, such as a bad e-mail address, another cell may still identify the student.
  */
 const fileProblems = ["malformed", "struck-out", "above-header"] as const;
 
@@ -65,7 +65,7 @@ function readHundredths(cell: string | null, points: number): number | MarkProbl
   if (cell === "") return "incomplete";
   if (cell === notCalculated) return "not-calculated";
   if (isFormulaError(cell)) return "formula-error";
-  // A cell without a unit does not match, and is a number as a whole.
+  // If the cell has no unit, the pattern does not match, and the whole cell is read as the number.
   const [, number = cell, unit, outOf] = numberWithUnit.exec(cell) ?? [];
   const max = unit === "%" ? 100 : points;
   const { value, problem } = readNumber(number, { min: 0, max });
@@ -73,7 +73,7 @@ function readHundredths(cell: string | null, points: number): number | MarkProbl
   if (outOf && readNumber(outOf).value !== points) return "other-maximum";
   if (problem) return "out-of-range";
   const hundredths = value * (unit === "%" ? points : 100);
-  // In binary, 8.075 * 100 is just below 807.5.
+  // In floating point, 8.075 * 100 is just below 807.5. `toPrecision` removes that error first.
   return Math.round(Number(hundredths.toPrecision(12)));
 }
 
@@ -111,7 +111,8 @@ function planEntry(row: ScoreRow, rubric: readonly Criterion[], cell: SheetCell)
   const { comment } = row;
   const hasNewComment = comment !== "" && cleanCell(comment) !== cleanCell(current?.comment ?? "");
   if (comment.length > maxCommentLength) return skip("long-comment");
-  // The reason for an override or an excuse is not a comment on a new score.
+  // A row without a comment keeps the current one. But an entry without marks is an override or an
+  // excuse. Its text is the reason for that decision, which must not become a comment on a score.
   const keptComment = current?.marks ? current.comment : "";
   const entry = { hundredths, marks, comment: hasNewComment ? comment : keptComment };
   if (!current) return { change: "add", entry };
@@ -140,7 +141,7 @@ export function planMarks(rows: readonly ScoreRow[], sheet: MarkingSheet): Plann
   function planRow({ source, student, problem }: (typeof matched)[number]): RowPlan {
     const fileProblem = fileProblems.find((each) => each === source.problem);
     if (fileProblem) return skip(fileProblem);
-    // An ID that the spreadsheet has rounded explains best why no student matches.
+    // If the spreadsheet has rounded a long ID, that is probably why no student matches.
     if (!student && source.problem === "rounded-number") return skip("rounded-number");
     if (!student) return skip(problem);
     const rowsOfStudent = scoredByStudent.get(student) ?? [];
@@ -156,7 +157,8 @@ export function planMarks(rows: readonly ScoreRow[], sheet: MarkingSheet): Plann
     // An entry without marks is an override or an excuse.
     const hasMarks = student?.cell.entry?.marks !== undefined;
     if (outcome.change === "replace" && !hasMarks) warnings.push("replaces-decision");
-    // Assistants see the preview, so it must not have the seat's invitation code.
+    // Teaching assistants see the preview, and must not see a student's invitation code. So only
+    // these three fields are returned.
     const shown = student && { id: student.id, name: nameOf(student), cell: student.cell };
     return { ...outcome, source, student: shown, warnings };
   });

@@ -1,4 +1,7 @@
-/** Invites, edits and removes the members of a class. */
+/**
+ * Invites, edits and removes the members of a class. A seat is an entry in the class's roster. It
+ * can exist before its person joins the class and claims it.
+ */
 import * as z from "zod";
 import { checkName, visibleText } from "@/lib/i18n/names";
 import { Problem } from "@/lib/i18n/problem";
@@ -104,7 +107,10 @@ export async function updateMember(scope: Scope, input: PersonInput & { memberId
   });
 }
 
-/** A student's seat is only hidden, so that they come back to the same sittings and variants. */
+/**
+ * Removes a member. A student's seat is hidden rather than deleted. If the student rejoins, they
+ * get their earlier exam attempts and mission variants back, and cannot start afresh.
+ */
 export async function removeMember(scope: Scope, input: { memberId: string }): Promise<void> {
   const seat = await requireSeat(scope, input.memberId);
   if (isStaff(seat)) return deleteSeat(scope, seat);
@@ -114,7 +120,8 @@ export async function removeMember(scope: Scope, input: { memberId: string }): P
     data: {
       removedAt: now,
       leftAt: seat.leftAt ?? now,
-      // The wrong person may have claimed the seat, so a new seat must be able to have these.
+      // The wrong person may have claimed the seat. Clearing these identifiers lets the instructor
+      // create a new seat with them for the right person.
       email: "",
       studentNumber: "",
       inviteCode: null,

@@ -1,4 +1,8 @@
-/** Works out the keys that a repair gives to the papers that students have already drawn. */
+/**
+ * Works out the new keys (right answers) when an instructor repairs a question of an exam. A draw,
+ * or paper, is the question as one student got it. Identical draws form a variant. The new key
+ * comes from the course's current content, or from the options that the instructor ticked as right.
+ */
 import type { Generated, Solution } from "@/lib/contract/generated-question";
 import { Problem } from "@/lib/i18n/problem";
 import type { Scope } from "../model/access";
@@ -18,7 +22,10 @@ import {
 /** Solutions by draw id. A draw that is not in the map has its original key. */
 export type NewKeys = ReadonlyMap<string, Solution>;
 
-/** Generates each student's question again, for the key that the course has today. */
+/**
+ * Generates each student's question again from its seed, to get the key that the course has today.
+ * Throws if the course's question no longer matches a student's, or if no answer would change.
+ */
 export async function loadPublishedKeys(
   { db, examContent }: Scope,
   taskIds: string[],
@@ -44,8 +51,8 @@ export async function loadPublishedKeys(
 }
 
 /**
- * Turns the ticks of a request into a key. Throws if one is for no option of this question.
- * @param today the question in the course, which later sittings will draw
+ * Turns the ticked options into a key. Throws if one of them is not an option of this question.
+ * @param today the question as the course has it now, which students who start later will get
  */
 export function parseTicks(
   optionIds: readonly string[],
@@ -67,7 +74,7 @@ export function requireRightOption(key: TickedKey, variants: readonly QuestionVa
   if (key.right.length === 0 || missesPaper) throw new Problem("key-without-option");
 }
 
-/** Throws if the key is the one that the course and all papers have anyway. */
+/** Throws if the key would change nothing, because all of these papers already have that answer. */
 export function requireOtherKey(key: TickedKey, papers: readonly Generated[]): void {
   const differs = (paper: Generated): boolean => {
     const { answer } = applyTickedKey(key, paper) ?? paper.solution;

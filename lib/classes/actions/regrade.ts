@@ -1,7 +1,8 @@
 /**
- * A re-grade is a new submission of the old code, so it goes through the usual queue and is signed
- * like any other. The old grade is never touched, which is why no one can lose a pass. The new one
- * counts only in the class that asked for it.
+ * Grades students' earlier code against the current version of a lab. A re-grade is a new
+ * submission of the old code, so it goes through the usual queue, and its grade is signed like any
+ * other. The old grade stays, so no student can lose a pass. The new grade counts only in the class
+ * that asked for it.
  */
 import { setImmediate as yieldToRequests } from "node:timers/promises";
 import type { Queryable } from "@/lib/db";
@@ -14,7 +15,10 @@ import type { CatalogLab } from "../model/catalog";
 import { getRegrades } from "../reports/regrades";
 import { carryOverFiles } from "./carry-over";
 
-/** Safe to repeat: it queues only what has no new grade yet. The caller wakes the queue. */
+/**
+ * Queues the attempts that have no grade for the lab's current version, so repeating the request is
+ * safe. The caller must then wake the grading queue.
+ */
 export async function regrade(scope: Scope, input: { assignmentId: string; reason: string }) {
   await requireEditable(scope);
   checkReason(input.reason);
@@ -58,7 +62,8 @@ function queueRerun(
     });
     if (!original?.grade) return;
     const { userId, seed } = original;
-    // This also locks the row, so two instructors cannot queue the same code at once.
+    // Marks the student's stored summary of results (the transcript) for recomputation. The update
+    // also locks that row, so two instructors cannot queue the same code at once.
     await tx.transcript.updateMany({
       where: { userId },
       data: { stale: true, revision: { increment: 1 } },
@@ -74,7 +79,8 @@ function queueRerun(
       existing ?? (await tx.submission.create({ data: { ...key, files, seed } }));
     const isRequeued = await requeueAfterSiteError(tx, rerunId);
     const link = { originalId, rerunId, classId };
-    // The history waits for the grade, unless an earlier re-grade has already asked for it.
+    // An `awaitedGrade` makes the class's history add the score to this entry when the grade
+    // arrives. None is needed if an earlier re-grade has already asked for the same grade.
     const awaitsGrade = isRequeued || (await tx.regrade.count({ where: link })) === 0;
     if (awaitsGrade) await tx.awaitedGrade.create({ data: { changeId, submissionId: rerunId } });
     await tx.regrade.upsert({

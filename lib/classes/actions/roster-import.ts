@@ -14,7 +14,7 @@ import type { Roster } from "../spreadsheets/roster";
 import { type KnownMember, personOf, type PlannedRow, planRoster } from "./roster-plan";
 
 export const rosterSchema = z.object({
-  /** The file's bytes, because only the server works out their encoding. */
+  /** The file is sent as bytes rather than text, because the server detects its encoding. */
   file: z.base64(),
   columns: z.array(z.enum(columnKinds)).max(maxColumns).optional(),
   sheets: z.array(z.int().nonnegative()).max(maxSheets).optional(),
@@ -26,7 +26,10 @@ export interface RosterPreview extends Roster {
   readonly rows: readonly PlannedRow[];
 }
 
-/** The rows of one transaction. SQLite runs no other query while a transaction is open. */
+/**
+ * The number of rows that one transaction imports. It is small because SQLite runs no other query
+ * while a transaction is open.
+ */
 export const importBatchSize = 100;
 const memberPageSize = 1_000;
 
@@ -66,7 +69,7 @@ export async function importRoster(
   let busyMs = 0;
   let moved = 0;
   for (const batch of batches(changes, importBatchSize)) {
-    // Other requests get at least half of the time.
+    // Pauses for as long as the last batch took, so that other requests get half of the time.
     if (busyMs > 0) await setTimeout(busyMs);
     const started = performance.now();
     const memberIds = batch.flatMap(({ memberId }) => memberId ?? []);
@@ -76,11 +79,15 @@ export async function importRoster(
     );
     busyMs = performance.now() - started;
   }
-  // Each move has its own entry in the history. Without any, the import as a whole gets one.
+  // Each student who changed sections already has an entry in the class's history. If nobody did,
+  // one entry records the import as a whole.
   if (moved === 0) await addEntry(scope.db, scope, { kind: "import-roster", reason });
 }
 
-/** Loads the class's members in pages, because Prisma blocks the event loop while it converts a result. */
+/**
+ * Loads the class's members in pages, because Prisma blocks the event loop while it converts a
+ * result.
+ */
 async function loadMembers({ db, classId }: Scope): Promise<KnownMember[]> {
   const members: KnownMember[] = [];
   for (;;) {

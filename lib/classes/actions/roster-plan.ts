@@ -26,7 +26,10 @@ const byName = ({ name, section }: Person) => `name ${nameKey(name)} ${sectionKe
 const byUnpaddedNumber = ({ name, studentNumber }: Person) =>
   `${nameKey(name)} ${studentNumber.replace(/^0+(?=.)/, "")}`;
 
-/** The e-mail address and the student ID identify a person. Only without both does the name. */
+/**
+ * A person is identified by e-mail address and student ID. Only a person who has neither is
+ * identified by name and section.
+ */
 function keysOf(person: Person): string[] {
   const { email, studentNumber } = person;
   const keys: string[] = [];
@@ -46,7 +49,8 @@ function createMemberFinder(members: readonly KnownMember[]): (row: Person) => K
     const exact = new Set(keysOf(row).flatMap((key) => byKey.get(key) ?? []));
     if (exact.size > 0) return [...exact];
     if (row.studentNumber === "") return [];
-    // Earlier releases dropped the leading zeros that a workbook only displays.
+    // A workbook can store the ID 7 and display it as 007. A member who was imported by an earlier
+    // release may have it without the zeros, so this compares the name and the unpadded ID.
     const member = unpadded.get(byUnpaddedNumber(row));
     return member ? [member] : [];
   };
@@ -54,7 +58,8 @@ function createMemberFinder(members: readonly KnownMember[]): (row: Person) => K
 
 /** Plans a row that is about a member. An empty cell keeps what the member has. */
 function planUpdate(row: RosterRow, member: KnownMember): PlannedRow {
-  // A row without a name has its ID or address in that place, which must not replace a real name.
+  // If a row has no name, the file's reader fills in its ID or the start of its e-mail address.
+  // Such a placeholder must not replace the member's real name.
   const isUnnamed = row.name === row.studentNumber || row.name === row.email.split("@")[0];
   const merged = {
     name: isUnnamed ? member.name : row.name,

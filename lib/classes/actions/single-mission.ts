@@ -1,7 +1,10 @@
 /**
  * An exam of a single mission is an assigned mission with a time limit. The requests `assign` and
  * `update-assignment` can set or remove that limit, and this file then creates or deletes the exam.
- * The pages no longer offer to, but programs may still send such requests.
+ * Only API clients send such requests, because the site's forms have no field for the limit.
+ *
+ * A draw is the variant of the mission that one student got. In an exam, it belongs to a sitting,
+ * which is one student's try at the exam.
  */
 import { defaultSolutionPolicy } from "@/lib/contract/exam";
 import type { Queryable } from "@/lib/db";
@@ -44,7 +47,8 @@ async function turnIntoExam(
     select: { tasks: { select: { id: true } } },
   });
   const where = { assignmentId: id };
-  // An extension of homework would become days of extra time.
+  // In an exam, an extension means extra time. A homework extension would give days of it, so the
+  // extensions are deleted.
   await tx.extension.deleteMany({ where });
   for (const draw of await tx.draw.findMany({ where, omit: { judging: true } })) {
     const { id: sittingId } = await tx.examSitting.create({

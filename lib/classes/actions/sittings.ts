@@ -1,4 +1,7 @@
-/** An instructor's decisions about students' sittings. */
+/**
+ * An instructor's decisions about students' sittings. A sitting is one student's try at an exam.
+ * The regular sitting is round 0, and each make-up exam is a further round.
+ */
 import * as z from "zod";
 import { Problem } from "@/lib/i18n/problem";
 import { batches } from "../basics/batches";
@@ -51,7 +54,8 @@ export async function scheduleMakeUp(
 
   const window = parseWindow(input, timeLimit, timeZone);
   if (window.dueAt.getTime() <= Date.now()) throw new Problem("make-up-past");
-  // Merging two seats relies on the one without an account having no sittings.
+  // A student who has not joined yet has no account. When they join, their roster entry may be
+  // merged with another, and that merge assumes that an entry without an account has no sittings.
   if (student.userId === null) throw new Problem("make-up-not-joined");
   await scope.db.$transaction(async (tx) => {
     await lockExam(tx, examId);
@@ -104,7 +108,7 @@ export async function acceptAllLateWork(
 
 export const taskScoreSchema = sittingKeySchema.extend({
   taskId: z.string().max(200),
-  /** Empty to let the student's work decide again. */
+  /** An empty score removes the instructor's score, so the task is graded automatically again. */
   score: z.union([z.number(), z.string()]),
 });
 
@@ -116,7 +120,7 @@ function parseTaskScore(typed: number | string, maximum: number): number | null 
   return Math.round(score * 100);
 }
 
-/** Sets a student's score in one task of the sitting that counts. */
+/** Sets a student's score in one task, in the latest sitting in which they got that task. */
 export async function setTaskScore(
   scope: Scope,
   { taskId, score: typed, ...input }: z.infer<typeof taskScoreSchema>,

@@ -1,4 +1,7 @@
-/** Lets an instructor repeat the server's replay of a student's attempt at a mission. */
+/**
+ * The server grades an attempt at a mission (a run) by replaying its recorded inputs. This action
+ * lets an instructor repeat that replay.
+ */
 import { Problem } from "@/lib/i18n/problem";
 import { addEntry, checkReason, nameAssignment } from "../history/entries";
 import { recordScores } from "../history/record";

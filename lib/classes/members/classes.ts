@@ -49,7 +49,7 @@ export function insertClass(
   });
 }
 
-/** The viewer's seats, newest class first. */
+/** Lists the viewer's memberships with their classes, newest class first. */
 export function listMemberships(db: Database, viewer: Viewer) {
   return db.classMember.findMany({
     where: { userId: viewer.id, leftAt: null },

@@ -1,4 +1,8 @@
-/** Deleting an account also deletes its work in classes, so a running exam or the host can forbid it. */
+/**
+ * Deletes an account, together with its work in classes. Deletion is refused while an exam that the
+ * user has started is open. The site can also be configured so that only an admin may delete the
+ * account of a class's member.
+ */
 import { confirmPassword } from "@/lib/auth/accounts";
 import { audit } from "@/lib/auth/audit";
 import type { Viewer } from "@/lib/auth/viewer";
@@ -7,10 +11,15 @@ import type { Database, Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { clockOfSitting, withSittingTerms } from "../model/exam-clock";
 
-/** The kind of the entry that a deleted member leaves in a class's history. It has no personal data. */
+/**
+ * The kind of the entry that a deleted member leaves in a class's history. It has no personal data.
+ */
 const accountDeleted = "account-deleted";
 
-/** Whether an exam that the user has started is still open, for them or for any section that a new account could join. */
+/**
+ * Whether an exam that the user has started is still open, for them or for any section. Otherwise,
+ * a student could read the questions, delete the account, and take the exam again with a new one.
+ */
 async function hasOpenExam(tx: Queryable, userId: string): Promise<boolean> {
   const member = { userId, role: "student", class: { archivedAt: null } };
   const sittings = await tx.examSitting.findMany({

@@ -1,4 +1,6 @@
-/** Joins a class with its code or a personal invitation. A seat is an entry of the class's roster. */
+/**
+ * Joins a class with its code or a personal invitation. A seat is an entry of the class's roster.
+ */
 import { checkName } from "@/lib/i18n/names";
 import { countAttempt, forgetOneAttempt } from "@/lib/auth/rate-limit";
 import type { Viewer } from "@/lib/auth/viewer";
@@ -23,11 +25,15 @@ const seatGuesses = { ...codeGuesses, name: "class-seat" };
 function hasAlreadyJoined(own: Member | null, invited: Member | null): boolean {
   if (own === null || own.leftAt !== null) return false;
   if (invited === null) return true;
-  // Staff who try out a link must not use it up, unless it promotes them.
+  // An invitation works only once. A staff member who opens one to test it must not claim its seat,
+  // unless that seat has a higher role than their own.
   return isStaff(own) && rankOf(invited) <= rankOf(own);
 }
 
-/** Finds the class of a code, and the seat if the code is a personal invitation. Guesses are rate-limited. */
+/**
+ * Finds the class of a code, and the seat if the code is a personal invitation. Guesses are
+ * rate-limited.
+ */
 export async function findInvitation(db: Database, viewer: Viewer, typed: string) {
   await countAttempt(db, codeGuesses, viewer.id);
   const code = normalizeCode(typed);
@@ -46,7 +52,8 @@ export async function findInvitation(db: Database, viewer: Viewer, typed: string
   // A student who has left returns to their own row. A removed one must be admitted like a new one.
   const hasLeft = own !== null && own.leftAt !== null && own.removedAt === null;
   const ownRow = hasLeft ? own : null;
-  // Under another name, a returning student would not get all of their scores back.
+  // A returning student is offered their earlier name. If a removed student returns under another
+  // name, `occupySeat` treats them as another person, and detaches some of the seat's scores.
   const name = own?.name ?? viewer.name;
   return { class: found, seat: seat ?? ownRow, joined, name };
 }
@@ -83,8 +90,9 @@ export async function joinClass(
 }
 
 /**
- * Finds the unclaimed roster entry of somebody who joins with the class's code: by e-mail address,
- * by student ID, or by name. It finds only students, because addresses are not verified.
+ * Finds the unclaimed seat of somebody who joins with the class's code: by e-mail address, by
+ * student ID, or by name. It never returns a staff seat, because accounts' e-mail addresses are not
+ * verified, and anybody could sign up with an instructor's.
  */
 async function findSeat(
   db: Database,
@@ -116,7 +124,10 @@ async function findSeat(
 
 type Claimant = Pick<Viewer, "id" | "email">;
 
-/** Gives the viewer a seat. Returning to a seat or merging two can change scores, so it is recorded. */
+/**
+ * Gives the viewer a seat. Returning to a seat or merging two seats can change scores, so those
+ * cases are recorded in the class's history.
+ */
 export async function claimSeat(site: ClassSite, viewer: Claimant, seat: Member): Promise<void> {
   const { classId } = seat;
   const own = await site.db.classMember.findFirst({ where: { classId, userId: viewer.id } });
@@ -133,7 +144,9 @@ export async function claimSeat(site: ClassSite, viewer: Claimant, seat: Member)
   );
 }
 
-/** Gives the viewer their own seat back, or a free one. If they have another, the two are merged. */
+/**
+ * Gives the viewer their own seat back, or a free one. If they have another, the two are merged.
+ */
 export async function occupySeat(tx: Queryable, viewer: Claimant, seat: Member): Promise<void> {
   const { id, classId, name, email, studentNumber } = seat;
   const own = await tx.classMember.findFirst({ where: { classId, userId: viewer.id } });

@@ -1,9 +1,13 @@
-/** Merges two seats that turn out to belong to one person. */
+/** Merges two seats (entries in a class's roster) that turn out to belong to one person. */
 import type { Queryable } from "@/lib/db";
 import { invalidateAccepted } from "../model/lms-scores";
 import { changeSections } from "./section-change";
 
-/** Moves a seat's comments, adjustments, extensions, assignments, missions and LMS identity to another seat, and deletes it. */
+/**
+ * Moves a seat's comments, adjustments, extensions, assignments and missions to another seat, and
+ * deletes it. Its identity in an LMS (learning management system) moves too, unless the other seat
+ * has one.
+ */
 export async function mergeSeats(tx: Queryable, fromId: string, intoId: string): Promise<void> {
   const move = { where: { memberId: fromId }, data: { memberId: intoId } };
   await mergeSections(tx, fromId, intoId);
@@ -12,7 +16,8 @@ export async function mergeSeats(tx: Queryable, fromId: string, intoId: string):
   await tx.classChange.updateMany(move);
   await tx.scoreChange.updateMany(move);
   await mergeExtensions(tx, fromId, intoId);
-  // Only a seat with an account has these, and only one of the two has an account.
+  // These rows cannot collide with those of `intoId`. Only a seat with an account has exam sittings
+  // and drawn tasks, and only one of the two seats has an account.
   await tx.examSitting.updateMany(move);
   await tx.draw.updateMany(move);
   const into = await tx.classMember.findUniqueOrThrow({ where: { id: intoId } });
@@ -24,7 +29,8 @@ export async function mergeSeats(tx: Queryable, fromId: string, intoId: string):
   if (inheritsLms)
     await tx.classMember.update({ where: { id: intoId }, data: { ltiUserId, ltiScores } });
   else if (removedAt) {
-    // The LMS still has the scores from before the removal.
+    // The LMS still shows the scores that were sent before the student was removed. Marking them as
+    // unknown makes the next sync send each one again or clear it.
     const data = { ltiScores: invalidateAccepted(ltiScores, into.ltiScores) };
     await tx.classMember.update({ where: { id: intoId }, data });
   }
@@ -41,7 +47,10 @@ async function mergeExtensions(tx: Queryable, fromId: string, intoId: string): P
   }
 }
 
-/** The merged seat has the section of `intoId`, if that has one. For the other seat, this is a move. */
+/**
+ * The merged seat gets the section of `intoId`, or that of `fromId` if `intoId` has none. If this
+ * changes the section of `fromId`, its assignments are handled as in any change of section.
+ */
 async function mergeSections(tx: Queryable, fromId: string, intoId: string): Promise<void> {
   const from = await tx.classMember.findUniqueOrThrow({ where: { id: fromId } });
   const into = await tx.classMember.findUniqueOrThrow({ where: { id: intoId } });
@@ -53,7 +62,8 @@ async function mergeSections(tx: Queryable, fromId: string, intoId: string): Pro
 
 /** Gives the remaining seat the assignments that the student keeps from another section. */
 async function moveKeptAssignments(tx: Queryable, fromId: string, intoId: string): Promise<void> {
-  // If an instructor has set a score in the remaining seat, that decides the item.
+  // If the remaining seat has an override or an excuse for an item, the student stays with that
+  // assignment. So a kept assignment of the same item is not moved.
   const decided = await tx.assignment.findMany({
     where: { adjustments: { some: { memberId: intoId, undoneAt: null } } },
     select: { item: true },

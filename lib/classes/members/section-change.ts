@@ -1,7 +1,7 @@
 /**
- * Work belongs to the student, not to the section. When a student moves, each assignment that they
- * have started stays theirs, with its dates and points. A date that passed before the move gives
- * them no zero for work that they never had.
+ * Moves students between sections, which can have different assignments of the same item (such as a
+ * lab or an exam). A student keeps each assignment that they have started, with its dates and
+ * points. They get no zero for an assignment of the new section that was due before they moved.
  */
 import { group } from "d3-array";
 import type { Viewer } from "@/lib/auth/viewer";
@@ -22,8 +22,10 @@ export interface Move {
 }
 
 /**
- * Decides which assignments the students keep. The caller then stores their new sections, in the same transaction.
- * @param instructor excuses them from work that only the new section had, and that is already past due
+ * Decides which assignments the students keep. The caller then stores their new sections, in the
+ * same transaction.
+ * @param instructor if given, the students are excused, in this instructor's name, from work that
+ * only the new section has and that is already past due
  */
 export async function changeSections(
   tx: Queryable,
@@ -49,7 +51,10 @@ export async function changeSections(
   }
 }
 
-/** An item for which a move would give a student another assignment, or none, or their first. */
+/**
+ * An item whose assignment differs between a student's old and new section. One of the two sections
+ * may have no assignment of it.
+ */
 interface ItemChange extends Move {
   /** The item's assignment in the old section. */
   readonly current: AssignmentRow | undefined;
@@ -87,7 +92,10 @@ async function keepOrSwitch(
   return kept;
 }
 
-/** Lists an excuse for each assignment that only the new section has, and that was due before the move. */
+/**
+ * Lists an excuse for each assignment that only the new section has, and that was due before the
+ * move.
+ */
 function listExcuses(
   changes: readonly ItemChange[],
   { hasStarted, extensionOf }: Work,
@@ -97,7 +105,8 @@ function listExcuses(
   const excuses = [];
   for (const { student, to, current, next } of changes) {
     if (current || !next) continue;
-    // A student who had no section is being placed, like one who joins late.
+    // A student who gets their first section is treated like one who joins late, and is not
+    // excused.
     if (student.section === "") continue;
     if (hasStarted(next, student)) continue;
     const dueAt = dueAtWith(next, extensionOf(next, student));
@@ -113,7 +122,10 @@ function listExcuses(
 const dueAtWith = ({ dueAt }: AssignmentRow, extension = 0): number | null =>
   dueAt === null ? null : Math.max(dueAt.getTime(), extension);
 
-/** Whether a student who has not started `current` gets the new section's assignment instead, or none if it has none. */
+/**
+ * Whether a student who has not started `current` gets the new section's assignment instead, or
+ * none if it has none.
+ */
 function canSwitch(
   current: AssignmentRow,
   next: AssignmentRow | undefined,
@@ -123,7 +135,8 @@ function canSwitch(
   const isOverdue = isPastDue(now, dueAtWith(current, extension));
   if (!next) return !isOverdue;
   if (isPastDue(now, dueAtWith(next))) return false;
-  // They would have only a part of the time in an exam that has begun.
+  // A student would get only part of the time in an exam that has already begun. So they switch to
+  // it only if their own assignment is already past due.
   const hasBegun = isExam(next) && Number(next.opensAt) <= now;
   return isOverdue || !hasBegun;
 }
@@ -170,7 +183,9 @@ async function loadWork(tx: Queryable, moves: readonly Move[]): Promise<Work> {
   return {
     hasStarted: (row, student) => {
       if (cells.has(`${row.id} ${student.id}`)) return true;
-      // A mission's submissions include practice, so only its draw counts.
+      // A submission shows that a lab was started. A mission's submissions can also come from
+      // practice, so a mission counts as started only if a variant was drawn for it, which is
+      // checked above.
       return isLabWork(row) && labs.has(`${student.userId} ${row.lab}`);
     },
     extensionOf: (row, student) => extensions.get(`${row.id} ${student.id}`),

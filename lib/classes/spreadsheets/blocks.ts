@@ -12,7 +12,10 @@ import type { Line } from "./grid";
 import { isEmail } from "../basics/person";
 
 export interface CleanLine extends Line {
-  /** The cells before they were cleaned, which changes Chinese punctuation. */
+  /**
+   * The cells as they were written. Cleaning turns Chinese punctuation into ASCII, so free text
+   * such as a comment is read from here.
+   */
   readonly written: readonly string[];
 }
 
@@ -24,8 +27,8 @@ export interface Block {
 }
 
 /**
- * Cleans a sheet's cells, and splits it at each header. Printed lists repeat theirs on every page,
- * and a second list may have another.
+ * Cleans a sheet's cells, and starts a new block at each header that differs from the first. A
+ * repetition of the first header, as on each page of a printed list, does not start a block.
  */
 export function blocksOf(stored: readonly Line[]): Block[] {
   const lines = stored
@@ -51,12 +54,13 @@ function isHeader(cells: readonly string[], firstHeader: readonly string[]): boo
   const knownHeadings = knownCount(columnsByHeading(cells));
   if (knownHeadings === 0) return false;
   if (knownHeadings > 1) return true;
-  // A list of scores may have only one heading that we know. Then the same text counts.
+  // One known heading is weak evidence, but a list of scores may have no more, as in "Name, Score".
+  // So the row is a header if the first header also has just one known heading, with the same text.
   const firstKinds = columnsByHeading(firstHeader);
   if (knownCount(firstKinds) !== 1) return false;
   const at = firstKinds.findIndex((kind) => kind !== "ignore");
   const known = firstHeader[at]!;
-  // In another column, "Student" is more likely a role than a heading.
+  // "Student" must also be in the same column. Elsewhere, it is more likely a person's role.
   return isRole(known) ? cells[at] === known : cells.includes(known);
 }
 
@@ -69,7 +73,8 @@ function toBlock(lines: readonly CleanLine[]): Block {
   const rows = lines
     .map((line, at) => ({ ...line, aboveHeader: at < layout.header }))
     .filter(({ cells }) => cells.join() !== header?.join())
-    // Titles are left out. A row that looks like a student is reported.
+    // Rows above the header are usually titles, and are dropped. One that looks like a student is
+    // kept, so that the preview can report it as a problem.
     .filter(({ cells, aboveHeader }) => !aboveHeader || looksLikeStudent(cells));
   return { header, columns: layout.columns, rows };
 }

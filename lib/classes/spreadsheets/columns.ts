@@ -21,13 +21,16 @@ export const identifies = (kind: ColumnKind): boolean =>
 
 type Row = readonly string[];
 
-/** Titles and notes above the header can take this many rows. */
+/** The number of rows that are searched for the header, which can follow titles and notes. */
 export const sampleRows = 40;
 
 const username = /^(user(name)?|(sis)?login(id)?|netid|用户名|[账帐]号)$/;
 const role = /^(student|学生)$/;
 
-/** Best first: an LMS exports its own "ID" next to the school's. */
+/**
+ * The patterns of known headings. For each kind, an earlier pattern wins. For example, a learning
+ * management system exports its internal "ID" next to the school's student ID, which we prefer.
+ */
 const headings: readonly (readonly [ColumnKind, RegExp])[] = [
   [
     "studentNumber",
@@ -47,7 +50,10 @@ const headings: readonly (readonly [ColumnKind, RegExp])[] = [
   ["section", /^(groups?|class|[分小]组)$/],
 ];
 
-/** A heading as one word. A bilingual one, such as "学号 Student ID", also gives each language's half. */
+/**
+ * Returns a heading in lowercase, without spaces, punctuation or text in parentheses. For a
+ * bilingual heading, such as "学号 Student ID", it also returns each language's half.
+ */
 function spellings(cell: string): string[] {
   const word = cell
     .slice(0, 80)
@@ -77,14 +83,18 @@ export function columnsByHeading(row: Row): ColumnKind[] {
     );
     if (index >= 0 && !columns.includes(kind)) columns[index] = kind;
   }
-  // So is a row with an ID, if its only heading is a word such as "Student".
+  // A row with a student ID is also a person, if its only known heading is a word such as
+  // "Student".
   const isPerson =
     knownCount(columns) === 1 && row.some(looksLikeStudentNumber) && row.some(isRole);
   if (isPerson) return columns.fill("ignore");
   return markRepeatedLists(row, completeNameHalves(columns));
 }
 
-/** Next to one half of a name, "Name" and "名字" mean the other half. */
+/**
+ * If there is a column for only the given name or only the family name, then a column headed "Name"
+ * or "名字" holds the other one.
+ */
 function completeNameHalves(columns: ColumnKind[]): ColumnKind[] {
   const hasGivenName = columns.includes("givenName");
   const hasFamilyName = columns.includes("familyName");
@@ -93,14 +103,21 @@ function completeNameHalves(columns: ColumnKind[]): ColumnKind[] {
   return columns.map((kind) => (kind === "name" ? missingHalf : kind));
 }
 
-/** Printed lists put several lists side by side. Then a repeated heading has the kind of its first column. */
+/**
+ * Printed lists put several lists side by side. Then a repeated heading has the kind of its first
+ * column.
+ */
 function markRepeatedLists(header: Row, columns: ColumnKind[]): ColumnKind[] {
   const labels = header.map((cell) => cell.toLowerCase().replace(/\s/g, ""));
   const repeated = labels.map((label) => columns[labels.indexOf(label)] ?? "ignore");
   return listCount(repeated) > 1 ? repeated : columns;
 }
 
-/** How many students a row holds: how often all columns that identify one are repeated. */
+/**
+ * Returns the number of lists side by side, which is the number of students in a row. Each list has
+ * its own columns for names, IDs and e-mail addresses, so the rarest of those kinds gives the
+ * count.
+ */
 export function listCount(columns: readonly ColumnKind[]): number {
   const counts = columnKinds
     .filter((kind) => kind !== "ignore" && kind !== "section")
@@ -113,11 +130,14 @@ export const knownCount = (columns: readonly ColumnKind[]): number =>
   new Set(columns.filter((kind) => kind !== "ignore")).size;
 
 export const looksLikeNumber = (cell: string): boolean => /^#?[a-z]{0,4}\d{4,}[a-z]?$/i.test(cell);
-/** Stricter: a year is not one. */
+/** Like `looksLikeNumber`, but it needs six characters, so that a year does not match. */
 export const looksLikeStudentNumber = (cell: string): boolean =>
   looksLikeNumber(cell) && cell.length > 5;
 const looksLikeName = (cell: string) => /^\p{L}[\p{L}\p{M}\s.,'’·-]+$/u.test(cell);
-/** Stricter, for a column that might as well hold remarks. */
+/**
+ * Stricter than `looksLikeName`, so that remarks do not match. It needs two or three Chinese
+ * characters, or two or three capitalized words.
+ */
 const looksLikeFullName = (cell: string) =>
   /^(\p{Script=Han} ?\p{Script=Han}{1,2}|\p{Lu}[\p{Ll}'’-]+,?( \p{Lu}[\p{Ll}'’-]+){1,2})$/u.test(
     cell,
@@ -127,7 +147,7 @@ const valuesOf = (rows: readonly Row[], at: number) =>
   rows.map((row) => row[at] ?? "").filter(Boolean);
 const most = (values: readonly string[], fits: (cell: string) => boolean) =>
   values.length > 0 && values.filter(fits).length * 2 >= values.length;
-/** People differ from each other. Roles, departments and years repeat. */
+/** Whether most values are distinct, as names and IDs are. Roles, departments and years repeat. */
 const varied = (values: readonly string[]) => new Set(values).size * 2 > values.length;
 
 /** For a file without a header: what most cells of each column look like. */
@@ -146,7 +166,8 @@ function columnsByContent(rows: readonly Row[]): ColumnKind[] {
   const names = findColumns((cell) => looksLikeName(cell) && !looksLikeNumber(cell));
   const fullNames = findColumns(looksLikeFullName).filter((at) => varied(values[at]!));
 
-  // Several columns of names are lists side by side, if each or none of them has an ID or address.
+  // Several columns of names mean several lists side by side, if there are as many columns of IDs
+  // or e-mail addresses, or none at all.
   const keys = Math.max(emails.length, numbers.length);
   const sideBySide = fullNames.length > 1 && (keys === 0 || keys === fullNames.length);
   const lists = sideBySide ? fullNames.length : 1;
@@ -179,7 +200,9 @@ function areNameHalves(left: readonly string[], right: readonly string[]): boole
 /** The headings of other long numbers: phone numbers and national IDs. */
 const otherNumber = /phone|mobile|tel|电话|手机|身份证/;
 
-/** Corrects the headings' columns by what is under them. */
+/**
+ * Guesses the columns' kinds from the header, and then corrects the guess from the cells below it.
+ */
 function checkedByContent(header: Row, body: readonly Row[]): ColumnKind[] {
   const columns = columnsByHeading(header);
   if (listCount(columns) > 1) return columns;
@@ -220,7 +243,7 @@ export interface Layout {
   /** The index of the header row, or -1 if there is none. */
   readonly header: number;
   readonly columns: readonly ColumnKind[];
-  /** How much of the table this explains, for comparing delimiters. */
+  /** Higher if more columns were recognized. It is used to choose a text file's delimiter. */
   readonly score: number;
 }
 

@@ -13,10 +13,15 @@ interface SheetOutline {
   readonly isRead: boolean;
 }
 
-/** Its counts of hidden and extra rows and columns are those of the sheets that are read. */
+/**
+ * Describes a file for the preview. Its counts of hidden rows, hidden columns and columns beyond
+ * the limit cover only the sheets that are read.
+ */
 export interface FileOutline extends Omit<Table, "lines"> {
   readonly encoding: string;
-  /** The sheets that have content, in the workbook's order. Other files have one, without a name. */
+  /**
+   * The sheets that have content, in the workbook's order. Other files have one, without a name.
+   */
   readonly sheets: readonly SheetOutline[];
 }
 
@@ -28,7 +33,7 @@ export interface FileChoices {
 }
 
 export interface PlacedBlock extends Block, Pick<StoredSheet, "delimiter"> {
-  /** It names the sheet if several are read. */
+  /** Says where the block is. `sheet` is the sheet's name, and is set only if several are read. */
   readonly place: { readonly sheet?: string };
 }
 
@@ -65,14 +70,16 @@ export function readBlocks(
     extraColumns: total((table) => table.extraColumns),
   };
   const blocks = read
-    // If a student is on several sheets, the one that the workbook opens on counts.
+    // The sheet that the workbook opens on comes first, because a roster import uses the first row
+    // of a student who is listed several times.
     .toSorted((a, b) => Number(b.isActive) - Number(a.isActive))
     .flatMap((sheet) => {
       const place = read.length > 1 ? { sheet: nameOf(sheet) } : {};
       const { table, delimiter } = sheet;
       return blocksOf(table.lines).map((block) => ({ ...block, place, delimiter }));
     });
-  // If something was left out, the preview lets the instructor ask for it.
+  // A file is not refused as empty if sheets, rows or columns were skipped, because the instructor
+  // can choose to include them in the preview.
   const leftOut = sheets.length - read.length + outline.hiddenRows + outline.hiddenColumns;
   if (blocks.length === 0 && leftOut === 0) throw new Problem("roster-empty");
   return { outline, blocks };

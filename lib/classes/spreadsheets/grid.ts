@@ -23,7 +23,7 @@ export interface CellRange {
 }
 
 export interface Line {
-  /** As a spreadsheet numbers it. */
+  /** The row's number as a spreadsheet program shows it, counted from 1. */
   readonly line: number;
   readonly cells: readonly string[];
   /** The indexes of the cells whose text is struck out. */
@@ -37,7 +37,7 @@ export interface Table {
   /** These counts include only rows and columns with content. */
   readonly hiddenRows: number;
   readonly hiddenColumns: number;
-  /** The columns after the first {@link View.maxColumns}. */
+  /** The number of columns that were dropped because they exceed {@link View.maxColumns}. */
   readonly extraColumns: number;
 }
 
@@ -46,7 +46,10 @@ const maxMergedRows = 1_500_000;
 /** No spreadsheet program has more columns. */
 const lastColumn = 16_384;
 
-/** Only cells with content take room, however far apart they are. Rows and columns count from 1. */
+/**
+ * Holds a sheet's cells. It stores only those with content, so cells that are far apart need no
+ * extra memory. Rows and columns count from 1.
+ */
 export class Grid {
   readonly #rows = new Map<number, Map<number, Cell>>();
   readonly #merges: CellRange[] = [];
@@ -72,7 +75,9 @@ export class Grid {
     this.#hiddenColumns.push([first, last]);
   }
 
-  /** Returns the rows and columns that have content. Call it once, after the sheet has been read. */
+  /**
+   * Returns the rows and columns that have content. Call it once, after the sheet has been read.
+   */
   toTable({ includeHidden, maxColumns }: View): Table {
     const isHidden = (column: number) =>
       this.#hiddenColumns.some(([first, last]) => first <= column && column <= last);
@@ -100,8 +105,9 @@ export class Grid {
   }
 
   /**
-   * A merged range shows its first cell, and covers whatever the others hold. Its text goes to each
-   * of its rows that has other content, such as a section's name beside its students.
+   * A merged range shows the text of its first cell, and hides its other cells. This copies that
+   * text to each row of the range that has other content. For example, a section's name that is
+   * merged down the side of a list is copied to each student's row.
    */
   #spreadMerges(isShown: (column: number) => boolean): void {
     let lastRow = 0;

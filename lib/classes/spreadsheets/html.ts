@@ -1,4 +1,7 @@
-/** Many school systems export an HTML table and call it .xls. Excel's XML format has rows and cells too. */
+/**
+ * Reads an HTML table, which many school systems export under the extension .xls. It also reads
+ * Excel 2003's XML format, which has a similar structure, and whose attributes start with `ss:`.
+ */
 import { Parser } from "htmlparser2";
 import { Problem } from "@/lib/i18n/problem";
 import { Grid, type StoredSheet, type View } from "./grid";
@@ -51,7 +54,7 @@ class SheetBuilder {
 
   addCell(text: string, attributes: Attributes): void {
     const top = this.#row;
-    // A cell follows the previous one, unless it names a later column or a cell from above is there.
+    // A cell follows the previous one, unless it names a later column or a taller cell covers it.
     let left = Math.max(this.#column + 1, count(attributes, "ss:index"));
     while ((this.#coveredUntil[left] ?? -1) >= top) left++;
     const width = readSpan(attributes, "colspan", "ss:mergeacross");
@@ -75,7 +78,10 @@ class SheetBuilder {
   }
 }
 
-/** The number of rows or columns that an element covers. Excel's attribute counts only the further ones. */
+/**
+ * The number of rows or columns that an element covers. Excel's attribute counts only the further
+ * ones.
+ */
 function readSpan(attributes: Attributes, htmlName: string, excelName: string): number {
   const span = count(attributes, htmlName);
   return span > 0 ? span : count(attributes, excelName) + 1;

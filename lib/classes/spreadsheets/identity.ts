@@ -1,4 +1,7 @@
-/** The columns of a score file that say which student a row is about. The browser imports this file too. */
+/**
+ * The columns of a score file that say which student a row is about. The browser imports this file
+ * too.
+ */
 
 export const identityKinds = ["studentNumber", "email", "name", "givenName", "familyName"] as const;
 export type IdentityKind = (typeof identityKinds)[number];

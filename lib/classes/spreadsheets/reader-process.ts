@@ -1,4 +1,7 @@
-/** Reads spreadsheets in child processes, so that no file can stall the web process or use up its memory. */
+/**
+ * Reads spreadsheets in child processes, so that no file can stall the web process or use up its
+ * memory.
+ */
 import { fork } from "node:child_process";
 import path from "node:path";
 import pLimit, { type LimitFunction } from "p-limit";

@@ -24,9 +24,9 @@ export type RowProblem =
   | "conflict";
 
 export interface RosterRow extends Person {
-  /** As a spreadsheet numbers it. */
+  /** The row's number as a spreadsheet program shows it, counted from 1. */
   readonly line: number;
-  /** Set if several sheets are read. */
+  /** The name of the row's sheet. It is set only if several sheets are read. */
   readonly sheet?: string;
   readonly problem?: RowProblem;
 }
@@ -39,7 +39,7 @@ export interface RosterColumn {
 }
 
 export interface Roster extends FileOutline {
-  /** Of the first list. Later lists with other headings are read by their own. */
+  /** The columns of the file's first list. A later list with other headings has its own columns. */
   readonly columns: readonly RosterColumn[];
   /** The number of lists side by side. */
   readonly lists: number;
@@ -91,7 +91,9 @@ function readLists(
 
 type Student = Omit<RosterRow, "line">;
 
-/** One student for each of the lists side by side. */
+/**
+ * A printed roster can have several lists side by side. This reads a row's student in each list.
+ */
 function readStudents(row: Line, columns: readonly ColumnKind[]): Student[] {
   const students = Array.from({ length: listCount(columns) }, (_, list) =>
     readListedStudent(row, columns, list),
@@ -101,7 +103,10 @@ function readStudents(row: Line, columns: readonly ColumnKind[]): Student[] {
   return filled.length > 0 ? filled : students.slice(0, 1);
 }
 
-/** The student in one of the lists side by side. They share a section column. */
+/**
+ * Reads a row's student in one of the lists that are side by side. If a list has no column of some
+ * kind, such as the section, it uses the first list's.
+ */
 export function readListedStudent(
   row: Line,
   columns: readonly ColumnKind[],
@@ -125,24 +130,28 @@ function cellProblem(
   columns: readonly ColumnKind[],
   used: readonly number[],
 ): RowProblem | undefined {
-  // An unquoted comma shifts the cells.
+  // The row has more cells than the table has columns, probably because of an unquoted comma.
   if (cells.slice(columns.length).some(Boolean)) return "malformed";
   if (used.some((at) => struckOut.includes(at) && columns[at] !== "section")) return "struck-out";
   if (used.some((at) => cells[at] === notCalculated)) return "not-calculated";
   return used.some((at) => isFormulaError(cells[at] ?? "")) ? "formula-error" : undefined;
 }
 
-/** A row of totals has a number in the column of IDs too. Sum is also a family name, so the label must be the only name. */
+/**
+ * Whether a row holds totals. Such a row can look like a student, because it may have a number in
+ * the column of IDs. "Sum" is also a family name, so a label counts only if it is the whole name,
+ * or if the row has no name.
+ */
 function isTotal({ cells }: Line, { name, email, studentNumber }: Person): boolean {
   const isLabel = (cell: string) => /^((grand |sub)?total|sum|合计|总计|小计):?$/i.test(cell);
   if (email !== "") return false;
   if (isLabel(name)) return true;
-  // A row without a name has its ID in that place.
+  // `readStudent` uses the ID as the name of a row that has none.
   const isUnnamed = name === studentNumber;
   return isUnnamed && cells.some(isLabel);
 }
 
-/** Only a malformed row has longer values, and the preview shows just their start. */
+/** Cuts values to `maxNameLength` for the preview. Only a malformed row has longer ones. */
 const shortened = ({ name, email, studentNumber, section }: Person): Person => ({
   name: clip(name, maxNameLength),
   email: clip(email, maxNameLength),
@@ -150,7 +159,10 @@ const shortened = ({ name, email, studentNumber, section }: Person): Person => (
   section,
 });
 
-/** Undoes a spreadsheet's number format and Brightspace's prefix: #20,270,101.00 is the ID 20270101. */
+/**
+ * Removes a number format from an ID, and the "#" that Brightspace's exports put before it. For
+ * example, #20,270,101.00 becomes 20270101.
+ */
 function plainNumber(marked: string): string {
   const cell = isFormulaError(marked) ? marked : marked.replace(/^#/, "");
   // This matches digits, perhaps in groups of three, before an optional ".0" or ".00".
@@ -166,7 +178,8 @@ function readStudent(columns: readonly ColumnKind[], cell: (kind: ColumnKind) =>
     .replace(/^mailto:|^.*<|>$/g, "");
   const studentNumber = plainNumber(cell("studentNumber"));
   const name = tidyName(cell("name")) || joinName(cell("givenName"), cell("familyName"));
-  // Canvas lists all of a student's sections in one cell.
+  // Canvas exports all of a student's sections in one cell. So a long value is not an error, and is
+  // shortened below.
   const section = cell("section");
   const person = {
     name: name || makeStandInName({ email, studentNumber }),
@@ -174,12 +187,13 @@ function readStudent(columns: readonly ColumnKind[], cell: (kind: ColumnKind) =>
     studentNumber,
     section: section.length > maxNameLength ? `${clip(section, maxNameLength - 1)}…` : section,
   };
-  // An unclosed quote swallows the following lines.
+  // A very long value or a line break suggests an unclosed quote, which pulls the following lines
+  // of the file into one cell.
   if (Object.values(person).some((value) => value.length > maxNameLength || value.includes("\n")))
     return { ...person, problem: "malformed" };
   if (email && !isEmail(email)) return { ...person, problem: "bad-email" };
   if (/^\d([.,]\d+)?e\+\d+$/i.test(studentNumber)) return { ...person, problem: "rounded-number" };
-  // Totals and signatures under the list end up here.
+  // This rejects the rows under a list that are not students, such as totals and signatures.
   if (!isStudent({ name, email, studentNumber }, columns))
     return { ...person, problem: "unidentified" };
   return person;

@@ -32,7 +32,10 @@ export function readMaximum(heading: string): number | undefined {
   return parseMaximum(maximumPattern.exec(heading)?.[1]);
 }
 
-/** A number above any column's points is a year, or Canvas's ID of the assignment. */
+/**
+ * Reads a maximum score. A number above `maxColumnPoints` is ignored, because in a heading it is
+ * more likely a year, or the assignment's ID in an export from Canvas.
+ */
 export function parseMaximum(text = ""): number | undefined {
   const { value, problem } = readNumber(text, { min: 1, max: maxColumnPoints });
   return problem ? undefined : value;
@@ -63,7 +66,10 @@ const scoreWords = [
   "分数",
   "得分",
 ];
-/** Students read the comment, so a column of notes is not proposed. */
+/**
+ * The headings of a column of comments. "Notes" is left out on purpose: students see the imported
+ * comment, and notes may be private.
+ */
 const commentWords = [
   "comment for the student",
   "feedback",

@@ -1,6 +1,8 @@
 /**
- * Reads the students and their score cells from a file, in the roster reader's process. A file has
- * one or more blocks, each under its own header. A block can hold several lists side by side.
+ * Reads the students and their score cells from a file. It runs in a child process. A file has one
+ * or more blocks, each of which is the rows under one header. A block can hold several lists of
+ * students side by side. The instructor chooses columns in the first list, and the matching columns
+ * of the other lists are found from those.
  */
 import { clip, visibleText } from "@/lib/i18n/names";
 import { Problem } from "@/lib/i18n/problem";
@@ -71,8 +73,9 @@ function findOffsets(columns: readonly ColumnKind[]): number[] {
 }
 
 /**
- * A short comment, or 缺考 ("absent"), looks like a name. So a column counts as names only if its
- * heading says so, or if it is next to the IDs.
+ * A column of short comments, or of 缺考 ("absent"), can be mistaken for names. So this keeps a
+ * column of names only if its heading says so. Without a header, the column must come before the
+ * IDs or e-mail addresses, or directly after them.
  */
 function dropGuessedNames(block: PlacedBlock): PlacedBlock {
   const { header, columns } = block;
@@ -114,7 +117,11 @@ function readComment({ cells, written }: CleanLine, at: number | null): string {
   return text.slice(0, maxCommentLength + 1);
 }
 
-/** An unquoted 8,5 is two cells. Its row is too long, or the decimals end up as the comment. */
+/**
+ * Whether a score with a decimal comma, such as an unquoted 8,5 in a CSV file, was split into two
+ * cells. The signs are that the row has too many cells, or that the digits are in the comment
+ * column.
+ */
 function isSplitAtComma(
   { columns, delimiter }: PlacedBlock,
   { cells }: Line,
@@ -142,7 +149,7 @@ function listColumns({ header, columns, rows }: PlacedBlock): Candidate[] {
 function findMaximum({ header, rows }: PlacedBlock, index: number): number | undefined {
   const maximumRow = rows.slice(0, 3).find(isMaximumRow);
   if (maximumRow) return parseMaximum(maximumRow.cells[index]);
-  // Gradescope and Moodle's grading worksheet repeat it in the next column.
+  // Exports from Gradescope and Moodle have the maximum in the next column, in every row.
   if (/max(imum)? (points|grade)$|^满分$/i.test(header?.[index + 1] ?? ""))
     return parseMaximum(rows[0]?.cells[index + 1]);
   return readMaximum(header?.[index] ?? "");
@@ -169,7 +176,9 @@ function locateColumn(
   return matches[0]!;
 }
 
-/** Replaces a block's guessed identity with the one that the instructor chose for the first list. */
+/**
+ * Replaces a block's guessed identity with the one that the instructor chose for the first list.
+ */
 function applyIdentity(first: PlacedBlock, block: PlacedBlock, identity: Identity): PlacedBlock {
   const guessed = findIdentity(block.columns);
   const columns = block.columns.map((kind): ColumnKind => (isIdentityKind(kind) ? "ignore" : kind));
@@ -190,7 +199,10 @@ interface ListColumns {
   readonly commentAt: number | null;
 }
 
-/** Returns the problem of a row's position or of its score cells, which outranks one of its student. */
+/**
+ * Returns a problem with a row's position or its score cells. The caller reports it in preference
+ * to a problem with the student's name, ID or e-mail address.
+ */
 function findRowProblem(
   block: PlacedBlock,
   row: PlacedBlock["rows"][number],
@@ -218,7 +230,8 @@ function readRows(
     const maximum = findMaximum(block, at);
     const points = criteria[position]?.points ?? pointsOfRubric(rubric);
     if (maximum === undefined || maximum === points) return false;
-    // The preview warns of the first list's maximum.
+    // The preview already warns if the first list's maximum differs from the rubric's. So a row is
+    // flagged only if its maximum also differs from the first list's.
     return maximum !== findMaximum(first, mapping.scores[position]!);
   }
 

@@ -12,8 +12,9 @@ const keyPositions = ({ columns }: Block) =>
   columns.flatMap((kind, at) => (identifies(kind) ? [`${kind} ${at}`] : [])).join();
 
 /**
- * Returns the visible sheets that look most like a roster. Notes and lists of choices have no
- * column of IDs or e-mail addresses, or at least no heading above it.
+ * Returns the visible sheets that look most like a roster. A roster usually has a column of IDs or
+ * e-mail addresses (the "keys") under a heading. Other sheets, such as notes or the values for a
+ * drop-down list, usually do not.
  */
 export function likelySheets(sheets: readonly StoredSheet[]): StoredSheet[] {
   const visible = sheets

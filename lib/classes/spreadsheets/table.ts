@@ -32,7 +32,8 @@ export function readTables(bytes: Uint8Array, view: View): Tables {
 
 /** @param rowLimit the number of rows to read, or 0 for all of them */
 function splitRows(text: string, delimiter: string, rowLimit = 0): string[][] {
-  // People who type a list put a space after the comma, also before a quote.
+  // People who type a list often put a space after the comma. The parser recognizes a quote only at
+  // the very start of a cell, so a space before a quote is removed.
   const tidied = text.replaceAll(`${delimiter} "`, `${delimiter}"`);
   return Papa.parse<string[]>(tidied, { delimiter, newline: "\n", preview: rowLimit }).data;
 }
@@ -42,7 +43,8 @@ function guessDelimiter(text: string, maxColumns: number): Layout & { delimiter:
   const firstLines = text.split("\n", sampleRows).filter(Boolean);
   const isInMostLines = (delimiter: string) =>
     firstLines.filter((line) => line.includes(delimiter)).length * 2 > firstLines.length;
-  // The first one wins a tie. Between tabs or semicolons, a comma can be part of a name or a number.
+  // The first candidate wins a tie. Tabs and semicolons come first if most lines have them, because
+  // the commas in such a file are probably parts of names or numbers.
   const preferred = ["\t", ";"].filter(isInMostLines);
   const candidates = new Set([...preferred, ",", ";", "\t", "|"]);
   const layouts = [...candidates].map((delimiter) => {
@@ -63,8 +65,8 @@ function readDelimited(original: string, { maxColumns }: View): StoredSheet {
   const lines = [];
   let extraColumns = 0;
   for (const [index, row] of rows.entries()) {
-    // A full-width comma separates the cells of a typed list. In a row that already has all its
-    // cells, it is punctuation.
+    // A full-width comma (，) can be a delimiter in a list that was typed by hand, or punctuation in
+    // a cell. If the row as written already has enough cells, it is taken as punctuation.
     const writtenRow = writtenRows.length === rows.length ? writtenRows[index]! : row;
     const cells = writtenRow.length >= columns.length ? writtenRow : row;
     const width = cells.findLastIndex(Boolean) + 1;

@@ -1,12 +1,15 @@
-/** Each user's own bug in a lab's exercise "Break it". Only this bug counts for an assignment. */
+/**
+ * A lab's exercise "Break it" has several numbered bugs. This file draws one for each user, and
+ * only that bug counts for the user's assignment.
+ */
 import { randomInt } from "node:crypto";
 import { min } from "d3-array";
 import type { Database } from "@/lib/db";
 import { requireStaff, type Scope } from "../model/access";
 
 /**
- * The number of the user's bug, which is drawn on the first call. It is one of those that the fewest
- * classmates have. It is drawn again only if the lab no longer has it.
+ * The number of the user's bug, which is drawn on the first call. It is one of those that the
+ * fewest classmates have. It is drawn again only if the lab no longer has it.
  * @param bugs the numbers of the lab's bugs, at least one
  */
 export async function ensureBug(
@@ -28,7 +31,8 @@ export async function ensureBug(
         orderBy: { classId: "asc" },
       });
       const classIds = seats.map(({ classId }) => classId);
-      // These locks make a class that starts at once draw in turn, and two tabs agree.
+      // These updates only lock rows. Locking the classes makes classmates who start together draw
+      // one after the other. Locking the user makes two of their tabs get the same bug.
       for (const id of classIds) await tx.class.updateMany({ where: { id }, data: { id } });
       await tx.user.updateMany({ where: { id: userId }, data: { id: userId } });
       const own = offered(await tx.bugDraw.findUnique({ where }));

@@ -1,4 +1,8 @@
-/** Draws one student's paper: for each task of an exam, a mission or a question from its pool. */
+/**
+ * Draws one student's paper: for each task of an exam, a mission or a question from the task's
+ * pool. `source` is the id of that mission or question. A mission also has variants, which differ
+ * in the causes of the failure and in their parameters.
+ */
 import { randomInt } from "node:crypto";
 import { shuffle } from "d3-array";
 import { groupTasks } from "@/lib/contract/exam-pools";
@@ -19,7 +23,7 @@ import { readQuestion, readSolution } from "../model/json-columns";
 import { applyTickedKey } from "../model/ticked-key";
 import { listExposedQuestions } from "../secrecy/secret-questions";
 
-/** The task of an earlier sitting. */
+/** A mission or question that the student got in an earlier try at this exam. */
 export interface EarlierDraw extends Omit<SeedVariant, "seed"> {
   readonly source: string;
 }
@@ -39,9 +43,10 @@ export interface PreparedDraw {
 }
 
 /**
- * Sorts each task's pool, best choice first. Students take its entries in turn, which spreads them
- * evenly without a lock. Several questions from one pool are shuffled instead, because neighbors
- * would get almost the same paper. The entries that the student may have seen come last.
+ * Sorts each task's pool, best choice first. Each student starts at another entry, given by `turn`,
+ * which spreads the entries evenly without a database lock. If several questions come from one
+ * pool, it is shuffled instead, because students with consecutive turns would otherwise get almost
+ * the same questions. The entries that the student may have seen come last.
  */
 function sortPools(tasks: readonly Task[], turn: number, seen: ReadonlySet<string>): Task[] {
   return groupTasks(tasks).flatMap((group) => {
@@ -54,7 +59,10 @@ function sortPools(tasks: readonly Task[], turn: number, seen: ReadonlySet<strin
   });
 }
 
-/** The variants with other causes than the student has had, or else those with other parameters. */
+/**
+ * Returns the variants whose causes the student has not had. If there are none, it returns those
+ * with parameters that the student has not had, and as a last resort all variants.
+ */
 function preferUnseenVariants(
   variants: SeedVariant[],
   seen: readonly EarlierDraw[],
@@ -67,7 +75,7 @@ function preferUnseenVariants(
   return others.length > 0 ? others : variants;
 }
 
-/** Undefined if the course no longer has the source. */
+/** Prepares the draw of one task. Returns undefined if the course no longer has the source. */
 async function prepareDraw(
   content: ExamContent | undefined,
   task: Task,
@@ -85,7 +93,8 @@ async function prepareDraw(
       variants: preferUnseenVariants(drawVariants(mission), seen),
     };
   }
-  // The generator's script is public, so the seed is as secret as the solution.
+  // The code that generates questions is public, so anybody who knows the seed can compute the
+  // solution. The seed must therefore be unpredictable, and stay secret.
   const seed = randomInt(2 ** 31);
   const generated = await content?.generate(source, seed);
   if (!generated) return undefined;
@@ -98,8 +107,8 @@ async function prepareDraw(
 }
 
 /**
- * Does the slow part of a draw, which must stay outside the transaction. Dropped tasks are drawn too,
- * because the instructor can put them back.
+ * Does the slow part of a draw, which must stay outside the transaction. Dropped tasks are drawn
+ * too, because the instructor can put them back.
  * @param rank the student's place among the class's members
  */
 export async function prepareDraws(
@@ -126,7 +135,10 @@ export async function prepareDraws(
   return all;
 }
 
-/** Applies the keys that an instructor ticked earlier, as before a make-up, to a new paper. */
+/**
+ * An instructor can correct a question's key by ticking the right options. This applies such
+ * corrections to a paper that is drawn afterwards, as for a make-up exam.
+ */
 export function withTickedKeys(
   prepared: readonly PreparedDraw[],
   tasks: readonly Task[],
@@ -142,7 +154,10 @@ export function withTickedKeys(
   });
 }
 
-/** Stores each task with the variant that the fewest classmates have. The caller has locked the exam. */
+/**
+ * Stores each task with the variant that the fewest classmates have. The caller has locked the
+ * exam.
+ */
 export async function storeDraws(
   tx: Queryable,
   sitting: DrawKey & { readonly sittingId: string },

@@ -1,4 +1,7 @@
-/** Recognizes the submissions that replay an exam's task, which the grading queue treats specially. */
+/**
+ * The server grades an attempt at a mission by replaying it, as a submission in the grading queue.
+ * This file recognizes the submissions that belong to an exam.
+ */
 import type { Report } from "@/lib/contract/report";
 import type { Database } from "@/lib/db";
 
@@ -10,8 +13,10 @@ export const examReplays = {
 };
 
 /**
- * Whether a costly replay keeps its student out of the queue's slow lane. In an exam, everybody has
- * several replays, so the whole class would otherwise be graded by half of the graders.
+ * Whether a submission that was costly to grade is exempt from the usual consequence, which is that
+ * its student moves to the queue's slow lane. Only half of the graders serve that lane. In an exam,
+ * every student has several costly replays, so the whole class would end up there. An exam's replay
+ * is therefore exempt, unless the grader had to stop it.
  */
 export async function staysInFastLane(
   db: Database,

@@ -1,4 +1,7 @@
-/** A sitting's tasks with their titles, answers and solutions. */
+/**
+ * Loads the results of a sitting, which is one student's try at an exam: its tasks with their
+ * titles, answers and solutions.
+ */
 import type { ExamResults, TaskResult, TaskWithSolution } from "@/lib/contract/exam";
 import { scoreOfTasks } from "@/lib/contract/exam-tasks";
 import { judgedBy } from "@/lib/contract/mission";
@@ -97,13 +100,15 @@ async function findRefusalReason(
   }
   const hold = await findSolutionHold(db, exam, now);
   if (hold) return hold;
-  // Without a hold, only the student's own time is not over yet.
+  // Nothing holds back the exam's solutions in general, so the only reason left is that this
+  // student's own time is not over.
   return isMakeUp(sitting) ? "make-up" : "open";
 }
 
 async function explainRefusal(scope: Scope, own: OwnExam, now: number): Promise<Problem> {
   const reason = await findRefusalReason(scope, own, now);
-  // Scripts wait for the results as long as they get `exam-not-closed`, so the reason changes no code.
+  // API clients keep polling as long as they get the code `exam-not-closed`. So the code does not
+  // depend on `reason`, which appears only in the details and the message.
   const code = own.exam.solutions === "withheld" ? "exam-solutions-withheld" : "exam-not-closed";
   return new Problem(code, { reason }, { en: messages.en[reason], zh: messages.zh[reason] });
 }
@@ -119,20 +124,24 @@ export async function getStudentResults(
   return loadResults(scope, assignment, student, Date.now());
 }
 
-/** Returns the viewer's own sitting once the exam shows its solutions, and records that they saw them. */
+/**
+ * Returns the viewer's own sitting once the exam shows its solutions, and records that they saw
+ * them.
+ */
 export async function openExamResults(scope: Scope, examId: string): Promise<ExamResults> {
   const now = Date.now();
   const own = await requireOwnExam(scope, examId, now);
   if (!own.sitting) throw await explainRefusal(scope, own, now);
   const isReleased = await releaseResultsIfDue(scope, own, now);
   if (!isReleased) throw await explainRefusal(scope, own, now);
-  // This includes the sittings that a make-up has replaced, which have no results of their own.
+  // Marks all of the student's started sittings as reviewed. That includes earlier ones that a
+  // make-up exam has replaced, because the student cannot open results for those separately.
   await scope.db.examSitting.updateMany({
     where: { ...own.key, startedAt: { not: null }, reviewedAt: null },
     data: { reviewedAt: new Date(now) },
   });
   const results = await loadResults(scope, own.assignment, own.me, now);
   if (!own.isTrial) return results;
-  // Only students' attempts have a page.
+  // `runId` links to an attempt's page. A trial by a staff member has no such page.
   return { ...results, tasks: results.tasks.map((task) => ({ ...task, runId: undefined })) };
 }

@@ -1,6 +1,8 @@
 /**
- * A tab can close between the command that repairs the cluster and the cluster's recovery. So at
- * the due date the server replays each unfinished run itself, and lets the cluster run on.
+ * A student's attempt at a mission (a run) is submitted when the simulated cluster has recovered.
+ * But the student may close the tab after the command that repairs the cluster, and before it
+ * recovers. So after the due date, the server replays each unfinished run, with extra simulated
+ * time for the recovery. This is the run's final replay.
  */
 import { type Viewer, viewerOf } from "@/lib/auth/viewer";
 import { type Recording, withRecoveryTime } from "@/lib/contract/recording";
@@ -91,7 +93,7 @@ async function findRunsToReplay(db: Database, now: number) {
     const dueAt = sitting
       ? clockOf(examTermsOf(assignment, assignment.exam), extension?.dueAt, sitting).dueAt
       : dueAtOf({ dueAt: Number(assignment.dueAt) }, extension?.dueAt.getTime());
-    // The time of an archived class stands still.
+    // In an archived class, deadlines are compared with the time at which it was archived.
     const classNow = assignment.class.archivedAt?.getTime() ?? now;
     const deadline = { dueAt, isExam: isExam(parseKind(assignment)) };
     return needsFinalReplay(receivedAt.getTime(), deadline, classNow);

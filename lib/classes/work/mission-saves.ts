@@ -1,4 +1,8 @@
-/** Stores and loads a student's attempts at a drawn mission. The caller has checked access. */
+/**
+ * Stores and loads a student's attempts (runs) at their own variant of a mission (their draw). A
+ * run is a recording of the student's inputs, which the server replays to grade it. The caller has
+ * checked access.
+ */
 import { isDeepStrictEqual } from "node:util";
 import { countAttempt } from "@/lib/auth/rate-limit";
 import type { SavedRun, Start } from "@/lib/contract/assigned-mission";
@@ -46,8 +50,9 @@ export async function loadOwnAttempts(
 }
 
 /**
- * Whether a run replaces components of the cluster, as with the student's own labs. Those could
- * reach the goals by themselves, so only a mission whose task is to fix a component allows it.
+ * Whether a run replaces components of the simulated cluster, for example with the student's own
+ * code from a lab. Such code could reach the mission's goals without the intended repair. So it is
+ * allowed only in a mission whose task is to fix a component.
  */
 function usesOtherParts({ recording, sources }: SavedRun<Recording>): boolean {
   const switches = recording.inputs.filter((input) => input.type === "switch");
@@ -57,7 +62,10 @@ function usesOtherParts({ recording, sources }: SavedRun<Recording>): boolean {
   return replacesPart || hasOwnSources;
 }
 
-/** Whether `after` only adds inputs to `before`. A save at the end may be replaced by a newer one. */
+/**
+ * Whether `after` only adds inputs to `before`. As an exception, if the last input of `before` is a
+ * save of the student's files, `after` may replace it.
+ */
 function continues(before: Recording, after: Recording): boolean {
   const endsWithSave = before.inputs.at(-1)?.type === "save";
   const fixed = endsWithSave ? before.inputs.slice(0, -1) : before.inputs;
@@ -81,7 +89,10 @@ function findStoredRun(db: Database, runKey: RunKey) {
 
 type StoredRun = NonNullable<Awaited<ReturnType<typeof findStoredRun>>>;
 
-/** Whether the server's own replay of a run has passed, or may yet pass. */
+/**
+ * After the due date, the server replays each unfinished run on its own (the final replay). This
+ * returns whether that replay has passed, or may yet pass.
+ */
 function mayHavePassed({ finalReplay }: StoredRun): boolean {
   const replayed = finalReplay?.submission;
   if (!replayed) return false;
@@ -153,10 +164,12 @@ export async function storeRun(
     if (isHandedIn && isSameWork) return;
     if (isHandedIn || !continues(before, recording)) throw new Problem("recording-conflict");
     if (isSameWork) {
-      // Waiting for the cluster to recover after the last command makes no one late.
+      // The student has only waited for the cluster to recover, and has added no input. The run
+      // keeps its earlier `receivedAt`, so that waiting does not make it late.
       await updateRun(db, row, { ...data, receivedAt: row.receivedAt });
     } else {
-      // New inputs would make the run late, and so take a pass away.
+      // A final replay exists only after the due date, so new inputs would make the run late. They
+      // are refused if that could cost the student a pass.
       if (mayHavePassed(row)) throw new Problem("recording-conflict");
       await updateRun(db, row, data);
       await db.finalReplay.deleteMany({ where: { runId: row.id } });

@@ -1,4 +1,7 @@
-/** A student's side of a mission in an exam. It is played and stored like an assigned mission, but gives no verdict. */
+/**
+ * Handles a student's requests for a mission that is a task of an exam. It is played and stored
+ * like a mission in homework, but the student is not told whether an attempt has passed.
+ */
 import type { SavedRun, Standing, Start } from "@/lib/contract/assigned-mission";
 import type { Mission } from "@/lib/contract/mission";
 import type { Recording } from "@/lib/contract/recording";
@@ -25,7 +28,10 @@ async function requireOwnTask(scope: Scope, { examId, taskId }: TaskKey, now: nu
   return { own, draw };
 }
 
-/** The viewer's status in a task. A finished attempt stays `verifying`, which hides its verdict. */
+/**
+ * Returns the viewer's status in a task. A finished attempt is reported as `verifying` even after
+ * it has been graded, so that the student does not learn the verdict.
+ */
 export async function getTaskStanding(
   scope: Scope,
   task: TaskKey,
@@ -57,7 +63,10 @@ export async function startTask(
   const { own, draw } = await requireOwnTask(scope, task, now);
   requireActive(own.me.class);
   const attempts = await loadOwnAttempts(scope.db, draw.id, requested);
-  // The rules have the goals and each cause's evidence, so after the sitting they are a solution.
+  // `judging` holds the rules by which an attempt is graded: the mission's goals, and the evidence
+  // for each possible cause of the failure. The page needs them while the student takes the exam.
+  // But a reader could work out the solution from them. So once the student's time is over, they
+  // are withheld until the exam's solutions are released.
   const isSitting = !isPastDue(now, own.clock.dueAt);
   const showsRules = isSitting || (await releaseResultsIfDue(scope, own, now));
   return { seed: draw.seed, judging: showsRules ? judgingOf(draw) : null, ...attempts };

@@ -1,4 +1,6 @@
-/** A student's side of an assigned mission: getting their seed, and saving and handing in attempts. */
+/**
+ * A student's side of an assigned mission: getting their seed, and saving and handing in attempts.
+ */
 import * as z from "zod";
 import type { SavedRun, Standing, Start } from "@/lib/contract/assigned-mission";
 import type { Mission } from "@/lib/contract/mission";
@@ -78,8 +80,9 @@ export async function requireOwnMission(scope: Scope, mission: string) {
 }
 
 /**
- * The viewer's assignment with their draw and their due date. An exam of a single mission has its
- * own page, but these requests were released for it too, and so they lead to its sitting.
+ * Loads the viewer's assignment, their due date, and their draw (the variant of the mission that
+ * they got). An exam of a single mission has its own page, but API clients may also take it through
+ * the requests in this file. In that case, the draw and the due date come from the viewer's exam.
  */
 async function loadOwnDraw(scope: Scope, mission: string, now: number) {
   const { db } = scope;
@@ -96,7 +99,9 @@ async function loadOwnDraw(scope: Scope, mission: string, now: number) {
   return { ...own, exam: undefined, draw: await findDraw(db, key), dueAt };
 }
 
-/** The viewer's status in an assigned mission: its times, their seed, and the state of each attempt. */
+/**
+ * The viewer's status in an assigned mission: its times, their seed, and the state of each attempt.
+ */
 export async function getStanding(
   scope: Scope,
   mission: string,
@@ -114,7 +119,7 @@ export async function getStanding(
     const work = missionWork(runs, { dueAt, isExam: false }, now);
     result = resultOf({ ...assignment, dueAt }, work, clock);
   }
-  // A sitting that has not started has no end of its own, so the exam's closing time stands in.
+  // Until the student starts the exam, they have no end time, so the exam's closing time is used.
   const examEndsAt = exam?.clock.endsAt ?? exam?.clock.closesAt;
   const verdict = result.doneAt === undefined ? "unfinished" : "passed";
   return {
@@ -128,8 +133,9 @@ export async function getStanding(
 }
 
 /**
- * The student's seed and their attempts. The seed is chosen once the assignment has opened, and
- * never after an exam.
+ * Returns the student's attempts, and the seed that determines their variant of the mission. The
+ * first call after the assignment opens chooses the seed. A student who has missed an exam gets
+ * none.
  * @param requested the key of an attempt to return beside the newest
  */
 export async function startMission(

@@ -1,4 +1,4 @@
-/** Loads the viewer's own sitting of an exam, and checks what they may do in it now. */
+/** Loads the viewer's own sitting (their try at an exam), and checks what they may do in it now. */
 import { least } from "d3-array";
 import { Problem } from "@/lib/i18n/problem";
 import { isPastDue, minuteMs } from "../basics/time";
@@ -9,7 +9,10 @@ import { requireExam } from "../model/exam";
 import { classifySittings, clockOf, examTermsOf, phaseOf } from "../model/exam-clock";
 import { releaseSolutionsIfDue } from "../secrecy/exam-solutions";
 
-/** The viewer's exam with their sitting, which is a trial for the staff. Throws `not-found` if they have no such exam. */
+/**
+ * Loads an exam with the viewer's sitting. A staff member's sitting is a trial, in which they try
+ * out the exam. Throws `not-found` if the exam is not assigned to the viewer.
+ */
 export async function requireOwnExam(scope: Scope, examId: string, now: number) {
   const { db, classId } = scope;
   const me = await requireMember(scope);
@@ -55,8 +58,10 @@ export async function releaseResultsIfDue(
 }
 
 /**
- * Throws unless work from `madeAt` may still be stored. Work that arrives late needs an instructor's
- * decision, and is refused once the student has seen the solutions.
+ * Throws unless the work was made before the deadline. Work that was made in time but arrives late,
+ * as after a lost connection, is stored for an instructor to review. `madeAt` comes from the
+ * browser, so it is not trusted once the student has seen the solutions: the time of arrival counts
+ * instead.
  */
 export function requireWorkInTime({ sitting, clock }: OwnExam, madeAt: number, now: number): void {
   if (phaseOf(clock, now) === "waiting") throw new Problem("exam-not-open");

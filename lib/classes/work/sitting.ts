@@ -1,4 +1,9 @@
-/** A student's side of an exam: starting it, answering its questions, and handing it in. */
+/**
+ * Handles a student's requests in an exam: starting it, answering its questions, and handing it in.
+ * A sitting is one student's try at an exam, and its paper is the tasks that were drawn for them. A
+ * make-up is an additional sitting, and a trial is a sitting in which a staff member tests the
+ * exam.
+ */
 import * as z from "zod";
 import { countHere } from "@/lib/auth/rate-limit";
 import { joinOptions, splitOptions } from "@/lib/contract/chosen-options";
@@ -37,7 +42,10 @@ export const answersSchema = z.object({
 
 const saveLimit = { name: "exam-answers", attempts: 240, windowMs: minuteMs };
 
-/** A page asks every few seconds, and not each of those requests is worth a write. */
+/**
+ * The exam page polls every few seconds. To save writes, the time at which the student was last
+ * seen is stored at most this often.
+ */
 const presenceEveryMs = 10_000;
 
 async function recordPresence({ db }: Scope, { sitting, clock }: OwnExam, now: number) {
@@ -52,7 +60,10 @@ function kindOfSitting({ isTrial, sitting }: OwnExam): ExamStanding["kind"] {
   return isMakeUp(sitting) ? "make-up" : "regular";
 }
 
-/** Only a student's regular sitting of an exam of a single mission has this. */
+/**
+ * For an exam that consists of one mission, this returns the ids under which the browser keeps the
+ * student's unsent work. It returns undefined for other exams, for make-ups and for trials.
+ */
 function describeSingleMission(own: OwnExam): ExamStanding["singleMission"] {
   const { me, isTrial, exam, assignment, sitting } = own;
   const isRegular = !isTrial && sitting?.round === 0;
@@ -124,7 +135,9 @@ export async function beginSitting(
 ): Promise<void> {
   const { db, classId } = scope;
   const { me, isTrial, exam, key, sitting, clock } = own;
-  // Only a make-up has a row before it starts. It has its own code, in place of the section's.
+  // The room code, which a student enters to start, is derived from this id. Only a make-up has a
+  // `sitting` before it starts, so a make-up gets its own code, and other students get their
+  // section's.
   const roomId = sitting?.id ?? key.assignmentId;
   const expected = isTrial ? undefined : roomCodeOf(exam, roomId);
   if (expected) await checkRoomCode(db, scope.viewer.id, expected, roomCode, now);
@@ -135,7 +148,8 @@ export async function beginSitting(
     where: key,
     select: { source: true, causes: true, parameters: true },
   });
-  // The staff get other tasks from one trial to the next.
+  // `turn` decides which entry of each task's pool is drawn. For a trial it comes from the clock,
+  // so that staff see other tasks each time.
   const turn = isTrial ? Math.floor(now / 1000) : rank;
   const prepared = await prepareDraws(scope.examContent, exam, turn, earlier);
   const started = { startedAt: new Date(now), seenAt: new Date(now) };
@@ -238,7 +252,10 @@ async function storeAnswer(
   });
 }
 
-/** Stores the student's choices, and ends the sitting if they hand in. Sending the same again changes nothing. */
+/**
+ * Stores the student's choices, and ends the sitting if they hand in. Sending the same again
+ * changes nothing.
+ */
 export async function saveAnswers(
   scope: Scope,
   examId: string,
@@ -249,7 +266,8 @@ export async function saveAnswers(
   requireActive(own.me.class);
   countHere(saveLimit, scope.viewer.id, now);
   if (own.sitting?.id !== sittingId || !own.sitting.startedAt) throw new Problem("exam-over");
-  // In this order, an answer that is refused as too late holds up none that was given in time.
+  // An answer that was given too late throws, and ends the loop. The oldest answers are stored
+  // first, so that all those given in time are saved before that.
   for (const answer of answers.toSorted((a, b) => a.answeredAt - b.answeredAt))
     await storeAnswer(scope, own, sittingId, answer, now);
   if (handIn && phaseOf(own.clock, now) === "running")

@@ -11,7 +11,9 @@ const maxEntries = 10_000;
 
 export type Attributes = Readonly<Record<string, string | undefined>>;
 
-/** Tag names come without their namespace prefix. `parents` lists the open tags, outermost first. */
+/**
+ * Tag names come without their namespace prefix. `parents` lists the open tags, outermost first.
+ */
 export interface XmlVisitor {
   open?(tag: string, attributes: Attributes, parents: readonly string[]): void;
   text?(text: string, parents: readonly string[]): void;
@@ -56,16 +58,21 @@ export class Archive {
     return this.#parts.has(partKey(part));
   }
 
-  /** Throws if the part is missing or cut off, because a part of a list must not pass for all of it. */
+  /**
+   * Parses one XML file of the archive. It throws if the file is missing or truncated, so that an
+   * incomplete list of students is never taken for the whole list.
+   */
   visit(part: string, visitor: XmlVisitor): void {
     const bytes = this.#parts.get(partKey(part));
     if (!bytes) throw new Error(`${part} is missing`);
-    // Many sheets can name the same part.
+    // Many sheets can refer to the same part, so the limit also applies to the total that is
+    // parsed.
     this.#bytesRead += bytes.length;
     if (this.#bytesRead > maxXmlBytes) throw new Problem("roster-too-large");
     const parents: string[] = [];
     let isComplete = false;
-    // Extensions are skipped, because they have an alternative for readers that do not know them.
+    // `Choice` and `extLst` elements hold optional extensions of the format. They are skipped,
+    // because a file must also be readable by programs that do not know them.
     let extensionDepth = 0;
     new Parser(
       {

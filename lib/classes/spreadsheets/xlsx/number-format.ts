@@ -30,18 +30,27 @@ export function formatNumber(stored: string, format: string, countsFrom1904: boo
   return applyFormat(format, value + offset, { throws: false });
 }
 
-/** A number without its format's rounding. A date, which "d.m" shows as 8.5, is written in full. */
+/**
+ * Returns a number without the rounding of its format. A date is written as yyyy-mm-dd, because a
+ * format such as "d.m" would show May 8 as 8.5, which looks like a score.
+ */
 export function formatExactly(stored: string, format: string, countsFrom1904: boolean): string {
   const type = typeOf(format);
   if (type === "percent") return `${Number((Number(stored) * 100).toPrecision(precision))}%`;
   if (type.startsWith("date")) return formatNumber(stored, "yyyy-mm-dd", countsFrom1904);
-  // 1/2 may mean half a point, or one point out of two. The text has both, so it is not a score.
+  // 1/2 may mean half a point, or one point out of two. This returns "1/2 = 0.5", which the import
+  // rejects as not a number, rather than guess.
   if (type === "fraction" && !Number.isInteger(Number(stored)))
     return `${formatNumber(stored, format, countsFrom1904)} = ${stored}`;
   return formatNumber(stored, type === "time" ? format : "General", countsFrom1904);
 }
 
-/** Programs that export a list write all digits of a long ID. One that was typed in has lost its last ones. */
+/**
+ * Formats an integer that has more digits than a spreadsheet keeps. A program that exports a long
+ * ID writes all of its digits, and they are returned. An ID that was typed into a spreadsheet has
+ * lost its last digits. It is returned with an exponent, so that the import can report it as
+ * rounded.
+ */
 function longInteger(stored: string, value: number): string {
   const digits = listExactDigits(stored, value);
   // If only zeros follow the digits that a spreadsheet keeps, the real ones may have been lost.

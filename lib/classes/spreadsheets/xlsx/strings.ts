@@ -20,7 +20,10 @@ export class RichText implements XmlVisitor {
     if (parents.at(-1) === "t" && parents.at(-2) !== "rPh") this.#runs.at(-1)!.text += text;
   }
 
-  /** `isStruckOut` is left out if the cell's style decides. */
+  /**
+   * Returns the joined text. It is not struck out if any run says so, and is struck out if all runs
+   * say so. Otherwise `isStruckOut` is left out, and the caller takes it from the cell's style.
+   */
   toCell(): Cell {
     const text = unescapeText(this.#runs.map((run) => run.text).join(""));
     const written = this.#runs.filter((run) => run.text.trim() !== "");

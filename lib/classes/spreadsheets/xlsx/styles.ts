@@ -12,7 +12,10 @@ export interface CellStyle {
 
 export const defaultStyle: CellStyle = { format: "General", isStruckOut: false };
 
-/** A file names these formats only by their id. A short date depends on the reader's computer, so it becomes an ISO date. */
+/**
+ * Returns a built-in number format, which a file refers to only by its id. Excel shows the built-in
+ * short date according to the computer's locale, so this uses yyyy-mm-dd for it.
+ */
 const builtInFormat = (id: number): string =>
   (getFormatFromId(id) || defaultStyle.format).replace("m/d/yyyy", "yyyy-mm-dd");
 

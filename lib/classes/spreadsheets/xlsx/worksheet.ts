@@ -115,12 +115,14 @@ function contentOf(cell: StoredCell, context: WorkbookContext, showsZeros: boole
   const value = cell.value.trim();
   const formatted = (content: Cell): Cell => ({
     ...content,
-    // One more character shows that the text is too long.
+    // One character beyond the limit is kept, so that later code can tell that the text is too
+    // long.
     text: content.text && formatText(content.text.slice(0, maxCellLength + 1), style.format),
   });
   if (cell.inline) return formatted(cell.inline.toCell());
-  // Libraries write formulas without a result, or with 0, and leave the rest to the spreadsheet.
-  // Only for the type "str" is an empty value a result.
+  // Libraries that generate workbooks do not calculate formulas. They store no result, or store 0
+  // and ask the spreadsheet program to recalculate. An empty value is a real result only for the
+  // type "str", which is a formula that returns text.
   const lacksResult = value === "" && type !== "str";
   const hasPlaceholder = value === "0" && context.recalculates;
   if (formula !== undefined && (lacksResult || hasPlaceholder)) {
