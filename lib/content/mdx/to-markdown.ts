@@ -21,13 +21,14 @@ function writeElement(node: JsxElement, content: string): string {
   const wrapsIslands = attributes.some((each) => "name" in each && each.name === "data-islands");
   if (!name || data?.isIsland || wrapsIslands)
     return node.type === "mdxJsxFlowElement" ? content.trim() : content;
-  if (data?.isAnswer)
+  if (data?.isAnswer && name !== "details")
     return `<details><summary>${propertyOf(node, "title")}</summary>${content}</details>`;
   const props = attributes.flatMap((each) =>
     "name" in each && typeof each.value === "string"
       ? ` ${each.name}="${each.value.replaceAll('"', "&quot;")}"`
       : [],
   );
+  if (data?.isUnshown) props.push(" hidden");
   const start = `<${name}${props.join("")}`;
   return content.trim() ? `${start}>${content}</${name}>` : `${start} />`;
 }
