@@ -98,6 +98,8 @@ export async function assignMany(
 
   const rows = assignments.map(({ item, section, ...input }, index) => {
     const offered = findItem(scope.catalog, item);
+    // For a combination of stages, `findItem` may return another id, such as one without a stage
+    // that the lab lacks. The request must name exactly what is assigned.
     if (offered?.id !== item) throw new Problem("not-found");
     if (offered.examOnly) throw new Problem("not-found");
     if (isAlreadyAssigned(assigned, item, section)) throw new Problem("already-assigned");

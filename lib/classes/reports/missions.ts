@@ -52,6 +52,7 @@ export async function findRun(scope: Scope, id: string) {
   const { me, student } = await requireStudent(scope, { id: draw.memberId });
   // The replay of an exam's task reveals the task's solution. So a student may see it only while
   // the exam's solutions are shown, and only after they have opened their results.
+  // An exam of one mission also has an `exam` row, but this rule is only for an exam of tasks.
   const { exam } = draw.assignment;
   if (exam && parseKind(draw.assignment).kind === "exam" && !isStaff(me)) {
     const hasOpenedResults = draw.sitting !== null && draw.sitting.reviewedAt !== null;

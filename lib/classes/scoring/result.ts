@@ -114,8 +114,9 @@ function passesStage(attempt: Milestone, stage: string, assignment: Assignment):
   // The course may have split this stage, by moving some of its tests to new stages. If the lab was
   // assigned after that, the new stages earn their own points. So this stage needs only its
   // remaining tests, and `stagesWithoutParts` lists the stages that passed those.
-  const scoresParts = assignment.kind === "lab" && assignment.splitStages !== undefined;
-  return scoresParts && (attempt.stagesWithoutParts ?? []).includes(stage);
+  const wasAssignedAfterSplit = assignment.kind === "lab" && assignment.splitStages !== undefined;
+  const passesRemainingTests = (attempt.stagesWithoutParts ?? []).includes(stage);
+  return wasAssignedAfterSplit && passesRemainingTests;
 }
 
 /**
