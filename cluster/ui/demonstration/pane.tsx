@@ -10,6 +10,22 @@ interface Props {
   readonly children: ReactNode;
 }
 
+/**
+ * Scrolls to the current entry or the end, unless the reader has scrolled up since the last time.
+ * @returns the position that the pane was last scrolled to
+ */
+function scrollToCurrent(element: HTMLElement, lastPosition: number): number {
+  const end = element.scrollHeight - element.clientHeight;
+  if (element.scrollTop < Math.min(lastPosition, end) - 1) return lastPosition;
+  const current = element.querySelector<HTMLElement>("[aria-current]");
+  // The entry that the reader has just chosen stays under the pointer.
+  if (current?.contains(document.activeElement)) return lastPosition;
+  element.scrollTop = current
+    ? current.offsetTop + current.offsetHeight - element.clientHeight
+    : end;
+  return element.scrollTop;
+}
+
 /** A heading above content that scrolls. */
 export function Pane({ title, className, followedId, children }: Props): ReactNode {
   const titleId = useId();
@@ -18,15 +34,14 @@ export function Pane({ title, className, followedId, children }: Props): ReactNo
   useLayoutEffect(() => {
     const element = body.current;
     if (!element || followedId === undefined) return;
-    const end = element.scrollHeight - element.clientHeight;
-    if (element.scrollTop < Math.min(followedTo.current, end) - 1) return;
-    const current = element.querySelector<HTMLElement>("[aria-current]");
-    // The entry that the reader has just chosen stays under the pointer.
-    if (current?.contains(document.activeElement)) return;
-    element.scrollTop = current
-      ? current.offsetTop + current.offsetHeight - element.clientHeight
-      : end;
-    followedTo.current = element.scrollTop;
+    const follow = (): void => {
+      followedTo.current = scrollToCurrent(element, followedTo.current);
+    };
+    follow();
+    // A pane that shrinks would otherwise hide the entry that it follows.
+    const observer = new ResizeObserver(follow);
+    observer.observe(element);
+    return () => observer.disconnect();
   }, [followedId]);
   return (
     <div className={classNames(styles.pane, className)}>
