@@ -10,7 +10,7 @@ import {
 } from "@/lib/grader/publish/vitest/comparisons";
 import { listTestFiles } from "@/lib/grader/publish/vitest/folder";
 import { readTestModules } from "@/lib/grader/publish/vitest/modules";
-import { locate } from "@/lib/grader/publish/vitest/syntax";
+import { locate } from "@/lib/grader/publish/syntax";
 import { findVoidTests } from "@/lib/grader/publish/vitest/void-tests";
 import type { LabSources } from "@/lib/lab-folder/sources";
 import { advice, finding, type Finding } from "../../shared/checks/finding";

@@ -1,7 +1,7 @@
 /** Decides which imports from solution/ get the reference, and which get the student's file. */
 import ts from "typescript";
 import type { ImportTarget, TestSource } from "./modules";
-import { isInTypeImport, isSpecifier, listNodes, parseFile } from "./syntax";
+import { isInTypeImport, isSpecifier, listNodes, parseFile } from "../syntax";
 
 /** An import of a student's module that is used as a value, and not only as a type. */
 export interface ValueImport {

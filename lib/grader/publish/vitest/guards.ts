@@ -1,7 +1,7 @@
 /** Inserts the calls that harness/vitest/guards.ts provides. Every line keeps its number. */
 import ts from "typescript";
 import { applyEdits, around, type Edit } from "../../compile/edits";
-import { depthOf } from "./syntax";
+import { depthOf } from "../syntax";
 import { markOnPurpose, watchFunction } from "./watched-functions";
 
 const spyMember = /^(mock([A-Z]\w*)?|getMock\w+|withImplementation)$/;

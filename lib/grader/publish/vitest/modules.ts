@@ -16,7 +16,7 @@ import { readText } from "../../../files";
 import { listValueImports, type ValueImport } from "./comparisons";
 import { listScripts, listStudentScripts, listTestFiles, refuseLab } from "./folder";
 import { declaresThen, insertGuards } from "./guards";
-import { isInTypeImport, isSpecifier, listNodes, locate, parseFile } from "./syntax";
+import { isInTypeImport, isSpecifier, listNodes, locate, parseFile } from "../syntax";
 import {
   describeImport,
   findUnsupportedInStudentFile,

@@ -7,7 +7,7 @@ import {
   frameworkNames,
   viMethods,
 } from "../../harness/vitest/names";
-import { isInTypeImport, isSpecifier, locate } from "./syntax";
+import { isInTypeImport, isSpecifier, locate } from "../syntax";
 
 const reasons = {
   only: "would leave out the other tests. Remove it.",

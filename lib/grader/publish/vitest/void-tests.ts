@@ -4,7 +4,7 @@ import ts from "typescript";
 import { listModuleIds, toFileName } from "../../../contract/module-ids";
 import type { SourceFiles } from "../../../contract/report";
 import type { TestSource } from "./modules";
-import { listNodes, locate } from "./syntax";
+import { listNodes, locate } from "../syntax";
 
 const reasons = {
   source: "reads a function's source, which a lab hides. Test what the function does.",

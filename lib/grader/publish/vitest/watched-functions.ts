@@ -1,7 +1,7 @@
 /** Makes the functions of a test file report their errors, which student code might catch. */
 import ts from "typescript";
 import { around, lineBreaks, type Edit } from "../../compile/edits";
-import { depthOf } from "./syntax";
+import { depthOf } from "../syntax";
 
 /** These calls assert. One that marks a line as unreachable is meant to be skipped. */
 const assertion = /^(\w+\.)?(expect|assert)(?!\.(unreachable|fail|assertions|hasAssertions)\b)/;
