@@ -142,12 +142,16 @@ async function withRegrades(
       const earliestSoFar = regradedIn[classId] ?? attempt.at;
       regradedIn[classId] = Math.min(earliestSoFar, times.get(originalId)!);
     }
+    // If the student also submitted this code to the newer version, it remains their own attempt.
     const isCopy = links.some(({ copied }) => copied);
     return { ...attempt, regraded: isCopy ? true : undefined, regradedIn };
   });
 }
 
-/** Only the attempts that earn points are compared with the reference, and each only once. */
+/**
+ * Measures how much of an attempt's code matches the lab's reference solution, so that staff can see
+ * copied work. Only milestones, the attempts that earn points, are measured, and each only once.
+ */
 async function withReferenceShares(
   { db, referenceShare }: Store,
   attempts: Attempt[],
