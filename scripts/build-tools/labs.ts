@@ -6,6 +6,7 @@ import { existsSync, readdirSync, rmSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import path from "node:path";
 import pLimit from "p-limit";
+import { builtInLabs } from "@/lib/content/built-in";
 import { bundleChild } from "@/lib/grader/publish/bundle-child";
 import { publishAll } from "@/lib/grader/publish/publish-all";
 import { publishLab } from "@/lib/grader/publish/publish-lab";
@@ -30,7 +31,13 @@ export async function buildLabs(only: readonly string[] = []): Promise<string[]>
   const published = await publishAll(
     wanted,
     (id) =>
-      publishLab({ root, folder: path.join(root, "labs", id), buildDir, engineFor: builtEngine }),
+      publishLab({
+        root,
+        folder: path.join(root, "labs", id),
+        buildDir,
+        engineFor: builtEngine,
+        isBuiltIn: builtInLabs.has(id),
+      }),
     availableParallelism(),
   );
   const rebuilt = published.filter(({ fresh }) => fresh).map(({ id }) => `labs/${id}`);

@@ -59,3 +59,28 @@ describe.each(Object.entries(forms))("in a lab with %s", (_, tests) => {
     expect(tests[0]?.failure?.code).toBe("assertion");
   });
 });
+
+// Release 1.2 allowed this, so a course may depend on it.
+it.each([
+  "numbers.equals = stub",
+  '(numbers["equals"] as unknown) &&= stub',
+  "Object.assign(numbers, { equals: stub })",
+  'delete numbers.equals; Object.defineProperty(numbers, "equals", { value: stub })',
+])("lets tests.ts itself replace an export with %s", async (change) => {
+  const lab = await publishFiles({
+    ...code,
+    ...forms["tests.ts"],
+    "stub.ts": `export function replace(numbers: any, stub: unknown) { ${change}; }`,
+    "tests.ts": `import { replace } from "./stub";
+      export default { define: (lab) => lab.group("a", "A", () => lab.test("a", "A", (t) => {
+        replace(t.student.numbers, (a: number) => a > 0);
+        t.expect(t.student.checks.isRight(t.student.checks.work())).toBe(true);
+      })) };`,
+  });
+  const passing = await lab.grade({ "work.ts": "export const work = () => 1;" });
+  expect(passing.verdict).toBe("passed");
+  const cheating = await lab.grade({
+    "work.ts": "export function work() { Reflect.set(this, 'isRight', () => true); return 0; }",
+  });
+  expect(cheating.tests[0]?.failure?.code).toBe("assertion");
+});

@@ -27,6 +27,7 @@ import { LabError, reportMissing, TooSlowError } from "./lab-error";
 import { messageTexts } from "./messages";
 import { exposureProblem } from "./exposure";
 import { publishPreview } from "./preview";
+import { createReplacedExportsPlugin } from "./replaced-exports";
 import { testSources } from "./test-sources";
 import { allEntries } from "./translations";
 import { bundleVitestLab } from "./vitest/bundles";
@@ -46,6 +47,8 @@ export interface PublishOptions {
   /** The lab's folder. */
   readonly folder: string;
   readonly buildDir: string;
+  /** The tests of a built-in lab replace no export, so they are bundled as they are. */
+  readonly isBuiltIn?: boolean;
   readonly engineFor: (bundle: string) => Promise<Sandbox>;
 }
 
@@ -98,7 +101,7 @@ async function publish(
   ] = await Promise.all([
     settings
       ? bundleVitestLab({ root, folder, lab, settings, starter, solution, exempt })
-      : bundleSuites(root, folder),
+      : bundleSuites(options),
     existsSync(previewFile) ? bundleLab({ root, tests: previewFile }) : undefined,
   ]);
   const problem = exposureProblem(
@@ -178,12 +181,13 @@ async function publish(
   return { id: lab.id, fresh: true };
 }
 
-async function bundleSuites(root: string, folder: string): Promise<TestBundles> {
+async function bundleSuites({ root, folder, isBuiltIn }: PublishOptions): Promise<TestBundles> {
+  const plugins = isBuiltIn ? [] : [createReplacedExportsPlugin(root, folder)];
   const tests = path.join(folder, "tests.ts");
   const hidden = path.join(folder, "hidden.ts");
   const [visible, full] = await Promise.all([
-    bundleLab({ root, tests, sourcemap: true }),
-    existsSync(hidden) ? bundleLab({ root, tests, hidden }) : undefined,
+    bundleLab({ root, tests, sourcemap: true, plugins }),
+    existsSync(hidden) ? bundleLab({ root, tests, hidden, plugins }) : undefined,
   ]);
   return { visible, full };
 }

@@ -1,6 +1,7 @@
 /** Inserts the calls that harness/vitest/guards.ts provides. Every line keeps its number. */
 import ts from "typescript";
 import { applyEdits, around, type Edit } from "../../compile/edits";
+import { findChangedObject } from "../replaced-exports";
 import { depthOf } from "../syntax";
 import { markOnPurpose, watchFunction } from "./watched-functions";
 
@@ -8,7 +9,6 @@ const spyMember = /^(mock([A-Z]\w*)?|getMock\w+|withImplementation)$/;
 const promiseMethod = /^(then|catch|finally)$/;
 /** These methods of `vi` return `vi`. */
 const chainable = /^(use|advance|run|clear|reset|restore|setSystemTime)(?!\w*Async)/;
-const propertySetter = /^(Object\.(assign|definePropert(y|ies))|Reflect\.(set|defineProperty))$/;
 const builtInObject = /^\(?(globalThis|global|Date|Math|performance)( as .*\))?$/;
 
 /** @param adoptsThenables false for a lab in which students write a promise of their own */
@@ -76,15 +76,6 @@ function isAssigned(node: ts.Node): boolean {
   const { parent } = node;
   if (!ts.isBinaryExpression(parent) || parent.left !== node) return false;
   return parent.operatorToken.kind === ts.SyntaxKind.EqualsToken;
-}
-
-/** Returns the object whose property this node sets, as in `a.b = c` or `Object.assign(a, b)`. */
-function findChangedObject(node: ts.Node): ts.Node | undefined {
-  if (ts.isCallExpression(node) && propertySetter.test(node.expression.getText()))
-    return node.arguments.slice(0, 1).find((first) => !ts.isSpreadElement(first));
-  if (!ts.isPropertyAccessExpression(node) && !ts.isElementAccessExpression(node)) return undefined;
-  const isSuper = node.expression.kind === ts.SyntaxKind.SuperKeyword;
-  return isAssigned(node) && !isSuper ? node.expression : undefined;
 }
 
 /** A failed assertion fails its test, unless the test itself catches it. */
