@@ -13,7 +13,7 @@ import { root } from "@/scripts/launcher/root.mjs";
 import { loadQuickJs } from "../engine/quickjs";
 import type { LabManifest } from "../../contract/lab";
 import { engineCode } from "./engine-code";
-import { LabError, publishLab } from "./publish-lab";
+import { gradeHere, LabError, publishLab } from "./publish-lab";
 
 const engineFor = await loadQuickJs(await engineCode(root));
 let folder: string;
@@ -92,7 +92,9 @@ test("tests can import the cluster, whose libraries must load in the sandbox", a
   );
   await publish();
   expect(built("full.js")).toContain("CelError");
-  expect(manifest().fuel.reference).toBeGreaterThan(0);
+  const solution = { "counter.ts": readFileSync(path.join(folder, "solution/counter.ts"), "utf8") };
+  const report = await gradeHere(await engineFor(built("full.js")), manifest(), solution, 1);
+  expect(report.verdict).toBe("passed");
 });
 
 test("nothing is done twice, and the version changes with what a grade depends on, only", async () => {
