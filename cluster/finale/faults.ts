@@ -105,8 +105,8 @@ export async function cutWatch(run: FinaleRun): Promise<void> {
     place: "replicasets",
     title: say("noticed the broken watch, and asked again", "发现 watch 断了，重新发起了请求"),
     say: say(
-      "A watch can resume from the last version that the Reflector saw. But you have also restarted the API server, which no longer has the missed events.",
-      "watch 本来可以从 Reflector 见过的最后一个版本续上。可你还重启了 API Server，错过的那些事件已经不在了。",
+      "A watch can resume from the last version that the Reflector saw. To make that harder, this step also restarts the API server, which then no longer has the missed events.",
+      "watch 本来可以从 Reflector 见过的最后一个版本续上。为了增加难度，这一步还重启了 API Server，错过的那些事件已经不在了。",
     ),
     send: [{ from: "replicasets", to: "api", label: "watch", lost: true }],
     decisions: run.decisionsOf("informer"),
@@ -168,8 +168,8 @@ export async function failReconcile(run: FinaleRun): Promise<void> {
     place: "replicasets",
     title: say("scheduled a retry after each failure", "每次失败后都安排了重试"),
     say: say(
-      "A key that fails goes back into the queue. The rate limiter makes it wait first, so that retries don't flood the API server.",
-      "失败的 key 会重新入队。限速器先让它等一会儿，以免重试压垮 API Server。",
+      "A key that fails goes back into the queue. The rate limiter makes it wait first, so that retries don't flood the API server. A new event for the key is handled at once.",
+      "失败的 key 会重新入队。限速器先让它等一会儿，以免重试压垮 API Server。如果这个 key 又有新事件，则会立即处理。",
     ),
     decisions: retries(start),
   });
@@ -209,7 +209,7 @@ async function deletePod(run: FinaleRun): Promise<() => boolean> {
 const showNewPod = (run: FinaleRun): Promise<void> =>
   showRunning(
     run,
-    say("The cluster has healed itself", "集群自己恢复了"),
+    say("The cluster has recovered", "集群恢复了"),
     say(
       "A new pod went through admission, Raft and the scheduler, and the Service answers again.",
       "新的 Pod 又走了一遍准入链、Raft 和调度器，Service 重新有了响应。",

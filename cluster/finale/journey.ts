@@ -92,8 +92,8 @@ function showControllers(run: FinaleRun, stored: Moment, expanded: Moment, creat
     place: "deployments",
     title: say("told the controller about the Deployment", "把 Deployment 通知给了控制器"),
     say: say(
-      "Nobody calls a controller. Its informer watches the API server, puts each change into a cache, and then calls the controller's handler.",
-      "没有谁会直接调用控制器。它的 Informer 一直 watch 着 API Server，先把每次变化写进缓存，再调用控制器的处理函数。",
+      "The API server calls no controller. A controller's informer watches it, puts each change into a cache, and then calls the controller's handler.",
+      "API Server 不会调用控制器。控制器的 Informer 一直 watch 着 API Server，先把每次变化写进缓存，再调用控制器的处理函数。",
     ),
     send: [{ from: "api", to: "deployments", label: "watch" }],
     decisions: inPipelineOrder(informed),

@@ -102,7 +102,7 @@ const en = {
     titleOfNone: "What you can build",
     say: "Every Kubernetes cluster runs these five components. The originals are written in Go.",
     inRun: "In this run, it",
-    deeper: "Go deeper",
+    deeper: "Further stages",
     upstream: "The same in Go",
     download: "Download your code",
     notDownloaded: "The download failed. Check your connection, and try again.",

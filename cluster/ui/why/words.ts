@@ -55,7 +55,7 @@ const en = {
     label: "Source:",
     own: "Your code:",
     of: (file: string, line: number) => `Source of ${file}, with line ${line} marked`,
-    marked: "This line made the write:",
+    marked: "The marked line:",
     loading: "Loading the source…",
     reference:
       "This file is a part of a reference solution. Opening it here counts as viewing that solution.",
@@ -124,7 +124,7 @@ const zh: typeof en = {
     label: "源码：",
     own: "你的代码：",
     of: (file, line) => `${file} 的源码，第 ${line} 行已标出`,
-    marked: "这一行发起了写入：",
+    marked: "标出的这一行：",
     loading: "正在加载源码……",
     reference: "这个文件属于一份参考实现。在这里打开它，等同于查看了这份参考实现。",
     open: "打开参考实现",
