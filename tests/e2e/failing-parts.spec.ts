@@ -8,8 +8,8 @@ import * as failure from "@/lib/i18n/messages/part-failure";
 import { expectAccessibleInBothThemes } from "./helpers/axe";
 import { button } from "./helpers/controls";
 import { hydrated } from "./helpers/hydrated";
-import { paste } from "./helpers/lab";
-import { preferPlainEditor } from "./helpers/plain-editor";
+import { manifestOf, paste } from "./helpers/lab";
+import { preferPlainEditor, replaceFile } from "./helpers/plain-editor";
 import { pauseCluster, runCommand, screenOf } from "./helpers/terminal";
 
 const { workspace } = messages.en;
@@ -114,7 +114,11 @@ test("a picture that throws leaves the failure's message and the editor", async 
   await preferPlainEditor(page);
   await page.goto("/en/labs/raft-election");
   const editor = page.locator("#workspace-editor textarea:visible");
-  await editor.fill((await editor.inputValue()).replace(/throw new Error\("not written.*/g, ""));
+  // Only a failure with messages has lanes. These files receive a RequestVote, and don't reply.
+  const { starter } = manifestOf("raft-election");
+  const firstStub = /throw new Error\("not written.*/;
+  for (const file of ["raft.ts", "handlers.ts"])
+    await replaceFile(page, file, starter[file]!.replace(firstStub, ""));
   const repair = await page.evaluateHandle(() => {
     const { prototype } = CanvasRenderingContext2D;
     const { fillText } = prototype;
