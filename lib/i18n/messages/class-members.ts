@@ -1,0 +1,122 @@
+/** The people in a class: their roles, joining, and the People page. */
+import type { CourseHas } from "../course-has";
+
+export const en = {
+  role: {
+    student: "Student",
+    assistant: "Teaching assistant",
+    instructor: "Instructor",
+  },
+  join: {
+    title: "Join a class",
+    code: "Class code",
+    next: "Continue",
+    named: (name: string) => `Join ${name}`,
+    submit: "Join",
+    guest: "You have been invited to a class. Sign in or create an account to join it.",
+    as: (name: string, role: string) => `This invitation is for ${name} (${role}).`,
+    nameHint: "As it appears on your instructor’s roster.",
+    numberHint: "Enter it if you have one, so we can find you on the roster.",
+    privacy: (has: CourseHas) =>
+      [
+        "Instructors and teaching assistants see your name, e-mail address, when you were last active, and which assigned lessons you have read.",
+        has.labs &&
+          "They see your submissions for assigned labs, which they can check for similarity. They also see when a submission is mostly the reference solution, and whether you opened the reference before finishing. They cannot read your drafts.",
+        "They can replay any commands that you run in assigned work and exams.",
+        "Classmates see nothing about you.",
+      ]
+        .filter(Boolean)
+        .join(" "),
+  },
+  person: {
+    name: "Name",
+    email: "E-mail",
+    studentNumber: "Student ID",
+    section: "Section",
+  },
+  people: {
+    invite: "Invite students",
+    inviteText:
+      "Send the link, or have students enter the code under Classes in their account menu.",
+    closed: "Joining with this code is turned off. You can turn it on in Settings.",
+    copy: "Copy link",
+    copyPersonal: "Copy invitation",
+    copied: "Copied",
+    students: "Students",
+    assistants: "Teaching assistants",
+    assistantsText:
+      "They see every student’s work, can comment on it, and can give extra time in an exam. If you allow it, they can enter scores in a hand-marked column. They cannot change other grades, assignments, people or settings.",
+    instructors: "Instructors",
+    add: {
+      student: "Add a student",
+      assistant: "Add a teaching assistant",
+      instructor: "Add a co-instructor",
+    },
+    addText: "You will get a personal invitation link to send them. It works once.",
+    joined: "Joined",
+    editText:
+      "If you change the section, the student keeps their scores, and the dates of the work that they have started.",
+    account: (email: string) => `Account: ${email}`,
+    removeText:
+      "They lose access, and leave the roster and the gradebook. A student who joins again with the same account gets their scores and exam sittings back, and no second sitting.",
+  },
+};
+
+export const zh: typeof en = {
+  role: {
+    student: "学生",
+    assistant: "助教",
+    instructor: "教师",
+  },
+  join: {
+    title: "加入班级",
+    code: "班级码",
+    next: "下一步",
+    named: (name) => `加入“${name}”`,
+    submit: "加入",
+    guest: "你收到了一个班级邀请。登录或注册后即可加入。",
+    as: (name, role) => `这份邀请发给：${name}（${role}）。`,
+    nameHint: "请与老师名单上的姓名保持一致。",
+    numberHint: "有学号请务必填写，以便和名单对应。",
+    privacy: (has) =>
+      [
+        "教师和助教可以看到你的姓名、邮箱、最近活跃时间，以及布置的课程是否已读。",
+        has.labs &&
+          "他们可以看到作业涉及的实验提交，并可对提交查重，还能看到你的提交是否与参考实现高度相似，以及你是否在完成前看过参考实现。他们看不到你的草稿。",
+        "如果你在作业或考试中执行了命令，他们可以回放。",
+        "同学看不到你的任何信息。",
+      ]
+        .filter(Boolean)
+        .join(""),
+  },
+  person: {
+    name: "姓名",
+    email: "邮箱",
+    studentNumber: "学号",
+    section: "分班",
+  },
+  people: {
+    invite: "邀请学生",
+    inviteText: "把链接发给学生，或让学生在账号菜单的“班级”里输入班级码。",
+    closed: "目前不能用班级码加入，可以在班级设置里重新开放。",
+    copy: "复制链接",
+    copyPersonal: "复制专属邀请",
+    copied: "已复制",
+    students: "学生",
+    assistants: "助教",
+    assistantsText:
+      "助教可以查看所有学生的作业、写批注、在考试中为学生延时，经你允许还可以录入手动评分项的分数，但不能修改其他成绩、作业、成员和班级设置。",
+    instructors: "教师",
+    add: {
+      student: "添加学生",
+      assistant: "添加助教",
+      instructor: "添加协同教师",
+    },
+    addText: "添加后会生成专属邀请链接，请发给对方。链接只能使用一次。",
+    joined: "已加入",
+    editText: "调整分班后，学生已有的成绩不变，已开始的作业仍按原来的时间计算。",
+    account: (email) => `账号：${email}`,
+    removeText:
+      "该成员将无法访问本班，也不再出现在名单和成绩表中。学生用同一账号重新加入后，成绩和考试记录都会恢复，已考过的考试不能重考。",
+  },
+};
