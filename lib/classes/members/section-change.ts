@@ -157,7 +157,10 @@ async function moveExtension(
   await tx.extension.create({ data: { memberId, assignmentId: to.id, dueAt } });
 }
 
-/** What the moving students have done in their assignments. */
+/**
+ * For the students who change sections, this tells which assignments they have started, and which
+ * due dates were extended.
+ */
 interface Work {
   readonly hasStarted: (row: AssignmentRow, student: Move["student"]) => boolean;
   /** The student's extended due date, if they have one. */
