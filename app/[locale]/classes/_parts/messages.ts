@@ -32,8 +32,9 @@ export function duration(locale: Locale, ms: number): string {
   });
 }
 
+/** Totals are already rounded to hundredths. With fewer decimals, 89.946% would become 90%. */
 export const percentText = (percent: number | null): string =>
-  percent === null ? "–" : `${Math.round(percent * 10) / 10}%`;
+  percent === null ? "–" : `${Math.round(percent * 100) / 100}%`;
 
 export function lateRule(locale: Locale, percent: number): string {
   const { noPenalty, noCredit, penalty } = classes[locale].work;
