@@ -41,7 +41,7 @@ export function BlockingTests({ page, book }: { page: ClassPage; book: Gradebook
         <form
           key={id}
           action={`${base}/help`}
-          className={classNames(styles.filters, styles.compact)}
+          className={classNames(styles.filters, styles.compact, layout.labChoice)}
         >
           <Choice name="assignment" label={t.work.assignment} defaultValue={id} options={options} />
           <Button type="submit">{help.show}</Button>
@@ -66,13 +66,17 @@ async function Failures({ page, assignmentId }: { page: ClassPage; assignmentId:
   const common = listCommonMistakes(work, known);
   return (
     <div className={layout.failures}>
-      <DataTable label={help.tests} head={[help.test, help.now, help.ever, help.median]}>
+      <DataTable
+        label={help.tests}
+        className={styles.stacked}
+        head={[help.test, help.now, help.ever, help.median]}
+      >
         {tests.map(({ test, now, ever, medianMs }) => (
           <tr key={test}>
             <th scope="row">{blockerTitle(locale, work.lab, test)}</th>
-            <td>{now}</td>
-            <td>{ever}</td>
-            <td>{duration(locale, medianMs)}</td>
+            <td data-label={help.now}>{now}</td>
+            <td data-label={help.ever}>{ever}</td>
+            <td data-label={help.median}>{duration(locale, medianMs)}</td>
           </tr>
         ))}
       </DataTable>
