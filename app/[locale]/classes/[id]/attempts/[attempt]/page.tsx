@@ -170,13 +170,13 @@ function Results({
   );
   return (
     <section>
-      <h2>{first ? t.attempt.firstFailure : t.attempt.report}</h2>
-      {list(first ? [first] : report.tests)}
-      {at && Object.hasOwn(detail.files, at.file) && (
-        <p>
+      <div className={layout.heading}>
+        <h2>{first ? t.attempt.firstFailure : t.attempt.report}</h2>
+        {at && Object.hasOwn(detail.files, at.file) && (
           <a href={`#${failedLineId}`}>{t.attempt.showLine(at.file, at.line)}</a>
-        </p>
-      )}
+        )}
+      </div>
+      {list(first ? [first] : report.tests)}
       {lab && !attempt.passed && <Diagnosis page={page} lab={lab} attempt={attempt} />}
       {first && (
         <details className={styles.fullReport}>
