@@ -25,9 +25,10 @@ interface Props {
 export function OptionBars({ locale, wordings }: Props): ReactNode {
   const { results, tasks } = messages[locale];
   const answered = wordings.filter(({ students }) => students > 0);
-  return answered.map(({ prompt, options, students, unanswered }) => (
+  return answered.map(({ prompt, several, options, students, unanswered }) => (
     <div key={options[0]?.id} className={styles.wording}>
       {answered.length > 1 && <small>{markup(prompt[locale])}</small>}
+      {several && <small>{results.needsAll}</small>}
       <ul className={styles.options}>
         {options
           .filter(({ offered }) => offered > 0)
