@@ -13,7 +13,7 @@ interface Props {
 }
 
 /** The button that undoes an import of scores, if the viewer may do that. */
-export async function UndoImport({ page, which, size }: Props): Promise<ReactNode> {
+export async function UndoImport({ page, which, size = "medium" }: Props): Promise<ReactNode> {
   const found = await findImport(page.scope, which);
   if (!found?.canUndo) return null;
   const { changeId, column, createdAt } = found;

@@ -63,7 +63,7 @@ export function IdentityChoices({ locale, preview, onChange }: Props<Identity>):
 
   return (
     <>
-      <fieldset className={styles.identity}>
+      <fieldset className={styles.columns}>
         <legend>{t.identity}</legend>
         {identityKinds
           .filter((kind) => !isNeedless(kind))
@@ -112,7 +112,8 @@ export function ColumnChoices({ locale, preview, onChange }: Props<Mapping>): Re
           {t.onlyTotals}
         </Checkbox>
       )}
-      <div className={styles.mapping}>
+      <fieldset className={styles.columns}>
+        <legend>{t.mapping}</legend>
         {targets.map(({ name, points }, at) => (
           <Choice
             key={name}
@@ -130,7 +131,7 @@ export function ColumnChoices({ locale, preview, onChange }: Props<Mapping>): Re
           options={[{ value: "", label: t.noComment }, ...options]}
           onChange={({ target }) => onChange({ scores, comment: parseIndex(target.value) })}
         />
-      </div>
+      </fieldset>
       {(isMapped(mapping) ? warnings : [t.chooseFirst]).map((warning, index) => (
         <Notice key={index} tone="warn" role="status" className={classes.block}>
           {warning}

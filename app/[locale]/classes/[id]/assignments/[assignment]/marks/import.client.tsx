@@ -127,12 +127,14 @@ export function MarksImport({ locale, classId, assignmentId, title, excused }: P
               upload={preview.upload}
               onChange={upload.check}
             />
-            <IdentityChoices locale={locale} preview={preview} onChange={identifyBy} />
-            <ColumnChoices
-              locale={locale}
-              preview={preview}
-              onChange={(mapping) => void upload.check({ ...preview.upload, mapping })}
-            />
+            <div className={sheet.choices}>
+              <IdentityChoices locale={locale} preview={preview} onChange={identifyBy} />
+              <ColumnChoices
+                locale={locale}
+                preview={preview}
+                onChange={(mapping) => void upload.check({ ...preview.upload, mapping })}
+              />
+            </div>
             {rows.length > 0 && <PreviewRows locale={locale} preview={preview} excused={excused} />}
             <ReasonField locale={locale} onChange={({ target }) => setReason(target.value)} />
           </>
