@@ -16,10 +16,10 @@ export interface LoggedDecision extends Decision {
 
 type Context = Omit<ProbeContext, "report" | "loadFile">;
 
-/** Collects what the demonstrations' probes report about all five parts at once. */
+/** Collects the decisions of all five parts, with the same probes that the demonstrations use. */
 export class DecisionLog {
   readonly entries: LoggedDecision[] = [];
-  /** A kit in which the parts' files report to this log, whoever wrote them. */
+  /** A copy of the kit with a probe on each part's files. The probes watch both the student's code and the reference. */
   readonly kit: Kit;
   readonly #supervisor: Supervisor;
   readonly #context: Context;

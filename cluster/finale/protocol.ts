@@ -1,4 +1,4 @@
-/** What the finale's page asks of its worker, and the data that it gets back. */
+/** The requests that the finale's page sends to its worker, and the worker's responses. */
 import type { StepEvents } from "@/lib/contract/scene";
 import type { Text } from "@/lib/contract/text";
 import type { Replacements } from "@/cluster/live/linker/link";

@@ -17,17 +17,17 @@ export interface RunOptions {
   readonly drain: () => Promise<void>;
 }
 
-/** What a chapter says about a stop. The run adds the picture, the time and the terminal's output. */
+/** A chapter's description of a stop. `addStop` adds the picture, the time and the terminal's output. */
 export interface StopPlan extends Omit<Stop, "places" | "time" | "transcript" | "decisions"> {
   readonly decisions?: readonly LoggedDecision[];
-  /** What the tour's picture shows. By default, it shows the cluster as it is now. */
+  /** The step and the etcd revision to draw. By default, the picture shows the cluster's current state. */
   readonly view?: Partial<Omit<View, "place">>;
   /** The default is now. */
   readonly time?: number;
   readonly isFault?: boolean;
 }
 
-/** Something that a chapter has waited for did not happen. */
+/** A chapter throws this when an event that it expects does not happen. */
 export class Missed extends Error {
   readonly title: Text;
 
@@ -123,7 +123,7 @@ export class FinaleRun {
     this.check(hasHappened(), missed);
   }
 
-  /** Ends the chapter, unless the deed that the next stop claims has happened and no code has failed. */
+  /** Ends the chapter if the event that the next stop describes has not happened, or the student's code has failed. */
   check(hasHappened: unknown, missed: Text): void {
     if (!hasHappened || this.supervisor.problem) throw new Missed(missed);
   }

@@ -12,7 +12,7 @@ type State = ScriptState<WrittenText>;
 type Item = ScriptItem<WrittenText>;
 export type Mark = Pick<State, "note" | "tone">;
 
-/** What a decision adds to the picture. The page leaves out places that the picture doesn't have. */
+/** The highlights and arrows that illustrate a decision. The page skips any for a place that the picture lacks. */
 export interface Marks {
   readonly places?: Readonly<Record<string, Mark>>;
   readonly send?: readonly ScriptMessage<WrittenText>[];

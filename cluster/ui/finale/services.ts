@@ -1,4 +1,4 @@
-/** What the site gives the finale's page. */
+/** The services and the lab data that the route passes to the finale's page. */
 import type { Chapter, FinaleRequest } from "@/cluster/finale/protocol";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { StepLink } from "@/lib/contract/track";
@@ -19,7 +19,7 @@ export interface FinaleServices {
   readonly loadChangedFiles: (lab: string) => Promise<SourceFiles>;
 }
 
-/** A lab of the course, as far as this reader has come in it. */
+/** A lab of the course, with the stages that this reader has not finished. */
 export interface FinaleLab {
   readonly title: string;
   readonly href: string;
