@@ -1,10 +1,11 @@
+import { finaleLabs } from "@/lib/contract/finale";
 import { messageOf } from "@/lib/contract/message-of";
 import { toFileName } from "@/lib/contract/module-ids";
 import type { Replacements } from "@/cluster/live/linker/link";
 import { say } from "@/cluster/tools/why/words";
 import { cutWatch, failReconcile, killLeader } from "./faults";
 import { apply } from "./journey";
-import { partLabs, partOf } from "./parts";
+import { partOf } from "./parts";
 import type { Chapter, ChapterId, Problem } from "./protocol";
 import { FinaleRun, Missed, type RunOptions } from "./run";
 
@@ -70,7 +71,7 @@ export class Finale {
    * repeats the run with one lab of the student's at a time, and then with one file.
    */
   async #findCulprit(): Promise<Problem | undefined> {
-    for (const lab of partLabs) {
+    for (const lab of finaleLabs) {
       const modules = this.#own[lab];
       if (!modules || !(await this.#failsWith({ [lab]: modules }))) continue;
       if (await this.#failsWith({})) return undefined;

@@ -1,11 +1,12 @@
 /** The five components of the first track. A page can import this file without the cluster. */
+import { finaleFiles } from "@/lib/contract/finale";
 import type { PlaceId } from "@/cluster/tours/apply/setting";
 
-export type PartId = "admission" | "raft" | "informer" | "workqueue" | "scheduler";
+export type PartId = keyof typeof finaleFiles;
 
 export interface Part {
   readonly id: PartId;
-  /** By lab, the files whose decisions the finale shows. The track's stages finish all of them. */
+  /** By lab, the files whose decisions the finale shows. */
   readonly files: Readonly<Record<string, readonly string[]>>;
   /** Where the picture draws it. */
   readonly places: readonly PlaceId[];
@@ -22,34 +23,31 @@ const upstream = (repository: string, version: string, path: string): Part["upst
 export const parts: readonly Part[] = [
   {
     id: "admission",
-    files: { "admission-chain": ["admission_chain.ts", "default_toleration_seconds.ts"] },
+    files: finaleFiles.admission,
     places: ["api"],
     upstream: upstream("kubernetes/apiserver", "v0.34.3", "pkg/admission/chain.go"),
   },
   {
     id: "raft",
-    files: {
-      "raft-election": ["raft.ts", "handlers.ts"],
-      "raft-log": ["leader.ts", "follower.ts", "commit.ts"],
-    },
+    files: finaleFiles.raft,
     places: ["etcd"],
     upstream: upstream("etcd-io/raft", "v3.6.0", "raft.go"),
   },
   {
     id: "informer",
-    files: { informer: ["reflector.ts", "backoff.ts", "delta_fifo.ts", "process_deltas.ts"] },
+    files: finaleFiles.informer,
     places: ["deployments", "replicasets"],
     upstream: upstream("kubernetes/client-go", "v0.34.3", "tools/cache/reflector.go"),
   },
   {
     id: "workqueue",
-    files: { workqueue: ["queue.ts", "rate_limiters.ts"] },
+    files: finaleFiles.workqueue,
     places: ["deployments", "replicasets"],
     upstream: upstream("kubernetes/client-go", "v0.34.3", "util/workqueue/queue.go"),
   },
   {
     id: "scheduler",
-    files: { scheduler: ["taint_toleration.ts", "fit.ts", "run_score.ts", "select_host.ts"] },
+    files: finaleFiles.scheduler,
     places: ["scheduler"],
     upstream: upstream("kubernetes/kubernetes", "v1.34.3", "pkg/scheduler/schedule_one.go"),
   },
@@ -58,5 +56,3 @@ export const parts: readonly Part[] = [
 export const labsOf = ({ files }: Part): string[] => Object.keys(files);
 
 export const partOf = (lab: string): Part | undefined => parts.find(({ files }) => lab in files);
-
-export const partLabs: readonly string[] = parts.flatMap(labsOf);

@@ -4,5 +4,3 @@ export { swappableParts } from "../live/swappable-parts";
 export { showcaseOf, showcaseParameter } from "./showcase/showcases";
 /** Pages name the lessons that the steps of `why` link to. */
 export { linkedLessons } from "@/cluster/tools/why/components";
-/** The finale's page needs the labs of its five parts. */
-export { partLabs } from "@/cluster/finale/parts";

@@ -108,15 +108,5 @@ export const builtInLabs: ReadonlySet<string> = new Set(
   [...builtInLessons.values()].flatMap(({ labs }) => labs),
 );
 
-/** The labs whose code runs in a track's finale. */
-export const finaleLabs: readonly string[] = [
-  "workqueue",
-  "informer",
-  "scheduler",
-  "admission-chain",
-  "raft-election",
-  "raft-log",
-];
-
 /** The section that explains how to create a kind cluster. Replayed commands link to it. */
 export const kindSetupLink = "lesson:why-kubernetes#kind";

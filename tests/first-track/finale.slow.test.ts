@@ -2,9 +2,8 @@ import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { Finale } from "@/cluster/finale/finale";
-import { partLabs, parts } from "@/cluster/finale/parts";
+import { parts } from "@/cluster/finale/parts";
 import { chapterIds, type Chapter, type ChapterId } from "@/cluster/finale/protocol";
-import { finaleLabs } from "@/lib/content/built-in";
 import { finishedFiles } from "@/lib/contract/mix";
 import type { SourceFiles } from "@/lib/contract/report";
 import { compile } from "@/lib/grader/compile";
@@ -68,10 +67,6 @@ function expectComplete(chapters: Chapter[], work: Work) {
     else expect(text.split("\n")[line! - 1], `${file} ${call}`).toContain(call);
   }
 }
-
-it("runs the labs that the check of a course asks for", () => {
-  expect(partLabs.toSorted()).toEqual(finaleLabs.toSorted());
-});
 
 it("runs the files of a student who has done only the track's stages", async () => {
   const chapters = await play(onTrack, chapterIds);

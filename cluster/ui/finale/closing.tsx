@@ -1,7 +1,8 @@
 import { ArrowRight, Download } from "lucide";
 import { useState, type ReactNode } from "react";
-import { labsOf, partLabs, parts, type Part } from "@/cluster/finale/parts";
+import { labsOf, parts, type Part } from "@/cluster/finale/parts";
 import type { Chapter } from "@/cluster/finale/protocol";
+import { finaleLabs } from "@/lib/contract/finale";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { Button } from "@/lib/ui/primitives/button";
 import { Icon } from "@/lib/ui/primitives/icon";
@@ -26,7 +27,7 @@ export function Closing({ chapters, freeCluster }: Props): ReactNode {
   const { words: all, found, labs, services } = useFinale();
   const words = all.closing;
   const [hasFailed, setFailed] = useState(false);
-  const sources = ownSources(partLabs, found?.files ?? {});
+  const sources = ownSources(finaleLabs, found?.files ?? {});
   const hasCode = Object.keys(sources).length > 0;
 
   async function downloadCode(): Promise<void> {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
+import { finaleLabs } from "@/lib/contract/finale";
 import type { LabManifest } from "@/lib/contract/lab";
-import { finaleLabs } from "../built-in";
 import { courseFor } from "../read/course";
 import { parseManifest } from "../read/manifest";
 import { checkTracks } from "./tracks";

@@ -1,8 +1,8 @@
+import { finaleLabs } from "@/lib/contract/finale";
 import { missionPath } from "@/lib/contract/mission";
 import { selectStages, toStageReference } from "@/lib/contract/split-stages";
 import type { Track, TrackStep } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
-import { finaleLabs } from "../built-in";
 import type { StepEntry } from "../schema/track";
 import type { CourseLab, CourseLesson, CourseManifest } from "../types";
 

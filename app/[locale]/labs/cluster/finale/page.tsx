@@ -1,7 +1,7 @@
 import { notFound } from "next/navigation";
-import { partLabs } from "@/cluster/ui/parts";
 import { finaleWords } from "@/cluster/ui/finale/words";
 import { getCourse } from "@/lib/content";
+import { finaleLabs } from "@/lib/contract/finale";
 import { toStageReference } from "@/lib/contract/split-stages";
 import type { Locale } from "@/lib/i18n/locales";
 import { findOfferedLab } from "@/lib/site/labs";
@@ -20,7 +20,7 @@ export const generateMetadata = localizedMetadata((locale) => ({
 /** The end of the first track. A course has this page if it has any of the five parts' labs. */
 export default async function FinaleRoute({ params }: LocaleProps) {
   const locale = await pageLocale(params);
-  const labs = (await Promise.all(partLabs.map((id) => outlineOf(id, locale)))).flat();
+  const labs = (await Promise.all(finaleLabs.map((id) => outlineOf(id, locale)))).flat();
   if (labs.length === 0) notFound();
   const track = (await getCourse(locale)).tracks.find(({ finale }) => finale);
   return (
