@@ -131,7 +131,7 @@ const ofDecisions: Readonly<Record<string, readonly [RegExp, RegExp, Fault]>> = 
   ],
   "informer/reflector.ts": [
     stoppedContainer,
-    /again, after .*`410 Expired`.*\n.* 0 pods at version (`\d+`).*\n.*from version \1/,
+    /again, after .*`410 Expired`.*\n.* at version (`\d+`), which has 0 pods.*\n.*from version \1/,
     "watch-from-newest",
   ],
   "informer/process_deltas.ts": [
