@@ -126,8 +126,8 @@ export async function cutWatch(run: FinaleRun): Promise<void> {
     place: "replicasets",
     title: say("found the deletion that it had missed", "发现了错过的那次删除"),
     say: say(
-      "The network is back. The informer compared a new list with its cache, and told the controller that the pod is gone.",
-      "网络恢复了。Informer 重新 list，和缓存对比之后告诉控制器：那个 Pod 已经没了。",
+      "The network is back. The informer compared a new list with its cache, and reported the deletion. The controller replaced the pod.",
+      "网络恢复了。Informer 重新 list，和缓存对比之后发现 Pod 已被删除。控制器收到通知，补了一个新的。",
     ),
     send: [{ from: "api", to: "replicasets", label: "list" }],
     decisions: inPipelineOrder(relisted),
@@ -183,7 +183,7 @@ export async function failReconcile(run: FinaleRun): Promise<void> {
   run.addStop({
     part: "workqueue",
     place: "replicasets",
-    title: say("brought the key back until it succeeded", "一直重试到调和成功"),
+    title: say("retried the key until it succeeded", "一直重试到调和成功"),
     say: say(
       "You removed the quota. No event tells the ReplicaSet controller about that, so only the retry could create the pod.",
       "你删掉了配额。没有任何事件会把这件事告诉 ReplicaSet 控制器，Pod 能创建出来，全靠这次重试。",

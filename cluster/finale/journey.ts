@@ -132,7 +132,7 @@ function showControllers(run: FinaleRun, stored: Moment, expanded: Moment, creat
 }
 
 function showPlacement(run: FinaleRun, created: Moment, bound: Moment): void {
-  const node = run.tour.object<Pod>("Pod")?.spec?.nodeName;
+  const node = run.tour.object<Pod>("Pod")?.spec?.nodeName as PlaceId;
   const decisions = run.decisionsOf("scheduler", created.time, bound.time);
   run.addStop({
     part: "scheduler",
@@ -150,6 +150,7 @@ function showPlacement(run: FinaleRun, created: Moment, bound: Moment): void {
     decisions: decisions.filter(({ call, isYes }) => !(call === "filter" && isYes)),
     time: bound.time,
     view: { step: "scheduler", revision: bound.revision, wrote: "Pod" },
+    marks: { [node]: { tone: "ok", note: say("chosen", "被选中") } },
   });
 }
 

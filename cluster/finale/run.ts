@@ -22,6 +22,8 @@ export interface StopPlan extends Omit<Stop, "places" | "time" | "transcript" | 
   readonly decisions?: readonly LoggedDecision[];
   /** The step and the etcd revision to draw. By default, the picture shows the cluster's current state. */
   readonly view?: Partial<Omit<View, "place">>;
+  /** These states replace the ones that the tour's picture draws. */
+  readonly marks?: Stop["places"];
   /** The default is now. */
   readonly time?: number;
   readonly isFault?: boolean;
@@ -134,15 +136,16 @@ export class FinaleRun {
     return entries.filter((one) => one.part === part && one.time >= from && one.time <= to);
   }
 
-  addStop({ decisions = [], view, time = this.now, isFault, ...stop }: StopPlan): void {
+  addStop({ decisions = [], view, marks, time = this.now, isFault, ...stop }: StopPlan): void {
+    const places = this.#draw(
+      { step: "packet", revision: Infinity, ...view, place: stop.place },
+      isFault,
+    );
     this.#lastStop = time;
     this.stops.push({
       ...stop,
       time: time - this.#chapterStart,
-      places: this.#draw(
-        { step: "packet", revision: Infinity, ...view, place: stop.place },
-        isFault,
-      ),
+      places: { ...places, ...marks },
       decisions: withoutRepeats(decisions).slice(0, mostDecisions),
       transcript: this.#printed || undefined,
     });

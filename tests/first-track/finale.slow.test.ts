@@ -84,6 +84,9 @@ it("runs the files of a student who has done only the track's stages", async () 
   const [applied, leader, watch, reconcile] = chapters.map((chapter) => textOf([chapter]));
   expect(applied).toMatch(/for 300 seconds[^]*Rejected `n1`.*Insufficient cpu[^]*Chose `n2`/);
   expect(leader).toMatch(/became the leader of term [2-9][^]*It is on 2 of 3 members/);
+  expect(applied).toMatch(/Added a toleration to `web-\*`[^]*a taint score[^]*a weighted total/);
+  expect(chapters[0]!.stops.at(-2)!.places.n2).toMatchObject({ note: { en: "chosen" } });
+  expect(leader).toMatch(/up to date[^]*`etcd-1` accepted the write of `proof`/);
   expect(watch).toMatch(/Made a Reflector wait[^]*0 pods in `default`[^]*`onDelete`/);
   expect(reconcile).toMatch(/wait of 5 ms[^]*wait of 10 ms[^]*succeeded after/);
   expect(stopsOf(chapters).at(-1)!.transcript).toContain("Hello from web-");

@@ -98,7 +98,7 @@ const decided: Readonly<Record<string, RegExp>> = {
   "raft-election/up_to_date.ts": /is out of date[^]*is up to date/,
   "raft-election/votes.ts": /`pending`, with 1 vote .* 1 refusal[^]*`won`, with 2 votes/,
   "scheduler/fit.ts": /(Rejected `n\d` .*`Insufficient cpu`[^]*){3}/,
-  "scheduler/taint_toleration.ts": /Rejected `n1`[^]*`n3` a score of 100/,
+  "scheduler/taint_toleration.ts": /Rejected `n1`[^]*`n3` a taint score of 100/,
   "admission-chain/default_toleration_seconds.ts":
     /Kept .*`gpu`.*\nAdded .*not-ready.*\nAdded .*unreachable/,
   "server-side-apply/apply.ts": /`<none>` .* The result is `3`, owned by `handover`/,
@@ -146,7 +146,7 @@ const ofDecisions: Readonly<Record<string, readonly [RegExp, RegExp, Fault]>> = 
   ],
   "scheduler/run_score.ts": [
     /^web +Running +n3/m,
-    /`n2` a total of \d\d .*\n.*`n3` a total of 3\d\d /,
+    /`n2` a weighted total of \d\d .*\n.*`n3` a weighted total of 3\d\d /,
     "weights-forgotten",
   ],
   "scheduler/select_host.ts": [

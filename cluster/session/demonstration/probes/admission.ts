@@ -11,7 +11,15 @@ import { at } from "@/cluster/basics/printers/column";
 import type { Text, WrittenText } from "@/lib/contract/text";
 import { listPods, podStatus } from "../objects";
 import type { Marks } from "../picture";
-import { code, codeList, countOf, highlight, type ProbeContext, type Probes } from "../probe";
+import {
+  code,
+  codeList,
+  countOf,
+  highlight,
+  nameWorkload,
+  type ProbeContext,
+  type Probes,
+} from "../probe";
 import { watchCalls, watchInstances, watchRejections, watchResults } from "../watch";
 
 type Request = Readonly<AdmissionAttributes>;
@@ -24,7 +32,8 @@ const shown = {
 const createsPod = ({ operation, resource, subresource, namespace }: Request): boolean =>
   operation === "CREATE" && resource.resource === "pods" && !subresource && namespace === "default";
 
-const nameOf = ({ name, object }: Request): string => code(name || object?.metadata?.generateName);
+const nameOf = ({ name, object }: Request): string =>
+  name || !object ? code(name) : nameWorkload(object);
 
 const roundOf = ({ reinvocation }: Request): number => (reinvocation?.isReinvoke ? 2 : 1);
 

@@ -67,8 +67,8 @@ export const placement: Probes = {
           for (const { name, score } of scores)
             report({
               call: "normalizeScore",
-              en: `Gave ${code(name)} a score of ${score} out of 100 for ${nameWorkload(pod)}.`,
-              zh: `调度 ${nameWorkload(pod)} 时，给 ${code(name)} 打了 ${score} 分（满分 100）。`,
+              en: `Gave ${code(name)} a taint score of ${score} out of 100 for ${nameWorkload(pod)}.`,
+              zh: `调度 ${nameWorkload(pod)} 时，按污点给 ${code(name)} 打了 ${score} 分（满分 100）。`,
               marks: { places: { ...highlight("scheduler"), ...highlight(name, pointsOf(score)) } },
             });
         });
@@ -94,8 +94,8 @@ export const placement: Probes = {
           const scored = markScores(results.slice(0, index));
           report({
             call: "runScorePlugins",
-            en: `Gave ${code(name)} a total of ${totalScore} for ${nameWorkload(pod)}: ${terms}.`,
-            zh: `为 ${nameWorkload(pod)} 算出 ${code(name)} 的总分是 ${totalScore}：${terms}。`,
+            en: `Gave ${code(name)} a weighted total of ${totalScore} for ${nameWorkload(pod)}: ${terms}.`,
+            zh: `为 ${nameWorkload(pod)} 算出 ${code(name)} 的加权总分是 ${totalScore}：${terms}。`,
             marks: {
               places: {
                 ...scored,

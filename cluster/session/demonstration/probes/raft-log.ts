@@ -20,6 +20,10 @@ function findWritten({ command }: Pick<Entry, "command">): string | undefined {
   return /(?:configmaps|deployments)\/default\/(?!kube-root-ca)([\w.-]+)/.exec(request.value)?.[1];
 }
 
+/** A member that catches up gets several writes at once. The user has just typed the latest one. */
+const findLatestWritten = (entries: readonly Pick<Entry, "command">[]): string | undefined =>
+  entries.map(findWritten).findLast(Boolean);
+
 /** Returns a function that calls `watch` once for each server. */
 function onceForEach(watch: (server: Server) => void): (server: Server) => void {
   const watched = new WeakSet<Server>();
@@ -37,7 +41,7 @@ export const raftLog: Probes = {
     attach(file: typeof Follower, { report }) {
       watchResults(file, "handleAppendEntries", ({ success, matchIndex }, [{ name }, request]) => {
         const { entries, leaderId, term, prevLogTerm } = request;
-        const written = entries.map(findWritten).find(Boolean);
+        const written = findLatestWritten(entries);
         const startsTerm = entries.length > 0 && term !== prevLogTerm;
         if (success && !written && !startsTerm) return;
         const en = written ? `the write of ${code(written)}` : `entries of term ${term}`;
@@ -145,7 +149,7 @@ export const raftLog: Probes = {
       const watchMessages = onceForEach((server) =>
         watchResults(server, "send", (_, [to, message]) => {
           const entries = message.type === "AppendEntries" ? message.entries : [];
-          const written = entries.map(findWritten).find(Boolean);
+          const written = findLatestWritten(entries);
           if (!written) return;
           const range = [...new Set([entries[0]?.index, entries.at(-1)?.index])].join("–");
           report({
