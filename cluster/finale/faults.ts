@@ -51,7 +51,7 @@ export async function killLeader(run: FinaleRun): Promise<void> {
       "Two of three members are still a majority, so the cluster accepts writes again.",
       "三个成员剩下两个，仍然是多数，所以集群又能写入了。",
     ),
-    send: [{ from: "api", to: "etcd", label: "ConfigMap" }],
+    send: [{ from: "api", to: "etcd", label: say("write", "写入") }],
     decisions: run.decisionsOf("raft", written).filter(isReplication),
   });
 
@@ -90,7 +90,7 @@ export async function cutWatch(run: FinaleRun): Promise<void> {
       "You cut the controllers off the network, and deleted the pod. Their cache still has it, so nobody replaces it.",
       "你切断了控制器的网络，然后删掉了 Pod。控制器的缓存里还有这个 Pod，所以没有谁去补一个新的。",
     ),
-    send: [{ from: "api", to: "replicasets", label: "DELETED", lost: true }],
+    send: [{ from: "api", to: "replicasets", label: say("event", "事件"), lost: true }],
     cutOff,
   });
 
@@ -130,7 +130,8 @@ export async function cutWatch(run: FinaleRun): Promise<void> {
       "网络恢复了。Informer 重新 list，和缓存对比之后发现 Pod 已被删除。控制器收到通知，补了一个新的。",
     ),
     send: [{ from: "api", to: "replicasets", label: "list" }],
-    decisions: inPipelineOrder(relisted),
+    // The new watch has no part in finding the deletion.
+    decisions: inPipelineOrder(relisted).filter(({ call }) => call !== "watch"),
     view: { step: "replicaset", wrote: "Pod" },
   });
   await showNewPod(run);
