@@ -203,7 +203,7 @@ export const admission: Probes = {
           isYes,
           en: `${isYes ? "Let the request pass" : "Refused the request"} under the policy ${code(policy)}, after ${en}.`,
           zh: `${zh}。策略是 ${code(policy)}，${isYes ? "放行了请求" : "没有放行"}。`,
-          marks: isYes ? markCheck(policy, true) : markRefusal(policy),
+          marks: isYes ? markAcceptance(policy) : markRefusal(policy),
         });
       };
       watchCalls(file, "underFailurePolicy", (args) => {

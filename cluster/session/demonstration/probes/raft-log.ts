@@ -190,11 +190,12 @@ export const raftLog: Probes = {
         watchResults(machine, "apply", (_, [entry]) => {
           const written = findWritten(entry);
           if (!written) return;
+          const note = { en: `executed ${entry.index}`, zh: `已执行 ${entry.index}` };
           report({
             call: "applyCommitted",
             en: `${code(name)} executed entry ${entry.index}, the write of ${code(written)}.`,
             zh: `${code(name)} 执行了条目 ${entry.index}，写入 ${code(written)}。`,
-            marks: { places: highlight(name, `${entry.index}: ${written}`) },
+            marks: { places: highlight(name, note) },
           });
         }),
       );
