@@ -20,6 +20,7 @@ test("a student runs kubectl apply on their five parts, breaks the cluster, and 
   const main = page.locator("[data-main]");
   const title = page.locator("[aria-live] h2");
   const dialog = page.getByRole("dialog");
+  const finished = page.getByText("You have finished the track");
   async function advanceTo(...titles: string[]): Promise<void> {
     for (const text of titles) {
       await expect(main).not.toHaveAttribute("aria-busy");
@@ -39,6 +40,7 @@ test("a student runs kubectl apply on their five parts, breaks the cluster, and 
     await expect(next).toHaveAttribute("href", "/en/labs/admission-chain#stage-mutate");
     await expect(button(page, /^Show your/)).toHaveCount(0);
     await expect(button(page, words.closing.download)).toHaveCount(0);
+    await expect(finished).toHaveCount(0);
   });
 
   await test.step("a part that throws is named with its line, and can be set aside", async () => {
@@ -78,6 +80,7 @@ test("a student runs kubectl apply on their five parts, breaks the cluster, and 
     await advanceTo("reconcile fails", "Your work queue scheduled", "until it succeeded", "healed");
     await main.press("Enter");
     await expect(page.getByRole("heading", { name: words.closing.title })).toBeInViewport();
+    await expect(finished).toBeInViewport();
   });
 
   await test.step("the download has all that they wrote, and no reference was requested", async () => {

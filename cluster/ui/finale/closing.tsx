@@ -19,11 +19,12 @@ export const closingId = "built";
 
 interface Props {
   readonly chapters: readonly Chapter[];
+  readonly finished: string | undefined;
   readonly freeCluster: string | undefined;
 }
 
 /** The end of the track: the five parts, the student's files, and where to go from here. */
-export function Closing({ chapters, freeCluster }: Props): ReactNode {
+export function Closing({ chapters, finished, freeCluster }: Props): ReactNode {
   const { words: all, found, labs, services } = useFinale();
   const words = all.closing;
   const [hasFailed, setFailed] = useState(false);
@@ -51,6 +52,7 @@ export function Closing({ chapters, freeCluster }: Props): ReactNode {
       <header>
         <div>
           <h2>{found && !hasCode ? words.titleOfNone : words.title}</h2>
+          {finished && <p className={styles.finished}>{finished}</p>}
           <p>{words.say}</p>
         </div>
         <div className={styles.actions}>

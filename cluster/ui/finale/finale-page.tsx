@@ -18,6 +18,8 @@ interface Props {
   readonly labs: FinaleLabs;
   /** The track that ends here. */
   readonly track: StepLink | undefined;
+  /** A sentence that says that the reader has finished that track, if they have. */
+  readonly finished: string | undefined;
   /** The URL of the free cluster, if the course has one. */
   readonly freeCluster: string | undefined;
 }
@@ -35,7 +37,7 @@ interface AttemptProps extends Props, Pick<FinaleSetting, "found" | "setAside" |
   readonly count: number;
 }
 
-function Attempt({ track, freeCluster, count, ...given }: AttemptProps): ReactNode {
+function Attempt({ track, finished, freeCluster, count, ...given }: AttemptProps): ReactNode {
   const { services, found, setAside } = given;
   const running = useMemo(() => found && without(found, setAside), [found, setAside]);
   const run = useRun(services, running?.own);
@@ -43,7 +45,7 @@ function Attempt({ track, freeCluster, count, ...given }: AttemptProps): ReactNo
   return (
     <FinaleContext value={{ ...given, running, showLine }}>
       <Player run={run} track={track} takesFocus={count > 0} />
-      <Closing chapters={Object.values(run.chapters)} freeCluster={freeCluster} />
+      <Closing chapters={Object.values(run.chapters)} {...{ finished, freeCluster }} />
       {shownLine && <CodeDialog at={shownLine} onClose={() => showLine(undefined)} />}
     </FinaleContext>
   );

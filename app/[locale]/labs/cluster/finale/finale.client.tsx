@@ -3,7 +3,12 @@ import { useState, type ReactNode } from "react";
 import { FinalePage } from "@/cluster/ui/finale/finale-page";
 import type { FinaleLab, FinaleServices } from "@/cluster/ui/finale/services";
 import type { StageReference } from "@/lib/contract/split-stages";
-import { isStepDone, type StepLink, type TrackProgress } from "@/lib/contract/track";
+import {
+  isStepDone,
+  type StepLink,
+  type StepReference,
+  type TrackProgress,
+} from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
 import { useReader } from "@/lib/progress/client/use-reader";
 import { loadChangedFiles } from "../draft-files.client";
@@ -25,10 +30,12 @@ interface Props {
   readonly urls: ClusterUrls;
   readonly labs: readonly LabOutline[];
   readonly track: StepLink | undefined;
+  /** The track's steps, and the sentence for a reader who has done them all. */
+  readonly ending: { readonly steps: readonly StepReference[]; readonly text: string } | undefined;
   readonly freeCluster: string | undefined;
 }
 
-export function OwnFinale({ urls, labs, ...page }: Props): ReactNode {
+export function OwnFinale({ urls, labs, ending, ...page }: Props): ReactNode {
   const reader = useReader();
   const [services] = useState((): FinaleServices => {
     const ids = labs.map(({ id }) => id);
@@ -41,7 +48,9 @@ export function OwnFinale({ urls, labs, ...page }: Props): ReactNode {
     };
   });
   const entries = labs.map((lab) => [lab.id, describeLab(lab, reader, page.locale)]);
-  return <FinalePage {...page} services={services} labs={Object.fromEntries(entries)} />;
+  const isFinished = ending?.steps.every((step) => isStepDone(step, reader));
+  const finished = isFinished ? ending?.text : undefined;
+  return <FinalePage {...page} {...{ services, finished }} labs={Object.fromEntries(entries)} />;
 }
 
 function describeLab(lab: LabOutline, progress: TrackProgress, locale: Locale): FinaleLab {

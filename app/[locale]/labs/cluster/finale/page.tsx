@@ -3,7 +3,9 @@ import { finaleWords } from "@/cluster/ui/finale/words";
 import { getCourse } from "@/lib/content";
 import { finaleLabs } from "@/lib/contract/finale";
 import { toStageReference } from "@/lib/contract/split-stages";
+import { fill } from "@/lib/i18n/fill";
 import type { Locale } from "@/lib/i18n/locales";
+import * as nextStepWords from "@/lib/i18n/messages/next-step";
 import { findOfferedLab } from "@/lib/site/labs";
 import { Page } from "@/lib/ui/shell/page";
 import { localizedMetadata, pageLocale, type LocaleProps } from "../../../page-locale";
@@ -23,10 +25,14 @@ export default async function FinaleRoute({ params }: LocaleProps) {
   const labs = (await Promise.all(finaleLabs.map((id) => outlineOf(id, locale)))).flat();
   if (labs.length === 0) notFound();
   const track = (await getCourse(locale)).tracks.find(({ finale }) => finale);
+  const ending = track && {
+    steps: track.steps,
+    text: fill(nextStepWords[locale].finished, { title: track.title }),
+  };
   return (
     <Page className={styles.page}>
       <OwnFinale
-        {...{ locale, labs }}
+        {...{ locale, labs, ending }}
         urls={await clusterUrls(locale)}
         track={track && { label: track.title, href: `/${locale}/tracks/${track.id}` }}
         freeCluster={(await hasCluster(locale)) ? `/${locale}/labs/cluster` : undefined}
