@@ -1,7 +1,11 @@
 /** An animation of the first track's finale: `kubectl apply` on a student's parts, and a failover. */
+import type { Page } from "@playwright/test";
 import { finaleWords } from "@/cluster/ui/finale/words";
+import { messages } from "@/lib/i18n/messages";
 import { button } from "@/tests/e2e/helpers/controls";
 import { finishTrack } from "@/tests/e2e/helpers/finished-track";
+import { preferPlainEditor } from "@/tests/e2e/helpers/plain-editor";
+import { centralLabs } from "@/tests/first-track/track";
 import { expect, type Recording } from "./recording";
 
 /** The text of a wider page would be hard to read in GitHub's column. */
@@ -22,6 +26,7 @@ export async function recordFinale({ page, locale, hold }: Recording): Promise<v
 
   await page.setViewportSize(viewport);
   await finishTrack(page);
+  await runTests(page);
   await page.goto(`/${locale}/labs/cluster/finale`);
   await expect(main).toContainText("kubectl apply");
   await hold(2500);
@@ -36,4 +41,18 @@ export async function recordFinale({ page, locale, hold }: Recording): Promise<v
   await advance(2200);
   await advance(2000);
   await advance(3500);
+}
+
+/** Runs each lab's tests, as a student has. Otherwise the finale warns that each part is an untested draft. */
+async function runTests(page: Page): Promise<void> {
+  // The results offer the cluster once the files that passed are stored.
+  const offer = page
+    .locator("#workspace-results")
+    .getByText(messages.en.workspace.passed.cluster.runOwn);
+  await preferPlainEditor(page);
+  for (const { id } of centralLabs) {
+    await page.goto(`/en/labs/${id}`);
+    await page.locator("#workspace-editor textarea:visible").press("ControlOrMeta+Enter");
+    await expect(offer.first()).toBeVisible();
+  }
 }
