@@ -76,8 +76,18 @@ test("a student runs kubectl apply on their five parts, breaks the cluster, and 
 
   await test.step("their code recovers from each fault", async () => {
     await advanceTo("lost its leader", "Your Raft elected", "one member down", "up to date");
-    await advanceTo("missed a deletion", "Your informer noticed", "found the deletion", "healed");
-    await advanceTo("reconcile fails", "Your work queue scheduled", "until it succeeded", "healed");
+    await advanceTo(
+      "missed a deletion",
+      "Your informer noticed",
+      "found the deletion",
+      "recovered",
+    );
+    await advanceTo(
+      "reconcile fails",
+      "Your work queue scheduled",
+      "until it succeeded",
+      "recovered",
+    );
     await main.press("Enter");
     await expect(page.getByRole("heading", { name: words.closing.title })).toBeInViewport();
     await expect(finished).toBeInViewport();
