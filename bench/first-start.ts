@@ -1,17 +1,18 @@
 /**
  * The first `npm start` of a fresh clone, with an empty npm cache: `npm run bench -- first-start [<other checkout>]`.
  * It clones the last commit of this checkout, and of the other one for comparison. It needs the npm registry.
+ * Its processor time is the whole machine's, so run nothing else meanwhile.
  */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { cpus, tmpdir } from "node:os";
 import path from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { finished, startNode, stopChild } from "@/scripts/launcher/children.mjs";
 import { freePort } from "@/scripts/shared/free-port";
 import { isRunning } from "@/scripts/shared/site/releases";
 import { root } from "@/scripts/launcher/root.mjs";
-import { printTable } from "./table";
+import { formatSeconds, printTable } from "./table";
 
 /** A first visitor opens these pages, one after the other. */
 const visit = {
@@ -21,25 +22,36 @@ const visit = {
 };
 
 const [other] = process.argv.slice(2);
-const theirs = other && (await firstStart(path.resolve(process.env.INIT_CWD ?? ".", other)));
+const theirs = other
+  ? await firstStart(path.resolve(process.env.INIT_CWD ?? ".", other))
+  : undefined;
 const ours = await firstStart(root);
 printTable(
-  [...ours].map(([what, seconds]) => {
-    const before = theirs ? theirs.get(what) : undefined;
-    const ratio = before ? ` / ${before.toFixed(0)} s = ${(seconds / before).toFixed(2)}` : "";
-    return { what: `npm start → ${what}`, figure: `${seconds.toFixed(0)} s${ratio}` };
-  }),
+  [...ours].map(([what, seconds]) => ({
+    what: `npm start → ${what}`,
+    figure: formatSeconds(seconds, theirs?.get(what)),
+  })),
 );
 
-/** The seconds from the command to each page of the visit, and to the end of the build. */
+/** A tree of processes would miss esbuild, which outlives the step that started it. */
+function processorSecondsOfMachine(): number {
+  const busyMs = cpus().map(({ times }) => times.user + times.nice + times.sys);
+  return busyMs.reduce((sum, each) => sum + each) / 1000;
+}
+
+/** The elapsed and the processor seconds from the command to each page of the visit, and to the end of the build. */
 async function firstStart(checkout: string): Promise<Map<string, number>> {
   const folder = mkdtempSync(path.join(tmpdir(), "reconcile-first-start-"));
   const clone = path.join(folder, "clone");
   execFileSync("git", ["clone", "--quiet", checkout, clone]);
   const port = await freePort();
   const started = performance.now();
+  const usedBefore = processorSecondsOfMachine();
   const times = new Map<string, number>();
-  const reached = (what: string) => times.set(what, (performance.now() - started) / 1000);
+  const reached = (what: string): void => {
+    times.set(what, (performance.now() - started) / 1000);
+    times.set(`${what}, processor time`, processorSecondsOfMachine() - usedBefore);
+  };
   const site = startNode(["scripts/reconcile.mjs", "start"], {
     cwd: clone,
     stdio: ["ignore", "ignore", "inherit"],

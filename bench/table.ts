@@ -22,3 +22,9 @@ export function quantile(samples: readonly number[], q: number): number {
   const sorted = [...samples].sort((a, b) => a - b);
   return sorted[Math.min(sorted.length - 1, Math.ceil(q * sorted.length) - 1)] ?? Number.NaN;
 }
+
+/** Formats a time, with its ratio to another checkout's if there is one. */
+export function formatSeconds(seconds: number, other: number | undefined): string {
+  const own = `${seconds.toFixed(0)} s`;
+  return other ? `${own} / ${other.toFixed(0)} s = ${(seconds / other).toFixed(2)}` : own;
+}
