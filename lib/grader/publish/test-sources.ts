@@ -39,15 +39,30 @@ export function testSources(
   const bundled = (index: number) =>
     ranges.flatMap(([, , file, line]) => (file === index ? [line] : []));
   return {
-    files: files.map((file, index) => testFile(file.path, onlyBundled(file.text, bundled(index)))),
+    files: files.map((file, index) => bundledFile(file.path, file.text, bundled(index))),
     ranges,
   };
 }
 
 /** A file, with the cuts that leave one language of its texts. */
 export function testFile(name: string, text: string): TestFile {
-  const source = ts.createSourceFile(name, text, ts.ScriptTarget.Latest, true);
-  return { path: name, text, cuts: { en: cutsFor(source, "en"), zh: cutsFor(source, "zh") } };
+  return withCuts(name, parse(name, text));
+}
+
+/** As {@link testFile}, without the code that the bundler dropped. Most files have none. */
+function bundledFile(name: string, text: string, bundled: readonly number[]): TestFile {
+  const source = parse(name, text);
+  const shown = onlyBundled(source, bundled);
+  return shown === text ? withCuts(name, source) : testFile(name, shown);
+}
+
+function parse(name: string, text: string): ts.SourceFile {
+  return ts.createSourceFile(name, text, ts.ScriptTarget.Latest, true);
+}
+
+function withCuts(name: string, source: ts.SourceFile): TestFile {
+  const cuts = { en: cutsFor(source, "en"), zh: cutsFor(source, "zh") };
+  return { path: name, text: source.text, cuts };
 }
 
 /**
@@ -55,8 +70,7 @@ export function testFile(name: string, text: string): TestFile {
  * tests use. Imports, types and line numbers stay.
  * @param bundled the lines that are in the bundle, counted from 1
  */
-function onlyBundled(text: string, bundled: readonly number[]): string {
-  const source = ts.createSourceFile("test.ts", text, ts.ScriptTarget.Latest);
+function onlyBundled(source: ts.SourceFile, bundled: readonly number[]): string {
   const lineAt = (offset: number) => source.getLineAndCharacterOfPosition(offset).line + 1;
   const parts = source.statements.map((node) => {
     const [first, last] = [lineAt(node.getStart(source)), lineAt(node.end)];
@@ -65,7 +79,7 @@ function onlyBundled(text: string, bundled: readonly number[]): string {
       ts.isInterfaceDeclaration(node) ||
       ts.isTypeAliasDeclaration(node) ||
       bundled.some((line) => first <= line && line <= last);
-    const part = text.slice(node.pos, node.end);
+    const part = source.text.slice(node.pos, node.end);
     return isKept ? part : part.replace(/[^\n]+/g, "");
   });
   return `${parts.join("")}\n`;
