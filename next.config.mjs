@@ -7,7 +7,10 @@ const config = {
   output: "standalone",
   // Next would otherwise guess the root from lock files in the folders above.
   outputFileTracingRoot: import.meta.dirname,
+  // `next dev` would otherwise write an AGENTS.md into the checkout, for this and for `agentUpgrade`.
+  agentRules: false,
   experimental: {
+    agentUpgrade: false,
     // Stopping `next dev` while it writes this cache can leave it broken, and every page then fails.
     turbopackFileSystemCacheForDev: false,
     // Writing it takes a good part of a first build, and most folders never see a second one.
