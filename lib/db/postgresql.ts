@@ -4,6 +4,7 @@ import { PrismaPg } from "@prisma/adapter-pg";
 import type { SqlDriverAdapter, SqlQueryable, Transaction } from "@prisma/driver-adapter-utils";
 import pLimit from "p-limit";
 import { settingsFolder } from "@/lib/config/root";
+import { allowSlowHandshakes } from "@/lib/network/slow-handshakes";
 import type { NamedQuery } from "./sql";
 
 /** The options of every connection to PostgreSQL, including the job queue's. */
@@ -85,6 +86,7 @@ export async function connectPostgresql(
   url: string,
   name = "reconcile",
 ): Promise<PostgresqlConnection> {
+  allowSlowHandshakes();
   let pooled = false;
   const adapter = await new PrismaPg(
     {

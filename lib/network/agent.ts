@@ -4,6 +4,7 @@ import { Duplex } from "node:stream";
 import tls from "node:tls";
 import { ProxyAgent } from "proxy-agent";
 import { proxyFor } from "./proxy";
+import { allowSlowHandshakes } from "./slow-handshakes";
 import { TunnelRefused } from "./tunnel-refused";
 
 type Options = Parameters<ProxyAgent["connect"]>[1];
@@ -23,6 +24,7 @@ export class OutgoingAgent extends ProxyAgent {
   }
 
   override async connect(request: ClientRequest, options: Options): Promise<Agent> {
+    allowSlowHandshakes();
     const scheme = options.secureEndpoint ? "https" : "http";
     const proxy = proxyFor(new URL(`${scheme}://${String(request.getHeader("host"))}`));
     if (!proxy) return options.secureEndpoint ? this.httpsAgent : this.httpAgent;

@@ -6,6 +6,7 @@ import { pipeline, type Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { constants, createGunzip } from "node:zlib";
 import { describeProxy, proxyFor } from "./proxy";
+import { allowSlowHandshakes } from "./slow-handshakes";
 
 export interface OutgoingRequest {
   readonly method?: string;
@@ -28,6 +29,7 @@ export async function sendRequest(
   { method = "GET", headers, body, signal }: OutgoingRequest,
 ): Promise<IncomingMessage> {
   if (url.username || url.password) throw new Error("The URL contains a user name or password");
+  allowSlowHandshakes();
   const agent = proxyFor(url) ? await createProxyAgent(signal) : false;
   const transport = url.protocol === "https:" ? https : http;
   const request = transport.request(url, {

@@ -5,6 +5,7 @@ import type { BodyStream, HttpRequest, HttpResponse, RoundTripper } from "@recon
 import { requestInfoOf } from "@/labs/handler-chain/solution/request_info";
 import { ConnectionError } from "@/labs/world/http/client";
 import { messageOf } from "@/lib/contract/message-of";
+import { allowSlowHandshakes } from "@/lib/network/slow-handshakes";
 import type { Credential } from "./credentials";
 import type { Connection } from "./kubeconfig";
 
@@ -19,6 +20,7 @@ export class CredentialsError extends Error {}
 
 /** Sends requests to a real API server. Like the simulation's transport, it rejects with a `ConnectionError`. */
 export function nodeTransport(connection: Connection, signal?: AbortSignal): RoundTripper {
+  allowSlowHandshakes();
   return async (request) => {
     const credential = await connection.credentials?.get().catch(throwCredentialsError);
     const outgoing = await open(connection, credential, request, signal).catch(
