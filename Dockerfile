@@ -12,15 +12,17 @@ ARG BUILDPLATFORM=${BUILDPLATFORM:-linux/amd64}
 # Every command runs in a stage based on this one, on the build machine's architecture, so no target needs emulation.
 FROM --platform=${BUILDPLATFORM} ${NODE_IMAGE} AS install
 WORKDIR /app
-# For build machines behind a proxy with a certificate of its own: a PEM bundle in the build context, and its name here.
+# The path of a PEM file in the build context, with private certificate authorities. The build and both images trust them.
 ARG EXTRA_CA_CERTS=
 # A mirror of the npm registry, for networks that cannot reach it. npm ignores an empty value.
 ARG NPM_REGISTRY=
 ENV NEXT_TELEMETRY_DISABLED=1 npm_config_registry=${NPM_REGISTRY} \
-  NODE_EXTRA_CA_CERTS=${EXTRA_CA_CERTS:+/app/$EXTRA_CA_CERTS}
-# Only these files come before the installs, so that an edit to any other one reuses them. BuildKit takes an empty name for the
-# whole context, hence the default.
-COPY package.json package-lock.json .npmrc ${EXTRA_CA_CERTS:-.npmrc} ./
+  NODE_EXTRA_CA_CERTS=${EXTRA_CA_CERTS:+/extra-ca.pem}
+# BuildKit takes an empty name for the whole context, so another file is copied by default, and then emptied.
+COPY ${EXTRA_CA_CERTS:-package.json} /extra-ca.pem
+RUN chmod 644 /extra-ca.pem && if [ -z "$EXTRA_CA_CERTS" ]; then : > /extra-ca.pem; fi
+# Only these files come before the installs, so that an edit to any other one reuses them.
+COPY package.json package-lock.json .npmrc ./
 RUN npm ci --include=dev --ignore-scripts --loglevel=error
 
 # SQLite is the only native code that the site runs. Fetch the target's.
@@ -41,8 +43,10 @@ RUN rm -r .next/standalone/node_modules/@libsql/linux-* \
 FROM ${NODE_IMAGE} AS run
 ARG NODE_IMAGE
 LABEL org.opencontainers.image.base.name=${NODE_IMAGE}
-ENV NODE_ENV=production PORT=3000 DATA_DIR=/data
+ARG EXTRA_CA_CERTS=
+ENV NODE_ENV=production PORT=3000 DATA_DIR=/data NODE_EXTRA_CA_CERTS=${EXTRA_CA_CERTS:+/extra-ca.pem}
 WORKDIR /app
+COPY --from=install /extra-ca.pem /extra-ca.pem
 COPY --from=build /app/package.json /app/LICENSE /app/NOTICE ./
 COPY --from=build /app/scripts/*.mjs ./scripts/
 COPY --from=build /app/scripts/launcher/*.mjs ./scripts/launcher/
@@ -74,6 +78,7 @@ FROM ${NODE_IMAGE} AS builder
 ARG NODE_IMAGE
 LABEL org.opencontainers.image.base.name=${NODE_IMAGE}
 ENV NEXT_TELEMETRY_DISABLED=1 COURSE_WORKSPACE=/cache/workspace DATA_DIR=/cache/data
+COPY --from=install /extra-ca.pem /extra-ca.pem
 COPY --from=tools /app /app
 COPY --from=tools /app/deploy/builder-entrypoint.sh /usr/local/bin/reconcile
 WORKDIR /course

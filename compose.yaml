@@ -6,7 +6,17 @@ services:
       context: .
       target: run
       # Set these in .env to build with mirrors, or behind a proxy (docs/self-hosting.md).
-      args: [NODE_IMAGE, NPM_REGISTRY, EXTRA_CA_CERTS, BUILDPLATFORM]
+      args:
+        - NODE_IMAGE
+        - NPM_REGISTRY
+        - EXTRA_CA_CERTS
+        - BUILDPLATFORM
+        - HTTPS_PROXY
+        - HTTP_PROXY
+        - NO_PROXY
+        - https_proxy
+        - http_proxy
+        - no_proxy
     image: reconcile
     ports:
       # On the address in HOST, or without it on all of this machine's.

@@ -7,4 +7,6 @@ if [ "$(id -u)" = 0 ] && [ "${owner%:*}" != 0 ]; then
   [ "$(stat -c %u:%g /cache)" = "$owner" ] || chown -R "$owner" /cache
   HOME=/cache exec setpriv --reuid "${owner%:*}" --regid "${owner#*:}" --clear-groups "$0" "$@"
 fi
+# The file is empty unless the image was built with EXTRA_CA_CERTS.
+[ ! -s /extra-ca.pem ] || export NODE_EXTRA_CA_CERTS="${NODE_EXTRA_CA_CERTS:-/extra-ca.pem}"
 exec node /app/scripts/reconcile.mjs "$@"

@@ -20,6 +20,7 @@ const folder = mkdtempSync(path.join(tmpdir(), "reconcile-compose-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 interface Service {
+  readonly build: { readonly args?: Record<string, string> };
   readonly environment: Record<string, string>;
   readonly ports: unknown[];
 }
@@ -31,10 +32,14 @@ interface Project {
 
 function project(cwd = folder): Project {
   const [command = "", ...args] = compose ?? [];
+  // The shell's variables would take precedence over `.env`.
+  const inherited = Object.entries(process.env).filter(
+    ([name]) => !/^(HOST|PORT|\w+_proxy)$/i.test(name),
+  );
   const { stdout, stderr } = spawnSync(command, [...args, "config", "--format=json"], {
     cwd,
     encoding: "utf8",
-    env: { ...process.env, HOST: undefined, PORT: undefined },
+    env: Object.fromEntries(inherited) as NodeJS.ProcessEnv,
   });
   expect(stderr).toBe("");
   // The output is a Compose file again, so its dollar signs are doubled.
@@ -90,6 +95,19 @@ describe.skipIf(!compose)(`the real Docker Compose${skipped}`, () => {
       mem_limit: String(2 * 2 ** 30),
       pids_limit: 512,
     });
+  });
+
+  it.each([
+    { HTTPS_PROXY: "http://proxy:3128", HTTP_PROXY: "http://proxy:8080", NO_PROXY: "example.edu" },
+    { https_proxy: "http://proxy:3128", http_proxy: "http://proxy:8080", no_proxy: "example.edu" },
+  ])("gives the build and the site %j", (proxy) => {
+    cpSync(path.join(root, "compose.yaml"), path.join(folder, "compose.yaml"));
+    const settings = { ...proxy, EXTRA_CA_CERTS: "certs/proxy.pem" };
+    const lines = Object.entries(settings).map(([name, value]) => `${name}=${value}\n`);
+    writeFileSync(path.join(folder, ".env"), lines.join(""));
+    const { build, environment } = project().services.reconcile!;
+    expect(build.args).toMatchObject(settings);
+    expect(environment).toMatchObject(proxy);
   });
 
   it("gives each new course its own volumes, whatever its folder is called", () => {
