@@ -63,7 +63,7 @@ export const en = {
     },
     problem: {
       refused:
-        "Your browser is blocking storage for this site, possibly because this is a private window. You’ll lose your code when you close this page, so download it first:",
+        "Your browser is blocking storage for this site, possibly because this is a private window, or because another tab has frozen. You’ll lose your code when you close this page, so download it first:",
       full: "Your browser’s storage is full. You’ll lose new changes when you close this page. Free up disk space, or download your code:",
     },
     download: "Download {file}",
@@ -190,7 +190,7 @@ export const zh: typeof en = {
     },
     problem: {
       refused:
-        "这个浏览器不允许本站存储数据（可能是无痕窗口，或禁用了网站数据）。关闭页面后代码就会丢失，请先下载：",
+        "这个浏览器不允许本站存储数据（可能是无痕窗口、禁用了网站数据，或者另一个标签页卡住了）。关闭页面后代码就会丢失，请先下载：",
       full: "浏览器的存储空间已满，新写的内容在关闭页面后会丢失。请清理磁盘空间，或先下载代码：",
     },
     download: "下载 {file}",

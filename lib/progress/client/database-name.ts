@@ -1,4 +1,5 @@
 import { storageName } from "@/lib/browser/site-url";
+import { limitStall } from "./stall-limit";
 
 const guest = storageName("reconcile-guest");
 const account = storageName("reconcile-account-");
@@ -36,7 +37,8 @@ export async function ownersHere(
   databases?: Pick<IDBFactory, "databases">,
 ): Promise<readonly string[]> {
   try {
-    return (await (databases ?? indexedDB).databases()).flatMap(({ name }) =>
+    const all = await limitStall((databases ?? indexedDB).databases());
+    return all.flatMap(({ name }) =>
       name?.startsWith(account) ? [name.slice(account.length)] : [],
     );
   } catch {
@@ -49,9 +51,8 @@ export async function mayHoldRecords(
   databases: Pick<IDBFactory, "databases"> = indexedDB,
 ): Promise<boolean> {
   try {
-    return (await databases.databases()).some(
-      ({ name }) => name === guest || name?.startsWith(account),
-    );
+    const all = await limitStall(databases.databases());
+    return all.some(({ name }) => name === guest || name?.startsWith(account));
   } catch {
     return true;
   }

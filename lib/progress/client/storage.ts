@@ -15,6 +15,7 @@ import {
   dailyReviewDatabaseName,
   runsDatabaseName,
 } from "./database-name";
+import { limitStall } from "./stall-limit";
 import { transact } from "./transaction";
 import type { LocalPass, QuizAnswer, StageDone, StorageKind } from "./types";
 import { localKeys } from "./unload-buffer";
@@ -109,8 +110,8 @@ export function copyKey(lab: string, savedAt: number, suffix = randomId()): stri
 }
 const groupRange = (name: string) => IDBKeyRange.bound(`${name}\n`, `${name}\n\uffff`);
 
-/** A database that has not opened by then is broken; the page goes on without it. */
-const patienceMs = 20_000;
+/** Opening may have to create the database, which takes longer than a transaction. */
+const secondsToOpen = 20;
 
 /**
  * Opens the owner's database; in memory where the browser refuses (private windows, full disks, policies). Its version stays
@@ -127,7 +128,7 @@ async function openDatabase(
   mend?: (db: IDBPDatabase) => Promise<void>,
 ): Promise<Storage> {
   try {
-    const db = await Promise.race([connect(name, stores), tooLate()]);
+    const db = await connect(name, stores);
     await mend?.(db);
     return onDevice(db, () => connect(name, stores));
   } catch {
@@ -160,7 +161,7 @@ function joined(main: Storage, owner: string | null): Storage {
 }
 
 function connect(name: string, stores: readonly StoreName[]): Promise<IDBPDatabase> {
-  return openDB(name, 1, {
+  const opening = openDB(name, 1, {
     upgrade: (fresh) => {
       for (const store of stores) fresh.createObjectStore(store);
     },
@@ -169,12 +170,7 @@ function connect(name: string, stores: readonly StoreName[]): Promise<IDBPDataba
       (event.target as IDBDatabase).close();
     },
   });
-}
-
-function tooLate(): Promise<never> {
-  return new Promise((_resolve, reject) => {
-    setTimeout(() => reject(new Error("the database does not open")), patienceMs);
-  });
+  return limitStall(opening, secondsToOpen);
 }
 
 /** Copies of earlier versions have keys without their lab. */
@@ -206,7 +202,7 @@ export async function deleteStorage(owner: string | null): Promise<void> {
   for (const key of localKeys(storageName("reconcile")))
     if (owner && key.split(/[:/]/).includes(owner)) localStorage.removeItem(key);
   const all = [databaseName, ...laterDatabases.map(({ nameOf }) => nameOf)];
-  await Promise.allSettled(all.map((nameOf) => deleteDB(nameOf(owner))));
+  await Promise.allSettled(all.map((nameOf) => limitStall(deleteDB(nameOf(owner)))));
 }
 
 /** Whether an account has a text of this lab here, which a page that is signed out does not show. */

@@ -1,0 +1,107 @@
+import { IDBFactory } from "fake-indexeddb";
+import "fake-indexeddb/auto";
+import { openDB } from "idb";
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
+import { databaseName, mayHoldRecords, ownersHere } from "./database-name";
+import { labDrafts } from "./drafts";
+import { browserProgress } from "./progress";
+import { deleteStorage, openStorage } from "./storage";
+import { draftServer, type FakeServer } from "./testing";
+import type { LabDrafts } from "./types";
+
+const files = (text: string) => ({ "queue.ts": text });
+let server: FakeServer;
+
+beforeEach(() => {
+  server = draftServer();
+  vi.stubGlobal("indexedDB", new IDBFactory());
+  vi.stubGlobal("BroadcastChannel", undefined);
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+});
+afterEach(() => {
+  vi.useRealTimers();
+  vi.unstubAllGlobals();
+});
+
+/** Lets virtual time pass. The database gets many turns in each second, because it runs on real ones. */
+async function pass(seconds: number): Promise<void> {
+  for (let step = 0; step < seconds * 50; step += 1) await vi.advanceTimersByTimeAsync(20);
+}
+
+async function settle<T>(work: Promise<T>): Promise<T | "still waiting"> {
+  await pass(30);
+  return Promise.race([work, Promise.resolve("still waiting" as const)]);
+}
+
+function openLab(owner: string | null): LabDrafts {
+  const { fetch } = server;
+  const drafts = labDrafts({ progress: browserProgress(owner, { fetch }), lab: "queue", fetch });
+  onTestFinished(() => drafts.close());
+  return drafts;
+}
+
+/** Keeps a transaction open, as a suspended tab does. Returns a function that ends it. */
+async function stall(owner: string | null): Promise<() => void> {
+  const db = await openDB(databaseName(owner));
+  const drafts = db.transaction([...db.objectStoreNames], "readwrite").objectStore("drafts");
+  let isHeld = true;
+  async function hold(): Promise<void> {
+    while (isHeld) await drafts.get("none");
+  }
+  void hold();
+  const release = (): void => void (isHeld = false);
+  onTestFinished(release);
+  return release;
+}
+
+it("sends every edit to the account, and waits for the storage only once", async () => {
+  const drafts = openLab("ada");
+  await drafts.load();
+  await stall("ada");
+  drafts.save(files("first"));
+  await pass(15);
+  expect(server.draft?.files).toEqual(files("first"));
+  drafts.save(files("second"));
+  await pass(3);
+  expect(server.draft?.files).toEqual(files("second"));
+  expect(drafts.status().state).toBe("server");
+});
+
+it("opens the lab with the account's draft", async () => {
+  server.draft = { revision: 1, files: files("the account's"), savedAt: 1 };
+  (await openStorage("ada")).close();
+  await stall("ada");
+  expect(await settle(openLab("ada").load())).toEqual(files("the account's"));
+});
+
+it("warns a guest, and stores the newest edit when the storage responds again", async () => {
+  const drafts = openLab(null);
+  await drafts.load();
+  const release = await stall(null);
+  drafts.save(files("first"));
+  await pass(15);
+  expect(drafts.status()).toMatchObject({ state: "failed", problem: "refused" });
+  drafts.save(files("second"));
+  await pass(1);
+  release();
+  await pass(1);
+  await drafts.flush();
+  expect(drafts.status().state).toBe("device");
+  expect(await openLab(null).load()).toEqual(files("second"));
+});
+
+it("does not take a page that was busy or asleep for stalled storage", async () => {
+  const storage = await openStorage(null);
+  const reading = storage.all("lessons");
+  // However long the page was blocked, only the timers that were already set run after that.
+  vi.runOnlyPendingTimers();
+  expect(await reading).toEqual([]);
+});
+
+it("does not wait forever for a deletion, or for the list of databases", async () => {
+  (await openStorage("ada")).close();
+  await stall("ada");
+  const silent = { databases: () => new Promise<never>(() => undefined) };
+  const calls = Promise.all([deleteStorage("ada"), ownersHere(silent), mayHoldRecords(silent)]);
+  expect(await settle(calls)).toEqual([undefined, [], true]);
+});
