@@ -37,6 +37,7 @@ export async function OwnEditor({ locale, isSignedIn, from }: Props): Promise<Re
               {text.download}
             </a>
             <pre translate="no">npm install ./{studentPackageName}</pre>
+            <p>{text.unpacked}</p>
           </li>
           <li>
             <p>{text.connect}</p>
