@@ -120,3 +120,14 @@ test("a client that pipelines requests cannot make more than one of them wait", 
   expect(count.read).toBe(50);
   expect(count.started).toBeGreaterThanOrEqual(49);
 });
+
+test.each([
+  ["/zh/learn/%E5%B7", "/zh/learn/%EF%BF%BD"],
+  ["/en/labs/100%/files?name=%E5", "/en/labs/%EF%BF%BD/files?name=%E5"],
+  ["/zh/learn/%E5%B7%A5%2F?q=%", "/zh/learn/%E5%B7%A5%2F?q=%"],
+])("the site is asked for %s with a path that it can decode", async (sent, received) => {
+  const address = await start(async (request, response) => void response.end(request.url), {
+    trustProxy: false,
+  });
+  expect(await (await fetch(address + sent)).text()).toBe(received);
+});

@@ -27,6 +27,7 @@ export function siteServer(
 ): Server {
   function respond(request: IncomingMessage, response: ServerResponse): void {
     if (!trustProxy) delete request.headers["x-forwarded-for"];
+    request.url &&= replaceBrokenSegments(request.url);
     answer(request, response).catch((error: unknown) => {
       const id = requestId(request.headers["x-request-id"]);
       const path = request.url?.split("?", 1)[0];
@@ -43,6 +44,23 @@ export function siteServer(
     if (response.socket) pace(() => respond(request, response));
     else respond(request, response);
   });
+}
+
+/**
+ * Next responds with a bare 500 to a path that it cannot decode, such as a link that was cut inside
+ * an escape. With the replacement character in that segment's place, the site shows its 404 page.
+ */
+function replaceBrokenSegments(url: string): string {
+  return url.replace(/^[^?]*/, (path) => path.split("/").map(replaceIfBroken).join("/"));
+}
+
+function replaceIfBroken(segment: string): string {
+  try {
+    decodeURIComponent(segment);
+    return segment;
+  } catch {
+    return encodeURIComponent("\uFFFD");
+  }
 }
 
 /** Starts listening. Rejects with a message that tells the host what to fix. */
