@@ -70,7 +70,7 @@ export default async function LocaleLayout({ children, params }: Props) {
         <link rel="expect" href={`#${footerId}`} blocking="render" />
         <PageLinks
           preview={preview?.address}
-          hasMissionPreviews={!course.preview}
+          hasMissionPreviews={!course.preview && locale === "en"}
           root={publicUrl("/")}
           languages={languages}
         />

@@ -9,7 +9,8 @@ import { usePagePath } from "@/lib/ui/shell/use-page-path";
  * head. This is a client component because a layout does not know the page's path.
  * @param root the site's public URL with a trailing slash; without it, the URLs are relative
  * @param preview the URL path of the image
- * @param hasMissionPreviews whether each mission's page has an image of its own
+ * @param hasMissionPreviews whether each mission's page has an image of its own. Those images
+ *   have no font for Chinese
  */
 export function PageLinks({
   preview,
