@@ -1,12 +1,12 @@
 /** `npm run conformance` runs upstream's test cases against the labs' solutions. See README.md. */
 import { existsSync } from "node:fs";
-import path from "node:path";
 import { root } from "@/scripts/launcher/root.mjs";
 import { adapters } from "./adapters";
+import { dataFolder } from "./data-folder";
 import { pending } from "./pending";
 import { runFolder, summary } from "./run-folder";
 
-const folder = path.resolve(root, process.env.VECTORS_DIR || "../shared/vectors");
+const folder = dataFolder(root);
 const results = existsSync(folder) ? await runFolder(folder, { adapters, pending }) : [];
 const advice = "See tests/conformance/README.md.";
 

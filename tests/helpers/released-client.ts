@@ -2,6 +2,7 @@
 import { execFileSync, spawnSync } from "node:child_process";
 import path from "node:path";
 import { build, type Plugin } from "esbuild";
+import { lacksHistory } from "@/scripts/dev-tools/validate/counts";
 import { root } from "@/scripts/launcher/root.mjs";
 
 const commit = "6f3d182e64d10c2f3ab60bc65d25a04edfac3758";
@@ -14,8 +15,7 @@ export const hasOldRelease: boolean =
 /** The title of the tests that need the old release. If they are skipped, it says what to do. */
 export const oldReleaseTitle: string = hasOldRelease
   ? "beside a tab of release 1.1"
-  : `beside a tab of release 1.1 (this copy lacks commit ${commit.slice(0, 8)}: ` +
-    "run `git fetch --unshallow`, or test in a full clone)";
+  : `beside a tab of release 1.1: skipped, ${lacksHistory}`;
 
 function runGit(...args: string[]): string {
   return execFileSync("git", args, { cwd: root, encoding: "utf8" });

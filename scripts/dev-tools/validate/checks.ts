@@ -1,6 +1,7 @@
 /** Finds everything that can be checked in a checkout. */
 import { readFileSync } from "node:fs";
 import path from "node:path";
+import { expectsData } from "@/tests/conformance/data-folder";
 import { otherNodePaths } from "./other-node";
 import { hasSlowTests, isSlowFile } from "./slow";
 import { sourceFiles } from "../../build-tools/project-files";
@@ -25,13 +26,18 @@ export interface Checks {
   readonly slow: readonly Check[];
 }
 
+export interface CheckoutChecks extends Checks {
+  /** These run only when their part is named, because this machine lacks their data. */
+  readonly withoutData: readonly Check[];
+}
+
 /** `npm test` plays one in this many missions, always the same ones. */
 const quickMissionShare = 10;
 
 const each = (kind: Kind, files: readonly string[]): Check[] =>
   files.map((file) => ({ kind, file }));
 
-export function findChecks(root: string): Checks {
+export function findChecks(root: string): CheckoutChecks {
   const files = sourceFiles(root);
   const matching = (pattern: RegExp) => files.filter((file) => pattern.test(file));
   const tests = (runner: "unit" | "e2e", pattern: RegExp): Checks => {
@@ -56,10 +62,14 @@ export function findChecks(root: string): Checks {
   const e2e = tests("e2e", /^tests\/e2e\/.*\.spec\.ts$/);
   const missions = matching(/^content\/.*\/missions\/[^/]+\/mission\.yaml$/);
   const sample = missions.filter((_, index) => index % quickMissionShare === 0);
-  const whole = ["assets", "types", "lint", "content", "conformance", "build"] as const;
+  const whole = ["assets", "types", "lint", "content", "build"] as const;
+  const conformance: Check[] = [{ kind: "conformance" }];
+  const hasData = expectsData(root);
   return {
+    withoutData: hasData ? [] : conformance,
     quick: [
       ...whole.map((kind) => ({ kind })),
+      ...(hasData ? conformance : []),
       { kind: "labs-quick" },
       ...each("missions-quick", sample),
       ...unit.quick,

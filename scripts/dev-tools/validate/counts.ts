@@ -6,6 +6,9 @@ export interface Skip {
   readonly text: string;
 }
 
+/** A test that is skipped for lack of git's history has this in its name. */
+export const lacksHistory = "this clone lacks an old commit (git fetch --unshallow)";
+
 export interface Counts {
   readonly passed: number;
   readonly failed: number;

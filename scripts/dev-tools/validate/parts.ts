@@ -18,8 +18,6 @@ export interface Part {
   readonly failures?: (output: string) => string | undefined;
   /** The next parts do not wait for this one, which uses the cores that they leave idle. */
   readonly inBackground?: true;
-  /** The part's data is not in this repository, so it may be skipped even in CI. */
-  readonly optional?: true;
   readonly needsChromium?: boolean;
   /** Tells the name and the log apart from those of other parts of the same kind. */
   readonly suffix?: string;
@@ -124,10 +122,7 @@ const makers: Readonly<Record<Kind, MakeParts>> = {
   lint: () => ({ command: [node, local("oxlint/bin/oxlint")], inBackground: true }),
   content: () => counted(reconcile("check-content", "--replay=none")),
   replays: () => counted(reconcile("check-content")),
-  conformance: () => ({
-    ...counted({ command: [node, "--import", "tsx", "tests/conformance/run.ts"] }),
-    optional: true,
-  }),
+  conformance: () => counted({ command: [node, "--import", "tsx", "tests/conformance/run.ts"] }),
   "missions-quick": check("--quick"),
   "missions-deep": check(),
   "labs-deep": check(),

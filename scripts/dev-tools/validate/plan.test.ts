@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { root } from "../../launcher/root.mjs";
 import { findChecks } from "./checks";
 import { parse } from "@/tests/helpers/command-line";
@@ -60,6 +60,22 @@ test.each([
   ["hosting e2e", ["e2e"]],
 ])('the parts "%s" run only %j', (args, kinds) => {
   expect(kindsIn(args)).toEqual(kinds);
+});
+
+test("the conformance part runs where its data is, or when it is named", () => {
+  const folder = mkdtempSync(path.join(tmpdir(), "reconcile-plain-"));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const clone = path.join(folder, "clone");
+  function runsConformance(...names: string[]): boolean {
+    const { slices } = planOf(readOptions(names, {}), findChecks(clone), 0);
+    return slices.some((slice) => slice.checks.some(({ kind }) => kind === "conformance"));
+  }
+  vi.stubEnv("VECTORS_DIR", "");
+  expect(runsConformance()).toBe(false);
+  expect(runsConformance("conformance")).toBe(true);
+  vi.stubEnv("VECTORS_DIR", folder);
+  expect(runsConformance()).toBe(true);
 });
 
 test("a wrong argument is refused with the right ones", () => {

@@ -1,6 +1,6 @@
 /** Selects what a run of `npm test` checks. */
 import { spawnSync } from "node:child_process";
-import type { Check, Checks } from "./checks";
+import type { Check, CheckoutChecks } from "./checks";
 import { UsageError, type Options } from "./options";
 import { partNameOf } from "./parts";
 import { core, divide, quick, sliceNames, type Slice } from "./slices";
@@ -18,13 +18,16 @@ export function currentTurn(root: string): number {
 }
 
 /** @param turn selects the slice of `--ci`, unless one is named */
-export function planOf(options: Options, checks: Checks, turn: number): Plan {
+export function planOf(options: Options, checks: CheckoutChecks, turn: number): Plan {
   const all = [{ name: quick, checks: checks.quick }, ...divide(checks.slow)];
   const wanted = wantedSlices(options, turn);
   const left = sliceNames.filter((name) => !wanted.includes(name));
   const slices =
     left.length > 0 ? all.filter(({ name }) => wanted.includes(name)) : withoutQuickChecks(all);
-  if (options.parts.length > 0) return { slices: onlyParts(options, slices, all), left: [] };
+  if (options.parts.length > 0) {
+    const nameable = [...all, { name: quick, checks: checks.withoutData }];
+    return { slices: onlyParts(options, slices, nameable), left: [] };
+  }
   const setup: Slice = { name: "setup", checks: [{ kind: "build" }] };
   return { slices: wanted.includes(quick) ? slices : [setup, ...slices], left };
 }

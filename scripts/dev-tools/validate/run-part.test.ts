@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import { parseCountLine } from "./counts";
+import { lacksHistory, parseCountLine } from "./counts";
 import { failedFindings } from "./failures";
 import type { Part } from "./parts";
 import { parseTimes } from "./run-command";
@@ -47,13 +47,14 @@ test.each([
   });
 });
 
-test("where everything is installed, a skip fails unless its part is optional", async () => {
+test("where everything is installed, a skip fails unless it needs an old commit", async () => {
   const part = { command: [], skipped: "no Node" };
   const failed = async (one: Part, failOnSkip: boolean) =>
     (await run(one, { failOnSkip })).counts.failed;
   expect(await failed(part, false)).toBe(0);
   expect(await failed(part, true)).toBe(1);
-  expect(await failed({ ...part, optional: true }, true)).toBe(0);
+  const output = `Skipped: an old tab: skipped, ${lacksHistory}\nSkipped: no nginx`;
+  expect(await failed({ command: printing(output), count: parseCountLine }, true)).toBe(1);
 });
 
 describe.skipIf(process.platform === "win32")("under a POSIX shell", () => {

@@ -1,6 +1,6 @@
 import path from "node:path";
 import { root } from "../../launcher/root.mjs";
-import type { Counts } from "./counts";
+import { lacksHistory, type Counts } from "./counts";
 import type { Part } from "./parts";
 import { stillRunning } from "./progress-reporter";
 import { runCommand, type Outcome } from "./run-command";
@@ -11,7 +11,7 @@ export interface PartOptions {
   readonly log: string;
   readonly env: NodeJS.ProcessEnv;
   readonly signal: AbortSignal;
-  /** Everything is installed, so a skipped test counts as failed. */
+  /** Everything is installed, so a skipped test counts as failed, unless it needs an old commit. */
   readonly failOnSkip: boolean;
 }
 
@@ -25,7 +25,8 @@ export async function runPart(part: Part, options: PartOptions): Promise<Result>
   const counts = outcome
     ? countsOf(part, outcome)
     : { passed: 0, failed: 0, skips: [{ file: "", text: skipped ?? "" }] };
-  const unexpectedSkips = failOnSkip && !part.optional ? (counts.skips?.length ?? 0) : 0;
+  const unexcused = (counts.skips ?? []).filter(({ text }) => !text.includes(lacksHistory));
+  const unexpectedSkips = failOnSkip ? unexcused.length : 0;
   return {
     name,
     counts: { ...counts, failed: counts.failed + unexpectedSkips },

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { lacksHistory } from "./counts";
 import { describeResult, summarize } from "./summary";
 
 const nginx = "nginx is not installed here (apt-get install nginx)";
@@ -38,6 +39,13 @@ test("the summary says what did not run, what to install, and where the logs of 
     "✗ core: unit failed. Its log is unit.log",
     "5 passed, 2 failed",
   ]);
+});
+
+test("the summary says how to get the history that a test needs", () => {
+  const skip = { file: "/a/walk.test.ts", text: `an old tab: skipped, ${lacksHistory} saves` };
+  const result = { ...unit, counts: { passed: 0, failed: 0, skips: [skip] } };
+  const { lines } = summarize([result], { seconds: 60, left: [], wasStopped: false });
+  expect(lines.map(squeeze)).toContain(`1 ${lacksHistory}`);
 });
 
 test("a run that reaches its time limit between two parts has failed", () => {

@@ -1,6 +1,6 @@
 /** Formats the output of `npm test`. */
 import path from "node:path";
-import type { Counts, Skip } from "./counts";
+import { lacksHistory, type Counts, type Skip } from "./counts";
 
 export interface Result {
   readonly name: string;
@@ -76,7 +76,8 @@ const minutes = (seconds: number): string => `${(seconds / 60).toFixed(1)} min`;
 function reasons(skips: readonly Skip[]): string[] {
   const counts = new Map<string, number>();
   for (const { file, text } of skips) {
-    const missing = /(?:^|skipped, )([^:]* not installed here \([^)]*\))/.exec(text)?.[1];
+    const program = /(?:^|skipped, )([^:]* not installed here \([^)]*\))/.exec(text)?.[1];
+    const missing = text.includes(lacksHistory) ? lacksHistory : program;
     const reason = missing ?? (file ? `in ${path.basename(file)}` : text);
     counts.set(reason, (counts.get(reason) ?? 0) + 1);
   }
