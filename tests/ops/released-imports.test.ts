@@ -1,7 +1,8 @@
 /**
  * Courses may use every import that a release offered. released-imports.json lists the documented
  * modules, and the names that the built-in lessons import, because `override` copies their files.
- * Nothing leaves that list, and no internal module joins it. tsconfig.paths.json maps the paths that have moved.
+ * Nothing leaves that list, and lint keeps new lessons to the documented modules.
+ * tsconfig.paths.json maps the paths that have moved.
  */
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";

@@ -13,7 +13,7 @@ function partOf(file) {
 }
 
 /** Where an import leads, from the project's root, as tsconfig.json has it. Undefined for a package. */
-function targetOf(file, source) {
+export function targetOf(file, source) {
   if (source === "@reconcile/api") return "labs/api";
   if (source.startsWith("@/")) return path.posix.normalize(source.slice(2));
   return source.startsWith(".") ? path.posix.join(path.posix.dirname(file), source) : undefined;
@@ -64,7 +64,7 @@ function projectImportRule(violation) {
 }
 
 /** @param violation returns a message if the file may not import the source */
-function importRule(violation) {
+export function importRule(violation) {
   return {
     create(context) {
       const file = path.relative(context.cwd, context.filename).replaceAll(path.sep, "/");

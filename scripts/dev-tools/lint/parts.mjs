@@ -21,10 +21,6 @@ export const parts = {
     mayImport: ["sim", "labs", "labs-api", "contract", "i18n", "ui", "browser"],
   },
   labs: { files: "labs", mayImport: ["sim", "labs-api", "contract", "grader-harness"] },
-  predictions: {
-    files: "content",
-    mayImport: ["sim", "contract", "grader-harness", "labs-api", "labs", "cluster"],
-  },
   "cluster-ui": {
     files: "cluster/ui",
     mayImport: [

@@ -1,6 +1,7 @@
 /** The project's own lint rules. .oxlintrc.json says where each applies. */
 import { forbid } from "./forbid.mjs";
 import { declaredPackages, imports, scriptImports } from "./imports.mjs";
+import { publicImports, releasedImports } from "./public-imports.mjs";
 import { survivesTranslation } from "./translation.mjs";
 import { windowsRules } from "./windows.mjs";
 
@@ -15,6 +16,8 @@ export default {
     imports,
     "script-imports": scriptImports,
     "declared-packages": declaredPackages,
+    "public-imports": publicImports,
+    "released-imports": releasedImports,
     "survives-translation": survivesTranslation,
     ...windowsRules,
     // A classroom opens the site as http://192.168…. What a page can do without, it may use after asking whether it is there:

@@ -34,6 +34,14 @@ const cases: [file: string, text: string, ...broken: string[]][] = [
   ["labs/a/cluster.ts", 'import "@/cluster/session/worker/worker";', "imports"],
   ["labs/world/lab.ts", 'import "@/labs/a/solution/b";', "no-restricted-imports"],
   ["labs/world/own.ts", 'import "@/labs/world/http/client"; import "@/labs/world/pods";'],
+  ["content/a/b/inner.ts", 'import "@/cluster/kubernetes/node/heartbeat";', "public-imports"],
+  ["content/a/b/relative.tsx", 'import "../../../lib/sim/manual-clock";', "public-imports"],
+  ["content/a/b/scene.ts", 'export * from "@/labs/a/scenes/b";', "public-imports"],
+  ["content/a/b/escape.ts", 'import "@/labs/world/../a/play";', "public-imports"],
+  ["content/a/b/labs.ts", 'import "@/labs/a/solution"; import "@/labs/world/http/client";'],
+  ["content/a/b/own.tsx", 'import "./labs"; import "react"; import "@reconcile/lesson";'],
+  ["content/state/etcd/old.ts", 'import "@/lib/sim/manual-clock"; import "@/lib/sim";'],
+  ["content/state/etcd/new.ts", 'import "@/lib/db/client";', "released-imports"],
   ["lib/ui/copy.ts", "void window.navigator.clipboard;", "works-over-http"],
   ["lib/ui/locks.ts", "export const { locks } = navigator;", "works-over-http"],
   ["lib/ui/id.ts", "crypto.randomUUID();", "works-over-http"],
@@ -135,7 +143,8 @@ const cases: [file: string, text: string, ...broken: string[]][] = [
 test("each rule applies where it should, and only there", () => {
   const project = realpathSync(mkdtempSync(path.join(tmpdir(), "reconcile-lint-")));
   try {
-    for (const own of [".oxlintrc.json", "package.json", "scripts/dev-tools/lint"])
+    const lists = ["package.json", "docs/lab-reference.md", "tests/ops/released-imports.json"];
+    for (const own of [".oxlintrc.json", "scripts/dev-tools/lint", ...lists])
       cpSync(path.join(root, own), path.join(project, own), { recursive: true });
     for (const [file, text] of cases) writeWhole(path.join(project, file), text);
     const { stdout } = spawnSync(
