@@ -128,7 +128,9 @@ export default async function LocaleLayout({ children, params }: Props) {
         />
         <ReturnToPlace />
         <TranslationGuard />
-        {!isStaticSite() && <SoftNavigation unsavedQuestion={text.leaveUnsaved} />}
+        {!isStaticSite() && (
+          <SoftNavigation unsavedQuestion={text.leaveUnsaved} loadingText={text.loadingPage} />
+        )}
         {!isStaticSite() && <RefreshOnReturn warning={text.outOfDate} />}
         {!isStaticSite() && (
           <OwnerGuard text={text.accountChanged} signInHref={`/${locale}/sign-in`} />

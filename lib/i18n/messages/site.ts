@@ -25,6 +25,7 @@ export const en = {
     "Signing out failed, so you may still be signed in. Check your connection, and try again.",
   leaveUnsaved:
     "Your latest work on this page may not be saved, and you could lose it. Leave anyway?",
+  loadingPage: "Loading the page…",
   outOfDate: "This page may be out of date. Waiting for the server…",
   classes: "Classes",
   settings: "Settings",
@@ -81,6 +82,7 @@ export const zh: typeof en = {
   signingOut: "正在退出……",
   signOutFailed: "退出失败，你可能仍处于登录状态。请检查网络后重试。",
   leaveUnsaved: "本页最新的修改可能还没保存，离开后有可能丢失。仍要离开吗？",
+  loadingPage: "正在加载页面……",
   outOfDate: "本页内容可能不是最新的，正在等待服务器响应……",
   classes: "班级",
   settings: "设置",

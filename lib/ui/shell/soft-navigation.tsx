@@ -1,29 +1,43 @@
 "use client";
 
 import { useRouter } from "next/navigation";
-import { useEffect } from "react";
+import { type ReactNode, useEffect, useState, useTransition } from "react";
 import { openSavers, type Saver, trySending } from "@/lib/browser/savers";
+import { VisuallyHidden } from "../primitives/visually-hidden";
+import { onOpenPage } from "./open-page";
+import styles from "./soft-navigation.module.css";
+
+interface Props {
+  readonly unsavedQuestion: string;
+  /** Tells a screen reader that a page is loading. */
+  readonly loadingText: string;
+}
 
 const isAtRisk = (saver: Saver): boolean => !saver.survivesLinks && saver.holdsWork();
 
 /**
  * Follows every `Link` of the page within the document. One listener for all of them: a link
- * itself needs no script.
+ * itself needs no script. The browser shows no spinner for such a link, so this shows a bar.
  *
  * `next/link` would add 3 kB to every lesson, and prefetch every linked page.
  */
-export function SoftNavigation({ unsavedQuestion }: { readonly unsavedQuestion: string }) {
+export function SoftNavigation({ unsavedQuestion, loadingText }: Props): ReactNode {
   const router = useRouter();
+  const [isSaving, setSaving] = useState(false);
+  const [isLoading, startLoading] = useTransition();
   useEffect(() => {
+    const open = (href: string): void => startLoading(() => router.push(href));
     let latestUrl: URL | undefined;
     // The router fires no `beforeunload`, so the browser would not ask about unsaved work.
     async function navigate(url: URL): Promise<void> {
       latestUrl = url;
       const atRisk = openSavers().filter(isAtRisk);
+      setSaving(true);
       if (atRisk.length > 0) await trySending(atRisk);
       if (url !== latestUrl) return;
+      setSaving(false);
       if (atRisk.some(isAtRisk) && !confirm(unsavedQuestion)) return;
-      router.push(url.pathname + url.search + url.hash);
+      open(url.pathname + url.search + url.hash);
     }
     const follow = (event: MouseEvent) => {
       const opensElsewhere =
@@ -47,7 +61,19 @@ export function SoftNavigation({ unsavedQuestion }: { readonly unsavedQuestion: 
       void navigate(new URL(link.href));
     };
     document.addEventListener("click", follow);
-    return () => document.removeEventListener("click", follow);
+    const unsubscribe = onOpenPage(open);
+    return () => {
+      document.removeEventListener("click", follow);
+      unsubscribe();
+    };
   }, [router, unsavedQuestion]);
-  return null;
+  return (
+    <div aria-live="polite">
+      {(isSaving || isLoading) && (
+        <div className={styles.bar} data-loading-page>
+          <VisuallyHidden>{loadingText}</VisuallyHidden>
+        </div>
+      )}
+    </div>
+  );
 }

@@ -10,10 +10,10 @@ import { accountText } from "@/lib/ui/account/messages";
 import { Button } from "@/lib/ui/primitives/button";
 import { Dialog } from "@/lib/ui/primitives/dialog";
 import { Field, TextInput } from "@/lib/ui/primitives/field";
+import { openPage } from "@/lib/ui/shell/open-page";
 import { send } from "../../_account/api.client";
 
 export function AddUser({ locale }: { locale: Locale }) {
-  const router = useRouter();
   const text = accountText(locale);
   return (
     <AccountForm
@@ -21,7 +21,7 @@ export function AddUser({ locale }: { locale: Locale }) {
       submitLabel={admin[locale].users.add}
       submit={(fields) =>
         send<{ user: { id: string } }>("POST", "/api/admin/users", fields, ({ user }) =>
-          router.push(`/${locale}/admin/users/${user.id}`),
+          openPage(`/${locale}/admin/users/${user.id}`),
         )
       }
     >

@@ -14,6 +14,7 @@ import type { ButtonLook } from "@/lib/ui/primitives/button-class";
 import { Dialog } from "@/lib/ui/primitives/dialog";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { useHydrated } from "@/lib/ui/primitives/use-hydrated";
+import { openPage } from "@/lib/ui/shell/open-page";
 import type { FormDraft } from "./draft-storage";
 import { Input } from "./fields.client";
 import { DraftContext, useDraftState, useFormDraft } from "./use-draft";
@@ -160,7 +161,7 @@ export function ActionForm(props: ActionFormProps) {
     const { value } = reply;
     if (!value) return setState({ ...reply, sent });
     draft.markSaved();
-    if (props.next) return router.push(fill(props.next, { id: value.id ?? "" }));
+    if (props.next) return openPage(fill(props.next, { id: value.id ?? "" }));
     setState({ done: true });
     props.onDone?.();
     router.refresh();

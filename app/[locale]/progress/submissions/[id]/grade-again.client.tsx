@@ -7,6 +7,7 @@ import type { SubmissionProblem } from "@/lib/contract/work";
 import type { Locale } from "@/lib/i18n/locales";
 import { labSubmissions } from "@/lib/progress/client/submissions";
 import { Button } from "@/lib/ui/primitives/button";
+import { openPage } from "@/lib/ui/shell/open-page";
 
 interface Props {
   locale: Locale;
@@ -25,7 +26,7 @@ export function GradeAgain({ locale, lab, files, label, problems }: Props) {
     const answer = await labSubmissions({ lab, labVersion: "", seed: 1 }).submit(files);
     if (answer.state === "refused") return setState(answer.problem);
     setState("idle");
-    router.push(`/${locale}/progress/submissions/${answer.id}`);
+    openPage(`/${locale}/progress/submissions/${answer.id}`);
     router.refresh();
   }
   return (

@@ -1,0 +1,55 @@
+/** What a reader sees while the network is slow. */
+import { expect, type Locator, type Page, test } from "@playwright/test";
+import { messages } from "@/lib/i18n/messages";
+import { en as classes } from "@/lib/i18n/messages/classes";
+import { createAccount } from "./helpers/api";
+import { button, press } from "./helpers/controls";
+import { hold } from "./helpers/hold";
+import { hydrated } from "./helpers/hydrated";
+import { giveRole } from "./helpers/shared-admin";
+
+const { site } = messages.en;
+const loadingBar = (page: Page): Locator => page.locator("[data-loading-page]");
+
+test("a link shows that its page is loading, until it arrives or the reader goes back", async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: "reduce", forcedColors: "active" });
+  await page.goto("/en/about");
+  const home = page.getByRole("banner").locator('a[href="/en"]');
+  await hydrated(home);
+  const topEdge = (): Promise<Buffer> =>
+    page.screenshot({ clip: { x: 0, y: 0, width: 100, height: 2 } });
+  const idle = await topEdge();
+
+  const releaseHome = await hold(page, ({ pathname }) => pathname === "/en");
+  await home.click();
+  await expect(loadingBar(page)).toHaveText(site.loadingPage);
+  await expect.poll(async () => idle.equals(await topEdge())).toBe(false);
+  releaseHome();
+  await page.waitForURL("/en");
+  await expect(loadingBar(page)).toHaveCount(0);
+
+  await hold(page, /\/en\/learn\//);
+  await press(page, site.search);
+  await page.keyboard.type("workqueue");
+  await page.getByRole("option").and(page.locator('[href^="/en/learn/"]')).first().click();
+  await expect(loadingBar(page)).toBeVisible();
+  await page.goBack();
+  await page.waitForURL("/en/about");
+  await expect(loadingBar(page)).toHaveCount(0);
+});
+
+test("a form shows that the page after it is loading", async ({ page }) => {
+  const { id } = await createAccount(page.request);
+  await giveRole(id, "instructor");
+  await page.goto("/en/classes");
+  const release = await hold(page, /\/en\/classes\/[^/?]+\?_rsc/);
+  await hydrated(button(page, classes.list.create));
+  await page.getByLabel(classes.settings.name).fill("Autumn");
+  await press(page, classes.list.create);
+  await expect(loadingBar(page)).toBeVisible();
+  release();
+  await expect(page.getByRole("heading", { level: 1 })).toContainText("Autumn");
+  await expect(loadingBar(page)).toHaveCount(0);
+});
