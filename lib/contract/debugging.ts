@@ -16,6 +16,8 @@ export interface RunOptions {
    * at most once, before the run ends.
    */
   readonly first?: { readonly stage: string; onResult(result: EarlyResult): void };
+  /** Called when the run starts or stops waiting for the network. */
+  readonly onDownload?: ((isDownloading: boolean) => void) | undefined;
 }
 
 /** The results of one stage while the other tests still run. They never finish a stage. */

@@ -6,9 +6,10 @@ import { createAccount } from "./helpers/api";
 import { button, press } from "./helpers/controls";
 import { hold } from "./helpers/hold";
 import { hydrated } from "./helpers/hydrated";
+import { preferPlainEditor } from "./helpers/plain-editor";
 import { giveRole } from "./helpers/shared-admin";
 
-const { site } = messages.en;
+const { site, workspace } = messages.en;
 const loadingBar = (page: Page): Locator => page.locator("[data-loading-page]");
 
 test("a link shows that its page is loading, until it arrives or the reader goes back", async ({
@@ -52,4 +53,29 @@ test("a form shows that the page after it is loading", async ({ page }) => {
   release();
   await expect(page.getByRole("heading", { level: 1 })).toContainText("Autumn");
   await expect(loadingBar(page)).toHaveCount(0);
+});
+
+test("a run that waits for a download says so, and does not blame the computer", async ({
+  page,
+}) => {
+  await preferPlainEditor(page);
+  const releases = [
+    await hold(page, "**/compiler.js"),
+    await hold(page, ({ pathname }) => pathname.startsWith("/sandbox/")),
+    await hold(page, "**/_reconcile/labs/workqueue/*.js"),
+  ];
+  await page.clock.install();
+  await page.goto("/en/labs/workqueue");
+  await page.getByRole("textbox", { name: "queue.ts" }).waitFor();
+  await press(page, workspace.run.run);
+  const results = page.locator("#workspace-results");
+  await expect(results).toContainText(workspace.run.running);
+  for (const release of releases) {
+    await page.clock.fastForward(10_000);
+    await expect(results).toContainText(workspace.run.downloading);
+    await expect(results).not.toContainText(workspace.run.long);
+    release();
+  }
+  await expect(results).toContainText("not written yet");
+  await expect(results).not.toContainText(workspace.run.downloading);
 });

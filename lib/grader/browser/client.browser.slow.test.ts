@@ -238,6 +238,19 @@ describe("the browser's grader", () => {
     expect(report).toMatchObject({ verdict: "error", stop: { code: "busy" } });
   });
 
+  it("does not call the computer busy when the sandbox page never arrives", async () => {
+    const frame = "/stalled";
+    await page.route(`**${frame}`, () => {});
+    const { report } = await run(reference, {
+      longestMs: 200,
+      sandbox: { ...options.sandbox, frame },
+    });
+    expect(report.stop).toEqual({
+      code: "infrastructure",
+      message: "/stalled did not load. Check your connection.",
+    });
+  });
+
   it("runs what does not need the file that does not compile, as the server does", async () => {
     const files = { ...reference, "rate_limiting.ts": "export class {" };
     const here = (await run(files)).report;

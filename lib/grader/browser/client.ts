@@ -149,8 +149,12 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
   };
   const runner = new Sandbox(runnerOptions);
   const inspecting = new Sandbox(runnerOptions);
-  const callCompiler = (call: CompileCall, signal: AbortSignal): Promise<CallOutcome> =>
-    compiler.call(call, { pieces: limits.compilePieces, longestMs, signal });
+  const callCompiler = (
+    call: CompileCall,
+    signal: AbortSignal,
+    onDownload?: CallOptions["onDownload"],
+  ): Promise<CallOutcome> =>
+    compiler.call(call, { pieces: limits.compilePieces, longestMs, signal, onDownload });
 
   const inspect = createInspector(lab, {
     compile(files, watch, signal) {
@@ -166,7 +170,16 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
     run: BrowserRunOptions & RetraceOptions,
     within = runner,
   ): Promise<Report> {
-    const { seed, signal, only, verbose, linesOf, debug = false, substitutes = [] } = run;
+    const {
+      seed,
+      signal,
+      only,
+      verbose,
+      linesOf,
+      debug = false,
+      substitutes = [],
+      onDownload,
+    } = run;
     const files = filesToRun(lab, written, only);
     const begun = performance.now();
     const passed = (): number => performance.now() - begun;
@@ -175,7 +188,7 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
     const compiled =
       checked?.files === files
         ? checked.compiled
-        : await withRetries(() => callCompiler({ files }, signal));
+        : await withRetries(() => callCompiler({ files }, signal, onDownload));
     if (compiled.type !== "result") return stoppedReport(about, compilerStop(compiled), passed());
     const result = compiled.result as CompileResult;
     if (result.modules.length === 0)
@@ -200,6 +213,7 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
       within.call({ modules, start: { ...start, ...order }, pause: debug } satisfies RunCall, {
         ...limit,
         ...given,
+        onDownload,
       });
     // A student who debugs expects the usual order, and a compile error matters more than a stage.
     const first = result.ok && !only && !mayPause && run.first;
@@ -296,6 +310,7 @@ export class Sandbox {
 
   /** @throws Error when the frame's scripts cannot be fetched */
   async call(data: unknown, options: CallOptions): Promise<CallOutcome> {
+    if (!this.#host?.loaded) options.onDownload?.(true);
     // Call synchronously if the frame is ready. After an `await`, the page would render first.
     return (this.#host ?? (await this.#open())).call(data, options);
   }

@@ -32,11 +32,16 @@ export type CallOutcome =
 export interface CallOptions {
   /** The call's processor budget, in pieces of known work (frame/pace.ts). With `Infinity`, the worker is not measured. */
   readonly pieces: number;
-  /** The overall timeout in ms, including waiting, counted while the page is awake. */
+  /**
+   * The overall timeout in ms, including waiting, counted while the page is awake. The download of
+   * the sandbox page does not count, and has the same timeout of its own.
+   */
   readonly longestMs: number;
   readonly signal: AbortSignal;
   /** Receives the worker's progress messages, with their time in ms on the frame's clock. */
   readonly onProgress?: (progress: unknown, at: number) => void;
+  /** Called when the call starts or stops waiting for the network. */
+  readonly onDownload?: ((isDownloading: boolean) => void) | undefined;
 }
 
 interface Call extends CallOptions {
@@ -44,6 +49,7 @@ interface Call extends CallOptions {
   readonly settle: (outcome: CallOutcome) => void;
   begun: boolean;
   done: number;
+  cancelTimeout?: () => void;
 }
 
 /**
@@ -68,6 +74,7 @@ export class FrameHost {
   readonly #options: FrameOptions;
   #next = 0;
   #closed = false;
+  #loaded = false;
   /** Cancels the timer that detects a silent frame. */
   #cancelSilenceTimer: (() => void) | undefined;
 
@@ -86,6 +93,11 @@ export class FrameHost {
     this.#frame.addEventListener(
       "load",
       () => {
+        this.#loaded = true;
+        for (const call of this.#calls.values()) {
+          call.onDownload?.(false);
+          this.#restartTimeout(call);
+        }
         this.#frame.contentWindow?.postMessage("port", "*", [this.#channel.port2]);
         this.#listen(
           options.patienceMs,
@@ -107,6 +119,11 @@ export class FrameHost {
     return this.#closed;
   }
 
+  /** Whether the sandbox page has been downloaded. */
+  get loaded(): boolean {
+    return this.#loaded;
+  }
+
   /** Passes `data` to a worker. Never rejects. */
   call(data: unknown, options: CallOptions): Promise<CallOutcome> {
     const { signal } = options;
@@ -115,14 +132,13 @@ export class FrameHost {
     if (signal.aborted) return Promise.resolve({ type: "cancelled" });
     return new Promise((resolve) => {
       const onAbort = (): void => this.#cancel(call);
-      const stopWaiting = afterAwake(options.longestMs, () => this.#end(call, { type: "busy" }));
       const call: Call = {
         ...options,
         id: this.#next++,
         begun: false,
         done: 0,
         settle: (outcome) => {
-          stopWaiting();
+          call.cancelTimeout?.();
           signal.removeEventListener("abort", onAbort);
           this.#calls.delete(call.id);
           resolve(outcome);
@@ -130,6 +146,7 @@ export class FrameHost {
       };
       signal.addEventListener("abort", onAbort);
       this.#calls.set(call.id, call);
+      this.#restartTimeout(call);
       this.#send({ type: "call", id: call.id, data });
     });
   }
@@ -144,6 +161,14 @@ export class FrameHost {
     this.#channel.port1.close();
     this.#options.onClose?.();
     for (const call of [...this.#calls.values()]) call.settle({ type: "cancelled" });
+  }
+
+  #restartTimeout(call: Call): void {
+    call.cancelTimeout?.();
+    call.cancelTimeout = afterAwake(call.longestMs, () => {
+      if (this.#loaded) this.#end(call, { type: "busy" });
+      else this.#break(`${this.#options.url} did not load. Check your connection.`);
+    });
   }
 
   #send(message: ToFrame): void {

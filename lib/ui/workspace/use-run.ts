@@ -13,6 +13,8 @@ import type { WorkspaceLab, WorkspaceServices } from "./types";
 
 export interface Run {
   readonly state: RunState;
+  /** Whether the run in progress is waiting for the network. */
+  readonly isDownloading: boolean;
   /** The results of the stage that ran first, until the run ends. */
   readonly early: EarlyStore;
   /** Ids of the stages that were finished, in this run or before it; undefined until the records have been read. */
@@ -53,6 +55,7 @@ export function useRun(
   const [state, dispatch] = useReducer(runReducer, { phase: "idle" });
   const current = useRef<Started>(null);
   const [early] = useState(createEarlyStore);
+  const [isDownloading, setDownloading] = useState(false);
   const [done, setDone] = useState<readonly string[]>();
   const [fresh] = useState(() => createStored(`reconcile.fresh.${lab.id}`, false, Boolean));
   const [isFresh, setFresh] = useStored(fresh);
@@ -82,6 +85,7 @@ export function useRun(
       current.current?.finish?.();
       current.current?.abort.abort();
       early.set(undefined);
+      setDownloading(false);
       const id = (current.current?.id ?? 0) + 1;
       let isShown = false;
       const mine: Started = {
@@ -102,9 +106,17 @@ export function useRun(
       const onResult = (result: EarlyResult): void => {
         if (!signal.aborted) early.set(result);
       };
+      const onDownload = (isWaiting: boolean): void => {
+        if (!signal.aborted) setDownloading(isWaiting);
+      };
       const first = firstStage !== undefined && !isUnchanged && { stage: firstStage, onResult };
       void runner
-        .run(text, { signal, ...(seed !== undefined && { seed }), ...(first && { first }) })
+        .run(text, {
+          signal,
+          onDownload,
+          ...(seed !== undefined && { seed }),
+          ...(first && { first }),
+        })
         .then((report) =>
           !signal.aborted && (scoring || hasAttempted(lab, text))
             ? withOpenProblem(lab, report, (only) => runner.run(text, { ...scoring, only, signal }))
@@ -162,5 +174,5 @@ export function useRun(
   const moveOn = useCallback(() => setFresh(false), [setFresh]);
 
   useEffect(() => () => current.current?.abort.abort(), []);
-  return { state, early, done, isFresh, moveOn, start, stop };
+  return { state, isDownloading, early, done, isFresh, moveOn, start, stop };
 }

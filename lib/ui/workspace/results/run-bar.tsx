@@ -1,11 +1,12 @@
 "use client";
 import { useTranslations } from "next-intl";
-import { useEffect, useState } from "react";
+import { type ReactNode, useEffect } from "react";
 import { isStaticSite } from "@/lib/browser/site-url";
 import { type EarlyResult, hasDebuggerStatement } from "@/lib/contract/debugging";
 import { sameFiles, type SourceFiles } from "@/lib/contract/report";
 import { stageName } from "@/lib/contract/stages";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
+import { useElapsed } from "@/lib/ui/primitives/use-elapsed";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import { useFiles, useWorkspace } from "../context";
 import { useEarlyResult } from "../early-store";
@@ -13,6 +14,9 @@ import styles from "./results-head.module.css";
 
 /** After this long even an endless loop has been stopped, unless the computer has little time for it. Milliseconds of real time. */
 const usual = 8_000;
+
+/** A download that ends within this many ms is not mentioned. */
+const quickDownloadMs = 1_000;
 
 /** Screen readers hear an early result only if the verdict does not follow within this many ms. */
 const announceAfterMs = 1_000;
@@ -39,20 +43,28 @@ function EarlyLine({ early, isSlow }: { readonly early: EarlyResult; readonly is
   );
 }
 
+/** Explains a wait once it has lasted `afterMs`. */
+function WaitNote({
+  afterMs,
+  text,
+}: {
+  readonly afterMs: number;
+  readonly text: string;
+}): ReactNode {
+  return useElapsed(afterMs) && <p>{text}</p>;
+}
+
 function Running({
+  isDownloading,
   mayPause,
   early,
 }: {
+  readonly isDownloading: boolean;
   readonly mayPause: boolean;
   readonly early: EarlyResult | undefined;
 }) {
   const t = useTranslations("workspace.run");
   const debug = useTranslations("workspace.debug");
-  const [long, setLong] = useState(false);
-  useEffect(() => {
-    const timer = setTimeout(() => setLong(true), usual);
-    return () => clearTimeout(timer);
-  }, []);
   return (
     <div className={styles.bar}>
       {early && <EarlyLine early={early} isSlow />}
@@ -60,7 +72,10 @@ function Running({
         {!early && (
           <StatusMark status="running">{mayPause ? debug("mayBePaused") : t("running")}</StatusMark>
         )}
-        {long && !mayPause && !isStaticSite() && <p>{t("long")}</p>}
+        {isDownloading && <WaitNote afterMs={quickDownloadMs} text={t("downloading")} />}
+        {!isDownloading && !mayPause && !isStaticSite() && (
+          <WaitNote afterMs={usual} text={t("long")} />
+        )}
       </div>
     </div>
   );
@@ -74,7 +89,14 @@ export function RunBar({ shownFiles }: { readonly shownFiles: SourceFiles | unde
   const early = useEarlyResult(run.early);
   const text = useFiles(files);
   if (state.phase === "running")
-    return <Running key={state.id} mayPause={hasDebuggerStatement(text)} early={early} />;
+    return (
+      <Running
+        key={state.id}
+        isDownloading={run.isDownloading}
+        mayPause={hasDebuggerStatement(text)}
+        early={early}
+      />
+    );
   if (early)
     return (
       <div className={styles.bar}>
