@@ -79,3 +79,43 @@ test("a run that waits for a download says so, and does not blame the computer",
   await expect(results).toContainText("not written yet");
   await expect(results).not.toContainText(workspace.run.downloading);
 });
+
+test("a lab requests the compiler after the editor, and has no verdict on unchecked code", async ({
+  page,
+}) => {
+  const releaseEditor = await hold(page, "**/editor.main.js");
+  const releaseTypes = await hold(page, "**/assets/ts.worker-*");
+  const compilerRequests: string[] = [];
+  page.on("request", (request) => {
+    if (request.url().endsWith("/compiler.js")) compilerRequests.push(request.url());
+  });
+  await page.goto("/en/labs/workqueue", { waitUntil: "commit" });
+  const problems = page.locator("#workspace-problems");
+  // The page offers this after some seconds without the editor.
+  await button(page, workspace.edit.plainMeanwhile).waitFor();
+  expect(compilerRequests).toEqual([]);
+  await expect(problems).toHaveText(workspace.problems.unchecked);
+
+  releaseEditor();
+  await expect.poll(() => compilerRequests).toHaveLength(1);
+  // After a run, the compiler has answered, and only the types are unchecked.
+  await press(page, workspace.run.run);
+  await expect(page.locator("#workspace-results")).toContainText("not written yet");
+  await expect(problems).toHaveText(workspace.problems.unchecked);
+  releaseTypes();
+  await expect(problems).toHaveText("No problems");
+});
+
+test("code is not called free of problems if the compiler cannot be loaded", async ({ page }) => {
+  await preferPlainEditor(page);
+  await page.route("**/compiler.js", (route) => route.abort());
+  await page.goto("/en/labs/workqueue");
+  const editor = page.getByRole("textbox", { name: "queue.ts" });
+  await editor.waitFor();
+  await press(page, workspace.run.run);
+  await page.locator('[data-kind="ours"]').waitFor();
+  await expect(page.locator("#workspace-problems")).toHaveText(workspace.problems.unchecked);
+  await page.unrouteAll();
+  await editor.fill("export const one = 1;");
+  await expect(page.locator("#workspace-problems")).toHaveText("No problems");
+});

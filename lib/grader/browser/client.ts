@@ -68,11 +68,8 @@ export interface BrowserGrader {
   retrace(files: SourceFiles, test: string, options: RetraceOptions): Promise<TestReport>;
   /** Repeats visible tests with probes. It has a sandbox of its own too. */
   readonly inspect: Inspect;
-  /**
-   * Returns the compile errors and the habits. Both lists are also empty if the compiler failed.
-   * Never rejects.
-   */
-  check(files: SourceFiles): Promise<Checked>;
+  /** Returns the compile errors and the habits, or undefined if the compiler failed. Never rejects. */
+  check(files: SourceFiles): Promise<Checked | undefined>;
   /** Starts the sandboxes ahead of time, so that the first run is as fast as later ones. */
   warm(): void;
   /** Removes the sandboxes and cancels any run in progress. */
@@ -243,6 +240,8 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
       try {
         // An old browser lacks this function. Its run then ends with a report, like any other failure.
         const any = AbortSignal.any(signals);
+        // A first run downloads the tests while it waits for the compiler.
+        if (!any.aborted) runner.warm();
         return any.aborted
           ? failed({ code: "cancelled" })
           : await attempt(files, { ...rest, seed, signal: any });
@@ -279,7 +278,7 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
     inspect: (files, given) => inspect(filesToRun(lab, files, given.only), given),
     async check(files) {
       const compiled = await callCompiler({ files }, disposal.signal).catch(() => undefined);
-      if (compiled?.type !== "result") return { problems: [], habits: [] };
+      if (compiled?.type !== "result") return undefined;
       checked = { files, compiled };
       const result = compiled.result as CompileResult;
       return { problems: result.ok ? [] : result.problems, habits: result.habits };

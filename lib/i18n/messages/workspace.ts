@@ -99,6 +99,8 @@ export const en = {
   problems: {
     title: "Problems",
     count: "{count, plural, =0 {No problems} one {# problem} other {# problems}}",
+    unchecked: "Not checked yet",
+    uncheckedHelp: "Your code will be checked once the editor and the compiler have loaded.",
     none: "No problems found in your code.",
     plain: "No syntax errors found. To check types too, use the full editor.",
     error: "Error",
@@ -313,7 +315,9 @@ export const zh: typeof en = {
   },
   problems: {
     title: "问题",
-    count: "{count, plural, =0 {没有语法或类型错误} other {# 个问题}}",
+    count: "{count, plural, =0 {未发现问题} other {# 个问题}}",
+    unchecked: "尚未检查",
+    uncheckedHelp: "编辑器和编译器加载完成后，会自动检查你的代码。",
     none: "代码中没有发现问题。",
     plain: "未发现语法错误。如需检查类型，请使用完整编辑器。",
     error: "错误",

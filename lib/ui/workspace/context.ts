@@ -70,6 +70,8 @@ export interface WorkspaceValue extends Navigation, PaneControl {
   readonly goToStage: (stage: string) => void;
   readonly monaco: MonacoState;
   readonly problems: readonly Problem[];
+  /** False until the code has been checked. Before that, an empty list of problems means nothing. */
+  readonly isChecked: boolean;
   readonly problemsOpen: boolean;
   readonly openProblems: (open: boolean) => void;
   readonly marks: readonly Mark[];

@@ -1,5 +1,5 @@
 "use client";
-import { ChevronUp, CircleAlert, CircleCheck, CircleX } from "lucide";
+import { ChevronUp, CircleAlert, CircleCheck, CircleDashed, CircleX } from "lucide";
 import { useLocale, useTranslations } from "next-intl";
 import { stopMessage } from "@/lib/i18n/stop-message";
 import { PrimerLink } from "@/lib/ui/habits/primer-link";
@@ -9,14 +9,28 @@ import type { Problem } from "./editor/types";
 import styles from "./editor-pane.module.css";
 import { Icon } from "../primitives/icon";
 
+const marks = { fail: CircleX, warn: CircleAlert, ok: CircleCheck, unchecked: CircleDashed };
+
+function toneOf(problems: readonly Problem[], isChecked: boolean): keyof typeof marks {
+  if (problems.some(({ severity }) => severity === "error")) return "fail";
+  if (problems.length > 0) return "warn";
+  return isChecked ? "ok" : "unchecked";
+}
+
 /** What is wrong with the code, as a list; each entry leads to its place. */
 export function ProblemsPanel() {
   const t = useTranslations("workspace.problems");
-  const { problems, goTo, monaco, setup, problemsOpen: open, openProblems } = useWorkspace();
+  const {
+    problems,
+    isChecked,
+    goTo,
+    monaco,
+    setup,
+    problemsOpen: open,
+    openProblems,
+  } = useWorkspace();
   const locale = useLocale() === "zh" ? "zh" : "en";
-  const errors = problems.some((problem) => problem.severity === "error");
-  const tone = errors ? "fail" : problems.length > 0 ? "warn" : "ok";
-  const mark = errors ? CircleX : problems.length > 0 ? CircleAlert : CircleCheck;
+  const tone = toneOf(problems, isChecked);
   // The list is short, so it links to each section of the primer once.
   const isFirstOfSection = (problem: Problem): boolean =>
     problem === problems.find(({ habit }) => habit?.section === problem.habit?.section);
@@ -29,11 +43,13 @@ export function ProblemsPanel() {
         aria-controls="workspace-problem-list"
         onClick={() => openProblems(!open)}
       >
-        <Icon of={mark} size={14} /> {t("count", { count: problems.length })}{" "}
+        <Icon of={marks[tone]} size={14} />{" "}
+        {tone === "unchecked" ? t("unchecked") : t("count", { count: problems.length })}{" "}
         <Icon of={ChevronUp} size={14} className={styles.chevron} />
       </button>
       <div id="workspace-problem-list" hidden={!open}>
-        {problems.length === 0 && (
+        {tone === "unchecked" && <p className={styles.note}>{t("uncheckedHelp")}</p>}
+        {tone === "ok" && (
           <p className={styles.note}>{monaco.phase === "ready" ? t("none") : t("plain")}</p>
         )}
         <ul className={styles.list}>

@@ -68,8 +68,8 @@ export interface LabOnTrack {
 export interface Runner {
   /** Gets ready to run, so that the first run is as quick as the later ones. */
   warm(): void;
-  /** Compiles the files without running them. Never rejects. */
-  check(files: SourceFiles): Promise<Checked>;
+  /** Compiles the files without running them. Undefined if the compiler failed. Never rejects. */
+  check(files: SourceFiles): Promise<Checked | undefined>;
   /** Never rejects: an abort gives a report whose stop has the code "cancelled", our own fault one with "infrastructure". */
   run(files: SourceFiles, options: RunOptions & { signal: AbortSignal }): Promise<Report>;
 }

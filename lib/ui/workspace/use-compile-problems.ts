@@ -7,20 +7,26 @@ import type { Problem } from "./editor/types";
 import type { FileStore } from "./file-store";
 import type { Runner } from "./types";
 
-/** Somebody who types on is left alone, and a page that opens comes first. Milliseconds. */
-const pauses = { typing: 500, opening: 2_000 };
+/** The pause in typing after which problems are shown, in ms. */
+const pauseMs = 500;
 
 /** The compiler's findings, and the texts that they are about. */
 type CheckedFiles = Checked & { readonly files: SourceFiles };
+
+const unchecked: CheckedFiles = { problems: [], habits: [], files: {} };
 
 const isClean = ({ problems, habits }: Checked): boolean => problems.length + habits.length === 0;
 
 /**
  * What the graders' compiler says of the files, while they are written and before anything runs.
- * @param ready whether the student's text is there
+ * @param ready whether the editor has the student's text. The compiler is not downloaded before that, because it would delay the editor.
  */
-export function useCompileProblems(runner: Runner, files: FileStore, ready: boolean): CheckedFiles {
-  const [checked, setChecked] = useState<CheckedFiles>({ problems: [], habits: [], files: {} });
+export function useCompileProblems(
+  runner: Runner,
+  files: FileStore,
+  ready: boolean,
+): CheckedFiles & { readonly isChecked: boolean } {
+  const [checked, setChecked] = useState<CheckedFiles>();
   useEffect(() => {
     if (!ready) return;
     let timer: ReturnType<typeof setTimeout> | undefined;
@@ -29,20 +35,17 @@ export function useCompileProblems(runner: Runner, files: FileStore, ready: bool
       const text = files.get();
       const found = await runner.check(text);
       // An answer about an older text is no answer.
-      if (!gone && files.get() === text)
-        setChecked((before) =>
-          isClean(before) && isClean(found) ? before : { ...found, files: text },
-        );
+      if (gone || files.get() !== text) return;
+      const now = found && { ...found, files: text };
+      setChecked((before) => (before && now && isClean(before) && isClean(now) ? before : now));
     };
-    const later = (pause: number): void => {
-      clearTimeout(timer);
-      timer = setTimeout(() => void check(), pause);
-    };
-    later(pauses.opening);
+    runner.warm();
+    void check();
     const compile = compileAhead(async (text) => gone || runner.check(text), files);
     const unsubscribe = files.subscribe(() => {
       void compile();
-      later(pauses.typing);
+      clearTimeout(timer);
+      timer = setTimeout(() => void check(), pauseMs);
     });
     return () => {
       gone = true;
@@ -50,7 +53,7 @@ export function useCompileProblems(runner: Runner, files: FileStore, ready: bool
       unsubscribe();
     };
   }, [runner, files, ready]);
-  return checked;
+  return { ...(checked ?? unchecked), isChecked: checked !== undefined };
 }
 
 /** Returns what to call after an edit, so that a run finds its files compiled. One text at a time: a run never waits behind a queue of old ones. */

@@ -108,7 +108,13 @@ export function useWorkspaceValue(
     () => (view ? failureMarks(view, last?.report.stop, (text) => text[locale]) : []),
     [view, last, locale],
   );
-  const checked = useCompileProblems(services.runner, files, drafts.loaded);
+  const hasEditor = drafts.loaded && monaco.phase !== "loading";
+  const { isChecked: isCompiled, ...checked } = useCompileProblems(
+    services.runner,
+    files,
+    hasEditor,
+  );
+  const awaitsTypes = monaco.phase === "ready" && !monaco.hasCheckedTypes;
   const found = checked.problems;
   const habits = useHabits(monaco, { ...checked, locale, primer: setup.primer }, problems);
   useEffect(() => {
@@ -211,6 +217,7 @@ export function useWorkspaceValue(
     showGuide,
     dialog,
     showDialog,
+    isChecked: hasEditor && isCompiled && !awaitsTypes,
     problemsOpen,
     openProblems,
     submit,

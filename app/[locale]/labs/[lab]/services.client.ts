@@ -63,13 +63,10 @@ export function createServices({
     ...(inCluster?.runsOwnCode && { findOffer: createOfferFinder(lab, grader, inCluster) }),
     onReport: (report) => void openRecords().then((progress) => progress.recordReport(report)),
     start() {
-      // The page comes first; a run that comes before this warms itself.
-      const later = setTimeout(() => running.get().warm(), 1_000);
       // The draft comes from the account now, so the finished stages must be as recent.
       noteReader({ askedAt: 0 });
       void exchangedRecords().catch(() => undefined);
       return () => {
-        clearTimeout(later);
         running.end((it) => it.dispose());
         drafts.end((it) => it.close());
       };

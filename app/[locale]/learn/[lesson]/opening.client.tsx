@@ -16,6 +16,11 @@ export interface LabOpeningProps extends Omit<OpeningProps, "services" | "next">
 export default function LabOpening({ grader, plan, ...rest }: LabOpeningProps) {
   const [services] = useState(() => createServices({ lab: rest.lab, grader, locale: rest.locale }));
   useEffect(() => services.start(), [services]);
+  useEffect(() => {
+    // The lesson loads first. A run that comes earlier downloads the compiler itself.
+    const timer = setTimeout(() => services.runner.warm(), 1_000);
+    return () => clearTimeout(timer);
+  }, [services]);
   const learner = useLearner();
   const step = nextStep(plan, learner);
   let next = nextAction(plan, learner, { kind: "lab", id: rest.lab.id });

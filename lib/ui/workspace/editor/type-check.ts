@@ -15,11 +15,13 @@ const pauseMs = 500;
 /**
  * Keeps the type errors of all files up to date. Monaco's own validation checks only the file that was edited, so an error would stay
  * after its cause was fixed in another file. Returns a function that stops it.
+ * @param onChecked is called whenever all files have been checked
  */
 export function checkTypes(
   api: MonacoApi,
   files: FileStore,
   locale: Locale,
+  onChecked: () => void,
   hasTimers = false,
 ): () => void {
   const missing = missingFeatures(globalThis);
@@ -62,6 +64,7 @@ export function checkTypes(
       );
       paths.delete(path);
     }
+    if (paths === pending) onChecked();
   }
 
   /** The worker's script may have failed to load. Setting the options makes Monaco start a new worker. */

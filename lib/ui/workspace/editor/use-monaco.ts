@@ -14,7 +14,7 @@ import type { Problem } from "./types";
 export type MonacoState =
   | { readonly phase: "off" }
   | { readonly phase: "loading"; readonly giveUp: () => void }
-  | { readonly phase: "ready"; readonly api: MonacoApi }
+  | { readonly phase: "ready"; readonly api: MonacoApi; readonly hasCheckedTypes: boolean }
   | { readonly phase: "failed"; readonly retry: () => void; readonly giveUp: () => void };
 
 /**
@@ -30,6 +30,7 @@ export function useMonaco(
   onProblems: (problems: readonly Problem[]) => void,
 ): MonacoState {
   const [givenUp, setGivenUp] = useState(false);
+  const [hasCheckedTypes, setCheckedTypes] = useState(false);
   const hasModels = wanted && ready && !givenUp;
   const open = useCallback(
     async (signal: AbortSignal) => {
@@ -39,9 +40,10 @@ export function useMonaco(
         followTheme(api),
         bindModels(api, files, readonly),
         ...(setup.hasTimers ? [declareTimers(api)] : []),
-        checkTypes(api, files, locale, setup.hasTimers),
+        checkTypes(api, files, locale, () => setCheckedTypes(true), setup.hasTimers),
         watchProblems(api, Object.keys(files.get()), onProblems),
         () => onProblems([]),
+        () => setCheckedTypes(false),
       ];
       for (const cleanup of cleanups) signal.addEventListener("abort", () => cleanup());
       return api;
@@ -59,6 +61,6 @@ export function useMonaco(
     }
     if (!wanted) return { phase: "off" };
     if (givenUp || failure) return { phase: "failed", retry, giveUp };
-    return api ? { phase: "ready", api } : { phase: "loading", giveUp };
-  }, [wanted, givenUp, failure, api]);
+    return api ? { phase: "ready", api, hasCheckedTypes } : { phase: "loading", giveUp };
+  }, [wanted, givenUp, failure, api, hasCheckedTypes]);
 }
