@@ -3,9 +3,11 @@ import { expect, type Locator, type Page, test } from "@playwright/test";
 import { messages } from "@/lib/i18n/messages";
 import { en as classes } from "@/lib/i18n/messages/classes";
 import { createAccount } from "./helpers/api";
+import { expectAccessible } from "./helpers/axe";
 import { button, press } from "./helpers/controls";
 import { hold } from "./helpers/hold";
 import { hydrated } from "./helpers/hydrated";
+import { paste } from "./helpers/lab";
 import { preferPlainEditor } from "./helpers/plain-editor";
 import { giveRole } from "./helpers/shared-admin";
 
@@ -118,4 +120,53 @@ test("code is not called free of problems if the compiler cannot be loaded", asy
   await page.unrouteAll();
   await editor.fill("export const one = 1;");
   await expect(page.locator("#workspace-problems")).toHaveText("No problems");
+});
+
+/** The position of each word in the window, as x and y. */
+function positionsOf(code: Locator, words: readonly string[]): Promise<Record<string, number[]>> {
+  return code.evaluate((element, wanted) => {
+    const positions: Record<string, number[]> = {};
+    const texts = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
+    for (let text = texts.nextNode(); text; text = texts.nextNode())
+      for (const word of wanted) {
+        const at = text.nodeValue?.indexOf(word) ?? -1;
+        if (at < 0) continue;
+        const range = new Range();
+        range.setStart(text, at);
+        range.setEnd(text, at + word.length);
+        const { x, y } = range.getBoundingClientRect();
+        positions[word] = [x, y];
+      }
+    return positions;
+  }, words);
+}
+
+test("a lab shows the student's code before its editor, which then leaves each word in place", async ({
+  page,
+}) => {
+  const long = `    call(${"queue.items[next].key + 'a-b', ".repeat(7)}wrapped);`;
+  const chinese = `  // ${"队列为空时（没有元素），等待 add 被调用。".repeat(5)}末尾`;
+  const draft = `${`${long.replace("wrapped", "0")}\n`.repeat(20)}first;\n${long}\n${chinese}\nlast;${"\n".repeat(60)}`;
+  await page.goto("/en/labs/workqueue");
+  await paste(page, draft);
+  await page.keyboard.press("ControlOrMeta+s");
+  await page.locator('[data-state="device"]').waitFor();
+
+  const release = await hold(page, "**/editor.main.js");
+  await page.reload({ waitUntil: "commit" });
+  const preview = page.getByRole("group", { name: "Code in queue.ts" });
+  await preview.getByText("wrapped").evaluate((word) => word.scrollIntoView({ block: "center" }));
+  await preview.focus();
+  const words = ["first", "wrapped", "尾", "last"];
+  const before = await positionsOf(preview, words);
+  await expectAccessible(page);
+
+  release();
+  await expect(preview).toHaveCount(0);
+  await expect(page.locator(".monaco-editor.focused")).toContainText("wrapped");
+  const after = await positionsOf(page.locator(".view-lines"), words);
+  for (const word of words)
+    // Monaco rounds its margins to whole pixels.
+    expect(after[word], word).toEqual(before[word]?.map((px) => expect.closeTo(px, -0.3)));
+  expect(Object.keys(after)).toHaveLength(words.length);
 });

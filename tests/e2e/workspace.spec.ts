@@ -5,6 +5,7 @@ import lab from "@/labs/workqueue/lab";
 import { messages } from "@/lib/i18n/messages";
 import { createAccount } from "./helpers/api";
 import { expectAccessibleIn, themeOf } from "./helpers/axe";
+import { hold } from "./helpers/hold";
 import { chooseTool, paste, referenceOf, writeFiles } from "./helpers/lab";
 import { preferPlainEditor } from "./helpers/plain-editor";
 
@@ -174,9 +175,7 @@ test("from load to verdict by keyboard alone, out of the full editor and on; the
 test("on a slow link one can begin in the plain editor, and take the text to the full one", async ({
   page,
 }) => {
-  let arrive = () => {};
-  const arrived = new Promise<void>((resolve) => (arrive = resolve));
-  await page.route("**/editor.main.js", (route) => arrived.then(() => route.continue()));
+  const arrive = await hold(page, "**/editor.main.js");
   await page.goto(address, { waitUntil: "commit" });
   await page.getByRole("button", { name: words.edit.plainMeanwhile }).click();
   const plain = page.getByRole("textbox", { name: /queue\.ts/ });

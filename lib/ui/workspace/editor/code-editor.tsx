@@ -1,10 +1,12 @@
 "use client";
 import { useTranslations } from "next-intl";
+import { useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { Button } from "@/lib/ui/primitives/button";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { useElapsed } from "@/lib/ui/primitives/use-elapsed";
 import { useWorkspace } from "../context";
+import { CodePreview } from "./code-preview";
 import styles from "./editor.module.css";
 import { MonacoEditor } from "./monaco-editor";
 import { PlainEditor } from "./plain-editor";
@@ -19,11 +21,14 @@ export function CodeEditor() {
   const t = useTranslations("workspace.edit");
   const { monaco, activePath, isReadonly, editorRef, drafts } = useWorkspace();
   const common = { path: activePath, ref: editorRef };
+  const previewRef = useRef<HTMLDivElement>(null);
+  const [isMonacoShown, setMonacoShown] = useState(false);
+  const isPlain = drafts.loaded && (monaco.phase === "off" || monaco.phase === "failed");
+  const isLoading = !isPlain && !isMonacoShown;
 
-  if (!drafts.loaded || monaco.phase === "loading") return <Loading />;
   return (
     <>
-      {monaco.phase === "failed" && (
+      {isPlain && monaco.phase === "failed" && (
         <Notice tone="warn" role="status">
           <p>{t("failed")}</p>
           <Button size="small" onClick={monaco.retry}>
@@ -33,16 +38,20 @@ export function CodeEditor() {
       )}
       {/* Once the student is in the plain editor, the full one replaces it only on request. */}
       <div className={styles.frame} onFocus={monaco.phase === "failed" ? monaco.giveUp : undefined}>
-        {monaco.phase === "ready" ? (
+        {monaco.phase === "ready" && (
           <MonacoEditor
             api={monaco.api}
             label={t("label", { file: activePath })}
             readonly={isReadonly(activePath)}
+            previewRef={previewRef}
+            onShown={setMonacoShown}
             {...common}
           />
-        ) : (
-          <PlainEditor {...common} />
         )}
+        {isPlain && <PlainEditor {...common} />}
+        {/* Until the draft has loaded, the files hold the starter and not the student's code. */}
+        {isLoading && drafts.loaded && <CodePreview ref={previewRef} />}
+        {isLoading && <Loading />}
       </div>
     </>
   );
@@ -57,21 +66,19 @@ function Loading() {
   const { monaco, drafts, editorRef } = useWorkspace();
   const slow = useElapsed(offerAfterMs);
   return (
-    <div className={styles.frame}>
-      <div role="status" className={styles.loading}>
-        <p>{t("loading")}</p>
-        {slow && drafts.loaded && monaco.phase === "loading" && (
-          <Button
-            size="small"
-            onClick={() => {
-              flushSync(monaco.giveUp);
-              editorRef.current?.focus();
-            }}
-          >
-            {t("plainMeanwhile")}
-          </Button>
-        )}
-      </div>
+    <div role="status" className={styles.loading}>
+      <p>{t("loading")}</p>
+      {slow && drafts.loaded && monaco.phase === "loading" && (
+        <Button
+          size="small"
+          onClick={() => {
+            flushSync(monaco.giveUp);
+            editorRef.current?.focus();
+          }}
+        >
+          {t("plainMeanwhile")}
+        </Button>
+      )}
     </div>
   );
 }

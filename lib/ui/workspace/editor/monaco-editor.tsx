@@ -2,6 +2,7 @@
 import { Editor } from "@monaco-editor/react";
 import type * as monaco from "monaco-editor";
 import {
+  type RefObject,
   useEffect,
   useEffectEvent,
   useLayoutEffect,
@@ -16,19 +17,21 @@ import { useStored } from "../stored";
 import { showMarks } from "./diagnostics";
 import styles from "./editor.module.css";
 import { loadLibrary, pathOf } from "./models";
+import { lineHeightOf, minDigits, verticalPadding, wrapsAfter, wrapsBefore } from "./text-layout";
 import { type MonacoApi, themeName } from "./themes";
 import type { EditorProps } from "./types";
 import { useReveal } from "./use-reveal";
 import { useValueMarks } from "./use-value-marks";
 
+interface Props extends EditorProps {
+  readonly api: MonacoApi;
+  /** The element that shows the code until the editor does. */
+  readonly previewRef: RefObject<HTMLElement | null>;
+  readonly onShown: (isShown: boolean) => void;
+}
+
 /** The full editor, over models that `useMonaco` keeps. */
-export function MonacoEditor({
-  api,
-  path,
-  label,
-  readonly,
-  ref,
-}: EditorProps & { readonly api: MonacoApi }) {
+export function MonacoEditor({ api, path, label, readonly, ref, previewRef, onShown }: Props) {
   const { marks, run, goTo } = useWorkspace();
   const [preferences] = useStored(editorPreferences);
   const [editor, setEditor] = useState<monaco.editor.IStandaloneCodeEditor | null>(null);
@@ -54,6 +57,13 @@ export function MonacoEditor({
     [api, editor],
   );
   useReveal(editor !== null);
+  // This runs after `useReveal`, because the student may have scrolled the preview since.
+  useEffect(() => {
+    if (!editor) return;
+    if (previewRef.current) replacePreview(editor, previewRef.current);
+    onShown(true);
+    return () => onShown(false);
+  }, [editor, previewRef, onShown]);
   useValueMarks(api, editor, path);
   // Before <Editor> switches to the path, or it would create an empty model.
   useLayoutEffect(() => loadLibrary(api, path), [api, path]);
@@ -107,6 +117,17 @@ export function MonacoEditor({
   );
 }
 
+/** Takes over the preview's scroll position and focus. */
+function replacePreview(editor: monaco.editor.IStandaloneCodeEditor, preview: HTMLElement): void {
+  const isHidden = preview.clientHeight === 0;
+  if (isHidden) return;
+  editor.layout();
+  // The editor knows the width of its lines only after it has drawn them.
+  editor.render();
+  editor.setScrollPosition({ scrollTop: preview.scrollTop, scrollLeft: preview.scrollLeft });
+  if (preview === document.activeElement) editor.focus();
+}
+
 /** Options that editor and comparison share. */
 export function editorOptions(own: {
   label: string;
@@ -121,16 +142,19 @@ export function editorOptions(own: {
     domReadOnly: own.readonly,
     fontFamily: getComputedStyle(document.documentElement).getPropertyValue("--font-mono"),
     fontSize: own.fontSize,
+    lineHeight: lineHeightOf(own.fontSize),
     fontLigatures: false,
     wordWrap: own.wrap ? "on" : "off",
+    wordWrapBreakAfterCharacters: wrapsAfter,
+    wordWrapBreakBeforeCharacters: wrapsBefore,
     automaticLayout: true,
     fixedOverflowWidgets: true,
     minimap: { enabled: false },
     stickyScroll: { enabled: false },
     scrollBeyondLastLine: false,
     glyphMargin: true,
-    lineNumbersMinChars: 3,
-    padding: { top: 8, bottom: 8 },
+    lineNumbersMinChars: minDigits,
+    padding: { top: verticalPadding, bottom: verticalPadding },
     renderLineHighlight: "line",
     overviewRulerBorder: false,
     smoothScrolling: false,
