@@ -3,8 +3,10 @@
  * Prints how long they wait, what it costs the server, and whether everything that was acknowledged
  * is there afterwards.
  *
- *     npm run bench -- load [students=1000] [seconds=60] [crowded] [brief] [sqlite|postgresql] [lab...] [path/to/checkout]
+ *     npm run bench -- load [students=1000] [seconds=60] [at-once] [crowded] [brief] [sqlite|postgresql] [lab...] [path/to/checkout]
  *
+ * - `at-once`: everybody submits once, at the same moment, and the run ends with the last verdict. The graders
+ *   are never idle meanwhile, so this also gives the capacity in submissions a minute.
  * - `crowded`: with ten times the course, and 10,000 accounts with 50 submissions each.
  * - `brief`: stops when the time is up, without waiting for the remaining verdicts.
  * - `lab`: spreads the students over these labs only.
@@ -14,7 +16,7 @@ import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { defaultGraders, lab, onEachSite, root, type Site, sizes } from "./hosting/site";
-import { pagesAlone, savesAlone, work } from "./load/day";
+import { pagesAlone, savesAlone, submitAtOnce, work } from "./load/day";
 import { allLabs, labCode } from "./load/labs";
 import { multiplyCourse } from "./load/large-course";
 import type { Person } from "./load/people";
@@ -28,6 +30,7 @@ const checkout = path.resolve(other ?? root);
 const course = await allLabs();
 const named = course.filter(({ id }) => words.includes(id));
 const labs = named.length > 0 ? named : course;
+const measure = words.includes("at-once") ? measureAtOnce : measureWork;
 
 if (words.includes("crowded")) {
   const folder = mkdtempSync(path.join(tmpdir(), "reconcile-course-"));
@@ -42,7 +45,32 @@ if (words.includes("crowded")) {
   }
 } else await onEachSite(students + 1, measure);
 
-async function measure({ people, start }: Site, env: Record<string, string> = {}): Promise<void> {
+async function measureAtOnce(
+  { people, start }: Site,
+  env: Record<string, string> = {},
+): Promise<void> {
+  const { url } = await start({ ...defaultGraders, ...env }, undefined, checkout);
+  await fetch(`${url}/api/readyz`);
+  // A site with a class at work has rendered its pages already.
+  await pagesAlone(url);
+  const results = await submitAtOnce(url, people.slice(0, students), labs);
+  const { verdict } = results.times;
+  const lastMs = quantile(verdict, 1);
+  console.log(`${students} students on ${labs.length} labs submit at once: ${checkout}`);
+  printTable([
+    ...results.rows(),
+    { what: "the last student waits", figure: `${(lastMs / 1000).toFixed(1)} s` },
+    {
+      what: "submissions graded a minute",
+      figure: ((verdict.length * 60_000) / lastMs).toFixed(0),
+    },
+  ]);
+}
+
+async function measureWork(
+  { people, start }: Site,
+  env: Record<string, string> = {},
+): Promise<void> {
   const [first, ...others] = people;
   const { url, pid } = await start({ ...defaultGraders, ...env }, undefined, checkout);
   await fetch(`${url}/api/readyz`);

@@ -1,3 +1,4 @@
+import { setMaxListeners } from "node:events";
 import { bodies, closeConnections, send, type BodyOf } from "./http";
 import { inTurn, type LabCode } from "./labs";
 import type { Person } from "./people";
@@ -48,17 +49,13 @@ export async function work(
   { brief = false } = {},
 ): Promise<Results> {
   const results = new Results();
-  const submissions: BodyOf[] = labs.map(({ id, solution, editable }) =>
-    bodies({ lab: id }, solution, editable.slice(0, 1)),
-  );
+  const submissions = labs.map(submissionsOf);
   await Promise.all(
     people.map(async (person, number) => {
       const student = new Student(url, person, inTurn(labs, number), results);
       const end = AbortSignal.timeout(seconds * 1000);
-      let turn = number;
       await Promise.all([
-        every(10_000, end, () => student.read(inTurn(pages, turn++))),
-        every(5_000, end, () => student.save()),
+        readAndSave(student, number, end),
         every(60_000, end, () =>
           student.submit(inTurn(submissions, number), "passed", brief ? end : undefined),
         ),
@@ -68,4 +65,44 @@ export async function work(
   );
   closeConnections();
   return results;
+}
+
+/**
+ * The last moment before a deadline: all students submit at once. They read and save as in `work`
+ * until the last verdict has arrived.
+ */
+export async function submitAtOnce(
+  url: string,
+  people: readonly Person[],
+  labs: readonly LabCode[],
+): Promise<Results> {
+  const results = new Results();
+  const submissions = labs.map(submissionsOf);
+  const students = people.map(
+    (person, number) => new Student(url, person, inTurn(labs, number), results),
+  );
+  const end = new AbortController();
+  setMaxListeners(Infinity, end.signal);
+  const working = students.map((student, number) => readAndSave(student, number, end.signal));
+  await Promise.all(
+    students.map((student, number) => student.submit(inTurn(submissions, number), "passed")),
+  );
+  end.abort();
+  await Promise.all(working);
+  await Promise.all(students.map((student) => student.checkDraft()));
+  closeConnections();
+  return results;
+}
+
+/** Makes the bodies of a lab's submissions: the reference, with one file changed. */
+function submissionsOf({ id, solution, editable }: LabCode): BodyOf {
+  return bodies({ lab: id }, solution, editable.slice(0, 1));
+}
+
+async function readAndSave(student: Student, number: number, end: AbortSignal): Promise<void> {
+  let turn = number;
+  await Promise.all([
+    every(10_000, end, () => student.read(inTurn(pages, turn++))),
+    every(5_000, end, () => student.save()),
+  ]);
 }
