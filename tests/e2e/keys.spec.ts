@@ -3,6 +3,7 @@ import lab from "@/labs/workqueue/lab";
 import { messages } from "@/lib/i18n/messages";
 import { expectBriefly } from "./helpers/briefly";
 import { hydrated } from "./helpers/hydrated";
+import { paste } from "./helpers/lab";
 import { preferPlainEditor } from "./helpers/plain-editor";
 import { translateLikeChrome } from "./helpers/translator";
 
@@ -92,6 +93,41 @@ test("the full editor keeps its cursor and its undo when the code is formatted",
   await page.keyboard.press("ControlOrMeta+z");
   await page.keyboard.press("ControlOrMeta+z");
   await expect(lines).toHaveText(/const..one=1;const.word..=.2;const..last=3;/);
+});
+
+/** Presses a key with Ctrl, as another layout reports it. Playwright's own keyboard is a US one. */
+async function pressWithCtrl(
+  page: Page,
+  key: { key: string; code: string; windowsVirtualKeyCode: number },
+  { shift = false } = {},
+): Promise<void> {
+  const input = await page.context().newCDPSession(page);
+  const modifiers = shift ? 10 : 2;
+  for (const type of ["rawKeyDown", "keyUp"] as const)
+    await input.send("Input.dispatchKeyEvent", { type, modifiers, ...key });
+}
+
+const germanSlash = { key: "/", code: "Digit7", windowsVirtualKeyCode: 55 };
+const russian = {
+  slash: { key: ".", code: "Slash", windowsVirtualKeyCode: 191 },
+  z: { key: "я", code: "KeyZ", windowsVirtualKeyCode: 90 },
+  k: { key: "л", code: "KeyK", windowsVirtualKeyCode: 75 },
+};
+
+test("shortcuts work on a German and a Russian layout", async ({ page }) => {
+  await page.goto("/en/labs/workqueue");
+  await paste(page, "one;");
+  await pressWithCtrl(page, germanSlash, { shift: true });
+  await expect(page.locator(".view-lines")).toHaveText(/^\/\/.one;$/);
+
+  await openPlain(page);
+  await editor(page).fill("two;");
+  await pressWithCtrl(page, russian.slash);
+  await expect(editor(page)).toHaveValue("// two;");
+  await pressWithCtrl(page, russian.z);
+  await expect(editor(page)).toHaveValue("two;");
+  await pressWithCtrl(page, russian.k);
+  await expect(page.getByRole("dialog", { name: messages.en.site.search })).toBeVisible();
 });
 
 test("keys belong to the input method while it composes; Ctrl+S saves and says so", async ({

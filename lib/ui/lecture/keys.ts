@@ -1,4 +1,5 @@
 /** Decides which keys belong to the lecture, and which to the control that has the focus. */
+import { shortcutKey } from "@/lib/ui/primitives/shortcut-key";
 
 export type Command =
   | "next"
@@ -51,7 +52,7 @@ export function commandOf(event: KeyboardEvent, isTabbing: boolean): Command | u
   if (event.ctrlKey || event.metaKey || event.altKey || event.isComposing) return;
   // A clicker's start button sends F5, with or without Shift. The browser would reload the page.
   if (key === "F5") return "start";
-  const typed = characters[key.toLowerCase()];
+  const typed = characters[shortcutKey(event)];
   const command = typed ?? (event.shiftKey ? withShift : commands)[key];
   if (!(target instanceof Element)) return command;
   if (command === "blank" && target.closest("[data-mermaid]")) return command;

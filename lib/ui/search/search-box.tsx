@@ -5,6 +5,7 @@ import type { Locale } from "@/lib/i18n/locales";
 import { Boundary } from "@/lib/ui/loading/boundary";
 import { PartFailure } from "@/lib/ui/loading/part-failure";
 import { useLoaded } from "@/lib/ui/loading/use-loaded";
+import { shortcutKey } from "@/lib/ui/primitives/shortcut-key";
 import styles from "./search.module.css";
 
 const loadResults = async () => (await import("./results")).Results;
@@ -94,8 +95,10 @@ export function SearchBox({ locale, folder, text, icon }: Props) {
 }
 
 /** Ctrl+K, ⌘K, or a slash that is not being typed into a field. An editor or terminal that handles the key keeps it. */
-function isShortcut({ key, ctrlKey, metaKey, target, defaultPrevented }: KeyboardEvent): boolean {
+function isShortcut(event: KeyboardEvent): boolean {
+  const { ctrlKey, metaKey, shiftKey, target, defaultPrevented } = event;
+  const key = shortcutKey(event);
   if (defaultPrevented) return false;
-  if (ctrlKey || metaKey) return key === "k";
+  if (ctrlKey || metaKey) return key === "k" && !shiftKey;
   return key === "/" && !(target as Element).closest("input, textarea, select, [role=textbox]");
 }

@@ -1,5 +1,6 @@
 import type { KeyboardEvent } from "react";
 import { isComposing } from "@/lib/ui/primitives/composing";
+import { shortcutKey } from "@/lib/ui/primitives/shortcut-key";
 import { causesOf, effectsOf } from "./model/causes";
 import type { TraceModel } from "./model/trace-model";
 import type { Player } from "./use-player";
@@ -57,12 +58,8 @@ export function keysOf(
       player.toggle();
       return true;
     }
-    const name =
-      event.key.length === 1
-        ? event.key.toLowerCase()
-        : event.shiftKey && event.key.startsWith("Arrow")
-          ? `Shift ${event.key}`
-          : event.key;
+    const key = shortcutKey(event);
+    const name = event.shiftKey && key.startsWith("Arrow") ? `Shift ${key}` : key;
     const action = actions[name];
     if (action === undefined) return false;
     player.stop();

@@ -54,6 +54,15 @@ describe("keys", () => {
     expect(commandOf(press("s", { ctrlKey: true }, "KeyS"), true, true)).toBeUndefined();
   });
 
+  it("follow a layout that moves the signs", () => {
+    // French has a comma in the place of M, and German has the hyphen in the place of the slash.
+    expect(commandOf(press(",", { ctrlKey: true }, "KeyM"), true, false)).toBeUndefined();
+    expect(commandOf(press("-", { ctrlKey: true }, "Slash"), true, true)).toBe("back");
+    expect(commandOf(press("_", { ctrlKey: true, shiftKey: true }, "Slash"), true, true)).toBe(
+      "forward",
+    );
+  });
+
   it("belong to the input method while it composes", () => {
     expect(
       commandOf({ ...press("Enter", { ctrlKey: true }), isComposing: true }, true, false),

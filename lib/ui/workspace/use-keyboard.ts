@@ -2,6 +2,7 @@
 import { useSyncExternalStore } from "react";
 import { useMediaQuery } from "./use-media-query";
 import { isComposing } from "@/lib/ui/primitives/composing";
+import { shortcutKey } from "@/lib/ui/primitives/shortcut-key";
 
 const never = () => () => {};
 
@@ -75,40 +76,35 @@ type Press = Pick<
   "key" | "code" | "ctrlKey" | "metaKey" | "shiftKey" | "altKey" | "isComposing" | "keyCode"
 >;
 
-/** The Latin letter of a key, whatever Caps Lock says; by its place where the layout, or Alt, makes it another sign. */
-function letterOf({ key, code }: Press): string {
-  return /^[a-z]$/i.test(key) ? key.toLowerCase() : code.replace(/^Key/, "").toLowerCase();
+/** Ctrl+/ or ⌘/. Many layouts need Shift for the slash. Russian has a period in its US place, and that key counts too. */
+export function isCommentKey(event: Press, mac: boolean): boolean {
+  if (event.altKey || !(mac ? event.metaKey : event.ctrlKey)) return false;
+  const key = shortcutKey(event);
+  return key === "/" || (key === "." && event.code === "Slash");
 }
 
 /** The command a key press means, or nothing. `typing` tells whether it would write into a field. */
 export function commandOf(event: Press, typing: boolean, mac: boolean): Command | undefined {
   if (isComposing(event)) return undefined;
+  const key = shortcutKey(event);
   const mod = mac ? event.metaKey : event.ctrlKey;
   // Everybody who writes presses it; the browser would answer with a dialog that saves the web page.
-  if (letterOf(event) === "s" && mod && !event.shiftKey && !event.altKey) return "save";
-  if (event.key === "Enter" && mod && !event.altKey) return event.shiftKey ? "stop" : "run";
-  if (letterOf(event) === "p" && mod && !event.shiftKey && !event.altKey) return "open-file";
-  if (mac && event.code === "Minus" && event.ctrlKey && !event.metaKey && !event.altKey)
+  if (key === "s" && mod && !event.shiftKey && !event.altKey) return "save";
+  if (key === "Enter" && mod && !event.altKey) return event.shiftKey ? "stop" : "run";
+  if (key === "p" && mod && !event.shiftKey && !event.altKey) return "open-file";
+  if (mac && ["-", "_"].includes(key) && event.ctrlKey && !event.metaKey && !event.altKey)
     return event.shiftKey ? "forward" : "back";
-  if (!mac && event.altKey && !mod && !event.shiftKey && /^Arrow(Left|Right)$/.test(event.key))
-    return event.key === "ArrowLeft" ? "back" : "forward";
-  if (event.key === "F6" && !mod && !event.altKey)
-    return event.shiftKey ? "previous-pane" : "next-pane";
-  if (letterOf(event) === "v" && event.altKey && event.shiftKey && !mod) return "values";
-  if (letterOf(event) === "f" && event.altKey && event.shiftKey && !mod) return "format";
-  if (letterOf(event) === "m" && event.altKey && event.shiftKey && !mod) return "maximize-pane";
-  if (letterOf(event) === "c" && event.altKey && event.shiftKey && !mod) return "collapse-pane";
-  if (letterOf(event) === "i" && mod && (mac ? event.altKey : event.shiftKey))
-    return "developer-tools";
-  if (
-    letterOf(event) === "m" &&
-    event.ctrlKey &&
-    event.shiftKey === mac &&
-    !event.altKey &&
-    !event.metaKey
-  )
+  if (!mac && event.altKey && !mod && !event.shiftKey && /^Arrow(Left|Right)$/.test(key))
+    return key === "ArrowLeft" ? "back" : "forward";
+  if (key === "F6" && !mod && !event.altKey) return event.shiftKey ? "previous-pane" : "next-pane";
+  if (key === "v" && event.altKey && event.shiftKey && !mod) return "values";
+  if (key === "f" && event.altKey && event.shiftKey && !mod) return "format";
+  if (key === "m" && event.altKey && event.shiftKey && !mod) return "maximize-pane";
+  if (key === "c" && event.altKey && event.shiftKey && !mod) return "collapse-pane";
+  if (key === "i" && mod && (mac ? event.altKey : event.shiftKey)) return "developer-tools";
+  if (key === "m" && event.ctrlKey && event.shiftKey === mac && !event.altKey && !event.metaKey)
     return "toggle-tab";
-  if (event.key === "?" && !typing && !mod && !event.altKey) return "help";
+  if (key === "?" && !typing && !mod && !event.altKey) return "help";
   return undefined;
 }
 

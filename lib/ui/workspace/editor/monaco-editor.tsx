@@ -14,6 +14,7 @@ import {
 import { useWorkspace } from "../context";
 import { editorPreferences } from "../preferences";
 import { useStored } from "../stored";
+import { isCommentKey, useIsMac } from "../use-keyboard";
 import { showMarks } from "./diagnostics";
 import styles from "./editor.module.css";
 import { loadLibrary, pathOf } from "./models";
@@ -96,6 +97,18 @@ export function MonacoEditor({ api, path, label, readonly, ref, previewRef, onSh
     () => editor?.updateOptions({ tabFocusMode: preferences.tabLeaves.monaco }),
     [editor, preferences.tabLeaves.monaco],
   );
+  // Monaco knows its key for comments only where a US keyboard has it.
+  const mac = useIsMac();
+  useEffect(() => {
+    const listener = editor?.onKeyDown((event) => {
+      const isKnown = event.keyCode === api.KeyCode.Slash && !event.shiftKey;
+      if (isKnown || !isCommentKey(event.browserEvent, mac)) return;
+      event.preventDefault();
+      event.stopPropagation();
+      editor.trigger("keyboard", "editor.action.commentLine", {});
+    });
+    return () => listener?.dispose();
+  }, [api, editor, mac]);
   // Making options forces the page's styles to be computed, and new ones make Monaco check all of its own.
   const { fontSize, wrap } = preferences;
   const options = useMemo(

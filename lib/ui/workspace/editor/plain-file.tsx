@@ -1,9 +1,10 @@
 "use client";
 import { useEffect, useEffectEvent, useImperativeHandle, useLayoutEffect, useRef } from "react";
 import { isComposing } from "@/lib/ui/primitives/composing";
+import { shortcutKey } from "@/lib/ui/primitives/shortcut-key";
 import { useFiles } from "../context";
 import type { FileStore } from "../file-store";
-import { useIsMac } from "../use-keyboard";
+import { isCommentKey, useIsMac } from "../use-keyboard";
 import { type Edited, indent, offsetOf, positionOf, shift, toggleComment } from "./plain-text";
 import { historyKey, stepKind, TextHistory } from "./text-history";
 import type { EditorHandle } from "./types";
@@ -176,7 +177,8 @@ function keyEdit(
   const mod = mac ? event.metaKey : event.ctrlKey;
   if (event.key === "Tab" && !event.ctrlKey && !event.metaKey && !tabLeaves)
     return indent(...at, event.shiftKey);
-  if (mod && event.key === "/") return toggleComment(...at);
-  if (mod && (event.key === "[" || event.key === "]")) return shift(...at, event.key === "[");
+  if (isCommentKey(event.nativeEvent, mac)) return toggleComment(...at);
+  const key = shortcutKey(event);
+  if (mod && (key === "[" || key === "]")) return shift(...at, key === "[");
   return undefined;
 }

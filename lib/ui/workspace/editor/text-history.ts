@@ -1,3 +1,4 @@
+import { shortcutKey } from "@/lib/ui/primitives/shortcut-key";
 import type { Edited } from "./plain-text";
 
 const mostSteps = 500;
@@ -74,7 +75,7 @@ export function historyKey(
   mac: boolean,
 ): "historyUndo" | "historyRedo" | undefined {
   if (event.altKey || !(mac ? event.metaKey : event.ctrlKey)) return undefined;
-  const key = event.key.toLowerCase();
+  const key = shortcutKey(event);
   if (key === "z") return event.shiftKey ? "historyRedo" : "historyUndo";
   return key === "y" && !mac && !event.shiftKey ? "historyRedo" : undefined;
 }

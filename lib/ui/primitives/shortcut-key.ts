@@ -1,0 +1,31 @@
+export interface KeyPress {
+  readonly key: string;
+  readonly code?: string;
+  readonly keyCode?: number;
+  readonly ctrlKey: boolean;
+  readonly altKey: boolean;
+}
+
+/** The signs in our shortcuts, by their place on a US keyboard. */
+const signs: Readonly<Record<string, string>> = {
+  BracketLeft: "[",
+  BracketRight: "]",
+  Minus: "-",
+  Period: ".",
+  Slash: "/",
+};
+
+/**
+ * The key of a press as shortcuts name it: a lowercase Latin letter, a sign, or a name such as
+ * "Enter". A key that types another character, as on a Russian layout or with a Mac's Option key,
+ * counts as the Latin key in its place.
+ */
+export function shortcutKey({ key, code = "", keyCode = 0, ctrlKey, altKey }: KeyPress): string {
+  const isAscii = /^[ -~]+$/.test(key) && key !== "Dead";
+  if (isAscii) return key.length === 1 ? key.toLowerCase() : key;
+  // Windows reports AltGr as Ctrl+Alt, and the user wants the character that it types.
+  if (ctrlKey && altKey) return key;
+  // Unlike `code`, `keyCode` follows a Latin layout that moves the letters, such as Dvorak.
+  const letter = /^[A-Z]$/.exec(String.fromCharCode(keyCode)) ?? /(?<=^Key)[A-Z]$/.exec(code);
+  return letter?.[0].toLowerCase() ?? signs[code] ?? key;
+}
