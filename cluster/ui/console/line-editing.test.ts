@@ -44,3 +44,10 @@ it.each([
 ])("completes to %j", (candidates, after) => {
   expect(completeLine(parse("get p| -w"), candidates)).toEqual(parse(after));
 });
+
+it("knows its keys on a Russian layout, and with a Mac's Option key", () => {
+  const none = { ctrlKey: false, altKey: false, metaKey: false, shiftKey: false };
+  const line = parse("get pods|");
+  expect(editLine({ ...none, key: "ф", code: "KeyA", ctrlKey: true }, line, "")?.cursor).toBe(0);
+  expect(editLine({ ...none, key: "∫", code: "KeyB", altKey: true }, line, "")?.cursor).toBe(4);
+});

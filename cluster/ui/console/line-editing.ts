@@ -1,4 +1,5 @@
 /** The command line's readline keys. */
+import { type KeyPress, shortcutKey } from "@/lib/ui/primitives/shortcut-key";
 
 export interface Line {
   readonly text: string;
@@ -10,11 +11,11 @@ export interface Edit extends Line {
   readonly killed?: string;
 }
 
-type Press = Pick<KeyboardEvent, "key" | "ctrlKey" | "altKey" | "metaKey" | "shiftKey">;
+type Press = KeyPress & Pick<KeyboardEvent, "metaKey" | "shiftKey">;
 
 /** The line after a key press, or undefined if the key doesn't edit it. */
 export function editLine(press: Press, { text, cursor }: Line, killed: string): Edit | undefined {
-  const { key, ctrlKey, altKey, metaKey, shiftKey } = press;
+  const { ctrlKey, altKey, metaKey, shiftKey } = press;
   // Windows reports AltGr as Ctrl+Alt.
   if (metaKey || shiftKey || ctrlKey === altKey) return undefined;
   const [before, after] = [text.slice(0, cursor), text.slice(cursor)];
@@ -26,7 +27,7 @@ export function editLine(press: Press, { text, cursor }: Line, killed: string): 
     cursor: from,
     killed: text.slice(from, to) || killed,
   });
-  switch (`${ctrlKey ? "Ctrl" : "Alt"}+${key}`) {
+  switch (`${ctrlKey ? "Ctrl" : "Alt"}+${shortcutKey(press)}`) {
     case "Ctrl+a":
       return move(0);
     case "Ctrl+e":

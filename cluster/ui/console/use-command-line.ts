@@ -3,6 +3,7 @@ import { copyText } from "@/lib/browser/copy-text";
 import { endOfInput } from "@/lib/contract/recording";
 import { commandsIn, isUnfinished } from "@/lib/contract/command-splitter/commands";
 import { isComposing } from "@/lib/ui/primitives/composing";
+import { shortcutKey } from "@/lib/ui/primitives/shortcut-key";
 import { useUndo } from "@/lib/ui/workspace/editor/use-undo";
 import { useIsMac } from "@/lib/ui/workspace/use-keyboard";
 import { completeLine, editLine, type Line } from "./line-editing";
@@ -104,7 +105,8 @@ export function useCommandLine(store: ConsoleStore, screen: RefObject<Screen | u
 
   /** Returns whether the key was handled. */
   function handle(event: KeyboardEvent, previousKey: string): boolean {
-    const { key, ctrlKey, metaKey, shiftKey } = event;
+    const { ctrlKey, metaKey, shiftKey } = event;
+    const key = shiftKey ? event.key : shortcutKey(event);
     const line = read();
     const edit = editLine(event, line, killed.current);
     if (edit) {
@@ -135,7 +137,7 @@ export function useCommandLine(store: ConsoleStore, screen: RefObject<Screen | u
     } else if (isComposing(event)) return;
     const previousKey = lastKey.current;
     lastKey.current = key;
-    if ((ctrlKey || metaKey) && !altKey && key.toLowerCase() === "c") {
+    if ((ctrlKey || metaKey) && !altKey && shortcutKey(event) === "c") {
       event.preventDefault();
       return copyOrInterrupt(event);
     }
