@@ -130,6 +130,22 @@ test("shortcuts work on a German and a Russian layout", async ({ page }) => {
   await expect(page.getByRole("dialog", { name: messages.en.site.search })).toBeVisible();
 });
 
+test("both editors tell a screen reader and a zoomed window how to leave them", async ({
+  page,
+}) => {
+  await page.goto("/en/labs/workqueue");
+  await expect(editor(page)).toHaveAccessibleName(/F6.*Ctrl\+M/);
+  await page.keyboard.press("Control+m");
+  await expect(editor(page)).toHaveAccessibleName("Code in queue.ts");
+
+  await openPlain(page);
+  await expect(editor(page)).toHaveAccessibleName(/F6.*Ctrl\+M/);
+  // This is a window of 1280 by 1024 pixels at 400%.
+  await page.setViewportSize({ width: 320, height: 256 });
+  await page.getByRole("tab", { name: words.pane.editor, exact: true }).click();
+  await expect(page.getByRole("button", { name: words.edit.tabIndents })).toBeVisible();
+});
+
 test("keys belong to the input method while it composes; Ctrl+S saves and says so", async ({
   page,
 }) => {

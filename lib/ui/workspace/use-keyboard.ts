@@ -15,9 +15,9 @@ export function useIsMac(): boolean {
   );
 }
 
-/** False on phones and tablets, where keyboard hints would only take up room. */
+/** False on phones and tablets, where keyboard hints would only take up room. A narrow window may be a zoomed laptop. */
 export function useHasKeyboard(): boolean {
-  return !useMediaQuery("(pointer: coarse), (max-width: 479px)");
+  return !useMediaQuery("(pointer: coarse)");
 }
 
 /** How a Mac writes its keys, in the order in which it does. */

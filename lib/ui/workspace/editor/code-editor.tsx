@@ -6,10 +6,13 @@ import { Button } from "@/lib/ui/primitives/button";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { useElapsed } from "@/lib/ui/primitives/use-elapsed";
 import { useWorkspace } from "../context";
+import { editorPreferences } from "../preferences";
+import { useStored } from "../stored";
 import { CodePreview } from "./code-preview";
 import styles from "./editor.module.css";
 import { MonacoEditor } from "./monaco-editor";
 import { PlainEditor } from "./plain-editor";
+import { useEditorLabel } from "./use-editor-label";
 
 /**
  * The editor of the reader's choice; the plain one where the full one cannot be had.
@@ -21,6 +24,8 @@ export function CodeEditor() {
   const t = useTranslations("workspace.edit");
   const { monaco, activePath, isReadonly, editorRef, drafts } = useWorkspace();
   const common = { path: activePath, ref: editorRef };
+  const [{ tabLeaves }] = useStored(editorPreferences);
+  const labelOf = useEditorLabel(tabLeaves.monaco);
   const previewRef = useRef<HTMLDivElement>(null);
   const [isMonacoShown, setMonacoShown] = useState(false);
   const isPlain = drafts.loaded && (monaco.phase === "off" || monaco.phase === "failed");
@@ -41,7 +46,7 @@ export function CodeEditor() {
         {monaco.phase === "ready" && (
           <MonacoEditor
             api={monaco.api}
-            label={t("label", { file: activePath })}
+            label={labelOf(activePath)}
             readonly={isReadonly(activePath)}
             previewRef={previewRef}
             onShown={setMonacoShown}

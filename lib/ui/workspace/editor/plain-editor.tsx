@@ -1,5 +1,4 @@
 "use client";
-import { useTranslations } from "next-intl";
 import { type ReactNode, useLayoutEffect, useRef } from "react";
 import { LineBackdrop, LineNumber } from "@/lib/ui/values/line-marks";
 import { useFiles, useWorkspace } from "../context";
@@ -9,6 +8,7 @@ import { useLineMarks } from "../values/use-line-marks";
 import styles from "./editor.module.css";
 import { PlainFile } from "./plain-file";
 import type { EditorProps } from "./types";
+import { useEditorLabel } from "./use-editor-label";
 import { useReveal } from "./use-reveal";
 
 /**
@@ -16,9 +16,9 @@ import { useReveal } from "./use-reveal";
  * which keeps its cursor and its undo. The line numbers and marks are a layer behind the open one.
  */
 export function PlainEditor({ path, ref }: Pick<EditorProps, "path" | "ref">): ReactNode {
-  const t = useTranslations("workspace.edit");
   const { lab, files, isReadonly, dialog } = useWorkspace();
   const [{ tabLeaves, fontSize, wrap }] = useStored(editorPreferences);
+  const labelOf = useEditorLabel(tabLeaves.plain);
   const minFontSize = useMinPlainFontSize();
   const marks = useLineMarks(path);
   const layer = useRef<HTMLDivElement>(null);
@@ -62,7 +62,7 @@ export function PlainEditor({ path, ref }: Pick<EditorProps, "path" | "ref">): R
           key={file.path}
           files={files}
           path={file.path}
-          label={t("label", { file: file.path })}
+          label={labelOf(file.path)}
           readonly={isReadonly(file.path)}
           tabLeaves={tabLeaves.plain}
           covered={dialog !== undefined}
