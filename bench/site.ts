@@ -10,6 +10,7 @@ import type { Browser } from "@playwright/test";
 import lab from "../labs/workqueue/lab";
 import { messages } from "../lib/i18n/messages";
 import { launchChromium } from "@/scripts/dev-tools/chromium";
+import { measureScripts, scriptBudget } from "../tests/e2e/helpers/lesson-scripts";
 import { OwnServer } from "../tests/e2e/helpers/own-server";
 import { printTable, quantile, type Row } from "./table";
 import { timeRun } from "./verdict/time-run";
@@ -33,9 +34,9 @@ const browser = await launchChromium();
 try {
   const weight = await lessonWeight(browser);
   rows.push({
-    what: "lesson page: JavaScript, gzipped",
+    what: "lesson page: JavaScript, with Brotli",
     figure: `${(weight.bytes / 1000).toFixed(1)} kB in ${weight.files} files`,
-    goal: "≤ 150 kB",
+    goal: `≤ ${scriptBudget / 1000} kB`,
   });
   const samples = await editToVerdict(browser);
   rows.push({
@@ -81,19 +82,9 @@ async function startSeconds(): Promise<number> {
 async function lessonWeight(chrome: Browser): Promise<{ bytes: number; files: number }> {
   const page = await chrome.newPage();
   page.setDefaultTimeout(0);
-  const network = await page.context().newCDPSession(page);
-  await network.send("Network.enable");
-  const scripts = new Set<string>();
-  let bytes = 0;
-  network.on("Network.responseReceived", ({ requestId, type }) => {
-    if (type === "Script") scripts.add(requestId);
-  });
-  network.on("Network.loadingFinished", ({ requestId, encodedDataLength }) => {
-    if (scripts.has(requestId)) bytes += encodedDataLength;
-  });
-  await page.goto(`${again.url}/en/learn/workqueue`, { waitUntil: "networkidle" });
+  const sizes = await measureScripts(page, `${again.url}/en/learn/workqueue`);
   await page.close();
-  return { bytes, files: scripts.size };
+  return { bytes: [...sizes.values()].reduce((sum, each) => sum + each), files: sizes.size };
 }
 
 /** Milliseconds from the key press to the painted verdict, each after an edit of the reference solution. The first run is not counted. */

@@ -3,6 +3,7 @@ import { createAccount, post } from "./helpers/api";
 import { expectAccessible } from "./helpers/axe";
 import { expectBriefly } from "./helpers/briefly";
 import { hydrated } from "./helpers/hydrated";
+import { measureScripts, scriptBudget } from "./helpers/lesson-scripts";
 import { openProgressTable } from "./helpers/progress-page";
 import { expectStoredAnswers } from "./helpers/stored-answers";
 
@@ -119,6 +120,14 @@ test("a question that repeats a prediction stays only for a reader who has answe
   await expect(
     page.getByRole("group", { name: /Question 1 of 5/ }).locator("input[value=one]"),
   ).toBeChecked();
+});
+
+test("a lesson's scripts are within their budget, as the server sends them", async ({ page }) => {
+  const sizes = await measureScripts(page, lesson);
+  const total = [...sizes.values()].reduce((sum, bytes) => sum + bytes);
+  const list = [...sizes].map(([url, bytes]) => `${bytes} ${url}`).join("\n");
+  expect(Math.min(...sizes.values()), list).toBeGreaterThan(0);
+  expect(total, list).toBeLessThanOrEqual(scriptBudget);
 });
 
 test("a figure that has not started is printed as its text, without empty room", async ({

@@ -25,7 +25,9 @@ export interface CachedResponse {
 
 /** Reads a static file whose name changes with its content. */
 export async function readFile(render: Render, path: string): Promise<CachedResponse> {
-  return compressed(await render(path, { host }));
+  // A page's own scripts are small and have a budget. The editor and the compiler have megabytes, which would take seconds.
+  const brotliQuality = path.startsWith("/_next/") ? 9 : undefined;
+  return compressed(await render(path, { host }), brotliQuality);
 }
 
 /** Renders a page as HTML, or with `payload` as the RSC payload for client-side navigation. */
@@ -92,9 +94,14 @@ const perResponseHeaders = new Set([
   "transfer-encoding",
 ]);
 
-async function compressed({ status, headers, body }: Rendered): Promise<CachedResponse> {
+async function compressed(
+  { status, headers, body }: Rendered,
+  brotliQuality = 5,
+): Promise<CachedResponse> {
   const [br, gz] = await Promise.all([
-    promisify(brotliCompress)(body, { params: { [constants.BROTLI_PARAM_QUALITY]: 5 } }),
+    promisify(brotliCompress)(body, {
+      params: { [constants.BROTLI_PARAM_QUALITY]: brotliQuality },
+    }),
     promisify(gzip)(body, { level: 9 }),
   ]);
   const lasting = Object.entries(headers)
