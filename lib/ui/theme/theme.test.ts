@@ -1,10 +1,12 @@
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { settleTheme, themeScript } from "./theme";
 
-const settled = (run: () => void, cookie: string, systemIsDark: boolean) => {
+const settled = (run: () => void, cookie: string, systemIsDark: boolean, forcesColors = false) => {
   const dataset: Record<string, string> = {};
   vi.stubGlobal("document", { cookie, documentElement: { dataset } });
-  vi.stubGlobal("matchMedia", () => ({ matches: systemIsDark }));
+  vi.stubGlobal("matchMedia", (query: string) => ({
+    matches: query.includes("forced-colors") ? forcesColors : systemIsDark,
+  }));
   run();
   return dataset;
 };
@@ -26,6 +28,13 @@ describe.each([
     });
   });
 
+  it("follows a contrast theme, and keeps the choice for later", () => {
+    expect(settled(run, "theme=light", true, true)).toEqual({
+      themeChoice: "light",
+      theme: "dark",
+    });
+  });
+
   it.each(["", "theme=system", "theme=purple", "other-theme=light"])(
     "takes the system's theme where nothing else is chosen: %s",
     (cookie) => {
@@ -38,6 +47,7 @@ describe.each([
 it("a choice holds for the open page where no cookie is kept", () => {
   const dataset = { themeChoice: "dark" };
   vi.stubGlobal("document", { cookie: "", documentElement: { dataset } });
+  vi.stubGlobal("matchMedia", () => ({ matches: false }));
   settleTheme();
   expect(dataset).toEqual({ themeChoice: "dark", theme: "dark" });
 });

@@ -19,19 +19,17 @@ export function keepTheme(choice: ThemeChoice): void {
 
 /**
  * Sets `data-theme` on the root to "light" or "dark": the choice, or the system's. That attribute is all that style sheets
- * and the editor look at.
+ * and the editor look at. A contrast theme sets the page's background, so the colors of pictures
+ * must then follow the system.
  */
 export function settleTheme(): void {
   const { dataset } = document.documentElement;
   const choice = themeChoice();
   dataset.themeChoice = choice;
-  dataset.theme =
-    choice !== "system"
-      ? choice
-      : matchMedia("(prefers-color-scheme: dark)").matches
-        ? "dark"
-        : "light";
+  const system = matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light";
+  const followsSystem = choice === "system" || matchMedia("(forced-colors: active)").matches;
+  dataset.theme = followsSystem ? system : choice;
 }
 
 /** The same as `settleTheme`, for the head: it runs before the first paint and before any module has loaded. */
-export const themeScript = `{const{dataset:d}=document.documentElement,c=/(?:^|; )${cookie}=(light|dark)(?:;|$)/.exec(document.cookie)?.[1];d.themeChoice=c??"system";d.theme=c??(matchMedia("(prefers-color-scheme: dark)").matches?"dark":"light")}`;
+export const themeScript = `{const{dataset:d}=document.documentElement,c=/(?:^|; )${cookie}=(light|dark)(?:;|$)/.exec(document.cookie)?.[1];d.themeChoice=c??"system";d.theme=c&&!matchMedia("(forced-colors: active)").matches?c:matchMedia("(prefers-color-scheme: dark)").matches?"dark":"light"}`;

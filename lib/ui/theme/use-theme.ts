@@ -16,9 +16,12 @@ export function useTheme(): [ThemeChoice, (choice: ThemeChoice) => void] {
   useLayoutEffect(() => {
     // Also where the root element was made anew, and the head's script did not run: on error pages.
     settleTheme();
-    const system = matchMedia("(prefers-color-scheme: dark)");
-    system.addEventListener("change", settleTheme);
-    return () => system.removeEventListener("change", settleTheme);
+    const queries = [
+      matchMedia("(prefers-color-scheme: dark)"),
+      matchMedia("(forced-colors: active)"),
+    ];
+    for (const query of queries) query.addEventListener("change", settleTheme);
+    return () => queries.forEach((query) => query.removeEventListener("change", settleTheme));
   }, []);
   return [
     choice,
