@@ -48,6 +48,9 @@ const sourceFirst = { side: 62, terminal: 38 };
 /** Whether the tabs are above the terminal instead of beside it. */
 export const useIsStacked = (): boolean | undefined => useMediaQuery("(width < 56rem)");
 
+/** Whether this is a phone or a tablet. A narrow window may also be a laptop that is zoomed in. */
+export const useHasTouch = (): boolean | undefined => useMediaQuery("(pointer: coarse)");
+
 /** Files are saved as they are typed. Ctrl+S would only open the browser's dialog for saving the page. */
 function useSaveKey(): void {
   const mac = useIsMac();
@@ -72,7 +75,7 @@ export function ConsoleLayout(props: Props) {
   const enlarge = useRef<HTMLButtonElement>(null);
   const [isEnlarged, setEnlarged] = useState(false);
   const isStacked = useIsStacked();
-  const hasTouch = useMediaQuery("(pointer: coarse)");
+  const hasTouch = useHasTouch();
   const [showsControls, setShowsControls] = useState(false);
   useSaveKey();
 
@@ -86,7 +89,7 @@ export function ConsoleLayout(props: Props) {
   if (chosen.moment !== moment) choose({ tab: "", moment });
   const tab = (items.find(({ value }) => value === chosen.tab) ?? items[0])?.value;
 
-  const takesTurns = hasDebrief && isStacked === true;
+  const takesTurns = hasDebrief && isStacked === true && hasTouch === true;
   // Folding hides the timeline, which is the only way out of the past or a branch.
   const isFolded =
     takesTurns && !isEnlarged && tab === "mission" && !state.moment && !state.isBranch;
@@ -103,8 +106,8 @@ export function ConsoleLayout(props: Props) {
   // While the command line has the focus, the on-screen keyboard covers the debrief.
   useEffect(() => {
     const focused = document.activeElement;
-    if (isFolded && hasTouch && focused instanceof HTMLTextAreaElement) focused.blur();
-  }, [isFolded, hasTouch]);
+    if (isFolded && focused instanceof HTMLTextAreaElement) focused.blur();
+  }, [isFolded]);
 
   return (
     <div
@@ -207,7 +210,7 @@ export function ConsoleLayout(props: Props) {
               <Terminal
                 {...panel}
                 takesFocus={hasTouch === false}
-                hasKeyBar={hasTouch || isStacked}
+                hasKeyBar={hasTouch}
                 onUse={isFolded ? () => setEnlarged(true) : undefined}
               />
               {!isFolded && contain(timeline)}

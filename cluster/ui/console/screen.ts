@@ -6,6 +6,9 @@ import { scrollByTouch } from "./touch-scroll";
 /** In pixels. xterm keeps this much room at its right edge. */
 const scrollbarWidth = 14;
 
+/** In pixels. An arrow key scrolls this far sideways. */
+const sidewaysStep = 80;
+
 export type Screen = Awaited<ReturnType<typeof openScreen>>;
 
 /** An xterm that follows the site's theme and its element's size. It only shows output. */
@@ -43,6 +46,9 @@ export async function openScreen(
       event.preventDefault();
       terminal.scrollLines(lines);
     }
+    // In a narrow window, a table is wider than the box around the screen.
+    const left = { ArrowLeft: -sidewaysStep, ArrowRight: sidewaysStep }[event.key];
+    if (left && event.type === "keydown") element.parentElement?.scrollBy({ left });
     return false;
   });
   const paint = () => {

@@ -13,7 +13,7 @@ import { styled } from "./styled-output";
 import { useKeptText } from "./use-kept-text";
 
 /** Keys that keep their meaning while the output has the focus. */
-const outputKeys = /^(Tab|Escape|Shift|Control|Alt|Meta|Insert|Arrow(Up|Down)|Page(Up|Down)|F\d+)$/;
+const outputKeys = /^(Tab|Escape|Shift|Control|Alt|Meta|Insert|Arrow\w+|Page(Up|Down)|F\d+)$/;
 
 /** The terminal's command line and its keys, which work whether the line or the output has the focus. */
 export function useCommandLine(store: ConsoleStore, screen: RefObject<Screen | undefined>) {

@@ -10,7 +10,7 @@ import { Select } from "@/lib/ui/primitives/select";
 import { useMediaQuery } from "@/lib/ui/workspace/use-media-query";
 import shared from "../common/console.module.css";
 import { Clock } from "../console/clock";
-import { useIsStacked } from "../console/layout";
+import { useHasTouch } from "../console/layout";
 import { Terminal } from "../console/terminal";
 import { Trouble } from "../console/trouble";
 import { UnsavedNotice } from "../console/unsaved-notice";
@@ -56,7 +56,7 @@ export function DemonstrationView(props: Props): ReactNode {
   const playback = usePlayback(decisions);
   const options = showcase.demonstrations.map(({ file: value = "" }) => ({ value, label: value }));
   const name = swappableParts.find((part) => part.lab === lab)?.name[locale];
-  const isStacked = useIsStacked();
+  const hasTouch = useHasTouch();
   const isNarrow = useMediaQuery("(width < 64rem)");
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
@@ -136,7 +136,7 @@ export function DemonstrationView(props: Props): ReactNode {
           {isNarrow && expected}
           <div className={styles.commands}>
             <h2>{words.terminal}</h2>
-            <Terminal {...panel} keepsTables hasKeyBar={isStacked} />
+            <Terminal {...panel} keepsTables hasKeyBar={hasTouch} />
           </div>
         </div>
       </div>
