@@ -44,6 +44,8 @@ export const generateMetadata = localizedMetadata(async (locale) => {
   return {
     title: { default: name, template: `%s · ${name}` },
     description,
+    // Without an author, a reader view takes a heading with an id such as "authorization" for the byline.
+    authors: [{ name }],
     ...(course.logo && { icons: { icon: siteUrl(course.logo.address) } }),
     // Next adds each page's title and description to these.
     openGraph: { type: "website", siteName: name },

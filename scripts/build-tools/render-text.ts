@@ -44,6 +44,7 @@ export async function textRenderer(): Promise<RenderText> {
       changed: (since) => since,
       later: "later",
       predict: lessonMessages.mdx.predict,
+      definitionOf: (term) => term,
       diagram: "diagram",
       diagramWithoutTitle: "diagramWithoutTitle",
       diagramSource: "diagramSource",

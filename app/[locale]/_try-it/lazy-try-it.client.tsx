@@ -3,6 +3,7 @@
 import { useState, type MouseEvent, type ReactNode } from "react";
 import { Boundary } from "@/lib/ui/loading/boundary";
 import { useLoaded } from "@/lib/ui/loading/use-loaded";
+import { OutsideReaderView } from "@/lib/ui/mdx/reader-view";
 import type { RunningTryItProps } from "./running-try-it.client";
 
 interface Props {
@@ -40,7 +41,7 @@ export function LazyTryIt({ label, className, setup, notes, startButton, childre
     // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions -- the clicks come from buttons
     <section aria-label={label} className={className} onClick={onClick}>
       {children}
-      <div data-dock={Running ? "running" : state}>
+      <OutsideReaderView data-dock={Running ? "running" : state}>
         {Running ? (
           <Boundary>
             <Running {...setup} commands={commands} />
@@ -50,7 +51,7 @@ export function LazyTryIt({ label, className, setup, notes, startButton, childre
             {startButton} <span role="status">{notes[state]}</span>
           </>
         )}
-      </div>
+      </OutsideReaderView>
     </section>
   );
 }

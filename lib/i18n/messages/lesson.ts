@@ -106,6 +106,7 @@ export const en = {
     },
     figureText: "Text description",
     figureLoading: "The figure loads when it comes into view.",
+    definitionOf: "Definition of {term}",
     diagram: "Diagram",
     diagramWithoutTitle: "A diagram. Its source follows as text.",
     diagramSource: "Diagram source",
@@ -250,6 +251,7 @@ export const zh: typeof en = {
     figureText: "图的文字说明",
     figureLoading: "插图会在滚动到这里时加载。",
     diagram: "示意图",
+    definitionOf: "“{term}”的定义",
     diagramWithoutTitle: "示意图，后面附有文字形式的源码。",
     diagramSource: "图的源码",
     enlarge: {

@@ -1,8 +1,9 @@
 "use client";
-import { useId } from "react";
+import { Fragment, useId } from "react";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/exercise";
 import code from "../mdx/code-block.module.css";
+import { OutsideReaderView } from "../mdx/reader-view";
 import { scrollable } from "../mdx/scrollable";
 import { classNames } from "../primitives/class-names";
 import { useHydrated } from "../primitives/use-hydrated";
@@ -27,23 +28,28 @@ export function Compare({ blocks, locale }: CompareProps) {
   const taught = blocks.at(-1);
   return (
     <>
-      <div role="radiogroup" aria-label={messages[locale].yourLanguage} className={styles.bar}>
-        {choices.map((block) => (
-          <label key={block.language}>
-            <input
-              type="radio"
-              name={group}
-              checked={block === chosen}
-              disabled={!isHydrated}
-              onChange={() => setKnown(block.language)}
-            />
-            {block.language}
-          </label>
-        ))}
-      </div>
+      <OutsideReaderView>
+        <div role="radiogroup" aria-label={messages[locale].yourLanguage} className={styles.bar}>
+          {choices.map((block) => (
+            <label key={block.language}>
+              <input
+                type="radio"
+                name={group}
+                checked={block === chosen}
+                disabled={!isHydrated}
+                onChange={() => setKnown(block.language)}
+              />
+              {block.language}
+            </label>
+          ))}
+        </div>
+      </OutsideReaderView>
       <div className={styles.choices}>
         {choices.map((block) => (
-          <Block key={block.language} block={block} isHidden={block !== chosen} />
+          <Fragment key={block.language}>
+            <p className={styles.name}>{block.language}</p>
+            <Block block={block} isHidden={block !== chosen} />
+          </Fragment>
         ))}
       </div>
       <p className={styles.taught}>{taught?.language}</p>

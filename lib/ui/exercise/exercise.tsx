@@ -83,7 +83,10 @@ export function Exercise({ view, name, items, grader, locale, stops }: ExerciseP
         </p>
         <div id={taskId}>{view.task}</div>
       </div>
-      <div translate="no" className="notranslate" onFocus={() => grader.warm()}>
+      <pre translate="no" className={styles.listing}>
+        {text}
+      </pre>
+      <div translate="no" className={`notranslate ${styles.editor}`} onFocus={() => grader.warm()}>
         <SmallEditor
           files={files}
           path={exerciseFile}

@@ -18,7 +18,7 @@ export function Callout({
 }) {
   return (
     <div role="note" aria-label={title} className={classNames(styles.callout, styles[kind])}>
-      <p className={styles.title} aria-hidden>
+      <p className={styles.title}>
         <Icon of={icons[kind]} size={16} />
         {title}
       </p>

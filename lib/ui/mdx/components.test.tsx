@@ -24,6 +24,7 @@ const context: MdxContext = {
     changed: (since) => `Since ${since}`,
     later: " (later)",
     predict: en.mdx.predict,
+    definitionOf: (term) => `Definition of ${term}`,
     diagram: "Diagram",
     diagramWithoutTitle: "A diagram",
     diagramSource: "Source",
@@ -96,7 +97,7 @@ test("a link to a lesson that is only planned is plain text", () => {
 
 test("a heading keeps its id, and its name is its words alone", () => {
   const out = html("h2", { id: "old" }, "Words");
-  expect(out).toContain('<h2 id="old">Words</h2>');
+  expect(out).toContain('<h2 id="old" class="lesson-content">Words</h2>');
   expect(out).toContain("<p>stale</p>");
   expect(html("h2", { id: "new" }, "Words")).not.toContain("stale");
 });

@@ -11,6 +11,7 @@ import { Formula } from "./formula";
 import { MermaidDiagram, type MermaidDiagramProps } from "./mermaid-diagram";
 import styles from "./prose.module.css";
 import type { MdxMessages } from "./messages";
+import { readerContent } from "./reader-view";
 import { Table, type TableProps } from "./table";
 import { Term } from "./term";
 import {
@@ -91,7 +92,9 @@ export function mdxComponents(context: MdxContext): Readonly<Record<string, Comp
         );
       return (
         <div className={styles.heading}>
-          <Tag id={id}>{children}</Tag>
+          <Tag id={id} className={readerContent}>
+            {children}
+          </Tag>
           <a href={`#${id}`} className={styles.anchor} aria-labelledby={id}>
             <Icon of={LinkIcon} size={16} />
           </a>
@@ -198,7 +201,7 @@ export function mdxComponents(context: MdxContext): Readonly<Record<string, Comp
           </>
         );
       return (
-        <Term {...entry} closing={closing}>
+        <Term {...entry} label={strings.definitionOf(entry.term)} closing={closing}>
           {children}
         </Term>
       );

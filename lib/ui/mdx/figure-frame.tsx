@@ -1,6 +1,7 @@
 import type { CSSProperties, ReactNode } from "react";
 import { classNames } from "../primitives/class-names";
 import styles from "./figure-frame.module.css";
+import { OutsideReaderView } from "./reader-view";
 
 export interface FigureFrameProps {
   /** Its name in labs/views.ts. */
@@ -40,11 +41,11 @@ export function FigureFrame({
       <figcaption className={styles.caption}>{caption}</figcaption>
       <div className={styles.body} data-state={state} style={heights as CSSProperties}>
         {state === "running" ? (
-          <div translate="no" className={classNames("notranslate", styles.figure)}>
+          <OutsideReaderView translate="no" className={classNames("notranslate", styles.figure)}>
             {children}
-          </div>
+          </OutsideReaderView>
         ) : (
-          <div className={styles.note}>{note}</div>
+          <OutsideReaderView className={styles.note}>{note}</OutsideReaderView>
         )}
         <details className={styles.words} open={state !== "running"}>
           <summary>{textLabel}</summary>

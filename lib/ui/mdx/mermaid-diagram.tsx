@@ -2,6 +2,7 @@ import { Suspense, type CSSProperties, type ReactNode } from "react";
 import { LazyEnlargeDiagram } from "./lazy-enlarge-diagram";
 import styles from "./mermaid-diagram.module.css";
 import type { MdxMessages } from "./messages";
+import { OutsideReaderView } from "./reader-view";
 
 /** lib/content/mermaid draws the diagram and sets these. The children are its source. */
 export interface MermaidDiagramProps {
@@ -32,7 +33,7 @@ export function MermaidDiagram({
   const isWide = place === "root" && Number(width) > widestInColumn;
   return (
     <figure className={styles.frame} data-mermaid data-wide-figure={isWide ? "" : undefined}>
-      <div className={styles.paper} data-paper={paper}>
+      <OutsideReaderView className={styles.paper} data-paper={paper}>
         <div
           role="img"
           aria-label={label || strings.diagramWithoutTitle}
@@ -40,7 +41,7 @@ export function MermaidDiagram({
           style={{ "--width": width } as CSSProperties}
           dangerouslySetInnerHTML={{ __html: light + (dark ?? "") }}
         />
-      </div>
+      </OutsideReaderView>
       <Suspense>
         <LazyEnlargeDiagram width={Number(width)} paper={paper} strings={strings.enlarge} />
       </Suspense>

@@ -28,6 +28,8 @@ export interface MdxMessages {
     /** The caption of a function's output. */
     readonly codeOutput: string;
   };
+  /** Names the button that opens a term's definition. */
+  readonly definitionOf: (term: string) => string;
   readonly diagram: string;
   /** The name of a Mermaid diagram that has no title. */
   readonly diagramWithoutTitle: string;

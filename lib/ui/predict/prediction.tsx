@@ -96,7 +96,9 @@ export function Prediction({ store, isFinal, ...view }: Props) {
     picked.includes(value) ? picked.filter((each) => each !== value) : [...picked, value];
   const verdict = answer ? (isRight(view, answer) ? "right" : "wrong") : "skipped";
   const reply = answer && view.replies.find(({ to }) => replyFits(view, to, answer))?.text;
+  const control = { form: `${name}form`, disabled: isOpen };
   const typed = {
+    ...control,
     "aria-labelledby": `${name}how ${name}unit`,
     autoCapitalize: "off",
     autoComplete: "off",
@@ -117,20 +119,31 @@ export function Prediction({ store, isFinal, ...view }: Props) {
         {strings.title}
       </p>
       <div id={`${name}question`}>{view.question}</div>
-      <form onSubmit={submit}>
-        <fieldset disabled={isOpen} aria-describedby={`${name}question`}>
-          <legend id={`${name}how`}>{strings.how}</legend>
+      {/* A reader view drops a form or a fieldset with all its text, so the choices are outside the form. */}
+      <div data-answer>
+        <div
+          role="group"
+          aria-labelledby={`${name}how`}
+          aria-describedby={`${name}question`}
+          className={styles.choices}
+        >
+          <p id={`${name}how`} className={styles.how}>
+            {strings.how}
+          </p>
           {choices.map(({ value, label }) => (
-            <label key={value} className={styles.choice}>
-              <input
-                type={kind === "order" ? "checkbox" : "radio"}
-                name={name}
-                checked={picked.includes(value)}
-                onChange={() => setDraft(kind === "order" ? toggled(value).join(", ") : value)}
-              />
-              {kind === "order" && <b aria-live="polite">{picked.indexOf(value) + 1 || ""}</b>}
-              <span>{label}</span>
-            </label>
+            <div key={value}>
+              <label className={styles.choice}>
+                <input
+                  {...control}
+                  type={kind === "order" ? "checkbox" : "radio"}
+                  name={name}
+                  checked={picked.includes(value)}
+                  onChange={() => setDraft(kind === "order" ? toggled(value).join(", ") : value)}
+                />
+                {kind === "order" && <b aria-live="polite">{picked.indexOf(value) + 1 || ""}</b>}
+                <span>{label}</span>
+              </label>
+            </div>
           ))}
           {choices.length === 0 && (
             <p className={styles.typed}>
@@ -146,14 +159,14 @@ export function Prediction({ store, isFinal, ...view }: Props) {
               <span id={`${name}unit`}>{unit}</span>
             </p>
           )}
-        </fieldset>
-        <div className={styles.actions}>
+        </div>
+        <form id={control.form} className={styles.actions} onSubmit={submit}>
           {!isOpen && (
             <button className={buttonClass({ kind: "primary" })}>{strings.submit}</button>
           )}
           <span role="status">{reminder}</span>
-        </div>
-      </form>
+        </form>
+      </div>
       <details
         ref={outcome}
         open={isOpen}

@@ -2,6 +2,7 @@ import { ChevronLeft, ChevronRight, Pause, Play, RotateCcw, type IconNode } from
 import { useId, type ReactNode } from "react";
 import type { Frame, SceneScript } from "@/lib/contract/scene-script";
 import { inlineMarkup } from "../mdx/inline-markup";
+import { OutsideReaderView } from "../mdx/reader-view";
 import { Icon } from "../primitives/icon";
 import { textWidth } from "./picture";
 import styles from "./scene.module.css";
@@ -71,10 +72,10 @@ export function SceneView({
   );
   return (
     <>
-      <div translate="no" className="notranslate">
+      <OutsideReaderView translate="no" className="notranslate">
         {children}
-      </div>
-      <div className={styles.say}>
+      </OutsideReaderView>
+      <OutsideReaderView className={styles.say}>
         <p aria-live={playing ? "off" : "polite"} data-say>
           {inlineMarkup(say)}
         </p>
@@ -83,8 +84,8 @@ export function SceneView({
             {inlineMarkup(text)}
           </p>
         ))}
-      </div>
-      <div className={styles.bar} inert={!onChange}>
+      </OutsideReaderView>
+      <OutsideReaderView className={styles.bar} inert={!onChange}>
         <div className={styles.transport}>
           {!waits && (
             <button
@@ -137,7 +138,7 @@ export function SceneView({
             </div>
           ))}
         </div>
-      </div>
+      </OutsideReaderView>
       <details className={styles.words}>
         <summary>{strings.steps}</summary>
         <ol>

@@ -20,7 +20,7 @@ export function SceneFrame({ name = "", caption, remark, children }: SceneFrameP
     <figure className={styles.frame} data-scene={name}>
       <figcaption className={styles.caption}>{inlineMarkup(caption)}</figcaption>
       {children}
-      {remark && <div className={styles.remark}>{remark}</div>}
+      {remark && <div className={styles.afterword}>{remark}</div>}
     </figure>
   );
 }

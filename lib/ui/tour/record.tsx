@@ -2,6 +2,7 @@ import { Unplug } from "lucide";
 import type { ReactNode } from "react";
 import type { TourRecord } from "@/lib/contract/tour";
 import { inlineMarkup } from "../mdx/inline-markup";
+import { OutsideReaderView } from "../mdx/reader-view";
 import { scrollable } from "../mdx/scrollable";
 import { Icon } from "../primitives/icon";
 import { elapsedTime, type TourStrings } from "./stage";
@@ -33,7 +34,7 @@ function StepRecord({ record: { say, details, time, transcript }, strings }: Rec
         ))}
       </div>
       {transcript && <Transcript text={transcript} label={strings.output} />}
-      <div className={styles.prevented}>{strings.prevented}</div>
+      <OutsideReaderView className={styles.prevented}>{strings.prevented}</OutsideReaderView>
     </div>
   );
 }

@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import { classNames } from "../../primitives/class-names";
+import { OutsideReaderView } from "../reader-view";
 import { scrollable } from "../scrollable";
 import styles from "./diagram.module.css";
 
@@ -16,20 +17,23 @@ export interface DiagramProps {
 export function Diagram({ width, height, alt, caption, label, children }: DiagramProps) {
   return (
     <figure className={styles.figure}>
-      <div
-        translate="no"
-        className={classNames("notranslate", styles.scroll)}
-        {...scrollable(caption ?? label)}
-      >
-        <svg
-          role="img"
-          aria-label={alt}
-          viewBox={`0 0 ${width} ${height}`}
-          className={styles.drawing}
+      <OutsideReaderView>
+        <div
+          translate="no"
+          className={classNames("notranslate", styles.scroll)}
+          {...scrollable(caption ?? label)}
         >
-          {children}
-        </svg>
-      </div>
+          <svg
+            role="img"
+            aria-label={alt}
+            viewBox={`0 0 ${width} ${height}`}
+            className={styles.drawing}
+          >
+            {children}
+          </svg>
+        </div>
+      </OutsideReaderView>
+      <p className={styles.alternative}>{alt}</p>
       {caption && <figcaption className={styles.caption}>{caption}</figcaption>}
     </figure>
   );
