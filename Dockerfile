@@ -34,7 +34,9 @@ RUN cpu=$(echo "${TARGETARCH:-$(node -p process.arch)}" | sed s/amd64/x64/) \
 
 FROM install AS build
 COPY . .
-RUN node --import tsx scripts/build.ts && rm -r build/parsed
+# Of the saved results, a course needs only the compiled texts.
+RUN node --import tsx scripts/build.ts \
+  && find build/results -mindepth 1 -maxdepth 1 ! -name text -exec rm -r {} +
 COPY --from=native /native/node_modules/@libsql /native
 RUN rm -r .next/standalone/node_modules/@libsql/linux-* \
   && cp -r /native/linux-* .next/standalone/node_modules/@libsql/ \

@@ -4,13 +4,13 @@
  */
 import { byPlace, distinctIssues } from "@/lib/content/check/issue";
 import { readOverview } from "@/lib/content/check/overview";
-import { diskFiles } from "@/lib/content/files/files";
 import { projectRoot } from "@/lib/content/files/root";
 import { readProject } from "@/lib/content/read/project";
 import { builtFile } from "@/lib/content/store/built-files";
+import { openContent } from "./saved-content";
 import { exitOnErrors, replaceContent } from "./write-content";
 
-const files = diskFiles(projectRoot());
+const { files } = openContent(projectRoot());
 const project = await readProject(files);
 const overview = await readOverview(files, project, true);
 await exitOnErrors(distinctIssues(overview.issues).sort(byPlace));

@@ -1,9 +1,9 @@
 /** Compiles the texts of one lesson and its labs, for a server whose build has not reached them (lib/content/store/read-built.ts). */
 import { checkContent } from "@/lib/content/check/check-content";
-import { diskFiles } from "@/lib/content/files/files";
 import { projectPath, projectRoot } from "@/lib/content/files/root";
 import { builtFile } from "@/lib/content/store/built-files";
 import { readText } from "@/lib/files";
+import { openContent } from "./saved-content";
 import { addContent, exitOnErrors } from "./write-content";
 
 // The list is gone if the build has just finished.
@@ -11,7 +11,8 @@ const uncompiled = JSON.parse(readText(projectPath(builtFile.uncompiled)) ?? "{}
 // A visitor is waiting, so the trial rendering is left to content.ts.
 const skipRendering = () => undefined;
 const ids = process.argv.slice(2);
-const { issues, built, images } = await checkContent(diskFiles(projectRoot()), skipRendering, ids);
+const { files } = openContent(projectRoot());
+const { issues, built, images } = await checkContent(files, skipRendering, ids);
 await exitOnErrors(issues);
 // The other files, such as the course map, would cover only this part of the course.
 await addContent({ built: new Map([...built].filter(([file]) => file in uncompiled)), images });

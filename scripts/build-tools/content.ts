@@ -1,14 +1,28 @@
-/** Checks and compiles all content into build/content, so that the server needs no compiler. Exits 1, with a line an issue, when content is bad. */
-import { writeFileSync } from "node:fs";
-import { projectPath } from "@/lib/content/files/root";
+/**
+ * Checks and compiles all content into build/content, so that the server needs no compiler. Exits 1, with a line an issue, when content is bad.
+ * An argument names another folder to write to, such as a release.
+ */
+import path from "node:path";
+import { reportInputs } from "@/lib/config/bundle.mjs";
+import { projectRoot } from "@/lib/content/files/root";
 import { builtFolder } from "@/lib/content/store/built-files";
+import { writeWhole } from "@/lib/files";
 import { wholeContent } from "./check-all-content";
+import { openContent } from "./saved-content";
 import { exitOnErrors, replaceContent } from "./write-content";
 
-const content = await wholeContent();
+const root = projectRoot();
+const [target = root] = process.argv.slice(2);
+const { files: disk, cache, results } = openContent(root);
+const content = await wholeContent(disk);
 const { issues, files, built } = content;
 await exitOnErrors(issues);
-await replaceContent(content);
-// For check-content.ts, which would find the same.
-writeFileSync(projectPath("build", "content-check.json"), JSON.stringify({ issues, files }));
+await replaceContent(content, target);
+results.removeUnused();
+// The step still depends on the platform's code in the bundles that this run has reused.
+const platformCode = cache.fileNames.filter((file) => !/^(?:content|labs)\//.test(file));
+reportInputs(root, platformCode);
+// check-content need not repeat a check that has trusted no earlier one.
+const check = { issues, files, isWhole: !results.hasReusedCheck };
+writeWhole(path.join(target, "build", "content-check.json"), JSON.stringify(check));
 console.log(`${built.size} files in ${builtFolder}`);

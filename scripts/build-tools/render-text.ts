@@ -4,8 +4,11 @@ import type { ReactNode } from "react";
 import { bundle } from "@/lib/config/bundle.mjs";
 import { codeLanguages, isCodeLanguage } from "@/lib/content/schema/code";
 import type { RenderText } from "@/lib/content/check/check-content";
+import { diskFiles, type ContentFiles } from "@/lib/content/files/files";
+import { dependOn, reuseSaved } from "@/lib/content/files/reuse";
 import { projectPath, projectRoot } from "@/lib/content/files/root";
 import type { renderMdx } from "@/lib/content/mdx/render";
+import { digest } from "@/lib/files";
 import { en as lessonMessages } from "@/lib/i18n/messages/lesson";
 import type { mdxComponents } from "@/lib/ui/mdx/components";
 import { comesBuilt } from "../launcher/root.mjs";
@@ -24,8 +27,12 @@ export { renderToStaticMarkup } from "react-dom/server";
 `;
 
 /** Renders texts with the components that pages use, so that the check finds what only a reader would. */
-export async function textRenderer(): Promise<RenderText> {
-  const { mdxComponents, renderMdx, renderToStaticMarkup } = await load();
+export async function textRenderer(files?: ContentFiles): Promise<RenderText> {
+  const code =
+    course || comesBuilt
+      ? readFileSync(toolFile(rendererFile), "utf8")
+      : await bundleRenderer(files);
+  const { mdxComponents, renderMdx, renderToStaticMarkup } = load(code);
   const components = mdxComponents({
     strings: {
       copy: "copy",
@@ -73,15 +80,26 @@ export async function textRenderer(): Promise<RenderText> {
   });
   // The course's own components were tried when their text was read.
   const Island = ({ children }: { children?: ReactNode }) => children;
-  return (text) => void renderToStaticMarkup(renderMdx(text, { ...components, Island }));
+  const render: RenderText = (text) =>
+    void renderToStaticMarkup(renderMdx(text, { ...components, Island }));
+  return Object.assign(render, { version: digest(code) });
 }
 
 /** The name of the finished bundle among the tools for courses. */
 export const rendererFile = "renderer.cjs";
 
 /** The components import style sheets, which Node does not read, and React's production build renders much faster. */
-export async function bundleRenderer(): Promise<string> {
-  const { outputFiles } = await bundle({
+export async function bundleRenderer(
+  files: ContentFiles = diskFiles(projectRoot()),
+): Promise<string> {
+  const { code } = await reuseSaved(files, "renderer", bundleSource, source);
+  return code;
+}
+
+async function bundleSource(files: ContentFiles) {
+  const { outputFiles, metafile } = await bundle({
+    absWorkingDir: projectRoot(),
+    metafile: true,
     stdin: { contents: source, resolveDir: projectRoot(), loader: "ts" },
     outdir: projectPath("build", "check"),
     write: false,
@@ -92,12 +110,12 @@ export async function bundleRenderer(): Promise<string> {
     define: { "process.env.NODE_ENV": '"production"' },
     logLevel: "error",
   });
-  return outputFiles.find(({ path }) => path.endsWith(".js"))?.text ?? "";
+  await dependOn(files, Object.keys(metafile.inputs));
+  const code = outputFiles.find(({ path }) => path.endsWith(".js"))?.text ?? "";
+  return { code, issues: [] };
 }
 
-async function load(): Promise<Bundle> {
-  const code =
-    course || comesBuilt ? readFileSync(toolFile(rendererFile), "utf8") : await bundleRenderer();
+function load(code: string): Bundle {
   const module = { exports: {} as Bundle };
   new Function("require", "module", "exports", code)(
     createRequire(projectPath("package.json")),

@@ -2,7 +2,8 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { isVitestLab } from "@/lib/grader/publish/vitest/folder";
-import { recordedDigest } from "@/lib/grader/publish/tool-digests";
+import { platformRecord, recordedDigest } from "@/lib/grader/publish/tool-digests";
+import { readText } from "@/lib/files";
 import { isUnitTest, sourceFiles } from "./project-files";
 
 /**
@@ -53,4 +54,17 @@ export function textCompilerDigest(root: string): string {
     "package-lock.json",
   ];
   return recordedDigest(root, "texts") ?? sourceDigests(root)(sources);
+}
+
+/** The folders of lib/content and of all that it imports. */
+export const contentCheckerFolders: readonly string[] = [
+  ...["lib/config", "lib/content", "lib/contract"],
+  ...["lib/i18n", "lib/search", "lib/sim", "lib/yaml"],
+];
+
+/** A digest of the code that checks lessons. A course's workspace has a record of the platform's build instead. */
+export function contentCheckerDigest(root: string): string {
+  const configuration = ["package-lock.json", "tsconfig.json", "tsconfig.paths.json"];
+  const record = readText(path.join(root, platformRecord));
+  return record ?? sourceDigests(root)([...contentCheckerFolders, ...configuration]);
 }

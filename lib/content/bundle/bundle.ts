@@ -8,7 +8,7 @@ import pLimit from "p-limit";
 import { errorAt, hasErrors, warningAt, type ContentIssue } from "../check/issue";
 import type { ContentFiles } from "../files/files";
 import { splitFrontMatter } from "../files/front-matter";
-import { reuse } from "../files/reuse";
+import { dependOn, reuse } from "../files/reuse";
 import { projectRoot } from "../files/root";
 import { lineOf } from "../mdx/elements";
 import type { PublicFile } from "../mdx/publish-images";
@@ -18,7 +18,7 @@ import { readCourseDialect } from "../read/dialect";
 import { parseTree } from "../read/parse-tree";
 import { isTextFile } from "../read/text-file";
 import { courseRecordFile, type CourseRecord } from "./course-record";
-import { Imports, type Import } from "./imports";
+import { Imports, isInCourse, type Import } from "./imports";
 import { createModuleTree } from "./module-tree";
 import { findCode, writeCodeExport, type TextCode } from "./pieces";
 import type { ScriptPlan } from "./script-plan";
@@ -56,6 +56,7 @@ const buildOptions: BuildOptions = {
   minifySyntax: true,
   target: "es2022",
   outdir: ".",
+  metafile: true,
   sourcemap: "external",
   sourcesContent: false,
   logLevel: "silent",
@@ -162,6 +163,12 @@ async function runBundler(
     const explained = explainWarning(warning);
     if (explained) report(explained.issueAt, { ...warning, text: explained.text });
   }
+  // A text may also import code from outside the course, which esbuild reads by itself.
+  const bundled = Object.keys(result?.metafile?.inputs ?? {});
+  await dependOn(
+    files,
+    bundled.filter((file) => !isInCourse(file)),
+  );
   const inputs = [...imports.inputs];
   if (hasErrors(issues)) return { inputs, issues };
   const readOutput = (ending: string) =>

@@ -41,7 +41,7 @@ export interface Import {
 }
 
 const rawSuffix = "?raw";
-const isInCourse = (file: string): boolean => /^(?:content|labs)\//.test(file);
+export const isInCourse = (file: string): boolean => /^(?:content|labs)\//.test(file);
 const isInPlatform = (file: string): boolean => /^(?:lib|cluster)\//.test(file);
 
 /** The URL path for some content. It cannot be guessed, and the export leaves out an exam's. */

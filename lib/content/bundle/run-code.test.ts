@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { formatIssue } from "../check/issue";
 import { FileCache } from "../files/file-cache";
 import { memoryFiles } from "../files/files";
-import { reusingFiles } from "../files/reuse";
+import { reusingFiles } from "../files/reusing-files";
 import { readLessonText } from "../read/lesson-document";
 import { plainSections } from "../search/sections";
 import { readOwnLesson } from "../testing/own-lesson";

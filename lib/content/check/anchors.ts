@@ -50,7 +50,7 @@ export function checkAnchors(lessons: ReadonlyMap<string, LessonFolder>): Conten
 /** The `explainedIn` of each glossary term must name a written lesson and one of its headings, or a built-in lesson that was left out. */
 export function checkExplanations(
   { terms }: Glossary,
-  lineOfTerm: (term: number) => number,
+  lines: readonly number[],
   lessons: ReadonlyMap<string, LessonFolder>,
 ): ContentIssue[] {
   return terms.flatMap(({ explainedIn }, index) => {
@@ -68,7 +68,7 @@ export function checkExplanations(
       ? `lesson "${id}" has no heading "${heading}"`
       : `there is no lesson "${id}"`;
     return [
-      errorAt("reference-unknown", glossaryFile, lineOfTerm(index), `explainedIn: ${missing}`),
+      errorAt("reference-unknown", glossaryFile, lines[index] ?? 1, `explainedIn: ${missing}`),
     ];
   });
 }

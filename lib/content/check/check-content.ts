@@ -1,26 +1,41 @@
 import type { Locale } from "@/lib/i18n/locales";
 import { builtFile } from "../store/built-files";
 import type { ContentFiles } from "../files/files";
+import { reuseSaved } from "../files/reuse";
 import { checkGenerators } from "../generators/check";
 import { glossaryFile } from "../read/glossary";
 import { checkCode } from "./code-files";
-import { byPlace, distinctIssues, errorAt } from "./issue";
+import { byPlace, distinctIssues, errorAt, type ContentIssue } from "./issue";
+import { digestOfKnown, type KnownIds } from "./known-names";
+import type { PublicFile } from "../mdx/publish-images";
 import { readLabTexts } from "../read/lab-texts";
 import { findTextFiles } from "../read/languages";
 import { assembleLesson } from "../read/lesson";
 import { publicFilesOf } from "../read/lesson-folder";
 import { manifestFile } from "../read/manifest";
-import { readProject } from "../read/project";
+import { readProject, type Project } from "../read/project";
 import { checkScenes } from "../scenes/check-scenes";
 import { readOverview, type BuiltContent } from "./overview";
-import type { CompiledMdx, LabTexts } from "../types";
+import type { CompiledMdx, LabTexts, Lesson } from "../types";
 
 /** Renders a text once, as a page would; throws if that fails. */
-export type RenderText = (text: CompiledMdx, locale: Locale) => void;
+export interface RenderText {
+  (text: CompiledMdx, locale: Locale): void;
+  /** A digest of the components. A saved result holds only for the same ones. */
+  readonly version?: string;
+}
 
 export interface WholeContent extends BuiltContent {
   /** The files that were read, from the project's root. */
   readonly files: readonly string[];
+}
+
+/** A lesson, or a lab's texts, in one language: compiled, and rendered once. */
+interface Page<T> {
+  /** Is absent if the text cannot be compiled. */
+  readonly value?: T;
+  readonly images: readonly PublicFile[];
+  readonly issues: readonly ContentIssue[];
 }
 
 /**
@@ -43,22 +58,22 @@ export async function checkContent(
   const { search } = overview;
   const built = new Map(overview.built);
   const images = [...overview.images];
-  const rendered = (file: string, locale: Locale, ...texts: readonly CompiledMdx[]) => {
-    try {
-      texts.forEach((text) => render(text, locale));
-    } catch (error) {
-      issues.add(errorAt("text-unrendered", file, 1, `failed to render: ${String(error)}`));
-    }
-  };
+  const labsGiven = JSON.stringify([digestOfKnown(project.known), render.version]);
+  function add(file: string, page: Page<unknown>): void {
+    page.issues.forEach((issue) => issues.add(issue));
+    images.push(...page.images);
+    if (page.value) built.set(file, page.value);
+  }
 
   for (const locale of project.languages) {
-    for (const [id, folder] of project.lessons) {
-      const lesson = await assembleLesson(id, folder, locale, project.languages);
-      lesson.issues.forEach((issue) => issues.add(issue));
-      images.push(...publicFilesOf(folder, locale));
-      if (!lesson.ok) continue;
-      built.set(builtFile.lesson(id, locale), lesson.value);
-      rendered(folder.documents[locale]?.file ?? id, locale, lesson.value);
+    for (const id of project.lessons.keys()) {
+      const page = await project.reuseWithLesson(
+        id,
+        `page ${id} ${locale}`,
+        (files) => lessonPage(files, project, id, locale, render),
+        render.version ?? "",
+      );
+      add(builtFile.lesson(id, locale), page);
     }
     for (const lab of labs) {
       for (const kind of ["instructions", "hints"])
@@ -70,20 +85,74 @@ export async function checkContent(
         continue;
       }
       checkedLabs.add(lab);
-      const texts = await readLabTexts(files, lab, locale, project.known);
-      texts?.issues.forEach((issue) => issues.add(issue));
-      if (!texts?.ok) continue;
-      images.push(...texts.images);
-      built.set(builtFile.labTexts(lab, locale), texts.value);
-      const { instructions, hints } = texts.value;
-      rendered(texts.files.instructions, locale, ...(instructions ? [instructions] : []));
-      rendered(texts.files.hints, locale, ...hints);
+      const page = await reuseSaved(
+        files,
+        `lab-page ${lab} ${locale}`,
+        (files) => labPage(files, project.known, lab, locale, render),
+        labsGiven,
+      );
+      add(builtFile.labTexts(lab, locale), page);
     }
   }
   for (const issue of await checkCode(files, checkedLabs)) issues.add(issue);
   for (const issue of await checkScenes(files, checkedLabs)) issues.add(issue);
-  for (const issue of await checkGenerators(overview.generators, project.languages))
-    issues.add(issue);
+  for (const generator of overview.generators) {
+    const checked = await reuseSaved(
+      files,
+      `questions ${generator.file}`,
+      async () => ({ issues: await checkGenerators([generator], project.languages) }),
+      JSON.stringify([generator.script, project.languages]),
+    );
+    checked.issues.forEach((issue) => issues.add(issue));
+  }
   const sorted = distinctIssues(issues).sort(byPlace);
   return { issues: sorted, files: [...read].filter(project.part), built, search, images };
+}
+
+async function lessonPage(
+  files: ContentFiles,
+  { lessons, languages }: Project,
+  id: string,
+  locale: Locale,
+  render: RenderText,
+): Promise<Page<Lesson>> {
+  const folder = lessons.get(id)!;
+  const images = publicFilesOf(folder, locale);
+  const lesson = await assembleLesson(id, folder, locale, languages, files);
+  if (!lesson.ok) return { images, issues: lesson.issues };
+  const file = folder.documents[locale]?.file ?? id;
+  const issues = [...lesson.issues, ...tryToRender(render, file, locale, [lesson.value])];
+  return { value: lesson.value, images, issues };
+}
+
+async function labPage(
+  files: ContentFiles,
+  known: KnownIds,
+  lab: string,
+  locale: Locale,
+  render: RenderText,
+): Promise<Page<LabTexts>> {
+  const texts = await readLabTexts(files, lab, locale, known);
+  if (!texts?.ok) return { images: [], issues: texts?.issues ?? [] };
+  const { instructions, hints } = texts.value;
+  const issues = [
+    ...texts.issues,
+    ...tryToRender(render, texts.files.instructions, locale, instructions ? [instructions] : []),
+    ...tryToRender(render, texts.files.hints, locale, hints),
+  ];
+  return { value: texts.value, images: texts.images, issues };
+}
+
+function tryToRender(
+  render: RenderText,
+  file: string,
+  locale: Locale,
+  texts: readonly CompiledMdx[],
+): ContentIssue[] {
+  try {
+    texts.forEach((text) => render(text, locale));
+    return [];
+  } catch (error) {
+    return [errorAt("text-unrendered", file, 1, `failed to render: ${String(error)}`)];
+  }
 }

@@ -36,10 +36,11 @@ export async function readOverview(
   for (const locale of project.languages) {
     const course = await projectCourse(files, project, locale);
     built.set(builtFile.course(locale), course);
-    built.set(builtFile.glossary(locale), explainedGlossary(project, locale));
+    const glossary = explainedGlossary(project, locale);
+    built.set(builtFile.glossary(locale), glossary);
     if (!isWhole) continue;
     if (locale === project.languages[0]) issues.push(...checkTracks(project.manifest, course));
-    search.set(locale, await searchSource(files, project, course, locale));
+    search.set(locale, await searchSource(files, project, course, locale, glossary));
   }
   built.set(builtFile.missions, listMissions(project.missions));
   for (const folder of project.missions)

@@ -1,19 +1,29 @@
 import path from "node:path";
 import { decodeText } from "./decode";
+import { digestOf } from "./digest";
 import { listFiles } from "./files";
 import { FileSnapshot } from "./snapshot";
 
-/** Something that a result was computed from: a file, a folder's listing, or another result. */
-export interface Input {
+/** A file, or the listing of a folder. */
+export type Place =
+  { readonly file: string } | { readonly folder: string; readonly depth: number | undefined };
+
+/** A file or a listing that a result was computed from. */
+export interface Source {
+  readonly place: Place;
   readonly isStale: boolean;
+  /** A digest of its content. */
+  digest(): string;
+  /** Whether a program that started at that time may have read another version from the disk. */
+  hasChangedSince(time: number): boolean;
 }
 
-export interface CachedFile extends Input {
+export interface CachedFile extends Source {
   readonly bytes: Uint8Array | null;
   text(): string | null;
 }
 
-export interface CachedListing extends Input {
+export interface CachedListing extends Source {
   readonly files: readonly string[];
 }
 
@@ -40,9 +50,13 @@ export class FileCache {
     const snapshot = new FileSnapshot(path.join(/* turbopackIgnore: true */ this.root, name));
     const { bytes } = snapshot;
     let text: string | null = null;
+    let ofBytes: string | undefined;
     entry = {
       name,
+      place: { file: name },
       bytes,
+      digest: () => (ofBytes ??= bytes ? digestOf(bytes) : "missing"),
+      hasChangedSince: (time) => snapshot.wasSavedSince(time) || !snapshot.isCurrent(),
       text: () => (text ??= bytes && decodeText(bytes)),
       isStale: false,
       isCurrent: () => snapshot.isCurrent(),
@@ -57,14 +71,29 @@ export class FileCache {
     if (entry) return entry;
     const list = () => listFiles(this.root, name, depth);
     const files = list();
+    const names = files.join("\0");
+    let ofNames: string | undefined;
     entry = {
       name,
+      place: { folder: name, depth },
       files,
+      digest: () => (ofNames ??= digestOf(names)),
+      // Computations get a listing only from this cache, so they have all seen this version.
+      hasChangedSince: () => false,
       isStale: false,
-      isCurrent: () => list().join("\0") === files.join("\0"),
+      isCurrent: () => list().join("\0") === names,
     };
     this.#listings.set(key, entry);
     return entry;
+  }
+
+  source(place: Place): Source {
+    return "file" in place ? this.file(place.file) : this.listing(place.folder, place.depth);
+  }
+
+  /** The paths of the files that were asked for. */
+  get fileNames(): string[] {
+    return [...this.#files.keys()];
   }
 
   /** Compares the cache with the disk. It marks and drops what differs, and returns those paths. */

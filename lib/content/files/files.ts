@@ -15,8 +15,14 @@ export interface ContentFiles {
    * @param depth how many levels to list: 1 is the folder's own files
    */
   list(folder: string, depth?: number): Promise<readonly string[]>;
-  /** Only the preview's files have this. Call it through reuse.ts. */
-  reuse?<T>(name: string, compute: (files: ContentFiles) => Promise<T>, given: string): Promise<T>;
+  /** Only the files of reusing-files.ts have these two. Call them through reuse.ts. */
+  reuse?<T>(
+    name: string,
+    compute: (files: ContentFiles) => Promise<T>,
+    given: string,
+    canSave?: (value: T) => boolean,
+  ): Promise<T>;
+  remember?<T>(kind: string, key: string, compute: () => T | Promise<T>): Promise<T>;
 }
 
 /** Checks ask for thousands of files at once, and a container may allow only 1,024 to be open. */

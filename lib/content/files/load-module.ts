@@ -1,15 +1,17 @@
-import { statSync } from "node:fs";
 import { createRequire } from "node:module";
 import path from "node:path";
 import type { BuildFailure } from "esbuild";
 import { bundle } from "@/lib/config/bundle.mjs";
+import type { ContentFiles } from "./files";
+import { dependOn } from "./reuse";
 import { FileSnapshot } from "./snapshot";
 
 type Exports = Readonly<Record<string, unknown>>;
 
 interface Loaded {
   readonly exports: Exports;
-  /** The files in the bundle. */
+  /** The files in the bundle, by their paths from the root. */
+  readonly names: readonly string[];
   readonly sources: readonly FileSnapshot[];
 }
 
@@ -26,21 +28,33 @@ const loaded = new Map<string, Loaded>();
  * Runs a TypeScript file of the course with everything that it imports, and returns its exports. The result is reused until one of
  * those files changes.
  * @param file its path from `root`
+ * @param files the files of a computation that depends on the module
  */
-export async function loadModule(root: string, file: string): Promise<Exports> {
+export async function loadModule(
+  root: string,
+  file: string,
+  files?: ContentFiles,
+): Promise<Exports> {
   const entry = path.join(/* turbopackIgnore: true */ root, file);
   const known = loaded.get(entry);
-  if (known?.sources.every((source) => source.isCurrent())) return known.exports;
+  const isCurrent = known?.sources.every((source) => source.isCurrent());
+  const { exports, names } = known && isCurrent ? known : await load(root, file, entry);
+  await dependOn(files, names);
+  return exports;
+}
+
+async function load(root: string, file: string, entry: string): Promise<Loaded> {
   const started = Date.now();
   const { code, inputs } = await bundleModule(root, file);
   const module = { exports: {} };
   new Function("require", "module", "exports", code)(createRequire(entry), module, module.exports);
   const sources = inputs.map((input) => new FileSnapshot(input));
+  const names = inputs.map((input) => path.relative(root, input).replaceAll(path.sep, "/"));
+  const result = { exports: module.exports, names, sources };
   // A file that was saved during the bundling may be newer than what esbuild read.
-  const wasSaved = inputs.map(changedAt).some((time) => time > started && time <= Date.now());
-  if (wasSaved) loaded.delete(entry);
-  else loaded.set(entry, { exports: module.exports, sources });
-  return module.exports;
+  if (sources.some((source) => source.wasSavedSince(started))) loaded.delete(entry);
+  else loaded.set(entry, result);
+  return result;
 }
 
 /**
@@ -74,8 +88,4 @@ export function firstProblem(error: unknown): unknown {
   if (!first) return error;
   const place = first.location ? `${first.location.file}:${first.location.line}: ` : "";
   return new Error(place + first.text, { cause: error });
-}
-
-function changedAt(file: string): number {
-  return Math.floor(statSync(file, { throwIfNoEntry: false })?.ctimeMs ?? 0);
 }

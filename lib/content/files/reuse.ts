@@ -1,9 +1,9 @@
-/** Lets the preview redo only the work that an edit affects. A build does everything once. */
-import type { FileCache, Input } from "./file-cache";
+/** Lets the preview and the build redo only the work that an edit affects. With plain files, everything is done anew. */
+import { hasErrors, type ContentIssue } from "../check/issue";
 import type { ContentFiles } from "./files";
 
 /**
- * Returns `compute(files)`, or in the preview its last result, if no file that it read has changed.
+ * Returns `compute(files)`, or its last result in this process, if no file that it read has changed.
  * @param name identifies the computation
  * @param given stands for everything besides files that the result depends on
  * @param compute must read only through the files that it is passed
@@ -15,6 +15,48 @@ export function reuse<T>(
   given = "",
 ): Promise<T> {
   return files.reuse ? files.reuse(name, compute, given) : compute(files);
+}
+
+/**
+ * Like {@link reuse}, and keeps the result on disk for later processes, so it must be plain data.
+ * A result with errors is not saved, because a failed bundle does not say which files it needs.
+ */
+export function reuseSaved<T extends { readonly issues: readonly ContentIssue[] }>(
+  files: ContentFiles,
+  name: string,
+  compute: (files: ContentFiles) => Promise<T>,
+  given = "",
+): Promise<T> {
+  const canSave = ({ issues }: T) => !hasErrors(issues);
+  return files.reuse ? files.reuse(name, compute, given, canSave) : compute(files);
+}
+
+/**
+ * Keeps the result of a pure computation on disk. The result must be plain data.
+ * @param kind a word that identifies the computation
+ * @param key stands for all its arguments
+ */
+export async function remember<T>(
+  files: ContentFiles | undefined,
+  kind: string,
+  key: string,
+  compute: () => T | Promise<T>,
+): Promise<T> {
+  return files?.remember ? files.remember(kind, key, compute) : compute();
+}
+
+/**
+ * Makes the running computation depend on files that esbuild has read by itself.
+ * @param inputs their paths from the project's root, as in esbuild's metafile
+ */
+export async function dependOn(
+  files: ContentFiles | undefined,
+  inputs: readonly string[],
+): Promise<void> {
+  if (!files?.reuse) return;
+  // The lock file or the course's record stands for packages, and a plugin's modules are not files.
+  const own = inputs.filter((input) => !/(?:^|\/)node_modules\/|^[\w()-]+:|^</.test(input));
+  for (const input of own) await files.readBytes(input.replace(/\?raw$| with \{.*$/, ""));
 }
 
 /** Makes a function run once for each object. An unchanged text keeps its objects across edits. */
@@ -33,47 +75,4 @@ export function unlessSame<T>(compute: (text: string) => T): (text: string) => T
     if (latest?.text !== text) latest = { text, result: compute(text) };
     return latest.result;
   };
-}
-
-class Result implements Input {
-  readonly inputs = new Set<Input>();
-  readonly given: string;
-  readonly value: Promise<unknown>;
-
-  constructor(given: string, compute: (inputs: Set<Input>) => Promise<unknown>) {
-    this.given = given;
-    this.value = compute(this.inputs);
-    // A failure may be temporary, so it is not kept.
-    this.value.catch(() => this.inputs.add({ isStale: true }));
-  }
-
-  get isStale(): boolean {
-    for (const input of this.inputs) if (input.isStale) return true;
-    return false;
-  }
-}
-
-/** The cache's files, with the bookkeeping that {@link reuse} needs. */
-export function reusingFiles(cache: FileCache): ContentFiles {
-  const results = new Map<string, Result>();
-  function recordingIn(inputs?: Set<Input>): ContentFiles {
-    const used = <T extends Input>(input: T): T => {
-      inputs?.add(input);
-      return input;
-    };
-    return {
-      read: async (file) => used(cache.file(file)).text(),
-      readBytes: async (file) => used(cache.file(file)).bytes,
-      list: async (folder, depth) => used(cache.listing(folder, depth)).files,
-      reuse<T>(name: string, compute: (files: ContentFiles) => Promise<T>, given: string) {
-        let result = results.get(name);
-        if (result?.given !== given || result.isStale) {
-          result = new Result(given, (own) => compute(recordingIn(own)));
-          results.set(name, result);
-        }
-        return used(result).value as Promise<T>;
-      },
-    };
-  }
-  return recordingIn();
 }

@@ -27,6 +27,14 @@ export class FileSnapshot {
     if (isSame) this.#stamp = stamp;
     return isSame;
   }
+
+  /** Whether the file was written between that time and now. */
+  wasSavedSince(time: number): boolean {
+    if (!this.bytes) return false;
+    const stats = statSync(/* turbopackIgnore: true */ this.#path, { throwIfNoEntry: false });
+    const changedAt = Math.floor(stats?.ctimeMs ?? 0);
+    return changedAt > time && changedAt <= Date.now();
+  }
 }
 
 /** Undefined if the file is so new that another write might leave its metadata as it is. */

@@ -2,7 +2,9 @@ import { transform } from "esbuild";
 import { bundle } from "@/lib/config/bundle.mjs";
 import type { QuestionGenerator } from "@/lib/contract/generated-question";
 import { builtInLabs } from "../built-in";
+import { diskFiles, type ContentFiles } from "../files/files";
 import { firstProblem } from "../files/load-module";
+import { dependOn, reuseSaved } from "../files/reuse";
 import type { CourseGenerator } from "../types";
 
 export interface CompiledGenerator extends Pick<CourseGenerator, "ownReferences"> {
@@ -15,8 +17,26 @@ export interface CompiledGenerator extends Pick<CourseGenerator, "ownReferences"
 /**
  * Compiles a generator with everything that it imports. An error names the file and line of the first problem.
  * @param file its path from `root`
+ * @param files with them, a build saves the bundle
  */
-export async function compileGenerator(root: string, file: string): Promise<CompiledGenerator> {
+export async function compileGenerator(
+  root: string,
+  file: string,
+  files: ContentFiles = diskFiles(root),
+): Promise<CompiledGenerator> {
+  const bundled = await reuseSaved(files, `generator ${file}`, (files) =>
+    bundleGenerator(files, root, file),
+  );
+  const { script, commonJs, ownReferences } = bundled;
+  const module: { exports: { default?: Partial<QuestionGenerator> } } = { exports: {} };
+  new Function("module", commonJs)(module);
+  const { section, examOnly, generate } = module.exports.default ?? {};
+  if (typeof section !== "string" || typeof generate !== "function")
+    throw new Error('it must have the form: export default generator({ section: "…", draw })');
+  return { script, generator: { section, examOnly, generate }, ownReferences };
+}
+
+async function bundleGenerator(files: ContentFiles, root: string, file: string) {
   const { outputFiles, metafile } = await bundle({
     absWorkingDir: root,
     entryPoints: [`./${file}`],
@@ -32,6 +52,7 @@ export async function compileGenerator(root: string, file: string): Promise<Comp
     throw firstProblem(error);
   });
   const inputs = Object.keys(metafile.inputs);
+  await dependOn(files, inputs);
   const hidden = inputs.find((input) => /(^|\/)labs\/[^/]+\/hidden(\.ts$|\/)/.test(input));
   if (hidden) throw new Error(`it imports ${hidden}, which must never reach a browser`);
   const references = inputs.flatMap(
@@ -41,10 +62,6 @@ export async function compileGenerator(root: string, file: string): Promise<Comp
 
   const script = outputFiles[0]?.text ?? "";
   // The checks run this script rather than the source, so they see what a browser gets.
-  const module: { exports: { default?: Partial<QuestionGenerator> } } = { exports: {} };
-  new Function("module", (await transform(script, { format: "cjs" })).code)(module);
-  const { section, examOnly, generate } = module.exports.default ?? {};
-  if (typeof section !== "string" || typeof generate !== "function")
-    throw new Error('it must have the form: export default generator({ section: "…", draw })');
-  return { script, generator: { section, examOnly, generate }, ownReferences };
+  const { code: commonJs } = await transform(script, { format: "cjs" });
+  return { script, commonJs, ownReferences, issues: [] };
 }

@@ -46,7 +46,7 @@ export async function readGenerators(
     if (first !== file)
       return errorAt("id-duplicate", file, 1, `the generator "${id}" is also in ${first}`);
     try {
-      const { script, generator, ownReferences } = await compileGenerator(root, file);
+      const { script, generator, ownReferences } = await compileGenerator(root, file, files);
       const { section, examOnly } = generator;
       const documents = Object.values(project.lessons.get(lesson)?.documents ?? {});
       const headings = documents.flatMap(({ outline }) => outline.headings.map((one) => one.id));

@@ -3,6 +3,8 @@ import { compile, type CompileOptions } from "@mdx-js/mdx";
 import rehypeShiki from "@shikijs/rehype/core";
 import type { Root } from "mdast";
 import remarkGfm from "remark-gfm";
+import type { ContentFiles } from "../files/files";
+import { remember } from "../files/reuse";
 import { remarkMdxFormulas } from "../formulas/in-mdx";
 import { placeFormulas } from "../formulas/place";
 import { placeDiagrams } from "../mermaid/place";
@@ -25,6 +27,7 @@ import { expandShorthand } from "./shorthand";
 import { placeScenes, scenesOf, type TextScene } from "../scenes/in-text";
 import { placeTours, toursOf } from "../tours/in-text";
 import type { FinishedTour } from "../tours/load";
+import { dependOnTours } from "../tours/recorded";
 import type { CompiledMdx } from "../types";
 import { untranslatedKeys } from "../check/untranslated-keys";
 
@@ -34,14 +37,6 @@ const cacheLimit = 400;
 const highlighted: NonNullable<typeof codeBlocks.cache> = new Map();
 
 type Plugins = Pick<CompileOptions, "remarkPlugins" | "rehypePlugins" | "remarkRehypeOptions">;
-type TextsByKey = Record<string, CompiledMdx>;
-let run: { readonly earlier: Readonly<TextsByKey>; readonly used: TextsByKey } | undefined;
-
-/** Reuses the texts that an earlier process compiled. The result fills up with the texts that this process needs. */
-export function compiledTexts(earlier: Readonly<TextsByKey>): Readonly<TextsByKey> {
-  run = { earlier, used: {} };
-  return run.used;
-}
 
 export interface FootnoteMessages {
   readonly heading: string;
@@ -60,6 +55,7 @@ export interface TextContext {
  * Compiles a checked text. The same text is compiled once per process.
  * @param body front matter blanked, heading ids marked (see mdx-tree.ts)
  * @param tree the body as the check parsed it, which saves parsing it again
+ * @param files with them, a build saves the result, and records the sources of its scenes and tours
  * @throws the compiler's VFileMessage, with line and column, or a SceneError
  */
 export async function compileMdx(
@@ -68,28 +64,33 @@ export async function compileMdx(
   images: TextImages = {},
   tree?: Root,
   context: TextContext = {},
+  files?: ContentFiles,
 ): Promise<CompiledMdx> {
   const bundle = tree?.data?.bundle;
   // The results of a text's code, such as an included text, are only in its tree.
   const source = bundle ? JSON.stringify(tree) : body;
-  const scenes = /[<"]Scene/.test(source) ? await scenesOf(tree ?? parseMdx(body)) : [];
+  const scenes = /[<"]Scene/.test(source) ? await scenesOf(tree ?? parseMdx(body), files) : [];
   const tours = /[<"](Tour|Break)\b/.test(source) ? await toursOf(tree ?? parseMdx(body)) : [];
+  if (files && tours.length > 0) await dependOnTours(files);
   const key = createHash("sha256")
     .update(JSON.stringify([source, tree?.data, footnotes, images, context, scenes, ...tours]))
     .digest("hex");
-  const known = cache.get(key);
-  if (known) return known;
-  async function compileOnce(): Promise<CompiledMdx> {
-    let text = run?.earlier[key];
-    if (!text) {
+  return remember(files, "text", key, () =>
+    oncePerProcess(key, async () => {
       const plugins = await pluginsFor(source, footnotes, images, scenes, tours, tree, context);
       const code = String(await compile(body, { ...plugins, outputFormat: "function-body" }));
-      text = { code, ...(bundle && { bundle }) };
-    }
-    if (run) run.used[key] = text;
-    return text;
-  }
-  const compiled = compileOnce();
+      return { code, ...(bundle && { bundle }) };
+    }),
+  );
+}
+
+function oncePerProcess(
+  key: string,
+  compileText: () => Promise<CompiledMdx>,
+): Promise<CompiledMdx> {
+  const known = cache.get(key);
+  if (known) return known;
+  const compiled = compileText();
   if (cache.size >= cacheLimit) cache.delete(cache.keys().next().value ?? "");
   cache.set(key, compiled);
   compiled.catch(() => cache.delete(key));

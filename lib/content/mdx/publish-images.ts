@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
+import path from "node:path";
 import type { ContentFiles } from "../files/files";
-import { projectPath } from "../files/root";
+import { projectRoot } from "../files/root";
 import { writeAtomically } from "../files/write-atomically";
 
 /** An image, an attachment, or a part of a text's bundle. */
@@ -17,9 +18,10 @@ export interface PublicFile {
 export async function publishImages(
   files: ContentFiles,
   published: readonly PublicFile[],
+  root: string = projectRoot(),
 ): Promise<void> {
   for (const { file, address, content } of published) {
-    const target = projectPath("public", address);
+    const target = path.join(/* turbopackIgnore: true */ root, "public", address);
     const bytes = existsSync(target) ? null : (content ?? (await files.readBytes(file)));
     if (bytes) writeAtomically(target, bytes);
   }

@@ -35,20 +35,8 @@ export function mdxParser() {
 
 const parser = mdxParser();
 
-type TreeCache = (body: string, parse: (body: string) => Root) => Root;
-let cache: TreeCache | undefined;
-
-/** Makes {@link parseMdx} go through a cache, for the rest of this process. */
-export function cacheTrees(through: TreeCache): void {
-  cache = through;
-}
-
 /** Parses a body whose heading ids are marked. Throws the parser's VFileMessage, with line and column. */
 export function parseMdx(markedBody: string): Root {
-  return cache ? cache(markedBody, parse) : parse(markedBody);
-}
-
-function parse(markedBody: string): Root {
   const tree = parser.parse(markedBody) as Root;
   expandShorthand()(tree);
   return tree;

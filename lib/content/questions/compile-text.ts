@@ -54,7 +54,7 @@ export async function compileQuestionText(
   // Unlike a .md file, the text gets curly quotes, as the quiz's other texts do.
   tree.data = { ...tree.data, isMarkdown: undefined };
   const context = { links, lesson: { file, title: "" } };
-  const compiled = await compileMdx(body, footnoteLabels[locale], images, tree, context);
+  const compiled = await compileMdx(body, footnoteLabels[locale], images, tree, context, files);
   const summary = summarize(tree).replace(/\s+/g, " ").trim();
   return { images, named, issues, value: { rich: toRichText(compiled), summary } };
 }

@@ -13,8 +13,8 @@ export interface ParsedGlossary {
   /** These include the ids of invalid terms, so that their uses in lessons are not reported too. */
   readonly ids: ReadonlySet<string>;
   readonly issues: readonly ContentIssue[];
-  /** The line of the term at this index of `value`. */
-  readonly lineOf: (term: number) => number;
+  /** The line of each term of `value`. */
+  readonly lines: readonly number[];
 }
 
 const validTermsSchema = z.object({
@@ -47,5 +47,5 @@ export function parseGlossary(source: string): ParsedGlossary {
     lines.push(line);
   }
   if (!parsed.value) for (const [, id = ""] of source.matchAll(idField)) ids.add(id);
-  return { value: { terms }, ids, issues, lineOf: (term) => lines[term] ?? 1 };
+  return { value: { terms }, ids, issues, lines };
 }

@@ -56,6 +56,7 @@ export async function readLabTexts(
         images,
         parsed.document.tree,
         { links: resolveLinks(parsed.document, known) },
+        files,
       );
       const text = language === locale ? compiled : { ...compiled, original: language };
       return { text, markdown: writeMarkdown(parsed.document.tree) };

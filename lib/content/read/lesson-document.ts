@@ -2,11 +2,11 @@ import type { Root } from "mdast";
 import type { Locale } from "@/lib/i18n/locales";
 import { checkEncoding } from "../files/decode";
 import { splitFrontMatter } from "../files/front-matter";
-import { errorAt, warningAt } from "../check/issue";
+import { errorAt, warningAt, type ContentIssue } from "../check/issue";
 import type { Dialect } from "../markdown/dialects";
 import { generateHeadingIds, idOfHeading } from "../mdx/heading-ids";
 import { readCourseDialect } from "./dialect";
-import { readFrontMatter } from "./front-matter";
+import { readFrontMatter, type ReadFrontMatter } from "./front-matter";
 import {
   frontMatterSection,
   hashText,
@@ -21,6 +21,7 @@ import type { FrontMatter } from "../schema/lesson";
 import { takeTitle } from "./title";
 import { hasCodeOrHtml, runCode, type ImportedFiles } from "../bundle/run-code";
 import type { ContentFiles } from "../files/files";
+import { remember } from "../files/reuse";
 import { parseTree, type Parsed, type ParsedTree } from "./parse-tree";
 
 /** A Markdown or MDX text, parsed but not compiled. */
@@ -38,8 +39,8 @@ export interface LessonDocument extends MdxDocument {
   readonly frontMatter: FrontMatter & { readonly title: string };
   /** The estimated time: from the front matter, or else computed. */
   readonly minutes: number;
-  /** Line of a front matter field. */
-  readonly lineOf: (path: readonly PropertyKey[]) => number;
+  /** The line of the front matter's field `source`. */
+  readonly sourceLine: number;
   /** Section id → hash: what a translation of this text stores. */
   readonly stamps: Readonly<Record<string, string>>;
 }
@@ -50,6 +51,16 @@ export interface ParsedLesson extends Parsed<LessonDocument> {
 }
 
 const noImports: ImportedFiles = { inputs: [], published: [] };
+
+function parseOnce(
+  files: ContentFiles,
+  file: string,
+  source: string,
+  dialect?: Dialect,
+): Promise<Parsed<ParsedTree>> {
+  const key = JSON.stringify([file, source, dialect]);
+  return remember(files, "tree", key, () => parseTree(file, source, dialect));
+}
 
 async function withCodeRun(
   files: ContentFiles,
@@ -85,7 +96,7 @@ export async function readMdxText(
 ): Promise<Parsed<MdxDocument> & ImportedFiles> {
   const garbled = checkEncoding(file, source);
   if (garbled) return { issues: [garbled], ...noImports };
-  const run = await withCodeRun(files, file, parseTree(file, source));
+  const run = await withCodeRun(files, file, await parseOnce(files, file, source));
   const { document, issues } = withOutline(file, run, false);
   return { ...run, document, issues };
 }
@@ -97,7 +108,7 @@ export async function readWholeLesson(
   source: string,
   courseDialect: Dialect | undefined,
 ): Promise<Parsed<MdxDocument> & ImportedFiles> {
-  const run = await withCodeRun(files, file, parseParts(file, source, courseDialect));
+  const run = await withCodeRun(files, file, await readParts(files, file, source, courseDialect));
   const { document, issues } = withOutline(file, run, true);
   return { ...run, document, issues };
 }
@@ -114,14 +125,39 @@ function withOutline(
   return { document: { file, body, tree, outline }, issues: [...issues, ...outline.issues] };
 }
 
-/** Parses a lesson's front matter, and then its text in the dialect that it declares. */
-function parseParts(file: string, source: string, courseDialect: Dialect | undefined) {
+/** A lesson's front matter, with the dialect that it declares and the text below it. */
+interface Head {
+  readonly front: ReadFrontMatter;
+  readonly dialect: Dialect | undefined;
+  readonly body: string;
+  readonly issues: readonly ContentIssue[];
+}
+
+interface Parts extends Pick<Head, "front" | "dialect"> {
+  readonly document: ParsedTree | undefined;
+  readonly issues: ContentIssue[];
+}
+
+function parseHead(file: string, source: string, courseDialect: Dialect | undefined): Head {
   const cleaned = withoutControls(file, source);
   const split = splitFrontMatter(cleaned.source);
   const front = readFrontMatter(file, split);
   const dialect = front.value.markdown ?? courseDialect;
-  const { document, issues } = parseTree(file, split.body, dialect);
-  return { front, dialect, document, issues: [...cleaned.issues, ...front.issues, ...issues] };
+  return { front, dialect, body: split.body, issues: [...cleaned.issues, ...front.issues] };
+}
+
+function withText({ front, dialect, issues }: Head, text: Parsed<ParsedTree>): Parts {
+  return { front, dialect, document: text.document, issues: [...issues, ...text.issues] };
+}
+
+async function readParts(
+  files: ContentFiles,
+  file: string,
+  source: string,
+  courseDialect: Dialect | undefined,
+): Promise<Parts> {
+  const head = parseHead(file, source, courseDialect);
+  return withText(head, await parseOnce(files, file, head.body, head.dialect));
 }
 
 const latest = new Map<string, { source: string; courseDialect?: Dialect; parsed: ParsedLesson }>();
@@ -136,7 +172,7 @@ export async function readLessonText(
   const courseDialect = await readCourseDialect(files);
   const known = latest.get(file);
   if (known?.source === source && known.courseDialect === courseDialect) return known.parsed;
-  const parts = parseParts(file, source, courseDialect);
+  const parts = await readParts(files, file, source, courseDialect);
   if (parts.document && hasCodeOrHtml(file, parts.document.tree)) {
     const { document, issues, ...imported } = await withCodeRun(files, file, parts);
     return { ...toLesson(file, locale, { ...parts, document, issues: [...issues] }), ...imported };
@@ -148,14 +184,11 @@ export async function readLessonText(
 
 /** Parses a lesson's front matter, text and outline, without running its code. */
 export function parseLessonText(file: string, locale: Locale, source: string): ParsedLesson {
-  return toLesson(file, locale, parseParts(file, source, undefined));
+  const head = parseHead(file, source, undefined);
+  return toLesson(file, locale, withText(head, parseTree(file, head.body, head.dialect)));
 }
 
-function toLesson(
-  file: string,
-  locale: Locale,
-  { front, document, issues }: ReturnType<typeof parseParts>,
-): ParsedLesson {
+function toLesson(file: string, locale: Locale, { front, document, issues }: Parts): ParsedLesson {
   if (!document) return { issues };
   const { body, tree, written } = document;
   // GitHub counts the title when it numbers headings with the same text.
@@ -185,7 +218,7 @@ function toLesson(
       locale,
       frontMatter,
       minutes: frontMatter.minutes ?? mainPathOf(tree).minutes,
-      lineOf: front.lineOf,
+      sourceLine: front.lineOf(["source"]),
       stamps: stampsOf(frontMatter, outline),
     },
     issues,

@@ -175,7 +175,7 @@ function holdTogether(
         errorAt(
           "field-invalid",
           document.file,
-          document.lineOf(["source"]),
+          document.sourceLine,
           `source is "${own}" here, but "${sourceLocale}" in the other language. Use the same value in both`,
         ),
       );

@@ -1,4 +1,5 @@
 import type { Languages, Locale } from "@/lib/i18n/locales";
+import type { ContentFiles } from "../files/files";
 import { compileMdx } from "../mdx/compile";
 import { footnoteLabels } from "../mdx/footnotes";
 import { cannotBeShown, hasErrors } from "../check/issue";
@@ -9,12 +10,16 @@ import { dailyReviewMaterialOf } from "./daily-review";
 import { syntaxIssue } from "../mdx/syntax";
 import type { Lesson, Loaded } from "../types";
 
-/** Compiles a lesson in one language. What is wrong with the other language does not keep this one from being shown. */
+/**
+ * Compiles a lesson in one language. What is wrong with the other language does not keep this one from being shown.
+ * @param files the files of a computation that depends on the result
+ */
 export async function assembleLesson(
   id: string,
   folder: LessonFolder,
   locale: Locale,
   languages: Languages,
+  files?: ContentFiles,
 ): Promise<Loaded<Lesson>> {
   const document = folder.documents[locale];
   const translation = folder.translations[locale];
@@ -35,6 +40,7 @@ export async function assembleLesson(
         attachments: folder.attachments[locale],
         lesson: { file: document.file, title },
       },
+      files,
     );
     return {
       ok: true,

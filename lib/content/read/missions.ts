@@ -16,7 +16,7 @@ import { checkMission } from "../check/mission";
 import { checkWritten } from "../check/placeholders";
 import { checkTranslated } from "../check/untranslated";
 import type { ContentFiles } from "../files/files";
-import { reuse } from "../files/reuse";
+import { reuseSaved } from "../files/reuse";
 import { parseYaml } from "../files/yaml";
 import { missionSchema, type MissionFile } from "../schema/mission";
 import { idPattern } from "../schema/text";
@@ -95,7 +95,7 @@ export async function readMissions(
   const knownDigest = digestOfKnown(known);
   const folders = await Promise.all(
     places.filter(isWanted).map(async (place): Promise<MissionFolder> => {
-      const folder = await reuse(
+      const folder = await reuseSaved(
         files,
         `mission ${place.folder}`,
         (files) => readMission(files, place, known),

@@ -13,7 +13,7 @@ import { isOfLeftOutLesson, readCourseList } from "./course-list";
 import { dailyReviewQuestionsOf } from "./daily-review";
 import { figureNames } from "./figures";
 import type { ContentFiles } from "../files/files";
-import { reuse } from "../files/reuse";
+import { reuse, reuseSaved } from "../files/reuse";
 import { generatorFiles } from "../generators/files";
 import { glossaryFile, parseGlossary, type Glossary, type ParsedGlossary } from "./glossary";
 import { errorAt, warningAt, type ContentIssue } from "../check/issue";
@@ -43,6 +43,13 @@ export interface Project {
   readonly issues: readonly ContentIssue[];
   /** The part of the course that `lessons` and `issues` cover. */
   readonly part: Part;
+  /** Like `reuseSaved`, for a result that also follows from one of the `lessons`. */
+  readonly reuseWithLesson: <T extends { readonly issues: readonly ContentIssue[] }>(
+    lesson: string,
+    name: string,
+    compute: (files: ContentFiles) => Promise<T>,
+    given: string,
+  ) => Promise<T>;
 }
 
 /**
@@ -60,13 +67,13 @@ export async function readProject(
   const { images, issues: imageIssues } = await readCourseImages(files, manifest);
   const issues = [...parsed.issues, ...imageIssues];
 
-  const glossary = await reuse(files, "glossary", readGlossary);
+  const glossary = await readGlossary(files);
   issues.push(
     ...(glossary?.issues ?? []),
     ...checkWritten(manifestFile, parsed.source),
     ...(await checkTranslated(files, manifestFile, parsed.value, parsed.source)),
     ...(await checkTranslated(files, glossaryFile, glossary?.value)),
-    ...(await reuse(files, "shared components", checkSharedComponents)),
+    ...(await reuseSaved(files, "shared components", readSharedIssues)).issues,
   );
 
   const languages = await readLanguages(files);
@@ -86,13 +93,23 @@ export async function readProject(
   const contentFiles = await files.list("content");
   const part = partOf(entries, only);
   const knownDigest = digestOfKnown(known);
-  const readLesson = (entry: ManifestLesson) =>
-    reuse(
-      files,
+  const givenOf = (entry: ManifestLesson) => JSON.stringify([entry, knownDigest, lineOf(entry.id)]);
+  const readLesson = (entry: ManifestLesson, through = files) =>
+    reuseSaved(
+      through,
       `lesson ${entry.id}`,
       (files) => readLessonFolder(files, entry, known, lineOf(entry.id)),
-      JSON.stringify([entry, knownDigest, lineOf(entry.id)]),
+      givenOf(entry),
     );
+  const reuseWithLesson: Project["reuseWithLesson"] = (lesson, name, compute, given) => {
+    const entry = entries.findLast(({ id }) => id === lesson)!;
+    async function computeWithLesson(files: ContentFiles) {
+      // The lesson has been read already. Asking for it here adds its files to this result's inputs.
+      if (files.reuse) await readLesson(entry, files);
+      return compute(files);
+    }
+    return reuseSaved(files, name, computeWithLesson, givenOf(entry) + given);
+  };
   const lessons = new Map<string, LessonFolder>();
   for (const entry of entries) {
     issues.push(...checkEntry(entry, known, lineOf(entry.id)));
@@ -121,7 +138,7 @@ export async function readProject(
     ...underRules(checkAnchors(targets), known.isStrict).filter(({ file }) => !inherited.has(file)),
   );
   if (parsed.value && glossary && only.length === 0)
-    issues.push(...checkExplanations(glossary.value, glossary.lineOf, lessons));
+    issues.push(...checkExplanations(glossary.value, glossary.lines, lessons));
   if (parsed.value) {
     const named = [combinedFile, ...Object.values(images).map(({ file }) => file)];
     const stray = await strayFiles(files, entries, lessons, missions, languages);
@@ -142,6 +159,7 @@ export async function readProject(
     known,
     issues: issues.filter(({ file }) => part(file)),
     part,
+    reuseWithLesson,
   };
 }
 
@@ -186,7 +204,12 @@ export async function projectCourse(
 
 async function readGlossary(files: ContentFiles): Promise<ParsedGlossary | null> {
   const text = await files.read(glossaryFile);
-  return text === null ? null : parseGlossary(text);
+  if (text === null) return null;
+  return reuseSaved(files, "glossary", async () => parseGlossary(text), text);
+}
+
+async function readSharedIssues(files: ContentFiles): Promise<{ issues: ContentIssue[] }> {
+  return { issues: await checkSharedComponents(files) };
 }
 
 /** The author of a remix is not warned about built-in files, and may replace a lesson in one language only. */

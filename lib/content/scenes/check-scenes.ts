@@ -1,6 +1,8 @@
 import { messageOf } from "@/lib/contract/message-of";
 import { errorAt, type ContentIssue } from "../check/issue";
 import type { ContentFiles } from "../files/files";
+import { reuseSaved } from "../files/reuse";
+import { projectRoot } from "../files/root";
 import { labScene, sceneFile, sceneNames } from "./lab-scene";
 import { scriptOf } from "./script";
 
@@ -12,11 +14,17 @@ export async function checkScenes(
   const issues: ContentIssue[] = [];
   for (const name of await sceneNames(files)) {
     if (!labs.has(name.split("/")[0] ?? "")) continue;
-    try {
-      await scriptOf(await labScene(name));
-    } catch (error) {
-      issues.push(errorAt("scene-failed", sceneFile(name), 1, messageOf(error)));
-    }
+    const checked = await reuseSaved(files, `scene ${name}`, (files) => checkScene(files, name));
+    issues.push(...checked.issues);
   }
   return issues;
+}
+
+async function checkScene(files: ContentFiles, name: string): Promise<{ issues: ContentIssue[] }> {
+  try {
+    await scriptOf(await labScene(name, projectRoot(), files));
+    return { issues: [] };
+  } catch (error) {
+    return { issues: [errorAt("scene-failed", sceneFile(name), 1, messageOf(error))] };
+  }
 }

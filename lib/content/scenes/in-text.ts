@@ -3,6 +3,8 @@ import type { Code, Nodes, Root } from "mdast";
 import { visit } from "unist-util-visit";
 import { messageOf } from "@/lib/contract/message-of";
 import type { ContentIssue } from "../check/issue";
+import type { ContentFiles } from "../files/files";
+import { projectRoot } from "../files/root";
 import { labScene } from "./lab-scene";
 import { SceneError, SceneFieldError } from "./scene-error";
 import { scriptOf, type SceneSource } from "./script";
@@ -19,15 +21,16 @@ export interface TextScene {
 
 /**
  * Runs the scenes of a text, in order.
+ * @param files the files of a computation that depends on the scenes
  * @throws SceneError
  */
-export async function scenesOf(tree: Root): Promise<TextScene[]> {
+export async function scenesOf(tree: Root, files?: ContentFiles): Promise<TextScene[]> {
   const scenes: TextScene[] = [];
   for (const element of sceneElements(tree)) {
     const name = attribute(element, "name");
     let source: SceneSource | undefined;
     try {
-      source = await sourceOf(element, name);
+      source = await sourceOf(element, name, files);
       const script = await scriptOf(source, attribute(element, "set"));
       const caption = attribute(element, "caption") ?? "";
       scenes.push({ name, caption, script: JSON.stringify(script) });
@@ -64,11 +67,15 @@ export function placeScenes(scenes: readonly TextScene[]) {
     });
 }
 
-async function sourceOf(element: Element, name: string | undefined): Promise<SceneSource> {
+async function sourceOf(
+  element: Element,
+  name: string | undefined,
+  files: ContentFiles | undefined,
+): Promise<SceneSource> {
   const yaml = yamlIn(element);
   if (element.type === "mdxJsxTextElement")
     throw new Error("put it on a line of its own, with blank lines around it");
-  if (name !== undefined && !yaml) return labScene(name);
+  if (name !== undefined && !yaml) return labScene(name, projectRoot(), files);
   if (name === undefined && yaml) return writtenScene(yaml);
   throw new Error('it needs either name="<lab>/<scene>" or a yaml block with its steps');
 }

@@ -31,12 +31,19 @@ export async function sceneNames(files: ContentFiles): Promise<string[]> {
 
 const loaded = new WeakMap<object, LabScene>();
 
-/** Loads a scene. Each combination of its options runs only once, until one of its source files changes. */
-export async function labScene(name: string, root: string = projectRoot()): Promise<LabScene> {
+/**
+ * Loads a scene. Each combination of its options runs only once, until one of its source files changes.
+ * @param files the files of a computation that depends on the scene
+ */
+export async function labScene(
+  name: string,
+  root: string = projectRoot(),
+  files?: ContentFiles,
+): Promise<LabScene> {
   const file = sceneFile(name);
   if (!existsSync(path.join(/* turbopackIgnore: true */ root, file)))
     throw new Error(`there is no file ${file}`);
-  const scene = (await loadModule(root, file)).default as Scene | undefined;
+  const scene = (await loadModule(root, file, files)).default as Scene | undefined;
   if (typeof scene?.run !== "function")
     throw new Error(`${file} must have the form: export default scene({ … })`);
   const known = loaded.get(scene) ?? sourceOf(scene);

@@ -1,6 +1,7 @@
 import type { Locale } from "@/lib/i18n/locales";
 import type { SearchDocument, SearchSource } from "@/lib/search/index-file";
 import type { ContentFiles } from "../files/files";
+import { remember, reuseSaved } from "../files/reuse";
 import { labsOf, readyLessons } from "../read/course";
 import { findTextFiles } from "../read/languages";
 import { readMdxText } from "../read/lesson-document";
@@ -9,8 +10,8 @@ import type { Course, CourseLab, CourseLesson, GlossaryEntry } from "../types";
 import { challengeDocuments } from "./challenges";
 import { bareTerm, explainedGlossary } from "./explanations";
 import { missionDocuments } from "./missions";
-import { plainSections } from "./sections";
-import { spellingsFor } from "./spellings";
+import { plainSections, sectionsOfLesson } from "./sections";
+import { chineseIn, spellingsFor } from "./spellings";
 
 /** A question is usually answered by a lesson's own sections, so other kinds of text rank lower. */
 const weights = {
@@ -27,12 +28,12 @@ export async function searchSource(
   project: Project,
   course: Course,
   locale: Locale,
+  glossary: readonly GlossaryEntry[] = explainedGlossary(project, locale),
 ): Promise<SearchSource> {
   const other = project.languages.find((each) => each !== locale);
   const lessons = readyLessons(course);
   const stages = labsOf(lessons).map((lab) => labStages(files, lab, locale));
   const terms = new Map(project.glossary.terms.map(({ id, term }) => [id, term]));
-  const glossary = explainedGlossary(project, locale);
   const documents: SearchDocument[] = [
     ...lessonSections(project, lessons, glossary, locale, other),
     ...(await Promise.all(stages)).flat(),
@@ -58,7 +59,8 @@ export async function searchSource(
       ].map((from) => [from, bareTerm(term[locale])] as const),
     )
     .filter(([from, to]) => from.toLowerCase() !== to.toLowerCase());
-  const spellings = spellingsFor(JSON.stringify([documents, translations]));
+  const chinese = chineseIn(JSON.stringify([documents, translations]));
+  const spellings = await remember(files, "spellings", chinese, () => spellingsFor(chinese));
   return { documents, translations, spellings };
 }
 
@@ -83,7 +85,7 @@ function lessonSections(
   const isRecurring = (title: string) => titles.filter((each) => each === title).length > 3;
   return lessons.flatMap((lesson) => {
     const [own, translated] = [textOf(lesson.id, locale), other && textOf(lesson.id, other)];
-    return (own ? plainSections(own.tree) : []).map(
+    return (own ? sectionsOfLesson(own.tree) : []).map(
       ({ id, title, text, literals }): SearchDocument => {
         const path = `/${locale}/learn/${lesson.id}${id ? `#${id}` : ""}`;
         const keywords = [
@@ -123,9 +125,9 @@ async function labStages(
   lab: CourseLab,
   locale: Locale,
 ): Promise<SearchDocument[]> {
-  const [text] = await findTextFiles(files, `labs/${lab.id}/instructions`, locale);
-  const tree = text && (await readMdxText(files, text.file, text.source)).document?.tree;
-  const sections = tree ? plainSections(tree, 2) : [];
+  const { sections } = await reuseSaved(files, `stages ${lab.id} ${locale}`, (files) =>
+    readInstructions(files, lab.id, locale),
+  );
   return lab.stages.map(({ id, name }) => {
     const section = sections.find(({ title }) => title.startsWith(`${name} ·`));
     return {
@@ -137,4 +139,11 @@ async function labStages(
       weight: weights.stage,
     };
   });
+}
+
+async function readInstructions(files: ContentFiles, lab: string, locale: Locale) {
+  const [text] = await findTextFiles(files, `labs/${lab}/instructions`, locale);
+  if (!text) return { sections: [], issues: [] };
+  const { document, issues } = await readMdxText(files, text.file, text.source);
+  return { sections: document ? plainSections(document.tree, 2) : [], issues };
 }

@@ -1,21 +1,17 @@
-import type { Root } from "mdast";
 import type { Locale } from "@/lib/i18n/locales";
-import { oncePer } from "../files/reuse";
 import type { Glossary } from "../read/glossary";
 import type { Project } from "../read/project";
 import type { GlossaryEntry } from "../types";
-import { plainSections, type PlainSection } from "./sections";
+import { sectionsOfLesson, type PlainSection } from "./sections";
 
 type Term = Glossary["terms"][number];
-
-const sectionsOf = oncePer((tree: Root) => plainSections(tree));
 
 /** The glossary in one language, with the section that explains each term. */
 export function explainedGlossary(project: Project, locale: Locale): GlossaryEntry[] {
   const lessons = [...project.lessons].flatMap(([id, { documents }]) => {
     const document = documents[locale];
     return document
-      ? [{ id, title: document.frontMatter.title, sections: sectionsOf(document.tree) }]
+      ? [{ id, title: document.frontMatter.title, sections: sectionsOfLesson(document.tree) }]
       : [];
   });
   return project.glossary.terms.map((entry) => {

@@ -1,4 +1,5 @@
 import type { Code, Nodes, Root } from "mdast";
+import { oncePer } from "../files/reuse";
 import { plainFormula } from "../formulas/plain-text";
 import { isFormula } from "../formulas/syntax";
 import { isMermaid } from "../mermaid/block";
@@ -70,6 +71,9 @@ export function plainSections(tree: Root, depth = 6): PlainSection[] {
   add(tree);
   return sections.map((each) => ({ ...each, text: each.text.replace(/\s+/g, " ").trim() }));
 }
+
+/** The glossary and the index both need a lesson's sections. */
+export const sectionsOfLesson = oncePer((tree: Root) => plainSections(tree));
 
 function isTranscript(node: Nodes): node is Code & { lang: "console" } {
   return node.type === "code" && node.lang === "console";

@@ -21,9 +21,12 @@ const entriesOf = (...dictionaries: string[]): Entry[] =>
 /** A word that the course uses itself, such as 資料, is replaced only by one that it uses this many times as often. */
 const dominance = 5;
 
+/** The part of a text that decides its spellings. */
+export const chineseIn = (text: string): string => text.replace(/\P{Script=Han}+/gu, " ");
+
 /** @param text all of the text that a query can find */
 export function spellingsFor(text: string): Spellings {
-  const chinese = text.replace(/\P{Script=Han}+/gu, " ");
+  const chinese = chineseIn(text);
   const characters = characterForms(chinese);
   return { words: regionalWords(chinese, characters), characters };
 }

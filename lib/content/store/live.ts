@@ -1,6 +1,8 @@
 import { searchFiles } from "@/lib/search/index-file";
 import type { ContentFiles } from "../files/files";
-import { reuse, reusingFiles } from "../files/reuse";
+import { reuse } from "../files/reuse";
+import { reusingFiles } from "../files/reusing-files";
+import type { SavedResults } from "../files/saved-results";
 import { watchedContent, type WatchedContent } from "../files/watch";
 import { searchSource } from "../search/documents";
 import { explainedGlossary } from "../search/explanations";
@@ -16,9 +18,12 @@ import { publishImages } from "../mdx/publish-images";
 import type { ContentStore } from "./content-store";
 
 /** The content on disk as of the last `refresh`. After an edit, only the affected work is redone. */
-export function openWatched(watched: WatchedContent = watchedContent()): ContentStore {
+export function openWatched(
+  watched: WatchedContent = watchedContent(),
+  saved?: SavedResults,
+): ContentStore {
   return {
-    ...openLive(reusingFiles(watched.files), () => watched.revision),
+    ...openLive(reusingFiles(watched.files, saved)),
     refresh() {
       watched.refresh();
       return watched.revision;
@@ -27,7 +32,7 @@ export function openWatched(watched: WatchedContent = watchedContent()): Content
 }
 
 /** Content that is checked and compiled when it is asked for. For development; see built.ts. */
-export function openLive(files: ContentFiles, revision = () => 0): ContentStore {
+export function openLive(files: ContentFiles): ContentStore {
   const project = () => projectIn(files);
   /** A result that follows from the project, and from the other files that `compute` reads. */
   const derived = <T>(
@@ -35,8 +40,7 @@ export function openLive(files: ContentFiles, revision = () => 0): ContentStore 
     compute: (files: ContentFiles, project: Project) => T | Promise<T>,
   ) => reuse(files, name, async (files) => compute(files, await projectIn(files)));
   async function generators(): Promise<Generators["found"]> {
-    // A generator may import a lab's code, whose edits show only as a new revision.
-    return (await reuse(files, "generators", readGeneratorsAndSources, String(revision()))).found;
+    return (await derived("generators", readGenerators)).found;
   }
   return {
     async course(locale) {
@@ -90,10 +94,4 @@ export function openLive(files: ContentFiles, revision = () => 0): ContentStore 
 
 function projectIn(files: ContentFiles): Promise<Project> {
   return reuse(files, "project", readProject);
-}
-
-/** esbuild reads generators from the disk by itself. Reading them here makes their edits count. */
-async function readGeneratorsAndSources(files: ContentFiles): Promise<Generators> {
-  for (const file of await files.list("content")) if (file.endsWith(".ts")) await files.read(file);
-  return readGenerators(files, await projectIn(files));
 }

@@ -5,8 +5,9 @@
 import { createHash } from "node:crypto";
 import path from "node:path";
 import type { RecordedTour, Tour } from "@/lib/contract/tour";
-import { diskFiles } from "../files/files";
+import { diskFiles, type ContentFiles } from "../files/files";
 import { loadModule } from "../files/load-module";
+import { dependOn } from "../files/reuse";
 import { projectRoot } from "../files/root";
 import { writeAtomically } from "../files/write-atomically";
 
@@ -29,10 +30,20 @@ export function recordedTour(name: string, root: string = projectRoot()): Promis
   return result;
 }
 
+/** Makes the running computation depend on all that a tour's run follows from. */
+export async function dependOnTours(files: ContentFiles): Promise<void> {
+  await dependOn(files, [...(await listSources(files)), `${built}/kit.json`, `${built}/worker.js`]);
+}
+
+async function listSources(files: ContentFiles): Promise<string[]> {
+  const all = await files.list(sources);
+  return all.filter((file) => !file.endsWith(".test.ts"));
+}
+
 async function cachedOrRun(name: string, root: string): Promise<RecordedTour> {
   const files = diskFiles(root);
   const entry = `${sources}/${name}.ts`;
-  const own = (await files.list(sources)).filter((file) => !file.endsWith(".test.ts"));
+  const own = await listSources(files);
   if (!own.includes(entry)) throw new Error(`there is no file ${entry}`);
   const kitText = await files.read(`${built}/kit.json`);
   if (kitText === null) throw new Error("the cluster is not built. Run: npm run assets");

@@ -19,6 +19,8 @@ import {
 } from "../../shared/built-labs";
 import { replayLessons } from "./replay/lessons";
 
+type Checked = Pick<WholeContent, "issues" | "files">;
+
 const disk = diskFiles(projectRoot());
 
 export default async function main(
@@ -107,10 +109,13 @@ function checkDocs(): ContentIssue[] {
   );
 }
 
-/** The build makes the same check. What it found holds until a source changes. */
-async function checkAll(): Promise<Pick<WholeContent, "issues" | "files">> {
-  if (outdatedSteps(projectRoot(), projectSteps("lessons")).length === 0)
-    return JSON.parse(readFileSync(projectPath("build", "content-check.json"), "utf8"));
+/** A build that reuses no saved result makes the same check. What it found holds until a source changes. */
+async function checkAll(): Promise<Checked> {
+  if (outdatedSteps(projectRoot(), projectSteps("lessons")).length === 0) {
+    const record = readFileSync(projectPath("build", "content-check.json"), "utf8");
+    const ofBuild = JSON.parse(record) as Checked & { readonly isWhole?: boolean };
+    if (ofBuild.isWhole) return ofBuild;
+  }
   const { wholeContent } = await import("../../build-tools/check-all-content");
   return wholeContent();
 }

@@ -10,8 +10,8 @@ import { readLanguages } from "@/lib/content/read/languages";
 import { openWatched } from "@/lib/content/store/live";
 import { tellHost } from "@/lib/server/process";
 import { importFromServer } from "../../launcher/load.mjs";
-import { cacheParsedTexts } from "../../build-tools/parsed-texts";
 import { course } from "../../build-tools/project";
+import { savedResults } from "../../build-tools/saved-content";
 import type { Rebuilt } from "./preview";
 
 const content = new WatchedContent(projectRoot(), { findsEdits: !course });
@@ -22,8 +22,7 @@ process.on("message", (message: Rebuilt | "stop") => {
   content.announce();
 });
 
-cacheParsedTexts(projectRoot());
-const store = openWatched(content);
+const store = openWatched(content, savedResults(projectRoot()));
 processState.watchedContent = content;
 processState.preview = {
   store: Promise.resolve(store),
