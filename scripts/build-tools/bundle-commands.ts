@@ -1,9 +1,10 @@
 import type { BuildOptions } from "esbuild";
 import { bundle } from "@/lib/config/bundle.mjs";
+import { writeWhole } from "@/lib/files";
 
 /** Bundles programs for Node with the packages that they import, each to `<outdir>/<name>.mjs`. */
 export async function bundleCommands(options: BuildOptions): Promise<void> {
-  await bundle({
+  const { outputFiles } = await bundle({
     outExtension: { ".js": ".mjs" },
     bundle: true,
     minify: true,
@@ -16,5 +17,8 @@ export async function bundleCommands(options: BuildOptions): Promise<void> {
       js: 'import { createRequire as nodeRequire } from "node:module"; const require = nodeRequire(import.meta.url), __filename = import.meta.filename, __dirname = import.meta.dirname;',
     },
     ...options,
+    write: false,
   });
+  // A running site may share these files as hard links, so they are replaced and not overwritten.
+  for (const file of outputFiles) writeWhole(file.path, file.contents);
 }

@@ -67,12 +67,17 @@ export function divideSteps(due: readonly OutdatedStep[]): {
  *
  * @param atOnce how many may run at a time
  * @param ended called after each one
+ * @param since when the steps read their sources, if that was before this call
  * @throws what a step throws; others may still be running then
  */
 export async function runSteps(
   root: string,
   steps: readonly OutdatedStep[],
-  { atOnce, ended }: { atOnce: number; ended: (step: Step, ms: number) => void },
+  {
+    atOnce,
+    ended,
+    since,
+  }: { atOnce: number; ended: (step: Step, ms: number) => void; since?: number },
 ): Promise<void> {
   const waiting = new Set(steps);
   const running = new Map<string, Promise<void>>();
@@ -81,7 +86,7 @@ export async function runSteps(
     const started = Date.now();
     // A step that is cut short must not look like a finished one.
     rmSync(recordOf(root, step.name), { force: true });
-    writeRecord(root, due, (await step.run()) ?? [], started);
+    writeRecord(root, due, (await step.run()) ?? [], since ?? started);
     running.delete(step.name);
     ended(step, Date.now() - started);
   };

@@ -17,9 +17,6 @@ export function copyToStandalone(name: string): void {
 export async function bundleToStandalone(
   programs: Readonly<Record<string, string>>,
 ): Promise<void> {
-  // A running course may share these files as hard links, so they are replaced and not overwritten.
-  for (const name of Object.keys(programs))
-    rmSync(path.join(standalone, `${name}.mjs`), { force: true });
   await bundleCommands({
     entryPoints: programs,
     absWorkingDir: root,

@@ -170,15 +170,24 @@ export const steps: readonly Step[] = [
     canWait: true,
   },
   {
+    name: "programs",
+    title: "server's commands and licenses",
+    after: ["web"],
+    // The list of licenses follows from the imports in all sources. The step "site" reads the others.
+    reads: ["scripts"],
+    makes: [".next/standalone/admin.mjs"],
+    run: bundled("server-programs.ts"),
+    canWait: true,
+  },
+  {
     name: "server",
     title: "server folder",
     after: [
-      ...["web", "minify", "types", "sandbox", "mistakes", "lessons"],
+      ...["programs", "minify", "types", "sandbox", "mistakes", "lessons"],
       ...["cluster", "editor", "formulas", "roster", "highlighter", "tools", "student"],
     ],
-    // The list of licenses follows from the imports in all sources. The step "site" reads the others.
-    reads: ["scripts"],
-    makes: [".next/standalone/admin.mjs", ".next/standalone/public/_reconcile"],
+    reads: [],
+    makes: [".next/standalone/public/_reconcile"],
     run: bundled("server.ts"),
     canWait: true,
   },

@@ -1,4 +1,4 @@
-/** Makes Next's standalone folder ready to serve in a checkout. server.ts adds what the image and the package need besides. */
+/** Makes Next's standalone folder ready to serve in a checkout. Later steps add what the image and the package need besides. */
 import {
   existsSync,
   mkdirSync,

@@ -8,7 +8,7 @@ import { expect, test } from "@playwright/test";
 import { builtFile } from "@/lib/content/store/built-files";
 import { writeWhole } from "@/lib/files";
 import { messages } from "@/lib/i18n/messages";
-import { linkTree } from "@/scripts/shared/course/mirror";
+import { linkTree } from "@/scripts/shared/site/link-files";
 import { freePort } from "@/scripts/shared/free-port";
 import { root } from "@/scripts/launcher/root.mjs";
 import { createAccount } from "./helpers/api";

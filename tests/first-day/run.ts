@@ -98,7 +98,7 @@ async function buildSiteOnLinux(): Promise<void> {
     stdio: "inherit",
   });
   rmSync(path.join(site, ".next"), { recursive: true, force: true });
-  rmSync(path.join(site, "build", "steps", "server"), { force: true });
+  rmSync(path.join(site, "build", "steps", "programs"), { force: true });
   mkdirSync(path.join(site, ".next"));
   // -L, since Node's cp leaves nested links as they are in some versions.
   const built = ["BUILD_ID", "standalone", "static"].map((name) => path.join(root, ".next", name));

@@ -2,7 +2,8 @@ import { existsSync, mkdirSync, readdirSync, symlinkSync } from "node:fs";
 import path from "node:path";
 import { writeWhole } from "@/lib/files";
 import { root } from "@/scripts/launcher/root.mjs";
-import { linkTree, readTree, writeTree } from "@/scripts/shared/course/mirror";
+import { readTree, writeTree } from "@/scripts/shared/course/mirror";
+import { linkTree } from "@/scripts/shared/site/link-files";
 
 /** Copies the scripts that the npm package has into a folder. */
 export function copyLauncher(target: string): void {

@@ -4,7 +4,7 @@ import { platformRecord } from "@/lib/grader/publish/tool-digests";
 import { runCompiler } from "../../build-tools/run-node";
 import type { Step } from "../../build-tools/run-steps";
 import { root as platform } from "../../launcher/root.mjs";
-import { linkTree } from "./mirror";
+import { linkTree } from "../site/link-files";
 import type { Workspace } from "./workspace";
 
 /** Builds the site with a course's figures in it, using the workspace's copy of the platform. This takes minutes. */
@@ -31,7 +31,7 @@ export function figuresStep({ folder }: Workspace): Step {
     makes: [".next/standalone/serve.mjs", published],
     async run() {
       await script("build.ts", "web", "minify");
-      await script("build-tools/server.ts");
+      await script("build-tools/server-programs.ts");
       rmSync(path.join(folder, published), { recursive: true });
       linkTree(path.join(platform, published), path.join(folder, published));
     },

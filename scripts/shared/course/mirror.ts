@@ -1,14 +1,4 @@
-import {
-  copyFileSync,
-  existsSync,
-  linkSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  readlinkSync,
-  rmSync,
-  symlinkSync,
-} from "node:fs";
+import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
 import { decodeText } from "@/lib/content/files/decode";
 import { oncePer } from "@/lib/content/files/reuse";
@@ -74,25 +64,4 @@ export function mirror(target: string, tree: Tree, previous?: Tree): void {
   // The folder may have been deleted, or written by another command.
   const present = previous && recorded === namesOf(previous) ? previous : undefined;
   writeTree(target, new Map([...tree].filter(([name, bytes]) => present?.get(name) !== bytes)));
-}
-
-/** Copies a folder as hard links where it can, except for the entries in `skipped`. */
-export function linkTree(source: string, target: string, skipped: readonly string[] = []): void {
-  mkdirSync(target, { recursive: true });
-  for (const entry of readdirSync(source, { withFileTypes: true })) {
-    if (skipped.includes(entry.name)) continue;
-    const [from, to] = [path.join(source, entry.name), path.join(target, entry.name)];
-    if (entry.isDirectory()) linkTree(from, to);
-    else if (entry.isSymbolicLink()) symlinkSync(readlinkSync(from), to);
-    else linkOrCopy(from, to);
-  }
-}
-
-function linkOrCopy(from: string, to: string): void {
-  try {
-    linkSync(from, to);
-  } catch {
-    // Hard links do not cross file systems.
-    copyFileSync(from, to);
-  }
 }

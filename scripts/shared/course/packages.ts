@@ -5,7 +5,7 @@ import path from "node:path";
 import { readText, writeWhole } from "@/lib/files";
 import { installedList } from "../../launcher/install.mjs";
 import { root as platform } from "../../launcher/root.mjs";
-import { linkTree } from "./mirror";
+import { linkTree } from "../site/link-files";
 
 /** In an installed package, its dependencies are usually beside it. */
 const packages = createRequire(path.join(platform, "package.json"))

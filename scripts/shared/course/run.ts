@@ -1,12 +1,11 @@
 /** Starts work on a course. The bundle of course.ts does it, in a process of its own. */
 import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
-import path from "node:path";
 import { toolFile } from "../../build-tools/project";
 import { finished, startNode } from "../../launcher/children.mjs";
 import { fail } from "../../launcher/output.mjs";
 import { root } from "../../launcher/root.mjs";
-import { releasesOf } from "../site/releases";
+import { newRelease } from "../site/releases";
 import { ensureBuilt } from "../site/build";
 import type { Course, CourseUse } from "./current";
 
@@ -45,7 +44,7 @@ export async function runForCourse(course: Course, task: Task): Promise<number> 
 
 /** Builds a course into a new folder that only one server will use, and returns the folder. */
 export async function releaseCourse(course: Course): Promise<string> {
-  const target = path.join(releasesOf(course.workspace), `release-${Date.now()}`);
+  const target = newRelease(course.workspace);
   if ((await runForCourse(course, { kind: "release", target })) !== 0)
     fail("The course could not be built (see above). A site that is running stays as it is.");
   return target;

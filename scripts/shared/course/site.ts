@@ -1,9 +1,18 @@
-import { existsSync, readdirSync, renameSync, rmSync } from "node:fs";
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+} from "node:fs";
 import path from "node:path";
 import { manifestFile } from "@/lib/content/read/manifest";
-import { copyTree } from "../../build-tools/copy-tree";
+import { sourceFiles } from "../../build-tools/project-files";
 import { root as platform } from "../../launcher/root.mjs";
-import { linkTree } from "./mirror";
+import { linkFile, linkTree } from "../site/link-files";
+import { otherReleases } from "../site/releases";
 import type { Workspace } from "./workspace";
 import { labIds } from "@/lib/lab-folder/ids";
 import { isVitestLab, listTestFiles } from "@/lib/grader/publish/vitest/folder";
@@ -12,16 +21,20 @@ const built = ["api", "cluster", "content", "grader", "labs", "roster", "sandbox
 const labPart = /^(lab\.ts|hints|instructions|mutants|solution|README(\.\w+)?\.md)$/;
 
 /**
- * Copies everything that a server reads out of a built workspace, so that later commands cannot
- * disturb a running site. A server takes `target` as RECONCILE_ROOT.
+ * Collects everything that a server reads from a built workspace or checkout, so that later commands
+ * cannot disturb a running site. A server takes `target` as RECONCILE_ROOT.
  *
  * @param withServer whether to include the server's own code
  */
-export function writeSite(workspace: Workspace, target: string, withServer: boolean): void {
+export function writeSite(
+  workspace: Pick<Workspace, "folder" | "hasFigures">,
+  target: string,
+  withServer: boolean,
+): void {
   const next = `${target}.new`;
+  const earlier = otherReleases(workspace.folder, next);
   const copy = (from: string, names: readonly string[]) => {
-    for (const name of names.filter((each) => existsSync(path.join(from, each))))
-      copyTree(path.join(from, name), path.join(next, name));
+    for (const file of sourceFiles(from, names)) copySource(from, file, next, earlier);
   };
   const listParts = (id: string): string[] => {
     const folder = path.join(workspace.folder, "labs", id);
@@ -33,12 +46,11 @@ export function writeSite(workspace: Workspace, target: string, withServer: bool
   };
   rmSync(next, { recursive: true, force: true });
   copy(platform, ["package.json", "LICENSE", "NOTICE", "prisma"]);
-  copy(workspace.folder, [
-    manifestFile,
-    "public",
-    ...built.map((name) => `build/${name}`),
-    ...labIds(workspace.folder).flatMap(listParts),
-  ]);
+  copy(workspace.folder, [manifestFile, "public", ...labIds(workspace.folder).flatMap(listParts)]);
+  for (const name of ["public/_reconcile", ...built.map((each) => `build/${each}`)]) {
+    const output = path.join(workspace.folder, name);
+    if (existsSync(output)) linkTree(output, path.join(next, name));
+  }
   if (withServer) {
     const launcher = readdirSync(path.join(platform, "scripts")).filter((name) =>
       name.endsWith(".mjs"),
@@ -49,8 +61,21 @@ export function writeSite(workspace: Workspace, target: string, withServer: bool
     );
     const server = path.join(".next", "standalone");
     const owner = workspace.hasFigures ? workspace.folder : platform;
-    linkTree(path.join(owner, server), path.join(next, server));
+    // A checkout has all published files in public/. The server's copy of them may be older.
+    const skipped = workspace.folder === platform ? ["public/_reconcile"] : [];
+    linkTree(path.join(owner, server), path.join(next, server), skipped);
   }
   rmSync(target, { recursive: true, force: true });
   renameSync(next, target);
+}
+
+/** An editor may change a source in place, so it is linked only to an equal copy in an earlier release. */
+function copySource(from: string, file: string, to: string, earlier: readonly string[]): void {
+  const [source, target] = [path.join(from, file), path.join(to, file)];
+  const isEqual = (copy: string) =>
+    existsSync(copy) && readFileSync(copy).equals(readFileSync(source));
+  const equal = earlier.map((release) => path.join(release, file)).find(isEqual);
+  mkdirSync(path.dirname(target), { recursive: true });
+  if (equal) linkFile(equal, target);
+  else copyFileSync(source, target);
 }

@@ -6,12 +6,11 @@ import {
   readFileSync,
   renameSync,
   rmSync,
-  statSync,
   writeFileSync,
 } from "node:fs";
 import path from "node:path";
 import { setTimeout } from "node:timers/promises";
-import { copyTree } from "../../build-tools/copy-tree";
+import { linkFile, linkTree } from "./link-files";
 
 type Activity = "site" | "update" | "build";
 
@@ -73,22 +72,26 @@ export function keepOldAssets(
   release: string,
   { isCourse }: { isCourse: boolean },
 ): void {
-  // `force: false` is not enough: cpSync refuses two hard links to the same file.
-  const filter = (from: string, to: string) => statSync(from).isDirectory() || !existsSync(to);
   const add = (from: string, to = from) => {
-    if (existsSync(path.join(old, from)))
-      copyTree(path.join(old, from), path.join(release, to), { filter });
+    if (existsSync(path.join(old, from))) linkTree(path.join(old, from), path.join(release, to));
   };
   for (const folder of [".next/static", "public/_reconcile"]) {
     const inServer = `.next/standalone/${folder}`;
     add(isCourse ? inServer : folder, inServer);
   }
   if (isCourse) add("public/_reconcile");
-  add("build/sandbox/index.json", "build/sandbox/earlier.json");
+  const sandbox = path.join(old, "build/sandbox/index.json");
+  if (existsSync(sandbox)) linkFile(sandbox, path.join(release, "build/sandbox/earlier.json"));
+}
+
+/** Names the folder for a new release. */
+export function newRelease(root: string): string {
+  return path.join(releasesOf(root), `release-${Date.now()}`);
 }
 
 /** The folders of the releases other than `current`. */
 export function otherReleases(root: string, current: string): string[] {
+  if (!existsSync(releasesOf(root))) return [];
   return readdirSync(releasesOf(root))
     .filter((name) => name.startsWith("release-") && name !== path.basename(current))
     .map((name) => path.join(releasesOf(root), name));

@@ -4,7 +4,7 @@ import path from "node:path";
 import { promisify } from "node:util";
 import { writeWhole } from "@/lib/files";
 import manifest from "@/package.json" with { type: "json" };
-import { linkTree } from "@/scripts/shared/course/mirror";
+import { linkTree } from "@/scripts/shared/site/link-files";
 
 const run = promisify(execFile);
 
