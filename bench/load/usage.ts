@@ -31,3 +31,11 @@ export function processorMsOfTree(pid: number): number {
     );
   return total(pid);
 }
+
+/** The processor time of this process's children that have ended, with all that they started. */
+export function processorMsOfEndedChildren(): number {
+  const stat = readFileSync("/proc/self/stat", "utf8");
+  const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
+  const [user = 0, system = 0] = fields.slice(13, 15).map(Number);
+  return (user + system) * 10;
+}

@@ -19,16 +19,18 @@ export interface Prepared {
   readonly component?: string;
 }
 
-export function prepare(kind: Kind, folder: string): Prepared {
-  if (kind === "checkout") return { lesson: "workqueue", file: path.join(root, builtInLesson) };
+export function prepare(kind: Kind, folder: string, checkout: string = root): Prepared {
+  if (kind === "checkout") return { lesson: "workqueue", file: path.join(checkout, builtInLesson) };
   const course = path.join(folder, "course");
   for (const part of ["content", "labs"])
-    cpSync(path.join(root, "examples", "bank", part), path.join(course, part), { recursive: true });
+    cpSync(path.join(checkout, "examples", "bank", part), path.join(course, part), {
+      recursive: true,
+    });
   if (kind === "small") {
     const file = path.join(course, "content/storage/durability/en.mdx");
     return { course, lesson: "durability", file, component: path.join(file, "../power-cut.tsx") };
   }
   appendFileSync(path.join(course, "content/course.yaml"), "builtIn: before\n");
-  cpSync(path.join(root, builtInLesson), path.join(course, builtInLesson));
+  cpSync(path.join(checkout, builtInLesson), path.join(course, builtInLesson));
   return { course, lesson: "workqueue", file: path.join(course, builtInLesson) };
 }
