@@ -6,6 +6,7 @@ import { stageName } from "@/lib/contract/stages";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { Button } from "@/lib/ui/primitives/button";
 import { Icon } from "@/lib/ui/primitives/icon";
+import { Link } from "@/lib/ui/primitives/link";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { useWorkspace } from "./context";
 import styles from "./workspace.module.css";
@@ -22,10 +23,10 @@ export function SeeItRun(): ReactNode {
   );
 }
 
-/** After a stage, this points to that link, or names the stage that the link still needs. */
+/** After a stage, this links to the same demonstration, or names the stage that it still needs. */
 export function SeeItRunNote(): ReactNode {
   const t = useTranslations("workspace.passed.cluster");
-  const { lab, say, demonstration } = useWorkspace();
+  const { lab, say, demonstration, inCluster } = useWorkspace();
   const { value: offer, failure } = demonstration;
   if (failure)
     return (
@@ -38,7 +39,12 @@ export function SeeItRunNote(): ReactNode {
     );
   // The check follows most runs, and needs nothing from the student.
   if (!offer) return null;
-  if ("file" in offer) return inlineMarkup(t("ready", { file: offer.file }));
+  if ("file" in offer)
+    return (
+      inCluster && (
+        <Link href={inCluster.href}>{inlineMarkup(t("ready", { file: offer.file }))}</Link>
+      )
+    );
   const stage = lab.groups.find(({ id }) => id === offer.neededStage);
   return stage && t("needs", { stage: stageName(say(stage.title)) });
 }
