@@ -1,6 +1,6 @@
 /**
  * The processor time of `npm run update` after one edited lesson:
- * `npm run bench -- update [<other checkout>] [checkout] [remix]`. It needs Linux and built checkouts.
+ * `npm run bench -- update [<other checkout> [checkout | remix]]`. It needs Linux and built checkouts.
  * It edits one lesson of each checkout, and restores it. Their next build then has that lesson to do.
  * The time is that of the command and all that it starts. The new server's own start is not part of it.
  */
