@@ -20,7 +20,6 @@ import type { Locale } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
 import { mdxComponents } from "@/lib/ui/mdx/components";
 import prose from "@/lib/ui/mdx/prose.module.css";
-import { readerContent } from "@/lib/ui/mdx/reader-view";
 import { Scene } from "@/lib/ui/scene/scene";
 import { Recorded } from "@/lib/ui/tour/record";
 import { Tour } from "@/lib/ui/tour/tour";
@@ -53,7 +52,7 @@ export async function MdxText({ arrange, ...props }: MdxTextProps) {
   return (
     <>
       <TextStyles text={text} />
-      <div className={`${prose.prose} ${readerContent}`} lang={langOf(text)}>
+      <div className={prose.prose} lang={langOf(text)}>
         {wrapInLayout(text, props.locale, content)}
       </div>
     </>

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { OutsideReaderView, readerContent } from "../mdx/reader-view";
+import { OutsideReaderView } from "../mdx/reader-view";
 import { LazyPlayer } from "../scene/lazy-player";
 import { Picture } from "../scene/picture";
 import { Stage, type TourProps } from "./stage";
@@ -14,7 +14,7 @@ export function Tour({ children, ...props }: TourProps & { readonly children: Re
     </Stage>
   );
   return (
-    <div className={`${styles.tour} ${readerContent}`} data-tour={props.name} data-wide-figure="">
+    <div className={styles.tour} data-tour={props.name} data-wide-figure="">
       <OutsideReaderView data-stage>
         <LazyPlayer tour={props}>{still}</LazyPlayer>
       </OutsideReaderView>
