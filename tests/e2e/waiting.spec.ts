@@ -118,7 +118,7 @@ test("code is not called free of problems if the compiler cannot be loaded", asy
   await page.locator('[data-kind="ours"]').waitFor();
   await expect(page.locator("#workspace-problems")).toHaveText(workspace.problems.unchecked);
   await page.unrouteAll();
-  await editor.fill("export const one = 1;");
+  await editor.fill(`${await editor.inputValue()}// edited\n`);
   await expect(page.locator("#workspace-problems")).toHaveText("No problems");
 });
 
