@@ -6,11 +6,11 @@ import { databaseName, mayHoldRecords, ownersHere } from "./database-name";
 import { labDrafts } from "./drafts";
 import { browserProgress } from "./progress";
 import { deleteStorage, openStorage } from "./storage";
-import { draftServer, type FakeServer } from "./testing";
+import { draftServer } from "./testing";
 import type { LabDrafts } from "./types";
 
 const files = (text: string) => ({ "queue.ts": text });
-let server: FakeServer;
+let server: ReturnType<typeof draftServer>;
 
 beforeEach(() => {
   server = draftServer();
