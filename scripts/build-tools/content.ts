@@ -4,6 +4,7 @@
  */
 import path from "node:path";
 import { reportInputs } from "@/lib/config/bundle.mjs";
+import { isInCourse } from "@/lib/content/bundle/imports";
 import { projectRoot } from "@/lib/content/files/root";
 import { builtFolder } from "@/lib/content/store/built-files";
 import { writeWhole } from "@/lib/files";
@@ -20,7 +21,7 @@ await exitOnErrors(issues);
 await replaceContent(content, target);
 results.removeUnused();
 // The step still depends on the platform's code in the bundles that this run has reused.
-const platformCode = cache.fileNames.filter((file) => !/^(?:content|labs)\//.test(file));
+const platformCode = cache.fileNames.filter((file) => !isInCourse(file));
 reportInputs(root, platformCode);
 // check-content need not repeat a check that has trusted no earlier one.
 const check = { issues, files, isWhole: !results.hasReusedCheck };

@@ -220,7 +220,8 @@ export function stepsFor(names: readonly string[], all = steps): Step[] {
   return all.filter(({ name }) => wanted.has(name));
 }
 
-function bundled(file: string, ...args: string[]): Step["run"] {
+/** Returns a function that bundles one of the build's scripts and runs it. */
+export function bundled(file: string, ...args: string[]): Step["run"] {
   const script = (name: string) => path.join(root, "scripts", "build-tools", name);
   return () => runCompiler([script("run-bundled.mjs"), script(file), ...args], root);
 }

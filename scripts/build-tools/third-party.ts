@@ -2,8 +2,9 @@
  * Lists the packages that a release contains. They are development dependencies, because the
  * package and the image ship them bundled, so `npm audit --omit=dev` does not see them.
  */
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
+import { writeWhole } from "@/lib/files";
 import { licenseSection } from "./licenses";
 import { sourceFiles } from "./project-files";
 
@@ -100,8 +101,8 @@ export function writeThirdPartyFiles(root: string, target: string): void {
     ...(license && { licenses: [{ expression: license }] }),
   }));
   const bom = { bomFormat: "CycloneDX", specVersion: "1.5", version: 1, components };
-  writeFileSync(path.join(target, "sbom.cdx.json"), `${JSON.stringify(bom, null, 2)}\n`);
-  writeFileSync(
+  writeWhole(path.join(target, "sbom.cdx.json"), `${JSON.stringify(bom, null, 2)}\n`);
+  writeWhole(
     path.join(target, "THIRD-PARTY-LICENSES.txt"),
     packages.map((each) => licenseSection(root, each)).join(`\n${"=".repeat(80)}\n\n`),
   );

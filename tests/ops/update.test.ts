@@ -24,12 +24,14 @@ import { fakeCheckout } from "@/tests/helpers/launcher";
 const steps = `
 import { cpSync } from "node:fs";
 import { runCompiler } from "./run-node";
+export const bundled = (file, ...args) => () =>
+  runCompiler(["scripts/build-tools/run-bundled.mjs", "scripts/build-tools/" + file, ...args], process.cwd());
 export const steps = [{
   name: "site", title: "site", after: [], reads: ["app"], makes: [".next/standalone/serve.mjs"],
   run: async () => cpSync("app", ".next/standalone", { recursive: true }),
 }, {
   name: "lessons", title: "lessons", after: [], reads: ["content"], makes: ["build/content"],
-  run: () => runCompiler(["scripts/build-tools/run-bundled.mjs", "scripts/build-tools/content.ts"], process.cwd()),
+  run: bundled("content.ts"),
 }];
 export const devSteps = [];
 export const labsStep = () => {};
@@ -40,8 +42,10 @@ const lessonsStep = `
 import { readText, writeWhole } from "@/lib/files";
 const [target = "."] = process.argv.slice(2);
 const text = readText("content/lesson");
-for (const file of ["build/content/lesson", "build/content-check.json", "public/_reconcile/" + text + "/index"])
+for (const file of ["build/content/lesson", "build/content-check.json", "public/_reconcile/search/" + text + "/index"])
   writeWhole(target + "/" + file, text);
+// This stands for another command that builds a lab in the checkout meanwhile.
+if (text === "third text") writeWhole("public/_reconcile/labs/new.js", "");
 if (text === "faulty") throw new Error("the lesson is faulty");
 if (text === "endless") {
   writeWhole("is-building", "");
@@ -131,6 +135,8 @@ test("a checkout publishes one edit after another, and builds its code only if t
   update();
   await serves("old code, third text");
   expect(inodes()).toEqual(before);
+  expect(readdirSync(path.join(checkout, "public/_reconcile/search"))).toEqual(["third text"]);
+  expect(existsSync(path.join(checkout, "public/_reconcile/labs/new.js"))).toBe(true);
   expect(readText(inRelease("LICENSE"))).toBe("second license");
 
   write("app/serve.mjs", server("new code"));

@@ -1,11 +1,15 @@
 /** Builds a checkout's new version in a folder of its own, because the running site may be reading the checkout's build. */
 import { existsSync, rmSync } from "node:fs";
 import path from "node:path";
+import { attachmentsFolder } from "@/lib/content/mdx/attachments";
+import { imagesFolder } from "@/lib/content/mdx/image";
+import { searchFolder } from "@/lib/content/search/publish";
+import { bundlesFolder } from "@/lib/contract/text-bundle";
 import { copyTree } from "../../build-tools/copy-tree";
 import { outputFolders, sourcesOf } from "../../build-tools/project-files";
-import { CommandFailed, runCompiler } from "../../build-tools/run-node";
-import { outdatedSteps, runSteps, type OutdatedStep } from "../../build-tools/run-steps";
-import { steps } from "../../build-tools/steps";
+import { CommandFailed } from "../../build-tools/run-node";
+import { outdatedSteps, runSteps, type OutdatedStep, type Step } from "../../build-tools/run-steps";
+import { bundled, steps } from "../../build-tools/steps";
 import { finished, startNode } from "../../launcher/children.mjs";
 import { withHeartbeat } from "../../launcher/heartbeat.mjs";
 import { root } from "../../launcher/root.mjs";
@@ -18,6 +22,15 @@ export type KeepBuild = () => void | Promise<void>;
 
 /** The steps that an edit to a text makes due. A release does not need "server", which serves the image and the package. */
 const textSteps = ["lessons", "server"];
+
+/** The checkout takes only these from a release. Another command may have rebuilt its other files meanwhile. */
+const lessonsOutputs = [
+  ...[searchFolder, imagesFolder, attachmentsFolder, bundlesFolder].map((folder) =>
+    path.join("public", folder),
+  ),
+  "build/content",
+  "build/content-check.json",
+];
 
 /** Resolves to undefined if the build failed. It has then printed why. */
 export async function buildCheckout(release: string): Promise<KeepBuild | undefined> {
@@ -35,18 +48,17 @@ async function buildTexts(
   writeSite({ folder: root, hasFigures: false }, release, true);
   if (!lessons) return () => undefined;
   const since = Date.now();
-  const script = (name: string) => path.join(root, "scripts", "build-tools", name);
-  let inputs: string[];
+  let inputs: Awaited<ReturnType<Step["run"]>>;
   try {
-    const build = runCompiler([script("run-bundled.mjs"), script("content.ts"), release], root);
-    inputs = await withHeartbeat("building", build);
+    const build = bundled("content.ts", release);
+    inputs = await withHeartbeat("building", build());
   } catch (error) {
     if (!(error instanceof CommandFailed)) throw error;
     console.error(error.output);
     return undefined;
   }
-  async function takeOver(): Promise<string[]> {
-    for (const name of ["public/_reconcile", "build/content", "build/content-check.json"])
+  async function takeOver(): ReturnType<Step["run"]> {
+    for (const name of lessonsOutputs.filter((each) => existsSync(path.join(release, each))))
       relink(path.join(release, name), path.join(root, name));
     return inputs;
   }
