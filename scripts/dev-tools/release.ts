@@ -126,6 +126,8 @@ try {
     throw new Error(`CHANGELOG.md has no section "## ${version}". Write one first.`);
   mkdirSync("dist", { recursive: true });
   if (parts.includes("archive")) {
+    // As in prepare.mjs, this keeps a preview's drafts out of the package.
+    rmSync("build/steps/lessons", { force: true });
     await run("npm", "run", "build");
     const pack = ["pack", "--ignore-scripts", "--loglevel=error", "--pack-destination=dist"];
     await withHeartbeat("packing", run("npm", ...pack));
