@@ -2,7 +2,7 @@
  * A student's module is read-only, so that student code cannot replace its exports. A test may
  * replace them. Where it changes an object, the build inserts a call of `openModule`.
  */
-import { readFileSync } from "node:fs";
+import { readFileSync, realpathSync } from "node:fs";
 import path from "node:path";
 import type { Plugin } from "esbuild";
 import ts from "typescript";
@@ -39,11 +39,13 @@ function isChanged(member: ts.Expression): boolean {
 export function createReplacedExportsPlugin(root: string, folder: string): Plugin {
   const loader = path.join(root, "lib/grader/harness/loader.ts");
   const statement = `import { openModule as __openModule } from ${JSON.stringify(loader)};`;
+  // esbuild resolves symbolic links in the paths that it reports.
+  const labs = realpathSync(path.dirname(folder));
   return {
     name: "replaced-exports",
     setup(build) {
       build.onLoad({ filter: /\.m?[jt]s$/ }, ({ path: file }) => {
-        if (notByAuthor.test(path.relative(path.dirname(folder), file))) return undefined;
+        if (notByAuthor.test(path.relative(labs, file))) return undefined;
         const text = readFileSync(file, "utf8");
         const opened = insertOpenModule(file, text);
         if (opened === text) return undefined;
