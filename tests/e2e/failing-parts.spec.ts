@@ -9,18 +9,13 @@ import { expectAccessibleInBothThemes } from "./helpers/axe";
 import { button } from "./helpers/controls";
 import { hydrated } from "./helpers/hydrated";
 import { manifestOf, paste } from "./helpers/lab";
+import { comeBackOnline } from "./helpers/online";
 import { preferPlainEditor, replaceFile } from "./helpers/plain-editor";
 import { pauseCluster, runCommand, screenOf } from "./helpers/terminal";
 
 const { workspace } = messages.en;
 const notLoaded = (page: Page, locale: Locale = "en") => page.getByText(failure[locale].notLoaded);
 const lanes = (page: Page) => page.locator("[role=slider][data-compact]");
-
-async function comeBackOnline(page: Page): Promise<void> {
-  await page.context().setOffline(true);
-  await page.waitForFunction(() => !navigator.onLine);
-  await page.context().setOffline(false);
-}
 
 test("a lecture goes on without its late scripts, and loads them when the network is back", async ({
   page,

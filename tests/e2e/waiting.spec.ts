@@ -8,6 +8,7 @@ import { button, press } from "./helpers/controls";
 import { hold } from "./helpers/hold";
 import { hydrated } from "./helpers/hydrated";
 import { paste } from "./helpers/lab";
+import { comeBackOnline } from "./helpers/online";
 import { preferPlainEditor } from "./helpers/plain-editor";
 import { giveRole } from "./helpers/shared-admin";
 
@@ -118,7 +119,7 @@ test("code is not called free of problems if the compiler cannot be loaded", asy
   await page.locator('[data-kind="ours"]').waitFor();
   await expect(page.locator("#workspace-problems")).toHaveText(workspace.problems.unchecked);
   await page.unrouteAll();
-  await editor.fill(`${await editor.inputValue()}// edited\n`);
+  await comeBackOnline(page);
   await expect(page.locator("#workspace-problems")).toHaveText("No problems");
 });
 

@@ -47,8 +47,12 @@ export function useCompileProblems(
       clearTimeout(timer);
       timer = setTimeout(() => void check(), pauseMs);
     });
+    // The compiler's download may have failed while the browser was offline.
+    const checkAgain = (): void => void check();
+    window.addEventListener("online", checkAgain);
     return () => {
       gone = true;
+      window.removeEventListener("online", checkAgain);
       clearTimeout(timer);
       unsubscribe();
     };
