@@ -76,11 +76,13 @@ type Press = Pick<
   "key" | "code" | "ctrlKey" | "metaKey" | "shiftKey" | "altKey" | "isComposing" | "keyCode"
 >;
 
+const slashKeyCode = 191;
+
 /** Ctrl+/ or ⌘/. Many layouts need Shift for the slash. Russian has a period in its US place, and that key counts too. */
 export function isCommentKey(event: Press, mac: boolean): boolean {
   if (event.altKey || !(mac ? event.metaKey : event.ctrlKey)) return false;
   const key = shortcutKey(event);
-  return key === "/" || (key === "." && event.code === "Slash");
+  return key === "/" || (key === "." && event.keyCode === slashKeyCode);
 }
 
 /** The command a key press means, or nothing. `typing` tells whether it would write into a field. */
