@@ -162,7 +162,7 @@ test("a finished stage runs in the cluster, beside the reference's other files",
     await runWith(`${renamingLog('query.has("container")')}export const tidied = true;`);
     await expect(results).not.toContainText(messages.en.workspace.results.stale);
     await expect(button(page, run.run)).toBeVisible();
-    await expect(results).toContainText(/Stage 1 complete.*To watch your request_info.ts/);
+    await expect(results).toContainText(/Stage 1 complete.*Watch your request_info.ts/);
     await expect(results.locator('[data-status="failed"]')).toHaveCount(0);
     await offer.click();
     await expect(demonstration).toContainText(demonstrationWords.en.running.mine);

@@ -142,11 +142,10 @@ test("a student finds their way around the largest lab on a laptop and a phone",
     expect(await task.evaluate((pane) => pane.scrollWidth - pane.clientWidth)).toBe(0);
   });
 
-  await test.step("a phone shows the open file and no keyboard hints", async () => {
+  await test.step("a narrow window shows the open file", async () => {
     await page.setViewportSize({ width: 390, height: 800 });
     await page.getByRole("tab", { name: words.pane.editor, exact: true }).click();
     await expect(openTab(page)).toBeInViewport({ ratio: 0.99 });
-    await expect(page.getByText(/Ctrl\+|⌃|⌘↩/).and(page.locator(":visible"))).toHaveCount(0);
   });
 });
 

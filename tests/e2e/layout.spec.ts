@@ -93,6 +93,7 @@ test.describe("on a phone", () => {
     await page.goto("/en/labs/kubelet");
     await page.getByRole("tab", { name: words.pane.editor, exact: true }).tap();
     await expect(page.getByRole("textbox", { name: "restarts.ts" })).toHaveValue(/not written yet/);
+    await expect(page.getByText(/Ctrl\+|⌃|⌘↩/).and(page.locator(":visible"))).toHaveCount(0);
     await page.getByRole("button", { name: words.run.run, exact: true }).tap();
     await expect(page.getByText(/isn’t written yet/)).toBeInViewport();
     await page.getByRole("tab", { name: words.guide.task }).tap();

@@ -153,10 +153,10 @@ test("a lesson counts as read when there was time to read it, not when it was sc
   // The time on the screen is counted from then on.
   await hydrated(mark);
   await mark.scrollIntoViewIfNeeded();
-  await page.clock.runFor("01:00");
+  await page.clock.fastForward("01:00");
   await expect(mark).toBeVisible();
   // A quarter of the minutes that it is said to take.
-  await page.clock.runFor("10:00");
+  await page.clock.fastForward("10:00");
   await expect(page.getByText("✓ Read")).toBeVisible();
 });
 
