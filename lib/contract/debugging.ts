@@ -16,7 +16,7 @@ export interface RunOptions {
    * at most once, before the run ends.
    */
   readonly first?: { readonly stage: string; onResult(result: EarlyResult): void };
-  /** Called when the run starts or stops waiting for the network. */
+  /** The runner calls this when the run starts or stops waiting for the network. */
   readonly onDownload?: ((isDownloading: boolean) => void) | undefined;
 }
 

@@ -40,7 +40,7 @@ export interface CallOptions {
   readonly signal: AbortSignal;
   /** Receives the worker's progress messages, with their time in ms on the frame's clock. */
   readonly onProgress?: (progress: unknown, at: number) => void;
-  /** Called when the call starts or stops waiting for the network. */
+  /** The host calls this when the call starts or stops waiting for the network. */
   readonly onDownload?: ((isDownloading: boolean) => void) | undefined;
 }
 

@@ -6,8 +6,8 @@ export interface KeyPress {
   readonly altKey: boolean;
 }
 
-/** The signs in our shortcuts, by their place on a US keyboard. */
-const signs: Readonly<Record<string, string>> = {
+/** The punctuation keys in our shortcuts, by their position on a US keyboard. */
+const punctuation: Readonly<Record<string, string>> = {
   BracketLeft: "[",
   BracketRight: "]",
   Minus: "-",
@@ -16,8 +16,9 @@ const signs: Readonly<Record<string, string>> = {
 };
 
 /**
- * The key of a press as shortcuts name it: a lowercase Latin letter, a sign, or a name such as
- * "Enter". A key that types another character, as on a Russian layout or with a Mac's Option key,
+ * Returns the name that shortcuts use for a pressed key: a lowercase Latin letter, a punctuation
+ * mark, or a name such as "Enter".
+ * A key that types another character, as on a Russian layout or with a Mac's Option key,
  * counts as the Latin key in its place.
  */
 export function shortcutKey({ key, code = "", keyCode = 0, ctrlKey, altKey }: KeyPress): string {
@@ -27,5 +28,5 @@ export function shortcutKey({ key, code = "", keyCode = 0, ctrlKey, altKey }: Ke
   if (ctrlKey && altKey) return key;
   // Unlike `code`, `keyCode` follows a Latin layout that moves the letters, such as Dvorak.
   const letter = /^[A-Z]$/.exec(String.fromCharCode(keyCode)) ?? /(?<=^Key)[A-Z]$/.exec(code);
-  return letter?.[0].toLowerCase() ?? signs[code] ?? key;
+  return letter?.[0].toLowerCase() ?? punctuation[code] ?? key;
 }

@@ -68,7 +68,7 @@ export interface LabOnTrack {
 export interface Runner {
   /** Gets ready to run, so that the first run is as quick as the later ones. */
   warm(): void;
-  /** Compiles the files without running them. Undefined if the compiler failed. Never rejects. */
+  /** Compiles the files without running them. The result is undefined if the compiler failed. It never rejects. */
   check(files: SourceFiles): Promise<Checked | undefined>;
   /** Never rejects: an abort gives a report whose stop has the code "cancelled", our own fault one with "infrastructure". */
   run(files: SourceFiles, options: RunOptions & { signal: AbortSignal }): Promise<Report>;

@@ -11,7 +11,7 @@ export function lineHeightOf(fontSize: number): number {
   return Math.round(fontSize * 1.4);
 }
 
-/** A long line may wrap after the first characters, and before the second. */
+/** A long line may wrap after a character in `wrapsAfter`, or before one in `wrapsBefore`. */
 export const wrapsAfter = " \t})]?|/&.,;、。，：；？！”》」】）";
 export const wrapsBefore = "([{+‘“《「【（";
 
