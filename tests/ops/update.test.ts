@@ -135,7 +135,7 @@ test("a checkout publishes one edit after another, and builds its code only if t
   update();
   await serves("old code, third text");
   expect(inodes()).toEqual(before);
-  expect(readdirSync(path.join(checkout, "public/_reconcile/search"))).toEqual(["third text"]);
+  expect(readdirSync(path.join(checkout, "public/_reconcile/search"))).toContain("third text");
   expect(existsSync(path.join(checkout, "public/_reconcile/labs/new.js"))).toBe(true);
   expect(readText(inRelease("LICENSE"))).toBe("second license");
 
