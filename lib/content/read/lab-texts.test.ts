@@ -57,11 +57,7 @@ test.each([
   ["mdx", "A\n\n:::instructor\nSECRET\n:::\n\n<p hidden>SECRET</p>\n\n[//]: # (SECRET)", "A"],
   ["mdx", 'export const Box = (props) => props.children;\n\n<Box key="SECRET">A</Box>', "A"],
   ["mdx", ":::tip[T]\n$a^2$\n:::", '<Callout kind="tip" title="T">\n\n$a^2$\n\n</Callout>'],
-  [
-    "mdx",
-    "<details><summary>Q</summary>A</details>",
-    "<details><summary>Q</summary>A</details>",
-  ],
+  ["mdx", "<details><summary>Q</summary>A</details>", "<details><summary>Q</summary>A</details>"],
   [
     "mdx",
     'export const show = () => document.getElementById("a");\n\nQ <b hidden id="a">A</b>',
