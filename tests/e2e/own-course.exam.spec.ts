@@ -76,7 +76,8 @@ test("an instructor asks 100 questions, repairs a key, and releases the solution
   const laptop = await browser.newContext({ baseURL, viewport: { width: 1366, height: 650 } });
   const mobile = await browser.newContext({ baseURL, viewport: phone, hasTouch: true });
   const [teacher, student] = [await laptop.newPage(), await mobile.newPage()];
-  await createAccount(teacher.request, { adminToken: /token:\s+(\S+)/.exec(printed)?.[1] });
+  const adminToken = /token:\s+(\S+)/.exec(printed)?.[1];
+  await createAccount(teacher.request, { name: "Grace", adminToken });
   const classroom = await createClassroom(teacher.request);
   await classroom.enroll(student.request, "Ada");
   const ada = teacher.getByRole("row", { name: /^Ada/ });
