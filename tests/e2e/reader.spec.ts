@@ -11,7 +11,7 @@ import { signOut } from "./helpers/sign-out";
 const { site } = messages.en;
 const lesson = "/en/learn/workqueue";
 const menuOf = (page: Page, name: string) => page.getByLabel(`${site.account}: ${name}`);
-const readMarks = (page: Page) => page.locator("#contents + *").getByText(course.contents.read);
+const readMarks = (page: Page) => page.locator("#contents ~ *").getByText(course.contents.read);
 
 test("each reader finds their own name and marks, on every page and on the first paint", async ({
   page,

@@ -112,7 +112,7 @@ test("a guest works through the static course, and carries the work into an acco
   await test.step("a test of the stored run shows a line's values", async () => {
     await page.locator('a[href="#workspace-results"]').press("Enter");
     await openValuesOfStage(page, 0);
-    await expect(page.locator("[data-visit]").first()).toContainText("this");
+    await expect(page.locator("[data-visit]").first()).toContainText('item = "item-0"');
   });
 
   await test.step("a mission is completed with the student's own work queue", async () => {
