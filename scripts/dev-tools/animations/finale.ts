@@ -1,7 +1,6 @@
 /** An animation of the first track's finale: `kubectl apply` on a student's parts, and a failover. */
 import type { Page } from "@playwright/test";
 import { finaleWords } from "@/cluster/ui/finale/words";
-import { messages } from "@/lib/i18n/messages";
 import { button } from "@/tests/e2e/helpers/controls";
 import { finishTrack } from "@/tests/e2e/helpers/finished-track";
 import { preferPlainEditor } from "@/tests/e2e/helpers/plain-editor";
@@ -46,9 +45,7 @@ export async function recordFinale({ page, locale, hold }: Recording): Promise<v
 /** Runs each lab's tests, as a student has. Otherwise the finale warns that each part is an untested draft. */
 async function runTests(page: Page): Promise<void> {
   // The results offer the cluster once the files that passed are stored.
-  const offer = page
-    .locator("#workspace-results")
-    .getByText(messages.en.workspace.passed.cluster.runOwn);
+  const offer = page.locator('#workspace-results a[href*="/labs/cluster?lab="]');
   await preferPlainEditor(page);
   for (const { id } of centralLabs) {
     await page.goto(`/en/labs/${id}`);
