@@ -72,6 +72,8 @@ export async function studentsStory(
     await tab.open(`${site}/en/about`);
     await tab.open(`${site}/en/labs/workqueue`);
     await isThere(tab, "// last edit");
+    // The browser asks before it leaves a page that is still saving.
+    await tab.sees(anywhere(words.workspace.save.device));
   });
 
   await step("it is still there after a reload, and comes along to an account", async () => {
