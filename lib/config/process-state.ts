@@ -2,6 +2,7 @@ import type { EventEmitter } from "node:events";
 import type { sessionClaim } from "@/lib/auth/session-cookie";
 import type { WatchedContent } from "@/lib/content/files/watch";
 import type { CoursePreview } from "@/lib/content/preview";
+import type { ContentStore } from "@/lib/content/store/content-store";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { Database } from "@/lib/db/client";
 import type { Exchange, Incoming, Outgoing } from "@/lib/server/exchange";
@@ -21,6 +22,8 @@ interface ProcessState {
   /** scripts/shared/course/preview-server.ts sets this before the site starts. */
   preview?: CoursePreview;
   watchedContent?: WatchedContent;
+  /** Under `next dev`, this holds the store that the server's start opened. It is null once a page has taken it. */
+  unclaimedStore?: Promise<ContentStore> | null;
   // The HTTP server (lib/server/serve.ts) calls these, and cannot import them.
   stopServer?: (requests: Promise<unknown>) => Promise<void>;
   refuseGuest?: (request: Incoming) => Promise<Outgoing | undefined>;
