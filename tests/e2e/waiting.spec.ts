@@ -1,4 +1,4 @@
-/** What a reader sees while the network is slow. */
+/** These tests hold back responses, and check that the page shows what it is waiting for. */
 import { expect, type Locator, type Page, test } from "@playwright/test";
 import { messages } from "@/lib/i18n/messages";
 import { en as classes } from "@/lib/i18n/messages/classes";

@@ -3,6 +3,9 @@ import { expect, type Locator, type Page } from "@playwright/test";
 export const button = (scope: Page | Locator, name: string | RegExp): Locator =>
   scope.getByRole("button", { name, exact: true });
 
+export const rowOf = (page: Page, name: string): Locator =>
+  page.getByRole("row").filter({ has: page.getByRole("rowheader", { name }) });
+
 export const press = (page: Page, name: string): Promise<void> => button(page, name).click();
 
 export const follow = (page: Page, name: string): Promise<void> =>
