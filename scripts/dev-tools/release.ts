@@ -23,6 +23,7 @@ import { parseArgs } from "node:util";
 import { createGzip } from "node:zlib";
 import { productVersion } from "@/lib/config/version";
 import { withHeartbeat } from "../launcher/heartbeat.mjs";
+import { scheduleDraftRemoval } from "../launcher/packing.mjs";
 
 const version = productVersion();
 /** The Dockerfile's targets, and the names of their images. */
@@ -126,8 +127,7 @@ try {
     throw new Error(`CHANGELOG.md has no section "## ${version}". Write one first.`);
   mkdirSync("dist", { recursive: true });
   if (parts.includes("archive")) {
-    // As in prepare.mjs, this keeps a preview's drafts out of the package.
-    rmSync("build/steps/lessons", { force: true });
+    scheduleDraftRemoval();
     await run("npm", "run", "build");
     const pack = ["pack", "--ignore-scripts", "--loglevel=error", "--pack-destination=dist"];
     await withHeartbeat("packing", run("npm", ...pack));
