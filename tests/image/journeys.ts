@@ -5,16 +5,24 @@ import {
   chownSync,
   cpSync,
   mkdirSync,
+  readFileSync,
   rmSync,
   statSync,
   writeFileSync,
 } from "node:fs";
 import path from "node:path";
+import { writeWhole } from "@/lib/files";
 import { root } from "@/scripts/launcher/root.mjs";
 import { startPostgres } from "../helpers/postgres";
+import { notes, simulatedLab } from "./course-files";
 import { baseImage, docker, gateway, run, startEngine } from "./engine";
 import { relay } from "./mirror";
-import { expectOwnComponent, expectStudentPackage, expectVitestLab } from "./probes";
+import {
+  expectImportedNotes,
+  expectOwnComponent,
+  expectStudentPackage,
+  expectVitestLab,
+} from "./probes";
 import { Site } from "./site";
 
 const previousRelease = "0eead07f";
@@ -71,12 +79,23 @@ async function newCourse(): Promise<void> {
   course.configure();
 }
 
+function writeFiles(directory: string, files: Record<string, string>): void {
+  for (const [name, text] of Object.entries(files)) writeWhole(path.join(directory, name), text);
+}
+
 async function importNotes(): Promise<void> {
-  const notes = path.join(folder, "notes");
-  empty(notes);
-  writeFileSync(path.join(notes, "queues.md"), "# Queues\n\nA queue keeps its order.\n");
-  const volumes = [`--volume=${course.folder}:/course`, `--volume=${notes}:/notes:ro`];
-  await docker("run", "--rm", ...volumes, "reconcile-builder", "import", "/notes");
+  const source = path.join(folder, "notes");
+  empty(source);
+  writeFiles(source, notes);
+  const volumes = [`--volume=${course.folder}:/course`, `--volume=${source}:/notes:ro`];
+  await docker("run", "--rm", ...volumes, "reconcile-builder", "import", "/notes", "--allow-code");
+}
+
+function addSimulatedLab(): void {
+  writeFiles(path.join(course.folder, "labs", "ask-again"), simulatedLab);
+  const manifest = path.join(course.folder, "content", "course.yaml");
+  const listed = readFileSync(manifest, "utf8").replace("split-bill", "split-bill, ask-again");
+  writeFileSync(manifest, listed);
 }
 
 async function upgrade(): Promise<void> {
@@ -156,15 +175,17 @@ async function hostBuiltInCourse(): Promise<void> {
 async function hostOwnCourse(): Promise<void> {
   const lesson = path.join(course.folder, "content/storage/durability/en.mdx");
   await step("Build the builder", buildBuilder);
-  await step("Create a course, import notes, and start it", async () => {
+  await step("Create a course, import notes, add a lab, and start it", async () => {
     await newCourse();
     await importNotes();
+    addSimulatedLab();
     await course.up();
-    assert.match(await course.text("/en/learn/queues"), /A queue keeps its order/);
+    await expectImportedNotes(course);
     await expectOwnComponent(course);
   });
   await step("Sign up, pass, restart, back up and restore", () => firstDay(course));
   await step("Grade a Vitest lab", () => expectVitestLab(course));
+  await step("Grade a Vitest lab that simulates", () => course.expectToGrade("ask-again"));
   await step("Publish an edit", async () => {
     appendFileSync(lesson, "\nThis sentence was added later.\n");
     await course.up();

@@ -5,13 +5,9 @@ import { beforeAll, expect, it } from "vitest";
 import type { JsonTestResults } from "vitest/reporters";
 import { formatFaults } from "@/lib/sim";
 import { root } from "@/scripts/launcher/root.mjs";
+import { readExample } from "@/tests/helpers/doc-examples";
 import { publishFiles, withFolder, type PublishedLab } from "../../__fixtures__/vitest-lab";
 import { inspectInV8 } from "../../probes/testing/inspect";
-
-function readExample(page: string, name: string): string {
-  const guide = readFileSync(path.join(root, "docs", page), "utf8");
-  return new RegExp(`^// ${name}\n([^\`]*)`, "m").exec(guide)![1]!;
-}
 
 const retry = readExample("authoring-quick-start.md", "solution/retry.ts");
 const solution = {
