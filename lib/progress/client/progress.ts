@@ -4,8 +4,8 @@ import { call, type Fetch } from "./http";
 import { recoverItems } from "./items/recover";
 import { answerKey, mergeGuestWork, stageKey, recoverBufferedEdits } from "./merge-guest";
 import { addDailyReviews, markDailyReviewsSent } from "./daily-review/records";
-import { sendToAccount } from "./send-to-account";
-import { openStorage, type Storage } from "./storage";
+import { noRecords, sendToAccount, type Unsent } from "./send-to-account";
+import { openStorage, type Storage, type Stores } from "./storage";
 import type { BrowserProgress, MergeResult, QuizAnswer, StageDone } from "./types";
 
 export interface BrowserProgressOptions {
@@ -105,6 +105,20 @@ export function browserProgress(
     return pushing;
   }
 
+  /** Stores new records, and sends them. If the browser fails to store them, this sends them directly, and rejects. */
+  async function storeAndSend(
+    records: Partial<Unsent>,
+    write: (storage: Storage) => Promise<unknown>,
+  ): Promise<void> {
+    try {
+      await write(await opened);
+    } catch (error) {
+      if (owner !== null) await sendToAccount(fetcher, { ...noRecords, ...records });
+      throw error;
+    }
+    void push();
+  }
+
   async function take({ lessons, quizAnswers, stages }: ServerProgress): Promise<void> {
     const storage = await opened;
     const read = new Map((await storage.all("lessons")).map((record) => [record.lesson, record]));
@@ -135,6 +149,8 @@ export function browserProgress(
     onChange?.();
   }
 
+  const stagesDone = async () => (await opened).all("stages");
+
   return {
     owner,
     opened,
@@ -144,11 +160,11 @@ export function browserProgress(
     lessonsRead: async () =>
       new Map((await (await opened).all("lessons")).map(({ lesson, readAt }) => [lesson, readAt])),
     async markLessonRead(lesson) {
-      await (
-        await opened
-      ).update("lessons", lesson, (now) => now ?? { lesson, readAt: Date.now(), synced: false });
+      const record = { lesson, readAt: Date.now(), synced: false };
+      await storeAndSend({ lessons: [record] }, (storage) =>
+        storage.update("lessons", lesson, (now) => now ?? record),
+      );
       onChange?.();
-      void push();
     },
     quizAnswers: async (lesson) =>
       new Map(
@@ -158,37 +174,20 @@ export function browserProgress(
       ),
     async answerQuiz(lesson, answer) {
       const record = { ...answer, lesson, answeredAt: Date.now(), synced: false };
-      const storage = await opened;
-      let replaced: QuizAnswer | undefined;
-      await storage.update("answers", answerKey(record), (now) => {
-        replaced = now;
-        return record;
-      });
-      // A second try, with the solution in view, must not hide the miss from the review.
-      // The log is in another database, and the answer is saved even if that one is slow or fails.
-      if (replaced?.correct === false)
-        void addDailyReviews(storage, [
-          {
-            item: questionItem(lesson, answer.question),
-            answers: [{ at: replaced.answeredAt, result: "missed-in-lesson" }],
-          },
-        ]).catch(() => undefined);
-      void push();
+      await storeAndSend({ answers: [record] }, (storage) => storeAnswer(storage, record));
     },
-    stagesDone: async () => (await opened).all("stages"),
+    stagesDone,
     async markStagesDone(lab, stages) {
-      const storage = await opened;
-      const known = new Set((await storage.all("stages")).map(stageKey));
-      const fresh = stages.filter((stage) => !known.has(stageKey({ lab, stage })));
+      const known = new Set((await stagesDone().catch(() => [])).map(stageKey));
+      const fresh = stages
+        .map((stage) => ({ lab, stage, doneAt: Date.now(), synced: false }))
+        .filter((record) => !known.has(stageKey(record)));
       if (fresh.length === 0) return;
-      for (const stage of fresh)
-        await storage.update(
-          "stages",
-          stageKey({ lab, stage }),
-          (now) => now ?? { lab, stage, doneAt: Date.now(), synced: false },
-        );
+      await storeAndSend({ stages: fresh }, async (storage) => {
+        for (const record of fresh)
+          await storage.update("stages", stageKey(record), (now) => now ?? record);
+      });
       onChange?.();
-      void push();
     },
     localPasses: async () => (await opened).all("passes"),
     async recordReport({ verdict, lab, labVersion }) {
@@ -209,4 +208,21 @@ export function browserProgress(
       return true;
     },
   };
+}
+
+async function storeAnswer(storage: Storage, answer: Stores["answers"]): Promise<void> {
+  let replaced: QuizAnswer | undefined;
+  await storage.update("answers", answerKey(answer), (now) => {
+    replaced = now;
+    return answer;
+  });
+  // A second try, with the solution in view, must not hide the miss from the review.
+  // The log is in another database, and the answer is saved even if that one is slow or fails.
+  if (replaced?.correct === false)
+    void addDailyReviews(storage, [
+      {
+        item: questionItem(answer.lesson, answer.question),
+        answers: [{ at: replaced.answeredAt, result: "missed-in-lesson" }],
+      },
+    ]).catch(() => undefined);
 }

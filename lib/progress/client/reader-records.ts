@@ -104,12 +104,11 @@ async function ask(): Promise<Asked> {
 }
 
 async function summarize(progress: OwnedProgress): Promise<void> {
-  const [read, passes, stages] = await Promise.all([
-    progress.lessonsRead(),
-    progress.localPasses(),
-    progress.stagesDone(),
-  ]);
-  if (progress !== opened) return;
+  const reading = [progress.lessonsRead(), progress.localPasses(), progress.stagesDone()] as const;
+  // If the storage fails, the last summary stays, and new records can still go to the account.
+  const records = await Promise.all(reading).catch(() => undefined);
+  if (!records || progress !== opened) return;
+  const [read, passes, stages] = records;
   const [newest] = [...stages].sort((a, b) => b.doneAt - a.doneAt);
   const finished = [
     ...[...read].map(([lesson, at]) => ({ key: stepKey("lesson", lesson), at })),

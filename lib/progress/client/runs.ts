@@ -35,7 +35,9 @@ export function labRuns({ progress, lab, labVersion, stages = [] }: LabRunsOptio
     },
     async keep(run, done) {
       try {
-        const whole = keepWholePasses(stages, [...(await readDone()), ...done]);
+        // The account gets the finished stages even if the browser's storage fails.
+        const earlier = await readDone().catch(() => []);
+        const whole = keepWholePasses(stages, [...earlier, ...done]);
         await progress.markStagesDone(
           lab,
           done.filter((id) => whole.includes(id)),

@@ -2,9 +2,10 @@ import { IDBFactory } from "fake-indexeddb";
 import "fake-indexeddb/auto";
 import { openDB } from "idb";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
-import { databaseName, mayHoldRecords, ownersHere } from "./database-name";
+import { databaseName, mayHoldRecords, ownersHere, runsDatabaseName } from "./database-name";
 import { labDrafts } from "./drafts";
 import { browserProgress } from "./progress";
+import { labRuns } from "./runs";
 import { deleteStorage, openStorage } from "./storage";
 import { draftServer } from "./testing";
 import type { LabDrafts } from "./types";
@@ -41,12 +42,13 @@ function openLab(owner: string | null): LabDrafts {
 }
 
 /** Keeps a transaction open, as a suspended tab does. Returns a function that ends it. */
-async function stall(owner: string | null): Promise<() => void> {
-  const db = await openDB(databaseName(owner));
-  const drafts = db.transaction([...db.objectStoreNames], "readwrite").objectStore("drafts");
+async function stall(owner: string | null, nameOf = databaseName): Promise<() => void> {
+  const db = await openDB(nameOf(owner));
+  const names = [...db.objectStoreNames];
+  const store = db.transaction(names, "readwrite").objectStore(names[0]!);
   let isHeld = true;
   async function hold(): Promise<void> {
-    while (isHeld) await drafts.get("none");
+    while (isHeld) await store.get("none");
   }
   void hold();
   const release = (): void => void (isHeld = false);
@@ -72,6 +74,37 @@ it("opens the lab with the account's draft", async () => {
   (await openStorage("ada")).close();
   await stall("ada");
   expect(await settle(openLab("ada").load())).toEqual(files("the account's"));
+});
+
+const sentOf = (kind: string) =>
+  server.asked.flatMap(({ body }) => (body as Record<string, object[]> | null)?.[kind] ?? []);
+
+it("sends progress from a page that opens while only the runs' database is stalled", async () => {
+  const earlier = await openStorage("ada");
+  await earlier.all("runs");
+  earlier.close();
+  await stall("ada", runsDatabaseName);
+  const progress = browserProgress("ada", { fetch: server.fetch });
+  await settle(progress.markLessonRead("queues"));
+  expect(sentOf("lessons")).toMatchObject([{ lesson: "queues" }]);
+  expect(await progress.stagesDone()).toEqual([]);
+});
+
+it("sends answers, readings and stages when the storage stalls under an open page", async () => {
+  const progress = browserProgress("ada", { fetch: server.fetch });
+  await progress.stagesDone();
+  await stall("ada");
+  await stall("ada", runsDatabaseName);
+  const runs = labRuns({ progress, lab: "queue", labVersion: "1" });
+  const calls = Promise.allSettled([
+    progress.answerQuiz("queues", { question: "order", options: ["a"], correct: true }),
+    progress.markLessonRead("queues"),
+    runs.keep({} as never, ["add"]),
+  ]);
+  expect(await settle(calls)).toMatchObject([{ status: "rejected" }, { status: "rejected" }, {}]);
+  expect(sentOf("quizAnswers")).toMatchObject([{ question: "order" }]);
+  expect(sentOf("lessons")).toMatchObject([{ lesson: "queues" }]);
+  expect(sentOf("stages")).toMatchObject([{ lab: "queue", stage: "add" }]);
 });
 
 it("warns a guest, and stores the newest edit when the storage responds again", async () => {
