@@ -119,6 +119,8 @@ test("shortcuts work on a German and a Russian layout", async ({ page }) => {
   await paste(page, "one;");
   await pressWithCtrl(page, germanSlash, { shift: true });
   await expect(page.locator(".view-lines")).toHaveText(/^\/\/.one;$/);
+  await page.keyboard.press("Control+/");
+  await expect(page.locator(".view-lines")).toHaveText("one;");
 
   await openPlain(page);
   await editor(page).fill("two;");

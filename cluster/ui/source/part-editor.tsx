@@ -1,4 +1,5 @@
 import { Editor } from "@monaco-editor/react";
+import type { editor as monacoEditor } from "monaco-editor";
 import { type ReactNode, useLayoutEffect, useMemo, useState } from "react";
 import { causeOf, type Habit } from "@/lib/contract/habit";
 import { sameFiles, type SourceFiles } from "@/lib/contract/report";
@@ -11,6 +12,7 @@ import { useFiles } from "@/lib/ui/workspace/context";
 import { editorOptions } from "@/lib/ui/workspace/editor/monaco-editor";
 import { PlainFile } from "@/lib/ui/workspace/editor/plain-file";
 import { themeName } from "@/lib/ui/workspace/editor/themes";
+import { useCommentKey } from "@/lib/ui/workspace/editor/use-comment-key";
 import { useMonaco } from "@/lib/ui/workspace/editor/use-monaco";
 import type { FileStore } from "@/lib/ui/workspace/file-store";
 import { CodeNotices } from "@/lib/ui/workspace/item-notices";
@@ -168,6 +170,8 @@ function FileEditor({
   const minFontSize = useMinPlainFontSize();
   const needs = { wanted: editor === "monaco", ready: true, readonly };
   const monaco = useMonaco(source.editor, files, locale, needs, ignoreProblems);
+  const [mounted, setMounted] = useState<monacoEditor.IStandaloneCodeEditor | null>(null);
+  useCommentKey(mounted);
   const label = sourceWords[locale].editor(path);
   const isGiven = readonly.has(path);
   const options = useMemo(
@@ -185,6 +189,7 @@ function FileEditor({
       className="monaco-component"
       keepCurrentModel
       loading={null}
+      onMount={setMounted}
       options={options}
     />
   ) : (

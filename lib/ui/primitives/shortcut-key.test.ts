@@ -10,6 +10,7 @@ it.each<[string, Pick<KeyPress, "key"> & Partial<KeyPress>, string]>([
   ["Greek, without a key code", { key: "ζ", code: "KeyZ" }, "z"],
   ["Arabic, whose B types two letters", { key: "لا", code: "KeyB" }, "b"],
   ["a Russian letter in the place of a sign", { key: "ю", code: "Period", keyCode: 190 }, "."],
+  ["Arabic's question mark", { key: "؟", code: "Slash", shiftKey: true }, "?"],
   ["Option on a Mac with Dvorak", { key: "Ï", code: "KeyY", keyCode: 70, altKey: true }, "f"],
   ["a dead key with Option", { key: "Dead", code: "KeyI", altKey: true }, "i"],
   ["AltGr on Windows", { key: "ł", code: "KeyK", keyCode: 75, ctrlKey: true, altKey: true }, "ł"],

@@ -14,13 +14,13 @@ import {
 import { useWorkspace } from "../context";
 import { editorPreferences } from "../preferences";
 import { useStored } from "../stored";
-import { isCommentKey, useIsMac } from "../use-keyboard";
 import { showMarks } from "./diagnostics";
 import styles from "./editor.module.css";
 import { loadLibrary, pathOf } from "./models";
 import { lineHeightOf, minDigits, verticalPadding, wrapsAfter, wrapsBefore } from "./text-layout";
 import { type MonacoApi, themeName } from "./themes";
 import type { EditorProps } from "./types";
+import { useCommentKey } from "./use-comment-key";
 import { useReveal } from "./use-reveal";
 import { useValueMarks } from "./use-value-marks";
 
@@ -97,18 +97,7 @@ export function MonacoEditor({ api, path, label, readonly, ref, previewRef, onSh
     () => editor?.updateOptions({ tabFocusMode: preferences.tabLeaves.monaco }),
     [editor, preferences.tabLeaves.monaco],
   );
-  // Monaco knows its key for comments only where a US keyboard has it.
-  const mac = useIsMac();
-  useEffect(() => {
-    const listener = editor?.onKeyDown((event) => {
-      const isKnown = event.keyCode === api.KeyCode.Slash && !event.shiftKey;
-      if (isKnown || !isCommentKey(event.browserEvent, mac)) return;
-      event.preventDefault();
-      event.stopPropagation();
-      editor.trigger("keyboard", "editor.action.commentLine", {});
-    });
-    return () => listener?.dispose();
-  }, [api, editor, mac]);
+  useCommentKey(editor);
   // Making options forces the page's styles to be computed, and new ones make Monaco check all of its own.
   const { fontSize, wrap } = preferences;
   const options = useMemo(
