@@ -4,7 +4,9 @@ import { assignedWords } from "@/cluster/ui/assigned/words";
 import { consoleWords } from "@/cluster/ui/common/words";
 import { examWords } from "@/cluster/ui/exam/words";
 import { finaleWords } from "@/cluster/ui/finale/words";
+import { timelineWords } from "@/cluster/ui/timeline/words";
 import { messages } from "@/lib/i18n/messages";
+import { showFigure } from "@/scripts/dev-tools/show-figure";
 import { button } from "./helpers/controls";
 import { readLessonDaysAgo } from "./helpers/generated-question";
 import { hydrated } from "./helpers/hydrated";
@@ -123,6 +125,7 @@ test.describe("with a contrast theme, at 200% and by keyboard", () => {
   test("a student uses the cluster", async ({ page }) => {
     await page.goto("/en/labs/cluster");
     await expectUsableTerminal(page, "cluster");
+    await expect(button(page, timelineWords.en.next)).toBeVisible();
   });
 
   test("a student completes a mission", async ({ page }) => {
@@ -183,6 +186,14 @@ test("on paper, a lesson's listings and tables fit the page", async ({ page }) =
     all.filter((box) => box.scrollWidth > box.clientWidth).map((box) => box.textContent),
   );
   expect(cut).toEqual([]);
+});
+
+test("on paper, a figure keeps the parts of its picture that are buttons", async ({ page }) => {
+  await page.goto("/en/learn/access-control");
+  const figure = page.locator('[data-figure="access-control"]');
+  await showFigure(figure);
+  await page.emulateMedia({ media: "print" });
+  await expect(figure.locator("td button").first()).toBeVisible();
 });
 
 test("a reader view has whole sentences and a prediction's choices, and no labels of pictures", async ({
