@@ -19,8 +19,6 @@ const config = {
       // The built server never reads them.
       turbopackSourceMaps: false,
       turbopackInputSourceMaps: false,
-      // scripts/build-tools/minify.ts does it much faster.
-      turbopackMinify: { server: false, client: true },
     }),
     // Most routes are rarely used. Loading them all at the start costs seconds and memory.
     preloadEntriesOnStart: false,

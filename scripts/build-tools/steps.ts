@@ -161,15 +161,6 @@ export const steps: readonly Step[] = [
     canWait: true,
   },
   {
-    name: "minify",
-    title: "smaller server code",
-    after: ["site"],
-    reads: [],
-    makes: [".next/minified"],
-    run: bundled("minify.ts"),
-    canWait: true,
-  },
-  {
     name: "programs",
     title: "server's commands and licenses",
     after: ["web"],
@@ -183,7 +174,7 @@ export const steps: readonly Step[] = [
     name: "server",
     title: "server folder",
     after: [
-      ...["programs", "minify", "types", "sandbox", "mistakes", "lessons"],
+      ...["programs", "types", "sandbox", "mistakes", "lessons"],
       ...["cluster", "editor", "formulas", "roster", "highlighter", "tools", "student"],
     ],
     reads: [],

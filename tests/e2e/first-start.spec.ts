@@ -43,7 +43,7 @@ function unfinishedCheckout(): string {
   for (const name of [...folders, ".next/standalone", ".next/static"])
     linkTree(path.join(root, name), path.join(checkout, name));
   const files = readdirSync(root).filter((name) => /\.(json|mjs|ts)$/.test(name));
-  for (const name of [...files, ".next/BUILD_ID", ".next/minified"])
+  for (const name of [...files, ".next/BUILD_ID"])
     cpSync(path.join(root, name), path.join(checkout, name));
   symlinkSync(path.join(root, "node_modules"), path.join(checkout, "node_modules"), "junction");
   for (const name of ["build/content", ".next/standalone/public", `${labFolder}/${hintsFile()}`])

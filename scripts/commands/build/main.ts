@@ -5,10 +5,12 @@ import { runForCourse } from "../../shared/course/run";
 import { buildPlatform } from "../../shared/site/build";
 
 export default async function main(
-  named: string[],
+  typed: string[],
   { assets = false, dev = false },
   command: Command,
 ): Promise<void> {
+  // Earlier releases had a step "minify", whose work is now part of Next's build.
+  const named = typed.map((name) => (name === "minify" ? "site" : name));
   const course = currentCourse();
   if (course && (named.length > 0 || assets || dev))
     command.error("error: a course is always built whole, so build takes no arguments here");

@@ -30,7 +30,7 @@ export function figuresStep({ folder }: Workspace): Step {
     without: /\.(mdx?|patch)$/,
     makes: [".next/standalone/serve.mjs", published],
     async run() {
-      await script("build.ts", "web", "minify");
+      await script("build.ts", "web");
       await script("build-tools/server-programs.ts");
       rmSync(path.join(folder, published), { recursive: true });
       linkTree(path.join(platform, published), path.join(folder, published));
