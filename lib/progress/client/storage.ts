@@ -125,21 +125,15 @@ export async function openStorage(owner: string | null): Promise<Storage> {
 async function openDatabase(
   name: string,
   stores: readonly StoreName[],
-  prepare = expectResponse,
+  mend?: (db: IDBPDatabase) => Promise<void>,
 ): Promise<Storage> {
   try {
     const db = await connect(name, stores);
-    await prepare(db);
+    await mend?.(db);
     return onDevice(db, () => connect(name, stores));
   } catch {
     return inMemory();
   }
-}
-
-/** A database opens even while a suspended tab holds its stores, so this reads from it once. */
-async function expectResponse(db: IDBPDatabase): Promise<void> {
-  const stores = [...db.objectStoreNames];
-  await transact(db, stores, "readonly", (tx) => tx.objectStore(stores[0]!).count(""));
 }
 
 /** All databases of an owner as one. */

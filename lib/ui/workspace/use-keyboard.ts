@@ -76,7 +76,8 @@ type Press = Pick<
   "key" | "code" | "ctrlKey" | "metaKey" | "shiftKey" | "altKey" | "isComposing" | "keyCode"
 >;
 
-const slashKeyCode = 191;
+/** The `keyCode` of the key that has the slash on a US keyboard. */
+export const slashKeyCode = 191;
 
 /** Ctrl+/ or ⌘/. Many layouts need Shift for the slash. Russian has a period in its US place, and that key counts too. */
 export function isCommentKey(event: Press, mac: boolean): boolean {
