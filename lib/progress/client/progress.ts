@@ -70,14 +70,22 @@ export function browserProgress(
       .then(async () => {
         const storage = await opened;
         if (owner === null) return false;
-        const unsynced = <T extends { synced: boolean }>(records: readonly T[]) =>
-          records.filter((record) => !record.synced);
+        let isAllRead = true;
+        /** A database that has stalled must not hold back the records of the others. */
+        async function unsynced<N extends keyof Unsent>(store: N): Promise<Stores[N][]> {
+          try {
+            return (await storage.all(store)).filter((record) => !record.synced);
+          } catch {
+            isAllRead = false;
+            return [];
+          }
+        }
         const sent = await sendToAccount(fetcher, {
-          lessons: unsynced(await storage.all("lessons")),
-          answers: unsynced(await storage.all("answers")),
-          stages: unsynced(await storage.all("stages")),
-          reviews: unsynced(await storage.all("reviews")),
-          kept: unsynced(await storage.all("kept")),
+          lessons: await unsynced("lessons"),
+          answers: await unsynced("answers"),
+          stages: await unsynced("stages"),
+          reviews: await unsynced("reviews"),
+          kept: await unsynced("kept"),
           // A draft must not replace one that it does not build on, so unsent-drafts.ts sends those.
           drafts: [],
         });
@@ -99,7 +107,7 @@ export function browserProgress(
         await markDailyReviewsSent(storage, reviews);
         for (const record of kept)
           await storage.update("kept", record.id, (now) => now && { ...now, synced: true });
-        return sent.complete;
+        return sent.complete && isAllRead;
       })
       .catch(() => false);
     return pushing;

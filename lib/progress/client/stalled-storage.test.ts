@@ -87,7 +87,7 @@ it("sends progress from a page that opens while only the runs' database is stall
   const progress = browserProgress("ada", { fetch: server.fetch });
   await settle(progress.markLessonRead("queues"));
   expect(sentOf("lessons")).toMatchObject([{ lesson: "queues" }]);
-  expect(await progress.stagesDone()).toEqual([]);
+  expect(await settle(progress.push())).toBe(false);
 });
 
 it("sends answers, readings and stages when the storage stalls under an open page", async () => {

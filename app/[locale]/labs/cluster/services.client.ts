@@ -38,8 +38,11 @@ export function createServices(urls: ClusterUrls, { runsMixes = false } = {}): C
     },
     items: pageItems,
     ownParts: (labs) => ownParts(urls, labs, { runsMixes }),
+    // If the browser cannot store the pass, the account still gets it.
     missionPassed: (id) =>
-      void readerProgress().then((progress) => progress.markStagesDone(capstone.lab, [id])),
+      void readerProgress()
+        .then((progress) => progress.markStagesDone(capstone.lab, [id]))
+        .catch(() => undefined),
     isGuest: () => currentReader().viewer === null,
     isVerified: (id) => currentReader().verified.includes(missionLab(id)),
     verify: (...args) => void verify(...args),
