@@ -23,7 +23,7 @@ interface ProcessState {
   preview?: CoursePreview;
   watchedContent?: WatchedContent;
   /** Under `next dev`, this holds the store that the server's start opened. It is null once a page has taken it. */
-  unclaimedStore?: Promise<ContentStore> | null;
+  unclaimedStore?: ContentStore | null;
   // The HTTP server (lib/server/serve.ts) calls these, and cannot import them.
   stopServer?: (requests: Promise<unknown>) => Promise<void>;
   refuseGuest?: (request: Incoming) => Promise<Outgoing | undefined>;

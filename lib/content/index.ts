@@ -35,21 +35,7 @@ function open(): Promise<ContentStore> {
   return (opened ??=
     process.env.NODE_ENV === "production"
       ? import("./store/built").then((built) => built.openBuilt())
-      : openForDevelopment());
-}
-
-/**
- * Next loads one copy of this module when the server starts, and a second for the first page. They
- * share a store, so that the course is read once. A later copy may follow an edit of the code, and
- * opens its own.
- */
-function openForDevelopment(): Promise<ContentStore> {
-  const { unclaimedStore } = processState;
-  processState.unclaimedStore = null;
-  if (unclaimedStore) return unclaimedStore;
-  const store = import("./store/live").then((live) => live.openWatched());
-  if (unclaimedStore === undefined) processState.unclaimedStore = store;
-  return store;
+      : import("./store/development").then((development) => development.openForNextDev()));
 }
 
 /** A page asks for content many times, and looks for edits only the first time. */

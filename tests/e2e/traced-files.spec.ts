@@ -25,6 +25,15 @@ test("the site's build takes along no files of the project but the database's", 
   ).toEqual([]);
 });
 
+test("the built server has no compiler for lessons", () => {
+  test.skip(process.env.E2E_BASE_URL !== undefined, "the site was built elsewhere");
+  const packages = readdirSync(path.join(root, ".next", "standalone", "node_modules"));
+  expect(
+    packages.filter((name) => /esbuild|mermaid|shiki|katex/.test(name)),
+    "Server code imports lib/content/store/live.ts outside a branch on NODE_ENV, which Next would have dropped.",
+  ).toEqual([]);
+});
+
 test("the site links to a license for each package, font and WebAssembly program that it ships", async ({
   page,
 }) => {
