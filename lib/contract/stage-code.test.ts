@@ -52,6 +52,14 @@ it("starts a stage without stubs in a file that it extends, not at a former numb
   expect(stageStart(extended, { ...draft, "queue.ts": "" }, "drain")).toEqual({ file: "queue.ts" });
 });
 
+it("starts a Vitest lab's stage in the file that is named like its test file", () => {
+  const starter = { "drift.ts": "", "net/askAgain.ts": "" };
+  const files = Object.keys(starter).map((path) => ({ path }));
+  const groups = [{ id: "drift" }, { id: "askagain" }, { id: "together" }];
+  const starts = groups.map(({ id }) => stageStart({ groups, files, starter }, starter, id)?.file);
+  expect(starts).toEqual(["drift.ts", "net/askAgain.ts", "drift.ts"]);
+});
+
 it("starts below the first comment in a function of an untouched starter without stubs", () => {
   const text = "// The plan.\nfunction plan() {\n  // How many\n  // are missing?\n  return 0;\n}";
   const plain = { ...lab, starter: { "queue.ts": text } };

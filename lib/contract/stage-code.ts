@@ -181,7 +181,8 @@ export function stageStart(
   const reached = lab.groups
     .slice(0, index + 1)
     .flatMap(({ id }) => own.find((file) => file.stage === id) ?? []);
-  const file = (reached.at(-1) ?? own[0])?.path;
+  const namesake = own.find(({ path }) => isNamedLike(path, stage));
+  const file = (reached.at(-1) ?? namesake ?? own[0])?.path;
   if (file === undefined) return undefined;
   const isUntouched = sameCode(files[file], lab.starter[file]);
   const belowComment = isUntouched ? findLine(file, files, isBelowComment) : undefined;
@@ -196,6 +197,12 @@ function filesToSearch({ groups, files }: StagedLab, index: number): StagedLab["
     ({ stage, lastStage = stage }) => indexOf(stage) <= index && index <= indexOf(lastStage),
   );
   return named.length > 0 ? named : own;
+}
+
+/** A Vitest lab's files name no stage, but the stage of `retry.test.ts` is most likely about `retry.ts`. */
+function isNamedLike(path: string, stage: string): boolean {
+  const name = path.replace(/^.*\/|\.\w+$/g, "");
+  return name.toLowerCase().replace(/[^a-z0-9]+/g, "-") === stage;
 }
 
 /** A starter without stubs marks its gaps with comments inside a function. */
