@@ -1,4 +1,4 @@
-/** Lets the preview and the build redo only the work that an edit affects. Plain files have no cache. */
+/** This cache lets the preview and the build redo only the work that an edit affects. Plain files bypass it. */
 import { hasErrors, type ContentIssue } from "../check/issue";
 import type { ContentFiles } from "./files";
 
