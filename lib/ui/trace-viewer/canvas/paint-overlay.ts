@@ -1,5 +1,6 @@
 import { placeOfTime } from "../model/scale";
 import { causesOf, effectsOf } from "../model/causes";
+import { kinds } from "../model/kinds";
 import { ms } from "../words/format";
 import { xOf } from "./plan";
 import { type Badge, clipped, paintTimes } from "./paint-lanes";
@@ -145,6 +146,8 @@ function paintChain(ctx: Context, painting: Painting, index: number): void {
 }
 
 function link(ctx: Context, painting: Painting, before: number, after: number): void {
+  // A fault's bar already joins its start and its end, and a line would strike through its label.
+  if (kinds[painting.model.kind[after]!] === "heal") return;
   const [a, b] = [point(painting, before), point(painting, after)];
   if (Number.isNaN(a.y) || Number.isNaN(b.y)) return;
   if (painting.model.lane[before] === painting.model.lane[after]) {
