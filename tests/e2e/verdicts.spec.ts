@@ -1,6 +1,8 @@
 import { expect, type Page, test } from "@playwright/test";
+import lab from "@/labs/workqueue/lab";
 import type { SourceFiles } from "@/lib/contract/report";
 import { messages } from "@/lib/i18n/messages";
+import { report, test as testReport } from "@/lib/ui/workspace/testing/reports";
 import { createAccount } from "./helpers/api";
 import { expectAccessibleInBothThemes } from "./helpers/axe";
 import { button } from "./helpers/controls";
@@ -25,6 +27,26 @@ async function queueResubmission(page: Page, files: SourceFiles): Promise<void> 
     await route.fulfill({ json: { submissions: [submission, ...submissions] } });
   });
 }
+
+test("a pass stays when the lab gains a stage, but does not complete that stage", async ({
+  page,
+}) => {
+  const earlierStages = Object.keys(lab.stages).slice(0, -1);
+  const tests = earlierStages.map((group) => testReport(group, { group }));
+  const earlier = report({ lab: lab.id, labVersion: "earlier", tests });
+  const pass = { id: "earlier", state: "graded", at: 1, files: reference, report: earlier };
+  await createAccount(page.request);
+  await preferPlainEditor(page);
+  await page.route(/api\/submissions\?lab=/, (route) =>
+    route.fulfill({ json: { submissions: [pass] } }),
+  );
+  await page.goto("/en/labs/workqueue");
+  await expect(page.locator("nav [data-done]")).toHaveCount(earlierStages.length);
+  await showTab(page, words.pane.results);
+  const results = page.locator("#workspace-results");
+  await expect(results).toContainText(words.results.verified);
+  await expect(results).toContainText(words.results.addedStages);
+});
 
 test("the server's verdict wins until other code has run, and its failed test comes first", async ({
   page,

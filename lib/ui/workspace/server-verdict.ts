@@ -1,4 +1,5 @@
 import type { Report, SourceFiles } from "@/lib/contract/report";
+import { includesStage, type StageReference } from "@/lib/contract/split-stages";
 import { sameProgram } from "@/lib/contract/stage-code";
 import type { FinishedRun } from "@/lib/contract/work";
 import type { SubmissionState } from "./submission-state";
@@ -30,6 +31,14 @@ export function listFailedStages({ tests, stop }: Report): string[] {
   return tests.flatMap(({ id, group, status }) =>
     status === "failed" || id === stop?.test ? [group] : [],
   );
+}
+
+/** Ids of the stages that the lab has gained since a report, which therefore says nothing about them. */
+export function listAddedStages(stages: readonly StageReference[], { tests }: Report): string[] {
+  const graded = tests.map(({ group }) => group);
+  const added = stages.filter((stage) => !includesStage(graded, stage));
+  // If the report names none of today's stages, they were renamed, and it stands for the whole lab.
+  return added.length < stages.length ? added.map(({ id }) => id) : [];
 }
 
 /** Ids of the stages whose visible tests all pass. */

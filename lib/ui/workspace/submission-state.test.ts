@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { findRejection } from "./server-verdict";
+import { findRejection, listAddedStages } from "./server-verdict";
 import { type SubmissionEvent, type SubmissionState, submissionReducer } from "./submission-state";
-import { report } from "./testing/reports";
+import { report, test } from "./testing/reports";
 
 const files = { "queue.ts": "mine" };
 const queued = { state: "queued" as const, id: "s1", at: 1 };
@@ -107,4 +107,12 @@ describe("the server's rejection", () => {
   it("ends with the next verdict", () => {
     expect(findAfter([found, send, { type: "news", submission: graded }, send])).toBeUndefined();
   });
+});
+
+it("finds the stages that were added after a report, which are not those that were split", () => {
+  const stages = [{ id: "add", splitFrom: "basics" }, { id: "basics" }, { id: "delay" }];
+  expect(listAddedStages(stages, report())).toEqual(["delay"]);
+  expect(listAddedStages(stages, report({ tests: [test("old", { group: "renamed" })] }))).toEqual(
+    [],
+  );
 });

@@ -5,7 +5,7 @@ import { sameProgram, unwrittenStages } from "@/lib/contract/stage-code";
 import { isDone } from "@/lib/contract/stages";
 import type { FileStore } from "./file-store";
 import { lastRun } from "./run-state";
-import { findRejection, listFailedStages } from "./server-verdict";
+import { findRejection, listAddedStages, listFailedStages } from "./server-verdict";
 import type { SubmissionState } from "./submission-state";
 import { inTrackOrder } from "./track-stages";
 import type { WorkspaceLab } from "./types";
@@ -22,11 +22,15 @@ export interface StageProgress {
   readonly current: WorkspaceLab["groups"][number] | undefined;
 }
 
-/** The files of the latest submission, if it passed. */
-export function passedFiles(state: SubmissionState): SourceFiles | undefined {
+/** The latest submission, if it passed. */
+function findPass(state: SubmissionState): { files: SourceFiles; report: Report } | undefined {
   if (state.phase !== "stored" || state.submission.state !== "graded") return undefined;
-  return state.submission.report.verdict === "passed" ? state.files : undefined;
+  const { report } = state.submission;
+  return report.verdict === "passed" ? { files: state.files, report } : undefined;
 }
+
+export const passedFiles = (state: SubmissionState): SourceFiles | undefined =>
+  findPass(state)?.files;
 
 /** @param recorded ids of the stages that the student has finished on any device */
 export function useStages(
@@ -37,7 +41,9 @@ export function useStages(
   recorded: readonly string[] = [],
 ): StageProgress {
   const ids = lab.groups.map(({ id }) => id);
-  const passed = passedFiles(submission);
+  const pass = findPass(submission);
+  const added = pass ? listAddedStages(lab.groups, pass.report) : [];
+  const passed = pass ? ids.filter((id) => !added.includes(id)) : [];
   const last = lastRun(run.state);
   const rejection = useSyncExternalStore(
     files.subscribe,
@@ -61,11 +67,12 @@ export function useStages(
     files.subscribe,
     () => {
       const text = files.get();
-      if (passed && sameProgram(text, passed)) return ids.join();
+      const verified = pass && sameProgram(text, pass.files) ? passed : [];
       const unwritten = finished.length > 0 ? unwrittenIn(lab, text) : [];
-      return finished
-        .filter((id) => !unwritten.includes(id) || solvedOtherwise.includes(id))
-        .join();
+      const written = finished.filter(
+        (id) => !unwritten.includes(id) || solvedOtherwise.includes(id),
+      );
+      return ids.filter((id) => verified.includes(id) || written.includes(id)).join();
     },
     () => "",
   );
@@ -73,7 +80,7 @@ export function useStages(
   return {
     done,
     rejection,
-    doneElsewhere: new Set((passed ? ids : finished).filter((id) => !done.has(id))),
+    doneElsewhere: new Set([...passed, ...finished].filter((id) => !done.has(id))),
     current: inTrackOrder(lab.groups, lab).find(({ id }) => !done.has(id)),
   };
 }
