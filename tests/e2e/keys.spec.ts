@@ -1,4 +1,6 @@
 import { expect, test, type Page } from "@playwright/test";
+import { consoleWords } from "@/cluster/ui/common/words";
+import { sourceWords } from "@/cluster/ui/source/words";
 import lab from "@/labs/workqueue/lab";
 import { messages } from "@/lib/i18n/messages";
 import { expectBriefly } from "./helpers/briefly";
@@ -130,6 +132,18 @@ test("shortcuts work on a German and a Russian layout", async ({ page }) => {
   await expect(editor(page)).toHaveValue("two;");
   await pressWithCtrl(page, russian.k);
   await expect(page.getByRole("dialog", { name: messages.en.site.search })).toBeVisible();
+});
+
+test("the cluster's source editor toggles a comment on a German layout", async ({ page }) => {
+  const source = sourceWords.en;
+  await page.goto("/en/missions/one-pod-does-all?seed=1");
+  const tab = page.getByRole("tab", { name: consoleWords.en.tabs.source });
+  await hydrated(tab);
+  await tab.click();
+  await page.getByRole("combobox", { name: source.part, exact: true }).selectOption("kube-proxy");
+  await paste(page, "one;");
+  await pressWithCtrl(page, germanSlash, { shift: true });
+  await expect(page.locator(".view-lines")).toHaveText(/^\/\/.one;$/);
 });
 
 test("both editors tell a screen reader and a zoomed window how to leave them", async ({
