@@ -1,6 +1,5 @@
 import { expect, type Page, test } from "@playwright/test";
 import lab from "@/labs/workqueue/lab";
-import type { SourceFiles } from "@/lib/contract/report";
 import { messages } from "@/lib/i18n/messages";
 import { report, test as testReport } from "@/lib/ui/workspace/testing/reports";
 import { createAccount } from "./helpers/api";
@@ -15,12 +14,10 @@ const queue = reference["queue.ts"]!;
 
 test.use({ viewport: { width: 1366, height: 650 } });
 
-/** Adds a submission that stays in the queue to the server's responses. */
-async function queueResubmission(page: Page, files: SourceFiles): Promise<void> {
-  const submission = { id: "waiting", state: "queued", at: Date.now(), files };
-  await page.route("**/api/submissions/waiting", (route) =>
-    route.fulfill({ json: { submission } }),
-  );
+/** Adds a newest submission to the server's responses. */
+async function addSubmission(page: Page, fields: Record<string, unknown>): Promise<void> {
+  const submission = { id: "added", at: Date.now(), ...fields };
+  await page.route("**/api/submissions/added", (route) => route.fulfill({ json: { submission } }));
   await page.route(/api\/submissions\?lab=/, async (route) => {
     const response = await route.fetch();
     const { submissions } = (await response.json()) as { submissions: unknown[] };
@@ -34,12 +31,9 @@ test("a pass stays when the lab gains a stage, but does not complete that stage"
   const earlierStages = Object.keys(lab.stages).slice(0, -1);
   const tests = earlierStages.map((group) => testReport(group, { group }));
   const earlier = report({ lab: lab.id, labVersion: "earlier", tests });
-  const pass = { id: "earlier", state: "graded", at: 1, files: reference, report: earlier };
   await createAccount(page.request);
   await preferPlainEditor(page);
-  await page.route(/api\/submissions\?lab=/, (route) =>
-    route.fulfill({ json: { submissions: [pass] } }),
-  );
+  await addSubmission(page, { state: "graded", files: reference, report: earlier });
   await page.goto("/en/labs/workqueue");
   await expect(page.locator("nav [data-done]")).toHaveCount(earlierStages.length);
   await showTab(page, words.pane.results);
@@ -93,7 +87,7 @@ test("the server's verdict wins until other code has run, and its failed test co
   const passAnnouncement = new RegExp(words.results.announcePassed.replace("{total}", "\\d+"));
   await expect(page.getByText(passAnnouncement)).toHaveCount(0);
 
-  await queueResubmission(page, { ...reference, "queue.ts": wrong });
+  await addSubmission(page, { state: "queued", files: { ...reference, "queue.ts": wrong } });
   await page.reload();
   await showTab(page, words.pane.results);
   await expect(page.locator("#workspace-results")).toContainText(words.submit.queued);
