@@ -66,7 +66,7 @@ async function start(): Promise<RunningServer> {
   const token = inCharge && (await ensureAdminToken(db));
   if (token)
     tellHost(
-      `There is no admin yet. To become the admin, open "I run this server" as you sign up,\n  or Settings if you have an account, and enter this one-time token:\n\n      ${token}`,
+      `There is no admin yet. To become the admin, open "I run this server" as you sign up,\n  or open Settings if you have an account, and enter this one-time token:\n\n      ${token}`,
     );
   if (inCharge) for (const warning of await policyWarnings("server")) tellHost(`! ${warning}`);
   const metrics = env.METRICS_TOKEN

@@ -40,6 +40,9 @@ test("a pass stays when the lab gains a stage, but does not complete that stage"
   const results = page.locator("#workspace-results");
   await expect(results).toContainText(words.results.verified);
   await expect(results).toContainText(words.results.addedStages);
+
+  await button(page, words.run.run).click();
+  await expect(button(page, words.passed.submit.open)).toBeVisible();
 });
 
 test("the server's verdict wins until other code has run, and its failed test comes first", async ({

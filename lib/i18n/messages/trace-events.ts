@@ -95,7 +95,7 @@ const zh: typeof en = {
     timer: (p, name) => `${p}：${name === "" ? "定时器到期" : `定时器“${name}”到期`}`,
     sync: (p, keys) => `${p} 落盘（${keys} 个 key）`,
     fault: (what) => `故障开始：${what}`,
-    heal: (what) => `故障结束（${what}）`,
+    heal: (what) => `以下故障已结束：${what}`,
     state: (p, what) => `${p} 的状态变为 ${what}`,
     noState: (p) => `${p} 还没有状态`,
     sameState: (p) => `${p} 的状态没有变化`,

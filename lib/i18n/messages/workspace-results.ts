@@ -80,7 +80,7 @@ export const en = {
     verifiedHelp: "This code passed on the server, and your result has been recorded.",
     verifiedEarlierHelp:
       "Your result has been recorded. The code in the editor is different from the code you submitted.",
-    addedStages: "The lab has gained stages since then, which this result does not cover.",
+    addedStages: "This result does not cover the stages that were added after you submitted.",
     failedOnServer: "Submission didn’t pass",
     failedOnServerHelp: "The server’s result is the one that counts.",
     failedEarlier:
@@ -199,7 +199,7 @@ export const zh: typeof en = {
     verified: "已验证通过",
     verifiedHelp: "这份代码已通过服务器评测，成绩已记录。",
     verifiedEarlierHelp: "成绩已记录。编辑器中的代码与你提交的版本不同。",
-    addedStages: "实验后来新增了阶段，这次评测不包含它们。",
+    addedStages: "你提交之后，实验新增了阶段，这次评测不包含它们。",
     failedOnServer: "提交未通过",
     failedOnServerHelp: "成绩以服务器的评测为准。",
     failedEarlier: "上次提交失败后，代码或测试有过改动。重新提交即可得到新的结果。",

@@ -109,7 +109,7 @@ describe("the server's rejection", () => {
   });
 });
 
-it("finds the stages that were added after a report, which are not those that were split", () => {
+it("finds the stages that were added after a report, and does not count a split stage", () => {
   const stages = [{ id: "add", splitFrom: "basics" }, { id: "basics" }, { id: "delay" }];
   expect(listAddedStages(stages, report())).toEqual(["delay"]);
   expect(listAddedStages(stages, report({ tests: [test("old", { group: "renamed" })] }))).toEqual(

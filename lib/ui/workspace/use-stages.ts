@@ -16,6 +16,8 @@ export interface StageProgress {
   readonly done: ReadonlySet<string>;
   /** Stages that count as finished, but with other code: from another device or the command line, or from before a reset. */
   readonly doneElsewhere: ReadonlySet<string>;
+  /** If the latest submission passed, these are the stages that the lab has gained since. */
+  readonly addedSincePass: readonly string[];
   /** The server's report, if it has failed the current code. Its failed stages are not done. */
   readonly rejection: Report | undefined;
   /** The first stage that is not in `done`. The stages on the student's track come first. */
@@ -79,8 +81,9 @@ export function useStages(
   const done = new Set(doneIds.split(",").filter(Boolean));
   return {
     done,
+    addedSincePass: added,
     rejection,
-    doneElsewhere: new Set([...passed, ...finished].filter((id) => !done.has(id))),
+    doneElsewhere: new Set((pass ? passed : finished).filter((id) => !done.has(id))),
     current: inTrackOrder(lab.groups, lab).find(({ id }) => !done.has(id)),
   };
 }

@@ -26,7 +26,9 @@ export function Passed({ onServer }: { readonly onServer: boolean }) {
   const t = useTranslations("workspace");
   const words = usePassWords();
   const title = useId();
-  const isRecorded = passedFiles(useWorkspace().submission.state) !== undefined;
+  const { submission, stages } = useWorkspace();
+  const hasPassed = passedFiles(submission.state) !== undefined;
+  const isRecorded = hasPassed && stages.addedSincePass.length === 0;
   return (
     <section className={styles.card} aria-labelledby={title}>
       <div className={styles.head}>

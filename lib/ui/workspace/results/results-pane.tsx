@@ -29,11 +29,11 @@ export function ResultsPane() {
     lab,
     run,
     submission,
-    stages: { rejection },
+    stages: { rejection, addedSincePass },
     isAtOpenProblem,
   } = useWorkspace();
   const stored = submission.state.phase === "stored" ? submission.state : undefined;
-  const stages = lab.groups.map(({ id }) => id);
+  const stages = lab.groups.map(({ id }) => id).filter((id) => !addedSincePass.includes(id));
   // The account knows of a pass from before an update even if this browser has never run the lab.
   const update = stored &&
     passedBeforeUpdate(stored.submission, lab.version) && { outdated: stages };

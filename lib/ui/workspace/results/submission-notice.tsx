@@ -8,7 +8,6 @@ import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import { useElapsed } from "@/lib/ui/primitives/use-elapsed";
 import { Link } from "../../primitives/link";
 import { useFiles, useWorkspace } from "../context";
-import { listAddedStages } from "../server-verdict";
 import styles from "./results.module.css";
 import { divergences } from "./view";
 
@@ -19,7 +18,6 @@ const usual = 20_000;
 export function SubmissionNotice({ here }: { readonly here: FinishedRun | undefined }) {
   const t = useTranslations("workspace");
   const {
-    lab,
     submission: { state, send },
     progressHref,
     files,
@@ -61,7 +59,7 @@ export function SubmissionNotice({ here }: { readonly here: FinishedRun | undefi
       {report.verdict === "passed" && (
         <Notice tone="ok" title={t("results.verified")}>
           {t(sameFiles(state.files, text) ? "results.verifiedHelp" : "results.verifiedEarlierHelp")}{" "}
-          {listAddedStages(lab.groups, report).length > 0 && `${t("results.addedStages")} `}
+          {stages.addedSincePass.length > 0 && `${t("results.addedStages")} `}
           {progress}
         </Notice>
       )}
