@@ -4,6 +4,7 @@ import { traceOf } from "../model/testing";
 import { modelOf } from "../model/trace-model";
 import { fit } from "../model/view";
 import { paintOverlay } from "./paint-overlay";
+import type { Painting } from "./painting";
 import { laneY, planOf } from "./plan";
 
 const pause = { kind: "pause", at: 1, for: 9, process: "a" };
@@ -27,25 +28,28 @@ const plan = planOf(model, {
 });
 
 /** Selects an event, and returns the height of each horizontal line that is drawn. */
-function horizontalLines(at) {
-  const heights = [];
-  let startY;
-  const canvas = {
+function horizontalLines(at: number): number[] {
+  const heights: number[] = [];
+  let startY = NaN;
+  const methods: Record<string | symbol, unknown> = {
     measureText: () => ({ width: 10 }),
-    moveTo: (_x, y) => (startY = y),
-    lineTo: (_x, y) => y === startY && heights.push(y),
+    moveTo: (_x: number, y: number) => (startY = y),
+    lineTo: (_x: number, y: number) => y === startY && heights.push(y),
   };
-  const ctx = new Proxy(canvas, { get: (known, name) => known[name] ?? (() => {}) });
+  const ctx = new Proxy({} as CanvasRenderingContext2D, {
+    get: (_target, name) => methods[name] ?? (() => {}),
+  });
   const scale = scaleOf(model, "time");
   const view = fit(scale, plan.width - plan.left);
   const palette = { of: {} };
   const painting = { model, scale, view, plan, palette, locale: "en", scroll: 0, height: 100 };
-  paintOverlay(ctx, painting, { at, time: model.time[at], hovered: -1 });
+  const pointers = { at, time: model.time[at]!, hovered: -1, pinned: undefined };
+  paintOverlay(ctx, painting as unknown as Painting, pointers);
   return heights;
 }
 
 it("links a selected event to its cause, but draws no line through a fault's label", () => {
-  expect(horizontalLines(3)).toEqual([laneY(plan, model.lane[3], 0)]);
+  expect(horizontalLines(3)).toEqual([laneY(plan, model.lane[3]!, 0)]);
   expect(horizontalLines(1)).toEqual([]);
   expect(horizontalLines(2)).toEqual([]);
 });
