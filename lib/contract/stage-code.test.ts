@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
 import { sameCode, stageStart, stubsOf, unwrittenStages } from "./stage-code";
+import { toStageId } from "./title-ids";
 
 const stub = (name: string) => `throw new Error("not written yet: ${name}");`;
 const queue = `/** Stage 1. A queue. */
@@ -53,11 +54,24 @@ it("starts a stage without stubs in a file that it extends, not at a former numb
 });
 
 it("starts a Vitest lab's stage in the file that is named like its test file", () => {
-  const starter = { "drift.ts": "", "net/askAgain.ts": "" };
+  const starter = { "drift.ts": "", "net/askAgain.ts": "", "重试.ts": "" };
   const files = Object.keys(starter).map((path) => ({ path }));
-  const groups = [{ id: "drift" }, { id: "askagain" }, { id: "together" }];
+  const groups = [
+    { id: "drift" },
+    { id: "askagain" },
+    { id: "together" },
+    { id: toStageId("重试") },
+  ];
   const starts = groups.map(({ id }) => stageStart({ groups, files, starter }, starter, id)?.file);
-  expect(starts).toEqual(["drift.ts", "net/askAgain.ts", "drift.ts"]);
+  expect(starts).toEqual(["drift.ts", "net/askAgain.ts", "drift.ts", "重试.ts"]);
+});
+
+it("gives a Vitest lab's stubs to the stage that their file is named like", () => {
+  const starter = { "01-drift.ts": stub("drift"), "02-retry.ts": stub("retry") };
+  const files = Object.keys(starter).map((path) => ({ path }));
+  const vitestLab = { groups: [{ id: "retry" }, { id: "drift" }], files, starter };
+  expect(stubsOf(vitestLab).map(({ stage }) => stage)).toEqual(["drift", "retry"]);
+  expect(stageStart(vitestLab, starter, "retry")?.file).toBe("02-retry.ts");
 });
 
 it("starts below the first comment in a function of an untouched starter without stubs", () => {

@@ -1,5 +1,6 @@
 import type { LabFile } from "./lab";
 import type { Position, SourceFiles, TestReport } from "./report";
+import { dropNumber, toStageId } from "./title-ids";
 
 // Infers a student's progress on each stage of a lab from their files.
 
@@ -80,6 +81,8 @@ export function stubsOf(lab: StagedLab): readonly Stub[] {
   if (known) return known;
   const stubs: Stub[] = [];
   for (const file of lab.files.filter(({ readonly }) => !readonly)) {
+    const namesake = lab.groups.find(({ id }) => isNamedLike(file.path, id));
+    const ofFile = file.stage ?? (namesake ?? lab.groups[0])?.id;
     let ofDeclaration: string | undefined;
     let ofMember: string | undefined;
     for (const line of (lab.starter[file.path] ?? "").split("\n")) {
@@ -87,7 +90,7 @@ export function stubsOf(lab: StagedLab): readonly Stub[] {
       if (line.startsWith("  ")) ofMember ??= named;
       else ofDeclaration ??= named;
       const name = stubName.exec(line)?.[1];
-      const stage = ofMember ?? ofDeclaration ?? file.stage ?? lab.groups[0]?.id;
+      const stage = ofMember ?? ofDeclaration ?? ofFile;
       if (name && stage) stubs.push({ name, file: file.path, stage });
       if (/^ {0,2}}$/.test(line)) ofMember = undefined;
       if (line === "}") ofDeclaration = undefined;
@@ -202,7 +205,7 @@ function filesToSearch({ groups, files }: StagedLab, index: number): StagedLab["
 /** A Vitest lab's files name no stage, but the stage of `retry.test.ts` is most likely about `retry.ts`. */
 function isNamedLike(path: string, stage: string): boolean {
   const name = path.replace(/^.*\/|\.\w+$/g, "");
-  return name.toLowerCase().replace(/[^a-z0-9]+/g, "-") === stage;
+  return toStageId(dropNumber(name)) === stage;
 }
 
 /** A starter without stubs marks its gaps with comments inside a function. */

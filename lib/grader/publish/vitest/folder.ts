@@ -1,7 +1,6 @@
 /** Reads a lab that has Vitest files in place of a tests.ts. */
 import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
-import { hashString } from "@/lib/sim/random/mix";
 import { decodeText } from "../../../contract/decode-text";
 import {
   defineLab,
@@ -16,6 +15,7 @@ import {
   testFileEnding,
 } from "../../../contract/lab-layout";
 import { toText } from "../../../contract/text";
+import { dropNumber, toStageId } from "../../../contract/title-ids";
 import { readBytes, readText } from "../../../files";
 import { LabError } from "../lab-error";
 
@@ -42,16 +42,6 @@ export function refuseLab(folder: string, problems: readonly string[]): never {
   throw new LabError(lines.join("\n"));
 }
 
-export const hashTitle = (title: string): string => (hashString(title, 0) >>> 0).toString(36);
-
-/** Makes a readable id. A hash stands for the words that it cannot hold. */
-export function toId(title: string, maxLength: number): string {
-  const words = title.toLowerCase().match(/[a-z0-9]+/g) ?? [];
-  const id = words.join("-");
-  if (id && id.length <= maxLength && /^[ -~]*$/.test(title)) return id;
-  return `${id.slice(0, maxLength - 8)}-${hashTitle(title)}`.replace(/^-|-(?=-)/, "");
-}
-
 /** If starter/ and solution/ both have a test file, the solution's copy counts. */
 function listTestPaths(folder: string): string[] {
   const all = listScripts(folder).filter((name) => testFileEnding.test(name));
@@ -70,13 +60,13 @@ export function listTestFiles(folder: string): VitestFile[] {
   const subjects = new Set<string>();
   const files = names.map((name) => {
     const [base = "", parent] = name.replace(testFileEnding, "").split("/").reverse();
-    const stem = base.replace(/^\d+[-_.](?=.)/, "");
+    const stem = dropNumber(base);
     const own = stem.replace(/(^|[-_.])hidden$/i, "");
     const hidden = own !== stem;
     // Files in different folders may have the same name.
     const subject = parent && !hidden && subjects.has(own) ? `${parent} ${own}` : own;
     if (!hidden) subjects.add(subject);
-    return { name, subject, stage: toId(subject, 32), hidden };
+    return { name, subject, stage: toStageId(subject), hidden };
   });
   const visible = files.filter(({ hidden }) => !hidden);
   const misnamed = visible.find(({ name }) => /hidden/i.test(name));

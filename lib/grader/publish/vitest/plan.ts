@@ -1,8 +1,9 @@
 /** Gives the stages and tests of a Vitest lab their ids and titles. */
 import type { LabSettings } from "../../../contract/lab";
 import { toText, type Text, type WrittenText } from "../../../contract/text";
+import { hashTitle, toId } from "../../../contract/title-ids";
 import type { ListedTest, PlannedFile } from "../../harness/vitest/suite";
-import { hashTitle, refuseLab, toId, type VitestFile } from "./folder";
+import { refuseLab, type VitestFile } from "./folder";
 
 export interface ListedFile extends VitestFile {
   readonly tests: readonly ListedTest[];
