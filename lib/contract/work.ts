@@ -138,6 +138,8 @@ export type Submission =
       readonly report: Report;
       /** It failed, and the student has a recorded pass that is from an earlier version of the lab. */
       readonly passedEarlierVersion?: true;
+      /** With `passedEarlierVersion`, these are the ids of the stages that the latest pass had. */
+      readonly passedStages?: readonly string[];
     };
 
 /** Submissions of one lab. */

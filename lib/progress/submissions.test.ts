@@ -56,25 +56,36 @@ onEachDatabase("submissions", (databases) => {
   it("that fail say so if only an earlier version of the lab was passed", async () => {
     const db = await databases.fresh();
     const viewer = await person(db);
+    const passedTest = {
+      status: "passed",
+      hidden: false,
+      virtualMs: 0,
+      realMs: 0,
+      logs: [],
+    } as const;
     const graded = async (version: string, code: string) => {
       const { id } = await submit(db, viewer, { ...lab, version }, { files: { "queue.ts": code } });
+      const verdict = code === "right" ? "passed" : "failed";
+      const tests = ["a", "b"].map((id) => ({ ...passedTest, id, group: `stage-of-${version}` }));
       const queue = await startGradingQueue({
         db,
         gradeKey,
         concurrency: 1,
-        grade: async (job) => reportOf(job, { verdict: code === "right" ? "passed" : "failed" }),
+        grade: async (job) => reportOf(job, { verdict, tests }),
       });
       await queue.whenIdle();
       await queue.close();
-      return (await getSubmission(db, viewer, gradeKey, id)).passedEarlierVersion;
+      const { passedEarlierVersion, passedStages } = await getSubmission(db, viewer, gradeKey, id);
+      return passedEarlierVersion && passedStages;
     };
     expect(await graded("v1", "wrong")).toBeUndefined();
     await graded("v1", "right");
     expect(await graded("v1", "broken afterwards")).toBeUndefined();
-    expect(await graded("v2", "wrong")).toBe(true);
+    expect(await graded("v2", "wrong")).toEqual(["stage-of-v1"]);
     expect(await getPasses(db, viewer)).toMatchObject([{ lab: "queue", labVersion: "v1" }]);
     await graded("v2", "right");
     expect(await graded("v2", "broken afterwards")).toBeUndefined();
+    expect(await graded("v3", "wrong")).toEqual(["stage-of-v2"]);
   });
 
   it("are out of anybody else's reach", async () => {

@@ -51,6 +51,8 @@ export interface SubmissionResult extends SubmissionView {
   readonly report?: Report;
   /** It failed, and the viewer has passed an earlier version of the lab but not this one. */
   readonly passedEarlierVersion?: true;
+  /** With `passedEarlierVersion`, these are the ids of the stages that the latest pass had. */
+  readonly passedStages?: readonly string[];
 }
 
 export interface SubmissionDetail extends SubmissionResult {
@@ -182,7 +184,7 @@ const resultRow = z.discriminatedUnion("verdict", [
   ungradedRow,
   gradedRow.extend({ filesHash: z.string(), report: z.string(), signature: z.string() }),
 ]);
-const versionRow = z.object({ labVersion: z.string() });
+const passRow = z.object({ labVersion: z.string(), report: z.string() });
 const filesRow = z.object({ files: z.string() });
 type Row = z.infer<typeof submissionRow>;
 
@@ -239,23 +241,27 @@ export async function getResult(
     ...viewOf(row),
     genuine: gradeIsGenuine(gradeKey, signed, row.signature),
     report: withoutDiagnosis(readReport(row.report)),
-    ...(row.verdict === "failed" &&
-      (await passedOnlyEarlierVersion(db, viewer, row)) && { passedEarlierVersion: true as const }),
+    ...(row.verdict === "failed" && (await findEarlierPass(db, viewer, row))),
   };
 }
 
-async function passedOnlyEarlierVersion(
+/** Finds the latest pass before a failed submission, unless the submission's own version was passed too. */
+async function findEarlierPass(
   db: Database,
   viewer: Viewer,
   failed: Row,
-): Promise<boolean> {
-  const passes = await db.$sql.rows(
-    versionRow,
+): Promise<Pick<SubmissionResult, "passedEarlierVersion" | "passedStages"> | undefined> {
+  // A pass of the same version sorts first.
+  const [pass] = await db.$sql.rows(
+    passRow,
     sql`
-    SELECT DISTINCT "labVersion" FROM ${ownWithGrades(viewer)}
-    WHERE "lab" = ${failed.lab} AND "verdict" = 'passed' AND s."createdAt" <= ${failed.createdAt}`,
+    SELECT "labVersion", "report" FROM ${ownWithGrades(viewer)}
+    WHERE "lab" = ${failed.lab} AND "verdict" = 'passed' AND s."createdAt" <= ${failed.createdAt}
+    ORDER BY "labVersion" = ${failed.labVersion} DESC, s."createdAt" DESC, "id" DESC LIMIT 1`,
   );
-  return passes.length > 0 && passes.every(({ labVersion }) => labVersion !== failed.labVersion);
+  if (!pass || pass.labVersion === failed.labVersion) return undefined;
+  const stages = readReport(pass.report).tests.map(({ group }) => group);
+  return { passedEarlierVersion: true, passedStages: [...new Set(stages)] };
 }
 
 /** As {@link getResult}, with the files. */

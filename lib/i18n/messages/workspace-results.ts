@@ -83,6 +83,8 @@ export const en = {
     addedStages: "This result does not cover the stages that were added after you submitted.",
     failedOnServer: "Submission didn’t pass",
     failedOnServerHelp: "The server’s result is the one that counts.",
+    failedAddedStage:
+      "Your earlier pass still counts, but a stage that was added since then failed.",
     failedEarlier:
       "The code or the tests have changed since your last submission failed. Submit again for a new result.",
     newTests: "This lab has new tests",
@@ -202,6 +204,7 @@ export const zh: typeof en = {
     addedStages: "你提交之后，实验新增了阶段，这次评测不包含它们。",
     failedOnServer: "提交未通过",
     failedOnServerHelp: "成绩以服务器的评测为准。",
+    failedAddedStage: "你之前的通过记录仍然有效，但后来新增的阶段没有通过。",
     failedEarlier: "上次提交失败后，代码或测试有过改动。重新提交即可得到新的结果。",
     newTests: "这个实验增加了新的测试",
     newTestsHelp:

@@ -19,6 +19,7 @@ export interface Told {
   readonly at: number;
   readonly report?: Report;
   readonly passedEarlierVersion?: true;
+  readonly passedStages?: readonly string[];
 }
 
 const POLL_MS = 1_500;
@@ -68,7 +69,7 @@ function waiting({ id, at, delayed, place }: Told, state: "queued" | "running"):
 /** Undefined for a graded submission that came without its report. */
 export function heard(told: Told): Submission | undefined {
   if (told.state !== "graded") return waiting(told, told.state);
-  const { id, at, report, passedEarlierVersion } = told;
+  const { id, at, report, passedEarlierVersion, passedStages } = told;
   return (
     report && {
       state: "graded",
@@ -76,6 +77,7 @@ export function heard(told: Told): Submission | undefined {
       at,
       report,
       ...(passedEarlierVersion && { passedEarlierVersion }),
+      ...(passedStages && { passedStages }),
     }
   );
 }

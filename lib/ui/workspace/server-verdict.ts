@@ -1,8 +1,13 @@
 import type { Report, SourceFiles } from "@/lib/contract/report";
-import { includesStage, type StageReference } from "@/lib/contract/split-stages";
+import { selectStages, type StageReference } from "@/lib/contract/split-stages";
 import { sameProgram } from "@/lib/contract/stage-code";
-import type { FinishedRun } from "@/lib/contract/work";
-import type { SubmissionState } from "./submission-state";
+import type { FinishedRun, Submission } from "@/lib/contract/work";
+import type { Judged, SubmissionState } from "./submission-state";
+
+interface VersionedLab {
+  readonly version: string;
+  readonly groups: readonly StageReference[];
+}
 
 /**
  * The server's report, if it has failed the student's current code. An edit alone does not end
@@ -12,15 +17,16 @@ import type { SubmissionState } from "./submission-state";
  */
 export function findRejection(
   { judged }: SubmissionState,
-  labVersion: string,
+  lab: VersionedLab,
   files: SourceFiles,
   last: FinishedRun | undefined,
 ): Report | undefined {
   if (!judged) return undefined;
-  const { report, passedEarlierVersion } = judged.submission;
-  if (report.verdict !== "failed" || report.labVersion !== labVersion) return undefined;
-  // New tests do not take a recorded pass away.
-  if (passedEarlierVersion) return undefined;
+  const { report } = judged.submission;
+  if (report.verdict !== "failed" || report.labVersion !== lab.version) return undefined;
+  // New tests do not take a recorded pass away, so only an added stage can reject the code then.
+  if (judged.submission.passedEarlierVersion && listRejectedStages(lab, judged).length === 0)
+    return undefined;
   const isCurrent =
     !last || sameProgram(last.files, judged.files) || sameProgram(files, judged.files);
   return isCurrent ? report : undefined;
@@ -33,12 +39,38 @@ export function listFailedStages({ tests, stop }: Report): string[] {
   );
 }
 
-/** Ids of the stages that the lab has gained since a report, which therefore says nothing about them. */
-export function listAddedStages(stages: readonly StageReference[], { tests }: Report): string[] {
-  const graded = tests.map(({ group }) => group);
-  const added = stages.filter((stage) => !includesStage(graded, stage));
-  // If the report names none of today's stages, they were renamed, and it stands for the whole lab.
-  return added.length < stages.length ? added.map(({ id }) => id) : [];
+/** Ids of the stages that the server has failed, except those that an earlier version's pass covers. */
+export function listRejectedStages(lab: VersionedLab, { submission }: Judged): string[] {
+  const covered = listOutdatedStages(lab, submission) ?? [];
+  return listFailedStages(submission.report).filter((id) => !covered.includes(id));
+}
+
+/**
+ * Ids of the stages that a pass covers. The lab may have gained others since.
+ * @param graded the ids of the stages that the lab had then
+ */
+export function listCoveredStages(
+  stages: readonly StageReference[],
+  graded: readonly string[],
+): string[] {
+  const named = selectStages(stages, graded);
+  // If the pass names none of today's stages, they were renamed, and it stands for the whole lab.
+  const covered = named.length > 0 ? named : stages;
+  return covered.map(({ id }) => id);
+}
+
+/** Ids of the stages that were passed only in an earlier version. Undefined if the submission shows no such pass. */
+export function listOutdatedStages(
+  lab: VersionedLab,
+  submission: Submission,
+): string[] | undefined {
+  if (submission.state !== "graded") return undefined;
+  const { report, passedStages } = submission;
+  if (report.verdict !== "passed")
+    return passedStages && listCoveredStages(lab.groups, passedStages);
+  if (report.labVersion === lab.version) return undefined;
+  const graded = report.tests.map(({ group }) => group);
+  return listCoveredStages(lab.groups, graded);
 }
 
 /** Ids of the stages whose visible tests all pass. */

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { findRejection, listAddedStages } from "./server-verdict";
+import type { Report } from "@/lib/contract/report";
+import { findRejection, listOutdatedStages } from "./server-verdict";
 import { type SubmissionEvent, type SubmissionState, submissionReducer } from "./submission-state";
 import { report, test } from "./testing/reports";
 
@@ -84,8 +85,9 @@ describe("the server's rejection", () => {
   const send: SubmissionEvent = { type: "send", files };
   const refuse: SubmissionEvent = { type: "problem", problem: "offline" };
   const error = { ...graded, report: report({ verdict: "error" }) };
+  const lab = { version: "v1", groups: [{ id: "basics" }, { id: "delay" }] };
   const findAfter = (events: SubmissionEvent[], code = files) =>
-    findRejection(play(...events), "v1", code, { files: code, report: report(), before: [] });
+    findRejection(play(...events), lab, code, { files: code, report: report(), before: [] });
 
   it.each<[string, SubmissionEvent[]]>([
     ["is being sent", [found, send]],
@@ -104,15 +106,60 @@ describe("the server's rejection", () => {
     expect(findAfter([found, waiting, passed])).toBeUndefined();
   });
 
+  it("holds after an earlier version's pass only if a stage fails that was added since", () => {
+    const findAfterFailing = (group: string) => {
+      const tests = [test("hidden", { group, status: "failed" })];
+      const submission = {
+        ...failed,
+        report: { ...failed.report, tests },
+        passedEarlierVersion: true as const,
+        passedStages: ["basics"],
+      };
+      return findAfter([{ ...found, submission }]);
+    };
+    expect(findAfterFailing("basics")).toBeUndefined();
+    expect(findAfterFailing("delay")).toMatchObject({ verdict: "failed" });
+  });
+
   it("ends with the next verdict", () => {
     expect(findAfter([found, send, { type: "news", submission: graded }, send])).toBeUndefined();
   });
 });
 
-it("finds the stages that were added after a report, and does not count a split stage", () => {
-  const stages = [{ id: "add", splitFrom: "basics" }, { id: "basics" }, { id: "delay" }];
-  expect(listAddedStages(stages, report())).toEqual(["delay"]);
-  expect(listAddedStages(stages, report({ tests: [test("old", { group: "renamed" })] }))).toEqual(
-    [],
-  );
+describe("a pass from before the lab's update", () => {
+  const groups = [{ id: "add", splitFrom: "basics" }, { id: "basics" }, { id: "delay" }];
+  const listOutdated = (part: Partial<Report>, passedStages?: string[]) =>
+    listOutdatedStages(
+      { version: "v2", groups },
+      {
+        state: "graded",
+        id: "s",
+        at: 0,
+        report: report(part),
+        ...(passedStages && { passedStages }),
+      },
+    );
+
+  it("covers a split stage, but not an added one", () => {
+    expect(listOutdated({ labVersion: "v1" })).toEqual(["add", "basics"]);
+  });
+
+  it("covers the same stages after a failed resubmission", () => {
+    const failed = {
+      verdict: "failed",
+      labVersion: "v2",
+      tests: [test("late", { group: "delay" })],
+    } as const;
+    expect(listOutdated(failed, ["basics"])).toEqual(["add", "basics"]);
+  });
+
+  it("covers the whole lab if every stage was renamed", () => {
+    const tests = [test("old", { group: "renamed" })];
+    expect(listOutdated({ labVersion: "v1", tests })).toEqual(["add", "basics", "delay"]);
+  });
+
+  it("is not assumed for a pass of this version, or for a failure", () => {
+    expect(listOutdated({ labVersion: "v2" })).toBeUndefined();
+    expect(listOutdated({ verdict: "failed", labVersion: "v1" })).toBeUndefined();
+  });
 });

@@ -5,7 +5,7 @@ import { sameProgram, unwrittenStages } from "@/lib/contract/stage-code";
 import { isDone } from "@/lib/contract/stages";
 import type { FileStore } from "./file-store";
 import { lastRun } from "./run-state";
-import { findRejection, listAddedStages, listFailedStages } from "./server-verdict";
+import { findRejection, listCoveredStages, listRejectedStages } from "./server-verdict";
 import type { SubmissionState } from "./submission-state";
 import { inTrackOrder } from "./track-stages";
 import type { WorkspaceLab } from "./types";
@@ -16,10 +16,12 @@ export interface StageProgress {
   readonly done: ReadonlySet<string>;
   /** Stages that count as finished, but with other code: from another device or the command line, or from before a reset. */
   readonly doneElsewhere: ReadonlySet<string>;
-  /** If the latest submission passed, these are the stages that the lab has gained since. */
-  readonly addedSincePass: readonly string[];
-  /** The server's report, if it has failed the current code. Its failed stages are not done. */
+  /** The latest submission passed, and the lab has gained a stage since. */
+  readonly hasGrownSincePass: boolean;
+  /** The server's report, if it has failed the current code. */
   readonly rejection: Report | undefined;
+  /** Stages that are not done because of `rejection`. */
+  readonly rejected: readonly string[];
   /** The first stage that is not in `done`. The stages on the student's track come first. */
   readonly current: WorkspaceLab["groups"][number] | undefined;
 }
@@ -44,15 +46,16 @@ export function useStages(
 ): StageProgress {
   const ids = lab.groups.map(({ id }) => id);
   const pass = findPass(submission);
-  const added = pass ? listAddedStages(lab.groups, pass.report) : [];
-  const passed = pass ? ids.filter((id) => !added.includes(id)) : [];
+  const graded = pass?.report.tests.map(({ group }) => group);
+  const passed = graded ? listCoveredStages(lab.groups, graded) : [];
   const last = lastRun(run.state);
   const rejection = useSyncExternalStore(
     files.subscribe,
-    () => findRejection(submission, lab.version, files.get(), last),
+    () => findRejection(submission, lab, files.get(), last),
     () => undefined,
   );
-  const rejected = rejection ? listFailedStages(rejection) : [];
+  const { judged } = submission;
+  const rejected = rejection && judged ? listRejectedStages(lab, judged) : [];
   const finished = ids
     .filter((id) => run.done?.includes(id) || recorded.includes(id))
     .filter((id) => !rejected.includes(id));
@@ -81,8 +84,9 @@ export function useStages(
   const done = new Set(doneIds.split(",").filter(Boolean));
   return {
     done,
-    addedSincePass: added,
+    hasGrownSincePass: pass !== undefined && passed.length < ids.length,
     rejection,
+    rejected,
     doneElsewhere: new Set((pass ? passed : finished).filter((id) => !done.has(id))),
     current: inTrackOrder(lab.groups, lab).find(({ id }) => !done.has(id)),
   };

@@ -28,7 +28,7 @@ export function Passed({ onServer }: { readonly onServer: boolean }) {
   const title = useId();
   const { submission, stages } = useWorkspace();
   const hasPassed = passedFiles(submission.state) !== undefined;
-  const isRecorded = hasPassed && stages.addedSincePass.length === 0;
+  const isRecorded = hasPassed && !stages.hasGrownSincePass;
   return (
     <section className={styles.card} aria-labelledby={title}>
       <div className={styles.head}>

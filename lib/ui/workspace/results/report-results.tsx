@@ -5,7 +5,6 @@ import { isStaticSite } from "@/lib/browser/site-url";
 import type { FinishedRun } from "@/lib/contract/work";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { useWorkspace } from "../context";
-import { listFailedStages } from "../server-verdict";
 import { isPartlyOnTrack } from "../track-stages";
 import { Group } from "./group";
 import { Passed } from "./passed";
@@ -29,8 +28,7 @@ export function ReportResults({
   const { report } = run;
   const view = viewReport(lab, run);
   const allPass = report.verdict === "passed" && !onServer;
-  const rejected = stages.rejection ? listFailedStages(stages.rejection) : [];
-  const isNews = control.isFresh && !onServer && !rejected.includes(view.finished?.id ?? "");
+  const isNews = control.isFresh && !onServer && !stages.rejected.includes(view.finished?.id ?? "");
   const groups = onServer ? putFailureFirst(view) : view.groups;
 
   return (

@@ -8,7 +8,7 @@ import { Preview } from "../debug/preview";
 import { useToolsValue } from "../debug/use-tools-value";
 import { usePartialRun } from "../debug/use-partial-run";
 import { lastRun } from "../run-state";
-import { listVisiblyPassedStages } from "../server-verdict";
+import { listOutdatedStages, listVisiblyPassedStages } from "../server-verdict";
 import { CancelledRun } from "../values/cancelled-run";
 import { EmptyResults } from "./empty-results";
 import { OpenProblem } from "./open-problem";
@@ -20,7 +20,7 @@ import { RunBar } from "./run-bar";
 import { SourceSwitch, useReportSource } from "./source-switch";
 import { SubmissionNotice } from "./submission-notice";
 import { useNewsInView } from "./use-news-in-view";
-import { passedBeforeUpdate, viewReport } from "./view";
+import { viewReport } from "./view";
 
 /** What the newest run said, here or on the server. */
 export function ResultsPane() {
@@ -29,14 +29,13 @@ export function ResultsPane() {
     lab,
     run,
     submission,
-    stages: { rejection, addedSincePass },
+    stages: { rejection },
     isAtOpenProblem,
   } = useWorkspace();
   const stored = submission.state.phase === "stored" ? submission.state : undefined;
-  const stages = lab.groups.map(({ id }) => id).filter((id) => !addedSincePass.includes(id));
   // The account knows of a pass from before an update even if this browser has never run the lab.
-  const update = stored &&
-    passedBeforeUpdate(stored.submission, lab.version) && { outdated: stages };
+  const outdated = stored && listOutdatedStages(lab, stored.submission);
+  const update = outdated && { outdated };
   const last = lastRun(run.state);
   const here = last && { ...update, ...last };
   const { judged } = submission.state;

@@ -53,19 +53,20 @@ export function SubmissionNotice({ here }: { readonly here: FinishedRun | undefi
     here !== undefined &&
     sameFiles(here.files, state.files) &&
     divergences(here.report, report).length > 0;
+  const hasEarlierPass = state.judged?.submission.passedEarlierVersion;
   const progress = <Link href={progressHref}>{t("submit.progressLink")}</Link>;
   return (
     <>
       {report.verdict === "passed" && (
         <Notice tone="ok" title={t("results.verified")}>
           {t(sameFiles(state.files, text) ? "results.verifiedHelp" : "results.verifiedEarlierHelp")}{" "}
-          {stages.addedSincePass.length > 0 && `${t("results.addedStages")} `}
           {progress}
+          {stages.hasGrownSincePass && <div>{t("results.addedStages")}</div>}
         </Notice>
       )}
       {stages.rejection && (
         <Notice tone="fail" title={t("results.failedOnServer")}>
-          {t("results.failedOnServerHelp")} {progress}
+          {t(hasEarlierPass ? "results.failedAddedStage" : "results.failedOnServerHelp")} {progress}
         </Notice>
       )}
       {report.verdict === "failed" &&

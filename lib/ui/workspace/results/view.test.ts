@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { Report } from "@/lib/contract/report";
 import { report, test } from "../testing/reports";
-import { countOf, divergences, passedBeforeUpdate, stagesLeft, viewReport } from "./view";
+import { countOf, divergences, stagesLeft, viewReport } from "./view";
 
 const title = { en: "t", zh: "题" };
 const lab = {
@@ -70,16 +70,6 @@ it("tells a stage that fails new tests from one that a change broke", () => {
     viewReport(lab, { ...ran(report({ tests }), "basics"), outdated }).groups[0];
   expect(basics(["basics"])).toMatchObject({ failsNewTests: true, isBroken: false });
   expect(basics(["delay"])).toMatchObject({ failsNewTests: false, isBroken: true });
-});
-
-it("knows from the latest submission that a pass is older than the lab", () => {
-  const graded = (part: Partial<Report>) =>
-    ({ state: "graded", id: "s", at: 0, report: report(part) }) as const;
-  const failed = graded({ verdict: "failed", labVersion: "v1" });
-  expect(passedBeforeUpdate(graded({ verdict: "passed", labVersion: "v1" }), "v2")).toBe(true);
-  expect(passedBeforeUpdate(graded({ verdict: "passed", labVersion: "v2" }), "v2")).toBe(false);
-  expect(passedBeforeUpdate(failed, "v2")).toBe(false);
-  expect(passedBeforeUpdate({ ...failed, passedEarlierVersion: true }, "v1")).toBe(true);
 });
 
 describe("a report as it is shown", () => {

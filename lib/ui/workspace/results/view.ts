@@ -14,7 +14,7 @@ import {
   type Stages,
 } from "@/lib/contract/stages";
 import type { Text } from "@/lib/contract/text";
-import type { FinishedRun, Submission } from "@/lib/contract/work";
+import type { FinishedRun } from "@/lib/contract/work";
 import { inTrackOrder } from "../track-stages";
 
 export interface TestView {
@@ -194,13 +194,6 @@ export function divergences(here: Report, server: Report): readonly string[] {
   return judged(here)
     .filter((test) => there.has(test.id) && there.get(test.id) !== test.status)
     .map((test) => test.id);
-}
-
-/** Whether the student's latest submission shows that their only recorded pass is from an earlier version of the lab. */
-export function passedBeforeUpdate(submission: Submission, labVersion: string): boolean {
-  if (submission.state !== "graded") return false;
-  const { report, passedEarlierVersion = false } = submission;
-  return report.verdict === "passed" ? report.labVersion !== labVersion : passedEarlierVersion;
 }
 
 /** The stages still to do, if some are finished and others not begun: a submission would then fail on work that was never tried. */
