@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import * as z from "zod";
+import { studentFileName } from "@/lib/contract/module-ids";
 import type { SourceFiles } from "@/lib/contract/report";
 import { draftLimits } from "@/lib/contract/work";
 import { Problem } from "@/lib/i18n/problem";
@@ -10,8 +11,11 @@ export interface FileLimits {
   readonly files: number;
 }
 
+/** A file that is no script, such as a mission's recording, has a plain name. */
+const plainName = /^[\w-]+(\/[\w-]+)*(\.[\w-]+)*$/;
+
 const isPath = (path: string) =>
-  path.length <= draftLimits.path && /^[\w-]+(\/[\w-]+)*(\.[\w-]+)*$/.test(path);
+  path.length <= draftLimits.path && (studentFileName.test(path) || plainName.test(path));
 
 /** A reader's files as they come over the wire; sizes are checked by {@link checkFiles}, which has clearer words. */
 export const filesSchema = z
