@@ -11,6 +11,8 @@ import { preferPlainEditor } from "./helpers/plain-editor";
 const words = messages.en.workspace;
 const reference = referenceOf("workqueue");
 const queue = reference["queue.ts"]!;
+// Only a hidden test adds this item.
+const wrong = queue.replace("add(item: T): void {", '$& if (item === "false") item = 7 as T;');
 
 test.use({ viewport: { width: 1366, height: 650 } });
 
@@ -40,16 +42,27 @@ test("a pass stays when the lab gains a stage, but does not complete that stage"
   const results = page.locator("#workspace-results");
   await expect(results).toContainText(words.results.verified);
   await expect(results).toContainText(words.results.addedStages);
+  await expect(results).not.toContainText(words.passed.title);
 
   await button(page, words.run.run).click();
   await expect(button(page, words.passed.submit.open)).toBeVisible();
 });
 
+test("stages that pass on the server are complete, although they never ran in this browser", async ({
+  page,
+}) => {
+  await createAccount(page.request);
+  await preferPlainEditor(page);
+  await page.goto("/en/labs/workqueue");
+  await writeFiles(page, { ...reference, "queue.ts": wrong });
+  await button(page, words.submit.submit).click();
+  await expect(page.getByText(words.results.failedOnServer, { exact: true })).toBeVisible();
+  await expect(page.locator("nav [data-done]")).toHaveCount(10);
+});
+
 test("the server's verdict wins until other code has run, and its failed test comes first", async ({
   page,
 }) => {
-  // Only a hidden test adds this item.
-  const wrong = queue.replace("add(item: T): void {", '$& if (item === "false") item = 7 as T;');
   const claims = page.getByText(words.passed.title).or(button(page, words.passed.open));
   const rejected = page.getByText(words.results.failedOnServer, { exact: true });
   const ticks = page.locator("nav [data-done]");

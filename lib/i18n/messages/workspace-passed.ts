@@ -2,7 +2,7 @@
 export const en = {
   title: "You passed this lab",
   open: "Lab passed",
-  earlier: "Earlier code passed",
+  earlier: "Passed earlier",
   submit: {
     open: "Submit for grading",
     lead: "The server grades your code and records your result.",
@@ -42,10 +42,10 @@ export const en = {
 export const zh: typeof en = {
   title: "你通过了这个实验",
   open: "实验已通过",
-  earlier: "此前的代码已通过",
+  earlier: "此前已通过",
   submit: { open: "交给服务器评测", lead: "通过服务器评测后，成绩会记入你的账号。" },
   compare: {
-    lead: "你刚才做过的那些设计决定，参考实现是怎么选的？又付出了什么代价？",
+    lead: "你做过的那些设计决定，参考实现是怎么选的？又付出了什么代价？",
     open: "对比解法",
     title: "对比解法",
     versions: { yours: "你的代码", reference: "参考实现", alternative: "第二种解法" },

@@ -201,7 +201,7 @@ export const zh: typeof en = {
     verified: "已验证通过",
     verifiedHelp: "这份代码已通过服务器评测，成绩已记录。",
     verifiedEarlierHelp: "成绩已记录。编辑器中的代码与你提交的版本不同。",
-    addedStages: "你提交之后，实验新增了阶段，这次评测不包含它们。",
+    addedStages: "你提交后实验新增了阶段，这部分尚未评测。",
     failedOnServer: "提交未通过",
     failedOnServerHelp: "成绩以服务器的评测为准。",
     failedAddedStage: "你之前的通过记录仍然有效，但后来新增的阶段没有通过。",

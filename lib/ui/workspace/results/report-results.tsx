@@ -29,6 +29,9 @@ export function ReportResults({
   const view = viewReport(lab, run);
   const allPass = report.verdict === "passed" && !onServer;
   const isNews = control.isFresh && !onServer && !stages.rejected.includes(view.finished?.id ?? "");
+  // After an update, the added stage is the next step, and not the next lesson.
+  const lacksStage = onServer && stages.hasGrownSincePass;
+  const showsPass = report.verdict === "passed" && !stages.rejection && !lacksStage;
   const groups = onServer ? putFailureFirst(view) : view.groups;
 
   return (
@@ -47,7 +50,7 @@ export function ReportResults({
         </Notice>
       )}
       {!view.firstFailure && !report.stop && <ShowOutput groups={groups} />}
-      {report.verdict === "passed" && !stages.rejection && <Passed onServer={onServer} />}
+      {showsPass && <Passed onServer={onServer} />}
       {isNews && view.finished && <StageFinished {...view.finished} />}
       {report.tests.length > 0 &&
         groups.map((group) => (
