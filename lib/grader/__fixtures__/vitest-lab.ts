@@ -30,7 +30,7 @@ export async function withFolder<T>(
   files: SourceFiles,
   use: (folder: string) => T | Promise<T>,
 ): Promise<T> {
-  const scratch = realpathSync(mkdtempSync(path.join(tmpdir(), "vitest lab ")));
+  const scratch = realpathSync(mkdtempSync(path.join(tmpdir(), "vitest 实验 ")));
   const folder = path.join(scratch, "sample");
   try {
     for (const [name, text] of Object.entries(files)) writeWhole(path.join(folder, name), text);

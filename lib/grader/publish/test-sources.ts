@@ -22,7 +22,8 @@ export function testSources(
   const files: { path: string; text: string }[] = [];
   const indexes = new Map<string | null, number>();
   for (const source of map.sources) {
-    const file = path.resolve(root, source ?? "");
+    // A source map's sources are URLs.
+    const file = path.resolve(root, decodeURIComponent(source ?? ""));
     const name = path.relative(folder, file).replaceAll(path.sep, "/");
     const isOther = path.isAbsolute(name) || /^(?:\.\.|solution|starter)\//.test(name);
     if (isOther && !testFiles.includes(name)) continue;

@@ -45,6 +45,7 @@ beforeEach(() => {
   writeLab(folder, kit, "en");
   return () => {
     vi.restoreAllMocks();
+    vi.unstubAllEnvs();
     process.exitCode = undefined;
     rmSync(folder, { recursive: true });
   };
@@ -68,7 +69,9 @@ it("says that the server recorded a pass, but not after a failure or in JSON", a
 
 it("points to a copy of the failed test, and removes the copy when the lab does", async () => {
   const copy = path.join(".reconcile", "visible-tests", "sum.test.ts");
-  expect(await submitWithVerdict("failed")).toContain(`${copy}:2`);
+  // The launcher leaves the folder in which the student typed the command.
+  vi.stubEnv("INIT_CWD", folder);
+  expect(await submitWithVerdict("failed")).toContain(` ${copy}:2`);
   expect(read(copy)).toBe(testText);
   writeLab(folder, await createKit("求和 2.spec.js"), "en");
   expect(existsSync(path.join(folder, copy))).toBe(false);

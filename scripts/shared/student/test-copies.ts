@@ -4,6 +4,7 @@ import path from "node:path";
 import type { LabKit } from "@/lib/content/read/lab-kit";
 import type { TestLine } from "@/lib/contract/test-sources";
 import { readText, writeWhole } from "@/lib/files";
+import { typedPath } from "../typed-path";
 import { message } from "./messages";
 import type { Terminal } from "./terminal";
 
@@ -28,6 +29,6 @@ export function printTestLine(terminal: Terminal, folder: string, test: string |
   if (!test || !text) return;
   const at = (JSON.parse(text) as Record<string, TestLine>)[test];
   if (!at) return;
-  const file = path.relative(process.cwd(), path.join(folder, copiesFolder, at.path));
+  const file = path.relative(typedPath(), path.join(folder, copiesFolder, at.path));
   terminal.say(message("testAt", { place: `${file}:${at.line}` }));
 }

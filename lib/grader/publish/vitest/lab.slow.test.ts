@@ -361,6 +361,18 @@ it("takes JavaScript, and the names and folders that Vitest takes", async () => 
   ]);
 });
 
+it.each(["翻倍.test.ts", "测试/100% sure.test.ts", "a%41.test.ts"])(
+  "shows the source of %s under that name",
+  async (name) => {
+    const text =
+      'import { twice } from "./work";\nit("doubles", () => expect(twice(1)).toBe(2));\n';
+    const lab = await publishFiles({ ...code, [name]: text });
+    const { files, declarations = {} } = JSON.parse(lab.testSources) as TestSources;
+    expect(files).toMatchObject([{ path: name, text }]);
+    expect(Object.values(declarations)).toEqual([{ path: name, line: 2 }]);
+  },
+);
+
 it("says when a spy has calls from an earlier test", async () => {
   const test = `const spy = vi.fn();
     it("a", () => { spy(); expect(spy).toHaveBeenCalledOnce(); });

@@ -96,7 +96,7 @@ async function compileTestModule(file: string, { guarded, imports }: TestSource)
     return `[${key}]: { exports: ${variable} }`;
   });
   const { code } = await transform(guarded, {
-    sourcefile: path.basename(file),
+    sourcefile: encodeURIComponent(path.basename(file)),
     sourcemap: "inline",
     loader: file.endsWith(".json") ? "json" : "ts",
     format: "cjs",
