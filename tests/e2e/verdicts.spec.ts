@@ -58,6 +58,11 @@ test("stages that pass on the server are complete, although they never ran in th
   await button(page, words.submit.submit).click();
   await expect(page.getByText(words.results.failedOnServer, { exact: true })).toBeVisible();
   await expect(page.locator("nav [data-done]")).toHaveCount(10);
+
+  const broken = queue.replace("add(item: T): void {", "$& if (item) return;");
+  await writeFiles(page, { "queue.ts": broken });
+  await button(page, words.run.run).click();
+  await expect(page.getByText(words.stage.broken).first()).toBeVisible();
 });
 
 test("the server's verdict wins until other code has run, and its failed test comes first", async ({

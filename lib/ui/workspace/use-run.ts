@@ -22,13 +22,18 @@ export interface Run {
   /** The student has not moved on to a stage since the last run. A reload does not change that. */
   readonly isFresh: boolean;
   moveOn(): void;
-  /**
-   * Runs the files as they are now; a run that is under way is superseded.
-   * @param firstStage the id of a stage whose results are wanted early
-   * @param scoring scores the open problem even if the student has not attempted it
-   */
-  start(seed?: number, firstStage?: string, scoring?: { readonly seed?: number }): void;
+  /** Runs the files as they are now; a run that is under way is superseded. */
+  start(seed?: number, options?: RunOptions): void;
   stop(): void;
+}
+
+interface RunOptions {
+  /** The id of a stage whose results are wanted early. */
+  readonly firstStage?: string | undefined;
+  /** With this, the open problem is scored even if the student has not attempted it. */
+  readonly scoring?: { readonly seed?: number } | undefined;
+  /** Ids of the stages that the page shows as done. Some may have passed only on the server. */
+  readonly shownAsDone?: Iterable<string>;
 }
 
 /** A run that ends within this many milliseconds goes straight from the old results to the new ones. */
@@ -81,7 +86,7 @@ export function useRun(
   const reportedFiles = state.phase === "reported" ? state.last.files : undefined;
   const unanswered = isFresh ? lastRun(state) : undefined;
   const start = useCallback(
-    (seed?: number, firstStage?: string, scoring?: { readonly seed?: number }) => {
+    (seed?: number, { firstStage, scoring, shownAsDone = [] }: RunOptions = {}) => {
       current.current?.finish?.();
       current.current?.abort.abort();
       early.set(undefined);
@@ -123,7 +128,8 @@ export function useRun(
             : report,
         )
         .then(async (report) => {
-          const before = (await doneSoon.current) ?? [];
+          const recorded = (await doneSoon.current) ?? [];
+          const before = [...new Set([...recorded, ...shownAsDone])];
           if (signal.aborted) {
             const wasStopped = current.current === mine && report.stop?.code === "cancelled";
             if (wasStopped)
@@ -151,7 +157,7 @@ export function useRun(
             setFresh(offersNext);
           };
           // A student may leave as soon as they see a new success, so it is stored first.
-          if (all.length > before.length) {
+          if (all.length > recorded.length) {
             const timeout = new Promise((resolve) => setTimeout(resolve, storingMs));
             await Promise.race([storing, timeout]);
           }

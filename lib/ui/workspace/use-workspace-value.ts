@@ -165,10 +165,11 @@ export function useWorkspaceValue(
       showPane("results");
       setHasRun(true);
       announce(t("run.started"));
-      const scoring = scoreSeed === undefined ? undefined : { seed: scoreSeed };
-      run.start(seed, firstStage, scoring ?? (isAtOpenProblem ? {} : undefined));
+      const seeded = scoreSeed === undefined ? undefined : { seed: scoreSeed };
+      const scoring = seeded ?? (isAtOpenProblem ? {} : undefined);
+      run.start(seed, { firstStage, scoring, shownAsDone: stages.done });
     },
-    [run, firstStage, isAtOpenProblem, drafts.loaded, showPane, announce, t],
+    [run, firstStage, stages.done, isAtOpenProblem, drafts.loaded, showPane, announce, t],
   );
 
   const submitAnyway = useCallback(() => {
