@@ -1,6 +1,7 @@
 import type { Report, SourceFiles } from "@/lib/contract/report";
 import { selectStages, type StageReference } from "@/lib/contract/split-stages";
 import { sameProgram } from "@/lib/contract/stage-code";
+import { isDone } from "@/lib/contract/stages";
 import type { FinishedRun, Submission } from "@/lib/contract/work";
 import type { Judged, SubmissionState } from "./submission-state";
 
@@ -43,6 +44,19 @@ export function listFailedStages({ tests, stop }: Report): string[] {
 export function listRejectedStages(lab: VersionedLab, { submission }: Judged): string[] {
   const covered = listOutdatedStages(lab, submission) ?? [];
   return listFailedStages(submission.report).filter((id) => !covered.includes(id));
+}
+
+/** Ids of the stages that a failed submission passes, or that an earlier version's pass covers. */
+export function listDoneDespiteFailure(lab: VersionedLab, { submission }: Judged): string[] {
+  const { verdict, labVersion, tests } = submission.report;
+  if (verdict !== "failed") return [];
+  const outdated = listOutdatedStages(lab, submission) ?? [];
+  if (labVersion !== lab.version) return outdated;
+  const passing = lab.groups.filter(({ id }) => {
+    const own = tests.filter(({ group }) => group === id);
+    return isDone({ tests: own.map(({ status }) => status) });
+  });
+  return [...outdated, ...passing.map(({ id }) => id)];
 }
 
 /**

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { Report } from "@/lib/contract/report";
-import { findRejection, listOutdatedStages } from "./server-verdict";
+import { findRejection, listDoneDespiteFailure, listOutdatedStages } from "./server-verdict";
 import { type SubmissionEvent, type SubmissionState, submissionReducer } from "./submission-state";
 import { report, test } from "./testing/reports";
 
@@ -162,4 +162,18 @@ describe("a pass from before the lab's update", () => {
     expect(listOutdated({ labVersion: "v2" })).toBeUndefined();
     expect(listOutdated({ verdict: "failed", labVersion: "v1" })).toBeUndefined();
   });
+});
+
+it("takes a stage from a failed submission only if all of today's tests have passed in it", () => {
+  const groups = [{ id: "basics" }, { id: "delay" }, { id: "added" }];
+  const tests = [
+    test("dedup"),
+    test("late", { group: "delay" }),
+    test("hangs", { group: "delay", hidden: true, status: "not-run" }),
+  ];
+  const submission = { ...graded, report: report({ verdict: "failed", tests }) };
+  const listIn = (version: string) =>
+    listDoneDespiteFailure({ version, groups }, { files, submission });
+  expect(listIn("v1")).toEqual(["basics"]);
+  expect(listIn("v2")).toEqual([]);
 });

@@ -1,18 +1,17 @@
 "use client";
-import { useMemo, useSyncExternalStore } from "react";
+import { useSyncExternalStore } from "react";
 import type { Report, SourceFiles } from "@/lib/contract/report";
 import { sameProgram, unwrittenStages } from "@/lib/contract/stage-code";
 import { isDone } from "@/lib/contract/stages";
 import type { FileStore } from "./file-store";
-import { viewReport } from "./results/view";
 import { lastRun } from "./run-state";
 import {
   findRejection,
   listCoveredStages,
-  listOutdatedStages,
+  listDoneDespiteFailure,
   listRejectedStages,
 } from "./server-verdict";
-import type { Judged, SubmissionState } from "./submission-state";
+import type { SubmissionState } from "./submission-state";
 import { inTrackOrder } from "./track-stages";
 import type { WorkspaceLab } from "./types";
 import type { Run } from "./use-run";
@@ -62,7 +61,7 @@ export function useStages(
   );
   const { judged } = submission;
   const rejected = rejection && judged ? listRejectedStages(lab, judged) : [];
-  const onServer = useMemo(() => listDoneDespiteFailure(lab, judged), [lab, judged]);
+  const onServer = judged ? listDoneDespiteFailure(lab, judged) : [];
   const finished = ids
     .filter((id) => run.done?.includes(id) || recorded.includes(id) || onServer.includes(id))
     .filter((id) => !rejected.includes(id));
@@ -97,16 +96,6 @@ export function useStages(
     doneElsewhere: new Set((pass ? passed : finished).filter((id) => !done.has(id))),
     current: inTrackOrder(lab.groups, lab).find(({ id }) => !done.has(id)),
   };
-}
-
-/** Ids of the stages that a failed submission passes, or that an earlier version's pass covers. */
-function listDoneDespiteFailure(lab: WorkspaceLab, judged: Judged | undefined): string[] {
-  if (judged?.submission.report.verdict !== "failed") return [];
-  const { submission, files } = judged;
-  const { groups } = viewReport(lab, { report: submission.report, files, before: [] });
-  const passing = groups.filter(({ state }) => state === "done").map(({ id }) => id);
-  const outdated = listOutdatedStages(lab, submission) ?? [];
-  return [...passing, ...outdated];
 }
 
 /** React reads the snapshot several times in each render. */
