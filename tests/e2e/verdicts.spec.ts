@@ -63,6 +63,13 @@ test("stages that pass on the server are complete, although they never ran in th
   await writeFiles(page, { "queue.ts": broken });
   await button(page, words.run.run).click();
   await expect(page.getByText(words.stage.broken).first()).toBeVisible();
+
+  // The broken stages still count without that submission.
+  await page.route(/api\/submissions\?lab=/, (route) =>
+    route.fulfill({ json: { submissions: [] } }),
+  );
+  await page.reload();
+  await expect(page.locator("nav [data-done]")).toHaveCount(10);
 });
 
 test("the server's verdict wins until other code has run, and its failed test comes first", async ({

@@ -129,7 +129,8 @@ export function useRun(
         )
         .then(async (report) => {
           const recorded = (await doneSoon.current) ?? [];
-          const before = [...new Set([...recorded, ...shownAsDone])];
+          const unrecorded = [...shownAsDone].filter((stage) => !recorded.includes(stage));
+          const before = [...recorded, ...unrecorded];
           if (signal.aborted) {
             const wasStopped = current.current === mine && report.stop?.code === "cancelled";
             if (wasStopped)
@@ -146,7 +147,7 @@ export function useRun(
           const run = { ...result, ...(outdated.current && { outdated: outdated.current }) };
           const all = [...new Set([...before, ...now])];
           doneSoon.current = Promise.resolve(all);
-          const storing = runs.keep(run, now);
+          const storing = runs.keep(run, [...new Set([...now, ...unrecorded])]);
           onReport?.(report, text);
           mine.finish = () => {
             mine.finish = undefined;
