@@ -1,7 +1,10 @@
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { diskFiles, type ContentFiles } from "../files/files";
 import { readProject } from "../read/project";
 import { proofread } from "./proofread";
+
+// The example's components must not be published in this checkout's public folder.
+vi.mock("../mdx/publish-images");
 
 const example = diskFiles("examples/bank");
 const file = "content/storage/durability/en.mdx";

@@ -18,7 +18,7 @@ export function publicFiles(builtIn: string): Map<string, string> {
   const hasOwn = (...parts: string[]) => existsSync(projectPath("public", "_reconcile", ...parts));
   const isReplaced = (file: string) => {
     const [, kind = ""] = file.split("/");
-    if (kind === "images") return hasOwn("search");
+    if (["images", "components"].includes(kind)) return hasOwn("search");
     return ["search", "cluster"].includes(kind) && hasOwn(kind);
   };
   const filesIn = (folder: string) =>
