@@ -1,4 +1,5 @@
 import { storageName } from "@/lib/browser/site-url";
+import { runOutsideCache } from "./outside-cache";
 import { limitStall } from "./stall-limit";
 
 const guest = storageName("reconcile-guest");
@@ -32,12 +33,16 @@ export function itemsDatabaseName(owner: string | null): string {
   return storageName(`reconcile-items-${owner === null ? "guest" : `account-${owner}`}`);
 }
 
+function listDatabases(factory: Pick<IDBFactory, "databases">): Promise<IDBDatabaseInfo[]> {
+  return limitStall(runOutsideCache(() => ({ result: factory.databases() })));
+}
+
 /** The accounts that have records in this browser; none where it does not tell. */
 export async function ownersHere(
   databases?: Pick<IDBFactory, "databases">,
 ): Promise<readonly string[]> {
   try {
-    const all = await limitStall((databases ?? indexedDB).databases());
+    const all = await listDatabases(databases ?? indexedDB);
     return all.flatMap(({ name }) =>
       name?.startsWith(account) ? [name.slice(account.length)] : [],
     );
@@ -51,7 +56,7 @@ export async function mayHoldRecords(
   databases: Pick<IDBFactory, "databases"> = indexedDB,
 ): Promise<boolean> {
   try {
-    const all = await limitStall(databases.databases());
+    const all = await listDatabases(databases);
     return all.some(({ name }) => name === guest || name?.startsWith(account));
   } catch {
     return true;

@@ -15,6 +15,7 @@ import {
   dailyReviewDatabaseName,
   runsDatabaseName,
 } from "./database-name";
+import { runOutsideCache } from "./outside-cache";
 import { limitStall } from "./stall-limit";
 import { transact } from "./transaction";
 import type { LocalPass, QuizAnswer, StageDone, StorageKind } from "./types";
@@ -161,7 +162,17 @@ function joined(main: Storage, owner: string | null): Storage {
 }
 
 function connect(name: string, stores: readonly StoreName[]): Promise<IDBPDatabase> {
-  const opening = openDB(name, 1, {
+  const opening = runOutsideCache(() => {
+    const result = requestConnection(name, stores);
+    // Nobody would close an abandoned connection that opens after all.
+    const interrupt = (): void => void result.then((db) => db.close()).catch(() => undefined);
+    return { result, interrupt };
+  });
+  return limitStall(opening, secondsToOpen);
+}
+
+function requestConnection(name: string, stores: readonly StoreName[]): Promise<IDBPDatabase> {
+  return openDB(name, 1, {
     upgrade: (fresh) => {
       for (const store of stores) fresh.createObjectStore(store);
     },
@@ -170,7 +181,6 @@ function connect(name: string, stores: readonly StoreName[]): Promise<IDBPDataba
       (event.target as IDBDatabase).close();
     },
   });
-  return limitStall(opening, secondsToOpen);
 }
 
 /** Copies of earlier versions have keys without their lab. */

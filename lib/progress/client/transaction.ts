@@ -1,26 +1,6 @@
-/**
- * Safari suspends a page in its back/forward cache together with its IndexedDB transactions, and
- * other pages then wait for their locks indefinitely. So a page aborts its transactions when it
- * enters that cache, and runs them again, in the same order, if it is restored.
- */
 import type { IDBPDatabase, IDBPTransaction } from "idb";
+import { runOutsideCache } from "./outside-cache";
 import { limitStall, StorageStalled } from "./stall-limit";
-
-/** Each running transaction has a function here that aborts and postpones it. */
-const running = new Set<() => void>();
-/** This list exists only while the page is in the cache. */
-let postponed: (() => void)[] | undefined;
-
-globalThis.addEventListener?.("pagehide", ({ persisted }) => {
-  if (!persisted) return;
-  postponed ??= [];
-  for (const postpone of running) postpone();
-});
-globalThis.addEventListener?.("pageshow", () => {
-  const waiting = postponed ?? [];
-  postponed = undefined;
-  for (const start of waiting) start();
-});
 
 /** These connections have a transaction that is past its time limit. */
 const stalled = new WeakSet<IDBPDatabase>();
@@ -37,7 +17,7 @@ export async function transact<Mode extends "readonly" | "readwrite", T>(
   work: (transaction: IDBPTransaction<unknown, string[], Mode>) => Promise<T>,
 ): Promise<T> {
   if (stalled.has(db)) throw new StorageStalled();
-  const result = runOutsideCache(db, stores, mode, work);
+  const result = runTransaction(db, stores, mode, work);
   try {
     return await limitStall(result);
   } catch (error) {
@@ -49,29 +29,35 @@ export async function transact<Mode extends "readonly" | "readwrite", T>(
   }
 }
 
-function runOutsideCache<Mode extends "readonly" | "readwrite", T>(
+function runTransaction<Mode extends "readonly" | "readwrite", T>(
   db: IDBPDatabase,
   stores: string[],
   mode: Mode,
   work: (transaction: IDBPTransaction<unknown, string[], Mode>) => Promise<T>,
 ): Promise<T> {
-  return new Promise((resolve, reject) => {
-    const start = (): void => resolve(runOutsideCache(db, stores, mode, work));
-    if (postponed) return void postponed.push(start);
+  return runOutsideCache(() => {
     const transaction = db.transaction(stores, mode, { durability: "strict" });
-    function postpone(): void {
-      try {
-        transaction.abort();
-      } catch {
-        return; // The transaction is already committing, which needs nothing more from the page.
-      }
-      running.delete(postpone);
-      postponed?.push(start);
+    const working = work(transaction);
+    /** Finds the outcome without the final event, which may be lost. */
+    async function readOutcome(): Promise<T> {
+      // A later request on the same stores is answered only after this transaction has ended.
+      await runTransaction(db, stores, "readonly", (next) => next.objectStore(stores[0]!).count());
+      if (transaction.error) throw transaction.error;
+      return working;
     }
-    running.add(postpone);
-    Promise.all([work(transaction), transaction.done]).then(
-      ([result]) => running.delete(postpone) && resolve(result),
-      (error: Error) => running.delete(postpone) && reject(error),
-    );
+    return {
+      result: Promise.all([working, transaction.done]).then(([value]) => value),
+      // A transaction that is already committing must not be repeated.
+      interrupt: () => (tryAbort(transaction) ? undefined : readOutcome),
+    };
   });
+}
+
+function tryAbort(transaction: Pick<IDBTransaction, "abort">): boolean {
+  try {
+    transaction.abort();
+    return true;
+  } catch {
+    return false;
+  }
 }
