@@ -5,6 +5,7 @@ import type { Database } from "@/lib/db";
 import { newId, nothing, sql, type Statements } from "@/lib/db/sql";
 import { withoutDiagnosis } from "@/lib/contract/mission-score";
 import type { Report, SourceFiles, Verdict } from "@/lib/contract/report";
+import { listReportedStages } from "@/lib/contract/report-stages";
 import { Problem } from "@/lib/i18n/problem";
 import { checkFiles, type FileLimits, hashPacked, packFiles, unpackFiles } from "./files";
 import { ownSubmissions } from "./own-submissions";
@@ -260,8 +261,7 @@ async function findEarlierPass(
     ORDER BY "labVersion" = ${failed.labVersion} DESC, s."createdAt" DESC, "id" DESC LIMIT 1`,
   );
   if (!pass || pass.labVersion === failed.labVersion) return undefined;
-  const stages = readReport(pass.report).tests.map(({ group }) => group);
-  return { passedEarlierVersion: true, passedStages: [...new Set(stages)] };
+  return { passedEarlierVersion: true, passedStages: listReportedStages(readReport(pass.report)) };
 }
 
 /** As {@link getResult}, with the files. */

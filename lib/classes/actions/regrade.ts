@@ -5,6 +5,7 @@
  * that asked for it.
  */
 import { setImmediate as yieldToRequests } from "node:timers/promises";
+import { listReportedStages } from "@/lib/contract/report-stages";
 import type { Queryable } from "@/lib/db";
 import { readReport } from "@/lib/progress/stored-report";
 import { hashPacked, packFiles, unpackFiles } from "@/lib/progress/files";
@@ -68,7 +69,7 @@ function queueRerun(
       where: { userId },
       data: { stale: true, revision: { increment: 1 } },
     });
-    const stages = readReport(original.grade.report).tests.map(({ group }) => group);
+    const stages = listReportedStages(readReport(original.grade.report));
     const carriedOver = carryOverFiles(unpackFiles(original.files), stages, lab);
     const files = packFiles(carriedOver);
     const key = { userId, lab: lab.id, labVersion: lab.version, filesHash: hashPacked(files) };

@@ -12,6 +12,7 @@ import { isMissionLab } from "@/lib/contract/mission";
 import { type MissionResult, missionResultOf } from "@/lib/contract/mission-score";
 import { scoreOf } from "@/lib/contract/open-problem";
 import type { Report } from "@/lib/contract/report";
+import { listPassingStages, listTrustedTests } from "@/lib/contract/report-stages";
 import { leadOf } from "@/lib/contract/score";
 import { keepWholePasses } from "@/lib/contract/split-stages";
 
@@ -45,13 +46,8 @@ export interface AttemptOutcome {
 }
 
 export function outcomeOf(report: Report): AttemptOutcome {
-  const { stop } = report;
-  // If a run was caught tampering, the results that it reported before cannot be trusted either.
-  const tests = stop?.code === "tampered" ? [] : report.tests;
-  const testsByStage = [...group(tests, (test) => test.group)];
-  const passing = testsByStage
-    .filter(([, ofStage]) => ofStage.every((test) => test.status === "passed"))
-    .map(([stage]) => stage);
+  const tests = listTrustedTests(report);
+  const passing = listPassingStages(report);
   const stages = keepWholePasses(report.splitStages ?? [], passing);
   const stagesWithoutParts = passing.filter((stage) => !stages.includes(stage));
   const score = scoreOf(report);
@@ -71,7 +67,8 @@ export function outcomeOf(report: Report): AttemptOutcome {
   if (outcome.passed) return outcome;
   // Hidden tests run last, so the report lists them at its end. Sorting the tests by stage makes
   // the first failure one from the earliest stage that fails.
-  const inStageOrder = testsByStage.flatMap(([, ofStage]) => ofStage);
+  const testsByStage = group(tests, (test) => test.group);
+  const inStageOrder = [...testsByStage.values()].flat();
   return { ...outcome, ...describeFailure(report, inStageOrder) };
 }
 

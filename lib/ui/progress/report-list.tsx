@@ -3,6 +3,7 @@ import { thrownBesideMessage } from "@/lib/contract/causes";
 import { causeOf } from "@/lib/contract/habit";
 import type { LabManifest, LabMessage } from "@/lib/contract/lab";
 import type { Failure, Report, TestReport } from "@/lib/contract/report";
+import { listReportedStages } from "@/lib/contract/report-stages";
 import { fill } from "@/lib/i18n/fill";
 import type { Locale } from "@/lib/i18n/locales";
 import * as grading from "@/lib/i18n/messages/grading";
@@ -36,7 +37,7 @@ export function ReportList({ locale, report, lab, primer, picture }: ReportListP
   const text = grading[locale];
   const titles = new Map(lab?.tests.map((test) => [test.id, test.title[locale]]));
   const groups = new Map(lab?.groups.map((group) => [group.id, group.title[locale]]));
-  const order = [...new Set(report.tests.map((test) => test.group))];
+  const order = listReportedStages(report);
   const first = report.tests.find((test) => test.failure);
   return (
     <>

@@ -1,7 +1,7 @@
 import type { Report, SourceFiles } from "@/lib/contract/report";
+import { listPassingStages, listReportedStages } from "@/lib/contract/report-stages";
 import { selectStages, type StageReference } from "@/lib/contract/split-stages";
 import { sameProgram } from "@/lib/contract/stage-code";
-import { isDone } from "@/lib/contract/stages";
 import type { FinishedRun, Submission } from "@/lib/contract/work";
 import type { Judged, SubmissionState } from "./submission-state";
 
@@ -48,15 +48,11 @@ export function listRejectedStages(lab: VersionedLab, { submission }: Judged): s
 
 /** Ids of the stages that a failed submission passes, or that an earlier version's pass covers. */
 export function listDoneDespiteFailure(lab: VersionedLab, { submission }: Judged): string[] {
-  const { verdict, labVersion, tests } = submission.report;
-  if (verdict !== "failed") return [];
+  const { report } = submission;
+  if (report.verdict !== "failed") return [];
   const outdated = listOutdatedStages(lab, submission) ?? [];
-  if (labVersion !== lab.version) return outdated;
-  const passing = lab.groups.filter(({ id }) => {
-    const own = tests.filter(({ group }) => group === id);
-    return isDone({ tests: own.map(({ status }) => status) });
-  });
-  return [...outdated, ...passing.map(({ id }) => id)];
+  if (report.labVersion !== lab.version) return outdated;
+  return [...outdated, ...listPassingStages(report)];
 }
 
 /**
@@ -83,17 +79,12 @@ export function listOutdatedStages(
   if (report.verdict !== "passed")
     return passedStages && listCoveredStages(lab.groups, passedStages);
   if (report.labVersion === lab.version) return undefined;
-  const graded = report.tests.map(({ group }) => group);
-  return listCoveredStages(lab.groups, graded);
+  return listCoveredStages(lab.groups, listReportedStages(report));
 }
 
 /** Ids of the stages whose visible tests all pass. */
 export function listVisiblyPassedStages({ tests }: Report): string[] {
-  const visible = tests.filter(({ hidden }) => !hidden);
-  const stages = [...new Set(visible.map(({ group }) => group))];
-  return stages.filter((id) =>
-    visible.every((test) => test.group !== id || test.status === "passed"),
-  );
+  return listPassingStages({ tests: tests.filter(({ hidden }) => !hidden) });
 }
 
 /** Whether the server has judged the code of a run differently, as a whole or in a stage. */

@@ -177,3 +177,10 @@ it("takes a stage from a failed submission only if all of today's tests have pas
   expect(listIn("v1")).toEqual(["basics"]);
   expect(listIn("v2")).toEqual([]);
 });
+
+it("takes no stage from a submission that was caught tampering", () => {
+  const caught = report({ verdict: "failed", stop: { code: "tampered" }, tests: [test("dedup")] });
+  const submission = { ...graded, report: caught };
+  const lab = { version: "v1", groups: [{ id: "basics" }] };
+  expect(listDoneDespiteFailure(lab, { files, submission })).toEqual([]);
+});

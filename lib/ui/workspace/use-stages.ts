@@ -1,6 +1,7 @@
 "use client";
 import { useSyncExternalStore } from "react";
 import type { Report, SourceFiles } from "@/lib/contract/report";
+import { listReportedStages } from "@/lib/contract/report-stages";
 import { sameProgram, unwrittenStages } from "@/lib/contract/stage-code";
 import { isDone } from "@/lib/contract/stages";
 import type { FileStore } from "./file-store";
@@ -51,8 +52,7 @@ export function useStages(
 ): StageProgress {
   const ids = lab.groups.map(({ id }) => id);
   const pass = findPass(submission);
-  const graded = pass?.report.tests.map(({ group }) => group);
-  const passed = graded ? listCoveredStages(lab.groups, graded) : [];
+  const passed = pass ? listCoveredStages(lab.groups, listReportedStages(pass.report)) : [];
   const last = lastRun(run.state);
   const rejection = useSyncExternalStore(
     files.subscribe,
