@@ -8,8 +8,8 @@
 export interface StorageAttempt<T> {
   readonly result: Promise<T>;
   /**
-   * This function runs if the page enters the cache before the attempt has ended. It may return
-   * what the restored page does instead of making a new attempt.
+   * This function runs if the page enters the cache before the attempt has ended. It may return a
+   * function for the restored page to call. Otherwise, that page makes a new attempt.
    */
   readonly interrupt?: () => (() => Promise<T>) | void;
 }

@@ -164,7 +164,7 @@ function joined(main: Storage, owner: string | null): Storage {
 function connect(name: string, stores: readonly StoreName[]): Promise<IDBPDatabase> {
   const opening = runOutsideCache(() => {
     const result = requestConnection(name, stores);
-    // Nobody would close an abandoned connection that opens after all.
+    // The abandoned connection has to be closed if it opens later.
     const interrupt = (): void => void result.then((db) => db.close()).catch(() => undefined);
     return { result, interrupt };
   });

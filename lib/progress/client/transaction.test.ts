@@ -66,6 +66,16 @@ it("finishes a write that committed while the page was cached, and does not repe
   expect(await db.get("log", "text")).toBe("start one two");
 });
 
+it("finishes that write even if the connection was closed in the meantime", async () => {
+  const { db, append, leaveAndDrop, restore } = await openPage();
+  const left = leaveAndDrop(IDBTransaction.prototype, "complete");
+  const write = append("one");
+  await left;
+  db.close();
+  restore();
+  expect(await write).toBe("one");
+});
+
 it("reports a write that failed while the page was cached", async () => {
   const { db, transact, leaveAndDrop, restore } = await openPage();
   const left = leaveAndDrop(IDBTransaction.prototype, "abort");

@@ -40,8 +40,7 @@ function runTransaction<Mode extends "readonly" | "readwrite", T>(
     const working = work(transaction);
     /** Finds the outcome without the final event, which may be lost. */
     async function readOutcome(): Promise<T> {
-      // A later request on the same stores is answered only after this transaction has ended.
-      await runTransaction(db, stores, "readonly", (next) => next.objectStore(stores[0]!).count());
+      await waitForWrites(db, stores);
       if (transaction.error) throw transaction.error;
       return working;
     }
@@ -51,6 +50,12 @@ function runTransaction<Mode extends "readonly" | "readwrite", T>(
       interrupt: () => (tryAbort(transaction) ? undefined : readOutcome),
     };
   });
+}
+
+/** A read starts only when the earlier writes have ended. Its own failure says nothing about them. */
+async function waitForWrites(db: IDBPDatabase, stores: string[]): Promise<void> {
+  const read = runTransaction(db, stores, "readonly", (tx) => tx.objectStore(stores[0]!).count());
+  await Promise.allSettled([read]);
 }
 
 function tryAbort(transaction: Pick<IDBTransaction, "abort">): boolean {
