@@ -82,7 +82,7 @@ export function listOutdatedStages(
   return listCoveredStages(lab.groups, listReportedStages(report));
 }
 
-/** Ids of the stages whose visible tests all pass. */
+/** Ids of the stages whose visible tests all pass, however the run ended. */
 export function listVisiblyPassedStages({ tests }: Report): string[] {
   return listPassingStages({ tests: tests.filter(({ hidden }) => !hidden) });
 }

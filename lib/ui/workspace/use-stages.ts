@@ -3,7 +3,6 @@ import { useSyncExternalStore } from "react";
 import type { Report, SourceFiles } from "@/lib/contract/report";
 import { listReportedStages } from "@/lib/contract/report-stages";
 import { sameProgram, unwrittenStages } from "@/lib/contract/stage-code";
-import { isDone } from "@/lib/contract/stages";
 import type { FileStore } from "./file-store";
 import { lastRun } from "./run-state";
 import {
@@ -11,6 +10,7 @@ import {
   listCoveredStages,
   listDoneDespiteFailure,
   listRejectedStages,
+  listVisiblyPassedStages,
 } from "./server-verdict";
 import type { SubmissionState } from "./submission-state";
 import { inTrackOrder } from "./track-stages";
@@ -66,13 +66,9 @@ export function useStages(
     .filter((id) => run.done?.includes(id) || recorded.includes(id) || onServer.includes(id))
     .filter((id) => !rejected.includes(id));
   // A student may solve a stage without the functions that the starter suggests.
-  const solvedOtherwise = (last ? unwrittenIn(lab, last.files) : []).filter((id) =>
-    isDone({
-      tests: (last?.report.tests ?? []).flatMap(({ group, hidden, status }) =>
-        group === id && !hidden ? [status] : [],
-      ),
-    }),
-  );
+  const passedInLastRun = last ? listVisiblyPassedStages(last.report) : [];
+  const unwrittenInLastRun = last ? unwrittenIn(lab, last.files) : [];
+  const solvedOtherwise = unwrittenInLastRun.filter((id) => passedInLastRun.includes(id));
   // A string, so that typing renders the workspace again only when the answer changes.
   const doneIds = useSyncExternalStore(
     files.subscribe,
