@@ -126,6 +126,27 @@ test.describe("with a contrast theme, at 200% and by keyboard", () => {
     await page.goto("/en/labs/cluster");
     await expectUsableTerminal(page, "cluster");
     await expect(button(page, timelineWords.en.next)).toBeVisible();
+
+    const previous = button(page, timelineWords.en.previous);
+    const timeline = page.getByRole("region", { name: timelineWords.en.title });
+    const details = timeline.getByText("kubectl get namespaces");
+    const input = commandLine(page);
+    await enterCommand(page, "kubectl get namespaces");
+    await expect(screenOf(page)).toContainText("kube-system");
+    await expect(previous).toBeEnabled();
+    await activate(previous);
+    await expect(details).toBeVisible();
+    const box = (await details.boundingBox())!;
+    expect.soft(box.y + box.height).toBeLessThan((await input.boundingBox())!.y);
+    await expectReadable(page, "past");
+    // A long command's rows reach the place of the moment's details.
+    await input.fill(`echo ${"long ".repeat(40)}`);
+    const { x, y } = (await details.boundingBox())!;
+    const isOnTop = await input.evaluate(
+      (element, point) => document.elementFromPoint(point.x, point.y) === element,
+      { x: x + 5, y: y + 5 },
+    );
+    expect(isOnTop, "the command is on top of the details").toBe(true);
   });
 
   test("a student completes a mission", async ({ page }) => {
