@@ -121,6 +121,9 @@ test("a failure has its trace, and an event leads to the student's line", async 
     await failure.getByRole("button", { name: words.enlarge }).click();
     const dock = page.getByRole("region", { name: workspace.pane.dock });
     await dock.getByRole("button", { name: workspace.trace.runAgain }).click();
+    // Opening the trace anew would cancel a run that has not ended, and ask again.
+    const source = dock.locator("[data-event-source]");
+    await expect(source.or(dock.getByText(workspace.trace.noLine))).toBeVisible();
     await selectWatchRequest(failure);
   });
 });
