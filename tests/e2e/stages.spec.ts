@@ -265,13 +265,13 @@ test("a guest finishes a stage, finds it done after a reload, and goes on from t
   await expect(page).toHaveURL(/\/labs\/workqueue$/);
 });
 
-test("code that fails after the lab was updated is told of new tests, and keeps its stages", async ({
+test("code that fails after the lab was updated is told of the update, and keeps its stages", async ({
   page,
 }) => {
   await preferPlainEditor(page);
   await page.goto("/en/labs/workqueue");
   const editor = page.getByRole("textbox", { name: "queue.ts" });
-  const notice = page.getByText(words.results.newTests);
+  const notice = page.getByText(words.results.labUpdated);
   const wrong = `${solution}\nQueue.prototype.len = () => -1;`;
   await editor.fill(solution);
   await run(page).click();

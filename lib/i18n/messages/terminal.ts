@@ -69,7 +69,7 @@ export const en = {
   readyToSubmit: "To record your pass, run: npx --no-install reconcile submit",
   submitted: "Submitted. The result will appear here and at {page}",
   passRecorded: "The server verified and recorded your pass.",
-  newTests: "This lab has new tests since you passed it. Your recorded pass still counts.",
+  labUpdated: "This lab was updated after you passed it. Your recorded pass still counts.",
   outdated:
     "The site has a newer version of this lab. To update the tests, run: npx --no-install reconcile get {lab} .",
   passedLabs: "{passed} of {total} labs passed.",
@@ -170,7 +170,7 @@ export const zh: typeof en = {
   readyToSubmit: "要记录成绩，请运行：npx --no-install reconcile submit",
   submitted: "已提交。结果会显示在这里，也可以到 {page} 查看",
   passRecorded: "服务器已验证通过，成绩已记录。",
-  newTests: "你通过之后，这个实验增加了新的测试。已记录的成绩仍然有效。",
+  labUpdated: "你通过之后，这个实验有过更新。已记录的成绩仍然有效。",
   outdated: "站点上的这个实验有新版本。更新测试：npx --no-install reconcile get {lab} .",
   passedLabs: "共 {total} 个实验，已通过 {passed} 个。",
   adviceName:

@@ -16,7 +16,7 @@ export const en = {
     blocked: "needs an earlier stage",
     kept: "completed earlier",
     broken: "A later change broke this stage. It still counts as complete.",
-    newTests: "The tests were updated after you finished this stage. It still counts as complete.",
+    labUpdated: "The lab was updated after you finished this stage. It still counts as complete.",
     further: "Advanced stages",
     wholeLab: "All {count} stages",
     reached: "Complete: {title}",
@@ -87,9 +87,9 @@ export const en = {
       "Your earlier pass still counts, but a stage that was added since then failed.",
     failedEarlier:
       "The code or the tests have changed since your last submission failed. Submit again for a new result.",
-    newTests: "This lab has new tests",
-    newTestsHelp:
-      "The tests were updated after you passed, so your code may now fail some of them. Your completed stages and recorded results still count.",
+    labUpdated: "This lab was updated after you passed",
+    labUpdatedHelp:
+      "A failure may come from that update, or from a change in your code. Your completed stages and recorded results still count.",
     divergence: "Browser and server results differ",
     divergenceHelp:
       "At least one test had a different result on the server than in your browser. The server’s result is the one that counts. Please report this to the site’s administrator.",
@@ -139,7 +139,7 @@ export const zh: typeof en = {
     blocked: "依赖前面的阶段",
     kept: "此前已完成",
     broken: "后来的改动导致这个阶段的测试失败，但它仍计为已完成。",
-    newTests: "你完成这个阶段后，测试有过更新。它仍计为已完成。",
+    labUpdated: "你完成这个阶段后，实验有过更新。它仍计为已完成。",
     further: "进阶",
     wholeLab: "全部 {count} 个阶段",
     reached: "已完成：{title}",
@@ -206,9 +206,9 @@ export const zh: typeof en = {
     failedOnServerHelp: "成绩以服务器的评测为准。",
     failedAddedStage: "你之前的通过记录仍然有效，但后来新增的阶段没有通过。",
     failedEarlier: "上次提交失败后，代码或测试有过改动。重新提交即可得到新的结果。",
-    newTests: "这个实验增加了新的测试",
-    newTestsHelp:
-      "你通过之后，测试有过更新，原来的代码可能无法通过新测试。已完成的阶段和已记录的成绩仍然有效。",
+    labUpdated: "你通过之后，这个实验有过更新",
+    labUpdatedHelp:
+      "测试没通过，可能是因为这次更新，也可能是因为你改了代码。已完成的阶段和已记录的成绩仍然有效。",
     divergence: "浏览器与服务器的结果不一致",
     divergenceHelp:
       "部分测试在浏览器和服务器上的结果不同，成绩以服务器为准。请向网站管理员反馈这个问题。",

@@ -73,7 +73,7 @@ export async function submit(terminal: Terminal, folder: string): Promise<void> 
   for (let pause = 250; ; pause = Math.min(2 * pause, 4_000)) {
     const { submission } = await ask<Answer>(account, `/api/submissions/${id}`);
     const { report } = submission;
-    if (submission.passedEarlierVersion) terminal.say(message("newTests"));
+    if (submission.passedEarlierVersion) terminal.say(message("labUpdated"));
     if (report) {
       const failed = terminal.report(
         report,

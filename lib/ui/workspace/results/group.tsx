@@ -85,7 +85,7 @@ function Stage({ group, openId, onServer, isEarly }: GroupProps & { readonly isE
           <span className={styles.broken}>{t("stage.needs", { stages: format.list(needs) })}</span>
         )}
         {group.isBroken && !onServer && <span className={styles.broken}>{t("stage.broken")}</span>}
-        {group.failsNewTests && <span className={styles.broken}>{t("stage.newTests")}</span>}
+        {group.failsNewTests && <span className={styles.broken}>{t("stage.labUpdated")}</span>}
         <Icon of={ChevronRight} size={16} className={styles.chevron} />
       </summary>
       <ul className={styles.tests}>

@@ -45,8 +45,8 @@ export function ReportResults({
         />
       )}
       {view.groups.some(({ failsNewTests }) => failsNewTests) && (
-        <Notice tone="info" title={t("newTests")}>
-          {t("newTestsHelp")}
+        <Notice tone="info" title={t("labUpdated")}>
+          {t("labUpdatedHelp")}
         </Notice>
       )}
       {!view.firstFailure && !report.stop && <ShowOutput groups={groups} />}

@@ -92,8 +92,8 @@ export default async function SubmissionPage({ params }: LocaleProps<"id">) {
         </Notice>
       )}
       {submission.passedEarlierVersion && !isMission && (
-        <Notice tone="info" title={results.newTests} className={styles.note}>
-          {results.newTestsHelp}
+        <Notice tone="info" title={results.labUpdated} className={styles.note}>
+          {results.labUpdatedHelp}
         </Notice>
       )}
       {submission.diverged && (
