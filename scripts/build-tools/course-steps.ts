@@ -60,7 +60,8 @@ export function courseSteps(
       makes: own.labs.map((id) => `public/_reconcile/labs/${id}`),
       async run() {
         publishLabs(workspace, { only: own.labs });
-        return tool("mistakes");
+        // By now, the workspace may have another lab, which is not built yet.
+        return own.labs.length > 0 ? tool("mistakes", ...own.labs) : [];
       },
     },
   ];
