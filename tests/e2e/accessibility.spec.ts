@@ -1,4 +1,4 @@
-/** The main journeys with a contrast theme, at 200% zoom and by keyboard alone. Each leaves screenshots in its results folder. */
+/** The main journeys with a contrast theme, at 200% zoom and by keyboard alone, and the terminal on a small phone. Each leaves screenshots in its results folder. */
 import { expect, test, type Locator, type Page } from "@playwright/test";
 import { assignedWords } from "@/cluster/ui/assigned/words";
 import { consoleWords } from "@/cluster/ui/common/words";
@@ -231,4 +231,22 @@ test("a reader view has whole sentences and a prediction's choices, and no label
   expect.soft(text).toMatch(/You have written a controller(?! A program)/);
   expect.soft(text).toContain("YesNo");
   expect.soft(text).not.toContain("add(key)work queue");
+});
+
+test.describe("on a small phone", () => {
+  test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
+
+  test("a long command leaves the key bar and the timeline in view", async ({ page }) => {
+    const keyBar = page.getByRole("group", { name: consoleWords.en.terminal.keyBar });
+    const timeline = page.getByRole("region", { name: timelineWords.en.title });
+    await page.goto("/en/labs/cluster");
+    await expect(keyBar).toBeVisible();
+    await commandLine(page).fill(`echo ${"long ".repeat(40)}`);
+    await page.screenshot({ path: test.info().outputPath("long command.png") });
+    await expect(timeline).toBeInViewport({ ratio: 0.99 });
+    const keys = (await keyBar.boundingBox())!;
+    const input = (await commandLine(page).boundingBox())!;
+    expect(input.y + input.height).toBeLessThanOrEqual(keys.y + 1);
+    expect(keys.y + keys.height).toBeLessThanOrEqual((await timeline.boundingBox())!.y + 1);
+  });
 });
