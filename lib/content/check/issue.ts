@@ -3,7 +3,7 @@ import { chineseAdvice } from "./advice-zh";
 
 /** The kinds of content problem. Tests and editors rely on these codes, which keep their meanings. */
 export const issueCodes = {
-  "file-missing": "A file that course.yaml requires does not exist.",
+  "file-missing": "A file that course.yaml requires does not exist, or has no text.",
   "file-unexpected": "A file or folder in content/ is not listed in course.yaml.",
   "file-encoding": "A file is not UTF-8, was damaged by a conversion, or has control characters.",
   "yaml-syntax": "The YAML is invalid, or part of a value would be lost.",

@@ -79,7 +79,7 @@ export async function readLabTexts(
     const found = written.find((each) => each.locale === locale) ?? written[0];
     if (!found) return { file: `${folder}/${locale}.mdx`, language: locale, text: "" };
     if (found.source.trim() === "")
-      issues.push(errorAt("file-missing", found.file, 1, "the file is empty"));
+      issues.push(errorAt("file-missing", found.file, 1, "the file is empty, or has only a title"));
     const source = plainSpaces(found.source);
     const text = manifest ? renumberStages(source, manifest) : source;
     return { file: found.file, language: found.locale, text };

@@ -18,7 +18,7 @@ export const fileCases: readonly Case[] = [
     code: "file-missing",
     spoil: ["labs/loop-lab/instructions/zh.mdx", "写出循环。", " \n"],
     at: "labs/loop-lab/instructions/zh.mdx:1",
-    says: /is empty/,
+    says: /is empty, or has only a title/,
   },
   {
     code: "file-unexpected",
