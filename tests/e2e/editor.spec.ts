@@ -247,4 +247,12 @@ test("the editor marks what a lab or this browser lacks, and nothing that works"
       expect.stringMatching(/^3: URL is not available in a lab/),
       expect.stringMatching(/^4: This version of your browser .* lacks Set.prototype.union/),
     ]);
+
+  await write(page, "queue.ts", "export const 次数 = limit;");
+  const line = page.locator(".monaco-editor .view-line").first();
+  const colorOf = (text: string) =>
+    line.getByText(text).evaluate((element) => getComputedStyle(element).color);
+  // The line has one color until the editor has found its tokens.
+  await expect.poll(async () => (await colorOf("export")) === (await colorOf("limit"))).toBe(false);
+  expect(await colorOf("次数")).toBe(await colorOf("limit"));
 });

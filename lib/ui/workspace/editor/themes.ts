@@ -40,6 +40,8 @@ function applyTheme(api: MonacoApi): void {
       rule("number", "--fig-store"),
       rule("type", "--fig-queue"),
       rule("identifier", "--ink-1"),
+      // Monaco's tokenizer calls every name outside ASCII invalid. The type checker marks real errors.
+      rule("invalid", "--ink-1"),
       rule("delimiter", "--ink-2"),
     ],
     colors: {
