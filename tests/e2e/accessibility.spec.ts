@@ -1,4 +1,4 @@
-/** The main journeys with a contrast theme, at 200% zoom and by keyboard alone, and the terminal on a small phone. Each leaves screenshots in its results folder. */
+/** The main journeys with a contrast theme, at 200% zoom and by keyboard alone, and the terminal on touch screens. Each leaves screenshots in its results folder. */
 import { expect, test, type Locator, type Page } from "@playwright/test";
 import { assignedWords } from "@/cluster/ui/assigned/words";
 import { consoleWords } from "@/cluster/ui/common/words";
@@ -12,7 +12,7 @@ import { readLessonDaysAgo } from "./helpers/generated-question";
 import { hydrated } from "./helpers/hydrated";
 import { referenceOf } from "./helpers/lab";
 import { preferPlainEditor } from "./helpers/plain-editor";
-import { commandLine, screenOf } from "./helpers/terminal";
+import { commandLine, runCommand, screenOf } from "./helpers/terminal";
 
 /** The window of a 1366 by 768 laptop at 200%. */
 const zoomed = { width: 683, height: 325 };
@@ -86,6 +86,21 @@ async function expectUsableTerminal(page: Page, name: string): Promise<void> {
   await expect(page.getByRole("group", { name: consoleWords.en.terminal.keyBar })).toHaveCount(0);
 }
 
+/** Goes to a past moment, and expects its floating details to be above the command line. */
+async function stepBackToDetails(page: Page): Promise<Locator> {
+  const previous = button(page, timelineWords.en.previous);
+  const timeline = page.getByRole("region", { name: timelineWords.en.title });
+  const details = timeline.getByText("kubectl get namespaces");
+  await enterCommand(page, "kubectl get namespaces");
+  await expect(screenOf(page)).toContainText("kube-system");
+  await expect(previous).toBeEnabled();
+  await activate(previous);
+  await expect(details).toBeVisible();
+  const box = (await details.boundingBox())!;
+  expect.soft(box.y + box.height).toBeLessThan((await commandLine(page).boundingBox())!.y);
+  return details;
+}
+
 test.describe("with a contrast theme, at 200% and by keyboard", () => {
   test.use({ viewport: zoomed, colorScheme: "dark", contextOptions: { forcedColors: "active" } });
 
@@ -127,17 +142,8 @@ test.describe("with a contrast theme, at 200% and by keyboard", () => {
     await expectUsableTerminal(page, "cluster");
     await expect(button(page, timelineWords.en.next)).toBeVisible();
 
-    const previous = button(page, timelineWords.en.previous);
-    const timeline = page.getByRole("region", { name: timelineWords.en.title });
-    const details = timeline.getByText("kubectl get namespaces");
     const input = commandLine(page);
-    await enterCommand(page, "kubectl get namespaces");
-    await expect(screenOf(page)).toContainText("kube-system");
-    await expect(previous).toBeEnabled();
-    await activate(previous);
-    await expect(details).toBeVisible();
-    const box = (await details.boundingBox())!;
-    expect.soft(box.y + box.height).toBeLessThan((await input.boundingBox())!.y);
+    const details = await stepBackToDetails(page);
     await expectReadable(page, "past");
     // A long command's rows reach the place of the moment's details.
     await input.fill(`echo ${"long ".repeat(40)}`);
@@ -233,10 +239,12 @@ test("a reader view has whole sentences and a prediction's choices, and no label
   expect.soft(text).not.toContain("add(key)work queue");
 });
 
-test.describe("on a small phone", () => {
+test.describe("on a touch screen", () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
 
-  test("a long command leaves the key bar and the timeline in view", async ({ page }) => {
+  test("a long command leaves a small phone's key bar and the timeline in view", async ({
+    page,
+  }) => {
     const keyBar = page.getByRole("group", { name: consoleWords.en.terminal.keyBar });
     const timeline = page.getByRole("region", { name: timelineWords.en.title });
     await page.goto("/en/labs/cluster");
@@ -248,5 +256,13 @@ test.describe("on a small phone", () => {
     const input = (await commandLine(page).boundingBox())!;
     expect(input.y + input.height).toBeLessThanOrEqual(keys.y + 1);
     expect(keys.y + keys.height).toBeLessThanOrEqual((await timeline.boundingBox())!.y + 1);
+  });
+
+  test("a tablet shows a past moment's details", async ({ page }) => {
+    await page.setViewportSize({ width: 1024, height: 768 });
+    await page.goto("/en/labs/cluster");
+    await runCommand(page, "kubectl get nodes", "VERSION");
+    await stepBackToDetails(page);
+    await page.screenshot({ path: test.info().outputPath("tablet.png") });
   });
 });
