@@ -249,10 +249,14 @@ test("the editor marks what a lab or this browser lacks, and nothing that works"
     ]);
 
   await write(page, "queue.ts", "export const 次数 = limit;");
-  const line = page.locator(".monaco-editor .view-line").first();
-  const colorOf = (text: string) =>
-    line.getByText(text).evaluate((element) => getComputedStyle(element).color);
-  // The line has one color until the editor has found its tokens.
-  await expect.poll(async () => (await colorOf("export")) === (await colorOf("limit"))).toBe(false);
-  expect(await colorOf("次数")).toBe(await colorOf("limit"));
+  const readColors = () =>
+    page.evaluate(() => {
+      const tokens = [...document.querySelectorAll(".monaco-editor .view-line > span > span")];
+      const [keyword, chinese, latin] = ["export", "次数", "limit"].map((text) => {
+        const token = tokens.find(({ textContent }) => textContent?.includes(text));
+        return token && getComputedStyle(token).color;
+      });
+      return { isHighlighted: keyword !== latin, namesMatch: chinese === latin };
+    });
+  await expect.poll(readColors).toEqual({ isHighlighted: true, namesMatch: true });
 });
