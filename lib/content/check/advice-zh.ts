@@ -3,7 +3,7 @@ import type { IssueCode } from "./issue";
 /** The checks' messages are in English. Authors who write in Chinese also get this advice for each code. */
 export const chineseAdvice: Readonly<Record<IssueCode, string>> = {
   "file-missing":
-    "course.yaml 需要的文件不存在，或者没有正文。请补上，或者检查 id 和目录名是否一致。",
+    "course.yaml 需要的文件不存在或没有正文。请创建文件或补上正文，并检查 id 和目录名是否一致。",
   "file-unexpected":
     "这个文件没有被用到。请在 course.yaml 里列出它所属的课，或者把它移出 content/。",
   "file-encoding": "文件不是 UTF-8 编码，或者在转码时已经损坏。请用 UTF-8 重新保存。",
