@@ -84,7 +84,7 @@ export const en = {
     failedOnServer: "Submission didn’t pass",
     failedOnServerHelp: "The server’s result is the one that counts.",
     failedAddedStage:
-      "Your earlier pass still counts, but a stage that was added since then failed.",
+      "Your earlier pass still counts, but it does not cover the stages added since.",
     failedEarlier:
       "The code or the tests have changed since your last submission failed. Submit again for a new result.",
     labUpdated: "This lab was updated after you passed",
@@ -204,7 +204,7 @@ export const zh: typeof en = {
     addedStages: "你提交后实验新增了阶段，这部分尚未评测。",
     failedOnServer: "提交未通过",
     failedOnServerHelp: "成绩以服务器的评测为准。",
-    failedAddedStage: "你之前的通过记录仍然有效，但后来新增的阶段没有通过。",
+    failedAddedStage: "你之前的通过记录仍然有效，但不包括后来新增的阶段。",
     failedEarlier: "上次提交失败后，代码或测试有过改动。重新提交即可得到新的结果。",
     labUpdated: "你通过之后，这个实验有过更新",
     labUpdatedHelp:
