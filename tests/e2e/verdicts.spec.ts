@@ -63,6 +63,8 @@ test("stages that pass on the server are complete, although they never ran in th
   await writeFiles(page, { "queue.ts": broken });
   await button(page, words.run.run).click();
   await expect(page.getByText(words.stage.broken).first()).toBeVisible();
+  const readStored = async () => (await (await page.request.get("/api/progress")).json()).stages;
+  await expect.poll(readStored).toHaveLength(10);
 
   // The broken stages still count without that submission.
   await page.route(/api\/submissions\?lab=/, (route) =>
