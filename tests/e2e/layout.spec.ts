@@ -30,8 +30,9 @@ async function boxOf(part: Locator): Promise<DOMRect> {
 
 /** Expects each part to be wholly in view, not covered, and clear of the others. */
 async function expectTogether(...parts: Locator[]): Promise<void> {
+  // A loading page replaces its panes, so all parts have to be there before any is measured.
+  for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.99 });
   for (const part of parts) {
-    await expect(part).toBeInViewport({ ratio: 0.99 });
     const isOnTop = await part.evaluate((element) => {
       const { x, y, width, height } = element.getBoundingClientRect();
       return element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
