@@ -245,10 +245,16 @@ export interface GlossaryEntry {
   readonly explainedIn?: { readonly title: string; readonly path: string };
 }
 
+export interface HintHeading {
+  readonly title: string;
+  /** Set if the heading ends with `{#added}`: the hint was inserted after students had opened the others. */
+  readonly isAdded?: true;
+}
+
 /** The texts that stand beside a lab's editor, in one language. */
 export interface LabTexts {
   readonly instructions: CompiledMdx | null;
-  readonly hints: readonly (CompiledMdx & { readonly title: string })[];
+  readonly hints: readonly (CompiledMdx & HintHeading)[];
   /** The same texts for a terminal. Their sources must not be published, because they can hide text. */
   readonly markdown: { readonly instructions: string; readonly hints: string };
 }

@@ -58,7 +58,7 @@ export interface LabDefinition {
   readonly built?: Text;
   /**
    * The estimated minutes of each stage, by the id of its group in `tests.ts`. In a built-in lab,
-   * `npm run generate -- <lab>` raises them to a minute for each line, plus the stage's reading.
+   * `npm run generate -- <lab>` computes them from the stage's lines, reading and thought.
    */
   readonly stages: Readonly<Record<string, number>>;
   /**

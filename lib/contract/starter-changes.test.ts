@@ -10,6 +10,8 @@ it.each([
   ["more imports", false, `import type {\n  Pod,\n} from "./api";\n\n${code}`],
   ["its first imports", false, code],
   ["more imports and another language", false, `import { fits } from "./api";\n\n${chinese}`],
+  ["another comment", false, `${imports}/**\n * Call fits.\n */\nexport function filter() {}\n`],
+  ["more imports and another comment", false, "// 调用 fits。\nexport function filter() {}\n"],
   ["an import from another file", true, `import { fits } from "./old";\n\n${code}`],
   ["more imports and other code", true, "export function check() {}\n"],
 ])("a starter with %s counts as changed: %s", (_, isChanged, earlier) => {

@@ -1,6 +1,7 @@
 /** Fits a student's draft to a lab whose starter may have changed since the draft was written. */
 import { fingerprint } from "./fingerprint";
 import type { SourceFiles } from "./report";
+import { sameCode } from "./stage-code";
 import type { DraftText } from "./work";
 
 /** Fingerprints of the editable starter files in every language: of all releases, and of today. */
@@ -48,14 +49,16 @@ export function starterChanges(
   };
 }
 
-/** Whether `earlier` is today's starter in any language, apart from imports that were added since. */
+/** Whether `earlier` is today's starter in any language, apart from comments and added imports. */
 function isCurrentStarter(
   earlier: string,
   today: string,
   { currentPrints = [] }: StarterPrints,
 ): boolean {
   const versions = [earlier, addNewImports(earlier, today)];
-  return versions.some((text) => text === today || currentPrints.includes(fingerprint(text)));
+  return versions.some(
+    (text) => sameCode(text, today) || currentPrints.includes(fingerprint(text)),
+  );
 }
 
 const importBlock = /^(?:import [^;]*;\n)+\n?/m;

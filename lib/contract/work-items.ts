@@ -7,7 +7,7 @@ export const itemPrefix = {
   exercise: "exercise/",
   /** "true" once an exercise has passed. */
   solved: "solved/",
-  /** How many hints of each of a lab's stages are open, such as "2,0,1". */
+  /** How many hints of each of a lab's stages are open, such as "2,0,1". An added hint counts as a fraction. */
   hints: "hints/",
   /** A file in the cluster's terminal. */
   file: "file/",

@@ -18,6 +18,12 @@ test("hints are cut at their headings, and keep the lines of the file", () => {
   ]);
 });
 
+test("a heading can mark its hint as added later", () => {
+  expect(splitHints("## The steps {#added}")).toEqual([
+    { title: "The steps", isAdded: true, body: "" },
+  ]);
+});
+
 test("a lab's instructions and hints are compiled", async () => {
   const loaded = await readLabTexts(memoryFiles(stampedProject()), "loop-lab", "zh", known);
   expect(loaded?.ok && loaded.value.hints.map(({ title }) => title)).toEqual([

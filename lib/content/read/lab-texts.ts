@@ -16,7 +16,7 @@ import { findMainFile, readBuiltLab } from "./labs";
 import { readTextFiles } from "./languages";
 import { parseMdxText, readMdxText } from "./lesson-document";
 import { syntaxIssue } from "../mdx/syntax";
-import type { CompiledMdx, LabTexts, Loaded } from "../types";
+import type { CompiledMdx, HintHeading, LabTexts, Loaded } from "../types";
 import { findDefinitions } from "../bundle/pieces";
 import type { PublicFile } from "../mdx/publish-images";
 
@@ -101,11 +101,11 @@ export async function readLabTexts(
     );
   const steps: LabTexts["hints"][number][] = [];
   const sections: string[] = [];
-  for (const { title, body } of splitHints(hints.text, shared)) {
+  for (const { body, ...heading } of splitHints(hints.text, shared)) {
     const step = await load(hints, body);
     if (!step) continue;
-    steps.push({ ...step.text, title });
-    sections.push(`## ${title}\n\n${step.markdown}`);
+    steps.push({ ...step.text, ...heading });
+    sections.push(`## ${heading.title}\n\n${step.markdown}`);
   }
   const markdown = { instructions: task?.markdown ?? "", hints: sections.join("\n") };
   const common = {
@@ -134,7 +134,7 @@ function findDefinitionLines(file: string, text: string): Set<number> {
 export function splitHints(
   text: string,
   shared: ReadonlySet<number> = new Set(),
-): { title: string; body: string }[] {
+): (HintHeading & { body: string })[] {
   const lines = text.split("\n");
   let fenced = false;
   let isComment = false;
@@ -151,6 +151,7 @@ export function splitHints(
       .slice(3)
       .replace(/\s*\{#[^}]*\}\s*$/, "")
       .trim(),
+    ...(/\{#added\}\s*$/.test(lines[start] ?? "") && { isAdded: true }),
     body: lines
       .map((line, at) =>
         shared.has(at) || (at > start && at < (starts[index + 1] ?? lines.length)) ? line : "",

@@ -112,7 +112,7 @@ export const en = {
   ...results.en,
   hints: {
     intro:
-      "Each stage has a few hints, and each hint reveals more than the last. Try it yourself before you open the next one.",
+      "Each hint reveals more than the last, so try it yourself before you open the next. Hints cost no points, and instructors don’t see which ones you open.",
     step: "Hint {step}",
     open: "Show hint {step} of {total}",
     opened: "{opened} of {total} opened",
@@ -329,7 +329,8 @@ export const zh: typeof en = {
   debug: debug.zh,
   ...results.zh,
   hints: {
-    intro: "每个阶段都有几条提示，越往后越接近答案。建议先自己试一试，再看下一条。",
+    intro:
+      "提示越往后越接近答案，建议先自己试一试，再看下一条。查看提示不扣分，教师也看不到你打开了哪些。",
     step: "提示 {step}",
     open: "显示第 {step} 条提示（共 {total} 条）",
     opened: "已看 {opened} / {total}",

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { carryOverHintCounts, hintStages, hintTitle } from "./hint-stages";
+import { carryOverHintCounts, hintStages, hintThresholds, hintTitle } from "./hint-stages";
 
 it("hints are grouped by the stage their titles name, in either language", () => {
   const titles = (texts: string[]) =>
@@ -14,6 +14,13 @@ it("hints are grouped by the stage their titles name, in either language", () =>
   ]);
   expect(titles(["a nudge", "an answer"])).toEqual([["", 2]]);
   expect(hintTitle("第 1 阶段：甲：乙")).toBe("甲：乙");
+});
+
+it("keeps the counts of a stage's hints when others are added between them", () => {
+  const added = { isAdded: true };
+  expect(hintThresholds([{}, {}, {}])).toEqual([1, 2, 3]);
+  expect(hintThresholds([{}, added, {}])).toEqual([1, 1.5, 2]);
+  expect(hintThresholds([added, added, {}, added])).toEqual([0.5, 0.75, 1, 1.5]);
 });
 
 it("keeps the hints open that were opened before a lab was split", () => {

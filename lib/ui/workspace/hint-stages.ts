@@ -24,6 +24,21 @@ export function hintTitle(title: string): string {
   return title.replace(/^[^:：]+[:：]\s*/, "");
 }
 
+/**
+ * For each of a stage's hints, the stored count from which it is open. An added hint lies between
+ * two whole numbers, so a count from before it was added still opens the same hints.
+ */
+export function hintThresholds(
+  steps: readonly { readonly isAdded?: boolean | undefined }[],
+): readonly number[] {
+  let threshold = 0;
+  return steps.map(({ isAdded }) => {
+    const nextWhole = Math.floor(threshold) + 1;
+    threshold = isAdded ? (threshold + nextWhole) / 2 : nextWhole;
+    return threshold;
+  });
+}
+
 interface SplitLab {
   readonly groups: readonly StageReference[];
   readonly formerHints?: readonly (readonly string[])[] | undefined;

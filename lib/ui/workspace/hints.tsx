@@ -7,12 +7,19 @@ import { Button } from "@/lib/ui/primitives/button";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { useWorkspace } from "./context";
 import styles from "./guide.module.css";
-import { carryOverHintCounts, hintStages, hintTitle, type HintStage } from "./hint-stages";
+import {
+  carryOverHintCounts,
+  hintStages,
+  hintThresholds,
+  hintTitle,
+  type HintStage,
+} from "./hint-stages";
 import { useItems } from "./use-items";
 import { Icon } from "../primitives/icon";
 
 export interface Hint {
   readonly title: string;
+  readonly isAdded?: boolean | undefined;
   readonly body: ReactNode;
 }
 
@@ -23,14 +30,11 @@ export function Hints({ hints }: { readonly hints: readonly Hint[] }) {
   const stages = useMemo(() => hintStages(hints), [hints]);
   const key = itemPrefix.hints + lab.id;
   const { texts, problems } = useItems(services.items);
-  const opened = carryOverHintCounts(hintCounts(texts[key]), lab, stages.length);
+  const counts = carryOverHintCounts(hintCounts(texts[key]), lab, stages.length);
 
-  function open(stage: number): void {
-    const count = (opened[stage] ?? 0) + 1;
-    const counts = stages.map((_, index) => (index === stage ? count : (opened[index] ?? 0)));
-    services.items.set({ [key]: counts.join() });
-    // The button may be gone now: the focus goes to what it has brought.
-    requestAnimationFrame(() => document.getElementById(`hint-${stage}-${count}`)?.focus());
+  function saveCount(stage: number, count: number): void {
+    const next = stages.map((_, index) => (index === stage ? count : (counts[index] ?? 0)));
+    services.items.set({ [key]: next.join() });
   }
   return (
     <>
@@ -45,8 +49,8 @@ export function Hints({ hints }: { readonly hints: readonly Hint[] }) {
           key={stage.title}
           stage={stage}
           place={index}
-          opened={opened[index] ?? 0}
-          open={() => open(index)}
+          count={counts[index] ?? 0}
+          saveCount={(count) => saveCount(index, count)}
         />
       ))}
       {!lab.isBreakIt && (
@@ -63,23 +67,29 @@ export function Hints({ hints }: { readonly hints: readonly Hint[] }) {
 function Stage({
   stage,
   place,
-  opened,
-  open,
+  count,
+  saveCount,
 }: {
   stage: HintStage<Hint>;
   place: number;
-  opened: number;
-  open: () => void;
+  count: number;
+  saveCount: (count: number) => void;
 }) {
   const t = useTranslations("workspace.hints");
   const total = stage.steps.length;
+  const thresholds = hintThresholds(stage.steps);
+  const opened = thresholds.filter((threshold) => threshold <= count).length;
+
+  function open(): void {
+    saveCount(thresholds[opened]!);
+    // The button may be gone now, so the focus moves to the hint that it opened.
+    requestAnimationFrame(() => document.getElementById(`hint-${place}-${opened + 1}`)?.focus());
+  }
   return (
     <section className={styles.stage}>
       <div className={styles.stageHead}>
         {stage.title && <h2>{stage.title}</h2>}
-        <span className={styles.opened}>
-          {t("opened", { opened: Math.min(opened, total), total })}
-        </span>
+        <span className={styles.opened}>{t("opened", { opened, total })}</span>
       </div>
       {stage.steps.slice(0, opened).map((hint, index) => (
         <article

@@ -41,12 +41,13 @@ it("names minutes of a stage that does not exist", () => {
   ]);
 });
 
-it("refuses fewer minutes than the computed ones, and accepts more", () => {
-  const sizes = [{ id: "queue", lines: 20, minutes: 22 }];
-  const problemWith = (queue: number) =>
-    minutesFinding({ id: "keys", stages: { queue } }, sizes).problem;
+it("refuses fewer minutes than the computed ones, and accepts more unless thought is computed", () => {
+  const size = { id: "queue", lines: 20, minutes: 22 };
+  const problemWith = (queue: number, thought = 0) =>
+    minutesFinding({ id: "keys", stages: { queue } }, [{ ...size, thought }]).problem;
   expect(problemWith(21)).toBe('"queue" needs 22 minutes. Run npm run generate -- keys');
   expect([problemWith(22), problemWith(40)]).toEqual([undefined, undefined]);
+  expect([problemWith(22, 1), problemWith(23, 1)]).toEqual([undefined, problemWith(21)]);
 });
 
 it.each([

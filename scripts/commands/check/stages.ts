@@ -1,6 +1,6 @@
 import type { LabManifest } from "@/lib/contract/lab";
 import { advice, finding, newRule, type Finding } from "../../shared/checks/finding";
-import type { StageSize } from "../../shared/stage-size/stage-sizes";
+import { requiredMinutes, type StageSize } from "../../shared/stage-size/stage-sizes";
 
 /** Checks the stages in lab.ts: their minutes, their tests, the milestone and the opening. */
 export function stageFindings(
@@ -80,10 +80,10 @@ export function minutesFinding(
   { id, stages }: Pick<LabManifest, "id" | "stages">,
   sizes: readonly StageSize[],
 ): Finding {
-  const tooShort = sizes.filter((size) => (stages[size.id] ?? 0) < size.minutes);
-  const problems = tooShort.map((size) => `"${size.id}" needs ${size.minutes} minutes`);
+  const wrong = sizes.filter((size) => stages[size.id] !== requiredMinutes(size, stages[size.id]));
+  const problems = wrong.map((size) => `"${size.id}" needs ${size.minutes} minutes`);
   return finding(
-    "each stage has a minute for each line, plus its reading",
+    "each stage has a minute for each line, plus its reading and thought",
     problems.length > 0 ? `${problems.join(", ")}. Run npm run generate -- ${id}` : undefined,
   );
 }

@@ -88,8 +88,22 @@ it("allows a minute for each line and the reading, and shares lines with a stage
   writeFileSync(path.join(folder, "instructions", "en.mdx"), sections.join("\n\n"));
   const solution = { "a.ts": "a();\n// Stage 2.\nb(\n  1,\n  2,\n  3,\n);" };
   expect(measureStages(labWith(""), { folder, solution })).toEqual([
-    { id: "one", lines: 1, minutes: 8 },
-    { id: "two", lines: 2, minutes: 7 },
-    { id: "three", lines: 2, minutes: 3 },
+    { id: "one", lines: 1, thought: 0, minutes: 8 },
+    { id: "two", lines: 2, thought: 0, minutes: 7 },
+    { id: "three", lines: 2, thought: 0, minutes: 3 },
+  ]);
+});
+
+it("adds time for thought to a stage whose steps are in a hint", () => {
+  const folder = mkdtempSync(path.join(tmpdir(), "stage-sizes-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  mkdirSync(path.join(folder, "hints"));
+  const hints = "## Stage 1: The steps\n## Stage 2: The steps {#added}\n## Stage 3: A question";
+  writeFileSync(path.join(folder, "hints", "en.mdx"), hints);
+  const solution = { "a.ts": `a();\n${"// Stage 2.\nb();\n".repeat(9)}// Stage 3.\nc();` };
+  expect(measureStages(labWith(""), { folder, solution })).toEqual([
+    { id: "one", lines: 1, thought: 3, minutes: 5 },
+    { id: "two", lines: 9, thought: 5, minutes: 15 },
+    { id: "three", lines: 1, thought: 0, minutes: 2 },
   ]);
 });

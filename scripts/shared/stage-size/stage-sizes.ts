@@ -1,7 +1,8 @@
-/** Estimates the time of a built-in lab's stages from their lines and their instructions. */
+/** Estimates the time of a built-in lab's stages from their lines, instructions and hints. */
 import path from "node:path";
 import type { Root, RootContent } from "mdast";
 import { toString } from "mdast-util-to-string";
+import { splitHints } from "@/lib/content/read/lab-texts";
 import { parseMdxText } from "@/lib/content/read/lesson-document";
 import { mainPathOf } from "@/lib/content/read/reading-time";
 import type { LabManifest } from "@/lib/contract/lab";
@@ -15,8 +16,18 @@ import { countStageLines, type CountedLab } from "./stage-lines";
 export interface StageSize {
   readonly id: string;
   readonly lines: number;
-  /** A minute for each line, and the time to read the stage's instructions. */
+  /** The minutes to find the steps, if the task leaves them to the student. Otherwise 0. */
+  readonly thought: number;
+  /** A minute for each line, the time to read the stage's instructions, and the thought. */
   readonly minutes: number;
+}
+
+const thoughtPerLine = 0.5;
+const leastThought = 3;
+
+/** The minutes that lab.ts must state. Only a stage without computed thought may add its own. */
+export function requiredMinutes({ thought, minutes }: StageSize, stated = 0): number {
+  return thought > 0 ? minutes : Math.max(minutes, stated);
 }
 
 type SizedLab = CountedLab & Pick<LabManifest, "openProblem">;
@@ -25,11 +36,15 @@ export function measureStages(
   lab: SizedLab,
   { folder, solution }: Pick<LabSources, "folder" | "solution">,
 ): StageSize[] {
-  const lines = shareWithExtensions(countStageLines(lab, solution));
+  const counts = shareWithExtensions(countStageLines(lab, solution));
   const readings = locales.map((locale) => readingMinutes(lab, folder, locale));
-  return lab.groups.map(({ id }, index) => {
+  const hints = splitHints(readText(path.join(folder, "hints", "en.mdx")) ?? "");
+  return lab.groups.map(({ id, title }, index) => {
+    const lines = counts[index]!;
     const reading = Math.max(...readings.map((minutes) => minutes[index]!));
-    return { id, lines: lines[index]!, minutes: lines[index]! + reading };
+    const hasStepsHint = hints.some((hint) => hint.title === `${stageName(title.en)}: The steps`);
+    const thought = hasStepsHint ? Math.max(leastThought, Math.ceil(lines * thoughtPerLine)) : 0;
+    return { id, lines, thought, minutes: lines + reading + thought };
   });
 }
 

@@ -94,6 +94,7 @@ export default async function LabPage({ params }: LocaleProps<"lab">) {
           }
           hints={found.hints.map((hint) => ({
             title: hint.title,
+            isAdded: hint.isAdded,
             body: <LabText text={hint} locale={locale} />,
           }))}
           lesson={
