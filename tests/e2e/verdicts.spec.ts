@@ -175,7 +175,7 @@ test("a failure starts with the test's message, and guesses only about code that
   const guess = failure.locator("[data-missing-awaits]");
   await expect(guess).toContainText(`Is an await missing at controller.ts:${line}?`);
   await expect(failure.locator("details > div > p").first()).not.toContainText("missing at");
-  await expect(failure.locator("[data-type-error]")).toContainText("most");
+  await expect(failure.locator("[data-type-error]")).toHaveCount(0);
   await expect(failure).not.toContainText("return 1;");
   await expectAccessibleInBothThemes(page);
   await guess.getByRole("button", { name: `Go to controller.ts, line ${line}` }).click();

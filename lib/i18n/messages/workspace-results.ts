@@ -49,7 +49,7 @@ export const en = {
     announceRejected: "The run has finished. This code still doesn’t pass on the server.",
     typeError: {
       likely: "This type error is the likely cause",
-      possible: "The test ran code with a type error, which may be the cause",
+      possible: "The test got a value of the wrong type, which may come from here",
       wrongReturn: "Return a value of the function’s return type.",
       iterator: "An iterator is not an array. To make an array, spread it: `[...map.values()]`.",
       all: "Show all {count} problems",
@@ -172,7 +172,7 @@ export const zh: typeof en = {
     announceRejected: "运行结束。这份代码仍未通过服务器评测。",
     typeError: {
       likely: "原因很可能是这处类型错误",
-      possible: "测试执行到的代码里有一处类型错误，可能就是原因",
+      possible: "测试得到的值类型不对，可能来自这里",
       wrongReturn: "返回值要符合函数声明的返回类型。",
       iterator: "迭代器不是数组，可以用展开语法转成数组：`[...map.values()]`。",
       all: "查看全部 {count} 个问题",

@@ -25,12 +25,16 @@ const coverage: Coverage = {
   totals: { visits: ran.map((site) => site[4]), printed: 0, lastSite: -1, processes: [] },
 };
 
-function blame(places: string[], known = coverage, failure: Failure = { code: "assertion" }) {
+const gotText: Failure = { code: "assertion", expected: "[1]", actual: '["many"]' };
+
+function blame(places: string[], known = coverage, failure = gotText, code = "return x;") {
+  const text = `    ${code}\n`.repeat(8);
+  const files = Object.fromEntries(places.map((place) => [place.split(":")[0], text]));
   const errors = places.map((place) => {
     const [file = "", line] = place.split(":");
     return { file, line: Number(line), column: 5, severity: "error", message: place } as const;
   });
-  return findSuspect(lab, { group: "reflector", failure }, errors, {}, known)?.problem.message;
+  return findSuspect(lab, { group: "reflector", failure }, errors, files, known)?.problem.message;
 }
 
 it.each([
@@ -46,8 +50,15 @@ it.each([
   ["a statement that ran", "reflector.ts:3"],
   ["a declaration beside functions that ran", "reflector.ts:1"],
   ["a file of constants", "constants.ts:1"],
-])("finds a type error in %s", (_, place) => {
+])("finds a wrong return value in %s", (_, place) => {
   expect(blame(["fifo.ts:3", place])).toBe(place);
+});
+
+it("does not blame a type error merely because its line ran", () => {
+  expect(blame(["reflector.ts:3"], coverage, gotText, "send(x);")).toBeUndefined();
+  const gotNumber: Failure = { code: "assertion", expected: "[1]", actual: "[2, 3]" };
+  for (const failure of [gotNumber, { code: "violation", thrown: "lost" } as const])
+    expect(blame(["reflector.ts:3"], coverage, failure)).toBeUndefined();
 });
 
 it("blames only a line on the failure's stack while the coverage is unknown", () => {

@@ -1,5 +1,5 @@
 import { type Coverage, hasRun } from "@/lib/contract/coverage";
-import type { SourceFiles, TestReport } from "@/lib/contract/report";
+import type { Failure, SourceFiles, TestReport } from "@/lib/contract/report";
 import type { StagedLab } from "@/lib/contract/stage-code";
 import type { Problem } from "../editor/types";
 
@@ -18,9 +18,39 @@ export function isTypeError({ severity, habit }: Problem): boolean {
   return severity === "error" && !habit;
 }
 
+/** Each pattern matches the printed values of one type. Strings come first, because they may hold any text. */
+const printedTypes = [
+  /"(?:[^"\\]|\\.)*"/g,
+  /\b(?:true|false)\b/g,
+  /\bundefined\b/g,
+  /\bnull\b/g,
+  /\b\d|\bNaN\b/g,
+  /\bPromise\b/g,
+  /\[/g,
+  /\{/g,
+];
+
+function listTypes(printed: string): RegExp[] {
+  let rest = printed;
+  return printedTypes.filter((pattern) => {
+    const before = rest;
+    rest = rest.replace(pattern, "");
+    return rest !== before;
+  });
+}
+
+/** Whether the test could not use a value, or got one of a type that the expected value lacks. */
+function showsWrongType({ thrown, expected, actual }: Partial<Failure> = {}): boolean {
+  if (expected === undefined || actual === undefined)
+    return thrown?.startsWith("TypeError") ?? false;
+  const wanted = listTypes(expected);
+  // An empty list says nothing about the type of its items.
+  return expected !== "[]" && listTypes(actual).some((type) => !wanted.includes(type));
+}
+
 /**
- * The most suspicious type error in code that the test ran. One on the failure's stack comes first,
- * then one in the files nearest to the test's stage, and among equals a wrong return value.
+ * The type error that the failure points to. It is on the failure's stack, or else it is a wrong
+ * return value in a test that got a value of the wrong type. Of those, the nearest to its stage counts.
  */
 export function findSuspect(
   lab: Pick<StagedLab, "groups" | "files">,
@@ -51,12 +81,14 @@ export function findSuspect(
 
   const suspects = errors
     .map(describeProblem)
-    .filter(({ problem, isOnStack }) => isOnStack || hasRun(coverage, problem));
+    .filter(
+      ({ problem, isOnStack, isReturn }) =>
+        isOnStack || (isReturn && showsWrongType(failure) && hasRun(coverage, problem)),
+    );
   suspects.sort(
     (a, b) =>
       Number(b.isOnStack) - Number(a.isOnStack) ||
-      measureDistance(a.problem) - measureDistance(b.problem) ||
-      Number(b.isReturn) - Number(a.isReturn),
+      measureDistance(a.problem) - measureDistance(b.problem),
   );
   return suspects[0];
 }
