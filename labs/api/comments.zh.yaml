@@ -7,6 +7,8 @@
   zh: 组件与外界交互的唯一途径。你的代码对外能做的事全部列在这里，背后没有宿主机的时钟、随机数和 I/O。
 - en: Any value that survives a round trip through JSON. Messages and trace fields are made of it.
   zh: 能够完整地转成 JSON 再转回来的值。消息和轨迹中的字段都是这种值。
+- en: JSON data, which may have an interface of your own as its type. It is checked when it is sent or stored.
+  zh: JSON 数据，类型可以是你自己定义的 interface。发送或写入时会检查它是否真的是 JSON。
 - en: A timer that has been set on a `Clock`.
   zh: 在 `Clock` 上设置的定时器。
 - en: Cancels the timer. Returns true if it had not fired yet.

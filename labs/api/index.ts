@@ -13,6 +13,7 @@ export type {
   Disk,
   Envelope,
   Json,
+  JsonData,
   Log,
   Net,
   Random,

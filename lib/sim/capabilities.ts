@@ -7,6 +7,12 @@
 export type Json =
   null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json | undefined };
 
+/** JSON data, which may have an interface of your own as its type. It is checked when it is sent or stored. */
+export type JsonData =
+  | Json
+  // oxlint-disable-next-line typescript/no-explicit-any
+  | { readonly [key: string]: any };
+
 /** A timer that has been set on a `Clock`. */
 export interface Timer {
   /** Cancels the timer. Returns true if it had not fired yet. */
@@ -51,7 +57,7 @@ export interface Random {
 /** A received message. */
 export interface Envelope {
   readonly from: string;
-  readonly message: Json;
+  readonly message: JsonData;
 }
 
 /**
@@ -60,7 +66,7 @@ export interface Envelope {
  */
 export interface Net {
   /** Sends a copy of the message, so later changes to it have no effect. */
-  send(to: string, message: Json): void;
+  send(to: string, message: JsonData): void;
   /**
    * Waits for this process's next message. If the component has `onMessage`, messages go there
    * instead.
@@ -70,8 +76,8 @@ export interface Net {
 
 /** A process's own disk. Only what was written before the last `sync` survives a crash. Values are copied in and out. */
 export interface Disk {
-  read(key: string): Json | undefined;
-  write(key: string, value: Json): void;
+  read(key: string): JsonData | undefined;
+  write(key: string, value: JsonData): void;
   delete(key: string): void;
   /** All keys, sorted by UTF-16 code units. */
   keys(): string[];
@@ -81,10 +87,10 @@ export interface Disk {
 
 /** A process's log. Entries appear in the trace next to the process. */
 export interface Log {
-  info(message: string, fields?: { readonly [key: string]: Json | undefined }): void;
-  warn(message: string, fields?: { readonly [key: string]: Json | undefined }): void;
+  info(message: string, fields?: { readonly [key: string]: JsonData | undefined }): void;
+  warn(message: string, fields?: { readonly [key: string]: JsonData | undefined }): void;
   /** Shows the component's own state (role, term, queue length …) from this moment on. */
-  state(state: Json): void;
+  state(state: JsonData): void;
 }
 
 /**
@@ -108,14 +114,14 @@ export interface Capabilities {
  */
 export interface StepComponent {
   onStart?(): void | Promise<void>;
-  onMessage?(from: string, message: Json): void | Promise<void>;
+  onMessage?(from: string, message: JsonData): void | Promise<void>;
   onTimer?(name: string): void | Promise<void>;
 }
 
 /** An async component: `start` is its main loop, and may run forever. It may also have handlers. */
 export interface AsyncComponent {
   start(): Promise<void> | void;
-  onMessage?(from: string, message: Json): void | Promise<void>;
+  onMessage?(from: string, message: JsonData): void | Promise<void>;
   onTimer?(name: string): void | Promise<void>;
 }
 

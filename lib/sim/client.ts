@@ -1,4 +1,4 @@
-import type { Capabilities, Envelope, Json } from "./capabilities";
+import type { Capabilities, Envelope, JsonData } from "./capabilities";
 
 /** A process without a program, for a test to speak through. What it is sent stays in its inbox, in the order of arrival. */
 export class Client {
@@ -11,7 +11,7 @@ export class Client {
     this.#net = net;
   }
 
-  send(to: string, message: Json): void {
+  send(to: string, message: JsonData): void {
     this.#net.send(to, message);
   }
 
@@ -20,7 +20,7 @@ export class Client {
     return this.inbox.splice(0);
   }
 
-  onMessage(from: string, message: Json): void {
+  onMessage(from: string, message: JsonData): void {
     this.inbox.push({ from, message });
   }
 }

@@ -1,4 +1,4 @@
-import type { Component, Json } from "./capabilities";
+import type { Component, JsonData } from "./capabilities";
 import { copyJson } from "./core/json";
 import type { Kernel } from "./core/kernel";
 import type { Process } from "./core/process";
@@ -55,12 +55,12 @@ export class ProcessHandle<C = Component> {
   }
 
   /** Shows the component's state in the trace, from this moment on. */
-  state(state: Json): void {
+  state(state: JsonData): void {
     this.#kernel.record(this.#process, Code.state, copyJson(state));
   }
 
   /** What a crash would leave on the disk. */
-  durable(): Record<string, Json> {
+  durable(): Record<string, JsonData> {
     return this.#process.disk.durableEntries();
   }
 }

@@ -1,4 +1,4 @@
-import type { Capabilities, Clock, Component, Json, Random } from "./capabilities";
+import type { Capabilities, Clock, Component, JsonData, Random } from "./capabilities";
 import { Client } from "./client";
 import { boot } from "./core/boot";
 import { SimulationError } from "./core/errors";
@@ -9,6 +9,7 @@ import type { Process } from "./core/process";
 import { runAsync, runSync, type Outcome, type RunOptions, type WhenDrained } from "./core/run";
 import { begin, inject } from "./faults/apply";
 import type { Fault, PartitionFault } from "./faults/fault";
+import type { LifeTracker } from "./life";
 import { checkLink, noOptions, type LinkOptions } from "./network/options";
 import { ProcessHandle } from "./process-handle";
 import { Code } from "./record/codes";
@@ -36,13 +37,15 @@ export interface SimulationOptions {
   readonly trace?: { readonly limit?: number; readonly listener?: (event: RelayedEvent) => void };
   /** What every link does unless told otherwise; by default a message takes 1 ms and arrives once, in order. */
   readonly network?: LinkOptions;
+  /** For hosts that run ordinary async code: the kernel says whose code runs, and lets promises settle after every event. */
+  readonly lives?: LifeTracker;
 }
 
 export interface SpawnOptions<C> {
   /** What an error nobody catches does: `throw` (default) ends the run with it, `crash` ends this life of the process. */
   readonly onError?: "throw" | "crash";
   /** Asked after each event of the process, and by {@link ProcessHandle.observe}; what it returns is shown as its state in the trace whenever that has changed. */
-  readonly observe?: (component: C) => Json;
+  readonly observe?: (component: C) => JsonData;
 }
 
 /** How a promise fared in virtual time. */
@@ -78,6 +81,7 @@ export class Simulation {
     onRejected,
     trace,
     network = noOptions,
+    lives,
   }: SimulationOptions) {
     if (!Number.isSafeInteger(seed))
       throw new SimulationError("bad-argument", `A seed is a safe integer, not ${String(seed)}.`);
@@ -89,6 +93,7 @@ export class Simulation {
       traceLimit: trace?.limit ?? 200_000,
       listener: trace?.listener,
       network: checkLink(network),
+      lives,
       boot,
     });
   }
@@ -272,12 +277,12 @@ export class Simulation {
   }
 
   /** Shows the state of a process in the trace, from this moment on. */
-  state(process: string, state: Json): void {
+  state(process: string, state: JsonData): void {
     this.#kernel.record(this.#kernel.process(process), Code.state, copyJson(state));
   }
 
   /** Writes a remark of the test into the trace, which is the cause of what the test does then; returns the event's id. */
-  note(text: string, data?: Json): number {
+  note(text: string, data?: JsonData): number {
     const detail = data === undefined ? { text } : { text, data: copyJson(data) };
     const kernel = this.#kernel;
     // One remark after another is no consequence of it.
@@ -328,7 +333,7 @@ export class Simulation {
 }
 
 /** Records the state of a process when it differs from the one recorded last. */
-function observer<C>(handle: ProcessHandle<C>, look: (component: C) => Json): () => void {
+function observer<C>(handle: ProcessHandle<C>, look: (component: C) => JsonData): () => void {
   let last: string | undefined;
   return () => {
     const { component } = handle;

@@ -6,6 +6,9 @@ export const timerNames: readonly string[] = [
   ...["Error.captureStackTrace", "AbortController", "AbortSignal", "DOMException"],
 ];
 
+/** A module gets these from its loader, so that a timer can belong to one copy of the module. */
+export const moduleTimerNames = ["setTimeout", "setInterval", "setImmediate"] as const;
+
 const assertTypes = `
 declare module "node:assert" {
   type Message = string | Error;

@@ -1,12 +1,15 @@
-import { mkdtempSync, readFileSync, realpathSync, rmSync } from "node:fs";
+import { spawnSync } from "node:child_process";
+import { mkdtempSync, readFileSync, realpathSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import type { JsonAssertionResult, JsonTestResults } from "vitest/reporters";
 import { root } from "@/scripts/launcher/root.mjs";
 import { hiddenTitlesFile, type LabManifest } from "../../contract/lab";
 import type { Report, SourceFiles } from "../../contract/report";
 import { loadQuickJs } from "../engine/quickjs";
 import type { StartOptions } from "../harness/protocol";
 import { engineCode } from "../publish/engine-code";
+import { authorNotesFile, type AuthorNotes } from "../publish/exempt-tests";
 import { writeWhole } from "../../files";
 import { gradeHere, publishLab } from "../publish/publish-lab";
 import { gradeInV8 } from "./grading";
@@ -17,6 +20,8 @@ export interface PublishedLab {
   readonly bundle: string;
   readonly testSources: string;
   readonly hiddenTitles: Readonly<Record<string, string>>;
+  readonly fullBundle: string;
+  readonly notes: AuthorNotes;
   /** Grades in the server's engine. */
   grade(files: SourceFiles): Promise<Report>;
   /** Runs the visible tests, as a browser does. */
@@ -40,6 +45,32 @@ export async function withFolder<T>(
   }
 }
 
+export const inFolder = (folder: string, files: SourceFiles): SourceFiles =>
+  Object.fromEntries(Object.entries(files).map(([name, text]) => [`${folder}/${name}`, text]));
+
+/** Has Vitest itself run the tests of a course whose only lab has these files. */
+export function runUnderVitest(files: SourceFiles): Promise<JsonAssertionResult[]> {
+  const config = path.join(root, "lib/grader/under-vitest/config.ts");
+  const course = {
+    ...inFolder("labs/sample", files),
+    "package.json": '{ "type": "module" }',
+    "vitest.config.js": `export { default } from ${JSON.stringify(config)};`,
+  };
+  return withFolder(course, (cwd) => {
+    symlinkSync(path.join(root, "node_modules"), path.join(cwd, "node_modules"), "junction");
+    const flags = ["--maxWorkers=1", "--testTimeout=0", "--reporter=json", "--outputFile=out.json"];
+    const program = path.join(root, "node_modules/vitest/vitest.mjs");
+    spawnSync(process.execPath, [program, "run", ...flags], { cwd });
+    const output = readFileSync(path.join(cwd, "out.json"), "utf8");
+    const { testResults } = JSON.parse(output) as JsonTestResults;
+    const broken = testResults.find(({ message }) => message);
+    if (broken) throw new Error(`${broken.name}: ${broken.message}`);
+    return testResults
+      .toSorted((a, b) => a.name.localeCompare(b.name))
+      .flatMap(({ assertionResults }) => assertionResults);
+  });
+}
+
 /** Publishes a lab with these files, under the id "sample". */
 export function publishFiles(files: SourceFiles): Promise<PublishedLab> {
   return withFolder(files, async (folder) => {
@@ -54,6 +85,8 @@ export function publishFiles(files: SourceFiles): Promise<PublishedLab> {
     return {
       manifest,
       bundle,
+      fullBundle: read("full.js"),
+      notes: JSON.parse(read(authorNotesFile)) as AuthorNotes,
       testSources: read("tests.json"),
       hiddenTitles: JSON.parse(manifest.hasTimers ? read(hiddenTitlesFile) : "{}") as Record<
         string,

@@ -1,5 +1,6 @@
 import { parse as parseJavaScript, type Program } from "acorn";
 import { transform } from "sucrase";
+import { moduleTimerNames } from "../../contract/language/timers";
 import { toStackName } from "../../contract/module-ids";
 import type { AsyncBounds } from "../harness/stack";
 import { asyncBoundsOf } from "./async-bounds";
@@ -9,8 +10,10 @@ export interface Emitted {
   readonly asyncBounds: AsyncBounds;
 }
 
-const head =
-  '(function(exports,require,__pow,__result,__threw,__last){"use strict";return(function(){"use strict";';
+const head = '(function(exports,require,__pow,__result,__threw,__last){"use strict";';
+/** Only a lab's loader provides timers. The inner function may declare the same names. */
+const takeTimers = `var{${moduleTimerNames.join()}}=require.timers??globalThis;`;
+const innerHead = 'return(function(){"use strict";';
 const tail = "\n}).call(void 0)})";
 
 /**
@@ -27,7 +30,9 @@ export function emit(javaScript: string, path: string, rounds?: number): Emitted
     disableESTransforms: true,
     preserveDynamicImport: true,
   });
-  const wrapped = head + code.replace(/^"use strict";/, "") + tail;
+  const setsTimers = moduleTimerNames.some((name) => code.includes(name));
+  const start = head + (setsTimers ? takeTimers : "") + innerHead;
+  const wrapped = start + code.replace(/^"use strict";/, "") + tail;
   // Only browsers, which count iterations, need the positions of async functions.
   const locations = rounds !== undefined && code.includes("async");
   // Parse it as a script, as the engines will. In a script, `<!--` starts a comment.
@@ -36,7 +41,8 @@ export function emit(javaScript: string, path: string, rounds?: number): Emitted
     sourceType: "script",
     locations,
   });
-  if (!isOneFunction(program, wrapped.length)) throw new Error("the module is not one function");
+  if (!isOneFunction(program, wrapped.length, setsTimers ? 3 : 2))
+    throw new Error("the module is not one function");
   const [before, after] =
     rounds === undefined
       ? ["", ""]
@@ -47,13 +53,13 @@ export function emit(javaScript: string, path: string, rounds?: number): Emitted
   return { code: `${before}${wrapped}${after}\n//# sourceURL=${toStackName(path)}`, asyncBounds };
 }
 
-function isOneFunction({ body }: Program, length: number): boolean {
+function isOneFunction({ body }: Program, length: number, statements: number): boolean {
   const [only] = body;
   return (
     body.length === 1 &&
     only?.type === "ExpressionStatement" &&
     only.expression.type === "FunctionExpression" &&
     only.expression.body.end === length - 1 &&
-    only.expression.body.body.length === 2
+    only.expression.body.body.length === statements
   );
 }

@@ -6,7 +6,7 @@ import { installConsole } from "./console";
 import { AssertionFailed } from "./failures";
 import { freezeRealm } from "./freeze";
 import { reduceGlobals } from "./globals";
-import { Loader, type Factory } from "./loader";
+import { globalTimers, Loader, type Factory } from "./loader";
 import { pow } from "./math";
 import type { RunObserver } from "./observed-run";
 import type { GuestApi, Origin, StartOptions } from "./protocol";
@@ -33,6 +33,7 @@ export function boot<M>(
   replaceBuiltins(globalThis);
   installConsole(globalThis, () => runner.console());
   const added = [
+    globalTimers,
     ...(visible.prepareRealm?.(globalThis) ?? []),
     ...(visible.nodeModules?.values() ?? []),
   ];

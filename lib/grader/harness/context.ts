@@ -41,6 +41,8 @@ export class TestRun {
   protected sims = new Simulations();
   /** The class of the simulations that record a trace. */
   protected readonly Traced: new (options: SimulationOptions) => Simulation = Simulation;
+  /** The options that `simulate` adds to those of each simulation. */
+  private partOptions: Partial<SimulationOptions> | undefined;
   /** Whether new simulations should record a trace. */
   private tracing: boolean;
   /** Whether to skip those traces for now. The test runs again if one is needed. */
@@ -236,7 +238,12 @@ export class TestRun {
    * Runs the part of a Vitest test that simulates, with the work that it leaves behind. It records
    * traces at once, because a second run would have to repeat the earlier tests of its file.
    */
-  async runPart(body: Round, idle: () => Promise<void>): Promise<void> {
+  async runPart(
+    body: Round,
+    idle: () => Promise<void>,
+    options?: Partial<SimulationOptions>,
+  ): Promise<void> {
+    this.partOptions = options;
     this.deferTrace = false;
     const thrown = await this.attempt(async () => {
       await body();
@@ -395,6 +402,7 @@ export class TestRun {
       seed: this.seed,
       whenDrained: this.whenDrained,
       onRejected: this.caught.rejected,
+      ...this.partOptions,
       ...options,
     };
     let sim: Simulation;

@@ -1,5 +1,6 @@
 import { toFileName, toStackName } from "../../contract/module-ids";
 import { pow } from "./math";
+import { createTimers, type ModuleTimers } from "./module-timers";
 import type { Origin } from "./protocol";
 import type { Source } from "./stack";
 import { UnawaitedPromises, type ResultObserver } from "./unawaited";
@@ -45,6 +46,14 @@ const writableExports = new WeakMap<object, object>();
  * it is. The test's own module stays read-only, because a call passes it on as `this`.
  */
 export const openModule = (value: object): object => writableExports.get(value) ?? value;
+
+/** Lets a test replace exports through another view of a module too. */
+export function shareExports(view: object, module: object): object {
+  writableExports.set(view, openModule(module));
+  return view;
+}
+
+export const globalTimers = createTimers();
 
 /** Holds the student's modules, and evaluates them again for each test. */
 export class Loader {
@@ -108,7 +117,11 @@ export class Loader {
    * Returns the modules. Each is evaluated on first use, because most tests need only a few.
    * @param threw is called with each exception that leaves a constructor
    */
-  evaluate(promises: UnawaitedPromises, threw?: (error: unknown) => void): Record<string, object> {
+  evaluate(
+    promises: UnawaitedPromises,
+    threw?: (error: unknown) => void,
+    timers: ModuleTimers = globalTimers,
+  ): Record<string, object> {
     const evaluated = new Map<string, EvaluatedModule>();
     const load = (id: string): EvaluatedModule => {
       const known = evaluated.get(id);
@@ -124,19 +137,15 @@ export class Loader {
       evaluated.set(id, module);
       if (definition) {
         const { factory, imports } = definition;
-        factory(
-          exports,
-          (specifier) => {
-            const target = Object.hasOwn(imports, specifier) ? imports[specifier] : undefined;
-            if (target === undefined)
-              throw new Error(`"${String(specifier).slice(0, 100)}" cannot be imported.`);
-            if (target === "") return this.api;
-            return this.nodeModules.get(target) ?? load(target).namespace;
-          },
-          pow,
-          promises.observer(definition.file),
-          threw,
-        );
+        const require = (specifier: string): object => {
+          const target = Object.hasOwn(imports, specifier) ? imports[specifier] : undefined;
+          if (target === undefined)
+            throw new Error(`"${String(specifier).slice(0, 100)}" cannot be imported.`);
+          if (target === "") return this.api;
+          return this.nodeModules.get(target) ?? load(target).namespace;
+        };
+        require.timers = timers;
+        factory(exports, require, pow, promises.observer(definition.file), threw);
       }
       return module;
     };

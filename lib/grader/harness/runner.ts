@@ -69,9 +69,9 @@ export class Runner {
       sources: loader.sources,
       createLoader: () => loader.createSibling(),
       drain: this.drain,
-      evaluate: () => loader.evaluate(this.promises),
+      evaluate: (timers) => loader.evaluate(this.promises, undefined, timers),
       mark: () => this.running?.mark() ?? (() => {}),
-      runPart: async (body) => this.running?.runPart(body, this.idle),
+      runPart: async (body, options) => this.running?.runPart(body, this.idle, options),
       findSimulation: () => this.running?.lastSimulation,
       takeRejection: async () => {
         await this.drainRejections();

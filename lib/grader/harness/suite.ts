@@ -1,9 +1,10 @@
-import type { Simulation } from "@/lib/sim";
+import type { Simulation, SimulationOptions } from "@/lib/sim";
 import type { Failure } from "../../contract/report";
 import type { Score } from "../../contract/score";
 import { toText, type Text } from "../../contract/text";
 import type { Suite, SuiteBuilder, TestContext } from "./api";
 import type { Loader } from "./loader";
+import type { ModuleTimers } from "./module-timers";
 import type { Sources } from "./stack";
 
 /** The runner's services for tests that share their modules. Each program has its own. */
@@ -13,11 +14,14 @@ export interface TestHost {
   /** Resolves when the microtask queue is empty. */
   readonly drain: () => Promise<void>;
   /** Evaluates the student's modules again. */
-  readonly evaluate: () => Record<string, object>;
+  readonly evaluate: (timers?: ModuleTimers) => Record<string, object>;
   /** Returns a function that drops whatever the running test has logged and simulated since. */
   readonly mark: () => () => void;
   /** See `TestRun.runPart`. */
-  readonly runPart: (body: () => void | Promise<void>) => Promise<void>;
+  readonly runPart: (
+    body: () => void | Promise<void>,
+    options?: Partial<SimulationOptions>,
+  ) => Promise<void>;
   readonly findSimulation: () => Simulation | undefined;
   /** Returns the running test's first unhandled rejection, and forgets it. */
   readonly takeRejection: () => Promise<Pick<Failure, "thrown" | "at"> | undefined>;

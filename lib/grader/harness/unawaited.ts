@@ -72,7 +72,8 @@ export function whenAwaited(promise: Promise<unknown>, awaited: () => void): boo
     get() {
       if (isFirst) awaited();
       isFirst = false;
-      return Promise;
+      // The prototype may have a getter too. See vitest/lives.ts.
+      return Reflect.get(Promise.prototype, "constructor", promise);
     },
   });
 }

@@ -22,6 +22,8 @@ export interface TestBundles extends Pick<TestSources, "declarations"> {
   readonly testFiles?: readonly string[];
   /** Whether a Vitest lab's tests use the simulation kernel. */
   readonly simulates?: boolean;
+  /** Whether the tests use anything that harness/earlier-rules.ts applies to. */
+  readonly hasCorrectedRules?: boolean;
   readonly hiddenTitles?: Readonly<Record<string, string>>;
 }
 
@@ -36,14 +38,21 @@ export async function bundleLab(options: {
   hidden?: string;
   sourcemap?: boolean;
   plugins?: Plugin[];
+  /** The ids of the tests that follow the earlier rules. */
+  earlierRules?: readonly string[];
 }): Promise<LabBundle> {
-  const { root, tests, hidden, sourcemap = false, plugins = [] } = options;
+  const { root, tests, hidden, sourcemap = false, plugins = [], earlierRules = [] } = options;
+  const applyRules = (suite: string): string =>
+    earlierRules.length > 0
+      ? `${suite} && withEarlierRules(${suite}, ${JSON.stringify(earlierRules)})`
+      : suite;
   const entry = [
     `import { boot } from "./lib/grader/harness/boot.ts";`,
+    `import { withEarlierRules } from "./lib/grader/harness/earlier-rules.ts";`,
     `import visible from ${JSON.stringify(tests)};`,
     hidden ? `import hidden from ${JSON.stringify(hidden)};` : "const hidden = undefined;",
     `import * as values from "./labs/api/index.ts";`,
-    "export const api = boot(visible, hidden, values);",
+    `export const api = boot(${applyRules("visible")}, ${applyRules("hidden")}, values);`,
   ].join("\n");
   const result = await bundle({
     stdin: { contents: entry, resolveDir: root, sourcefile: "entry.ts", loader: "ts" },

@@ -20,6 +20,7 @@ import { inChinese } from "./comments";
 import { loadDefinition, loadSettings } from "./definition";
 import { describeBundle } from "./describe-bundle";
 import { digest, readText, writeWhole } from "../../files";
+import { authorNotesFile, type AuthorNotes, type ExemptTests } from "./exempt-tests";
 import { compilerDigest } from "./tool-digests";
 import { fuelLimit } from "./fuel-limit";
 import { Inputs, publisherDigest } from "./inputs";
@@ -59,13 +60,12 @@ export interface PublishOptions {
  * @returns whether the lab was rebuilt
  */
 export function publishLab(options: PublishOptions): Promise<{ id: string; fresh: boolean }> {
-  return publish(options, []);
+  return publish(options, { accidents: [], earlierRules: new Map() });
 }
 
-/** @param exempt the tests of a Vitest lab whose callbacks are known to throw on purpose */
 async function publish(
   options: PublishOptions,
-  exempt: readonly string[],
+  exempt: ExemptTests,
 ): Promise<{ id: string; fresh: boolean }> {
   const { root, folder, buildDir, engineFor } = options;
   const lab = await loadDefinition(root, folder);
@@ -95,15 +95,13 @@ async function publish(
   ]);
   if (inputs.unchanged()) return { id: lab.id, fresh: false };
 
-  const [
-    { visible, full, declarations, marked, simulates, hiddenTitles, testFiles = [] },
-    preview,
-  ] = await Promise.all([
+  const [bundles, preview] = await Promise.all([
     settings
       ? bundleVitestLab({ root, folder, lab, settings, starter, solution, exempt })
-      : bundleSuites(options),
+      : bundleSuites(options, exempt),
     existsSync(previewFile) ? bundleLab({ root, tests: previewFile }) : undefined,
   ]);
+  const { visible, full, declarations, marked, simulates, hiddenTitles, testFiles = [] } = bundles;
   const problem = exposureProblem(
     lab,
     [...visible.inputs, ...(preview?.inputs ?? [])]
@@ -150,11 +148,20 @@ async function publish(
   // Only simulations vary much with the seed.
   const seeds = settings && !simulates ? [1] : [1, 2, 3];
   const reports =
-    settings || lab.referenceFuel === undefined
+    settings || bundles.hasCorrectedRules || lab.referenceFuel === undefined
       ? await gradeReference(await loadEngine(), draft, solution, seeds)
       : [];
-  const suspects = settings ? findAccidents(reports).filter((id) => !exempt.includes(id)) : [];
-  if (suspects.length > 0) return publish(options, [...exempt, ...suspects]);
+  const accidents = [
+    ...new Set([...exempt.accidents, ...(settings ? findAccidents(reports) : [])]),
+  ];
+  if (accidents.length > exempt.accidents.length) return publish(options, { ...exempt, accidents });
+  const failed = reports.find(({ verdict }) => verdict !== "passed");
+  if (failed && bundles.hasCorrectedRules) {
+    const retried = await publishWithEarlierRules(options, exempt, failed, declarations);
+    if (retried) return retried;
+    // The first attempt reports the failure.
+    if (exempt.earlierRules.size > 0) throw new EarlierRulesFail();
+  }
   const reference = lab.referenceFuel ?? measuredFuel(lab.id, reports, declarations);
   const limit = Math.max(fuelLimit(reference), lab.limits?.fuel ?? 0);
   const limited = { ...draft, fuel: { reference, limit } };
@@ -174,6 +181,11 @@ async function publish(
   if (marked) writeWhole(path.join(target, "marked.json"), JSON.stringify(marked));
   // Students get the manifest, so these titles have a file of their own.
   if (hiddenTitles) writeWhole(path.join(target, hiddenTitlesFile), JSON.stringify(hiddenTitles));
+  if (!options.isBuiltIn) {
+    const lines = { ...testSources(root, folder, full ?? visible, testFiles), declarations };
+    const notes: AuthorNotes = { lines, earlierRules: [...exempt.earlierRules] };
+    writeWhole(path.join(target, authorNotesFile), JSON.stringify(notes));
+  }
   writeWhole(path.join(target, "visible.js"), visible.code);
   writeWhole(path.join(target, "full.js"), fullCode);
   writeWhole(path.join(target, "manifest.json"), JSON.stringify(manifest));
@@ -181,15 +193,47 @@ async function publish(
   return { id: lab.id, fresh: true };
 }
 
-async function bundleSuites({ root, folder, isBuiltIn }: PublishOptions): Promise<TestBundles> {
+/** The reference fails a test under the earlier rules too. */
+class EarlierRulesFail extends Error {}
+
+/** @returns undefined if the earlier rules do not make the reference pass */
+async function publishWithEarlierRules(
+  options: PublishOptions,
+  exempt: ExemptTests,
+  report: Report,
+  declarations: TestBundles["declarations"],
+): Promise<{ id: string; fresh: boolean } | undefined> {
+  const earlierRules = new Map(exempt.earlierRules);
+  for (const test of report.tests) {
+    // Any test may have used the fuel that a stopped run lacks.
+    if (earlierRules.has(test.id) || (test.status === "passed" && !report.stop)) continue;
+    earlierRules.set(test.id, describeFailure({ ...report, tests: [test] }, declarations));
+  }
+  if (earlierRules.size === exempt.earlierRules.size) return undefined;
+  try {
+    return await publish(options, { ...exempt, earlierRules });
+  } catch (error) {
+    if (error instanceof EarlierRulesFail) return undefined;
+    throw error;
+  }
+}
+
+async function bundleSuites(
+  { root, folder, isBuiltIn }: PublishOptions,
+  exempt: ExemptTests,
+): Promise<TestBundles> {
+  const earlierRules = [...exempt.earlierRules.keys()];
   const plugins = isBuiltIn ? [] : [createReplacedExportsPlugin(root, folder)];
   const tests = path.join(folder, "tests.ts");
   const hidden = path.join(folder, "hidden.ts");
   const [visible, full] = await Promise.all([
-    bundleLab({ root, tests, sourcemap: true, plugins }),
-    existsSync(hidden) ? bundleLab({ root, tests, hidden, plugins }) : undefined,
+    bundleLab({ root, tests, sourcemap: true, plugins, earlierRules }),
+    existsSync(hidden)
+      ? bundleLab({ root, tests, hidden, sourcemap: !isBuiltIn, plugins, earlierRules })
+      : undefined,
   ]);
-  return { visible, full };
+  const hasSchedules = (name: string) => readText(path.join(folder, name))?.includes(".schedules(");
+  return { visible, full, hasCorrectedRules: !isBuiltIn && listScripts(folder).some(hasSchedules) };
 }
 
 /** If the starter fails no visible test, this is the first test, and `check` objects. */

@@ -25,13 +25,31 @@ const modules: Readonly<Record<string, string>> = {
   "@jest/globals": path.join(here, "jest.ts"),
 };
 
+/** Starts the id of a virtual module, through which tests import a student's file. */
+const forTests = "\0student:";
+
 /** An import that would get the student's file in the lab gets the solution's. */
 function resolveInLab(specifier: string, importer: string): string | undefined {
   const lab = findLab(importer);
   if (!lab || !localSpecifier.test(specifier)) return undefined;
   const target = toPosix(path.relative(lab, path.join(path.dirname(importer), specifier)));
-  const student = findStudentModule(listSolvedModules(lab), target);
-  return student && findSolvedFile(lab, toFileName(student));
+  const ids = listSolvedModules(lab);
+  const student = findStudentModule(ids, target);
+  const findFile = (id: string): string => toPosix(findSolvedFile(lab, toFileName(id)) ?? "");
+  if (!student) return undefined;
+  if (ids.map(findFile).includes(toPosix(importer))) return findFile(student);
+  // The id must not end like a file's name, or Vite would compile the module as that file.
+  return forTests + Buffer.from(JSON.stringify([student, findFile(student)])).toString("hex");
+}
+
+function writeModuleForTests(encoded: string): string {
+  const [id, file] = JSON.parse(Buffer.from(encoded, "hex").toString()) as [string, string];
+  return [
+    `import * as shared from ${JSON.stringify(file)};`,
+    `import { forwardExports } from ${JSON.stringify(toPosix(path.join(here, "student-exports.ts")))};`,
+    // Vite's module runner gives each module its exports under this name.
+    `forwardExports(__vite_ssr_exports__, ${JSON.stringify(id)}, shared);`,
+  ].join("\n");
 }
 
 const escapeGlob = (file: string): string => file.replace(/[()[\]{}*?!+@|]/g, "\\$&");
@@ -51,6 +69,8 @@ const labs: Plugin = {
     const file = path.join(platform, specifier.slice(2));
     return [`${file}.ts`, path.join(file, "index.ts"), file].map(toPosix).find(existsSync);
   },
+  load: (id) =>
+    id.startsWith(forTests) ? writeModuleForTests(id.slice(forTests.length)) : undefined,
 };
 
 export default {
@@ -62,5 +82,7 @@ export default {
     setupFiles: [modules["@jest/globals"] as string],
     // Labs follow Vitest 4, which keeps a spy's calls between tests.
     clearMocks: false,
+    // A lab runs concurrent tests one at a time.
+    maxConcurrency: 1,
   },
 } satisfies ViteUserConfig;

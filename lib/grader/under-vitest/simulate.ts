@@ -7,34 +7,51 @@ import type { TestReport } from "../../contract/report";
 import type { TestContext } from "../harness/api";
 import { Runner } from "../harness/runner";
 import type { TestDefinition } from "../harness/suite";
+import { followAwaits } from "../harness/vitest/lives";
+import { runSimulated, simulateMessages } from "../harness/vitest/run-simulated";
 import type * as types from "../harness/vitest/simulate-types";
 import { SimulatedTime } from "../harness/vitest/simulated-time";
 import { drawDiagram } from "./diagram";
 import { SolutionLoader } from "./solution-loader";
-import { stubTime } from "./stub-time";
+import { withSimulatedTime } from "./stub-time";
+import { markSimulating } from "./student-exports";
 
 type Report = Omit<TestReport, "realMs">;
 
+followAwaits();
+markSimulating();
+
+let isRunning = false;
+
 export const simulate: typeof types.simulate = (body) => {
-  const ended = run(body as (t: TestContext<unknown>) => unknown);
+  const ended = runAlone(body as (t: TestContext<unknown>) => unknown);
   // The test also waits for it, and fails with it, if it forgets to.
   ended.catch(() => {});
   onTestFinished(({ task }) => (task.result?.state === "fail" ? undefined : ended));
   return ended;
 };
 
+async function runAlone(body: (t: TestContext<unknown>) => unknown): Promise<void> {
+  if (isRunning) throw new Error(simulateMessages.nested);
+  isRunning = true;
+  try {
+    await run(body);
+  } finally {
+    isRunning = false;
+  }
+}
+
 async function run(body: (t: TestContext<unknown>) => unknown): Promise<void> {
   const seed = Number(process.env.SEED ?? 1);
   let thrown: unknown;
   const runBody: TestDefinition["body"] = async (t, host) => {
-    const restore = stubTime(new SimulatedTime(host.findSimulation));
     try {
-      await host.runPart(async () => void (await body(t)));
+      await withSimulatedTime(new SimulatedTime(host.findSimulation), () =>
+        runSimulated(t, host, async (context) => void (await body(context))),
+      );
     } catch (error) {
       thrown = error;
       throw error;
-    } finally {
-      restore();
     }
   };
   const test = { id: "", group: "", title: { en: "", zh: "" }, hidden: false, body: runBody };

@@ -3,16 +3,22 @@ import { createRequire } from "node:module";
 import path from "node:path";
 import { compileFunction } from "node:vm";
 import { transformSync } from "esbuild";
+import { moduleTimerNames } from "../../contract/language/timers";
 import { listModuleIds, toFileName } from "../../contract/module-ids";
-import { Loader } from "../harness/loader";
+import { globalTimers, Loader } from "../harness/loader";
+import type { ModuleTimers } from "../harness/module-timers";
 import { findLab, findSolvedFile, listSolvedModules } from "./solved-files";
 
-type Evaluate = (module: { exports: object }, require: (specifier: string) => unknown) => void;
+type Evaluate = (
+  timers: ModuleTimers,
+  module: { exports: object },
+  require: (specifier: string) => unknown,
+) => void;
 
 const requireInNode = createRequire(import.meta.url);
 
 /**
- * Provides `t.student` and `t.afresh()`. They must evaluate modules again at once, which Vitest's
+ * Provides the modules of each life, and `t.afresh()`. They must be evaluated at once, which Vitest's
  * own loader cannot do. The source maps keep breakpoints working.
  */
 export class SolutionLoader extends Loader {
@@ -27,13 +33,17 @@ export class SolutionLoader extends Loader {
     this.#ids = this.#lab ? listSolvedModules(this.#lab) : [];
   }
 
-  override evaluate(): Record<string, object> {
+  override evaluate(
+    _promises?: unknown,
+    _threw?: unknown,
+    timers = globalTimers,
+  ): Record<string, object> {
     const modules = new Map<string, { exports: object }>();
     const load = (id: string): object => {
       const module = modules.get(id) ?? { exports: {} };
       if (modules.has(id)) return module.exports;
       modules.set(id, module);
-      this.#compile(id)(module, (specifier) => {
+      this.#compile(id)(timers, module, (specifier) => {
         if (specifier === "@reconcile/api") return this.api;
         const candidates = listModuleIds(path.posix.join(path.posix.dirname(id), specifier));
         const target = candidates.find((each) => this.#ids.includes(each));
@@ -56,9 +66,14 @@ export class SolutionLoader extends Loader {
       target: "es2022",
       sourcefile: path.basename(filename),
       sourcemap: "inline",
-      banner: '"use strict";',
+      keepNames: true,
+      // Inside the block, the file may declare a name that is also a timer's.
+      banner: `"use strict";var{${moduleTimerNames.join()}}=__timers;{`,
+      footer: "}",
     });
-    const evaluate = compileFunction(code, ["module", "require"], { filename }) as Evaluate;
+    const evaluate = compileFunction(code, ["__timers", "module", "require"], {
+      filename,
+    }) as Evaluate;
     this.#compiled.set(id, evaluate);
     return evaluate;
   }

@@ -1,54 +1,138 @@
+/**
+ * Makes Node's timers, `Date`, `performance.now` and `Math.random` follow the simulation. As in a
+ * lab, the functions are replaced once and for all, so that a test's spies are on top of them.
+ */
+import { vi } from "vitest";
+import { simulateMessages } from "../harness/vitest/run-simulated";
 import { toDelay, type SimulatedTime } from "../harness/vitest/simulated-time";
 
-type Callback = (...args: unknown[]) => void;
+type Callback = (...args: unknown[]) => unknown;
 
-/**
- * Makes Node's timers, `Date`, `performance.now` and `Math.random` follow the simulation.
- * @returns a function that undoes it
- */
-export function stubTime(time: SimulatedTime): () => void {
-  const setTimer = (callback: Callback, ms: number, args: unknown[], repeats = false): object => {
-    const id = time.setTimer(() => callback(...args), ms, repeats);
-    const timer: object = { ref: () => timer, unref: () => timer, [Symbol.toPrimitive]: () => id };
-    return timer;
+/** A function of a global object. Fake timers replace some of those objects. */
+interface Slot {
+  readonly findOwner: () => object;
+  readonly key: string;
+  readonly stub: Callback;
+}
+
+let time: SimulatedTime | undefined;
+const timerIds = new WeakMap<object, number>();
+const [realDate, realPerformance] = [Date, performance];
+
+function setTimer(now: SimulatedTime, f: unknown, ms: number, args: unknown[], repeats = false) {
+  const id = now.setTimer(() => (f as Callback)(...args), ms, repeats);
+  const timer: object = { ref: () => timer, unref: () => timer, [Symbol.toPrimitive]: () => id };
+  timerIds.set(timer, id);
+  return timer;
+}
+
+/** @param simulated gets the original function too */
+function install(
+  findOwner: () => object,
+  key: string,
+  simulated: (now: SimulatedTime, args: unknown[], original: Callback) => unknown,
+): Slot {
+  const owner = findOwner();
+  const unbound = Reflect.get(owner, key) as Callback;
+  const original = unbound.bind(owner);
+  const stub: Callback = (...args) => (time ? simulated(time, args, original) : original(...args));
+  Reflect.set(owner, key, stub);
+  return { findOwner, key, stub };
+}
+
+function clearTimer(now: SimulatedTime, [timer]: unknown[], original: Callback): void {
+  const id = typeof timer === "number" ? timer : timerIds.get(timer as object);
+  if (id === undefined) original(timer);
+  else now.clearTimer(id);
+}
+
+const findGlobal = (): object => globalThis;
+const fakeableSlots = [
+  install(findGlobal, "setTimeout", (now, [f, ms, ...args]) => setTimer(now, f, toDelay(ms), args)),
+  install(findGlobal, "setInterval", (now, [f, ms, ...args]) =>
+    setTimer(now, f, toDelay(ms), args, true),
+  ),
+  install(findGlobal, "setImmediate", (now, [f, ...args]) => setTimer(now, f, 0, args)),
+  install(findGlobal, "clearTimeout", clearTimer),
+  install(findGlobal, "clearInterval", clearTimer),
+  install(findGlobal, "clearImmediate", clearTimer),
+  install(
+    () => Date,
+    "now",
+    (now) => now.readDate(),
+  ),
+  install(
+    () => performance,
+    "now",
+    (now) => now.readElapsed(),
+  ),
+];
+install(
+  () => Math,
+  "random",
+  (now, _, original) => now.drawRandom() ?? original(),
+);
+// Node's own `AbortSignal.timeout` does not call the global `setTimeout`.
+install(
+  () => AbortSignal,
+  "timeout",
+  (_, [ms]) => {
+    const controller = new AbortController();
+    const reason = new DOMException("The operation was aborted due to timeout", "TimeoutError");
+    setTimeout(() => controller.abort(reason), ms as number);
+    return controller.signal;
+  },
+);
+
+// The first call sets a timer, which a test's spy must not see.
+vi.isFakeTimers();
+
+/** Runs `body` in the simulation's time, even if the test has turned fake timers on. */
+export async function withSimulatedTime(
+  simulated: SimulatedTime,
+  body: () => Promise<void>,
+): Promise<void> {
+  const SimulatedDate = new Proxy(realDate, {
+    construct: (type, args: unknown[], target) =>
+      Reflect.construct(type, args.length > 0 ? args : [simulated.readDate()], target) as object,
+  });
+  const isFaked = vi.isFakeTimers() || vi.getMockedSystemTime() !== null;
+  const functions = fakeableSlots.map(({ findOwner, key }): unknown =>
+    Reflect.get(findOwner(), key),
+  );
+  const refuse = (): never => {
+    throw new Error(simulateMessages.fakeTime);
   };
-  const clearTimer = (timer: unknown): void => time.clearTimer(Number(timer));
-  const { random } = Math;
-  const now = (): number => time.readDate();
   const restorers = [
-    replace(globalThis, {
-      setTimeout: (f: Callback, ms: unknown, ...args: unknown[]) => setTimer(f, toDelay(ms), args),
-      setInterval: (f: Callback, ms: unknown, ...args: unknown[]) =>
-        setTimer(f, toDelay(ms), args, true),
-      setImmediate: (f: Callback, ...args: unknown[]) => setTimer(f, 0, args),
-      clearTimeout: clearTimer,
-      clearInterval: clearTimer,
-      clearImmediate: clearTimer,
-      Date: new Proxy(Date, {
-        construct: (type, args: unknown[], target) =>
-          Reflect.construct(type, args.length > 0 ? args : [now()], target) as object,
-        get: (type, key): unknown => (key === "now" ? now : Reflect.get(type, key)),
-      }),
-    }),
-    replace(performance, { now: () => time.readElapsed() }),
-    replace(Math, { random: () => time.drawRandom() ?? random() }),
-    replace(AbortSignal, { timeout: abortAfter }),
+    replace(globalThis, "Date", SimulatedDate),
+    replace(globalThis, "performance", realPerformance),
+    replace(vi, "useFakeTimers", refuse),
+    replace(vi, "setSystemTime", refuse),
+    ...(isFaked ? fakeableSlots.map((slot, index) => bypassFake(slot, functions[index])) : []),
   ];
+  time = simulated;
+  try {
+    await body();
+  } finally {
+    time = undefined;
+    for (const restore of restorers.reverse()) restore();
+  }
+}
+
+/** Puts the stub in a fake's place. A spy on the fake stays, and calls the stub instead. */
+function bypassFake({ findOwner, key, stub }: Slot, current: unknown): () => void {
+  if (!vi.isMockFunction(current)) return replace(findOwner(), key, stub);
+  const restore = replace(findOwner(), key, current);
+  if (current.getMockImplementation()) return restore;
+  current.mockImplementation(stub);
   return () => {
-    for (const restore of restorers) restore();
+    if (current.getMockImplementation() === stub) current.mockImplementation(undefined as never);
+    restore();
   };
 }
 
-/** Node's own `AbortSignal.timeout` does not call the global `setTimeout`. */
-function abortAfter(ms: number): AbortSignal {
-  const controller = new AbortController();
-  const reason = new DOMException("The operation was aborted due to timeout", "TimeoutError");
-  setTimeout(() => controller.abort(reason), ms);
-  return controller.signal;
-}
-
-function replace(object: object, members: Readonly<Record<string, unknown>>): () => void {
-  const originals = Object.keys(members).map((key) => [key, Reflect.get(object, key)] as const);
-  Object.assign(object, members);
-  return () => void Object.assign(object, Object.fromEntries(originals));
+function replace(object: object, key: string, value: unknown): () => void {
+  const original: unknown = Reflect.get(object, key);
+  Reflect.set(object, key, value);
+  return () => void Reflect.set(object, key, original);
 }

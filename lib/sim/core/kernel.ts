@@ -1,4 +1,5 @@
 import type { Envelope, Json } from "../capabilities";
+import type { LifeTracker } from "../life";
 import type { Link } from "../network/link";
 import { Network } from "../network/network";
 import type { LinkOptions } from "../network/options";
@@ -37,6 +38,7 @@ export class Kernel {
   readonly names: string[] = [];
   readonly processes: Process[] = [];
   readonly network: Network;
+  readonly lives: LifeTracker | undefined;
   /** Whether anybody looks at processes after an event: an invariant, or somebody who observes one. */
   watched = false;
   private readonly invariants: { readonly name: string; readonly check: InvariantCheck }[] = [];
@@ -58,9 +60,11 @@ export class Kernel {
     traceLimit: number;
     listener?: ((event: RelayedEvent) => void) | undefined;
     network: LinkOptions;
+    lives?: LifeTracker | undefined;
     boot: (kernel: Kernel, process: Process) => unknown;
   }) {
     this.seed = options.seed;
+    this.lives = options.lives;
     this.network = new Network(this, options.network);
     this.recorder = options.listener
       ? new Relay(options.traceLimit, this.names, options.listener)
@@ -152,6 +156,7 @@ export class Kernel {
     const payload = slot.payload;
     queue.release(slot);
     this.touched = process.index;
+    if (this.lives !== undefined) this.lives.current = process.tracked;
     if (kind === Kind.deliver)
       this.deliver(process, this.processes[origin] as Process, payload as Json, cause);
     else if (kind === Kind.script) this.runScript(payload as () => void, cause);
@@ -257,7 +262,8 @@ export class Kernel {
     process.life++;
     const before = this.current;
     this.current = this.record(process, code, null);
-    const { touched } = this;
+    const { touched, lives } = this;
+    const caller = lives?.current;
     this.touched = process.index;
     try {
       this.boot(process);
@@ -267,6 +273,7 @@ export class Kernel {
     if (process.asynchronous) this.unsettled = Unsettled.surely;
     this.current = before;
     this.touched = touched;
+    if (lives !== undefined) lives.current = caller;
   }
 
   crash(process: Process): void {
@@ -306,6 +313,7 @@ export class Kernel {
 
   /** Call after each event, once its promises have settled. */
   afterEvent(): void {
+    if (this.lives !== undefined) this.lives.current = undefined;
     if (this.watched) this.look();
     this.touched = 0;
     this.current = -1;

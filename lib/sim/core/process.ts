@@ -1,5 +1,6 @@
 import type { Capabilities, Component, Envelope } from "../capabilities";
 import { StoredDisk } from "../disk/disk";
+import type { Life } from "../life";
 import type { Link } from "../network/link";
 import type { Slot } from "./queue";
 
@@ -29,6 +30,8 @@ export class Process {
   running = false;
   /** Counts lives and deaths: what was made in one life carries its number and does nothing in another. */
   life = 0;
+  /** The latest life, if the simulation has a tracker. */
+  tracked: Life | undefined;
   /** True once the component has shown itself to use promises; its events are followed by a drain. */
   asynchronous = false;
   /** True while the promise of an async program is unsettled. */

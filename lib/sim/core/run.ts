@@ -126,7 +126,7 @@ function needsDrain(): never {
 
 /**
  * Runs any program. After an event that may have made promises it waits until all that can settle have; a purely synchronous
- * event waits for nothing. It goes on by callback: in an interpreter, an `await` costs more than the event.
+ * event waits for nothing, unless lives are tracked. It goes on by callback: in an interpreter, an `await` costs more than the event.
  * @param answer makes the result of the outcome, or throws
  */
 export function runAsync<T>(
@@ -162,7 +162,7 @@ export function runAsync<T>(
           lastLook = false;
           kernel.step();
           events++;
-          if (kernel.unsettled !== Unsettled.no) {
+          if (kernel.unsettled !== Unsettled.no || kernel.lives !== undefined) {
             kernel.unsettled = Unsettled.no;
             return (whenDrained ?? needsDrain)(proceed, fail);
           }

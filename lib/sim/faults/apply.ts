@@ -13,6 +13,7 @@ import type {
   PartitionFault,
   PauseFault,
 } from "./fault";
+import { allKinds } from "./generate";
 
 /** Schedules a fault and its end. */
 export function inject(kernel: Kernel, fault: Fault): void {
@@ -41,6 +42,12 @@ export function begin(kernel: Kernel, fault: Fault): () => void {
 }
 
 function check(kernel: Kernel, fault: Fault): void {
+  if (!allKinds.includes(fault.kind)) {
+    throw new SimulationError(
+      "bad-argument",
+      `There is no fault of the kind "${fault.kind}". The kinds are ${allKinds.join(", ")}.`,
+    );
+  }
   if (!(fault.at >= 0 && fault.for >= 0 && fault.at + fault.for < Infinity)) {
     throw new SimulationError(
       "bad-argument",

@@ -210,6 +210,11 @@ describe("generated faults", () => {
     expect([...kinds(["partition"])]).toEqual(["partition"]);
   });
 
+  it.each([[["a"]], [["a", "b"]]])("crash and pause the processes %j too", (few) => {
+    const faults = generateFaults({ ...plan, processes: few, seed: 1, count: 50 });
+    expect(faults.map(({ kind }) => kind)).toEqual(expect.arrayContaining(["crash", "pause"]));
+  });
+
   it("do not change when more are asked for, but for those added", () => {
     const few = generateFaults({ ...plan, seed: 3, count: 5, kinds: ["partition", "network"] });
     const many = generateFaults({ ...plan, seed: 3, count: 9, kinds: ["partition", "network"] });

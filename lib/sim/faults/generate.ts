@@ -13,20 +13,29 @@ export interface FaultPlan {
   readonly count: number;
   /** How long each lasts, in ms; by default from 1 % to 20 % of the horizon. */
   readonly duration?: { readonly min: number; readonly max: number };
-  /** Kinds to draw from; all of them unless told otherwise. */
+  /** Kinds to draw from; all of them unless told otherwise. A `network` fault loses, repeats, reorders and delays messages. */
   readonly kinds?: readonly Fault["kind"][];
-  /** How many processes may be crashed or paused at once: a minority, unless told otherwise. Faults beyond that are left out. */
+  /** How many processes may be crashed or paused at once: by default a minority, but at least one. Faults beyond that are left out. */
   readonly maxDown?: number;
 }
 
-const allKinds: readonly Fault["kind"][] = ["crash", "pause", "partition", "network", "clock"];
+export const allKinds: readonly Fault["kind"][] = [
+  "crash",
+  "pause",
+  "partition",
+  "network",
+  "clock",
+];
+
+export const countMinority = (processes: readonly string[]): number =>
+  Math.floor((processes.length - 1) / 2);
 
 /**
  * Faults drawn from a seed, ordered by their beginning. Each has a stream of its own: a plan with one more fault differs from the
  * one before by that fault alone.
  */
 export function generateFaults(plan: FaultPlan): Fault[] {
-  const { seed, processes, count, maxDown = Math.floor((processes.length - 1) / 2) } = plan;
+  const { seed, processes, count, maxDown = Math.max(1, countMinority(processes)) } = plan;
   if (processes.length === 0)
     throw new SimulationError("bad-argument", "Faults need processes to happen to.");
   const faults: Fault[] = [];

@@ -21,6 +21,14 @@ const unclearedSpies = {
   zh: "\n这个测试读取的 spy 还留有之前测试的调用记录。实验遵循 Vitest 4 的规则：除非测试文件里写了 beforeEach(() => { vi.clearAllMocks(); })，否则记录不会清空。",
 };
 
+/** The build makes these exceptions for a test that the reference would fail otherwise. */
+export interface Exceptions {
+  /** Whether the reference catches an error of the test's callbacks, which is thus on purpose. */
+  readonly allowsAccidents?: boolean;
+  /** See ../earlier-rules.ts. */
+  readonly followsEarlierRules?: boolean;
+}
+
 export class Assertions {
   static current = new Assertions(new Map());
 
@@ -39,12 +47,17 @@ export class Assertions {
   private readonly handled = new Set<unknown>();
   /** The reasons of the rejections that the test has handled. */
   private readonly reasons = new Set<unknown>();
+  readonly followsEarlierRules: boolean;
   private readonly sources: Sources;
   private readonly allowsAccidents: boolean;
 
-  constructor(sources: Sources, allowsAccidents = false) {
+  constructor(
+    sources: Sources,
+    { allowsAccidents = false, followsEarlierRules = false }: Exceptions = {},
+  ) {
     this.sources = sources;
     this.allowsAccidents = allowsAccidents;
+    this.followsEarlierRules = followsEarlierRules;
   }
 
   /**

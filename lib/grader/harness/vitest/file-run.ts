@@ -2,7 +2,7 @@ import { restoreAllMocks } from "@vitest/spy";
 import type { TestContext } from "../api";
 import { AssertionFailed } from "../failures";
 import type { TestHost } from "../suite";
-import { Assertions } from "./assertions";
+import { Assertions, type Exceptions } from "./assertions";
 import { Collector, type CollectedTest, type Scope, type Step } from "./collect";
 import { createContext } from "./context";
 import { forgetThrown } from "./escaped-errors";
@@ -46,10 +46,10 @@ export class FileRun {
   }
 
   /** Runs the next test with its hooks, and throws its first failure. */
-  async runNext(t: TestContext<unknown>, allowsAccidents = false): Promise<void> {
+  async runNext(t: TestContext<unknown>, exceptions?: Exceptions): Promise<void> {
     FileRun.running = { t, host: this.host };
     const test = this.tests[this.position++] as CollectedTest;
-    const assertions = new Assertions(this.host.sources, allowsAccidents);
+    const assertions = new Assertions(this.host.sources, exceptions);
     Assertions.current = assertions;
     startTest();
     const context = createContext(test.titles.at(-1) ?? "");

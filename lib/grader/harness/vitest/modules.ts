@@ -1,10 +1,13 @@
 /** Evaluates a test file and its helpers against one copy of the student's modules. */
-import type { Factory, Loader } from "../loader";
+import { shareExports, type Factory, type Loader } from "../loader";
 import type { TestHost } from "../suite";
 import { UnawaitedPromises } from "../unawaited";
+import { Assertions } from "./assertions";
 import type { Collector } from "./collect";
 import { assert, expect } from "./expect";
 import { guards } from "./guards";
+import { readExport } from "./life-exports";
+import { simulateModule } from "./names";
 import { findAssertForTests } from "./node-assert";
 import { createVi, type FileConfig } from "./vi";
 
@@ -44,13 +47,14 @@ export function evaluateTestFile(
   config: FileConfig,
 ): void {
   const vi = createVi(config);
-  const shared = { expect, assert, vi, jest: vi };
-  const vitest = { ...collector.createApi("vitest"), ...shared };
-  const jest = { ...collector.createApi("jest"), ...shared };
+  const common = { expect, assert, vi, jest: vi };
+  const vitest = { ...collector.createApi("vitest"), ...common };
+  const jest = { ...collector.createApi("jest"), ...common };
   const globals = { ...jest, global: globalThis, process: { env: {} }, __guards: guards };
   const student = host.evaluate();
   const reference = file.reference && evaluateReference(file.reference, host.createLoader());
   const evaluated = new Map<TestModule, { exports: object }>();
+  const simulates = importsSimulate(file.module);
 
   function load(source: TestModule): object {
     const known = evaluated.get(source);
@@ -64,12 +68,32 @@ export function evaluateTestFile(
       if ("evaluate" in target) return load(target);
       if ("exports" in target) return target.exports;
       const isCompared = target.namesSolution && file.compared?.includes(target.student);
-      return (isCompared ? reference : student)?.[target.student];
+      if (isCompared) return reference?.[target.student];
+      const shared = student[target.student];
+      return simulates && shared ? viewForTests(target.student, shared) : shared;
     };
     source.evaluate({ ...globals, require, module, exports: module.exports });
     return module.exports;
   }
   load(file.module);
+}
+
+function importsSimulate(root: TestModule): boolean {
+  const modules = new Set([root]);
+  for (const module of modules)
+    for (const [specifier, target] of Object.entries(module.imports())) {
+      if (specifier === simulateModule) return true;
+      if ("evaluate" in target) modules.add(target);
+    }
+  return false;
+}
+
+function viewForTests(id: string, shared: object): object {
+  const get = (_: object, name: PropertyKey): unknown =>
+    Assertions.current.followsEarlierRules
+      ? Reflect.get(shared, name)
+      : readExport(id, shared, name);
+  return shareExports(new Proxy(shared, { get }), shared);
 }
 
 function evaluateReference(reference: Reference, loader: Loader): Record<string, object> {

@@ -12,8 +12,9 @@ type Untyped = Record<string, any>;
  *
  * `t` is the context that a lab's tests.ts gets: `t.sim()` creates a simulation, `t.seeds` repeats
  * it with other seeds, and `t.schedules` searches for faults that break it. Until `body` ends,
- * timers, `Date` and `Math.random` follow the latest simulation.
+ * timers, `Date` and `Math.random` follow the latest simulation. Each life of a process has its own
+ * copy of the student's modules, so a crash loses their variables and timers.
  *
- * @typeParam M the student's modules by file name, for `t.afresh()`
+ * @typeParam M the student's modules by file name, for `t.student`
  */
 export declare function simulate<M = Untyped>(body: (t: TestContext<M>) => unknown): Promise<void>;

@@ -1,23 +1,31 @@
 /** `@reconcile/vitest` in a lab. Only the bundles of tests that import it include this file. */
 import type { TestContext } from "../api";
+import { keepMinority } from "../earlier-rules";
 import { Assertions } from "./assertions";
 import { FileRun } from "./file-run";
+import { followAwaits } from "./lives";
+import { runSimulated } from "./run-simulated";
 import type * as types from "./simulate-types";
 import { SimulatedTime } from "./simulated-time";
 import { withSimulatedTime } from "./time";
+
+// The bundle evaluates this before it freezes the realm.
+followAwaits();
 
 export const simulate: typeof types.simulate = (body) => {
   if (!FileRun.running) throw new Error("Call simulate() inside a test.");
   const { t, host } = FileRun.running;
   const assertions = Assertions.current;
   assertions.hasAsserted = true;
-  const context = watchRounds(t, assertions) as Parameters<typeof body>[0];
+  const runBody = async (context: TestContext<unknown>): Promise<void> => {
+    // A failure from before the call must not count as that of a round.
+    throwFirst(assertions.takeFailures());
+    await body(watchRounds(context, assertions) as Parameters<typeof body>[0]);
+  };
   const ended = withSimulatedTime(new SimulatedTime(host.findSimulation), () =>
-    host.runPart(async () => {
-      // A failure from before the call must not count as that of a round.
-      throwFirst(assertions.takeFailures());
-      await body(context);
-    }),
+    assertions.followsEarlierRules
+      ? host.runPart(() => runBody(keepMinority(t)))
+      : runSimulated(t, host, runBody),
   );
   // The test also waits for it, and fails with it, if it forgets to.
   ended.catch(() => {});

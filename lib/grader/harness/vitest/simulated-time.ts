@@ -1,6 +1,7 @@
 /** Timers, the time and random numbers inside `simulate`, both in a lab and under Vitest. */
-import type { Simulation, Timer } from "@/lib/sim";
+import type { Clock, Simulation, Timer } from "@/lib/sim";
 import { stream } from "@/lib/sim/random/streams";
+import { Lives } from "./lives";
 
 /** The date at which virtual time starts. */
 export const startTime = Date.UTC(2026, 0, 1);
@@ -16,9 +17,16 @@ export class SimulatedTime {
     this.findSimulation = findSimulation;
   }
 
+  private findClock(): Clock | undefined {
+    const sim = this.findSimulation();
+    // A test that follows the earlier rules has no lives.
+    if (!Lives.active) return sim?.activeClock;
+    return Lives.active.current?.clock ?? sim?.clock;
+  }
+
   /** A timer belongs to the process that sets it, so a crash cancels it and a pause delays it. */
   setTimer(callback: () => void, ms: number, repeats: boolean): number {
-    const clock = this.findSimulation()?.activeClock;
+    const clock = this.findClock();
     if (!clock)
       throw new Error("Inside simulate(), timers need a simulation. Call t.sim() before this.");
     const id = ++this.lastId;
@@ -39,7 +47,7 @@ export class SimulatedTime {
 
   /** The active process's time in ms, which a fault may have skewed. */
   readElapsed(): number {
-    return this.findSimulation()?.activeClock.now() ?? 0;
+    return this.findClock()?.now() ?? 0;
   }
 
   readDate(): number {

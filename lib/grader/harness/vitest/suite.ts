@@ -3,6 +3,7 @@ import type { Text } from "../../../contract/text";
 import type { TestContext } from "../api";
 import { stackOf } from "../stack";
 import type { HostedSuite, TestHost } from "../suite";
+import type { Exceptions } from "./assertions";
 import type { CollectedTest } from "./collect";
 import { FileRun } from "./file-run";
 import type { TestFile } from "./modules";
@@ -14,10 +15,7 @@ interface Titled {
   readonly title: Text;
 }
 
-interface PlannedTest extends Titled {
-  /** Whether the reference catches an error of the test's callbacks, which is thus on purpose. */
-  readonly allowsAccidents: boolean;
-}
+type PlannedTest = Titled & Exceptions;
 
 /** A file with the tests that it declared when the build ran it against the reference. */
 export interface PlannedFile {
@@ -66,11 +64,11 @@ async function runTest(
   if (run.tests.length !== count) t.fail(otherTests, { expected: count, actual: run.tests.length });
   while (run.position < index) {
     const dropOutput = host.mark();
-    await run.runNext(t, planned[run.position]?.allowsAccidents).catch(() => {});
+    await run.runNext(t, planned[run.position]).catch(() => {});
     await host.takeRejection();
     dropOutput();
   }
-  await run.runNext(t, planned[index]?.allowsAccidents);
+  await run.runNext(t, planned[index]);
 }
 
 const otherTests: Text = {

@@ -5,6 +5,8 @@
  */
 import { withGlobal, type Clock } from "@sinonjs/fake-timers";
 import { AssertionFailed, stuck } from "../failures";
+import { Lives } from "./lives";
+import { simulateMessages } from "./run-simulated";
 import { startTime, toDelay, type SimulatedTime } from "./simulated-time";
 
 type Callback = (...args: unknown[]) => void;
@@ -42,7 +44,7 @@ export function resetTime(drainMicrotasks: () => Promise<void>): void {
   drain = drainMicrotasks;
   steps = [];
   faked = [];
-  simulatedTime = undefined;
+  simulatedTime = Lives.active = undefined;
   real.reset();
   fake.reset();
 }
@@ -51,8 +53,7 @@ export async function withSimulatedTime(
   time: SimulatedTime,
   run: () => Promise<void>,
 ): Promise<void> {
-  if (simulatedTime)
-    throw new Error("simulate() is running already. Await it before the next call.");
+  if (simulatedTime) throw new Error(simulateMessages.nested);
   simulatedTime = time;
   const ended = run().finally(() => (simulatedTime = undefined));
   simulationEnd = ended.catch(() => {});
@@ -159,7 +160,12 @@ function restartFake(): void {
   fake.setSystemTime(fakeStart);
 }
 
+function refuseInSimulation(): void {
+  if (Lives.active) throw new Error(simulateMessages.fakeTime);
+}
+
 export function useFakeTimers(options: FakeOptions = {}): void {
+  refuseInSimulation();
   const { now, toFake = fakeable, doNotFake, loopLimit = 10_000 } = options;
   fakeStart = Number(now ?? readTime("Date"));
   fake.loopLimit = loopLimit;
@@ -204,6 +210,7 @@ export const timerControls = {
   clearAllTimers: (): void => (faked.some((name) => name !== "Date") ? restartFake() : undefined),
   getRealSystemTime: (): number => real.now,
   setSystemTime(time: number | string | Date): void {
+    refuseInSimulation();
     if (faked.length === 0) faked = ["Date"];
     fake.setSystemTime(new Date(time).getTime());
   },

@@ -9,6 +9,7 @@ import type { GuestApi, GuestDescription, GuestEvent } from "../../harness/proto
 import type { ListedTest } from "../../harness/vitest/suite";
 import { pumpTests } from "../../trusted/pump";
 import { bundleLab, type LabBundle, type TestBundles } from "../bundle-lab";
+import type { ExemptTests } from "../exempt-tests";
 import { testSources } from "../test-sources";
 import { collectValueImports, listComparedModules } from "./comparisons";
 import { listTestFiles, refuseLab, type VitestFile } from "./folder";
@@ -23,8 +24,7 @@ interface VitestLab {
   readonly settings: LabSettings;
   readonly starter: SourceFiles;
   readonly solution: SourceFiles;
-  /** The ids of the tests in which student code may catch any error of a callback. */
-  readonly exempt: readonly string[];
+  readonly exempt: ExemptTests;
 }
 
 interface LocatedTest extends ListedTest {
@@ -44,7 +44,7 @@ export async function bundleVitestLab(sources: VitestLab): Promise<TestBundles> 
       root,
       tests: "<visible>",
       hidden: hidden && "<hidden>",
-      sourcemap: !hidden,
+      sourcemap: true,
       plugins,
     });
   };
@@ -82,13 +82,18 @@ export async function bundleVitestLab(sources: VitestLab): Promise<TestBundles> 
   );
   const findLines = (wanted: ListedTest["mode"]): TestLine[] =>
     listed.flat().flatMap(({ mode, at }) => (mode === wanted ? [at] : []));
+  const simulates = listing.inputs.some((input) => input.endsWith("harness/vitest/simulate.ts"));
+  const usesNodeAssert = [...modules.values()].some(({ text }) =>
+    /["'](node:)?assert\b/.test(text),
+  );
   return {
     visible,
     full,
     declarations: Object.fromEntries(located.map(({ at }, index) => [ids[index] ?? "", at])),
     marked: { skip: findLines("skip"), todo: findLines("todo") },
     testFiles,
-    simulates: listing.inputs.some((input) => input.endsWith("harness/vitest/simulate.ts")),
+    simulates,
+    hasCorrectedRules: simulates || usesNodeAssert,
     hiddenTitles: Object.fromEntries(hiddenTitles),
   };
 }

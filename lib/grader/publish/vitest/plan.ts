@@ -3,6 +3,7 @@ import type { LabSettings } from "../../../contract/lab";
 import { toText, type Text, type WrittenText } from "../../../contract/text";
 import { hashTitle, toId } from "../../../contract/title-ids";
 import type { ListedTest, PlannedFile } from "../../harness/vitest/suite";
+import type { ExemptTests } from "../exempt-tests";
 import { refuseLab, type VitestFile } from "./folder";
 
 export interface ListedFile extends VitestFile {
@@ -20,7 +21,7 @@ export function planFiles(
   folder: string,
   files: readonly ListedFile[],
   settings: LabSettings,
-  exempt: readonly string[],
+  exempt: ExemptTests,
 ): PlannedFile[] {
   checkSettings(folder, files, settings);
   const stages = files.filter(({ hidden }) => !hidden).map(({ stage }) => stage);
@@ -50,8 +51,12 @@ export function planFiles(
         ? { en: `Hidden test ${hiddenCount}`, zh: `隐藏测试 ${hiddenCount}` }
         : toText(joinTitles(titles.slice(isWrapped ? 1 : 0)).trim() || subject);
       const claimed = claimId(own?.id ?? `${stage}.${id}`);
-      const allowsAccidents = exempt.includes(claimed);
-      return { id: claimed, title: translate(title, own?.title), allowsAccidents };
+      return {
+        id: claimed,
+        title: translate(title, own?.title),
+        allowsAccidents: exempt.accidents.includes(claimed),
+        followsEarlierRules: exempt.earlierRules.has(claimed),
+      };
     };
     const title = { en: `Stage ${number}: ${name.en}`, zh: `阶段 ${number}：${name.zh}` };
     return { stage: { id: stage, title }, tests: tests.map(planTest) };

@@ -1,12 +1,12 @@
-import { spawnSync } from "node:child_process";
-import { readFileSync, symlinkSync } from "node:fs";
-import path from "node:path";
 import { beforeAll, expect, it } from "vitest";
-import type { JsonTestResults } from "vitest/reporters";
 import { formatFaults } from "@/lib/sim";
-import { root } from "@/scripts/launcher/root.mjs";
 import { readExample } from "@/tests/helpers/doc-examples";
-import { publishFiles, withFolder, type PublishedLab } from "../../__fixtures__/vitest-lab";
+import {
+  inFolder,
+  publishFiles,
+  runUnderVitest,
+  type PublishedLab,
+} from "../../__fixtures__/vitest-lab";
 import { inspectInV8 } from "../../probes/testing/inspect";
 
 const retry = readExample("authoring-quick-start.md", "solution/retry.ts");
@@ -74,8 +74,6 @@ const tests = {
     import { notify } from "./counter";
     it("a", () => simulate((t) => t.seeds(3, () => notify((n) => expect(n).toBe(1)))));`,
 };
-const inFolder = (folder: string, files: Record<string, string>) =>
-  Object.fromEntries(Object.entries(files).map(([name, text]) => [`${folder}/${name}`, text]));
 
 let lab: PublishedLab;
 beforeAll(async () => {
@@ -86,25 +84,8 @@ beforeAll(async () => {
   });
 });
 
-/** Runs the tests in a course's folder, whose solution/ has this code. */
-function runVitest(code: Record<string, string>, testFiles: Record<string, string> = tests) {
-  const config = path.join(root, "lib/grader/under-vitest/config.ts");
-  const course = {
-    ...inFolder("labs/sample", { ...testFiles, ...inFolder("solution", code) }),
-    "package.json": '{ "type": "module" }',
-    "vitest.config.js": `export { default } from ${JSON.stringify(config)};`,
-  };
-  return withFolder(course, (cwd) => {
-    symlinkSync(path.join(root, "node_modules"), path.join(cwd, "node_modules"), "junction");
-    const flags = ["--maxWorkers=1", "--testTimeout=0", "--reporter=json", "--outputFile=out.json"];
-    const program = path.join(root, "node_modules/vitest/vitest.mjs");
-    spawnSync(process.execPath, [program, "run", ...flags], { cwd });
-    const output = readFileSync(path.join(cwd, "out.json"), "utf8");
-    return (JSON.parse(output) as JsonTestResults).testResults
-      .toSorted((a, b) => a.name.localeCompare(b.name))
-      .flatMap(({ assertionResults }) => assertionResults);
-  });
-}
+const runVitest = (code: Record<string, string>, testFiles: Record<string, string> = tests) =>
+  runUnderVitest({ ...testFiles, ...inFolder("solution", code) });
 
 it("passes the solution under Vitest too", async () => {
   expect((await runVitest(solution)).map(({ failureMessages }) => failureMessages)).toEqual(

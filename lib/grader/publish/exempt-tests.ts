@@ -1,0 +1,18 @@
+import type { TestSources } from "../../contract/test-sources";
+
+/** The tests to which a rule does not apply, because the reference would fail them otherwise. */
+export interface ExemptTests {
+  /** The ids of the tests in which student code may catch any error of a callback. */
+  readonly accidents: readonly string[];
+  /** How the reference failed each test that follows harness/earlier-rules.ts, by the test's id. */
+  readonly earlierRules: ReadonlyMap<string, string>;
+}
+
+/** The build writes this file for `check`, beside the manifest of a course's own lab. */
+export const authorNotesFile = "author-notes.json";
+
+export interface AuthorNotes {
+  /** The lines of the full bundle. They include hidden tests, so the file must not be served. */
+  readonly lines: TestSources;
+  readonly earlierRules: readonly (readonly [test: string, failure: string])[];
+}
