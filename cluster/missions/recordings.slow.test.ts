@@ -3,7 +3,8 @@
  * Those since 0.4.0 include the review of the fix, and some end with a diagnosis, as an exam's task
  * does. Releases 1.0.0 and 1.1.0 added no mission, so they have those that they changed most, and
  * 1.1.0 also those with failing probes or lookups. Those of 1.2.0 are the first with the second
- * version of the cluster's behavior. Never record these again.
+ * version of the cluster's behavior, and 1.3.0 has the missions of the weekend's track. Never record
+ * these again.
  */
 import { describe, expect, it } from "vitest";
 import { judgedBy, labOfBug, revisionName } from "@/lib/contract/mission";
@@ -16,6 +17,7 @@ import { playable } from "@/scripts/shared/missions/testing";
 import type { Replacements } from "@/cluster/live/linker/link";
 import { moduleId } from "@/cluster/live/linker/module-id";
 import { replay } from "@/cluster/session/recording";
+import eighth from "./recordings/eighth-release.json";
 import fifth from "./recordings/fifth-release.json";
 import fourth from "./recordings/fourth-release.json";
 import second from "./recordings/second-release.json";
@@ -42,6 +44,7 @@ describe.each([
   ["1.0.0", fifth],
   ["1.1.0", sixth],
   ["1.2.0", seventh],
+  ["1.3.0", eighth],
 ])("a recording of release %s", (_version, recordings) => {
   it.each(Object.entries(recordings))("still verifies %s", async (id, json) => {
     const recording = json as Recording;

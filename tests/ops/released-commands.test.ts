@@ -248,6 +248,7 @@ it.each<[line: string, command: string, args: string[], options?: object]>([
     ["leader-election"],
     { kubeconfig: expect.stringMatching(/.k$/) },
   ],
+  ["import notes course --allow-code", "import", ["notes", "course"], { allowCode: true }],
   ["get --all a --lang zh", "get", ["a"], { all: true, lang: "zh" }],
   ["test --only 2 -w", "test", [], { only: "2", watch: true }],
   ["test --inspect --inspect-port 9230", "test", [], { inspect: true, inspectPort: 9230 }],

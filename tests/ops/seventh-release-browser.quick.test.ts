@@ -3,44 +3,17 @@
  * time. In each of two labs, Ada finished the first file, opened three hints, ran the tests, and
  * added a comment that did not reach the server.
  */
-import { IDBFactory } from "fake-indexeddb";
 import "fake-indexeddb/auto";
-import { afterEach, describe, expect, it, onTestFinished, vi } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { workspaceLab } from "@/app/[locale]/labs/[lab]/workspace-lab";
 import { hintCounts, itemPrefix } from "@/lib/contract/work-items";
-import { browserProgress, labDrafts } from "@/lib/progress/client";
+import { labDrafts } from "@/lib/progress/client";
 import { labRuns } from "@/lib/progress/client/runs";
-import type { StoreName, Stores } from "@/lib/progress/client/storage";
-import { type DoubleDraft, draftServer } from "@/lib/progress/client/testing";
 import { carryOverHintCounts } from "@/lib/ui/workspace/hint-stages";
-import { memoryStorage } from "@/tests/helpers/memory-storage";
-import { fixture } from "./release-files";
+import { openBrowser, readProfile } from "./released-browser";
 import { findRecutLab, openDraft, partsOf } from "./seventh-release/labs";
 
-interface Profile {
-  readonly owner: string;
-  readonly localStorage: Readonly<Record<string, string>>;
-  readonly stores: Readonly<Record<StoreName, Record<string, Stores[StoreName]>>>;
-  readonly account: Readonly<Record<string, DoubleDraft>>;
-}
-
-const profile = JSON.parse(fixture("seventh-release", "browser.json").toString()) as Profile;
-
-afterEach(() => vi.unstubAllGlobals());
-
-async function openBrowser(lab: string) {
-  vi.stubGlobal("indexedDB", new IDBFactory());
-  vi.stubGlobal("localStorage", memoryStorage());
-  for (const [key, value] of Object.entries(profile.localStorage)) localStorage.setItem(key, value);
-  const server = draftServer(lab);
-  server.draft = profile.account[lab]!;
-  const progress = browserProgress(profile.owner, { fetch: server.fetch });
-  const storage = await progress.opened;
-  for (const [store, records] of Object.entries(profile.stores))
-    for (const [key, record] of Object.entries(records))
-      await storage.update(store as StoreName, key, () => record);
-  return { server, progress, storage };
-}
+const profile = readProfile("seventh-release");
 
 describe.each([
   {
@@ -62,7 +35,7 @@ describe.each([
   const shown = workspaceLab(lab.current, locale);
 
   it("opens its unsent file beside the current starter, and sends it", async () => {
-    const { server, progress } = await openBrowser(id);
+    const { server, progress } = await openBrowser(profile, id);
     const device = profile.localStorage["reconcile-device"]!;
     const drafts = labDrafts({ progress, lab: id, device, fetch: server.fetch });
     onTestFinished(() => drafts.close());
@@ -77,7 +50,7 @@ describe.each([
   });
 
   it("counts its stages for their parts, and drops the results of the old tests", async () => {
-    const { progress } = await openBrowser(id);
+    const { progress } = await openBrowser(profile, id);
     const runs = labRuns({ progress, lab: id, labVersion: shown.version, stages: shown.groups });
     const { done, last } = await runs.load();
     expect(done.toSorted()).toEqual(partsOf(lab, passed).toSorted());
@@ -85,7 +58,7 @@ describe.each([
   });
 
   it("keeps hints open for the stages whose hints were opened, and for no others", async () => {
-    const { storage } = await openBrowser(id);
+    const { storage } = await openBrowser(profile, id);
     const stored = hintCounts((await storage.get("items", itemPrefix.hints + id))?.text ?? "");
     const counts = carryOverHintCounts(stored, shown, shown.groups.length);
     const opened = shown.groups.flatMap((stage, index) =>

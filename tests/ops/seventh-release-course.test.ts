@@ -1,46 +1,20 @@
-/** A course that was remixed with release 1.2 has its own copies of that release's tracks and lab texts. */
-import { readFileSync } from "node:fs";
+/** Opens a course that was remixed with release 1.2. */
 import { describe, expect, it } from "vitest";
-import { stringify } from "yaml";
 import { readyLessons } from "@/lib/content";
 import { formatIssue } from "@/lib/content/check/issue";
-import { checkTracks } from "@/lib/content/check/tracks";
-import { memoryFiles } from "@/lib/content/files/files";
-import { readCourseList } from "@/lib/content/read/course-list";
 import { renumberStages } from "@/lib/content/read/former-numbers";
 import { readLabTexts, splitHints } from "@/lib/content/read/lab-texts";
-import { readProject } from "@/lib/content/read/project";
 import { stepsFor } from "@/lib/content/read/tracks";
-import { openBuilt } from "@/lib/content/store/built";
 import { isStepDone } from "@/lib/contract/track";
 import { locales } from "@/lib/i18n/locales";
 import { hintStages } from "@/lib/ui/workspace/hint-stages";
 import { pagesOfSections } from "@/lib/ui/workspace/task-pages";
-import { combine } from "@/scripts/shared/course/combine";
-import { platform, treeOf } from "@/scripts/shared/course/testing";
+import { remixCourse } from "./remixed-course";
 import { partsOf, type RecutLab, recutLabs, releasedCourse } from "./seventh-release/labs";
 
-const course = await openBuilt().course("en");
-const tracks = releasedCourse.tracks.map((track) => ({ ...track, id: `own-${track.id}` }));
-const texts = recutLabs.flatMap(({ id, released }) =>
-  Object.entries(released.texts).map(([file, text]) => [`labs/${id}/${file}`, text]),
-);
-const own = treeOf({
-  "content/course.yaml": stringify({ modules: course.modules.map(({ id }) => id), tracks }),
-  ...Object.fromEntries(texts),
-});
-const builtLabs = recutLabs
-  .map(({ id }) => `build/labs/${id}/manifest.json`)
-  .map((file) => [file, readFileSync(file)]);
-const files = memoryFiles(Object.fromEntries([...combine(platform, own), ...builtLabs]));
-const { known } = await readProject(files, ["workqueue"]);
+const { course, tracks, files, known, checkOwnTracks } = await remixCourse(releasedCourse);
 
-it("passes the check of its tracks", async () => {
-  const { value, issues } = await readCourseList(files);
-  expect(value?.tracks.map(({ id }) => id)).toEqual(tracks.map(({ id }) => id));
-  const errors = issues.filter(({ level }) => level === "error");
-  expect([...errors, ...checkTracks(value!, course)].map(formatIssue)).toEqual([]);
-});
+it("passes the check of its tracks", checkOwnTracks);
 
 it.each(tracks)("covers the same tests with the track $id", ({ steps }) => {
   const resolved = stepsFor("en", steps, readyLessons(course));

@@ -10,16 +10,16 @@ import { readers } from "@/lib/classes/testing";
 import { examContent } from "@/lib/classes/testing/exams";
 import type { Report, SourceFiles } from "@/lib/contract/report";
 import { filterFiles } from "@/lib/contract/starter-changes";
-import { createGraderPool, type GraderPool } from "@/lib/grader/server/pool";
+import { createGraderPool } from "@/lib/grader/server/pool";
 import { getDraft, submit } from "@/lib/progress";
 import { claimSubmission } from "@/lib/progress/claim";
 import { recordGrade } from "@/lib/progress/record";
-import { gradableLab } from "@/lib/site/gradable/lab";
 import { readSolution } from "@/lib/site/labs";
 import { typeErrors } from "@/scripts/commands/check/types";
 import { root } from "@/scripts/shared/built-labs";
 import { createTrustedPool } from "../helpers/trusted-pool";
 import { fixture } from "./release-files";
+import { expectPassed, grade } from "./released-grades";
 import { type Expected, loadSite, newSqlite, openSite } from "./released-site";
 import {
   currentCatalog,
@@ -32,16 +32,6 @@ import {
 const sandbox = createGraderPool({ size: 1 });
 const trusted = createTrustedPool();
 afterAll(() => Promise.all([sandbox.close(), trusted.close()]));
-
-function grade(pool: GraderPool, { current }: RecutLab, files: SourceFiles): Promise<Report> {
-  const job = { files: { ...current.starter, ...files }, seed: 1 };
-  return gradableLab(current).grade(pool, job);
-}
-
-function expectPassed({ verdict, stop, tests }: Report): void {
-  const failed = tests.filter(({ status }) => status === "failed").map(({ id }) => id);
-  expect({ verdict, stop, failed }).toEqual({ verdict: "passed", failed: [] });
-}
 
 /** The site of 1.2 after its upgrade, as Jun. He has done none of the labs but the work queue. */
 async function openAsJun() {

@@ -11,7 +11,7 @@ import { readManifest } from "@/scripts/shared/built-labs";
 import { fixture } from "../release-files";
 
 /** The sources have only the editable files. */
-interface ReleasedLab {
+export interface ReleasedLab {
   readonly stages: readonly string[];
   readonly tests: readonly Pick<LabManifest["tests"][number], "id" | "group" | "hidden">[];
   readonly starter: Readonly<Record<Locale, SourceFiles>>;
@@ -21,8 +21,8 @@ interface ReleasedLab {
   readonly texts: Readonly<Record<string, string>>;
 }
 
-interface ReleasedCourse {
-  readonly labs: Readonly<Record<string, ReleasedLab>>;
+export interface ReleasedCourse<Lab = ReleasedLab> {
+  readonly labs: Readonly<Record<string, Lab>>;
   readonly tracks: readonly { readonly id: string; readonly steps: readonly StepEntry[] }[];
 }
 
