@@ -53,24 +53,24 @@
   zh: 得到全体服务器（而不只是已回复的）过半数的选票就当选；已经不可能过半数，就落选。
 - en: Stage 4. The timer that turns a server into a candidate if it has not heard from a leader for too long. When it fires, `Raft.onTimer("election")` is called.
   zh: 阶段 4：选举定时器。服务器太久没有收到 Leader 的消息，就成为 Candidate。到期时调用 `Raft.onTimer("election")`。
-- en: Restarts the timer. Setting a timer replaces a pending one with the same name.
-  zh: 重置定时器。设置定时器会替换同名的、尚未到期的那个。
-- en: 'Stage 4: this.#timers.set("election", …)'
-  zh: 阶段 4：this.#timers.set("election", …)
-- en: The message handlers. Raft.onMessage has already compared terms, so no message here has a later term than the server's own.
-  zh: 服务器对每种消息的处理。Raft.onMessage 已经比较过任期，所以这里的消息任期都不会高于服务器自己的。
+- en: Starts the timeout over.
+  zh: 重新开始计时。
+- en: "Stage 4: so far, no timer is set."
+  zh: 阶段 4：目前还没有设置定时器。
+- en: The message handlers. Raft.onMessage sees each message first.
+  zh: 各种消息的处理函数。每条消息都先经过 Raft.onMessage。
 - en: Stage 1. Always sends a RequestVoteResponse. Stages 3 and 7 each add a rule.
   zh: 阶段 1：总是回复 RequestVoteResponse。阶段 3 和 7 各增加一条规则。
-- en: Stage 5. Counts the response if it belongs to the current election.
-  zh: 阶段 5：统计属于当前选举的回复。
+- en: Stage 5. Handles a response to one of this server's vote requests.
+  zh: 阶段 5：处理其他服务器对本机拉票的回复。
 - en: Stage 7. Always sends an AppendEntriesResponse.
   zh: 阶段 7：总是回复 AppendEntriesResponse。
 - en: Stage 2. The term and the vote. A server must still know both after a crash, because others rely on what it has told them.
   zh: 阶段 2：任期和投票记录。其他服务器会依据它们行动，所以崩溃之后必须仍然记得。
-- en: "Stage 2: only a new server starts like this. A restarted one reads its state from disk."
-  zh: 阶段 2：只有新服务器才从这个状态开始。重启的服务器要从磁盘读回状态。
-- en: Updates both values, and returns only once they are durable.
-  zh: 同时更新任期和投票记录，落盘之后才返回。
+- en: "Stage 2: so far, a restarted server starts like a new one."
+  zh: 阶段 2：目前，重启的服务器和新服务器没有区别。
+- en: Updates both values.
+  zh: 同时更新任期和投票记录。
 - en: "Stage 2: so far the state is only in memory, and a crash loses it."
   zh: 阶段 2：目前状态只在内存里，一崩溃就会丢失。
 - en: Given. An election only needs to know where the log ends. The log is on disk under the key "log". How entries get there is the subject of the next lab.
@@ -81,16 +81,16 @@
   zh: 最后一个条目的任期；没有条目时为 0。
 - en: A Raft server. The simulation calls the methods whose names start with "on". Each runs to completion, and the only thing that can interrupt it is a crash.
   zh: 一台 Raft 服务器。以“on”开头的方法由模拟器调用，每次都会完整执行，只有崩溃才能打断。
-- en: "Stage 6: the heartbeat timer."
-  zh: 阶段 6：心跳定时器。
+- en: "Stage 6: any other timer that you set also arrives here."
+  zh: 阶段 6：你设置的其他定时器到期时，也会调用这里。
 - en: "Stage 1: what does every server do with a message from a later term, whatever its type?"
   zh: 阶段 1：收到任期更高的消息时，不论哪一种，每台服务器都要做什么？
 - en: For an election, only the term of an AppendEntriesResponse matters.
   zh: 对选举来说，AppendEntriesResponse 里有用的只有任期。
 - en: Stage 1. Becomes a follower in `term`, which is the current term or a later one. `leaderId` is null if the leader is not known yet. Stage 8 adds what a leader must do when it steps down.
   zh: 阶段 1：成为任期 `term`（当前或更高的）的 Follower。`leaderId` 为 null 表示 Leader 未知。阶段 8 再加上 Leader 退位时要做的事。
-- en: Stage 4. Starts an election. Stage 5 adds the counting of the server's own vote.
-  zh: 阶段 4：发起选举。阶段 5 再加上对自己这一票的统计。
+- en: Stage 4. Starts an election. Stage 5 extends it.
+  zh: 阶段 4：发起选举。阶段 5 还会扩展它。
 - en: Stage 5. Takes over as leader after winning an election. Stage 6 adds the heartbeats.
   zh: 阶段 5：赢得选举后成为 Leader。阶段 6 再加上心跳。
 - en: Sends a message to all other servers.

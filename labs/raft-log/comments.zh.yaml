@@ -41,8 +41,8 @@
   zh: 已给出：这个调用要留在最后。加入快照之前，它什么也不做。
 - en: Stage 6. Returns the largest index that a majority has reached, given each server's `matchIndex`.
   zh: 阶段 6：根据各服务器的 `matchIndex`，返回多数派都已达到的最大索引。
-- en: Stage 6. Advances the leader's `commitIndex` if that is safe, and returns whether it advanced. `server.progress` has each server's `matchIndex`.
-  zh: 阶段 6：在允许的情况下推进 Leader 的 `commitIndex`，返回是否推进。各服务器的进度在 `server.progress` 里。
+- en: Stage 6. Raises the leader's `commitIndex` as far as is safe, and returns whether it moved.
+  zh: 阶段 6：在安全的前提下尽量推进 Leader 的 `commitIndex`，返回是否推进了。
 - en: Given. Stores the log entries in memory and on disk. A change is durable only after the next `sync`; a crash before then loses it.
   zh: 已给出：日志的条目，保存在内存和磁盘上。追加或删除之后，要到下一次 `sync` 才确定落盘；在此之前崩溃，改动就会丢失。
 - en: The beginning of a log may have been deleted (`compact`). The term of the last deleted entry is still known. If nothing has been deleted, that position is index 0 with term 0.
@@ -115,20 +115,20 @@
   zh: 阶段 15：以 JSON 形式返回全部状态的副本。
 - en: Stage 15. Replaces the complete state with one that `snapshot` has returned.
   zh: 阶段 15：用 `snapshot` 返回的数据替换全部状态。
-- en: Stage 8. Appends a command to the leader's own log, and counts that copy toward the majority. From stage 9 on, it also sends the entry to the others.
-  zh: 阶段 8：把命令追加到 Leader 自己的日志，并把这个副本计入副本数。从阶段 9 起，还要把条目发给其他服务器。
+- en: Stage 8. Starts a command on its way to being committed. Stage 9 extends it.
+  zh: 阶段 8：接下一个命令，让它走向提交。阶段 9 还会扩展它。
 - en: Stage 9. Sends a follower the next entries, within the limits of its `Progress`. With `evenEmpty`, it sends a message even if there are no entries, to deliver the commit index or to probe the follower's log. Returns whether a message was sent.
   zh: 阶段 9：在 `Progress` 允许的范围内，向 Follower 发送接下来的条目。`evenEmpty` 表示没有条目也要发送，用来通知 commitIndex 或探测 Follower 的日志。返回是否发送了消息。
 - en: Given. The term is unknown only if a snapshot has replaced that entry.
   zh: 已给出：只有这个条目已被快照代替时，它的任期才是未知的。
 - en: Stage 10. Handles a follower's response from the current term.
   zh: 阶段 10：处理 Follower 在当前任期的响应。
-- en: "Stage 10: record the acknowledgment. If it shows no progress, return `alive(…)` instead."
-  zh: 阶段 10：记录这次确认。如果没有进展，改为返回 `alive(…)`。
+- en: "Stage 10: the lines below are only for an acknowledgment that shows progress."
+  zh: 阶段 10：只有确认有进展时，才能执行下面几行。
 - en: Given. After progress, flow control lets the leader send more to this follower.
   zh: 已给出：有了进展，流量控制就允许 Leader 向这个 Follower 多发一些消息。
-- en: "Stage 10: commit if possible, and send what the followers need."
-  zh: 阶段 10：能提交就提交，并发送各 Follower 需要的内容。
+- en: "Stage 10: what does this progress make possible?"
+  zh: 阶段 10：有了这次进展，可以做哪些事？
 - en: Stage 11. Handles a rejection, which means that the follower lacks the entry at `prevLogIndex`.
   zh: 阶段 11：处理拒绝，即 Follower 没有 `prevLogIndex` 处的那个条目。
 - en: Stage 12. Handles an acknowledgment without progress, such as the response to a heartbeat.
@@ -139,16 +139,16 @@
   zh: 日志中的位置：条目的索引和任期。
 - en: "Stage 1. The operations that Raft needs on a log. `Entries` (entries.ts, given) stores the entries: `term`, `slice`, `append`, `truncate`, `lastIndex` …"
   zh: 阶段 1：Raft 需要的日志操作。条目由 `Entries`（entries.ts，已给出）保存：`term`、`slice`、`append`、`truncate`、`lastIndex` 等。
-- en: Appends the leader's entries that come after `prev`. Returns the index of the last one in the message (or of `prev` if there are none), or undefined if this log does not contain `prev`.
-  zh: 追加 Leader 发来的条目，它们紧接在 `prev` 之后。返回消息中最后一个条目的索引（不带条目时返回 `prev` 的索引）；日志里没有 `prev` 时返回 undefined。
-- en: Stage 4. Finds the last position where this log could match another log that contains `place`. That is the last entry at or before `place.index` whose term is at most `place.term`. If the search reaches an index whose term is unknown, it returns that index with term 0. If no entry qualifies, it returns index 0 and term 0.
-  zh: 阶段 4：已知另一份日志包含 `place`，查找两份日志可能一致的最后位置，即索引不大于 `place.index`、任期不大于 `place.term` 的最后一个条目。遇到任期未知的索引，返回该索引和任期 0；没有找到时，返回索引 0 和任期 0。
+- en: Takes in a message from the leader. Returns the last index that the message vouches for, or undefined if this log does not contain `prev`.
+  zh: 处理 Leader 的一条消息。返回这条消息能担保的最后一个索引；日志里没有 `prev` 时返回 undefined。
+- en: Stage 4. Finds the last entry up to `place.index` whose term is not too high for another log that contains `place`. An unknown term is reported as 0.
+  zh: 阶段 4：已知另一份日志包含 `place`，在 `place.index` 及之前查找任期不至于太高的最后一个条目。未知的任期记为 0。
 - en: Stage 5. The leader's view of one follower's log. The base class `Flow` (flow.ts, given) has the fields and the flow control.
   zh: 阶段 5：Leader 记录的某个 Follower 的复制进度。字段和流量控制在基类 `Flow`（flow.ts，已给出）里。
-- en: Records that the follower's log matches up to `index`. If that is progress, it ends any pause and returns true. A stale response changes nothing.
-  zh: 记录 Follower 已确认到 `index`。如果有新进展，就解除暂停并返回 true；过时的响应不改变任何状态。
-- en: Stage 7. Handles the rejection of a message whose prevLogIndex was `rejected`. `hint` is the last index where the logs may match. Lowers `nextIndex` and returns true. A stale rejection changes nothing and returns false.
-  zh: 阶段 7：Follower 拒绝了 prevLogIndex 为 `rejected` 的消息，`hint` 是两份日志可能一致的最后一个索引。减小 `nextIndex` 并返回 true；过时的拒绝不改变任何状态，返回 false。
+- en: Handles an acknowledgment of the entries up to `index`, and returns whether it is news.
+  zh: 处理对 `index` 及之前条目的确认，返回它是否带来了新的进展。
+- en: Stage 7. Handles the rejection of a message whose prevLogIndex was `rejected`. `hint` is the last index where the logs may match. Returns whether the rejection is fresh.
+  zh: 阶段 7：Follower 拒绝了 prevLogIndex 为 `rejected` 的消息，`hint` 是两份日志可能一致的最后一个索引。返回这次拒绝是不是新的。
 - en: Stage 15. Restores the snapshot, if there is one, when the server starts. `server.snapshot` has already been read from disk.
   zh: 阶段 15：服务器启动时，如果有快照，就从快照恢复。`server.snapshot` 已经从磁盘读出。
 - en: Until you write this, the server starts with an empty state machine.
@@ -165,6 +165,8 @@
   zh: Raft 需要的日志操作（etcd 的 log.go，matchTerm、maybeAppend、findConflict 和 findConflictByTerm）。
 - en: Whether this log has an entry with this index and term. If it does, log matching guarantees that all earlier entries match the leader's too.
   zh: 日志里是否有这个索引和任期的条目。如果有，根据日志匹配特性，它之前的条目也都与 Leader 一致。
+- en: Appends the leader's entries that come after `prev`. Returns the index of the last one in the message (or of `prev` if there are none), or undefined if this log does not contain `prev`.
+  zh: 追加 Leader 发来的条目，它们紧接在 `prev` 之后。返回消息中最后一个条目的索引（不带条目时返回 `prev` 的索引）；日志里没有 `prev` 时返回 undefined。
 - en: "The log is truncated only at a conflict: an entry with the same index but another term. Without a conflict, all entries stay, because the message may be a delayed one, and the leader may already have counted the entries after it."
   zh: 只有遇到冲突，即索引相同而任期不同的条目，才截断日志。没有冲突就全部保留，因为这条消息可能是迟到的，而它之后的条目 Leader 也许已经计过数了。
 - en: Finds the last position where this log could match another log that contains `place`. That is the last entry at or before `place.index` whose term is at most `place.term`.
@@ -181,6 +183,8 @@
   zh: 阶段 3：最多只提交到这条消息的最后一个条目。再往后的条目没有核对过，可能是以前的 Leader 留下的。
 - en: The leader's view of one follower's log (MaybeUpdate and MaybeDecrTo in etcd's tracker/progress.go).
   zh: Leader 记录的某个 Follower 的复制进度（etcd 的 tracker/progress.go，MaybeUpdate 和 MaybeDecrTo）。
+- en: Records that the follower's log matches up to `index`. If that is progress, it ends any pause and returns true. A stale response changes nothing.
+  zh: 记录 Follower 已确认到 `index`。如果有新进展，就解除暂停并返回 true；过时的响应不改变任何状态。
 - en: Handles the rejection of a message whose prevLogIndex was `rejected`. `hint` is the last index where the logs may match. Lowers `nextIndex`, but keeps it above `matchIndex`, and returns true. A stale rejection changes nothing and returns false.
   zh: Follower 拒绝了 prevLogIndex 为 `rejected` 的消息，`hint` 是两份日志可能一致的最后一个索引。减小 `nextIndex`（但始终大于 `matchIndex`）并返回 true；过时的拒绝不改变任何状态，返回 false。
 - en: The rejection is stale if the follower has confirmed that index in the meantime.

@@ -15,9 +15,9 @@ export class ElectionTimer {
     this.#electionTimeout = electionTimeout;
   }
 
-  /** Restarts the timer. Setting a timer replaces a pending one with the same name. */
+  /** Starts the timeout over. */
   reset(): void {
-    // Stage 4: this.#timers.set("election", …)
+    // Stage 4: so far, no timer is set.
   }
 
   stop(): void {

@@ -2,15 +2,14 @@ import type { AppendEntries, RequestVote, RequestVoteResponse } from "@reconcile
 import type { Raft } from "./raft";
 import { isUpToDate } from "./up_to_date";
 
-// The message handlers. Raft.onMessage has already compared terms, so no message here has a later
-// term than the server's own.
+// The message handlers. Raft.onMessage sees each message first.
 
 /** Stage 1. Always sends a RequestVoteResponse. Stages 3 and 7 each add a rule. */
 export function handleRequestVote(raft: Raft, from: string, request: RequestVote): void {
   throw new Error("not written yet: handleRequestVote");
 }
 
-/** Stage 5. Counts the response if it belongs to the current election. */
+/** Stage 5. Handles a response to one of this server's vote requests. */
 export function handleRequestVoteResponse(
   raft: Raft,
   from: string,

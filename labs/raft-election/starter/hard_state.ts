@@ -10,7 +10,7 @@ export class HardStateStore {
 
   constructor(disk: Disk) {
     this.#disk = disk;
-    // Stage 2: only a new server starts like this. A restarted one reads its state from disk.
+    // Stage 2: so far, a restarted server starts like a new one.
     this.#state = { currentTerm: 0, votedFor: null };
   }
 
@@ -22,7 +22,7 @@ export class HardStateStore {
     return this.#state.votedFor;
   }
 
-  /** Updates both values, and returns only once they are durable. */
+  /** Updates both values. */
   save(currentTerm: Term, votedFor: string | null): void {
     this.#state = { currentTerm, votedFor };
     // Stage 2: so far the state is only in memory, and a crash loses it.

@@ -59,7 +59,7 @@ export class Raft implements RaftServer {
 
   onTimer(name: string): void {
     if (name === "election") this.campaign();
-    // Stage 6: the heartbeat timer.
+    // Stage 6: any other timer that you set also arrives here.
   }
 
   onMessage(from: string, json: Json): void {
@@ -85,7 +85,7 @@ export class Raft implements RaftServer {
     throw new Error("not written yet: Raft.becomeFollower");
   }
 
-  /** Stage 4. Starts an election. Stage 5 adds the counting of the server's own vote. */
+  /** Stage 4. Starts an election. Stage 5 extends it. */
   campaign(): void {
     throw new Error("not written yet: Raft.campaign");
   }

@@ -7,10 +7,7 @@ export function committedIndex(matchIndexes: readonly number[]): number {
   throw new Error("not written yet: committedIndex");
 }
 
-/**
- * Stage 6. Advances the leader's `commitIndex` if that is safe, and returns whether it advanced.
- * `server.progress` has each server's `matchIndex`.
- */
+/** Stage 6. Raises the leader's `commitIndex` as far as is safe, and returns whether it moved. */
 export function maybeCommit(server: Server): boolean {
   throw new Error("not written yet: maybeCommit");
 }

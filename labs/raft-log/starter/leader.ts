@@ -4,10 +4,7 @@ import type { Progress } from "./progress";
 import type { Server } from "./server";
 import { sendSnapshot } from "./snapshot";
 
-/**
- * Stage 8. Appends a command to the leader's own log, and counts that copy toward the majority.
- * From stage 9 on, it also sends the entry to the others.
- */
+/** Stage 8. Starts a command on its way to being committed. Stage 9 extends it. */
 export function propose(server: Server, command: Json): void {
   throw new Error("not written yet: propose");
 }
@@ -42,14 +39,14 @@ export function handleAppendEntriesResponse(
   if (!response.success) return rejected(server, from, progress, response);
 
   const { matchIndex = 0 } = response;
-  // Stage 10: record the acknowledgment. If it shows no progress, return `alive(…)` instead.
+  // Stage 10: the lines below are only for an acknowledgment that shows progress.
 
   // Given. After progress, flow control lets the leader send more to this follower.
   if (progress.state === "replicate") progress.freeTo(matchIndex);
   else if (progress.state === "probe" || matchIndex + 1 >= server.log.firstIndex)
     progress.becomeReplicate();
 
-  // Stage 10: commit if possible, and send what the followers need.
+  // Stage 10: what does this progress make possible?
   throw new Error("not written yet: handleAppendEntriesResponse");
 }
 

@@ -14,19 +14,16 @@ export interface Place {
  */
 export class RaftLog extends Entries {
   /**
-   * Appends the leader's entries that come after `prev`. Returns the index of
-   * the last one in the message (or of `prev` if there are none), or undefined
-   * if this log does not contain `prev`.
+   * Takes in a message from the leader. Returns the last index that the message vouches for, or
+   * undefined if this log does not contain `prev`.
    */
   maybeAppend(prev: Place, entries: readonly Entry[]): number | undefined {
     throw new Error("not written yet: RaftLog.maybeAppend");
   }
 
   /**
-   * Stage 4. Finds the last position where this log could match another log that contains `place`.
-   * That is the last entry at or before `place.index` whose term is at most `place.term`. If the
-   * search reaches an index whose term is unknown, it returns that index with term 0. If no entry
-   * qualifies, it returns index 0 and term 0.
+   * Stage 4. Finds the last entry up to `place.index` whose term is not too high for another log
+   * that contains `place`. An unknown term is reported as 0.
    */
   findConflictByTerm(place: Place): Place {
     throw new Error("not written yet: RaftLog.findConflictByTerm");
