@@ -1,5 +1,5 @@
 import type { RaftMessage } from "@reconcile/api";
-import { Lone, appends } from "./lone";
+import { Lone, appends, appendsWithEntries } from "./lone";
 import type { Builder } from "./student";
 
 const commitsIn = (messages: readonly RaftMessage[]): number[] =>
@@ -55,13 +55,10 @@ export function replicateTests(lab: Builder): void {
         en: "n1 leads a cluster of five in term 2. n2 acknowledged entry 2, then n3 did. Only the second acknowledgment makes a majority. commitIndex after each",
         zh: "n1 是任期 2 的 Leader，集群有五台服务器。n2、n3 先后确认条目 2，第二次确认才构成多数派。每次确认之后的 commitIndex",
       }).toEqual([0, 2]);
-      const told = lone
-        .heard("n2")
-        .flatMap((message) => (message.type === "AppendEntries" ? [message.leaderCommit] : []));
-      t.expect(told, {
+      t.expect(commitsIn(lone.heard("n2")), {
         en: "n1 should announce the commit without waiting for a heartbeat. leaderCommit sent to n2",
         zh: "n1 应立即通知提交，不必等心跳。n2 收到的 leaderCommit",
-      }).toEqual([2]);
+      }).toContain(2);
     },
   );
 
@@ -148,13 +145,10 @@ export function replicateTests(lab: Builder): void {
       lone.lead();
       lone.acknowledge("n2", 2);
       for (let i = 1; i <= 4; i++) lone.ask(i);
-      t.expect(
-        appends(lone.acknowledge("n2", 3)).filter((message) => !message.endsWith("nothing")),
-        {
-          en: "maxInflight is 2 and maxEntries is 1. Entries 3 and 4 were in flight to n2, with 5 and 6 waiting. n2 acknowledged entry 3, which frees exactly one in-flight slot. Messages to n2",
-          zh: "maxInflight 是 2，maxEntries 是 1。条目 3、4 正在发往 n2，5、6 在等待。n2 确认条目 3 后，应只空出一个名额。发给 n2 的消息",
-        },
-      ).toEqual(["after 4 of term 2: 2"]);
+      t.expect(appendsWithEntries(lone.acknowledge("n2", 3)), {
+        en: "maxInflight is 2 and maxEntries is 1. Entries 3 and 4 were in flight to n2, with 5 and 6 waiting. n2 acknowledged entry 3, which frees exactly one in-flight slot. Messages to n2",
+        zh: "maxInflight 是 2，maxEntries 是 1。条目 3、4 正在发往 n2，5、6 在等待。n2 确认条目 3 后，应只空出一个名额。发给 n2 的消息",
+      }).toEqual(["after 4 of term 2: 2"]);
     },
   );
 

@@ -1,5 +1,14 @@
+import type { AppendEntriesResponse } from "@reconcile/api";
 import { Lone, entries } from "./lone";
 import type { Builder } from "./student";
+
+/** The fields that a leader reads in this kind of response. It ignores any others. */
+function fieldsOf(response: AppendEntriesResponse): AppendEntriesResponse {
+  const { type, term, success, matchIndex, prevLogIndex, conflictIndex, conflictTerm } = response;
+  return success
+    ? { type, term, success, matchIndex }
+    : { type, term, success, prevLogIndex, conflictIndex, conflictTerm };
+}
 
 export function acknowledgeTests(lab: Builder): void {
   lab.test(
@@ -11,7 +20,7 @@ export function acknowledgeTests(lab: Builder): void {
     (t) => {
       const lone = new Lone(t, { log: [1, 1] });
       const answer = lone.append({ prevLogIndex: 2, prevLogTerm: 1, entries: entries([2, 2], 3) });
-      t.expect(answer, {
+      t.expect(fieldsOf(answer), {
         en: "n1's log had terms 1, 1. The leader of term 2 sent two entries to follow entry 2, which n1 should accept. The follower's response",
         zh: "n1 的日志任期为 1、1。任期 2 的 Leader 发来紧接条目 2 的两个条目，n1 应当接受。Follower 的响应",
       }).toEqual({ type: "AppendEntriesResponse", term: 2, success: true, matchIndex: 4 });
@@ -19,7 +28,7 @@ export function acknowledgeTests(lab: Builder): void {
         en: "n1 should have appended both entries. Terms in its log",
         zh: "n1 应已追加这两个条目。日志中的任期",
       }).toEqual([1, 1, 2, 2]);
-      t.expect(new Lone(t).append({}), {
+      t.expect(fieldsOf(new Lone(t).append({})), {
         en: "A server with an empty log received a heartbeat with prevLogIndex 0. Index 0 always matches, so it should accept with matchIndex 0. The follower's response",
         zh: "日志为空的服务器收到 prevLogIndex 为 0 的心跳。索引 0 总是匹配的，所以应当接受，matchIndex 为 0。Follower 的响应",
       }).toEqual({ type: "AppendEntriesResponse", term: 2, success: true, matchIndex: 0 });
@@ -157,7 +166,7 @@ export function rejectionHintTests(lab: Builder): void {
         prevLogTerm: 3,
         entries: entries([4], 7),
       });
-      t.expect(answer, {
+      t.expect(fieldsOf(answer), {
         en: "n1's log has terms 1, 1, 2. The leader of term 4 sent prevLogIndex 6 and prevLogTerm 3. n1 should reject that and point the leader to its own last entry. The follower's response",
         zh: "n1 的日志任期为 1、1、2。任期 4 的 Leader 发来 prevLogIndex 6、prevLogTerm 3。n1 应当拒绝，并以自己的最后一个条目作为提示。Follower 的响应",
       }).toEqual({
@@ -205,7 +214,7 @@ export function rejectionHintTests(lab: Builder): void {
         prevLogTerm: 3,
         entries: entries([7], 9),
       });
-      t.expect(answer, {
+      t.expect(fieldsOf(answer), {
         en: "n1's log has terms 1, 3, 3, 4, 4, 5, 5, 5, 6. The leader's entry 8 is from term 3, so none of its earlier entries has a higher term. n1's hint should be entry 3, the last one that could match. The follower's response",
         zh: "n1 的日志任期为 1、3、3、4、4、5、5、5、6。Leader 的条目 8 任期为 3，它之前不会有更大的任期。所以 n1 应提示条目 3，这是最后一个可能一致的条目。Follower 的响应",
       }).toEqual({

@@ -311,3 +311,10 @@ export function appends(messages: readonly RaftMessage[]): string[] {
       : [],
   );
 }
+
+/** Like `appends`, but without empty messages, which a leader may send to repeat its commit index. */
+export function appendsWithEntries(messages: readonly RaftMessage[]): string[] {
+  return appends(
+    messages.filter((message) => message.type === "AppendEntries" && message.entries.length > 0),
+  );
+}

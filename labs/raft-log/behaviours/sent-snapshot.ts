@@ -1,4 +1,4 @@
-import { Lone, appends, entries } from "./lone";
+import { Lone, appends, appendsWithEntries, entries } from "./lone";
 import { snapshotOf, valueOfX } from "./snapshot-fixtures";
 import type { Builder, Context } from "./student";
 
@@ -36,7 +36,7 @@ export function sentSnapshotTests(lab: Builder): void {
       }).toEqual([{ type: "InstallSnapshot", term: 2, leaderId: "n1", ...snapshot }]);
       lone.ask(1);
       const meanwhile = lone.heard("n2");
-      const then = appends(
+      const then = appendsWithEntries(
         lone.tell("n2", { type: "InstallSnapshotResponse", term: 2, matchIndex: 5 }),
       );
       t.expect(meanwhile, {

@@ -40,12 +40,12 @@ const rules = {
     zh: "多数派的索引处是本任期的条目时，Leader 就提交到那里。",
   },
   tells: {
-    en: "A new commit index is sent to every follower immediately. Otherwise a follower that has made progress gets it if canBumpCommit is true.",
-    zh: "新的提交索引应立即发给所有 Follower。没有新的提交时，如果 canBumpCommit 为 true，就发给有进展的那个 Follower。",
+    en: "A follower that needs the commit index (canBumpCommit) gets it without waiting for a heartbeat, unless it is paused.",
+    zh: "需要提交索引的 Follower（canBumpCommit）只要没有暂停，就应立即收到它，不必等心跳。",
   },
   alive: {
-    en: "An acknowledgment without progress ends the pause, and a pending snapshot counts as lost. Only a follower that is behind or being probed gets a message.",
-    zh: "没有进展的确认会解除暂停，在途的快照视为丢失。只有落后或正在探测的 Follower 才会收到消息。",
+    en: "An acknowledgment without progress ends the pause, and a pending snapshot counts as lost. Only a follower that is behind gets a message.",
+    zh: "没有进展的确认会解除暂停，在途的快照视为丢失。只有落后的 Follower 才会收到消息。",
   },
 };
 
@@ -160,7 +160,8 @@ class Play {
       const told = all
         .get(name)!
         .flatMap((one) => (one.type === "AppendEntries" ? [one.leaderCommit] : []));
-      const isDue = this.#commitIndex > before || (name === from && flow.canBumpCommit(before));
+      const hasNews = this.#commitIndex > before || name === from;
+      const isDue = hasNews && other.canBumpCommit(this.#commitIndex);
       if (isDue && !other.isPaused && !told.includes(this.#commitIndex))
         run.fail(
           rules.tells,

@@ -8,8 +8,8 @@ const rules = {
     zh: "get 返回 key 的值，从未写过的 key 是空字符串。put 和 append 返回空字符串。",
   },
   once: {
-    en: "An operation whose sequence is not greater than the client's last one is skipped, and returns the client's last result.",
-    zh: "sequence 不大于该客户端上一个序号的操作应被跳过，并返回该客户端上一次的结果。",
+    en: "An operation whose sequence is not greater than the client's last one is skipped. A retry of the last one returns the same result as before.",
+    zh: "sequence 不大于该客户端上一个序号的操作应被跳过。重试最近的那个操作，应返回与上次相同的结果。",
   },
   restores: {
     en: "A snapshot is a copy of the whole state, including which operations have been executed, and restore replaces the whole state with it.",
@@ -61,11 +61,12 @@ export function storeSequences(
       const result = isSkipped ? last.result : operation.op === "get" ? value : "";
       // A repeated get may read the value again. A store that does so needs no saved results, or
       // may save the new one.
-      const isAlternative =
+      const isReread =
         isSkipped && (actual === (operation.op === "get" ? value : "") || actual === last.reread);
+      const isAwaited = last === undefined || sequence >= last.sequence;
       if (isSkipped && operation.op === "get")
         state.clients.set(client, { ...last, reread: value });
-      if (!isAlternative)
+      if (isAwaited && !isReread)
         run.check(
           isRestored ? rules.restores : isSkipped ? rules.once : rules.values,
           call,
