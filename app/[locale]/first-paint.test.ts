@@ -41,7 +41,7 @@ test("an account whose name is not known yet is shown without one", () => {
   expect(account("reader=two", "refused")).toBe("");
 });
 
-const guest = { session: "", viewer: null, lessons: [], passed: [], stages: [], lab: "" };
+const guest = { session: "", viewer: null, lessons: [], evidence: {}, lab: "" };
 
 test("a learner who has done something is returning, and a new account is not", () => {
   expect(isReturning("reader=two", null)).toBe(false);
@@ -56,7 +56,7 @@ test("a learner who has done something is returning, and a new account is not", 
 test("a static site reads the progress of its own folder, and no server's cookie", () => {
   vi.stubGlobal("reconcileStaticSite", { root: "../" });
   vi.stubGlobal("location", { href: "https://example.org/course/en/" });
-  const begun = { ...guest, stages: ["etcd/index"] };
+  const begun = { ...guest, evidence: { etcd: [{ stage: "index" }] } };
   expect(isReturning("reader=one", begun, `/course/:${readerKey}`)).toBe(true);
   expect(isReturning("reader=one", begun)).toBe(false);
 });

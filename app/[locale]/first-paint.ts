@@ -12,7 +12,7 @@ const readReader = `const x=globalThis.reconcileStaticSite,f=x?new URL(x.root,lo
 const markAccount = `if(s){if(r?.session!==s)r={session:s,viewer:{name:""}};if(r.viewer!==null)d.account=r.viewer?.name??""}`;
 
 /** `data-returning` follows the same rule as `isReturning` in _home/returning.client.tsx. */
-const markReturning = `if(r?.session===s&&[r.lessons,r.passed,r.stages,r.lab].some(l=>l?.length))d.returning=""`;
+const markReturning = `if(r?.session===s&&[r.lessons,Object.keys(r.evidence??{}),r.lab].some(l=>l?.length))d.returning=""`;
 
 /** `data-track` holds the chosen track's id, for _tracks/on-tracks.tsx. It follows a choice in any tab. */
 const markTrack = `const t=()=>{try{d.track=localStorage.getItem(p+"${trackKey}")??""}catch{}};t();addEventListener("storage",t);addEventListener("pageshow",t);`;

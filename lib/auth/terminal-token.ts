@@ -9,7 +9,7 @@ const lifetimeSeconds = 180 * 24 * 60 * 60;
 const salt = "terminal";
 /** A token sits in a file on a student's computer, so it opens only what the command line needs. */
 const allowed =
-  /^(GET \/api\/(progress|labs|submissions|(drafts|labs|submissions)\/[\w-]+)|POST \/api\/submissions)$/;
+  /^(GET \/api\/(progress|labs|submissions|(drafts|goals|labs|submissions)\/[\w-]+)|POST \/api\/submissions)$/;
 
 /** A token for `reconcile login`. It ends with the account's sessions. */
 export async function terminalToken(db: Database, viewer: Viewer): Promise<string> {

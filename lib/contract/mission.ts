@@ -1,4 +1,6 @@
 /** A mission as plain data, in both languages. lib/content reads it from YAML and MDX, and cluster/missions plays it. */
+import { type Evidence, type EvidenceByLab, evidenceOf } from "./evidence";
+import { findPass, type PassStatus } from "./stage-status";
 import type { TypesetFormula } from "./formula";
 import type { PossibleCause } from "./mission-diagnosis";
 import type { Measures, Prevention, Rerun } from "./mission-prevention";
@@ -228,12 +230,25 @@ export const missionLab = (mission: string): string => `cluster-${mission}`;
 
 export const isMissionLab = (lab: string): boolean => lab.startsWith(missionLab(""));
 
-/** Whether a student has completed a mission, in a browser or verified by the server. */
+/** A browser records a completed mission as a stage of the lab with this id. */
+export const missionStages = "cluster";
+
+/** The evidence that a student has just completed a mission in their browser. */
+export function createMissionPass(mission: string): Evidence {
+  return { stage: mission, source: "browser", labVersion: "", result: "passed", at: Date.now() };
+}
+
+/** Whether the server has verified a mission, or only a browser has seen it completed. */
+export function findMissionPass(mission: string, all: EvidenceByLab): PassStatus | undefined {
+  const isCompleted = evidenceOf(all, missionStages).some(({ stage }) => stage === mission);
+  return findPass(evidenceOf(all, missionLab(mission))) ?? (isCompleted ? "passed" : undefined);
+}
+
 export function isMissionDone(
   mission: string,
-  { stages, verified }: Record<"stages" | "verified", readonly string[]>,
+  progress: { readonly evidence: EvidenceByLab },
 ): boolean {
-  return stages.includes(`cluster/${mission}`) || verified.includes(missionLab(mission));
+  return findMissionPass(mission, progress.evidence) !== undefined;
 }
 
 /** The page that plays a mission. */

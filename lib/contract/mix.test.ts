@@ -11,18 +11,18 @@ const lab = {
 };
 
 it.each([
-  [["queue/a"], []],
-  [["queue/b", "other/a"], []],
-  [["queue/a", "queue/b"], ["a.ts"]],
+  [["a1", "a"], []],
+  [["b"], []],
+  [["a1", "a", "b"], ["a.ts"]],
   [
-    ["queue/a", "queue/b", "queue/c"],
+    ["a1", "a", "b", "c"],
     ["a.ts", "b.ts"],
   ],
 ])("takes a draft's finished files only from the milestone on: %j", (passed, files) => {
-  expect(filesAfterMilestone("queue", lab, passed)).toEqual(files);
+  expect(filesAfterMilestone(lab, passed)).toEqual(files);
 });
 
 it("takes none from a lab without a milestone", () => {
   const plain = { ...lab, milestoneStage: undefined };
-  expect(filesAfterMilestone("queue", plain, ["queue/a", "queue/b"])).toEqual([]);
+  expect(filesAfterMilestone(plain, ["a1", "a", "b"])).toEqual([]);
 });

@@ -1,7 +1,7 @@
 /** A mix is a lab's part in the cluster, made of the files that a student has finished and the reference's other files. */
 import type { LabFile } from "./lab";
 import type { SourceFiles } from "./report";
-import { hasFinishedStage, type StageReference } from "./split-stages";
+import type { StageReference } from "./split-stages";
 
 /** A mix that has passed its lab's visible tests. It holds none of the reference. */
 export interface Mix {
@@ -37,16 +37,11 @@ export interface LabWithMilestone extends MixableLab {
 
 /**
  * The paths of the finished files, or none if the student has not reached the lab's milestone.
- * @param passed the student's finished stages, each as `lab/stage`
+ * @param done the ids of the student's finished stages
  */
-export function filesAfterMilestone(
-  id: string,
-  lab: LabWithMilestone,
-  passed: readonly string[],
-): string[] {
+export function filesAfterMilestone(lab: LabWithMilestone, done: readonly string[]): string[] {
   const stages = lab.groups.map((stage) => stage.id);
   const basics = stages.slice(0, stages.indexOf(lab.milestoneStage ?? "") + 1);
-  const done = lab.groups.flatMap((stage) => (hasFinishedStage(passed, id, stage) ? stage.id : []));
   const isReached = basics.length > 0 && basics.every((stage) => done.includes(stage));
   return isReached ? finishedFiles(lab, done) : [];
 }

@@ -1,4 +1,4 @@
-/** What a report says about a lab's stages. Scores and the lab's page both go by these rules. */
+/** What a report says about a lab's stages. Scores and evidence both use these rules. */
 import type { Report } from "./report";
 
 type Results = Pick<Report, "tests" | "stop">;
@@ -11,6 +11,11 @@ export function listReportedStages({ tests }: Results): string[] {
 /** If a run was caught tampering, the results that it reported before cannot be trusted either. */
 export function listTrustedTests({ tests, stop }: Results): Report["tests"] {
   return stop?.code === "tampered" ? [] : tests;
+}
+
+/** Ids of the stages whose visible tests all passed. A browser runs no others. */
+export function listVisiblyPassedStages(results: Results): string[] {
+  return listPassingStages({ ...results, tests: results.tests.filter(({ hidden }) => !hidden) });
 }
 
 /** Ids of the stages whose own tests all passed, including the hidden ones. */

@@ -112,6 +112,8 @@ export interface Report {
   readonly seed: number;
   readonly verdict: Verdict;
   readonly stop?: Stop;
+  /** Each limit that the code reached, also beside a compile error. ./report-stops.ts reads them. */
+  readonly stops?: readonly Stop[];
   readonly tests: readonly TestReport[];
   /** Digest of everything that the visible tests did, equal in every engine. */
   readonly traceHash: string;

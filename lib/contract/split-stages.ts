@@ -1,6 +1,7 @@
 /**
  * A stage that has been split keeps its id and its meaning: it includes the stages that were split
  * from it. So stored passes, assignments and tracks that name it need no migration.
+ * This file resolves such names. `stage-status.ts` decides what has passed.
  */
 
 /** A stage of a lab, without its texts. */
@@ -33,15 +34,6 @@ export function keepWholePasses(
 ): string[] {
   const incomplete = stages.filter(({ id }) => !passing.includes(id));
   return passing.filter((id) => !incomplete.some(({ splitFrom }) => splitFrom === id));
-}
-
-/** @param finished the reader's finished stages, each as `lab/stage` */
-export function hasFinishedStage(
-  finished: readonly string[],
-  lab: string,
-  { id, splitFrom = id }: StageReference,
-): boolean {
-  return finished.includes(`${lab}/${id}`) || finished.includes(`${lab}/${splitFrom}`);
 }
 
 /** A stage without its other fields, for data that is sent to a browser or stored. */

@@ -192,6 +192,12 @@ export function stageStart(
   return firstStub((stub) => stub.file === file) ?? belowComment ?? { file };
 }
 
+/** The paths of the student's files that a stage works on. */
+export function listStageFiles(lab: StagedLab, stage: string): string[] {
+  const index = lab.groups.findIndex(({ id }) => id === stage);
+  return filesToSearch(lab, index).map(({ path }) => path);
+}
+
 /** The student's files that a stage works on. If lab.ts names none, it may be any of them. */
 function filesToSearch({ groups, files }: StagedLab, index: number): StagedLab["files"] {
   const own = files.filter(({ readonly }) => !readonly);

@@ -1,5 +1,6 @@
 import type { LabManifest } from "./lab";
-import type { SourceFiles, TestReport } from "./report";
+import type { Report, SourceFiles, TestReport } from "./report";
+import { listTestStops } from "./report-stops";
 import { findStub, type StagedLab, stubBehind, stubsOf, touchedStages } from "./stage-code";
 
 export { touchedStages };
@@ -70,6 +71,24 @@ export function stageResults(
       (isSurrounded && somePass);
     return started ? { ...stage, started, realFailures: real, needs } : stage;
   });
+}
+
+/** The ids of the stages that fail because of a mistake in the student's code, and not for lack of code. */
+export function listFaultyStages(lab: StagedLab, files: SourceFiles, report: Report): string[] {
+  const stages = lab.groups.map(({ id }) => ({
+    id,
+    tests: report.tests.filter(({ group }) => group === id),
+  }));
+  const results = stageResults(lab, files, stages);
+  const faulty = stages.filter(({ tests }, index) => {
+    const failed = tests.filter(({ status }) => status === "failed");
+    const failsOnlyHidden = failed.length > 0 && failed.every(({ hidden }) => hidden);
+    const isStopped = listTestStops(report).some((stop) =>
+      tests.some((test) => test.id === stop.test),
+    );
+    return failsOnlyHidden || isStopped || (results[index]?.realFailures ?? []).length > 0;
+  });
+  return faulty.map(({ id }) => id);
 }
 
 export interface Stages {

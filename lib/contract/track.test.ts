@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
-import { isStepDone, type TrackProgress, type TrackStep } from "./track";
+import { passesOf } from "./testing";
+import { isStepDone, type TrackStep } from "./track";
 
 const step = (kind: TrackStep["kind"], id: string, more = {}) => ({
   kind,
@@ -15,16 +16,21 @@ const steps = [
   step("lesson", "etcd"),
   step("mission", "drain"),
 ] as const;
-const progress = (done: Partial<TrackProgress>) => ({
+const progress = (done: Parameters<typeof passesOf>[0]) => ({
   lessons: [],
-  passed: [],
-  verified: [],
-  stages: [],
-  ...done,
+  evidence: passesOf(done),
 });
 
 it("counts a part of a lab as done when its stages are, or the whole lab is", () => {
   expect(isStepDone(steps[1], progress({ stages: ["queue/two"] }))).toBe(false);
   expect(isStepDone(steps[1], progress({ stages: ["queue/one"] }))).toBe(true);
   expect(isStepDone(steps[1], progress({ verified: ["queue"] }))).toBe(true);
+});
+
+it("counts a whole lab as done when all of its stages are, on any device", () => {
+  const whole = step("lab", "queue", { allStages: [{ id: "one" }, { id: "two" }] });
+  expect(isStepDone(whole, progress({ stages: ["queue/one"] }))).toBe(false);
+  expect(isStepDone(whole, progress({ stages: ["queue/one"], verified: ["queue/two"] }))).toBe(
+    true,
+  );
 });

@@ -1,5 +1,7 @@
+import type { EvidenceByLab } from "./evidence";
 import { isMissionDone } from "./mission";
-import { hasFinishedStage, type StageReference } from "./split-stages";
+import type { StageReference } from "./split-stages";
+import { areFinished, computeLabStatus } from "./stage-status";
 
 /** A path through a part of the course, in one language. */
 export interface Track {
@@ -25,6 +27,8 @@ export interface TrackStep {
   readonly minutes: number;
   /** Only if the step is a part of a lab: its stages. */
   readonly stages?: readonly TrackStage[];
+  /** Only if the step is a whole lab: all of its stages. */
+  readonly allStages?: readonly StageReference[];
 }
 
 export interface TrackStage extends StageReference {
@@ -36,14 +40,11 @@ export interface TrackStage extends StageReference {
 /** The part of a student's progress that decides which steps are done. */
 export interface TrackProgress {
   readonly lessons: readonly string[];
-  readonly passed: readonly string[];
-  readonly verified: readonly string[];
-  /** Each as `lab/stage`. */
-  readonly stages: readonly string[];
+  readonly evidence: EvidenceByLab;
 }
 
 /** A step without its texts. A lab without `stages` is the whole lab. */
-export interface StepReference extends Pick<TrackStep, "kind" | "id"> {
+export interface StepReference extends Pick<TrackStep, "kind" | "id" | "allStages"> {
   readonly stages?: readonly StageReference[];
 }
 
@@ -64,8 +65,9 @@ export interface NextAction extends StepLink {
 export function isStepDone(step: StepReference, progress: TrackProgress): boolean {
   if (step.kind === "lesson") return progress.lessons.includes(step.id);
   if (step.kind === "mission") return isMissionDone(step.id, progress);
-  if (progress.passed.includes(step.id) || progress.verified.includes(step.id)) return true;
-  return step.stages?.every((stage) => hasFinishedStage(progress.stages, step.id, stage)) ?? false;
+  const stages = step.stages ?? step.allStages ?? [];
+  const status = computeLabStatus({ id: step.id, stages }, progress.evidence);
+  return step.stages ? areFinished(status, [...status.stages.keys()]) : status.pass !== undefined;
 }
 
 /** Names a lesson, a mission, a lab, or one stage of a lab. */

@@ -1,3 +1,4 @@
+import type { Evidence } from "./evidence";
 import type { Report, SourceFiles } from "./report";
 import type { Text } from "./text";
 
@@ -100,21 +101,18 @@ export interface FinishedRun {
   readonly files: SourceFiles;
   /** Ids of the stages that were done before it. */
   readonly before: readonly string[];
-  /** Ids of the stages that were finished in an earlier version of the lab and have not passed since. Absent if no update is known. */
+  /** Those of `before` that had passed only in other versions of the lab. */
   readonly outdated?: readonly string[];
+  /** The id of the stage whose task was open. */
+  readonly openStage?: string | undefined;
 }
 
 /** What is kept of the runs of one lab: it is there again after a reload. */
 export interface Runs {
-  /** Never rejects. `done`: ids of the stages that were ever finished. */
-  load(): Promise<
-    { readonly last?: FinishedRun; readonly done: readonly string[] } & Pick<
-      FinishedRun,
-      "outdated"
-    >
-  >;
-  /** Keeps the results, and the mark of each stage that is done in them. Never rejects. */
-  keep(run: FinishedRun, done: readonly string[]): Promise<void>;
+  /** Never rejects. */
+  load(): Promise<{ readonly last?: FinishedRun; readonly evidence: readonly Evidence[] }>;
+  /** Stores a run as the last one, and adds its evidence. Never rejects. */
+  keep(run: FinishedRun, evidence: readonly Evidence[]): Promise<void>;
 }
 
 export type SubmissionProblem =
@@ -136,10 +134,6 @@ export type Submission =
       readonly id: string;
       readonly at: number;
       readonly report: Report;
-      /** It failed, and the student has a recorded pass that is from an earlier version of the lab. */
-      readonly passedEarlierVersion?: true;
-      /** With `passedEarlierVersion`, these are the ids of the stages that the latest pass had. */
-      readonly passedStages?: readonly string[];
     };
 
 /** Submissions of one lab. */

@@ -11,6 +11,7 @@ export {
 } from "./drafts";
 export { exportAccount, siteNumbers } from "./export";
 export { filesSchema } from "./files";
+export { listGradeEvidence } from "./grade-evidence";
 export { getPasses, getProgress } from "./lessons";
 export { mergeProgress, mergeSchema } from "./merge";
 export { type GradingQueue, startGradingQueue } from "./queue";

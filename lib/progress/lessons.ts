@@ -1,9 +1,12 @@
 import * as z from "zod";
 import type { Viewer } from "@/lib/auth/viewer";
+import { type EvidenceByLab, groupEvidence, wholeLab } from "@/lib/contract/evidence";
 import type { Database } from "@/lib/db";
 import { sql } from "@/lib/db/sql";
-import type { LocalPass, QuizAnswer, StageDone } from "./client/types";
+import type { LocalPass, QuizAnswer } from "./client/types";
+import { listGradeEvidence } from "./grade-evidence";
 import { ownSubmissions } from "./own-submissions";
+import { type StageRecord, toEvidence } from "./stage-records";
 
 export interface LessonState {
   readonly lesson: string;
@@ -27,7 +30,13 @@ const answerRow = z.object({
   correct: z.boolean(),
   answeredAt: time,
 });
-const stageRow = z.object({ lab: z.string(), stage: z.string(), doneAt: time });
+const stageRow = z.object({
+  lab: z.string(),
+  stage: z.string(),
+  doneAt: time,
+  labVersion: z.string(),
+  result: z.enum(["passed", "passed-alone"]),
+});
 const passRow = z.object({
   lab: z.string(),
   labVersion: z.string(),
@@ -35,16 +44,18 @@ const passRow = z.object({
   passedAt: time,
 });
 
-/** The lessons that the viewer has read, their answers, and the stages they have finished. Times in ms since the epoch. */
+/** The lessons that the viewer has read, their answers, and the evidence of their labs. Times in ms since the epoch. */
 export async function getProgress(
   db: Database,
   viewer: Viewer,
 ): Promise<{
   lessons: readonly LessonState[];
   quizAnswers: readonly AnswerState[];
-  stages: readonly StageDone[];
+  evidence: EvidenceByLab;
+  /** The stages that have passed in a browser. Pages use `evidence`, but released scripts read this. */
+  stages: readonly StageRecord[];
 }> {
-  const [lessons, quizAnswers, stages] = await Promise.all([
+  const [lessons, quizAnswers, records, grades] = await Promise.all([
     db.$sql.rows(
       lessonRow,
       sql`
@@ -59,10 +70,19 @@ export async function getProgress(
     db.$sql.rows(
       stageRow,
       sql`
-      SELECT "lab", "stage", "doneAt" FROM "StageProgress" WHERE "userId" = ${viewer.id} ORDER BY "doneAt"`,
+      SELECT "lab", "stage", "doneAt", "labVersion", "result" FROM "StageProgress"
+      WHERE "userId" = ${viewer.id} ORDER BY "doneAt"`,
     ),
+    listGradeEvidence(db, viewer),
   ]);
-  return { lessons, quizAnswers, stages };
+  const evidence = groupEvidence([
+    ...records.map((record) => [record.lab, [toEvidence(record)]] as const),
+    ...grades.map((grade) => [grade.lab, grade.evidence] as const),
+  ]);
+  const stages = records
+    .filter(({ stage, result }) => stage !== wholeLab && result === "passed")
+    .map(({ lab, stage, doneAt }) => ({ lab, stage, doneAt }));
+  return { lessons, quizAnswers, evidence, stages };
 }
 
 export interface PassState extends LocalPass {

@@ -54,7 +54,15 @@ export const mergeSchema = z.object({
     .max(2000)
     .default([]),
   stages: z
-    .array(z.object({ lab: id, stage: id, doneAt: time }))
+    .array(
+      z.object({
+        lab: id,
+        stage: id,
+        doneAt: time,
+        labVersion: z.string().max(100).optional(),
+        result: z.enum(["passed", "passed-alone"]).optional(),
+      }),
+    )
     .max(1000)
     .default([]),
   reviews: dailyReviewsSchema.default([]),
@@ -126,12 +134,7 @@ export async function mergeProgress(
     let quizAnswers = 0;
     for (const answer of input.quizAnswers)
       quizAnswers += await mergeAnswer(tx, viewer.id, answer, at(answer.answeredAt));
-    for (const { lab, stage, doneAt } of input.stages)
-      await tx.run(sql`
-        INSERT INTO "StageProgress" AS known ("userId", "lab", "stage", "doneAt")
-        VALUES (${viewer.id}, ${lab}, ${stage}, ${at(doneAt)})
-        ON CONFLICT ("userId", "lab", "stage") DO UPDATE SET "doneAt" = excluded."doneAt"
-        WHERE excluded."doneAt" < known."doneAt"`);
+    for (const record of input.stages) await mergeStage(tx, viewer.id, record, at(record.doneAt));
     await mergeDailyReviews(tx, viewer.id, input.reviews, now);
     await dropOldestCopies(tx, viewer.id);
     return { drafts, lessons, quizAnswers, bothKept };
@@ -179,6 +182,24 @@ async function mergeLesson(
       UPDATE "LessonProgress" SET "readAt" = ${readAt}
       WHERE "userId" = ${userId} AND "lesson" = ${lesson} AND "readAt" > ${readAt}`);
   return added;
+}
+
+/** Follows `joinPasses`, in one statement, because two devices may send a stage at once. */
+async function mergeStage(
+  tx: Statements,
+  userId: string,
+  { lab, stage, labVersion = "", result = "passed" }: MergeInput["stages"][number],
+  doneAt: Date,
+): Promise<void> {
+  await tx.run(sql`
+    INSERT INTO "StageProgress" AS known ("userId", "lab", "stage", "labVersion", "result", "doneAt")
+    VALUES (${userId}, ${lab}, ${stage}, ${labVersion}, ${result}, ${doneAt})
+    ON CONFLICT ("userId", "lab", "stage") DO UPDATE SET
+      "doneAt" = CASE WHEN excluded."doneAt" < known."doneAt" THEN excluded."doneAt" ELSE known."doneAt" END,
+      "result" = CASE WHEN known."result" = 'passed' THEN 'passed' ELSE excluded."result" END,
+      "labVersion" = CASE
+        WHEN excluded."labVersion" = '' OR (known."result" = 'passed' AND excluded."result" <> 'passed')
+        THEN known."labVersion" ELSE excluded."labVersion" END`);
 }
 
 async function mergeAnswer(

@@ -1,6 +1,7 @@
 import type { Database } from "@/lib/db";
 import { sql } from "@/lib/db/sql";
 import type { Report } from "@/lib/contract/report";
+import { storeEvidence } from "./grade-evidence";
 import { signGrade } from "./signature";
 
 /** A submission that this process has claimed, for as long as its lease lasts. */
@@ -36,7 +37,7 @@ function hasDiverged(job: GradingJob, report: Report): boolean {
   );
 }
 
-/** Records a grade, exactly once: in one transaction the lease ends, the signed grade is written, and a first pass noted. */
+/** Records a grade, exactly once: in one transaction the lease ends, the signed grade and its evidence are written, and a first pass is noted. */
 export async function recordGrade(
   db: Database,
   gradeKey: string,
@@ -65,6 +66,7 @@ export async function recordGrade(
       INSERT INTO "Grade" ("submissionId", "verdict", "report", "traceHash", "fuel", "engine", "signature", "diverged", "createdAt")
       VALUES (${submissionId}, ${verdict}, ${text}, ${report.traceHash}, ${Math.round(report.fuel)}, ${report.engine},
         ${signature}, ${diverged}, ${now})`);
+    await storeEvidence(tx, submissionId, report, now);
     // Gradebooks read a summary of each student's grades, which is now out of date.
     await tx.run(sql`
       INSERT INTO "Transcript" AS known ("userId") VALUES (${userId})

@@ -1,4 +1,6 @@
 import { describe, expect, it } from "vitest";
+import { groupEvidence } from "@/lib/contract/evidence";
+import { toEvidence } from "@/lib/progress/stage-records";
 import { POST as merge } from "@/app/api/progress/merge/route";
 import { GET as getLog } from "@/app/api/review/route";
 import type { Database } from "@/lib/db";
@@ -130,7 +132,11 @@ describe("a browser", () => {
     const device = Object.assign(new Device(db), { network });
     const { left } = await device.visit(course, async ({ progress, review }) => {
       const stages = [{ lab: "cluster", stage: "outage", doneAt: 1 }];
-      await progress.take({ lessons: [], quizAnswers: [], stages });
+      await progress.take({
+        lessons: [],
+        quizAnswers: [],
+        evidence: groupEvidence(stages.map((each) => [each.lab, [toEvidence(each)]])),
+      });
       return review.today();
     });
     expect(left.map(({ id }) => id)).toEqual(isOffered ? ["mission:outage"] : []);

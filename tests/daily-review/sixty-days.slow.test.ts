@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { createMissionPass } from "@/lib/contract/mission";
 import type { DailyReviewOutline } from "@/lib/progress/client/daily-review/history";
 import type { DailyReviewItem } from "@/lib/progress/client/daily-review/schedule";
 import { getProgress } from "@/lib/progress/lessons";
@@ -74,7 +75,7 @@ class Learner {
       await answer(true);
     }
     await progress.markLessonRead(lesson.id);
-    await progress.markStagesDone(course.missionLab, lesson.missions);
+    await progress.recordEvidence(course.missionLab, lesson.missions.map(createMissionPass));
   }
 
   /** Answers until the session ends, or `most` items. */

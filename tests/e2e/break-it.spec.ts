@@ -1,6 +1,7 @@
 import path from "node:path";
 import { expect } from "@playwright/test";
 import definition from "@/labs/workqueue/lab";
+import { en as goalWords } from "@/lib/i18n/messages/goals";
 import { messages } from "@/lib/i18n/messages";
 import { en as words } from "@/lib/i18n/messages/break-it";
 import { readBreakIt } from "@/lib/lab-folder/break-it";
@@ -62,7 +63,7 @@ test("a student exposes their own bug, and the instructor sees the score and the
     await expect(results).toContainText(lesson);
     await expect(results.getByRole("button", { name: "Next bug" })).toBeVisible();
     await press(student, workspace.submit.submit);
-    await expect(results).toContainText(workspace.results.verified);
+    await expect(results).toContainText(goalWords.wholeLab);
   });
 
   await test.step("a reload keeps the test, and a practice bug has its own", async () => {

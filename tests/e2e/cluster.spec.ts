@@ -10,6 +10,7 @@ import { referenceOf, writeFiles } from "./helpers/lab";
 import { preferPlainEditor } from "./helpers/plain-editor";
 import { signUp } from "./helpers/sign-up";
 import { commandLine, pauseCluster, runCommand, screenOf } from "./helpers/terminal";
+import { waitForPass } from "./helpers/progress-page";
 
 const words = consoleWords.en;
 const tabOf = (page: Page, name: string) => page.getByRole("tab", { name, exact: true });
@@ -20,9 +21,7 @@ async function passWorkqueue(page: Page, addition: string) {
   const edit = (text: string) => text.replace(/forget\(item: T\): void \{/, `$& ${addition}`);
   await writeFiles(page, referenceOf("workqueue", edit));
   await button(page, messages.en.workspace.run.run).click();
-  await page.waitForFunction(() =>
-    localStorage.getItem("reconcile-reader")?.includes('"passed":["workqueue"]'),
-  );
+  await waitForPass(page, "workqueue");
 }
 
 test("a passed lab runs in the cluster, which completes a mission that the server verifies", async ({

@@ -8,6 +8,7 @@ import { hydrated } from "./helpers/hydrated";
 import { expectStoredAnswers } from "./helpers/stored-answers";
 import { runCommand, screenOf } from "./helpers/terminal";
 import { watchForProblems } from "./helpers/watch-for-problems";
+import { waitForPass } from "./helpers/progress-page";
 
 const link = (page: Page, name: string) => page.getByRole("link", { name, exact: true });
 const heading = (page: Page, name: string) => page.getByRole("heading", { name, exact: true });
@@ -125,7 +126,7 @@ test("a solved mission comes back without its name, and leaves the saved attempt
   await page.goto("/en/missions/deploy?seed=1");
   await runCommand(page, `${deploy}; ${expose}`);
   await expect(page.getByText(missions.passed)).toBeVisible();
-  await page.waitForFunction(() => localStorage["reconcile-reader"]?.includes("cluster/deploy"));
+  await waitForPass(page, "cluster", "deploy");
   await button(page, missions.again).click();
   await runCommand(page, "echo practice-$((1 + 1))");
   await expect(screen).toContainText("practice-2");

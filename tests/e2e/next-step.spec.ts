@@ -153,13 +153,13 @@ test("a track says where the student is, from its first step to its finale", asy
     await expect(card.getByText("16 of 17 steps")).toBeInViewport();
     await suggestion(page).click();
     await expect(position(page, "raft-log")).toBeInViewport();
-    await expect(page.getByRole("button", { name: /not on your track/ }).first()).toBeVisible();
+    await expect(page.getByRole("button", { name: /optional for you/ }).first()).toBeVisible();
     const { written, manifest } = centralLabs.find(({ id }) => id === "raft-log")!;
     for (const [file, text] of Object.entries(written))
       if (text !== manifest.starter[file]) await replaceFile(page, file, text);
     await run(page);
     await expect(finished).toBeInViewport();
-    await expect(page.getByText(/your track needs no submission/)).toBeVisible();
+    await expect(page.getByText(messages.en.workspace.stage.saved)).toBeVisible();
     await expect(suggestion(page)).toBeInViewport({ ratio: 1 });
     await expectAccessibleInBothThemes(page);
     await expectEverywhere(page, finale, ["/en/tracks/five-components", "/en/learn/raft-log"]);

@@ -2,13 +2,13 @@ import { execSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { messages } from "@/lib/i18n/messages";
 import * as terminal from "@/lib/i18n/messages/terminal";
-import { createAccount } from "./helpers/api";
 import { expectAccessible } from "./helpers/axe";
 import { startCommand, stopCommands } from "./helpers/command";
 import { button } from "./helpers/controls";
+import { test } from "./helpers/fixtures";
 import { chooseTool, referenceOf } from "./helpers/lab";
 import { preferPlainEditor } from "./helpers/plain-editor";
 
@@ -24,10 +24,13 @@ test.afterAll(() => {
 });
 
 test("a student gets from a lab's menu to a pass from their own editor, with only the site", async ({
-  page,
+  classroom,
+  newPage,
   baseURL,
 }) => {
-  await createAccount(page.request);
+  await classroom.act("assign", { item: "stage:workqueue:shutdown", points: 5 });
+  const page = await newPage();
+  await classroom.enroll(page.request, "Ada");
   await preferPlainEditor(page);
   await page.goto("/en/labs/workqueue");
   await page.getByRole("textbox", { name: "queue.ts" }).waitFor();
@@ -53,6 +56,11 @@ test("a student gets from a lab's menu to a pass from their own editor, with onl
   await run("login", baseURL!).ends(0, "Signed in");
   await run("get", "workqueue").ends(0, "INSTRUCTIONS.md");
   await run("test", "workqueue").ends(1, "not written yet");
+  writeFileSync(path.join(folder, "workqueue/queue.ts"), referenceOf("workqueue")["queue.ts"]!);
+  // The exit code is about the whole lab, and the text is about the assignment.
+  await run("test", "workqueue").ends(1, "Stages 4–5 pass.");
+  await run("submit", "workqueue").ends(1, "Stages 4–5 verified, 5 of 5 points.");
+  await run("status").ends(0, "(5 of 11 stages)");
   for (const [file, text] of Object.entries(referenceOf("workqueue")))
     writeFileSync(path.join(folder, "workqueue", file), text);
   await run("submit", "workqueue").ends(0, "Submitted");

@@ -6,7 +6,7 @@ import { runsDatabaseName } from "@/lib/progress/client/database-name";
 import { expectAccessible } from "./helpers/axe";
 import { showTab, writeFiles } from "./helpers/lab";
 import { preferPlainEditor } from "./helpers/plain-editor";
-import { openProgressTable } from "./helpers/progress-page";
+import { openProgressTable, waitForPass } from "./helpers/progress-page";
 
 const words = messages.en.workspace;
 const run = (page: Page) => page.getByRole("button", { name: words.run.run, exact: true });
@@ -135,16 +135,6 @@ test("a newcomer finishes a stage on the first lesson's first screen, and has a 
     await expect(goOn(page)).toHaveCount(0);
   });
 
-  await test.step("Submit says that stages are left, and can still be had", async () => {
-    await page.getByRole("button", { name: words.submit.submit, exact: true }).click();
-    const question = page.getByRole("dialog", { name: "5 of 7 stages aren’t finished" });
-    await expect(question).toContainText(words.submit.noteGuest);
-    await expect(question).not.toContainText(words.submit.noteSignedIn);
-    await question.getByRole("button", { name: words.submit.anyway }).click();
-    await page.getByRole("button", { name: words.submit.notNow }).click();
-    await expect(page.getByRole("dialog")).toHaveCount(0);
-  });
-
   await test.step("the next run brings the first failure's picture into view", async () => {
     await run(page).click();
     const picture = result("events.repeated").getByRole("group", { name: words.trace.title });
@@ -207,9 +197,7 @@ test("a guest finishes a stage, finds it done after a reload, and goes on from t
     "not-begun",
   );
 
-  await page.waitForFunction(() =>
-    localStorage["reconcile-reader"]?.includes("workqueue/shutdown"),
-  );
+  await waitForPass(page, "workqueue", "shutdown");
   // The file of a finished stage is open, and the next stage is not begun.
   await page.reload();
   await expect(page.getByRole("tab", { name: "delaying.ts", selected: true })).toBeVisible();
@@ -319,17 +307,21 @@ function runAndStopAtEarlyResult(page: Page) {
   });
 }
 
-/** Makes the stored run one of an earlier version of the lab. False until the page has stored it. */
+/** Makes the stored run and its evidence those of an earlier version of the lab. False until the page has stored them. */
 function ageLastRun(page: Page): Promise<boolean> {
   return page.evaluate(async (name) => {
     const result = <T>(request: IDBRequest<T>) =>
       new Promise<T>((resolve) => (request.onsuccess = () => resolve(request.result)));
     const database = await result(indexedDB.open(name));
-    const runs = database.transaction("runs", "readwrite").objectStore("runs");
-    const stored = await result(runs.openCursor());
+    const transaction = database.transaction(["runs", "stages"], "readwrite");
+    const stored = await result(transaction.objectStore("runs").openCursor());
     if (!stored) return false;
     stored.value.report.labVersion = "earlier";
     stored.update(stored.value);
-    return new Promise<boolean>((resolve) => (runs.transaction.oncomplete = () => resolve(true)));
+    const stages = transaction.objectStore("stages");
+    for (const record of await result(stages.getAll()))
+      stages.put({ ...record, labVersion: "earlier" }, `${record.lab}\n${record.stage}`);
+    localStorage.removeItem("reconcile-reader");
+    return new Promise<boolean>((resolve) => (transaction.oncomplete = () => resolve(true)));
   }, runsDatabaseName(null));
 }

@@ -33,6 +33,7 @@ import { commandLine, pauseCluster, runCommand, screenOf } from "./helpers/termi
 import { openValuesOfStage } from "./helpers/values";
 import { watchForProblems } from "./helpers/watch-for-problems";
 import { loadWorkFile } from "./helpers/work-file";
+import { waitForPass } from "./helpers/progress-page";
 
 // In one worker, so that they share one export.
 test.describe.configure({ mode: "default" });
@@ -101,9 +102,7 @@ test("a guest works through the static course, and carries the work into an acco
     await button(page, workspace.run.run).click();
     await expect(page.getByText(workspace.results.allPassed).first()).toBeVisible();
     await expectNoServerOffered(page);
-    await page.waitForFunction(() =>
-      localStorage.getItem("/course/:reconcile-reader")?.includes('"passed":["workqueue"]'),
-    );
+    await waitForPass(page, "workqueue");
     await page.reload();
     const [name, text] = Object.entries(solution).at(-1)!;
     await expect(page.getByRole("textbox", { name })).toHaveValue(text);
@@ -133,9 +132,7 @@ test("a guest works through the static course, and carries the work into an acco
       await runCommand(page, line);
     await expect(page.getByText(words.missions.passed)).toBeVisible();
     await expectNoServerOffered(page);
-    await page.waitForFunction(() =>
-      localStorage.getItem("/course/:reconcile-reader")?.includes('/deploy"'),
-    );
+    await waitForPass(page, "cluster", "deploy");
     await page.reload();
     await expect(page).toHaveURL(`${site}en/missions/deploy/?seed=1`);
     await expect(page).toHaveTitle(/^Deploy and expose/);

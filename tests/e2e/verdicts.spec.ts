@@ -1,5 +1,6 @@
 import { expect, type Page, test } from "@playwright/test";
 import lab from "@/labs/workqueue/lab";
+import { en as goalWords } from "@/lib/i18n/messages/goals";
 import { messages } from "@/lib/i18n/messages";
 import { report, test as testReport } from "@/lib/ui/workspace/testing/reports";
 import { createAccount } from "./helpers/api";
@@ -40,7 +41,7 @@ test("a pass stays when the lab gains a stage, but does not complete that stage"
   await expect(page.locator("nav [data-done]")).toHaveCount(earlierStages.length);
   await showTab(page, words.pane.results);
   const results = page.locator("#workspace-results");
-  await expect(results).toContainText(words.results.verified);
+  await expect(results).toContainText(goalWords.wholeLab);
   await expect(results).toContainText(words.results.addedStages);
   await expect(results).not.toContainText(words.passed.title);
 
@@ -56,15 +57,13 @@ test("stages that pass on the server are complete, although they never ran in th
   await page.goto("/en/labs/workqueue");
   await writeFiles(page, { ...reference, "queue.ts": wrong });
   await button(page, words.submit.submit).click();
-  await expect(page.getByText(words.results.failedOnServer, { exact: true })).toBeVisible();
+  await expect(page.getByText(goalWords.failed, { exact: true })).toBeVisible();
   await expect(page.locator("nav [data-done]")).toHaveCount(10);
 
   const broken = queue.replace("add(item: T): void {", "$& if (item) return;");
   await writeFiles(page, { "queue.ts": broken });
   await button(page, words.run.run).click();
   await expect(page.getByText(words.stage.broken).first()).toBeVisible();
-  const readStored = async () => (await (await page.request.get("/api/progress")).json()).stages;
-  await expect.poll(readStored).toHaveLength(10);
 
   // The broken stages still count without that submission.
   await page.route(/api\/submissions\?lab=/, (route) =>
@@ -78,7 +77,7 @@ test("the server's verdict wins until other code has run, and its failed test co
   page,
 }) => {
   const claims = page.getByText(words.passed.title).or(button(page, words.passed.open));
-  const rejected = page.getByText(words.results.failedOnServer, { exact: true });
+  const rejected = page.getByText(goalWords.failed, { exact: true });
   const ticks = page.locator("nav [data-done]");
   async function expectRejection(): Promise<void> {
     const first = page.locator("[data-test]").first();
@@ -136,7 +135,7 @@ test("the server's verdict wins until other code has run, and its failed test co
   await writeFiles(page, { "queue.ts": `${queue}// Submitted without a run.` });
   await expect(page.getByText(words.results.stale)).toBeVisible();
   await button(page, words.submit.submit).click();
-  await expect(page.getByText(words.results.verified, { exact: true })).toBeVisible();
+  await expect(page.getByText(goalWords.wholeLab, { exact: true })).toBeVisible();
   await expect(page.getByText(words.results.stale)).toHaveCount(0);
 });
 

@@ -10,6 +10,7 @@ import { expectAccessible, expectAccessibleInBothThemes } from "./helpers/axe";
 import { button } from "./helpers/controls";
 import { preferPlainEditor, replaceFile } from "./helpers/plain-editor";
 import { pauseCluster, runCommand, screenOf } from "./helpers/terminal";
+import { waitForPass } from "./helpers/progress-page";
 
 const words = pictureWords.en;
 const itemsOf = (page: Page, name = words.steps) =>
@@ -112,9 +113,7 @@ test("a write of the student's part shows the student's own line", async ({ page
     await replaceFile(page, path, `// Two lines\n// more.\n${marked}`);
   }
   await button(page, messages.en.workspace.run.run).click();
-  await page.waitForFunction(() =>
-    localStorage.getItem("reconcile-reader")?.includes('"passed":["leader-lease"]'),
-  );
+  await waitForPass(page, "leader-lease");
   await page.goto("/en/labs/cluster");
   await expect(page.getByRole("radio", { name: /: Mine$/ })).toBeVisible();
   await openPicture(page, "why lease/kube-scheduler -n kube-system");

@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { expect, test, type Page } from "@playwright/test";
 import lab from "@/labs/workqueue/lab";
+import { en as goalWords } from "@/lib/i18n/messages/goals";
 import { messages } from "@/lib/i18n/messages";
 import { createAccount } from "./helpers/api";
 import { expectAccessibleIn, themeOf } from "./helpers/axe";
@@ -215,7 +216,7 @@ test("a submission's verdict arrives by itself and is found again; an edit elsew
   await writeFiles(page, referenceOf(lab.id));
   await expect(page.locator('[data-state="server"]')).toBeVisible();
   await page.getByRole("button", { name: words.submit.submit, exact: true }).click();
-  await expect(page.getByText(words.results.verified, { exact: true })).toBeVisible();
+  await expect(page.getByText(goalWords.wholeLab, { exact: true })).toBeVisible();
   await expect(page.locator('[data-state="graded"]')).toBeVisible();
   await page.reload();
   await expect(page.locator('[data-state="graded"]')).toBeVisible();

@@ -6,6 +6,7 @@
  */
 import "fake-indexeddb/auto";
 import { describe, expect, it, onTestFinished } from "vitest";
+import { computeStatus } from "@/lib/contract/stage-status";
 import { workspaceLab } from "@/app/[locale]/labs/[lab]/workspace-lab";
 import { hintCounts, itemPrefix } from "@/lib/contract/work-items";
 import { labDrafts } from "@/lib/progress/client";
@@ -39,8 +40,8 @@ describe.each(centralLabs)("a browser that used 1.3 for $id", (lab) => {
 
   it("keeps the stages that passed", async () => {
     const { progress } = await openBrowser(profile, id);
-    const runs = labRuns({ progress, lab: id, labVersion: shown.version, stages: shown.groups });
-    const { done } = await runs.load();
+    const runs = labRuns({ progress, lab: id, labVersion: shown.version });
+    const { done } = computeStatus({ stages: shown.groups }, (await runs.load()).evidence);
     const passed = isFinished ? released.stages : listHalfDoneStages(lab);
     expect(done.toSorted()).toEqual(passed.toSorted());
   });

@@ -27,8 +27,9 @@ import type { Scope } from "@/lib/classes/model/access";
 import { createCatalog } from "@/lib/classes/model/catalog";
 import { getGradebook } from "@/lib/classes/scoring/gradebook";
 import { examContent } from "@/lib/classes/testing/exams";
+import { computeLabStatus } from "@/lib/contract/stage-status";
 import { filterFiles } from "@/lib/contract/starter-changes";
-import { getDraft } from "@/lib/progress";
+import { getDraft, getProgress } from "@/lib/progress";
 import { readManifest } from "@/scripts/shared/built-labs";
 import { callRoute } from "../helpers/routes";
 import { centralLabs } from "./eighth-release/labs";
@@ -72,6 +73,7 @@ async function expectScores(teacher: Scope, reported: EighthReported): Promise<v
   });
   expect(asJson(await listChanges(teacher))).toMatchObject(reported.history);
   await expectAnswers(teacher, reported);
+  await expectFinishedSteps(teacher);
 
   const lessons = reported.lessons.map((lesson) => ({
     ...lesson,
@@ -99,6 +101,24 @@ async function expectAnswers(teacher: Scope, { answers }: EighthReported): Promi
       expect(body).toMatchObject(detail);
     }
   }
+}
+
+/** The grades have no evidence yet, and the browsers' records have no versions. */
+async function expectFinishedSteps(teacher: Scope): Promise<void> {
+  async function readStatus(name: string, id: string) {
+    const { evidence } = await getProgress(
+      teacher.db,
+      await findUser(teacher, `${name}@example.org`),
+    );
+    return computeLabStatus({ id, stages: readManifest(id)!.groups }, evidence);
+  }
+  const fromTerminal = await readStatus("jun", "admission-chain");
+  expect([...fromTerminal.stages.values()].slice(0, 7)).toEqual([
+    ...Array(6).fill("verified"),
+    "open",
+  ]);
+  expect((await readStatus("mira", "workqueue")).pass).toBe("passed");
+  expect((await readStatus("ada", "workqueue")).pass).toBe("verified");
 }
 
 async function expectHalfDoneDrafts(teacher: Scope, email: string, locale: "en" | "zh") {

@@ -5,6 +5,7 @@
  */
 import "fake-indexeddb/auto";
 import { describe, expect, it, onTestFinished } from "vitest";
+import { computeStatus } from "@/lib/contract/stage-status";
 import { workspaceLab } from "@/app/[locale]/labs/[lab]/workspace-lab";
 import { hintCounts, itemPrefix } from "@/lib/contract/work-items";
 import { labDrafts } from "@/lib/progress/client";
@@ -51,8 +52,9 @@ describe.each([
 
   it("counts its stages for their parts, and drops the results of the old tests", async () => {
     const { progress } = await openBrowser(profile, id);
-    const runs = labRuns({ progress, lab: id, labVersion: shown.version, stages: shown.groups });
-    const { done, last } = await runs.load();
+    const runs = labRuns({ progress, lab: id, labVersion: shown.version });
+    const { evidence, last } = await runs.load();
+    const { done } = computeStatus({ stages: shown.groups }, evidence);
     expect(done.toSorted()).toEqual(partsOf(lab, passed).toSorted());
     expect(last).toBeUndefined();
   });

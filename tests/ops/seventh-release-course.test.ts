@@ -5,6 +5,7 @@ import { formatIssue } from "@/lib/content/check/issue";
 import { renumberStages } from "@/lib/content/read/former-numbers";
 import { readLabTexts, splitHints } from "@/lib/content/read/lab-texts";
 import { stepsFor } from "@/lib/content/read/tracks";
+import { passesOf } from "@/lib/contract/testing";
 import { isStepDone } from "@/lib/contract/track";
 import { locales } from "@/lib/i18n/locales";
 import { hintStages } from "@/lib/ui/workspace/hint-stages";
@@ -31,9 +32,12 @@ it.each(tracks)("covers the same tests with the track $id", ({ steps }) => {
     );
     if (!step.stages) continue;
     const stages = before.map((stage) => `${lab.id}/${stage}`);
-    const progress = { lessons: [], passed: [], verified: [], stages };
-    expect(isStepDone(step, progress)).toBe(true);
-    expect(isStepDone(step, { ...progress, stages: stages.slice(1) })).toBe(false);
+    const progressWith = (passed: string[]) => ({
+      lessons: [],
+      evidence: passesOf({ stages: passed }),
+    });
+    expect(isStepDone(step, progressWith(stages))).toBe(true);
+    expect(isStepDone(step, progressWith(stages.slice(1)))).toBe(false);
   }
 });
 

@@ -21,7 +21,7 @@ import { listChanges } from "@/lib/classes/history/list";
 import type { Scope } from "@/lib/classes/model/access";
 import { getGradebook, type Gradebook } from "@/lib/classes/scoring/gradebook";
 import { examContent } from "@/lib/classes/testing/exams";
-import { hasFinishedStage } from "@/lib/contract/split-stages";
+import { computeLabStatus } from "@/lib/contract/stage-status";
 import { filterFiles } from "@/lib/contract/starter-changes";
 import { getDraft, getProgress } from "@/lib/progress";
 import { expectSameReports, type Reported } from "./released-report";
@@ -72,12 +72,11 @@ async function expectScores(teacher: Scope, reported: SeventhReported): Promise<
 
 async function expectHalfDoneWork({ db }: Scope, email: string, locale: "en" | "zh") {
   const student = viewerOf(await db.user.findUniqueOrThrow({ where: { email } }));
-  const { stages } = await getProgress(db, student);
-  const recorded = stages.map(({ lab, stage }) => `${lab}/${stage}`);
+  const { evidence } = await getProgress(db, student);
   for (const lab of recutLabs) {
     const { groups, starter } = workspaceLab(lab.current, locale);
-    const finished = groups.filter((stage) => hasFinishedStage(recorded, lab.id, stage));
-    expect(finished.map(({ id }) => id)).toEqual(partsOf(lab, passedStages[lab.id]!));
+    const { done } = computeLabStatus({ id: lab.id, stages: groups }, evidence);
+    expect(done).toEqual(partsOf(lab, passedStages[lab.id]!));
 
     const draft = (await getDraft(db, student, lab.id))!;
     const given = lab.released.starter[locale];

@@ -8,8 +8,8 @@ import { countDone, type CourseIds } from "@/lib/ui/progress/done";
 import { Tally, type TallyText } from "@/lib/ui/progress/tally";
 
 /** An account alone does not count: on a private site, every newcomer has one. */
-function isReturning({ lessons, passed, stages, lab }: Reader): boolean {
-  return [lessons, passed, stages, lab].some(({ length }) => length > 0);
+function isReturning({ lessons, evidence, lab }: Reader): boolean {
+  return [lessons, Object.keys(evidence), lab].some(({ length }) => length > 0);
 }
 
 /**
@@ -23,7 +23,7 @@ export function ReturningTally({ ids, text }: { ids: CourseIds; text: TallyText 
   useLayoutEffect(() => {
     if (isKnown) document.documentElement.toggleAttribute("data-returning", returns);
   }, [isKnown, returns]);
-  const counts = countDone(ids, { ...reader, read: reader.lessons, local: reader.passed });
+  const counts = countDone(ids, { read: reader.lessons, evidence: reader.evidence });
   return (
     <div data-known={isKnown}>
       <Tally counts={counts} text={text} />

@@ -4,7 +4,7 @@ import { missionPath } from "@/lib/contract/mission";
 import { toStageReference } from "@/lib/contract/split-stages";
 import { database } from "@/lib/db";
 import type { Locale } from "@/lib/i18n/locales";
-import { getPasses, getProgress } from "@/lib/progress";
+import { getProgress } from "@/lib/progress";
 import {
   countAnswers,
   type Done,
@@ -52,22 +52,17 @@ function progressLesson(
       title: lab.title,
       href: `/${locale}/labs/${lab.id}`,
       stages: lab.stages.map(toStageReference),
-      ...(lab.basics && { basics: lab.stages.slice(0, lab.basics.length).map(toStageReference) }),
+      ...(lab.basics && { basics: lab.basics }),
     })),
   };
 }
 
 /** What the account knows of what has been done. */
 export async function accountDone(viewer: Viewer): Promise<Done> {
-  const [{ lessons, quizAnswers, stages }, passes] = await Promise.all([
-    getProgress(database(), viewer),
-    getPasses(database(), viewer),
-  ]);
+  const { lessons, quizAnswers, evidence } = await getProgress(database(), viewer);
   return {
     read: lessons.map((entry) => entry.lesson),
     quizzes: countAnswers(quizAnswers),
-    verified: passes.map((pass) => pass.lab),
-    local: [],
-    stages: stages.map(({ lab, stage }) => `${lab}/${stage}`),
+    evidence,
   };
 }

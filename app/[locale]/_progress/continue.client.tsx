@@ -14,8 +14,8 @@ export function Continue({ plan }: { readonly plan: StudyPlan }) {
   if (ending) return <NextButtons next={ending} />;
   const step = nextStep(plan, learner);
   if (!step) return null;
-  const { lessons, stages, verified, lab, track } = learner;
-  const isStart = lessons.length + stages.length + verified.length === 0 && !lab && !track;
+  const { lessons, evidence, lab, track } = learner;
+  const isStart = lessons.length + Object.keys(evidence).length === 0 && !lab && !track;
   return (
     <LinkButton kind="primary" data-next-step="" data-start={isStart || undefined} href={step.href}>
       {isStart ? plan.words.start : fill(plan.words.continue, { name: step.name })}

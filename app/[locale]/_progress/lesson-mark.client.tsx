@@ -1,10 +1,11 @@
 "use client";
 
-import { hasFinishedStage, type StageReference } from "@/lib/contract/split-stages";
+import type { StageReference } from "@/lib/contract/split-stages";
+import { computeLabStatus } from "@/lib/contract/stage-status";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/course";
 import { useReader } from "@/lib/progress/client/use-reader";
-import { LessonMark, type LessonDone } from "@/lib/ui/course/lesson-mark";
+import { LessonMark } from "@/lib/ui/course/lesson-mark";
 
 export interface MarkedLab {
   readonly id: string;
@@ -31,19 +32,16 @@ export function LabMark({ locale, lab }: { locale: Locale; lab: MarkedLab }) {
 }
 
 function Marks({ locale, read, labs, compact = false }: Omit<Props, "lesson"> & { read: boolean }) {
-  const reader = useReader();
+  const { evidence } = useReader();
+  const statuses = labs.map((lab) => computeLabStatus(lab, evidence));
   const done = {
     read,
-    passed: labs.some(({ id }) => reader.passed.includes(id)),
-    verified: labs.some(({ id }) => reader.verified.includes(id)),
-    stages: stagesDone(labs, reader.stages),
+    passed: statuses.some(({ pass }) => pass === "passed"),
+    verified: statuses.some(({ pass }) => pass === "verified"),
+    stages: {
+      done: statuses.flatMap((status) => status.done).length,
+      all: labs.flatMap(({ stages }) => stages).length,
+    },
   };
   return <LessonMark done={done} text={messages[locale].contents} compact={compact} />;
-}
-
-function stagesDone(labs: readonly MarkedLab[], done: readonly string[]): LessonDone["stages"] {
-  const finished = labs.flatMap(({ id, stages }) =>
-    stages.map((stage) => hasFinishedStage(done, id, stage)),
-  );
-  return { done: finished.filter(Boolean).length, all: finished.length };
 }

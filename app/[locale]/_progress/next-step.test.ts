@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { Course, CourseLesson } from "@/lib/content";
+import { passesOf } from "@/lib/contract/testing";
 import { stepKey } from "@/lib/contract/track";
 import { after, nextStep, type Learner } from "./next-step";
 import { stepLink } from "./step-link";
@@ -145,7 +146,9 @@ describe("the next step", () => {
   });
 
   it("counts a passed lab's stages as done, and comes back last to its unmarked lesson", () => {
-    const keys = follow(plan, having("", { verified: ["store"] })).map(({ key }) => key);
+    const keys = follow(plan, having("", { evidence: passesOf({ verified: ["store"] }) })).map(
+      ({ key }) => key,
+    );
     expect(keys.filter((key) => key.includes("store"))).toEqual([stepKey("lesson", "store")]);
     expect(keys.at(-1)).toBe("lesson:store");
   });

@@ -1,5 +1,6 @@
 /** Decides the reader's next step. Every page that suggests one asks this file. */
-import { missionPath } from "@/lib/contract/mission";
+import { evidenceOf, groupEvidence } from "@/lib/contract/evidence";
+import { createMissionPass, missionPath, missionStages } from "@/lib/contract/mission";
 import { isStepDone, stepKey, type TrackStep } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
 import type * as messages from "@/lib/i18n/messages/next-step";
@@ -166,7 +167,12 @@ export function after(learner: Learner, kind: "lesson" | "mission", id: string):
     ...learner,
     ...(kind === "lesson"
       ? { lessons: [...learner.lessons, id] }
-      : { stages: [...learner.stages, `cluster/${id}`] }),
+      : {
+          evidence: groupEvidence([
+            ...Object.entries(learner.evidence),
+            [missionStages, [createMissionPass(id)]],
+          ]),
+        }),
     recent: [stepKey(kind, id), ...learner.recent],
     editedAt: 0,
   };
@@ -177,10 +183,8 @@ export const isDone = (
   learner: Learner,
 ) => isStepDone({ kind, id, ...(stage && { stages: [{ id: stage, splitFrom }] }) }, learner);
 
-const hasBegunLab = ({ labs }: PlanLesson, learner: Learner) =>
-  labs.some(({ id, stages }) =>
-    stages.some(([stage]) => isDone({ kind: "lab", id, stage }, learner)),
-  );
+const hasBegunLab = ({ labs }: PlanLesson, { evidence }: Learner) =>
+  labs.some(({ id }) => evidenceOf(evidence, id).length > 0);
 
 function nextOnRoute(
   route: readonly Step[],

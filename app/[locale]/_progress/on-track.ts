@@ -77,6 +77,5 @@ export function labOnTrack(plan: StudyPlan, learner: Learner, id: string): LabOn
   return {
     number: steps.indexOf(current) + 1,
     isDone: areDone(current, learner),
-    stages: visits.flat().flatMap(({ stage }) => stage ?? []),
   };
 }

@@ -1,3 +1,5 @@
+import { groupEvidence } from "@/lib/contract/evidence";
+import { passesOf } from "@/lib/contract/testing";
 import { anybody } from "@/lib/progress/client/reader";
 import { nextStep, stepsOf, type Learner, type Step, type StudyPlan } from "./next-step";
 
@@ -6,11 +8,14 @@ export const newLearner: Learner = { ...anybody, track: "" };
 /** The learner after finishing the step with this key, one millisecond after the last one. */
 export function finish(learner: Learner, key: string): Learner {
   const [kind, id = ""] = key.split(":");
+  const added = passesOf({ stages: [kind === "lab" ? id : `cluster/${id}`] });
   return {
     ...learner,
     ...(kind === "lesson"
       ? { lessons: [...learner.lessons, id] }
-      : { stages: [...learner.stages, kind === "lab" ? id : `cluster/${id}`] }),
+      : {
+          evidence: groupEvidence([...Object.entries(learner.evidence), ...Object.entries(added)]),
+        }),
     recent: [...new Set([key.replace(/\/.*/, ""), ...learner.recent])].slice(0, 5),
     doneAt: learner.doneAt + 1,
   };

@@ -1,7 +1,7 @@
 "use client";
 
 import type { ReactNode } from "react";
-import { isMissionDone, missionLab } from "@/lib/contract/mission";
+import { findMissionPass } from "@/lib/contract/mission";
 import { useReader } from "@/lib/progress/client/use-reader";
 
 /** Shows `verified` or `done` if the reader has completed the mission. */
@@ -14,6 +14,6 @@ export function MissionMark({
   verified: ReactNode;
   done: ReactNode;
 }) {
-  const reader = useReader();
-  return reader.verified.includes(missionLab(id)) ? verified : isMissionDone(id, reader) && done;
+  const pass = findMissionPass(id, useReader().evidence);
+  return pass && { verified, passed: done }[pass];
 }

@@ -2,6 +2,7 @@
 
 import { Power } from "lucide";
 import type { ReactNode } from "react";
+import { computeLabStatus } from "@/lib/contract/stage-status";
 import type { CourseHas } from "@/lib/i18n/course-has";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/progress";
@@ -13,7 +14,7 @@ import { useHydrated } from "@/lib/ui/primitives/use-hydrated";
 import {
   countDone,
   courseIds,
-  isPassed,
+  labsIn,
   type Done,
   type ProgressModule,
 } from "@/lib/ui/progress/done";
@@ -49,7 +50,10 @@ export function LiveOverview({ locale, has, modules, account, clusterParts, plan
   const isHydrated = useHydrated();
   const learner = useLearner();
   const counts = countDone(courseIds(modules), done);
-  const isEmpty = [done.read, done.stages, done.local, done.verified].every((list) => !list.length);
+  const isEmpty = done.read.length === 0 && Object.keys(done.evidence).length === 0;
+  const hasPart = labsIn(modules).some(
+    (lab) => clusterParts.includes(lab.id) && computeLabStatus(lab, done.evidence).pass,
+  );
   const subject = showsMachine(modules) ? "cluster" : "course";
   const begun = has.labs ? text.begun : text.begunWithoutLabs;
   return (
@@ -68,7 +72,7 @@ export function LiveOverview({ locale, has, modules, account, clusterParts, plan
             <ExceptOnTracks ids={Object.keys(plan.tracks)}>
               <Continue plan={plan} />
             </ExceptOnTracks>
-            {clusterParts.some((lab) => isPassed(lab, done)) && (
+            {hasPart && (
               <LinkButton href={`/${locale}/labs/cluster`}>
                 <Icon of={Power} /> {text.boot}
               </LinkButton>

@@ -25,6 +25,7 @@ import { ChosenTrack } from "./chosen-track";
 import { LiveOverview } from "./overview.client";
 import { isRemovedLab } from "./removed-labs";
 import { RemovedLabs } from "./removed-labs.client";
+import { renderGoalMarks } from "./submission-marks";
 import { WorkFile } from "./work-file.client";
 
 export const generateMetadata = localizedMetadata((locale) => ({
@@ -145,8 +146,10 @@ async function Submissions({ locale, viewer }: { locale: Locale; viewer: Viewer 
         <p>{text.noSubmissionsText}</p>
       </EmptyState>
     );
+  const marks = await renderGoalMarks(viewer, submissions, locale);
   const rows = submissions.map((entry) => ({
     ...entry,
+    mark: marks.get(entry.id),
     labTitle: titles.get(entry.lab) ?? entry.lab,
     href: `/${locale}/progress/submissions/${entry.id}`,
   }));

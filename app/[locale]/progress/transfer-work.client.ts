@@ -2,7 +2,7 @@ import { draftLimits, isTooLargeForAccount } from "@/lib/contract/work";
 import { fill } from "@/lib/i18n/fill";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/work-file";
-import { currentReader, readerProgress } from "@/lib/progress/client/reader";
+import { readerProgress } from "@/lib/progress/client/reader";
 import { collectWork } from "@/lib/progress/client/work-file/collect";
 import {
   maxFileBytes,
@@ -26,16 +26,8 @@ export interface Outcome {
 export async function saveWork(labs: LabTitles, locale: Locale): Promise<Outcome | undefined> {
   try {
     const work = await collectWork(await readerProgress(), Object.keys(labs));
-    // A lab may have passed on the server without ever running in this browser.
-    const passedElsewhere = currentReader()
-      .verified.filter((lab) => lab in labs && !work.passes.some((pass) => pass.lab === lab))
-      .map((lab) => ({ lab, labVersion: "", passedAt: Date.now() }));
-    const all = {
-      ...work,
-      passes: [...work.passes, ...passedElsewhere],
-    };
-    download(`reconcile-work-${new Date().toISOString().slice(0, 10)}.json`, writeWork(all));
-    const leftOut = oversizedDrafts(all).map(({ lab }) => lab);
+    download(`reconcile-work-${new Date().toISOString().slice(0, 10)}.json`, writeWork(work));
+    const leftOut = oversizedDrafts(work).map(({ lab }) => lab);
     if (leftOut.length === 0) return undefined;
     const line = messages[locale].leftOut(listOf(leftOut, locale, labs), maxFileBytes / 1e6);
     return { tone: "warn", lines: [line] };

@@ -1,10 +1,11 @@
 import { useEffect, useState } from "react";
+import { groupEvidence } from "@/lib/contract/evidence";
 import { readerProgress } from "@/lib/progress/client/reader";
 import { useReader } from "@/lib/progress/client/use-reader";
 import { useRestoreCount } from "@/lib/ui/loading/use-restore-count";
 import { countAnswers, type Done, type ProgressModule } from "@/lib/ui/progress/done";
 
-type Here = Omit<Done, "verified"> & { readonly kept: boolean };
+type Here = Omit<Done, "evidence"> & { readonly kept: boolean };
 
 interface Known {
   readonly done: Done;
@@ -14,7 +15,7 @@ interface Known {
 
 /** The account's progress (null for a guest), merged with this browser's. */
 export function useDone(modules: readonly ProgressModule[], account: Done | null): Known {
-  const { lessons: read, passed: local, stages } = useReader();
+  const { lessons: read, evidence } = useReader();
   const [here, setHere] = useState<Here | null>(null);
   const restoreCount = useRestoreCount();
   useEffect(() => {
@@ -27,19 +28,14 @@ export function useDone(modules: readonly ProgressModule[], account: Done | null
   }, [modules, restoreCount]);
   return {
     // The summary from the last page lights the map at once, while the records are being read.
-    done: together(account, here ?? { read, local, stages, quizzes: {} }),
+    done: together(account, { ...(here ?? { read, quizzes: {} }), evidence }),
     isMemoryOnly: here?.kept === false,
   };
 }
 
 async function doneHere(lessons: readonly string[]): Promise<Here> {
   const progress = await readerProgress();
-  const [read, passes, stages, storage] = await Promise.all([
-    progress.lessonsRead(),
-    progress.localPasses(),
-    progress.stagesDone(),
-    progress.storage(),
-  ]);
+  const [read, storage] = await Promise.all([progress.lessonsRead(), progress.storage()]);
   const answers = await Promise.all(
     lessons.map(async (lesson) =>
       [...(await progress.quizAnswers(lesson)).values()].map((answer) => ({ ...answer, lesson })),
@@ -48,19 +44,18 @@ async function doneHere(lessons: readonly string[]): Promise<Here> {
   return {
     read: [...read.keys()],
     quizzes: countAnswers(answers.flat()),
-    local: passes.map((pass) => pass.lab),
-    stages: stages.map(({ lab, stage }) => `${lab}/${stage}`),
     kept: storage === "device",
   };
 }
 
-function together(account: Done | null, here: Omit<Done, "verified">): Done {
+function together(account: Done | null, here: Done): Done {
   return {
     read: [...(account?.read ?? []), ...here.read],
     // The browser has the account's answers too, and newer ones.
     quizzes: { ...account?.quizzes, ...here.quizzes },
-    verified: account?.verified ?? [],
-    local: here.local,
-    stages: [...(account?.stages ?? []), ...here.stages],
+    evidence: groupEvidence([
+      ...Object.entries(account?.evidence ?? {}),
+      ...Object.entries(here.evidence),
+    ]),
   };
 }

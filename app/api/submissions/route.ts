@@ -1,13 +1,20 @@
 import * as z from "zod";
 import { database } from "@/lib/db";
-import { filesSchema, listSubmissions, submit } from "@/lib/progress";
+import { filesSchema, listGradeEvidence, listSubmissions, submit } from "@/lib/progress";
 import { requireGradable } from "@/lib/site/gradable";
 import { mutation, json, query } from "@/lib/site/json-route";
 import { wakeQueue } from "@/lib/site/startup";
 
 export const GET = query(async ({ viewer, request }) => {
   const lab = new URL(request.url).searchParams.get("lab")?.replaceAll("\0", "");
-  return { submissions: await listSubmissions(database(), viewer, lab) };
+  const [submissions, grades] = await Promise.all([
+    listSubmissions(database(), viewer, lab),
+    listGradeEvidence(database(), viewer, lab),
+  ]);
+  const evidenceById = new Map(grades.map((grade) => [grade.submissionId, grade.evidence]));
+  return {
+    submissions: submissions.map((each) => ({ ...each, evidence: evidenceById.get(each.id) })),
+  };
 });
 
 const submission = z.object({

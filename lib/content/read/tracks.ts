@@ -84,7 +84,8 @@ function stepFor(
     href: `/${locale}/labs/${id}`,
   };
   const stages = stagesOfStep(lab, step, earlier);
-  if (stages.length === lab.stages.length) return whole;
+  if (stages.length === lab.stages.length)
+    return { ...whole, allStages: stages.map(toStageReference) };
   return {
     ...whole,
     minutes: stages.reduce((sum, stage) => sum + stage.minutes, 0),

@@ -72,6 +72,7 @@ export const en = {
   labUpdated: "This lab was updated after you passed it. Your recorded pass still counts.",
   outdated:
     "The site has a newer version of this lab. To update the tests, run: npx --no-install reconcile get {lab} .",
+  stagesDone: "({done} of {all} stages)",
   passedLabs: "{passed} of {total} labs passed.",
   adviceName:
     "The name {host} was not found. Check its spelling and your connection. Some sites can be reached only through the campus network or its VPN. If your network needs a proxy, set the environment variables HTTPS_PROXY and HTTP_PROXY.",
@@ -172,6 +173,7 @@ export const zh: typeof en = {
   passRecorded: "服务器已验证通过，成绩已记录。",
   labUpdated: "你通过之后，这个实验有过更新。已记录的成绩仍然有效。",
   outdated: "站点上的这个实验有新版本。更新测试：npx --no-install reconcile get {lab} .",
+  stagesDone: "（完成 {done}/{all} 个阶段）",
   passedLabs: "共 {total} 个实验，已通过 {passed} 个。",
   adviceName:
     "找不到域名 {host}。请检查拼写和网络连接。有些站点只能通过校园网或 VPN 访问。如果你的网络需要代理，请设置环境变量 HTTPS_PROXY 和 HTTP_PROXY。",

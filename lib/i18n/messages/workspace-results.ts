@@ -1,16 +1,12 @@
 /** Test results and stages in the workspace. Part of workspace.ts. */
 export const en = {
   stage: {
-    done: "{stage} complete. This is a good time for a break.",
+    done: "{stage} complete.",
     next: "Up next: <stage>{title}</stage> <whole>(about {minutes} minutes).</whole>",
     goOn: "Continue to {stage}",
-    saved:
-      "Your progress is saved automatically. You only need to submit once you’ve finished the whole lab.",
-    savedForTrack:
-      "Your progress is saved automatically, and your track needs no submission. A submission passes only when all {count} stages are finished.",
+    saved: "Your progress is saved automatically, so you don’t need to submit.",
     stepDone: "Step {number} of your track is complete",
     nextStep: "Next step",
-    offTrack: "not on your track",
     notBegun: "not started",
     needs: "Finish {stages} first. These tests call functions that you haven’t written yet.",
     blocked: "needs an earlier stage",
@@ -25,7 +21,9 @@ export const en = {
     all: "Stages",
     isDone: "complete",
     doneElsewhere: "completed, but not with your current code",
-    announce: "{stage} is complete. You can take a break or continue to {next}.",
+    rejected: "completed earlier, but your current code fails it on the server",
+    added: "not covered by your earlier pass",
+    announce: "{stage} is complete. You can continue to {next}.",
   },
   results: {
     empty: "No results yet",
@@ -33,7 +31,7 @@ export const en = {
     emptyHelpTouch: "Tap “Run” to run the tests in your browser.",
     progress: "{passed} of {total} tests pass",
     runOrSubmit:
-      "“Run” checks your code in this browser, as often as you like. When you’ve finished every stage, select “Submit” to have the lab graded and save the result to your account.",
+      "“Run” checks your code in this browser, as often as you like. “Submit” has the server verify your finished stages, and saves the result to your account.",
     stale: "Your code has changed since this run.",
     early: "{stage}: {passed} of {total} pass. Running the rest…",
     earlyOthers: "Any other results below are from the previous run.",
@@ -76,15 +74,11 @@ export const en = {
     during: "This happened during the test “{title}”.",
     tellUs: "If you report this problem, include: <code>{what}</code>",
     allPassed: "All tests pass",
-    verified: "Verified pass",
     verifiedHelp: "This code passed on the server, and your result has been recorded.",
     verifiedEarlierHelp:
       "Your result has been recorded. The code in the editor is different from the code you submitted.",
     addedStages: "This result does not cover the stages that were added after you submitted.",
-    failedOnServer: "Submission didn’t pass",
     failedOnServerHelp: "The server’s result is the one that counts.",
-    failedAddedStage:
-      "Your earlier pass still counts, but it does not cover the stages added since.",
     failedEarlier:
       "The code or the tests have changed since your last submission failed. Submit again for a new result.",
     labUpdated: "This lab was updated after you passed",
@@ -125,15 +119,12 @@ export const en = {
 
 export const zh: typeof en = {
   stage: {
-    done: "{stage} 已完成，可以休息一下",
+    done: "{stage} 已完成",
     next: "接下来是<stage>{title}</stage>，<whole>大约 {minutes} 分钟。</whole>",
     goOn: "进入{stage}",
-    saved: "进度会自动保存，做完整个实验后再提交即可。",
-    savedForTrack:
-      "进度会自动保存，你的路线不要求提交。全部 {count} 个阶段都完成后，提交才能通过。",
+    saved: "进度会自动保存，不提交也不会丢。",
     stepDone: "路线的第 {number} 步已完成",
     nextStep: "下一步",
-    offTrack: "不在你的路线上",
     notBegun: "未开始",
     needs: "请先完成{stages}：这些测试会调用其中尚未实现的函数。",
     blocked: "依赖前面的阶段",
@@ -148,7 +139,9 @@ export const zh: typeof en = {
     all: "阶段列表",
     isDone: "已完成",
     doneElsewhere: "已完成，但用的不是当前代码",
-    announce: "{stage} 已完成。可以休息一下，也可以进入{next}。",
+    rejected: "此前已完成，但当前代码没有通过服务器评测",
+    added: "你之前的通过记录不包括这个阶段",
+    announce: "{stage} 已完成，可以进入{next}。",
   },
   results: {
     empty: "暂无结果",
@@ -156,7 +149,7 @@ export const zh: typeof en = {
     emptyHelpTouch: "点按“运行”，即可在浏览器中运行测试。",
     progress: "{total} 个测试，通过 {passed} 个",
     runOrSubmit:
-      "“运行”在浏览器里测试代码，次数不限。全部做完后再“提交”：服务器会评测整个实验，通过后记入你的账号。",
+      "“运行”在浏览器里测试代码，次数不限。“提交”会让服务器验证你做完的阶段，并把结果记入账号。",
     stale: "代码已修改，这是修改之前的结果。",
     early: "{stage}：{total} 个测试通过 {passed} 个，其余运行中……",
     earlyOthers: "下面的其他结果来自上一次运行。",
@@ -198,13 +191,10 @@ export const zh: typeof en = {
     during: "出错时正在运行的测试：{title}",
     tellUs: "反馈时请附上：<code>{what}</code>",
     allPassed: "全部测试通过",
-    verified: "已验证通过",
     verifiedHelp: "这份代码已通过服务器评测，成绩已记录。",
     verifiedEarlierHelp: "成绩已记录。编辑器中的代码与你提交的版本不同。",
     addedStages: "你提交后实验新增了阶段，这部分尚未评测。",
-    failedOnServer: "提交未通过",
     failedOnServerHelp: "成绩以服务器的评测为准。",
-    failedAddedStage: "你之前的通过记录仍然有效，但不包括后来新增的阶段。",
     failedEarlier: "上次提交失败后，代码或测试有过改动。重新提交即可得到新的结果。",
     labUpdated: "你通过之后，这个实验有过更新",
     labUpdatedHelp:

@@ -91,6 +91,11 @@ export const en = {
       "The starter code of {files} has changed since you began. Your code was left as it is.",
     removed: "This lab no longer uses your {files}. You can still read and copy your code.",
     show: "Show the changes",
+    taskMayDiffer:
+      "You began {files} from an earlier starter. This task may name code that your file doesn’t have, and your comments may number the stages differently.",
+    compareOrReplace: "Compare, or use the new starter",
+    take: "Use the new starter for {file}",
+    takeHelp: "Your code stays in the version history.",
     title: "This lab has changed",
     lead: "Copy anything that you need into your files. Files that you had not edited are already up to date.",
     changedTitle: "Changes to the starter code",
@@ -217,6 +222,11 @@ export const zh: typeof en = {
     changed: "你开始做之后，{files} 的初始代码有更新。你的代码没有被改动。",
     removed: "这个实验不再使用你的 {files}，其中的代码仍可查看和复制。",
     show: "查看变化",
+    taskMayDiffer:
+      "你的 {files} 是在旧版初始代码上写的。下面提到的代码，你的文件里可能没有；注释里的阶段编号也可能对不上。",
+    compareOrReplace: "对比或换用新的初始代码",
+    take: "{file} 换用新的初始代码",
+    takeHelp: "你现在的代码会保留在历史版本中。",
     title: "这个实验有更新",
     lead: "请把需要的内容复制到你的文件中。你没有改过的文件已自动更新。",
     changedTitle: "初始代码的变化",

@@ -8,15 +8,13 @@ import { addItems, entriesOf } from "./items/records";
 import { markDailyReviewsSent } from "./daily-review/records";
 import { addGuestDraft } from "./guest-drafts";
 import { type DraftRule, sendToAccount, type Sent, type Unsent } from "./send-to-account";
+import { addSentRecords, loadStageRecords, stageKey } from "./stored-evidence";
 import { labsWithBufferedEdits } from "./unload-buffer";
 import { copyKey, type Storage, type StoreName, type Stores } from "./storage";
 
 /** Key of an answer in its store. */
 export const answerKey = ({ lesson, question }: { lesson: string; question: string }) =>
   `${lesson}\n${question}`;
-
-/** Key of a stage in its store. */
-export const stageKey = ({ lab, stage }: { lab: string; stage: string }) => `${lab}\n${stage}`;
 
 /** Of copies of mere typing the account gets one for every two minutes, as it keeps them itself; this browser has them all. */
 const typingEveryMs = 2 * 60_000;
@@ -57,7 +55,7 @@ export async function mergeGuestWork(
   const everything: Unsent = {
     lessons: await guest.all("lessons"),
     answers: await guest.all("answers"),
-    stages: await guest.all("stages"),
+    stages: await loadStageRecords(guest),
     reviews: await guest.all("reviews"),
     kept: sending,
     drafts: await guest.all("drafts"),
@@ -85,12 +83,10 @@ export async function mergeGuestWork(
   const passes = complete ? await guest.all("passes") : [];
   const runs = complete ? await guest.all("runs") : [];
   // The account's own database here gets what only devices know, and a history that is as dense as the guest's was.
-  for (const pass of passes) await account.update("passes", pass.lab, (now) => now ?? pass);
   for (const run of runs) await account.update("runs", run.lab, (now) => now ?? run);
   for (const record of accepted.lessons)
     await account.update("lessons", record.lesson, (now) => now ?? { ...record, synced: true });
-  for (const record of accepted.stages)
-    await account.update("stages", stageKey(record), (now) => now ?? { ...record, synced: true });
+  await addSentRecords(account, accepted.stages);
   for (const record of accepted.answers)
     await account.update("answers", answerKey(record), (now) =>
       now && now.answeredAt > record.answeredAt ? now : { ...record, synced: true },

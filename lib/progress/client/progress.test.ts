@@ -1,6 +1,8 @@
 import { IDBFactory } from "fake-indexeddb";
 import "fake-indexeddb/auto";
 import { beforeEach, describe, expect, it } from "vitest";
+import { wholeLab } from "@/lib/contract/evidence";
+import { passesNow, passesOf } from "@/lib/contract/testing";
 import type { Report } from "@/lib/contract/report";
 import { labDrafts } from "./drafts";
 import { browserProgress } from "./progress";
@@ -39,8 +41,10 @@ async function guestWorks(server: FakeServer): Promise<void> {
   drafts.close();
   await progress.markLessonRead("workqueue");
   await progress.answerQuiz("workqueue", answer);
-  await progress.recordReport(passed);
-  await labRuns({ progress, lab: "queue", labVersion: "v1" }).keep(run, ["basics"]);
+  await labRuns({ progress, lab: "queue", labVersion: "v1" }).keep(
+    run,
+    passesNow("basics", wholeLab),
+  );
 }
 
 /** A merge that keeps all it is given. */
@@ -84,17 +88,17 @@ describe("a guest's work", () => {
     ]);
     expect([...(await account.lessonsRead()).keys()]).toEqual(["workqueue"]);
     expect((await account.quizAnswers("workqueue")).get("q1")).toMatchObject(answer);
-    expect(await account.localPasses()).toMatchObject([{ lab: "queue", labVersion: "v1" }]);
     expect(
       await labDrafts({ progress: account, lab: "queue", fetch: server.fetch }).load(),
     ).toEqual({ "queue.ts": "guest" });
-    expect(sent("stages")).toMatchObject([{ lab: "queue", stage: "basics" }]);
+    const passes = [wholeLab, "basics"].map((stage) => ({ stage, labVersion: "v1" }));
+    expect(sent("stages")).toMatchObject(passes);
     expect(
       await labRuns({ progress: account, lab: "queue", labVersion: "v1" }).load(),
-    ).toMatchObject({ done: ["basics"], last: run });
+    ).toMatchObject({ evidence: passes, last: run });
     expect(
       await labRuns({ progress: browserProgress(null), lab: "queue", labVersion: "v1" }).load(),
-    ).toEqual({ done: [] });
+    ).toEqual({ evidence: [] });
     const requests = got.length;
     expect(await browserProgress("bob", { fetch: server.fetch }).mergeGuest()).toBeNull();
     expect(got).toHaveLength(requests);
@@ -226,27 +230,27 @@ describe("lessons and answers of an account", () => {
     server.online = false;
     const progress = browserProgress("ada", { fetch: server.fetch });
     await progress.markLessonRead("workqueue");
-    await progress.markStagesDone("queue", ["basics"]);
-    expect(await progress.sync()).toBe(false);
+    await progress.recordEvidence("queue", passesNow("basics"));
+    expect(await progress.sync()).toBeUndefined();
     server.online = true;
     server.on("GET /api/progress", () => ({
       body: {
         lessons: [{ lesson: "informers", readAt: 5 }],
         quizAnswers: [{ lesson: "informers", ...answer, answeredAt: 6 }],
-        stages: [{ lab: "queue", stage: "later", doneAt: 7 }],
+        evidence: passesOf({ stages: ["queue/later"] }),
       },
     }));
-    expect(await progress.sync()).toBe(true);
+    expect(await progress.sync()).toBeDefined();
     expect(got.flatMap((body) => body["lessons"] as unknown[])).toMatchObject([
       { lesson: "workqueue" },
     ]);
     expect(got.flatMap((body) => body["stages"] as unknown[])).toMatchObject([{ stage: "basics" }]);
     expect([...(await progress.lessonsRead()).keys()].sort()).toEqual(["informers", "workqueue"]);
-    expect((await progress.stagesDone()).map(({ stage }) => stage).sort()).toEqual([
+    expect((await progress.loadEvidence()).queue?.map(({ stage }) => stage).sort()).toEqual([
       "basics",
       "later",
     ]);
-    await progress.markStagesDone("queue", ["basics", "later"]);
+    await progress.recordEvidence("queue", passesNow("basics", "later"));
     expect((await progress.quizAnswers("informers")).get("q1")).toMatchObject({ options: ["b"] });
     await progress.sync();
     expect(got).toHaveLength(2);

@@ -1,12 +1,20 @@
+import { type EvidenceByLab, groupEvidence } from "@/lib/contract/evidence";
 import { questionItem } from "../daily-review-log";
 import type { Lineage } from "../lineage";
+import { toEvidence, toStageRecord } from "../stage-records";
 import { call, type Fetch } from "./http";
 import { recoverItems } from "./items/recover";
-import { answerKey, mergeGuestWork, stageKey, recoverBufferedEdits } from "./merge-guest";
+import { answerKey, mergeGuestWork, recoverBufferedEdits } from "./merge-guest";
 import { addDailyReviews, markDailyReviewsSent } from "./daily-review/records";
 import { noRecords, sendToAccount, type Unsent } from "./send-to-account";
 import { openStorage, type Storage, type Stores } from "./storage";
-import type { BrowserProgress, MergeResult, QuizAnswer, StageDone } from "./types";
+import {
+  addSentRecords,
+  addUnsentRecords,
+  listNewRecords,
+  loadStageRecords,
+} from "./stored-evidence";
+import type { BrowserProgress, MergeResult, QuizAnswer } from "./types";
 
 export interface BrowserProgressOptions {
   readonly fetch?: Fetch;
@@ -28,7 +36,7 @@ export interface OwnedProgress extends BrowserProgress {
 export interface ServerProgress {
   readonly lessons: readonly { lesson: string; readAt: number }[];
   readonly quizAnswers: readonly (QuizAnswer & { lesson: string })[];
-  readonly stages: readonly StageDone[];
+  readonly evidence: EvidenceByLab;
   readonly drafts?: readonly { readonly lab: string; readonly lineage: Lineage }[];
 }
 
@@ -72,20 +80,22 @@ export function browserProgress(
         if (owner === null) return false;
         let isAllRead = true;
         /** A database that has stalled must not hold back the records of the others. */
-        async function unsynced<N extends keyof Unsent>(store: N): Promise<Stores[N][]> {
+        async function unsynced<T extends { synced: boolean }>(
+          reading: Promise<readonly T[]>,
+        ): Promise<T[]> {
           try {
-            return (await storage.all(store)).filter((record) => !record.synced);
+            return (await reading).filter((record) => !record.synced);
           } catch {
             isAllRead = false;
             return [];
           }
         }
         const sent = await sendToAccount(fetcher, {
-          lessons: await unsynced("lessons"),
-          answers: await unsynced("answers"),
-          stages: await unsynced("stages"),
-          reviews: await unsynced("reviews"),
-          kept: await unsynced("kept"),
+          lessons: await unsynced(storage.all("lessons")),
+          answers: await unsynced(storage.all("answers")),
+          stages: await unsynced(loadStageRecords(storage)),
+          reviews: await unsynced(storage.all("reviews")),
+          kept: await unsynced(storage.all("kept")),
           // A draft must not replace one that it does not build on, so unsent-drafts.ts sends those.
           drafts: [],
         });
@@ -98,12 +108,7 @@ export function browserProgress(
             answerKey(record),
             (now) => now && { ...now, synced: now.answeredAt === record.answeredAt },
           );
-        for (const record of stages)
-          await storage.update(
-            "stages",
-            stageKey(record),
-            (now) => now && { ...now, synced: true },
-          );
+        await addSentRecords(storage, stages);
         await markDailyReviewsSent(storage, reviews);
         for (const record of kept)
           await storage.update("kept", record.id, (now) => now && { ...now, synced: true });
@@ -127,7 +132,7 @@ export function browserProgress(
     void push();
   }
 
-  async function take({ lessons, quizAnswers, stages }: ServerProgress): Promise<void> {
+  async function take({ lessons, quizAnswers, evidence }: ServerProgress): Promise<void> {
     const storage = await opened;
     const read = new Map((await storage.all("lessons")).map((record) => [record.lesson, record]));
     for (const { lesson, readAt } of lessons) {
@@ -149,15 +154,12 @@ export function browserProgress(
         now && now.answeredAt > answer.answeredAt ? now : { ...answer, synced: true },
       );
     }
-    const done = new Set(
-      (await storage.all("stages")).flatMap((record) => (record.synced ? [stageKey(record)] : [])),
+    const inBrowsers = Object.entries(evidence).flatMap(([lab, passes]) =>
+      passes.filter(({ source }) => source === "browser").map((pass) => toStageRecord(lab, pass)),
     );
-    for (const stage of stages.filter((one) => !done.has(stageKey(one))))
-      await storage.update("stages", stageKey(stage), () => ({ ...stage, synced: true }));
+    await addSentRecords(storage, await listNewRecords(storage, inBrowsers));
     onChange?.();
   }
-
-  const stagesDone = async () => (await opened).all("stages");
 
   return {
     owner,
@@ -184,36 +186,27 @@ export function browserProgress(
       const record = { ...answer, lesson, answeredAt: Date.now(), synced: false };
       await storeAndSend({ answers: [record] }, (storage) => storeAnswer(storage, record));
     },
-    stagesDone,
-    async markStagesDone(lab, stages) {
-      const known = new Set((await stagesDone().catch(() => [])).map(stageKey));
-      const fresh = stages
-        .map((stage) => ({ lab, stage, doneAt: Date.now(), synced: false }))
-        .filter((record) => !known.has(stageKey(record)));
-      if (fresh.length === 0) return;
-      await storeAndSend({ stages: fresh }, async (storage) => {
-        for (const record of fresh)
-          await storage.update("stages", stageKey(record), (now) => now ?? record);
-      });
-      onChange?.();
+    async loadEvidence() {
+      const records = await loadStageRecords(await opened);
+      return groupEvidence(records.map((record) => [record.lab, [toEvidence(record)]]));
     },
-    localPasses: async () => (await opened).all("passes"),
-    async recordReport({ verdict, lab, labVersion }) {
-      if (verdict !== "passed") return;
-      await (
-        await opened
-      ).update("passes", lab, (now) =>
-        now?.labVersion === labVersion ? now : { lab, labVersion, passedAt: Date.now() },
-      );
+    async recordEvidence(lab, evidence) {
+      const passes = evidence.filter(({ result }) => result !== "failed");
+      const records = passes.map((pass) => toStageRecord(lab, pass));
+      // The account gets the passes even if the browser's storage fails.
+      const fresh = await listNewRecords(await opened, records).catch(() => records);
+      if (fresh.length === 0) return;
+      const stages = fresh.map((record) => ({ ...record, synced: false }));
+      await storeAndSend({ stages }, (storage) => addUnsentRecords(storage, fresh));
       onChange?.();
     },
     take,
     async sync() {
-      if (owner === null || !(await push())) return false;
+      if (owner === null || !(await push())) return undefined;
       const found = await call<ServerProgress>(fetcher, "GET", "/api/progress");
-      if (found.kind !== "ok") return false;
+      if (found.kind !== "ok") return undefined;
       await take(found.value);
-      return true;
+      return found.value.evidence;
     },
   };
 }

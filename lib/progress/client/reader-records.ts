@@ -1,3 +1,5 @@
+import { type Evidence, type EvidenceByLab, groupEvidence } from "@/lib/contract/evidence";
+import { isMissionLab, missionStages } from "@/lib/contract/mission";
 import { stepKey } from "@/lib/contract/track";
 import { call } from "./http";
 import {
@@ -18,7 +20,6 @@ const recentSteps = 5;
 
 interface AccountNews extends ServerProgress {
   readonly viewer: NonNullable<Reader["viewer"]>;
-  readonly passes: readonly { readonly lab: string }[];
 }
 
 let opened: OwnedProgress | undefined;
@@ -92,9 +93,11 @@ async function ask(): Promise<Asked> {
   }
   if (answer.kind !== "ok" || answer.value.viewer.id !== pageOwner())
     return { taken: Promise.resolve() };
-  const { viewer, passes, drafts } = answer.value;
+  const { viewer, evidence, drafts } = answer.value;
   accountDrafts = drafts;
-  noteReader({ viewer, verified: passes.map(({ lab }) => lab) });
+  // The account may lack a pass of this browser, but it alone decides what is verified.
+  const inBrowser = listFrom("browser", currentReader().evidence);
+  noteReader({ viewer, evidence: groupEvidence([...Object.entries(evidence), ...inBrowser]) });
   const progress = recordsHere();
   const taken = progress.take(answer.value).then(
     () => noteReader({ askedAt }),
@@ -103,27 +106,38 @@ async function ask(): Promise<Asked> {
   return { taken };
 }
 
+function listFrom(source: Evidence["source"], all: EvidenceByLab): [string, Evidence[]][] {
+  return Object.entries(all).map(([lab, passes]) => [
+    lab,
+    passes.filter((pass) => pass.source === source),
+  ]);
+}
+
 async function summarize(progress: OwnedProgress): Promise<void> {
-  const reading = [progress.lessonsRead(), progress.localPasses(), progress.stagesDone()] as const;
+  const reading = [progress.lessonsRead(), progress.loadEvidence()] as const;
   // If the storage fails, the last summary stays, and new records can still go to the account.
   const records = await Promise.all(reading).catch(() => undefined);
   if (!records || progress !== opened) return;
-  const [read, passes, stages] = records;
-  const [newest] = [...stages].sort((a, b) => b.doneAt - a.doneAt);
+  const [read, inBrowser] = records;
+  const onServer = listFrom("server", currentReader().evidence);
+  const evidence = groupEvidence([...Object.entries(inBrowser), ...onServer]);
+  const passes = Object.entries(evidence)
+    .filter(([lab]) => !isMissionLab(lab))
+    .flatMap(([lab, all]) => all.map(({ stage, at }) => ({ lab, stage, at })))
+    .sort((a, b) => b.at - a.at);
   const finished = [
     ...[...read].map(([lesson, at]) => ({ key: stepKey("lesson", lesson), at })),
-    ...stages.map(({ lab, stage, doneAt }) => ({
-      key: lab === "cluster" ? stepKey("mission", stage) : stepKey("lab", lab),
-      at: doneAt,
+    ...passes.map(({ lab, stage, at }) => ({
+      key: lab === missionStages ? stepKey("mission", stage) : stepKey("lab", lab),
+      at,
     })),
   ].sort((a, b) => b.at - a.at);
   noteReader({
     recent: [...new Set(finished.map(({ key }) => key))].slice(0, recentSteps),
     doneAt: finished[0]?.at ?? 0,
     lessons: [...read.keys()],
-    passed: passes.map(({ lab }) => lab),
-    stages: stages.map(({ lab, stage }) => `${lab}/${stage}`),
+    evidence,
     // Another device may have told of it.
-    lab: currentReader().lab || (newest?.lab ?? ""),
+    lab: currentReader().lab || (passes[0]?.lab ?? ""),
   });
 }

@@ -1,7 +1,7 @@
 import { IDBFactory } from "fake-indexeddb";
 import "fake-indexeddb/auto";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import type { Report } from "@/lib/contract/report";
+import { passesNow, passesOf } from "@/lib/contract/testing";
 import { FakeServer } from "./testing";
 
 const browser = { cookie: "", kept: new Map<string, string>() };
@@ -21,8 +21,7 @@ function account(name = ada, passes: string[] = []): FakeServer {
         viewer: name,
         lessons: [{ lesson: "raft", readAt: 1 }],
         quizAnswers: [],
-        stages: [{ lab: "queue", stage: "basics", doneAt: 4 }],
-        passes: passes.map((lab) => ({ lab })),
+        evidence: passesOf({ stages: ["queue/basics"], verified: passes }),
       },
     }))
     .on("POST /api/progress/merge", () => ({
@@ -72,12 +71,13 @@ test("what a guest has done is known at once on the next page", async () => {
   const first = await page();
   const progress = await first.readerProgress();
   await progress.markLessonRead("workqueue");
-  await progress.recordReport({ verdict: "passed", lab: "queue", labVersion: "1" } as Report);
-  await expect.poll(() => first.currentReader().passed).toEqual(["queue"]);
+  const evidence = { queue: passesNow("basics") };
+  await progress.recordEvidence("queue", evidence.queue);
+  await expect.poll(() => first.currentReader().evidence).toEqual(evidence);
   expect((await page()).currentReader()).toMatchObject({
     viewer: null,
     lessons: ["workqueue"],
-    passed: ["queue"],
+    evidence,
   });
   expect(server.asked).toEqual([]);
 });
@@ -86,11 +86,11 @@ test("the steps that were finished last are known, newest first", async () => {
   vi.useFakeTimers({ toFake: ["Date"], now: 1000 });
   const { readerProgress, currentReader } = await page();
   const progress = await readerProgress();
-  await progress.markStagesDone("queue", ["one", "two"]);
+  await progress.recordEvidence("queue", passesNow("one", "two"));
   vi.setSystemTime(2000);
   await progress.markLessonRead("raft");
   vi.setSystemTime(3000);
-  await progress.markStagesDone("cluster", ["drain"]);
+  await progress.recordEvidence("cluster", passesNow("drain"));
   await expect
     .poll(currentReader)
     .toMatchObject({ recent: ["mission:drain", "lesson:raft", "lab:queue"], doneAt: 3000 });
@@ -105,7 +105,11 @@ test("an account is asked once a minute at most, and known at once on the next p
   first.watchReader(heard);
   expect(first.currentReader().viewer).toBeUndefined();
   expect((await first.knownProgress())?.owner).toBe("ada");
-  const known = { viewer: ada, lessons: ["raft"], verified: ["queue"] };
+  const known = {
+    viewer: ada,
+    lessons: ["raft"],
+    evidence: passesOf({ stages: ["queue/basics"], verified: ["queue"] }),
+  };
   expect(first.currentReader()).toMatchObject(known);
   expect(heard).toHaveBeenCalled();
 

@@ -1,5 +1,7 @@
 import { storageName } from "@/lib/browser/site-url";
 import { Listeners } from "@/lib/browser/store";
+import { type EvidenceByLab, groupEvidence, readEvidence } from "@/lib/contract/evidence";
+import type { Report } from "@/lib/contract/report";
 import { mayHoldRecords } from "./database-name";
 import { currentSession, isOwnerCurrent, noteSignedOut, pageOwner } from "./page-owner";
 import type { OwnedProgress } from "./progress";
@@ -13,12 +15,8 @@ export interface Reader {
   readonly viewer: { readonly id: string; readonly name: string } | null | undefined;
   /** Ids of the lessons that were read. */
   readonly lessons: readonly string[];
-  /** Ids of the labs that passed in this browser. */
-  readonly passed: readonly string[];
-  /** Ids of the labs that passed on the server. */
-  readonly verified: readonly string[];
-  /** The stages of labs that were finished, each as `lab/stage`. */
-  readonly stages: readonly string[];
+  /** Their passes of stages, labs and missions, in any browser and on the server. */
+  readonly evidence: EvidenceByLab;
   /** Id of the lab that was worked at last; "" if there is none. */
   readonly lab: string;
   /** When changed code was last run in `lab`, in ms since the epoch; 0 if never. */
@@ -45,9 +43,7 @@ export const trackKey = storageName("reconcile-track");
 
 const nothing = {
   lessons: [],
-  passed: [],
-  verified: [],
-  stages: [],
+  evidence: {},
   lab: "",
   editedAt: 0,
   recent: [],
@@ -66,7 +62,9 @@ export function currentReader(): Kept {
 function recall(): Kept {
   const session = currentSession();
   const kept = readKept();
-  if (kept?.session === session) return { ...nothing, ...kept };
+  // An earlier release kept no evidence here, so the account has to be asked again.
+  if (kept?.session === session)
+    return { ...nothing, ...kept, askedAt: kept.evidence ? kept.askedAt : 0 };
   return { ...nothing, session, askedAt: 0, viewer: session === "" ? null : undefined };
 }
 
@@ -93,6 +91,13 @@ export function noteReader(news: Partial<Omit<Kept, "session">>): void {
     // The next page has to ask again.
   }
   listeners.notify();
+}
+
+/** Adds a grade to the reader's evidence at once. The next page asks the account again. */
+export function noteGrade(lab: string, report: Report): void {
+  const graded = readEvidence(report, { source: "server", at: Date.now() });
+  const known = Object.entries(currentReader().evidence);
+  noteReader({ evidence: groupEvidence([...known, [lab, graded]]), askedAt: 0 });
 }
 
 /** Leaves nothing of the reader to the next pages, and has the other tabs hide their work. */

@@ -1,5 +1,5 @@
+import { evidenceOf } from "@/lib/contract/evidence";
 import type { Mix } from "@/lib/contract/mix";
-import { keepWholePasses, selectStages, type StageReference } from "@/lib/contract/split-stages";
 import type { Runs } from "@/lib/contract/work";
 import type { OwnedProgress } from "./progress";
 
@@ -7,41 +7,25 @@ export interface LabRunsOptions {
   readonly progress: OwnedProgress;
   readonly lab: string;
   readonly labVersion: string;
-  readonly stages?: readonly StageReference[];
 }
 
-/** The last run of a lab in this browser, and the stages that are done. */
-export function labRuns({ progress, lab, labVersion, stages = [] }: LabRunsOptions): Runs {
-  async function readDone(): Promise<string[]> {
-    const records = await progress.stagesDone();
-    const recorded = records.flatMap((record) => (record.lab === lab ? [record.stage] : []));
-    const implied = selectStages(stages, recorded).map(({ id }) => id);
-    return [...new Set([...recorded, ...implied])];
-  }
-
+/** The last run of a lab in this browser, and the evidence of all its runs. */
+export function labRuns({ progress, lab, labVersion }: LabRunsOptions): Runs {
   return {
     async load() {
       try {
         const storage = await progress.opened;
         const last = await storage.get("runs", lab);
-        const done = await readDone();
-        if (!last) return { done };
+        const evidence = evidenceOf(await progress.loadEvidence(), lab);
         // Results of an earlier version's tests would be shown under titles of this one.
-        if (last.report.labVersion !== labVersion) return { done, outdated: done };
-        return { done, last, ...(last.outdated && { outdated: last.outdated }) };
+        return last?.report.labVersion === labVersion ? { evidence, last } : { evidence };
       } catch {
-        return { done: [] };
+        return { evidence: [] };
       }
     },
-    async keep(run, done) {
+    async keep(run, evidence) {
       try {
-        // The account gets the finished stages even if the browser's storage fails.
-        const earlier = await readDone().catch(() => []);
-        const whole = keepWholePasses(stages, [...earlier, ...done]);
-        await progress.markStagesDone(
-          lab,
-          done.filter((id) => whole.includes(id)),
-        );
+        await progress.recordEvidence(lab, evidence);
         const storage = await progress.opened;
         await storage.update("runs", lab, (kept) => ({
           ...run,

@@ -120,7 +120,7 @@ function wire({ lessons, answers, stages, reviews, kept, drafts }: Unsent) {
     drafts: drafts.map(({ lab, files, starter, savedAt }) => ({ lab, files, starter, savedAt })),
     kept: kept.map(({ lab, files, why, savedAt }) => ({ lab, files, why, savedAt })),
     lessons: lessons.map(({ lesson, readAt }) => ({ lesson, readAt })),
-    stages: stages.map(({ lab, stage, doneAt }) => ({ lab, stage, doneAt })),
+    stages: stages.map(({ synced: _, ...record }) => record),
     reviews: reviews.map((record) => ({ item: record.item, answers: record.answers })),
     quizAnswers: answers.map(({ lesson, question, options, correct, answeredAt }) => ({
       lesson,

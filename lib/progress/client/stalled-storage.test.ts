@@ -2,6 +2,7 @@ import { IDBFactory } from "fake-indexeddb";
 import "fake-indexeddb/auto";
 import { openDB } from "idb";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
+import { passesNow } from "@/lib/contract/testing";
 import { databaseName, mayHoldRecords, ownersHere, runsDatabaseName } from "./database-name";
 import { labDrafts } from "./drafts";
 import { browserProgress } from "./progress";
@@ -92,14 +93,14 @@ it("sends progress from a page that opens while only the runs' database is stall
 
 it("sends answers, readings and stages when the storage stalls under an open page", async () => {
   const progress = browserProgress("ada", { fetch: server.fetch });
-  await progress.stagesDone();
+  await progress.loadEvidence();
   await stall("ada");
   await stall("ada", runsDatabaseName);
   const runs = labRuns({ progress, lab: "queue", labVersion: "1" });
   const calls = Promise.allSettled([
     progress.answerQuiz("queues", { question: "order", options: ["a"], correct: true }),
     progress.markLessonRead("queues"),
-    runs.keep({} as never, ["add"]),
+    runs.keep({} as never, passesNow("add")),
   ]);
   expect(await settle(calls)).toMatchObject([{ status: "rejected" }, { status: "rejected" }, {}]);
   expect(sentOf("quizAnswers")).toMatchObject([{ question: "order" }]);

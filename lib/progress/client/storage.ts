@@ -7,6 +7,7 @@ import type { SavedAttempt } from "@/lib/contract/saved-attempt";
 import type { DraftText, FinishedRun, KeptWhy, StorageProblem } from "@/lib/contract/work";
 import type { DailyReviewRecord } from "../daily-review-log";
 import type { Lineage } from "../lineage";
+import type { StageRecord } from "../stage-records";
 import {
   itemsDatabaseName,
   attemptsDatabaseName,
@@ -18,7 +19,7 @@ import {
 import { runOutsideCache } from "./outside-cache";
 import { limitStall } from "./stall-limit";
 import { transact } from "./transaction";
-import type { LocalPass, QuizAnswer, StageDone, StorageKind } from "./types";
+import type { LocalPass, QuizAnswer, StorageKind } from "./types";
 import { localKeys } from "./unload-buffer";
 
 /** What is kept, by store. `synced`: the account has it too, or need not. */
@@ -50,8 +51,9 @@ export interface Stores {
   };
   lessons: { lesson: string; readAt: number; synced: boolean };
   answers: QuizAnswer & { lesson: string; synced: boolean };
+  /** Only earlier releases write these. `stored-evidence.ts` reads them as records of `stages`. */
   passes: LocalPass;
-  stages: StageDone & { synced: boolean };
+  stages: StageRecord & { synced: boolean };
   /** The last run of each lab, and the last mix of its finished files that passed. */
   runs: FinishedRun & { lab: string; mix?: Mix };
   attempts: SavedAttempt;

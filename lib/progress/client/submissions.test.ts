@@ -47,16 +47,6 @@ describe("submitting", () => {
     });
   });
 
-  it("passes on what the server knows of an earlier pass", async () => {
-    const submission = { ...graded, passedEarlierVersion: true, passedStages: ["basics"] };
-    const server = new FakeServer()
-      .on("POST /api/submissions", () => ({
-        body: { submission: { id: "s1", state: "graded", at: 1 } },
-      }))
-      .on("GET /api/submissions/s1", () => ({ body: { submission } }));
-    expect(await client(server).submit(files)).toEqual(submission);
-  });
-
   it("gives the report at once for files that were graded before", async () => {
     const server = new FakeServer()
       .on("POST /api/submissions", () => ({

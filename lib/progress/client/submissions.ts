@@ -18,8 +18,6 @@ export interface Told {
   readonly place?: number;
   readonly at: number;
   readonly report?: Report;
-  readonly passedEarlierVersion?: true;
-  readonly passedStages?: readonly string[];
 }
 
 const POLL_MS = 1_500;
@@ -69,17 +67,8 @@ function waiting({ id, at, delayed, place }: Told, state: "queued" | "running"):
 /** Undefined for a graded submission that came without its report. */
 export function heard(told: Told): Submission | undefined {
   if (told.state !== "graded") return waiting(told, told.state);
-  const { id, at, report, passedEarlierVersion, passedStages } = told;
-  return (
-    report && {
-      state: "graded",
-      id,
-      at,
-      report,
-      ...(passedEarlierVersion && { passedEarlierVersion }),
-      ...(passedStages && { passedStages }),
-    }
-  );
+  const { id, at, report } = told;
+  return report && { state: "graded", id, at, report };
 }
 
 async function ask(fetcher: Fetch, id: string): Promise<Submission | undefined> {

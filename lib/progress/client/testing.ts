@@ -136,7 +136,7 @@ export function draftServer(
       account.replace(draft);
     },
   }) as FakeServer & { draft: DoubleDraft | null; readonly account: AccountDouble };
-  server.on("GET /api/progress", () => ({ body: { lessons: [], quizAnswers: [] } }));
+  server.on("GET /api/progress", () => ({ body: { lessons: [], quizAnswers: [], evidence: {} } }));
   server.on("GET /api/review?since=0", () => ({ body: { reviews: [], next: 0 } }));
   server.on<{ device: string; drafts: DoubleCopy[]; kept: DoubleCopy[]; keepsDrafts: boolean }>(
     "POST /api/progress/merge",

@@ -1,4 +1,4 @@
-import type { Report } from "@/lib/contract/report";
+import type { Evidence, EvidenceByLab } from "@/lib/contract/evidence";
 import type { Drafts } from "@/lib/contract/work";
 
 /** The drafts of one lab, with the handlers for the page's events. */
@@ -20,17 +20,11 @@ export interface QuizAnswer {
   readonly answeredAt: number;
 }
 
+/** A pass of a whole lab, as work files and the browsers of earlier releases have it. */
 export interface LocalPass {
   readonly lab: string;
   readonly labVersion: string;
   readonly passedAt: number;
-}
-
-/** A stage of a lab whose tests all passed in a browser. The reader's own note: no pass, and nothing that an instructor can trust. */
-export interface StageDone {
-  readonly lab: string;
-  readonly stage: string;
-  readonly doneAt: number;
 }
 
 /** Counts of what a guest's work added to the account, for one sentence to the reader. */
@@ -55,14 +49,12 @@ export interface BrowserProgress {
   /** Answers by question id. */
   quizAnswers(lesson: string): Promise<ReadonlyMap<string, QuizAnswer>>;
   answerQuiz(lesson: string, answer: Omit<QuizAnswer, "answeredAt">): Promise<void>;
-  localPasses(): Promise<readonly LocalPass[]>;
-  /** Keeps "passed on this device" if the report says passed; other reports change nothing. */
-  recordReport(report: Report): Promise<void>;
-  stagesDone(): Promise<readonly StageDone[]>;
-  /** Notes that these stages of a lab are done; those that are known stay as they are. */
-  markStagesDone(lab: string, stages: readonly string[]): Promise<void>;
+  /** The passes in browsers. The server's evidence is in the `Reader`. */
+  loadEvidence(): Promise<EvidenceByLab>;
+  /** Stores the passes among a run's evidence. */
+  recordEvidence(lab: string, evidence: readonly Evidence[]): Promise<void>;
   /** For an account: brings a guest's work of this browser into it. It happens by itself when the progress is opened; this tells what came of it. Null where there was nothing or the server could not be reached (the work stays on the device, and a later call tries again). */
   mergeGuest(): Promise<MergeResult | null>;
-  /** For an account: exchanges lessons and quiz answers with the server. Never rejects; false when it could not be reached. */
-  sync(): Promise<boolean>;
+  /** For an account: exchanges records with the server. Resolves to the account's evidence, or to undefined if the server could not be reached. */
+  sync(): Promise<EvidenceByLab | undefined>;
 }

@@ -3,6 +3,7 @@ import { ArrowRight, Play, Square } from "lucide";
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from "react";
 import { causeOf } from "@/lib/contract/habit";
 import { sameFiles } from "@/lib/contract/report";
+import { computeStatus } from "@/lib/contract/stage-status";
 import type { NextAction } from "@/lib/contract/track";
 import { fill } from "@/lib/i18n/fill";
 import type { Locale } from "@/lib/i18n/locales";
@@ -84,7 +85,8 @@ export function Opening({
   );
   const count = tests.filter(({ id }) => passed.has(id)).length;
   const isDone = count === tests.length;
-  const isFurther = lab.groups.slice(1).some(({ id }) => run.done?.includes(id));
+  const status = computeStatus({ stages: lab.groups }, run.evidence ?? []);
+  const isFurther = status.done.some((id) => id !== lab.groups[0]?.id);
 
   // A typing error stops the run before its tests. That is no reason to go back to the first step.
   const open = steps.find(({ test }) => !passed.has(test)) ?? steps.at(-1);

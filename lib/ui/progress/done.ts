@@ -1,6 +1,8 @@
+import type { EvidenceByLab } from "@/lib/contract/evidence";
 import { isMissionDone } from "@/lib/contract/mission";
 import { isStoredPrediction } from "@/lib/contract/prediction";
-import { hasFinishedStage, type StageReference } from "@/lib/contract/split-stages";
+import type { StageReference } from "@/lib/contract/split-stages";
+import { areFinished, computeLabStatus, type LabStatus } from "@/lib/contract/stage-status";
 
 export interface ProgressModule {
   id: string;
@@ -30,8 +32,8 @@ export interface ProgressLab {
   title: string;
   href: string;
   stages: readonly StageReference[];
-  /** The stages up to its milestone, if it has one. */
-  basics?: readonly StageReference[];
+  /** The ids of the stages up to its milestone, if it has one. */
+  basics?: readonly string[] | undefined;
 }
 
 export interface ProgressMission {
@@ -48,12 +50,7 @@ export interface Done {
   read: readonly string[];
   /** By lesson. A quiz that was never tried has no entry. */
   quizzes: Readonly<Record<string, { right: number; answered: number }>>;
-  /** Labs that the server has passed. */
-  verified: readonly string[];
-  /** Labs passed in this browser. */
-  local: readonly string[];
-  /** Stages finished in a browser, each as `lab/stage`. */
-  stages: readonly string[];
+  evidence: EvidenceByLab;
 }
 
 /** Counts stored answers by lesson. Predictions are stored among them, and are not counted. */
@@ -78,21 +75,9 @@ export function quizScore(
   return { right, all: Math.max(questions, answered) };
 }
 
-export function isPassed(lab: string, done: Pick<Done, "verified" | "local">): boolean {
-  return done.verified.includes(lab) || done.local.includes(lab);
-}
-
-export function stagesDone({ id: lab, stages }: ProgressLab, done: Done): number {
-  return stages.filter((stage) => hasFinishedStage(done.stages, lab, stage)).length;
-}
-
 /** Whether the learner has reached the lab's milestone, but has not passed the whole lab. */
-export function hasOnlyBasics(
-  { id, basics }: Pick<ProgressLab, "id" | "basics">,
-  done: Pick<Done, "verified" | "local" | "stages">,
-): boolean {
-  if (!basics || isPassed(id, done)) return false;
-  return basics.every((stage) => hasFinishedStage(done.stages, id, stage));
+export function hasOnlyBasics({ basics }: Pick<ProgressLab, "basics">, status: LabStatus): boolean {
+  return basics !== undefined && !status.pass && areFinished(status, basics);
 }
 
 /** The labs of these modules. A lab that several lessons list is there once. */
@@ -102,11 +87,8 @@ export function labsIn(modules: readonly ProgressModule[]): ProgressLab[] {
 }
 
 /** The ids of all that can be done in a course. */
-export interface CourseIds extends Record<
-  "lessons" | "optional" | "labs" | "missions",
-  readonly string[]
-> {
-  readonly milestones: readonly Pick<ProgressLab, "id" | "basics">[];
+export interface CourseIds extends Record<"lessons" | "optional" | "missions", readonly string[]> {
+  readonly labs: readonly Pick<ProgressLab, "id" | "stages" | "basics">[];
 }
 
 export function courseIds(modules: readonly ProgressModule[]): CourseIds {
@@ -115,8 +97,7 @@ export function courseIds(modules: readonly ProgressModule[]): CourseIds {
   return {
     lessons: ids(lessons.filter(({ optional }) => !optional)),
     optional: ids(lessons.filter(({ optional }) => optional)),
-    labs: ids(labsIn(modules)),
-    milestones: labsIn(modules).flatMap(({ id, basics }) => (basics ? [{ id, basics }] : [])),
+    labs: labsIn(modules).map(({ id, stages, basics }) => ({ id, stages, basics })),
     missions: ids(modules.flatMap(({ missions }) => missions)),
   };
 }
@@ -137,8 +118,9 @@ export function countDone(ids: CourseIds, done: Omit<Done, "quizzes">): Counts {
     done: all.filter(isDone).length,
     all: all.length,
   });
-  const passed = count(ids.labs, (id) => isPassed(id, done));
-  const basics = ids.milestones.filter((lab) => hasOnlyBasics(lab, done)).length;
+  const labs = ids.labs.map((lab) => ({ lab, status: computeLabStatus(lab, done.evidence) }));
+  const passed = { done: labs.filter(({ status }) => status.pass).length, all: labs.length };
+  const basics = labs.filter(({ lab, status }) => hasOnlyBasics(lab, status)).length;
   return {
     labs: basics > 0 ? { ...passed, done: passed.done + basics, basics } : passed,
     lessons: count([...ids.lessons, ...ids.optional.filter(isRead)], isRead),

@@ -1,5 +1,5 @@
 import { ArrowRight, BadgeCheck } from "lucide";
-import { hasFinishedStage } from "@/lib/contract/split-stages";
+import { computeLabStatus } from "@/lib/contract/stage-status";
 import { fill } from "@/lib/i18n/fill";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/progress";
@@ -8,14 +8,7 @@ import type { AtlasPart } from "../atlas/region";
 import { Icon } from "../primitives/icon";
 import { Link } from "../primitives/link";
 import { VisuallyHidden } from "../primitives/visually-hidden";
-import {
-  hasOnlyBasics,
-  isPassed,
-  stagesDone,
-  type Done,
-  type ProgressLesson,
-  type ProgressMission,
-} from "./done";
+import { hasOnlyBasics, type Done, type ProgressLesson, type ProgressMission } from "./done";
 import styles from "./map-part.module.css";
 import { progressIcons } from "./tally";
 
@@ -33,15 +26,14 @@ interface Props {
 export function MapPart({ locale, part, lesson, done, solved, isStart }: Props) {
   const text = messages[locale];
   const isRead = done.read.includes(lesson.id);
-  const passed = lesson.labs.filter(({ id }) => isPassed(id, done));
-  const underWay = lesson.labs.find((lab) => !passed.includes(lab) && stagesDone(lab, done) > 0);
-  const isVerified = passed.every(({ id }) => done.verified.includes(id));
+  const labs = lesson.labs.map((lab) => ({ ...lab, status: computeLabStatus(lab, done.evidence) }));
+  const passed = labs.filter(({ status }) => status.pass);
+  const underWay = labs.find(({ status }) => !status.pass && status.done.length > 0);
+  const isVerified = passed.every(({ status }) => status.pass === "verified");
   const state = passed.length > 0 ? "built" : underWay ? "building" : isRead ? "read" : "untouched";
-  const finished = underWay?.stages.map((stage) =>
-    hasFinishedStage(done.stages, underWay.id, stage),
-  );
+  const finished = underWay?.stages.map(({ id }) => underWay.status.done.includes(id));
   const isPartlyBuilt = passed.length > 0 && passed.length < lesson.labs.length;
-  const hasBasics = underWay !== undefined && hasOnlyBasics(underWay, done);
+  const hasBasics = underWay !== undefined && hasOnlyBasics(underWay, underWay.status);
   /** All that was done here. The tile has room for only the most important of it. */
   const facts = [
     isRead && text.read,
@@ -49,7 +41,7 @@ export function MapPart({ locale, part, lesson, done, solved, isStart }: Props) 
     isPartlyBuilt && fill(text.map.labs, { done: passed.length, all: lesson.labs.length }),
     hasBasics && text.basics,
     underWay &&
-      fill(text.stages, { done: stagesDone(underWay, done), all: underWay.stages.length }),
+      fill(text.stages, { done: underWay.status.done.length, all: underWay.stages.length }),
   ]
     .filter(Boolean)
     .join(", ");

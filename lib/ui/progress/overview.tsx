@@ -1,5 +1,6 @@
 import { isStaticSite } from "@/lib/browser/site-url";
-import { isMissionDone, missionLab } from "@/lib/contract/mission";
+import { findMissionPass, isMissionDone } from "@/lib/contract/mission";
+import { computeLabStatus, type PassStatus } from "@/lib/contract/stage-status";
 import type { CourseHas } from "@/lib/i18n/course-has";
 import { fill } from "@/lib/i18n/fill";
 import type { Locale } from "@/lib/i18n/locales";
@@ -9,10 +10,8 @@ import { ProgressBar } from "../primitives/progress-bar";
 import { StatusMark } from "../primitives/status-mark";
 import { Table } from "../primitives/table";
 import {
-  isPassed,
   labsIn,
   quizScore,
-  stagesDone,
   type Done,
   type ProgressLab,
   type ProgressLesson,
@@ -41,9 +40,10 @@ export function Overview({
   const right = scores.reduce((sum, score) => sum + score.right, 0);
   const of = (count: number, all: number) => fill(text.summary.of, { done: count, all });
   const underWay = labsIn(modules)
-    .filter(({ id }) => !isPassed(id, done))
-    .map((lab) => {
-      const value = stagesDone(lab, done);
+    .map((lab) => ({ lab, status: computeLabStatus(lab, done.evidence) }))
+    .filter(({ status }) => !status.pass)
+    .map(({ lab, status }) => {
+      const value = status.done.length;
       return {
         label: lab.title,
         value,
@@ -140,7 +140,7 @@ function ModuleProgress({
           {missions.map((mission) => (
             <div key={mission.id} className={styles.lab}>
               <Link href={mission.href}>{mission.title}</Link>{" "}
-              {missionMark(mission.id, done, locale)}
+              {passMark(findMissionPass(mission.id, done.evidence), locale)}
             </div>
           ))}
         </details>
@@ -149,11 +149,15 @@ function ModuleProgress({
   );
 }
 
-function missionMark(id: string, done: Done, locale: Locale) {
+function passMark(pass: PassStatus | undefined, locale: Locale) {
   const text = messages[locale];
-  if (done.verified.includes(missionLab(id)))
-    return <StatusMark status="verified">{text.verified}</StatusMark>;
-  return isMissionDone(id, done) && <StatusMark status="local">{text.local}</StatusMark>;
+  if (!pass) return null;
+  if (pass === "verified") return <StatusMark status="verified">{text.verified}</StatusMark>;
+  return (
+    <span title={isStaticSite() ? undefined : text.localHint}>
+      <StatusMark status="local">{text.local}</StatusMark>
+    </span>
+  );
 }
 
 function stageCount({ stages }: ProgressLab, finished: number, locale: Locale): string {
@@ -169,16 +173,15 @@ function quizMark(lesson: ProgressLesson, done: Done, locale: Locale) {
 
 function labMark(lab: ProgressLab, done: Done, locale: Locale) {
   const text = messages[locale];
-  if (done.verified.includes(lab.id))
-    return <StatusMark status="verified">{text.verified}</StatusMark>;
-  if (done.local.includes(lab.id))
+  const { pass, done: finished } = computeLabStatus(lab, done.evidence);
+  const count = stageCount(lab, finished.length, locale);
+  // A lab that has gained a stage since the pass shows both facts.
+  if (pass)
     return (
-      <span title={isStaticSite() ? undefined : text.localHint}>
-        <StatusMark status="local">{text.local}</StatusMark>
-      </span>
+      <>
+        {passMark(pass, locale)} {finished.length < lab.stages.length && count}
+      </>
     );
-  const finished = stagesDone(lab, done);
-  if (finished > 0)
-    return <StatusMark status="open">{stageCount(lab, finished, locale)}</StatusMark>;
+  if (finished.length > 0) return <StatusMark status="open">{count}</StatusMark>;
   return <StatusMark status="planned">{text.unread}</StatusMark>;
 }

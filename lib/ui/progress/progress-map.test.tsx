@@ -1,6 +1,7 @@
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, it } from "vitest";
-import { countDone, courseIds, type Done, type ProgressLesson, type ProgressModule } from "./done";
+import { passesOf } from "@/lib/contract/testing";
+import { countDone, courseIds, type ProgressLesson, type ProgressModule } from "./done";
 import { ProgressMap } from "./progress-map";
 
 const lab = (id: string) => ({
@@ -29,16 +30,21 @@ const modules: ProgressModule[] = [
     missions: [{ id: "stuck", title: "Stuck", href: "/missions/stuck", lesson: "locks" }],
   },
 ];
-const nothing: Done = { read: [], quizzes: {}, verified: [], local: [], stages: [] };
+type Passes = Parameters<typeof passesOf>[0] & { read?: string[] };
+const toDone = ({ read = [], ...passes }: Passes) => ({
+  read,
+  quizzes: {},
+  evidence: passesOf(passes),
+});
 
 /** The markup of a lesson's place on the map. */
-function place(id: string, done: Partial<Done>): string {
+function place(id: string, done: Passes): string {
   const html = renderToStaticMarkup(
     <ProgressMap
       locale="en"
       has={{ labs: true, missions: true }}
       modules={modules}
-      done={{ ...nothing, ...done }}
+      done={toDone(done)}
     />,
   );
   return html.split("<li").find((item) => item.includes(`>${id}<`)) ?? "";
@@ -56,9 +62,9 @@ it.each([
   ],
   [
     "built",
-    { verified: ["store"], local: ["mutex"], stages: ["mutex/one"] },
+    { verified: ["store"], stages: ["mutex", "mutex/one"] },
     "/learn/locks",
-    "Built by you, passed in this browser",
+    "Built by you, passed in a browser",
   ],
 ])("draws a part as %s for %j, and says so in words", (state, done, href, words) => {
   const html = place("locks", done);
@@ -77,24 +83,27 @@ it.each([{ stages: ["cluster/stuck"] }, { verified: ["cluster-stuck"] }])(
 );
 
 it("counts a shared lab once, an optional lesson only if it is read, and nothing from outside the course", () => {
-  const count = (done: Partial<Done>) => countDone(courseIds(modules), { ...nothing, ...done });
-  expect(count({ verified: ["store", "cluster-stuck"], local: ["store"], read: ["gone"] })).toEqual(
-    {
-      labs: { done: 1, all: 2 },
-      lessons: { done: 0, all: 2 },
-      missions: { done: 1, all: 1 },
-    },
-  );
+  const count = (done: Passes) => countDone(courseIds(modules), toDone(done));
+  expect(
+    count({ verified: ["store", "cluster-stuck"], stages: ["store"], read: ["gone"] }),
+  ).toEqual({
+    labs: { done: 1, all: 2 },
+    lessons: { done: 0, all: 2 },
+    missions: { done: 1, all: 1 },
+  });
   expect(count({ read: ["primer"] }).lessons).toEqual({ done: 1, all: 3 });
 });
 
 it("counts a lab whose basics are finished, and says so until the whole lab is passed", () => {
-  const basics = [{ id: "a" }, { id: "b", splitFrom: "c" }];
-  const ids = { ...courseIds(modules), milestones: [{ id: "store", basics }] };
-  const labs = (done: Partial<Done>) => countDone(ids, { ...nothing, ...done }).labs;
+  const parts = [{ id: "a" }, { id: "b", splitFrom: "c" }, { id: "c" }, { id: "d" }];
+  const ids = {
+    ...courseIds(modules),
+    labs: [{ id: "store", stages: parts, basics: ["a", "b"] }, lab("mutex")],
+  };
+  const labs = (done: Passes) => countDone(ids, toDone(done)).labs;
   const stages = ["store/a", "store/b"];
   expect(labs({ stages: ["store/a"] })).toEqual({ done: 0, all: 2 });
   expect(labs({ stages })).toEqual({ done: 1, all: 2, basics: 1 });
   expect(labs({ stages: ["store/a", "store/c"] })).toEqual({ done: 1, all: 2, basics: 1 });
-  expect(labs({ stages, local: ["store"] })).toEqual({ done: 1, all: 2 });
+  expect(labs({ stages: [...stages, "store"] })).toEqual({ done: 1, all: 2 });
 });

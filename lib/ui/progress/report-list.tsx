@@ -4,8 +4,10 @@ import { causeOf } from "@/lib/contract/habit";
 import type { LabManifest, LabMessage } from "@/lib/contract/lab";
 import type { Failure, Report, TestReport } from "@/lib/contract/report";
 import { listReportedStages } from "@/lib/contract/report-stages";
+import { findStop } from "@/lib/contract/report-stops";
 import { fill } from "@/lib/i18n/fill";
 import type { Locale } from "@/lib/i18n/locales";
+import * as goalWords from "@/lib/i18n/messages/goals";
 import * as grading from "@/lib/i18n/messages/grading";
 import { thrownMessage } from "@/lib/i18n/lab-message";
 import { stopMessage } from "@/lib/i18n/stop-message";
@@ -26,6 +28,8 @@ interface ReportListProps {
   locale: Locale;
   report: Report;
   lab: Pick<LabManifest, "groups" | "tests" | "messages"> | null;
+  /** The ids of the stages that the reader has to pass. The others are in a fold, and not shown as failures. Default: all. */
+  asked?: readonly string[] | undefined;
   /** The page of the TypeScript primer, if advice is to link to it. */
   primer?: string | undefined;
   /** What shows the run of a failed test that has a trace. */
@@ -33,53 +37,62 @@ interface ReportListProps {
 }
 
 /** A stored report, test by test in the lab's groups. Titles are those of the lab as it is now; a test that it no longer has goes by its id. */
-export function ReportList({ locale, report, lab, primer, picture }: ReportListProps) {
+export function ReportList({ locale, report, lab, asked, primer, picture }: ReportListProps) {
   const text = grading[locale];
   const titles = new Map(lab?.tests.map((test) => [test.id, test.title[locale]]));
   const groups = new Map(lab?.groups.map((group) => [group.id, group.title[locale]]));
-  const order = listReportedStages(report);
-  const first = report.tests.find((test) => test.failure);
+  const all = listReportedStages(report);
+  const shown = all.filter((id) => asked?.includes(id) ?? true);
+  const others = all.filter((id) => !shown.includes(id));
+  const stop = findStop(report, shown);
+  const first = report.tests.find((test) => test.failure && shown.includes(test.group));
+  const renderStage = (group: string): ReactNode => (
+    <section key={group}>
+      <h3 className={styles.group}>{groups.get(group) ?? group}</h3>
+      <ul className={styles.tests}>
+        {report.tests
+          .filter((test) => test.group === group)
+          .map((test) => (
+            <li key={test.id}>
+              <TestEntry
+                locale={locale}
+                test={test}
+                isAsked={shown.includes(group)}
+                messages={lab?.messages}
+                primer={primer}
+                title={titles.get(test.id) ?? test.id}
+                open={test === first}
+                picture={test.trace && picture(test)}
+              />
+            </li>
+          ))}
+      </ul>
+    </section>
+  );
   return (
     <>
-      {report.stop && (
+      {stop && (
         <Notice
           tone={report.verdict === "error" ? "warn" : "fail"}
-          title={text.stop[report.stop.code].title}
+          title={text.stop[stop.code].title}
         >
-          {!causeOf(report.stop) && (
+          {!causeOf(stop) && (
             <p>
-              {report.verdict === "error" && report.stop.code !== "outdated"
+              {report.verdict === "error" && stop.code !== "outdated"
                 ? text.verdict.error
-                : stopMessage(report.stop, locale) || (
-                    <FailureMessage text={text.stop[report.stop.code].help} />
-                  )}
+                : stopMessage(stop, locale) || <FailureMessage text={text.stop[stop.code].help} />}
             </p>
           )}
-          <HabitList habits={report.stop.habits} locale={locale} primer={primer} />
+          <HabitList habits={stop.habits} locale={locale} primer={primer} />
         </Notice>
       )}
-      {order.map((group) => (
-        <section key={group}>
-          <h3 className={styles.group}>{groups.get(group) ?? group}</h3>
-          <ul className={styles.tests}>
-            {report.tests
-              .filter((test) => test.group === group)
-              .map((test) => (
-                <li key={test.id}>
-                  <TestEntry
-                    locale={locale}
-                    test={test}
-                    messages={lab?.messages}
-                    primer={primer}
-                    title={titles.get(test.id) ?? test.id}
-                    open={test === first}
-                    picture={test.trace && picture(test)}
-                  />
-                </li>
-              ))}
-          </ul>
-        </section>
-      ))}
+      {shown.map(renderStage)}
+      {others.length > 0 && (
+        <details className={styles.details}>
+          <summary>{goalWords[locale].otherStages}</summary>
+          {others.map(renderStage)}
+        </details>
+      )}
     </>
   );
 }
@@ -87,6 +100,7 @@ export function ReportList({ locale, report, lab, primer, picture }: ReportListP
 function TestEntry({
   locale,
   test,
+  isAsked,
   messages,
   primer,
   title,
@@ -95,16 +109,18 @@ function TestEntry({
 }: {
   locale: Locale;
   test: TestReport;
+  isAsked: boolean;
   messages: readonly LabMessage[] | undefined;
   primer: string | undefined;
   title: string;
   open: boolean;
   picture: ReactNode;
 }) {
+  const mark = test.status === "failed" && !isAsked ? "planned" : marks[test.status];
   const line = (
     <>
       <span>{title}</span>{" "}
-      <StatusMark status={marks[test.status]}>{grading[locale].status[test.status]}</StatusMark>
+      <StatusMark status={mark}>{grading[locale].status[test.status]}</StatusMark>
     </>
   );
   if (!test.failure) return <div className={styles.test}>{line}</div>;

@@ -1,3 +1,4 @@
+import type { ReactNode } from "react";
 import type { Verdict } from "@/lib/contract/report";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/progress";
@@ -14,6 +15,8 @@ export interface SubmissionRow {
   href: string;
   state: "queued" | "running" | "graded";
   verdict?: Verdict;
+  /** The verdict on the student's goal. It replaces the verdict on the whole lab. */
+  mark?: ReactNode;
   /** Ms since the epoch. */
   at: number;
 }
@@ -68,7 +71,9 @@ export function SubmissionsTable({
               </Link>
             </th>
             <td>
-              <SubmissionMark locale={locale} state={row.state} verdict={row.verdict} />
+              {row.mark ?? (
+                <SubmissionMark locale={locale} state={row.state} verdict={row.verdict} />
+              )}
             </td>
           </tr>
         ))}

@@ -1,5 +1,5 @@
 "use client";
-import { type ReactNode, useEffect } from "react";
+import type { ReactNode } from "react";
 import { Link } from "@/lib/ui/primitives/link";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import styles from "./assignment-bar.module.css";
@@ -8,15 +8,8 @@ import type { LabAssignments } from "./types";
 
 /** For a student whose class has assigned this lab: when it is due, what counts, and comments. */
 export function AssignmentBar(): ReactNode {
-  const { assignments, reloadAssignments, submission } = useWorkspace();
-  const { state } = submission;
-  const graded =
-    state.phase === "stored" && state.submission.state === "graded" && state.submission.id;
+  const { assignments } = useWorkspace();
   const [first, ...others] = assignments?.items ?? [];
-  const isShown = first !== undefined;
-  useEffect(() => {
-    if (graded && isShown) reloadAssignments?.();
-  }, [graded, isShown, reloadAssignments]);
   if (!assignments || !first) return null;
   const { comments } = assignments;
   return (

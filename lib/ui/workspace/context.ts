@@ -11,7 +11,6 @@ import type {
   InCluster,
   LabAssignments,
   LabOnTrack,
-  Pass,
   Viewer,
   WorkspaceLab,
   WorkspaceServices,
@@ -38,8 +37,7 @@ export type DialogName =
   | "guest"
   | "history"
   | "reset"
-  | "starter"
-  | "unfinished";
+  | "starter";
 export type GuideTab = "task" | "hints" | "lesson";
 
 /** What the parts of the workspace share. Made once by `useWorkspaceValue`. */
@@ -52,10 +50,8 @@ export interface WorkspaceValue extends Navigation, PaneControl {
   readonly trackStep?: LabOnTrack | undefined;
   readonly position?: ReactNode;
   readonly afterChallenge?: ReactNode;
-  readonly recordedPass?: Pass | undefined;
   readonly inCluster?: InCluster | undefined;
   readonly assignments?: LabAssignments | undefined;
-  readonly reloadAssignments?: () => void;
   readonly setup: EditorSetup;
   /** A text of the lab in the reader's language. */
   readonly say: (text: Text) => string;
@@ -82,9 +78,7 @@ export interface WorkspaceValue extends Navigation, PaneControl {
   /** Whether the open problem's instructions or one of its files is shown. */
   readonly isAtOpenProblem: boolean;
   readonly submission: SubmissionControl;
-  /** Asks first if the last run shows that stages are still to be begun. */
   readonly submit: () => void;
-  readonly submitAnyway: () => void;
   readonly drafts: DraftControl;
   /** Writes the code down at once, and says where to. */
   readonly save: () => void;

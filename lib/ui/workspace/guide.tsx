@@ -12,6 +12,7 @@ import { StageNav, type StageReports } from "./stage-nav";
 import { lastRun } from "./run-state";
 import { overview } from "./task-pages";
 import { TaskSection } from "./task-section";
+import { TaskStarterNotice } from "./task-starter-notice";
 import { stageHeading } from "./use-go-to-stage";
 import { Icon } from "../primitives/icon";
 import { Link } from "../primitives/link";
@@ -74,6 +75,7 @@ export function Guide({ instructions, assumes, hints, lesson, reports }: GuideCo
         <Scrollable ref={task} label={t("guide.task")} className={styles.scroll}>
           <PassedTests value={passed}>
             <div className={styles.prose}>
+              <TaskStarterNotice />
               <TaskSection pages={assumesPages}>{assumes}</TaskSection>
               {instructions}
             </div>

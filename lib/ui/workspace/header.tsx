@@ -16,7 +16,7 @@ import { Icon } from "../primitives/icon";
 /** The lab's title, where its text is saved, and the two things one does with it. */
 export function Header() {
   const t = useTranslations("workspace");
-  const { lab, say, run, submit, submission, position, trackStep, next } = useWorkspace();
+  const { lab, say, run, submit, submission, position, trackStep, stages, next } = useWorkspace();
   const keys = useKeys();
   const running = run.state.phase === "running";
   const sending = submission.state.phase === "sending";
@@ -29,7 +29,7 @@ export function Header() {
       <SaveMark />
       <div className={styles.actions}>
         {/* The results offer it too, but only until the student works on. */}
-        {trackStep?.isDone && next && (
+        {trackStep?.isDone && !stages.toSubmit && next && (
           <LinkButton size="small" className={styles.next} href={next.href} title={next.label}>
             {next.finished ? next.label : t("stage.nextStep")} <Icon of={ArrowRight} />
           </LinkButton>

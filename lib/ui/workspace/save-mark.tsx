@@ -30,7 +30,11 @@ const looks: Record<SaveView | "empty", { icon: IconNode; tone: string }> = {
   failed: { icon: CircleAlert, tone: "fail" },
   conflict: { icon: Split, tone: "warn" },
 };
-const notPassed = { icon: CircleX, tone: "fail" };
+const gradedLooks = {
+  verified: { word: "gradedPassed", icon: BadgeCheck, tone: "ok" },
+  partial: { word: "graded", icon: CloudCheck, tone: "info" },
+  failed: { word: "gradedFailed", icon: CircleX, tone: "fail" },
+} as const;
 
 /** Where the newest text is, always in view; pressing it says what that means. */
 export function SaveMark() {
@@ -41,17 +45,17 @@ export function SaveMark() {
     files,
     submission: { state },
     viewer,
+    stages: { grade },
     showDialog,
   } = useWorkspace();
   const status = useDraftStatus(services.drafts);
   const stored = state.phase === "stored" ? state : undefined;
   const view = saveView(status, useFiles(files), stored);
-  const verdict =
-    stored?.submission.state === "graded" ? stored.submission.report.verdict : undefined;
   const place = status.isEmpty && view !== "graded" ? "empty" : view;
-  const word =
-    view === "graded" ? (verdict === "passed" ? t("gradedPassed") : t("gradedFailed")) : t(place);
-  const { icon, tone } = view === "graded" && verdict !== "passed" ? notPassed : looks[place];
+  const result = grade?.isCoveredByEarlierPass ? "partial" : grade?.verdict.result;
+  const graded = view === "graded" && result ? gradedLooks[result] : undefined;
+  const word = t(graded?.word ?? place);
+  const { icon, tone } = graded ?? looks[place];
 
   if (view === "conflict") {
     return (

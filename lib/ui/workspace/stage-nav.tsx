@@ -1,15 +1,16 @@
 "use client";
-import { Check, Flag, History } from "lucide";
+import { Check, Flag, History, X } from "lucide";
 import { useLocale, useTranslations } from "next-intl";
 import { type RefObject, useEffect, useEffectEvent, useRef } from "react";
 import { allStages } from "@/lib/contract/open-problem";
+import * as goalWords from "@/lib/i18n/messages/goals";
 import * as scoreWords from "@/lib/i18n/messages/score";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import { Icon } from "../primitives/icon";
+import { isAsked } from "./asked-stages";
 import { useWorkspace } from "./context";
 import styles from "./stage-nav.module.css";
 import { overview } from "./task-pages";
-import { isOffTrack } from "./track-stages";
 import { useLayout } from "./use-layout";
 
 /** The "Report a problem" link's text, and its URL by stage id. */
@@ -22,18 +23,34 @@ export interface StageReports {
 export function StageNav({ reports }: { readonly reports: StageReports | undefined }) {
   const t = useTranslations("workspace");
   const { lab, say, stages, goToStage, taskPage, showTaskPage } = useWorkspace();
-  const { done, doneElsewhere } = stages;
+  const { done, doneElsewhere, rejected, status, goal } = stages;
   const { openProblem } = lab;
-  const { optional } = scoreWords[useLocale() === "zh" ? "zh" : "en"];
+  const locale = useLocale() === "zh" ? "zh" : "en";
+  const { optional } = scoreWords[locale];
   const reportUrl = reports?.urls[taskPage] ?? reports?.urls[lab.groups[0]?.id ?? ""];
   useLinkedStage();
   const row = useCurrentInView(taskPage);
 
+  const isMarked = (id: string): boolean =>
+    goal.stages.length < lab.groups.length && goal.stages.includes(id);
+  const isRejected = (id: string): boolean => rejected.includes(id) && status.done.includes(id);
+
+  /** Says in words what a button's marks show. */
+  function listNotes(id: string): string[] {
+    const notes = [
+      done.has(id) && t("stage.isDone"),
+      doneElsewhere.has(id) && t("stage.doneElsewhere"),
+      isRejected(id) && t("stage.rejected"),
+      status.stages.get(id) === "added" && t("stage.added"),
+      isMarked(id) && goalWords[locale].marks[goal.kind],
+      !isAsked(lab, id) && goalWords[locale].optional,
+    ];
+    return notes.filter((note) => note !== false);
+  }
+
   function tooltipOf({ id, title }: (typeof lab.groups)[number]): string {
     const minutes = t("labs.minutes", { minutes: lab.stages[id] ?? 0 });
-    const parts = [say(title), doneElsewhere.has(id) ? t("stage.doneElsewhere") : minutes];
-    if (isOffTrack(lab, id)) parts.push(t("stage.offTrack"));
-    return parts.join(" · ");
+    return [say(title), minutes, ...listNotes(id)].join(" · ");
   }
 
   return (
@@ -60,16 +77,16 @@ export function StageNav({ reports }: { readonly reports: StageReports | undefin
               title={tooltipOf(group)}
               aria-current={group.id === taskPage ? "step" : undefined}
               data-done={done.has(group.id) || undefined}
-              data-off-track={isOffTrack(lab, group.id) || undefined}
+              data-goal={isMarked(group.id) || undefined}
+              data-optional={!isAsked(lab, group.id) || undefined}
               onClick={() => goToStage(group.id)}
             >
               <span aria-hidden>{index + 1}</span>
               {done.has(group.id) && <Icon of={Check} size={11} />}
               {doneElsewhere.has(group.id) && <Icon of={History} size={11} />}
+              {isRejected(group.id) && <Icon of={X} size={11} />}
               <VisuallyHidden>
-                {say(group.title)} {done.has(group.id) && `(${t("stage.isDone")})`}
-                {doneElsewhere.has(group.id) && `(${t("stage.doneElsewhere")})`}
-                {isOffTrack(lab, group.id) && `(${t("stage.offTrack")})`}
+                {[say(group.title), ...listNotes(group.id).map((note) => `(${note})`)].join(" ")}
               </VisuallyHidden>
             </button>
           </li>

@@ -9,11 +9,16 @@ import { FormerFiles } from "./former-files";
 import former from "./former-files.module.css";
 import styles from "./save-notice.module.css";
 
+/** The button that opened the dialog may be gone. */
+function focusEditor(): void {
+  requestAnimationFrame(() => document.getElementById("workspace-editor")?.focus());
+}
+
 /** Says that the lab has changed under the student's edits, and shows how. */
 export function StarterNotice(): ReactNode {
   const t = useTranslations("workspace");
   const locale = useLocale();
-  const { lab, files, dialog, showDialog } = useWorkspace();
+  const { lab, files, dialog, showDialog, replaceFiles } = useWorkspace();
   const { removed, earlier } = useSyncExternalStore(files.subscribe, files.changes, files.changes);
   const [removedNames, changedNames] = [removed, earlier].map((each) =>
     Object.keys(each).join(locale === "zh" ? "、" : ", "),
@@ -23,8 +28,12 @@ export function StarterNotice(): ReactNode {
   function dismiss(): void {
     showDialog(undefined);
     files.dismissChanges();
-    // The button that opened the dialog is gone.
-    requestAnimationFrame(() => document.getElementById("workspace-editor")?.focus());
+    focusEditor();
+  }
+  function takeStarter(path: string): void {
+    showDialog(undefined);
+    replaceFiles({ [path]: lab.starter[path] ?? "" }, "reset");
+    focusEditor();
   }
   return (
     <div className={styles.notice} data-tone="info">
@@ -60,6 +69,14 @@ export function StarterNotice(): ReactNode {
         {changedNames && (
           <section>
             <h3 className={former.title}>{t("starter.changedTitle")}</h3>
+            <p className={former.actions}>
+              {Object.keys(earlier).map((path) => (
+                <Button key={path} size="small" onClick={() => takeStarter(path)}>
+                  {t("starter.take", { file: path })}
+                </Button>
+              ))}
+              {t("starter.takeHelp")}
+            </p>
             <Comparison
               left={earlier}
               right={lab.starter}

@@ -1,4 +1,5 @@
 import type { SourceFiles } from "@/lib/contract/report";
+import { sameProgram } from "@/lib/contract/stage-code";
 import type { Submission, SubmissionProblem } from "@/lib/contract/work";
 import type { SubmissionWithFiles } from "./types";
 
@@ -30,6 +31,12 @@ export function submissionReducer(state: SubmissionState, event: SubmissionEvent
   const current = next.phase === "stored" ? readVerdict(next) : undefined;
   const judged = current ?? pickNewer(state.judged, found);
   return !judged || judged.submission === next.judged?.submission ? next : { ...next, judged };
+}
+
+/** Whether the server has this code, or is about to get it. */
+export function isSubmitted(state: SubmissionState, files: SourceFiles): boolean {
+  const sent = "files" in state ? state.files : state.judged?.files;
+  return sent !== undefined && sameProgram(files, sent);
 }
 
 function pickNewer(known: Judged | undefined, found: Judged | undefined): Judged | undefined {

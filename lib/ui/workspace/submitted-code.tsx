@@ -1,21 +1,22 @@
 "use client";
 import { X } from "lucide";
 import { useTranslations } from "next-intl";
-import { type ReactNode, useEffect, useState } from "react";
+import { type ReactNode, useEffect, useMemo, useState } from "react";
 import { sameFiles } from "@/lib/contract/report";
+import { sameProgram } from "@/lib/contract/stage-code";
+import { computeStatus } from "@/lib/contract/stage-status";
 import { Button } from "@/lib/ui/primitives/button";
 import { Icon } from "../primitives/icon";
 import { useWorkspace } from "./context";
 import styles from "./editor-pane.module.css";
-import { passedFiles } from "./use-stages";
 
 /**
- * Explains a lab that was passed with other code than the editor's, and offers that code. A student with no draft, who has worked only
+ * Explains stages that were passed with other code than the editor's, and offers that code. A student with no draft, who has worked only
  * on the command line, gets their latest submission right away.
  */
 export function SubmittedCode(): ReactNode {
   const t = useTranslations("workspace");
-  const { files, drafts, submission, stages, replaceFiles } = useWorkspace();
+  const { lab, files, drafts, submission, stages, replaceFiles } = useWorkspace();
   const [isDismissed, setDismissed] = useState(false);
   const submitted = submission.state.phase === "stored" ? submission.state.files : undefined;
   useEffect(() => {
@@ -23,12 +24,26 @@ export function SubmittedCode(): ReactNode {
       files.replace(submitted, "elsewhere");
   }, [drafts.isNew, submitted, files]);
 
-  const passed = passedFiles(submission.state);
-  if (!passed || !drafts.loaded || stages.doneElsewhere.size === 0 || isDismissed) return null;
+  const { grade, doneElsewhere, evidence } = stages;
+  const gradedFiles = grade?.files;
+  // Edits after the grade has arrived are no reason to offer the submitted code.
+  const openedWith = useMemo(
+    () => drafts.loaded && gradedFiles && files.get(),
+    [drafts.loaded, gradedFiles, files],
+  );
+  if (!grade || !openedWith || isDismissed || sameProgram(files.get(), grade.files)) return null;
+  const inBrowser = computeStatus(
+    { stages: lab.groups },
+    evidence.filter(({ source }) => source === "browser"),
+  );
+  const isOtherCode = !drafts.isNew && !sameProgram(openedWith, grade.files);
+  const isMissing = (id: string): boolean =>
+    doneElsewhere.has(id) || (isOtherCode && !inBrowser.done.includes(id));
+  if (!grade.passing.some(isMissing)) return null;
   return (
     <div className={styles.reset} role="status">
-      <span>{t("submit.otherCode")}</span>
-      <Button size="small" onClick={() => replaceFiles(passed, "restore")}>
+      <span>{t(grade.verdict.isWholeLab ? "submit.otherCode" : "submit.otherCodeInStages")}</span>
+      <Button size="small" onClick={() => replaceFiles(grade.files, "restore")}>
         {t("submit.loadCode")}
       </Button>
       <Button

@@ -1,4 +1,5 @@
 import type { Debugging, RunOptions } from "@/lib/contract/debugging";
+import type { Goal } from "@/lib/contract/goal";
 import type {
   LabFile,
   LabManifest,
@@ -51,8 +52,8 @@ export interface WorkspaceLab {
   readonly breakItHref?: string | undefined;
   /** Set if this is such an exercise. It has no solution to show, and `built` is the bug's debrief. */
   readonly isBreakIt?: true;
-  /** The ids of the stages on the reader's track, in the track's order. The workspace leads through them first. */
-  readonly trackStages?: readonly string[] | undefined;
+  /** The ids of the stages of the student's goals, in the order of the work. By default, all stages. */
+  readonly askedStages?: readonly string[] | undefined;
 }
 
 /** A lab as a step of the reader's track. */
@@ -60,8 +61,6 @@ export interface LabOnTrack {
   /** The step's number, from 1. */
   readonly number: number;
   readonly isDone: boolean;
-  /** The ids of the stages in all of the track's steps in this lab. */
-  readonly stages: readonly string[];
 }
 
 /** Runs the visible tests here, in the browser. The page never learns what is behind it. */
@@ -111,6 +110,9 @@ export interface LabAssignments {
   readonly more: string;
   /** Single stages earn points, so it is worth submitting part of the lab. */
   readonly countsStages: boolean;
+  readonly goals: readonly Goal[];
+  /** The id of a submission whose grade the scores are known to include. */
+  readonly afterGrade?: string | undefined;
   readonly comments?: { readonly text: string; readonly href: string } | undefined;
   readonly items: readonly {
     readonly id: string;
@@ -122,9 +124,6 @@ export interface LabAssignments {
     readonly reminder?: string | undefined;
   }[];
 }
-
-/** The server has verified the pass, or only a browser has seen it. */
-export type Pass = "verified" | "browser";
 
 /** The role of the lab's code, or of its idea, in the cluster. */
 export interface InCluster {
@@ -165,6 +164,4 @@ export interface WorkspaceServices {
     files: SourceFiles,
     done: readonly string[],
   ) => Promise<DemonstrationOffer | undefined>;
-  /** Called with each report of a run here, so that a pass can be kept as "passed on this device". */
-  onReport?(report: Report, files: SourceFiles): void;
 }

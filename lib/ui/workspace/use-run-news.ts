@@ -5,23 +5,28 @@ import { scoreOf } from "@/lib/contract/open-problem";
 import { formatLead, formatScore, leadOf } from "@/lib/contract/score";
 import { stageName } from "@/lib/contract/stages";
 import type { FinishedRun } from "@/lib/contract/work";
+import * as goalWords from "@/lib/i18n/messages/goals";
 import * as scoreWords from "@/lib/i18n/messages/score";
+import { describeVerdict } from "@/lib/ui/progress/verdict-text";
 import { countOf, viewReport } from "./results/view";
 import type { RunState } from "./run-state";
 import type { SubmissionState } from "./submission-state";
 import type { WorkspaceLab } from "./types";
+import type { StageProgress } from "./use-stages";
 
 interface News {
   readonly lab: WorkspaceLab;
   readonly run: RunState;
   readonly submission: SubmissionState;
-  /** Whether the server has failed the current code. */
-  readonly isRejected: boolean;
+  readonly stages: StageProgress;
   readonly announce: (message: string) => void;
 }
 
 /** Tells screen readers how runs and submissions end; once each. */
-export function useRunNews({ lab, run, submission, isRejected, announce }: News): void {
+export function useRunNews({ lab, run, submission, stages, announce }: News): void {
+  const { grade } = stages;
+  const isRejected =
+    stages.isGradeCurrent && grade?.verdict.result === "failed" && !grade.isCoveredByEarlierPass;
   const t = useTranslations("workspace");
   const words = useTranslations("grading");
   const locale = useLocale() === "zh" ? "zh" : "en";
@@ -42,9 +47,9 @@ export function useRunNews({ lab, run, submission, isRejected, announce }: News)
     }
 
     function summary(last: FinishedRun): string {
-      const { stop } = last.report;
-      if (stop) return t("results.announceStopped", { reason: words(`stop.${stop.code}.title`) });
       const view = viewReport(lab, last);
+      const { stop } = view;
+      if (stop) return t("results.announceStopped", { reason: words(`stop.${stop.code}.title`) });
       if (isRejected && !view.firstFailure) return t("results.announceRejected");
       const name = (stage: string) =>
         stageName(lab.groups.find(({ id }) => id === stage)?.title[locale] ?? stage);
@@ -73,9 +78,12 @@ export function useRunNews({ lab, run, submission, isRejected, announce }: News)
         announce(`${t("submit.delayed")}. ${t("submit.delayedHelp")}`);
     } else if (waited.current) {
       waited.current = false;
-      announce(t(`submit.${submission.submission.report.verdict}`));
+      if (grade?.submission !== submission.submission) return announce(t("submit.error"));
+      if (grade.verdict.isWholeLab) return announce(t("submit.passed"));
+      const { title, details } = describeVerdict(grade.verdict, lab.groups, locale);
+      announce([goalWords[locale].sentence(title), ...details].join(" "));
     }
-  }, [submission, announce, t]);
+  }, [submission, grade, lab, locale, announce, t]);
 }
 
 function newsOf(run: RunState): FinishedRun | "cancelled" | undefined {

@@ -1,12 +1,13 @@
 "use client";
 import { useCallback, useEffect, useReducer, useRef, useState } from "react";
 import type { EarlyResult } from "@/lib/contract/debugging";
+import { type Evidence, readEvidence, summarizeEvidence } from "@/lib/contract/evidence";
 import { hasAttempted, withOpenProblem } from "@/lib/contract/open-problem";
 import { sameFiles } from "@/lib/contract/report";
 import { sameProgram } from "@/lib/contract/stage-code";
+import { computeStatus } from "@/lib/contract/stage-status";
 import { createEarlyStore, type EarlyStore } from "./early-store";
 import type { FileStore } from "./file-store";
-import { viewReport } from "./results/view";
 import { lastRun, type RunState, runReducer } from "./run-state";
 import { createStored, useStored } from "./stored";
 import type { WorkspaceLab, WorkspaceServices } from "./types";
@@ -17,8 +18,8 @@ export interface Run {
   readonly isDownloading: boolean;
   /** The results of the stage that ran first, until the run ends. */
   readonly early: EarlyStore;
-  /** Ids of the stages that were finished, in this run or before it; undefined until the records have been read. */
-  readonly done: readonly string[] | undefined;
+  /** The evidence of this run and earlier ones. It is undefined until the records have been read. */
+  readonly evidence: readonly Evidence[] | undefined;
   /** The student has not moved on to a stage since the last run. A reload does not change that. */
   readonly isFresh: boolean;
   moveOn(): void;
@@ -32,8 +33,10 @@ interface RunOptions {
   readonly firstStage?: string | undefined;
   /** With this, the open problem is scored even if the student has not attempted it. */
   readonly scoring?: { readonly seed?: number } | undefined;
-  /** Ids of the stages that the page shows as done. Some may have passed only on the server. */
-  readonly shownAsDone?: Iterable<string>;
+  /** The lab's other evidence, such as the server's. */
+  readonly known?: readonly Evidence[];
+  /** The id of the stage whose task is open. */
+  readonly openStage?: string | undefined;
 }
 
 /** A run that ends within this many milliseconds goes straight from the old results to the new ones. */
@@ -53,7 +56,7 @@ interface Started {
 /** @param offersNext whether the page offers the next stage after a run, and waits for `moveOn` */
 export function useRun(
   lab: WorkspaceLab,
-  { runner, runs, onReport }: Pick<WorkspaceServices, "runner" | "runs" | "onReport">,
+  { runner, runs }: Pick<WorkspaceServices, "runner" | "runs">,
   files: FileStore,
   offersNext = true,
 ): Run {
@@ -61,22 +64,20 @@ export function useRun(
   const current = useRef<Started>(null);
   const [early] = useState(createEarlyStore);
   const [isDownloading, setDownloading] = useState(false);
-  const [done, setDone] = useState<readonly string[]>();
+  const [evidence, setEvidence] = useState<readonly Evidence[]>();
   const [fresh] = useState(() => createStored(`reconcile.fresh.${lab.id}`, false, Boolean));
   const [isFresh, setFresh] = useStored(fresh);
   /** The same for a run that ends before the records have been read. */
-  const doneSoon = useRef<Promise<readonly string[]>>(undefined);
-  const outdated = useRef<readonly string[]>(undefined);
+  const evidenceSoon = useRef<Promise<readonly Evidence[]>>(undefined);
 
   useEffect(() => {
     let gone = false;
-    doneSoon.current = runs.load().then((kept) => {
-      if (gone) return kept.done;
-      outdated.current = kept.outdated;
+    evidenceSoon.current = runs.load().then((kept) => {
+      if (gone) return kept.evidence;
       if (kept.last)
         dispatch({ type: "restored", run: { ...kept.last, files: files.fit(kept.last.files) } });
-      setDone(kept.done);
-      return kept.done;
+      setEvidence(kept.evidence);
+      return kept.evidence;
     });
     return () => {
       gone = true;
@@ -86,7 +87,7 @@ export function useRun(
   const reportedFiles = state.phase === "reported" ? state.last.files : undefined;
   const unanswered = isFresh ? lastRun(state) : undefined;
   const start = useCallback(
-    (seed?: number, { firstStage, scoring, shownAsDone = [] }: RunOptions = {}) => {
+    (seed?: number, { firstStage, scoring, known = [], openStage }: RunOptions = {}) => {
       current.current?.finish?.();
       current.current?.abort.abort();
       early.set(undefined);
@@ -128,9 +129,10 @@ export function useRun(
             : report,
         )
         .then(async (report) => {
-          const recorded = (await doneSoon.current) ?? [];
-          const unrecorded = [...shownAsDone].filter((stage) => !recorded.includes(stage));
-          const before = [...recorded, ...unrecorded];
+          const recorded = (await evidenceSoon.current) ?? [];
+          const computeWith = (own: readonly Evidence[]) =>
+            computeStatus({ stages: lab.groups, version: lab.version }, [...known, ...own]);
+          const before = computeWith(recorded).done;
           if (signal.aborted) {
             const wasStopped = current.current === mine && report.stop?.code === "cancelled";
             if (wasStopped)
@@ -139,22 +141,24 @@ export function useRun(
           }
           // The same code finishes the same stage again, until the student moves on.
           const isRepeat = unanswered && !report.stop && sameProgram(text, unanswered.files);
-          const result = { report, files: text, before: isRepeat ? unanswered.before : before };
-          const now = viewReport(lab, result).groups.flatMap((group) =>
-            group.state === "done" ? [group.id] : [],
-          );
-          outdated.current = outdated.current?.filter((stage) => !now.includes(stage));
-          const run = { ...result, ...(outdated.current && { outdated: outdated.current }) };
-          const all = [...new Set([...before, ...now])];
-          doneSoon.current = Promise.resolve(all);
-          const storing = runs.keep(run, [...new Set([...now, ...unrecorded])]);
-          onReport?.(report, text);
+          const found = readEvidence(report, { source: "browser", at: Date.now() }, lab.groups);
+          const all = summarizeEvidence([...recorded, ...found]);
+          const { outdated } = computeWith(all);
+          const run = {
+            report,
+            files: text,
+            before: isRepeat ? unanswered.before : before,
+            outdated,
+            openStage,
+          };
+          evidenceSoon.current = Promise.resolve(all);
+          const storing = runs.keep(run, found);
           mine.finish = () => {
             mine.finish = undefined;
             mine.show();
             dispatch({ type: "finished", id, run });
             early.set(undefined);
-            setDone(all);
+            setEvidence(all);
             setFresh(offersNext);
           };
           // A student may leave as soon as they see a new success, so it is stored first.
@@ -165,7 +169,7 @@ export function useRun(
           mine.finish?.();
         });
     },
-    [lab, runner, runs, files, onReport, offersNext, setFresh, reportedFiles, unanswered, early],
+    [lab, runner, runs, files, offersNext, setFresh, reportedFiles, unanswered, early],
   );
 
   const stop = useCallback(() => {
@@ -181,5 +185,5 @@ export function useRun(
   const moveOn = useCallback(() => setFresh(false), [setFresh]);
 
   useEffect(() => () => current.current?.abort.abort(), []);
-  return { state, isDownloading, early, done, isFresh, moveOn, start, stop };
+  return { state, isDownloading, early, evidence, isFresh, moveOn, start, stop };
 }

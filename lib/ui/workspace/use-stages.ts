@@ -1,104 +1,107 @@
 "use client";
-import { useSyncExternalStore } from "react";
-import type { Report, SourceFiles } from "@/lib/contract/report";
-import { listReportedStages } from "@/lib/contract/report-stages";
-import { sameProgram, unwrittenStages } from "@/lib/contract/stage-code";
+import { useMemo, useSyncExternalStore } from "react";
+import type { Evidence } from "@/lib/contract/evidence";
+import { findCurrentGoal, findGoalToSubmit, type Goal, type Goals } from "@/lib/contract/goal";
+import { listVisiblyPassedStages } from "@/lib/contract/report-stages";
+import { computeStatus, type LabStatus, type PassStatus } from "@/lib/contract/stage-status";
+import { inGoalOrder } from "./asked-stages";
+import {
+  type Grade,
+  isGradeCurrent,
+  judgeSubmission,
+  listWrittenStages,
+  readGradeEvidence,
+} from "./editor-stages";
 import type { FileStore } from "./file-store";
 import { lastRun } from "./run-state";
-import {
-  findRejection,
-  listCoveredStages,
-  listDoneDespiteFailure,
-  listRejectedStages,
-  listVisiblyPassedStages,
-} from "./server-verdict";
-import type { SubmissionState } from "./submission-state";
-import { inTrackOrder } from "./track-stages";
+import { isSubmitted, type SubmissionState } from "./submission-state";
 import type { WorkspaceLab } from "./types";
 import type { Run } from "./use-run";
 
 export interface StageProgress {
+  /** All that is known of the lab, from the student's records and from this visit. */
+  readonly evidence: readonly Evidence[];
+  readonly status: LabStatus;
+  /** The lab's pass. One in a browser is left out while the server rejects the current code. */
+  readonly pass: PassStatus | undefined;
+  readonly goal: Goal;
   /** Finished stages whose code is in the editor. */
   readonly done: ReadonlySet<string>;
-  /** Stages that count as finished, but with other code: from another device or the command line, or from before a reset. */
+  /** Finished stages whose code is elsewhere: on another device, in the student's own editor, or in the history. */
   readonly doneElsewhere: ReadonlySet<string>;
-  /** The latest submission passed, and the lab has gained a stage since. */
-  readonly hasGrownSincePass: boolean;
-  /** The server's report, if it has failed the current code. */
-  readonly rejection: Report | undefined;
-  /** Stages that are not done because of `rejection`. */
+  /** The stages in which the server has found a mistake in the current code. */
   readonly rejected: readonly string[];
-  /** The first stage that is not in `done`. The stages on the student's track come first. */
+  readonly grade: Grade | undefined;
+  /** Whether `grade` is about the current code. */
+  readonly isGradeCurrent: boolean;
+  /** The stages of an assignment that pass here, if submitting them would earn points. */
+  readonly toSubmit: { readonly goal: Goal; readonly stages: readonly string[] } | undefined;
+  /** The first stage that is not in `done`. The stages of the student's goals come first. */
   readonly current: WorkspaceLab["groups"][number] | undefined;
 }
 
-/** The latest submission, if it passed. */
-function findPass(state: SubmissionState): { files: SourceFiles; report: Report } | undefined {
-  if (state.phase !== "stored" || state.submission.state !== "graded") return undefined;
-  const { report } = state.submission;
-  return report.verdict === "passed" ? { files: state.files, report } : undefined;
-}
-
-export const passedFiles = (state: SubmissionState): SourceFiles | undefined =>
-  findPass(state)?.files;
-
-/** @param recorded ids of the stages that the student has finished on any device */
+/** @param recorded the lab's evidence in the student's records */
 export function useStages(
   lab: WorkspaceLab,
+  goals: Goals,
   files: FileStore,
-  run: Pick<Run, "done" | "state">,
+  run: Pick<Run, "evidence" | "state">,
   submission: SubmissionState,
-  recorded: readonly string[] = [],
+  recorded: readonly Evidence[],
 ): StageProgress {
-  const ids = lab.groups.map(({ id }) => id);
-  const pass = findPass(submission);
-  const passed = pass ? listCoveredStages(lab.groups, listReportedStages(pass.report)) : [];
-  const last = lastRun(run.state);
-  const rejection = useSyncExternalStore(
-    files.subscribe,
-    () => findRejection(submission, lab, files.get(), last),
-    () => undefined,
-  );
   const { judged } = submission;
-  const rejected = rejection && judged ? listRejectedStages(lab, judged) : [];
-  const onServer = judged ? listDoneDespiteFailure(lab, judged) : [];
-  const finished = ids
-    .filter((id) => run.done?.includes(id) || recorded.includes(id) || onServer.includes(id))
-    .filter((id) => !rejected.includes(id));
-  // A student may solve a stage without the functions that the starter suggests.
-  const passedInLastRun = last ? listVisiblyPassedStages(last.report) : [];
-  const unwrittenInLastRun = last ? unwrittenIn(lab, last.files) : [];
-  const solvedOtherwise = unwrittenInLastRun.filter((id) => passedInLastRun.includes(id));
-  // A string, so that typing renders the workspace again only when the answer changes.
-  const doneIds = useSyncExternalStore(
+  const { evidence, status, grade } = useMemo(() => {
+    const all = [
+      ...recorded,
+      ...(run.evidence ?? []),
+      ...(judged ? readGradeEvidence(judged) : []),
+    ];
+    return {
+      evidence: all,
+      status: computeStatus({ stages: lab.groups, version: lab.version }, all),
+      grade: judged && judgeSubmission(lab, goals, judged, all),
+    };
+  }, [lab, goals, recorded, run.evidence, judged]);
+  const last = lastRun(run.state);
+
+  // The snapshots are primitive, so that typing renders the workspace only when one changes.
+  const isCurrent = useSyncExternalStore(
     files.subscribe,
-    () => {
-      const text = files.get();
-      const verified = pass && sameProgram(text, pass.files) ? passed : [];
-      const unwritten = finished.length > 0 ? unwrittenIn(lab, text) : [];
-      const written = finished.filter(
-        (id) => !unwritten.includes(id) || solvedOtherwise.includes(id),
-      );
-      return ids.filter((id) => verified.includes(id) || written.includes(id)).join();
-    },
+    () => grade !== undefined && isGradeCurrent(lab, grade, files.get(), last),
+    () => false,
+  );
+  const writtenIds = useSyncExternalStore(
+    files.subscribe,
+    () => listWrittenStages(lab, status, files.get(), last, grade).join(),
     () => "",
   );
-  const done = new Set(doneIds.split(",").filter(Boolean));
+  const isSent = useSyncExternalStore(
+    files.subscribe,
+    () => isSubmitted(submission, files.get()),
+    () => false,
+  );
+
+  const rejected = grade && isCurrent ? grade.faulty : [];
+  const standing = status.done.filter((id) => !rejected.includes(id));
+  const written = writtenIds.split(",");
+  const done = new Set(standing.filter((id) => written.includes(id)));
+  const passedLast = last && listVisiblyPassedStages(last.report);
+  const passing = [...done].filter((id) => passedLast?.includes(id) ?? true);
+  const unearned = isSent ? undefined : findGoalToSubmit(goals, status, passing);
   return {
+    evidence,
+    status,
+    pass: status.pass === "passed" && rejected.length > 0 ? undefined : status.pass,
+    goal: findCurrentGoal(goals, status),
     done,
-    hasGrownSincePass: pass !== undefined && passed.length < ids.length,
-    rejection,
+    doneElsewhere: new Set(standing.filter((id) => !done.has(id))),
     rejected,
-    doneElsewhere: new Set((pass ? passed : finished).filter((id) => !done.has(id))),
-    current: inTrackOrder(lab.groups, lab).find(({ id }) => !done.has(id)),
+    grade,
+    isGradeCurrent: isCurrent,
+    toSubmit: unearned && {
+      goal: unearned,
+      stages: unearned.stages.filter((id) => passing.includes(id)),
+    },
+    current: inGoalOrder(lab.groups, lab).find(({ id }) => !done.has(id)),
   };
-}
-
-/** React reads the snapshot several times in each render. */
-const unwrittenByText = new WeakMap<SourceFiles, readonly string[]>();
-
-function unwrittenIn(lab: WorkspaceLab, text: SourceFiles): readonly string[] {
-  const found = unwrittenByText.get(text) ?? unwrittenStages(lab, text);
-  unwrittenByText.set(text, found);
-  return found;
 }

@@ -1,6 +1,8 @@
 "use client";
 import { useLocale, useTranslations } from "next-intl";
 import { useCallback, useEffect, useMemo, useRef, useState, type ReactNode } from "react";
+import type { Evidence } from "@/lib/contract/evidence";
+import { type Goals, listAskedStages, listGoals } from "@/lib/contract/goal";
 import { openProblemFiles } from "@/lib/contract/open-problem";
 import type { Stop } from "@/lib/contract/report";
 import type { Text } from "@/lib/contract/text";
@@ -15,7 +17,7 @@ import { createFileStore } from "./file-store";
 import { editorPreferences } from "./preferences";
 import { stageToRunFirst } from "./results/early-view";
 import { failureMarks } from "./results/marks";
-import { stagesLeft, viewReport } from "./results/view";
+import { viewReport } from "./results/view";
 import { lastRun } from "./run-state";
 import { useStored } from "./stored";
 import type {
@@ -23,7 +25,6 @@ import type {
   InCluster,
   LabAssignments,
   LabOnTrack,
-  Pass,
   Viewer,
   WorkspaceLab,
   WorkspaceServices,
@@ -40,7 +41,7 @@ import { useOpeningPlace } from "./use-opening-place";
 import { usePanes } from "./use-panes";
 import { useRun } from "./use-run";
 import { useRunNews } from "./use-run-news";
-import { passedFiles, useStages } from "./use-stages";
+import { useStages } from "./use-stages";
 import { useSubmission } from "./use-submission";
 import { useTaskPage } from "./use-task-page";
 import { useValues } from "./values/use-values";
@@ -58,13 +59,14 @@ export interface WorkspaceInput {
   readonly position?: ReactNode;
   /** The next steps after a bug is exposed, or after the open problem has a score. */
   readonly afterChallenge?: ReactNode;
-  /** Ids of the stages that the student has finished, on any device. */
-  readonly finishedStages?: readonly string[];
-  /** A pass in the student's records, from any device. */
-  readonly recordedPass?: Pass | undefined;
+  /** By default, the goal is the assignments' stages, or else the whole lab. */
+  readonly goals?: Goals;
+  /** The lab's evidence in the student's records, from any device. */
+  readonly evidence: readonly Evidence[];
   readonly inCluster?: InCluster | undefined;
   readonly assignments?: LabAssignments | undefined;
-  readonly reloadAssignments?: () => void;
+  /** @param afterGrade the id of a submission that has been graded */
+  readonly reloadAssignments?: (afterGrade: string) => void;
 }
 
 /** Makes all that the parts of the workspace share. `announce` says something to screen readers. */
@@ -72,7 +74,8 @@ export function useWorkspaceValue(
   input: WorkspaceInput,
   announce: (message: string) => void,
 ): WorkspaceValue {
-  const { lab, services, setup, viewer } = input;
+  const { services, setup, viewer, assignments, reloadAssignments } = input;
+  const { lab, goals } = useLabWithGoals(input);
   const locale = useLocale() === "zh" ? "zh" : "en";
   const t = useTranslations("workspace");
   const readonlyPaths = useMemo(
@@ -89,7 +92,12 @@ export function useWorkspaceValue(
   const drafts = useDrafts(services.drafts, files);
   const run = useRun(lab, services, files);
   const submission = useSubmission(services.submissions, viewer.signedIn, files.fit);
-  const stages = useStages(lab, files, run, submission.state, input.finishedStages);
+  const stages = useStages(lab, goals, files, run, submission.state, input.evidence);
+  const gradeId = stages.grade?.submission.id;
+  const isAssigned = assignments !== undefined;
+  useEffect(() => {
+    if (gradeId && isAssigned) reloadAssignments?.(gradeId);
+  }, [gradeId, isAssigned, reloadAssignments]);
   // Before hydration the preference is unknown, and a phone must not start to download Monaco.
   const wantsMonaco = useLayout() !== undefined && preferences.editor === "monaco";
   const monaco = useMonaco(
@@ -105,8 +113,8 @@ export function useWorkspaceValue(
   const dock = useDock(panes);
   const view = useMemo(() => last && viewReport(lab, last), [lab, last]);
   const marks = useMemo(
-    () => (view ? failureMarks(view, last?.report.stop, (text) => text[locale]) : []),
-    [view, last, locale],
+    () => (view ? failureMarks(view, view.stop, (text) => text[locale]) : []),
+    [view, locale],
   );
   const hasEditor = drafts.loaded && monaco.phase !== "loading";
   const { isChecked: isCompiled, ...checked } = useCompileProblems(
@@ -125,13 +133,9 @@ export function useWorkspaceValue(
         asProblems(found, (text) => text[locale], true),
       );
   }, [monaco, lab, found, locale]);
-  const hasPassed =
-    input.recordedPass !== undefined ||
-    last?.report.verdict === "passed" ||
-    passedFiles(submission.state) !== undefined;
+  const hasPassed = stages.status.pass !== undefined;
   const demonstration = useDemonstration(services, last?.files, view, hasPassed);
-  const isRejected = stages.rejection !== undefined;
-  useRunNews({ lab, run: run.state, submission: submission.state, isRejected, announce });
+  useRunNews({ lab, run: run.state, submission: submission.state, stages, announce });
 
   const navigation = useNavigation(lab, showPane, monaco.phase === "ready");
   const { goTo, openFile } = navigation;
@@ -139,7 +143,7 @@ export function useWorkspaceValue(
   useOpeningPlace(
     lab,
     files,
-    drafts.loaded && run.done ? stages.current?.id : undefined,
+    drafts.loaded && run.evidence ? stages.current?.id : undefined,
     navigation,
   );
 
@@ -167,26 +171,30 @@ export function useWorkspaceValue(
       announce(t("run.started"));
       const seeded = scoreSeed === undefined ? undefined : { seed: scoreSeed };
       const scoring = seeded ?? (isAtOpenProblem ? {} : undefined);
-      run.start(seed, { firstStage, scoring, shownAsDone: stages.done });
+      run.start(seed, { firstStage, scoring, known: stages.evidence, openStage: taskPage });
     },
-    [run, firstStage, stages.done, isAtOpenProblem, drafts.loaded, showPane, announce, t],
+    [
+      run,
+      firstStage,
+      stages.evidence,
+      taskPage,
+      isAtOpenProblem,
+      drafts.loaded,
+      showPane,
+      announce,
+      t,
+    ],
   );
 
-  const submitAnyway = useCallback(() => {
+  const submit = useCallback(() => {
+    if (!drafts.loaded) return void (wish.current = "submit");
     if (!viewer.signedIn) return showDialog("guest");
     // The hash of a whole run of these very files; the server compares it with its own.
     const comparable = last?.files === files.get() && !last.report.stop;
     announce(t("submit.announce"));
     showPane("results");
     submission.send(files.get(), comparable ? last?.report.traceHash : undefined);
-  }, [viewer.signedIn, last, files, submission, showPane, announce, t]);
-
-  const countsStages = input.assignments?.countsStages;
-  const submit = useCallback(() => {
-    if (!drafts.loaded) return void (wish.current = "submit");
-    if (!countsStages && view && stagesLeft(view).length > 0) showDialog("unfinished");
-    else submitAnyway();
-  }, [drafts.loaded, countsStages, view, submitAnyway]);
+  }, [drafts.loaded, viewer.signedIn, last, files, submission, showPane, announce, t]);
 
   useEffect(() => {
     if (!drafts.loaded || !wish.current) return;
@@ -202,6 +210,7 @@ export function useWorkspaceValue(
     ...edit,
     ...navigation,
     ...panes,
+    lab,
     files,
     drafts,
     submission,
@@ -222,7 +231,6 @@ export function useWorkspaceValue(
     problemsOpen,
     openProblems,
     submit,
-    submitAnyway,
     announce,
     problems: withHabits(
       problems.length > 0 || monaco.phase === "ready"
@@ -236,6 +244,22 @@ export function useWorkspaceValue(
     say,
     isReadonly: (path) => readonlyPaths.has(path) || !(path in lab.starter),
   };
+}
+
+/** The lab stays the same object for as long as its goals have the same stages. */
+function useLabWithGoals({ lab, goals: given, assignments }: WorkspaceInput): {
+  lab: WorkspaceLab;
+  goals: Goals;
+} {
+  const goals = useMemo(() => {
+    const stages = lab.groups.map(({ id }) => id);
+    return (
+      given ??
+      listGoals({ stages, assignments: assignments?.goals ?? [], tracks: {}, path: [] }, "")
+    );
+  }, [lab, given, assignments]);
+  const asked = listAskedStages(goals).join();
+  return { goals, lab: useMemo(() => ({ ...lab, askedStages: asked.split(",") }), [lab, asked]) };
 }
 
 /** Without the full editor's TypeScript: what keeps the code from being compiled, or what a run found while it loaded it. */

@@ -12,7 +12,6 @@ import { ResetDialog } from "./dialogs/reset-dialog";
 import { SettingsDialog } from "./dialogs/settings-dialog";
 import { ShortcutsDialog } from "./dialogs/shortcuts-dialog";
 import { SolutionDialog } from "./dialogs/solution-dialog";
-import { UnfinishedDialog } from "./dialogs/unfinished-dialog";
 import { DockPane } from "./dock/dock-pane";
 import { EditorPane } from "./editor-pane";
 import { Guide, type GuideContents } from "./guide";
@@ -69,7 +68,6 @@ export function Workspace({
       <ConflictDialog />
       <HistoryDialog />
       <ResetDialog />
-      <UnfinishedDialog />
       <GuestDialog />
     </WorkspaceContext>
   );

@@ -23,6 +23,8 @@ export interface PrintOptions {
   readonly explain?: string | undefined;
   /** Remarks to print after the titles of stages, by stage id. */
   readonly notes?: ReadonlyMap<string, Text>;
+  /** The last line. Default: the verdict on the whole lab. */
+  readonly closing?: { readonly text: string; readonly style: Style } | undefined;
 }
 
 export const exitCodes = { passed: 0, failed: 1, error: 2 } as const;
@@ -62,7 +64,11 @@ export function printReport(
     lines.push(
       `${fill(words.count, { passed, total: report.tests.length })} · ${fill(words.seed, { seed: report.seed })}`,
     );
-  lines.push(paint(report.verdict === "passed" ? "green" : "red", words.verdict[report.verdict]));
+  const { text, style } = options.closing ?? {
+    text: words.verdict[report.verdict],
+    style: report.verdict === "passed" ? "green" : "red",
+  };
+  lines.push(paint(style, text));
   return lines.join("\n");
 }
 

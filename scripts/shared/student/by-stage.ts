@@ -13,19 +13,28 @@ export interface StagedReport {
   readonly notes: ReadonlyMap<string, Text>;
 }
 
-/** As on the page, a test of a later stage shows as failed only if the student's code is the cause. */
-export function byStage(report: Report, lab: LabManifest, files: SourceFiles): StagedReport {
+/**
+ * As on the page, a test of a later stage shows as failed only if the student's code is the cause.
+ * @param asked the ids of the stages to judge, in the order of the work. The others are left out
+ */
+export function byStage(
+  report: Report,
+  lab: LabManifest,
+  files: SourceFiles,
+  asked: readonly string[],
+): StagedReport {
   const results = stageResults(
     lab,
     files,
-    lab.groups.map(({ id }) => ({ id, tests: report.tests.filter(({ group }) => group === id) })),
+    asked.map((id) => ({ id, tests: report.tests.filter(({ group }) => group === id) })),
   );
   const { states } = stagesOf(
     results,
     results.filter(isDone).map(({ id }) => id),
   );
   const real = new Set(results.flatMap(({ realFailures = [] }) => realFailures));
-  const tests = report.tests.map((test): TestReport => {
+  const askedTests = report.tests.filter(({ group }) => asked.includes(group));
+  const tests = askedTests.map((test): TestReport => {
     const state = states.get(test.group);
     const isAhead = state === "begun" && test.status === "failed" && !real.has(test.id);
     return isAhead || state === "not-begun" ? { ...test, status: "not-run" } : test;

@@ -5,13 +5,18 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { diskFiles } from "@/lib/content/files/files";
 import { labKit, type LabKit } from "@/lib/content/read/lab-kit";
 import { readLanguages } from "@/lib/content/read/languages";
+import type { EvidenceByLab } from "@/lib/contract/evidence";
+import { listLabGoal } from "@/lib/contract/goal";
 import type { LabManifest } from "@/lib/contract/lab";
+import type { StageReference } from "@/lib/contract/split-stages";
+import { computeLabStatus } from "@/lib/contract/stage-status";
 import { editedFiles } from "@/lib/contract/starter-changes";
 import type { DraftText } from "@/lib/contract/work";
 import { localeAmong } from "@/lib/i18n/locales";
 import type { SubmissionDetail } from "@/lib/progress";
 import { labsInOrder } from "../checks/order";
 import { ensureLabsBuilt, builtApiTypes, readManifest, root } from "../built-labs";
+import { updateGoals } from "./goals";
 import { codeIn, requireLab, writeLab } from "./lab-folder";
 import { ask, savedLogin, saveLogin, siteOf } from "./site";
 import type { Terminal } from "./terminal";
@@ -21,6 +26,14 @@ import { message, Refusal } from "./messages";
 export interface Progress {
   readonly viewer: { readonly name: string };
   readonly passes: readonly { readonly lab: string; readonly submissionId: string }[];
+  /** A site before release 1.4 sends none. */
+  readonly evidence?: EvidenceByLab;
+}
+
+interface ListedLab {
+  readonly id: string;
+  readonly title: string;
+  readonly stages?: readonly StageReference[];
 }
 
 export async function login(terminal: Terminal, address: string): Promise<void> {
@@ -52,6 +65,7 @@ export async function get(terminal: Terminal, lab: string, folder: string): Prom
     kit.locale ?? lang,
     saved?.draft ? editedFiles(saved.draft) : {},
   );
+  if (account) await updateGoals(account, folder, lab);
   terminal.say(message("got", { folder }));
   if (kept.length > 0) terminal.say(message("kept", { files: kept.join(", ") }));
   else if (saved?.draft) terminal.say(message("fromDraft"));
@@ -75,11 +89,11 @@ export async function submit(terminal: Terminal, folder: string): Promise<void> 
     const { report } = submission;
     if (submission.passedEarlierVersion) terminal.say(message("labUpdated"));
     if (report) {
-      const failed = terminal.report(
-        report,
-        { ...manifest, tests: [...manifest.tests, ...hiddenTests] },
-        sent.files,
-      );
+      const goals =
+        (await updateGoals(account, folder, lab.id)) ??
+        listLabGoal(manifest.groups.map((stage) => stage.id));
+      const graded = { ...manifest, tests: [...manifest.tests, ...hiddenTests] };
+      const { failed } = terminal.report(report, graded, sent.files, goals, true);
       printTestLine(terminal, folder, failed);
       if (report.verdict === "passed") terminal.say(message("passRecorded"));
       return;
@@ -94,16 +108,19 @@ export async function status(terminal: Terminal): Promise<void> {
     if (hasOwnLabs()) console.log(labsInOrder(root).join("\n"));
     return terminal.say(message("notSignedIn"));
   }
-  const { viewer, passes } = await ask<Progress>(account, "/api/progress");
-  const { labs } = await ask<{ labs: { id: string; title: string }[] }>(
-    account,
-    `/api/labs?lang=${terminal.lang}`,
-  );
+  const { viewer, passes, evidence = {} } = await ask<Progress>(account, "/api/progress");
+  const { labs } = await ask<{ labs: ListedLab[] }>(account, `/api/labs?lang=${terminal.lang}`);
   const passed = labs.filter(({ id }) => passes.some(({ lab }) => lab === id));
   const width = Math.max(...labs.map(({ id }) => id.length));
   terminal.say(message("signedIn", { site: account.site, name: viewer.name }));
-  for (const lab of labs)
-    console.log(`  ${passed.includes(lab) ? "✓" : "·"} ${lab.id.padEnd(width)}  ${lab.title}`);
+  for (const lab of labs) {
+    const { id, title, stages = [] } = lab;
+    const isPassed = passed.includes(lab);
+    const { done } = computeLabStatus({ id, stages }, evidence);
+    const count = message("stagesDone", { done: done.length, all: stages.length })[terminal.lang];
+    const note = done.length > 0 && (!isPassed || done.length < stages.length) ? `  ${count}` : "";
+    console.log(`  ${isPassed ? "✓" : "·"} ${id.padEnd(width)}  ${title}${note}`);
+  }
   terminal.say(message("passedLabs", { passed: passed.length, total: labs.length }));
 }
 

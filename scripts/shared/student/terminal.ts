@@ -1,12 +1,43 @@
+import type { Goals } from "@/lib/contract/goal";
+import {
+  computeGradeStatus,
+  type GoalVerdict,
+  judgeGoal,
+  listJudgedStages,
+} from "@/lib/contract/goal-verdict";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { Report, SourceFiles } from "@/lib/contract/report";
+import { findStop } from "@/lib/contract/report-stops";
+import { listFaultyStages } from "@/lib/contract/stages";
 import type { Text } from "@/lib/contract/text";
 import type { Locale } from "@/lib/i18n/locales";
+import * as goalWords from "@/lib/i18n/messages/goals";
+import { describeVerdict, numberStages } from "@/lib/ui/progress/verdict-text";
 import { InvalidProxy } from "@/lib/network/proxy";
 import { exitCodes, type PrintOptions, printReport } from "../grading/print";
 import { UsageError, wordsOf } from "../grading/messages";
 import { byStage } from "./by-stage";
 import { message, Refusal } from "./messages";
+
+export interface ShownReport {
+  /** The id of the failed test that was explained. */
+  readonly failed: string | undefined;
+  readonly verdict: GoalVerdict;
+}
+
+/**
+ * The stages to print: those that the verdict is about. Once they pass, the student may be working on others.
+ * @param faulty other stages that have a mistake
+ */
+function listShownStages(
+  lab: LabManifest,
+  verdict: GoalVerdict,
+  faulty: readonly string[],
+): string[] {
+  const judged = listJudgedStages(verdict);
+  const shown = verdict.result === "verified" ? [...judged, ...faulty] : judged;
+  return lab.groups.flatMap(({ id }) => (shown.includes(id) ? [id] : []));
+}
 
 /** The commands' output. With `json`, standard output holds reports and nothing else. */
 export class Terminal {
@@ -22,11 +53,44 @@ export class Terminal {
     (this.#json ? console.error : console.log)(text[this.lang]);
   }
 
-  /** @returns the id of the failed test that it explains */
-  report(report: Report, lab: LabManifest, files: SourceFiles): string | undefined {
-    const { tests, explain, notes } = byStage(report, lab, files);
-    this.#print(report, { ...report, tests }, lab, { explain, notes });
-    return explain;
+  /**
+   * Shows a report as a verdict on the student's goal. The exit code stays that of the whole lab.
+   * @param isGrade whether the server has run the tests, and the goals' points include the result
+   */
+  report(
+    report: Report,
+    lab: LabManifest,
+    files: SourceFiles,
+    goals: Goals,
+    isGrade = false,
+  ): ShownReport {
+    const faulty = listFaultyStages(lab, files, report);
+    const verdict = judgeGoal(goals, computeGradeStatus(lab.groups, report), faulty);
+    const stages = listShownStages(lab, verdict, isGrade ? [] : faulty);
+    const { tests, explain, notes } = byStage(report, lab, files, stages);
+    const { stop: _, ...rest } = report;
+    const stop = findStop(report, stages);
+    const closing = report.verdict === "failed" ? this.#describe(verdict, lab, isGrade) : undefined;
+    this.#print(report, { ...rest, tests, ...(stop && { stop }) }, lab, {
+      explain,
+      notes,
+      closing,
+    });
+    return { failed: explain, verdict };
+  }
+
+  #describe(
+    verdict: GoalVerdict,
+    { groups }: LabManifest,
+    isGrade: boolean,
+  ): PrintOptions["closing"] {
+    const words = goalWords[this.lang];
+    const { result, passing, left } = verdict;
+    if (!isGrade && result === "failed") return undefined;
+    const graded = describeVerdict(verdict, groups, this.lang, true);
+    const title = isGrade ? graded.title : words.passing(numberStages(groups, passing));
+    const text = [words.sentence(title), ...graded.details].join(" ");
+    return { text, style: result === "failed" ? "red" : left.length > 0 ? "bold" : "green" };
   }
 
   /**

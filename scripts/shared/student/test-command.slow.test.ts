@@ -102,7 +102,7 @@ it("explains a real failure before unwritten code, and says what a later stage n
   const limiters = solution["rate_limiters.ts"]!.replaceAll("Math.min(", "Math.max(");
   const files = { ...solution, "queue.ts": lab.starter["queue.ts"]!, "rate_limiters.ts": limiters };
   const report = await grader.grade(files, { seed: 1 }).finally(() => grader.close());
-  const { tests, explain, notes } = byStage(report!, lab, files);
+  const { tests, explain, notes } = byStage(report!, lab, files, Object.keys(lab.stages));
   expect(tests[0]).toMatchObject({ id: "queue.fifo", status: "failed" });
   expect(tests.find(({ id }) => id === explain)?.group).toBe("backoff");
   expect(notes.get("timer")?.en).toBe("needs Stage 1 and Stage 4 first");

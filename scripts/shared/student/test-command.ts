@@ -5,6 +5,7 @@ import { hasAttempted, withOpenProblem } from "@/lib/contract/open-problem";
 import type { Report, SourceFiles } from "@/lib/contract/report";
 import { createGraderPool } from "@/lib/grader/server/pool";
 import { ensureLabsBuilt, root } from "../built-labs";
+import { readGoals } from "./goals";
 import { codeIn, requireLab, testsOf } from "./lab-folder";
 import { message, Refusal } from "./messages";
 import { selectTests } from "./selection";
@@ -31,13 +32,13 @@ export async function test(
     options.only === undefined ? undefined : selectTests(lab, options.only, terminal.lang);
   const start = { seed: options.seed, ...(only && { only }) };
   const show = (report: Report, files: SourceFiles) => {
-    const failed = only
-      ? terminal.partialReport(report, lab, only)
-      : terminal.report(report, lab, files);
+    if (only) return printTestLine(terminal, folder, terminal.partialReport(report, lab, only));
+    const { failed, verdict } = terminal.report(report, lab, files, readGoals(folder, lab));
     printTestLine(terminal, folder, failed);
-    if (only) return;
     if (failed) terminal.say(message("runOnly", { test: failed }));
-    if (report.verdict === "passed") terminal.say(message("readyToSubmit"));
+    const isAssigned = verdict.goal.assignment?.isSettled === false;
+    if (verdict.isWholeLab || (isAssigned && verdict.result === "verified"))
+      terminal.say(message("readyToSubmit"));
   };
 
   if (options.inspectPort !== undefined) {

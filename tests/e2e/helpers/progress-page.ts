@@ -1,5 +1,7 @@
 import { expect, type Page } from "@playwright/test";
+import { wholeLab } from "@/lib/contract/evidence";
 import { en as text } from "@/lib/i18n/messages/progress";
+import type { Reader } from "@/lib/progress/client/reader";
 
 /** A guest's work. A stage is `lab/stage`, and a mission is the stage `cluster/<mission>`. */
 export interface Seed {
@@ -41,4 +43,16 @@ export async function seedProgress(page: Page, seed: Seed): Promise<void> {
 /** Unfolds the table on the English progress page. */
 export async function openProgressTable(page: Page): Promise<void> {
   await page.getByRole("heading", { name: text.lessons }).click();
+}
+
+/** Waits until later pages will know that a stage has passed. By default, that is the whole lab. */
+export async function waitForPass(page: Page, lab: string, stage = wholeLab): Promise<void> {
+  await page.waitForFunction(
+    ([lab, stage]) => {
+      const key = Object.keys(localStorage).find((name) => name.endsWith("reconcile-reader"));
+      const reader = JSON.parse(localStorage.getItem(key ?? "") ?? "{}") as Partial<Reader>;
+      return reader.evidence?.[lab]?.some((pass) => pass.stage === stage);
+    },
+    [lab, stage] as const,
+  );
 }

@@ -97,14 +97,8 @@ async function submit(student: LabWalker): Promise<void> {
       response.request().method() === "POST" && response.url().endsWith("/api/submissions"),
   );
   await button(page, words.submit.submit).first().click();
-  const anyway = button(page, words.submit.anyway);
-  if (await anyway.isVisible()) await anyway.click();
   expect((await sent).ok()).toBe(true);
-  const { verified, failedOnServer } = words.results;
-  await results
-    .getByText(verified, { exact: true })
-    .or(results.getByText(failedOnServer, { exact: true }))
-    .waitFor();
+  await results.getByRole("link", { name: words.submit.progressLink }).first().waitFor();
   student.submitted = student.files;
   await expect(shownSource(student, "showHere")).toHaveCount(0);
 }

@@ -19,7 +19,7 @@ export function labAssignmentsView(
   { work, comments }: LabAgenda,
   catalog: Catalog,
   locale: Locale,
-): LabAssignments | undefined {
+): Omit<LabAssignments, "goals"> | undefined {
   if (work.length === 0) return undefined;
   const t = messages[locale];
   const { lab: words } = grades[locale];

@@ -7,11 +7,11 @@ import {
 } from "@/lib/grader/browser/client";
 import { lensOf } from "@/labs/views";
 import { sameFiles } from "@/lib/contract/report";
-import type { Drafts, Runs } from "@/lib/contract/work";
+import type { Drafts, Runs, Submissions } from "@/lib/contract/work";
 import type { Locale } from "@/lib/i18n/locales";
 import { labRuns, labSubmissions } from "@/lib/progress/client";
 import { pageItems } from "@/lib/progress/client/items/page-items";
-import { noteReader } from "@/lib/progress/client/reader";
+import { noteGrade, noteReader } from "@/lib/progress/client/reader";
 import { exchangedRecords, openRecords } from "@/lib/progress/client/reader-records";
 import type {
   InCluster,
@@ -61,7 +61,6 @@ export function createServices({
     submissions: submissionsOf(lab),
     solutions: solutionsOf(solutionUrl, locale),
     ...(inCluster?.runsOwnCode && { findOffer: createOfferFinder(lab, grader, inCluster) }),
-    onReport: (report) => void openRecords().then((progress) => progress.recordReport(report)),
     start() {
       // The draft comes from the account now, so the finished stages must be as recent.
       noteReader({ askedAt: 0 });
@@ -106,29 +105,34 @@ function runsOf(lab: WorkspaceLab): Runs {
       progress: await openRecords(),
       lab: lab.id,
       labVersion: lab.version,
-      stages: lab.groups,
     });
   return {
     load: async () => (await records()).load(),
-    async keep(run, done) {
+    async keep(run, evidence) {
       const runs = await records();
       const { last } = await runs.load();
       // The next step stays in this lab until a stage is finished. Running the same code again changes nothing.
       if (!lab.isBreakIt && (!last || !sameFiles(last.files, run.files)))
         noteReader({ lab: lab.id, editedAt: Date.now() });
-      await runs.keep(run, done);
+      await runs.keep(run, evidence);
     },
   };
 }
 
 function submissionsOf(lab: WorkspaceLab): WorkspaceSubmissions {
   const submissions = labSubmissions({ lab: lab.id, labVersion: lab.version, seed: defaultSeed });
+  function noteResult(submission: Awaited<ReturnType<Submissions["submit"]>>): void {
+    if (submission.state === "graded") noteGrade(lab.id, submission.report);
+  }
   return {
-    submit: submissions.submit,
+    async submit(...sent) {
+      const submission = await submissions.submit(...sent);
+      noteResult(submission);
+      return submission;
+    },
     watch: (id, listener) =>
       submissions.watch(id, (submission) => {
-        // The next page is to know of a pass.
-        if (submission.state === "graded") noteReader({ askedAt: 0 });
+        noteResult(submission);
         listener(submission);
       }),
     latest: () => fetchLatestSubmissions(lab.id),

@@ -1,3 +1,4 @@
+import { evidenceOf } from "@/lib/contract/evidence";
 import type { Locale } from "@/lib/i18n/locales";
 import { useReader } from "@/lib/progress/client/use-reader";
 import type { WorkspaceInput } from "@/lib/ui/workspace/use-workspace-value";
@@ -7,7 +8,7 @@ type ReaderInput = Omit<WorkspaceInput, "lab" | "services" | "setup">;
 
 /** The workspace's props that depend on the reader. After signing in, they return to `path`. */
 export function useReaderInput(lab: string, locale: Locale, path: string): ReaderInput {
-  const { viewer, passed, verified } = useReader();
+  const { viewer, evidence } = useReader();
   const { assignments, reload } = useAssignments(lab, locale, viewer?.id);
   const back = `?next=${encodeURIComponent(`/${locale}${path}`)}`;
   return {
@@ -17,11 +18,7 @@ export function useReaderInput(lab: string, locale: Locale, path: string): Reade
       signInHref: `/${locale}/sign-in${back}`,
     },
     progressHref: `/${locale}/progress`,
-    recordedPass: verified.includes(lab)
-      ? "verified"
-      : passed.includes(lab)
-        ? "browser"
-        : undefined,
+    evidence: evidenceOf(evidence, lab),
     assignments,
     reloadAssignments: reload,
   };

@@ -1,12 +1,18 @@
 "use client";
-import { useEffect, useMemo, useState } from "react";
+import { useEffect, useState } from "react";
 import { isMissionDone } from "@/lib/contract/mission";
-import { hasFinishedStage } from "@/lib/contract/split-stages";
+import type { StepLink } from "@/lib/contract/track";
 import type { BrowserGraderOptions } from "@/lib/grader/browser/client";
 import type { Locale } from "@/lib/i18n/locales";
+import * as goalWords from "@/lib/i18n/messages/goals";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import type { GuideContents } from "@/lib/ui/workspace/guide";
-import type { EditorSetup, InCluster, WorkspaceLab } from "@/lib/ui/workspace/types";
+import type {
+  EditorSetup,
+  InCluster,
+  LabAssignments,
+  WorkspaceLab,
+} from "@/lib/ui/workspace/types";
 import { Workspace } from "@/lib/ui/workspace/workspace";
 import { nextStep, stepsOf, type StudyPlan } from "../../_progress/next-step";
 import { labOnTrack, nextAction } from "../../_progress/on-track";
@@ -15,6 +21,7 @@ import { useLearner } from "../../_progress/use-learner";
 import type { Position } from "../../_tracks/positions";
 import { LabPosition } from "./lab-position.client";
 import { createServices } from "./services.client";
+import { useGoals } from "./use-goals.client";
 import { useReaderInput } from "./use-reader-input.client";
 
 interface Props extends GuideContents {
@@ -26,6 +33,13 @@ interface Props extends GuideContents {
   readonly plan: StudyPlan;
   readonly positions: readonly Position[];
   readonly inCluster: InCluster | undefined;
+}
+
+/** Undefined until the student has handed in all of the lab's assignments. */
+function linkToClass({ goals, items }: LabAssignments, locale: Locale): StepLink | undefined {
+  const areSettled = goals.every(({ assignment }) => assignment?.isSettled);
+  const href = items[0]?.href;
+  return areSettled && href ? { label: goalWords[locale].toClass, href } : undefined;
 }
 
 /** Joins the workspace to this browser's grader and store and to the server. */
@@ -59,19 +73,17 @@ export function LabWorkspace({
       !isMissionDone(one.id, learner),
   );
   const action = nextAction(plan, learner, { kind: "lab", id: lab.id });
-  const next = isInThisLab && !action?.finished ? undefined : action;
   const trackStep = labOnTrack(plan, learner, lab.id);
-  // A string, so that the lab stays the same object while the track does.
-  const trackStages = trackStep?.stages.join("\n");
-  const trackedLab = useMemo(
-    () => (trackStages ? { ...lab, trackStages: trackStages.split("\n") } : lab),
-    [lab, trackStages],
-  );
+  const goals = useGoals(plan, lab, learner.track, reader.assignments?.goals);
+  const onward = isInThisLab && !action?.finished ? undefined : action;
+  // The default path would lead a class's student to work that they were not given.
+  const next = reader.assignments && !trackStep ? linkToClass(reader.assignments, locale) : onward;
   const afterScore = stepLink(plan, hardest, "tryMission") ?? next;
   useEffect(() => services.start(), [services]);
   return (
     <Workspace
-      lab={trackedLab}
+      lab={lab}
+      goals={goals}
       services={services}
       setup={setup}
       {...reader}
@@ -87,9 +99,6 @@ export function LabWorkspace({
           </LinkButton>
         )
       }
-      finishedStages={lab.groups.flatMap((stage) =>
-        hasFinishedStage(learner.stages, lab.id, stage) ? [stage.id] : [],
-      )}
       inCluster={inCluster}
       guide={{ instructions, assumes, hints, lesson, reports }}
     />

@@ -1,14 +1,16 @@
 import { packMix } from "@/cluster/ui/store/mix-files";
 import type { CodeOrigin, OwnParts } from "@/cluster/ui/store/services";
+import { evidenceOf } from "@/lib/contract/evidence";
 import { filesAfterMilestone, type LabWithMilestone, type Mix } from "@/lib/contract/mix";
 import type { SourceFiles } from "@/lib/contract/report";
+import { computeLabStatus } from "@/lib/contract/stage-status";
 import type { CompiledFor, CompileResult } from "@/lib/grader/compile";
 import type { OwnedProgress } from "@/lib/progress/client";
 import { currentReader, knownProgress } from "@/lib/progress/client/reader";
 import { loadMix } from "@/lib/progress/client/runs";
 import { fetchStarter, listWritten } from "./draft-files.client";
 import { openWorker } from "./open-worker.client";
-import { loadDraft, passingFiles } from "./passing-files.client";
+import { findFurthestSubmission, loadDraft, passingFiles } from "./passing-files.client";
 import type { ClusterUrls } from "./services.client";
 
 type PartLab = CompiledFor & LabWithMilestone;
@@ -33,10 +35,8 @@ export async function ownParts(
   { runsMixes, rounds }: Options,
 ): Promise<OwnParts> {
   const progress = await knownProgress().catch(() => null);
-  const { passed, verified, stages } = currentReader();
-  const whole = labs.filter((lab) => passed.includes(lab) || verified.includes(lab));
-  const isBegun = (lab: string): boolean => stages.some((stage) => stage.startsWith(`${lab}/`));
-  const wanted = labs.filter((lab) => whole.includes(lab) || (runsMixes && isBegun(lab)));
+  const { evidence } = currentReader();
+  const wanted = labs.filter((lab) => evidenceOf(evidence, lab).length > 0);
   const own: Record<string, CompileResult["modules"]> = {};
   const sources: Record<string, SourceFiles> = {};
   const origins: Record<string, CodeOrigin> = {};
@@ -50,8 +50,11 @@ export async function ownParts(
       wanted.map(async (id) => {
         const lab = (await known)[id];
         if (!lab) return;
-        const find = whole.includes(id) ? findWhole : findMixes;
-        const versions = await find({ progress, id, lab, urls });
+        const { pass, done } = computeLabStatus({ id, stages: lab.groups }, evidence);
+        const search = { progress, id, lab, urls, done };
+        let versions: FoundCode[] = [];
+        if (pass) versions = await findWhole(search);
+        else if (runsMixes) versions = await findMixes(search);
         if (versions.length === 0) withoutCode.add(id);
         for (const { files, own: finished, origin } of versions) {
           if (!files) continue;
@@ -78,6 +81,8 @@ interface Search {
   readonly id: string;
   readonly lab: PartLab;
   readonly urls: ClusterUrls;
+  /** The ids of the student's finished stages. */
+  readonly done: readonly string[];
 }
 
 const listEditable = ({ files }: PartLab): string[] =>
@@ -93,30 +98,51 @@ async function findWhole({ progress, id, lab, urls }: Search): Promise<FoundCode
 }
 
 /**
- * Returns the mixes to try, the best one first. A tested mix stays in one browser, lasts for one
- * release, and may lack the latest finished files. From the lab's milestone on, the draft has those.
+ * Returns the mixes to try, the one with the most finished files first. A tested mix stays in one
+ * browser, lasts for one release, and may lack the latest finished files. From the lab's milestone
+ * on, a submission or the draft has those.
  */
 async function findMixes(search: Search): Promise<FoundCode[]> {
-  const { progress, id, lab, urls } = search;
+  const { progress, id, lab, urls, done } = search;
   const stored = await loadMix(progress, id).catch(() => undefined);
   const mix = stored?.assets === urls.assets ? stored : undefined;
   const tested: FoundCode = { files: mix?.files, own: mix?.own, origin: "mix" };
   const isInMix = (path: string): boolean => mix?.own.includes(path) ?? false;
-  const finished = filesAfterMilestone(id, lab, currentReader().stages);
+  const finished = filesAfterMilestone(lab, done);
   if (finished.every(isInMix)) return stored ? [tested] : [];
-  const drafted = await mixDraft(search, finished).catch(() => undefined);
-  return !drafted || drafted.own.every(isInMix) ? [tested] : [drafted, tested];
+  const searches = await Promise.allSettled([mixSubmission(search), mixDraft(search, finished)]);
+  const found = searches.flatMap((each) => (each.status === "fulfilled" && each.value) || []);
+  const larger = found.filter(({ own }) => !own.every(isInMix));
+  return [...larger.toSorted((a, b) => b.own.length - a.own.length), tested];
 }
 
-/** Takes the draft's finished files, unless they were reset, and the starter of the others. */
-async function mixDraft(
+type FoundMix = FoundCode & Pick<Mix, "own">;
+
+/** A student who works in their own editor has no draft. */
+async function mixSubmission(search: Search): Promise<FoundMix | undefined> {
+  const { progress, id, lab } = search;
+  if (progress.owner === null) return undefined;
+  const submission = await findFurthestSubmission(id, lab.groups);
+  if (!submission) return undefined;
+  const finished = filesAfterMilestone(lab, submission.status.done);
+  return { ...(await mixFiles(search, submission.files, finished)), origin: "submission" };
+}
+
+async function mixDraft(search: Search, finished: readonly string[]): Promise<FoundMix> {
+  const draft = (await loadDraft(search.id)) ?? {};
+  return { ...(await mixFiles(search, draft, finished)), origin: "draft" };
+}
+
+/** Takes the finished files, unless they were reset, and the starter of the others. */
+async function mixFiles(
   { id, lab, urls }: Search,
+  code: SourceFiles,
   finished: readonly string[],
-): Promise<FoundCode & Pick<Mix, "own">> {
-  const [draft = {}, starter] = await Promise.all([loadDraft(id), fetchStarter(urls, id)]);
-  const written = listWritten({ ...lab, starter }, draft);
+): Promise<Pick<Mix, "files" | "own">> {
+  const starter = await fetchStarter(urls, id);
+  const written = listWritten({ ...lab, starter }, code);
   const own = finished.filter((path) => written.includes(path));
-  const textOf = (path: string): string => (own.includes(path) ? draft : starter)[path] ?? "";
+  const textOf = (path: string): string => (own.includes(path) ? code : starter)[path] ?? "";
   const files = Object.fromEntries(listEditable(lab).map((path) => [path, textOf(path)]));
-  return { files, own, origin: "draft" };
+  return { files, own };
 }

@@ -1,12 +1,14 @@
 import { beforeEach, expect, it, vi } from "vitest";
 import { listOwnFiles } from "@/cluster/ui/store/mix-files";
+import { passesOf } from "@/lib/contract/testing";
 import { compile } from "@/lib/grader/compile";
 import { loadChangedFiles } from "./draft-files.client";
 import { ownParts } from "./own-parts.client";
 import type { ClusterUrls } from "./services.client";
 
 const browser = vi.hoisted(() => ({
-  reader: { passed: [] as string[], verified: [], stages: [] as string[] },
+  reader: { evidence: {} },
+  submission: undefined as object | undefined,
   mix: undefined as object | undefined,
   draft: {} as Record<string, string>,
 }));
@@ -16,6 +18,7 @@ vi.mock("@/lib/progress/client/reader", () => ({
 }));
 vi.mock("@/lib/progress/client/runs", () => ({ loadMix: async () => browser.mix }));
 vi.mock("./passing-files.client", () => ({
+  findFurthestSubmission: async () => browser.submission,
   loadDraft: async () => browser.draft,
   passingFiles: async () => ({ files: browser.draft, origin: "draft" }),
 }));
@@ -46,7 +49,8 @@ const served: Record<string, object> = {
 
 beforeEach(() => {
   vi.stubGlobal("fetch", async (url: string) => Response.json(served[url]));
-  browser.reader = { passed: [], verified: [], stages: ["queue/a", "queue/b"] };
+  browser.reader = { evidence: passesOf({ stages: ["queue/a", "queue/b"] }) };
+  browser.submission = undefined;
   browser.mix = undefined;
   browser.draft = { "a.ts": code("a"), "b.ts": code("b"), "c.ts": stub("c") };
 });
@@ -91,8 +95,18 @@ it("runs the finished files beside an unfinished one that does not compile", asy
   expect(await running()).toEqual(["draft", "a.ts", "b.ts"]);
 });
 
-it("runs the draft of a passed lab only if it is complete", async () => {
-  browser.reader.passed = ["queue"];
+it("runs the finished files of a submission from the student's own editor", async () => {
+  browser.reader.evidence = passesOf({ verified: ["queue/a", "queue/b"] });
+  browser.submission = { files: browser.draft, status: { done: ["a", "b"] } };
+  browser.draft = {};
+  expect(await running()).toEqual(["submission", "a.ts", "b.ts"]);
+});
+
+it.each([
+  ["was passed", ["queue"]],
+  ["has all stages done on another device", ["queue/a", "queue/b", "queue/c"]],
+])("runs the draft of a lab that %s only if it is complete", async (_, passes) => {
+  browser.reader.evidence = passesOf({ stages: passes });
   expect(await running()).toBe("unavailable");
   browser.draft["c.ts"] = code("c");
   expect(await running()).toEqual(["draft", "a.ts", "b.ts", "c.ts"]);

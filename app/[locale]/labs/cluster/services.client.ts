@@ -1,9 +1,13 @@
 import { budgetFor, type ClusterServices, type Verification } from "@/cluster/ui/store/services";
-import { capstone } from "@/cluster/ui/common/words";
-import { missionLab } from "@/lib/contract/mission";
+import {
+  createMissionPass,
+  findMissionPass,
+  missionLab,
+  missionStages,
+} from "@/lib/contract/mission";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { SandboxUrls } from "@/lib/grader/browser/assets.server";
-import { currentReader, noteReader, readerProgress } from "@/lib/progress/client/reader";
+import { currentReader, noteGrade, readerProgress } from "@/lib/progress/client/reader";
 import { pageItems } from "@/lib/progress/client/items/page-items";
 import { labSubmissions } from "@/lib/progress/client/submissions";
 import { openWorker } from "./open-worker.client";
@@ -19,8 +23,7 @@ export interface ClusterUrls extends SandboxUrls {
 async function verify(id: string, files: SourceFiles, report: (news: Verification) => void) {
   const lab = missionLab(id);
   const hear = (news: Verification) => {
-    if (news.state === "graded" && news.report.verdict === "passed")
-      noteReader({ verified: [...new Set([...currentReader().verified, lab])] });
+    if (news.state === "graded") noteGrade(lab, news.report);
     report(news);
   };
   const submissions = labSubmissions({ lab, labVersion: "", seed: 1 });
@@ -41,10 +44,10 @@ export function createServices(urls: ClusterUrls, { runsMixes = false } = {}): C
     // If the browser cannot store the pass, the account still gets it.
     missionPassed: (id) =>
       void readerProgress()
-        .then((progress) => progress.markStagesDone(capstone.lab, [id]))
+        .then((progress) => progress.recordEvidence(missionStages, [createMissionPass(id)]))
         .catch(() => undefined),
     isGuest: () => currentReader().viewer === null,
-    isVerified: (id) => currentReader().verified.includes(missionLab(id)),
+    isVerified: (id) => findMissionPass(id, currentReader().evidence) === "verified",
     verify: (...args) => void verify(...args),
   };
 }

@@ -1,6 +1,7 @@
 import { getTranslations } from "next-intl/server";
 import type { ReactNode } from "react";
 import type { CourseLab } from "@/lib/content";
+import { toStageReference } from "@/lib/contract/split-stages";
 import type { Locale } from "@/lib/i18n/locales";
 import { LabCard } from "@/lib/ui/lesson/lab-card";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
@@ -44,7 +45,7 @@ export async function renderLabCards({
         open={t("open")}
         state={
           <LabState
-            lab={lab.id}
+            lab={{ id: lab.id, stages: "stages" in lab ? lab.stages.map(toStageReference) : [] }}
             verified={<StatusMark status="verified">{t("verified")}</StatusMark>}
             passed={<StatusMark status="local">{t("passed")}</StatusMark>}
           />

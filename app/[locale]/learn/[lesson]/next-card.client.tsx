@@ -15,7 +15,8 @@ const loadCard = () => import("./next-card");
 /** Loads the card's code only for a reader with progress or a track, which keeps it out of a lesson's script budget. */
 export function ReadersNextCard({ children, ...props }: Props) {
   const learner = useLearner();
-  const hasBegun = learner.doneAt > 0 || learner.verified.length > 0 || learner.track !== "";
+  const hasBegun =
+    learner.doneAt > 0 || Object.keys(learner.evidence).length > 0 || learner.track !== "";
   const loaded = useLoaded(loadCard, hasBegun).value;
   return loaded ? <loaded.NextCard {...props} learner={learner} /> : children;
 }

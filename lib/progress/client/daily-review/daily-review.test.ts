@@ -1,6 +1,7 @@
 import { IDBFactory } from "fake-indexeddb";
 import "fake-indexeddb/auto";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { createMissionPass } from "@/lib/contract/mission";
 import { browserProgress } from "../progress";
 import { FakeServer } from "../testing";
 import { DailyReview } from "./daily-review";
@@ -149,7 +150,7 @@ it("keeps its schedule through a visit with a clock that is years behind", async
 
 it("offers a solved mission after a week, on one seed until it is skipped, and then not for another week", async () => {
   const { progress, review, ids } = openTab();
-  await progress.markStagesDone("cluster", ["outage"]);
+  await progress.recordEvidence("cluster", [createMissionPass("outage")]);
   setClock(6);
   expect(await ids()).toEqual([]);
   setClock(7);

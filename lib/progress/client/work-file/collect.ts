@@ -1,6 +1,9 @@
+import { type EvidenceByLab, groupEvidence, wholeLab } from "@/lib/contract/evidence";
+import { isMissionLab } from "@/lib/contract/mission";
 import { sameFiles } from "@/lib/contract/report";
 import type { DraftText, KeptCopy } from "@/lib/contract/work";
 import { itemPrefix, itemsUnder } from "@/lib/contract/work-items";
+import { toStageRecord } from "../../stage-records";
 import { entriesOf } from "../items/records";
 import { recoverItems } from "../items/recover";
 import { newestFirst } from "../attempts";
@@ -29,7 +32,8 @@ export async function collectWork(
   fetcher: Fetch = (...args) => fetch(...args),
 ): Promise<Work> {
   const { owner } = progress;
-  if (owner !== null && !(await progress.sync())) throw new WorkError("account-unreachable");
+  const inAccount = owner === null ? {} : await progress.sync();
+  if (!inAccount) throw new WorkError("account-unreachable");
   const storage = await progress.opened;
   if (owner !== null && !(await pullDailyReviews(storage, fetcher, "all")))
     throw new WorkError("account-unreachable");
@@ -57,12 +61,32 @@ export async function collectWork(
     history: labs.flatMap(({ history }) => history).sort(mostValuableFirst),
     lessons: (await storage.all("lessons")).map(withoutSyncMark),
     quizAnswers: (await storage.all("answers")).map(withoutSyncMark),
-    stages: (await storage.all("stages")).map(withoutSyncMark),
-    passes: [...(await storage.all("passes"))],
+    ...listPasses(await progress.loadEvidence(), inAccount),
     clusterFiles: Object.entries(itemsUnder(itemPrefix.file, Object.fromEntries(items))),
     items: items.filter(([key]) => !key.startsWith(itemPrefix.file)),
     attempts: (await storage.all("attempts")).toSorted(newestFirst),
     reviews: (await storage.all("reviews")).map(withoutSyncMark),
+  };
+}
+
+/** A file cannot prove a grade, so the server's passes go into it as a browser's. */
+function listPasses(...sources: EvidenceByLab[]): Pick<Work, "stages" | "passes"> {
+  const entries = sources.flatMap((all) => Object.entries(all));
+  const inLabs = entries.filter(([lab]) => !isMissionLab(lab));
+  const joined = groupEvidence(
+    inLabs.map(([lab, passes]) => [lab, passes.map((pass) => ({ ...pass, source: "browser" }))]),
+  );
+  const records = Object.entries(joined).flatMap(([lab, passes]) =>
+    passes.map((pass) => toStageRecord(lab, pass)),
+  );
+  const wholeLabs = records.filter(({ stage }) => stage === wholeLab);
+  return {
+    stages: records.filter(({ stage }) => stage !== wholeLab),
+    passes: wholeLabs.map(({ lab, labVersion = "", doneAt }) => ({
+      lab,
+      labVersion,
+      passedAt: doneAt,
+    })),
   };
 }
 

@@ -149,7 +149,16 @@ const workSchema = z.object({
     10_000,
   ),
   /** Finished stages of labs, and completed missions. */
-  stages: list(z.object({ lab: id, stage: id, doneAt: time }), 5_000),
+  stages: list(
+    z.object({
+      lab: id,
+      stage: id,
+      doneAt: time,
+      labVersion: z.optional(z.string()),
+      result: z.optional(z.enum(["passed", "passed-alone"])),
+    }),
+    5_000,
+  ),
   /** Anybody can edit a file, so these count only as passes in a browser. */
   passes: list(z.object({ lab: id, labVersion: z.string(), passedAt: time }), 200),
   /** The files in the cluster's terminal, as [name, text] pairs. */

@@ -6,11 +6,12 @@ import { deviceId, newWriter } from "../device";
 import { decodeVersion, encodeVersion } from "../draft-records";
 import { stampEdit } from "../draft-version";
 import type { Fetch } from "../http";
-import { answerKey, mergeGuestWork, recoverBufferedEdits, stageKey } from "../merge-guest";
+import { answerKey, mergeGuestWork, recoverBufferedEdits } from "../merge-guest";
 import type { OwnedProgress } from "../progress";
 import { addDailyReviews } from "../daily-review/records";
 import { countRecords } from "../send-to-account";
 import { copyKey, inMemory, type Storage, type Stores } from "../storage";
+import { addUnsentRecords, toWholeLabRecord } from "../stored-evidence";
 import { type Work, WorkError } from "./format";
 
 export interface Merged {
@@ -81,11 +82,7 @@ async function addTo(storage: Storage, work: Work): Promise<string[]> {
     await storage.update("answers", answerKey(answer), (now) =>
       now && now.answeredAt >= answer.answeredAt ? now : { ...answer, synced: false },
     );
-  for (const stage of work.stages)
-    await storage.update("stages", stageKey(stage), (now) =>
-      now && now.doneAt <= stage.doneAt ? now : { ...stage, synced: false },
-    );
-  for (const pass of work.passes) await storage.update("passes", pass.lab, (now) => now ?? pass);
+  await addUnsentRecords(storage, [...work.stages, ...work.passes.map(toWholeLabRecord)]);
   await addAttempts(storage, work.attempts ?? []);
   await addDailyReviews(storage, work.reviews ?? []);
   return bothKept;

@@ -167,11 +167,10 @@ describe("a guest", () => {
 describe("an account", () => {
   function signedIn() {
     const server = draftServer();
-    server.on("GET /api/progress", () => ({ body: { lessons: [], quizAnswers: [], stages: [] } }));
     return { server, progress: browserProgress("ada", { fetch: server.fetch }) };
   }
 
-  it("keeps both sides' code, and is never sent a pass", async () => {
+  it("keeps both sides' code, and is sent a pass only as a browser's evidence", async () => {
     const { server, progress } = signedIn();
     server.draft = { revision: 1, files: { "q.ts": "in the account" }, savedAt: 150 };
     await mergeWork(progress, work, server.fetch);

@@ -1,6 +1,6 @@
 "use client";
 import { useEffect, useMemo } from "react";
-import type { Report, SourceFiles } from "@/lib/contract/report";
+import type { Report, SourceFiles, Stop } from "@/lib/contract/report";
 import { useWorkspace } from "../context";
 import type { DebugTools } from "./context";
 import type { PartialRunControl } from "./use-partial-run";
@@ -8,15 +8,18 @@ import type { PartialRunControl } from "./use-partial-run";
 /**
  * Makes the debugging tools for the results on screen, and keeps the dock on the same run.
  * @param full the run that the results show while there is no partial one
+ * @param shownStop the stop that they show of that run
  */
 export function useToolsValue(
   partial: PartialRunControl,
   full: { readonly files: SourceFiles; readonly report: Report } | undefined,
+  shownStop: Stop | undefined,
 ): DebugTools {
   const { files, report } = partial.current ?? full ?? {};
+  const stop = partial.current ? report?.stop : shownStop;
   const shown = useMemo(
-    () => files && report && { files, seed: report.seed, tests: report.tests, stop: report.stop },
-    [files, report],
+    () => files && report && { files, seed: report.seed, tests: report.tests, stop },
+    [files, report, stop],
   );
   const { follow } = useWorkspace().dock;
   useEffect(() => {

@@ -7,7 +7,6 @@ import { Icon } from "@/lib/ui/primitives/icon";
 import { useWorkspace } from "../context";
 import { AfterPass, usePassWords } from "../results/passed";
 import styles from "../results/passed.module.css";
-import { usePass } from "../use-pass";
 import header from "../workspace.module.css";
 
 /** The header's button for a lab that was passed. It stays when the results show a later run, or none. */
@@ -15,7 +14,7 @@ export function PassedDialog() {
   const t = useTranslations("workspace");
   const { dialog, showDialog, stages } = useWorkspace();
   const words = usePassWords();
-  if (!usePass()) return null;
+  if (!stages.pass) return null;
   return (
     <Dialog
       title={words.title}
@@ -26,7 +25,7 @@ export function PassedDialog() {
         <Button size="small" kind="quiet" className={styles.opener}>
           <Icon of={CircleCheckBig} />{" "}
           <span className={header.label}>
-            {stages.rejection ? t("passed.earlier") : words.open}
+            {stages.rejected.length > 0 ? t("passed.earlier") : words.open}
           </span>
         </Button>
       }

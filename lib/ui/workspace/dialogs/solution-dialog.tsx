@@ -8,8 +8,6 @@ import { Dialog } from "@/lib/ui/primitives/dialog";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { useFiles, useWorkspace } from "../context";
 import type { Solutions } from "../types";
-import { usePass } from "../use-pass";
-import { passedFiles } from "../use-stages";
 import { Comparison } from "./comparison";
 import styles from "./dialogs.module.css";
 import { SolutionBrowser } from "./solution-browser";
@@ -22,11 +20,11 @@ type Fetched = NonNullable<Awaited<ReturnType<Solutions["fetch"]>>> | "failed";
  */
 export function SolutionDialog({ hasHints }: { readonly hasHints: boolean }) {
   const t = useTranslations("workspace");
-  const { dialog, showDialog, showGuide, showPane, assignments, submit } = useWorkspace();
-  const pass = usePass();
+  const { dialog, showDialog, showGuide, showPane, assignments, submit, stages } = useWorkspace();
+  const { pass } = stages;
   const [hasAgreed, setAgreed] = useState(false);
   // A class sees who opened the reference before a submission had passed, so its students are asked until then.
-  const isShown = hasAgreed || pass === "verified" || (pass === "browser" && !assignments);
+  const isShown = hasAgreed || pass === "verified" || (pass === "passed" && !assignments);
   const isOpen = dialog === "solution";
   const [fetched, retry] = useSolutions(isOpen && isShown);
   const close = () => showDialog(undefined);
@@ -128,7 +126,7 @@ function Contents({
   readonly isPassed: boolean;
 }): ReactNode {
   const t = useTranslations("workspace");
-  const { files, stages, submission, activePath } = useWorkspace();
+  const { files, stages, activePath } = useWorkspace();
   const inEditor = useFiles(files);
   if (!fetched)
     return (
@@ -163,6 +161,7 @@ function Contents({
       />
     );
   // After a reset, or a pass from the command line, the editor lacks the code that passed.
-  const yours = (stages.current && passedFiles(submission.state)) ?? inEditor;
+  const { current, grade } = stages;
+  const yours = current && grade?.verdict.isWholeLab ? grade.files : inEditor;
   return <SolutionBrowser yours={yours} solutions={fetched} firstPath={activePath} />;
 }

@@ -1,7 +1,8 @@
 "use client";
 import { ChevronRight, CircleCheck } from "lucide";
-import { useFormatter, useTranslations } from "next-intl";
+import { useFormatter, useLocale, useTranslations } from "next-intl";
 import { stageName } from "@/lib/contract/stages";
+import * as goalWords from "@/lib/i18n/messages/goals";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import { Icon } from "../../primitives/icon";
 import { useWorkspace } from "../context";
@@ -46,6 +47,7 @@ function Stage({ group, openId, onServer, isEarly }: GroupProps & { readonly isE
   const total = group.tests.length;
   const isKept = group.isKept && !onServer;
   const isWaiting = group.isWaiting && !isEarly;
+  const { optional } = goalWords[useLocale() === "zh" ? "zh" : "en"];
   const format = useFormatter();
   const needs = lab.groups.flatMap(({ id, title }) =>
     group.needs.includes(id) ? [stageName(say(title))] : [],
@@ -69,7 +71,8 @@ function Stage({ group, openId, onServer, isEarly }: GroupProps & { readonly isE
           <span className={styles.count}>{t("stage.blocked")}</span>
         ) : group.state === "not-begun" ? (
           <span className={styles.count}>
-            {t("stage.notBegun")} · {t("labs.minutes", { minutes: lab.stages[group.id] ?? 0 })}
+            {group.isOptional && !isEarly ? optional : t("stage.notBegun")} ·{" "}
+            {t("labs.minutes", { minutes: lab.stages[group.id] ?? 0 })}
           </span>
         ) : group.tests.every(({ status }) => status === "not-run") ? (
           <span className={styles.count}>{status("not-run")}</span>

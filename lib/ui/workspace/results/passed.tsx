@@ -11,7 +11,6 @@ import { Icon } from "@/lib/ui/primitives/icon";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { NextButtons } from "@/lib/ui/tracks/next-buttons";
 import { useWorkspace } from "../context";
-import { passedFiles } from "../use-stages";
 import styles from "./passed.module.css";
 
 /** The heading of a pass, and the label of the button that shows it again. */
@@ -26,9 +25,9 @@ export function Passed({ onServer }: { readonly onServer: boolean }) {
   const t = useTranslations("workspace");
   const words = usePassWords();
   const title = useId();
-  const { submission, stages } = useWorkspace();
-  const hasPassed = passedFiles(submission.state) !== undefined;
-  const isRecorded = hasPassed && !stages.hasGrownSincePass;
+  const { lab, stages } = useWorkspace();
+  const isRecorded =
+    stages.grade?.verdict.isWholeLab && stages.grade.passing.length === lab.groups.length;
   return (
     <section className={styles.card} aria-labelledby={title}>
       <div className={styles.head}>
@@ -40,7 +39,7 @@ export function Passed({ onServer }: { readonly onServer: boolean }) {
         </h3>
         {!onServer && <p className={styles.help}>{t("results.allPassed")}</p>}
       </div>
-      <AfterPass offersSubmit={!onServer && !isStaticSite() && !isRecorded} />
+      <AfterPass offersSubmit={!onServer && !isStaticSite() && !isRecorded && !stages.toSubmit} />
     </section>
   );
 }
@@ -48,7 +47,18 @@ export function Passed({ onServer }: { readonly onServer: boolean }) {
 /** The offers for a passed lab. The results show them after a pass, and a dialog at any later time. */
 export function AfterPass({ offersSubmit = false }: { readonly offersSubmit?: boolean }) {
   const t = useTranslations("workspace.passed");
-  const { lab, say, next, afterChallenge, inCluster, showDialog, goToStage } = useWorkspace();
+  const {
+    lab,
+    say,
+    stages,
+    next: onward,
+    afterChallenge,
+    inCluster,
+    showDialog,
+    goToStage,
+  } = useWorkspace();
+  // Until the work is handed in, submitting it is the main action.
+  const next = stages.toSubmit ? undefined : onward;
   const locale = useLocale() === "zh" ? "zh" : "en";
   const { invitation } = scoreWords[locale];
   const { openProblem, breakItHref } = lab;
@@ -58,7 +68,7 @@ export function AfterPass({ offersSubmit = false }: { readonly offersSubmit?: bo
       <div className={styles.ways}>
         <p className={styles.built}>{lab.built && inlineMarkup(say(lab.built))}</p>
         {submitOffer}
-        {afterChallenge}
+        {!stages.toSubmit && afterChallenge}
       </div>
     );
   return (
@@ -73,7 +83,7 @@ export function AfterPass({ offersSubmit = false }: { readonly offersSubmit?: bo
       <div className={styles.way}>
         <Button
           size="small"
-          kind={next ? "secondary" : "primary"}
+          kind={next || stages.toSubmit ? "secondary" : "primary"}
           onClick={() => showDialog("solution")}
         >
           <Icon of={Columns2} /> {t("compare.open")}

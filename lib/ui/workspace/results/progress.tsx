@@ -1,33 +1,45 @@
 "use client";
 import { Progress as Base } from "@base-ui/react/progress";
-import { useTranslations } from "next-intl";
+import { useLocale, useTranslations } from "next-intl";
 import type { ReactNode } from "react";
+import { listJudgedStages } from "@/lib/contract/goal-verdict";
 import { stageName } from "@/lib/contract/stages";
-import type { FinishedRun } from "@/lib/contract/work";
+import * as goalWords from "@/lib/i18n/messages/goals";
+import { numberStages } from "@/lib/ui/progress/verdict-text";
 import { useWorkspace } from "../context";
 import styles from "./results-head.module.css";
-import { countOf, viewReport } from "./view";
+import { type ShownRun, viewReport } from "./view";
 
-/** The number of the current stage's tests that pass, as words and as a bar. The server's verdict is about the whole lab. */
-export function Progress({
-  run,
-  onServer,
-}: {
-  readonly run: FinishedRun;
-  readonly onServer: boolean;
-}): ReactNode {
+/** The number of tests that pass, as words and as a bar: of the current stage, or of the goal that the server has judged. */
+export function Progress({ run }: { readonly run: ShownRun }): ReactNode {
   const t = useTranslations("workspace.results");
   const stage = useTranslations("workspace.stage");
-  const { lab, say } = useWorkspace();
+  const { lab, say, stages } = useWorkspace();
+  const words = goalWords[useLocale() === "zh" ? "zh" : "en"];
   const view = viewReport(lab, run);
   // A count that leaves out finished stages would look like lost progress.
-  if (!onServer && view.groups.some(({ isKept }) => isKept)) return null;
+  if (!run.isGrade && view.groups.some(({ isKept }) => isKept)) return null;
   if (run.report.tests.every(({ status }) => status === "not-run")) return null;
-  const { passed, total } = onServer ? view : countOf(view);
+
+  const verdict = run.isGrade && stages.grade?.verdict;
+  const current = run.isGrade ? undefined : view.current;
+  const counted = view.groups.filter(({ id, isOptional }) => {
+    if (verdict) return listJudgedStages(verdict).includes(id);
+    return current ? id === current.id : !isOptional;
+  });
+  const passed = counted.reduce((sum, group) => sum + group.passed, 0);
+  const total = counted.flatMap(({ tests }) => tests).length;
   const count = lab.groups.length;
-  const current = onServer ? undefined : view.current;
-  const goal =
-    count > 1 && (current ? stageName(say(current.title)) : stage("wholeLab", { count }));
+  function nameCounted(): string {
+    if (current) return stageName(say(current.title));
+    if (counted.length === count) return stage("wholeLab", { count });
+    return words.name(
+      numberStages(
+        lab.groups,
+        counted.map(({ id }) => id),
+      ),
+    );
+  }
   return (
     <Base.Root
       value={passed}
@@ -36,7 +48,7 @@ export function Progress({
       getAriaValueText={() => t("progress", { passed, total })}
     >
       <Base.Label className={styles.progressLabel}>
-        {goal && <span className={styles.goal}>{goal} </span>}
+        {count > 1 && <span className={styles.goal}>{nameCounted()} </span>}
         {t("progress", { passed, total })}
       </Base.Label>
       <Base.Track className={styles.progressTrack}>

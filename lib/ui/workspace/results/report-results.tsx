@@ -2,43 +2,48 @@
 import { useTranslations } from "next-intl";
 import { Fragment } from "react";
 import { isStaticSite } from "@/lib/browser/site-url";
-import type { FinishedRun } from "@/lib/contract/work";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { useWorkspace } from "../context";
-import { isPartlyOnTrack } from "../track-stages";
 import { Group } from "./group";
 import { Passed } from "./passed";
 import styles from "./results.module.css";
 import { ShowOutput } from "./show-output";
 import { StageFinished } from "./stage-finished";
 import { StopNotice } from "./stop-notice";
-import { putFailureFirst, viewReport } from "./view";
+import { SubmitNotice } from "./submit-stages";
+import { putFailureFirst, type ShownRun, viewReport } from "./view";
 
 /** A report: why it ended early, and each behaviour with its tests. */
 export function ReportResults({
   run,
   onServer,
 }: {
-  readonly run: FinishedRun;
+  readonly run: ShownRun;
   readonly onServer: boolean;
 }) {
   const t = useTranslations("workspace.results");
   const stage = useTranslations("workspace.stage");
-  const { lab, stages, run: control } = useWorkspace();
+  const { lab, stages, assignments, run: control } = useWorkspace();
   const { report } = run;
   const view = viewReport(lab, run);
   const allPass = report.verdict === "passed" && !onServer;
   const isNews = control.isFresh && !onServer && !stages.rejected.includes(view.finished?.id ?? "");
   // After an update, the added stage is the next step, and not the next lesson.
-  const lacksStage = onServer && stages.hasGrownSincePass;
-  const showsPass = report.verdict === "passed" && !stages.rejection && !lacksStage;
+  const lacksStage = onServer && stages.grade?.passing.length !== lab.groups.length;
+  const showsPass = report.verdict === "passed" && stages.rejected.length === 0 && !lacksStage;
+  const finished = isNews ? view.finished : undefined;
+  // While a stage of the assignment fails, that failure comes first.
+  const { toSubmit } = stages;
+  const isGoalReady =
+    toSubmit !== undefined && toSubmit.stages.length === toSubmit.goal.stages.length;
   const groups = onServer ? putFailureFirst(view) : view.groups;
 
   return (
     <>
-      {report.stop && (
+      {isGoalReady && !finished && <SubmitNotice />}
+      {view.stop && (
         <StopNotice
-          stop={report.stop}
+          stop={view.stop}
           seed={report.seed}
           engine={report.engine}
           hasFinishedStages={!onServer && run.before.length > 0}
@@ -49,9 +54,9 @@ export function ReportResults({
           {t("labUpdatedHelp")}
         </Notice>
       )}
-      {!view.firstFailure && !report.stop && <ShowOutput groups={groups} />}
+      {!view.firstFailure && !view.stop && <ShowOutput groups={groups} />}
       {showsPass && <Passed onServer={onServer} />}
-      {isNews && view.finished && <StageFinished {...view.finished} />}
+      {finished && <StageFinished {...finished} />}
       {report.tests.length > 0 &&
         groups.map((group) => (
           <Fragment key={group.id}>
@@ -64,7 +69,7 @@ export function ReportResults({
       {!onServer && view.elsewhere > 0 && (
         <p className={styles.quiet}>{t("hiddenMore", { count: view.elsewhere })}</p>
       )}
-      {!onServer && !allPass && !isStaticSite() && !isPartlyOnTrack(lab) && (
+      {!onServer && !allPass && !isStaticSite() && !assignments && (
         <p className={styles.quiet}>{t("runOrSubmit")}</p>
       )}
     </>

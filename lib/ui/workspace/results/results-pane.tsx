@@ -1,5 +1,6 @@
 "use client";
 import { useTranslations } from "next-intl";
+import { listVisiblyPassedStages } from "@/lib/contract/report-stages";
 import { classNames } from "@/lib/ui/primitives/class-names";
 import { useWorkspace } from "../context";
 import { DebugContext } from "../debug/context";
@@ -8,7 +9,6 @@ import { Preview } from "../debug/preview";
 import { useToolsValue } from "../debug/use-tools-value";
 import { usePartialRun } from "../debug/use-partial-run";
 import { lastRun } from "../run-state";
-import { listOutdatedStages, listVisiblyPassedStages } from "../server-verdict";
 import { CancelledRun } from "../values/cancelled-run";
 import { EmptyResults } from "./empty-results";
 import { OpenProblem } from "./open-problem";
@@ -19,8 +19,9 @@ import head from "./results-head.module.css";
 import { RunBar } from "./run-bar";
 import { SourceSwitch, useReportSource } from "./source-switch";
 import { SubmissionNotice } from "./submission-notice";
+import { SubmitNotice } from "./submit-stages";
 import { useNewsInView } from "./use-news-in-view";
-import { viewReport } from "./view";
+import { type ShownRun, viewReport } from "./view";
 
 /** What the newest run said, here or on the server. */
 export function ResultsPane() {
@@ -29,46 +30,42 @@ export function ResultsPane() {
     lab,
     run,
     submission,
-    stages: { rejection },
+    stages: { grade, rejected },
     isAtOpenProblem,
   } = useWorkspace();
   const stored = submission.state.phase === "stored" ? submission.state : undefined;
-  // The account knows of a pass from before an update even if this browser has never run the lab.
-  const outdated = stored && listOutdatedStages(lab, stored.submission);
-  const update = outdated && { outdated };
-  const last = lastRun(run.state);
-  const here = last && { ...update, ...last };
-  const { judged } = submission.state;
+  const here = lastRun(run.state);
   // An earlier submission's report is shown only while it rejects the current code.
-  const graded =
-    judged && (judged.submission === stored?.submission || rejection)
+  const graded: ShownRun | undefined =
+    grade && (grade.submission === stored?.submission || rejected.length > 0)
       ? {
-          report: judged.submission.report,
-          files: judged.files,
+          report: grade.submission.report,
+          files: grade.files,
           // No stage is news here, and a hidden test that fails in one of these is a real failure.
-          before: listVisiblyPassedStages(judged.submission.report),
-          ...update,
+          before: listVisiblyPassedStages(grade.submission.report),
+          outdated: grade.outdated,
+          isGrade: true,
         }
       : undefined;
   const source = useReportSource(here, graded);
   const onServer = source.value === "server";
   const shown = onServer ? graded : here;
   const name = shown && `${source.value} ${shown.report.seed} ${shown.report.traceHash}`;
+  const view = shown && viewReport(lab, shown);
   // What the server says, and why a run ended early, stands at the top.
   const plain =
-    shown !== undefined &&
+    view !== undefined &&
     !onServer &&
     !isAtOpenProblem &&
-    !shown.report.stop &&
+    !view.stop &&
     run.state.phase === "reported";
   const partial = usePartialRun();
-  const tools = useToolsValue(partial, shown);
+  const tools = useToolsValue(partial, shown, view?.stop);
   const failedInPart = partial.current?.debug
     ? undefined
     : partial.current?.report?.tests.find(({ status }) => status === "failed");
   const news = partial.current ?? (run.state.phase === "running" ? undefined : shown?.report);
-  const failure =
-    plain && !partial.current ? viewReport(lab, shown).firstFailure?.id : failedInPart?.id;
+  const failure = plain && !partial.current ? view.firstFailure?.id : failedInPart?.id;
   const scroll = useNewsInView(news, failure);
 
   const openProblem = <OpenProblem report={shown?.report} onServer={onServer} />;
@@ -85,7 +82,7 @@ export function ResultsPane() {
         {t("pane.results")}
       </h2>
       <header className={head.head}>
-        {!partial.current && shown && <Progress run={shown} onServer={onServer} />}
+        {!partial.current && shown && <Progress run={shown} />}
         {here && graded && <SourceSwitch {...source} />}
         {!partial.current && <RunBar shownFiles={shown?.files} />}
       </header>
@@ -97,10 +94,15 @@ export function ResultsPane() {
             <>
               <CancelledRun />
               <Preview />
-              <SubmissionNotice here={here} />
+              <SubmissionNotice here={here} offersNext={onServer} />
               {isAtOpenProblem && openProblem}
               {shown && <ReportResults key={name} run={shown} onServer={onServer} />}
-              {!shown && run.state.phase !== "running" && <EmptyResults />}
+              {!shown && run.state.phase !== "running" && (
+                <>
+                  <SubmitNotice />
+                  <EmptyResults />
+                </>
+              )}
               {!isAtOpenProblem && openProblem}
             </>
           )}

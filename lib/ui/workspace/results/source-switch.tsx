@@ -6,7 +6,7 @@ import { useState } from "react";
 import { sameFiles } from "@/lib/contract/report";
 import type { FinishedRun } from "@/lib/contract/work";
 import { useWorkspace } from "../context";
-import { isOverruled } from "../server-verdict";
+import { isOverruled } from "../editor-stages";
 import styles from "./results-head.module.css";
 
 export type ReportSource = "here" | "server";

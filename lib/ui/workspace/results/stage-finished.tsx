@@ -1,19 +1,19 @@
 "use client";
-import { ArrowRight, Boxes } from "lucide";
+import { Boxes } from "lucide";
 import { useTranslations } from "next-intl";
 import { Children, type ReactNode } from "react";
 import { isStaticSite } from "@/lib/browser/site-url";
 import { stageName } from "@/lib/contract/stages";
 import type { NextAction } from "@/lib/contract/track";
-import { Button } from "@/lib/ui/primitives/button";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { NextButtons } from "@/lib/ui/tracks/next-buttons";
 import { Icon } from "../../primitives/icon";
+import { isAsked } from "../asked-stages";
 import { useWorkspace } from "../context";
 import { SeeItRunNote } from "../see-it-run";
-import { isOffTrack, isPartlyOnTrack } from "../track-stages";
-import { useLayout } from "../use-layout";
+import { ContinueButton } from "./continue-button";
 import styles from "./results.module.css";
+import { SubmitNotice } from "./submit-stages";
 
 const unbroken = (text: ReactNode) => <span className={styles.unbroken}>{text}</span>;
 
@@ -40,29 +40,26 @@ interface Props {
 /** A run has just finished a stage: a good place to stop, and the way on. */
 export function StageFinished({ id, next }: Props) {
   const t = useTranslations("workspace.stage");
-  const { lab, say, run, goToStage, collapse, trackStep, next: onward } = useWorkspace();
-  const layout = useLayout();
+  const { lab, say, stages, trackStep, next: onward } = useWorkspace();
   const title = (stage: string) => {
     const found = lab.groups.find((group) => group.id === stage);
     return found ? say(found.title) : stage;
   };
   const reached = lab.milestone?.stage === id ? lab.milestone : undefined;
-  function goOn(): void {
-    run.moveOn();
-    // The new task gets the whole height until the next run.
-    if (layout === "stacked") collapse("results");
-    goToStage(next);
-  }
   const built = reached && <p className={styles.next}>{say(reached.built)}</p>;
   const buttons = (action: NextAction | undefined) => (
     <div className={styles.ways}>
       {action && <NextButtons size="small" next={action} />}
-      <Button size="small" kind={action ? "secondary" : "primary"} onClick={goOn}>
-        {t("goOn", { stage: stageName(title(next)) })} {!action && <Icon of={ArrowRight} />}
-      </Button>
+      <ContinueButton stage={next} isMain={!action} />
     </div>
   );
-  if (onward && trackStep?.isDone && !isOffTrack(lab, id)) {
+  if (stages.toSubmit)
+    return (
+      <SubmitNotice>
+        <ContinueButton stage={next} isMain={false} />
+      </SubmitNotice>
+    );
+  if (onward && trackStep?.isDone && isAsked(lab, id)) {
     // The next step comes first, so that no long text can push it out of view.
     const { finished, ...action } = onward;
     return (
@@ -74,8 +71,8 @@ export function StageFinished({ id, next }: Props) {
       </Notice>
     );
   }
-  // A milestone is no place to stop if the student's track goes further.
-  const mayStop = onward || (reached && !trackStep);
+  // A milestone is no place to stop if the student's track or class goes further.
+  const mayStop = onward || (reached && !trackStep && !stages.goal.assignment);
   return (
     <Notice
       tone="ok"
@@ -102,8 +99,8 @@ export function StageFinished({ id, next }: Props) {
 }
 
 function Demonstration(): ReactNode {
-  const { services, recordedPass } = useWorkspace();
-  if (!services.findOffer || recordedPass) return null;
+  const { services, stages } = useWorkspace();
+  if (!services.findOffer || stages.status.pass) return null;
   return (
     <p className={styles.demonstration} aria-live="polite">
       <Icon of={Boxes} size={16} />
@@ -114,14 +111,10 @@ function Demonstration(): ReactNode {
   );
 }
 
-/** Says whether the student needs to submit. If a class gives credit for stages, its own bar says so. */
+/** Says that the student need not submit. If a class has assigned the lab, its own bar says what counts. */
 function SavedNote(): ReactNode {
   const t = useTranslations("workspace.stage");
-  const { lab, assignments } = useWorkspace();
-  if (isStaticSite() || assignments?.countsStages) return null;
-  return (
-    <p className={styles.next}>
-      {t(isPartlyOnTrack(lab) ? "savedForTrack" : "saved", { count: lab.groups.length })}
-    </p>
-  );
+  const { assignments } = useWorkspace();
+  if (isStaticSite() || assignments) return null;
+  return <p className={styles.next}>{t("saved")}</p>;
 }

@@ -7,23 +7,26 @@ import { Notice } from "@/lib/ui/primitives/notice";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import { useElapsed } from "@/lib/ui/primitives/use-elapsed";
 import { Link } from "../../primitives/link";
-import { useFiles, useWorkspace } from "../context";
+import { useWorkspace } from "../context";
+import { GradeNotice } from "./grade-notice";
 import styles from "./results.module.css";
 import { divergences } from "./view";
 
 /** After this long a wait is named as such. Milliseconds of real time. */
 const usual = 20_000;
 
+interface Props {
+  readonly here: FinishedRun | undefined;
+  readonly offersNext: boolean;
+}
+
 /** How the submission for the record fares. */
-export function SubmissionNotice({ here }: { readonly here: FinishedRun | undefined }) {
+export function SubmissionNotice({ here, offersNext }: Props) {
   const t = useTranslations("workspace");
   const {
     submission: { state, send },
-    progressHref,
-    files,
-    stages,
+    stages: { grade, rejected },
   } = useWorkspace();
-  const text = useFiles(files);
   if (state.phase === "none") return null;
   if (state.phase === "problem")
     return <Notice tone="warn">{t(`submit.problem.${state.problem}`)}</Notice>;
@@ -53,27 +56,11 @@ export function SubmissionNotice({ here }: { readonly here: FinishedRun | undefi
     here !== undefined &&
     sameFiles(here.files, state.files) &&
     divergences(here.report, report).length > 0;
-  const hasEarlierPass = state.judged?.submission.passedEarlierVersion;
-  const progress = <Link href={progressHref}>{t("submit.progressLink")}</Link>;
+  // If the newest submission could not be graded, an earlier rejection of the same code stands.
+  const showsGrade = grade && (report.verdict !== "error" || rejected.length > 0);
   return (
     <>
-      {report.verdict === "passed" && (
-        <Notice tone="ok" title={t("results.verified")}>
-          {t(sameFiles(state.files, text) ? "results.verifiedHelp" : "results.verifiedEarlierHelp")}{" "}
-          {progress}
-          {stages.hasGrownSincePass && <div>{t("results.addedStages")}</div>}
-        </Notice>
-      )}
-      {stages.rejection && (
-        <Notice tone="fail" title={t("results.failedOnServer")}>
-          {t(hasEarlierPass ? "results.failedAddedStage" : "results.failedOnServerHelp")} {progress}
-        </Notice>
-      )}
-      {report.verdict === "failed" &&
-        !stages.rejection &&
-        !state.submission.passedEarlierVersion && (
-          <p className={styles.quiet}>{t("results.failedEarlier")}</p>
-        )}
+      {showsGrade && <GradeNotice grade={grade} offersNext={offersNext} />}
       {report.verdict === "error" && (
         <Notice tone="warn" title={t("submit.error")}>
           <p>{t("submit.errorHelp")}</p>

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { Report } from "@/lib/contract/report";
 import { report, test } from "../testing/reports";
-import { countOf, divergences, stagesLeft, viewReport } from "./view";
+import { countOf, divergences, viewReport } from "./view";
 
 const title = { en: "t", zh: "题" };
 const lab = {
@@ -29,16 +29,38 @@ const ran = (of: Report, ...before: string[]) => ({
 const states = (run: ReturnType<typeof ran>) =>
   viewReport(lab, run).groups.map(({ state }) => state);
 
-it("names the stages left only when some are finished and others not begun", () => {
-  const left = (...failed: string[]) => {
-    const tests = ["dedup", "order", "later"].map((id) =>
-      test(id, { status: failed.includes(id) ? "failed" : "passed" }),
-    );
-    return stagesLeft(viewReport(lab, ran(report({ tests })))).map(({ id }) => id);
-  };
-  expect(left("later")).toEqual(["delay"]);
-  expect(left("order", "later")).toEqual([]);
-  expect(left()).toEqual([]);
+describe("a stage that nobody has asked for", () => {
+  const assigned = { ...lab, askedStages: ["basics"] };
+  const tests = [test("dedup"), test("order"), test("later", { group: "delay", status: "failed" })];
+  const failing = report({ verdict: "failed", tests });
+
+  it.each([
+    ["in the run that reaches the goal", ran(failing)],
+    ["on the server", { ...ran(failing, "basics"), isGrade: true as const }],
+  ])("neither fails nor counts %s", (_, run) => {
+    const view = viewReport(assigned, run);
+    expect(view).toMatchObject({ passed: 2, total: 2, elsewhere: 0, finished: { id: "basics" } });
+    expect(view.groups[1]).toMatchObject({ isOptional: true, tests: [{ status: "not-begun" }] });
+  });
+
+  it("shows its failure to a student who has gone on to it", () => {
+    expect(viewReport(assigned, ran(failing, "basics")).firstFailure?.id).toBe("later");
+  });
+
+  it("keeps its endless loop out of the goal's results", () => {
+    const stopped = [
+      test("dedup"),
+      test("order"),
+      test("later", { group: "delay", status: "not-run" }),
+    ];
+    const looping = report({
+      verdict: "failed",
+      tests: stopped,
+      stop: { code: "too-slow", test: "later" },
+    });
+    expect(viewReport(assigned, ran(looping)).stop).toBeUndefined();
+    expect(viewReport(lab, ran(looping)).stop?.test).toBe("later");
+  });
 });
 
 it("leads past the stages that are not on the student's track", () => {
@@ -50,7 +72,7 @@ it("leads past the stages that are not on the student's track", () => {
     tests: tests.map(([id, group]) => ({ id, group, title, hidden: false })),
     files: [],
     starter: {},
-    trackStages: ["one", "three"],
+    askedStages: ["one", "three"],
   };
   const view = (passing: string[], before: string[]) => {
     const results = tests.map(([id]) =>

@@ -1,5 +1,6 @@
 import type { TestTitle } from "@/lib/contract/lab";
-import type { Report, TestReport } from "@/lib/contract/report";
+import type { Report, Stop, TestReport } from "@/lib/contract/report";
+import { findStop, listTestStops } from "@/lib/contract/report-stops";
 import {
   isUnstarted,
   type StagedLab,
@@ -7,6 +8,7 @@ import {
   unwrittenStages,
 } from "@/lib/contract/stage-code";
 import {
+  isDone,
   type StageResult,
   stageResults,
   type StageState,
@@ -15,7 +17,7 @@ import {
 } from "@/lib/contract/stages";
 import type { Text } from "@/lib/contract/text";
 import type { FinishedRun } from "@/lib/contract/work";
-import { inTrackOrder } from "../track-stages";
+import { inGoalOrder, isAsked } from "../asked-stages";
 
 export interface TestView {
   readonly id: string;
@@ -41,6 +43,8 @@ export interface GroupView {
   readonly isKept: boolean;
   /** It is `not-begun` behind a failing stage, but its code may already be written. */
   readonly isWaiting?: boolean;
+  /** Nobody has asked for it, so its failures are not shown as such, and its tests are not counted. */
+  readonly isOptional?: boolean;
   /** Ids of the earlier stages that must be written before its tests can pass. */
   readonly needs: readonly string[];
   readonly tests: readonly TestView[];
@@ -51,6 +55,8 @@ export interface ReportView {
   readonly groups: readonly GroupView[];
   /** A stage that this run finished, and the one to go on with. */
   readonly finished: Stages["finished"];
+  /** Why tests did not run, unless only optional stages are affected. */
+  readonly stop: Stop | undefined;
   readonly passed: number;
   readonly total: number;
   /** The stage that the run is about: the one that it finished, or else the one that fails. Absent if all tests pass. */
@@ -64,19 +70,37 @@ export interface ReportView {
 interface Titles extends StagedLab {
   readonly groups: readonly { readonly id: string; readonly title: Text }[];
   readonly tests: readonly TestTitle[];
-  readonly trackStages?: readonly string[] | undefined;
+  readonly askedStages?: readonly string[] | undefined;
+}
+
+export interface ShownRun extends FinishedRun {
+  /** Set for a run of the server. Its verdict is about the student's goals alone. */
+  readonly isGrade?: true;
+}
+
+/**
+ * The ids of the stages whose failures are the student's concern: those of their goals, and the one
+ * whose task is open. After the goals, the student has chosen to go on, so all stages count.
+ */
+function listConcerns(lab: Titles, { before, openStage, isGrade }: ShownRun): string[] {
+  const ids = lab.groups.map(({ id }) => id);
+  const asked = ids.filter((id) => isAsked(lab, id));
+  if (!isGrade && asked.every((id) => before.includes(id))) return ids;
+  return ids.filter((id) => asked.includes(id) || id === openStage);
 }
 
 /** A report with the lab's titles: every visible test has its place, also those that never ran. */
-export function viewReport(
-  lab: Titles,
-  { report, files, before, outdated = [] }: FinishedRun,
-): ReportView {
+export function viewReport(lab: Titles, run: ShownRun): ReportView {
+  const { report, files, outdated = [] } = run;
+  const concerns = listConcerns(lab, run);
+  const before = run.before.filter((id) => concerns.includes(id));
+  const stop = findStop(report, concerns);
+  const stoppedTests = listTestStops(report).map(({ test }) => test);
   const results = new Map(report.tests.map((test) => [test.id, test]));
   const ran = (id: string) => (results.get(id)?.status ?? "not-run") !== "not-run";
   const shown = lab.tests.filter((test) => !test.hidden || ran(test.id));
-  // Stages that the student's track passes over are judged as if they came last.
-  const stages = inTrackOrder(lab.groups, lab)
+  // Stages that nobody has asked for are judged as if they came last.
+  const stages = inGoalOrder(lab.groups, lab)
     .map((group) => ({
       ...group,
       tests: shown
@@ -88,20 +112,26 @@ export function viewReport(
     lab,
     files,
     stages.map(({ id, tests }) => ({ id, tests: tests.map((test) => test.result) })),
+  ).map((stage): StageResult =>
+    concerns.includes(stage.id) || isDone(stage) ? stage : { id: stage.id, tests: [] },
   );
   const { states, finished } = stagesOf(
     judged,
     before,
-    (id) => !report.stop && isUnstarted(lab, files, id),
+    (id) => !stop && (!concerns.includes(id) || isUnstarted(lab, files, id)),
   );
   // A mistake that ends the run early, or breaks earlier stages (a missing import does), does not take back the stage that the student had reached.
-  const isSetBack = report.stop !== undefined || before.some((id) => states.get(id) === "at-work");
+  const isSetBack = stop !== undefined || before.some((id) => states.get(id) === "at-work");
   const reached =
-    isSetBack && stages.find(({ id }) => !before.includes(id) && states.get(id) !== "done");
+    isSetBack &&
+    stages.find(
+      ({ id }) => concerns.includes(id) && !before.includes(id) && states.get(id) !== "done",
+    );
   // Where the code did not even load, nothing speaks against the earlier stages.
-  const hasNotRun = !lab.tests.some(({ id }) => ran(id)) && !report.stop?.test;
+  const hasNotRun = !lab.tests.some(({ id }) => ran(id)) && !stop?.test;
   const stateOf = (stage: (typeof stages)[number]): StageState => {
     const found = states.get(stage.id) ?? "not-begun";
+    if (!concerns.includes(stage.id)) return found === "done" ? found : "not-begun";
     if (reached && hasNotRun && found === "at-work" && stage !== reached) return "begun";
     if (stage !== reached) return found;
     return hasNotRun ? "at-work" : found === "not-begun" ? "begun" : found;
@@ -119,18 +149,20 @@ export function viewReport(
     const failsNewTests = fails && outdated.includes(group.id);
     const isBroken = fails && before.includes(group.id) && !failsNewTests;
     const isKept =
-      report.stop !== undefined &&
+      stop !== undefined &&
       before.includes(group.id) &&
       !fails &&
       state !== "done" &&
-      !tests.some(({ id }) => id === report.stop?.test);
+      !tests.some(({ id }) => stoppedTests.includes(id));
     const needs = stages.flatMap(({ id }) => (tests.some((test) => test.needs === id) ? [id] : []));
     const passed = countPassed(tests);
     const mayBeWritten = stages.slice(0, index + 1).every(({ id }) => !unwritten.includes(id));
-    const isWaiting = state === "not-begun" && !finished && mayBeWritten;
-    return { ...group, state, isBroken, failsNewTests, isKept, isWaiting, needs, tests, passed };
+    const isOptional = !concerns.includes(group.id) && state !== "done";
+    const isWaiting = state === "not-begun" && !finished && mayBeWritten && !isOptional;
+    const flags = { isBroken, failsNewTests, isKept, isWaiting, isOptional };
+    return { ...group, ...flags, state, needs, tests, passed };
   });
-  const all = groups.flatMap((group) => group.tests);
+  const all = groups.flatMap((group) => (group.isOptional ? [] : group.tests));
   const real = new Set(judged.flatMap(({ realFailures = [] }) => realFailures));
   const failures = all.filter(({ status }) => status === "failed");
   // A failure in a stage that passed before is real too, unless its code is unwritten again.
@@ -144,11 +176,13 @@ export function viewReport(
   return {
     groups: lab.groups.flatMap(({ id }) => groups.filter((group) => group.id === id)),
     finished,
+    stop,
     passed: countPassed(all),
     total: all.length,
     ...(current && { current }),
     ...(firstFailure && { firstFailure }),
-    elsewhere: lab.tests.length - shown.length,
+    elsewhere: lab.tests.filter((test) => !shown.includes(test) && concerns.includes(test.group))
+      .length,
   };
 }
 
@@ -196,14 +230,7 @@ export function divergences(here: Report, server: Report): readonly string[] {
     .map((test) => test.id);
 }
 
-/** The stages still to do, if some are finished and others not begun: a submission would then fail on work that was never tried. */
-export function stagesLeft({ groups }: ReportView): readonly GroupView[] {
-  const left = groups.filter(({ state, isKept }) => state !== "done" && !isKept);
-  const isPartWay = left.length < groups.length && left.some(({ state }) => state === "not-begun");
-  return isPartWay ? left : [];
-}
-
-/** The tests that a run's progress counts: those of its current stage, or else the whole lab's. */
+/** The tests that a run's progress counts: those of its current stage, or else all but the optional ones. */
 export function countOf({
   current,
   passed,

@@ -2,6 +2,8 @@
 import { type ReactNode, useState, useSyncExternalStore } from "react";
 import { isStaticSite } from "@/lib/browser/site-url";
 import { breakItId } from "@/lib/contract/break-it";
+import { evidenceOf } from "@/lib/contract/evidence";
+import { findPass } from "@/lib/contract/stage-status";
 import * as breakIt from "@/lib/i18n/messages/break-it";
 import * as challenges from "@/lib/i18n/messages/challenges";
 import { useReader } from "@/lib/progress/client/use-reader";
@@ -36,13 +38,14 @@ const bugInUrl = (): string | null => new URLSearchParams(location.search).get("
 export function BreakItExercise(props: Props): ReactNode {
   const { locale, title, parent, bugs } = props;
   const words = breakIt[locale];
-  const { viewer, passed, verified } = useReader();
+  const { viewer, evidence } = useReader();
+  const passOf = (lab: string) => findPass(evidenceOf(evidence, lab));
   // The stored value names the reader who has agreed, because several may share a browser.
   const [stored] = useState(() => createStored(`reconcile.break-it.${parent.id}`, "", String));
   const [agreed, agree] = useStored(stored);
   const reader = viewer?.id ?? "guest";
   const isReaderKnown = viewer !== undefined;
-  const hasStarted = isReaderKnown && (agreed === reader || verified.includes(parent.id));
+  const hasStarted = isReaderKnown && (agreed === reader || passOf(parent.id) === "verified");
   const linked = useSyncExternalStore(neverChanges, bugInUrl, () => null);
   const [picked, pick] = useState<string>();
   const chosen = picked ?? linked;
@@ -55,8 +58,7 @@ export function BreakItExercise(props: Props): ReactNode {
   }
 
   if (typeof loaded === "object") {
-    const isExposed = (bug?: number) =>
-      [...passed, ...verified].includes(breakItId(parent.id, bug));
+    const isExposed = (bug?: number) => passOf(breakItId(parent.id, bug)) !== undefined;
     const option = (name: string, bug?: number) => ({
       value: String(bug ?? own),
       label: isExposed(bug) ? words.bugs.exposed(name) : name,

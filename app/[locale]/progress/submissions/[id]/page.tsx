@@ -1,10 +1,12 @@
 import { ArrowLeft } from "lucide";
 import { notFound, redirect } from "next/navigation";
+import type { ReactNode } from "react";
 import { fill } from "@/lib/i18n/fill";
 import { findGradable } from "@/lib/site/gradable";
 import { getViewer, type Viewer } from "@/lib/auth";
 import { secrets } from "@/lib/config";
 import { parseBreakItId } from "@/lib/contract/break-it";
+import { type GoalVerdict, listJudgedStages } from "@/lib/contract/goal-verdict";
 import { database } from "@/lib/db";
 import { messages } from "@/lib/i18n/messages";
 import { Problem } from "@/lib/i18n/problem";
@@ -13,6 +15,7 @@ import { Icon } from "@/lib/ui/primitives/icon";
 import { Link } from "@/lib/ui/primitives/link";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { Notice } from "@/lib/ui/primitives/notice";
+import { GoalMark } from "@/lib/ui/progress/goal-mark";
 import { FilesView } from "@/lib/ui/progress/files-view";
 import styles from "@/lib/ui/progress/progress.module.css";
 import { primerPage } from "@/lib/site/primer";
@@ -23,6 +26,7 @@ import { Page } from "@/lib/ui/shell/page";
 import { findOfferedLab } from "@/lib/site/labs";
 import { localizedMetadata, pageLocale, type LocaleProps } from "../../../page-locale";
 import { AwaitVerdict } from "./await-verdict.client";
+import { ByGoal, judgeOnEachTrack } from "./by-goal";
 import { GradeAgain } from "./grade-again.client";
 import { RestoreDraft } from "./restore.client";
 import { StoredOpenProblem } from "./stored-open-problem";
@@ -48,19 +52,21 @@ export default async function SubmissionPage({ params }: LocaleProps<"id">) {
   const { report } = submission;
   const [handedIn, afterwards] = text.handedIn.split("{date}");
   const labTitle = lab?.title[locale] ?? submission.lab;
-  const passed = report?.tests.filter((test) => test.status === "passed").length ?? 0;
-  return (
-    <Page narrow>
-      <p className={styles.back}>
-        <Link href={`/${locale}/progress`}>
-          <Icon of={ArrowLeft} size={14} /> {text.back}
-        </Link>
-      </p>
-      <h1>{fill(text.title, { lab: labTitle })}</h1>
+  const verdicts = await judgeOnEachTrack(viewer, submission, locale);
+  const primer = await primerPage(locale);
+  function renderFacts(verdict: GoalVerdict | undefined): ReactNode {
+    const counted = verdict && listJudgedStages(verdict);
+    const tests = (report?.tests ?? []).filter(({ group }) => counted?.includes(group) ?? true);
+    const passed = tests.filter(({ status }) => status === "passed").length;
+    return (
       <p className={styles.facts}>
-        <SubmissionMark locale={locale} state={submission.state} verdict={submission.verdict} />
-        {report && report.tests.length > 0 && (
-          <span>{fill(messages[locale].progress.tests, { passed, all: report.tests.length })}</span>
+        {verdict && lab ? (
+          <GoalMark locale={locale} verdict={verdict} stages={lab.groups} />
+        ) : (
+          <SubmissionMark locale={locale} state={submission.state} verdict={submission.verdict} />
+        )}
+        {tests.length > 0 && (
+          <span>{fill(messages[locale].progress.tests, { passed, all: tests.length })}</span>
         )}
         <span>
           {handedIn}
@@ -69,6 +75,17 @@ export default async function SubmissionPage({ params }: LocaleProps<"id">) {
         </span>
         {report && !isMission && <span>{fill(text.seed, { seed: report.seed })}</span>}
       </p>
+    );
+  }
+  return (
+    <Page narrow>
+      <p className={styles.back}>
+        <Link href={`/${locale}/progress`}>
+          <Icon of={ArrowLeft} size={14} /> {text.back}
+        </Link>
+      </p>
+      <h1>{fill(text.title, { lab: labTitle })}</h1>
+      <ByGoal verdicts={verdicts} render={renderFacts} />
       <div className={styles.actions}>
         {submission.verdict === "error" && report?.stop?.code !== "outdated" && (
           <GradeAgain
@@ -104,19 +121,28 @@ export default async function SubmissionPage({ params }: LocaleProps<"id">) {
       {report && <StoredOpenProblem report={report} lab={lab} locale={locale} />}
       <h2 className={styles.heading}>{text.report}</h2>
       {report ? (
-        <ReportList
-          locale={locale}
-          report={report}
-          lab={lab ?? null}
-          primer={await primerPage(locale)}
-          picture={(test) => (
-            <StoredRun
-              url={`/api/submissions/${encodeURIComponent(id)}`}
-              lab={submission.lab}
-              test={test.id}
-              title={lab?.tests.find(({ id }) => id === test.id)?.title[locale] ?? test.id}
+        <ByGoal
+          verdicts={verdicts}
+          render={(verdict) => (
+            <ReportList
+              asked={
+                verdict &&
+                (verdict.result === "partial" ? verdict.passing : listJudgedStages(verdict))
+              }
               locale={locale}
-              words={messages[locale].workspace.trace}
+              report={report}
+              lab={lab ?? null}
+              primer={primer}
+              picture={(test) => (
+                <StoredRun
+                  url={`/api/submissions/${encodeURIComponent(id)}`}
+                  lab={submission.lab}
+                  test={test.id}
+                  title={lab?.tests.find(({ id }) => id === test.id)?.title[locale] ?? test.id}
+                  locale={locale}
+                  words={messages[locale].workspace.trace}
+                />
+              )}
             />
           )}
         />

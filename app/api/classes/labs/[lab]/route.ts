@@ -1,5 +1,7 @@
+import { listAssignedGoals } from "@/app/[locale]/classes/_parts/assigned-goals";
 import { labAssignmentsView } from "@/app/[locale]/classes/_parts/lab-view";
 import { getLabAgenda } from "@/lib/classes/reports/agenda";
+import { findGradable } from "@/lib/site/gradable";
 import { askedLocale, classSite } from "@/lib/site/classes";
 import { query } from "@/lib/site/json-route";
 
@@ -7,7 +9,8 @@ import { query } from "@/lib/site/json-route";
 export const GET = query(async ({ viewer, request, param }) => {
   const site = await classSite();
   const agenda = await getLabAgenda(site, viewer, param("lab"));
-  return {
-    assignments: labAssignmentsView(agenda, site.catalog, await askedLocale(request, viewer)),
-  };
+  const view = labAssignmentsView(agenda, site.catalog, await askedLocale(request, viewer));
+  if (!view) return {};
+  const stages = (await findGradable(param("lab")))?.groups ?? [];
+  return { assignments: { ...view, goals: listAssignedGoals(agenda.work, stages) } };
 });

@@ -1,0 +1,21 @@
+import type { Viewer } from "@/lib/auth";
+import { getLabAgenda } from "@/lib/classes/reports/agenda";
+import { getCourse } from "@/lib/content";
+import type { GoalSources } from "@/lib/contract/goal";
+import type { LabManifest } from "@/lib/contract/lab";
+import type { Locale } from "@/lib/i18n/locales";
+import { classSite } from "@/lib/site/classes";
+import { listAssignedGoals } from "../classes/_parts/assigned-goals";
+import { listGoalSources } from "./lab-goals";
+import { studyPlan } from "./study-plan";
+
+/** All that asks the viewer for stages of a lab. Only their browser knows which track they follow. */
+export async function loadGoalSources(
+  viewer: Viewer,
+  lab: Pick<LabManifest, "id" | "groups">,
+  locale: Locale,
+): Promise<GoalSources> {
+  const [site, course] = await Promise.all([classSite(), getCourse(locale)]);
+  const { work } = await getLabAgenda(site, viewer, lab.id);
+  return listGoalSources(studyPlan(course, locale), lab, listAssignedGoals(work, lab.groups));
+}

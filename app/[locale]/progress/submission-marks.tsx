@@ -1,0 +1,42 @@
+import type { ReactNode } from "react";
+import type { Viewer } from "@/lib/auth";
+import { summarizeEvidence } from "@/lib/contract/evidence";
+import { toStageReference } from "@/lib/contract/split-stages";
+import { database } from "@/lib/db";
+import type { Locale } from "@/lib/i18n/locales";
+import { listGradeEvidence } from "@/lib/progress";
+import { findLab } from "@/lib/site/labs";
+import { loadGoalSources } from "../_progress/goal-sources.server";
+import { type LabWithGoals, SubmissionVerdict } from "./submission-verdict.client";
+
+async function loadLabWithGoals(
+  viewer: Viewer,
+  id: string,
+  locale: Locale,
+): Promise<LabWithGoals | undefined> {
+  const lab = await findLab(id);
+  if (!lab) return undefined;
+  const sources = await loadGoalSources(viewer, lab, locale);
+  return { stages: lab.groups.map(toStageReference), sources };
+}
+
+/** The verdicts of those of the submissions that failed their whole lab, by id. They may have reached a goal. */
+export async function renderGoalMarks(
+  viewer: Viewer,
+  submissions: readonly { readonly id: string; readonly verdict?: string }[],
+  locale: Locale,
+): Promise<Map<string, ReactNode>> {
+  const failed = new Set(
+    submissions.filter(({ verdict }) => verdict === "failed").map(({ id }) => id),
+  );
+  const labs = new Map<string, LabWithGoals | undefined>();
+  const marks = new Map<string, ReactNode>();
+  for (const { submissionId, lab: id, evidence } of await listGradeEvidence(database(), viewer)) {
+    if (!failed.has(submissionId)) continue;
+    if (!labs.has(id)) labs.set(id, await loadLabWithGoals(viewer, id, locale));
+    const lab = labs.get(id);
+    const passes = summarizeEvidence(evidence);
+    if (lab) marks.set(submissionId, <SubmissionVerdict {...{ locale, lab }} evidence={passes} />);
+  }
+  return marks;
+}

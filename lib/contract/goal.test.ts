@@ -1,0 +1,162 @@
+import { describe, expect, it } from "vitest";
+import { describeVerdict } from "@/lib/ui/progress/verdict-text";
+import { findCurrentGoal, findGoalToSubmit, type Goal, listGoals } from "./goal";
+import { judgeGoal } from "./goal-verdict";
+import { computeLabStatus } from "./stage-status";
+import { passesOf } from "./testing";
+
+// A stage's id is its number, and a set of stages is written as its digits.
+const stages = [..."123456"].map((id) => ({ id }));
+const name = (digits: string) => [...digits].map((id) => (id === "*" ? "lab" : `lab/${id}`));
+const statusOf = (passed: string, verified = "") =>
+  computeLabStatus(
+    { id: "lab", stages },
+    passesOf({ stages: name(passed), verified: name(verified) }),
+  );
+const assign = (digits: string, more = {}): Goal => ({
+  kind: "assignment",
+  stages: [...digits],
+  assignment: {
+    id: digits,
+    points: { score: 15, maximum: 15 },
+    hasPartialCredit: false,
+    isSettled: false,
+    ...more,
+  },
+});
+const sources = {
+  stages: [..."123456"],
+  assignments: [],
+  tracks: { short: [[..."13"]] },
+  path: [[..."12"], [..."3456"]],
+};
+const goalsOf = (assignments: Goal[], track = "") => listGoals({ ...sources, assignments }, track);
+
+it.each([
+  ["the default path", [], "", "path 12"],
+  ["the default path on a track without the lab", [], "constructor", "path 12"],
+  ["the track", [], "short", "track 13"],
+  ["an assignment before the track", [assign("46")], "short", "assignment 46"],
+  ["the track after the assignment", [assign("46", { isSettled: true })], "short", "track 13"],
+  ["the next assignment", [assign("1", { isSettled: true }), assign("2")], "", "assignment 2"],
+  ["the last assignment once all are in", [assign("46", { isSettled: true })], "", "assignment 46"],
+])("takes the goal from %s", (_, assignments, track, expected) => {
+  const goal = findCurrentGoal(goalsOf(assignments, track), statusOf(""));
+  expect(`${goal.kind} ${goal.stages.join("")}`).toBe(expected);
+});
+
+it("stays at an assignment until it is handed in, but leaves a step once it passes", () => {
+  expect(findCurrentGoal(goalsOf([assign("1"), assign("2")]), statusOf("1")).stages).toEqual(["1"]);
+  expect(findCurrentGoal(goalsOf([]), statusOf("12")).stages).toEqual([..."3456"]);
+});
+
+it("makes the whole lab the goal if nobody asks for less", () => {
+  expect(listGoals({ ...sources, path: [] }, "")).toEqual([
+    { kind: "lab", stages: sources.stages },
+  ]);
+});
+
+it.each([
+  ["all of its stages pass", assign("13"), "13", "", true],
+  ["only some pass, and it is all or nothing", assign("13"), "1", "", false],
+  [
+    "a new stage passes, with partial credit",
+    assign("13", { hasPartialCredit: true }),
+    "1",
+    "",
+    true,
+  ],
+  ["that stage is verified already", assign("13", { hasPartialCredit: true }), "12", "1", false],
+  ["it is handed in", assign("13", { isSettled: true }), "13", "13", false],
+])("offers to submit an assignment, or not, if %s", (_, goal, passing, verified, isOffered) => {
+  expect(findGoalToSubmit([goal], statusOf(passing, verified), [...passing]) === goal).toBe(
+    isOffered,
+  );
+});
+
+describe("the verdict on a goal", () => {
+  const twoWeeks = [assign("12"), assign("34")];
+  it.each<[string, Goal[], string, string, string, string]>([
+    [
+      "assigned stages",
+      [assign("123")],
+      "",
+      "123",
+      "",
+      "verified: Stages 1–3 verified, 15 of 15 points",
+    ],
+    [
+      "a mistake elsewhere",
+      [assign("46")],
+      "",
+      "46",
+      "1",
+      "verified: Stages 4, 6 verified, 15 of 15 points",
+    ],
+    ["only other stages", [assign("46")], "", "123", "", "failed: Submission didn’t pass"],
+    [
+      "a part of the goal",
+      [assign("123")],
+      "",
+      "1",
+      "",
+      "partial: Stage 1 verified, 15 of 15 points Stages 2–3 are still to do.",
+    ],
+    [
+      "a mistake in the goal",
+      [assign("12")],
+      "",
+      "1",
+      "2",
+      "failed: Submission didn’t pass Stage 2 didn’t pass on the server. Stage 1 verified, 15 of 15 points.",
+    ],
+    ["one week of two", twoWeeks, "", "12", "", "verified: Stages 1–2 verified, 15 of 15 points"],
+    [
+      "the second week alone",
+      twoWeeks,
+      "",
+      "34",
+      "",
+      "verified: Stages 3–4 verified, 15 of 15 points",
+    ],
+    ["a mistake in the second week", twoWeeks, "", "12", "3", "failed: Submission didn’t pass"],
+    [
+      "a part of a lab that is also assigned whole",
+      [assign("12"), assign("123456")],
+      "",
+      "12",
+      "",
+      "verified: Stages 1–2 verified, 15 of 15 points",
+    ],
+    [
+      "an assignment within a longer track",
+      [assign("1")],
+      "short",
+      "1",
+      "3",
+      "verified: Stage 1 verified, 15 of 15 points",
+    ],
+    ["a track's step", [], "short", "13", "2", "verified: Stages 1, 3 verified"],
+    [
+      "a step of the path and more",
+      [],
+      "",
+      "123",
+      "",
+      "partial: Stages 1–3 verified Stages 4–6 are still to do.",
+    ],
+    ["the whole lab", [], "short", "123456*", "", "verified: Verified pass"],
+    [
+      "all tests, but not the limit on the run",
+      [assign("123456")],
+      "",
+      "123456",
+      "",
+      "failed: Submission didn’t pass",
+    ],
+  ])("judges %s", (_, assignments, track, passing, faulty, expected) => {
+    const verdict = judgeGoal(goalsOf(assignments, track), statusOf("", passing), [...faulty]);
+    const { title, details } = describeVerdict(verdict, stages, "en", true);
+    expect([`${verdict.result}:`, title, ...details].join(" ")).toBe(expected);
+  });
+});

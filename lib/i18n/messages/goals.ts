@@ -1,0 +1,60 @@
+/** A student's goal in a lab, and what a grade means for it. Pages and the terminal share these texts. */
+import * as tracks from "./tracks";
+
+type Numbers = readonly number[];
+
+function startSentence(numbers: Numbers): string {
+  return tracks.en.stages(numbers).replace(/^s/, "S");
+}
+
+const pickVerb = (numbers: Numbers, one: string, several: string): string =>
+  numbers.length === 1 ? one : several;
+
+export const en = {
+  name: startSentence,
+  wholeLab: "Verified pass",
+  verified: (numbers: Numbers) => `${startSentence(numbers)} verified`,
+  withPoints: (title: string, score: number, maximum: number) =>
+    `${title}, ${score} of ${maximum} ${maximum === 1 ? "point" : "points"}`,
+  failed: "Submission didn’t pass",
+  left: (numbers: Numbers) =>
+    `${startSentence(numbers)} ${pickVerb(numbers, "is", "are")} still to do.`,
+  leftInList: (numbers: Numbers) => `${tracks.en.stages(numbers)} not passed`,
+  sentence: (text: string) => `${text}.`,
+  failing: (numbers: Numbers) => `${startSentence(numbers)} didn’t pass on the server.`,
+  stillCounts: "Your earlier result still counts.",
+  passing: (numbers: Numbers) => `${startSentence(numbers)} ${pickVerb(numbers, "passes", "pass")}`,
+  notSubmitted: (numbers: Numbers) =>
+    `${startSentence(numbers)} ${pickVerb(numbers, "passes", "pass")} in your browser`,
+  labNotSubmitted: "All tests pass in your browser",
+  submitLab: "Submit your work",
+  needsSubmission: "Only submitted work earns points.",
+  submit: (numbers: Numbers) => `Submit ${tracks.en.stages(numbers)}`,
+  toClass: "Back to your class",
+  marks: { assignment: "assigned", track: "on your track", path: "your current step", lab: "" },
+  optional: "optional for you",
+  otherStages: "Other stages",
+};
+
+export const zh: typeof en = {
+  name: tracks.zh.stages,
+  wholeLab: "已验证通过",
+  verified: (numbers) => `${tracks.zh.stages(numbers)} 已验证通过`,
+  withPoints: (title, score, maximum) => `${title}，得 ${score} 分（满分 ${maximum}）`,
+  failed: "提交未通过",
+  left: (numbers) => `还剩${tracks.zh.stages(numbers)}。`,
+  leftInList: (numbers) => `${tracks.zh.stages(numbers)} 未通过`,
+  sentence: (text) => `${text}。`,
+  failing: (numbers) => `${tracks.zh.stages(numbers)} 没有通过服务器评测。`,
+  stillCounts: "之前的成绩仍然有效。",
+  passing: (numbers) => `${tracks.zh.stages(numbers)} 已通过`,
+  notSubmitted: (numbers) => `${tracks.zh.stages(numbers)} 已在浏览器中通过`,
+  labNotSubmitted: "全部测试已在浏览器中通过",
+  submitLab: "提交作业",
+  needsSubmission: "提交之后才会计分。",
+  submit: (numbers) => `提交${tracks.zh.stages(numbers)}`,
+  toClass: "返回班级",
+  marks: { assignment: "作业要求", track: "在你的路线上", path: "当前这一步", lab: "" },
+  optional: "选做",
+  otherStages: "其余阶段",
+};

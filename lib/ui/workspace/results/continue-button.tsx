@@ -1,0 +1,34 @@
+"use client";
+import { ArrowRight } from "lucide";
+import { useTranslations } from "next-intl";
+import type { ReactNode } from "react";
+import { stageName } from "@/lib/contract/stages";
+import { Button } from "@/lib/ui/primitives/button";
+import { Icon } from "@/lib/ui/primitives/icon";
+import { useWorkspace } from "../context";
+import { useLayout } from "../use-layout";
+
+interface Props {
+  readonly stage: string;
+  readonly isMain: boolean;
+}
+
+/** Leads from a success to the task of the next stage. */
+export function ContinueButton({ stage, isMain }: Props): ReactNode {
+  const t = useTranslations("workspace.stage");
+  const { lab, say, run, goToStage, collapse } = useWorkspace();
+  const layout = useLayout();
+  const title = lab.groups.find(({ id }) => id === stage)?.title;
+  function goOn(): void {
+    run.moveOn();
+    // The new task gets the whole height until the next run.
+    if (layout === "stacked") collapse("results");
+    goToStage(stage);
+  }
+  return (
+    <Button size="small" kind={isMain ? "primary" : "secondary"} onClick={goOn}>
+      {t("goOn", { stage: title ? stageName(say(title)) : stage })}{" "}
+      {isMain && <Icon of={ArrowRight} />}
+    </Button>
+  );
+}

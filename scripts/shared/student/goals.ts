@@ -1,0 +1,42 @@
+/** The student's goals in a lab. A lab's folder keeps them, because `test` works offline. */
+import path from "node:path";
+import { type Goals, listLabGoal } from "@/lib/contract/goal";
+import type { LabManifest } from "@/lib/contract/lab";
+import { readText, writeWhole } from "@/lib/files";
+import { Refusal } from "./messages";
+import { ask, type Login } from "./site";
+
+const goalsFile = (folder: string): string => path.join(folder, ".reconcile", "goals.json");
+
+/** Asks the site for the goals, and stores them in the folder. */
+export async function updateGoals(
+  account: Login,
+  folder: string,
+  lab: string,
+): Promise<Goals | undefined> {
+  try {
+    const { goals } = await ask<{ goals?: Goals }>(
+      account,
+      `/api/goals/${encodeURIComponent(lab)}`,
+    );
+    if (goals) writeWhole(goalsFile(folder), JSON.stringify(goals));
+    return goals;
+  } catch (error) {
+    // A site before release 1.4 has no such route. The command's other requests report an outage.
+    if (error instanceof Refusal) return undefined;
+    throw error;
+  }
+}
+
+/** The goal is the whole lab if the folder has no goals, or if they don't fit its version of the lab. */
+export function readGoals(folder: string, lab: Pick<LabManifest, "groups">): Goals {
+  const ids = lab.groups.map(({ id }) => id);
+  try {
+    const goals = JSON.parse(readText(goalsFile(folder)) ?? "") as Goals;
+    const fits =
+      goals.length > 0 && goals.every(({ stages }) => stages.every((id) => ids.includes(id)));
+    return fits ? goals : listLabGoal(ids);
+  } catch {
+    return listLabGoal(ids);
+  }
+}
