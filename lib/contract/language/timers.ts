@@ -23,7 +23,7 @@ declare module "node:assert" {
     type Comparison = (actual: unknown, expected: unknown, message?: Message) => void;
     const equal: Comparison, notEqual: Comparison, notStrictEqual: Comparison;
     const deepEqual: Comparison, notDeepEqual: Comparison, notDeepStrictEqual: Comparison;
-    const match: Comparison, doesNotMatch: Comparison;
+    const partialDeepStrictEqual: Comparison, match: Comparison, doesNotMatch: Comparison;
     function throws(body: () => unknown, error?: unknown, message?: Message): void;
     function rejects(body: unknown, error?: unknown, message?: Message): Promise<void>;
     const doesNotThrow: typeof throws, doesNotReject: typeof rejects, strict: typeof assert;

@@ -204,6 +204,8 @@ it("aborts", async ({ signal: own }) => {
 it("asserts as Node does", async () => {
   assert(1);
   assert.equal(1, "1");
+  assert.deepEqual([NaN], [NaN]);
+  strict.notDeepEqual(new Error("a", { cause: 1 }), new Error("a"));
   assert.deepEqual({ a: [1] }, { a: ["1"] });
   deepEqual(new Map([[1, new Set([new Date(0), /a/])]]), new Map([[1, new Set([new Date(0), /a/])]]));
   strict.notDeepEqual({ a: 1 }, { a: "1" });

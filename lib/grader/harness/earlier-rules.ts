@@ -1,5 +1,6 @@
 /**
- * Reconcile 1.3 simulated less: fewer than three processes never crashed, for example. If a lab's
+ * Reconcile 1.3 simulated less: fewer than three processes never crashed, for example, and
+ * `node:assert` ignored the cause of an error. If a lab's
  * reference passes a test only in that way, the build keeps those rules for it, and `check` warns.
  */
 import { countMinority } from "@/lib/sim/faults/generate";

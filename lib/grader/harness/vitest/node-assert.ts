@@ -1,13 +1,11 @@
-/** `node:assert`. Student code gets the library itself, and tests get a copy that records failures. */
-import { equals, iterableEquality } from "@vitest/expect";
+/** `node:assert`. Student code gets the module itself, and tests get a copy that records failures. */
 // The bundler takes this from the package `assert`, which is Node's module for browsers.
 import library from "assert";
 import { namespaceOf } from "../namespace";
+import { looseAssert, strictAssert, type Check } from "./assert-module";
 import { Assertions } from "./assertions";
 import { assertModule } from "./names";
 import { toView } from "./views";
-
-type Check = (...args: unknown[]) => unknown;
 
 // The library loads its comparisons on first use, which must be before the realm is frozen.
 library.deepEqual([], []);
@@ -18,8 +16,8 @@ Error.stackTraceLimit = 30;
 const toModule = (assert: object): object => namespaceOf({ ...assert, default: assert });
 
 export const nodeModules: ReadonlyMap<string, object> = new Map([
-  ["node:assert", toModule(library)],
-  ["node:assert/strict", toModule(library.strict)],
+  ["node:assert", toModule(looseAssert)],
+  ["node:assert/strict", toModule(strictAssert)],
 ]);
 
 /** Records the failure, so that the test fails even if student code catches it. */
@@ -49,20 +47,14 @@ function expectError(source: unknown): unknown {
   };
 }
 
-/** The library calls a Set's or a Map's own methods, so the views have to be equal as well. */
-function deepStrictEqual(actual: unknown, expected: unknown, message?: string): void {
-  library.deepStrictEqual(actual, expected, message);
-  if (equals(toView(actual), toView(expected), [iterableEquality])) return;
-  throw new library.AssertionError({ actual, expected, message, operator: "deepStrictEqual" });
-}
-
-function guard(key: string, original: Check): Check {
+/** @param earlier the library's function, for a test that follows the earlier rules */
+function guard(key: string, current: Check, earlier = current): Check {
   const name = `assert.${key}`;
-  const check = original === library.deepStrictEqual ? (deepStrictEqual as Check) : original;
   return (...args) => {
     const assertions = Assertions.current;
     assertions.hasAsserted = true;
     if (key === "throws" || key === "rejects") args[0] = expectError(args[0]);
+    const check = assertions.followsEarlierRules ? earlier : current;
     try {
       const result = check(...args);
       if (!(result instanceof Promise)) return undefined;
@@ -75,15 +67,21 @@ function guard(key: string, original: Check): Check {
   };
 }
 
-function guardAll(assert: object): Check {
-  const guarded = guard("ok", assert as Check);
-  for (const [key, member] of Object.entries(assert))
-    Reflect.set(guarded, key, /^[a-z]/.test(key) ? guard(key, member as Check) : member);
+function guardAll(assert: Check, earlier: object): Check {
+  const guarded = guard("ok", assert);
+  for (const [key, member] of Object.entries(assert) as [string, Check][]) {
+    const isCheck = /^[a-z]/.test(key);
+    Reflect.set(
+      guarded,
+      key,
+      isCheck ? guard(key, member, Reflect.get(earlier, key) as Check) : member,
+    );
+  }
   return guarded;
 }
 
-const strict = guardAll(library.strict);
-const loose = Object.assign(guardAll(library), { strict });
+const strict = guardAll(strictAssert, library.strict);
+const loose = Object.assign(guardAll(looseAssert, library), { strict });
 Object.assign(strict, { strict });
 
 /** Tests are compiled to CommonJS, in which the function itself is the module. */
