@@ -137,3 +137,11 @@ it("replaces the sample and what is missing, and never what an author wrote", ()
   expect(starter("sample.ts")).toContain("not written yet: one");
   expect(starter("own.ts")).toBe("// Mine.\n");
 });
+
+it("keeps the unexported declarations that the starter still uses, and no others", () => {
+  const kept = ["type Key = string;", "interface Entry { key: Key }", "const limit = 3;"];
+  const dropped = ["type Cache = Entry[];", "const entry = 1;"];
+  const solved = "export function add(entry: Entry, most = limit) { const cache: Cache = []; }";
+  const starter = starterOf([...kept, ...dropped, solved].join("\n"));
+  expect(starter?.split("\n\n").slice(0, -1)).toEqual(kept);
+});

@@ -3,10 +3,12 @@ import path from "node:path";
 import ts from "typescript";
 import type { LabDefinition } from "@/lib/contract/lab";
 import { readText } from "@/lib/files";
+import { declaredNames } from "@/lib/grader/compile/declarations";
+import { listNodes, parseFile } from "@/lib/grader/publish/syntax";
 import { isSampleStarter } from "../../shared/templates/lab-files";
 
 /**
- * A solution's exported functions and classes with blank bodies, its exported types, and the imports that these name. Undefined if it
+ * A solution's exported functions and classes with blank bodies, its exported types, and the imports and declarations that these still name. Undefined if it
  * exports anything else: only the author knows how much of a constant is the answer.
  */
 export function starterOf(solution: string): string | undefined {
@@ -14,21 +16,21 @@ export function starterOf(solution: string): string | undefined {
   if (ts.transpileModule(solution, { reportDiagnostics: true }).diagnostics?.length)
     return undefined;
   const source = ts.createSourceFile("solution.ts", solution, ts.ScriptTarget.ES2022, true);
-  const parts: string[] = [];
+  if (source.statements.some((node) => ts.isExportDeclaration(node) || ts.isExportAssignment(node)))
+    return undefined;
+  const kept = new Map<ts.Statement, string>();
   for (const statement of source.statements) {
-    if (ts.isExportDeclaration(statement) || ts.isExportAssignment(statement)) return undefined;
     if (!hasModifier(statement, ts.ModifierFlags.Export)) continue;
-    const assigned = findAssignedFunction(statement);
-    if (assigned) parts.push(`${blank(statement, assigned.body, assigned.name)};`);
-    else if (ts.isInterfaceDeclaration(statement) || ts.isTypeAliasDeclaration(statement))
-      parts.push(textOf(statement));
-    else if (ts.isFunctionDeclaration(statement) && statement.name && statement.body)
-      parts.push(blank(statement, statement.body, statement.name.text));
-    else if (ts.isClassDeclaration(statement) && statement.name)
-      parts.push(blankClass(statement, statement.name.text));
-    else return undefined;
+    const text = blankStatement(statement);
+    if (text === undefined) return undefined;
+    kept.set(statement, text);
   }
-  if (parts.length === 0) return undefined;
+  if (kept.size === 0) return undefined;
+  // This loop also visits the declarations that it adds.
+  for (const text of kept.values())
+    for (const statement of findDeclarations(source, listReferences(text)))
+      if (!kept.has(statement)) kept.set(statement, blankStatement(statement) ?? textOf(statement));
+  const parts = source.statements.flatMap((statement) => kept.get(statement) ?? []);
   const words = new Set(parts.join(" ").match(/[\w$]+/g));
   const imports = source.statements.filter(ts.isImportDeclaration).flatMap((statement) => {
     const bound = statement.importClause?.getText().match(/[\w$]+/g) ?? [];
@@ -36,6 +38,38 @@ export function starterOf(solution: string): string | undefined {
     return needed ? [statement.getText()] : [];
   });
   return `${[imports.join("\n"), ...parts].filter(Boolean).join("\n\n")}\n`;
+}
+
+/** @returns undefined unless it declares a function, a class or a type */
+function blankStatement(statement: ts.Statement): string | undefined {
+  const assigned = findAssignedFunction(statement);
+  if (assigned) return `${blank(statement, assigned.body, assigned.name)};`;
+  if (ts.isInterfaceDeclaration(statement) || ts.isTypeAliasDeclaration(statement))
+    return textOf(statement);
+  if (ts.isFunctionDeclaration(statement) && statement.name && statement.body)
+    return blank(statement, statement.body, statement.name.text);
+  if (ts.isClassDeclaration(statement) && statement.name)
+    return blankClass(statement, statement.name.text);
+  return undefined;
+}
+
+/** Lists the names that some code uses, without those of its own members and parameters. */
+function listReferences(text: string): string[] {
+  const identifiers = listNodes(parseFile("part.ts", text)).filter(ts.isIdentifier);
+  const isReference = (node: ts.Identifier): boolean =>
+    Reflect.get(node.parent, "name") !== node || ts.isShorthandPropertyAssignment(node.parent);
+  const parameters = identifiers.filter(
+    (node) => ts.isParameter(node.parent) && !isReference(node),
+  );
+  const names = identifiers.filter(isReference).map((node) => node.text);
+  return names.filter((name) => !parameters.some((parameter) => parameter.text === name));
+}
+
+function findDeclarations(source: ts.SourceFile, names: readonly string[]): ts.Statement[] {
+  return source.statements.filter((statement) => {
+    const { values, types } = declaredNames(statement);
+    return [...values, ...types].some((name) => names.includes(name));
+  });
 }
 
 /** Reads a statement of the form `const name = () => …`. */
