@@ -19,6 +19,8 @@ export interface LabFile {
    * default is the lab's own `starter/`.
    */
   readonly from?: string;
+  /** Other specifiers that import this file. The build takes them from a Vitest lab's tsconfig.json. */
+  readonly aliases?: readonly string[];
 }
 
 /** The path of a file's starter text, relative to the lab's folder. */

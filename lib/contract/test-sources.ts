@@ -43,6 +43,15 @@ export function testLines(sources: TestSources, stack: readonly BundlePosition[]
   return [...lines.values()];
 }
 
+/** The innermost line of test code in a stack trace of V8. */
+export function findTestLine(sources: TestSources, stack: string): TestLine | undefined {
+  for (const [, line, column] of stack.matchAll(/harness\.js:(\d+):(\d+)/g)) {
+    const [found] = testLines(sources, [[Number(line), Number(column)]]);
+    if (found) return found;
+  }
+  return undefined;
+}
+
 /** The line that declares a test. Undefined if the test's id is computed. */
 export function declarationOf(
   { files, declarations }: TestSources,

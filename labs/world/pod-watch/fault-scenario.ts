@@ -29,10 +29,10 @@ export function faultScenario(
   make: (world: World) => Watched,
   { count, faults, compacts }: FaultSetting,
 ): Promise<void> {
-  return t.schedules(
-    // No process crashes or pauses. Recorded grades were made with these schedules.
-    { count, processes: Scene.processes, until, faults: { horizon, count: faults, maxDown: 0 } },
-    (schedule, sim) => run(t, make, schedule, sim, compacts),
+  // No process crashes or pauses. Recorded grades were made with these schedules.
+  const plan = faults > 0 ? { faults: { horizon, count: faults, maxDown: 0 } } : {};
+  return t.schedules({ count, processes: Scene.processes, until, ...plan }, (schedule, sim) =>
+    run(t, make, schedule, sim, compacts),
   );
 }
 
@@ -57,7 +57,7 @@ async function run(
     "the calls of a handler fit together",
     () => recorders.find(({ problem }) => problem !== undefined)?.problem,
   );
-  sim.inject(schedule.faults);
+  if (schedule.faults.length > 0) sim.inject(schedule.faults);
   await sim.run({ until: schedule.until });
 
   const expected = showAll(storage.pods());

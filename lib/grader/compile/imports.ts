@@ -1,6 +1,8 @@
 import type { Program } from "acorn";
 import ts from "typescript";
-import { listModuleIds } from "../../contract/module-ids";
+import type { LabFile } from "../../contract/lab";
+import { listModuleIds, toModuleId } from "../../contract/module-ids";
+import { findAliased } from "../../contract/path-aliases";
 import type { Text } from "../../contract/text";
 import { declaredNames, hasModifier } from "./declarations";
 import { CompileError } from "./error";
@@ -123,10 +125,18 @@ function exportedNames(
 }
 
 /**
- * Resolves "./queue" in `a/b.ts` to the module id "a/queue". Undefined if the path is not relative.
+ * Resolves "./queue" in `a/b.ts` to the module id "a/queue". Undefined if the path is neither
+ * relative nor an alias.
  */
-function resolve({ files }: Importable, from: string, specifier: string): string | undefined {
-  if (!/^\.\.?\//.test(specifier)) return undefined;
+function resolve(
+  { files, aliased }: Importable,
+  from: string,
+  specifier: string,
+): string | undefined {
+  if (!/^\.\.?\//.test(specifier)) {
+    const file = findAliased(aliased, specifier);
+    return file && toModuleId(file.path);
+  }
   const parts = from.split("/").slice(0, -1);
   for (const part of specifier.split("/")) {
     if (part === "." || part === "") continue;
@@ -147,6 +157,7 @@ export interface Importable {
     string,
     { readonly path: string; readonly file: LinkedFile | undefined }
   >;
+  readonly aliased: readonly LabFile[];
   /** The values that `@reconcile/api` exports in this lab, and the modules of Node that it has. */
   readonly api: readonly string[];
 }

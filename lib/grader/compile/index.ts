@@ -112,7 +112,11 @@ export function compile(
     id: toModuleId(path),
     file: attempt(path, () => prepare(path, text, given.has(path))),
   }));
-  const importable = { files: new Map(prepared.map((one) => [one.id, one])), api: lab.api };
+  const importable = {
+    files: new Map(prepared.map((one) => [one.id, one])),
+    aliased: lab.files,
+    api: lab.api,
+  };
   const modules = prepared.map(
     ({ path, text, id, file }): CompiledModule =>
       (file &&

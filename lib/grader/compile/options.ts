@@ -1,3 +1,6 @@
+import type { LabManifest } from "../../contract/lab";
+import { toCompilerPaths } from "../../contract/path-aliases";
+
 /**
  * The options for type-checking a student's code, in the editor and in `npm run check`. They are
  * plain JSON in the form of the TypeScript API (numbers are its enums), so that Monaco's worker
@@ -30,6 +33,14 @@ export const tsconfigOptions = {
   moduleDetection: "Force",
   lib: ["esnext"],
 };
+
+/** What a Vitest lab changes in those options. Its author's editor has the same index rule. */
+export function listLabOptions({ files, hasTimers }: Pick<LabManifest, "files" | "hasTimers">): {
+  noUncheckedIndexedAccess?: boolean;
+  paths?: Record<string, string[]>;
+} {
+  return hasTimers ? { noUncheckedIndexedAccess: false, paths: toCompilerPaths(files) } : {};
+}
 
 /** The only module that student code can import besides its own files. */
 export const apiModule = "@reconcile/api";

@@ -252,6 +252,9 @@ export class TestRun {
     if (thrown) throw thrown.value;
   }
 
+  /** Only an observed run has a use for this. */
+  noteNoAssertion(): void {}
+
   /** Returns a function that drops the log and the simulations of whatever has run since. */
   mark(): () => void {
     const { seed } = this;
@@ -306,7 +309,7 @@ export class TestRun {
    * Searches for a failing schedule without traces, replays the simplest one with a trace, and
    * throws its failure.
    */
-  private async schedules(
+  protected async schedules(
     plan: SchedulePlan,
     seeds: readonly number[],
     play: (schedule: Schedule) => void | Promise<void>,
@@ -397,7 +400,7 @@ export class TestRun {
     }
   }
 
-  private sim(options: Partial<SimulationOptions> = {}): Simulation {
+  protected sim(options: Partial<SimulationOptions> = {}): Simulation {
     const all = {
       seed: this.seed,
       whenDrained: this.whenDrained,

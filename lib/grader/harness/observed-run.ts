@@ -1,12 +1,14 @@
+import type { Simulation, SimulationOptions } from "@/lib/sim";
 import type { Moment, Printed } from "../../contract/inspection";
 import type { LogLine } from "../../contract/report";
 import { type ManualClock, observeManualClocks } from "../../sim/manual-clock";
+import type { SchedulePlan } from "./api";
 import type { ConsoleTarget } from "./console";
 import { TestRun } from "./context";
 import { Lines } from "./lines";
 import { type Sources, studentFrames } from "./stack";
 
-/** Follows a run from outside the lab's bundle. Only an inspection in the browser has one. */
+/** Follows a run from outside the lab's bundle. Only an inspection in the browser and `check` have one. */
 export interface RunObserver {
   /** A test starts, or starts again. */
   begin(test: string, now: () => Omit<Moment, "test">): void;
@@ -14,6 +16,18 @@ export interface RunObserver {
   mark(): () => void;
   /** @param describe is slow, so call it only for a line that is kept */
   print(values: readonly unknown[], describe: () => Pick<Printed, "level" | "depth" | "at">): void;
+  findSimulationObserver?(test: string): SimulationObserver | undefined;
+}
+
+/** Watches how one run of a test uses simulations. */
+export interface SimulationObserver {
+  createSimulation(
+    options: Partial<SimulationOptions>,
+    create: (options: Partial<SimulationOptions>) => Simulation,
+  ): Simulation;
+  watchSearch(plan: SchedulePlan, search: () => Promise<void>): Promise<void>;
+  /** A Vitest test has called `simulate`, and made no assertion. */
+  noteNoAssertion(): void;
 }
 
 class ObservedLines extends Lines {
@@ -51,6 +65,7 @@ class ObservedLines extends Lines {
 /** A run that tells an observer what it does. It is a subclass to keep grading fast. */
 export class ObservedRun extends TestRun {
   override readonly lines: Lines;
+  private readonly simulations: SimulationObserver | undefined;
 
   constructor(
     options: ConstructorParameters<typeof TestRun>[0],
@@ -76,6 +91,21 @@ export class ObservedRun extends TestRun {
       previous = source;
       return { simulation, virtualMs: clock?.now() ?? sim?.now, process: sim?.activeProcess };
     });
+    this.simulations = observer.findSimulationObserver?.(test);
+  }
+
+  override noteNoAssertion(): void {
+    this.simulations?.noteNoAssertion();
+  }
+
+  protected override sim(options: Partial<SimulationOptions> = {}): Simulation {
+    const create = (all: Partial<SimulationOptions>): Simulation => super.sim(all);
+    return this.simulations?.createSimulation(options, create) ?? create(options);
+  }
+
+  protected override schedules(...args: Parameters<TestRun["schedules"]>): Promise<void> {
+    const search = (): Promise<void> => super.schedules(...args);
+    return this.simulations?.watchSearch(args[0], search) ?? search();
   }
 }
 

@@ -72,6 +72,7 @@ export class Runner {
       evaluate: (timers) => loader.evaluate(this.promises, undefined, timers),
       mark: () => this.running?.mark() ?? (() => {}),
       runPart: async (body, options) => this.running?.runPart(body, this.idle, options),
+      noteNoAssertion: () => this.running?.noteNoAssertion(),
       findSimulation: () => this.running?.lastSimulation,
       takeRejection: async () => {
         await this.drainRejections();

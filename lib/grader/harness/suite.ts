@@ -22,6 +22,8 @@ export interface TestHost {
     body: () => void | Promise<void>,
     options?: Partial<SimulationOptions>,
   ) => Promise<void>;
+  /** Call this for a test that has simulated without any assertion. */
+  readonly noteNoAssertion: () => void;
   readonly findSimulation: () => Simulation | undefined;
   /** Returns the running test's first unhandled rejection, and forgets it. */
   readonly takeRejection: () => Promise<Pick<Failure, "thrown" | "at"> | undefined>;

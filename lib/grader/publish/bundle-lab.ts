@@ -1,5 +1,6 @@
 import type { Plugin } from "esbuild";
 import { bundle } from "@/lib/config/bundle.mjs";
+import type { LabFile } from "../../contract/lab";
 import type { TestLine, TestSources } from "../../contract/test-sources";
 
 export interface LabBundle {
@@ -20,6 +21,8 @@ export interface TestBundles extends Pick<TestSources, "declarations"> {
   readonly marked?: MarkedTests;
   /** A Vitest lab's test files and their helpers, by their paths in its folder. */
   readonly testFiles?: readonly string[];
+  /** The student's files, with the stages that a Vitest lab's imports give them. */
+  readonly files?: readonly LabFile[];
   /** Whether a Vitest lab's tests use the simulation kernel. */
   readonly simulates?: boolean;
   /** Whether the tests use anything that harness/earlier-rules.ts applies to. */

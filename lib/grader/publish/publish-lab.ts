@@ -32,7 +32,8 @@ import { createReplacedExportsPlugin } from "./replaced-exports";
 import { testSources } from "./test-sources";
 import { allEntries } from "./translations";
 import { bundleVitestLab } from "./vitest/bundles";
-import { isVitestLab, listScripts } from "./vitest/folder";
+import { isVitestLab, listScripts, readLabAliases } from "./vitest/folder";
+import { readStageTitles } from "./vitest/plan";
 
 export { LabError };
 
@@ -92,6 +93,7 @@ async function publish(
     compilerDigest(root),
     engineName,
     JSON.stringify([lab, starter, inZh, messages, solution, settings, listScripts(folder)]),
+    JSON.stringify(settings ? [readStageTitles(folder), readLabAliases(folder)] : null),
   ]);
   if (inputs.unchanged()) return { id: lab.id, fresh: false };
 
@@ -130,6 +132,7 @@ async function publish(
   const { groups, tests: titles, api, openProblem } = describeBundle(fullCode);
   const draft: LabManifest = {
     ...lab,
+    files: bundles.files ?? lab.files,
     version,
     ...timesOf(lab, groups, folder),
     groups: groups.map((group) => ({ ...group, splitFrom: lab.splitFrom?.[group.id] })),

@@ -3,8 +3,8 @@ import ts from "typescript";
 export const parseFile = (name: string, text: string): ts.SourceFile =>
   ts.createSourceFile(name, text, ts.ScriptTarget.Latest, true);
 
-/** Lists all nodes of a file in the order of the text. */
-export function listNodes(source: ts.SourceFile): ts.Node[] {
+/** Lists all nodes of a file, or of a part of it, in the order of the text. */
+export function listNodes(source: ts.Node): ts.Node[] {
   const nodes: ts.Node[] = [];
   const visit = (node: ts.Node): void => {
     nodes.push(node);

@@ -1,5 +1,6 @@
 import process from "node:process";
 import { setImmediate } from "node:timers/promises";
+import type { RunObserver } from "../harness/observed-run";
 import { endsRun, type GuestApi, type StartOptions } from "../harness/protocol";
 import { Rejections } from "../rejections";
 
@@ -12,12 +13,13 @@ export async function pumpTests(
   api: GuestApi,
   start: StartOptions,
   onEvents: (json: string) => void,
+  observer?: RunObserver,
 ): Promise<void> {
   if (!process.listeners("unhandledRejection").includes(add)) {
     process.on("unhandledRejection", add);
     process.on("rejectionHandled", (promise) => rejections.handled(promise));
   }
-  api.start(JSON.stringify(start));
+  api.start(JSON.stringify(start), observer);
   for (let json = ""; !endsRun(json);) {
     await setImmediate();
     if (json === "[]") for (const reason of rejections.take()) api.rejected(reason);

@@ -9,6 +9,8 @@ import { fileURLToPath } from "node:url";
 import type { Plugin, ViteUserConfig } from "vitest/config";
 import { findStudentModule, localSpecifier, toFileName } from "../../contract/module-ids.ts";
 import {
+  createAliasResolver,
+  findAliasedHelper,
   findLab,
   findSolvedFile,
   listSolvedModules,
@@ -31,12 +33,14 @@ const forTests = "\0student:";
 /** An import that would get the student's file in the lab gets the solution's. */
 function resolveInLab(specifier: string, importer: string): string | undefined {
   const lab = findLab(importer);
-  if (!lab || !localSpecifier.test(specifier)) return undefined;
+  if (!lab) return undefined;
   const target = toPosix(path.relative(lab, path.join(path.dirname(importer), specifier)));
   const ids = listSolvedModules(lab);
-  const student = findStudentModule(ids, target);
+  const isLocal = localSpecifier.test(specifier);
+  const student =
+    createAliasResolver(lab)(specifier) ?? (isLocal ? findStudentModule(ids, target) : undefined);
   const findFile = (id: string): string => toPosix(findSolvedFile(lab, toFileName(id)) ?? "");
-  if (!student) return undefined;
+  if (!student) return specifier.startsWith(".") ? undefined : findAliasedHelper(lab, specifier);
   if (ids.map(findFile).includes(toPosix(importer))) return findFile(student);
   // The id must not end like a file's name, or Vite would compile the module as that file.
   return forTests + Buffer.from(JSON.stringify([student, findFile(student)])).toString("hex");

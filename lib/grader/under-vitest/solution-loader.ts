@@ -7,7 +7,7 @@ import { moduleTimerNames } from "../../contract/language/timers";
 import { listModuleIds, toFileName } from "../../contract/module-ids";
 import { globalTimers, Loader } from "../harness/loader";
 import type { ModuleTimers } from "../harness/module-timers";
-import { findLab, findSolvedFile, listSolvedModules } from "./solved-files";
+import { createAliasResolver, findLab, findSolvedFile, listSolvedModules } from "./solved-files";
 
 type Evaluate = (
   timers: ModuleTimers,
@@ -24,6 +24,7 @@ const requireInNode = createRequire(import.meta.url);
 export class SolutionLoader extends Loader {
   readonly #lab: string | undefined;
   readonly #ids: readonly string[];
+  readonly #resolveAlias: ((specifier: string) => string | undefined) | undefined;
   readonly #compiled = new Map<string, Evaluate>();
 
   /** @param api the exports of `@reconcile/api` */
@@ -31,6 +32,7 @@ export class SolutionLoader extends Loader {
     super(api);
     this.#lab = findLab(testFile);
     this.#ids = this.#lab ? listSolvedModules(this.#lab) : [];
+    this.#resolveAlias = this.#lab ? createAliasResolver(this.#lab) : undefined;
   }
 
   override evaluate(
@@ -46,8 +48,10 @@ export class SolutionLoader extends Loader {
       this.#compile(id)(timers, module, (specifier) => {
         if (specifier === "@reconcile/api") return this.api;
         const candidates = listModuleIds(path.posix.join(path.posix.dirname(id), specifier));
-        const target = candidates.find((each) => this.#ids.includes(each));
-        return target && specifier.startsWith(".") ? load(target) : requireInNode(specifier);
+        const target = specifier.startsWith(".")
+          ? candidates.find((each) => this.#ids.includes(each))
+          : this.#resolveAlias?.(specifier);
+        return target ? load(target) : requireInNode(specifier);
       });
       return module.exports;
     };

@@ -1,8 +1,15 @@
 /** Finds a lab's solved files: those in solution/, and the given ones that only starter/ has. */
-import { existsSync, readdirSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { isStudentFile, testFileEnding } from "../../contract/lab-layout.ts";
-import { toModuleId } from "../../contract/module-ids.ts";
+import { listModuleIds, toFileName, toModuleId } from "../../contract/module-ids.ts";
+import {
+  addAliases,
+  expandAlias,
+  findAliased,
+  readPathAliases,
+  type PathAlias,
+} from "../../contract/path-aliases.ts";
 
 const parts = ["solution", "starter"];
 
@@ -26,6 +33,28 @@ export function listSolvedModules(lab: string): string[] {
 
 export function findSolvedFile(lab: string, name: string): string | undefined {
   return parts.map((part) => path.join(lab, part, name)).find(existsSync);
+}
+
+function readAliases(lab: string): PathAlias[] {
+  return readPathAliases((name) => {
+    const file = path.join(lab, name);
+    return existsSync(file) ? readFileSync(file, "utf8") : undefined;
+  });
+}
+
+/** Returns a function that finds the id of the student's module that an alias means. */
+export function createAliasResolver(lab: string): (specifier: string) => string | undefined {
+  const plain = listSolvedModules(lab).map((id) => ({ path: toFileName(id) }));
+  const files = addAliases(plain, readAliases(lab));
+  return (specifier) => {
+    const file = findAliased(files, specifier);
+    return file && toModuleId(file.path);
+  };
+}
+
+export function findAliasedHelper(lab: string, specifier: string): string | undefined {
+  const names = expandAlias(readAliases(lab), specifier).flatMap(listModuleIds).map(toFileName);
+  return names.map((name) => path.join(lab, name)).find(existsSync);
 }
 
 /** Lists the test files in the labs' starter/ folders that solution/ has too, relative to `labs`. */

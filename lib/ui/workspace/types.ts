@@ -94,7 +94,9 @@ export interface EditorSetup {
   /** Path of Monaco's `vs` folder on this server. */
   readonly vs: string;
   /** TypeScript options in the API's form. */
-  readonly compilerOptions: Readonly<Record<string, string | number | boolean | string[]>>;
+  readonly compilerOptions: Readonly<
+    Record<string, string | number | boolean | string[] | Record<string, string[]>>
+  >;
   /** Addresses of declarations on this server by file name, such as `file:///reconcile-api.d.ts`. */
   readonly libraries: Readonly<Record<string, string>>;
   /** Whether the lab has the usual timers. */

@@ -3,7 +3,8 @@ import path from "node:path";
 import pLimit from "p-limit";
 import { diskFiles } from "@/lib/content/files/files";
 import { readLanguages } from "@/lib/content/read/languages";
-import type { LabManifest } from "@/lib/contract/lab";
+import type { LabDefinition, LabManifest } from "@/lib/contract/lab";
+import { listLabOptions } from "@/lib/grader/compile/options";
 import { TrustedGrader } from "@/lib/grader/trusted/grader";
 import { createGraderPool, type GraderPool } from "@/lib/grader/server/pool";
 import type { Languages } from "@/lib/i18n/locales";
@@ -17,19 +18,21 @@ import { orderFindings } from "../../shared/checks/order";
 import { yamlFindings } from "./yaml";
 import { labsIn, PassedBefore } from "../../shared/checks/passed-before";
 import { sampleFindings } from "./sample";
+import { checkBuiltSimulations } from "./simulations";
 import { secretFindings } from "./secrets";
-import { labSources, readDefinition, type LabSources } from "@/lib/lab-folder/sources";
+import { labSources, readLab, type LabSources } from "@/lib/lab-folder/sources";
 import { minutesFinding, stageFindings } from "./stages";
 import { measureStages } from "../../shared/stage-size/stage-sizes";
 import type { Tally } from "./tally";
 import { methodFindings, textFindings } from "./texts";
 import { tradeOffFindings } from "./trade-offs";
-import { typeErrors, type Variant } from "./types";
+import { replaceAliases, typeErrors, type Variant } from "./types";
 import { readMembers, type Members } from "./uncalled-methods";
 import { mutantRuns } from "../../build-tools/mutant-runs";
 import { untranslated } from "../../shared/derived-files/comments";
 import { staleFiles } from "../../shared/derived-files/lab";
 import {
+  BuildFailed,
   ensureLabsBuilt,
   builtApiTypes,
   canBuild,
@@ -66,23 +69,20 @@ export async function checkLabs(
   depthOf: (id: string) => Depth,
   tally: Tally,
 ): Promise<void> {
-  const [declarations] = await Promise.all([
-    builtApiTypes(),
-    ensureLabsBuilt(wanted.length < known.length ? wanted : []),
-  ]);
+  const [declarations, unbuilt] = await Promise.all([builtApiTypes(), buildEach(wanted, known)]);
+  for (const [id, output] of unbuilt) {
+    const findings = [finding("the lab builds", output.replaceAll("\n", "\n    "))];
+    await tally.report(id, Promise.resolve(findings), undefined);
+  }
   // An installed package may be read-only, and belongs to others.
   const before = canBuild ? new PassedBefore(root, labsIn(root), depthOf) : undefined;
-  const due = wanted.filter((id) => tally.isDue(id, before));
+  const due = wanted.filter((id) => !unbuilt.has(id) && tally.isDue(id, before));
   if (due.length === 0) return;
   const languages = await readLanguages(diskFiles(root));
   // Reads all labs, since labs share files.
   const english =
     canBuild && languages.length > 1
-      ? untranslated(
-          root,
-          await Promise.all(known.map((id) => readDefinition(root, id))),
-          declarations,
-        )
+      ? untranslated(root, await listReadableDefinitions(known), declarations)
       : [];
   const graders = createGraderPool({
     size: Math.min(due.length, availableParallelism()),
@@ -96,6 +96,37 @@ export async function checkLabs(
   } finally {
     await graders.close();
   }
+}
+
+/** @returns the build's output for each lab that does not build */
+async function buildEach(
+  wanted: readonly string[],
+  known: readonly string[],
+): Promise<Map<string, string>> {
+  const build = async (ids: readonly string[]): Promise<string | undefined> => {
+    try {
+      await ensureLabsBuilt(ids.length < known.length ? ids : []);
+      return undefined;
+    } catch (error) {
+      if (error instanceof BuildFailed) return error.output || error.message;
+      throw error;
+    }
+  };
+  const failures = new Map<string, string>();
+  const output = await build(wanted);
+  if (output === undefined) return failures;
+  // A build stops at its first failure.
+  for (const id of wanted) {
+    const own = wanted.length > 1 ? await build([id]) : output;
+    if (own !== undefined) failures.set(id, own);
+  }
+  return failures;
+}
+
+/** A lab whose definition or starter cannot be read gets its error when it is checked itself. */
+async function listReadableDefinitions(ids: readonly string[]): Promise<LabDefinition[]> {
+  const results = await Promise.allSettled(ids.map((id) => readLab(root, id)));
+  return results.flatMap((lab) => (lab.status === "fulfilled" ? lab.value.definition : []));
 }
 
 function checks(
@@ -124,7 +155,9 @@ async function checkTypes(labs: readonly LabSources[], shared: Shared): Promise<
     if (chosen.length === 0) continue;
     const all = chosen.flatMap((lab) => variants(lab, shared.depthOf));
     const declarations = shared.declarations + (isVitest ? timerTypes : "");
-    for (const [name, errors] of await typeErrors(all, declarations)) byVariant.set(name, errors);
+    const options = isVitest ? listLabOptions({ files: [], hasTimers: true }) : {};
+    for (const [name, errors] of await typeErrors(all, declarations, options))
+      byVariant.set(name, errors);
     for (const [id, errors] of await checkTestTypes(root, chosen)) byLab.set(id, errors);
   }
   return { byVariant, byLab };
@@ -161,9 +194,9 @@ async function check(
     oneLabPerCore(() => grade(lab, manifest, graders, depthOf(id))),
   ]);
   const mistyped = variants(lab, depthOf).flatMap(({ name }) =>
-    (errors.byVariant.get(name) ?? [])
-      .slice(0, 3)
-      .map((error) => `${name.slice(id.length + 1)}: ${error}`),
+    shorten(errors.byVariant.get(name), 10).map(
+      (error) => `${name.slice(id.length + 1)}: ${error}`,
+    ),
   );
   const isVitest = isVitestLab(lab.folder);
   // An existing exercise was written for other compiler options.
@@ -171,7 +204,7 @@ async function check(
   // Released courses were not checked for these.
   const reportTestTypes = isBuiltInLab(id) ? finding : advice;
   const listErrors = (side: keyof TestTypeErrors) =>
-    errors.byLab.get(id)?.[side].slice(0, 5).join("\n    ");
+    shorten(errors.byLab.get(id)?.[side], 20).join("\n    ");
   const all = [
     newRule(
       "generated files are up to date",
@@ -201,6 +234,11 @@ async function check(
   return manifest.legacy ? forLegacyLab(findings) : findings;
 }
 
+function shorten(errors: readonly string[] = [], most: number): string[] {
+  const more = errors.length > most ? [`and ${errors.length - most} more`] : [];
+  return [...errors.slice(0, most), ...more];
+}
+
 async function grade(
   lab: LabSources,
   manifest: LabManifest,
@@ -215,8 +253,13 @@ async function grade(
     ];
   const trusted = new TrustedGrader(manifest, buildDir);
   try {
+    const grades = await deepFindings(lab, manifest, sandbox, trusted, caught);
+    const solutionFails = grades.some(
+      ({ what, problem }) => problem && what.startsWith("solution passes"),
+    );
     return [
-      ...(await deepFindings(lab, manifest, sandbox, trusted, caught)),
+      ...grades,
+      ...(solutionFails ? [] : await checkBuiltSimulations(buildDir, manifest, lab.solution)),
       ...(await openProblemFindings(lab, manifest, sandbox)),
       ...(await breakItFindings(lab, buildDir, sandbox, depth)),
       ...(await sampleFindings(lab, manifest, sandbox, trusted)),
@@ -240,5 +283,8 @@ function variants(lab: LabSources, depthOf: (id: string) => Depth): Variant[] {
     })),
     ...(isDeep ? breakItVariants(lab) : []),
   ];
-  return named.map(({ name, files }) => ({ name: `${lab.definition.id} ${name}`, files }));
+  return named.map(({ name, files }) => ({
+    name: `${lab.definition.id} ${name}`,
+    files: replaceAliases(files, lab.definition.files),
+  }));
 }

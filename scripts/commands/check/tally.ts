@@ -6,6 +6,7 @@ export class Tally {
   failed = 0;
   #passed = 0;
   #unchanged = 0;
+  #warnings = 0;
   readonly #skipsUnchanged: boolean;
   readonly #inChinese: boolean;
 
@@ -34,11 +35,18 @@ export class Tally {
     const wrong = found.filter(({ problem }) => problem !== undefined).length;
     this.#passed += found.length - wrong;
     this.failed += wrong;
-    before?.remember(id, wrong === 0 ? found.length : undefined);
+    const warnings = found.filter(({ isWarning }) => isWarning).length;
+    this.#warnings += warnings;
+    // A skipped check would not repeat its warnings.
+    before?.remember(id, wrong + warnings === 0 ? found.length : undefined);
   }
 
   get summary(): string {
     const unchanged = this.#unchanged > 0 ? `, ${this.#unchanged} unchanged since they passed` : "";
-    return `${this.#passed} passed, ${this.failed} failed${unchanged}`;
+    const warned =
+      this.#warnings > 0
+        ? 'Read the lines marked "warning" above: they may change what students get.\n'
+        : "";
+    return `${warned}${this.#passed} passed, ${this.failed} failed${unchanged}`;
   }
 }

@@ -3,13 +3,14 @@ import { mkdtempSync, readFileSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { testFileEnding } from "@/lib/contract/lab-layout";
+import { toModuleId } from "@/lib/contract/module-ids";
 import type { SourceFiles } from "@/lib/contract/report";
 import { frameworkModules, frameworkNames } from "@/lib/grader/harness/vitest/names";
 import { writeWhole } from "@/lib/files";
 import { isVitestLab, listScripts } from "@/lib/grader/publish/vitest/folder";
 import { readTestModules } from "@/lib/grader/publish/vitest/modules";
 import type { LabSources } from "@/lib/lab-folder/sources";
-import { compilerOutput } from "./types";
+import { compilerOutput, replaceAliases } from "./types";
 
 type Side = "solution" | "starter";
 
@@ -77,8 +78,9 @@ function prepareProject(scratch: string, lab: LabSources, side: Side): Project {
     return { folder: lab.folder, entries: scripts.filter((name) => !checkedElsewhere.test(name)) };
 
   for (const name of scripts) write(name, readFileSync(path.join(lab.folder, name), "utf8"));
+  const sources = replaceAliases(lab[side], files);
   for (const file of files)
-    if (isVitest || !file.readonly) write(`solution/${file.path}`, lab[side][file.path] ?? "");
+    if (isVitest || !file.readonly) write(`solution/${file.path}`, sources[file.path] ?? "");
   if (!isVitest) return { folder: copy, entries: ["tests.ts"] };
 
   const tests = redirectImports(lab);
@@ -95,8 +97,9 @@ function redirectImports({ folder, definition }: LabSources): SourceFiles {
   for (const [name, source] of readTestModules(folder, definition.files)) {
     let { text } = source;
     for (const [specifier, target] of [...source.imports].reverse()) {
-      if (!("student" in target)) continue;
-      const to = path.posix.relative(path.posix.dirname(name), `solution/${target.student}`);
+      if ("platform" in target || ("helper" in target && specifier.text.startsWith("."))) continue;
+      const file = "student" in target ? `solution/${target.student}` : toModuleId(target.helper);
+      const to = path.posix.relative(path.posix.dirname(name), file);
       text = `${text.slice(0, specifier.getStart())}"./${to}"${text.slice(specifier.end)}`;
     }
     files[name] = text;
@@ -141,27 +144,38 @@ function writeConfiguration(
   writeWhole(path.join(scratch, "tsconfig.json"), JSON.stringify(configuration));
 }
 
+/** The last line of a long message has the reason. */
+function shortenMessage(message: string): string {
+  const [first, ...rest] = message.split(/\r?\n +/);
+  return [first, ...rest.slice(-1)].join(" ");
+}
+
 /** Picks a project's errors from the compiler's output, by their places. */
 function findErrors(
   output: string,
   scratch: string,
-  { folder }: Project,
+  { folder, entries }: Project,
   side: Side,
 ): Map<string, string> {
   const broken = /^(tsconfig\.json\S* )?error .*/m.exec(output);
   if (broken) throw new Error(`The type checker failed: ${broken[0]}`);
   const errors = new Map<string, string>();
   for (const [, file = "", line, column, message] of output.matchAll(
-    /^(\S.*?)\((\d+),(\d+)\): error TS\d+: (.*)/gm,
+    /^(\S.*?)\((\d+),(\d+)\): error TS\d+: (.*(?:\r?\n +.*)*)/gm,
   )) {
     const name = path.relative(folder, path.resolve(scratch, file)).replaceAll(path.sep, "/");
-    if (name.startsWith("../") || path.isAbsolute(name) || checkedElsewhere.test(name)) continue;
+    // A Vitest lab's tests may lie in starter/ or solution/.
+    const isElsewhere = checkedElsewhere.test(name) && !entries.includes(name);
+    if (name.startsWith("../") || path.isAbsolute(name) || isElsewhere) continue;
     // A course need not have these installed.
     if (message?.includes("@types/node")) continue;
     const place = `${name}:${line}:${column}`;
     // The compiler saw a temporary copy, in which solution/ may hold the starter.
-    const relative = message?.replaceAll(folder.replaceAll(path.sep, "/"), ".");
-    errors.set(place, `${place} ${relative?.replaceAll("./solution/", `./${side}/`)}`);
+    const relative = shortenMessage(message ?? "").replaceAll(
+      folder.replaceAll(path.sep, "/"),
+      ".",
+    );
+    errors.set(place, `${place} ${relative.replaceAll("./solution/", `./${side}/`)}`);
   }
   return errors;
 }

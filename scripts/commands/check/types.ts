@@ -5,6 +5,9 @@ import { createRequire } from "node:module";
 import path from "node:path";
 import { tsconfigOptions } from "@/lib/grader/compile/options";
 import { digest } from "@/lib/files";
+import type { LabFile } from "@/lib/contract/lab";
+import { toModuleId } from "@/lib/contract/module-ids";
+import { findAliased } from "@/lib/contract/path-aliases";
 import type { SourceFiles } from "@/lib/contract/report";
 
 /** Sources to check together, apart from all others; read-only files and imports are among them. */
@@ -18,11 +21,13 @@ export interface Variant {
  * declarations that the editor has. The compiler in JavaScript takes ten times as long.
  *
  * @param declarations text of reconcile-api.d.ts
+ * @param options compiler options that differ from the usual ones
  * @returns for each variant its errors, as "file:line:column message"
  */
 export async function typeErrors(
   variants: readonly Variant[],
   declarations: string,
+  options: object = {},
 ): Promise<Map<string, string[]>> {
   const folder = mkdtempSync(path.join(tmpdir(), "reconcile-types-"));
   try {
@@ -30,7 +35,7 @@ export async function typeErrors(
       mkdirSync(path.dirname(path.join(folder, file)), { recursive: true });
       writeFileSync(path.join(folder, file), text);
     };
-    write("tsconfig.json", JSON.stringify({ compilerOptions: tsconfigOptions }));
+    write("tsconfig.json", JSON.stringify({ compilerOptions: { ...tsconfigOptions, ...options } }));
     write("reconcile-api.d.ts", declarations);
     // Mutants share most files with the reference. Each is checked once, and its errors go to the first variant that has it.
     const written = new Map<string, string>();
@@ -50,6 +55,20 @@ export async function typeErrors(
   } finally {
     rmSync(folder, { recursive: true });
   }
+}
+
+/** Turns imports by aliases into relative ones, because all variants share one tsconfig.json. */
+export function replaceAliases(sources: SourceFiles, files: readonly LabFile[]): SourceFiles {
+  const entries = Object.entries(sources).map(([name, text]) => {
+    const replaced = text.replace(/(?<=\b(?:from|import)[\s(]*["'])[^"'\n]+/g, (specifier) => {
+      const file = findAliased(files, specifier);
+      return file
+        ? `./${path.posix.relative(path.posix.dirname(name), toModuleId(file.path))}`
+        : specifier;
+    });
+    return [name, replaced] as const;
+  });
+  return Object.fromEntries(entries);
 }
 
 /** A file, and all the files that it imports directly or indirectly. */

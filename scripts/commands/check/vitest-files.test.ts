@@ -20,7 +20,8 @@ it("fails a visible comparison with the solution, and warns about a test that ca
   );
   expect(findings).toMatchObject([
     { problem: expect.stringMatching(/^a\.test\.ts:2: [^\n]*$/) },
-    { suggestion: expect.stringMatching(/^a\.hidden\.test\.ts:3: [^\n]*$/) },
+    { suggestion: expect.stringMatching(/^\s*a\.hidden\.test\.ts:3: [^\n]*$/) },
+    { what: expect.stringContaining("headings") },
   ]);
 });
 

@@ -13,7 +13,8 @@ import { readTestModules } from "@/lib/grader/publish/vitest/modules";
 import { locate } from "@/lib/grader/publish/syntax";
 import { findVoidTests } from "@/lib/grader/publish/vitest/void-tests";
 import type { LabSources } from "@/lib/lab-folder/sources";
-import { advice, finding, type Finding } from "../../shared/checks/finding";
+import { advice, finding, warning, type Finding } from "../../shared/checks/finding";
+import { findStageMismatches } from "./stage-files";
 
 /** Tells the author of a Vitest lab which tests work differently than under Vitest. */
 export function vitestFindings(buildDir: string, lab: LabSources): Finding[] {
@@ -39,7 +40,11 @@ export function vitestFindings(buildDir: string, lab: LabSources): Finding[] {
       [...new Set(comparisons)].join("\n    "),
       "参考答案不能发到浏览器，所以可见测试里的这两个导入都指向学生的文件。请把这个测试移到 .hidden.test.ts 文件里。",
     ),
-    advice("every test can fail in a lab", voidTests.join("\n    ")),
+    warning("no assertion is of a kind that cannot fail in a lab", voidTests),
+    warning(
+      "the headings, test files and hidden files match",
+      findStageMismatches(lab.folder, [...modules.keys()]),
+    ),
     ...(mixes ? [advice("imports from solution/ get the intended code", mixes)] : []),
     ...pointOut("skipped tests are graded like the others", skip),
     ...pointOut("tests marked todo are not graded", todo),

@@ -7,6 +7,8 @@ export interface Finding {
   readonly fixZh?: string;
   /** Advice that does not fail the check. */
   readonly suggestion?: string;
+  /** Set if the suggestion is about something that may change students' verdicts. */
+  readonly isWarning?: true;
   /** Set for a rule that the first release did not have. */
   readonly isNewRule?: true;
   /** Set for a rule of our own style, which other courses need not follow. */
@@ -22,6 +24,12 @@ export function finding(what: string, problem: string | undefined, fixZh?: strin
 /** A finding that does not fail the check. */
 export function advice(what: string, suggestion: string | undefined): Finding {
   return suggestion ? { what, suggestion } : { what };
+}
+
+/** A finding that an author should act on. It does not fail the check, because earlier releases were silent about it. */
+export function warning(what: string, problems: readonly string[]): Finding {
+  const lines = [...new Set(problems)].map((problem) => `\n    ${problem}`);
+  return lines.length > 0 ? { what, suggestion: lines.join(""), isWarning: true } : { what };
 }
 
 /** A finding for a rule that labs in the first release's form need not follow. */
@@ -48,9 +56,10 @@ export function forLegacyLab(findings: readonly Finding[]): Finding[] {
 }
 
 export function findingLines(findings: readonly Finding[], inChinese = false): string[] {
-  const lines = findings.map(({ what, problem, fixZh, suggestion, summary }) => {
+  const lines = findings.map(({ what, problem, fixZh, suggestion, summary, isWarning }) => {
     if (problem !== undefined)
       return `✗ ${what}: ${problem}${inChinese && fixZh ? `\n    ↳ ${fixZh}` : ""}`;
+    if (isWarning) return `! ${what} (warning):${suggestion}`;
     return suggestion ? `! ${what} (optional): ${suggestion}` : `✓ ${summary ?? what}`;
   });
   return [...new Set(lines)];

@@ -5,7 +5,7 @@ import type { LabManifest } from "@/lib/contract/lab";
 import { studentFileName } from "@/lib/contract/module-ids";
 import type { SourceFiles } from "@/lib/contract/report";
 import { limits } from "@/lib/grader/compile/limits";
-import { tsconfigOptions } from "@/lib/grader/compile/options";
+import { listLabOptions, tsconfigOptions } from "@/lib/grader/compile/options";
 import { readText, writeWhole } from "@/lib/files";
 import type { Locale } from "@/lib/i18n/locales";
 import { readSubmission } from "../grading/files";
@@ -79,7 +79,11 @@ export function writeLab(
   const include = ["**/*.ts", "**/*.mts", "**/*.js", "**/*.mjs", ".reconcile/api.d.ts"];
   write(
     "tsconfig.json",
-    JSON.stringify({ compilerOptions: tsconfigOptions, include }, null, 2),
+    JSON.stringify(
+      { compilerOptions: { ...tsconfigOptions, ...listLabOptions(lab) }, include },
+      null,
+      2,
+    ),
     "student",
   );
   writeWhole(path.join(folder, ".reconcile", "api.d.ts"), kit.types);

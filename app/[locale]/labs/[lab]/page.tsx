@@ -57,7 +57,7 @@ export default async function LabPage({ params }: LocaleProps<"lab">) {
   const [texts, lesson, setup, sandbox] = await Promise.all([
     getLabTexts(lab.id, locale),
     lessonId ? getLesson(lessonId, locale) : null,
-    editorSetup(locale, lab.hasTimers),
+    editorSetup(locale, lab),
     readSandboxIndex(),
   ]);
   const found = texts?.ok ? texts.value : { instructions: null, hints: [] };

@@ -36,6 +36,7 @@ export class Assertions {
   count = 0;
   /** Whether the test's own function has called `expect` or `assert`. */
   hasAsserted = false;
+  hasSimulated = false;
   /** The number that `expect.assertions` or `expect.hasAssertions` asked for. */
   wanted: number | "some" | undefined;
   /** The promises of `resolves` and `rejects`, which a test may forget to await. */

@@ -80,11 +80,12 @@ export class FileRun {
 
   private async runBody(test: Step, context: object, assertions: Assertions): Promise<void> {
     const timeout = test.timeout ?? this.config.testTimeout;
-    assertions.hasAsserted = false;
+    assertions.hasAsserted = assertions.hasSimulated = false;
     await runStep(test, Object.assign(Object.create(context) as object, { expect }), timeout);
     await settle(Promise.all(assertions.pending), timeout);
     assertions.checkCount();
     if (assertions.hasAsserted) return;
+    if (assertions.hasSimulated) return this.host.noteNoAssertion();
     // The test has probably forgotten to wait for a timer or a promise.
     await passTime(this.config.testTimeout, () => assertions.hasAsserted);
     if (assertions.hasAsserted) return;

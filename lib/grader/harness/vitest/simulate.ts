@@ -16,7 +16,7 @@ export const simulate: typeof types.simulate = (body) => {
   if (!FileRun.running) throw new Error("Call simulate() inside a test.");
   const { t, host } = FileRun.running;
   const assertions = Assertions.current;
-  assertions.hasAsserted = true;
+  assertions.hasSimulated = true;
   const runBody = async (context: TestContext<unknown>): Promise<void> => {
     // A failure from before the call must not count as that of a round.
     throwFirst(assertions.takeFailures());

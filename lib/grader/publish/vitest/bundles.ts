@@ -1,17 +1,16 @@
 /** Bundles a Vitest lab. Its files first run against the reference, to find their tests. */
 import path from "node:path";
-import { constants, createContext, runInContext } from "node:vm";
 import type { LabDefinition, LabSettings } from "../../../contract/lab";
 import type { SourceFiles, Stop, TestReport } from "../../../contract/report";
-import { testLines, type TestLine, type TestSources } from "../../../contract/test-sources";
+import { findTestLine, type TestLine, type TestSources } from "../../../contract/test-sources";
 import { compile, type CompiledModule } from "../../compile";
-import type { GuestApi, GuestDescription, GuestEvent } from "../../harness/protocol";
 import type { ListedTest } from "../../harness/vitest/suite";
-import { pumpTests } from "../../trusted/pump";
+import { TrustedRealm } from "../../trusted/realm";
 import { bundleLab, type LabBundle, type TestBundles } from "../bundle-lab";
 import type { ExemptTests } from "../exempt-tests";
 import { testSources } from "../test-sources";
 import { collectValueImports, listComparedModules } from "./comparisons";
+import { assignStages } from "./file-stages";
 import { listTestFiles, refuseLab, type VitestFile } from "./folder";
 import { readTestModules } from "./modules";
 import { joinTitles, planFiles } from "./plan";
@@ -92,6 +91,7 @@ export async function bundleVitestLab(sources: VitestLab): Promise<TestBundles> 
     declarations: Object.fromEntries(located.map(({ at }, index) => [ids[index] ?? "", at])),
     marked: { skip: findLines("skip"), todo: findLines("todo") },
     testFiles,
+    files: settings.files ? lab.files : assignStages(lab.files, files, modules),
     simulates,
     hasCorrectedRules: simulates || usesNodeAssert,
     hiddenTitles: Object.fromEntries(hiddenTitles),
@@ -129,18 +129,12 @@ function listTests(
 ): LocatedTest[][] {
   return reports.map(({ failure, result }, index) => {
     const locate = (stack = ""): TestLine =>
-      findLine(lines, stack) ?? { path: files[index]?.name ?? "", line: 1 };
+      findTestLine(lines, stack) ?? { path: files[index]?.name ?? "", line: 1 };
     if (!failure)
       return (result as ListedTest[]).map((test) => ({ ...test, at: locate(test.stack) }));
     const at = locate(failure.stack);
     return refuseLab(folder, [`${at.path}:${at.line}: ${failure.thrown ?? failure.message?.en}`]);
   });
-}
-
-function findLine(sources: TestSources, stack: string): TestLine | undefined {
-  const frames = [...stack.matchAll(/harness\.js:(\d+):(\d+)/g)];
-  const positions = frames.map(([, line, column]) => [Number(line), Number(column)] as const);
-  return testLines(sources, positions)[0];
 }
 
 /** The reference is the author's own code, so V8 may run it. */
@@ -150,20 +144,12 @@ async function runReference(
 ): Promise<{ reports: Omit<TestReport, "realMs">[]; reference: readonly CompiledModule[] }> {
   const refuse = ({ at, message }: Stop): never =>
     refuseLab(folder, [`solution/${at ? `${at.file}:${at.line}` : ""}: ${message}`]);
-  const realm = createContext(constants.DONT_CONTEXTIFY);
-  const guest = runInContext(bundle, realm, {
-    filename: "harness.js",
-    displayErrors: false,
-  }) as GuestApi;
-  const { api } = JSON.parse(guest.describe()) as GuestDescription;
+  const realm = new TrustedRealm(bundle);
+  const { api } = realm.describe();
   const compiled = compile(solution, { files: lab.files, starter, api, skipsHabits: true });
   if (!compiled.ok) refuse(compiled.stop);
-  for (const { id, code, imports } of compiled.modules)
-    guest.define(id, runInContext(code, realm), JSON.stringify(imports));
-  const events: GuestEvent[] = [];
-  await pumpTests(guest, { seed: 1, verbose: true }, (json) => {
-    events.push(...(JSON.parse(json) as GuestEvent[]));
-  });
+  for (const module of compiled.modules) realm.define(module);
+  const events = await realm.run({ seed: 1, verbose: true });
   for (const event of events) if (event.type === "stopped") refuse(event.stop);
   const reports = events.flatMap((event) => (event.type === "finished" ? [event.report] : []));
   return { reports, reference: compiled.modules };

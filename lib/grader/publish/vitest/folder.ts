@@ -1,23 +1,19 @@
 /** Reads a lab that has Vitest files in place of a tests.ts. */
 import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
-import { decodeText } from "../../../contract/decode-text";
 import {
   defineLab,
   type LabDefinition,
   type LabFile,
   type LabSettings,
 } from "../../../contract/lab";
-import {
-  hasVitestLayout,
-  isStudentFile,
-  readmeTitle,
-  testFileEnding,
-} from "../../../contract/lab-layout";
+import { hasVitestLayout, isStudentFile, testFileEnding } from "../../../contract/lab-layout";
+import { addAliases, readPathAliases, type PathAlias } from "../../../contract/path-aliases";
 import { toText } from "../../../contract/text";
 import { dropNumber, toStageId } from "../../../contract/title-ids";
-import { readBytes, readText } from "../../../files";
+import { readText } from "../../../files";
 import { LabError } from "../lab-error";
+import { readReadme } from "./readme";
 
 const defaultMinutes = 15;
 
@@ -116,18 +112,8 @@ function listStudentFiles(folder: string): LabFile[] {
   ];
 }
 
-/** Reads a README's title, and the first sentence of its first paragraph. */
-function readReadme(folder: string, language: string): { title?: string; summary?: string } {
-  const read = (name: string) => readBytes(path.join(folder, name));
-  const bytes = read(`README.${language}.md`) ?? read("README.md");
-  const text = bytes ? decodeText(bytes) : "";
-  const prose = text.replace(/^```[^]*?^```|^#.*/gm, "");
-  const paragraph = prose.split(/\n\s*\n/).find((block) => /^\s*[\p{L}`]/u.test(block));
-  const sentence = paragraph?.trim().split(/(?<=[.!?])\s+(?=\p{Lu})|(?<=。)/u)[0];
-  const toPlain = (markup?: string) =>
-    markup?.replace(/\[([^\]]*)\](?:\([^)]*\)|\[[^\]]*\])|`|\*\*/g, "$1").replace(/\s+/g, " ");
-  return { title: toPlain(readmeTitle.exec(text)?.[1]), summary: toPlain(sentence) };
-}
+export const readLabAliases = (folder: string): PathAlias[] =>
+  readPathAliases((name) => readText(path.join(folder, name)));
 
 /** Takes from the folder whatever the lab's optional lab.ts leaves out. */
 export function inferDefinition(folder: string, settings: LabSettings): LabDefinition {
@@ -147,7 +133,7 @@ export function inferDefinition(folder: string, settings: LabSettings): LabDefin
     // The build finds it by running the starter.
     startsAt: "",
     ...stated,
-    files: stated.files ?? listStudentFiles(folder),
+    files: addAliases(stated.files ?? listStudentFiles(folder), readLabAliases(folder)),
     stages: { ...Object.fromEntries(minutes), ...stated.stages },
   });
 }

@@ -11,10 +11,17 @@ import {
   toFileName,
   toModuleId,
 } from "../../../contract/module-ids";
+import { expandAlias, findAliased } from "../../../contract/path-aliases";
 import { assertModule, frameworkModules, platformModule } from "../../harness/vitest/names";
 import { readText } from "../../../files";
 import { listValueImports, type ValueImport } from "./comparisons";
-import { listScripts, listStudentScripts, listTestFiles, refuseLab } from "./folder";
+import {
+  listScripts,
+  listStudentScripts,
+  listTestFiles,
+  readLabAliases,
+  refuseLab,
+} from "./folder";
 import { declaresThen, insertGuards } from "./guards";
 import { isInTypeImport, isSpecifier, listNodes, locate, parseFile } from "../syntax";
 import {
@@ -58,7 +65,7 @@ export function readTestModules(
       const file = `${part}/${name}`;
       const nodes = listNodes(parseFile(file, read(file)));
       if (nodes.some(declaresThen)) adoptsThenables = false;
-      problems.push(...findUnsupportedInStudentFile(nodes));
+      problems.push(...findUnsupportedInStudentFile(nodes, files));
       if (!studentFileName.test(name))
         problems.push(
           `${file}:1: end a student's file with .ts, .js, .mts or .mjs, and leave signs such as # and % out of its name.`,
@@ -106,7 +113,33 @@ function resolveImport(
   importer: string,
   specifier: ts.StringLiteralLike,
 ): ImportTarget | undefined {
-  if (!localSpecifier.test(specifier.text)) return undefined;
+  const { text } = specifier;
+  const targets = text.startsWith(".") ? [] : expandAlias(readLabAliases(folder), text);
+  const helper = targets
+    .map((target) => findFile(folder, target))
+    .find((file) => file && isHelper(folder, importer, file));
+  const aliased = findAliased(files, text);
+  // A leftover copy of a student's file must not be tested in its place.
+  const isCopy = aliased && helper && `/${helper}`.endsWith(`/${aliased.path}`);
+  if (helper && !isCopy) return { helper };
+  if (aliased) return { student: toModuleId(aliased.path), namesSolution: false };
+  return localSpecifier.test(text)
+    ? resolveRelative(folder, files, importer, specifier)
+    : undefined;
+}
+
+function findFile(folder: string, target: string): string | undefined {
+  return listModuleIds(target)
+    .map(toFileName)
+    .find((name) => isFile(path.join(folder, name)));
+}
+
+function resolveRelative(
+  folder: string,
+  files: readonly LabFile[],
+  importer: string,
+  specifier: ts.StringLiteralLike,
+): ImportTarget | undefined {
   const target = path.posix.join(path.posix.dirname(importer), specifier.text);
   const ids = files.map((file) => toModuleId(file.path));
   const student = findStudentModule(ids, target);
@@ -114,9 +147,7 @@ function resolveImport(
   const own = student === undefined ? undefined : { student, namesSolution };
   if (own && listModuleIds(target).includes(own.student)) return own;
 
-  const helper = listModuleIds(target)
-    .map(toFileName)
-    .find((name) => isFile(path.join(folder, name)));
+  const helper = findFile(folder, target);
   if (!helper || !isHelper(folder, importer, helper)) return own;
   // A leftover copy of the solution would be tested in the student's place, and sent to browsers.
   if (own)

@@ -5,6 +5,7 @@ import { hashTitle, toId } from "../../../contract/title-ids";
 import type { ListedTest, PlannedFile } from "../../harness/vitest/suite";
 import type { ExemptTests } from "../exempt-tests";
 import { refuseLab, type VitestFile } from "./folder";
+import { readReadme } from "./readme";
 
 export interface ListedFile extends VitestFile {
   readonly tests: readonly ListedTest[];
@@ -15,6 +16,19 @@ export const joinTitles = (titles: readonly string[]): string => titles.join(" >
 /** A missing language keeps the text of the test file. */
 function translate(original: Text, written: WrittenText = original): Text {
   return typeof written === "string" ? toText(written) : { ...original, ...written };
+}
+
+/** The titles of the README's stage headings, by their numbers. Either language stands in for the other. */
+export function readStageTitles(folder: string): Record<number, Text> {
+  const [en = [], zh = []] = ["en", "zh"].map((language) =>
+    readReadme(folder, language).stages.filter(({ title }) => title),
+  );
+  const entries = [...en, ...zh].map(({ number, title }) => {
+    const findTitle = (sections: typeof en) =>
+      sections.find((each) => each.number === number)?.title ?? title;
+    return [number, { en: findTitle(en), zh: findTitle(zh) }] as const;
+  });
+  return Object.fromEntries(entries);
 }
 
 export function planFiles(
@@ -33,10 +47,11 @@ export function planFiles(
     return id;
   };
   const stated = new Map(Object.entries(settings.tests ?? {}));
+  const headings = readStageTitles(folder);
   let hiddenCount = 0;
   return files.map(({ stage, subject, hidden, tests }) => {
     const number = stages.indexOf(stage) + 1;
-    const name = translate(toText(subject), settings.stageTitles?.[stage]);
+    const name = translate(headings[number] ?? toText(subject), settings.stageTitles?.[stage]);
     // A `describe` around the whole file would only repeat itself in every title.
     const isWrapped = tests.every(
       ({ titles }) => titles.length > 1 && titles[0] === tests[0]?.titles[0],

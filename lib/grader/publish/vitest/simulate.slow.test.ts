@@ -151,7 +151,7 @@ it("shows a line's values with their process", async () => {
 
 it("has the same example in the Chinese quick start", () => {
   const withoutWords = (page: string) =>
-    ["solution/retry.ts", "retry.test.ts"].map((name) =>
+    ["solution/retry.ts", "retry.test.ts", "solution/store.ts", "store.test.ts"].map((name) =>
       readExample(page, name).replace(/\/\/.*|^it\(.*/gm, ""),
     );
   expect(withoutWords("authoring-quick-start.zh.md")).toEqual(

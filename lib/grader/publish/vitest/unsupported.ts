@@ -1,6 +1,8 @@
 /** Finds what a Vitest lab cannot run. Each problem starts with its file and line. */
 import { isBuiltin } from "node:module";
 import ts from "typescript";
+import type { LabFile } from "../../../contract/lab";
+import { findAliased } from "../../../contract/path-aliases";
 import {
   assertModule,
   frameworkModules,
@@ -76,10 +78,14 @@ export function describeImport(specifier: ts.StringLiteralLike): string {
   return describeProblem(specifier, text, isBuiltin(text) ? "node" : isDom ? "dom" : "package");
 }
 
-export function findUnsupportedInStudentFile(nodes: readonly ts.Node[]): string[] {
+export function findUnsupportedInStudentFile(
+  nodes: readonly ts.Node[],
+  files: readonly LabFile[],
+): string[] {
   const imports = nodes.filter(isSpecifier).filter((node) => !isInTypeImport(node));
   const foreign = imports.filter(
-    ({ text }) => !/^\.|^@reconcile\/api$/.test(text) && !assertModule.test(text),
+    ({ text }) =>
+      !/^\.|^@reconcile\/api$/.test(text) && !assertModule.test(text) && !findAliased(files, text),
   );
   return [...foreign.map(describeImport), ...checkNames(nodes, studentRules)];
 }

@@ -29,6 +29,9 @@ it.each([
   ['it("is fast", () => { mine([]); }, 100)', "how long"],
   ['it("is fast", { timeout: 1_000 }, () => { mine([]); })', "how long"],
   ["expect(mine([])).not.to.be.frozen", "frozen"],
+  ["expect(size === 3)", "no matcher"],
+  ['it("a", () => expect(size).not.toBeNull)', "no matcher"],
+  ['simulate(() => { vi.spyOn(Stack.prototype, "push"); })', "own copy"],
 ])("warns about %s", async (line, reason) => {
   expect(await findIn(line)).toEqual([expect.stringMatching(`^a.test.ts:2: .*${reason}`)]);
 });
@@ -38,6 +41,7 @@ it.each([
   "async () => { const start = Date.now(); await wait(); Date.now() - start }",
   "const start = Date.now(); vi.advanceTimersByTime(5); Date.now() - start",
   "Date.now() - 1000",
+  "expect(size).to.be.ok; expect(size).not.toBeNull()",
   'it("is in time", async () => { await wait(); }, 100)',
   'it("may be slow", () => { mine([]); }, 60_000)',
 ])("accepts %s", async (line) => {

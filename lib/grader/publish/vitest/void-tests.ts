@@ -9,6 +9,9 @@ import { listNodes, locate } from "../syntax";
 const reasons = {
   source: "reads a function's source, which a lab hides. Test what the function does.",
   time: "measures how long code runs, but in a lab only timers take time. Count calls or comparisons, or rely on the limit on fuel.",
+  matcher: "calls no matcher, so it checks nothing. Add one, as in expect(value).toBe(true).",
+  prototype:
+    "spies on a class, but inside simulate() each process has its own copy of that. Spy on the process's component.",
   frozen: "asks a matcher whether a value is frozen, which it cannot see. Use Object.isFrozen.",
 };
 
@@ -30,6 +33,9 @@ export function findVoidTests(
   const hasTimers = texts.some((text) => timers.test(text));
   const findReason = (node: ts.Node): string | undefined => {
     if (readsSource(node, checker)) return reasons.source;
+    if (lacksMatcher(node)) return reasons.matcher;
+    if (spiesOnPrototype(node) && /\bsimulate\b/.test(node.getSourceFile().text))
+      return reasons.prototype;
     if (measuresWork(node, checker, hasTimers) || limitsSyncTest(node)) return reasons.time;
     const isFrozenCheck = ts.isPropertyAccessExpression(node) && frozenMatcher.test(node.getText());
     return isFrozenCheck ? reasons.frozen : undefined;
@@ -80,6 +86,27 @@ function createProgram(
     getNewLine: () => "\n",
   };
   return ts.createProgram([...texts.keys()], { noLib: true, allowJs: true, types: [] }, host);
+}
+
+/** Recognizes `expect(value);` and `expect(value).toBeTruthy;`. Chai's properties, such as `to.be.true`, do assert. */
+function lacksMatcher(node: ts.Node): boolean {
+  const isResult = ts.isArrowFunction(node.parent ?? node) && ts.isExpression(node);
+  let chain = ts.isExpressionStatement(node) ? node.expression : isResult ? node : undefined;
+  if (chain && ts.isAwaitExpression(chain)) chain = chain.expression;
+  while (
+    chain &&
+    ts.isPropertyAccessExpression(chain) &&
+    /^(to[A-Z]\w*|not|resolves|rejects)$/.test(chain.name.text)
+  )
+    chain = chain.expression;
+  return (
+    chain !== undefined && ts.isCallExpression(chain) && chain.expression.getText() === "expect"
+  );
+}
+
+function spiesOnPrototype(node: ts.Node): boolean {
+  if (!ts.isCallExpression(node) || !node.expression.getText().endsWith(".spyOn")) return false;
+  return node.arguments[0]?.getText().endsWith(".prototype") ?? false;
 }
 
 function readsSource(node: ts.Node, checker: ts.TypeChecker): boolean {

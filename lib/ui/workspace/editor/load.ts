@@ -98,7 +98,7 @@ function loadLibraries(setup: EditorSetup): Promise<Library[]> {
 
 function configureTypeScript(api: MonacoApi, setup: EditorSetup, libraries: Library[]): void {
   const defaults = api.typescript.typescriptDefaults;
-  defaults.setCompilerOptions({ ...setup.compilerOptions });
+  applyCompilerOptions(api, setup);
   defaults.setEagerModelSync(true);
   // type-check.ts asks for the diagnostics instead.
   defaults.setDiagnosticsOptions({
@@ -107,6 +107,16 @@ function configureTypeScript(api: MonacoApi, setup: EditorSetup, libraries: Libr
     noSuggestionDiagnostics: true,
   });
   defaults.setExtraLibs(libraries);
+}
+
+/** Monaco is loaded once, but each lab may have its own options. */
+export function applyCompilerOptions(api: MonacoApi, setup: EditorSetup): void {
+  const defaults = api.typescript.typescriptDefaults;
+  // The options' `paths` start at the folder of the editor's files.
+  const options = { ...setup.compilerOptions, pathsBasePath: "file:///" };
+  // Any call restarts the type checker's worker.
+  if (JSON.stringify(options) !== JSON.stringify(defaults.getCompilerOptions()))
+    defaults.setCompilerOptions(options);
 }
 
 /** Returns a function that removes the declarations, because the next lab may have no timers. */

@@ -5,7 +5,7 @@ import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import type { FileStore } from "../file-store";
 import type { EditorSetup } from "../types";
 import { watchProblems } from "./diagnostics";
-import { declareTimers, loadMonaco } from "./load";
+import { applyCompilerOptions, declareTimers, loadMonaco } from "./load";
 import { bindModels } from "./models";
 import { followTheme, type MonacoApi } from "./themes";
 import { checkTypes } from "./type-check";
@@ -36,6 +36,7 @@ export function useMonaco(
     async (signal: AbortSignal) => {
       const api = await loadMonaco(setup, locale);
       if (signal.aborted || !hasModels) return undefined;
+      applyCompilerOptions(api, setup);
       const cleanups = [
         followTheme(api),
         bindModels(api, files, readonly),
