@@ -23,8 +23,8 @@
   zh: 阶段 6：支持延迟加入的工作队列。
 - en: The waiting items, earliest first. Keep this field's name so that the trace can show them.
   zh: 等待中的元素，最早到期的在前。沿用这个名称，就能在轨迹里看到其中的内容。
-- en: The timer for the earliest item.
-  zh: 最早到期的元素对应的定时器。
+- en: A timer that a shutdown stops, for a design that needs only one.
+  zh: 关闭时会被停掉的定时器，供只用一个定时器的设计使用。
 - en: An entry in a `Heap`. The heap keeps `index` up to date, and sets it to -1 when the entry is removed.
   zh: "`Heap` 的元素。`index` 由堆维护，元素离开堆后为 -1。"
 - en: A binary heap like Go's `container/heap`. The smallest item is always at the top, and `push`, `pop` and `fix` take O(log n) steps. Equal items come out in no particular order.
@@ -41,12 +41,12 @@
   zh: 两个“未完成工作”指标的刷新间隔，单位是毫秒。
 - en: Records a work queue's metrics, like client-go's `defaultQueueMetrics`. The queue only has to call each method at the right time. Without a name or a provider in the configuration, the calls do nothing.
   zh: 工作队列的指标，对应 client-go 的 `defaultQueueMetrics`。队列只需在合适的时机调用这些方法，其余的不用关心。配置里没有 name 或 metricsProvider 时，所有调用都不起作用。
-- en: Call this when an item becomes dirty, but not if it was already dirty.
-  zh: 元素刚刚变脏时调用；原本就是脏的，不要调用。
-- en: Call this when a worker takes an item.
-  zh: 元素被 worker 取走时调用。
-- en: Call this when a worker finishes an item.
-  zh: worker 处理完元素时调用。
+- en: Records that one more run of the item is owed, and raises the depth.
+  zh: 记下这个元素多欠了一次处理，深度加一。
+- en: Records the start of a run, and lowers the depth.
+  zh: 记下一次处理的开始，深度减一。
+- en: Records the end of a run.
+  zh: 记下一次处理的结束。
 - en: Call this when an item is scheduled to be added later.
   zh: 元素被安排延迟加入时调用。
 - en: Call this when a shutdown begins. It stops updating the "unfinished work" metrics.
@@ -55,8 +55,8 @@
   zh: 只要还有元素在处理，就定期刷新。空闲时指标不会变，所以不设定时器。（client-go 的 ticker 从队列创建到关闭一直在运行。）
 - en: A first-in, first-out work queue. An item is queued at most once, and only one worker processes it at a time. Hover over a method (or TypedInterface) to see what it must do.
   zh: 工作队列。先进先出；同一元素在队列里至多一份，同时至多由一个 worker 处理。把鼠标悬停在方法（或 TypedInterface）上，可以查看它的约定。
-- en: Stage 3. Report to this in `add`, `get` and `done`.
-  zh: 阶段 3：在 `add`、`get` 和 `done` 里向它报告。
+- en: Stage 3. The numbers that an operator sees.
+  zh: 阶段 3：运维人员看到的各项指标。
 - en: Three collections, as in client-go. You may change them, but the trace shows their contents only if they keep these names.
   zh: 三个集合，与 client-go 相同。可以修改，但只有沿用这些名称，才能在轨迹里看到其中的内容。
 - en: The items that are ready for workers, in order.
@@ -65,8 +65,8 @@
   zh: 所有需要处理的元素。
 - en: Every item that a worker has taken and not finished yet.
   zh: 已被 worker 取走、还没有 `done` 的元素。
-- en: Stage 2. Use this to wait for an item in `get`, and to signal one in `#enqueue`.
-  zh: 阶段 2：在 `get` 里用它等待元素，在 `#enqueue` 里用它发出信号。
+- en: Stage 2. Workers can wait on this.
+  zh: 阶段 2：worker 可以在这里等待。
 - en: Stage 1. Notes that the item needs to be processed.
   zh: 阶段 1：记下这个元素需要处理。
 - en: Stage 1. Counts the items that are ready for workers.
@@ -89,18 +89,18 @@
   zh: 取出最早的元素。列表不能为空。
 - en: Drop the items that were already taken once they fill half of the array. Copying this rarely keeps the average cost of `shift` constant.
   zh: 已取出的元素占到数组一半时，才把它们丢掉。复制的次数很少，所以 `shift` 的均摊开销是常数。
-- en: Stage 8. Returns a delay of `baseDelay` × 2^failures milliseconds, but at most `maxDelay`. Failures are counted per item.
-  zh: 阶段 8：`baseDelay` × 2^失败次数，单位是毫秒，不超过 `maxDelay`。失败次数按元素分别计算。
+- en: Stage 8. An item's delay doubles with each failure, from `baseDelay` up to `maxDelay`.
+  zh: 阶段 8：元素每失败一次，延迟就翻倍，从 `baseDelay` 起，最长 `maxDelay`。
 - en: Stage 8. Returns `fastDelay` for an item's first `maxFastAttempts` failures, then `slowDelay`.
   zh: 阶段 8：元素的前 `maxFastAttempts` 次失败返回 `fastDelay`，之后返回 `slowDelay`。
-- en: Stage 10. A token bucket that all items share. It starts with `burst` tokens, never holds more, and gains `qps` tokens per second. Each call takes a token. If none is left, the call reserves a future token and returns the time until it arrives.
-  zh: 阶段 10：所有元素共用的令牌桶。一开始有 `burst` 个令牌，此后也不会超过这个数，每秒补充 `qps` 个。每次调用取走一个令牌；没有令牌时预支一个，返回距离它到来还有多久。
+- en: Stage 10. A token bucket that all items share. It allows `burst` retries at once, and `qps` a second in the long run.
+  zh: 阶段 10：所有元素共用的令牌桶：允许突发 `burst` 次重试，长期来看每秒 `qps` 次。
 - en: A bucket does not count per item, so there is nothing to do.
   zh: 令牌桶不按元素计数，这里什么也不用做。
-- en: Stage 11. Asks several limiters, and returns the longest delay.
-  zh: 阶段 11：调用所有限速器，返回其中最大的值。
-- en: "Stage 11. The default limiter for controllers. It returns the longer of two delays: a per-item backoff that doubles from 5 ms to 1000 s, and a shared bucket of 100 tokens that gains 10 per second."
-  zh: 阶段 11：控制器默认使用的限速器，取两种延迟中较长的：一是按元素的指数退避，从 5 ms 起翻倍，最长 1000 s；二是共用的令牌桶，容量 100 个，每秒补充 10 个。
+- en: Stage 11. Makes several limiters act as one.
+  zh: 阶段 11：把多个限速器合成一个。
+- en: Stage 11. The limiter that client-go's controllers use by default.
+  zh: 阶段 11：client-go 的控制器默认使用的限速器。
 - en: Stage 9. A delaying queue that gets its delays from a rate limiter.
   zh: 阶段 9：延迟队列，延迟多久由限速器决定。
 - en: client-go's first-in, first-out work queue (util/workqueue/queue.go). An item is queued at most once, and only one worker processes it at a time.

@@ -13,7 +13,7 @@ interface WaitFor<T> extends HeapItem {
 export class DelayingQueue<T> extends Queue<T> implements TypedDelayingInterface<T> {
   /** The waiting items, earliest first. Keep this field's name so that the trace can show them. */
   protected readonly waiting = new Heap<WaitFor<T>>((a, b) => a.readyAt < b.readyAt);
-  /** The timer for the earliest item. */
+  /** A timer that a shutdown stops, for a design that needs only one. */
   #timer: Timer | undefined;
 
   addAfter(item: T, duration: number): void {

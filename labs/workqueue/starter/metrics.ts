@@ -24,7 +24,7 @@ export class QueueMetrics<T> {
       this.#metrics = makeMetrics(name, metricsProvider);
   }
 
-  /** Call this when an item becomes dirty, but not if it was already dirty. */
+  /** Records that one more run of the item is owed, and raises the depth. */
   add(item: T): void {
     if (this.#metrics === undefined) return;
     this.#metrics.adds.inc();
@@ -32,7 +32,7 @@ export class QueueMetrics<T> {
     if (!this.#addTimes.has(item)) this.#addTimes.set(item, this.#clock.now());
   }
 
-  /** Call this when a worker takes an item. */
+  /** Records the start of a run, and lowers the depth. */
   get(item: T): void {
     if (this.#metrics === undefined) return;
     this.#metrics.depth.dec();
@@ -43,7 +43,7 @@ export class QueueMetrics<T> {
     this.#keepUpdating();
   }
 
-  /** Call this when a worker finishes an item. */
+  /** Records the end of a run. */
   done(item: T): void {
     if (this.#metrics === undefined) return;
     const started = this.#processingStartTimes.get(item);

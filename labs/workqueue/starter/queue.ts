@@ -8,7 +8,7 @@ import { QueueMetrics } from "./metrics";
  */
 export class Queue<T> implements TypedInterface<T> {
   protected readonly clock: Clock;
-  /** Stage 3. Report to this in `add`, `get` and `done`. */
+  /** Stage 3. The numbers that an operator sees. */
   protected readonly metrics: QueueMetrics<T>;
 
   // Three collections, as in client-go. You may change them, but the trace
@@ -21,7 +21,7 @@ export class Queue<T> implements TypedInterface<T> {
   /** Every item that a worker has taken and not finished yet. */
   protected readonly processing = new Set<T>();
 
-  /** Stage 2. Use this to wait for an item in `get`, and to signal one in `#enqueue`. */
+  /** Stage 2. Workers can wait on this. */
   readonly #ready = new Condition();
 
   constructor(config: TypedQueueConfig) {

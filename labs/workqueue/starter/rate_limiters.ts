@@ -1,9 +1,6 @@
 import type { Clock, TypedRateLimiter } from "@reconcile/api";
 
-/**
- * Stage 8. Returns a delay of `baseDelay` × 2^failures milliseconds, but at most `maxDelay`.
- * Failures are counted per item.
- */
+/** Stage 8. An item's delay doubles with each failure, from `baseDelay` up to `maxDelay`. */
 export class ItemExponentialFailureRateLimiter<T> implements TypedRateLimiter<T> {
   readonly #baseDelay: number;
   readonly #maxDelay: number;
@@ -55,9 +52,8 @@ export class ItemFastSlowRateLimiter<T> implements TypedRateLimiter<T> {
 }
 
 /**
- * Stage 10. A token bucket that all items share. It starts with `burst` tokens, never holds more,
- * and gains `qps` tokens per second. Each call takes a token. If none is left, the call reserves a
- * future token and returns the time until it arrives.
+ * Stage 10. A token bucket that all items share. It allows `burst` retries at once, and `qps` a
+ * second in the long run.
  */
 export class BucketRateLimiter<T> implements TypedRateLimiter<T> {
   readonly #clock: Clock;
@@ -82,7 +78,7 @@ export class BucketRateLimiter<T> implements TypedRateLimiter<T> {
   }
 }
 
-/** Stage 11. Asks several limiters, and returns the longest delay. */
+/** Stage 11. Makes several limiters act as one. */
 export class MaxOfRateLimiter<T> implements TypedRateLimiter<T> {
   readonly #limiters: readonly TypedRateLimiter<T>[];
 
@@ -103,11 +99,7 @@ export class MaxOfRateLimiter<T> implements TypedRateLimiter<T> {
   }
 }
 
-/**
- * Stage 11. The default limiter for controllers. It returns the longer of two delays: a per-item
- * backoff that doubles from 5 ms to 1000 s, and a shared bucket of 100 tokens that gains 10 per
- * second.
- */
+/** Stage 11. The limiter that client-go's controllers use by default. */
 export function defaultControllerRateLimiter<T>(clock: Clock): TypedRateLimiter<T> {
   throw new Error("not written yet: defaultControllerRateLimiter");
 }
