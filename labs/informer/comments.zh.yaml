@@ -204,18 +204,18 @@
   zh: 阶段 9：追加一个 `Added` 类型的 delta。
 - en: Stage 9. Queues an `Updated` delta.
   zh: 阶段 9：追加一个 `Updated` 类型的 delta。
-- en: Stage 10. Queues a `Deleted` delta, unless the object is unknown.
-  zh: 阶段 10：追加一个 `Deleted` 类型的 delta，除非对象未知。
-- en: Stage 11. Queues the listed objects, and a tombstone for each missing one.
-  zh: 阶段 11：让 list 里的对象入队，并为每个缺少的对象追加墓碑。
+- en: Stage 10. Reports a deletion, once.
+  zh: 阶段 10：报告一次删除，不重复。
+- en: Stage 11. Queues the changes that make the store match a list.
+  zh: 阶段 11：把让本地缓存与 list 一致所需的变化入队。
 - en: Leave this empty. You will implement it in the "resync" lab.
   zh: 这里留空，到“resync”实验再实现。
 - en: Stage 9. Waits for a key, and passes its deltas to `process`.
   zh: 阶段 9：等到有 key 可取，把它的 delta 交给 `process`。
-- en: Stage 12. Whether every key of the first list has been popped.
-  zh: 阶段 12：首次 list 的 key 是否已全部出队。
-- en: Stage 9. Appends a delta to the object's entry, which keeps its place in the queue.
-  zh: 阶段 9：把变化追加到该对象已排队的变化之后，它在队列中的位置不变。
+- en: Stage 12. Whether the first list has reached the store.
+  zh: 阶段 12：首次 list 是否已全部写入本地缓存。
+- en: Stage 9. Queues a delta of any type.
+  zh: 阶段 9：把任意类型的 delta 入队。
 - en: The informer's store, which holds the latest known state of every object. Objects can be looked up by key or by index value. Hover over a method (or Indexer) to see what it must do.
   zh: Informer 的存储。保存每个对象最新的已知状态，可以按 key 或索引值查找。把鼠标悬停在方法（或 Indexer）上，可以查看它的约定。
 - en: For each index name, a map from each value to the keys of the objects that have it.
@@ -224,8 +224,8 @@
   zh: 索引函数，按索引名称查找。
 - en: Returns an object's key. For tombstones, use `keyOf(this.#keyFunc, obj)`.
   zh: 计算对象的 key。对象可能是墓碑时，用 `keyOf(this.#keyFunc, obj)`。
-- en: Stage 13. Stores the object under its key.
-  zh: 阶段 13：把对象存到它的 key 下。
+- en: Stage 13. Records the latest state of an object.
+  zh: 阶段 13：记下对象的最新状态。
 - en: Stage 13. Removes the object, if it is stored.
   zh: 阶段 13：删除对象；不存在则什么都不做。
 - en: Stage 16. Keeps only the listed objects.
@@ -248,8 +248,8 @@
   zh: 沿用这些名称，就能在轨迹里看到其中的内容。
 - en: Runs the controller and the listeners, and resolves when all of them have ended.
   zh: 运行 controller 和各个监听器，等它们全部结束后才返回。
-- en: Stage 14. Applies each delta to the store, and calls the handler after each one.
-  zh: 阶段 14：逐个处理 delta，先更新存储，再调用处理函数。
+- en: Stage 14. Brings the store up to date, and tells the handler what happened to it.
+  zh: 阶段 14：更新本地缓存，并告诉处理函数其中发生了什么。
 - en: Stage 15. Delivers notifications to one handler, at the handler's own pace.
   zh: 阶段 15：按处理函数自己的速度，把通知逐个交给它。
 - en: Notifications that have not been delivered yet. Keep this field's name so that the trace viewer can show it.
@@ -268,24 +268,24 @@
   zh: 可以在这里记录发生了什么，它会显示在轨迹里。
 - en: Lists, watches from the list's version, and starts over when necessary.
   zh: 先 list，再从该版本开始 watch，必要时重来。
-- en: Stage 8. Use this to end a wait when `stop` is called.
-  zh: 阶段 8：调用 `stop` 时，用它结束等待。
+- en: Stage 8. Knows whether `stop` was called, and can end a wait then.
+  zh: 阶段 8：记录是否调用过 `stop`，并能在那时结束等待。
 - en: The last known version, or "" before the first list.
   zh: 最后已知的版本；首次 list 之前为 ""。
-- en: Stage 5. Lists and watches once. Make it start over after a failure.
-  zh: 阶段 5：目前只 list 和 watch 一轮。请让它在失败后重来。
-- en: Stage 1. Lists all objects, passes them to the store, and resolves to true.
-  zh: 阶段 1：list 全部对象，交给本地缓存，然后返回 true。
+- en: Stage 5. Keeps the store up to date until `stop` is called.
+  zh: 阶段 5：让 `store` 保持最新，直到调用 `stop`。
+- en: Stage 1. Fills the store. Resolves to true if a watch should follow.
+  zh: 阶段 1：填满 `store`。接下来应该 watch 时返回 true。
 - en: "Stage 6: the server may refuse the version that a list asks for."
   zh: 阶段 6：服务端可能拒绝 list 请求的版本。
-- en: Stage 1. Opens a watch from the last known version, and resolves to it.
-  zh: 阶段 1：从最后已知的版本建立 watch，并返回它。
+- en: Stage 1. Opens a watch for the changes that the store lacks.
+  zh: 阶段 1：建立 watch，接收 `store` 还没有的变化。
 - en: Stage 2. Forwards the watch's events to the store. Throws the error in an ERROR event.
   zh: 阶段 2：把 watch 的事件交给本地缓存。收到 ERROR 事件时抛出其中的错误。
-- en: Stage 3. Follows one watch until it ends. Make it open the next one.
-  zh: 阶段 3：目前只处理一个 watch。请让它在结束后建立下一个。
-- en: "Stage 7: some failures of `#open` and `#handle` should not end this method."
-  zh: 阶段 7：`#open` 和 `#handle` 的某些失败不应让这个方法结束。
+- en: Stage 3. Follows the server for as long as no new list is needed.
+  zh: 阶段 3：只要不需要重新 list，就一直跟随服务端。
+- en: "Stage 7: not every failure needs a relist."
+  zh: 阶段 7：不是每次失败都需要重新 list。
 - en: Sleeps for the next delay of the backoff, or until `stop` is called.
   zh: 按退避的下一次延迟等待；调用 `stop` 时提前结束。
 - en: Like a stop channel in Go. Any number of operations can wait on it, and one call to `stop` cancels them all.

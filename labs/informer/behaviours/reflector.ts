@@ -1,3 +1,4 @@
+import { pod } from "@/labs/world/pod-watch/pods";
 import { highestRandom } from "@/labs/world/testing/fakes";
 import { Scripted } from "./scripted";
 import type { Builder } from "./student";
@@ -47,6 +48,18 @@ export function eventTests(lab: Builder): void {
         en: "lastSyncResourceVersion() should return the version of the last event",
         zh: "lastSyncResourceVersion() 应返回最后一个事件的版本",
       }).toBe("105");
+
+      const bookmark = { type: "BOOKMARK", object: pod("", 140) } as const;
+      const quiet = new Scripted(t, [{ version: "102" }, { events: [bookmark] }]);
+      await quiet.sim.advance(10);
+      t.expect(quiet.store.take(), {
+        en: "An empty list was followed by a bookmark, which changes no object. Calls to the store",
+        zh: "一个空的 list 之后来了一个 bookmark，它不改变任何对象。对 store 的调用",
+      }).toEqual(["replace [] at 102"]);
+      t.expect(quiet.reflector.lastSyncResourceVersion(), {
+        en: "A bookmark says that nothing was missed up to version 140, so lastSyncResourceVersion() should return that version",
+        zh: "bookmark 表示到版本 140 为止没有遗漏，所以 lastSyncResourceVersion() 应返回这个版本",
+      }).toBe("140");
     },
   );
 }

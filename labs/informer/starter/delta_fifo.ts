@@ -55,12 +55,12 @@ export class DeltaFIFO<T> implements Queue<T> {
     throw new Error("not written yet: DeltaFIFO.update");
   }
 
-  /** Stage 10. Queues a `Deleted` delta, unless the object is unknown. */
+  /** Stage 10. Reports a deletion, once. */
   delete(obj: T | DeletedFinalStateUnknown<T>): void {
     throw new Error("not written yet: DeltaFIFO.delete");
   }
 
-  /** Stage 11. Queues the listed objects, and a tombstone for each missing one. */
+  /** Stage 11. Queues the changes that make the store match a list. */
   replace(list: readonly T[], _resourceVersion: string): void {
     throw new Error("not written yet: DeltaFIFO.replace");
   }
@@ -74,7 +74,7 @@ export class DeltaFIFO<T> implements Queue<T> {
     throw new Error("not written yet: DeltaFIFO.pop");
   }
 
-  /** Stage 12. Whether every key of the first list has been popped. */
+  /** Stage 12. Whether the first list has reached the store. */
   hasSynced(): boolean {
     throw new Error("not written yet: DeltaFIFO.hasSynced");
   }
@@ -88,7 +88,7 @@ export class DeltaFIFO<T> implements Queue<T> {
     return this.#closed;
   }
 
-  /** Stage 9. Appends a delta to the object's entry, which keeps its place in the queue. */
+  /** Stage 9. Queues a delta of any type. */
   protected queueAction(delta: Delta<T>): void {
     throw new Error("not written yet: DeltaFIFO.queueAction");
   }

@@ -28,7 +28,7 @@ export class Cache<T> implements Indexer<T> {
     this.update(obj);
   }
 
-  /** Stage 13. Stores the object under its key. */
+  /** Stage 13. Records the latest state of an object. */
   update(obj: T): void {
     throw new Error("not written yet: Cache.update");
   }

@@ -1,6 +1,6 @@
 import type { Deltas, ResourceEventHandler, Store } from "@reconcile/api";
 
-/** Stage 14. Applies each delta to the store, and calls the handler after each one. */
+/** Stage 14. Brings the store up to date, and tells the handler what happened to it. */
 export function processDeltas<T>(
   handler: ResourceEventHandler<T>,
   clientState: Store<T>,

@@ -46,7 +46,7 @@ const veryShort = 1_000;
 /** Lists, watches from the list's version, and starts over when necessary. */
 export class Reflector<T extends KubernetesObject> {
   protected readonly options: ReflectorOptions<T>;
-  /** Stage 8. Use this to end a wait when `stop` is called. */
+  /** Stage 8. Knows whether `stop` was called, and can end a wait then. */
   protected readonly stopping = new Stop();
   readonly #backoff: Backoff;
   /** The last known version, or "" before the first list. */
@@ -58,7 +58,7 @@ export class Reflector<T extends KubernetesObject> {
     this.#backoff = new Backoff({ clock, random, ...reflectorBackoff });
   }
 
-  /** Stage 5. Lists and watches once. Make it start over after a failure. */
+  /** Stage 5. Keeps the store up to date until `stop` is called. */
   async run(): Promise<void> {
     await this.#listAndWatch();
   }
@@ -75,13 +75,13 @@ export class Reflector<T extends KubernetesObject> {
     if (await this.#list()) await this.watch();
   }
 
-  /** Stage 1. Lists all objects, passes them to the store, and resolves to true. */
+  /** Stage 1. Fills the store. Resolves to true if a watch should follow. */
   async #list(): Promise<boolean> {
     // Stage 6: the server may refuse the version that a list asks for.
     throw new Error("not written yet: Reflector.#list");
   }
 
-  /** Stage 1. Opens a watch from the last known version, and resolves to it. */
+  /** Stage 1. Opens a watch for the changes that the store lacks. */
   async #open(): Promise<Watch<T> | undefined> {
     throw new Error("not written yet: Reflector.#open");
   }
@@ -97,9 +97,9 @@ export class Reflector<T extends KubernetesObject> {
     }
   }
 
-  /** Stage 3. Follows one watch until it ends. Make it open the next one. */
+  /** Stage 3. Follows the server for as long as no new list is needed. */
   protected async watch(): Promise<void> {
-    // Stage 7: some failures of `#open` and `#handle` should not end this method.
+    // Stage 7: not every failure needs a relist.
     const start = this.options.clock.now();
     const watch = await this.#open();
     if (watch === undefined) return;
