@@ -166,8 +166,8 @@
   zh: '"cpu"、"memory"、"ephemeral-storage"、"nvidia.com/gpu" 等，或者 "pods"。'
 - en: '"Insufficient cpu" and so on; for pods it is "Too many pods".'
   zh: 例如 "Insufficient cpu"；Pod 数不足时则是 "Too many pods"。
-- en: The pod requests more than the whole node has.
-  zh: Pod 请求的比整个节点的总量还多。
+- en: Evicting pods cannot fix this shortage.
+  zh: 驱逐别的 Pod 也无法解决这项不足。
 - en: Stage 4. Checks whether the node has enough resources left for the pod.
   zh: 阶段 4：节点剩余的资源够不够 Pod 使用？
 - en: The scheduler calls this once per pod, before it checks any node. It adds up the pod's requests, and keeps them in the pod's state for filter.
@@ -210,10 +210,8 @@
   zh: profile 中的打分插件。
 - en: The multiplier for the plugin's score of 0 to 100. At least 1.
   zh: 权重，不小于 1，决定 0-100 的分数占多大比重。
-- en: "Stage 7. Returns each node's total: the weighted sum of every plugin's score. The results are in the same order as the nodes."
-  zh: 阶段 7：返回每个节点的总分，即各插件分数的加权和。结果按节点的顺序排列。
-- en: Stage 8. Each plugin's scores are normalized and checked before they are weighted.
-  zh: 阶段 8：每个插件的分数先归一化并检查，再乘以权重。
+- en: Stage 7. Returns each node's total, and each plugin's part in it. Stage 8 makes those parts comparable.
+  zh: 阶段 7：返回每个节点的总分，以及各插件的贡献。阶段 8 让这些贡献可以相互比较。
 - en: The lowest and highest score that a plugin may give after normalizing.
   zh: 打分插件归一化之后的最高分和最低分。
 - en: Computes one score from a node's resources. The three lists are parallel. requested[i] is the node's total request for a resource, including the new pod. allocatable[i] is the amount the node has (skip the resource if it is 0). weights[i] is the resource's weight.
@@ -238,20 +236,20 @@
   zh: 什么都不返回，也表示通过。
 - en: Whether the pod was rejected, or has to wait for a component outside the scheduler. An Error is not a rejection.
   zh: Pod 是否被拒绝，包括必须等待外部条件的情况。Error 不算拒绝。
-- en: Stages 1 to 3. Taints keep away pods that do not tolerate them. NoSchedule and NoExecute rule the node out, and PreferNoSchedule lowers its score. You can import findMatchingUntoleratedTaint from "@reconcile/api".
-  zh: 阶段 1 至 3：污点让不能容忍它的 Pod 远离节点。NoSchedule 和 NoExecute 排除该节点，PreferNoSchedule 降低它的排名。可以从 "@reconcile/api" 导入 findMatchingUntoleratedTaint。
-- en: Stage 1. The taints are in nodeInfo.node.spec?.taints.
-  zh: 阶段 1：污点在 nodeInfo.node.spec?.taints 里。
+- en: Stages 1 to 3. Taints keep away pods that do not tolerate them.
+  zh: 阶段 1 至 3：污点用来挡住不能容忍它的 Pod。
+- en: Stage 1. May the pod run on this node?
+  zh: 阶段 1：Pod 能否在这个节点上运行？
 - en: Stage 2. Called once before the nodes are scored. It can store data in the state.
   zh: 阶段 2：打分之前调用，可以把数据存入 state。
-- en: Stage 2. The number of PreferNoSchedule taints that the pod does not tolerate.
-  zh: 阶段 2：Pod 不能容忍的 PreferNoSchedule 污点有多少个。
-- en: Stage 3. The node with the most untolerated taints must get the lowest score.
-  zh: 阶段 3：不能容忍的污点越多，节点的分数越低。
+- en: Stage 2. How much does this node object to the pod?
+  zh: 阶段 2：这个节点有多不欢迎该 Pod？
+- en: Stage 3. Makes the scores comparable with other plugins' scores.
+  zh: 阶段 3：让分数可以与其他插件的分数比较。
 - en: Stage 12. Spreads pods across domains. A domain is a set of nodes with the same value for a label. Each domain may be at most maxSkew pods above the domain with the fewest.
   zh: 阶段 12：节点标签的每个取值是一个域，让 Pod 分散到各个域：任何一个域最多比 Pod 最少的域多 maxSkew 个。
-- en: "For each constraint, counts the matching pods in every domain, and stores the counts in the state. topology_spread_constraints.ts has these helpers: hasAllTopologies, countPods, constraint.includes(nodeInfo)."
-  zh: 统计所有节点，得出每条约束下各个域的 Pod 数，并存入 state。所需的函数在 topology_spread_constraints.ts 里：hasAllTopologies、countPods、constraint.includes(nodeInfo)。
+- en: The scheduler calls this once per pod, with all nodes, before it calls filter.
+  zh: 调度器对每个 Pod 调用它一次，传入全部节点，之后才调用 filter。
 - en: There are no constraints, so filter will not be called.
   zh: 没有约束，所以不会调用 filter。
 - en: One of a pod's topology spread constraints, in parsed form.

@@ -22,7 +22,7 @@ export interface InsufficientResource {
   readonly requested: number;
   readonly used: number;
   readonly capacity: number;
-  /** The pod requests more than the whole node has. */
+  /** Evicting pods cannot fix this shortage. */
   readonly unresolvable: boolean;
 }
 

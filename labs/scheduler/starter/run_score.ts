@@ -17,10 +17,8 @@ export interface WeightedScorePlugin {
 }
 
 /**
- * Stage 7. Returns each node's total: the weighted sum of every plugin's score. The results are in
- * the same order as the nodes.
- *
- * Stage 8. Each plugin's scores are normalized and checked before they are weighted.
+ * Stage 7. Returns each node's total, and each plugin's part in it. Stage 8 makes those parts
+ * comparable.
  */
 export function runScorePlugins(
   plugins: readonly WeightedScorePlugin[],

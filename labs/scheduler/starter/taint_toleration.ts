@@ -14,15 +14,11 @@ import { defaultNormalizeScore } from "./normalize_score";
 import { maxNodeScore } from "./score_range";
 import { unresolvable } from "./status";
 
-/**
- * Stages 1 to 3. Taints keep away pods that do not tolerate them. NoSchedule
- * and NoExecute rule the node out, and PreferNoSchedule lowers its score. You
- * can import findMatchingUntoleratedTaint from "@reconcile/api".
- */
+/** Stages 1 to 3. Taints keep away pods that do not tolerate them. */
 export class TaintToleration implements FilterPlugin, PreScorePlugin, ScorePlugin {
   readonly name = "TaintToleration";
 
-  /** Stage 1. The taints are in nodeInfo.node.spec?.taints. */
+  /** Stage 1. May the pod run on this node? */
   filter(state: CycleState, pod: Pod, nodeInfo: NodeInfo): PluginStatus | undefined {
     throw new Error("not written yet: TaintToleration.filter");
   }
@@ -32,12 +28,12 @@ export class TaintToleration implements FilterPlugin, PreScorePlugin, ScorePlugi
     return undefined;
   }
 
-  /** Stage 2. The number of PreferNoSchedule taints that the pod does not tolerate. */
+  /** Stage 2. How much does this node object to the pod? */
   score(state: CycleState, pod: Pod, nodeInfo: NodeInfo): number {
     throw new Error("not written yet: TaintToleration.score");
   }
 
-  /** Stage 3. The node with the most untolerated taints must get the lowest score. */
+  /** Stage 3. Makes the scores comparable with other plugins' scores. */
   normalizeScore(
     state: CycleState,
     pod: Pod,

@@ -24,11 +24,7 @@ export class PodTopologySpread implements PreFilterPlugin, FilterPlugin {
     this.#listers = listers;
   }
 
-  /**
-   * For each constraint, counts the matching pods in every domain, and stores the counts in the
-   * state. topology_spread_constraints.ts has these helpers: hasAllTopologies, countPods,
-   * constraint.includes(nodeInfo).
-   */
+  /** The scheduler calls this once per pod, with all nodes, before it calls filter. */
   preFilter(state: CycleState, pod: Pod, nodes: readonly NodeInfo[]): PreFilterReturn | undefined {
     const constraints = constraintsOf(pod, "DoNotSchedule", this.#listers);
     // There are no constraints, so filter will not be called.
