@@ -40,8 +40,8 @@
   zh: 返回 webhook 的完整 URL，以及请求中使用的路径。
 - en: Stage 3. Adds tolerations that let a pod stay on a not-ready or unreachable node for 300 s, unless the pod has its own.
   zh: 阶段 3：给 Pod 添加默认容忍，让它在未就绪或不可达的节点上还能停留 300 s。Pod 自己已有相应的容忍时不添加。
-- en: Stage 6. Applies the webhook's failurePolicy to a call. If the call fails and the policy is Ignore, returns undefined and logs a warning.
-  zh: 阶段 6：对一次调用应用 webhook 的 failurePolicy。如果调用失败，而策略是 Ignore，就返回 undefined，并在日志里记一条警告。
+- en: Stage 6. Runs a call to a webhook, under that webhook's failurePolicy.
+  zh: 阶段 6：按照 webhook 的 failurePolicy 执行一次调用。
 - en: The resource and kind to use when sending the request to a webhook.
   zh: webhook 收到的请求使用哪个 resource 和 kind。
 - en: Stage 7. Returns the version in which the webhook should receive the request, or undefined if it should not be called. Also works for mutating webhooks, which have the same fields.
@@ -83,8 +83,8 @@
   zh: 对象被修改时调用：把此前记录的 webhook 都标记为需要在第二轮再次调用。
 - en: Stage 5. Whether a rule matches the request. `resource` is the requested resource or an equivalent in another version.
   zh: 阶段 5：规则是否匹配这个请求。`resource` 是请求的资源，或者它在另一个版本里的等价资源。
-- en: Stage 10. Calls the validating webhooks in parallel.
-  zh: 阶段 10：同时调用所有验证型 webhook。
+- en: Stage 10. Asks the validating webhooks whether the request may proceed.
+  zh: 阶段 10：询问各个验证型 webhook，请求能否通过。
 - en: Stage 8. Calls a webhook, and resolves to its response if it allows the request. Rejects with a StatusError if the webhook denies the request, or with a CallingWebhookError if there is no valid response.
   zh: 阶段 8：调用 webhook。请求被允许时返回响应；被拒绝时抛出 StatusError；无法调用或响应无效时抛出 CallingWebhookError。
 - en: "A webhook did not return a valid response. This is not a denial: the webhook's failurePolicy decides what happens to the request."

@@ -2,7 +2,7 @@ import { newInternalError } from "@reconcile/api";
 import type { Log, ValidatingWebhook } from "@reconcile/api";
 import { CallingWebhookError } from "./webhook_errors";
 
-/** Stage 6. Applies the webhook's failurePolicy to a call. If the call fails and the policy is Ignore, returns undefined and logs a warning. */
+/** Stage 6. Runs a call to a webhook, under that webhook's failurePolicy. */
 export async function underFailurePolicy<T>(
   webhook: ValidatingWebhook,
   log: Log,

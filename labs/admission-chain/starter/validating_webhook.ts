@@ -9,7 +9,7 @@ import { shouldCallHook } from "./matcher";
 import { callWebhook } from "./webhook_client";
 import { hooksOf } from "./webhook_source";
 
-/** Stage 10. Calls the validating webhooks in parallel. */
+/** Stage 10. Asks the validating webhooks whether the request may proceed. */
 export class ValidatingAdmissionWebhook implements AdmissionPlugin {
   readonly name = "ValidatingAdmissionWebhook";
   readonly #config: WebhookPluginConfig<ValidatingWebhookConfiguration>;
