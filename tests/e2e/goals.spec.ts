@@ -9,7 +9,7 @@ import { button } from "./helpers/controls";
 import { test } from "./helpers/fixtures";
 import { hydrated } from "./helpers/hydrated";
 import { chooseTool, manifestOf, referenceOf, showTab, writeFiles } from "./helpers/lab";
-import { preferPlainEditor } from "./helpers/plain-editor";
+import { preferPlainEditor, replaceFile } from "./helpers/plain-editor";
 import { openProgressTable, waitForPass } from "./helpers/progress-page";
 
 const words = messages.en.workspace;
@@ -22,6 +22,15 @@ function solve(lab: string, ...paths: string[]): SourceFiles {
     Object.entries(referenceOf(lab)).filter(([path]) => paths.includes(path)),
   );
 }
+
+/** The code of the first six stages. */
+const admissionBasics = solve(
+  "admission-chain",
+  "admission_chain.ts",
+  "default_toleration_seconds.ts",
+  "rules.ts",
+  "failure_policy.ts",
+);
 
 /** Submits as the terminal does, and waits for the grade. */
 async function submitFromTerminal(page: Page, lab: string, written: SourceFiles): Promise<void> {
@@ -52,16 +61,7 @@ test("a student hands in assigned stages with the main button, and no page calls
   await preferPlainEditor(page);
   await page.goto(`/en/labs/${lab}`);
   await expect(page.locator("nav [data-goal]")).toHaveCount(6);
-  await writeFiles(
-    page,
-    solve(
-      lab,
-      "admission_chain.ts",
-      "default_toleration_seconds.ts",
-      "rules.ts",
-      "failure_policy.ts",
-    ),
-  );
+  for (const [file, text] of Object.entries(admissionBasics)) await replaceFile(page, file, text);
   await button(page, words.run.run).click();
 
   const results = resultsOf(page);
@@ -174,14 +174,7 @@ test("a track's stages are verified without a class, whatever the other stages d
   await page.goto("/en/tracks/five-components");
   await hydrated(page.locator("[data-next-step]"));
   await page.locator("[data-next-step]").click();
-  const written = solve(
-    lab,
-    "admission_chain.ts",
-    "default_toleration_seconds.ts",
-    "rules.ts",
-    "failure_policy.ts",
-  );
-  await submitFromTerminal(page, lab, written);
+  await submitFromTerminal(page, lab, admissionBasics);
   await page.goto(`/en/labs/${lab}`);
   await showTab(page, words.pane.results);
   await expect(resultsOf(page).getByText("Stages 1–6 verified", { exact: true })).toBeVisible();

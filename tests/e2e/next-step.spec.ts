@@ -153,7 +153,7 @@ test("a track says where the student is, from its first step to its finale", asy
     await expect(card.getByText("16 of 17 steps")).toBeInViewport();
     await suggestion(page).click();
     await expect(position(page, "raft-log")).toBeInViewport();
-    await expect(page.getByRole("button", { name: /optional for you/ }).first()).toBeVisible();
+    await expect(page.getByRole("button", { name: /\(optional\)/ }).first()).toBeVisible();
     const { written, manifest } = centralLabs.find(({ id }) => id === "raft-log")!;
     for (const [file, text] of Object.entries(written))
       if (text !== manifest.starter[file]) await replaceFile(page, file, text);

@@ -32,7 +32,7 @@ export const en = {
   submit: (numbers: Numbers) => `Submit ${tracks.en.stages(numbers)}`,
   toClass: "Back to your class",
   marks: { assignment: "assigned", track: "on your track", path: "your current step", lab: "" },
-  optional: "optional for you",
+  optional: "optional",
   otherStages: "Other stages",
 };
 

@@ -74,7 +74,7 @@ export const en = {
     during: "This happened during the test “{title}”.",
     tellUs: "If you report this problem, include: <code>{what}</code>",
     allPassed: "All tests pass",
-    verifiedHelp: "This code passed on the server, and your result has been recorded.",
+    verifiedHelp: "The server has graded this code, and recorded your result.",
     verifiedEarlierHelp:
       "Your result has been recorded. The code in the editor is different from the code you submitted.",
     addedStages: "This result does not cover the stages that were added after you submitted.",
@@ -191,7 +191,7 @@ export const zh: typeof en = {
     during: "出错时正在运行的测试：{title}",
     tellUs: "反馈时请附上：<code>{what}</code>",
     allPassed: "全部测试通过",
-    verifiedHelp: "这份代码已通过服务器评测，成绩已记录。",
+    verifiedHelp: "服务器已评测这份代码，成绩已记录。",
     verifiedEarlierHelp: "成绩已记录。编辑器中的代码与你提交的版本不同。",
     addedStages: "你提交后实验新增了阶段，这部分尚未评测。",
     failedOnServerHelp: "成绩以服务器的评测为准。",

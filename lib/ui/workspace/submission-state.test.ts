@@ -1,5 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { type SubmissionEvent, type SubmissionState, submissionReducer } from "./submission-state";
+import {
+  isSubmitted,
+  type SubmissionEvent,
+  type SubmissionState,
+  submissionReducer,
+} from "./submission-state";
 import { report } from "./testing/reports";
 
 const files = { "queue.ts": "mine" };
@@ -75,6 +80,14 @@ describe("a submission on its way", () => {
       files,
     });
   });
+});
+
+it("counts code as submitted while it waits, and after a grade until the lab is updated", () => {
+  expect(isSubmitted(play({ type: "send", files }), files, "v1")).toBe(true);
+  const state = play({ type: "found", files, submission: graded });
+  expect(isSubmitted(state, files, "v1")).toBe(true);
+  expect(isSubmitted(state, { "queue.ts": "other" }, "v1")).toBe(false);
+  expect(isSubmitted(state, files, "v2")).toBe(false);
 });
 
 describe("the latest verdict", () => {

@@ -33,10 +33,14 @@ export function submissionReducer(state: SubmissionState, event: SubmissionEvent
   return !judged || judged.submission === next.judged?.submission ? next : { ...next, judged };
 }
 
-/** Whether the server has this code, or is about to get it. */
-export function isSubmitted(state: SubmissionState, files: SourceFiles): boolean {
-  const sent = "files" in state ? state.files : state.judged?.files;
-  return sent !== undefined && sameProgram(files, sent);
+/** Whether the server has graded this code with the lab's current tests, or is about to. */
+export function isSubmitted(state: SubmissionState, files: SourceFiles, version: string): boolean {
+  const { judged } = state;
+  const isJudged = judged?.submission.report.labVersion === version;
+  if (isJudged && sameProgram(files, judged.files)) return true;
+  const isWaiting =
+    state.phase === "sending" || (state.phase === "stored" && state.submission.state !== "graded");
+  return isWaiting && sameProgram(files, state.files);
 }
 
 function pickNewer(known: Judged | undefined, found: Judged | undefined): Judged | undefined {

@@ -5,7 +5,7 @@ import { listStageFiles } from "@/lib/contract/stage-code";
 import { Button } from "../primitives/button";
 import { Notice } from "../primitives/notice";
 import { useWorkspace } from "./context";
-import styles from "./results/results.module.css";
+import styles from "./guide.module.css";
 
 /** Warns above a stage's task if the student began one of its files from an earlier starter. */
 export function TaskStarterNotice(): ReactNode {
@@ -20,8 +20,8 @@ export function TaskStarterNotice(): ReactNode {
     showDialog("starter");
   }
   return (
-    <Notice tone="warn" role="note">
-      <p className={styles.next}>{t("taskMayDiffer", { files: paths.join(", ") })}</p>
+    <Notice tone="warn" role="note" className={styles.starterNotice}>
+      <p>{t("taskMayDiffer", { files: paths.join(", ") })}</p>
       <Button size="small" onClick={compare}>
         {t("compareOrReplace")}
       </Button>

@@ -77,7 +77,7 @@ export function useStages(
   );
   const isSent = useSyncExternalStore(
     files.subscribe,
-    () => isSubmitted(submission, files.get()),
+    () => isSubmitted(submission, files.get(), lab.version),
     () => false,
   );
 
