@@ -24,6 +24,8 @@ interface Stage {
 /** The first run of stages after the listed start may take this long, and each later run a little longer. */
 const firstRunMinutes = 30;
 const moreMinutesPerRun = 4;
+/** A run that would take longer is interrupted, even by a lesson that comes early. */
+const maxRunMinutes = 140;
 const lessonsAhead = 1;
 
 /** The lessons that can be suggested as a next step. */
@@ -80,10 +82,12 @@ export function defaultPath(course: Course): string[] {
     const goal = Math.max(firstRunMinutes, Math.min(evenRun, longestRun));
     // The end of a lab is a good place for a break, even if it comes early.
     const isDue = stage.isFirst ? run > goal / 2 : run + stage.minutes / 2 > goal;
-    if (run > 0 && isDue) {
+    const isTooLong = run + stage.minutes > maxRunMinutes;
+    if (run > 0 && (isDue || isTooLong)) {
       // A lesson should still be fresh when its lab begins, so it is not read much earlier.
       const waiting = new Set(left.flatMap(({ lesson }) => (path.has(lesson) ? [lesson] : [])));
-      const lesson = waiting.size <= lessonsAhead || run > goal ? breaks.find(isReady) : undefined;
+      const mayRead = waiting.size <= lessonsAhead || run > goal || isTooLong;
+      const lesson = mayRead ? breaks.find(isReady) : undefined;
       const step = readyMission() ?? lesson;
       if (step) take(step.key);
     }
