@@ -91,7 +91,7 @@ it("becomes a class's assignments, also if the class withholds the references", 
   expect((await actions["assign-many"](teacher, { assignments })).warnings).toEqual([]);
   const stored = await listAssignments(teacher);
   expect(stored.map(({ item }) => item)).toEqual(order);
-  expect(stored.find(({ item }) => item === "lab:informer")?.dueAt).toBe(
+  expect(stored.find(({ item }) => item === "lab:workqueue")?.dueAt).toBe(
     Date.parse("2099-02-01T23:59+08:00"),
   );
 });

@@ -45,7 +45,13 @@ const weeks: readonly { topic: Text; items: readonly string[] }[] = [
   },
   {
     topic: { en: "Informers and work queues", zh: "Informer 与工作队列" },
-    items: ["break-it:rbac", ...study("workqueue"), ...study("informer"), "lesson:resync"],
+    items: [
+      "break-it:rbac",
+      ...study("workqueue"),
+      "lesson:informer",
+      labPartItem("informer", ["reflector", "failures", "queue", "store", "process-deltas"]),
+      "lesson:resync",
+    ],
   },
   {
     topic: { en: "Ownership, Jobs and operators", zh: "属主关系、Job 与 Operator" },
@@ -59,7 +65,16 @@ const weeks: readonly { topic: Text; items: readonly string[] }[] = [
   {
     topic: { en: "Scheduling and container runtimes", zh: "调度与容器运行时" },
     items: [
-      ...study("scheduler"),
+      "lesson:scheduler",
+      labPartItem("scheduler", [
+        "filter",
+        "taint-count",
+        "normalize",
+        "fit",
+        "total",
+        "select",
+        "message",
+      ]),
       "mission:zone-without-replica",
       "lesson:gpus",
       ...study("dockershim", "runtime-adapter"),
@@ -88,13 +103,12 @@ const weeks: readonly { topic: Text; items: readonly string[] }[] = [
       "mission:etcd-maintenance",
       "lesson:high-availability",
       "mission:scale-up-stalls",
-      "mission:etcd-partition",
     ],
   },
   {
     topic: { en: "Node failures and stateful work", zh: "节点故障与有状态负载" },
     items: [
-      "break-it:informer",
+      "mission:etcd-partition",
       ...study("node-health"),
       "mission:node-drops-out",
       "lesson:csi",
