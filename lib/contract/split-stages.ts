@@ -24,18 +24,6 @@ export function selectStages<Stage extends StageReference>(
   return stages.filter((stage) => includesStage(ids, stage));
 }
 
-/**
- * The stages that may be recorded as passed: those whose split-off stages pass too.
- * @param passing the ids of the stages whose own tests pass
- */
-export function keepWholePasses(
-  stages: readonly StageReference[],
-  passing: readonly string[],
-): string[] {
-  const incomplete = stages.filter(({ id }) => !passing.includes(id));
-  return passing.filter((id) => !incomplete.some(({ splitFrom }) => splitFrom === id));
-}
-
 /** A stage without its other fields, for data that is sent to a browser or stored. */
 export function toStageReference({ id, splitFrom }: StageReference): StageReference {
   return splitFrom === undefined ? { id } : { id, splitFrom };

@@ -1,3 +1,4 @@
+import { fingerprint } from "./fingerprint";
 import type { LabFile } from "./lab";
 import type { Position, SourceFiles, TestReport } from "./report";
 import { dropNumber, toStageId } from "./title-ids";
@@ -26,6 +27,11 @@ const stageComment = /^\s*(?:\/\*+|\*|\/\/)\s*(?:Stage|阶段|第)\s*(\d+)/;
 /** Whether two versions of a file differ only in comments, white space and the language of stubs. */
 export function sameCode(one = "", other = ""): boolean {
   return one === other || normalizeCode(one) === normalizeCode(other);
+}
+
+/** A short hash of some files, which ignores the same differences as `sameCode`. */
+export function fingerprintCode(files: SourceFiles, paths: readonly string[]): string {
+  return fingerprint(paths.map((path) => normalizeCode(files[path] ?? "")).join("\n"));
 }
 
 /** Like `sameCode`, for all of a lab's files. */
@@ -192,10 +198,13 @@ export function stageStart(
   return firstStub((stub) => stub.file === file) ?? belowComment ?? { file };
 }
 
-/** The paths of the student's files that a stage works on. */
+/** The paths of the files in which the student writes a stage. */
 export function listStageFiles(lab: StagedLab, stage: string): string[] {
   const index = lab.groups.findIndex(({ id }) => id === stage);
-  return filesToSearch(lab, index).map(({ path }) => path);
+  const paths = filesToSearch(lab, index).map(({ path }) => path);
+  const namesStages = lab.files.some((file) => file.stage !== undefined);
+  const namesakes = namesStages ? [] : paths.filter((path) => isNamedLike(path, stage));
+  return namesakes.length > 0 ? namesakes : paths;
 }
 
 /** The student's files that a stage works on. If lab.ts names none, it may be any of them. */

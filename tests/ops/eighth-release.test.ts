@@ -25,6 +25,8 @@ import { recordPublished } from "@/lib/classes/course/published";
 import { listChanges } from "@/lib/classes/history/list";
 import type { Scope } from "@/lib/classes/model/access";
 import { createCatalog } from "@/lib/classes/model/catalog";
+import { csvWriters } from "@/lib/classes/reports/csv";
+import { listStuckStudents } from "@/lib/classes/reports/help";
 import { getGradebook } from "@/lib/classes/scoring/gradebook";
 import { examContent } from "@/lib/classes/testing/exams";
 import { computeLabStatus } from "@/lib/contract/stage-status";
@@ -81,7 +83,19 @@ async function expectScores(teacher: Scope, reported: EighthReported): Promise<v
   }));
   const upgraded = { ...teacher, catalog: createCatalog(lessons), examContent };
   await recordPublished(upgraded);
-  expect(totalsOf(await getGradebook(upgraded))).toEqual(totals);
+  // An earlier step has built the transcripts without any lab, so they have no failures.
+  await teacher.db.transcript.deleteMany();
+  const book = await getGradebook(upgraded);
+  expect(totalsOf(book)).toEqual(totals);
+  for (const [format, write] of Object.entries(csvWriters))
+    expect(write(book, book.rows, "en")).toBe(reported.during.csv[format]);
+  // The release also listed overdue work, and stages that were not begun.
+  const stuck = listStuckStudents(book).map(({ student, blocker }) => [student.name, blocker.test]);
+  expect(stuck).toEqual([
+    ["Jun", "campaign.duplicates"],
+    // She has written `Raft.campaign`, which is a part of that stage.
+    ["Noor", "campaign.timeout"],
+  ]);
   // The instructor may be offered a re-grade, but no assignment has lost its stages.
   const problems = await listCourseProblems(upgraded);
   expect(problems.filter(({ kind }) => kind !== "tests")).toEqual([]);

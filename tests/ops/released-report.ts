@@ -26,6 +26,12 @@ function withRecordedNames(exam: ExamOverview) {
   return { ...exam, tasks, isAllOrNothing: exam.kind === "mission-exam" };
 }
 
+/** Releases before 1.4 had one title for pages and exports. Only the exports' title has to stay. */
+export function withRecordedTitles(gradebook: Gradebook): Gradebook {
+  const assignments = gradebook.assignments.map((each) => ({ ...each, title: each.columnTitle }));
+  return { ...gradebook, assignments };
+}
+
 /** The class's scores, exams and LMS columns at the current date. */
 export async function reportOn(teacher: Scope) {
   const { db } = teacher;
@@ -62,7 +68,7 @@ export async function reportOn(teacher: Scope) {
       },
     },
   });
-  return { gradebook, csv, exams, papers, missions, lms };
+  return { gradebook: withRecordedTitles(gradebook), csv, exams, papers, missions, lms };
 }
 
 /** Checks both reports, and returns the gradebook at the date of the first. */

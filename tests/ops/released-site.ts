@@ -65,8 +65,15 @@ export interface Release<Reported extends Expected = Expected> {
 
 export const asJson = (value: unknown): unknown => JSON.parse(JSON.stringify(value));
 
+/**
+ * Who is stuck on which test is advice for the staff, and no part of a score. Releases before 1.4
+ * decided it by the whole lab, so it is left out of their reports.
+ */
+const withoutAdvice = (key: string, value: unknown): unknown =>
+  key === "blocker" || key === "stuck" ? undefined : value;
+
 const expectedOf = <Reported extends Expected>({ folder }: Release<Reported>, provider: Provider) =>
-  JSON.parse(fixture(folder, `${provider}-expected.json`).toString()) as Reported;
+  JSON.parse(fixture(folder, `${provider}-expected.json`).toString(), withoutAdvice) as Reported;
 
 /** Each student's total, as "score/maximum" by name. */
 export const totalsOf = ({ rows }: Gradebook): Record<string, string> =>

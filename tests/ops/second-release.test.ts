@@ -7,6 +7,7 @@ import type { Scope } from "@/lib/classes/model/access";
 import { getGradebook } from "@/lib/classes/scoring/gradebook";
 import type { DatabaseTarget } from "@/lib/db/client";
 import { openSession } from "@/lib/db/session";
+import { withRecordedTitles } from "./released-report";
 import { asJson, describeRelease, type Expected } from "./released-site";
 
 async function expectScores(teacher: Scope, expected: Expected): Promise<void> {
@@ -16,7 +17,7 @@ async function expectScores(teacher: Scope, expected: Expected): Promise<void> {
     ...each,
     ltiLineItem: undefined,
   }));
-  expect(asJson(book)).toMatchObject({
+  expect(asJson(withRecordedTitles(book))).toMatchObject({
     ...expected.gradebook,
     assignments: asJson(assignments),
     now: expect.any(Number),

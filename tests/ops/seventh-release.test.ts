@@ -19,6 +19,7 @@ import { listCourseProblems } from "@/lib/classes/course/problems";
 import { recordPublished } from "@/lib/classes/course/published";
 import { listChanges } from "@/lib/classes/history/list";
 import type { Scope } from "@/lib/classes/model/access";
+import { csvWriters } from "@/lib/classes/reports/csv";
 import { getGradebook, type Gradebook } from "@/lib/classes/scoring/gradebook";
 import { examContent } from "@/lib/classes/testing/exams";
 import { computeLabStatus } from "@/lib/contract/stage-status";
@@ -59,9 +60,13 @@ async function expectScores(teacher: Scope, reported: SeventhReported): Promise<
 
   const upgraded = { ...teacher, catalog: currentCatalog(), examContent };
   await recordPublished(upgraded);
-  expect(resultsOf(await getGradebook(upgraded))).toMatchObject(
-    reported.gradebook.rows.map(({ results }) => results),
-  );
+  const book = await getGradebook(upgraded);
+  expect(resultsOf(book)).toMatchObject(reported.gradebook.rows.map(({ results }) => results));
+  // The exports keep their columns' names, while the pages use today's stage numbers.
+  for (const [format, write] of Object.entries(csvWriters))
+    expect(write(book, book.rows, "en")).toBe(reported.during.csv[format]);
+  const store = book.assignments.find(({ item }) => item === "stage:informer:indexer");
+  expect(store?.title.en).toMatch(/^Build the informer · stages \d/);
   // The instructor is offered a re-grade, and is not told that an assignment has lost its stages.
   const problems = await listCourseProblems(upgraded);
   expect(problems.filter(({ kind }) => kind !== "tests")).toEqual([]);

@@ -5,6 +5,7 @@
 import { expect, it } from "vitest";
 import type { Scope } from "@/lib/classes/model/access";
 import { getGradebook, type Gradebook } from "@/lib/classes/scoring/gradebook";
+import { withRecordedTitles } from "./released-report";
 import { asJson, describeRelease, type Expected, expectWorkFile, totalsOf } from "./released-site";
 
 async function expectScores(teacher: Scope, { gradebook }: Expected): Promise<void> {
@@ -12,7 +13,7 @@ async function expectScores(teacher: Scope, { gradebook }: Expected): Promise<vo
   // Mira was moved to another section, and that release turned two of her scores into zeros.
   const others = ({ rows }: Gradebook) => rows.filter(({ student }) => student.name !== "Mira");
   expect(totalsOf(gradebook)["Mira"]).toBe("10/40");
-  expect(asJson({ ...book, rows: others(book) })).toMatchObject({
+  expect(asJson({ ...withRecordedTitles(book), rows: others(book) })).toMatchObject({
     ...gradebook,
     rows: others(gradebook),
     now: expect.any(Number),

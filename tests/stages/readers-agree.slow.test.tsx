@@ -159,7 +159,7 @@ async function createWorld(db: Database) {
       tracks: { short: { title: "", steps: [onTrack.map((id) => ids.indexOf(id) + 1)] } },
     };
     const { work } = await getLabAgenda(student, viewer, lab.id);
-    const goals = listGoals(listGoalSources(plan, lab, listAssignedGoals(work, stages)), "short");
+    const goals = listGoals(listGoalSources(plan, lab, listAssignedGoals(work)), "short");
     if (isAssigned) expect(work[0]?.result.score).toBe(10 - 5 * unearned.length);
 
     // The terminal and the server's pages read the account, and other pages read their browser.

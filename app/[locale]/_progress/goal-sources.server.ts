@@ -17,5 +17,5 @@ export async function loadGoalSources(
 ): Promise<GoalSources> {
   const [site, course] = await Promise.all([classSite(), getCourse(locale)]);
   const { work } = await getLabAgenda(site, viewer, lab.id);
-  return listGoalSources(studyPlan(course, locale), lab, listAssignedGoals(work, lab.groups));
+  return listGoalSources(studyPlan(course, locale), lab, listAssignedGoals(work));
 }

@@ -48,12 +48,13 @@ export function pickerPage({ locale, ticket, multiple, offers, modules }: Picker
     return covered ? t.covered : undefined;
   }
 
-  function row(offer: Offer, title = offer.title[locale]): string {
+  function row(offer: Offer, title = offer.label): string {
     const label = kindLabels[parseItem(offer.id).kind];
     const kind = label === undefined ? "" : `<span class="kind">${label}</span> `;
     const state = describeState(offer);
     const notes = [state && `<b>${state}</b>`, offer.points > 0 && t.points(offer.points)];
-    const searchText = `${offer.title.en} ${offer.title.zh} ${offer.id}`.toLowerCase();
+    const searchText =
+      `${offer.label} ${offer.title.en} ${offer.title.zh} ${offer.id}`.toLowerCase();
     return `<label data-text="${escapeHtml(searchText)}">
       <input type="${multiple ? "checkbox" : "radio"}" name="item" value="${escapeHtml(offer.id)}">
       ${kind}<span class="title">${escapeHtml(title)}</span>
@@ -70,7 +71,7 @@ export function pickerPage({ locale, ticket, multiple, offers, modules }: Picker
     const prefix = `${offers.find(({ id }) => id === labItem(lab))?.title[locale]} · `;
     const stages = offers
       .filter(({ id }) => isStageOf(lab, id))
-      .map((offer) => row(offer, offer.title[locale].replace(prefix, "")));
+      .map((offer) => row(offer, offer.label.replace(prefix, "")));
     return stages.length > 1 ? fold("stages", t.stages(stages.length), stages.join("")) : "";
   }
 

@@ -36,7 +36,7 @@ export async function adoptLab(
   }
   await scope.db.assignment.updateMany({
     where: { id: current.id },
-    data: { given: serializeGiven(item) },
+    data: { given: serializeGiven({ ...item, title: current.columnTitle }) },
   });
 }
 

@@ -283,14 +283,14 @@ onEachDatabase("a term", (databases) => {
       csvWriters[format](book, selectRows(book, {}), "en").slice(1, -2).split("\r\n"),
     );
     expect(short).toEqual([
-      "Name,Student ID,E-mail,Section,Total,Maximum,Percent,Queue [A] (10),Queue [B] (10),Queue · two (5),Left on,Mostly the reference solution,Opened the reference before finishing",
+      "Name,Student ID,E-mail,Section,Total,Maximum,Percent,Queue [A] (10),Queue [B] (10),Queue · stage 2 (5),Left on,Mostly the reference solution,Opened the reference before finishing",
       "'=Ada,,a@x.org,A,5,10,50,5,,,,,",
       "Bob,007\t,,B,0,0,,,Excused,,,,",
       "Eve,,e@x.org,B,0,10,0,,0,,,,",
     ]);
     expect(full?.[2]).toMatch(/^Bob,007\t,,B,0,[^,]+,,,,,,Excused,1,1,,Started,1,1$/);
     expect(canvas).toEqual([
-      "Student,ID,SIS User ID,SIS Login ID,Section,Queue,Queue · two",
+      "Student,ID,SIS User ID,SIS Login ID,Section,Queue,Queue · stage 2",
       "Points Possible,,,,,10,5",
       "'=Ada,,,a@x.org,A,5,",
       "Bob,,007,,B,EX,",
@@ -305,7 +305,7 @@ onEachDatabase("a term", (databases) => {
       "\r\nWang Wei (a@x.org),,,a@x.org,A,5,",
     );
     expect(moodle).toEqual([
-      "Email address,ID number,Full name,Queue,Queue · two",
+      "Email address,ID number,Full name,Queue,Queue · stage 2",
       "a@x.org,unknown: =Ada,'=Ada,5,-",
       "unknown: Bob,007,Bob,-,-",
       "e@x.org,unknown: Eve,Eve,0,-",
@@ -314,7 +314,7 @@ onEachDatabase("a term", (databases) => {
       { student: { name: "Eve" }, missing: [{}], unfinished: 0 },
       { student: { name: "=Ada" }, missing: [], unfinished: 1 },
     ]);
-    expect(findNeighbors(book, ada.memberId, "queue")).toMatchObject({
+    expect(findNeighbors(book, ada.memberId, "lab:queue")).toMatchObject({
       previous: undefined,
       next: { attemptId },
     });

@@ -3,6 +3,7 @@
  * or removed. The class's pages show this list, and so does the command `update`, which publishes a
  * new version of the course.
  */
+import { selectStages } from "@/lib/contract/split-stages";
 import type { Text } from "@/lib/contract/text";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/course-changes";
@@ -17,7 +18,7 @@ import { type Assignment, assignmentsOfExam, loadAssignments } from "../model/as
 import { appliesTo } from "../model/audience";
 import { findItem, findLabOf } from "../model/catalog";
 import { findTickedKey, loadExams } from "../model/exam";
-import { coversStage, describeOutline, type Given, givenOf } from "../model/given";
+import { describeOutline, findGivenStage, type Given, givenOf } from "../model/given";
 import { labItem, missionItem } from "../model/item";
 import { examIdOf } from "../model/kinds";
 import { findPrompt, nameQuestion } from "../model/question-names";
@@ -144,8 +145,10 @@ function compareStages(
 ): Record<"added" | "removed", string[]> {
   // The lab's other stages do not concern an assignment of one stage.
   if (assignment.kind === "stage") return { added: [], removed: [] };
+  const stages = today.stages.map((id) => findGivenStage(today, id));
+  const covered = selectStages(stages, assignment.stages).map(({ id }) => id);
   return {
-    added: today.stages.filter((stage) => !coversStage(assignment.stages, stage, today)),
+    added: without(today.stages, covered),
     removed: without(assignment.stages, today.stages),
   };
 }

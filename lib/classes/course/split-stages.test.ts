@@ -2,7 +2,11 @@ import { expect, it } from "vitest";
 import { submit } from "@/lib/progress/submissions";
 import { onSqlite } from "@/tests/helpers/databases";
 import { actions } from "../actions";
+import { createRenamer } from "../history/current-names";
+import { wantedColumns } from "../lti/columns";
 import type { Scope } from "../model/access";
+import { listShares } from "../model/assigned-stages";
+import { csvWriters } from "../reports/csv";
 import { getRegrades } from "../reports/regrades";
 import { getGradebook } from "../scoring/gradebook";
 import { attempt, enroll, lab, newClass } from "../testing";
@@ -93,5 +97,36 @@ it("gives a new assignment partial credit for a stage whose split-off part fails
 it("keeps an old stage's suggested points, and names its parts", () => {
   const itemIn = (version: typeof lab) => courseOf([version]).catalog.items.get("stage:queue:one");
   expect(itemIn(recut)?.points).toBe(itemIn(lab)?.points);
-  expect(itemIn(recut)?.title.en).toBe("Queue · one (with stage 1)");
+  expect(itemIn(recut)?.title.en).toBe("Queue · stages 1, 3");
+});
+
+it.each([
+  ["of release 1.2", "Queue · Stage 1: the queue"],
+  ["of release 1.3", "Queue · Stage 3: metrics (with stages 1–2)"],
+])("keeps the column's name of an assignment %s, also after adopting", async (_release, name) => {
+  const { teacher } = await classBeforeSplit();
+  const { id: assignmentId } = await actions.assign(teacher, { item: "stage:queue:one" });
+  const given = { title: { en: name, zh: name }, stages: ["one", "two"], files: ["queue.ts"] };
+  await teacher.db.assignment.updateMany({ data: { given: JSON.stringify(given) } });
+  await publish([teacher], courseOf([recut]));
+  await actions["adopt-lab"](teacher, { assignmentId });
+
+  const book = await getGradebook(teacher);
+  expect(book.assignments[0]?.title.en).toBe("Queue · stages 1, 3");
+  for (const write of Object.values(csvWriters)) expect(write(book, [], "en")).toContain(name);
+  expect(wantedColumns(book.assignments, [])).toMatchObject([{ label: { en: name } }]);
+  expect(createRenamer(book.assignments)(given.title).en).toBe("Queue · stages 1, 3");
+});
+
+it("counts today's stages for an assignment from before the split, also once archived", async () => {
+  const { teacher, student } = await classBeforeSplit();
+  await actions.assign(teacher, homework);
+  await attempt(student, "2020-02-01", { "two.a": "" });
+  await actions.archive(teacher, { archived: true });
+  await publish([teacher], courseOf([recut]));
+  const { assignments, rows } = await getGradebook(teacher);
+  expect(rows[0]?.results).toMatchObject([
+    { score: 15, stagesPassed: 1, stageCount: { passed: 2, total: 3 } },
+  ]);
+  expect(listShares(teacher.catalog, assignments[0]!)).toEqual([[1, 3], [2]]);
 });

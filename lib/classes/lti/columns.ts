@@ -65,7 +65,7 @@ function columnsOfItem(assignments: readonly Assignment[]): WantedColumn[] {
     const suffix = first === oldestOf(assignments) ? "" : ` [${first.section}]`;
     return {
       resourceId: first.item + suffix,
-      label: { en: first.title.en + suffix, zh: first.title.zh + suffix },
+      label: { en: first.columnTitle.en + suffix, zh: first.columnTitle.zh + suffix },
       points: first.points,
       dueAt: first.dueAt,
       assignmentIds: sharing.map(({ id }) => id),

@@ -11,6 +11,8 @@ import { recordScores } from "../history/record";
 import { type ClassInput, insertClass } from "../members/classes";
 import { claimSeat } from "../members/join";
 import { type ClassSite, type Member, rankOf, requireEditable, type Role } from "../model/access";
+import { type Assignment, linkTo, loadAssignments } from "../model/assignments";
+import { appliesTo } from "../model/audience";
 import { findItem, type Item, overlapsCombined } from "../model/catalog";
 import { serializeGiven } from "../model/given";
 import { pathOfItem } from "../model/item";
@@ -55,7 +57,21 @@ export async function enterCourse(
   // An item's id can list stages of a lab. If the lab has lost one of them, `item.id` omits it, but
   // the assignment still has the id from the link. So the column is recorded under that id.
   if (launch.lineItem) await recordLinkedColumn(db, course.id, launch.lineItem, linkedId);
-  return launch.role === "student" ? pathOfItem(item.id, course.classId) : classPath;
+  if (launch.role !== "student") return classPath;
+  const assignment = await findOwnAssignment(site, viewer, course.classId, linkedId);
+  return assignment ? linkTo(assignment) : pathOfItem(item.id, course.classId);
+}
+
+async function findOwnAssignment(
+  site: ClassSite,
+  viewer: Viewer,
+  classId: string,
+  item: string,
+): Promise<Assignment | undefined> {
+  const seat = await site.db.classMember.findFirst({ where: { classId, userId: viewer.id } });
+  if (!seat) return undefined;
+  const assignments = await loadAssignments(site, classId);
+  return assignments.find((each) => each.item === item && appliesTo(each, seat));
 }
 
 /** Gives the person who launched a roster entry in the class, with their role in the LMS. */

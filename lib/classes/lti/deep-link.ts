@@ -3,9 +3,11 @@
  * each.
  */
 import { SignJWT } from "jose";
+import type { Text } from "@/lib/contract/text";
 import { Problem } from "@/lib/i18n/problem";
 import type { ClassSite } from "../model/access";
-import { assignable, findItem, type Item, overlapsCombined } from "../model/catalog";
+import { assignable, describeItem, findItem, type Item, overlapsCombined } from "../model/catalog";
+import { readGiven } from "../model/given";
 import { parseLabPart } from "../model/item";
 import { type Launch, spec } from "./claims";
 import { validity } from "./client";
@@ -16,6 +18,10 @@ import { platformOf } from "./platforms";
 import { randomSecret, readTicket, redeemTicket } from "./tickets";
 
 export interface Offer extends Item {
+  /** The name of its link and its column. If it is assigned, it keeps the name that it got then. */
+  readonly columnTitle: Text;
+  /** Its name in the list, in the language of the launch. */
+  readonly label: string;
   /** The course's class has it as an assignment, and `points` are that assignment's. */
   readonly assigned: boolean;
   /** The course already has a graded link to it. */
@@ -54,6 +60,8 @@ export async function offersFor({ db, catalog }: ClassSite, launch: Launch): Pro
     const covered = !assignment && overlapsCombined(catalog, item.id, combinedIds);
     return {
       ...item,
+      columnTitle: assignment?.given ? readGiven(assignment.given).title : item.title,
+      label: describeItem(catalog, item, launch.locale),
       points: covered ? 0 : (assignment?.points ?? item.points),
       assigned: assignment !== undefined,
       linked: links.some(({ resourceId }) => resourceId === item.id),
@@ -63,16 +71,18 @@ export async function offersFor({ db, catalog }: ClassSite, launch: Launch): Pro
 }
 
 /** The link to an item. It asks the LMS for a column, unless an earlier link has one. */
-function createLink({ id, title, points, linked }: Offer, { locale }: Launch, origin: string) {
+function createLink(offer: Offer, { locale }: Launch, origin: string) {
+  const { id, points, linked } = offer;
+  const title = offer.columnTitle[locale];
   const needsColumn = points > 0 && !linked;
   return {
     type: "ltiResourceLink",
-    title: title[locale],
+    title,
     url: launchUrl(origin),
     custom: { item: id },
     window: { targetName: "_blank" },
     ...(needsColumn && {
-      lineItem: { label: title[locale], scoreMaximum: points, resourceId: id },
+      lineItem: { label: title, scoreMaximum: points, resourceId: id },
     }),
   };
 }

@@ -129,7 +129,7 @@ onEachDatabase("LTI grades", (databases) => {
     await send();
     expect(course.columns).toMatchObject([{ resourceLinkId: "0", scores: { ada: 20 } }]);
     await pick(["lab:queue"]);
-    expect((await open("ada", "1")).path).toBe("/labs/queue");
+    expect((await open("ada", "1")).path).toMatch(/^\/labs\/queue#assignment-/);
     await send();
     expect(course.columns.map(({ scores }) => scores)).toEqual([{ ada: 20 }, {}]);
     expect((await connectionOf(teacher))?.duplicated).toMatchObject([{ en: "Queue" }]);

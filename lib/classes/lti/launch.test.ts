@@ -210,8 +210,9 @@ onEachDatabase("LTI launches", (databases) => {
     await pick(["stage:queue:one"]);
     expect((await open("ada", "1")).path).toBe("/labs/queue");
     const ada = await open("ada", "0");
-    expect(ada.path).toBe("/labs/queue");
-    expect(await listAssignments(teacher)).toMatchObject([{ item }]);
+    const assignments = await listAssignments(teacher);
+    expect(assignments).toMatchObject([{ item }]);
+    expect(ada.path).toBe(`/labs/queue#assignment-${assignments[0]?.id}`);
     await attempt(ada, "2020-01-01");
     await send();
     expect(lms.course.columns).toMatchObject([{ resourceLinkId: "0", scores: { ada: 20 } }]);

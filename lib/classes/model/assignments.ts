@@ -4,6 +4,7 @@ import type { ExamKind } from "@/lib/db/exam-kinds";
 import { Problem } from "@/lib/i18n/problem";
 import { dueMinuteMs } from "../basics/time";
 import { type ClassSite, requireStaff, type Scope } from "./access";
+import { type AssignedStages, findAssignedStages } from "./assigned-stages";
 import { type AssignmentRow, loadAssignmentRows, parseKind } from "./assignment-rows";
 import type { Audience } from "./audience";
 import { type Catalog, findItem, installedItem } from "./catalog";
@@ -21,6 +22,13 @@ type ParsedTerm = "opensAt" | "dueAt" | "timeLimit" | "columnName" | "rubric" | 
 interface CommonFields extends Omit<Terms, ParsedTerm>, Audience, Given {
   readonly id: string;
   readonly item: string;
+  /** Its name on every page, with the stage numbers that the lab has today. */
+  readonly title: Text;
+  /**
+   * Its name in exports and in an LMS. They match columns by name, so this is the name under which
+   * it was assigned. Only an instructor changes it, by renaming an exam or a hand-marked column.
+   */
+  readonly columnTitle: Text;
   /**
    * Its page, without the language. For a column that is marked by hand, only the staff
    * can open it.
@@ -33,14 +41,14 @@ interface CommonFields extends Omit<Terms, ParsedTerm>, Audience, Given {
   readonly leftOut: boolean;
 }
 
-export type Assignment = CommonFields & KindFields;
+export type Assignment = CommonFields & AssignedStages & KindFields;
 export type AssignmentOf<Kind extends AssignmentKind> = Extract<Assignment, { kind: Kind }>;
 export type ExamAssignment = AssignmentOf<ExamKind>;
 export type ManualAssignment = AssignmentOf<"manual">;
 
 /**
  * Parses the fields that every kind of assignment has. `given` is a snapshot of the work from when
- * it was assigned. Its title is used only if the work is no longer installed.
+ * it was assigned.
  */
 function parseCommonFields(catalog: Catalog, row: AssignmentRow): CommonFields {
   const item = installedItem(catalog, row.item);
@@ -50,6 +58,7 @@ function parseCommonFields(catalog: Catalog, row: AssignmentRow): CommonFields {
     ...row,
     ...given,
     title: item?.title ?? given.title,
+    columnTitle: given.title,
     path: pathOfItem(row.item, row.classId),
     opensAt: row.opensAt?.getTime() ?? null,
     dueAt: row.dueAt?.getTime() ?? null,
@@ -65,7 +74,8 @@ function parseAssignment(
   row: AssignmentRow,
   examTitles: ReadonlyMap<string, string>,
 ): Assignment {
-  const assignment = { ...parseCommonFields(catalog, row), ...parseKind(row) };
+  const fields = { ...parseCommonFields(catalog, row), ...parseKind(row) };
+  const assignment = { ...fields, assignedStages: findAssignedStages(catalog, fields) };
   switch (assignment.kind) {
     case "lesson":
     case "lab":
@@ -80,12 +90,12 @@ function parseAssignment(
     }
     case "exam": {
       const title = inBothLanguages(examTitles.get(assignment.exam) ?? row.item);
-      return { ...assignment, title, leftOut: false };
+      return { ...assignment, title, columnTitle: title, leftOut: false };
     }
     case "manual": {
       const title = inBothLanguages(row.columnName ?? row.item);
       const path = `/classes/${row.classId}/assignments/${row.id}/marks`;
-      return { ...assignment, title, path, leftOut: false };
+      return { ...assignment, title, columnTitle: title, path, leftOut: false };
     }
   }
 }
@@ -124,6 +134,11 @@ export function notYetDue(now: Date, memberId?: { in: string[] }) {
       { extensions: { some: { memberId, dueAt: { gt: cutoff } } } },
     ],
   };
+}
+
+/** The link to an assignment, without the language. A lab's page then works toward this one. */
+export function linkTo({ id, kind, path }: Assignment): string {
+  return kind === "lab" || kind === "stage" ? `${path}#assignment-${id}` : path;
 }
 
 /** An assignment that is a column marked by hand. Throws `not-found` for any other kind. */

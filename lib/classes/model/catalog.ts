@@ -44,6 +44,8 @@ export interface Item {
   /** The item's name, such as `stage:workqueue:dedup`. `parseItem` parses it. */
   readonly id: string;
   readonly title: Text;
+  /** For a stage: the name that releases before 1.1 gave it. They did not store that name. */
+  readonly titleBeforeUpgrade?: Text;
   readonly points: number;
   /** The ids of its lab's stages, in order. */
   readonly stages?: readonly string[];
@@ -103,14 +105,6 @@ function outlineOf(
   };
 }
 
-/** A stage's title, with the numbers of the stages that were split from it and that it includes. */
-export function nameAssignedStage(lab: CatalogLab | undefined, id: string, locale: Locale): string {
-  const groups = lab?.groups ?? [];
-  const title = groups.find((stage) => stage.id === id)?.title[locale] ?? id;
-  const parts = groups.flatMap(({ splitFrom }, index) => (splitFrom === id ? [index + 1] : []));
-  return parts.length > 0 ? trackMessages[locale].withStages(title, parts) : title;
-}
-
 /**
  * The lab's points are divided among the stages that it had before any was split. A stage that was
  * split off from another gets an equal part of that stage's points.
@@ -132,9 +126,10 @@ function itemsOfLab(lab: CatalogLab): Item[] {
     { id: labItem(lab.id), title: lab.title, points: lab.points, ...outlineOf(lab) },
     ...lab.groups.map((stage) => ({
       id: stageItem(lab.id, stage.id),
-      title: {
-        en: `${lab.title.en} · ${nameAssignedStage(lab, stage.id, "en")}`,
-        zh: `${lab.title.zh} · ${nameAssignedStage(lab, stage.id, "zh")}`,
+      title: nameStages(lab, [stage.id]),
+      titleBeforeUpgrade: {
+        en: `${lab.title.en} · ${stage.title.en}`,
+        zh: `${lab.title.zh} · ${stage.title.zh}`,
       },
       points: pointsOfStage(lab, stage),
       ...outlineOf(lab, stage.id),
@@ -172,9 +167,28 @@ export function listStageNumbers({ groups }: CatalogLab, ids: readonly string[])
   return selectStages(groups, ids).map((stage) => groups.indexOf(stage) + 1);
 }
 
-/** The title of an item that combines stages, such as "Build the informer · stages 1–14". */
+/** The title of an item of one or more stages, such as "Build the informer · stages 1–14". */
 export function nameLabPart(labTitle: string, numbers: readonly number[], locale: Locale): string {
   return `${labTitle} · ${trackMessages[locale].stages(numbers)}`;
+}
+
+function nameStages(lab: CatalogLab, ids: readonly string[]): Text {
+  const numbers = listStageNumbers(lab, ids);
+  return {
+    en: nameLabPart(lab.title.en, numbers, "en"),
+    zh: nameLabPart(lab.title.zh, numbers, "zh"),
+  };
+}
+
+/** An item's title in a list to choose from. A stage's number is followed by its subject. */
+export function describeItem(catalog: Catalog, { id, title }: Item, locale: Locale): string {
+  const target = parseItem(id);
+  const lab = findLabOf(catalog, target);
+  if (!lab || target.kind !== "stage") return title[locale];
+  const stages = selectStages(lab.groups, [target.stage]);
+  // A stage's own title usually starts with its number, as in "Stage 2: events".
+  const subjects = stages.map((stage) => stage.title[locale].replace(/^[^:：]*\d+\s*[:：]\s*/, ""));
+  return trackMessages[locale].withSubjects(title[locale], subjects);
 }
 
 /** Combines stages into one item. Its id leaves out the stages that the lab does not have. */
@@ -183,13 +197,9 @@ function createLabPart(lab: CatalogLab, ids: readonly string[]): Item | undefine
   if (named.length === 0) return undefined;
   const namedIds = named.map(({ id }) => id);
   const stages = selectStages(lab.groups, namedIds);
-  const numbers = listStageNumbers(lab, namedIds);
   return {
     id: labPartItem(lab.id, namedIds),
-    title: {
-      en: nameLabPart(lab.title.en, numbers, "en"),
-      zh: nameLabPart(lab.title.zh, numbers, "zh"),
-    },
+    title: nameStages(lab, namedIds),
     points: sum(named, (stage) => pointsOfStage(lab, stage)),
     stages: stages.map(({ id }) => id),
     splitStages: listSplitStages(stages),

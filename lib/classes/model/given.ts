@@ -3,13 +3,14 @@
  * assigned: its title, stages and files. Scores are computed from that snapshot, so publishing a
  * new version of the course cannot change them.
  */
-import { includesStage, type StageReference } from "@/lib/contract/split-stages";
+import type { StageReference } from "@/lib/contract/split-stages";
 import type { Text } from "@/lib/contract/text";
 import { createJsonReader } from "@/lib/db/json-column";
 import type { Item } from "./catalog";
 
 /** The work as it was when it was assigned, or when an instructor last accepted a newer version. */
 export interface Given {
+  /** The name of its column in exports. Accepting a newer version does not change it. */
   readonly title: Text;
   /** The ids of its lab's stages, in order. */
   readonly stages: readonly string[];
@@ -53,23 +54,23 @@ export const givenOf = ({
  * Builds the snapshot for an assignment from before release 1.1, which stored none. No stage had
  * been split into smaller ones at that time, so the stages that came from a split are left out.
  */
-export function givenBeforeUpgrade(item: Parameters<typeof givenOf>[0], upgradedAt: number): Given {
-  const { title, stages, splitStages = [], files } = givenOf(item);
+export function givenBeforeUpgrade(
+  item: Pick<Item, "title" | "titleBeforeUpgrade" | "stages" | "splitStages" | "files">,
+  upgradedAt: number,
+): Given {
+  const { stages, splitStages = [], files } = givenOf(item);
+  const title = item.titleBeforeUpgrade ?? item.title;
   const splitIds = splitStages.map(({ id }) => id);
   const unsplit = stages.filter((stage) => !splitIds.includes(stage));
   return { title, stages: unsplit, files, upgradedAt };
 }
 
-/**
- * Whether a list of stage ids names one of an item's stages, or the stage that it was split from.
- */
-export function coversStage(
-  ids: readonly string[],
-  stage: string,
+/** One of a snapshot's stages, with the stage that it had been split from. */
+export function findGivenStage(
   { splitStages }: Pick<Given, "splitStages">,
-): boolean {
-  const splitStage = splitStages?.find(({ id }) => id === stage);
-  return includesStage(ids, splitStage ?? { id: stage });
+  id: string,
+): StageReference {
+  return splitStages?.find((stage) => stage.id === id) ?? { id };
 }
 
 /** Returns a string that is equal for two labs with the same stages and files, in any order. */

@@ -2,8 +2,7 @@ import { readReport } from "@/lib/progress/stored-report";
 import { Problem } from "@/lib/i18n/problem";
 import { unpackFiles } from "@/lib/progress/files";
 import { requireMember, requireStudent, type Scope } from "../model/access";
-import { labIdOf } from "../model/kinds";
-import { getStudentRecord } from "./student-record";
+import { getStudentRecord, listWorkInLab } from "./student-record";
 
 /**
  * Loads one graded attempt, with its code, its report and the student's other attempts at the lab.
@@ -26,7 +25,7 @@ export async function getAttempt(scope: Scope, id: string) {
     student,
     attempt,
     history,
-    work: record.work.filter(({ assignment }) => labIdOf(assignment) === row.lab),
+    work: listWorkInLab(record, row.lab),
     files: unpackFiles(row.files),
     report: readReport(row.grade.report),
     previousFiles: previous ? unpackFiles(previous.files) : undefined,

@@ -2,6 +2,7 @@
 import ical from "ical-generator";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/classes";
+import { linkTo } from "../model/assignments";
 import { isExam } from "../model/kinds";
 import type { Agenda } from "./agenda";
 
@@ -29,7 +30,7 @@ export function calendarOf({ work }: Agenda, origin: string, locale: Locale): st
       id: `${assignment.id}@reconcile`,
       sequence: Math.floor(Date.now() / 60_000),
       ...event,
-      url: `${origin}/${locale}${assignment.path}`,
+      url: `${origin}/${locale}${linkTo(assignment)}`,
     });
   }
   return calendar.toString();

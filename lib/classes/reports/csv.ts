@@ -72,8 +72,8 @@ const rubricCells = ({ rubric }: ManualColumn, result: Result | null): Cell[] =>
   formatComment(result?.comment ?? ""),
 ];
 
-function titleWithSection({ title, section }: Assignment, locale: Locale): string {
-  return section === "" ? title[locale] : `${title[locale]} [${section}]`;
+function titleWithSection({ columnTitle, section }: Assignment, locale: Locale): string {
+  return section === "" ? columnTitle[locale] : `${columnTitle[locale]} [${section}]`;
 }
 
 /** The headings of an assignment's columns in the full export. */
@@ -171,7 +171,7 @@ function shortCsv(book: Gradebook, rows: readonly GradebookRow[], locale: Locale
   /** Lists the titles of the assignments in which a student's result has the flag. */
   function listFlagged(results: GradebookRow["results"], flag: ReferenceFlag): Cell {
     const flagged = book.assignments.filter((_, index) => results[index]?.[flag]);
-    return escapeFormulas(flagged.map(({ title }) => title[locale]).join(", "));
+    return escapeFormulas(flagged.map(({ columnTitle }) => columnTitle[locale]).join(", "));
   }
 
   const header = [
@@ -213,7 +213,7 @@ function lmsColumns({ assignments }: Gradebook, locale: Locale) {
     const isSplit = ofItem.some(({ points }) => points !== first.points);
     const sections = isSplit ? ` [${same.map(({ section }) => section).join(", ")}]` : "";
     return {
-      title: { text: first.title[locale] + sections, assignment: first },
+      title: { text: first.columnTitle[locale] + sections, assignment: first },
       points: first.points,
       resultIn: ({ results }: GradebookRow) =>
         same.map(({ index }) => results[index]).find(Boolean),

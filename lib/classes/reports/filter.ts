@@ -1,8 +1,8 @@
 /** Searches, filters and sorts the gradebook's rows, as the query of the page's URL asks. */
 import type { Person } from "../basics/person";
 import { sectionKey, sectionSpelling } from "../basics/sections";
-import { type AssignmentKind, labIdOf } from "../model/kinds";
-import type { Gradebook, GradebookRow } from "../scoring/gradebook";
+import type { AssignmentKind } from "../model/kinds";
+import { type Gradebook, type GradebookRow, workOf } from "../scoring/gradebook";
 import { type Result, statuses } from "../scoring/result";
 import { countReadings, findResult, listScoreColumns } from "./table-columns";
 
@@ -120,21 +120,21 @@ function rankResult(kind: AssignmentKind, result: Result | null | undefined): nu
       if (!result) return 0;
       // `statuses` lists the best one first. Within a status, more passed stages rank higher.
       const statusRank = statuses.length - statuses.indexOf(result.status);
-      return statusRank * 100 + result.stagesPassed;
+      return statusRank * 100 + (result.stageCount?.passed ?? 0);
     }
   }
 }
 
 /**
- * Finds the students before and after this one, in order of name, with their attempts at a lab. The
- * staff use them to page through the class's attempts.
+ * Finds the students before and after this one, in order of name, with their attempts at an item.
+ * The staff use them to page through the class's attempts.
  */
-export function findNeighbors(book: Gradebook, memberId: string, lab: string) {
-  const isOfLab = book.assignments.map((each) => labIdOf(each) === lab);
-  const attempts = selectRows(book, { sort: "name" }).flatMap(({ student, results }) => {
-    const result = results.find((each, index) => each !== null && isOfLab[index]);
-    const attemptId = result?.attemptId;
-    return attemptId === undefined ? [] : { student, attemptId };
+export function findNeighbors(book: Gradebook, memberId: string, item: string) {
+  const attempts = selectRows(book, { sort: "name" }).flatMap((row) => {
+    const work = workOf(book, row).find(({ assignment }) => assignment.item === item);
+    const attemptId = work?.result.attemptId;
+    if (!work || attemptId === undefined) return [];
+    return { student: row.student, attemptId, assignmentId: work.assignment.id };
   });
   const index = attempts.findIndex(({ student }) => student.id === memberId);
   return { previous: attempts[index - 1], next: attempts[index + 1] };

@@ -1,8 +1,10 @@
 /** Finds the students who need help, and the tests that block them. */
 import { group, median, sum } from "d3-array";
 import type { Member } from "../model/access";
+import { listAssignedStages } from "../model/assigned-stages";
 import type { Assignment } from "../model/assignments";
 import { isLabWork, isMission } from "../model/kinds";
+import { findFirstFailure } from "../scoring/failures";
 import { columnOf, type Gradebook, workOf } from "../scoring/gradebook";
 import { fulfills } from "../scoring/result";
 import type { Attempt, Blocker } from "../scoring/summary";
@@ -13,23 +15,23 @@ export interface StuckStudent {
   readonly assignment: Assignment;
   readonly blocker: Blocker;
   /** The student's latest attempt at the lab. */
-  readonly attemptId: string | undefined;
+  readonly attemptId: string;
   readonly lastSeen: number | null;
 }
 
 /**
- * Lists a student once for each lab in which they are stuck. The most recently active come first.
+ * Lists each stuck student once, with the work that is due first. The most recently active come
+ * first.
  */
 export function listStuckStudents(book: Gradebook): StuckStudent[] {
-  // Several assignments of one lab share their latest attempt.
-  const byAttempt = new Map<string | undefined, StuckStudent>();
-  for (const assignment of book.assignments)
-    for (const { student, result, lastSeen } of columnOf(book, assignment.id)) {
-      const { stuck, blocker, attemptId } = result;
-      if (!stuck || !blocker || student.leftAt) continue;
-      byAttempt.set(attemptId, { student, assignment, blocker, attemptId, lastSeen });
-    }
-  return [...byAttempt.values()].sort((a, b) => (b.lastSeen ?? 0) - (a.lastSeen ?? 0));
+  const students = book.rows.flatMap((row) => {
+    const { student, lastSeen } = row;
+    const work = workOf(book, row).find(({ result }) => result.stuck);
+    const { blocker, attemptId } = work?.result ?? {};
+    if (!work || !blocker || !attemptId || student.leftAt) return [];
+    return { student, assignment: work.assignment, blocker, attemptId, lastSeen };
+  });
+  return students.sort((a, b) => (b.lastSeen ?? 0) - (a.lastSeen ?? 0));
 }
 
 export interface OverdueStudent {
@@ -105,17 +107,19 @@ export interface BlockingTest {
 }
 
 /**
- * A test blocks a student from an attempt in which it is the first failure, until their next
- * attempt.
+ * A test blocks a student from an attempt in which it is the first failure within the assigned
+ * stages, until their next attempt. A stage that they have not begun blocks nobody.
  */
 export function listBlockingTests({ students, assignment, now }: LabWork): BlockingTest[] {
+  const stages = listAssignedStages(assignment);
   const blocks = students.flatMap(({ student, attempts, result }) => {
     const msByTest = new Map<string, number>();
     const beforePass = listAttemptsBeforePass(attempts, assignment);
-    for (const [index, { blocker, at }] of beforePass.entries()) {
-      if (!blocker) continue;
+    for (const [index, attempt] of beforePass.entries()) {
+      const failure = findFirstFailure(attempt, stages);
+      if (!failure?.isBegun) continue;
       const until = attempts[index + 1]?.at ?? now;
-      msByTest.set(blocker, (msByTest.get(blocker) ?? 0) + until - at);
+      msByTest.set(failure.test, (msByTest.get(failure.test) ?? 0) + until - attempt.at);
     }
     const currentTest = student.leftAt ? undefined : result.blocker?.test;
     return [...msByTest].map(([test, ms]) => ({ test, ms, isCurrent: test === currentTest }));

@@ -7,9 +7,11 @@ import { findSimilar, similarPairs } from "./similarity";
 import { getGradebook } from "../scoring/gradebook";
 import { listBlockingTests, listStuckStudents, rankLabsByTrouble } from "./help";
 import { getLabWork } from "./lab-work";
-import { listCommonMistakes, findLikelyMistakes } from "./mistakes";
+import { listCommonMistakes, listFailed, findLikelyMistakes } from "./mistakes";
 import { loadKnownFailures, saveMutantRun } from "./mutant-runs";
-import { outcomeOf, symptomsOf } from "../scoring/outcome";
+import { listFailures } from "../scoring/failures";
+import { outcomeOf } from "../scoring/outcome";
+import { symptomsOf } from "../scoring/symptoms";
 import { attempt, catalogOf, enroll, lab, newClass, reportWith } from "../testing";
 import { dayMs } from "../basics/time";
 import { gramsOf } from "../basics/winnow";
@@ -30,8 +32,10 @@ it("names a mistake only if its mutant fails the same way", () => {
       symptoms: symptomsOf(reportWith(failing)),
     })),
   };
-  const named = (failing: Record<string, string>) =>
-    findLikelyMistakes(lab, outcomeOf(reportWith(failing)), known);
+  function named(failing: Record<string, string>) {
+    const [failure] = listFailures(reportWith(failing), lab, { "queue.ts": "let x;" });
+    return findLikelyMistakes(lab, { ...failure!, version: lab.version }, known);
+  }
   expect(named({ "one.a": "cba", "two.a": "nothing" })).toEqual(["reversed"]);
   expect(named(mutants.both)).toEqual(["both"]);
   expect(named(mutants.empty)).toEqual(["empty"]);
@@ -71,13 +75,7 @@ it("finds who is stuck where, and grades only the mutants that could say why", a
 
   const reversed = { mistake: "reversed", killedBy: "one.a", files: { "queue.ts": "pop" } };
   const unneeded = { mistake: "later", killedBy: "two.a", files: { "queue.ts": "later" } };
-  const load = () =>
-    loadKnownFailures(
-      db,
-      lab,
-      [reversed, unneeded],
-      work.students.flatMap(({ attempts }) => attempts),
-    );
+  const load = () => loadKnownFailures(db, lab, [reversed, unneeded], listFailed(work));
   expect((await load()).missing).toEqual([lab.starter, reversed.files]);
   await saveMutantRun(db, reversed.files, reportWith({ "one.a": "cba" }));
   expect(listCommonMistakes(work, (await load()).known)).toMatchObject([

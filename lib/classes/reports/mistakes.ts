@@ -3,8 +3,11 @@
  * the reference solution with one typical mistake.
  */
 import type { Member } from "../model/access";
+import { listAssignedStages } from "../model/assigned-stages";
 import type { CatalogLab } from "../model/catalog";
-import type { AttemptOutcome, Symptoms } from "../scoring/outcome";
+import { findFirstFailure, type StageFailure } from "../scoring/failures";
+import type { Attempt } from "../scoring/summary";
+import type { Symptoms } from "../scoring/symptoms";
 import { listAttemptsBeforePass } from "./help";
 import type { LabWork } from "./lab-work";
 
@@ -14,22 +17,41 @@ export interface KnownFailures {
   readonly mutants: readonly { readonly mistake: string; readonly symptoms: Symptoms }[];
 }
 
+/** An attempt's first failure within the assigned stages. */
+export interface Failed extends Pick<StageFailure, "test" | "symptoms"> {
+  /** The version of the lab that graded the attempt. */
+  readonly version: string;
+}
+
+function findFailed(attempt: Attempt, stages: readonly string[]): Failed | undefined {
+  const failure = findFirstFailure(attempt, stages);
+  return failure && { ...failure, version: attempt.version };
+}
+
+/** The failures that `listCommonMistakes` tries to explain. */
+export function listFailed({ assignment, students }: LabWork): Failed[] {
+  const stages = listAssignedStages(assignment);
+  return students
+    .flatMap(({ attempts }) => listAttemptsBeforePass(attempts, assignment))
+    .flatMap((attempt) => findFailed(attempt, stages) ?? []);
+}
+
 /**
- * Returns the mistakes that would explain an attempt. There are several if the tests cannot tell
+ * Returns the mistakes that would explain a failure. There are several if the tests cannot tell
  * them apart. A mutant fits if it fails the blocking test with the same message and values, and
  * fails no test of that stage that the student passes. Of those, the ones that explain the most
  * failures are returned.
  */
 export function findLikelyMistakes(
   lab: CatalogLab,
-  attempt: AttemptOutcome,
+  failed: Failed,
   known: KnownFailures,
 ): string[] {
-  const { blocker = "", symptoms = {} } = attempt;
+  const { test: blocker, symptoms = {} } = failed;
   const test = lab.tests.find(({ id }) => id === blocker);
   // A hidden test does not report how it failed, so there is nothing to compare. The mutants'
   // failures also apply only to the lab's current version.
-  if (!test || test.hidden || attempt.version !== lab.version) return [];
+  if (!test || test.hidden || failed.version !== lab.version) return [];
   const stageTests = lab.tests
     .filter(({ group, hidden }) => group === test.group && !hidden)
     .map(({ id }) => id);
@@ -73,12 +95,15 @@ export function listCommonMistakes(
   known: KnownFailures,
 ): CommonMistake[] {
   const studentsByMistakes = new Map<string, Map<string, StudentWithMistake>>();
+  const stages = listAssignedStages(assignment);
   for (const { student, attempts, result } of students)
     for (const attempt of listAttemptsBeforePass(attempts, assignment)) {
-      const key = findLikelyMistakes(lab, attempt, known).join("\n");
+      const failed = findFailed(attempt, stages);
+      if (!failed) continue;
+      const key = findLikelyMistakes(lab, failed, known).join("\n");
       if (key === "") continue;
       const byStudent = studentsByMistakes.get(key) ?? new Map<string, StudentWithMistake>();
-      const fixed = result.blocker?.test !== attempt.blocker;
+      const fixed = result.settled || findFailed(attempts.at(-1)!, stages)?.test !== failed.test;
       byStudent.set(student.id, { student, attemptId: attempt.id, fixed });
       studentsByMistakes.set(key, byStudent);
     }

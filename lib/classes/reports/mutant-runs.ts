@@ -10,8 +10,8 @@ import { createJsonReader } from "@/lib/db/json-column";
 import type { Database } from "@/lib/db";
 import { hashPacked, packFiles } from "@/lib/progress/files";
 import type { CatalogLab } from "../model/catalog";
-import { type AttemptOutcome, type Symptoms, symptomsOf } from "../scoring/outcome";
-import type { KnownFailures } from "./mistakes";
+import { type Symptoms, symptomsOf } from "../scoring/symptoms";
+import type { Failed, KnownFailures } from "./mistakes";
 
 export interface WrongSolution {
   readonly mistake: string;
@@ -25,16 +25,16 @@ const readSymptoms = createJsonReader<Symptoms>("MutantRun.symptoms");
 const hashOf = (files: SourceFiles) => hashPacked(packFiles(files));
 
 /**
- * Returns the stored failures that could explain these attempts, and the code that is not graded
+ * Returns the stored failures that could explain these failures, and the code that is not graded
  * yet.
  */
 export async function loadKnownFailures(
   db: Database,
   lab: CatalogLab,
   mutants: readonly WrongSolution[],
-  attempts: readonly AttemptOutcome[],
+  failures: readonly Failed[],
 ): Promise<{ known: KnownFailures; missing: SourceFiles[] }> {
-  const current = attempts.filter(({ version }) => version === lab.version);
+  const current = failures.filter(({ version }) => version === lab.version);
   const failedTests = new Set(current.flatMap(({ symptoms = {} }) => Object.keys(symptoms)));
   const relevant = mutants.filter(({ killedBy }) => failedTests.has(killedBy));
   const rows = await db.mutantRun.findMany({ where: { lab: lab.id, labVersion: lab.version } });

@@ -5,15 +5,24 @@
 import { parseBreakItId } from "@/lib/contract/break-it";
 import { Problem } from "@/lib/i18n/problem";
 import { requireStaff, type Scope } from "../model/access";
+import type { AssignedStages } from "../model/assigned-stages";
+import { listPassedStages } from "../scoring/passed-stages";
 import type { Attempt } from "../scoring/summary";
 import { type AttemptDetail, getAttempt } from "./attempts";
 
 /**
- * An attempt needs only one passed stage, because a single stage of a lab can be an assignment. A
- * "Break it" exercise never qualifies, because it has no solution code to ask about.
+ * The stages to ask about: the assigned ones that an attempt passes. A "Break it" exercise has none,
+ * because it has no solution code.
+ * @param work the student's assignments of the attempt's lab
  */
-export const allowsOralCheck = ({ lab, stages }: Pick<Attempt, "lab" | "stages">): boolean =>
-  stages.length > 0 && !parseBreakItId(lab);
+export function listExaminedStages(
+  attempt: Attempt,
+  work: readonly { readonly assignment: AssignedStages }[],
+): string[] {
+  if (parseBreakItId(attempt.lab)) return [];
+  const stages = work.flatMap(({ assignment }) => assignment.assignedStages);
+  return [...new Set(listPassedStages(stages, [attempt]))];
+}
 
 /**
  * Loads an attempt for an oral check. Only the staff may do so, and not the student who wrote it,
@@ -22,6 +31,6 @@ export const allowsOralCheck = ({ lab, stages }: Pick<Attempt, "lab" | "stages">
 export async function getExaminedAttempt(scope: Scope, id: string): Promise<AttemptDetail> {
   await requireStaff(scope);
   const detail = await getAttempt(scope, id);
-  if (!allowsOralCheck(detail.attempt)) throw new Problem("not-found");
+  if (listExaminedStages(detail.attempt, detail.work).length === 0) throw new Problem("not-found");
   return detail;
 }

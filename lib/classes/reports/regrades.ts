@@ -1,7 +1,7 @@
 /** Compares attempts at an earlier version of a lab with their re-grades. */
 import type { ClassSite, Member, Scope } from "../model/access";
-import type { CatalogLab } from "../model/catalog";
-import { coversStage } from "../model/given";
+import type { Assignment } from "../model/assignments";
+import { listPassedStages } from "../scoring/passed-stages";
 import { fulfills } from "../scoring/result";
 import { type Attempt, everyClass } from "../scoring/summary";
 import { getLabWork, type LabWork } from "./lab-work";
@@ -13,27 +13,22 @@ interface Rerun {
   readonly after: Attempt | undefined;
   /**
    * - `outdated`, `waiting`: no re-grade has been queued, or its grade has not arrived
-   * - `gained`, `improved`: the re-grade completes the assignment, or passes another stage
+   * - `gained`, `improved`: the re-grade completes the assignment, or passes another of its stages
    * - `kept`: the re-grade is worse, so the old grade stays
    */
   readonly change: "outdated" | "waiting" | "same" | "gained" | "improved" | "kept";
 }
 
-function compareGrades(
-  before: Attempt,
-  after: Attempt,
-  { assignment, lab }: Pick<LabWork, "lab" | "assignment">,
-): Rerun["change"] {
+function compareGrades(before: Attempt, after: Attempt, assignment: Assignment): Rerun["change"] {
   const passedBefore = fulfills(before, assignment);
   const passesNow = fulfills(after, assignment);
   if (passedBefore) return passesNow ? "same" : "kept";
   if (passesNow) return "gained";
-  if (hasFurtherStage(after, before, lab)) return "improved";
-  return hasFurtherStage(before, after, lab) ? "kept" : "same";
+  const earlier = listPassedStages(assignment.assignedStages, [before]);
+  const current = listPassedStages(assignment.assignedStages, [after]);
+  if (current.some((stage) => !earlier.includes(stage))) return "improved";
+  return current.length < earlier.length ? "kept" : "same";
 }
-
-const hasFurtherStage = (attempt: Attempt, other: Attempt, lab: CatalogLab): boolean =>
-  attempt.stages.some((stage) => !coversStage(other.stages, stage, { splitStages: lab.groups }));
 
 /**
  * Lists every attempt that another version of the lab graded, with the state of its re-grade. Any
@@ -68,8 +63,7 @@ export async function loadReruns(
   function describeRerun(student: Member, before: Attempt, attempts: readonly Attempt[]): Rerun {
     const rerunId = rerunIds.get(before.id);
     const after = attempts.find(({ id }) => id === rerunId);
-    if (after)
-      return { student, before, after, change: compareGrades(before, after, { assignment, lab }) };
+    if (after) return { student, before, after, change: compareGrades(before, after, assignment) };
     // A re-grade that the site failed to grade has to be queued again.
     const isQueued = rerunId !== undefined && !errors.has(rerunId);
     return { student, before, after, change: isQueued ? "waiting" : "outdated" };
@@ -85,5 +79,6 @@ export async function loadReruns(
 /** For the staff: the old and the new result of each such attempt at an assignment's lab. */
 export async function getRegrades(scope: Scope, assignmentId: string) {
   const work = await getLabWork(scope, assignmentId);
-  return { lab: work.lab, rows: await loadReruns(scope, scope.classId, work) };
+  const { lab, assignment } = work;
+  return { lab, assignment, rows: await loadReruns(scope, scope.classId, work) };
 }

@@ -1,6 +1,6 @@
 import { listChanges } from "../history/list";
 import { requireStudent, type Scope } from "../model/access";
-import { isLabWork } from "../model/kinds";
+import { isLabWork, labIdOf } from "../model/kinds";
 import { loadGradebook, workOf } from "../scoring/gradebook";
 import { loadAttempts } from "../scoring/visible-attempts";
 import { weightedTotalsOf } from "../scoring/weighted-totals";
@@ -38,3 +38,8 @@ export async function getStudentRecord(scope: Scope, memberId: string) {
 }
 
 export type StudentRecord = Awaited<ReturnType<typeof getStudentRecord>>;
+
+/** A student's assignments of one lab with their results, by due date. */
+export function listWorkInLab({ work }: StudentRecord, lab: string): StudentRecord["work"] {
+  return work.filter(({ assignment }) => labIdOf(assignment) === lab);
+}

@@ -1,11 +1,12 @@
 /** Computes one cell of the gradebook, by the rule for its kind of assignment. */
 import type { Assignment } from "../model/assignments";
 import { appliesTo } from "../model/audience";
-import { labIdOf } from "../model/kinds";
+import { isLabWork, labIdOf } from "../model/kinds";
 import { examResult } from "./exam-result";
 import { type AdjustmentEntry, markedResult } from "./marked-result";
 import { missionWork } from "./mission-runs";
 import { type ClassClock, dueAtOf, type Result, resultOf } from "./result";
+import { describeProgress } from "./stage-progress";
 import type { StudentWork } from "./student-work";
 
 /** Returns null if the assignment is for another section. */
@@ -15,7 +16,7 @@ export function computeCell(
   clock: ClassClock,
 ): Result | null {
   const archived = work.archived?.[assignment.id];
-  if (archived) return archived;
+  if (archived) return withProgress(archived, assignment, work, clock);
   if (!appliesTo(assignment, work.student)) return null;
 
   const entry = work.adjustments?.get(assignment.id);
@@ -63,6 +64,19 @@ export function computeCell(
     case "manual":
       return markedResult(assignment, entry);
   }
+}
+
+/** An archived score is final, but its stages are counted as the lab has them today. */
+function withProgress(
+  archived: Result,
+  assignment: Assignment,
+  { labs }: StudentWork,
+  { now }: ClassClock,
+): Result {
+  if (!isLabWork(assignment)) return archived;
+  const situation = { now, settled: archived.settled, isRunning: false };
+  const progress = describeProgress(assignment, labs[assignment.lab], situation);
+  return { ...archived, blocker: undefined, ...progress };
 }
 
 const scoreOrExcuse = ({ hundredths }: AdjustmentEntry): number | "excused" =>

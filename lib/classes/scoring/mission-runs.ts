@@ -56,10 +56,8 @@ export function needsFinalReplay(
  * Whether the replay hit a limit on time, memory or output. The browser completed the same run
  * within those limits, so this counts as the site's failure and not as the student's.
  */
-const ranOutOfResources = ({ blocker, symptoms = {} }: Attempt): boolean =>
-  ["too-slow", "out-of-memory", "too-much-output"].some(
-    (code) => blocker === `stop:${code}` || Object.values(symptoms).includes(code),
-  );
+const ranOutOfResources = ({ stop }: Attempt): boolean =>
+  stop === "too-slow" || stop === "out-of-memory" || stop === "too-much-output";
 
 interface Submission {
   readonly id: string;

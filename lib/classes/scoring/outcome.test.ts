@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { buildFixture, type Built } from "@/lib/grader/__fixtures__/grading";
+import { listFailures } from "./failures";
 import { outcomeOf } from "./outcome";
 
 let tiny: Built;
@@ -15,15 +16,15 @@ async function outcomeWith(...edits: [from: string, to: string][]) {
     tiny.solution["counter.ts"] ?? "",
   );
   const report = await tiny.grade({ "counter.ts": source });
-  const { stages, blocker } = outcomeOf(report);
-  return { stages, blocker, stop: report.stop?.code };
+  const [failure] = listFailures(report, tiny.manifest, { "counter.ts": source });
+  return { stages: outcomeOf(report).stages, blocker: failure?.test, stop: report.stop?.code };
 }
 
 const secondStage = "await this.clock.sleep(ms);";
 const unwritten: [string, string] = [secondStage, 'throw new Error("not written yet: later");'];
 
 it("passes a stage while the next one is unwritten", async () => {
-  expect(await outcomeWith(unwritten)).toEqual({ stages: ["now"], blocker: "waits" });
+  expect(await outcomeWith(unwritten)).toEqual({ stages: ["now"] });
 });
 
 it("does not pass a stage that fails only its hidden test", async () => {

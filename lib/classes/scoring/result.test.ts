@@ -14,6 +14,7 @@ const homework: AssignmentOf<"lab"> = {
   lab: "queue",
   path: "/labs/queue",
   title: { en: "Queue", zh: "队列" },
+  columnTitle: { en: "Queue", zh: "队列" },
   section: "",
   opensAt: null,
   dueAt: at("2026-10-31T23:59"),
@@ -22,6 +23,7 @@ const homework: AssignmentOf<"lab"> = {
   partialCredit: false,
   withholdReference: false,
   stages: ["a", "b", "c"],
+  assignedStages: [{ id: "a" }, { id: "b" }, { id: "c" }],
   files: [],
   category: null,
   absences: [],
@@ -37,6 +39,7 @@ function workOf(...attempts: [time: string, stages: string][]): Work {
     version: "1",
     passed: stages === "abc",
     stages: stages.split(""),
+    failures: [],
     tests: 3,
     testsPassed: stages.length,
   }));
@@ -105,7 +108,14 @@ it("totals what is done, overdue or overridden, and nothing that is excused or n
 });
 
 it("passes combined stages, but not the whole lab, with a run that only exceeded its limit", () => {
-  const run = { id: "run", lab: "queue", at: at(before), version: "1", passed: false };
+  const run = {
+    id: "run",
+    lab: "queue",
+    at: at(before),
+    version: "1",
+    passed: false,
+    failures: [],
+  };
   const work = {
     lab: summarize([{ ...run, stages: ["a", "b", "c"], tests: 3, testsPassed: 3 }])["queue"],
   };

@@ -5,12 +5,14 @@
  * its stages, for the first time. Only milestones can earn points.
  */
 import type { Mark } from "../basics/rubric";
-import { dayMs, daysLate, isPastDue } from "../basics/time";
+import { daysLate, isPastDue } from "../basics/time";
 import type { Assignment } from "../model/assignments";
-import { coversStage, wasAbsentAt } from "../model/given";
+import { findGivenStage, wasAbsentAt } from "../model/given";
 import { isExam, isMission } from "../model/kinds";
+import { listPassedStages } from "./passed-stages";
 import { mostlyReference } from "./reference-share";
-import type { Blocker, LabSummary, Milestone } from "./summary";
+import { type StageProgress, describeProgress } from "./stage-progress";
+import type { LabSummary, Milestone } from "./summary";
 
 /**
  * Students mark a lesson as `read` themselves. `done` and `late` come only from grades that the
@@ -55,7 +57,7 @@ export type Hold = "verifying" | "unverified" | "offline";
  * One student's standing on one assignment: the same for the table, the CSVs, the LMS and the
  * student.
  */
-export interface Result {
+export interface Result extends StageProgress {
   readonly status: Status;
   readonly basis: Basis;
   /** Whether `score` and `maximum` are part of the student's total now. */
@@ -71,16 +73,16 @@ export interface Result {
   /** Set if the student has a make-up sitting, which then closes at `dueAt`. */
   readonly makeUpOpensAt?: number;
   readonly attempts: number;
+  /**
+   * For the full export, whose layout is fixed: how many of the stages in the assignment's snapshot
+   * have passed. For a single stage, the snapshot has the whole lab's. Pages show `stageCount`.
+   */
   readonly stagesPassed: number;
   readonly doneAt?: number;
   /** The attempt that counts, or else the latest. */
   readonly attemptId?: string;
   /** The pass comes from a re-grade. */
   readonly regraded?: boolean;
-  /** The test at which their latest attempt failed. */
-  readonly blocker?: Blocker;
-  /** That test has stopped three attempts in a row, or has stopped them for a day. */
-  readonly stuck: boolean;
   readonly hold?: Hold;
   /** A submission that earned points is mostly the reference solution. */
   readonly mostlyReference: boolean;
@@ -109,14 +111,19 @@ export interface ClassClock {
   readonly timeZone: string;
 }
 
-function passesStage(attempt: Milestone, stage: string, assignment: Assignment): boolean {
-  if (attempt.passed || coversStage(attempt.stages, stage, assignment)) return true;
-  // The course may have split this stage, by moving some of its tests to new stages. If the lab was
-  // assigned after that, the new stages earn their own points. So this stage needs only its
-  // remaining tests, and `stagesWithoutParts` lists the stages that passed those.
+/** Which of these stages of an assignment's snapshot an attempt passes. */
+function listScoredPasses(
+  attempt: Milestone,
+  assignment: Assignment,
+  ids: readonly string[] = assignment.stages,
+): string[] {
+  // The course may have split a stage, by moving some of its tests to new stages. If the lab was
+  // assigned after that, the new stages earn their own points, so the stage needs only its
+  // remaining tests. Otherwise it needs all of them.
   const wasAssignedAfterSplit = assignment.kind === "lab" && assignment.splitStages !== undefined;
-  const passesRemainingTests = (attempt.stagesWithoutParts ?? []).includes(stage);
-  return wasAssignedAfterSplit && passesRemainingTests;
+  const counted = wasAssignedAfterSplit ? attempt : { ...attempt, stagesWithoutParts: [] };
+  const stages = ids.map((id) => findGivenStage(assignment, id));
+  return listPassedStages(stages, [counted]);
 }
 
 /**
@@ -124,11 +131,12 @@ function passesStage(attempt: Milestone, stage: string, assignment: Assignment):
  * does not have.
  */
 export function fulfills(attempt: Milestone, assignment: Assignment): boolean {
-  if (assignment.kind === "stage") return passesStage(attempt, assignment.stage, assignment);
   if (attempt.passed) return true;
+  if (assignment.kind === "stage")
+    return listScoredPasses(attempt, assignment, [assignment.stage]).length > 0;
   const { stages, upgradedAt = 0 } = assignment;
   const passesStages =
-    stages.length > 0 && stages.every((each) => passesStage(attempt, each, assignment));
+    stages.length > 0 && listScoredPasses(attempt, assignment).length === stages.length;
   // Like a single stage, an assignment of several stages depends only on their tests.
   if (assignment.kind === "lab" && assignment.selectedStages) return passesStages;
   // If every test passed and the attempt still failed, it broke a limit on the run as a whole. It
@@ -150,16 +158,22 @@ export const isOpen = ({ opensAt }: Pick<Assignment, "opensAt">, now: number): b
 
 export const roundToHundredths = (value: number): number => Math.round(value * 100) / 100;
 
-function countPassed(assignment: Assignment, milestones: readonly Milestone[]): number {
-  const isPassed = (stage: string) =>
-    milestones.some((each) => passesStage(each, stage, assignment));
-  return assignment.stages.filter(isPassed).length;
+/** For each stage of the assignment's snapshot, the first attempt that passed it. */
+function findFirstPasses(
+  assignment: Assignment,
+  milestones: readonly Milestone[],
+): Map<string, Milestone> {
+  const firstPasses = new Map<string, Milestone>();
+  for (const milestone of milestones)
+    for (const stage of listScoredPasses(milestone, assignment))
+      if (!firstPasses.has(stage)) firstPasses.set(stage, milestone);
+  return firstPasses;
 }
 
 /** The points for submitted work. With partial credit, each stage has its own late penalty. */
 function earnedPoints(
   assignment: Assignment,
-  milestones: readonly Milestone[],
+  firstPasses: ReadonlyMap<string, Milestone>,
   pass: Milestone | undefined,
   dueAt: number | null,
   timeZone: string,
@@ -168,11 +182,7 @@ function earnedPoints(
   const percentFor = (milestone: Milestone | undefined): number =>
     milestone ? Math.max(0, 100 - daysLate(milestone.at, dueAt, timeZone) * latePenalty) : 0;
   if (!partialCredit || stages.length === 0) return (points * percentFor(pass)) / 100;
-  const sum = stages.reduce(
-    (total, stage) =>
-      total + percentFor(milestones.find((each) => passesStage(each, stage, assignment))),
-    0,
-  );
+  const sum = stages.reduce((total, stage) => total + percentFor(firstPasses.get(stage)), 0);
   return Math.round((points * sum) / stages.length) / 100;
 }
 
@@ -232,7 +242,8 @@ export function resultOf(
   const milestones = lab?.milestones ?? [];
   const pass = milestones.find((each) => fulfills(each, assignment));
   const doneAt = pass?.at ?? readAt;
-  const earned = earnedPoints(assignment, milestones, pass, dueAt, timeZone);
+  const firstPasses = findFirstPasses(assignment, milestones);
+  const earned = earnedPoints(assignment, firstPasses, pass, dueAt, timeZone);
 
   const isLate = isPastDue(pass?.at ?? now, dueAt);
   const wasImpossible = isLate && wasAbsentAt(Number(dueAt), assignment.absences);
@@ -250,7 +261,7 @@ export function resultOf(
   else if (hasWorkToCount && isOpen(assignment, now)) basis = "work";
 
   const settled = doneAt !== undefined || adjustment !== undefined;
-  const blocker = settled || assignment.leftOut ? undefined : lab?.blocker;
+  const isRunning = isOpen(assignment, now) && !isPastDue(now, dueAt);
   return {
     status,
     basis,
@@ -263,13 +274,12 @@ export function resultOf(
     dueAt,
     extended: dueAt !== assignment.dueAt,
     attempts: lab?.attempts ?? 0,
-    stagesPassed: countPassed(assignment, milestones),
+    stagesPassed: firstPasses.size,
     doneAt,
     attemptId: pass?.id ?? lab?.latest,
     regraded: pass?.regraded,
-    blocker,
     hold,
-    stuck: blocker !== undefined && (blocker.attempts >= 3 || now - blocker.since >= dayMs),
+    ...describeProgress(assignment, lab, { now, settled, isRunning }),
     mostlyReference: milestones.some(
       (each) =>
         (assignment.partialCredit || each === pass) &&

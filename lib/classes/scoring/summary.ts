@@ -1,13 +1,15 @@
 /**
  * Summarizes a student's graded attempts, for each lab. A summary keeps only the milestones, which
- * are the attempts that can earn points, and the test at which the student is stuck.
+ * are the attempts that can earn points, and the tests that the student fails now.
  */
+import type { StageFailure } from "./failures";
 import type { AttemptOutcome } from "./outcome";
 
 /** A graded submission whose signature has been checked. */
 export interface Attempt extends AttemptOutcome {
   readonly id: string;
   readonly lab: string;
+  readonly failures: readonly StageFailure[];
   /**
    * When the code was first submitted. Waiting in the queue or for a re-grade makes no one late.
    */
@@ -34,8 +36,9 @@ export type Milestone = Pick<
 > &
   Partial<Pick<Attempt, "storedAt" | "tests" | "testsPassed">>;
 
-/** The test at which the latest attempt failed. */
+/** The test at which the latest attempt failed, in a stage that the student has begun. */
 export interface Blocker {
+  readonly stage: string;
   readonly test: string;
   /** The time of the first attempt in a row that failed there. */
   readonly since: number;
@@ -49,7 +52,8 @@ export interface LabSummary {
   latest: string;
   lastAt: number;
   readonly milestones: Milestone[];
-  blocker?: Blocker;
+  /** In the order of the lab's stages. */
+  blockers?: readonly Blocker[];
 }
 
 export type LabSummaries = Readonly<Record<string, LabSummary>>;
@@ -85,11 +89,13 @@ export function summarize(attempts: readonly Attempt[]): LabSummaries {
     const { id, lab, at, regraded } = attempt;
     const summary = labs.get(lab) ?? { attempts: 0, latest: id, lastAt: at, milestones: [] };
     labs.set(lab, summary);
-    if (isMilestone(attempt, summary.milestones)) summary.milestones.push(toMilestone(attempt));
+    const isProgress = isMilestone(attempt, summary.milestones);
+    if (isProgress) summary.milestones.push(toMilestone(attempt));
     if (!regraded) summary.attempts++;
     summary.latest = id;
     summary.lastAt = at;
-    summary.blocker = updateBlocker(summary.blocker, attempt);
+    // A student who has just passed another stage is not stuck, so the counts start again.
+    summary.blockers = updateBlockers(isProgress ? [] : summary.blockers, attempt);
   }
   return Object.fromEntries(labs);
 }
@@ -102,11 +108,13 @@ function toMilestone(attempt: Attempt): Milestone {
   return { id, at, storedAt, stages, stagesWithoutParts, ...result };
 }
 
-function updateBlocker(previous: Blocker | undefined, attempt: Attempt): Blocker | undefined {
-  const { blocker: test, at, regraded } = attempt;
-  if (test === undefined) return undefined;
-  if (previous?.test !== test) return { test, since: at, attempts: 1 };
-  return regraded ? previous : { ...previous, attempts: previous.attempts + 1 };
+function updateBlockers(blockers: readonly Blocker[] = [], attempt: Attempt): Blocker[] {
+  const begun = attempt.failures.filter(({ isBegun }) => isBegun);
+  return begun.map(({ stage, test }) => {
+    const previous = blockers.find((each) => each.stage === stage && each.test === test);
+    if (!previous) return { stage, test, since: attempt.at, attempts: 1 };
+    return attempt.regraded ? previous : { ...previous, attempts: previous.attempts + 1 };
+  });
 }
 
 /**

@@ -10,11 +10,12 @@ import { unpackFiles } from "@/lib/progress/files";
 import { gradeIsGenuine } from "@/lib/progress/signature";
 import { batches } from "../basics/batches";
 import type { ClassSite } from "../model/access";
+import { listFailures, markBegunStages } from "./failures";
 import { outcomeOf } from "./outcome";
 import { seal, type Sealed, unseal } from "./seal";
 import { type Attempt, attemptsIn, everyClass, summarize } from "./summary";
 
-type Store = Pick<ClassSite, "db" | "gradeKey" | "referenceShare">;
+type Store = Pick<ClassSite, "db" | "gradeKey" | "catalog" | "referenceShare">;
 type Transcript = Pick<Sealed, "labs" | "attempts">;
 
 /** One part of each student's transcript, up to date, by user id. */
@@ -43,6 +44,26 @@ export async function readTranscripts<Part extends keyof Transcript>(
     }
   }
   return found;
+}
+
+/**
+ * Marks the transcripts that an earlier release wrote as stale. They are then rebuilt in the
+ * background, and not while an instructor waits for the first gradebook after the upgrade.
+ */
+export async function markOutdatedTranscripts({ db, gradeKey }: Store): Promise<void> {
+  const fresh = await db.transcript.findMany({ where: { stale: false }, select: { userId: true } });
+  for (const batch of batches(fresh, 250)) {
+    const rows = await db.transcript.findMany({
+      where: { userId: { in: batch.map(({ userId }) => userId) } },
+      select: { userId: true, labs: true },
+    });
+    const outdated = rows.filter(({ userId, labs }) => !unseal(gradeKey, userId, "labs", labs));
+    if (outdated.length === 0) continue;
+    await db.transcript.updateMany({
+      where: { userId: { in: outdated.map(({ userId }) => userId) } },
+      data: { stale: true },
+    });
+  }
 }
 
 /** Catches up on students with new grades, so that an instructor rarely has to wait for it. */
@@ -77,14 +98,13 @@ async function refreshTranscript(store: Store, userId: string): Promise<Transcri
       create: { userId },
       update: { stale: true },
     }));
-  // A transcript that is signed in format 1 has the same outcomes as one in the current format. So
-  // it is accepted too, which saves reading every report again.
-  const stored =
-    unseal(gradeKey, userId, "attempts", row.attempts) ??
-    unseal(gradeKey, userId, "attempts", row.attempts, 1);
+  const readAttempts = (format?: number) =>
+    unseal(gradeKey, userId, "attempts", row.attempts, format);
+  const stored = readAttempts();
   const verified = await loadVerifiedAttempts(store, userId, stored ?? []);
-  const dated = await withRegrades(store, userId, verified);
-  const attempts = await withReferenceShares(store, dated);
+  const earlier = stored ? undefined : (readAttempts(2) ?? readAttempts(1));
+  const dated = await withRegrades(store, userId, withEarlierShares(verified, earlier));
+  const attempts = await withReferenceShares(store, markBegunStages(dated));
   const transcript = { attempts, labs: summarize(attemptsIn(everyClass, attempts)) };
   // Each new grade changes the row's revision. If one has arrived during this refresh, the update
   // matches no row, so the transcript stays stale and is refreshed again later.
@@ -119,6 +139,18 @@ async function loadVerifiedAttempts(
     const at = createdAt.getTime();
     return attempt ? { ...attempt, at, storedAt: at } : [];
   });
+}
+
+/**
+ * Copies the reference shares from a transcript in an earlier format. They were measured against
+ * the reference that the student could see at the time, so they cannot be measured again.
+ */
+function withEarlierShares(
+  attempts: readonly Attempt[],
+  earlier: readonly Attempt[] = [],
+): Attempt[] {
+  const shares = new Map(earlier.map(({ id, referenceShare }) => [id, referenceShare]));
+  return attempts.map((each) => ({ referenceShare: shares.get(each.id), ...each }));
 }
 
 /**
@@ -175,15 +207,19 @@ async function withReferenceShares(
 }
 
 /** Returns the attempts whose grades have a genuine signature. */
-async function verifyGrades({ db, gradeKey }: Store, ids: string[]): Promise<Attempt[]> {
+async function verifyGrades({ db, gradeKey, catalog }: Store, ids: string[]): Promise<Attempt[]> {
+  const signed = { id: true, userId: true, lab: true, filesHash: true } as const;
   const rows = await db.submission.findMany({
     where: { id: { in: ids } },
-    select: { id: true, userId: true, lab: true, filesHash: true, createdAt: true, grade: true },
+    select: { ...signed, files: true, createdAt: true, grade: true },
   });
-  return rows.flatMap(({ grade, ...row }) => {
+  return rows.flatMap(({ grade, files, ...row }) => {
     if (!grade) return [];
     if (!gradeIsGenuine(gradeKey, { ...row, ...grade }, grade.signature)) return [];
-    const outcome = outcomeOf(readReport(grade.report));
-    return { id: row.id, lab: row.lab, at: row.createdAt.getTime(), ...outcome };
+    const report = readReport(grade.report);
+    const lab = catalog.labs.get(row.lab);
+    const failures = lab ? listFailures(report, lab, unpackFiles(files)) : [];
+    const at = row.createdAt.getTime();
+    return { id: row.id, lab: row.lab, at, ...outcomeOf(report), failures };
   });
 }

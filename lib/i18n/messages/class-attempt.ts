@@ -1,7 +1,11 @@
 /** The page of one attempt, and the comments on a student's work. */
 export const en = {
   attempt: {
-    tests: (n: number, all: number) => `${n} of ${all} tests passed`,
+    stages(n: number, all: number): string {
+      if (all > 1) return `${n} of ${all} stages passed`;
+      return n > 0 ? "Passed" : "Not passed";
+    },
+    notBegun: "This submission shows no work on this stage yet.",
     position: (n: number, all: number) => `Attempt ${n} of ${all}`,
     earlier: "Earlier attempt",
     later: "Later attempt",
@@ -38,7 +42,11 @@ export const en = {
 
 export const zh: typeof en = {
   attempt: {
-    tests: (n, all) => `通过 ${n}/${all} 项测试`,
+    stages(n, all) {
+      if (all > 1) return `通过 ${n}/${all} 个阶段`;
+      return n > 0 ? "已通过" : "未通过";
+    },
+    notBegun: "从这次提交看不出这个阶段已经开始。",
     position: (n, all) => `第 ${n} 次提交，共 ${all} 次`,
     earlier: "上一次提交",
     later: "下一次提交",

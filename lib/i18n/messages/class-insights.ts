@@ -5,7 +5,7 @@ export const en = {
     noneUnanswered: "No student’s comment is waiting for a reply.",
     stuck: "Stuck now",
     stuckText:
-      "Students who have failed the same test in three consecutive submissions, or have been failing it for more than a day.",
+      "Students who have begun a stage of current work, and have failed the same test in three consecutive submissions or for more than a day.",
     noneStuck: "No one is stuck right now.",
     overdue: "Overdue",
     overdueText: "Students with work past their due date. Those who never submitted come first.",
@@ -21,7 +21,7 @@ export const en = {
     now: "Blocked now",
     ever: "Blocked so far",
     median: "Median time",
-    noFailures: "No failed submissions yet.",
+    noFailures: "No test of these stages has blocked a student yet.",
     mistakes: "Common mistakes",
     mistakesText:
       "Each lab comes with deliberately wrong solutions. These fail the same way as your students’ code, so the cause is probably the same.",
@@ -72,7 +72,8 @@ export const zh: typeof en = {
     unanswered: "等待回复",
     noneUnanswered: "没有等待回复的学生批注。",
     stuck: "正卡住的学生",
-    stuckText: "连续三次提交都没过同一项测试，或在同一项测试上停留超过一天的学生。",
+    stuckText:
+      "在当前作业已经动手的阶段里，连续三次提交都没过同一项测试，或在同一项测试上停留超过一天的学生。",
     overdue: "逾期未完成",
     overdueText: "有作业已过截止时间的学生，从未提交的排在前面。",
     noneOverdue: "没有学生逾期。",
@@ -88,7 +89,7 @@ export const zh: typeof en = {
     now: "当前人数",
     ever: "累计人数",
     median: "用时中位数",
-    noFailures: "还没有未通过的提交。",
+    noFailures: "这些阶段的测试还没有拦住过学生。",
     mistakes: "常见错误",
     mistakesText:
       "每个实验都附带一批故意写错的解法。这些解法与学生代码的失败表现一致，原因很可能相同。",

@@ -25,8 +25,8 @@ export const en = {
   kinds: { lesson: "Lesson", lab: "Lab", mission: "Mission" },
   stages: (numbers: readonly number[]) =>
     `${numbers.length === 1 ? "stage" : "stages"} ${toRanges(numbers).join(", ")}`,
-  withStages: (title: string, numbers: readonly number[]): string =>
-    `${title} (with ${en.stages(numbers)})`,
+  withSubjects: (stages: string, subjects: readonly string[]) =>
+    `${stages}: ${subjects.join("; ")}`,
   yours: "Your track",
   start: "Start this track",
   continue: (title: string) => `Continue: ${title}`,
@@ -61,7 +61,7 @@ export const zh: typeof en = {
       .join(" · "),
   kinds: { lesson: "课程", lab: "实验", mission: "任务" },
   stages: (numbers) => `阶段 ${toRanges(numbers).join("、")}`,
-  withStages: (title, numbers) => `${title}（含${zh.stages(numbers)}）`,
+  withSubjects: (stages, subjects) => `${stages}：${subjects.join("；")}`,
   yours: "当前路线",
   start: "开始学习这条路线",
   continue: (title) => `继续：${title}`,

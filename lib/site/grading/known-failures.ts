@@ -1,8 +1,8 @@
 import pLimit from "p-limit";
 import { readWrongSolutions } from "../labs";
 import type { CatalogLab } from "@/lib/classes/model/catalog";
+import type { Failed } from "@/lib/classes/reports/mistakes";
 import { loadKnownFailures, saveMutantRun } from "@/lib/classes/reports/mutant-runs";
-import type { AttemptOutcome } from "@/lib/classes/scoring/outcome";
 import type { SourceFiles } from "@/lib/contract/report";
 import { database } from "@/lib/db";
 import { mistakeText } from "@/lib/grader/mutant";
@@ -14,18 +14,14 @@ import { serverStopping } from "./events";
 const oneAtATime = pLimit(1);
 const queuedLabs = new Set<string>();
 
-/** How the mutants that could explain these attempts fail. `pending` of them are being graded in the background. */
-export async function knownFailures(
-  lab: CatalogLab,
-  attempts: readonly AttemptOutcome[],
-  locale: Locale,
-) {
+/** How the mutants that could explain these failures behave. `pending` of them are being graded in the background. */
+export async function knownFailures(lab: CatalogLab, failures: readonly Failed[], locale: Locale) {
   const mutants = await readWrongSolutions(lab);
   const { known, missing } = await loadKnownFailures(
     database(),
     lab,
     mutants.map((mutant) => ({ ...mutant, mistake: mistakeText(mutant)[locale] })),
-    attempts,
+    failures,
   );
   if (missing.length > 0 && !queuedLabs.has(lab.id)) {
     queuedLabs.add(lab.id);

@@ -1,4 +1,4 @@
-import { Fragment, type ReactNode } from "react";
+import type { ReactNode } from "react";
 import { thrownBesideMessage } from "@/lib/contract/causes";
 import { causeOf } from "@/lib/contract/habit";
 import type { LabManifest, LabMessage } from "@/lib/contract/lab";
@@ -16,6 +16,7 @@ import { HabitList } from "../habits/habit-list";
 import { MissingAwaitList } from "../habits/missing-await-list";
 import { Notice } from "../primitives/notice";
 import { StatusMark, type Status } from "../primitives/status-mark";
+import { ComparedValues } from "./compared-values";
 import styles from "./progress.module.css";
 
 const marks: Record<TestReport["status"], Status> = {
@@ -148,7 +149,6 @@ export function FailureText({
   const habits = <HabitList habits={failure.habits} locale={locale} primer={primer} />;
   const { at } = failure;
   const thrown = causeOf(failure) ? failure.thrown : thrownBesideMessage(failure);
-  const compared = (["expected", "actual"] as const).filter((side) => failure[side] !== undefined);
   return (
     <div className={styles.failure}>
       {causeOf(failure) ? (
@@ -165,18 +165,7 @@ export function FailureText({
           </code>
         </p>
       )}
-      {compared.length > 0 && (
-        <dl className={styles.compared}>
-          {compared.map((side) => (
-            <Fragment key={side}>
-              <dt>{text[side]}:</dt>
-              <dd>
-                <pre translate="no">{failure[side]}</pre>
-              </dd>
-            </Fragment>
-          ))}
-        </dl>
-      )}
+      <ComparedValues locale={locale} failure={failure} />
       {at && <p>{fill(text.at, { file: at.file, line: at.line, column: at.column })}</p>}
       <MissingAwaitList missingAwaits={failure.missingAwaits} locale={locale} />
       {!causeOf(failure) && habits}

@@ -2,6 +2,7 @@
 
 import type { Status } from "@/lib/classes/scoring/result";
 import { Link } from "@/lib/ui/primitives/link";
+import { getAttemptPath } from "../_parts/attempt-path";
 
 /** Decides a cell's color. A finished assignment is `full` or `partial`, whatever its kind. */
 export type Look =
@@ -23,18 +24,22 @@ interface CellsProps {
   base: string;
   memberId: string;
   cells: readonly (Cell | null)[];
+  /** For each column whose lab has several assignments: its own, by which an attempt is judged. */
+  assignmentIds: readonly (string | null)[];
 }
 
 /** A client component only so that thousands of cells travel as short tuples, not as element trees. */
-export function Cells({ base, memberId, cells }: CellsProps) {
+export function Cells({ base, memberId, cells, assignmentIds }: CellsProps) {
   return cells.map((cell, index) => {
     if (!cell) return <td key={index} />;
     const [look, text, label, attemptId, columnId] = cell;
-    let path = attemptId ? `attempts/${attemptId}` : `students/${memberId}`;
-    if (columnId) path = `assignments/${columnId}/marks?student=${memberId}`;
+    const assignmentId = assignmentIds[index];
+    let path = attemptId ? `/attempts/${attemptId}` : `/students/${memberId}`;
+    if (attemptId && assignmentId) path = getAttemptPath(attemptId, assignmentId);
+    if (columnId) path = `/assignments/${columnId}/marks?student=${memberId}`;
     return (
       <td key={index} data-status={look}>
-        <Link href={`${base}/${path}`} title={label} aria-label={label}>
+        <Link href={base + path} title={label} aria-label={label}>
           {text}
         </Link>
       </td>

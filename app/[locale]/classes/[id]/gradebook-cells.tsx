@@ -1,7 +1,6 @@
 /** The contents of the gradebook's cells, and the legend that explains them. */
 import type { ReactNode } from "react";
 import type { Assignment } from "@/lib/classes/model/assignments";
-import { isLabWork } from "@/lib/classes/model/kinds";
 import { countReadings, findResult, listScoreColumns } from "@/lib/classes/reports/table-columns";
 import type { Gradebook, GradebookRow } from "@/lib/classes/scoring/gradebook";
 import type { Result, Status } from "@/lib/classes/scoring/result";
@@ -36,23 +35,22 @@ export function describeResult(
 ): Cell | null {
   if (!result) return null;
   const { t } = page;
-  const { status, attempts, attemptId = "" } = result;
+  const { status, attempts, stageCount, attemptId = "" } = result;
   const scored = result.counts;
-  const hasStages = isLabWork(assignment);
   const label = [
     t.status[status],
     scored && `${result.score}/${result.maximum}`,
     ...flagsOf(page, result),
     attempts > 0 &&
-      hasStages &&
+      stageCount &&
       result.doneAt === undefined &&
-      t.work.stageCount(result.stagesPassed, assignment.stages.length),
+      t.work.stageCount(stageCount.passed, stageCount.total),
     attempts > 0 && t.work.tries(attempts),
   ];
   const unscored: Partial<Record<Status, string>> = {
     excused: grades[page.locale].table.excusedMark,
     review: "?",
-    started: hasStages ? `${result.stagesPassed}/${assignment.stages.length}` : "…",
+    started: stageCount ? `${stageCount.passed}/${stageCount.total}` : "…",
     open: "·",
     unmarked: "·",
     overdue: "✕",

@@ -13,22 +13,22 @@ export interface ColumnHeading {
   readonly details: readonly string[];
 }
 
-function listAssignedStages(assignment: Assignment): readonly string[] {
+function listSelectedStages(assignment: Assignment): readonly string[] {
   if (assignment.kind === "stage") return [assignment.stage];
   return assignment.kind === "lab" ? (assignment.selectedStages ?? []) : [];
 }
 
-/** Names some of a lab's stages by the lab and their numbers, since their own titles are long. */
-export function shortenTitle({ locale, scope }: Page, assignment: Assignment): ColumnHeading {
+/** Divides an assignment's name into the lab's title and the stages' numbers. */
+export function splitTitle({ locale, scope }: Page, assignment: Assignment): ColumnHeading {
   const lab = findLabOf(scope.catalog, assignment);
-  const numbers = lab ? listStageNumbers(lab, listAssignedStages(assignment)) : [];
+  const numbers = lab ? listStageNumbers(lab, listSelectedStages(assignment)) : [];
   if (!lab || numbers.length === 0) return { title: assignment.title[locale], details: [] };
   return { title: lab.title[locale], details: [tracks[locale].stages(numbers)] };
 }
 
 export function listHeadings(page: Page, columns: readonly TableColumn[]): ColumnHeading[] {
   const headings = columns.map(({ assignment, indexes }) => {
-    const { title, details } = shortenTitle(page, assignment);
+    const { title, details } = splitTitle(page, assignment);
     const isForOneSection = assignment.section !== "" && indexes.length === 1;
     return { title, details: isForOneSection ? [...details, `[${assignment.section}]`] : details };
   });

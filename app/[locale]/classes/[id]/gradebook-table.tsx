@@ -1,4 +1,4 @@
-import { hasScore, isExam } from "@/lib/classes/model/kinds";
+import { hasScore, isExam, isLabWork, labIdOf } from "@/lib/classes/model/kinds";
 import {
   findResult,
   listScoreColumns,
@@ -45,6 +45,11 @@ export function GradebookTable({ page, book, rows }: Props & { rows: readonly Gr
   );
   const columns = [...exams, ...weekly];
   const headings = listHeadings(page, columns);
+  const labs = book.assignments.filter(isLabWork).map(({ lab }) => lab);
+  const assignmentIds = columns.map(({ assignment }) => {
+    const isShared = labs.filter((lab) => lab === labIdOf(assignment)).length > 1;
+    return isShared ? assignment.id : null;
+  });
   const hasReadings = !book.assignments.every(hasScore);
   const lastColumns = hasReadings ? 2 : 1;
   function describeDueDates({ indexes }: TableColumn): string {
@@ -156,7 +161,12 @@ export function GradebookTable({ page, book, rows }: Props & { rows: readonly Gr
                     {percentText(category.percent)}
                   </td>
                 ))}
-                <Cells base={base} memberId={student.id} cells={cells} />
+                <Cells
+                  base={base}
+                  memberId={student.id}
+                  cells={cells}
+                  assignmentIds={assignmentIds}
+                />
                 <td>{time(lastSeen)}</td>
               </tr>
             );

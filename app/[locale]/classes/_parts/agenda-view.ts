@@ -1,3 +1,4 @@
+import { linkTo } from "@/lib/classes/model/assignments";
 import { isExam } from "@/lib/classes/model/kinds";
 import type { Agenda } from "@/lib/classes/reports/agenda";
 import { commentPath } from "@/lib/classes/reports/threads";
@@ -33,7 +34,7 @@ export function agendaView({ classes, work: all, unread }: Agenda, locale: Local
     work: shown.map(({ assignment, result, class: classRow }) => ({
       id: assignment.id,
       title: assignment.title[locale],
-      href: `/${locale}${assignment.path}`,
+      href: `/${locale}${linkTo(assignment)}`,
       mark: markOf[getShownStatus(assignment, result)],
       status: t.status[getShownStatus(assignment, result)],
       note: [

@@ -1,7 +1,10 @@
 import { group } from "d3-array";
 import type { ReactNode } from "react";
+import { createRenamer } from "@/lib/classes/history/current-names";
 import { type ClassChange, listScoreChanges, type RecordedScore } from "@/lib/classes/history/list";
+import { loadAssignments } from "@/lib/classes/model/assignments";
 import type { StudentRecord } from "@/lib/classes/reports/student-record";
+import type { Text } from "@/lib/contract/text";
 import * as forms from "@/lib/i18n/messages/class-forms";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import * as messages from "@/lib/i18n/messages/class-history";
@@ -17,6 +20,12 @@ import { UndoImport } from "./undo-import";
 interface Props {
   page: ClassPage;
   changes: readonly ClassChange[];
+}
+
+/** Returns a function that gives a stored name of an assignment as the other pages show it. */
+export async function loadNamer({ scope, locale }: ClassPage): Promise<(stored: Text) => string> {
+  const rename = createRenamer(await loadAssignments(scope, scope.classId));
+  return (stored) => rename(stored)[locale];
 }
 
 /** A whole term can be assigned at once, and one entry can change everybody's score. */
@@ -35,6 +44,7 @@ export async function HistoryTable({
     ? { memberId: record.student.id }
     : { changeIds: changes.map(({ id }) => id) };
   const scores = group(await listScoreChanges(page.scope, only), ({ changeId }) => changeId);
+  const nameOf = await loadNamer(page);
   return (
     <DataTable
       label={t.nav.history}
@@ -43,7 +53,7 @@ export async function HistoryTable({
     >
       {changes.map((change) => {
         const { id, kind, values, member, titles, reason, author, createdAt } = change;
-        const listed = titles.slice(0, mostListed).map((title) => title[locale]);
+        const listed = titles.slice(0, mostListed).map(nameOf);
         const moved = scores.get(id) ?? [];
         const shown = record ? moved : moved.slice(0, mostListed);
         const reasons = new Set([reason, ...change.adjustments.map((each) => each.reason)]);
@@ -75,7 +85,7 @@ export async function HistoryTable({
               {shown.map((score) => (
                 <p key={score.id}>
                   {!record && !member && `${page.nameOf(score.member)} · `}
-                  {listed.join() !== score.title[locale] && `${score.title[locale]} · `}
+                  {listed.join() !== nameOf(score.title) && `${nameOf(score.title)} · `}
                   <ScoreMove page={page} score={score} />
                 </p>
               ))}

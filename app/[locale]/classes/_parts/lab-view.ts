@@ -1,9 +1,4 @@
-import {
-  type Catalog,
-  findLabOf,
-  listStageNumbers,
-  nameAssignedStage,
-} from "@/lib/classes/model/catalog";
+import { type Catalog, findLabOf, listStageNumbers } from "@/lib/classes/model/catalog";
 import { parseLabPart } from "@/lib/classes/model/item";
 import type { LabAgenda } from "@/lib/classes/reports/agenda";
 import type { Locale } from "@/lib/i18n/locales";
@@ -12,7 +7,7 @@ import * as messages from "@/lib/i18n/messages/classes";
 import * as tracks from "@/lib/i18n/messages/tracks";
 import type { LabAssignments } from "@/lib/ui/workspace/types";
 import { markOf } from "./marks";
-import { clockOf, lateRule } from "./messages";
+import { clockOf, describeShares, lateRule } from "./messages";
 
 /** A lab's assignments in words, so that the lab page needs no class messages in its script. */
 export function labAssignmentsView(
@@ -44,8 +39,11 @@ export function labAssignmentsView(
       const stage = assignment.kind === "stage" ? assignment.stage : undefined;
       const lab = findLabOf(catalog, assignment);
       const selected = assignment.kind === "lab" ? assignment.selectedStages : undefined;
+      const named = stage ? [stage] : selected;
       const allOrNothing = selected ? words.allSelected : words.all;
-      const creditRule = partialCredit ? words.partial : allOrNothing;
+      const creditRule = partialCredit
+        ? (describeShares(catalog, assignment, locale) ?? words.partial)
+        : allOrNothing;
       const facts = [
         result.dueAt !== null &&
           `${t.work.due} ${clockOf(locale, classRow.timeZone, true)(result.dueAt)}`,
@@ -53,8 +51,8 @@ export function labAssignmentsView(
         result.dueAt !== null &&
           latePenalty > 0 &&
           `${t.work.lateRule} ${lateRule(locale, latePenalty)}`,
-        selected && lab && words.stage(tracks[locale].stages(listStageNumbers(lab, selected))),
-        stage ? words.stage(nameAssignedStage(lab, stage, locale)) : creditRule,
+        named && lab && words.stage(tracks[locale].stages(listStageNumbers(lab, named))),
+        !stage && creditRule,
         result.basis !== "excused" && words.points(result.score, result.maximum),
       ];
       return {

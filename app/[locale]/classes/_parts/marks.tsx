@@ -1,5 +1,7 @@
+import type { ReactNode } from "react";
 import type { Assignment } from "@/lib/classes/model/assignments";
 import { hasScore } from "@/lib/classes/model/kinds";
+import { type AttemptVerdict, judgeAttempt } from "@/lib/classes/reports/attempt-verdict";
 import type { Result, Status } from "@/lib/classes/scoring/result";
 import type { Attempt } from "@/lib/classes/scoring/summary";
 import { StatusMark, type Status as Mark } from "@/lib/ui/primitives/status-mark";
@@ -35,10 +37,24 @@ export function flagsOf({ t, time }: ClassPage, result: Result): string[] {
   return result.basis === "override" ? [t.work.overridden, ...flags] : flags;
 }
 
-export function AttemptMark({ page: { t }, attempt }: { page: ClassPage; attempt: Attempt }) {
+const attemptMarks: Record<AttemptVerdict["result"], Mark> = {
+  complete: "verified",
+  unfinished: "open",
+  failed: "failed",
+};
+
+interface AttemptMarkProps {
+  page: ClassPage;
+  attempt: Attempt;
+  assignment: Assignment;
+}
+
+/** How many of an assignment's stages an attempt passes. */
+export function AttemptMark({ page: { t }, attempt, assignment }: AttemptMarkProps): ReactNode {
+  const { result, passed } = judgeAttempt(attempt, assignment);
   return (
-    <StatusMark status={attempt.passed ? "verified" : "failed"}>
-      {t.attempt.tests(attempt.testsPassed, attempt.tests)}
+    <StatusMark status={attemptMarks[result]}>
+      {t.attempt.stages(passed.length, assignment.assignedStages.length)}
       {attempt.regraded && ` · ${t.work.regraded}`}
     </StatusMark>
   );

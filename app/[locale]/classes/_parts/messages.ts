@@ -1,8 +1,16 @@
-import { assignable, type Catalog, type CatalogLab } from "@/lib/classes/model/catalog";
+import { listShares } from "@/lib/classes/model/assigned-stages";
+import type { Assignment } from "@/lib/classes/model/assignments";
+import {
+  assignable,
+  type Catalog,
+  type CatalogLab,
+  describeItem,
+} from "@/lib/classes/model/catalog";
 import { type ItemKind, parseItem } from "@/lib/classes/model/item";
 import type { Locale } from "@/lib/i18n/locales";
 import * as classes from "@/lib/i18n/messages/classes";
 import * as grading from "@/lib/i18n/messages/grading";
+import * as tracks from "@/lib/i18n/messages/tracks";
 
 /** Formats times in a class's zone, so that everyone in it reads the same due date. */
 export function clockOf(locale: Locale, timeZone: string, namesZone = false) {
@@ -41,6 +49,17 @@ export function lateRule(locale: Locale, percent: number): string {
   return percent === 0 ? noPenalty : percent === 100 ? noCredit : penalty(percent);
 }
 
+/** The rule of partial credit, if a share of the points needs more than one of today's stages. */
+export function describeShares(
+  catalog: Catalog,
+  assignment: Assignment,
+  locale: Locale,
+): string | undefined {
+  const shares = listShares(catalog, assignment);
+  if (shares.every((numbers) => numbers.length === 1)) return undefined;
+  return classes[locale].work.shares(shares.map(tracks[locale].stages));
+}
+
 export function blockerTitle(locale: Locale, lab: CatalogLab | undefined, blocker: string): string {
   const stop = Object.entries(grading[locale].stop).find(([code]) => blocker === `stop:${code}`);
   return stop?.[1].title ?? lab?.tests.find(({ id }) => id === blocker)?.title[locale] ?? blocker;
@@ -59,8 +78,8 @@ export function itemOptions(catalog: Catalog, locale: Locale) {
     exam: "",
     manual: "",
   };
-  return assignable(catalog).map(({ id, title }) => ({
-    value: id,
-    label: prefixes[parseItem(id).kind] + title[locale],
+  return assignable(catalog).map((item) => ({
+    value: item.id,
+    label: prefixes[parseItem(item.id).kind] + describeItem(catalog, item, locale),
   }));
 }

@@ -1,15 +1,14 @@
 import type { ReactNode } from "react";
 import { toLocalTime } from "@/lib/classes/basics/time";
+import type { Assignment } from "@/lib/classes/model/assignments";
 import { appliesTo } from "@/lib/classes/model/audience";
 import { hasLatePenalty, hasScore, isExam, isLabWork, isMission } from "@/lib/classes/model/kinds";
-import { allowsOralCheck } from "@/lib/classes/reports/oral-check";
 import type { StudentRecord as RecordData } from "@/lib/classes/reports/student-record";
 import { commentPath } from "@/lib/classes/reports/threads";
 import { isOpen } from "@/lib/classes/scoring/result";
 import * as exams from "@/lib/i18n/messages/class-exams";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import * as history from "@/lib/i18n/messages/class-history";
-import * as oral from "@/lib/i18n/messages/class-oral";
 import { buttonClass } from "@/lib/ui/primitives/button-class";
 import { Link } from "@/lib/ui/primitives/link";
 import { Notice } from "@/lib/ui/primitives/notice";
@@ -17,6 +16,7 @@ import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import progress from "@/lib/ui/progress/progress.module.css";
 import { AdjustButtons, nameWork } from "./adjustments";
 import { AssignmentLink } from "./assignment-link";
+import { AttemptList } from "./attempt-list";
 import styles from "./classes.module.css";
 import { CommentText } from "./comment-text";
 import { placeOf } from "./comments";
@@ -26,9 +26,9 @@ import { ActionDialog } from "./forms.client";
 import { ClassFrame } from "./frame";
 import { HistoryTable } from "./history";
 import { ColumnTitle, RubricScores } from "./marked-work";
-import { AttemptMark, flagsOf, getShownStatus, markOf } from "./marks";
+import { flagsOf, getShownStatus, markOf } from "./marks";
 import type { ClassPage } from "./open-page";
-import { blockerTitle, lateRule, percentText } from "./messages";
+import { describeShares, lateRule, percentText } from "./messages";
 import { CategoryNote, CategoryTotals, percentLabel } from "./weighted-total";
 
 interface Props {
@@ -118,7 +118,7 @@ export function StudentRecord({ page, record, notice }: Props & { notice?: React
           </ul>
         </>
       )}
-      {record.attempts.length > 0 && <Attempts page={page} record={record} />}
+      {record.attempts.length > 0 && <AttemptList page={page} record={record} />}
       {!staff && (
         <>
           <Notice tone="info" title={t.student.same} className={styles.block}>
@@ -164,6 +164,7 @@ function Work({ page, record }: Props) {
             )}
             <CategoryNote locale={locale} categories={record.categories} assignment={assignment} />
             {isExam(assignment) && <small>{work.exam(assignment.timeLimit)}</small>}
+            {!result.settled && <Shares page={page} assignment={assignment} />}
             {!appliesTo(assignment, { section: record.student.section }) && (
               <small>{work.kept(assignment.section)}</small>
             )}
@@ -188,7 +189,7 @@ function Work({ page, record }: Props) {
             <small>{flagsOf(page, result).join(" · ")}</small>
           </td>
           <td>
-            {isLabWork(assignment) ? `${result.stagesPassed}/${assignment.stages.length}` : "–"}
+            {result.stageCount ? `${result.stageCount.passed}/${result.stageCount.total}` : "–"}
           </td>
           <td>
             {isMission(assignment) && result.attemptId ? (
@@ -244,6 +245,11 @@ function Work({ page, record }: Props) {
   );
 }
 
+function Shares({ page, assignment }: { page: ClassPage; assignment: Assignment }): ReactNode {
+  const shares = describeShares(page.scope.catalog, assignment, page.locale);
+  return shares && <small>{shares}</small>;
+}
+
 function Score({ page, assignment, result }: { page: ClassPage } & RecordData["work"][number]) {
   const { score, maximum, counts, basis } = result;
   if (basis === "excused" || !hasScore(assignment)) return "–";
@@ -251,50 +257,7 @@ function Score({ page, assignment, result }: { page: ClassPage } & RecordData["w
     <>
       {counts || score > 0 ? score : "–"}/{maximum}
       {!counts && score > 0 && <small>{grades[page.locale].totals.pending}</small>}
-      {assignment.partialCredit && <small>{grades[page.locale].lab.partial}</small>}
       {assignment.kind === "manual" && <RubricScores column={assignment.manual} result={result} />}
-    </>
-  );
-}
-
-/** Older ones are reached from the attempts that follow them. */
-const attemptsShown = 300;
-
-function Attempts({ page, record }: Props) {
-  const { t, locale } = page;
-  return (
-    <>
-      <h2>{t.student.attempts}</h2>
-      <DataTable
-        label={t.student.attempts}
-        head={[t.student.submitted, t.student.lab, t.work.status]}
-      >
-        {record.attempts
-          .slice(-attemptsShown)
-          .reverse()
-          .map((attempt) => {
-            const lab = page.scope.catalog.labs.get(attempt.lab);
-            return (
-              <tr key={attempt.id}>
-                <th scope="row">
-                  <Link href={`${page.base}/attempts/${attempt.id}`}>{page.time(attempt.at)}</Link>
-                </th>
-                <td>{lab?.title[locale] ?? attempt.lab}</td>
-                <td>
-                  <AttemptMark page={page} attempt={attempt} />
-                  {attempt.blocker && <small>{blockerTitle(locale, lab, attempt.blocker)}</small>}
-                  {page.staff && lab && allowsOralCheck(attempt) && (
-                    <small>
-                      <Link href={`${page.base}/attempts/${attempt.id}/oral`}>
-                        {oral[locale].title}
-                      </Link>
-                    </small>
-                  )}
-                </td>
-              </tr>
-            );
-          })}
-      </DataTable>
     </>
   );
 }

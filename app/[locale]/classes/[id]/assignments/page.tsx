@@ -15,7 +15,7 @@ import { DataTable } from "../../_parts/data-table";
 import { ActionDialog } from "../../_parts/forms.client";
 import { ClassFrame } from "../../_parts/frame";
 import { allowed, type ClassPage, openClass, type PageProps, titled } from "../../_parts/open-page";
-import { lateRule } from "../../_parts/messages";
+import { describeShares, lateRule } from "../../_parts/messages";
 import { SourceWarnings } from "../../_parts/source-warnings";
 import { TermsFields } from "../../_parts/terms-fields";
 import { UncategorizedNotice } from "../../_parts/weighted-total";
@@ -82,7 +82,11 @@ function Row({ page, sections }: { page: ClassPage; sections: readonly Assignmen
   // Students have different bugs, and their tests are a few lines, so similarity would say nothing.
   const tools =
     assignment.kind === "break-it" ? (["regrade"] as const) : (["similarity", "regrade"] as const);
-  const facts = [sections.length === 1 && assignment.section, ...describeKind(page, assignment)];
+  const facts = [
+    sections.length === 1 && assignment.section,
+    ...describeKind(page, assignment),
+    describeShares(page.scope.catalog, assignment, locale),
+  ];
   const lab = findLabOf(page.scope.catalog, assignment);
   const hasLateRule = hasLatePenalty(assignment) && dueAt !== null;
   return (

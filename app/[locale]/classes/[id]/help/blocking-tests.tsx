@@ -2,13 +2,14 @@ import type { ReactNode } from "react";
 import { findLabOf } from "@/lib/classes/model/catalog";
 import { listBlockingTests, rankLabsByTrouble } from "@/lib/classes/reports/help";
 import { getLabWork } from "@/lib/classes/reports/lab-work";
-import { listCommonMistakes } from "@/lib/classes/reports/mistakes";
+import { listCommonMistakes, listFailed } from "@/lib/classes/reports/mistakes";
 import type { Gradebook } from "@/lib/classes/scoring/gradebook";
 import * as insights from "@/lib/i18n/messages/class-insights";
 import { knownFailures } from "@/lib/site/grading/known-failures";
 import { Button } from "@/lib/ui/primitives/button";
 import { classNames } from "@/lib/ui/primitives/class-names";
 import { Link } from "@/lib/ui/primitives/link";
+import { getAttemptPath } from "../../_parts/attempt-path";
 import styles from "../../_parts/classes.module.css";
 import { DataTable } from "../../_parts/data-table";
 import { Choice } from "../../_parts/fields.client";
@@ -57,29 +58,29 @@ async function Failures({ page, assignmentId }: { page: ClassPage; assignmentId:
   const { help } = insights[locale];
   const work = await getLabWork(page.scope, assignmentId);
   const tests = listBlockingTests(work);
-  if (tests.length === 0) return <p>{help.noFailures}</p>;
-  const { known, pending } = await knownFailures(
-    work.lab,
-    work.students.flatMap(({ attempts }) => attempts),
-    locale,
-  );
+  const { known, pending } = await knownFailures(work.lab, listFailed(work), locale);
   const common = listCommonMistakes(work, known);
+  if (tests.length + common.length + pending === 0) return <p>{help.noFailures}</p>;
   return (
     <div className={layout.failures}>
-      <DataTable
-        label={help.tests}
-        className={styles.stacked}
-        head={[help.test, help.now, help.ever, help.median]}
-      >
-        {tests.map(({ test, now, ever, medianMs }) => (
-          <tr key={test}>
-            <th scope="row">{blockerTitle(locale, work.lab, test)}</th>
-            <td data-label={help.now}>{now}</td>
-            <td data-label={help.ever}>{ever}</td>
-            <td data-label={help.median}>{duration(locale, medianMs)}</td>
-          </tr>
-        ))}
-      </DataTable>
+      {tests.length === 0 ? (
+        <p>{help.noFailures}</p>
+      ) : (
+        <DataTable
+          label={help.tests}
+          className={styles.stacked}
+          head={[help.test, help.now, help.ever, help.median]}
+        >
+          {tests.map(({ test, now, ever, medianMs }) => (
+            <tr key={test}>
+              <th scope="row">{blockerTitle(locale, work.lab, test)}</th>
+              <td data-label={help.now}>{now}</td>
+              <td data-label={help.ever}>{ever}</td>
+              <td data-label={help.median}>{duration(locale, medianMs)}</td>
+            </tr>
+          ))}
+        </DataTable>
+      )}
       <section>
         <h3>{help.mistakes}</h3>
         {pending > 0 && <Pending>{help.pending(pending)}</Pending>}
@@ -93,7 +94,10 @@ async function Failures({ page, assignmentId }: { page: ClassPage; assignmentId:
                   <Mistakes locale={locale} mistakes={mistakes} />
                   <div className={styles.names}>
                     {students.map(({ student, attemptId, fixed }) => (
-                      <Link key={attemptId} href={`${page.base}/attempts/${attemptId}`}>
+                      <Link
+                        key={attemptId}
+                        href={page.base + getAttemptPath(attemptId, assignmentId)}
+                      >
                         {page.nameOf(student)}
                         {fixed && help.fixed}
                       </Link>

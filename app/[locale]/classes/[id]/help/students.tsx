@@ -4,6 +4,7 @@ import { findLabOf } from "@/lib/classes/model/catalog";
 import type { OverdueStudent, StuckStudent } from "@/lib/classes/reports/help";
 import * as insights from "@/lib/i18n/messages/class-insights";
 import { Link } from "@/lib/ui/primitives/link";
+import { getAttemptPath } from "../../_parts/attempt-path";
 import styles from "../../_parts/classes.module.css";
 import { DataTable } from "../../_parts/data-table";
 import { blockerTitle, duration } from "../../_parts/messages";
@@ -35,9 +36,11 @@ export function StuckStudents({
           head={[t.person.name, help.test, t.work.attempts, help.duration, t.table.lastSeen]}
         >
           {rows.map(({ student, assignment, blocker, attemptId, lastSeen }) => (
-            <tr key={attemptId}>
+            <tr key={student.id}>
               <th scope="row">
-                <Link href={`${base}/attempts/${attemptId}`}>{page.nameOf(student)}</Link>
+                <Link href={base + getAttemptPath(attemptId, assignment.id)}>
+                  {page.nameOf(student)}
+                </Link>
               </th>
               <td>
                 {blockerTitle(locale, findLabOf(scope.catalog, assignment), blocker.test)}

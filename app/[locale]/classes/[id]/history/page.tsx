@@ -7,7 +7,7 @@ import { Link } from "@/lib/ui/primitives/link";
 import styles from "../../_parts/classes.module.css";
 import { DataTable } from "../../_parts/data-table";
 import { ClassFrame } from "../../_parts/frame";
-import { HistoryTable, ScoreMove } from "../../_parts/history";
+import { HistoryTable, loadNamer, ScoreMove } from "../../_parts/history";
 import { allowed, type ClassPage, openClass, type PageProps, titled } from "../../_parts/open-page";
 import { paginate } from "../../_parts/pager";
 import { UndoImport } from "../../_parts/undo-import";
@@ -38,6 +38,7 @@ async function showEntry(page: ClassPage, id: string): Promise<ReactNode> {
   const [entry] = await allowed(listChanges(scope, { id }));
   if (!entry) notFound();
   const scores = await listScoreChanges(scope, { changeIds: [id] });
+  const nameOf = await loadNamer(page);
   scores.sort((a, b) => compareNames(a.member.name, b.member.name));
   const { rows, pager } = paginate(page, `${page.base}/history`, scores);
   return (
@@ -61,7 +62,7 @@ async function showEntry(page: ClassPage, id: string): Promise<ReactNode> {
                 page.nameOf(score.member)
               )}
             </th>
-            <td>{score.title[locale]}</td>
+            <td>{nameOf(score.title)}</td>
             <td>
               <ScoreMove page={page} score={score} />
             </td>

@@ -27,7 +27,7 @@ it("offers a track's lessons, stages and missions in its order, with their point
   expect(planTrack(track, catalogOf(lab), "en").lessons).toEqual([
     [
       { item: "lesson:intro", title: "intro", minutes: 20 },
-      { item: "stage:queue:two", title: "Queue · two", minutes: 15, points: 5 },
+      { item: "stage:queue:two", title: "Queue · stage 2", minutes: 15, points: 5 },
     ],
     [{ item: "mission:outage", title: "outage", minutes: 20, points: 10 }],
   ]);

@@ -1,7 +1,6 @@
 import { listAssignedGoals } from "@/app/[locale]/classes/_parts/assigned-goals";
 import { labAssignmentsView } from "@/app/[locale]/classes/_parts/lab-view";
 import { getLabAgenda } from "@/lib/classes/reports/agenda";
-import { findGradable } from "@/lib/site/gradable";
 import { askedLocale, classSite } from "@/lib/site/classes";
 import { query } from "@/lib/site/json-route";
 
@@ -11,6 +10,5 @@ export const GET = query(async ({ viewer, request, param }) => {
   const agenda = await getLabAgenda(site, viewer, param("lab"));
   const view = labAssignmentsView(agenda, site.catalog, await askedLocale(request, viewer));
   if (!view) return {};
-  const stages = (await findGradable(param("lab")))?.groups ?? [];
-  return { assignments: { ...view, goals: listAssignedGoals(agenda.work, stages) } };
+  return { assignments: { ...view, goals: listAssignedGoals(agenda.work) } };
 });

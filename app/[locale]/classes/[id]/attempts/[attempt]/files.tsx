@@ -1,4 +1,5 @@
 import type { CatalogLab } from "@/lib/classes/model/catalog";
+import type { AttemptReview } from "@/lib/classes/reports/attempt-review";
 import type { AttemptDetail } from "@/lib/classes/reports/attempts";
 import { CodeFile } from "../../../_parts/code-file";
 import { CommentNote, readersText } from "../../../_parts/comments";
@@ -6,25 +7,22 @@ import type { ClassPage } from "../../../_parts/open-page";
 
 interface Props {
   page: ClassPage;
+  lab: CatalogLab | undefined;
   detail: AttemptDetail;
+  review: AttemptReview;
 }
 
 /** The id of the line in which the first failure was thrown. */
 export const failedLineId = "failed-line";
 
-/** The student's files with their comments. The file of the first failure is open, and comes first. */
-export function Files({ page, lab, detail }: Props & { lab?: CatalogLab }) {
-  const { files, attempt, report } = detail;
-  const paths = [
-    ...new Set([...(lab?.files.map(({ path }) => path) ?? []), ...Object.keys(files)]),
-  ].filter((path) => path in files && !lab?.files.find((file) => file.path === path)?.readonly);
-  const failed = report.tests.find(({ id }) => id === attempt.blocker);
-  const at = failed?.failure?.at;
-  const relevant =
-    paths.find((path) => path === at?.file) ??
-    lab?.files.find((file) => failed && file.stage === failed.group)?.path ??
-    paths[0];
-  const relevantFirst = paths.toSorted((a, b) => Number(b === relevant) - Number(a === relevant));
+/** The student's files with their comments. The files to review are open, and come first. */
+export function Files({ page, lab, detail, review }: Props) {
+  const { files, attempt } = detail;
+  const { at } = review;
+  const labPaths = lab?.files.map(({ path }) => path) ?? [];
+  const isGiven = (path: string) => lab?.files.find((file) => file.path === path)?.readonly;
+  const paths = [...new Set([...review.paths, ...labPaths, ...Object.keys(files)])];
+  const relevantFirst = paths.filter((path) => path in files && !isGiven(path));
   return relevantFirst.map((path) => {
     const comments = detail.comments.filter(({ file }) => file === path);
     const notes = comments.map((comment) => ({
@@ -48,7 +46,7 @@ export function Files({ page, lab, detail }: Props & { lab?: CatalogLab }) {
         key={path}
         path={path}
         text={files[path] ?? ""}
-        open={path === relevant || notes.length > 0}
+        open={review.paths.includes(path) || notes.length > 0}
         marked={at?.file === path ? [at.line] : undefined}
         markId={failedLineId}
         notes={notes}

@@ -30,14 +30,14 @@ export default async function RegradePage(props: PageProps<"id" | "assignment">)
   const page = await openClass(props, path);
   const { t, locale, base } = page;
   const { regrade } = insights[locale];
-  const { lab, rows: all } = await allowed(getRegrades(page.scope, assignmentId));
+  const { assignment, rows: all } = await allowed(getRegrades(page.scope, assignmentId));
   const having = (change: string) => all.filter((row) => row.change === change);
   const [outdated, waiting] = [having("outdated").length, having("waiting").length];
   const { rows, pager } = paginate(page, base + path, Object.keys(marks).flatMap(having));
   return (
     <ClassFrame page={page} tab="assignments">
       <h2>
-        {regrade.title} · {lab.title[locale]}
+        {regrade.title} · {assignment.title[locale]}
       </h2>
       <p className={styles.note}>{regrade.text}</p>
       {page.editable && outdated > 0 && (
@@ -62,7 +62,7 @@ export default async function RegradePage(props: PageProps<"id" | "assignment">)
                 <td key={index}>
                   {attempt ? (
                     <Link href={`${base}/attempts/${attempt.id}`}>
-                      <AttemptMark page={page} attempt={attempt} />
+                      <AttemptMark page={page} attempt={attempt} assignment={assignment} />
                     </Link>
                   ) : (
                     "–"

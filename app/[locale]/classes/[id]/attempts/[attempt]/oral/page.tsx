@@ -1,7 +1,6 @@
 import { workspaceLab } from "@/app/[locale]/labs/[lab]/workspace-lab";
-import { getExaminedAttempt } from "@/lib/classes/reports/oral-check";
+import { getExaminedAttempt, listExaminedStages } from "@/lib/classes/reports/oral-check";
 import { listMarkingLinks } from "@/lib/classes/reports/marking-sheet";
-import { selectStages } from "@/lib/contract/split-stages";
 import { labBundleUrl, readSandboxIndex, sandboxUrls } from "@/lib/grader/browser/assets.server";
 import * as messages from "@/lib/i18n/messages/class-oral";
 import { findLab } from "@/lib/site/labs";
@@ -24,19 +23,21 @@ export default async function OralCheckPage(props: PageProps<"id" | "attempt">) 
   const page = await openClass(props, `/attempts/${id}/oral`);
   const { locale, base, scope, query } = page;
   const words = messages[locale];
-  const { student, attempt, files, report } = await allowed(getExaminedAttempt(scope, id));
+  const { student, attempt, files, report, work } = await allowed(getExaminedAttempt(scope, id));
   const [lab, columns] = await Promise.all([
     findLab(attempt.lab),
     listMarkingLinks(scope, student.id),
   ]);
   const draw = /^[1-9]\d{0,5}$/.test(query.set ?? "") ? Number(query.set) : 1;
-  const labTitle = lab?.title[locale] ?? attempt.lab;
+  const examined = work.filter((each) => listExaminedStages(attempt, [each]).length > 0);
+  const subject = examined.length === 1 ? examined[0]?.assignment : lab;
+  const workTitle = subject?.title[locale] ?? attempt.lab;
   return (
     <ClassFrame page={page} tab="gradebook">
       <div className={classes.bar}>
         <h2>
           {words.title} · {page.nameOf(student)} ·{" "}
-          <Link href={`${base}/attempts/${id}`}>{labTitle}</Link>
+          <Link href={`${base}/attempts/${id}`}>{workTitle}</Link>
         </h2>
         {columns.map(({ title, path }) => (
           <LinkButton
@@ -57,14 +58,14 @@ export default async function OralCheckPage(props: PageProps<"id" | "attempt">) 
         <OralSheet
           key={`${id} ${draw}`}
           locale={locale}
-          subject={`${page.nameOf(student)} · ${labTitle} · ${words.set(draw)}`}
+          subject={`${page.nameOf(student)} · ${workTitle} · ${words.set(draw)}`}
           otherSet={`${base}/attempts/${id}/oral?set=${draw + 1}`}
           labMessages={lab.messages}
           setup={{
             id,
             draw,
             files,
-            stages: selectStages(lab.groups, attempt.stages).map((stage) => stage.id),
+            stages: listExaminedStages(attempt, work),
             seed: report.seed,
             starters: [lab.starter, lab.translated.zh],
             grader: {

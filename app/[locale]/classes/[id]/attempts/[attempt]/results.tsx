@@ -1,0 +1,88 @@
+import type { ReactNode } from "react";
+import { StoredRun } from "@/app/[locale]/progress/submissions/[id]/stored-run.client";
+import type { CatalogLab } from "@/lib/classes/model/catalog";
+import type { AttemptReview } from "@/lib/classes/reports/attempt-review";
+import type { AttemptDetail } from "@/lib/classes/reports/attempts";
+import { type Failed, findLikelyMistakes } from "@/lib/classes/reports/mistakes";
+import type { TestReport } from "@/lib/contract/report";
+import { messages } from "@/lib/i18n/messages";
+import * as insights from "@/lib/i18n/messages/class-insights";
+import { knownFailures } from "@/lib/site/grading/known-failures";
+import { Notice } from "@/lib/ui/primitives/notice";
+import { ReportList } from "@/lib/ui/progress/report-list";
+import styles from "../../../_parts/classes.module.css";
+import { Pending } from "../../../_parts/live.client";
+import { Mistakes } from "../../../_parts/mistakes";
+import type { ClassPage } from "../../../_parts/open-page";
+import layout from "./attempt.module.css";
+import { failedLineId } from "./files";
+
+interface Props {
+  page: ClassPage;
+  lab: CatalogLab | undefined;
+  detail: AttemptDetail;
+  review: AttemptReview;
+}
+
+/** The first failure and its likely cause, if there is one, and the assigned stages' tests below. */
+export function Results({ page, lab, detail, review }: Props): ReactNode {
+  const { t, locale, scope } = page;
+  const { attempt } = detail;
+  const { report, failure, firstTest, at } = review;
+  const list = (tests: readonly TestReport[]) => (
+    <ReportList
+      locale={locale}
+      report={{ ...report, tests }}
+      lab={lab ?? null}
+      picture={(test) => (
+        <StoredRun
+          url={`/api/classes/${scope.classId}/attempts/${attempt.id}`}
+          lab={attempt.lab}
+          test={test.id}
+          title={lab?.tests.find(({ id }) => id === test.id)?.title[locale] ?? test.id}
+          locale={locale}
+          words={messages[locale].workspace.trace}
+        />
+      )}
+    />
+  );
+  return (
+    <section>
+      <div className={layout.heading}>
+        <h2>{firstTest ? t.attempt.firstFailure : t.attempt.report}</h2>
+        {at && <a href={`#${failedLineId}`}>{t.attempt.showLine(at.file, at.line)}</a>}
+      </div>
+      {firstTest && lab && !failure && <p className={styles.note}>{t.attempt.notBegun}</p>}
+      {list(firstTest ? [firstTest] : report.tests)}
+      {lab && failure && (
+        <Diagnosis page={page} lab={lab} failed={{ ...failure, version: attempt.version }} />
+      )}
+      {firstTest && (
+        <details className={styles.fullReport}>
+          <summary>{t.attempt.report}</summary>
+          {list(report.tests)}
+        </details>
+      )}
+    </section>
+  );
+}
+
+interface DiagnosisProps {
+  page: ClassPage;
+  lab: CatalogLab;
+  failed: Failed;
+}
+
+async function Diagnosis({ page: { locale }, lab, failed }: DiagnosisProps): Promise<ReactNode> {
+  const { help } = insights[locale];
+  const { known, pending } = await knownFailures(lab, [failed], locale);
+  if (pending > 0) return <Pending>{help.pending(pending)}</Pending>;
+  const mistakes = findLikelyMistakes(lab, failed, known);
+  return (
+    mistakes.length > 0 && (
+      <Notice tone="info" title={help.likely} className={styles.block}>
+        <Mistakes locale={locale} mistakes={mistakes} />
+      </Notice>
+    )
+  );
+}

@@ -1,0 +1,45 @@
+/** Judges an attempt by the stages that a class has assigned. Other stages don't count. */
+import type { Goal } from "@/lib/contract/goal";
+import { judgeGoal } from "@/lib/contract/goal-verdict";
+import { listAssignedStages } from "../model/assigned-stages";
+import type { Assignment } from "../model/assignments";
+import type { Catalog } from "../model/catalog";
+import { findFirstFailure, type StageFailure } from "../scoring/failures";
+import { computeAttemptStatus, listPassedStages } from "../scoring/passed-stages";
+import { fulfills } from "../scoring/result";
+import type { Attempt } from "../scoring/summary";
+
+export interface AttemptVerdict {
+  readonly assignment: Assignment;
+  /** `unfinished`: stages are left, and none of them is known to have a mistake. */
+  readonly result: "complete" | "unfinished" | "failed";
+  /** The ids of the assigned stages that the attempt passes. */
+  readonly passed: readonly string[];
+  /** Its first failure within the assigned stages, other than one for lack of code. */
+  readonly failure?: StageFailure | undefined;
+}
+
+export function judgeAttempt(attempt: Attempt, assignment: Assignment): AttemptVerdict {
+  const passed = listPassedStages(assignment.assignedStages, [attempt]);
+  if (fulfills(attempt, assignment)) return { assignment, result: "complete", passed };
+  const failure = findFirstFailure(attempt, listAssignedStages(assignment));
+  return { assignment, result: failure?.isBegun ? "failed" : "unfinished", passed, failure };
+}
+
+/**
+ * Finds the assignment that an attempt is about, by the same rule as the lab's page.
+ * @param assignments the student's assignments of the attempt's lab, by due date. There is at least one
+ */
+export function chooseAssignment(
+  catalog: Catalog,
+  attempt: Attempt,
+  assignments: readonly Assignment[],
+): Assignment {
+  const goals = assignments.map((each): Goal => {
+    return { kind: "assignment", stages: listAssignedStages(each) };
+  });
+  const status = computeAttemptStatus(catalog.labs.get(attempt.lab)?.groups ?? [], [attempt]);
+  const faulty = attempt.failures.filter(({ isBegun }) => isBegun).map(({ stage }) => stage);
+  const { goal } = judgeGoal([goals[0]!, ...goals.slice(1)], status, faulty);
+  return assignments[goals.indexOf(goal)]!;
+}

@@ -1,0 +1,32 @@
+import { createHash } from "node:crypto";
+import { thrownWithoutCauses } from "@/lib/contract/causes";
+import { messageWithoutPlaces } from "@/lib/contract/missing-await";
+import type { Report } from "@/lib/contract/report";
+import { listTestStops } from "@/lib/contract/report-stops";
+
+/** A digest of how each failed test failed, by test id. */
+export type Symptoms = Readonly<Record<string, string>>;
+
+/**
+ * Returns a digest of each failure. It leaves out line numbers and stack frames, which differ
+ * between two programs with the same bug.
+ */
+export function symptomsOf(report: Report): Symptoms {
+  const symptoms: Record<string, string> = {};
+  for (const { id, status, failure } of report.tests) {
+    if (status !== "failed") continue;
+    const facts = [
+      failure?.code,
+      failure && messageWithoutPlaces(failure),
+      failure?.expected,
+      failure?.actual,
+      failure && thrownWithoutCauses(failure),
+    ];
+    symptoms[id] = createHash("sha256")
+      .update(JSON.stringify(facts))
+      .digest("base64url")
+      .slice(0, 8);
+  }
+  for (const { test, code } of listTestStops(report)) symptoms[test] = code;
+  return symptoms;
+}
