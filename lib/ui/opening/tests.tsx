@@ -62,12 +62,16 @@ function Why({ failure, locale, words }: Language & { readonly failure: Failure 
           <code translate="no">{engineMessage(thrown, locale)}</code>
         </p>
       )}
-      {expected !== undefined && actual !== undefined && (
+      {actual !== undefined && (
         <dl>
-          <dt>{words.expected}</dt>
-          <dd>
-            <code translate="no">{expected}</code>
-          </dd>
+          {expected !== undefined && (
+            <>
+              <dt>{words.expected}</dt>
+              <dd>
+                <code translate="no">{expected}</code>
+              </dd>
+            </>
+          )}
           <dt>{words.actual}</dt>
           <dd>
             <code translate="no">{actual}</code>

@@ -24,12 +24,16 @@ export function FailureSummary({ failure, locale }: FailureSummaryProps): ReactN
         <FailureMessage text={failure.message?.[locale] ?? title} />
       </p>
       {thrown && <code translate="no">{thrownMessage(thrown, locale)}</code>}
-      {failure.expected !== undefined && failure.actual !== undefined && (
+      {failure.actual !== undefined && (
         <dl>
-          <dt>{words.expected}</dt>
-          <dd>
-            <code translate="no">{failure.expected}</code>
-          </dd>
+          {failure.expected !== undefined && (
+            <>
+              <dt>{words.expected}</dt>
+              <dd>
+                <code translate="no">{failure.expected}</code>
+              </dd>
+            </>
+          )}
           <dt>{words.actual}</dt>
           <dd>
             <code translate="no">{failure.actual}</code>

@@ -30,7 +30,7 @@ export function FailureStatement({ result, failure }: Props): ReactNode {
   const locale = useLocale() === "zh" ? "zh" : "en";
   const { lab, say } = useWorkspace();
   const { expected, actual } = failure;
-  const compared = expected !== undefined && actual !== undefined && { expected, actual };
+  const compared = actual !== undefined && { expected, actual };
   const cause = causeOf(failure);
   const thrown = cause ? failure.thrown : thrownBesideMessage(failure);
   const stub = stubBehind(result);

@@ -12,9 +12,21 @@ interface Values {
 }
 
 /** Two printed values: short ones under each other, longer ones compared line by line. */
-export function ValueDiff(values: Values) {
+export function ValueDiff({ expected, actual }: Partial<Values> & Pick<Values, "actual">) {
+  if (expected === undefined) return <OneValue actual={actual} />;
+  const values = { expected, actual };
   const isShort = Object.values(values).every((value) => !value.includes("\n"));
   return isShort ? <TwoValues {...values} /> : <Lines {...values} />;
+}
+
+/** A test that reports a broken rule shows only what it saw. */
+function OneValue({ actual }: Pick<Values, "actual">) {
+  const words = useTranslations("grading");
+  return (
+    <Scrollable label={words("actual")} className={styles.message}>
+      <code translate="no">{actual}</code>
+    </Scrollable>
+  );
 }
 
 /** Numbers share a row. A list stands below its label, where it has the whole width. */
