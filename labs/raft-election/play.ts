@@ -1,3 +1,4 @@
+import type { MayAddFault } from "@/lib/grader/harness/api";
 import type { Fault, Schedule, Simulation } from "@/lib/sim";
 import type { Json, RaftConfig, RaftServer, RaftStatus } from "@reconcile/api";
 import { Referee, type Foul } from "./referee";
@@ -47,7 +48,7 @@ const logs: readonly (readonly number[])[] = [
   [1, 1, 2, 2],
 ];
 
-/** What links do in every other schedule until the last fault is over: many messages outlive the election that they belong to. */
+/** What links do in every other schedule until the horizon: many messages outlive the election that they belong to. */
 const badWeather = {
   delay: { kind: "tail", min: 60, max: 800 },
   duplicate: 0.2,
@@ -69,6 +70,7 @@ export async function play(
   sim: Simulation,
   make: MakeServer,
   ambush?: Ambush,
+  mayAddFault: MayAddFault = () => true,
 ): Promise<Foul | undefined> {
   const { processes: servers, faults, until } = schedule;
   const config: RaftConfig = { servers, ...playConfig };
@@ -78,7 +80,6 @@ export async function play(
       [...drawn].map(([name, log]) => [name, { lastIndex: log.length, lastTerm: log.at(-1) ?? 0 }]),
     ),
   );
-  const quiet = Math.max(0, ...faults.map((fault) => fault.at + fault.for));
   for (const name of servers) {
     const server = spawnServer(sim, name, make, {
       config,
@@ -89,8 +90,9 @@ export async function play(
             sent: (_to, message) => {
               if (
                 !votes(message) ||
-                sim.now >= quiet - ambush.down ||
-                sim.random.next() >= ambush.chance
+                sim.now >= horizon - ambush.down ||
+                sim.random.next() >= ambush.chance ||
+                !mayAddFault()
               )
                 return;
               server.crash();
@@ -101,14 +103,14 @@ export async function play(
     });
   }
   sim.inject(faults);
-  if (sim.random.int(0, 1) === 1)
-    sim.inject([{ kind: "network", at: 0, for: quiet, ...badWeather }]);
+  if (sim.random.int(0, 1) === 1 && mayAddFault())
+    sim.inject([{ kind: "network", at: 0, for: horizon, ...badWeather }]);
   sim.invariant("Raft's rules", () => referee.foul?.actual);
   // A right solution takes a fraction of it, for its heartbeats.
   const maxEvents = servers.length ** 2 * settleTime;
   try {
-    await sim.run({ until: Math.min(quiet, until), maxEvents });
-    const last = quiet + settleTime;
+    await sim.run({ until: Math.min(horizon, until), maxEvents });
+    const last = horizon + settleTime;
     // Words alone make no leader: it has been seen to lead, too.
     const settled = () =>
       agreed(sim, servers) &&

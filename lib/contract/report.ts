@@ -1,5 +1,5 @@
-import type { Schedule } from "@/lib/sim/search/schedule";
 import type { Trace } from "@/lib/sim/trace";
+import type { ReportedSchedule } from "./fault-list";
 import type { FoundHabit, Habit } from "./habit";
 import type { MissingAwait } from "./missing-await";
 import type { Score } from "./score";
@@ -86,7 +86,7 @@ export interface TestReport {
   /** The seed of the run that failed, where a test makes many. */
   readonly seed?: number;
   /** The simplest schedule found under which the test fails, where it looks for one. Its seed is `seed`; the trace is of its run. */
-  readonly schedule?: Schedule;
+  readonly schedule?: ReportedSchedule;
   readonly trace?: Trace;
   /** Index into `trace.events` of the event that broke the rule. */
   readonly traceFocus?: number;

@@ -43,7 +43,7 @@ const trace = z.strictObject({
   truncated: z.boolean(),
 });
 
-const span = { at: time, for: time };
+const span = { at: time, for: time, isUnended: z.boolean().optional() };
 const chance = z.number().min(0).max(1).optional();
 const delay = z.union([
   time,
@@ -51,41 +51,50 @@ const delay = z.union([
 ]);
 const someProcesses = z.array(text(1_000)).max(1_000);
 
+const fault = z.discriminatedUnion("kind", [
+  z.strictObject({ kind: z.enum(["crash", "pause"]), ...span, process: text(1_000) }),
+  z.strictObject({
+    kind: z.literal("partition"),
+    ...span,
+    from: someProcesses,
+    to: someProcesses,
+    oneWay: z.boolean().optional(),
+  }),
+  z.strictObject({
+    kind: z.literal("network"),
+    ...span,
+    from: text(1_000).optional(),
+    to: text(1_000).optional(),
+    delay: delay.optional(),
+    loss: chance,
+    duplicate: chance,
+    reorder: chance,
+  }),
+  z.strictObject({
+    kind: z.literal("clock"),
+    ...span,
+    process: text(1_000),
+    skew: z.number().optional(),
+    drift: z.number().optional(),
+  }),
+]);
+
+const describedFault = z.strictObject({
+  kind: z.literal("described"),
+  at: time,
+  text: z.strictObject({ en: text(2_000), zh: text(2_000) }),
+});
+
 const schedule = z.strictObject({
   seed: z.int(),
   processes: someProcesses,
   until: time,
-  faults: z
-    .array(
-      z.discriminatedUnion("kind", [
-        z.strictObject({ kind: z.enum(["crash", "pause"]), ...span, process: text(1_000) }),
-        z.strictObject({
-          kind: z.literal("partition"),
-          ...span,
-          from: someProcesses,
-          to: someProcesses,
-          oneWay: z.boolean().optional(),
-        }),
-        z.strictObject({
-          kind: z.literal("network"),
-          ...span,
-          from: text(1_000).optional(),
-          to: text(1_000).optional(),
-          delay: delay.optional(),
-          loss: chance,
-          duplicate: chance,
-          reorder: chance,
-        }),
-        z.strictObject({
-          kind: z.literal("clock"),
-          ...span,
-          process: text(1_000),
-          skew: z.number().optional(),
-          drift: z.number().optional(),
-        }),
-      ]),
-    )
-    .max(1_000),
+  faults: z.array(fault).max(1_000),
+  added: z.array(z.int()).max(100_000).optional(),
+  happened: z
+    .array(z.union([fault, describedFault]))
+    .max(1_000)
+    .optional(),
 });
 
 const scoreRow = z.strictObject({

@@ -22,7 +22,7 @@ export type {
   PartitionFault,
   PauseFault,
 } from "./faults/fault";
-export { formatFaults } from "./faults/format";
+export { describeFault, formatFaults } from "./faults/format";
 export { generateFaults, type FaultPlan } from "./faults/generate";
 export type { Delay, LinkOptions } from "./network/options";
 export type { ProcessHandle } from "./process-handle";

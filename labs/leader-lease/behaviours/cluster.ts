@@ -1,3 +1,4 @@
+import type { MayAddFault } from "@/lib/grader/harness/api";
 import type { Schedule, Simulation } from "@/lib/sim";
 import type { ApiClient } from "@/labs/world/apiserver/client";
 import { pod } from "@/labs/world/manifests";
@@ -245,8 +246,8 @@ export const electionFaults = {
 
 /** Random crashes, cuts and bad links, on machines whose clocks are hours apart and run up to 5 % too fast or too slow. */
 export function schedules(t: Context, count: number, restless = false): Promise<void> {
-  return t.schedules({ ...electionFaults, count, maxRuns: 60 }, (schedule, sim) =>
-    play(t, schedule, sim, restless),
+  return t.schedules({ ...electionFaults, count, maxRuns: 60 }, (schedule, sim, mayAddFault) =>
+    play(t, schedule, sim, restless, mayAddFault),
   );
 }
 
@@ -255,14 +256,24 @@ async function play(
   { processes, faults, until }: Schedule,
   sim: Simulation,
   restless: boolean,
+  mayAddFault: MayAddFault,
 ): Promise<void> {
   const election = new Election(sim, () => t.afresh());
   const names = processes.filter((name) => name !== "apiserver");
   for (const name of names) {
-    const clock = { ahead: sim.random.int(-hour, hour), drift: sim.random.int(-50, 50) / 1000 };
+    const ahead = sim.random.int(-hour, hour);
+    const drift = sim.random.int(-50, 50) / 1000;
+    const clock = {
+      ahead: mayAddFault(describeOffset(name, ahead)) ? ahead : 0,
+      drift: mayAddFault() ? drift : 0,
+    };
     election.add(name, { restarts: 1_000, releaseOnCancel: true, clock });
   }
-  const stop = (name: string) => election.life(name)?.elector.stop();
+  const stop = (name: string) => {
+    const elector = election.life(name)?.elector;
+    const shutdown = { en: `${name} is told to stop`, zh: `${name} 被要求停止` };
+    if (elector && mayAddFault(shutdown)) elector.stop();
+  };
   if (restless)
     for (let at = 15_000; at < 70_000; at += 9_000) sim.at(at, () => stop(sim.random.pick(names)));
   let two: string | undefined;
@@ -286,6 +297,14 @@ async function play(
     en: "There should be exactly one leader 40 s after the last fault",
     zh: "最后一个故障过去 40 s 之后，应当恰好有一个 Leader",
   }).toBe("1 leading");
+}
+
+function describeOffset(name: string, ahead: number) {
+  const seconds = Math.abs(ahead) / 1000;
+  return {
+    en: `${name}’s clock is set ${seconds} s ${ahead > 0 ? "ahead" : "back"}`,
+    zh: `${name} 的时钟被调${ahead > 0 ? "快" : "慢"}了 ${seconds} s`,
+  };
 }
 
 /** Creates the pods that the ReplicaSet web lacks, and looks again every second. */

@@ -1,3 +1,4 @@
+import type { MayAddFault } from "@/lib/grader/harness/api";
 import type { Schedule, Simulation } from "@/lib/sim";
 import { membersUpTo, Scene } from "./scene";
 import type { Context } from "./student";
@@ -8,7 +9,7 @@ const horizon = 15_000;
 const recovery = 7_000;
 const until = 50_000;
 
-/** Processes fail at random times while the cluster grows, loses a disk, is upgraded and shrinks. */
+/** Processes fail at random times while the cluster grows, loses a pod, is upgraded and shrinks. */
 export function randomFaults(t: Context, count: number, skip = 0): Promise<void> {
   return t.schedules(
     {
@@ -18,17 +19,26 @@ export function randomFaults(t: Context, count: number, skip = 0): Promise<void>
       until,
       faults: { horizon, count: 4, kinds: ["crash", "pause", "partition", "network"] },
     },
-    (schedule, sim) => randomLife(t, schedule, sim),
+    (schedule, sim, mayAddFault) => randomLife(t, schedule, sim, mayAddFault),
   );
 }
 
-async function randomLife(t: Context, schedule: Schedule, sim: Simulation): Promise<void> {
+async function randomLife(
+  t: Context,
+  schedule: Schedule,
+  sim: Simulation,
+  mayAddFault: MayAddFault,
+): Promise<void> {
   const scene = new Scene(t, sim);
   const { play } = scene;
   sim.inject(schedule.faults);
   await play.create(3);
   const size = sim.random.pick([2, 3, 4]);
-  sim.at(sim.random.int(4_000, 9_000), () => void play.losePod(sim.random.pick(membersUpTo(3))));
+  sim.at(sim.random.int(4_000, 9_000), () => {
+    const name = sim.random.pick(membersUpTo(3));
+    const loss = { en: `the pod ${name} is lost`, zh: `Pod ${name} 丢失` };
+    if (mayAddFault(loss)) void play.losePod(name);
+  });
   sim.at(sim.random.int(9_000, 14_000), () => void play.change({ version: "3.6.1", size }));
   await sim.run({ until: horizon + recovery });
   const voters = () => play.etcd.members.filter((member) => !member.includes("("));

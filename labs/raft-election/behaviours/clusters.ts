@@ -77,8 +77,8 @@ export function schedules(
     ...plan
   }: Parameters<typeof schedulePlan>[0] & { count: number; ambush?: Ambush },
 ): Promise<void> {
-  return t.schedules({ count, ...schedulePlan(plan) }, async (schedule, sim) => {
-    const foul = await play(schedule, sim, studentServer(t), ambush);
+  return t.schedules({ count, ...schedulePlan(plan) }, async (schedule, sim, mayAddFault) => {
+    const foul = await play(schedule, sim, studentServer(t), ambush, mayAddFault);
     if (foul) t.fail(foul.rule, { actual: foul.actual });
   });
 }

@@ -1,3 +1,4 @@
+import type { MayAddFault } from "@/lib/grader/harness/api";
 import {
   History,
   checkLinearizable,
@@ -60,6 +61,7 @@ export class Cluster {
   /** The first rule that was broken. */
   problem: Text | undefined;
   #traps: Ambush = { crash: 0, coup: 0, isolate: 0 };
+  #mayAddFault: MayAddFault = () => true;
   #isCut = false;
   readonly #names: readonly string[];
 
@@ -129,9 +131,10 @@ export class Cluster {
   }
 
   /** Sets traps until `stopAt`. */
-  ambush(ambush: Ambush, stopAt: number): void {
+  ambush(ambush: Ambush, stopAt: number, mayAddFault: MayAddFault): void {
     const { sim } = this;
     this.#traps = ambush;
+    this.#mayAddFault = mayAddFault;
     sim.at(stopAt, () => {
       this.#traps = { crash: 0, coup: 0, isolate: 0 };
     });
@@ -162,9 +165,11 @@ export class Cluster {
     // At most one at a time: with more, nothing would ever be committed.
     if (this.running.length < this.#names.length || this.sim.random.next() >= this.#traps.crash)
       return;
+    const downtime = this.sim.random.int(5, 100);
+    if (!this.#mayAddFault()) return;
     const process = this.sim.process(name);
     process.crash();
-    this.sim.at(this.sim.now + this.sim.random.int(5, 100), () => process.restart());
+    this.sim.at(this.sim.now + downtime, () => process.restart());
   }
 
   #cutOffLeader(): void {
@@ -172,12 +177,14 @@ export class Cluster {
     const leader = this.leader()?.name;
     if (leader === undefined || this.#isCut) return;
     const companion = random.next() < 0.5 ? random.pick(this.#names) : leader;
+    const duration = random.int(40, 150);
+    if (!this.#mayAddFault()) return;
     const heal = this.sim.partition(
       [...new Set([leader, companion])],
       this.#names.filter((name) => name !== leader && name !== companion),
     );
     this.#isCut = true;
-    this.sim.at(this.sim.now + random.int(40, 150), () => {
+    this.sim.at(this.sim.now + duration, () => {
       this.#isCut = false;
       heal();
     });

@@ -1,4 +1,4 @@
-import type { SchedulePlan } from "@/lib/grader/harness/api";
+import type { MayAddFault, SchedulePlan } from "@/lib/grader/harness/api";
 import type { Text } from "@/lib/contract/text";
 import type { Fault, Schedule, Simulation } from "@/lib/sim";
 import type { ReplicationConfig } from "@reconcile/api";
@@ -50,6 +50,7 @@ export function play(
   sim: Simulation,
   parts: Parts,
   ordeal: Ordeal,
+  mayAddFault: MayAddFault = () => true,
 ): Wrong | undefined {
   const {
     count: _count,
@@ -64,7 +65,7 @@ export function play(
   const cluster = new Cluster(sim, parts, processes, { ...pace, ...config }, { machines: closing });
   cluster.clients(clients, { stopAt, pause: 20, patience: 80 });
   sim.inject(faults);
-  if (ambush !== undefined) cluster.ambush(ambush, stopAt);
+  if (ambush !== undefined) cluster.ambush(ambush, stopAt, mayAddFault);
   cluster.run(
     () => sim.now > stopAt && (closing ? cluster.settled : sim.now > stopAt + 200),
     until,
@@ -81,8 +82,8 @@ export function play(
 
 /** A test: a cluster with clients under many fault schedules. */
 export function ordeals(t: Context, ordeal: Ordeal): Promise<void> {
-  return t.schedules(planOf(ordeal), (schedule, sim) => {
-    const wrong = play(schedule, sim, t.afresh, ordeal);
+  return t.schedules(planOf(ordeal), (schedule, sim, mayAddFault) => {
+    const wrong = play(schedule, sim, t.afresh, ordeal, mayAddFault);
     if (wrong !== undefined) t.fail(wrong.what, wrong);
   });
 }

@@ -1,3 +1,4 @@
+import type { MayAddFault } from "@/lib/grader/harness/api";
 import type { Schedule, Simulation } from "@/lib/sim";
 import { Client, before } from "./client";
 import { studentCacher } from "./lists";
@@ -10,6 +11,8 @@ const names = ["a", "b", "c", "d"];
 const horizon = 8_000;
 const until = 24_000;
 
+const compaction = { en: "etcd is asked to compact its history", zh: "请求 etcd 压缩历史记录" };
+
 /** Writes, crashes, cuts and compactions at random times: clients lose nothing, hear nothing twice, and know in the end what etcd has. */
 export function faultScenario(t: Context, count: number, skip = 0): Promise<void> {
   return t.schedules(
@@ -20,18 +23,23 @@ export function faultScenario(t: Context, count: number, skip = 0): Promise<void
       until,
       faults: { horizon, count: 3, maxDown: 1, kinds: ["crash", "pause", "partition", "network"] },
     },
-    (schedule, sim) => run(t, schedule, sim),
+    (schedule, sim, mayAddFault) => run(t, schedule, sim, mayAddFault),
   );
 }
 
-async function run(t: Context, schedule: Schedule, sim: Simulation): Promise<void> {
+async function run(
+  t: Context,
+  schedule: Schedule,
+  sim: Simulation,
+  mayAddFault: MayAddFault,
+): Promise<void> {
   const clients = { quick: new Client(0), slow: new Client(400) };
   const scene = new Scene(sim, studentCacher(t), {
     tenants: clients,
     config: { lowerBoundCapacity: 8, upperBoundCapacity: 16, chanSize: 4 },
   });
   for (let at = 100; at < horizon; at += sim.random.int(20, 500))
-    sim.at(at, () => void write(scene, sim));
+    sim.at(at, () => void write(scene, sim, mayAddFault));
   sim.invariant(
     "clients lose no change and get none twice",
     () => clients.quick.problem ?? clients.slow.problem,
@@ -51,16 +59,16 @@ async function run(t: Context, schedule: Schedule, sim: Simulation): Promise<voi
 async function write(
   { storage, connection }: Pick<Scene, "storage" | "connection">,
   sim: Simulation,
+  mayAddFault: MayAddFault,
 ): Promise<void> {
   const key = keyOf(sim.random.pick(names));
   const what = sim.random.int(0, 19);
   try {
     const current = await storage.get(key).catch(() => undefined);
-    if (what === 19)
-      await connection.compact(
-        Number((await storage.getList(prefix, {})).metadata?.resourceVersion),
-      );
-    else if (current === undefined)
+    if (what === 19) {
+      const revision = Number((await storage.getList(prefix, {})).metadata?.resourceVersion);
+      if (mayAddFault(compaction)) await connection.compact(revision);
+    } else if (current === undefined)
       await storage.create(
         key,
         pod(key.slice(key.lastIndexOf("/") + 1), undefined, { annotations: { [before]: "0" } }),

@@ -1,4 +1,4 @@
-import type { TestContext } from "@/lib/grader/harness/api";
+import type { MayAddFault, TestContext } from "@/lib/grader/harness/api";
 import type { Schedule, Simulation } from "@/lib/sim";
 import type { Pod, SharedInformer } from "@reconcile/api";
 import type { Recorder } from "./recorder";
@@ -9,6 +9,9 @@ const names = ["a", "b", "c", "d"];
 /** When faults and writes end, and when everything must have settled, in ms. A back-off that begins before the horizon lasts half a minute at most. */
 const horizon = 15_000;
 const until = 80_000;
+
+const compaction = { en: "the API server compacts its history", zh: "API server 压缩历史记录" };
+const disconnect = { en: "the API server closes all watches", zh: "API server 断开所有 watch" };
 
 export interface FaultSetting {
   readonly count: number;
@@ -31,8 +34,9 @@ export function faultScenario(
 ): Promise<void> {
   // No process crashes or pauses. Recorded grades were made with these schedules.
   const plan = faults > 0 ? { faults: { horizon, count: faults, maxDown: 0 } } : {};
-  return t.schedules({ count, processes: Scene.processes, until, ...plan }, (schedule, sim) =>
-    run(t, make, schedule, sim, compacts),
+  return t.schedules(
+    { count, processes: Scene.processes, until, ...plan },
+    (schedule, sim, mayAddFault) => run(t, make, schedule, sim, compacts, mayAddFault),
   );
 }
 
@@ -42,6 +46,7 @@ async function run(
   schedule: Schedule,
   sim: Simulation,
   compacts: boolean,
+  mayAddFault: MayAddFault,
 ): Promise<void> {
   let recorders: readonly Recorder[] = [];
   // Each life of the client begins with nothing, and so do its handlers.
@@ -52,7 +57,7 @@ async function run(
   });
   const { storage } = scene;
   for (let at = 0; at < horizon; at += sim.random.int(50, 1_200))
-    sim.at(at, () => write(scene, sim, compacts));
+    sim.at(at, () => write(scene, sim, compacts, mayAddFault));
   sim.invariant(
     "the calls of a handler fit together",
     () => recorders.find(({ problem }) => problem !== undefined)?.problem,
@@ -77,14 +82,15 @@ function write(
   { storage, serverProcess }: Pick<Scene<Subject>, "storage" | "serverProcess">,
   sim: Simulation,
   compacts: boolean,
+  mayAddFault: MayAddFault,
 ): void {
   const name = sim.random.pick(names);
   const what = sim.random.int(0, 9);
   if (!storage.has(name)) storage.create(name);
   else if (what < 5) storage.update(name);
   else storage.delete(name);
-  if (compacts && what === 9) storage.compact();
-  if (what === 8) serverProcess.component?.disconnect();
+  if (compacts && what === 9 && mayAddFault(compaction)) storage.compact();
+  if (what === 8 && mayAddFault(disconnect)) serverProcess.component?.disconnect();
   if (what === 7) serverProcess.component?.bookmark();
   serverProcess.observe();
 }

@@ -29,6 +29,13 @@ export interface Expectation<T> {
   readonly not: Omit<Expectation<T>, "not">;
 }
 
+/**
+ * Asks whether the test may cause a fault that is not in its schedule. The answer is yes, unless
+ * shrinking leaves that fault out. The report describes the kernel's faults by itself. Any other
+ * needs a `description`, such as "etcd compacts its history".
+ */
+export type MayAddFault = (description?: WrittenText) => boolean;
+
 /** Which fault schedules {@link TestContext.schedules} runs. Times are in ms of virtual time. */
 export interface SchedulePlan {
   /** The number of schedules to run, unless one fails. */
@@ -132,7 +139,7 @@ export interface TestContext<M> {
   /**
    * Calls `run` with `count` fault schedules derived from this run's seed. The first schedule that
    * fails is shrunk (to the fewest faults and processes) and run again with a trace. The
-   * report includes the shrunk schedule and its seed.
+   * report includes its seed, and every fault of that run.
    *
    * `run` spawns `schedule.processes` in the given simulation, injects `schedule.faults`, runs
    * until `schedule.until` and asserts. It must depend only on its schedule. {@link student} is
@@ -140,7 +147,7 @@ export interface TestContext<M> {
    */
   schedules(
     plan: SchedulePlan,
-    run: (schedule: Schedule, sim: Simulation) => void | Promise<void>,
+    run: (schedule: Schedule, sim: Simulation, mayAddFault: MayAddFault) => void | Promise<void>,
   ): Promise<void>;
   /**
    * Runs `scenario` once without failures, and then once for each call that it registered with

@@ -9,6 +9,7 @@ import { AssertionFailed, outOfMemory, stuck } from "./failures";
 import { CallRecorder, explain, failuresOf, type InjectedFailure } from "./failing-calls";
 import { Lines } from "./lines";
 import { print } from "./print";
+import { RunFaults } from "./run-faults";
 import { searchSchedules } from "./schedules";
 import { shownTrace } from "./shown-trace";
 import { Simulations, Untraced } from "./simulations";
@@ -34,6 +35,8 @@ export class TestRun {
   seed: number;
   /** The schedule of the last round, if it had one. */
   schedule: Schedule | undefined;
+  /** The faults of the last round that had a schedule. */
+  faults: RunFaults | undefined;
   /** The call that is made to fail in the current round, if any. */
   private injected: InjectedFailure | undefined;
   /** Ends the current round when it is stuck, so that the test continues. Absent outside rounds. */
@@ -179,7 +182,9 @@ export class TestRun {
           Array.from({ length: plan.count }, (_, i) => derive(seed, (plan.skip ?? 0) + i)),
           (schedule) => {
             student = evaluate();
-            return run(schedule, this.sim(plan.network ? { network: plan.network } : {}));
+            const sim = this.sim(plan.network ? { network: plan.network } : {});
+            this.faults = new RunFaults(schedule, sim, plan.network);
+            return run(schedule, sim, this.faults.mayAdd);
           },
         );
         this.seed = seed;
@@ -342,6 +347,7 @@ export class TestRun {
       seeds,
       run,
       events,
+      countAdded: () => this.faults?.askedCount ?? 0,
     })
       // The same schedule failed and then passed. The first result counts.
       .catch((error: unknown) => {

@@ -403,6 +403,6 @@ function reportOf(
     logs: running.lines.all(),
     ...(running.result === undefined ? {} : { result: running.result }),
     ...(failure ? { failure, seed: running.seed } : {}),
-    ...(failure && running.schedule ? { schedule: running.schedule } : {}),
+    ...(failure && running.schedule ? { schedule: running.faults?.report() } : {}),
   };
 }

@@ -17,6 +17,8 @@ export interface ScheduleSearch {
   readonly run: RunSchedule;
   /** The number of events in the last run. */
   readonly events: () => number;
+  /** The number of faults that the test wanted to add in the last run. */
+  readonly countAdded: () => number;
 }
 
 /**
@@ -29,6 +31,7 @@ export function searchSchedules({
   seeds,
   run,
   events,
+  countAdded,
 }: ScheduleSearch): Promise<Finding | undefined> {
   const { count, skip: _skip, network: _network, maxRuns = 200, ...search } = plan;
   const cost = () => events() + setUp;
@@ -49,6 +52,7 @@ export function searchSchedules({
     run: measured,
     maxRuns,
     keyOf,
+    countAdded,
     enough: () => left !== undefined && left <= 0,
   });
 }

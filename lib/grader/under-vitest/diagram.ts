@@ -1,5 +1,5 @@
 /** Draws a trace as a message diagram for a terminal. Each process is a column, and time runs down. */
-import { formatFaults, type Fault, type Json, type Trace, type TraceEvent } from "@/lib/sim";
+import { describeFault, type Fault, type Json, type Trace, type TraceEvent } from "@/lib/sim";
 
 const maxRows = 60;
 const maxLabelLength = 80;
@@ -46,7 +46,9 @@ function describe(event: TraceEvent, fate?: TraceEvent): string | undefined {
     case "send":
       return clip(JSON.stringify(fieldOf(event, "message"))) + describeFate(fate);
     case "fault":
-      return formatFaults([event.detail as unknown as Fault]);
+      return `fault: ${describeFault(event.detail as unknown as Fault)}`;
+    case "heal":
+      return `end of fault: ${describeFault(event.detail as unknown as Fault)}`;
     case "crash":
     case "restart":
     case "pause":

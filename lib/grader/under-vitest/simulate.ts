@@ -2,7 +2,7 @@
 import { setImmediate } from "node:timers/promises";
 import { expect, onTestFinished } from "vitest";
 import * as api from "@reconcile/api";
-import { formatFaults } from "@/lib/sim";
+import { formatListedFault, listFaults } from "@/lib/contract/fault-list";
 import type { TestReport } from "../../contract/report";
 import type { TestContext } from "../harness/api";
 import { Runner } from "../harness/runner";
@@ -83,7 +83,8 @@ async function pump(runner: Runner): Promise<Report> {
 function describeRun(message: string, { failure, seed, schedule, trace }: Report, first: number) {
   const explanation = failure?.message?.en ?? message;
   const origin = seed === first ? `Seed ${seed}` : `Seed ${seed}, derived from SEED=${first}`;
-  const faults = schedule && (formatFaults(schedule.faults) || "no faults");
+  const lines = schedule && listFaults(schedule).map((fault) => formatListedFault(fault, "en"));
+  const faults = lines && (lines.join("\n") || "no faults");
   const parts = [
     ...new Set([message, explanation]),
     faults ? `${origin}. The shortest schedule that fails:\n${faults}` : `${origin}.`,

@@ -3,10 +3,17 @@ import type { Fault } from "./fault";
 
 /** One line a fault, for terminals and logs: `120–450 ms: crash n2`. */
 export function formatFaults(faults: readonly Fault[]): string {
-  return faults.map((fault) => `${fault.at}–${fault.at + fault.for} ms: ${what(fault)}`).join("\n");
+  return faults.map(formatFault).join("\n");
 }
 
-function what(fault: Fault): string {
+function formatFault(fault: Fault): string {
+  const what = describeFault(fault);
+  if (fault.for > 0) return `${fault.at}–${fault.at + fault.for} ms: ${what}`;
+  return `${fault.at} ms: ${what}, ${fault.kind === "crash" ? "and restart it at once" : "for an instant"}`;
+}
+
+/** A fault without its times: `crash n2`. */
+export function describeFault(fault: Fault): string {
   switch (fault.kind) {
     case "crash":
     case "pause":

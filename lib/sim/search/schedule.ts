@@ -9,6 +9,8 @@ export interface Schedule {
   readonly faults: readonly Fault[];
   /** Virtual time in ms at which the run ends. */
   readonly until: number;
+  /** A run may add faults of its own, numbered from 0 as they come up. Only these take place. Absent: all do. */
+  readonly added?: readonly number[];
 }
 
 /** Makes a simulation of the schedule, runs it, and throws if anything is wrong. Must depend on nothing else. */

@@ -13,6 +13,8 @@ export interface ShrinkOptions {
   readonly enough?: () => boolean;
   /** Which failures count as the same, by what was thrown; absent, {@link failureKey}. */
   readonly keyOf?: (error: unknown) => string;
+  /** How many faults of its own the last run wanted to add. See {@link Schedule.added}. */
+  readonly countAdded?: () => number;
 }
 
 export interface Shrunk {
@@ -25,8 +27,9 @@ export interface Shrunk {
 
 /**
  * Finds the simplest schedule that fails in the same way: fewest faults first, then fewest
- * processes, then shorter and earlier faults. The end time stays, because a run that ends early
- * can fail without any fault. The result runs last. Throws if the given schedule does not fail.
+ * processes, then fewest added faults, then shorter and earlier faults. The end time stays, because
+ * a run that ends early can fail without any fault. The result runs last. Throws if the given
+ * schedule does not fail.
  */
 export async function shrink(
   run: RunSchedule,
@@ -52,6 +55,7 @@ export async function shrinkFailing(
     before = search.best;
     await search.fewerFaults();
     await search.fewerProcesses(options.fewestProcesses ?? Infinity);
+    await search.fewerAddedFaults();
     await search.milderFaults();
   } while (search.best !== before && !search.exhausted);
   const final = await attempt(run, search.best, options.keyOf);
@@ -66,6 +70,8 @@ export async function shrinkFailing(
 class Search {
   best: Schedule;
   runs = 1;
+  /** How many faults the run of the best schedule wanted to add. */
+  private addedCount: number;
   private readonly run: RunSchedule;
   private readonly key: string;
   private readonly options: ShrinkOptions;
@@ -75,6 +81,7 @@ class Search {
     this.best = schedule;
     this.key = key;
     this.options = options;
+    this.addedCount = options.countAdded?.() ?? 0;
   }
 
   get exhausted(): boolean {
@@ -99,6 +106,11 @@ class Search {
     }
   }
 
+  async fewerAddedFaults(): Promise<void> {
+    const all = Array.from({ length: this.addedCount }, (_, number) => number);
+    await ddmin(this.best.added ?? all, (added) => this.accept({ ...this.best, added }));
+  }
+
   /** Halves how long each fault lasts and how late it begins, as long as that still fails. */
   async milderFaults(): Promise<void> {
     for (let i = 0; i < this.best.faults.length; i++) {
@@ -120,6 +132,7 @@ class Search {
     const failure = await attempt(this.run, schedule, this.options.keyOf);
     if (failure?.key !== this.key) return false;
     this.best = schedule;
+    this.addedCount = this.options.countAdded?.() ?? 0;
     return true;
   }
 }

@@ -3,7 +3,8 @@ import { Filter as FilterIcon, Pin, PinOff } from "lucide";
 import { type ReactNode, useId, useMemo, useState } from "react";
 import type { Locale } from "@/lib/i18n/locales";
 import { traceMessages } from "@/lib/i18n/messages/trace";
-import type { Schedule, Trace, TraceEvent } from "@/lib/sim";
+import type { ReportedSchedule } from "@/lib/contract/fault-list";
+import type { Trace, TraceEvent } from "@/lib/sim";
 import { Button } from "@/lib/ui/primitives/button";
 import { classNames } from "@/lib/ui/primitives/class-names";
 import { Icon } from "@/lib/ui/primitives/icon";
@@ -42,7 +43,7 @@ export interface TraceViewerProps {
   readonly locale: Locale;
   readonly lens?: TraceLens | undefined;
   /** The faults of the run and its seed, told in sentences beside the picture. */
-  readonly schedule?: Schedule | undefined;
+  readonly schedule?: ReportedSchedule | undefined;
   /** Index of the event to open on, where that is not `focus`. */
   readonly openAt?: number | undefined;
   /** Shows the code that caused the selected event, below its description. */

@@ -1,7 +1,7 @@
 import { stripVTControlCharacters, styleText } from "node:util";
 import { fill } from "@/lib/i18n/fill";
 import { lineDiff } from "@/lib/ui/workspace/results/line-diff";
-import { formatFaults, type Schedule } from "@/lib/sim";
+import { formatListedFault, listFaults, type ReportedSchedule } from "@/lib/contract/fault-list";
 import { thrownBesideMessage } from "@/lib/contract/causes";
 import { habitText, type Habit } from "@/lib/contract/habit";
 import type { LabManifest } from "@/lib/contract/lab";
@@ -133,7 +133,7 @@ function printFailure(
     ...(failure.missingAwaits ?? []).flatMap((each) => indent(describeMissingAwait(each)[lang])),
     ...printHabits(failure.habits, lang, words),
     ...(failure.message ? [] : indent(help).map((line) => paint("dim", line))),
-    ...printSchedule(test.schedule, words),
+    ...printSchedule(test.schedule, lang, words),
     ...(test.logs.length > 0
       ? [`  ${words.console}`, ...test.logs.flatMap((line) => indent(line.text, "  │ "))]
       : []),
@@ -153,15 +153,20 @@ function printHabits(habits: readonly Habit[] = [], lang: keyof Text, words: Wor
   ];
 }
 
-function printSchedule(schedule: Schedule | undefined, words: Words): string[] {
+function printSchedule(
+  schedule: ReportedSchedule | undefined,
+  lang: keyof Text,
+  words: Words,
+): string[] {
   if (!schedule) return [];
-  const { processes, seed, until, faults } = schedule;
+  const { processes, seed, until } = schedule;
+  const faults = listFaults(schedule).map((fault) => formatListedFault(fault, lang));
   const title = fill(faults.length > 0 ? words.faults : words.noFaults, {
     processes: clean(processes.join(" ")),
     seed,
     until,
   });
-  return [`  ${title}`, ...indent(formatFaults(faults), "    ")];
+  return [`  ${title}`, ...indent(faults.join("\n"), "    ")];
 }
 
 function printValues({ expected, actual }: Failure, words: Words, paint: Painter): string[] {

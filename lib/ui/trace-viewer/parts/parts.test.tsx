@@ -8,6 +8,7 @@ import { modelOf } from "../model/trace-model";
 import { RunSummary } from "../run-summary";
 import { EventCard } from "./event-card";
 import { Marks } from "./help";
+import { FailureSummary } from "../failure-summary";
 import { ScheduleNote } from "./schedule-note";
 import { States } from "./states";
 
@@ -36,6 +37,13 @@ const model = modelOf(
 );
 const nothing = new Set<string>();
 
+it("shows the value that a failure names, also if no other was expected", () => {
+  const message = { en: "Candidates that it voted for", zh: "得到它选票的 Candidate" };
+  const failure = { code: "assertion", message, actual: "n2, then n3" } as const;
+  const summary = text(renderToStaticMarkup(<FailureSummary failure={failure} locale="en" />));
+  expect(summary).toContain("n2, then n3");
+});
+
 describe("the schedule of a failure", () => {
   const schedule = {
     seed: 42,
@@ -46,10 +54,18 @@ describe("the schedule of a failure", () => {
 
   it("is told in sentences, with the seed that replays it", () => {
     expect(text(renderToStaticMarkup(<ScheduleNote schedule={schedule} locale="en" />))).toContain(
-      "From 100 ms to 150 ms, n2 crashes and stays down. Processes: n1, n2 · Runs until 5,000 ms · Seed 42",
+      "At 100 ms, n2 crashes, and restarts at 150 ms. Processes: n1, n2 · Runs until 5,000 ms · Seed 42",
     );
     expect(text(renderToStaticMarkup(<ScheduleNote schedule={schedule} locale="zh" />))).toContain(
-      "100 ms 至 150 ms：n2 崩溃并停机。",
+      "100 ms：n2 崩溃，在 150 ms 重启。",
+    );
+  });
+
+  it("lists the faults that happened, where the report has them", () => {
+    const happened = [{ kind: "pause", at: 7, for: 2, process: "n1" } as const];
+    const note = <ScheduleNote schedule={{ ...schedule, happened }} locale="en" />;
+    expect(text(renderToStaticMarkup(note))).toContain(
+      "failure From 7 ms to 9 ms, n1 is paused. Processes",
     );
   });
 

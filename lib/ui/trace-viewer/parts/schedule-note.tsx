@@ -1,7 +1,7 @@
+import { listFaults, type ReportedSchedule } from "@/lib/contract/fault-list";
 import type { Locale } from "@/lib/i18n/locales";
 import { traceMessages } from "@/lib/i18n/messages/trace";
 import { punctuation } from "@/lib/i18n/punctuation";
-import type { Schedule } from "@/lib/sim";
 import { ms } from "../words/format";
 import { tellFaultSpan } from "../words/tell-fault";
 import styles from "./parts.module.css";
@@ -11,18 +11,17 @@ export function ScheduleNote({
   schedule,
   locale,
 }: {
-  readonly schedule: Schedule;
+  readonly schedule: ReportedSchedule;
   readonly locale: Locale;
 }) {
   const words = traceMessages[locale].schedule;
+  const faults = listFaults(schedule);
   return (
     <div className={styles.schedule}>
-      <p className={styles.scheduleTitle}>
-        {schedule.faults.length === 0 ? words.none : words.title}
-      </p>
-      {schedule.faults.length > 0 && (
+      <p className={styles.scheduleTitle}>{faults.length === 0 ? words.none : words.title}</p>
+      {faults.length > 0 && (
         <ul>
-          {schedule.faults.map((fault, index) => (
+          {faults.map((fault, index) => (
             <li key={index}>{tellFaultSpan(fault, locale)}</li>
           ))}
         </ul>

@@ -1,3 +1,4 @@
+import type { ListedFault } from "@/lib/contract/fault-list";
 import type { Locale } from "@/lib/i18n/locales";
 import { eventMessages } from "@/lib/i18n/messages/trace-events";
 import { punctuation } from "@/lib/i18n/punctuation";
@@ -31,12 +32,19 @@ export function tellFault(fault: Fault, locale: Locale): string {
 }
 
 /** The same with its times, as a whole sentence. */
-export function tellFaultSpan(fault: Fault, locale: Locale): string {
-  return eventMessages[locale].faults.during(
-    ms(fault.at, locale),
-    ms(fault.at + fault.for, locale),
-    tellFault(fault, locale),
-  );
+export function tellFaultSpan(fault: ListedFault, locale: Locale): string {
+  const words = eventMessages[locale].faults;
+  const from = ms(fault.at, locale);
+  if (fault.kind === "described") return words.at(from, fault.text[locale]);
+  const to = ms(fault.at + fault.for, locale);
+  if (fault.kind === "crash") {
+    if (fault.isUnended) return words.at(from, words.crashForGood(fault.process));
+    if (fault.for === 0) return words.at(from, words.crashAndRestartAtOnce(fault.process));
+    return words.at(from, words.crashAndRestart(fault.process, to));
+  }
+  const what = tellFault(fault, locale);
+  if (fault.isUnended) return words.since(from, what);
+  return fault.for === 0 ? words.instant(from, what) : words.during(from, to, what);
 }
 
 /** A word for a narrow bar. */

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import type { Fault, Json, TraceKind } from "@/lib/sim";
+import type { ListedFault } from "@/lib/contract/fault-list";
+import type { Json, TraceKind } from "@/lib/sim";
 import type { TraceLens } from "../lens";
 import { kinds } from "../model/kinds";
 import { traceOf } from "../model/testing";
@@ -122,11 +123,36 @@ describe("a message in a word", () => {
 });
 
 describe("a fault as a sentence", () => {
-  const faults: readonly (readonly [Fault, string, string])[] = [
+  const faults: readonly (readonly [ListedFault, string, string])[] = [
     [
       { kind: "crash", at: 120, for: 330, process: "n2" },
-      "From 120 ms to 450 ms, n2 crashes and stays down.",
-      "120 ms 至 450 ms：n2 崩溃并停机。",
+      "At 120 ms, n2 crashes, and restarts at 450 ms.",
+      "120 ms：n2 崩溃，在 450 ms 重启。",
+    ],
+    [
+      { kind: "crash", at: 85, for: 0, process: "n2" },
+      "At 85 ms, n2 crashes, and restarts at once.",
+      "85 ms：n2 崩溃，随即重启。",
+    ],
+    [
+      { kind: "crash", at: 85, for: 15, process: "n2", isUnended: true },
+      "At 85 ms, n2 crashes, and is still down when the run ends.",
+      "85 ms：n2 崩溃，到运行结束时仍未重启。",
+    ],
+    [
+      { kind: "pause", at: 85, for: 0, process: "n2" },
+      "For an instant at 85 ms, n2 is paused.",
+      "85 ms 的一瞬间：n2 被暂停。",
+    ],
+    [
+      { kind: "pause", at: 85, for: 15, process: "n2", isUnended: true },
+      "From 85 ms on, n2 is paused.",
+      "从 85 ms 起：n2 被暂停。",
+    ],
+    [
+      { kind: "described", at: 85, text: { en: "a pod is lost", zh: "一个 Pod 丢失" } },
+      "At 85 ms, a pod is lost.",
+      "85 ms：一个 Pod 丢失。",
     ],
     [
       { kind: "partition", at: 0, for: 50, from: ["n1"], to: ["n2", "n3"] },
@@ -145,7 +171,7 @@ describe("a fault as a sentence", () => {
     ],
     [
       { kind: "clock", at: 1, for: 2, process: "n1", skew: -30, drift: 0.01 },
-      "From 1 ms to 3 ms, n1’s clock jumps 30 ms back and runs 1 % too fast.",
+      "From 1 ms to 3 ms, n1’s clock is 30 ms behind and runs 1 % too fast.",
       "1 ms 至 3 ms：n1 的时钟慢了 30 ms，走时偏快 1%。",
     ],
   ];
