@@ -111,6 +111,7 @@ export interface Report {
   readonly labVersion: string;
   readonly seed: number;
   readonly verdict: Verdict;
+  /** Why the run of all tests ended early. Other stages may have passed in runs of their own. */
   readonly stop?: Stop;
   /** Each limit that the code reached, also beside a compile error. ./report-stops.ts reads them. */
   readonly stops?: readonly Stop[];

@@ -89,6 +89,13 @@ describe("a score", () => {
   });
 });
 
+test("tampering is not hidden by a limit that is reached afterward", () => {
+  const builder = new ReportBuilder({ manifest, seed: 7, files: {}, hidden: true, engine: "e" });
+  builder.add(JSON.stringify([started("one"), passed("one"), passed("one")]), 5);
+  const { stop, stops } = builder.finish({ stop: { code: "too-slow" }, fuel: 1, realMs: 9 });
+  expect({ stop, stops }).toEqual({ stop: { code: "tampered" } });
+});
+
 describe("what a pass is", () => {
   test("every test of the manifest, once, in order, and one end", () => {
     expect(report(whole)).toMatchObject({

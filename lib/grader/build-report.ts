@@ -3,6 +3,7 @@ import type { Habit } from "../contract/habit";
 import type { LabManifest } from "../contract/lab";
 import { runsOpenProblem, testOf } from "../contract/open-problem";
 import type { Report, SourceFiles, Stop, TestReport, Verdict } from "../contract/report";
+import { isLimitStop } from "../contract/report-stops";
 import { explainStop, explainTest } from "./habits/explain";
 import { place, placeEventLines, placeFailure, type Sources } from "./place";
 import { readEvents } from "./read-events";
@@ -31,6 +32,14 @@ export interface ReportOptions {
   /** The ids of the tests to run. Default: all. A run of only some tests never passes. */
   readonly only?: readonly string[];
   readonly engine: string;
+}
+
+interface RunEnd {
+  readonly stop?: Stop | undefined;
+  readonly compileStop?: Stop | undefined;
+  readonly fuel: number;
+  readonly realMs: number;
+  readonly habits?: readonly Habit[];
 }
 
 /**
@@ -83,18 +92,16 @@ export class ReportBuilder {
 
   /**
    * @param end.stop why the sandbox ended the run, if it did
+   * @param end.compileStop the error of a file that was left out of the run
    * @param end.habits the habits that the compiler found, to show beside failures
    */
-  finish(end: { stop?: Stop; fuel: number; realMs: number; habits?: readonly Habit[] }): Report {
+  finish(end: RunEnd): Report {
     const { habits = [] } = end;
     const { manifest, seed, engine } = this.#options;
-    const said = end.stop ? this.#placed(end.stop) : this.#stop;
-    const stop = this.#withTest(said && explainStop(said, habits));
-    const complete =
-      stop ??
-      (this.#done && this.#tests.length === this.#expected.length
-        ? undefined
-        : { code: "tampered" as const });
+    const ended = this.#findEnd(end.stop);
+    const runStop = ended && this.#withTest(explainStop(ended, habits));
+    const voidsRun = runStop?.code === "tampered" || this.#verdict(runStop) === "error";
+    const stop = end.compileStop && !voidsRun ? explainStop(end.compileStop, habits) : runStop;
     const tests = this.#listed.map((test): TestReport => {
       const { id, group, hidden } = test;
       return (
@@ -114,16 +121,26 @@ export class ReportBuilder {
       lab: manifest.id,
       labVersion: manifest.version,
       seed,
-      verdict: this.#verdict(complete),
-      ...(complete ? { stop: complete } : {}),
+      verdict: this.#verdict(stop),
+      ...(stop && { stop }),
+      ...(runStop && isLimitStop(runStop) && { stops: [runStop] }),
       tests: tests.map((test) => explainTest(test, habits, manifest)),
-      traceHash: complete ? "" : (this.#done?.traceHash ?? ""),
+      traceHash: stop ? "" : (this.#done?.traceHash ?? ""),
       virtualMs:
         this.#done?.virtualMs ?? this.#tests.reduce((sum, test) => sum + test.virtualMs, 0),
       realMs: end.realMs,
       fuel: end.fuel,
       engine,
     };
+  }
+
+  /** Why the run ended early, if it did. Reaching a limit afterward does not hide tampering. */
+  #findEnd(sandboxStop: Stop | undefined): Stop | undefined {
+    if (this.#stop?.code === "tampered" && isLimitStop(sandboxStop)) return this.#stop;
+    if (sandboxStop) return this.#placed(sandboxStop);
+    if (this.#stop) return this.#stop;
+    const isComplete = this.#done && this.#tests.length === this.#expected.length;
+    return isComplete ? undefined : { code: "tampered" };
   }
 
   #verdict(stop: Stop | undefined): Verdict {
@@ -137,8 +154,8 @@ export class ReportBuilder {
    * Adds the running test to a stop, and drops the details if that test is hidden. Compile errors
    * belong to no test.
    */
-  #withTest(stop: Stop | undefined): Stop | undefined {
-    if (!stop || !this.#started || stop.code === "compile-error") return stop;
+  #withTest(stop: Stop): Stop {
+    if (!this.#started || stop.code === "compile-error") return stop;
     const { test } = this.#started;
     const hidden = this.#expected.some(({ id, hidden: isHidden }) => id === test && isHidden);
     return hidden && !this.#options.revealHidden ? { code: stop.code, test } : { ...stop, test };

@@ -1,9 +1,15 @@
+import type { LabManifest } from "@/lib/contract/lab";
 import type { Report, SourceFiles } from "@/lib/contract/report";
 import type { Attack } from "./attack";
 import { corpus } from "./corpus";
 import { escapeMark, submission } from "./submission";
 
 type Run = (files: SourceFiles, limits: { pieces?: number }) => Promise<Report>;
+
+/** The lab with all its tests in one stage, so that an attack is waited for once, and not in each stage. */
+export function asOneStage(lab: LabManifest): LabManifest {
+  return { ...lab, tests: lab.tests.map((test) => ({ ...test, group: "all" })) };
+}
 
 /** Runs the attacks that make sense in a browser. Describes each one that did not fail as it should. */
 export async function browserAttackFindings(run: Run): Promise<string[]> {

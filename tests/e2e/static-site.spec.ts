@@ -15,7 +15,7 @@ import { en as lecture } from "@/lib/i18n/messages/lecture";
 import * as workFile from "@/lib/i18n/messages/work-file";
 import { listFiles } from "@/scripts/commands/export/host-limits";
 import { root } from "@/scripts/launcher/root.mjs";
-import { browserAttackFindings } from "../attacks/in-browser";
+import { asOneStage, browserAttackFindings } from "../attacks/in-browser";
 import { type FileServer, serveFiles } from "../helpers/file-server";
 import { showFigure } from "@/scripts/dev-tools/show-figure";
 import { createAccount } from "./helpers/api";
@@ -457,7 +457,8 @@ test("the sandbox holds without response headers", async ({ page }) => {
     const body = `${await graderScript()}; var graders = {};`;
     await page.route("**/grader.js", (route) => route.fulfill({ body }));
     await page.addScriptTag({ url: "grader.js" });
-    const options = { lab, sandbox, bundleUrl: `/course${labBundleUrl(lab.id, lab.version)}` };
+    const bundleUrl = `/course${labBundleUrl(lab.id, lab.version)}`;
+    const options = { lab: asOneStage(lab), sandbox, bundleUrl };
     const findings = await browserAttackFindings((files, limits) =>
       page.evaluate(
         ([given, sources, key]) => {

@@ -4,11 +4,13 @@ import path from "node:path";
 import type { Browser, Page } from "@playwright/test";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { buildSandbox } from "@/scripts/shared/built-labs";
-import { browserAttackFindings } from "@/tests/attacks/in-browser";
+import { asOneStage, browserAttackFindings } from "@/tests/attacks/in-browser";
 import { submission } from "@/tests/attacks/submission";
 import type { EarlyResult } from "../../contract/debugging";
 import type { LabManifest } from "../../contract/lab";
 import type { Report, SourceFiles } from "../../contract/report";
+import { listTestStops } from "../../contract/report-stops";
+import { gradeLab } from "../server/grade-lab";
 import { createGraderPool } from "../server/pool";
 import { labBundleUrl, readSandboxIndex, sandboxUrls } from "./assets.server";
 import type { BrowserGrader, BrowserGraderOptions } from "./client";
@@ -54,6 +56,9 @@ afterAll(async () => {
   await Promise.all([browser.close(), pool.close()]);
   server.close();
 });
+
+const listTests = (stage: string): string[] =>
+  manifest.tests.flatMap(({ id, group, hidden }) => (group === stage && !hidden ? id : []));
 
 /** Runs files in the page, with the default limits. */
 function run(
@@ -177,6 +182,22 @@ describe("the browser's grader", () => {
     expect(next.report.verdict).toBe("passed");
   });
 
+  it.each([
+    ["loops", "add(item: T): void {", "for (;;);"],
+    ["loops while it loads", "", "for (;;);"],
+  ])("runs the other stages as the server does, if one file %s", async (_, after, loop) => {
+    const files = { ...reference, "queue.ts": reference["queue.ts"]!.replace(after, after + loop) };
+    const results = (report: Report) => ({
+      stopped: listTestStops(report).map(({ test }) => test),
+      passed: report.tests.flatMap((test) =>
+        !test.hidden && test.status === "passed" ? test.id : [],
+      ),
+    });
+    const here = results((await run(files)).report);
+    expect(here.passed).toEqual(expect.arrayContaining(listTests("bucket")));
+    expect(here).toEqual(results(await gradeLab(pool, { lab: "workqueue", files, seed: 7 })));
+  });
+
   it("tells which test was running when a loop was stopped, and when promises had no end", async () => {
     const test = manifest.tests[0]?.id;
     const loop = await run(submission({ id: "x", tries: "", call: "for (;;) {}", ends: [] }));
@@ -191,6 +212,7 @@ describe("the browser's grader", () => {
       { pieces: 10 },
     );
     expect(promises.report.stop).toEqual({ code: "timeout", test });
+    expect(listTestStops(promises.report).length).toBeGreaterThan(1);
   });
 
   it("tells what a test printed before its sandbox was killed", async () => {
@@ -220,7 +242,11 @@ describe("the browser's grader", () => {
   it("keeps its limits in spite of a debugger statement, if the run is unattended", async () => {
     const call = "debugger; const f = () => Promise.resolve().then(f); return f();";
     const files = submission({ id: "x", tries: "", call, ends: [] });
-    const { report } = await run(files, { pieces: 10, unattended: true });
+    const { report } = await run(files, {
+      lab: asOneStage(manifest),
+      pieces: 10,
+      unattended: true,
+    });
     expect(report.stop?.code).toBe("timeout");
   });
 
@@ -347,7 +373,9 @@ describe("the browser's grader", () => {
   });
 
   it("survives the attacks that make sense here: none passes, and the page stays alive", async () => {
-    const findings = await browserAttackFindings(async (...args) => (await run(...args)).report);
+    const findings = await browserAttackFindings(
+      async (files, limits) => (await run(files, { ...limits, lab: asOneStage(manifest) })).report,
+    );
     expect(findings).toEqual([]);
     expect((await run(reference)).report.verdict).toBe("passed");
   });

@@ -13,6 +13,7 @@ import type { Checked, Report, SourceFiles, Stop, TestReport } from "../../contr
 import type { BundlePosition } from "../../contract/test-sources";
 import { explainTest } from "../habits/explain";
 import type { StartOptions } from "../harness/protocol";
+import { type StageRun, withRemainingStages } from "../remaining-stages";
 import { sourceMapComment } from "../source-map";
 import { bundlePositions } from "./bundle-stack";
 import { FrameHost, type CallOptions, type CallOutcome, type FrameOptions } from "./frame-host";
@@ -164,13 +165,14 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
 
   async function attempt(
     written: SourceFiles,
-    run: BrowserRunOptions & RetraceOptions,
+    run: BrowserRunOptions & RetraceOptions & Partial<StageRun>,
     within = runner,
   ): Promise<Report> {
     const {
       seed,
       signal,
       only,
+      share,
       verbose,
       linesOf,
       debug = false,
@@ -194,7 +196,9 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
     // A paused worker looks like a stuck one, so a run that may pause has no limit on its time.
     // Loop iterations are still counted, and the student can still stop it.
     const mayPause = debug || (!options.unattended && hasDebuggerStatement(files));
-    const limit = mayPause ? { pieces: Infinity, longestMs: Infinity } : { pieces, longestMs };
+    const limit = mayPause
+      ? { pieces: Infinity, longestMs: Infinity }
+      : { pieces: pieces * (share ?? 1), longestMs };
     const modules = result.modules.map(
       (module) =>
         substitutes.find(({ id }) => id === module.id) ??
@@ -203,6 +207,7 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
     const start = {
       seed,
       ...(only && { only }),
+      ...(share !== undefined && { loadsLazily: true }),
       ...(verbose && { verbose }),
       ...(linesOf && { linesOf }),
     };
@@ -219,8 +224,20 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
       signal,
       ...(first && { first: explaining(first, habits, lab) }),
     });
-    const stop = result.ok ? ran.stop : result.stop;
-    return ran.builder.finish({ fuel: 0, realMs: passed(), habits, ...(stop && { stop }) });
+    const compileStop = result.ok ? undefined : result.stop;
+    return ran.builder.finish({ fuel: 0, realMs: passed(), habits, stop: ran.stop, compileStop });
+  }
+
+  /** In a run of all tests, a stage that is stopped does not stop the others. */
+  async function grade(
+    files: SourceFiles,
+    run: BrowserRunOptions & RetraceOptions,
+  ): Promise<Report> {
+    const report = await attempt(files, run);
+    if (run.only || run.debug) return report;
+    return withRemainingStages(report, (stage) => attempt(files, { ...run, ...stage }), {
+      hidden: false,
+    });
   }
 
   function withSourceMap(module: CompiledModule, files: SourceFiles): CompiledModule {
@@ -244,7 +261,7 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
         if (!any.aborted) runner.warm();
         return any.aborted
           ? failed({ code: "cancelled" })
-          : await attempt(files, { ...rest, seed, signal: any });
+          : await grade(files, { ...rest, seed, signal: any });
       } catch (error) {
         return failed({
           code: signals.some(({ aborted }) => aborted) ? "cancelled" : "infrastructure",

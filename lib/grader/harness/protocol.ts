@@ -84,6 +84,8 @@ export interface StartOptions {
    * The other events are the same as without it.
    */
   readonly first?: string;
+  /** Do not evaluate all modules before the tests. Each test still evaluates those that it uses. */
+  readonly loadsLazily?: boolean;
   /** Report each failure's whole stack trace, and the trace of a test that passes too. */
   readonly verbose?: boolean;
   /** Report why a hidden test failed. Only a lab's author may see that. */

@@ -180,14 +180,15 @@ export class Runner {
     return this.drain();
   };
 
-  private async all({ seed, only, failFast, first, verbose = false }: StartOptions): Promise<void> {
+  private async all(options: StartOptions): Promise<void> {
+    const { seed, only, failFast, first, loadsLazily, verbose = false } = options;
     this.verbose = verbose;
     const { openProblem } = this;
     const known = openProblem && only?.includes(openProblem.id) ? [openProblem] : this.tests;
     const tests =
       failFast && only ? only.flatMap((id) => known.filter((test) => test.id === id)) : known;
     if (failFast) this.traces = tracesKept;
-    if (await this.loads()) {
+    if (loadsLazily || (await this.loads())) {
       if (first !== undefined) await this.runAhead(first, seed);
       for (let i = 0; i < tests.length; i++) {
         const test = tests[i] as TestDefinition;

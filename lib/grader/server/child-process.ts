@@ -183,6 +183,7 @@ export class GraderChild {
           fuel: said.fuel,
           habits: said.habits ?? [],
           ...(said.stop ? { stop: withoutUndefined(said.stop) } : {}),
+          ...(said.compileStop ? { compileStop: withoutUndefined(said.compileStop) } : {}),
         },
       });
   }

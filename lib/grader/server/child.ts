@@ -43,7 +43,7 @@ function sendEvents(id: number, pumps: Pumps): void {
 }
 
 async function grade(order: GradeOrder): Promise<ChildMessage> {
-  const { id, suite, files, seed, only, revealHidden } = order;
+  const { id, suite, files, seed, only, loadsLazily, revealHidden } = order;
   const { input } = suite;
   const compiled =
     input.kind === "lab"
@@ -53,7 +53,12 @@ async function grade(order: GradeOrder): Promise<ChildMessage> {
     return { type: "end", id, stop: compiled.stop, fuel: 0 } as ChildMessage;
   const file = path.join(input.kind === "lab" ? path.join(labs, suite.id) : here, suite.bundle);
   const limits = { fuel: suite.fuel, memoryBytes: suite.memoryMb * 2 ** 20 };
-  const start = { seed, ...(only && { only }), ...(revealHidden && { revealHidden }) };
+  const start = {
+    seed,
+    ...(only && { only }),
+    ...(loadsLazily && { loadsLazily }),
+    ...(revealHidden && { revealHidden }),
+  };
   const driven = await thread.run(
     { key: `${file}@${suite.version}`, bundle: { file }, run: [compiled.modules, limits, start] },
     (pumps) => sendEvents(id, pumps),
@@ -63,7 +68,7 @@ async function grade(order: GradeOrder): Promise<ChildMessage> {
     id,
     ...driven,
     habits: compiled.habits.map(({ habit }) => habit),
-    ...(!compiled.ok && { stop: compiled.stop }),
+    ...(!compiled.ok && { compileStop: compiled.stop }),
   } as ChildMessage;
 }
 

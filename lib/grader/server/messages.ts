@@ -10,6 +10,7 @@ export interface GradeOrder {
   readonly files: SourceFiles;
   readonly seed: number;
   readonly only?: readonly string[] | undefined;
+  readonly loadsLazily?: boolean;
   readonly revealHidden?: boolean;
   /** Runs this counted bundle on V8, in place of the suite's bundle in QuickJS. */
   readonly v8?: { readonly bundle: string } | undefined;
@@ -17,6 +18,7 @@ export interface GradeOrder {
 
 export interface GradeEnd {
   readonly stop?: Stop;
+  readonly compileStop?: Stop;
   readonly fuel: number;
   readonly habits?: readonly Habit[];
 }
@@ -43,6 +45,22 @@ const habits = z
   )
   .max(habitLimits.count);
 
+const stop = z.strictObject({
+  code: z.enum([
+    "compile-error",
+    "load-error",
+    "too-slow",
+    "out-of-memory",
+    "too-much-output",
+    "tampered",
+    "infrastructure",
+  ]),
+  message: z.string().max(4_000).optional(),
+  explanation: z.strictObject({ en: z.string().max(2_000), zh: z.string().max(2_000) }).optional(),
+  at: position.optional(),
+  habits: habits.optional(),
+});
+
 /**
  * The messages that a child may send. It runs hostile code, so any other message is treated as a
  * sign that the process is compromised.
@@ -58,25 +76,8 @@ export const childMessage = z.discriminatedUnion("type", [
   z.strictObject({
     type: z.literal("end"),
     id: z.int(),
-    stop: z
-      .strictObject({
-        code: z.enum([
-          "compile-error",
-          "load-error",
-          "too-slow",
-          "out-of-memory",
-          "too-much-output",
-          "tampered",
-          "infrastructure",
-        ]),
-        message: z.string().max(4_000).optional(),
-        explanation: z
-          .strictObject({ en: z.string().max(2_000), zh: z.string().max(2_000) })
-          .optional(),
-        at: position.optional(),
-        habits: habits.optional(),
-      })
-      .optional(),
+    stop: stop.optional(),
+    compileStop: stop.optional(),
     fuel: z.int().min(0),
     habits: habits.optional(),
   }),

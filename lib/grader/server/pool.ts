@@ -43,6 +43,8 @@ export interface GradeRequest {
   readonly seed: number;
   /** The ids of the tests to run. Default: all. A run of only some tests never passes. */
   readonly only?: readonly string[];
+  /** For a run of one stage: see `StageRun` in ../remaining-stages.ts. */
+  readonly share?: number;
   /**
    * Marks a grade that is likely to be expensive. Such grades share a few low-priority children, so
    * that the others stay warm.
@@ -176,7 +178,7 @@ class Pool implements GraderPool {
 
   async #run(
     slot: number,
-    { seed, files: sent, only, slowLane }: GradeRequest,
+    { seed, files: sent, only, share, slowLane }: GradeRequest,
     suite: Suite,
     signal: AbortSignal,
     v8?: GradeOrder["v8"],
@@ -201,10 +203,11 @@ class Pool implements GraderPool {
     const outcome = await child.grade(
       {
         id: ++this.#orders,
-        suite: untitled,
+        suite: { ...untitled, fuel: Math.floor(suite.fuel * (share ?? 1)) },
         files,
         seed,
         only,
+        loadsLazily: share !== undefined,
         v8,
         revealHidden: this.#revealHidden,
       },
@@ -216,8 +219,8 @@ class Pool implements GraderPool {
     );
     child.unref();
     const stop = stopOf(outcome);
-    const { fuel = 0, habits = [] } = outcome.kind === "ended" ? outcome.end : {};
-    return builder.finish({ fuel, habits, realMs: passed(), ...(stop ? { stop } : {}) });
+    const { fuel = 0, habits = [], compileStop } = outcome.kind === "ended" ? outcome.end : {};
+    return builder.finish({ fuel, habits, realMs: passed(), stop, compileStop });
   }
 
   /** Starts a child for an idle slot. The child warms up by itself. */

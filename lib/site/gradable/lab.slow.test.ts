@@ -1,5 +1,6 @@
 import { afterAll, expect, it } from "vitest";
-import { outcomeOf } from "@/lib/classes/scoring/outcome";
+import { listPassingStages } from "@/lib/contract/report-stages";
+import { findStop } from "@/lib/contract/report-stops";
 import { createGraderPool } from "@/lib/grader/server/pool";
 import { findLab, readSolution } from "../labs";
 import { gradableLab } from "./lab";
@@ -14,5 +15,38 @@ it("passes a stage although a later one ends the run", async () => {
   const files = { ...solution, "controller.ts": looping };
   const report = await gradableLab(lab).grade(pool, { files, seed: 1 });
   expect(report).toMatchObject({ verdict: "failed", stop: { code: "too-slow" } });
-  expect(outcomeOf(report).stages).toEqual(["missing"]);
+  expect(listPassingStages(report)).toEqual(["missing"]);
+});
+
+const informer = (await findLab("informer"))!;
+const solution = await readSolution(informer);
+const reflector = solution["reflector.ts"]!;
+const inList = (statement: string) => reflector.replace(/async #list\(.*\{$/m, `$&\n${statement}`);
+
+it.each([
+  ["loops", "too-slow", { "reflector.ts": inList("for (;;);") }],
+  ["loops while it loads", "too-slow", { "reflector.ts": `${reflector}\nfor (;;);` }],
+  [
+    "loops beside a file that does not compile",
+    "compile-error",
+    { "reflector.ts": inList("for (;;);"), "informer.ts": "export class {" },
+  ],
+])("passes the informer's later stages although the Reflector %s", async (_, code, changed) => {
+  const files = { ...solution, ...changed };
+  const report = await gradableLab(informer).grade(pool, { files, seed: 1 });
+  expect(report).toMatchObject({ verdict: "failed", stop: { code } });
+  const stages = informer.groups.map(({ id }) => id);
+  const withoutReflector = stages.slice(stages.indexOf("deltas"), stages.indexOf("informer"));
+  expect(listPassingStages(report)).toEqual(withoutReflector);
+  expect(findStop(report, ["failures"])?.code).toBe(code);
+  expect(report.fuel).toBeLessThanOrEqual(4 * informer.fuel.limit);
+});
+
+it("passes the stage after one that fills the memory", async () => {
+  const filling = "\nfor (const all = []; ; ) all.push(new ArrayBuffer(2 ** 24));";
+  const listener = solution["processor_listener.ts"]!.replace(/^  add\(.*\{$/m, `$&${filling}`);
+  const files = { ...solution, "processor_listener.ts": listener };
+  const report = await gradableLab(informer).grade(pool, { files, seed: 1 });
+  expect(findStop(report, ["handlers"])?.code).toBe("out-of-memory");
+  expect(listPassingStages(report)).toContain("indexer");
 });

@@ -1,21 +1,20 @@
 import { secrets } from "@/lib/config";
 import type { LabManifest } from "@/lib/contract/lab";
 import { hasAttempted, withOpenProblem } from "@/lib/contract/open-problem";
-import type { Report, Stop } from "@/lib/contract/report";
+import type { Report } from "@/lib/contract/report";
+import { isLimitStop } from "@/lib/contract/report-stops";
 import { listSplitStages } from "@/lib/contract/split-stages";
-import { withFinishedStages } from "@/lib/grader/finished-stages";
+import { gradeLab } from "@/lib/grader/server/grade-lab";
 import type { Gradable } from "./gradable";
 import { unseenSeed } from "./unseen-seed";
 
-const limitsReached = new Set<Stop["code"] | undefined>([
-  "out-of-memory",
-  "too-much-output",
-  "too-slow",
-]);
-
 /** Whether a run reached a limit, or used more than half of its fuel. */
-export function isCostlyRun(run: Pick<Report, "stop" | "fuel">, fuelLimit: number): boolean {
-  return limitsReached.has(run.stop?.code) || run.fuel > fuelLimit / 2;
+export function isCostlyRun(
+  run: Pick<Report, "stop" | "stops" | "fuel">,
+  fuelLimit: number,
+): boolean {
+  // Beside a compile error, only `stops` has the limit.
+  return isLimitStop(run.stops?.[0] ?? run.stop) || run.fuel > fuelLimit / 2;
 }
 
 /** @param gradeKey the site's own by default */
@@ -28,9 +27,7 @@ export function gradableLab(lab: LabManifest, gradeKey?: string): Gradable {
     submittable: () => lab,
     async grade(pool, job) {
       const request = { ...job, lab: id };
-      const graded = await withFinishedStages(await pool.grade(request), (only) =>
-        pool.grade({ ...request, only }),
-      );
+      const graded = await gradeLab(pool, request);
       const report = { ...graded, splitStages: listSplitStages(groups) };
       if (!hasAttempted(lab, job.files)) return report;
       const seed = unseenSeed(gradeKey ?? secrets().grade, id, job.files);

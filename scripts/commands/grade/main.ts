@@ -1,6 +1,7 @@
 import type { Locale } from "@/lib/i18n/locales";
 import { limits } from "@/lib/grader/compile/limits";
 import { hasAttempted, withOpenProblem } from "@/lib/contract/open-problem";
+import { gradeLab } from "@/lib/grader/server/grade-lab";
 import { createGraderPool } from "@/lib/grader/server/pool";
 import { onlyLanguage } from "../../build-tools/project";
 import { language } from "../../cli/language";
@@ -55,7 +56,7 @@ async function grade(given: Request): Promise<number> {
   const pool = createGraderPool({ size: 1, buildDir: `${root}/build`, revealHidden: canBuild });
   try {
     const request = { lab: given.lab, files, seed: given.seed ?? defaultSeed };
-    let report = await pool.grade(request);
+    let report = await gradeLab(pool, request);
     if (hasAttempted(manifest, files))
       report = await withOpenProblem(manifest, report, (only) => pool.grade({ ...request, only }));
     const color = process.stdout.isTTY === true && !process.env.NO_COLOR;

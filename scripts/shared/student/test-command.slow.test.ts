@@ -4,10 +4,11 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "no
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
-import { afterAll, expect, it } from "vitest";
+import { afterAll, expect, it, onTestFinished } from "vitest";
 import { diskFiles } from "@/lib/content/files/files";
 import { labKit } from "@/lib/content/read/lab-kit";
 import type { LabManifest } from "@/lib/contract/lab";
+import { listPassingStages } from "@/lib/contract/report-stages";
 import { writeWhole } from "@/lib/files";
 import { TrustedGrader } from "@/lib/grader/trusted/grader";
 import * as terminal from "@/lib/i18n/messages/terminal";
@@ -63,6 +64,18 @@ it("succeeds if the selected stage passes, without saying that the lab did", asy
   expect(output).toContain(terminal.en.selectionPassed);
   expect(output).not.toMatch(/Stage 2|submit/);
   expect(code).toBe(0);
+});
+
+it("runs the other stages after an endless loop, and still fails", async () => {
+  writeQueue("for (;;);");
+  writeFileSync(path.join(folder, "rate_limiters.ts"), solution["rate_limiters.ts"]!);
+  onTestFinished(() =>
+    writeFileSync(path.join(folder, "rate_limiters.ts"), lab.starter["rate_limiters.ts"]!),
+  );
+  const { code, output } = await reconcile(["test", "--json"]).ended;
+  const report = JSON.parse(/^\{.*/m.exec(output)![0]);
+  expect({ code, stop: report.stop.code }).toEqual({ code: 1, stop: "too-slow" });
+  expect(listPassingStages(report)).toContain("bucket");
 });
 
 it("pauses in the student's file under the launch configuration's command, then reports", async () => {

@@ -3,6 +3,7 @@ import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { hasAttempted, withOpenProblem } from "@/lib/contract/open-problem";
 import type { Report, SourceFiles } from "@/lib/contract/report";
+import { gradeLab } from "@/lib/grader/server/grade-lab";
 import { createGraderPool } from "@/lib/grader/server/pool";
 import { ensureLabsBuilt, root } from "../built-labs";
 import { readGoals } from "./goals";
@@ -58,7 +59,7 @@ export async function test(
   const run = async (signal?: AbortSignal) => {
     const files = codeIn(folder, lab);
     const request = { lab: lab.id, files, ...start };
-    let report = await pool.grade(request);
+    let report = await gradeLab(pool, request);
     if (!only && hasAttempted(lab, files))
       report = await withOpenProblem(lab, report, (ids) => pool.grade({ ...request, only: ids }));
     if (signal?.aborted) return;
