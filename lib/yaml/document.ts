@@ -16,6 +16,7 @@ import {
   type YAMLError,
   type YAMLMap,
 } from "yaml";
+import { findChineseWraps } from "@/lib/i18n/line-wraps";
 import { faultOf, isOpenQuote, type Fault } from "./faults";
 
 export interface SyntaxFault {
@@ -72,9 +73,25 @@ export function parseTyped(source: string): TypedYaml {
     Node(_key, node) {
       const doubt = doubtAbout(node, text);
       if (doubt) doubts.push({ ...doubt, node, line: lineOf(node) });
+      if (isScalar(node)) joinChineseLines(node, text);
     },
   });
   return { document, errors, doubts: doubts.sort((a, b) => a.line - b.line), lineOf };
+}
+
+/** YAML folds the lines of a text with spaces, which Chinese does not have. */
+function joinChineseLines(node: Scalar, text: string): void {
+  if (typeof node.value !== "string" || node.type === "BLOCK_LITERAL" || !node.range) return;
+  const typed = text.slice(node.range[0], node.range[1]).replaceAll("\r", "");
+  let value = node.value;
+  let searchFrom = 0;
+  for (const { start, end } of findChineseWraps(typed)) {
+    const index = value.indexOf(`${typed[start - 1]} ${typed[end]}`, searchFrom);
+    if (index < 0) continue;
+    searchFrom = index + 1;
+    value = value.slice(0, index + 1) + value.slice(index + 2);
+  }
+  if (value !== node.value) Object.assign(node, { value, source: value });
 }
 
 /**

@@ -102,3 +102,12 @@ test("a list may have a no-break space after a colon in a text", () => {
 test("only the first faults of a broken file are explained", () => {
   expect(read("- @a\n".repeat(500)).problems).toHaveLength(100);
 });
+
+test.each([
+  ["text: >-\n  工作队\n  列里有\n  Pod，\n  a b", "工作队列里有 Pod，a b"],
+  ['text: "工作队\r\n  列 队 列"', "工作队列 队 列"],
+  ["text: 工作队\n  列", "工作队列"],
+  ["text: |-\n  工作队\n  列", "工作队\n列"],
+])("the wrapped lines of %j get no space between Chinese characters", (source, text) => {
+  expect(read(source)).toMatchObject({ problems: [], value: { text } });
+});

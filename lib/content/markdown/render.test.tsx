@@ -36,6 +36,7 @@ test.each([
     "Run echo &quot;x&quot; for S&#x27;, 即 puts(&quot;好&quot;)",
   ],
   ["优点：快\n缺点：慢，\n而且贵", "优点：快\n缺点：慢，而且贵"],
+  ["队列保\n存键", "队列保存键"],
 ])("the punctuation of %j", async (text, shown) =>
   expect(await html(text)).toBe(`<p>${shown}</p>`),
 );
@@ -51,6 +52,11 @@ test("blocks that split a list item's text stay apart", async () =>
 test("search finds neither a comment nor a folded answer", () => {
   const { tree } = parseMarkdown("a.md", 'a %%b%%\n\n??? tip "c"\n    d');
   expect(plainSections(tree).map(({ text }) => text)).toEqual(["a"]);
+});
+
+test("search finds a Chinese word that a wrapped line divides", () => {
+  const { tree } = parseMarkdown("a.md", "工作队\n列");
+  expect(plainSections(tree).map(({ text }) => text)).toEqual(["工作队列"]);
 });
 
 test("the contents list has the headings of an open fold, but not those of a closed one", () => {

@@ -67,6 +67,20 @@ test("a wrapped line leaves no space between Chinese characters, and one between
   expect(await html("队列，\n集合\nand\nsets")).toBe("<p>队列，集合\nand\nsets</p>");
 });
 
+test.each([
+  "队列|保存|**待处理的**|键，|`Pod` 的[名字](https://a.org)|也在|其中。",
+  '他说|"你好"|就走了|……|（|Go|）',
+  '<abbr title="等待中|的键">键</abbr>',
+])("%s reads the same wherever its lines are wrapped", async (text) => {
+  expect(await html(text.replaceAll("|", "\n"))).toBe(await html(text.replaceAll("|", "")));
+});
+
+test("a wrapped line keeps its space between English quotations, and before a Latin word", async () => {
+  expect(await html("“a”\n“b”\n\n创建\n`Pod`")).toBe(
+    "<p>“a”\n“b”</p>\n<p>创建\n<code>Pod</code></p>",
+  );
+});
+
 test("typewriter quotes are set, except in code", async () => {
   expect(await html(`It's "ready", \`"raw"\`.`)).toBe(
     "<p>It’s “ready”, <code>&quot;raw&quot;</code>.</p>",

@@ -1,25 +1,46 @@
-import type { Root } from "mdast";
+import type { Nodes, Root, Text } from "mdast";
 import { visit } from "unist-util-visit";
+import { findChineseWraps, removeChineseWraps } from "@/lib/i18n/line-wraps";
+import { isJsx } from "./elements";
 
-const wide =
-  "[\\p{Script=Han}\\u3000-\\u303f\\uff00-\\uffef\\u201c\\u201d\\u2018\\u2019\\u2014\\u2026]";
-const breaks = new RegExp(`(${wide})[ \\t]*\\n[ \\t]*(?=${wide})`, "gu");
-const shortLine = 25;
+const inlineParent = /^(?:emphasis|strong|delete|link|linkReference|mdxJsxTextElement)$/;
 
-/** Remark plugin: a line break between two Chinese characters is where the author's editor wrapped, not a space. */
+/** Remark plugin: removes the line endings at which Chinese was wrapped, also beside bold text or a link. */
 export function joinChinese() {
   return (tree: Root): void => {
-    visit(tree, "text", (node) => {
-      node.value = node.value.replace(breaks, (whole, last: string, index: number, text: string) =>
-        tree.data?.isMarkdown && endsShortLine(text, index) ? whole : last,
-      );
+    visit(tree, (node) => {
+      if (node.type === "image") node.alt &&= removeChineseWraps(node.alt);
+      for (const attribute of isJsx(node) ? node.attributes : [])
+        if (isLabel(attribute)) attribute.value = removeChineseWraps(attribute.value);
+      if ("children" in node && !isInline(node)) joinLines(node);
     });
   };
 }
 
-/** In notes, a short line that ends without punctuation is an item of its own, and keeps its space. */
-function endsShortLine(text: string, index: number): boolean {
-  const start = Math.max(0, index - shortLine);
-  const isShort = index < shortLine || text.slice(start, index).includes("\n");
-  return isShort && /\p{Script=Han}/u.test(text[index] ?? "");
+const isInline = ({ type }: Nodes): boolean => type === "text" || inlineParent.test(type);
+
+function isLabel(attribute: { name?: string; value?: unknown }): attribute is { value: string } {
+  return (
+    /^(?:title|caption|alt|label)$/.test(attribute.name ?? "") &&
+    typeof attribute.value === "string"
+  );
+}
+
+function joinLines(block: Extract<Nodes, { children: unknown }>): void {
+  let paragraph = "";
+  const offsets = new Map<Text, number>();
+  function add(node: Nodes): void {
+    if (node.type === "text") {
+      offsets.set(node, paragraph.length);
+      paragraph += node.value;
+    } else if (isInline(node) && "children" in node) node.children.forEach(add);
+    // Code and formulas are spaced like a Latin word.
+    else paragraph += "x";
+  }
+  block.children.forEach(add);
+  for (const { start, end } of findChineseWraps(paragraph).reverse())
+    for (const [node, offset] of offsets) {
+      const [from, to] = [Math.max(start - offset, 0), Math.max(end - offset, 0)];
+      node.value = node.value.slice(0, from) + node.value.slice(to);
+    }
 }

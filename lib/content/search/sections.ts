@@ -1,4 +1,5 @@
 import type { Code, Nodes, Root } from "mdast";
+import { removeChineseWraps } from "@/lib/i18n/line-wraps";
 import { oncePer } from "../files/reuse";
 import { plainFormula } from "../formulas/plain-text";
 import { isFormula } from "../formulas/syntax";
@@ -69,7 +70,10 @@ export function plainSections(tree: Root, depth = 6): PlainSection[] {
       current.text += " ";
   };
   add(tree);
-  return sections.map((each) => ({ ...each, text: each.text.replace(/\s+/g, " ").trim() }));
+  return sections.map((each) => ({
+    ...each,
+    text: removeChineseWraps(each.text).replace(/\s+/g, " ").trim(),
+  }));
 }
 
 /** The glossary and the index both need a lesson's sections. */

@@ -45,7 +45,7 @@ export const parts = {
   config: { files: "lib/config", mayImport: [] },
   files: { files: "lib/files", mayImport: [] },
   search: { files: "lib/search", mayImport: [] },
-  yaml: { files: "lib/yaml", mayImport: [] },
+  yaml: { files: "lib/yaml", mayImport: ["i18n"] },
   i18n: { files: "lib/i18n", mayImport: [] },
   network: { files: "lib/network", mayImport: ["i18n"] },
   server: { files: "lib/server", mayImport: ["config", "process-state", "i18n"] },
