@@ -102,7 +102,7 @@ async function runBundler(
   const trees = new Map([[text.file, createTree(text, text.definitions, frontMatter)]]);
   async function prepareText(file: string): Promise<void> {
     if (trees.has(file)) return;
-    const { body, yaml } = splitFrontMatter((await files.read(file)) ?? "");
+    const { body, yaml } = splitFrontMatter(await imports.readText(file));
     const parsed = parseTree(file, body, await readCourseDialect(files));
     issues.push(...parsed.issues);
     const code = findCode(file, parsed.document?.tree ?? parseMdx(""), await findSharedFile(files));
@@ -170,6 +170,7 @@ async function runBundler(
     bundled.filter((file) => !isInCourse(file)),
   );
   const inputs = [...imports.inputs];
+  issues.push(...imports.issues);
   if (hasErrors(issues)) return { inputs, issues };
   const readOutput = (ending: string) =>
     result?.outputFiles?.find((file) => file.path.endsWith(ending))?.text ?? "";

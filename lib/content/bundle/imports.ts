@@ -12,6 +12,8 @@ import type {
   PluginBuild,
 } from "esbuild";
 import { bundlesFolder } from "@/lib/contract/text-bundle";
+import type { ContentIssue } from "../check/issue";
+import { decodeImported } from "../files/decode";
 import type { ContentFiles } from "../files/files";
 import { isSiteModule } from "../markdown/site-components";
 import type { PublicFile } from "../mdx/publish-images";
@@ -60,6 +62,8 @@ export class Imports {
   readonly inputs = new Set<string>();
   readonly resolved: Import[] = [];
   readonly assets: PublicFile[] = [];
+  /** The warnings about the encodings of the files. */
+  readonly issues: ContentIssue[] = [];
   readonly #settings: ImportSettings;
 
   constructor(settings: ImportSettings) {
@@ -203,10 +207,7 @@ export class Imports {
     const isRaw = suffix === rawSuffix;
     const refusal = this.#refuseSecret(file, isRaw);
     if (refusal) return refusal;
-    if (isRaw) {
-      const own = isInCourse(file) ? await this.#settings.files.read(file) : null;
-      return { contents: own ?? (await readFile(place, "utf8")), loader: "text" };
-    }
+    if (isRaw) return { contents: await this.readText(file), loader: "text" };
     if (isTextFile(file)) return undefined;
     if (isAsset(file)) {
       const address = JSON.stringify(await this.#publishAsset(file));
@@ -214,16 +215,28 @@ export class Imports {
     }
     if (!isInCourse(file)) return undefined;
     this.inputs.add(file);
-    const contents = (await this.#settings.files.read(file)) ?? "";
+    if (/\.(?:s[ac]ss|less|styl)$/.test(file))
+      return refuse(`${file} cannot be imported. Compile it to CSS, and import the result`);
+    const contents = await this.readText(file);
     const line = file.endsWith(".css") ? findTailwindRule(contents) : undefined;
     const warnings = line ? [{ text: tailwindAdvice, location: { file: place, line } }] : [];
     return { contents, loader: "default", warnings };
   }
 
+  async readText(file: string): Promise<string> {
+    const { text, issues } = decodeImported(file, await this.#readBytes(file));
+    this.issues.push(...issues);
+    return text;
+  }
+
+  async #readBytes(file: string): Promise<Uint8Array> {
+    const own = isInCourse(file) ? await this.#settings.files.readBytes(file) : null;
+    return own ?? readFile(this.#toAbsolutePath(file));
+  }
+
   async #publishAsset(file: string): Promise<string> {
-    const { files, examOnly } = this.#settings;
-    const own = isInCourse(file) ? await files.readBytes(file) : null;
-    const content = own ?? (await readFile(this.#toAbsolutePath(file)));
+    const { examOnly } = this.#settings;
+    const content = await this.#readBytes(file);
     const address = createAddress(content, path.extname(file).toLowerCase(), examOnly);
     this.assets.push({ file, address, content });
     return address;

@@ -336,3 +336,39 @@ it("follows edits in the preview, and keeps the script when only the prose chang
   expect(script).toContain("second");
   expect(await save("en.mdx", text.replace("Prose", "Other prose"))).toBe(script);
 });
+
+describe("an imported file that is not UTF-8", () => {
+  const inGbk = (text: string) => Buffer.from(text.replace("节点", "\xbd\xda\xb5\xe3"), "latin1");
+
+  it.each([
+    ["a.csv", "节点", "{A}"],
+    ["a.go?raw", "节点", "{A}"],
+    ["a.json", '"节点"', "{A}"],
+    ["a.ts", 'export default "节点";', "{A}"],
+    ["_a.mdx", "节点", "<A />"],
+    ["_a.md", "节点", "<A />"],
+  ])("is decoded, and named in a warning: %s", async (name, content, use) => {
+    const imported = name.replace("?raw", "");
+    const { html, issues } = await readOwnLesson({
+      "en.mdx": `# Clocks\n\nimport A from "./${name}";\n\n${use}`,
+      [imported]: inGbk(content),
+    });
+    expect(html).toContain("节点");
+    expect(issues).toMatchObject([
+      { level: "warning", code: "file-encoding", file: `${folder}/${imported}` },
+    ]);
+  });
+
+  it("gets a warning at the line of a damaged character", async () => {
+    const { issues } = await readOwnLesson({
+      "en.mdx": '# Clocks\n\nimport a from "./a.txt";\n\n{a}',
+      "a.txt": Buffer.concat([Buffer.from("节点和队列\n"), Buffer.from([0xe8])]),
+    });
+    expect(issues).toMatchObject([{ code: "file-encoding", line: 2 }]);
+  });
+});
+
+it("says how to use a Sass file", async () => {
+  const { issues } = await read('import "./a.scss";\n\nText.', { "a.scss": "" });
+  expect(issues).toEqual([expect.stringMatching(/^en.mdx:3 error mdx-import .*Compile it to CSS/)]);
+});

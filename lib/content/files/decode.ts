@@ -1,6 +1,27 @@
-import { errorAt, type ContentIssue } from "../check/issue";
+import { isUtf8 } from "node:buffer";
+import { decodeText } from "@/lib/contract/decode-text";
+import { decodeFile } from "@/lib/i18n/decode";
+import { errorAt, warningAt, type ContentIssue } from "../check/issue";
 
-export { decodeText } from "@/lib/contract/decode-text";
+export { decodeText };
+
+/** Decodes a file that a text imports. A guessed encoding and damaged characters get a warning. */
+export function decodeImported(
+  file: string,
+  bytes: Uint8Array,
+): { text: string; issues: ContentIssue[] } {
+  const decoded = decodeFile(bytes);
+  const text = decoded?.text.replace(/\r\n?/g, "\n").normalize() ?? decodeText(bytes);
+  if (decoded && (isUtf8(bytes) || decoded.encoding.startsWith("UTF-16")))
+    return { text, issues: [] };
+  const isGuessed = decoded !== undefined && decoded.encoding !== "UTF-8";
+  const offset = text.search(isGuessed ? /[^\0-\x7f]/ : /[\uFFFD\0]/);
+  const line = text.slice(0, Math.max(offset, 0)).split("\n").length;
+  const message = isGuessed
+    ? `this file is not UTF-8, so it was read as ${decoded.encoding}, which is a guess. Save it as UTF-8`
+    : "this line has bytes that are not text, so readers see � or nothing in their place. Correct it, and save the file as UTF-8";
+  return { text, issues: [warningAt("file-encoding", file, line, message)] };
+}
 
 /** Reports a text that was saved in another encoding, or damaged by a conversion. Null if it is valid. */
 export function checkEncoding(file: string, text: string): ContentIssue | null {

@@ -18,6 +18,8 @@ interface Leftover {
 
 const fold = "Put the hidden text between <details> and </details>";
 const inMarkdown = "It works in a .md file";
+const javaScript =
+  /\nimport [^\n]{1,200} from ["'][^\n]*|\nexport (?:const|default|function) [^\n]*/g;
 const components = Object.keys(componentDocs).join("|");
 
 const leftovers: readonly Leftover[] = [
@@ -70,9 +72,16 @@ const leftovers: readonly Leftover[] = [
     advice: "Copy the file's text here",
   },
   {
-    sign: /\nimport [^\n]{1,200} from ["'][^\n]*|\nexport (?:const|default|function) [^\n]*/g,
+    sign: javaScript,
     what: "JavaScript for MDX",
-    advice: "Remove it, or put it in a code block",
+    advice: "To run it, rename this file to .mdx. To show it, put it in a code block",
+    only: "md",
+  },
+  {
+    sign: javaScript,
+    what: "JavaScript for MDX",
+    advice: "To run it, put a blank line above it. To show it, put it in a code block",
+    only: "mdx",
   },
   {
     sign: /\{\{-? ?(?:site|page|config|\$frontmatter)\.[^\n}]{0,80}\}*/g,
