@@ -6,6 +6,7 @@ import type { ContentFiles } from "../files/files";
 import { footnoteLabels } from "../mdx/footnotes";
 import { readAttachments } from "../mdx/attachments";
 import { readImages } from "../mdx/image";
+import { findFurtherIssues } from "./further-issues";
 import { cannotBeShown, distinctIssues, type ContentIssue } from "./issue";
 import { readLabTexts } from "../read/lab-texts";
 import { findTextFiles } from "../read/languages";
@@ -49,7 +50,10 @@ export async function proofread(
   if (!entry || entry.planned) return null;
   const { labs } = entry;
   const { languages } = project;
-  const found = [...project.issues];
+  const found = [
+    ...(project.lessons.get(lesson)?.issues ?? []),
+    ...findFurtherIssues(project, lesson),
+  ];
   for (const lab of labs)
     for (const locale of languages)
       found.push(...((await readLabTexts(files, lab, locale, project.known))?.issues ?? []));

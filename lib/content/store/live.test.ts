@@ -56,3 +56,26 @@ test.each(["a {namespace} b", "<Video />", '<Callout kind="loud">a</Callout>'])(
     expect(await openLive(memoryFiles(files)).lesson("loop", "en")).toMatchObject({ ok: false });
   },
 );
+
+test("a page has its own warnings, and not those of another lesson or language", async () => {
+  const store = openLive(
+    memoryFiles({
+      "content/course.yaml":
+        "modules:\n  - { id: time, title: { en: Time, zh: 时间 }, lessons: [broken, sound] }",
+      "content/card.jsx": 'export default () => { throw new Error("No list"); };',
+      "content/time/broken/en.mdx": '# A\n\nimport Card from "../../card";\n\n<Card />',
+      "content/time/broken/unused.txt": "",
+      "content/time/sound/en.md": "# B\n\nText.",
+      "content/time/sound/zh.md": "# 乙\n\n<script>a</script>",
+    }),
+  );
+  const filesIn = (issues: readonly { file: string }[] = []) => issues.map(({ file }) => file);
+  expect(filesIn((await store.lesson("broken", "en"))?.issues)).toEqual(
+    expect.arrayContaining(["content/card.jsx", "content/time/broken/unused.txt"]),
+  );
+  expect((await store.lesson("sound", "en"))?.issues).toEqual([]);
+  expect(filesIn((await store.lesson("sound", "zh"))?.issues)).toContain(
+    "content/time/sound/zh.md",
+  );
+  expect((await store.proof?.("sound"))?.issues).toEqual([]);
+});

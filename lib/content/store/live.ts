@@ -12,7 +12,8 @@ import { assembleLesson } from "../read/lesson";
 import { publicFilesOf } from "../read/lesson-folder";
 import { listMissions } from "../read/missions";
 import { projectCourse, projectExamQuestions, readProject, type Project } from "../read/project";
-import { isTextFile } from "../read/text-file";
+import type { ContentIssue } from "../check/issue";
+import { findFurtherIssues } from "../check/further-issues";
 import { proofread } from "../check/proofread";
 import { publishImages } from "../mdx/publish-images";
 import type { ContentStore } from "./content-store";
@@ -53,13 +54,14 @@ export function openLive(files: ContentFiles): ContentStore {
       if (!folder) return null;
       await publishImages(files, publicFilesOf(folder, locale));
       const loaded = await assembleLesson(id, folder, locale, current.languages);
-      // The project also has the issues that need other lessons, such as links to their headings.
-      const texts = Object.values(folder.documents).map(({ file }) => file);
-      const further = current.issues.filter(
-        (issue) =>
-          (!isTextFile(issue.file) || texts.includes(issue.file)) && !folder.issues.includes(issue),
-      );
-      return { ...loaded, issues: [...loaded.issues, ...further] };
+      const issues = [...loaded.issues, ...findFurtherIssues(current, id)];
+      // The other language's errors stay, because they stop the build.
+      const otherTexts = Object.values(folder.documents)
+        .map(({ file }) => file)
+        .filter((file) => file !== folder.documents[locale]?.file);
+      const isShown = ({ level, file }: ContentIssue) =>
+        level === "error" || !otherTexts.includes(file);
+      return { ...loaded, issues: issues.filter(isShown) };
     },
     proof: async (lesson) => proofread(files, await project(), lesson),
     missions: () => derived("missions", (_files, { missions }) => listMissions(missions)),
