@@ -9,6 +9,7 @@ export interface Skipped {
     | "ignored"
     | "link"
     | "draft"
+    | "hidden-page"
     | "excluded"
     | "outside"
     | "unlisted"
@@ -47,6 +48,10 @@ export interface Unconverted {
     | "code"
     | "unsupported"
     | "style-variable"
+    | "style"
+    | "remote-content"
+    | "code-option"
+    | "navigation"
     | "field"
     | "guessed"
     | "encoding";
@@ -54,9 +59,27 @@ export interface Unconverted {
   readonly detail: string;
 }
 
+/** A part of the whole site that the course lacks. Any page may have relied on it. */
+export interface Omitted {
+  readonly kind: "wrapper" | "plugin" | "style" | "page" | "link" | "order" | "language";
+  readonly file: string;
+  readonly detail?: string | undefined;
+}
+
+/** A note whose lesson the import has written, or found up to date. */
+export interface ImportedPage {
+  readonly file: string;
+  /** The components, partials and other files that it imports. Their findings are also its own. */
+  readonly imports: readonly string[];
+  /** Its code was not tried if it needs packages that the course lacks. */
+  readonly missingPackages: readonly string[];
+}
+
 export interface Findings {
+  readonly pages: readonly ImportedPage[];
   readonly skipped: readonly Skipped[];
   readonly unconverted: readonly Unconverted[];
+  readonly omitted: readonly Omitted[];
   /** The content check's issues. */
   readonly issues: readonly ContentIssue[];
 }

@@ -69,6 +69,20 @@ describe("structure", () => {
     expect([body("a", "zh"), body("b", "zh")]).toEqual(["# 进程", "# 线程"]);
   });
 
+  it("does not take Japanese for Chinese, and says so", async () => {
+    const japanese = "# 分散処理\n\n時計は少しずつ遅れる。";
+    const { run, body } = notesWith({ "a.md": japanese });
+    expect(await run()).toMatchObject({ language: "en", omitted: [{ kind: "language" }] });
+    expect(body("a")).toBe(japanese);
+    const translated = await notesWith({ "a.md": japanese, "a.en.md": "# Clocks\n\nText." }).run();
+    expect([titlesIn(translated), skippedIn(translated)]).toEqual([
+      ["Notes: Clocks"],
+      ["a.md language"],
+    ]);
+    const quoting = await notesWith({ "a.md": "# 助词\n\n日语里的助词「は」用来提示主题。" }).run();
+    expect(quoting).toMatchObject({ language: "zh", omitted: [] });
+  });
+
   it("skips and lists what is not meant for readers", async () => {
     const { run, outline, notes } = notesWith({
       "a.md": "Text.",
@@ -302,6 +316,27 @@ describe("the report", () => {
       expect.stringContaining("  a.md:12  <script>"),
     ]);
     expect(listFindings(imported, notes, "en")).toContain("a.md:10  gone.md");
+  });
+
+  it.each([
+    ["a.md", 'Text.\n\n<p style="color: red">Late</p>', '3 style style="color: red"'],
+    ["a.mdx", '<style>{`.own {}`}</style>\n\n<p className="own row">a</p>', "3 style row"],
+    ["a.md", "Text.\n\n```js ins={2} title=a\na\n```", "3 code-option ins={2}"],
+    ["a.mdx", "Text.\n\n<DocCardList />", "3 navigation <DocCardList />"],
+    ["a.md", "---\nhero: { tagline: Hi }\n---\nText.", "2 field hero"],
+    [
+      "a.mdx",
+      "export const V = ({ id }) => <iframe src={id} />;\n\n<V />",
+      "1 remote-content <iframe",
+    ],
+    ["a.mdx", 'import P from "react-player";\n\n<P />', "1 remote-content react-player"],
+  ])("names what %s loses of %j", async (file, text, finding) => {
+    const { unconverted } = await notesWith({ [file]: text }).run(".", {
+      allowCode: async () => true,
+    });
+    expect(unconverted.map(({ line, kind, detail }) => `${line} ${kind} ${detail}`)).toEqual([
+      finding,
+    ]);
   });
 
   it("counts a shortcode as one problem, whatever its arguments", async () => {

@@ -17,17 +17,18 @@ import { mergeOutline } from "./course/merge";
 import { placeLessons } from "./course/placement";
 import { SharedFiles } from "./course/shared-files";
 import type { Findings, Skipped } from "./findings";
-import { withImported, type Module } from "./mdx/linking";
+import { withImported } from "./mdx/linking";
+import { findMissingPackages } from "./mdx/packages";
 import { findOwnCode } from "./mdx/own-code";
 import { Project } from "./mdx/project";
 import { SiteCode } from "./mdx/site-code";
-import { findMissingVariables } from "./mdx/style-variables";
 import { Refusal } from "./messages";
 import { languageNamed } from "./source/language-marks";
 import { plainTitle, titleFromName } from "./source/names";
 import { foldersUpTo, groupBy, isWithin } from "./source/paths";
 import { Repository } from "./source/repository";
-import { firstFile, kindOf } from "./source/settings";
+import { entriesAt, firstFile, textAt, type Settings } from "./source/settings";
+import { findLostParts } from "./text/lost-parts";
 import { indexLessons } from "./text/lesson-index";
 import { readNote, type Note } from "./text/note";
 import {
@@ -41,6 +42,7 @@ import { Targets } from "./text/targets";
 import { detectTool, isSite, tools } from "./tools/detect";
 import { wrapperFolder } from "./tools/folder-outline";
 import type { ToolName } from "./tools/names";
+import { findOmitted } from "./tools/omitted";
 import { readPages } from "./tools/pages";
 
 export interface ImportOptions {
@@ -133,6 +135,13 @@ export async function importNotes(
   const settings = detected.sites.flatMap(({ unreadable = [] }) => unreadable);
   const files = [...new Set(modules.flatMap(({ file }) => file ?? []))];
   const kept = keptLessons(copies, course, named).filter(({ file }) => !invalid.has(file));
+  const written = copies.flatMap(({ note, converted }) =>
+    converted ? [{ note, converted, modules: withImported(converted.needs) }] : [],
+  );
+  const lostParts = written.flatMap(({ note, converted, modules }) =>
+    findLostParts(note, converted.text, modules),
+  );
+  const foreign = written.find(({ note }) => note.isJapaneseOrKorean)?.note;
   return {
     root: repository.root,
     tool: { title: tools[detected.name].title, mark: detected.mark },
@@ -145,12 +154,25 @@ export async function importNotes(
         : languages.find((each) => !course.languages.includes(each)),
     packages: findMissingPackages(modules, folder),
     modules: importedModules(plan, course),
+    pages: written.map(({ note, modules }) => ({
+      file: note.file,
+      imports: modules.flatMap(({ file }) => file?.original ?? []),
+      missingPackages: findMissingPackages(modules, folder),
+    })),
     skipped: [...repository.skipped, ...site.skipped, ...plan.skipped, ...kept, ...shared.skipped],
     unconverted: [
       ...settings.map((file) => ({ file, line: 1, kind: "settings" as const, detail: "" })),
       ...copies.flatMap(({ converted }) => converted?.unconverted ?? []),
       ...files.flatMap(({ unconverted }) => unconverted),
-      ...findMissingVariables(files),
+      // Pages that share a component find the same things in it.
+      ...new Map(lostParts.map((part) => [JSON.stringify(part), part])).values(),
+    ],
+    omitted: [
+      ...findOmitted(
+        source,
+        files.map(({ original }) => original),
+      ),
+      ...(foreign ? [{ kind: "language" as const, file: foreign.file }] : []),
     ],
     issues,
   };
@@ -224,7 +246,8 @@ function planImport(
     })),
   );
 
-  const before = course.list ?? newCourseList(plainTitle(title), languages);
+  const before =
+    course.list ?? newCourseList(title, isWholeSite ? detected.sites[0]?.titles : {}, languages);
   const gainsLanguage = course.list !== undefined && languages.length > course.languages.length;
   const list = withOutline(before, merged.modules, pathOf, gainsLanguage ? languages : undefined);
   const manifest = parseManifest(list.replace(/\r\n?/g, "\n")).value;
@@ -234,6 +257,7 @@ function planImport(
   return {
     copies,
     modules,
+    keepsCode,
     sharedFiles,
     shared: sharedFiles.plan(copies, modules, keepsCode),
     list,
@@ -257,24 +281,26 @@ function findNewCode({ copies, shared }: ReturnType<typeof planImport>): string[
   ];
 }
 
-function findMissingPackages(modules: readonly Module[], course: string): string[] {
-  const packages = new Set(modules.flatMap((module) => module.package ?? []));
-  const isInstalled = (name: string) =>
-    kindOf(course, "node_modules", name.replace(/(?<!^)@.*/, ""));
-  return [...packages].filter((name) => !isInstalled(name)).sort();
-}
-
 /** The text of a new course.yaml. In a bilingual course, the check warns about a text in one language. */
-function newCourseList(title: string, languages: readonly Locale[]): string {
+function newCourseList(
+  title: string,
+  translations: Settings | undefined,
+  languages: readonly Locale[],
+): string {
+  const titleIn = (language: Locale) => {
+    const [, own] =
+      entriesAt(translations).find(([code]) => languageNamed(code) === language) ?? [];
+    return plainTitle(textAt(own) ?? title);
+  };
   const inEach = (textIn: (language: Locale) => string) =>
     languages.length > 1
       ? Object.fromEntries(languages.map((each) => [each, textIn(each)]))
       : textIn(languages[0]!);
   const home = {
-    title: inEach(() => title),
+    title: inEach(titleIn),
     lead: inEach((each) => homeMessages[each].ownCourse.lead),
   };
-  return stringify({ languages, name: inEach(() => title), home }, { lineWidth: 0 });
+  return stringify({ languages, name: inEach(titleIn), home }, { lineWidth: 0 });
 }
 
 function missingImages({ note, converted, files }: Copy): string[] {

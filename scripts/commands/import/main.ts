@@ -11,12 +11,12 @@ import { checkPlan } from "./check";
 import { chooseFolders } from "./folders";
 import { importNotes } from "./import-notes";
 import { importMessages, Refusal } from "./messages";
-import { describeOutline, listFindings, printable } from "./report";
+import { describeOutline, listFindings, printable, shorten } from "./report";
 import { downloadLimits } from "./text/remote-images";
 import type { ToolName } from "./tools/names";
 import { CourseError } from "../../shared/course/course-entry";
 
-/** The terminal shows this many findings of each kind, and this file in the course has all. */
+/** The terminal shows this many files of each kind, and this file in the course has all. */
 const shownOfEachKind = 10;
 const reportFile = "import-report.txt";
 
@@ -56,10 +56,8 @@ export default async function main(
 async function askForConsent(files: readonly string[]): Promise<boolean> {
   if (!process.stdin.isTTY || !process.stdout.isTTY) return false;
   const messages = importMessages[language];
-  const names = files
-    .slice(0, shownOfEachKind)
-    .map((file) => printable(path.relative(typedIn, file)));
-  if (names.length < files.length) names.push(messages.more(files.length - names.length));
+  const all = files.map((file) => printable(path.relative(typedIn, file)));
+  const names = shorten(all, shownOfEachKind, language);
   return confirm(messages.consent(names.map((name) => `  ${name}`).join("\n")));
 }
 
@@ -83,7 +81,7 @@ async function run(
   const invalid = skipped.filter(({ reason }) => reason === "invalid").length;
   if (modules.length === 0 && !skipped.some(({ reason }) => reason === "removed")) {
     const { allInvalid, noNotes } = importMessages[language];
-    const list = listFindings(imported, root, language);
+    const list = listFindings({ ...imported, omitted: [] }, root, language);
     console.error(`${list}\n\n${invalid > 0 ? allInvalid : noNotes(notes)}`.trim());
     process.exitCode = invalid > 0 ? 1 : 2;
     return;

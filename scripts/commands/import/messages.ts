@@ -2,7 +2,7 @@
 import { largestAttachment } from "@/lib/content/mdx/attachments";
 import type { Locale } from "@/lib/i18n/locales";
 import { isCheckout, startCommand } from "../../launcher/root.mjs";
-import type { Skipped, Unconverted } from "./findings";
+import type { Omitted, Skipped, Unconverted } from "./findings";
 
 /** A new folder has no script `import`, and neither has a course that an earlier release made. */
 const command = isCheckout ? "npm run import --" : `${startCommand} import`;
@@ -39,7 +39,7 @@ const en = {
   moreLessons: "More lessons",
   otherPages: "Other pages",
   consent: (files: string) =>
-    `These files have JavaScript or are imported by it:\n${files}\nThe import runs none of it. If you keep it, it runs on this computer, with your permissions, whenever you preview or build the course, and in readers' browsers.\nDo you trust these notes, and want to keep their code? [y/N] `,
+    `These files have JavaScript or are imported by it:\n${files}\nIf you keep it, it runs on this computer, with your permissions: now, to try each component, and whenever you preview or build the course. It also runs in readers' browsers.\nDo you trust these notes, and want to keep their code? [y/N] `,
   install:
     "The lessons' components need packages. Install them first, and then preview the course:",
   checking: (notes: number) => `Checking ${count(notes, "note")} …`,
@@ -70,6 +70,8 @@ const en = {
       "Skipped, because their lessons would have errors at these lines. Fix the notes, and import them again",
     link: "Skipped, because these symbolic links lead out of the notes' folder",
     draft: "Skipped, because they are marked as drafts or as private",
+    "hidden-page":
+      "Skipped, because the site hides them, or does not select them, by these settings. To add one, import that file",
     support:
       "Skipped, because they are not pages (templates, partials, tables of contents, courses)",
     empty: "Skipped, because they have no text",
@@ -109,13 +111,49 @@ const en = {
       "These were left out, because they need something that only their own site has. The text inside a component stays",
     "style-variable":
       "These CSS variables come from the site's global styles, which are not copied, so components may lose their colors. Define them in a style sheet that the component imports",
-    field: "These fields of the front matter were not imported. Add a link to the note's text",
+    style:
+      "These classes and styles have no effect here, so colors and layout differ. In an .mdx text, import a style sheet that defines them. For Tailwind's classes, its command line writes one",
+    "remote-content":
+      "These components load a video, a frame or data from a server, which readers' browsers will block or not find. Put a link in their place",
+    "code-option":
+      "These options of code blocks have no effect here, so readers see the plain code. To highlight lines, write {3-5}",
+    navigation:
+      "These generated lists of pages or headings were left out. The course has its own outline, so add links only where the text refers to the list",
+    field:
+      "These fields of the front matter were not imported. Put their text or link into the note's text",
     settings:
       "These settings could not be read completely, because they are invalid or need code to be run. Pages that they order follow their folders, and pages that they exclude may be PUBLISHED. Check the outline",
     guessed:
       "These paths are wrong, so the only file of that name was used. Check that it is the right one",
     encoding: "These files are not UTF-8, so their encoding was guessed. Check their lessons",
   } satisfies Record<Unconverted["kind"], string>,
+  omitted: {
+    wrapper:
+      "These wrappers and layouts were left out, with whatever they add to a page. If a component needs a provider, add it in the component's copy in content/_imported/, or export it as the lesson's default layout",
+    plugin:
+      "These plugins and scripts don't run here, so their syntax stays as it was typed. Replace it in the notes",
+    style:
+      "These global styles were left out. Import the rules that a lesson needs in its .mdx text",
+    page: "These pages were left out, because they are not Markdown. Rewrite those that readers need as notes",
+    link: "These entries of the navigation were left out, because they are not pages. Link to them from a lesson",
+    order:
+      "The order could not be read from these files, so folders, front matter and names decide it, and pages that the site's navigation lacks may be PUBLISHED. Check the outline, and correct it in content/course.yaml",
+    language:
+      "Notes such as this one are in Japanese or Korean. A course is in English or Chinese, so their pages have that language's interface and tag. To choose it, use --language",
+  } satisfies Record<Omitted["kind"], string>,
+  renderFailed:
+    "These components threw an error when they were tried. Unless they work in a browser, readers get a notice in place of each one and of the text inside it. Fix its copy in content/_imported/, or take its tags out of the lesson",
+  embedLinked:
+    "These videos and frames are on other servers, so readers get links. To play a video in the page, put its file beside the note",
+  browserOnly:
+    "This code needs a browser, so it could not be tried. Look at its pages in the preview",
+  untried:
+    "The code of these pages was not tried, because it needs packages. Install them as shown below, and import again",
+  intact: (intact: number, all: number) =>
+    `Summary: ${intact} of ${count(all, "page")} ${intact === 1 ? "is" : "are"} intact.`,
+  wholeSite: "The following concerns the whole site, and may also affect intact pages.",
+  pagesHeading: (text: string, pages: number) => `${text} (${count(pages, "page")}):`,
+  pages: (names: string) => `Pages: ${names}`,
   warning: "Warning",
   error: "Error",
   heading: (text: string, findings: number) => `${text} (${findings}):`,
@@ -152,7 +190,7 @@ const zh: typeof en = {
   moreLessons: "更多课文",
   otherPages: "其他页面",
   consent: (files) =>
-    `下列文件含有 JavaScript，或者被 JavaScript 引用：\n${files}\n导入时不会运行它们。如果保留，每次预览或构建课程时，它们都会以你的权限在这台电脑上运行，也会在读者的浏览器里运行。\n你信任这些笔记，并且要保留其中的代码吗？[y/N] `,
+    `下列文件含有 JavaScript，或者被 JavaScript 引用：\n${files}\n如果保留，它们会以你的权限在这台电脑上运行：导入时会试渲染每个组件，以后每次预览或构建课程时也会运行。它们还会在读者的浏览器里运行。\n你信任这些笔记，并且要保留其中的代码吗？[y/N] `,
   install: "课文里的组件需要一些软件包。请先安装，再预览课程：",
   checking: (notes) => `正在检查 ${notes} 篇笔记……`,
   tool: (title, mark) => `工具：${title}${mark ? `（${mark}）` : ""}。如果不对，请用 --from 指定。`,
@@ -175,6 +213,7 @@ const zh: typeof en = {
     invalid: "这些笔记在下列行有错误，因此没有导入。请改正后重新导入",
     link: "已跳过指向笔记目录之外的符号链接",
     draft: "已跳过标记为草稿或私密的笔记",
+    "hidden-page": "已跳过被站点的这些配置隐藏或未选中的页面。如果需要，请单独导入这个文件",
     support: "已跳过不是页面的内容（模板、片段、目录页、课程）",
     empty: "已跳过没有正文的笔记",
     large: "已跳过超过一百万字符的笔记，请把它们拆开",
@@ -205,12 +244,42 @@ const zh: typeof en = {
     unsupported: "这些内容依赖原站点才有的功能，因此没有导入。组件里的文字仍然保留",
     "style-variable":
       "这些 CSS 变量来自原站点的全局样式，而全局样式不会复制，组件可能因此丢失颜色。请在组件引用的样式表里定义它们",
-    field: "front matter 里的这些字段没有导入。请在笔记正文里加上链接",
+    style:
+      "这些类名和样式在这里不起作用，颜色和布局会与原站点不同。请在 .mdx 课文里引用定义它们的样式表；Tailwind 的类可以用它的命令行生成样式表",
+    "remote-content":
+      "这些组件要从服务器加载视频、内嵌页面或数据，读者的浏览器会拦截请求，或者找不到内容。请改用链接",
+    "code-option":
+      "代码块的这些选项在这里不起作用，读者只会看到普通的代码。要高亮某些行，请写 {3-5}",
+    navigation:
+      "这些自动生成的页面列表或标题目录没有导入。课程有自己的大纲，只需在正文提到列表的地方补上链接",
+    field: "front matter 里的这些字段没有导入。请把其中的文字或链接写进笔记正文",
     settings:
       "这些配置有错误，或者要运行代码才能得出，因此没有完整读取。相关页面改按目录排序，其中排除的页面也可能会被发布。请核对大纲",
     guessed: "这些路径有误，已改用唯一的同名文件。请核对是否正确",
     encoding: "这些文件不是 UTF-8 编码，已按推测的编码转换。请核对课文",
   },
+  omitted: {
+    wrapper:
+      "这些包装组件和布局没有导入，它们给页面添加的内容也随之丢失。如果某个组件需要 Provider，请在 content/_imported/ 里的组件副本中加上，或者把它作为课文的默认布局导出",
+    plugin: "这些插件和脚本在这里不会运行，它们的语法会原样显示。请在笔记里改写",
+    style: "这些全局样式没有导入。请在 .mdx 课文里引用所需的规则",
+    page: "这些页面不是 Markdown，因此没有导入。读者需要的页面，请改写成笔记",
+    link: "导航里的这些条目不是页面，因此没有导入。请在课文里加上链接",
+    order:
+      "无法从这些文件读出顺序，已改按目录、front matter 和文件名排序，原站点导航里没有的页面也可能会被发布。请核对大纲，并在 content/course.yaml 里调整",
+    language:
+      "这篇笔记等内容是日文或韩文。课程只能是英文或中文，因此这些页面会使用课程语言的界面和语言标记。可以用 --language 指定",
+  },
+  renderFailed:
+    "这些组件在试渲染时抛出了错误。如果在浏览器里同样出错，读者只会看到一条提示，组件里的文字也不会显示。请修改 content/_imported/ 里的副本，或者从课文里去掉它的标签",
+  embedLinked:
+    "这些视频和内嵌页面在其他服务器上，读者只会看到链接。要在页面里播放视频，请把视频文件放到笔记旁边",
+  browserOnly: "这些代码需要浏览器，因此无法试运行。请在预览里查看相关页面",
+  untried: "这些页面的代码需要软件包，因此还没有试运行。请按下文安装，再重新导入",
+  intact: (intact, all) => `小结：共 ${all} 个页面，其中 ${intact} 个完整无缺。`,
+  wholeSite: "以下内容涉及整个站点，也可能影响完整的页面。",
+  pagesHeading: (text, pages) => `${text}（${pages} 个页面）：`,
+  pages: (names) => `页面：${names}`,
   warning: "警告",
   error: "错误",
   heading: (text, findings) => `${text}（${findings}）：`,

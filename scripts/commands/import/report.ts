@@ -1,11 +1,13 @@
-/** Prints an import's outline, and lists what it skipped or could not convert, grouped by cause. */
+/** Prints an import's outline, what it skipped, and the summary of what readers will see. */
 import path from "node:path";
 import { chineseAdvice } from "@/lib/content/check/advice-zh";
+import { tailwindAdvice } from "@/lib/content/mdx/tailwind";
 import type { Locale } from "@/lib/i18n/locales";
+import type { ContentIssue } from "@/lib/content/check/issue";
 import type { Findings } from "./findings";
 import type { Imported } from "./import-notes";
 import { importMessages } from "./messages";
-import { groupBy } from "./source/paths";
+import { foldersUpTo, groupBy, isWithin } from "./source/paths";
 
 /** A file's name or text must not send commands to the terminal. */
 export const printable = (text: string): string => text.replace(/\p{Cc}/gu, " ");
@@ -34,9 +36,12 @@ export function describeOutline(
 }
 
 interface Finding {
+  /** The cause, with its remedy. */
   readonly heading: string;
   readonly place: string;
-  readonly detail: string | undefined;
+  readonly detail?: string | undefined;
+  /** The file that has the finding, if the pages that use that file lose something. */
+  readonly file?: string;
   /** Whether it is listed even if its heading has many findings. */
   readonly isSerious?: boolean;
 }
@@ -52,46 +57,140 @@ export function listFindings(
   limit?: number,
 ): string {
   const messages = importMessages[language];
+  const placeOf = (file: string, detail?: string) =>
+    [nameOf(root, file), detail].filter(Boolean).join("  ");
+  const pagesWith = (some: readonly Finding[]) => {
+    const files = new Set(some.map(({ file }) => file));
+    return findings.pages.filter(({ file, imports }) =>
+      [file, ...imports].some((each) => files.has(each)),
+    );
+  };
+  const pagesFolder =
+    foldersUpTo(root, path.dirname(findings.pages[0]?.file ?? root)).find((folder) =>
+      findings.pages.every(({ file }) => isWithin(folder, file)),
+    ) ?? root;
+  const listPages = (pages: Findings["pages"]) => {
+    const names = pages.map(({ file }) => nameOf(pagesFolder, file));
+    return printable(shorten(names, limit, language).join(", "));
+  };
+
+  function describe(all: readonly Finding[], mostLines = limit): string[] {
+    return [...groupBy(all, ({ heading }) => heading)].map(([heading, same]) => {
+      const lines = listPlaces(same, same[0]!.isSerious ? undefined : mostLines, language);
+      const pages = pagesWith(same);
+      if (pages.length === 0)
+        return [messages.heading(heading, same.length), ...lines].join("\n  ");
+      const isNamed = (file: string) => lines.some((line) => line.startsWith(nameOf(root, file)));
+      if (!pages.every(({ file }) => isNamed(file))) lines.push(messages.pages(listPages(pages)));
+      return [messages.pagesHeading(heading, pages.length), ...lines].join("\n  ");
+    });
+  }
+
   const skipped = findings.skipped.map(({ file, reason, detail }): Finding => ({
     heading: messages.skipped[reason],
-    place: [nameOf(root, file), detail].filter(Boolean).join("  "),
-    detail: undefined,
+    place: placeOf(file, detail),
     isSerious: reason === "invalid" || reason === "withdrawn",
   }));
-  const unconverted = findings.unconverted.map(({ file, line, kind, detail }): Finding => ({
+  const omitted = findings.omitted.map(({ file, kind, detail }): Finding => ({
+    heading: messages.omitted[kind],
+    place: kind === "link" ? (detail ?? "") : placeOf(file, detail),
+  }));
+  const losses = listLosses(findings, root, language);
+  const changed = new Set(pagesWith(losses));
+  const intact = findings.pages.filter((page) => !changed.has(page));
+  const total = [
+    messages.intact(intact.length, findings.pages.length),
+    ...(intact.length > 0 && changed.size > 0 ? [listPages(intact)] : []),
+  ];
+  // Errors come last, where a terminal still shows them.
+  const [errors, others] = [true, false].map((isError) =>
+    losses.filter(({ isSerious = false }) => isSerious === isError),
+  );
+  const examples = limit && Math.ceil(limit / 2);
+  return [
+    ...describe(skipped),
+    ...(findings.pages.length > 0 ? [total.join("\n  ")] : []),
+    ...describe(others!, examples),
+    ...(omitted.length > 0 ? [messages.wholeSite, ...describe(omitted, examples)] : []),
+    ...describe(errors!),
+  ].join("\n\n");
+}
+
+/** The reasons why a lesson differs from its page, or may differ. */
+function listLosses(
+  { pages, unconverted, issues }: Findings,
+  root: string,
+  language: Locale,
+): Finding[] {
+  const messages = importMessages[language];
+  const at = (file: string, line: number) => ({ file, place: `${nameOf(root, file)}:${line}` });
+  const unstyled = new Set(
+    unconverted.filter(({ kind }) => kind === "style").map(({ file }) => file),
+  );
+  const isRepeated = ({ file, message }: ContentIssue) =>
+    unstyled.has(file) && message.endsWith(tailwindAdvice);
+  const ofIssues = issues
+    .filter((issue) => !isRepeated(issue))
+    .map((issue): Finding => ({
+      ...at(issue.file, issue.line),
+      heading: headingOf(issue, language),
+      detail: issue.message,
+      isSerious: issue.level === "error",
+    }));
+  const ofConversion = unconverted.map(({ file, line, kind, detail }): Finding => ({
+    ...at(file, line),
     heading: messages.unconverted[kind],
-    place: `${nameOf(root, file)}:${line}`,
     detail,
   }));
-  // Errors come last, where a terminal still shows them.
-  const issues = findings.issues
-    .toSorted((a, b) => Number(a.level === "error") - Number(b.level === "error"))
-    .map(({ level, code, file, line, message }): Finding => ({
-      heading: `${messages[level]} ${code}${language === "zh" ? `（${chineseAdvice[code].replace(/。$/, "")}）` : ""}`,
-      place: `${nameOf(root, file)}:${line}`,
-      detail: message,
-      isSerious: level === "error",
+  const untried = pages
+    .filter(({ missingPackages }) => missingPackages.length > 0)
+    .map(({ file, missingPackages }): Finding => ({
+      file,
+      place: nameOf(root, file),
+      heading: messages.untried,
+      detail: missingPackages.join(" "),
     }));
+  return [...untried, ...ofConversion, ...ofIssues];
+}
 
-  const sections = [
-    ...groupBy([...skipped, ...unconverted, ...issues], ({ heading }) => heading),
-  ].map(([heading, all]) => {
-    const isShortened = limit !== undefined && !all[0]!.isSerious;
-    // A shortcode is the same problem whatever its arguments are.
-    const repeats = groupBy(all, ({ place, detail }) =>
-      isShortened && detail
-        ? detail.replace(/(\{\{[<%]\s*[\w./-]+).*/, "$1")
-        : `${place} ${detail}`,
-    );
-    const lines = [...repeats.values()].map((same) => {
-      const { place, detail } = same[0]!;
-      return printable(
-        [place, detail, same.length > 1 && messages.times(same.length)].filter(Boolean).join("  "),
-      );
-    });
-    const shown = isShortened ? lines.slice(0, limit) : lines;
-    const rest = shown.length < lines.length ? [messages.more(lines.length - shown.length)] : [];
-    return [messages.heading(heading, all.length), ...shown, ...rest].join("\n  ");
+const embedWarning = /readers get a link in place of|is replaced by a link/;
+
+function headingOf({ level, code, message }: ContentIssue, language: Locale): string {
+  const messages = importMessages[language];
+  // A missing variable is a warning only if browsers have it.
+  if (code === "component-failed" && level === "warning")
+    return message.startsWith("ReferenceError") ? messages.browserOnly : messages.renderFailed;
+  if (embedWarning.test(message)) return messages.embedLinked;
+  if (message.endsWith(tailwindAdvice)) return messages.unconverted.style;
+  const advice = language === "zh" ? `（${chineseAdvice[code].replace(/。$/, "")}）` : "";
+  return `${messages[level]} ${code}${advice}`;
+}
+
+function listPlaces(
+  all: readonly Finding[],
+  limit: number | undefined,
+  language: Locale,
+): string[] {
+  // A shortcode is the same problem whatever its arguments are.
+  const repeats = groupBy(all, ({ place, detail }) =>
+    limit !== undefined && detail
+      ? detail.replace(/(\{\{[<%]\s*[\w./-]+).*/, "$1")
+      : `${place} ${detail}`,
+  );
+  const lines = [...repeats.values()].map((same) => {
+    const { place, detail } = same[0]!;
+    const times = same.length > 1 && importMessages[language].times(same.length);
+    return printable([place, detail, times].filter(Boolean).join("  "));
   });
-  return sections.join("\n\n");
+  return shorten(lines, limit, language);
+}
+
+export function shorten(
+  items: readonly string[],
+  limit: number | undefined,
+  language: Locale,
+): string[] {
+  const shown = items.slice(0, limit);
+  const rest = items.length - shown.length;
+  return rest > 0 ? [...shown, importMessages[language].more(rest)] : shown;
 }

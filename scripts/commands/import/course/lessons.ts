@@ -49,6 +49,15 @@ export function lessonsOf(
   wanted: Locale | undefined,
 ): Lessons {
   const { notes, linked, skipped } = publishedNotes(site, reader);
+  // Such a note would be marked as English, which its English translation is already.
+  const inEnglish = new Set(
+    [...notes.values()].filter(({ mark }) => mark === "en").map(({ key }) => key),
+  );
+  for (const [page, { file, key, mark, isJapaneseOrKorean }] of notes) {
+    if (mark !== undefined || !isJapaneseOrKorean || !inEnglish.has(key)) continue;
+    notes.delete(page);
+    skipped.push({ file, reason: "language" });
+  }
   const all = [...notes.values()];
   const first = all.filter(({ mark }) => mark === site.outlines[0]?.edition.mark);
   const language = wanted ?? languageOf(first.length > 0 ? first : all);
@@ -81,7 +90,7 @@ export function lessonsOf(
     const own = edition.mark !== undefined && isLocale(edition.mark) ? edition.mark : language;
     addGroups(groupsOf(entries, notes, collection, importMessages[own].moreLessons), own);
   }
-  const others = linked.filter((note) => !placed.has(lessonOf.get(note)!));
+  const others = linked.filter((note) => lessonOf.has(note) && !placed.has(lessonOf.get(note)!));
   for (const [mark, some] of groupBy(others, (note) => note.mark)) {
     const own = mark !== undefined && isLocale(mark) ? mark : language;
     const sorted = some.sort((a, b) => byNaturalOrder(a.path, b.path));

@@ -7,7 +7,7 @@ import { relativeName, type Project } from "./project";
 import { parse, readStatements } from "./script";
 
 /** The usual names of the file that lists them, in Docusaurus, Next, Nextra and with next-mdx-remote. */
-const listFiles = [
+export const componentListFiles = [
   "MDXComponents",
   "MDXComponents/index",
   "mdx-components",
@@ -22,7 +22,7 @@ export function importGlobal(
   repository: Repository,
   project: Project,
 ): string[] {
-  const files = listFiles.flatMap((name) => repository.endingWith(name, page));
+  const files = componentListFiles.flatMap((name) => repository.endingWith(name, page));
   const imports = files.map((file) => importFrom(file, component, page, project));
   return imports.find(({ length }) => length > 0) ?? [];
 }

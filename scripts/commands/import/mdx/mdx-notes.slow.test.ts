@@ -5,6 +5,7 @@ import { afterEach, describe, expect, it, vi } from "vitest";
 import { root as platform } from "../../../launcher/root.mjs";
 import { checkPlan } from "../check";
 import { importNotes, type Imported } from "../import-notes";
+import { listFindings } from "../report";
 import { notesWith, picture, skippedIn, titlesIn, unconvertedIn } from "../testing";
 
 const allowed = { allowCode: async () => true, check: checkPlan };
@@ -199,6 +200,55 @@ export const Card = (_: { a: Metadata }) => (
   });
 });
 
+describe("the summary", () => {
+  const using = (name: string) => `import A from "./${name}";\n\n<A>One.</A>\n\n<A>Two.</A>`;
+
+  it("has the intact pages, and the others by cause", async () => {
+    const { run, notes } = notesWith({
+      "task.jsx": 'export default () => { throw new Error("A task needs its list"); };',
+      "width.jsx": "export default () => <b>{innerWidth}</b>;",
+      "fine.jsx": component("fine"),
+      "_part.mdx": '<iframe src="https://a.org" />',
+      "a.mdx": using("task"),
+      "b.mdx": using("task"),
+      "c.mdx": using("width"),
+      "d.mdx": 'import Chart from "chart";\n\n<Chart />',
+      "e.mdx": 'import Part from "./_part.mdx";\n\n<Part />',
+      "f.mdx": using("fine"),
+    });
+    const summary = listFindings(await run(".", allowed), notes, "en", 10);
+    expect(summary.split("\n\n").slice(1)).toEqual([
+      "Summary: 1 of 6 pages is intact.\n  f.mdx",
+      expect.stringMatching(/needs packages.*\(1 page\):\n {2}d.mdx {2}chart$/),
+      expect.stringMatching(/get links.*1 page\):\n {2}_part.mdx:1 .*<iframe>\n {2}Pages: e.mdx$/),
+      expect.stringMatching(
+        /threw an error.*\(2 pages\):\n {2}a.mdx:3 {2}Error: A task needs its list .*task.jsx:1\) {2}\(4 times\)\n {2}Pages: a.mdx, b.mdx$/,
+      ),
+      expect.stringMatching(/needs a browser.*\(1 page\):\n {2}c.mdx:3 .*innerWidth/),
+    ]);
+  });
+
+  it("leaves out each note whose code would stop the course's build", async () => {
+    const { run, build } = notesWith({
+      "typo.jsx": "export default () => <b>{cuont}</b>;",
+      "load.jsx": 'throw new Error("No data");\nexport default () => null;',
+      "a.mdx": using("typo"),
+      "b.mdx": using("load"),
+      "c.mdx": using("load"),
+      "d.md": "Text.",
+    });
+    const imported = await run(".", allowed);
+    expect(skippedIn(imported)).toEqual(["a.mdx invalid", "b.mdx invalid", "c.mdx invalid"]);
+    expect((await build("d")).issues).toEqual([]);
+  });
+
+  it("names a component whose encoding was guessed", async () => {
+    const inGbk = Buffer.from(component("\xbd\xda\xb5\xe3"), "latin1");
+    const imported = await notesWith({ "own.jsx": inGbk, "a.mdx": using("own") }).run(".", allowed);
+    expect(detailsIn(imported)).toEqual(["1 encoding GB18030"]);
+  });
+});
+
 describe("without consent", () => {
   it("leaves the code out, and says so", async () => {
     const { run, body, build, course } = notesWith(clocks);
@@ -246,7 +296,7 @@ describe("without consent", () => {
   );
 });
 
-it.each([true, false])("runs none of the notes' code (consent: %s)", async (consent) => {
+it.each([true, false])("runs the notes' code only with consent (%s)", async (consent) => {
   const ran = vi.fn(() => "");
   vi.stubGlobal("ran", ran);
   const { run, build, course } = notesWith({
@@ -260,7 +310,8 @@ it.each([true, false])("runs none of the notes' code (consent: %s)", async (cons
   await run(".", options);
   appendFileSync(path.join(course, "content/notes/a/en.mdx"), "\n\nThe instructor's remark.\n");
   await run(".", options);
-  expect(ran).not.toHaveBeenCalled();
+  expect(ran.mock.calls.length > 0).toBe(consent);
+  ran.mockClear();
   expect((await build("a")).html).toContain("<p>Part  of A.</p>");
   expect(ran.mock.calls.length > 0).toBe(consent);
 });
@@ -301,6 +352,31 @@ import Only from "@site/src/Only";
     expect([issues, html]).toEqual([[], image]);
     expect(html).toContain('<details><p>Call <a href="lesson:b">b</a> 🎉</p></details><aside>');
     expect(scripts).toContain("marked");
+  });
+
+  it.each([
+    ['<CodeBlock language="go">\n  a := *b\n    c\n</CodeBlock>', "```go\na := *b\n  c\n```"],
+    [
+      "<Details summary={<summary>A <b>b</b></summary>}>\n\nText.\n\n</Details>",
+      "<details>\n<summary>A <b>b</b></summary>\n\nText.\n\n</details>",
+    ],
+    [
+      "<Details open>\n<summary>A</summary>\nText.\n</Details>",
+      "<details open>\n<summary>A</summary>\nText.\n</details>",
+    ],
+  ])("rewrites Docusaurus' %j", async (text, rewritten) => {
+    const imports =
+      'import CodeBlock from "@theme/CodeBlock";\nimport Details from "@theme/Details";';
+    const { run, body } = notesWith({ "a.mdx": `${imports}\n\n${text}` });
+    expect([(await run()).unconverted, body("a")]).toEqual([[], rewritten]);
+  });
+
+  it("lets a partial link to its own heading", async () => {
+    const { run } = notesWith({
+      "_part.mdx": "[Below](#setup)\n\n## Setup",
+      "a.mdx": '# A\n\nimport Part from "./_part.mdx";\n\n<Part />',
+    });
+    expect(await run(".", allowed)).toMatchObject({ unconverted: [], issues: [] });
   });
 
   it("maps Starlight's, and follows its sidebar", async () => {

@@ -109,7 +109,14 @@ class Simplification {
     const module = isHtmlName(name) ? undefined : this.#modules.get(name);
     if (!isHtmlName(name) && (module === undefined || isSiteModule(module))) {
       // The course has its own lists of lessons and headings.
-      if (/^(?:DocCardList|TOCInline)$/.test(name)) return [removal(this.#source, spanOf(node))];
+      if (/^(?:DocCardList|TOCInline)$/.test(name)) {
+        this.#template.report(
+          "navigation",
+          this.#source.slice(spanOf(node).start, spanOf(node).end),
+        );
+        return [removal(this.#source, spanOf(node))];
+      }
+      if (name === "Details") return this.#editDetails(node);
       const listing = this.#readListing(node);
       if (listing !== undefined) return [this.#replaceBlock(node, listing)];
     }
@@ -129,6 +136,28 @@ class Simplification {
       if (typeof attribute.value === "string" && "name" in attribute) return [];
       return [{ ...span, text: this.#withOurFrontMatter(written) }];
     });
+  }
+
+  /** Docusaurus' `<Details>` is HTML's element, whose summary may also be a property. */
+  #editDetails(node: JsxElement): Edit[] {
+    const { start, end } = spanOf(node);
+    if (node.children.length === 0) return [];
+    const attribute = node.attributes.find((each) => "name" in each && each.name === "summary");
+    const stated = typeof attribute?.value === "object" ? attribute.value?.value : undefined;
+    const label = stated?.trim().startsWith("<")
+      ? stated.trim().replace(/^<summary>|<\/summary>$/g, "")
+      : attribute && `{${stated ?? JSON.stringify(attribute.value)}}`;
+    const lineBreak = node.type === "mdxJsxFlowElement" ? lineBreakAt(this.#source, start) : "";
+    const isOpen = node.attributes.some(
+      (each) => "name" in each && each.name === "open" && !each.value,
+    );
+    const summary = label ? `${lineBreak}<summary>${label}</summary>` : "";
+    const afterAttributes = spanOf(node.attributes.at(-1) ?? {}).end || start;
+    const opening = { start, end: this.#source.indexOf(">", afterAttributes) + 1 };
+    return [
+      { ...opening, text: `<details${isOpen ? " open" : ""}>${summary}` },
+      { start: this.#source.lastIndexOf("<", end - 1), end, text: "</details>" },
+    ];
   }
 
   /** A site may give components to all of its pages. The lesson imports them itself. */
@@ -168,10 +197,20 @@ class Simplification {
         : undefined;
     const code = files
       ? this.#template.include(written, files)
-      : (property("code") ?? literalOf(expression));
+      : (property("code") ?? literalOf(expression) ?? this.#readPlainCode(node));
     if (typeof code !== "string") return undefined;
     const ofFile = languageOfFile(withoutLoaders(name ?? ""));
     return codeBlock(code.replace(/^\n|\n[ \t]*$/g, ""), language ?? ofFile, property("title"));
+  }
+
+  /** The lines between an element's tags, if they have no JSX and no expression. */
+  #readPlainCode(node: JsxElement): string | undefined {
+    const [first, last] = [node.children[0], node.children.at(-1)];
+    let isPlain = first !== undefined;
+    visit(node, (inner) => void (isPlain &&= inner === node || !inner.type.startsWith("mdx")));
+    if (!isPlain) return undefined;
+    const indentation = new RegExp(`\n[ \t>]{0,${(first!.position?.start.column ?? 1) - 1}}`, "g");
+    return this.#source.slice(spanOf(first!).start, spanOf(last!).end).replace(indentation, "\n");
   }
 
   /** The module whose default export an expression is, as in `picture.src` or `require("./a").default`. */

@@ -7,6 +7,7 @@ import { findSecret } from "@/lib/content/bundle/secrets";
 import { isSiteModule, siteModules } from "@/lib/content/markdown/site-components";
 import { largestAttachment } from "@/lib/content/mdx/attachments";
 import { imageFile } from "@/lib/content/mdx/image";
+import { decodeFile } from "@/lib/i18n/decode";
 import type { Unconverted } from "../findings";
 import { noteExtension } from "../source/names";
 import { readNoteFile, type NoteFile } from "../source/page";
@@ -170,7 +171,20 @@ export class SiteCode {
     }
     copy.isCode = true;
     if (ending === ".txt" || isAsset(original)) return {};
-    if (style.test(original)) return this.#fillStyle(copy, importer);
+    const filled = style.test(original)
+      ? this.#fillStyle(copy, importer)
+      : this.#fillText(copy, ending, importer);
+    const encoding = decodeFile(readFileSync(original))?.encoding;
+    if (encoding && !encoding.startsWith("UTF"))
+      copy.unconverted = [
+        ...copy.unconverted,
+        { file: original, line: 1, kind: "encoding", detail: encoding },
+      ];
+    return filled;
+  }
+
+  #fillText(copy: SharedFile, ending: string, importer: Importer): Exports | Problem {
+    const { original } = copy;
     const source = textOfFile(original);
     const text = ending === ".json" ? JSON.stringify(parseData(source), null, 2) : source;
     // One file that cannot be bundled would stop the whole course.

@@ -1,5 +1,5 @@
 /** Reads the front matter of other tools, in YAML, TOML or JSON. */
-import { isOff, isOn, isSettings, parseSettings, textAt, type Settings } from "./settings";
+import { at, isOff, isOn, isSettings, parseSettings, textAt, type Settings } from "./settings";
 
 export interface ForeignFrontMatter {
   readonly fields: Settings;
@@ -65,9 +65,32 @@ export function unpublishedBy(fields: Settings): string | undefined {
     const isUnpublished =
       (/^(?:draft|private|hidden|unlisted|headless)$/.test(name) && isOn(value)) ||
       (/^(?:published|publish|dg-publish|public|share)$/.test(name) && isOff(value)) ||
-      (/^(?:status|visibility)$/.test(name) && /^(?:draft|private|hidden)$/i.test(text));
+      (/^(?:status|visibility|publish)$/.test(name) && /^(?:draft|private|hidden)$/i.test(text));
     if (isUnpublished) return `${name}: ${text}`;
     if (name === "password" && text !== "") return name;
   }
   return undefined;
 }
+
+/** These come from Just the Docs, vitepress-sidebar, and Hugo's themes Book, Docsy, Geekdoc and Hextra. */
+const hidingFlags = [
+  "nav_exclude",
+  "exclude",
+  "hide",
+  "bookHidden",
+  "toc_hide",
+  "geekdocHidden",
+  "sidebar.exclude",
+];
+
+/** The field that keeps a page out of its site's navigation. Other pages may still include its text. */
+export function hidingField(fields: unknown): string | undefined {
+  const flag = hidingFlags.find((name) => isOn(at(fields, ...name.split("."))));
+  if (flag) return `${flag}: true`;
+  const names = ["display", "sidebar_class_name"];
+  const name = names.find((each) => isHidingClass(textAt(fields, each)));
+  return name && `${name}: ${textAt(fields, name)}`;
+}
+
+/** Docusaurus has no setting that hides an item of a sidebar, so its authors use a class. */
+export const isHidingClass = (names = ""): boolean => /hidden|(?<![a-z])hide|d-none/i.test(names);

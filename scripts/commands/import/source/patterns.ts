@@ -36,3 +36,18 @@ export function ignoreRules(text: string): IgnoreRules {
 export function isIgnoredBy(rules: IgnoreRules, file: string): boolean {
   return prefixesOf(file).some((each) => rules(each, each !== file));
 }
+
+/** Whether one of the regular expressions matches. An invalid one matches nothing. */
+export function matchesExpressions(
+  sources: readonly string[],
+  flags = "",
+): (text: string) => boolean {
+  const patterns = sources.flatMap((source) => {
+    try {
+      return new RegExp(source, flags);
+    } catch {
+      return [];
+    }
+  });
+  return (text) => patterns.some((pattern) => pattern.test(text));
+}

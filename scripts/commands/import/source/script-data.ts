@@ -20,7 +20,7 @@ export function isPartlyUnreadable(value: unknown): boolean {
 
 /** The file that an import of this path means. */
 export function scriptAt(name: string): string | undefined {
-  const endings = ["ts", "mts", "js", "mjs", "cjs", "cts", "json"];
+  const endings = ["ts", "mts", "js", "mjs", "cjs", "cts", "json", "tsx", "jsx"];
   const stem = name.replace(/\.[cm]?js$/, "");
   const names = endings.flatMap((ending) => [`${stem}.${ending}`, `${stem}/index.${ending}`]);
   return firstFile("", [name, ...names]);
@@ -268,6 +268,8 @@ class ScriptReader {
     const helper = isMethod ? member(owner, name) : this.#value(callee, scope);
     if (typeof helper === "function") return (helper as Helper)(...values);
     if (Array.isArray(owner)) return listMethod(owner, name, values);
+    // A title may be JSX, of which only the text matters.
+    if (name === "createElement") return values.slice(2).filter(isScalar).join("");
     if (name === "require") return this.#import(first, scope).default;
     if (/^(?:resolve|join)$/.test(name) && values.every((each) => typeof each === "string"))
       return path.join(...values);
@@ -280,7 +282,8 @@ class ScriptReader {
 function statementsIn(file: string): AnyNode[] {
   try {
     const { code } = transform(textOfFile(file), {
-      transforms: ["typescript"],
+      transforms: /\.[cm]?ts$/.test(file) ? ["typescript"] : ["typescript", "jsx"],
+      production: true,
       disableESTransforms: true,
     });
     const { body } = parse(code, { ecmaVersion: "latest", sourceType: "module" });

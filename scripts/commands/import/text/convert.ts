@@ -165,6 +165,8 @@ class Links {
 
   #link(reference: Reference, file: string): string | undefined {
     const lesson = this.#context.lessonOf(file);
+    // A partial's headings become those of the lesson, where the check looks for them.
+    if (!lesson && reference.target.startsWith("#")) return undefined;
     const own = realpathSync(this.#note.file);
     // An outer folder stands for its first lesson, which is of no use in that lesson itself.
     const leadsBack =

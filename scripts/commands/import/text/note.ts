@@ -10,6 +10,7 @@ import { generateHeadingIds, idOfHeading, writtenId } from "@/lib/content/mdx/he
 import { headingText } from "@/lib/content/mdx/tree";
 import { reservedSections } from "@/lib/content/read/outline";
 import { takeTitle } from "@/lib/content/read/title";
+import { removeChineseWraps } from "@/lib/i18n/line-wraps";
 import type { Locale } from "@/lib/i18n/locales";
 import type { Skipped, Unconverted } from "../findings";
 import { toMdx } from "../mdx/format";
@@ -25,7 +26,7 @@ import {
 } from "../source/names";
 import { isTooLong } from "../source/page";
 import type { Repository } from "../source/repository";
-import { isSettings, textAt } from "../source/settings";
+import { at, isSettings, textAt } from "../source/settings";
 import type { SitePage } from "../tools/pages";
 import { Template } from "./template";
 
@@ -42,8 +43,10 @@ export interface Note extends SitePage, Links {
   readonly hasLineBreaks: boolean;
   /** The ids of its headings in the lesson, by the different ids that its tool gives them. */
   readonly anchors: ReadonlyMap<string, string | null> | undefined;
-  /** The amount of prose in each language, in words. */
+  /** The amount of prose in each language, in words. Any language but Chinese counts as English. */
   readonly words: Readonly<Record<Locale, number>>;
+  /** Japanese and Korean also have Chinese characters. */
+  readonly isJapaneseOrKorean: boolean;
   readonly unconverted: readonly Unconverted[];
 }
 
@@ -55,6 +58,9 @@ export interface NoteSource {
   readonly isPartial?: boolean;
 }
 
+/** Starlight and VitePress show the text of these fields above a page. */
+const shownFields = ["hero", "features", "banner"];
+
 /** @param label the page's title in the navigation */
 export function readNote(
   page: SitePage,
@@ -65,6 +71,7 @@ export function readNote(
   const template = new Template(page, repository);
   let body = site.expand?.(page.body, template) ?? page.body;
   body += mediaLinks(body, template);
+  for (const name of shownFields) if (at(page.fields, name)) template.report("field", name);
   if (isTooLong(body)) return { file, reason: "large" };
 
   const mdx = toMdx(body, template, { project, dialect, isPartial });
@@ -76,17 +83,13 @@ export function readNote(
   if (isEmpty && !isPartial) return { file, reason: "empty" };
   const fields = { ...readMetadata(tree), ...page.fields };
   const anchors = site.anchorsOf && anchorsIn(tree, site.anchorsOf);
-  const words = { en: 0, zh: 0 };
-  let hasJoinedLines = false;
-  visit(tree, (node) => {
-    if (node.type !== "text") return;
-    hasJoinedLines ||= node.value.includes("\n");
-    words.en += node.value.match(/[a-z]+/gi)?.length ?? 0;
-    words.zh += node.value.match(/\p{Script=Han}/gu)?.length ?? 0;
-  });
+  const texts: string[] = [];
+  visit(tree, "text", ({ value }) => void texts.push(value));
+  const hasJoinedLines = texts.some((text) => text.includes("\n"));
 
   const name = stemOf(page.path);
   const stated = textAt(fields, "title");
+  const description = textAt(fields, "description") ?? textAt(fields, "summary");
   const heading = stated ? undefined : titleHeadingOf(tree, name, dialect === "obsidian");
   // A heading that contains the navigation's label is the same title in full.
   const hasTitleHeading =
@@ -105,14 +108,24 @@ export function readNote(
     body,
     title: title.replace(/\s+/g, " "),
     hasTitleHeading,
-    description: (textAt(fields, "description") ?? textAt(fields, "summary"))?.replace(/\s+/g, " "),
+    description: description && removeChineseWraps(description).replace(/\s+/g, " "),
     hasLineBreaks: hasJoinedLines && site.keepsLineBreaks === true,
     references: repeatsTitle ? read(body, dialect).references : references,
     anchors,
     shown,
-    words,
+    ...countWords(texts.join(" ")),
     unconverted: template.unconverted,
   };
+}
+
+function countWords(prose: string): Pick<Note, "words" | "isJapaneseOrKorean"> {
+  const count = (pattern: RegExp) => prose.match(pattern)?.length ?? 0;
+  const [latin, han] = [count(/[a-z]+/gi), count(/\p{Script=Han}/gu)];
+  const syllables = count(/[\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}]/gu);
+  // A Chinese text may quote some Japanese, but a Japanese one has about as many kana as kanji.
+  const isForeign = syllables * 2 > han;
+  const words = isForeign ? { en: latin + han + syllables, zh: 0 } : { en: latin, zh: han };
+  return { words, isJapaneseOrKorean: isForeign && syllables + han > latin };
 }
 
 function readMarkdown(body: string, dialect: Dialect): ReadText {

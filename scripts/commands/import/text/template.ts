@@ -61,6 +61,7 @@ export class Template {
     const read = readNoteFile(file);
     if ("reason" in read)
       return this.report(read.reason === "draft" ? "file-private" : "template", directive, "");
+    if (!read.encoding.startsWith("UTF")) this.report("encoding", directive);
     const whole = noteExtension.test(file) && !select ? read.body : read.text;
     const text = select ? select(whole) : whole;
     if (text === undefined) return this.report("template", directive, "");

@@ -5,13 +5,14 @@ import { withoutMark } from "../source/language-marks";
 import { noteExtension } from "../source/names";
 import { foldersUpTo, isWithin } from "../source/paths";
 import type { Repository } from "../source/repository";
-import { textOfFile } from "../source/settings";
+import { textOfFile, type Settings } from "../source/settings";
 import { docusaurus } from "./docusaurus";
 import { hugo } from "./hugo";
 import { jekyll } from "./jekyll";
 import { mkdocs } from "./mkdocs";
 import { toolNames, type ToolName } from "./names";
-import { next, nextra } from "./next";
+import { next } from "./next";
+import { nextra } from "./nextra";
 import { obsidian } from "./obsidian";
 import { plain } from "./plain";
 import { starlight } from "./starlight";
@@ -95,11 +96,14 @@ export function detectTool(repository: Repository, wanted?: ToolName): Detected 
   const inner = wanted
     ? []
     : candidates.filter((each) => each.name !== "plain" && !above.includes(each.folder));
-  const excludedBy: Site["excludedBy"] = (file, fields) =>
-    [site, ...inner.filter((each) => isWithin(each.folder, file)).map((each) => each.site)]
-      .map((each) => each.excludedBy?.(file, fields))
-      .find(Boolean);
-  return { name, mark: undefined, folder, sites: [{ ...site, pageFolders, excludedBy }] };
+  const findRule =
+    (kind: "excludedBy" | "hiddenBy") =>
+    (file: string, fields: Settings): string | undefined =>
+      [site, ...inner.filter((each) => isWithin(each.folder, file)).map((each) => each.site)]
+        .map((each) => each[kind]?.(file, fields))
+        .find(Boolean);
+  const rules = { excludedBy: findRule("excludedBy"), hiddenBy: findRule("hiddenBy") };
+  return { name, mark: undefined, folder, sites: [{ ...site, pageFolders, ...rules }] };
 }
 
 /** A vault is often shared without its `.obsidian`, and GitBook needs no settings. */

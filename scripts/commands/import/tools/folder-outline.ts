@@ -112,8 +112,7 @@ function folderItem(
   const arranged = rules.arrange?.(folder, items) ?? { children: items };
 
   // Docusaurus describes a folder in `_category_`, and Hugo in `_index.md`.
-  const files = ["json", "yml", "yaml"].map((type) => `_category_.${type}`);
-  const category = readSettings(firstFile(folder, files));
+  const category = readSettings(categoryFileIn(folder));
   const describing = rules.indexNamesFolder || stemOf(index?.path ?? "") === "_index";
   const fields = describing || own.length === 1 ? index?.fields : undefined;
   const stated =
@@ -131,6 +130,9 @@ function folderItem(
     ),
   };
 }
+
+export const categoryFileIn = (folder: string): string | undefined =>
+  firstFile(folder, ["_category_.json", "_category_.yml", "_category_.yaml"]);
 
 function titleIn(fields: unknown): string | undefined {
   const keys = [["dir", "text"], ["sidebar_label"], ["linkTitle"], ["title"]];

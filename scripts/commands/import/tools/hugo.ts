@@ -1,11 +1,11 @@
 /** A Hugo site. */
 import { readdirSync } from "node:fs";
 import path from "node:path";
-import { readFrontMatter } from "../source/front-matter";
+import { hidingField, readFrontMatter, unpublishedBy } from "../source/front-matter";
 import { languageNamed } from "../source/language-marks";
 import { byCharacterCodes, noteExtension, stemOf } from "../source/names";
 import { foldersUpTo, isWithin, pathFrom } from "../source/paths";
-import { matchesGlobs } from "../source/patterns";
+import { matchesExpressions, matchesGlobs } from "../source/patterns";
 import {
   at,
   entriesAt,
@@ -68,11 +68,27 @@ function unbuiltBy(fields: unknown): string | undefined {
   const render = at(fields, "build", "render") ?? at(fields, "_build", "render");
   const timeOf = (name: string) => Date.parse(textAt(fields, name) ?? "");
   if (isOff(render) || render === "never" || render === "link") return `render: ${textAt(render)}`;
-  if (timeOf("expiryDate") < Date.now()) return "expiryDate";
-  return ["publishDate", "date"]
+  const expiry = ["expiryDate", "unpublishDate"].find((name) => timeOf(name) < Date.now());
+  if (expiry) return expiry;
+  return ["publishDate", "pubDate", "published", "date"]
     .filter((name) => timeOf(name))
     .slice(0, 1)
     .find((name) => timeOf(name) > Date.now());
+}
+
+/** The front matter that keeps a page or a section out of the menus. A theme's field may be in `params`. */
+function unlistedBy(fields: unknown): string | undefined {
+  const list = at(fields, "build", "list") ?? at(fields, "_build", "list");
+  if (isOff(list) || list === "never") return `list: ${textAt(list)}`;
+  const params = at(fields, "params");
+  const ofParams = isSettings(params) ? (hidingField(params) ?? unpublishedBy(params)) : undefined;
+  return hidingField(fields) ?? ofParams;
+}
+
+/** A folder's `index.md` or `_index.md`, in the language of a page such as `clocks.zh.md`. */
+function indexFor(page: string, folder: string, name: string): string | undefined {
+  const language = path.extname(stemOf(page));
+  return firstFile(folder, [`${name}${language}.md`, `${name}.md`]);
 }
 
 /** After the weight, Hugo sorts by date and by title. A course begins with the oldest page. */
@@ -121,13 +137,7 @@ export const hugo: Tool = {
         : [];
     });
     const pageFolders = [{ folder: content }, ...translations, ...mounts];
-    const ignored = textsAt(config, "ignoreFiles").flatMap((source) => {
-      try {
-        return new RegExp(source);
-      } catch {
-        return [];
-      }
-    });
+    const isIgnored = matchesExpressions(textsAt(config, "ignoreFiles"));
     const parametersFor = (mark: string | undefined) => {
       const [, own] =
         entriesAt(variables, "languages").find(
@@ -136,31 +146,39 @@ export const hugo: Tool = {
       return merged(at(variables, "params"), at(own, "params"));
     };
 
+    const homeOf = (file: string) =>
+      pageFolders.findLast((each) => isWithin(each.folder, file))?.folder;
+
+    /** The front matter of the sections around a page, and the cascades that apply to it. */
+    function readInherited(file: string, home: string) {
+      const sections = foldersUpTo(home, path.dirname(file)).map(
+        (each) => readFrontMatter(textOfFile(indexFor(file, each, "_index"))).fields,
+      );
+      const name = pathFrom(home, file).replace(noteExtension, "");
+      const cascades = [config, ...sections]
+        .flatMap((each) => listAt(each, "cascade"))
+        .filter((each) => {
+          const target = textAt(each, "_target", "path") ?? textAt(each, "target", "path");
+          return !target || matchesGlobs([target.replace(/\{(.*),(.*)\}/, "$2")])(name);
+        });
+      return { sections, cascades };
+    }
+
     function pageExcludedBy(file: string, fields: Settings, home: string): string | undefined {
       const above = foldersUpTo(home, path.dirname(file));
       const isIndex = /^_?index(?:\.[\w-]+)?$/.test(stemOf(file));
       // The other pages of a leaf bundle are its resources.
       const bundle = above
         .slice(isIndex ? 1 : 0, -1)
-        .find((each) => kindOf(each, "index.md") && !kindOf(each, "_index.md"));
+        .find((each) => indexFor(file, each, "index") && !indexFor(file, each, "_index"));
       if (bundle) return `${path.basename(bundle)}/index.md`;
-      const sections = above.map(
-        (each) => readFrontMatter(textOfFile(path.join(each, "_index.md"))).fields,
-      );
-      const cascades = [config, ...sections]
-        .flatMap((each) => listAt(each, "cascade"))
-        .filter((each) => {
-          const target = textAt(each, "_target", "path") ?? textAt(each, "target", "path");
-          return (
-            !target ||
-            matchesGlobs([target.replace(/\{(.*),(.*)\}/, "$2")])(
-              pathFrom(home, file).replace(noteExtension, ""),
-            )
-          );
-        });
-      const isDraft =
-        at(fields, "draft") === undefined && cascades.some((each) => isOn(at(each, "draft")));
-      if (isDraft || cascades.some(unbuiltBy)) return "cascade";
+      const { sections, cascades } = readInherited(file, home);
+      // A page's own field overrides a cascade's.
+      const isUnpublished = (cascade: unknown) =>
+        isSettings(cascade) && unpublishedBy({ ...cascade, ...fields });
+      if (cascades.some(isUnpublished) || cascades.some(unbuiltBy)) return "cascade";
+      const ofSection = sections.slice(0, -1).map(unpublishedBy).find(Boolean);
+      if (ofSection) return `_index.md, ${ofSection}`;
       const isDisabled = [fields, ...sections].some((each) =>
         ["onlyWhen", "onlyWhenNot"].some((name) => {
           const modules = textsAt(each, name);
@@ -180,12 +198,7 @@ export const hugo: Tool = {
       ],
       unreadable: files.flatMap(({ file, settings }) => (settings ? [] : file)),
       excludedBy(file, fields) {
-        if (
-          ignored.some(
-            (pattern) =>
-              pattern.test(`/${pathFrom(folder, file)}`) || pattern.test(pathFrom(folder, file)),
-          )
-        )
+        if (isIgnored(`/${pathFrom(folder, file)}`) || isIgnored(pathFrom(folder, file)))
           return "ignoreFiles";
         if (
           mounts.some(
@@ -194,10 +207,15 @@ export const hugo: Tool = {
           )
         )
           return "excludeFiles, includeFiles";
-        const home = pageFolders.findLast((each) => isWithin(each.folder, file));
-        return home && noteExtension.test(file)
-          ? pageExcludedBy(file, fields, home.folder)
-          : undefined;
+        const home = homeOf(file);
+        return home && noteExtension.test(file) ? pageExcludedBy(file, fields, home) : undefined;
+      },
+      hiddenBy(file, fields) {
+        const home = homeOf(file);
+        if (!home) return undefined;
+        const { sections, cascades } = readInherited(file, home);
+        // The home page is often kept out of the menu, which does not hide the rest of the site.
+        return [fields, ...sections.slice(0, -1), ...cascades].map(unlistedBy).find(Boolean);
       },
       outline: ({ pages }) => ({
         entries: folderOutline(content, pages, { indexNamesFolder: true, compare: byDateAndTitle }),

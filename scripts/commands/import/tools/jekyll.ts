@@ -2,6 +2,7 @@
 import { readdirSync } from "node:fs";
 import path from "node:path";
 import { imageFile } from "@/lib/content/mdx/image";
+import { hidingField, unpublishedBy } from "../source/front-matter";
 import { byNaturalOrder, stemOf, titleFromName } from "../source/names";
 import type { Page } from "../source/page";
 import { groupBy, isWithin, pathFrom } from "../source/paths";
@@ -10,7 +11,6 @@ import {
   at,
   entriesAt,
   firstFile,
-  isOff,
   isOn,
   kindOf,
   listAt,
@@ -49,10 +49,7 @@ function byParents(pages: readonly Page[]): Entry[] {
     const nearest = named.sort((a, b) => distance(a) - distance(b));
     return nearest.find((each) => above && textAt(each.fields, "parent") === above) ?? nearest[0];
   };
-  const children = groupBy(
-    pages.filter(({ fields }) => !isOn(at(fields, "nav_exclude"))),
-    parentOf,
-  );
+  const children = groupBy(pages, parentOf);
   const rankOf = ({ fields }: Page) => numberAt(fields, "nav_order") ?? Infinity;
   const nameOf = (page: Page) => textAt(page.fields, "nav_order") ?? titleOf(page) ?? page.path;
   const below = (parent?: Page): Entry[] | undefined =>
@@ -76,7 +73,7 @@ function navigationIn(data: unknown, find: (url: string) => Page | undefined): E
     typeof value === "object" ? navigationIn(value, find) : [],
   );
   const page = url === undefined ? undefined : find(url);
-  if (pagesIn(children).length === 0) return [{ title, page }];
+  if (pagesIn(children).length === 0) return [{ title, page, link: url }];
   return title ? [{ title, page, children }] : children;
 }
 
@@ -198,7 +195,11 @@ export const jekyll: Tool = {
       unreadable: config || !file ? [] : [file],
       excludedBy(each, fields) {
         const [name, collection] = [pathFrom(source, each), collectionOf(each)];
-        if (!isWithin(source, each) || isIncluded(name)) return undefined;
+        if (!isWithin(source, each)) return undefined;
+        const ofDefaults = unpublishedBy(withDefaults(each, fields));
+        if (ofDefaults) return `defaults, ${ofDefaults}`;
+        if (isIncluded(name)) return undefined;
+        if (/(?:^|\/)[#~]|(?:^|\/)_[^/]+\/(?:.*\/)?_(?!posts\/)/.test(name)) return "_*, #*, ~*";
         if (isExcluded(name)) return "exclude";
         if (
           collection &&
@@ -206,10 +207,12 @@ export const jekyll: Tool = {
           !isOn(at(config, "collections", collection, "output"))
         )
           return `_${collection}`;
-        if (isOff(withDefaults(each, fields).published)) return "defaults";
         const isFuture = collection && timeOf(fields, path.basename(each)) > Date.now();
         return isFuture && !isOn(at(config, "future")) ? "future" : housekeepingIn(source, each);
       },
+      hiddenBy: (each, fields) =>
+        hidingField(withDefaults(each, fields)) ??
+        hidingField(at(config, "just_the_docs", "collections", collectionOf(each) ?? "")),
       outline(edition) {
         const { pages } = edition;
         if (

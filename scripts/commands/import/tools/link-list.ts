@@ -34,20 +34,24 @@ export function readLinkList(file: string, find: (link: string) => Page | undefi
   function linksIn(node: Nodes): Entry[] {
     const links: Link[] = [];
     visit(node, "link", (link) => void links.push(link));
-    return links
-      .map((link) => ({ title: textOf(link), page: link.url ? find(link.url) : undefined }))
-      .filter(({ page }) => page);
+    return links.map((link) => ({
+      title: textOf(link),
+      page: link.url ? find(link.url) : undefined,
+      link: link.url,
+    }));
   }
 
   function entriesIn(node: Nodes): Entry[] {
     if (node.type !== "list") return linksIn(node);
     return node.children.flatMap((item): Entry[] => {
       const label = item.children.filter(({ type }) => type !== "list");
-      const links = label.flatMap(linksIn);
+      const written = label.flatMap(linksIn);
+      const links = written.filter(({ page }) => page);
       const children = item.children.filter(({ type }) => type === "list").flatMap(entriesIn);
       // Links to the page's own sections are no group.
-      if (pagesIn(children).every((page) => page === links[0]?.page)) return links;
-      const [first = { title: textOf(label) }, ...others] = links;
+      if (pagesIn(children).every((page) => page === links[0]?.page))
+        return [...written, ...children.filter((child) => pagesIn([child]).length === 0)];
+      const [first = { title: textOf(label), link: written[0]?.link }, ...others] = links;
       return [{ ...first, children: [...others, ...children] }];
     });
   }

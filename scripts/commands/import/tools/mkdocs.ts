@@ -1,9 +1,10 @@
 /** MkDocs, with its usual plugins for navigation, translations, includes and variables. */
 import path from "node:path";
+import { unpublishedBy } from "../source/front-matter";
 import { languageNamed } from "../source/language-marks";
 import { byCharacterCodes, noteExtension } from "../source/names";
 import { foldersUpTo, isWithin, pathFrom } from "../source/paths";
-import { ignoreRules, isIgnoredBy, matchesGlobs } from "../source/patterns";
+import { ignoreRules, isIgnoredBy, matchesExpressions, matchesGlobs } from "../source/patterns";
 import {
   at,
   entriesAt,
@@ -45,8 +46,25 @@ function optionsOf(list: unknown, name: string): unknown {
 }
 
 /** The file in which the plugins awesome-pages and awesome-nav describe a folder. */
-const folderSettings = (folder: string) =>
-  readSettings(firstFile(folder, [".pages", ".pages.yml", ".nav.yml"]));
+export const navigationFileIn = (folder: string): string | undefined =>
+  firstFile(folder, [".pages", ".pages.yml", ".nav.yml"]);
+
+const folderSettings = (folder: string) => readSettings(navigationFileIn(folder));
+
+/** The rule by which a folder's settings hide a page below it. */
+function hiddenByFolder(folder: string, file: string): string | undefined {
+  const settings = folderSettings(folder);
+  if (isOn(at(settings, "hide"))) return "hide: true";
+  const ignored = ignoreRules(textsAt(settings, "ignore").join("\n"));
+  return isIgnoredBy(ignored, pathFrom(folder, file)) ? "ignore" : undefined;
+}
+
+/** Material's meta plugin gives these fields to all pages of a folder. */
+function unpublishedByMeta(folder: string): string | undefined {
+  const fields = readSettings(firstFile(folder, [".meta.yml"]));
+  const rule = isSettings(fields) ? unpublishedBy(fields) : undefined;
+  return rule && `.meta.yml, ${rule}`;
+}
 
 /** A navigation's items are `page.md`, `Title: page.md` or `Title: [items]`. */
 function readNav(
@@ -68,15 +86,17 @@ function readNav(
 function folderRules(edition: Edition): FolderRules {
   return {
     compare: (a, b) => Number(!a.page) - Number(!b.page) || byCharacterCodes(a.name, b.name),
-    arrange(folder, items) {
+    arrange(folder, ascending) {
       const settings = folderSettings(folder);
+      const direction = textAt(settings, "order") ?? textAt(settings, "sort", "direction");
+      const items = direction === "desc" ? ascending.toReversed() : ascending;
       const nav = at(settings, "nav") ?? at(settings, "arrange") ?? ["..."];
       const named = new Set<FolderItem>();
       const resolve = (target: string, title?: string): Entry[] => {
         if (/^\.\.\.|\*/.test(target)) return items.filter((item) => !named.has(item));
         const item = items.find(({ name }) => name === target.replace(/\/$/, ""));
         if (item) named.add(item);
-        const entry = item ?? { page: edition.findTranslated(folder, target) };
+        const entry = item ?? { page: edition.findTranslated(folder, target), link: target };
         return [{ ...entry, title: title ?? item?.title }];
       };
       // The first pass finds the items that `...` does not stand for.
@@ -152,12 +172,19 @@ export const mkdocs: Tool = {
     const rules = ["exclude_docs", "draft_docs"].map(
       (name) => [name, ignoreRules(textsAt(config, name).join("\n"))] as const,
     );
-    // In the plugin's globs, a * also matches slashes.
-    const globs = textsAt(plugin("exclude"), "glob");
-    const isExcludedByPlugin = matchesGlobs([
+    const excluded = (kind: string) => [
+      ...["exclude", "excluder"].flatMap((name) => textsAt(plugin(name), kind)),
+      ...textsAt(plugin("file-filter"), `exclude_${kind}`),
+    ];
+    // In the plugins' globs, a * also matches slashes.
+    const globs = excluded("glob");
+    const matchesGlob = matchesGlobs([
       ...globs,
       ...globs.map((glob) => glob.replace(/^\*/, "**/*")),
     ]);
+    const matchesRegex = matchesExpressions(excluded("regex").map((source) => `^(?:${source})`));
+    const notInNav = ignoreRules(textsAt(config, "not_in_nav").join("\n"));
+    const navTargets = JSON.stringify(at(config, "nav") ?? []);
 
     const snippetFolders = [
       ...textsAt(extension("pymdownx.snippets"), "base_path"),
@@ -174,15 +201,26 @@ export const mkdocs: Tool = {
       languages: languages.map(codeOf),
       disabledLanguages: languages.filter((each) => isOff(at(each, "build"))).map(codeOf),
       unreadable: config || !file ? [] : [file],
-      excludedBy(each) {
+      excludedBy(each, fields) {
         if (!isWithin(docs, each)) return undefined;
         const name = pathFrom(docs, each);
         if (name.startsWith("templates/")) return "templates/";
-        if (isExcludedByPlugin(name)) return "exclude";
-        const isHidden = (above: string) => isOn(at(folderSettings(above), "hide"));
-        if (noteExtension.test(each) && foldersUpTo(docs, path.dirname(each)).some(isHidden))
-          return "hide: true";
-        return rules.find(([, rule]) => isIgnoredBy(rule, name))?.[0];
+        const hasTag = textsAt(fields, "tags").some((tag) => excluded("tag").includes(tag));
+        if (matchesGlob(name) || matchesRegex(name) || hasTag) return "exclude";
+        const rule = rules.find(([, ignored]) => isIgnoredBy(ignored, name))?.[0];
+        if (rule || !noteExtension.test(each)) return rule;
+        const encryption = plugin("encryptcontent");
+        if (encryption && (textAt(encryption, "global_password") ?? textAt(fields, "level")))
+          return "encryptcontent";
+        return foldersUpTo(docs, path.dirname(each)).map(unpublishedByMeta).find(Boolean);
+      },
+      hiddenBy(each) {
+        if (!isWithin(docs, each)) return undefined;
+        const name = pathFrom(docs, each);
+        if (isIgnoredBy(notInNav, name) && !navTargets.includes(JSON.stringify(name)))
+          return "not_in_nav";
+        const above = foldersUpTo(docs, path.dirname(each));
+        return above.map((folder) => hiddenByFolder(folder, each)).find(Boolean);
       },
       outline(edition) {
         const language = languages.find((each) => languageNamed(codeOf(each)) === edition.mark);
@@ -205,7 +243,7 @@ export const mkdocs: Tool = {
                 (textAt(translations, label) ?? ((exact ?? hasOwnLabels) ? label : undefined));
               if (target.endsWith("/") && !target.includes(":"))
                 return [{ title, children: byFolder(path.join(docs, target)) }];
-              return [{ title, page: edition.findTranslated(docs, target) }];
+              return [{ title, page: edition.findTranslated(docs, target), link: target }];
             },
             (label) => textAt(translations, label) ?? label,
           );

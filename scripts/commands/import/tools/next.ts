@@ -1,17 +1,18 @@
-/** A site on Next.js, which may use Nextra. */
+/** A site on Next.js. */
 import path from "node:path";
-import { stemOf } from "../source/names";
-import { isWithin } from "../source/paths";
+import { readStatements } from "../mdx/script";
+import { noteExtension } from "../source/names";
+import { foldersUpTo, isWithin, pathFrom } from "../source/paths";
 import { readScriptData, scriptAt } from "../source/script-data";
-import { entriesAt, kindOf, textAt, textOfFile } from "../source/settings";
-import { folderOutline, type FolderItem } from "./folder-outline";
+import { kindOf, textOfFile, textsAt } from "../source/settings";
+import { folderOutline } from "./folder-outline";
 import { housekeepingIn } from "./plain";
-import type { Entry, PageFolder, Site, Tool } from "./tool";
+import type { PageFolder, Site, Tool } from "./tool";
 
 const markIn = (folder: string) => scriptAt(path.join(folder, "next.config"));
 
 /** The folders whose files are routes, which all begin at the site's root. */
-function routeFolders(folder: string, names: readonly string[]): PageFolder[] {
+export function routeFolders(folder: string, names: readonly string[]): PageFolder[] {
   return names
     .flatMap((name) => [path.join(folder, name), path.join(folder, "src", name)])
     .filter((each) => kindOf(each) === "folder")
@@ -25,8 +26,43 @@ function placeOf(file: string): string {
     .replace(/(?<=[/\\])page(?=\.mdx?$)/, "index");
 }
 
-function commonTo(folder: string): Pick<Site, "placeOf" | "filesAt"> {
-  return { placeOf, filesAt: (url) => [path.join(folder, "public", url)] };
+/** Whether a page that is written in JavaScript, in the note's folder or above it, imports the note. */
+function isShownByScript(app: string, note: string): boolean {
+  const scripts = foldersUpTo(app, path.dirname(note)).flatMap(
+    (folder) => scriptAt(path.join(folder, "page")) ?? [],
+  );
+  return scripts.some((script) =>
+    readStatements(script, textOfFile(script))
+      .flatMap(({ module, loads }) => [...(module ? [module] : []), ...loads])
+      .some(({ text }) =>
+        text.startsWith(".")
+          ? path.join(path.dirname(script), text) === note
+          : note.endsWith(path.normalize(text.replace(/^[@~]/, ""))),
+      ),
+  );
+}
+
+/**
+ * The rules that Next and Nextra share.
+ * @param extensions the site's `pageExtensions`, if it states them
+ */
+export function openNext(folder: string, extensions: readonly string[] = []) {
+  const [apps, pages] = [routeFolders(folder, ["app"]), routeFolders(folder, ["pages"])];
+  const excludedBy: Site["excludedBy"] = (file) => {
+    if (!noteExtension.test(file) || !isWithin(folder, file)) return undefined;
+    const [app, other] = [apps, pages].map((some) =>
+      some.find((each) => isWithin(each.folder, file)),
+    );
+    if (app && isShownByScript(app.folder, file)) return undefined;
+    // A site's own code often reads its pages from `_posts`.
+    const privateFolder = app ? /(?:^|\/)_[^/]*\// : /(?:^|\/)_(?!posts\/|docs\/)[^/]*\//;
+    if (privateFolder.test(pathFrom(folder, file))) return "_*/";
+    const name = path.basename(file);
+    if (app && !/^page\.(?:page\.)?mdx?$/.test(name)) return "app/**/page.*";
+    const isRoute = extensions.length === 0 || extensions.some((each) => name.endsWith(`.${each}`));
+    return (app ?? other) && !isRoute ? "pageExtensions" : housekeepingIn(folder, file);
+  };
+  return { placeOf, excludedBy, filesAt: (url: string) => [path.join(folder, "public", url)] };
 }
 
 export const next: Tool = {
@@ -39,52 +75,10 @@ export const next: Tool = {
     const isRoute = (file: string) => routes.some((each) => isWithin(each.folder, file));
     return notes.some((file) => isRoute(file) || (/\.mdx$/i.test(file) && isWithin(folder, file)));
   },
-  open: (folder) => ({
-    ...commonTo(folder),
+  open: (folder, { top }) => ({
+    ...openNext(folder, textsAt(readScriptData(markIn(folder), top), "pageExtensions")),
     // A site's own code may read pages from any folder.
     pageFolders: [{ folder }, ...routeFolders(folder, ["app", "pages"])],
-    excludedBy: (file) => housekeepingIn(folder, file),
     outline: ({ pages }) => ({ entries: folderOutline(folder, pages) }),
   }),
-};
-
-export const nextra: Tool = {
-  title: "Nextra",
-  dialect: "github",
-  markIn(folder) {
-    const file = markIn(folder);
-    return /["']nextra["']/.test(textOfFile(file)) ? file : undefined;
-  },
-  open(folder, { top }) {
-    const pageFolders = routeFolders(folder, ["content", "pages", "app"]);
-
-    /** A folder's `_meta` file has the order and the titles of its pages and folders. */
-    function arrange(place: string, items: readonly FolderItem[]): Entry {
-      const originals = pageFolders.map((each) =>
-        path.join(each.folder, path.relative(folder, place)),
-      );
-      const names = originals.flatMap((each) =>
-        ["_meta", "_meta.en"].map((name) => path.join(each, name)),
-      );
-      const file = names.map((name) => scriptAt(name)).find(Boolean);
-      const meta = file ? entriesAt(readScriptData(file, top)) : [];
-      const indexOf = ({ name }: FolderItem) => meta.findIndex(([key]) => key === stemOf(name));
-      const isHome = (item: FolderItem) => indexOf(item) < 0 && stemOf(item.name) === "index";
-      const rankOf = (item: FolderItem) =>
-        indexOf(item) >= 0 || isHome(item) ? indexOf(item) : meta.length;
-      const children = items
-        .toSorted((a, b) => rankOf(a) - rankOf(b))
-        .map((item) => {
-          const stated = meta[indexOf(item)]?.[1];
-          return { ...item, title: textAt(stated) ?? textAt(stated, "title") ?? item.title };
-        });
-      return { children };
-    }
-
-    return {
-      ...commonTo(folder),
-      pageFolders,
-      outline: ({ pages }) => ({ entries: folderOutline(folder, pages, { arrange }) }),
-    };
-  },
 };

@@ -3,7 +3,8 @@ import path from "node:path";
 import { readFrontMatter } from "../source/front-matter";
 import { lettersOf, noteExtension } from "../source/names";
 import { isWithin, pathFrom } from "../source/paths";
-import { at, isOn, kindOf, readSettings, textAt, textsAt } from "../source/settings";
+import { matchesExpressions } from "../source/patterns";
+import { at, isOn, kindOf, readSettings, textAt, textOfFile, textsAt } from "../source/settings";
 import { removeComments, replaceDirectives, type Expand } from "../text/template";
 import { plainOutline } from "./plain";
 import type { Tool } from "./tool";
@@ -56,26 +57,34 @@ function expandEmbeds(isUnpublished: (file: string) => boolean): Expand {
 function matchesFilter(filter: string, name: string): boolean {
   const pattern = /^\/(.+)\/$/.exec(filter)?.[1];
   if (!pattern) return name.toLowerCase().startsWith(filter.toLowerCase());
-  try {
-    return new RegExp(pattern, "i").test(name);
-  } catch {
-    return false;
-  }
+  return matchesExpressions([pattern], "i")(name);
+}
+
+/** With Obsidian Publish, Digital Garden or Enveloppe, a vault publishes only the notes that it selects. */
+function publishingMark(fields: unknown): string | undefined {
+  return ["publish", "dg-publish", "share"].find((each) => isOn(at(fields, each)));
 }
 
 export const obsidian: Tool = {
   title: "Obsidian",
   dialect: "obsidian",
   markIn: (folder) => kindOf(folder, ".obsidian") && path.join(folder, ".obsidian"),
-  open(folder, { named, root }) {
+  open(folder, { named, root, notes }) {
     const settingsOf = (name: string) => readSettings(path.join(folder, ".obsidian", name));
     const templates = [
       textAt(settingsOf("templates.json"), "folder"),
       textAt(settingsOf("plugins/templater-obsidian/data.json"), "templates_folder"),
     ].flatMap((name) => (name && name !== "/" ? path.join(folder, name) : []));
-    const unpublished = textsAt(settingsOf("publish.json"), "excluded");
-    const isUnpublished = (file: string) =>
-      unpublished.some((each) => `${pathFrom(folder, file)}/`.startsWith(`${each}/`));
+    const [excluded = [], included = []] = ["excluded", "included"].map((key) =>
+      textsAt(settingsOf("publish.json"), key),
+    );
+    const isIn = (folders: readonly string[], file: string) =>
+      folders.some((each) => `${pathFrom(folder, file)}/`.startsWith(`${each}/`));
+    const isUnpublished = (file: string) => isIn(excluded, file);
+    const markOf = (file: string) => publishingMark(readFrontMatter(textOfFile(file)).fields);
+    const selection = included.length > 0 ? "publish.json" : notes.map(markOf).find(Boolean);
+    const hiddenBy = (file: string) =>
+      selection && !markOf(file) && !isIn(included, file) ? selection : undefined;
     const daily = textAt(settingsOf("daily-notes.json"), "folder")?.replace(/^\/|\/$/g, "");
     const namedPath = pathFrom(folder, named) + (named === root ? "/" : "");
     // These notes are left out unless the user names them. Their attachments may belong to any note.
@@ -95,8 +104,9 @@ export const obsidian: Tool = {
         if (!noteExtension.test(file)) return undefined;
         return asides.find(({ filter }) => matchesFilter(filter, pathFrom(folder, file)))?.rule;
       },
+      hiddenBy,
       outline: (edition) => plainOutline(isWithin(folder, root) ? root : folder, edition),
-      expand: expandEmbeds(isUnpublished),
+      expand: expandEmbeds((file) => isUnpublished(file) || hiddenBy(file) !== undefined),
       keepsLineBreaks: !isOn(at(settingsOf("app.json"), "strictLineBreaks")),
     };
   },

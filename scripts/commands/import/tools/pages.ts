@@ -2,6 +2,7 @@
 import path from "node:path";
 import { isLocale } from "@/lib/i18n/locales";
 import type { Skipped } from "../findings";
+import { hidingField } from "../source/front-matter";
 import { languageNamed, originalAmong, unmarkAll, withoutMark } from "../source/language-marks";
 import { stemOf } from "../source/names";
 import { readNoteFile, type Page } from "../source/page";
@@ -50,7 +51,11 @@ export function readPages(repository: Repository, detected: Detected): SitePages
     const read = readNoteFile(file);
     if ("reason" in read) return skip(read.reason, read.detail);
     const rule = place.site.excludedBy?.(file, read.fields);
-    return rule ? skip("excluded", rule) : [{ ...read, ...place }];
+    if (rule) return skip("excluded", rule);
+    const hiding = hidingField(read.fields) ?? place.site.hiddenBy?.(file, read.fields);
+    return hiding && file !== repository.named
+      ? skip("hidden-page", hiding)
+      : [{ ...read, ...place }];
   });
   const paired = withSharedKeys(pages);
   return { pages: paired, outlines: outlinesOf(paired, repository, detected), skipped };

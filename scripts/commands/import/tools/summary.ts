@@ -1,13 +1,16 @@
 /** mdBook and GitBook, which publish the pages that SUMMARY.md lists. */
 import path from "node:path";
+import { unescape } from "node:querystring";
+import { readFrontMatter } from "../source/front-matter";
 import { isIndexName, stemOf } from "../source/names";
-import { foldersUpTo, isWithin } from "../source/paths";
-import { at, firstFile, kindOf, readSettings, textAt } from "../source/settings";
+import { foldersUpTo, isWithin, pathFrom } from "../source/paths";
+import { ignoreRules, isIgnoredBy } from "../source/patterns";
+import { at, firstFile, isOn, kindOf, readSettings, textAt, textOfFile } from "../source/settings";
 import { expandLiquid } from "../text/liquid";
 import { lineRange, literal, region, replaceDirectives, type Expand } from "../text/template";
 import type { Edition } from "./edition";
 import { readLinkList } from "./link-list";
-import { pagesIn, type Outline, type Tool } from "./tool";
+import { pagesIn, type Entry, type Outline, type Tool } from "./tool";
 
 /** Undefined if there is no such file. A translation in its own folder may have its own. */
 export function summaryOutline(
@@ -22,10 +25,24 @@ export function summaryOutline(
   );
   const outlines = files.map((from) => ({
     from,
-    entries: readLinkList(from, (link) => edition.find(path.dirname(from), link)),
+    entries: withoutHiddenParts(
+      readLinkList(from, (link) => edition.find(path.dirname(from), link)),
+      path.dirname(from),
+    ),
     isExhaustive: true,
   }));
   return outlines.find(({ entries }) => pagesIn(entries).length > 0) ?? outlines[0];
+}
+
+/** GitBook hides the subpages of a hidden page, and shows those of a page with `if` only to some readers. */
+function withoutHiddenParts(entries: readonly Entry[], folder: string): Entry[] {
+  return entries.flatMap((entry) => {
+    if (!entry.children) return entry;
+    const file = entry.link && path.join(folder, unescape(entry.link));
+    const { fields } = readFrontMatter(textOfFile(file));
+    if (isOn(at(fields, "hidden")) || textAt(fields, "if")) return [];
+    return { ...entry, children: withoutHiddenParts(entry.children, folder) };
+  });
 }
 
 const anchor = /ANCHOR(?<end>_END)?:\s*(?<name>[\w-]+)/;
@@ -79,9 +96,17 @@ export const gitbook: Tool = {
     const summary = textAt(settings, "structure", "summary");
     const book = at(readSettings(repository.ifPublic(file)), "variables") ?? {};
     const vars = readSettings(repository.ifPublic(path.join(root, ".gitbook", "vars.yaml")));
+    const ignored = ignoreRules(
+      [".bookignore", ".ignore"].map((name) => textOfFile(path.join(folder, name))).join("\n"),
+    );
     return {
       title: textAt(settings, "title"),
       pageFolders: [{ folder: root }],
+      excludedBy(each, fields) {
+        if (textAt(fields, "if")) return "if";
+        const isIgnored = isWithin(folder, each) && isIgnoredBy(ignored, pathFrom(folder, each));
+        return isIgnored ? ".bookignore" : undefined;
+      },
       unreadable: settings || !file ? [] : [file],
       outline(edition) {
         const outline = summaryOutline(root, edition, summary) ?? { entries: [] };

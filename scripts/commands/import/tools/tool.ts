@@ -20,6 +20,8 @@ export interface Tool {
 
 export interface Site {
   readonly title?: string | undefined;
+  /** The translations of the title, by the codes of their languages. */
+  readonly titles?: Settings | undefined;
   readonly pageFolders: readonly PageFolder[];
   /** The codes of the languages that the settings declare. */
   readonly languages?: readonly string[];
@@ -29,6 +31,8 @@ export interface Site {
   readonly unreadable?: readonly string[];
   /** The rule by which the tool does not publish a page or another file. */
   readonly excludedBy?: (file: string, fields: Settings) => string | undefined;
+  /** The rule by which the tool publishes a page, but keeps it out of its navigation. */
+  readonly hiddenBy?: (file: string, fields: Settings) => string | undefined;
   readonly outline: (edition: Edition) => Outline;
   /** A page's place among the pages, if that is not its file's. */
   readonly placeOf?: (file: string) => string;
@@ -68,6 +72,8 @@ export interface Entry {
   /** The name of the group's folder, from which a module's id is made. */
   readonly name?: string;
   readonly page?: Page | undefined;
+  /** The target that the navigation states. Without a page, it may be another site or a file. */
+  readonly link?: string | undefined;
   readonly children?: readonly Entry[] | undefined;
 }
 
@@ -75,5 +81,14 @@ export function pagesIn(entries: readonly Entry[]): Page[] {
   return entries.flatMap(({ page, children = [] }) => [
     ...(page ? [page] : []),
     ...pagesIn(children),
+  ]);
+}
+
+/** The entries that lead to no page, but to another site or to a file such as a PDF. */
+export function linksIn(entries: readonly Entry[]): Entry[] {
+  const leadsAway = /^(?:[a-z][a-z\d+.-]+:|\/\/)|\.(?!mdx?$|html?$|markdown$)[a-z]{2,5}$/i;
+  return entries.flatMap(({ title, page, link, children = [] }) => [
+    ...(link && !page && leadsAway.test(link) ? [{ title, link }] : []),
+    ...linksIn(children),
   ]);
 }

@@ -1,17 +1,8 @@
+import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
-import {
-  notesWith,
-  pages,
-  picture,
-  skippedIn,
-  titlesIn,
-  unconvertedIn,
-  type Files,
-} from "../testing";
-
-const secret = "# Exam\n\nThe answer is heliotrope.";
-const page = (fields: string) => `---\n${fields.replaceAll("; ", "\n")}\n---\nText of ${fields}.`;
+import { notesWith, pages, skippedIn, titlesIn, unconvertedIn, type Files } from "../testing";
+import { docs, nextra, page, secret, starlight } from "./testing";
 
 describe("outlines", () => {
   it.each<[string, string, Files, string[]]>([
@@ -197,6 +188,75 @@ describe("outlines", () => {
       },
       ["Time: z, a"],
     ],
+    [
+      "_meta with JSX, in a route group",
+      "Nextra",
+      {
+        ...nextra,
+        "app/(course)/_meta.tsx":
+          'export default { z: <b>Zed</b>, s: { type: "separator", title: "Later" }, b: "", a: "" } satisfies Meta;',
+        ...Object.fromEntries([..."abz"].map((name) => [`app/(course)/${name}/page.mdx`, "Text."])),
+      },
+      ["Notes: Zed", "Later: B, A"],
+    ],
+    [
+      "_meta.global, for content at another route",
+      "Nextra",
+      {
+        "next.config.mjs": 'import nextra from "nextra"; nextra({ contentDirBasePath: "/docs" });',
+        "app/_meta.global.js":
+          'export default { docs: { items: { z: { title: "Week 1", items: { y: "", x: "" } }, a: "Week 2" } } };',
+        ...pages("content/a/b.md", "content/z/x.md", "content/z/y.md"),
+      },
+      ["Week 1: y, x", "Week 2: b"],
+    ],
+    [
+      "_meta in a language's folder",
+      "Nextra",
+      {
+        ...nextra,
+        "pages/en/_meta.json": '{ "z": "", "a": "" }',
+        ...pages("pages/en/a.md", "pages/en/z.md"),
+      },
+      ["Notes: z, a"],
+    ],
+    [
+      "the lowest order in each folder",
+      "Starlight",
+      {
+        ...starlight(),
+        [`${docs}a/x.md`]: page("title: x; sidebar: { order: 3 }"),
+        [`${docs}b/1-y.md`]: page("title: y"),
+        [`${docs}b/z.md`]: page("title: z; sidebar: { order: 2 }"),
+      },
+      ["B: z, y", "A: x"],
+    ],
+    [
+      "slugs, even that of a page which generated groups would hide",
+      "Starlight",
+      {
+        ...starlight('sidebar: ["week-1/v12-notes", "a"]'),
+        [`${docs}Week 1/v1.2-notes.md`]: page("title: v; sidebar: { hidden: true }"),
+        ...pages(`${docs}a.md`),
+      },
+      ["Notes: v, a"],
+    ],
+    [
+      "a text that a page in JavaScript shows",
+      "Next.js",
+      {
+        "next.config.mjs": "",
+        "app/a/page.tsx": 'import Text from "./text.mdx";\n// import Key from "./key.mdx";',
+        ...pages("app/a/text.mdx", "app/a/key.mdx"),
+      },
+      ["A: text"],
+    ],
+    [
+      "a descending order",
+      "MkDocs",
+      { "mkdocs.yml": "", "docs/.pages": "order: desc", ...pages("docs/a.md", "docs/b.md") },
+      ["Notes: b, a"],
+    ],
   ])("follow %s (%s)", async (_what, tool, files, titles) => {
     const imported = await notesWith(files).run();
     expect([imported.tool.title, ...titlesIn(imported)]).toEqual([tool, ...titles]);
@@ -213,6 +273,28 @@ describe("outlines", () => {
       ["Notes: z, a"],
       ["1 settings"],
     ]);
+  });
+
+  it.each<[string, Files]>([
+    ["_meta.js", { ...nextra, "pages/_meta.js": "export default scan();" }],
+    ["_meta.js", { ...nextra, "pages/_meta.js": "export default { a: { display: isOpen() } };" }],
+    ["next.config.mjs", { "next.config.mjs": "" }],
+    ["_category_.json", { "docusaurus.config.js": "", "docs/_category_.json": "{ [" }],
+    [".pages", { "mkdocs.yml": "", "docs/.pages": "order_by: title" }],
+    [
+      "config.js",
+      {
+        ".vitepress/config.js":
+          'import { withSidebar } from "vitepress-sidebar"; export default withSidebar({});',
+      },
+    ],
+  ])("name %s if its order cannot be read (%#)", async (name, files) => {
+    const notes = pages("docs/a.md", "docs/b.md", "pages/a.md", "pages/b.md");
+    const { unconverted, omitted } = await notesWith({ ...files, ...notes }).run();
+    const unread = [...unconverted, ...omitted].filter(({ kind }) =>
+      /^(?:settings|order)$/.test(kind),
+    );
+    expect(unread.map(({ file }) => path.basename(file))).toEqual([name]);
   });
 
   it("come from a language's own sidebar, even if another one links to its page", async () => {
@@ -301,6 +383,14 @@ it.each<[string, Files]>([
     },
   ],
   [
+    "Starlight",
+    {
+      ...starlight('sidebar: [{ label: "Time", translations: { "zh-CN": "时间" }, items: ["a"] }]'),
+      [`${docs}a.md`]: en,
+      [`${docs}zh-cn/a.md`]: zh,
+    },
+  ],
+  [
     "mdBook",
     {
       "en/book.toml": "",
@@ -320,95 +410,61 @@ it.each<[string, Files]>([
   expect(read(`${modules()[0]?.id}/a/en.md`)).not.toContain("时钟");
 });
 
-it.each<[string, string, Files]>([
-  ["x/exam.md", "", { ".gitignore": "exam.*" }],
-  ["docs/x/exam.md", "docs/", { "mkdocs.yml": "exclude_docs: |\n  x/" }],
-  ["docs/x/exam.md", "docs/", { "mkdocs.yml": "draft_docs: exam.*" }],
-  ["docs/x/exam.md", "docs/", { "mkdocs.yml": "plugins:\n  - exclude:\n      glob: ['*exam*']" }],
-  ["exam.md", "docs/", { "mkdocs.yml": "" }],
-  ["docs/_x/exam.md", "docs/", { "docusaurus.config.js": "" }],
-  [
-    "docs/exam.md",
-    "docs/",
-    {
-      "docusaurus.config.js":
-        'export default { presets: [["classic", { docs: { exclude: ["exam.md"] } }]] };',
-    },
-  ],
-  [
-    "src/exam.md",
-    "src/",
-    { "book.toml": "", "src/SUMMARY.md": "- [a](a.md)\n<!-- - [Exam](exam.md) -->" },
-  ],
-  ["x/exam.md", "", { ".vitepress/config.js": 'export default { srcExclude: ["**/exam.md"] };' }],
-  ["x/exam.md", "", { ".vuepress/config.js": 'module.exports = { patterns: ["**/*.md", "!x"] };' }],
-  ["content/x/exam.md", "content/", { "hugo.toml": "ignoreFiles = ['content/x/.*']" }],
-  [
-    "content/x/exam.md",
-    "content/",
-    { "hugo.toml": "", "content/x/_index.md": "---\ncascade:\n  draft: true\n---" },
-  ],
-  [
-    "content/exam.md",
-    "content/",
-    { "hugo.toml": "", "content/exam.md": `---\npublishDate: 2999-01-01\n---\n${secret}` },
-  ],
-  [
-    "content/exam.md",
-    "content/",
-    { "hugo.toml": "", "content/exam.md": `---\nbuild: { render: never }\n---\n${secret}` },
-  ],
-  ["content/a.zh.md", "content/", { "hugo.yaml": "disableLanguages: [zh]" }],
-  ["content/a.zh.md", "content/", { "hugo.yaml": "languages: { en: {}, zh: { disabled: true } }" }],
-  [
-    "x/exam.md",
-    "content/",
-    { "hugo.yaml": "module: { mounts: [{ source: x, target: content, includeFiles: /b.md }] }" },
-  ],
-  [
-    "docs/a.zh.md",
-    "docs/",
-    { "mkdocs.yml": "plugins: [i18n: { languages: [{ locale: zh, build: false }] }]" },
-  ],
-  [
-    "i18n/zh/docusaurus-plugin-content-docs/current/a.md",
-    "docs/",
-    { "docusaurus.config.js": 'export default { i18n: { locales: ["en"] } };' },
-  ],
-  ["exam.md", "", { "../.gitignore": "notes/exam.md", ".obsidian/app.json": "{}" }],
-  ["x/exam.md", "", { "_config.yml": "exclude: [x]" }],
-  ["_x/exam.md", "", { "_config.yml": "collections: [x]" }],
-  ["_posts/2999-01-01-exam.md", "", { "_config.yml": "" }],
-  [
-    "x/exam.md",
-    "",
-    { "_config.yml": "defaults:\n  - scope: { path: x }\n    values: { published: false }" },
-  ],
-  ["x/exam.md", "", { ".obsidian/publish.json": '{ "excluded": ["x"] }' }],
-  ["x/exam.md", "", { ".obsidian/daily-notes.json": '{ "folder": "x" }' }],
-  ["x/exam.md", "", { ".obsidian/app.json": '{ "userIgnoreFilters": ["X/"] }' }],
-  ["x/exam.md", "", { ".obsidian/app.json": '{ "userIgnoreFilters": ["/(/", "/ex.m/"] }' }],
-])("does not publish %s, even if %sa.md links to it, with %j", async (file, folder, settings) => {
-  const { run, everything } = notesWith({
-    [file]: secret,
-    [`${folder}a.md`]: `# a\n\n[x](${folder ? "../" : ""}${file})`,
-    ...settings,
+it("names the course in each language of Starlight's title", async () => {
+  const { run, read } = notesWith({
+    ...starlight('title: { en: "Systems", "zh-CN": "系统" }'),
+    [`${docs}a.md`]: en,
+    [`${docs}zh-cn/a.md`]: zh,
   });
-  const imported = await run();
-  expect(titlesIn(imported)).toEqual(["Notes: a"]);
-  expect(skippedIn(imported).join()).toContain(file.split("/").at(-1));
-  expect(everything()).not.toContain("heliotrope");
+  await run();
+  expect(parse(read("course.yaml")).name).toEqual({ en: "Systems", zh: "系统" });
 });
 
-it("imports a vault's daily notes if they are named, and images from an excluded folder", async () => {
-  const { run, body } = notesWith({
-    ".obsidian/daily-notes.json": '{ "folder": "Log" }',
-    ".obsidian/app.json": '{ "userIgnoreFilters": ["Files/", "Log/"] }',
-    "Log/week.md": "# Week\n\n![[a.svg]]",
-    "Files/a.svg": picture,
-  });
-  expect(titlesIn(await run("Log"))).toEqual(["Log: Week"]);
-  expect(body("week")).toContain("![](a.svg)");
+it.each<[string, Files, string[]]>([
+  [
+    "Docusaurus",
+    {
+      "docusaurus.config.js":
+        'export default { presets: [["classic", { docs: { remarkPlugins: [remarkMath, [require("remark-kbd"), {}]] }, theme: { customCss: "./src/custom.css" } }]] };',
+      "sidebars.js":
+        'export default { s: ["a", { type: "link", label: "Forum", href: "https://a.org" }] };',
+      "src/custom.css": "",
+      "src/pages/hours.tsx": "",
+      "src/theme/Root.jsx": "",
+      "src/theme/MDXComponents.js": "export default { img: Zoom };",
+    },
+    [
+      "link https://a.org",
+      "page hours.tsx",
+      "plugin remark-kbd",
+      "style custom.css",
+      "wrapper Root.jsx",
+      "wrapper img",
+    ],
+  ],
+  [
+    "MkDocs",
+    {
+      "mkdocs.yml": "nav: [a.md, Slides: a.pdf]\nplugins: [search, quiz: {}]\nextra_css: [a.css]",
+      "docs/a.css": "",
+    },
+    ["link a.pdf", "plugin quiz", "style a.css"],
+  ],
+  [
+    "Next.js",
+    {
+      "next.config.js": "",
+      "app/layout.tsx": "",
+      "app/globals.css": "",
+      "docs/a.md": "",
+      "app/page.mdx": "Text.",
+    },
+    ["order next.config.js", "style globals.css", "wrapper layout.tsx"],
+  ],
+])("names the parts of a site on %s that are in no note", async (_tool, files, parts) => {
+  const { omitted } = await notesWith({ ...pages("docs/a.md"), ...files }).run();
+  const names = omitted.map(({ kind, file, detail }) => `${kind} ${detail ?? path.basename(file)}`);
+  expect(names.sort()).toEqual(parts);
 });
 
 it("leads MkDocs' anchors to their headings, whose Chinese it drops", async () => {

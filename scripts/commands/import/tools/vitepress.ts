@@ -1,14 +1,16 @@
 /** VitePress and VuePress, whose sidebars and includes are nearly the same. */
 import path from "node:path";
+import { readFrontMatter } from "../source/front-matter";
 import { withoutMark } from "../source/language-marks";
-import { noteExtension, titleFromName } from "../source/names";
-import { isWithin, pathFrom } from "../source/paths";
+import { isIndexName, noteExtension, stemOf, titleFromName } from "../source/names";
+import { foldersUpTo, isWithin, pathFrom } from "../source/paths";
 import { matchesGlobs } from "../source/patterns";
 import { isPartlyUnreadable, readScriptData, scriptAt, unreadable } from "../source/script-data";
 import {
   at,
   entriesAt,
   firstFile,
+  isOff,
   isOn,
   isSettings,
   listAt,
@@ -26,7 +28,7 @@ import {
 } from "../text/template";
 import type { Edition } from "./edition";
 import { folderOutline } from "./folder-outline";
-import { pagesIn, type Entry, type Tool } from "./tool";
+import { linksIn, pagesIn, type Entry, type Tool } from "./tool";
 
 function markIn(folder: string): string | undefined {
   const names = [".vitepress/config", ".vuepress/config", "vuepress.config"];
@@ -86,7 +88,7 @@ function themeOutline(
       const page = pageOf(prefix, linkOf(item)) ?? pageOf(outer, linkOf(item));
       const [title, inner] = [titleOf(item), itemsOf(item)];
       const children = inner === undefined ? [] : entriesOf(inner, prefix);
-      if (children.length === 0) return [{ title, page }];
+      if (children.length === 0) return [{ title, page, link: linkOf(item) }];
       return title ? [{ title, page, children }] : [...(page ? [{ page }] : []), ...children];
     });
   }
@@ -115,13 +117,15 @@ function themeOutline(
   if (listed.size === 0) return [];
 
   // The navigation bar may lead to more pages. The site's front page goes first.
-  const others = pagesIn(entriesOf(nav, "/")).filter((page) => !listed.has(page));
+  const inBar = entriesOf(nav, "/");
+  const others = pagesIn(inBar).filter((page) => !listed.has(page));
   const isFront = ({ path: file }: { path: string }) =>
     /^(?:readme|index)\.\w+$/i.test(pathFrom(source, file));
   return [
     ...others.filter(isFront).map((page) => ({ page })),
     ...entries,
     ...others.filter((page) => !isFront(page)).map((page) => ({ page })),
+    ...linksIn(inBar),
   ];
 }
 
@@ -204,6 +208,13 @@ function unrewrite(rewrites: readonly [string, unknown][], link: string): string
   return link;
 }
 
+/** The theme Hope asks for a password on the whole site, or on the URLs that begin with some paths. */
+function isEncrypted(theme: unknown, name: string): boolean {
+  const url = `/${name.replace(noteExtension, ".html")}`;
+  const prefixes = entriesAt(theme, "encrypt", "config").map(([prefix]) => prefix);
+  return isOn(at(theme, "encrypt", "global")) || prefixes.some((each) => url.startsWith(each));
+}
+
 export const vitepress: Tool = {
   title: "VitePress/VuePress",
   dialect: "vitepress",
@@ -221,6 +232,8 @@ export const vitepress: Tool = {
       ...textsAt(config, "srcExclude"),
       ...patterns.filter((each) => each.startsWith("!")).map((each) => each.slice(1)),
     ]);
+    const wanted = patterns.filter((each) => !each.startsWith("!"));
+    const isWanted = matchesGlobs(wanted.length > 0 ? wanted : ["**"]);
     const isUnreadable = [config, ...themes].some(
       (each) =>
         each === unreadable ||
@@ -233,10 +246,22 @@ export const vitepress: Tool = {
       pageFolders: [{ folder: source }],
       languages: entriesAt(config, "locales").map(([key]) => key.replaceAll("/", "")),
       unreadable: file && isUnreadable ? [file] : [],
-      excludedBy: (each) =>
-        noteExtension.test(each) && isExcluded(pathFrom(source, each))
-          ? "srcExclude, patterns"
-          : undefined,
+      excludedBy(each) {
+        if (!noteExtension.test(each) || !isWithin(source, each)) return undefined;
+        const name = pathFrom(source, each);
+        if (isExcluded(name) || !isWanted(name)) return "srcExclude, patterns";
+        return themes.some((theme) => isEncrypted(theme, name)) ? "encrypt" : undefined;
+      },
+      // The theme Hope leaves these pages and folders out of the sidebars that it generates.
+      hiddenBy(each, fields) {
+        if (isOff(at(fields, "index")) && !isIndexName(stemOf(each))) return "index: false";
+        const readmes = foldersUpTo(source, path.dirname(each)).map(
+          (above) => readFrontMatter(textOfFile(path.join(above, "README.md"))).fields,
+        );
+        return readmes.some((readme) => isOff(at(readme, "dir", "index")))
+          ? "dir.index: false"
+          : undefined;
+      },
       outline(edition) {
         // The language's own sidebar goes first. Another one may link to a few of its pages.
         const outlineBy = (fileOf: (link: string) => string) =>

@@ -1,0 +1,246 @@
+import path from "node:path";
+import { expect, it } from "vitest";
+import { notesWith, picture, skippedIn, titlesIn, type Files } from "../testing";
+import { docs, nextra, page, secret, starlight } from "./testing";
+
+const withFields = (fields: string) => `---\n${fields}\n---\n${secret}`;
+
+it.each<[string, string, Files]>([
+  ["x/exam.md", "", { ".gitignore": "exam.*" }],
+  ["docs/x/exam.md", "docs/", { "mkdocs.yml": "exclude_docs: |\n  x/" }],
+  ["docs/x/exam.md", "docs/", { "mkdocs.yml": "draft_docs: exam.*" }],
+  ["docs/x/exam.md", "docs/", { "mkdocs.yml": "plugins:\n  - exclude:\n      glob: ['*exam*']" }],
+  ["exam.md", "docs/", { "mkdocs.yml": "" }],
+  ["docs/_x/exam.md", "docs/", { "docusaurus.config.js": "" }],
+  [
+    "docs/exam.md",
+    "docs/",
+    {
+      "docusaurus.config.js":
+        'export default { presets: [["classic", { docs: { exclude: ["exam.md"] } }]] };',
+    },
+  ],
+  [
+    "src/exam.md",
+    "src/",
+    { "book.toml": "", "src/SUMMARY.md": "- [a](a.md)\n<!-- - [Exam](exam.md) -->" },
+  ],
+  ["x/exam.md", "", { ".vitepress/config.js": 'export default { srcExclude: ["**/exam.md"] };' }],
+  ["x/exam.md", "", { ".vuepress/config.js": 'module.exports = { patterns: ["**/*.md", "!x"] };' }],
+  ["content/x/exam.md", "content/", { "hugo.toml": "ignoreFiles = ['content/x/.*']" }],
+  [
+    "content/x/exam.md",
+    "content/",
+    { "hugo.toml": "", "content/x/_index.md": "---\ncascade:\n  draft: true\n---" },
+  ],
+  [
+    "content/exam.md",
+    "content/",
+    { "hugo.toml": "", "content/exam.md": `---\npublishDate: 2999-01-01\n---\n${secret}` },
+  ],
+  [
+    "content/exam.md",
+    "content/",
+    { "hugo.toml": "", "content/exam.md": `---\nbuild: { render: never }\n---\n${secret}` },
+  ],
+  ["content/a.zh.md", "content/", { "hugo.yaml": "disableLanguages: [zh]" }],
+  ["content/a.zh.md", "content/", { "hugo.yaml": "languages: { en: {}, zh: { disabled: true } }" }],
+  [
+    "x/exam.md",
+    "content/",
+    { "hugo.yaml": "module: { mounts: [{ source: x, target: content, includeFiles: /b.md }] }" },
+  ],
+  [
+    "docs/a.zh.md",
+    "docs/",
+    { "mkdocs.yml": "plugins: [i18n: { languages: [{ locale: zh, build: false }] }]" },
+  ],
+  [
+    "i18n/zh/docusaurus-plugin-content-docs/current/a.md",
+    "docs/",
+    { "docusaurus.config.js": 'export default { i18n: { locales: ["en"] } };' },
+  ],
+  ["exam.md", "", { "../.gitignore": "notes/exam.md", ".obsidian/app.json": "{}" }],
+  ["x/exam.md", "", { "_config.yml": "exclude: [x]" }],
+  ["_x/exam.md", "", { "_config.yml": "collections: [x]" }],
+  ["_posts/2999-01-01-exam.md", "", { "_config.yml": "" }],
+  [
+    "x/exam.md",
+    "",
+    { "_config.yml": "defaults:\n  - scope: { path: x }\n    values: { published: false }" },
+  ],
+  ["x/exam.md", "", { ".obsidian/publish.json": '{ "excluded": ["x"] }' }],
+  ["x/exam.md", "", { ".obsidian/daily-notes.json": '{ "folder": "x" }' }],
+  ["x/exam.md", "", { ".obsidian/app.json": '{ "userIgnoreFilters": ["X/"] }' }],
+  ["x/exam.md", "", { ".obsidian/app.json": '{ "userIgnoreFilters": ["/(/", "/ex.m/"] }' }],
+  ["pages/_x/exam.md", "pages/", { "next.config.mjs": "" }],
+  [
+    "pages/exam.md",
+    "pages/",
+    {
+      "next.config.mjs": 'export default { pageExtensions: ["a.md"] };',
+      "pages/a.md": "",
+      "pages/a.a.md": "# a\n\n[x](exam.md)",
+    },
+  ],
+  ["app/_x/page.mdx", "pages/", { "next.config.mjs": "" }],
+  ["app/x/exam.mdx", "pages/", nextra],
+  ["pages/exam.md", "pages/", { ...nextra, "pages/exam.md": withFields("display: hidden") }],
+  [
+    "pages/x/exam.md",
+    "pages/",
+    { ...nextra, "pages/_meta.js": 'export default { x: { display: "hidden" } };' },
+  ],
+  [
+    "pages/exam-cn.md",
+    "pages/",
+    { ...nextra, "pages/_meta.js": 'export default { "exam-cn": { display: "hidden" } };' },
+  ],
+  [
+    "pages/exam.md",
+    "pages/",
+    {
+      ...nextra,
+      "pages/_meta.js": 'export default { "*": { display: "hidden" }, a: { display: "normal" } };',
+    },
+  ],
+  [
+    "app/(g)/x/page.mdx",
+    "content/",
+    { ...nextra, "app/_meta.global.ts": 'export default { x: { display: "hidden" } };' },
+  ],
+  [`${docs}_x/exam.md`, docs, starlight()],
+  [
+    `${docs}exam.md`,
+    docs,
+    { ...starlight(), [`${docs}exam.md`]: withFields("sidebar: { hidden: true }") },
+  ],
+  [`${docs}x/exam.md`, docs, { ...starlight(), [`${docs}x/_meta.yml`]: "hidden: true" }],
+  [
+    "docs/exam.md",
+    "docs/",
+    { "docusaurus.config.js": "", "docs/exam.md": withFields("sidebar_class_name: hidden") },
+  ],
+  [
+    "docs/x/exam.md",
+    "docs/",
+    { "docusaurus.config.js": "", "docs/x/_category_.yml": "className: hidden" },
+  ],
+  [
+    "docs/exam.md",
+    "docs/",
+    {
+      "docusaurus.config.js": "",
+      "sidebars.js":
+        'export default { s: ["a", { type: "doc", id: "exam", className: "hidden" }] };',
+    },
+  ],
+  [
+    "next/exam.md",
+    "docs/",
+    {
+      "docusaurus.config.js":
+        'export default { presets: [["classic", {}]], plugins: [["content-docs", { id: "n", path: "next", includeCurrentVersion: false }]] };',
+    },
+  ],
+  ["docs/exam.md", "docs/", { "mkdocs.yml": "not_in_nav: /exam.md" }],
+  ["docs/exam.md", "docs/", { "mkdocs.yml": "plugins: [exclude: { regex: ['ex.m'] }]" }],
+  ["docs/x/exam.md", "docs/", { "mkdocs.yml": "", "docs/.nav.yml": "ignore: exam.*" }],
+  ["docs/x/exam.md", "docs/", { "mkdocs.yml": "", "docs/x/.pages": "hide: true" }],
+  ["docs/x/exam.md", "docs/", { "mkdocs.yml": "", "docs/x/.meta.yml": "draft: true" }],
+  [
+    "docs/exam.md",
+    "docs/",
+    { "mkdocs.yml": "plugins: [encryptcontent]", "docs/exam.md": withFields("level: staff") },
+  ],
+  [
+    "exam.md",
+    "",
+    { "book.json": "{}", "SUMMARY.md": "* [a](a.md)\n* [x](exam.md)", ".bookignore": "exam.md" },
+  ],
+  [
+    "exam.md",
+    "",
+    {
+      "book.json": "{}",
+      "SUMMARY.md": "* [a](a.md)\n* [p](p.md)\n  * [x](exam.md)",
+      "p.md": page("hidden: true"),
+    },
+  ],
+  ["x/exam.md", "", { ".vuepress/config.js": 'module.exports = { patterns: ["*.md"] };' }],
+  [
+    "x/exam.md",
+    "",
+    {
+      ".vuepress/config.js":
+        'export default { theme: hopeTheme({ encrypt: { config: { "/x/": ["1"] } } }) };',
+    },
+  ],
+  ["exam.md", "", { ".vuepress/config.js": "", "exam.md": withFields("index: false") }],
+  [
+    "content/exam.md",
+    "content/",
+    { "hugo.toml": "", "content/exam.md": withFields("build: { list: never }") },
+  ],
+  [
+    "content/exam.md",
+    "content/",
+    { "hugo.toml": "", "content/exam.md": withFields("params: { toc_hide: true }") },
+  ],
+  [
+    "content/x/exam.md",
+    "content/",
+    { "hugo.toml": "", "content/x/_index.md": page("bookHidden: true") },
+  ],
+  [
+    "content/x/exam.en.md",
+    "content/",
+    { "hugo.toml": "", "content/x/_index.en.md": page("draft: true") },
+  ],
+  ["exam.md", "", { "_config.yml": "", "exam.md": withFields("nav_exclude: true") }],
+  [
+    "x/exam.md",
+    "",
+    {
+      "_config.yml":
+        "include: [x]\ndefaults: [{ scope: { path: x }, values: { published: false } }]",
+    },
+  ],
+  ["_posts/_old/2020-01-01-exam.md", "", { "_config.yml": "" }],
+  [
+    "exam.md",
+    "",
+    { ".obsidian/app.json": "{}", "a.md": "---\ndg-publish: true\n---\n# a\n\n![[exam]]" },
+  ],
+])("does not publish %s, even if %sa.md links to it, with %j", async (file, folder, settings) => {
+  const { run, everything } = notesWith({
+    [file]: secret,
+    [`${folder}a.md`]: `# a\n\n[x](<${path.posix.relative(folder, file)}>)`,
+    ...settings,
+  });
+  const imported = await run();
+  expect(titlesIn(imported)).toEqual([expect.stringMatching(/^\w+: a$/)]);
+  expect(skippedIn(imported).join()).toContain(file.split("/").at(-1));
+  expect(everything()).not.toContain("heliotrope");
+});
+
+it("imports a hidden page if it is named, and lets other pages include it", async () => {
+  const { run, body } = notesWith({
+    "hugo.toml": "",
+    "content/a.md": '{{% include "b.md" %}}',
+    "content/b.md": "---\nbookHidden: true\n---\nShared.",
+  });
+  expect([skippedIn(await run()), body("a")]).toEqual([["b.md hidden-page"], "Shared."]);
+  expect(titlesIn(await run("content/b.md"))).toEqual(["Notes: B"]);
+});
+
+it("imports a vault's daily notes if they are named, and images from an excluded folder", async () => {
+  const { run, body } = notesWith({
+    ".obsidian/daily-notes.json": '{ "folder": "Log" }',
+    ".obsidian/app.json": '{ "userIgnoreFilters": ["Files/", "Log/"] }',
+    "Log/week.md": "# Week\n\n![[a.svg]]",
+    "Files/a.svg": picture,
+  });
+  expect(titlesIn(await run("Log"))).toEqual(["Log: Week"]);
+  expect(body("week")).toContain("![](a.svg)");
+});
