@@ -1,4 +1,5 @@
 import { defineLab } from "@/lib/contract/lab";
+import { experiment } from "./experiment";
 
 export default defineLab({
   id: "raft-election",
@@ -30,6 +31,7 @@ export default defineLab({
     follow: "lead",
   },
   formerOrder: ["vote", "campaign", "lead", "cluster"],
+  experiment,
   points: 30,
   files: [
     { path: "raft.ts", stage: "ballot", lastStage: "lead" },

@@ -1,4 +1,5 @@
 import { defineLab } from "@/lib/contract/lab";
+import { experiment } from "./experiment";
 
 export default defineLab({
   id: "workqueue",
@@ -35,6 +36,7 @@ export default defineLab({
   },
   formerOrder: ["queue", "shutdown", "delaying", "rate-limited"],
   formerHints: [["queue", "shutdown"], ["delaying"], ["rate-limited"]],
+  experiment,
   points: 30,
   files: [
     { path: "queue.ts", stage: "two-sets", lastStage: "shutdown" },

@@ -48,6 +48,22 @@ export interface Opening {
   readonly done: Text;
 }
 
+/** Invites a student to remove a safeguard from their own passing code, and to predict the result. */
+export interface Experiment {
+  /** The id of the stage in which they wrote the safeguard. */
+  readonly stage: string;
+  /** What to remove, in words that fit any design. Backticks mark code, in all of these texts. */
+  readonly change: Text;
+  readonly question: Text;
+  readonly options: readonly Text[];
+  /** The index of the right option. */
+  readonly answer: number;
+  /** Why it happens. It is shown only after one of `tests` has failed. */
+  readonly explanation: Text;
+  /** The ids of the visible tests that show it. The first one that fails is opened. */
+  readonly tests: readonly string[];
+}
+
 /** What labs/<lab>/lab.ts says of a lab. The folder's name is its id and never changes. */
 export interface LabDefinition {
   /** The name of the lab's folder. Saved progress and links depend on it, so it never changes. */
@@ -81,6 +97,8 @@ export interface LabDefinition {
   readonly milestone?: Milestone;
   /** Shows the first stage at the top of the lesson, with an editor for the lab's first file. */
   readonly opening?: Opening;
+  /** It is offered after the milestone, or else after the whole lab. */
+  readonly experiment?: Experiment;
   /** What a pass is worth. No page shows it. */
   readonly points: number;
   /** The files that the student sees, both editable and read-only. */
@@ -126,7 +144,7 @@ export interface LabSettings extends Partial<Written<LabDefinition>> {
 }
 
 export function defineLab(definition: Written<LabDefinition | LegacyLabDefinition>): LabDefinition {
-  const { title, summary, built, milestone, opening, ...rest } = definition;
+  const { title, summary, built, milestone, opening, experiment, ...rest } = definition;
   return {
     stages: {},
     ...rest,
@@ -137,6 +155,23 @@ export function defineLab(definition: Written<LabDefinition | LegacyLabDefinitio
       milestone: { ...milestone, title: toText(milestone.title), built: toText(milestone.built) },
     }),
     ...(opening && { opening: toOpening(opening) }),
+    ...(experiment && { experiment: toExperiment(experiment) }),
+  };
+}
+
+function toExperiment({
+  change,
+  question,
+  options,
+  explanation,
+  ...rest
+}: Written<Experiment>): Experiment {
+  return {
+    ...rest,
+    change: toText(change),
+    question: toText(question),
+    options: options.map(toText),
+    explanation: toText(explanation),
   };
 }
 

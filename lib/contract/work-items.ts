@@ -9,6 +9,8 @@ export const itemPrefix = {
   solved: "solved/",
   /** How many hints of each of a lab's stages are open, such as "2,0,1". An added hint counts as a fraction. */
   hints: "hints/",
+  /** A lab's experiment that is under way, as JSON: the passing code and the prediction. */
+  experiment: "experiment/",
   /** A file in the cluster's terminal. */
   file: "file/",
   /** A file in the Source tab of homework or an exam. */

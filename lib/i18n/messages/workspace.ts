@@ -1,4 +1,5 @@
 import * as debug from "./workspace-debug";
+import * as experiment from "./workspace-experiment";
 import * as passed from "./workspace-passed";
 import * as results from "./workspace-results";
 import * as saving from "./workspace-saving";
@@ -135,6 +136,7 @@ export const en = {
     note: "This is one way to solve the lab. Any solution that passes the tests is correct.",
   },
   passed: passed.en,
+  experiment: experiment.en,
   ...saving.en,
   submit: {
     submit: "Submit",
@@ -347,6 +349,7 @@ export const zh: typeof en = {
     note: "参考实现只是其中一种写法，能通过测试的实现都是正确的。",
   },
   passed: passed.zh,
+  experiment: experiment.zh,
   ...saving.zh,
   submit: {
     submit: "提交",

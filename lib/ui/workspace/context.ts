@@ -28,6 +28,7 @@ import type { Values } from "./values/use-values";
 export const paneNames = ["instructions", "editor", "results", "dock"] as const;
 export type PaneName = (typeof paneNames)[number];
 export type DialogName =
+  | "experiment"
   | "files"
   | "passed"
   | "solution"

@@ -9,6 +9,7 @@ import { useWorkspace } from "./context";
 import { CodeEditor } from "./editor/code-editor";
 import styles from "./editor-pane.module.css";
 import { EditorStatus } from "./editor-status";
+import { ExperimentBar } from "./experiment/under-way";
 import { FileBar } from "./files/file-bar";
 import { ProblemsPanel } from "./problems-panel";
 import { SaveNotice } from "./save-notice";
@@ -34,6 +35,7 @@ export function EditorPane() {
         className={styles.tabs}
       >
         <FileBar />
+        <ExperimentBar />
         <SubmittedCode />
         <ResetBar />
         <SaveNotice />

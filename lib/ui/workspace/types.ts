@@ -28,6 +28,7 @@ export interface WorkspaceLab {
   /** Minutes of each stage, by its group's id. */
   readonly stages: Readonly<Record<string, number>>;
   readonly milestone?: Milestone | undefined;
+  readonly experiment?: LabManifest["experiment"];
   readonly points: number;
   readonly files: readonly Omit<LabFile, "from">[];
   readonly starter: SourceFiles;

@@ -14,6 +14,7 @@ import { ShortcutsDialog } from "./dialogs/shortcuts-dialog";
 import { SolutionDialog } from "./dialogs/solution-dialog";
 import { DockPane } from "./dock/dock-pane";
 import { EditorPane } from "./editor-pane";
+import { ExperimentDialog } from "./experiment/invitation";
 import { Guide, type GuideContents } from "./guide";
 import { Header } from "./header";
 import { Panes } from "./panes";
@@ -68,6 +69,7 @@ export function Workspace({
       <ConflictDialog />
       <HistoryDialog />
       <ResetDialog />
+      <ExperimentDialog />
       <GuestDialog />
     </WorkspaceContext>
   );

@@ -8,7 +8,7 @@ const title = { en: "Keys", zh: "键" };
 function findings(
   stages: Record<string, number>,
   tests: Partial<LabManifest["tests"][number]>[] = [{}, { group: "rate-limited" }],
-  more: Pick<LabManifest, "milestone" | "opening" | "splitFrom"> = {},
+  more: Pick<LabManifest, "milestone" | "opening" | "experiment" | "splitFrom"> = {},
 ): Finding[] {
   return stageFindings({
     ...more,

@@ -1,17 +1,21 @@
-import type { LabManifest } from "@/lib/contract/lab";
+import type { Experiment, LabManifest } from "@/lib/contract/lab";
 import { advice, finding, newRule, type Finding } from "../../shared/checks/finding";
 import { requiredMinutes, type StageSize } from "../../shared/stage-size/stage-sizes";
 
-/** Checks the stages in lab.ts: their minutes, their tests, the milestone and the opening. */
+/** Checks the stages in lab.ts: their minutes, their tests, the milestone, the opening and the experiment. */
 export function stageFindings(
   {
     groups,
     tests,
     stages,
     milestone,
+    experiment,
     opening,
     splitFrom,
-  }: Pick<LabManifest, "groups" | "tests" | "stages" | "milestone" | "opening" | "splitFrom">,
+  }: Pick<
+    LabManifest,
+    "groups" | "tests" | "stages" | "milestone" | "opening" | "experiment" | "splitFrom"
+  >,
   hiddenFile = "hidden.ts",
 ): Finding[] {
   const ids = groups.map((group) => group.id);
@@ -53,6 +57,14 @@ export function stageFindings(
             ids.slice(0, -1).includes(milestone.stage)
               ? undefined
               : `lab.ts names "${milestone.stage}". Use one of: ${ids.slice(0, -1).join(", ")}`,
+          ),
+        ]
+      : []),
+    ...(experiment
+      ? [
+          finding(
+            "the experiment names a stage, an option and visible tests",
+            findExperimentProblem(experiment, ids, tests),
           ),
         ]
       : []),
@@ -109,4 +121,17 @@ function splitFinding(
 
 function quoted(key: string): string {
   return /^[A-Za-z_]\w*$/.test(key) ? key : JSON.stringify(key);
+}
+
+function findExperimentProblem(
+  { stage, options, answer, tests: named }: Experiment,
+  stages: readonly string[],
+  tests: LabManifest["tests"],
+): string | undefined {
+  if (!stages.includes(stage)) return `its stage is "${stage}". Use one of: ${stages.join(", ")}`;
+  if (!options[answer])
+    return `its answer is ${answer}, but its options count from 0 to ${options.length - 1}`;
+  if (named.length === 0) return "it names no test";
+  const unknown = named.find((id) => !tests.some((test) => test.id === id && !test.hidden));
+  return unknown && `"${unknown}" is not a visible test`;
 }

@@ -13,6 +13,7 @@ export function workspaceLab(lab: LabManifest, locale: Locale): WorkspaceLab {
     minutes: lab.minutes,
     stages: lab.stages,
     milestone: lab.milestone,
+    experiment: lab.experiment,
     points: lab.points,
     files: lab.files,
     starter: { ...lab.starter, ...inLanguage(lab, locale, "written") },

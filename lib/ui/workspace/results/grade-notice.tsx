@@ -10,6 +10,7 @@ import { Notice } from "@/lib/ui/primitives/notice";
 import { NextButtons } from "@/lib/ui/tracks/next-buttons";
 import { useFiles, useWorkspace } from "../context";
 import type { Grade } from "../editor-stages";
+import { ExperimentButton } from "../experiment/invitation";
 import { ContinueButton } from "./continue-button";
 import styles from "./results.module.css";
 
@@ -55,6 +56,7 @@ export function GradeNotice({ grade, offersNext }: Props): ReactNode {
       {hasButtons && (
         <div className={classNames(styles.ways, styles.leading)}>
           {onward && <NextButtons size="small" next={onward} />}
+          {verdict.result === "verified" && <ExperimentButton />}
           {stages.current && <ContinueButton stage={stages.current.id} isMain={!onward} />}
         </div>
       )}

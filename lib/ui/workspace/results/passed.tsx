@@ -11,6 +11,7 @@ import { Icon } from "@/lib/ui/primitives/icon";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { NextButtons } from "@/lib/ui/tracks/next-buttons";
 import { useWorkspace } from "../context";
+import { ExperimentButton, useCanExperiment } from "../experiment/invitation";
 import styles from "./passed.module.css";
 
 /** The heading of a pass, and the label of the button that shows it again. */
@@ -80,6 +81,7 @@ export function AfterPass({ offersSubmit = false }: { readonly offersSubmit?: bo
         </div>
       )}
       {submitOffer}
+      <ExperimentOffer />
       <div className={styles.way}>
         <Button
           size="small"
@@ -120,6 +122,17 @@ export function AfterPass({ offersSubmit = false }: { readonly offersSubmit?: bo
           <p>{breakIt[locale].invitation}</p>
         </div>
       )}
+    </div>
+  );
+}
+
+function ExperimentOffer() {
+  const t = useTranslations("workspace.experiment");
+  if (!useCanExperiment()) return null;
+  return (
+    <div className={styles.way}>
+      <ExperimentButton />
+      <p>{t("invitation")}</p>
     </div>
   );
 }

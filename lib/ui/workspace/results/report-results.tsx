@@ -4,6 +4,8 @@ import { Fragment } from "react";
 import { isStaticSite } from "@/lib/browser/site-url";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { useWorkspace } from "../context";
+import type { Effect } from "../experiment/effect";
+import { ExperimentResult } from "../experiment/under-way";
 import { Group } from "./group";
 import { Passed } from "./passed";
 import styles from "./results.module.css";
@@ -11,21 +13,25 @@ import { ShowOutput } from "./show-output";
 import { StageFinished } from "./stage-finished";
 import { StopNotice } from "./stop-notice";
 import { SubmitNotice } from "./submit-stages";
-import { putFailureFirst, type ShownRun, viewReport } from "./view";
+import { featureFailure, putFailureFirst, type ShownRun, viewReport } from "./view";
 
 /** A report: why it ended early, and each behaviour with its tests. */
 export function ReportResults({
   run,
   onServer,
+  effect,
 }: {
   readonly run: ShownRun;
   readonly onServer: boolean;
+  /** What the run shows of an experiment that is under way. */
+  readonly effect: Effect | undefined;
 }) {
   const t = useTranslations("workspace.results");
   const stage = useTranslations("workspace.stage");
   const { lab, stages, assignments, run: control } = useWorkspace();
   const { report } = run;
-  const view = viewReport(lab, run);
+  const featured = effect?.kind === "shown" ? effect.test.id : undefined;
+  const view = featureFailure(viewReport(lab, run), featured);
   const allPass = report.verdict === "passed" && !onServer;
   const isNews = control.isFresh && !onServer && !stages.rejected.includes(view.finished?.id ?? "");
   // After an update, the added stage is the next step, and not the next lesson.
@@ -36,10 +42,11 @@ export function ReportResults({
   const { toSubmit } = stages;
   const isGoalReady =
     toSubmit !== undefined && toSubmit.stages.length === toSubmit.goal.stages.length;
-  const groups = onServer ? putFailureFirst(view) : view.groups;
+  const groups = onServer || featured ? putFailureFirst(view) : view.groups;
 
   return (
     <>
+      {effect && <ExperimentResult effect={effect} />}
       {isGoalReady && !finished && <SubmitNotice />}
       {view.stop && (
         <StopNotice
@@ -61,7 +68,7 @@ export function ReportResults({
         groups.map((group) => (
           <Fragment key={group.id}>
             <Group group={group} openId={view.firstFailure?.id} onServer={onServer} />
-            {!onServer && group.id === lab.milestone?.stage && (
+            {!onServer && !featured && group.id === lab.milestone?.stage && (
               <p className={styles.further}>{stage("further")}</p>
             )}
           </Fragment>

@@ -8,6 +8,7 @@ import { PartialResults } from "../debug/partial-results";
 import { Preview } from "../debug/preview";
 import { useToolsValue } from "../debug/use-tools-value";
 import { usePartialRun } from "../debug/use-partial-run";
+import { useEffectOfRun } from "../experiment/use-effect-of-run";
 import { lastRun } from "../run-state";
 import { CancelledRun } from "../values/cancelled-run";
 import { EmptyResults } from "./empty-results";
@@ -52,12 +53,14 @@ export function ResultsPane() {
   const shown = onServer ? graded : here;
   const name = shown && `${source.value} ${shown.report.seed} ${shown.report.traceHash}`;
   const view = shown && viewReport(lab, shown);
+  const effect = useEffectOfRun(shown, view);
   // What the server says, and why a run ended early, stands at the top.
   const plain =
     view !== undefined &&
     !onServer &&
     !isAtOpenProblem &&
     !view.stop &&
+    !effect &&
     run.state.phase === "reported";
   const partial = usePartialRun();
   const tools = useToolsValue(partial, shown, view?.stop);
@@ -96,7 +99,9 @@ export function ResultsPane() {
               <Preview />
               <SubmissionNotice here={here} offersNext={onServer} />
               {isAtOpenProblem && openProblem}
-              {shown && <ReportResults key={name} run={shown} onServer={onServer} />}
+              {shown && (
+                <ReportResults key={name} run={shown} onServer={onServer} effect={effect} />
+              )}
               {!shown && run.state.phase !== "running" && (
                 <>
                   <SubmitNotice />

@@ -10,6 +10,7 @@ import { NextButtons } from "@/lib/ui/tracks/next-buttons";
 import { Icon } from "../../primitives/icon";
 import { isAsked } from "../asked-stages";
 import { useWorkspace } from "../context";
+import { ExperimentButton } from "../experiment/invitation";
 import { SeeItRunNote } from "../see-it-run";
 import { ContinueButton } from "./continue-button";
 import styles from "./results.module.css";
@@ -50,6 +51,7 @@ export function StageFinished({ id, next }: Props) {
   const buttons = (action: NextAction | undefined) => (
     <div className={styles.ways}>
       {action && <NextButtons size="small" next={action} />}
+      {(reached || trackStep?.isDone) && <ExperimentButton />}
       <ContinueButton stage={next} isMain={!action} />
     </div>
   );

@@ -246,3 +246,9 @@ export function putFailureFirst({ groups, firstFailure }: ReportView): readonly 
   const tests = [...new Set([firstFailure, ...failing.tests])];
   return [{ ...failing, tests }, ...groups.filter((group) => group !== failing)];
 }
+
+/** Makes this test the view's first failure. */
+export function featureFailure(view: ReportView, id: string | undefined): ReportView {
+  const test = view.groups.flatMap(({ tests }) => tests).find((each) => each.id === id);
+  return test ? { ...view, firstFailure: test } : view;
+}

@@ -1,0 +1,64 @@
+"use client";
+import { Undo2, X } from "lucide";
+import { useTranslations } from "next-intl";
+import type { ReactNode } from "react";
+import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
+import { Button } from "@/lib/ui/primitives/button";
+import { Icon } from "@/lib/ui/primitives/icon";
+import { Notice } from "@/lib/ui/primitives/notice";
+import { useWorkspace } from "../context";
+import type { Effect } from "./effect";
+import styles from "./experiment.module.css";
+import { useExperiment } from "./use-experiment";
+
+/** Stays above the editor until the experiment ends. */
+export function ExperimentBar(): ReactNode {
+  const t = useTranslations("workspace.experiment");
+  const { say, drafts } = useWorkspace();
+  const { experiment, begun, restore, end } = useExperiment();
+  if (!experiment || !begun || !drafts.loaded) return null;
+  return (
+    <section aria-label={t("label")} className={styles.bar}>
+      <p>
+        {inlineMarkup(say(experiment.change))} {t("thenRun")}
+      </p>
+      <Button size="small" onClick={restore}>
+        <Icon of={Undo2} /> {t("restore")}
+      </Button>
+      <Button
+        size="small"
+        kind="quiet"
+        iconOnly
+        aria-label={t("keep")}
+        title={t("keep")}
+        onClick={end}
+      >
+        <Icon of={X} />
+      </Button>
+    </section>
+  );
+}
+
+/** Compares the prediction with what the student's changed code really did. */
+export function ExperimentResult({ effect }: { readonly effect: Effect }): ReactNode {
+  const t = useTranslations("workspace.experiment");
+  const { say } = useWorkspace();
+  const { experiment, begun } = useExperiment();
+  if (!experiment || !begun) return null;
+  if (effect.kind !== "shown") {
+    const problem = effect.kind === "none" ? "notShown" : "otherProblem";
+    return (
+      <Notice tone="info" role="status" title={t(problem)}>
+        {t(`${problem}Help`)}
+      </Notice>
+    );
+  }
+  const isRight = begun.prediction === experiment.answer;
+  const answer = experiment.options[experiment.answer];
+  return (
+    <Notice tone={isRight ? "ok" : "info"} role="status" title={t(isRight ? "right" : "wrong")}>
+      {answer && <strong>{inlineMarkup(say(answer))}</strong>}{" "}
+      {inlineMarkup(say(experiment.explanation))}
+    </Notice>
+  );
+}

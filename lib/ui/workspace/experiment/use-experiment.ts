@@ -1,0 +1,57 @@
+"use client";
+import { useMemo } from "react";
+import type { Experiment } from "@/lib/contract/lab";
+import type { SourceFiles } from "@/lib/contract/report";
+import { itemPrefix } from "@/lib/contract/work-items";
+import { useWorkspace } from "../context";
+import { useItems } from "../use-items";
+
+/** An experiment that is under way. It is a stored item, so a reload loses neither part. */
+interface Begun {
+  readonly passingFiles: SourceFiles;
+  /** The index of the option that the student chose. */
+  readonly prediction: number;
+}
+
+export interface ExperimentControl {
+  readonly experiment: Experiment | undefined;
+  readonly begun: Begun | undefined;
+  begin(prediction: number): void;
+  /** Ends it, and leaves the editor's code as it is. */
+  end(): void;
+  /** Ends it, brings the passing code back, and runs that. */
+  restore(): void;
+}
+
+export function useExperiment(): ExperimentControl {
+  const { lab, services, files, replaceFiles, run } = useWorkspace();
+  const key = itemPrefix.experiment + lab.id;
+  const stored = useItems(services.items).texts[key];
+  const begun = useMemo(() => parseBegun(stored), [stored]);
+  const end = (): void => services.items.set({ [key]: null });
+  return {
+    experiment: lab.experiment,
+    begun,
+    end,
+    begin(prediction) {
+      const passingFiles = files.draft().files;
+      services.items.set({ [key]: JSON.stringify({ passingFiles, prediction }) });
+    },
+    restore() {
+      if (begun) replaceFiles(begun.passingFiles, "restore");
+      end();
+      run.start();
+    },
+  };
+}
+
+/** An item can come from a work file, which anybody can edit. */
+function parseBegun(text: string | undefined): Begun | undefined {
+  try {
+    const begun = JSON.parse(text ?? "") as Begun;
+    const areTexts = Object.values(begun.passingFiles).every((file) => typeof file === "string");
+    return areTexts ? begun : undefined;
+  } catch {
+    return undefined;
+  }
+}
