@@ -7,7 +7,7 @@ import type { Scope } from "@/lib/classes/model/access";
 import { listAssignments } from "@/lib/classes/model/assignments";
 import { findLabOf } from "@/lib/classes/model/catalog";
 import { getExamOverview } from "@/lib/classes/reports/exam-overview";
-import { getGradebook } from "@/lib/classes/scoring/gradebook";
+import { getGradebook, type GradebookRow } from "@/lib/classes/scoring/gradebook";
 import { enroll, newClass } from "@/lib/classes/testing";
 import { courseOf, gradeStages, labWith, publish, waitingIds } from "@/lib/classes/testing/course";
 import { type Dice, pick, type Step, type Term } from "./term";
@@ -48,6 +48,12 @@ async function regradeElsewhere({ teacher: { db, catalog }, students }: Term): P
   await regradeAll(colleague);
 }
 
+/** Pages count the stages that a lab has today, also in an archived class. No score uses that count. */
+function withoutStageCounts(row: GradebookRow) {
+  const results = row.results.map((result) => result && { ...result, stageCount: undefined });
+  return { ...row, results };
+}
+
 export const recordSteps = {
   publish: publishChange,
   regradeElsewhere,
@@ -70,7 +76,10 @@ export const recordSteps = {
     await actions.archive(teacher, { archived: true });
     await publishChange(term, dice);
     await regradeElsewhere(term);
-    expect((await getGradebook(teacher)).rows, "the archived results").toEqual(rows);
+    const archived = (await getGradebook(teacher)).rows;
+    expect(archived.map(withoutStageCounts), "the archived results").toEqual(
+      rows.map(withoutStageCounts),
+    );
     await actions.archive(teacher, { archived: false });
   },
   /** The student is removed, and returns with the class's code or through the LMS. */
