@@ -1,6 +1,6 @@
 /** `@reconcile/vitest` under Vitest itself. It runs the body in the runner that labs use. */
 import { setImmediate } from "node:timers/promises";
-import { expect, onTestFinished } from "vitest";
+import { expect, onTestFinished, vi } from "vitest";
 import * as api from "@reconcile/api";
 import { formatListedFault, listFaults } from "@/lib/contract/fault-list";
 import type { TestReport } from "../../contract/report";
@@ -20,6 +20,8 @@ type Report = Omit<TestReport, "realMs">;
 
 followAwaits();
 markSimulating();
+// A lab does not time a simulation. With Vitest's five seconds, a slow machine would decide the result.
+vi.setConfig({ testTimeout: 300_000 });
 
 let isRunning = false;
 
