@@ -206,7 +206,7 @@ export function fenceTests(lab: Builder): void {
     },
     async (t) => {
       const sim = t.sim({ network: { delay: 10 } });
-      const play = new LockPlay(sim, () => t.student, ["a", "b"], true);
+      const play = new LockPlay(sim, () => t.afresh(), ["a", "b"], true);
       await sim.advance(3_000);
       const [first, second] =
         play.workers[0]!.component?.token === undefined ? ["b", "a"] : ["a", "b"];
@@ -247,7 +247,7 @@ export function randomPartitions(t: Context, count: number, skip = 0): Promise<v
       faults: { horizon: 40_000, count: 5, duration: { min: 6_000, max: 20_000 } },
     },
     async (schedule, sim: Simulation) => {
-      const play = new LockPlay(sim, () => t.student, ["a", "b", "c"], true);
+      const play = new LockPlay(sim, () => t.afresh(), ["a", "b", "c"], true);
       // An ensemble as a whole does not crash: it has several machines, and files.
       const isPossible = (fault: Fault) => fault.kind !== "crash" || fault.process !== "zookeeper";
       sim.inject(schedule.faults.filter(isPossible));
@@ -269,7 +269,7 @@ function checkPlay(t: Context, play: LockPlay): void {
 /** A fence whose storage can crash. */
 export function fenceOf(t: Context) {
   const storage = t.sim().spawn("storage", ({ disk }) => ({
-    fence: new t.student.fence.Fence(disk),
+    fence: new (t.afresh().fence.Fence)(disk),
     onStart() {},
   }));
   return {
