@@ -25,17 +25,24 @@ export function computeGradeStatus(stages: readonly StageReference[], report: Re
 /** The ids of the stages whose tests are counted beside a verdict. */
 export const listJudgedStages = ({ passing, left }: GoalVerdict): string[] => [...passing, ...left];
 
+export interface RunFacts {
+  /** The ids of the stages that fail because of a mistake, and not for lack of code. */
+  readonly faulty?: readonly string[];
+  /** The id of the submission, if the run is its grade. */
+  readonly submission?: string | undefined;
+}
+
 /**
- * Judges one run. Its goal is the first that the run has begun but not reached, or else the last
- * one that it has reached. If a class has assigned the lab, only the assignments count.
+ * Judges one run. Its goal is an assignment that it completes, or the first goal that it has begun
+ * but not reached, or else the last one that it has reached. If a class has assigned the lab, only
+ * the assignments count.
  *
  * @param graded the status that follows from this run's evidence alone
- * @param faulty the ids of the stages that fail because of a mistake, and not for lack of code
  */
 export function judgeGoal(
   goals: Goals,
   graded: LabStatus,
-  faulty: readonly string[] = [],
+  { faulty = [], submission }: RunFacts = {},
 ): GoalVerdict {
   const candidates = goals.filter(({ kind }) => kind === goals[0].kind);
   const isPassing = (id: string): boolean => graded.done.includes(id);
@@ -50,7 +57,11 @@ export function judgeGoal(
   const covered = listAskedStages(reached);
   const isBegun = ({ stages }: Goal): boolean =>
     stages.some((id) => !covered.includes(id) && (isPassing(id) || faulty.includes(id)));
-  const goal = candidates.find(isBegun) ?? reached.at(-1) ?? goals[0];
+  const isCompletedNow = ({ assignment }: Goal): boolean =>
+    assignment?.isSettled === false ||
+    (submission !== undefined && assignment?.completedBy === submission);
+  const goal =
+    reached.findLast(isCompletedNow) ?? candidates.find(isBegun) ?? reached.at(-1) ?? goals[0];
 
   // The steps of a track build on each other, so its verdict names the earlier ones too.
   const named = goal.assignment ? goal.stages : listAskedStages(candidates);

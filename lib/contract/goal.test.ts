@@ -75,7 +75,8 @@ it.each([
 });
 
 describe("the verdict on a goal", () => {
-  const twoWeeks = [assign("12"), assign("34")];
+  const handedIn = (completedBy: string) => assign("12", { isSettled: true, completedBy });
+  const twoWeeks = [handedIn("earlier"), assign("34")];
   it.each<[string, Goal[], string, string, string, string]>([
     [
       "assigned stages",
@@ -119,6 +120,22 @@ describe("the verdict on a goal", () => {
       "",
       "verified: Stages 3–4 verified, 15 of 15 points",
     ],
+    [
+      "a first week that is complete now",
+      [assign("12"), assign("34")],
+      "",
+      "12",
+      "3",
+      "verified: Stages 1–2 verified, 15 of 15 points",
+    ],
+    [
+      "the same submission later",
+      [handedIn("this"), assign("34")],
+      "",
+      "12",
+      "3",
+      "verified: Stages 1–2 verified, 15 of 15 points",
+    ],
     ["a mistake in the second week", twoWeeks, "", "12", "3", "failed: Submission didn’t pass"],
     [
       "a part of a lab that is also assigned whole",
@@ -155,7 +172,10 @@ describe("the verdict on a goal", () => {
       "failed: Submission didn’t pass",
     ],
   ])("judges %s", (_, assignments, track, passing, faulty, expected) => {
-    const verdict = judgeGoal(goalsOf(assignments, track), statusOf("", passing), [...faulty]);
+    const verdict = judgeGoal(goalsOf(assignments, track), statusOf("", passing), {
+      faulty: [...faulty],
+      submission: "this",
+    });
     const { title, details } = describeVerdict(verdict, stages, "en", true);
     expect([`${verdict.result}:`, title, ...details].join(" ")).toBe(expected);
   });

@@ -19,6 +19,8 @@ export interface AssignedGoal {
   readonly hasPartialCredit: boolean;
   /** The student has nothing left to submit. */
   readonly isSettled: boolean;
+  /** The id of the submission that completed it. */
+  readonly completedBy?: string | undefined;
 }
 
 /** All that may ask for the stages of one lab. Each list is in the order of the work. */

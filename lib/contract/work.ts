@@ -103,7 +103,7 @@ export interface FinishedRun {
   readonly before: readonly string[];
   /** Those of `before` that had passed only in other versions of the lab. */
   readonly outdated?: readonly string[];
-  /** The id of the stage whose task was open. */
+  /** The id of the stage whose task and file were open. */
   readonly openStage?: string | undefined;
 }
 

@@ -36,7 +36,11 @@ export async function renderGoalMarks(
     if (!labs.has(id)) labs.set(id, await loadLabWithGoals(viewer, id, locale));
     const lab = labs.get(id);
     const passes = summarizeEvidence(evidence);
-    if (lab) marks.set(submissionId, <SubmissionVerdict {...{ locale, lab }} evidence={passes} />);
+    if (lab)
+      marks.set(
+        submissionId,
+        <SubmissionVerdict {...{ locale, lab }} submission={submissionId} evidence={passes} />,
+      );
   }
   return marks;
 }

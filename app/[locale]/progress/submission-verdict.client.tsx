@@ -17,13 +17,14 @@ export interface LabWithGoals {
 interface Props {
   readonly locale: Locale;
   readonly lab: LabWithGoals;
+  readonly submission: string;
   /** The evidence of this submission's grade. */
   readonly evidence: readonly Evidence[];
 }
 
 /** A graded submission's verdict. It depends on the track, which only the browser knows. */
-export function SubmissionVerdict({ locale, lab, evidence }: Props): ReactNode {
+export function SubmissionVerdict({ locale, lab, submission, evidence }: Props): ReactNode {
   const goals = listGoals(lab.sources, useChosenTrack());
-  const verdict = judgeGoal(goals, computeStatus(lab, evidence));
+  const verdict = judgeGoal(goals, computeStatus(lab, evidence), { submission });
   return <GoalMark locale={locale} verdict={verdict} stages={lab.stages} />;
 }

@@ -40,6 +40,6 @@ export function chooseAssignment(
   });
   const status = computeAttemptStatus(catalog.labs.get(attempt.lab)?.groups ?? [], [attempt]);
   const faulty = attempt.failures.filter(({ isBegun }) => isBegun).map(({ stage }) => stage);
-  const { goal } = judgeGoal([goals[0]!, ...goals.slice(1)], status, faulty);
+  const { goal } = judgeGoal([goals[0]!, ...goals.slice(1)], status, { faulty });
   return assignments[goals.indexOf(goal)]!;
 }

@@ -3,8 +3,10 @@ import type { GoalVerdict } from "@/lib/contract/goal-verdict";
 import type { Locale } from "@/lib/i18n/locales";
 import * as goalWords from "@/lib/i18n/messages/goals";
 import * as messages from "@/lib/i18n/messages/progress";
-import { describeVerdict, numberStages } from "./verdict-text";
+import { numberStages } from "./verdict-text";
 import { StatusMark } from "../primitives/status-mark";
+
+const marks = { verified: "verified", partial: "open", failed: "failed" } as const;
 
 interface Props {
   readonly locale: Locale;
@@ -16,15 +18,15 @@ interface Props {
 export function GoalMark({ locale, verdict, stages }: Props): ReactNode {
   const { verdicts } = messages[locale];
   if (verdict.isWholeLab) return <StatusMark status="verified">{verdicts.passed}</StatusMark>;
-  if (verdict.result === "failed")
+  const { result, passing, left } = verdict;
+  if (result === "failed" && (passing.length === 0 || left.length === 0))
     return <StatusMark status="failed">{verdicts.failed}</StatusMark>;
-  const { title } = describeVerdict(verdict, stages, locale);
-  if (verdict.result === "verified")
-    return (
-      <StatusMark status="verified" wrap>
-        {title}
-      </StatusMark>
-    );
-  const left = goalWords[locale].leftInList(numberStages(stages, verdict.left));
-  return <StatusMark status="open" wrap>{`${title} · ${left}`}</StatusMark>;
+  const words = goalWords[locale];
+  const parts = [words.verified(numberStages(stages, passing))];
+  if (left.length > 0) parts.push(words.leftInList(numberStages(stages, left)));
+  return (
+    <StatusMark status={marks[result]} wrap>
+      {parts.join(" · ")}
+    </StatusMark>
+  );
 }

@@ -42,7 +42,7 @@ export function judgeSubmission(
   const { outdated } = computeStatus({ stages: lab.groups, version: lab.version }, onServer);
   const faulty = listFaultyStages(lab, judged.files, report).filter((id) => !outdated.includes(id));
   const graded = computeGradeStatus(lab.groups, report);
-  const verdict = judgeGoal(goals, graded, faulty);
+  const verdict = judgeGoal(goals, graded, { faulty, submission: judged.submission.id });
   const { left } = verdict;
   const isCoveredByEarlierPass = left.length > 0 && left.every((id) => outdated.includes(id));
   return { ...judged, verdict, passing: graded.done, outdated, faulty, isCoveredByEarlierPass };

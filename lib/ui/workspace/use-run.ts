@@ -35,7 +35,7 @@ interface RunOptions {
   readonly scoring?: { readonly seed?: number } | undefined;
   /** The lab's other evidence, such as the server's. */
   readonly known?: readonly Evidence[];
-  /** The id of the stage whose task is open. */
+  /** The id of the stage whose task and file are open. */
   readonly openStage?: string | undefined;
 }
 

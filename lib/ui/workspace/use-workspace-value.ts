@@ -5,6 +5,7 @@ import type { Evidence } from "@/lib/contract/evidence";
 import { type Goals, listAskedStages, listGoals } from "@/lib/contract/goal";
 import { openProblemFiles } from "@/lib/contract/open-problem";
 import type { Stop } from "@/lib/contract/report";
+import { listStageFiles } from "@/lib/contract/stage-code";
 import type { Text } from "@/lib/contract/text";
 import type { NextAction } from "@/lib/contract/track";
 import type { DialogName, GuideTab, WorkspaceValue } from "./context";
@@ -161,6 +162,12 @@ export function useWorkspaceValue(
         stages.current?.id,
         lab.files.find(({ path }) => path === navigation.activePath),
       );
+  // After a goal, the task turns to the next stage by itself. The student goes on by opening its file.
+  const isAtStage =
+    readonlyPaths.has(navigation.activePath) ||
+    listStageFiles(lab, taskPage).includes(navigation.activePath);
+  const openStage =
+    isAtStage && lab.groups.some(({ id }) => id === taskPage) ? taskPage : undefined;
   // What was pressed before the stored draft was there; it is done with that draft, not dropped.
   const wish = useRef<"run" | "submit">(undefined);
   const start = useCallback(
@@ -171,13 +178,13 @@ export function useWorkspaceValue(
       announce(t("run.started"));
       const seeded = scoreSeed === undefined ? undefined : { seed: scoreSeed };
       const scoring = seeded ?? (isAtOpenProblem ? {} : undefined);
-      run.start(seed, { firstStage, scoring, known: stages.evidence, openStage: taskPage });
+      run.start(seed, { firstStage, scoring, known: stages.evidence, openStage });
     },
     [
       run,
       firstStage,
       stages.evidence,
-      taskPage,
+      openStage,
       isAtOpenProblem,
       drafts.loaded,
       showPane,

@@ -6,7 +6,6 @@ import { diskFiles } from "@/lib/content/files/files";
 import { labKit, type LabKit } from "@/lib/content/read/lab-kit";
 import { readLanguages } from "@/lib/content/read/languages";
 import type { EvidenceByLab } from "@/lib/contract/evidence";
-import { listLabGoal } from "@/lib/contract/goal";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { StageReference } from "@/lib/contract/split-stages";
 import { computeLabStatus } from "@/lib/contract/stage-status";
@@ -16,7 +15,7 @@ import { localeAmong } from "@/lib/i18n/locales";
 import type { SubmissionDetail } from "@/lib/progress";
 import { labsInOrder } from "../checks/order";
 import { ensureLabsBuilt, builtApiTypes, readManifest, root } from "../built-labs";
-import { updateGoals } from "./goals";
+import { readGoals, updateGoals } from "./goals";
 import { codeIn, requireLab, writeLab } from "./lab-folder";
 import { ask, savedLogin, saveLogin, siteOf } from "./site";
 import type { Terminal } from "./terminal";
@@ -89,11 +88,10 @@ export async function submit(terminal: Terminal, folder: string): Promise<void> 
     const { report } = submission;
     if (submission.passedEarlierVersion) terminal.say(message("labUpdated"));
     if (report) {
-      const goals =
-        (await updateGoals(account, folder, lab.id)) ??
-        listLabGoal(manifest.groups.map((stage) => stage.id));
+      await updateGoals(account, folder, lab.id);
+      const goals = readGoals(folder, manifest);
       const graded = { ...manifest, tests: [...manifest.tests, ...hiddenTests] };
-      const { failed } = terminal.report(report, graded, sent.files, goals, true);
+      const { failed } = terminal.report(report, graded, sent.files, goals, id);
       printTestLine(terminal, folder, failed);
       if (report.verdict === "passed") terminal.say(message("passRecorded"));
       return;

@@ -9,22 +9,16 @@ import { ask, type Login } from "./site";
 const goalsFile = (folder: string): string => path.join(folder, ".reconcile", "goals.json");
 
 /** Asks the site for the goals, and stores them in the folder. */
-export async function updateGoals(
-  account: Login,
-  folder: string,
-  lab: string,
-): Promise<Goals | undefined> {
+export async function updateGoals(account: Login, folder: string, lab: string): Promise<void> {
   try {
     const { goals } = await ask<{ goals?: Goals }>(
       account,
       `/api/goals/${encodeURIComponent(lab)}`,
     );
     if (goals) writeWhole(goalsFile(folder), JSON.stringify(goals));
-    return goals;
   } catch (error) {
-    // A site before release 1.4 has no such route. The command's other requests report an outage.
-    if (error instanceof Refusal) return undefined;
-    throw error;
+    // A site before release 1.4 has no such route. After an outage, the stored goals still apply.
+    if (!(error instanceof Refusal)) throw error;
   }
 }
 

@@ -55,17 +55,21 @@ export class Terminal {
 
   /**
    * Shows a report as a verdict on the student's goal. The exit code stays that of the whole lab.
-   * @param isGrade whether the server has run the tests, and the goals' points include the result
+   * @param submission the id of the submission, if the report is its grade. The goals' points then include it
    */
   report(
     report: Report,
     lab: LabManifest,
     files: SourceFiles,
     goals: Goals,
-    isGrade = false,
+    submission?: string,
   ): ShownReport {
+    const isGrade = submission !== undefined;
     const faulty = listFaultyStages(lab, files, report);
-    const verdict = judgeGoal(goals, computeGradeStatus(lab.groups, report), faulty);
+    const verdict = judgeGoal(goals, computeGradeStatus(lab.groups, report), {
+      faulty,
+      submission,
+    });
     const stages = listShownStages(lab, verdict, isGrade ? [] : faulty);
     const { tests, explain, notes } = byStage(report, lab, files, stages);
     const { stop: _, ...rest } = report;

@@ -28,7 +28,12 @@ export function useAssignments(lab: string, locale: Locale, viewerId: string | u
     },
     [lab, locale, viewerId],
   );
-  useEffect(() => reload(), [reload]);
+  useEffect(() => {
+    const load = (): void => reload();
+    load();
+    window.addEventListener("online", load);
+    return () => window.removeEventListener("online", load);
+  }, [reload]);
   useEffect(
     () =>
       onPageRestored(() => {

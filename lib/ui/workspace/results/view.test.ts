@@ -36,6 +36,7 @@ describe("a stage that nobody has asked for", () => {
 
   it.each([
     ["in the run that reaches the goal", ran(failing)],
+    ["in a later run", { ...ran(failing, "basics"), openStage: "basics" }],
     ["on the server", { ...ran(failing, "basics"), isGrade: true as const }],
   ])("neither fails nor counts %s", (_, run) => {
     const view = viewReport(assigned, run);
@@ -44,7 +45,9 @@ describe("a stage that nobody has asked for", () => {
   });
 
   it("shows its failure to a student who has gone on to it", () => {
-    expect(viewReport(assigned, ran(failing, "basics")).firstFailure?.id).toBe("later");
+    expect(
+      viewReport(assigned, { ...ran(failing, "basics"), openStage: "delay" }).firstFailure?.id,
+    ).toBe("later");
   });
 
   it("keeps its endless loop out of the goal's results", () => {

@@ -78,15 +78,11 @@ export interface ShownRun extends FinishedRun {
   readonly isGrade?: true;
 }
 
-/**
- * The ids of the stages whose failures are the student's concern: those of their goals, and the one
- * whose task is open. After the goals, the student has chosen to go on, so all stages count.
- */
-function listConcerns(lab: Titles, { before, openStage, isGrade }: ShownRun): string[] {
+/** The ids of the stages whose failures are the student's concern: those of their goals, or all once they work on another. */
+function listConcerns(lab: Titles, { openStage }: ShownRun): string[] {
   const ids = lab.groups.map(({ id }) => id);
-  const asked = ids.filter((id) => isAsked(lab, id));
-  if (!isGrade && asked.every((id) => before.includes(id))) return ids;
-  return ids.filter((id) => asked.includes(id) || id === openStage);
+  const hasGoneOn = openStage !== undefined && !isAsked(lab, openStage);
+  return ids.filter((id) => hasGoneOn || isAsked(lab, id));
 }
 
 /** A report with the lab's titles: every visible test has its place, also those that never ran. */

@@ -18,7 +18,7 @@ export interface Verdicts {
 /** Undefined unless the submission has failed its whole lab. Only then can a goal change its verdict. */
 export async function judgeOnEachTrack(
   viewer: Viewer,
-  { lab: id, report, files }: SubmissionDetail,
+  { id: submission, lab: id, report, files }: SubmissionDetail,
   locale: Locale,
 ): Promise<Verdicts | undefined> {
   const lab = await findLab(id);
@@ -27,7 +27,7 @@ export async function judgeOnEachTrack(
   const graded = computeGradeStatus(lab.groups, report);
   const faulty = listFaultyStages(lab, files, report);
   const judge = (track: string): GoalVerdict =>
-    judgeGoal(listGoals(sources, track), graded, faulty);
+    judgeGoal(listGoals(sources, track), graded, { faulty, submission });
   const describe = ({ result, passing, left }: GoalVerdict): string =>
     JSON.stringify([result, passing, left]);
   const usual = judge("");
