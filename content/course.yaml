@@ -381,19 +381,24 @@ tracks:
       - lesson: kubectl-apply
       - lesson: workqueue
       - lab: workqueue
+      - { break-it: workqueue, added: true }
       - lesson: etcd
       - lesson: informer
       - lab: informer
         stages: [reflector, failures, queue, store, process-deltas]
+      - { break-it: informer, added: true }
       - lesson: scheduler
       - lab: scheduler
         stages: [filter, taint-count, normalize, fit, total, select, message]
+      - { break-it: scheduler, added: true }
       - lesson: apiserver-chain
       - lesson: admission
       - lab: admission-chain
         stages: [chain, matching, policy]
+      - { break-it: admission-chain, added: true }
       - lesson: raft-election
       - lab: raft-election
+      - { break-it: raft-election, added: true }
       - lesson: raft-log
       - lab: raft-log
         stages: [follower, progress, leader, apply]

@@ -1,10 +1,13 @@
 /** The content of the course. Asked for a language that the course lacks, these functions answer in its own. */
 import { cache } from "react";
+import { environment } from "@/lib/config";
 import { processState } from "@/lib/config/process-state";
+import type { ReferencePolicy } from "@/lib/config/references";
 import type { MissionListing } from "@/lib/contract/mission";
 import type { Locale } from "@/lib/i18n/locales";
 import type { Proof } from "./check/proofread";
 import { courseLocale } from "./languages";
+import { removeExerciseSteps } from "./read/tracks";
 import type { ContentStore } from "./store/content-store";
 import type {
   Course,
@@ -53,9 +56,24 @@ export async function getRevision(): Promise<number> {
   return (await refreshed()).revision;
 }
 
-/** The course map. In development a lesson that cannot be read is missing from it; its own page says why. */
+/** Pages cache data by the course's object, so each course is converted only once. */
+const withoutExercises = new WeakMap<Course, Course>();
+
+/**
+ * The course map. In development a lesson that cannot be read is missing from it; its own page says why.
+ * "Break it" is nearly a reference solution, so tracks have it only if the site shows those to everybody.
+ */
 export async function getCourse(locale: Locale): Promise<Course> {
-  return (await store()).course(await courseLocale(locale));
+  const course = await (await store()).course(await courseLocale(locale));
+  if (chooseReferencePolicy(course) === "always") return course;
+  const offered = withoutExercises.get(course) ?? removeExerciseSteps(course);
+  withoutExercises.set(course, offered);
+  return offered;
+}
+
+/** The host's setting, or else the course's choice. */
+export function chooseReferencePolicy(course: Course): ReferencePolicy {
+  return environment().REFERENCES ?? course.references ?? "always";
 }
 
 /** A lesson by its stable id; null when the course has no such lesson, or only plans it. */

@@ -107,6 +107,11 @@ export interface CourseLab {
   readonly basics?: readonly string[];
   /** Its optional last stage, which gives a score. */
   readonly openProblem?: { readonly id: string; readonly title: string };
+  /** Its exercise "Break it", with the stages that each bug needs. */
+  readonly breakIt?: {
+    readonly title: string;
+    readonly stagesByBug: readonly (readonly string[])[];
+  };
   readonly points: number;
   /** Its first stage is at the top of its lesson, if it is the lesson's first lab. */
   readonly hasOpening?: boolean;

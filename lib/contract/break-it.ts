@@ -1,6 +1,8 @@
 /** The exercise "Break it": the student writes a test that exposes a bug in a lab's component. */
+import { type Evidence, type EvidenceByLab, evidenceOf } from "./evidence";
 import type { LabManifest } from "./lab";
 import type { SourceFiles } from "./report";
+import { findPass } from "./stage-status";
 import type { Text } from "./text";
 
 /** The only file that the student writes. */
@@ -9,6 +11,8 @@ export const testFile = "test.ts";
 export const stepsFile = "steps.ts";
 /** The exercise's only stage. */
 export const breakItStage = "expose";
+/** The estimate for finding one bug. */
+export const breakItMinutes = 20;
 
 /** The files that the build writes beside a lab's manifest. Both contain the reference solution. */
 export const breakItFiles = { manifest: "break-it.json", bundle: "break-it.js" } as const;
@@ -20,6 +24,10 @@ export interface Bug {
   readonly files: SourceFiles;
   /** Shown after a pass. Backticks mark code. */
   readonly debrief: Text;
+  /** The URL of the issue or fix of a real implementation that had this bug. */
+  readonly source?: string;
+  /** The stages that finish the files which a student needs to expose it. */
+  readonly neededStages: readonly string[];
 }
 
 /** One lab's exercise, as the build writes it. Its `starter` has the component without a bug. */
@@ -35,6 +43,8 @@ export interface BreakIt extends Pick<
   readonly maxSteps: number;
   /** The files that may have the bug. */
   readonly suspectFiles: readonly string[];
+  /** For each file of the component, the stages that finish it and the files that it imports. */
+  readonly stagesByFile: Readonly<Record<string, readonly string[]>>;
   readonly fuel: number;
   /** In the order of their numbers. Never empty. */
   readonly bugs: readonly Bug[];
@@ -52,6 +62,26 @@ export function breakItId(lab: string, bug?: number): string {
 export function parseBreakItId(id: string): { lab: string; bug: number | undefined } | undefined {
   const [, lab, bug] = /^(.+)--break-it(?:-([1-9]\d{0,3}))?$/.exec(id) ?? [];
   return lab === undefined ? undefined : { lab, bug: bug === undefined ? undefined : Number(bug) };
+}
+
+/** Whether the student has exposed any of the lab's bugs. */
+export function hasExposedBug(lab: string, all: EvidenceByLab): boolean {
+  return Object.entries(all).some(
+    ([id, evidence]) => parseBreakItId(id)?.lab === lab && findPass(evidence) !== undefined,
+  );
+}
+
+/** The `stage` of evidence that the site has refused the exercise. No stage has this id. */
+const refusal = ":refused";
+
+/** A refusal is stored like a browser's pass, so that it reaches the student's other devices. */
+export function createRefusal(): Evidence {
+  return { stage: refusal, source: "browser", labVersion: "", result: "passed", at: Date.now() };
+}
+
+/** Whether the student has ever come to the exercise on a track, and found it withheld. */
+export function wasRefused(lab: string, all: EvidenceByLab): boolean {
+  return evidenceOf(all, breakItId(lab)).some(({ stage }) => stage === refusal);
 }
 
 /** The exercise's page, without the language. */

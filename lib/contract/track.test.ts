@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
+import { breakItId, createRefusal } from "./break-it";
 import { passesOf } from "./testing";
-import { isStepDone, type TrackStep } from "./track";
+import { isStepDone, isTrackFinished, listStepStatuses, type TrackStep } from "./track";
 
 const step = (kind: TrackStep["kind"], id: string, more = {}) => ({
   kind,
@@ -33,4 +34,25 @@ it("counts a whole lab as done when all of its stages are, on any device", () =>
   expect(isStepDone(whole, progress({ stages: ["queue/one"], verified: ["queue/two"] }))).toBe(
     true,
   );
+});
+
+const exercise = step("break-it", "queue");
+
+it("counts an exercise as done when any of its bugs is exposed, but not when its lab is passed", () => {
+  expect(isStepDone(exercise, progress({ stages: [breakItId("queue", 2)] }))).toBe(true);
+  expect(isStepDone(exercise, progress({ verified: [breakItId("queue")] }))).toBe(true);
+  expect(isStepDone(exercise, progress({ verified: ["queue", breakItId("other")] }))).toBe(false);
+});
+
+it("finishes a track without an exercise that was withheld, which is not called done", () => {
+  const refused = { lessons: [], evidence: { [breakItId("queue")]: [createRefusal()] } };
+  expect(isTrackFinished([exercise], progress({}))).toBe(false);
+  expect(isTrackFinished([exercise], refused)).toBe(true);
+  expect(listStepStatuses([exercise], refused)).toEqual(["withheld"]);
+});
+
+it("shows an added step as new only to a reader who has finished the others", () => {
+  const track = [steps[0], step("lesson", "etcd", { isAdded: true })];
+  expect(listStepStatuses(track, progress({}))).toEqual(["open", "open"]);
+  expect(listStepStatuses(track, { lessons: ["loop"], evidence: {} })).toEqual(["done", "new"]);
 });

@@ -1,3 +1,4 @@
+import { hasExposedBug, wasRefused } from "./break-it";
 import type { EvidenceByLab } from "./evidence";
 import { isMissionDone } from "./mission";
 import type { StageReference } from "./split-stages";
@@ -18,7 +19,8 @@ export interface Track {
 }
 
 export interface TrackStep {
-  readonly kind: "lesson" | "lab" | "mission";
+  readonly kind: "lesson" | "lab" | "mission" | "break-it";
+  /** An exercise "Break it" has the id of its lab. */
   readonly id: string;
   readonly title: string;
   /** Set if the title is not translated yet: its language tag. */
@@ -29,6 +31,8 @@ export interface TrackStep {
   readonly stages?: readonly TrackStage[];
   /** Only if the step is a whole lab: all of its stages. */
   readonly allStages?: readonly StageReference[];
+  /** The track gained this step after readers could finish it. Nobody needs it to finish the track. */
+  readonly isAdded?: true;
 }
 
 export interface TrackStage extends StageReference {
@@ -44,7 +48,7 @@ export interface TrackProgress {
 }
 
 /** A step without its texts. A lab without `stages` is the whole lab. */
-export interface StepReference extends Pick<TrackStep, "kind" | "id" | "allStages"> {
+export interface StepReference extends Pick<TrackStep, "kind" | "id" | "allStages" | "isAdded"> {
   readonly stages?: readonly StageReference[];
 }
 
@@ -65,11 +69,39 @@ export interface NextAction extends StepLink {
 export function isStepDone(step: StepReference, progress: TrackProgress): boolean {
   if (step.kind === "lesson") return progress.lessons.includes(step.id);
   if (step.kind === "mission") return isMissionDone(step.id, progress);
+  if (step.kind === "break-it") return hasExposedBug(step.id, progress.evidence);
   const stages = step.stages ?? step.allStages ?? [];
   const status = computeLabStatus({ id: step.id, stages }, progress.evidence);
   return step.stages ? areFinished(status, [...status.stages.keys()]) : status.pass !== undefined;
 }
 
-/** Names a lesson, a mission, a lab, or one stage of a lab. */
+/** Whether the reader still has to do a step. An exercise that was withheld from them is passed over. */
+export function isStepLeft(step: StepReference, progress: TrackProgress): boolean {
+  const isWithheld = step.kind === "break-it" && wasRefused(step.id, progress.evidence);
+  return !isWithheld && !isStepDone(step, progress);
+}
+
+/** An added step never takes a finished track away. */
+export function isTrackFinished(steps: readonly StepReference[], progress: TrackProgress): boolean {
+  return steps.every((step) => step.isAdded || !isStepLeft(step, progress));
+}
+
+/** `new`: it was added to a track that the reader has finished. `withheld`: see {@link isStepLeft}. */
+export type StepStatus = "done" | "open" | "new" | "withheld";
+
+/** The status of each step of a track, in order. */
+export function listStepStatuses(
+  steps: readonly StepReference[],
+  progress: TrackProgress,
+): StepStatus[] {
+  const isFinished = isTrackFinished(steps, progress);
+  return steps.map((step) => {
+    if (isStepDone(step, progress)) return "done";
+    if (!isStepLeft(step, progress)) return "withheld";
+    return isFinished ? "new" : "open";
+  });
+}
+
+/** Names a lesson, a mission, an exercise, a lab, or one stage of a lab. */
 export const stepKey = (kind: TrackStep["kind"], id: string, stage?: string): string =>
   `${kind}:${id}${stage ? `/${stage}` : ""}`;

@@ -19,13 +19,26 @@ export function max(a: number, b: number): number {
 export const url = "http://example.org";
 `,
   "given.ts": "/** Given. */\nexport const zero = 0;\n",
-  "other.ts": "export {};\n",
+  "other.ts": "export const isLess = (a: number, b: number) => a <= b;\n",
+  "top.ts": 'export * from "./max";\n',
 };
 
 const definition = defineLab({
-  ...{ id: "max", title: "Max", summary: "", stages: { max: 5 }, points: 1, buildsOn: [] },
+  ...{
+    id: "max",
+    title: "Max",
+    summary: "",
+    stages: { max: 5, other: 5, top: 5 },
+    points: 1,
+    buildsOn: [],
+  },
   startsAt: "max.first",
-  files: [{ path: "max.ts" }, { path: "other.ts" }, { path: "given.ts", readonly: true }],
+  files: [
+    { path: "max.ts", stage: "max" },
+    { path: "other.ts", stage: "max", lastStage: "other" },
+    { path: "top.ts", stage: "top" },
+    { path: "given.ts", readonly: true },
+  ],
 });
 
 const bug = (from: string, file = "max.ts") => ({
@@ -59,6 +72,17 @@ export function max(a: number, b: number): number {
 }
 export const url = "http://example.org";
 `);
+});
+
+it("says which stages a bug needs: those that finish its file, and each file that imports that", () => {
+  const written = { "1.yaml": bug("a > b"), "2.yaml": bug("a <= b", "other.ts") };
+  const { bugs, stagesByFile } = read(written, ["max.ts", "other.ts", "top.ts"]);
+  expect(bugs.map(({ neededStages }) => neededStages)).toEqual([["max", "top"], ["other"]]);
+  expect(stagesByFile).toMatchObject({
+    "max.ts": ["max"],
+    "top.ts": ["max", "top"],
+    "given.ts": [],
+  });
 });
 
 it("leaves out a bug that does not apply, and says why", () => {

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
 import * as z from "zod";
-import { type Bug, stepsFile, testFile } from "@/lib/contract/break-it";
+import { type BreakIt, type Bug, stepsFile, testFile } from "@/lib/contract/break-it";
 import type { SourceFiles } from "@/lib/contract/report";
 import { toText } from "@/lib/contract/text";
 import { withoutComments } from "@/lib/grader/publish/comments";
@@ -30,6 +30,7 @@ const bugSchema = z.strictObject({
   changes: z.array(z.strictObject({ file: z.string(), from: code, to: z.string() })).min(1),
   test: code,
   debrief: text,
+  source: z.url({ protocol: /^https?$/ }).optional(),
 });
 
 export interface WrittenBug extends Bug {
@@ -40,6 +41,7 @@ export interface WrittenBug extends Bug {
 export interface BreakItSources extends z.infer<typeof exerciseSchema> {
   /** The student's files, with the example as the test and a component that has no bug. */
   readonly starter: SourceFiles;
+  readonly stagesByFile: BreakIt["stagesByFile"];
   readonly bugs: readonly WrittenBug[];
   /** The problems of bugs that no longer apply to the reference. The build leaves those bugs out. */
   readonly spoiled: readonly string[];
@@ -82,21 +84,28 @@ export function readBreakIt(lab: LabSources): BreakItSources | undefined {
 
   const spoiled: string[] = [];
   const bugs = bugNumbers(path.join(folder, "bugs")).flatMap((number) => {
-    const { changes, test, debrief } = readYaml(
+    const { changes, test, debrief, source } = readYaml(
       path.join(folder, "bugs", `${number}.yaml`),
       bugSchema,
     );
     const files = changedFiles(component, exercise.files, changes);
-    if (typeof files !== "string") return [{ number, files, debrief, test: testWith(test) }];
-    spoiled.push(`${breakItFolder}/bugs/${number}.yaml: ${files}`);
-    return [];
+    if (typeof files === "string") {
+      spoiled.push(`${breakItFolder}/bugs/${number}.yaml: ${files}`);
+      return [];
+    }
+    const neededStages = listStages(lab, listNeededFiles(component, exercise.files, files));
+    const bug = { number, files, debrief, neededStages, ...(source && { source }) };
+    return [{ ...bug, test: testWith(test) }];
   });
+  const stagesByFile = Object.fromEntries(
+    Object.keys(component).map((name) => [name, listStages(lab, withImports(component, [name]))]),
+  );
   const starter = {
     [testFile]: testWith(exercise.example),
     [stepsFile]: requiredText(path.join(folder, stepsFile)) + testType,
     ...component,
   };
-  return { ...exercise, starter, bugs, spoiled };
+  return { ...exercise, starter, stagesByFile, bugs, spoiled };
 }
 
 /** The text of a test file with these statements. */
@@ -120,6 +129,30 @@ function changedFiles(
     files[file] = parts.join(to);
   }
   return files;
+}
+
+/**
+ * The files that a student needs to expose a bug. The reference stands in for a file that they don't
+ * get, and imports only the reference. So they also need each suspect file that imports a changed one.
+ */
+function listNeededFiles(
+  component: SourceFiles,
+  suspectFiles: readonly string[],
+  changed: SourceFiles,
+): string[] {
+  const faulty = { ...component, ...changed };
+  const affected = suspectFiles.filter((name) =>
+    withImports(faulty, [name]).some((each) => each in changed),
+  );
+  return withImports(component, withImports(faulty, affected));
+}
+
+/** The stages that finish these files. Any stage may work on a file that names none. */
+function listStages({ definition }: LabSources, names: readonly string[]): string[] {
+  const files = definition.files.filter((file) => !file.readonly && names.includes(file.path));
+  return Object.keys(definition.stages).filter((id) =>
+    files.some((file) => (file.lastStage ?? file.stage ?? id) === id),
+  );
 }
 
 /** These files, and those that they import directly or indirectly. */

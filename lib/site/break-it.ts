@@ -15,8 +15,11 @@ import {
   testFile,
 } from "@/lib/contract/break-it";
 import type { LabManifest } from "@/lib/contract/lab";
+import { areFinished, computeLabStatus } from "@/lib/contract/stage-status";
+import { milestoneStages } from "@/lib/contract/stages";
 import { database, type Database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
+import { getProgress } from "@/lib/progress";
 import { allLabs, findLab } from "./labs";
 import { referencePolicy } from "./reference-policy";
 
@@ -71,10 +74,31 @@ export async function admitToBreakIt(viewer: Viewer | null, exercise: BreakIt): 
   else if (policy !== "always") throw new Problem("reference-never");
 }
 
-export async function ownBug(db: Database, userId: string, { lab, bugs }: BreakIt): Promise<Bug> {
-  const numbers = bugs.map(({ number }) => number);
-  const drawn = await ensureBug(db, userId, lab, numbers);
-  return bugs[numbers.indexOf(drawn)]!;
+const numbersOf = (bugs: readonly Bug[]): number[] => bugs.map(({ number }) => number);
+
+/** @param drawable the bugs that a user without one may get */
+export async function ownBug(
+  db: Database,
+  userId: string,
+  { lab, bugs }: BreakIt,
+  drawable = bugs,
+): Promise<Bug> {
+  const drawn = await ensureBug(db, userId, lab, numbersOf(bugs), numbersOf(drawable));
+  return bugs.find(({ number }) => number === drawn)!;
+}
+
+/** A track, or a class that follows one, may stop at a lab's milestone. Its students get no bug of a later stage. */
+export async function listDrawableBugs(
+  db: Database,
+  viewer: Viewer,
+  { lab: id, bugs }: BreakIt,
+): Promise<readonly Bug[]> {
+  const lab = await findLab(id);
+  if (!lab?.milestone) return bugs;
+  const { evidence } = await getProgress(db, viewer);
+  const status = computeLabStatus({ id, stages: lab.groups }, evidence);
+  const reached = bugs.filter(({ neededStages }) => areFinished(status, neededStages));
+  return areFinished(status, milestoneStages(lab)) && reached.length > 0 ? reached : bugs;
 }
 
 /** The script that grades the exercise. It contains the solutions, so the caller must admit the viewer. */

@@ -1,15 +1,19 @@
 /** The policy on reference solutions, and what it means for the course's missions. The export uses this file too, so it needs no database. */
-import { environment } from "@/lib/config";
 import type { ReferencePolicy } from "@/lib/config/references";
-import { getCourse, getLanguages, getMissions, labIdsOf } from "@/lib/content";
+import {
+  chooseReferencePolicy,
+  getCourse,
+  getLanguages,
+  getMissions,
+  labIdsOf,
+} from "@/lib/content";
 import { missionsWithoutSource } from "@/lib/content/missions-without-source";
 import type { MissionListing } from "@/lib/contract/mission";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/mission-sources";
 
-/** The host's setting, or else the course's choice. */
 export async function referencePolicy(): Promise<ReferencePolicy> {
-  return environment().REFERENCES ?? (await getCourse("en")).references ?? "always";
+  return chooseReferencePolicy(await getCourse("en"));
 }
 
 /**

@@ -53,7 +53,7 @@ export async function writeBreakIt(root: string, id: string): Promise<void> {
 }
 
 function contentOf(
-  { component, files, setup, steps, maxSteps, starter, bugs }: BreakItSources,
+  { component, files, setup, steps, maxSteps, starter, stagesByFile, bugs }: BreakItSources,
   lab: LabManifest,
 ): Omit<BreakIt, "version" | "groups" | "tests" | "api"> {
   const given = lab.files.filter((file) => file.readonly && file.path in starter);
@@ -64,6 +64,7 @@ function contentOf(
     steps,
     maxSteps,
     suspectFiles: files,
+    stagesByFile,
     files: Object.keys(starter).map((name) =>
       name === testFile ? { path: name, stage: breakItStage } : { path: name, readonly: true },
     ),

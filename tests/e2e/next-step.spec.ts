@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test, type Page } from "@playwright/test";
 import { consoleWords } from "@/cluster/ui/common/words";
+import { breakItId } from "@/lib/contract/break-it";
 import { openBuilt } from "@/lib/content/store/built";
 import { messages } from "@/lib/i18n/messages";
 import { centralLabs } from "../first-track/track";
@@ -121,7 +122,7 @@ test("a track says where the student is, from its first step to its finale", asy
   const track = (await openBuilt().course("en")).tracks[0]!;
   const position = (tab: Page, id: string) => {
     const number = track.steps.findLastIndex((step) => step.id === id) + 1;
-    return tab.getByRole("link", { name: `Step ${number} of 17 · ${track.title}` });
+    return tab.getByRole("link", { name: `Step ${number} of 22 · ${track.title}` });
   };
   const finished = page.getByText(`You have finished the track “${track.title}”.`);
   const finale = "/en/labs/cluster/finale";
@@ -148,9 +149,10 @@ test("a track says where the student is, from its first step to its finale", asy
     const earlier = track.steps.slice(0, -1);
     const idsOf = (kind: string) => earlier.flatMap((step) => (step.kind === kind ? step.id : []));
     await page.goto("/en/progress");
-    await seedProgress(page, { lessons: idsOf("lesson"), passes: idsOf("lab") });
+    const passes = [...idsOf("lab"), ...idsOf("break-it").map((lab) => breakItId(lab, 1))];
+    await seedProgress(page, { lessons: idsOf("lesson"), passes });
     const card = page.getByRole("region", { name: /^Your track/ });
-    await expect(card.getByText("16 of 17 steps")).toBeInViewport();
+    await expect(card.getByText("21 of 22 steps")).toBeInViewport();
     await suggestion(page).click();
     await expect(position(page, "raft-log")).toBeInViewport();
     await expect(page.getByRole("button", { name: /\(optional\)/ }).first()).toBeVisible();

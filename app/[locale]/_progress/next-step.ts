@@ -1,7 +1,8 @@
 /** Decides the reader's next step. Every page that suggests one asks this file. */
+import { breakItMinutes, breakItPath } from "@/lib/contract/break-it";
 import { evidenceOf, groupEvidence } from "@/lib/contract/evidence";
 import { createMissionPass, missionPath, missionStages } from "@/lib/contract/mission";
-import { isStepDone, stepKey, type TrackStep } from "@/lib/contract/track";
+import { isStepDone, isStepLeft, stepKey, type TrackStep } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
 import type * as messages from "@/lib/i18n/messages/next-step";
 import type { Reader } from "@/lib/progress/client/reader";
@@ -25,6 +26,8 @@ export interface PlanLesson extends Titled {
     readonly id: string;
     readonly title: string;
     readonly stages: readonly PlanStage[];
+    /** The title of its exercise "Break it", if a track has that as a step. */
+    readonly breakIt?: string;
   }[];
   readonly missions: readonly Titled[];
 }
@@ -33,6 +36,8 @@ export interface PlanTrack {
   readonly title: string;
   /** The track's steps. A step in a lab has an index for each of its stages. */
   readonly steps: readonly (readonly number[])[];
+  /** The indexes that belong to added steps. The track is finished without them. */
+  readonly added?: readonly number[];
   readonly finale?: string;
 }
 
@@ -45,11 +50,11 @@ export interface StudyPlan {
   readonly tracks: Readonly<Record<string, PlanTrack>>;
 }
 
-/** A lesson, a mission, or one stage of a lab. */
+/** A lesson, a mission, an exercise "Break it", or one stage of a lab. */
 export interface Step extends Titled {
   readonly key: string;
   readonly kind: TrackStep["kind"];
-  /** Set if `id` is a lab. */
+  /** Set for a stage of a lab. */
   readonly stage?: string;
   readonly splitFrom?: string | undefined;
   /** The title, or a shorter form of it for a button. */
@@ -103,6 +108,11 @@ function listSteps({ locale, lessons, words }: Outline): Step[] {
           splitFrom,
         })),
       ),
+      ...lesson.labs.flatMap(({ id, breakIt: title }) =>
+        title
+          ? step("break-it", { id, title, minutes: breakItMinutes }, `/${locale}${breakItPath(id)}`)
+          : [],
+      ),
       ...lesson.missions.map((mission) =>
         step("mission", mission, missionPath(locale, mission.id)),
       ),
@@ -139,7 +149,11 @@ export function nextOnTrack(
   among?: readonly string[],
 ): Step | undefined {
   const track = chosenTrack(plan, learner);
-  const next = track && nextAmong(plan, track.steps.flat(), learner, kind, among);
+  if (!track) return undefined;
+  const route = track.steps.flat();
+  const required = route.filter((index) => !track.added?.includes(index));
+  if (!nextAmong(plan, required, learner)) return undefined;
+  const next = nextAmong(plan, route, learner, kind, among);
   return next && { ...next, name: next.title };
 }
 
@@ -147,8 +161,8 @@ function nextAmong(
   plan: StudyPlan,
   indexes: readonly number[],
   learner: Learner,
-  kind: Step["kind"] | undefined,
-  among: readonly string[] | undefined,
+  kind?: Step["kind"],
+  among?: readonly string[],
 ): Step | undefined {
   const isWanted = (step: Step) =>
     (!kind || step.kind === kind) && among?.includes(step.id) !== false;
@@ -178,10 +192,11 @@ export function after(learner: Learner, kind: "lesson" | "mission", id: string):
   };
 }
 
+/** An exercise that was withheld counts too, so that the reader is led past it. */
 export const isDone = (
   { kind, id, stage, splitFrom }: Pick<Step, "kind" | "id" | "stage" | "splitFrom">,
   learner: Learner,
-) => isStepDone({ kind, id, ...(stage && { stages: [{ id: stage, splitFrom }] }) }, learner);
+) => !isStepLeft({ kind, id, ...(stage && { stages: [{ id: stage, splitFrom }] }) }, learner);
 
 const hasBegunLab = ({ labs }: PlanLesson, { evidence }: Learner) =>
   labs.some(({ id }) => evidenceOf(evidence, id).length > 0);
@@ -246,7 +261,7 @@ function needsOf(step: Step, route: readonly Step[]): Step[] {
       ({ id, lesson }) => step.lesson.assumes.includes(id) && !lesson.skippable,
     );
   const stage = before.findLast(
-    ({ kind, id }) => kind === "lab" && step.kind === "lab" && id === step.id,
+    ({ kind, id }) => kind === "lab" && step.kind !== "mission" && id === step.id,
   );
   const need = stage ?? lessonBefore(step, route) ?? lessons.at(-1);
   return need ? [need] : [];

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { openBuilt } from "@/lib/content/store/built";
+import { breakItId, createRefusal } from "@/lib/contract/break-it";
 import { positionsOf } from "../_tracks/positions";
 import { nextOnTrack, type Learner } from "./next-step";
 import { labOnTrack, nextAction } from "./on-track";
@@ -34,6 +35,36 @@ describe.each(course.tracks)("on the track $id", (track) => {
       finished: `You have finished the track “${track.title}”.`,
       href: track.id === "five-components" ? "/en/labs/cluster/finale" : "/en/course#tracks",
       other: { label: "Continue with the whole course" },
+    });
+  });
+});
+
+describe("the first track's exercises", () => {
+  const track = "five-components";
+  const steps = stepsOn(track);
+  const isExercise = ({ kind }: { kind: string }) => kind === "break-it";
+  const beforeFirst = having(track, steps.slice(0, steps.findIndex(isExercise)));
+
+  it("each follow their lab's last stage", () => {
+    const before = steps.filter((_, index) => steps[index + 1]?.kind === "break-it");
+    const labs = ["workqueue", "informer", "scheduler", "admission-chain", "raft-election"];
+    expect(steps.filter(isExercise).map(({ id }) => id)).toEqual(labs);
+    expect(before.map(({ kind, id }) => `${kind} ${id}`)).toEqual(labs.map((id) => `lab ${id}`));
+  });
+
+  it("are passed over once they have been refused", () => {
+    expect(nextAction(plan, beforeFirst)?.href).toBe("/en/labs/workqueue/break-it");
+    const evidence = { ...beforeFirst.evidence, [breakItId("workqueue")]: [createRefusal()] };
+    expect(nextAction(plan, { ...beforeFirst, evidence })?.href).toBe("/en/learn/etcd");
+  });
+
+  it("leave the track finished for a student who did it without them, and are offered as new", () => {
+    const earlierSteps = steps.filter((step) => !isExercise(step));
+    const learner = having(track, earlierSteps);
+    expect(nextAction(plan, learner)).toMatchObject({
+      finished: expect.stringContaining("You have finished"),
+      href: "/en/labs/cluster/finale",
+      other: { label: expect.stringMatching(/^New step/), href: "/en/labs/workqueue/break-it" },
     });
   });
 });

@@ -14,10 +14,10 @@ import {
 } from "./next-step";
 import { stepLink } from "./step-link";
 
-/** The lesson, lab or mission whose page is open. */
+/** The lesson, lab, mission or exercise whose page is open. */
 type Here = Pick<StepReference, "kind" | "id">;
 
-/** The steps of the chosen track. Each is a lesson, a mission, or some stages of a lab. */
+/** The steps of the chosen track. Each is a lesson, a mission, an exercise, or some stages of a lab. */
 function trackSteps(plan: StudyPlan, learner: Learner): Step[][] {
   const all = stepsOf(plan);
   const steps = chosenTrack(plan, learner)?.steps ?? [];
@@ -41,11 +41,14 @@ export function trackEnding(
   if (here && !trackSteps(plan, learner).some((parts) => isAt(parts, here))) return undefined;
   const { words, locale } = plan;
   const inCourse = nextStep(plan, learner);
+  const added = track.added?.flatMap((index) => stepsOf(plan)[index] ?? []);
+  const fresh = added?.find((step) => !isDone(step, learner));
+  const toFresh = fresh && { label: fill(words.newStep, { name: fresh.title }), href: fresh.href };
   return {
     finished: fill(words.finished, { title: track.title }),
     label: track.finale ? words.finale : words.anotherTrack,
     href: track.finale ?? `/${locale}/course#tracks`,
-    other: inCourse && { label: words.wholeCourse, href: inCourse.href },
+    other: toFresh ?? (inCourse && { label: words.wholeCourse, href: inCourse.href }),
   };
 }
 
@@ -61,10 +64,15 @@ export function nextAction(plan: StudyPlan, learner: Learner, here?: Here): Next
   return { ...link, other: { label: plan.words.finale, href: finale } };
 }
 
-/** A lab's place on the chosen track. If the track returns to the lab, the earlier step counts until the reader gets to the later one. */
-export function labOnTrack(plan: StudyPlan, learner: Learner, id: string): LabOnTrack | undefined {
+/** The place of a lab, or of its exercise, on the chosen track. If the track returns to the lab, the earlier step counts until the reader gets to the later one. */
+export function labOnTrack(
+  plan: StudyPlan,
+  learner: Learner,
+  id: string,
+  kind: "lab" | "break-it" = "lab",
+): LabOnTrack | undefined {
   const steps = trackSteps(plan, learner);
-  const visits = steps.filter((parts) => isAt(parts, { kind: "lab", id }));
+  const visits = steps.filter((parts) => isAt(parts, { kind, id }));
   const next = nextOnTrack(plan, learner);
   const isReached = (parts: Step[]) =>
     parts.some(({ key }) => key === next?.key) ||

@@ -6,6 +6,7 @@ import {
   type CourseLab,
   type CourseLesson,
 } from "@/lib/content";
+import type { TrackStep } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/next-step";
 import { stepsOf, type PlanLesson, type PlanStage, type StudyPlan } from "./next-step";
@@ -18,21 +19,22 @@ export function studyPlan(course: Course, locale: Locale): StudyPlan {
   const known = plans.get(course);
   if (known?.locale === locale) return known;
   const lessons = readyLessons(course).filter((each) => !each.optional || isOnTrack(each, course));
+  const exercises = course.tracks
+    .flatMap(({ steps }) => steps)
+    .filter(({ kind }) => kind === "break-it");
   const outline = {
     locale,
     words: messages[locale],
-    lessons: lessons.map((lesson) => planLesson(lesson, locale)),
+    lessons: lessons.map((lesson) => planLesson(lesson, locale, exercises)),
   };
   const all = stepsOf(outline).map(({ key }) => key);
   const route = (keys: readonly string[]) => keys.map((key) => all.indexOf(key));
-  const tracks = course.tracks.map(({ id, title, steps, finale }) => [
-    id,
-    {
-      title,
-      steps: steps.map((step) => route(stepKeysOf(step, lessons))),
-      ...(finale && { finale }),
-    },
-  ]);
+  const indexesOf = (step: TrackStep) => route(stepKeysOf(step, lessons));
+  const tracks = course.tracks.map(({ id, title, steps, finale }) => {
+    const added = steps.filter(({ isAdded }) => isAdded).flatMap(indexesOf);
+    const track = { title, steps: steps.map(indexesOf), ...(added.length > 0 && { added }) };
+    return [id, { ...track, ...(finale && { finale }) }];
+  });
   const plan = { ...outline, path: route(defaultPath(course)), tracks: Object.fromEntries(tracks) };
   plans.set(course, plan);
   return plan;
@@ -43,7 +45,12 @@ function isOnTrack(lesson: CourseLesson, { tracks }: Course): boolean {
   return tracks.some(({ steps }) => steps.some((step) => stepKeysOf(step, [lesson]).length > 0));
 }
 
-function planLesson(lesson: CourseLesson, locale: Locale): PlanLesson {
+/** @param exercises the steps "Break it" of all tracks */
+function planLesson(
+  lesson: CourseLesson,
+  locale: Locale,
+  exercises: readonly TrackStep[],
+): PlanLesson {
   const { id, title, lang, short, minutes, assumes, skippable, labs, missions } = lesson;
   return {
     id,
@@ -58,6 +65,8 @@ function planLesson(lesson: CourseLesson, locale: Locale): PlanLesson {
       id: lab.id,
       title: lab.title,
       stages: lab.stages.map(planStage),
+      ...(lab.breakIt &&
+        exercises.some((step) => step.id === lab.id) && { breakIt: lab.breakIt.title }),
     })),
     missions: missions.map((one) => ({
       id: one.id,

@@ -1,3 +1,4 @@
+import { breakItId } from "@/lib/contract/break-it";
 import { groupEvidence } from "@/lib/contract/evidence";
 import { passesOf } from "@/lib/contract/testing";
 import { anybody } from "@/lib/progress/client/reader";
@@ -8,7 +9,8 @@ export const newLearner: Learner = { ...anybody, track: "" };
 /** The learner after finishing the step with this key, one millisecond after the last one. */
 export function finish(learner: Learner, key: string): Learner {
   const [kind, id = ""] = key.split(":");
-  const added = passesOf({ stages: [kind === "lab" ? id : `cluster/${id}`] });
+  const ofLab = kind === "break-it" ? breakItId(id, 1) : id;
+  const added = passesOf({ stages: [kind === "mission" ? `cluster/${id}` : ofLab] });
   return {
     ...learner,
     ...(kind === "lesson"

@@ -2,7 +2,7 @@ import type { Track, TrackStep } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/tracks";
 
-/** A place of a lesson, lab or mission on a track. */
+/** A place of a lesson, lab, mission or exercise on a track. */
 export interface Position {
   readonly track: string;
   readonly title: string;

@@ -50,7 +50,9 @@ export function createSuite(options: SuiteOptions): Suite<Modules> {
   async function failsOnFaulty(t: TestContext<Modules>): Promise<void> {
     const steps = stepsOf(t);
     // The test can import the given files and change their classes, so they are evaluated again.
-    const outcome = await play(steps, createDriver(t.afresh()), (line) => console.log(line));
+    // The reference stands in for the files of stages that the student has not done.
+    const faulty = { ...reference, ...t.afresh() };
+    const outcome = await play(steps, createDriver(faulty), (line) => console.log(line));
     if (outcome.kind === "error") throw new AssertionFailed(outcome.failure);
     if (outcome.kind === "passed")
       t.fail({

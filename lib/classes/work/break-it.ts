@@ -11,12 +11,14 @@ import { requireStaff, type Scope } from "../model/access";
  * The number of the user's bug, which is drawn on the first call. It is one of those that the
  * fewest classmates have. It is drawn again only if the lab no longer has it.
  * @param bugs the numbers of the lab's bugs, at least one
+ * @param drawable those of them that a new draw may take, at least one
  */
 export async function ensureBug(
   db: Database,
   userId: string,
   lab: string,
   bugs: readonly number[],
+  drawable = bugs,
 ): Promise<number> {
   const where = { userId_lab: { userId, lab } };
   /** The number of a stored bug, if the lab still has it. */
@@ -43,7 +45,7 @@ export async function ensureBug(
           user: { memberships: { some: { classId: { in: classIds }, ...asStudent } } },
         },
       });
-      const chosen = chooseRarest(bugs, taken);
+      const chosen = chooseRarest(drawable, taken);
       const bug = String(chosen);
       await tx.bugDraw.upsert({ where, create: { userId, lab, bug }, update: { bug } });
       return chosen;

@@ -3,6 +3,7 @@ import { finaleLabs } from "@/lib/contract/finale";
 import type { LabManifest } from "@/lib/contract/lab";
 import { courseFor } from "../read/course";
 import { parseManifest } from "../read/manifest";
+import { removeExerciseSteps } from "../read/tracks";
 import { checkTracks } from "./tracks";
 
 const words = { en: "Words", zh: "文字" };
@@ -27,7 +28,12 @@ const recut = {
     { id: "one", title: words },
   ],
 };
-const labs = [lab("store", []), lab("cache", ["store"]), recut] as unknown as LabManifest[];
+/** Its first bug needs the whole lab. */
+const store = {
+  ...lab("store", []),
+  breakIt: { title: words, bugs: [{ neededStages: ["one", "two"] }, { neededStages: ["one"] }] },
+};
+const labs = [store, lab("cache", ["store"]), recut] as unknown as LabManifest[];
 
 /** The first step is on line 15. */
 const read = (...steps: string[]) => readWith("", steps);
@@ -75,6 +81,16 @@ it("accepts a track that splits a lab, and adds up only the listed stages", () =
   });
 });
 
+it("accepts an exercise after the stages of one of its bugs, and counts its minutes", () => {
+  const steps = ["lesson: etcd", "lab: store, stages: [one]", "break-it: store, added: true"];
+  const { issues, track } = read(...steps);
+  expect(issues).toEqual([]);
+  expect(track?.minutes).toBe(37);
+  expect(track?.steps[2]).toMatchObject({ href: "/en/labs/store/break-it", isAdded: true });
+  const [without] = removeExerciseSteps({ modules: [], tracks: [track!] }).tracks;
+  expect(without).toMatchObject({ minutes: 17, steps: track!.steps.slice(0, 2) });
+});
+
 it.each([
   [
     ["[one]", "[two]"],
@@ -105,6 +121,10 @@ it.each([
   [["lesson: etcd", "lesson: etcd"], /^16 id-duplicate/],
   [["lesson: later"], /^15 reference-unknown .*no written lesson "later"/],
   [["lab: nope"], /^15 reference-unknown .*no lab "nope"/],
+  [["break-it: stor"], /^15 reference-unknown .*no lab "stor".*"store"/],
+  [["break-it: cache"], /^15 reference-unknown .*no exercise .*labs\/cache\/break-it/],
+  [["lesson: etcd", "break-it: store"], /^16 track-prerequisite .*assumes stage "one"/],
+  [["lab: store, break-it: store"], /^15 field-invalid .*exactly one/],
   [["mission: nope"], /^15 reference-unknown .*no mission "nope"/],
   [["lesson: etcd, lab: store"], /^15 field-invalid .*exactly one/],
 ])("refuses %j", (steps, issue) => {

@@ -27,7 +27,11 @@ export function checkTracks(manifest: CourseManifest, course: Course): ContentIs
   }
   const { tracks, path } = manifest;
   return [
-    ...tracks.flatMap(({ id, steps, adapted }) => check(`track "${id}"`, steps, adapted)),
+    ...tracks.flatMap(({ id, steps, adapted }) => {
+      // A course may replace a built-in lab with one that has no exercise.
+      const checked = adapted ? steps.filter((step) => !step["break-it"]) : steps;
+      return check(`track "${id}"`, checked, adapted);
+    }),
     ...tracks.flatMap((track) => checkFinale(track, lessons)),
     ...check("path.start", path?.start ?? [], path?.adapted),
     // The default path moves an assumed lesson ahead by itself.
@@ -82,10 +86,21 @@ function stepProblems(
     visit(name, []);
   } else {
     const labs = lessons.flatMap((lesson) => lesson.labs);
-    const lab = labs.find(({ id }) => id === step.lab);
-    if (!lab) return unknown(`lab "${step.lab}"${similar(step.lab ?? "", labs)}`);
+    const named = step.lab ?? step["break-it"] ?? "";
+    const lab = labs.find(({ id }) => id === named);
+    if (!lab) return unknown(`lab "${named}"${similar(named, labs)}`);
     const ids = lab.stages.map(({ id }) => id);
     const stageName = (id: string) => `stage "${id}" of lab "${lab.id}"`;
+    if (step["break-it"]) {
+      const name = `exercise "Break it" for lab "${lab.id}"`;
+      if (!lab.breakIt) return unknown(`${name}. Add labs/${lab.id}/break-it, or remove this step`);
+      // One bug within the earlier stages is enough, so the error is about the closest one.
+      const [closest = []] = lab.breakIt.stagesByBug
+        .map((stages) => stages.map(stageName).filter((stage) => !earlier.has(stage)))
+        .sort((a, b) => a.length - b.length);
+      visit(name, closest.slice(-1));
+      return problems;
+    }
     const missing = step.stages?.find((id) => !ids.includes(id));
     if (missing !== undefined)
       return unknown(`${stageName(missing)}. Its stages are ${ids.join(", ")}`);

@@ -98,7 +98,8 @@ function leftOutOf(lessons: readonly ManifestLesson[], contentFiles: readonly st
     written.some(({ path }) =>
       contentFiles.includes(`content/${path}/missions/${mission}/mission.yaml`),
     );
-  const isLeftOut = ({ lesson, lab, mission = "" }: StepEntry) => {
+  const isLeftOut = (step: StepEntry) => {
+    const { lesson, lab = step["break-it"], mission = "" } = step;
     if (lesson) return builtInLessons.has(lesson) && !hasLesson(lesson);
     return lab ? builtInLabs.has(lab) && !hasLab(lab) : !hasMission(mission);
   };
@@ -129,6 +130,10 @@ function adaptPath(
   return sizeOf(kept) >= sizeOf(path) * leastShareOfTrack ? kept : { start: [], order: [] };
 }
 
+/** Added steps are not counted, so that a course never loses a track because that has grown. */
+const countFirst = (steps: readonly StepEntry[]): number =>
+  steps.filter(({ added }) => !added).length;
+
 function adaptTracks(
   { tracks }: CourseManifest,
   { isLeftOut, isWhole }: LeftOut,
@@ -149,7 +154,7 @@ function adaptTracks(
     const goal = all.findLast(({ lab }) => lab);
     const isOffered = lines
       ? steps.length > 0
-      : steps.length >= all.length * leastShareOfTrack && (!goal || steps.includes(goal));
+      : countFirst(steps) >= countFirst(all) * leastShareOfTrack && (!goal || steps.includes(goal));
     return isOffered ? { ...track, steps, adapted: true } : [];
   });
 }

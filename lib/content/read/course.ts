@@ -1,5 +1,4 @@
 import { curlyQuotes } from "../mdx/curly-quotes";
-import type { LabManifest } from "@/lib/contract/lab";
 import type { MissionListing } from "@/lib/contract/mission";
 import { toStageReference } from "@/lib/contract/split-stages";
 import { milestoneMinutes, milestoneStages, stageName } from "@/lib/contract/stages";
@@ -8,6 +7,7 @@ import type { Locale } from "@/lib/i18n/locales";
 import * as homeMessages from "@/lib/i18n/messages/home";
 import { builtInLessons } from "../built-in";
 import type { Course, CourseLab, CourseLesson, CourseManifest, CourseMission } from "../types";
+import type { LabWithExercise } from "./labs";
 import { stepsFor, trackFor } from "./tracks";
 
 /** What the course map needs of a lesson's front matter and quiz. */
@@ -19,7 +19,7 @@ export function courseFor(
   locale: Locale,
   manifest: CourseManifest,
   cardOf: (lesson: string) => LessonCard | null,
-  labOf: (lab: string) => LabManifest | null,
+  labOf: (lab: string) => LabWithExercise | null,
   allMissions: readonly MissionListing[] = [],
 ): Course {
   const { name, references, report, path } = manifest;
@@ -107,7 +107,7 @@ function chooseHome(locale: Locale, { name, home, modules }: CourseManifest): Co
 
 function labCard(
   locale: Locale,
-  lab: LabManifest | null,
+  lab: LabWithExercise | null,
   lessonsWith: (labs: readonly string[]) => string[],
 ): CourseLab[] {
   if (!lab) return [];
@@ -121,6 +121,12 @@ function labCard(
       ...(split && { split, basics: milestoneStages(lab) }),
       ...(lab.openProblem && {
         openProblem: { id: lab.openProblem.id, title: lab.openProblem.title[locale] },
+      }),
+      ...(lab.breakIt && {
+        breakIt: {
+          title: curlyQuotes(lab.breakIt.title[locale]),
+          stagesByBug: lab.breakIt.bugs.map(({ neededStages }) => neededStages),
+        },
       }),
       points: lab.points,
       ...(lab.opening && { hasOpening: true }),

@@ -37,11 +37,12 @@ export function stepKeysOf(
   { kind, id, stages }: StepReference,
   lessons: readonly CourseLesson[],
 ): string[] {
-  if (kind !== "lab") {
+  if (kind === "lesson" || kind === "mission") {
     const all = kind === "lesson" ? lessons : lessons.flatMap(({ missions }) => missions);
     return all.some((each) => each.id === id) ? [stepKey(kind, id)] : [];
   }
   const lab = labsOf(lessons).find((each) => each.id === id);
+  if (kind === "break-it") return lab?.breakIt ? [stepKey(kind, id)] : [];
   return lab ? (stages ?? lab.stages).map((stage) => stepKey(kind, id, stage.id)) : [];
 }
 

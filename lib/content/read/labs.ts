@@ -1,3 +1,4 @@
+import { type BreakIt, breakItFiles } from "@/lib/contract/break-it";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { ContentFiles } from "../files/files";
 import { reuse } from "../files/reuse";
@@ -10,6 +11,20 @@ export function readBuiltLab(files: ContentFiles, id: string): Promise<LabManife
     const text = await files.read(`build/labs/${id}/manifest.json`);
     return text === null ? null : (JSON.parse(text) as LabManifest);
   });
+}
+
+export interface LabWithExercise extends LabManifest {
+  readonly breakIt?: BreakIt;
+}
+
+/** A built lab, with its exercise "Break it" if it has one. */
+export async function readLabWithExercise(
+  files: ContentFiles,
+  id: string,
+): Promise<LabWithExercise | null> {
+  const lab = await readBuiltLab(files, id);
+  const text = await files.read(`build/labs/${id}/${breakItFiles.manifest}`);
+  return lab && text !== null ? { ...lab, breakIt: JSON.parse(text) as BreakIt } : lab;
 }
 
 /** Returns the file at which an issue of a whole lab is reported. A Vitest lab has no lab.ts. */

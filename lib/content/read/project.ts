@@ -21,7 +21,7 @@ import { digestOfKnown, type KnownIds } from "../check/known-names";
 import { strictFiles, underRules } from "../check/strictness";
 import { isTextFile, textFileNames, localeOfText } from "./text-file";
 import { importedFolder } from "./imported";
-import { listLabs, readBuiltLab, withLegacyLabs } from "./labs";
+import { listLabs, readLabWithExercise, withLegacyLabs } from "./labs";
 import { readLanguages } from "./languages";
 import { imageFile } from "../mdx/image";
 import { readLessonFolder, type LessonFolder } from "./lesson-folder";
@@ -174,7 +174,7 @@ export async function projectCourse(
   );
   const labs = new Map(
     await Promise.all(
-      [...new Set(ids)].map(async (id) => [id, await readBuiltLab(files, id)] as const),
+      [...new Set(ids)].map(async (id) => [id, await readLabWithExercise(files, id)] as const),
     ),
   );
   const cardOf = (id: string): LessonCard | null => {

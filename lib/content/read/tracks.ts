@@ -1,10 +1,11 @@
+import { breakItMinutes, breakItPath } from "@/lib/contract/break-it";
 import { finaleLabs } from "@/lib/contract/finale";
 import { missionPath } from "@/lib/contract/mission";
 import { selectStages, toStageReference } from "@/lib/contract/split-stages";
 import type { Track, TrackStep } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
 import type { StepEntry } from "../schema/track";
-import type { CourseLab, CourseLesson, CourseManifest } from "../types";
+import type { Course, CourseLab, CourseLesson, CourseManifest } from "../types";
 
 /** A track in one language. Steps that do not exist, and a finale that cannot run, are left out; check/tracks.ts reports them. */
 export function trackFor(
@@ -19,13 +20,25 @@ export function trackFor(
     id: entry.id,
     title: entry.title[locale],
     audience: entry.audience[locale],
-    minutes: steps.reduce((sum, { minutes }) => sum + minutes, 0),
+    minutes: sumMinutes(steps),
     steps,
     needsCode: entry.steps.some(
       ({ lab, mission }) => lab || withCode.some(({ id }) => id === mission),
     ),
     ...(hasFinale && { finale: `/${locale}/labs/cluster/finale` }),
   };
+}
+
+const sumMinutes = (parts: readonly { readonly minutes: number }[]): number =>
+  parts.reduce((sum, { minutes }) => sum + minutes, 0);
+
+/** The course, with no exercise "Break it" on any track. */
+export function removeExerciseSteps(course: Course): Course {
+  const tracks = course.tracks.map((track) => {
+    const steps = track.steps.filter(({ kind }) => kind !== "break-it");
+    return { ...track, steps, minutes: sumMinutes(steps) };
+  });
+  return { ...course, tracks };
 }
 
 /** The ids of the labs that the finale needs and the course lacks. */
@@ -40,7 +53,11 @@ export const stepsFor = (
   steps: readonly StepEntry[],
   lessons: readonly CourseLesson[],
 ): TrackStep[] =>
-  steps.flatMap((step, index) => stepFor(locale, step, lessons, steps.slice(0, index)) ?? []);
+  steps.flatMap((entry, index) => {
+    const step = stepFor(locale, entry, lessons, steps.slice(0, index));
+    if (!step) return [];
+    return entry.added ? { ...step, isAdded: true } : step;
+  });
 
 /** The stages of a lab's step: the listed ones, and those split from them that no earlier step lists. */
 export function stagesOfStep(
@@ -73,7 +90,14 @@ function stepFor(
     const href = missionPath(locale, id);
     return { kind: "mission", id, title, minutes, href };
   }
-  const lab = lessons.flatMap((each) => each.labs).find(({ id }) => id === step.lab);
+  const labs = lessons.flatMap((each) => each.labs);
+  const broken = labs.find(({ id }) => id === step["break-it"]);
+  if (broken?.breakIt) {
+    const { id, breakIt } = broken;
+    const href = `/${locale}${breakItPath(id)}`;
+    return { kind: "break-it", id, title: breakIt.title, minutes: breakItMinutes, href };
+  }
+  const lab = labs.find(({ id }) => id === step.lab);
   if (!lab) return undefined;
   const { id, title, minutes } = lab;
   const whole: TrackStep = {
@@ -88,7 +112,7 @@ function stepFor(
     return { ...whole, allStages: stages.map(toStageReference) };
   return {
     ...whole,
-    minutes: stages.reduce((sum, stage) => sum + stage.minutes, 0),
+    minutes: sumMinutes(stages),
     stages: stages.map((stage) => ({
       ...toStageReference(stage),
       number: lab.stages.indexOf(stage) + 1,

@@ -3,24 +3,47 @@ import { builtInTracks } from "../built-in";
 import { requiredUnlessBuiltIn } from "./entry";
 import { id, text, words } from "./text";
 
-const trackStep = z
-  .strictObject({
-    lesson: id.optional().describe("The id of a lesson to read."),
-    lab: id.optional().describe("The id of a lab to solve."),
-    stages: z
-      .array(words)
-      .min(1)
-      .optional()
-      .describe(
-        "With `lab`: the ids of the stages to do, each with the stages that were split from it. Without it, the step is the whole lab.",
-      ),
-    mission: id.optional().describe("The id of a mission to complete."),
-  })
-  .refine(
-    ({ lesson, lab, mission }) => [lesson, lab, mission].filter(Boolean).length === 1,
-    "a step needs exactly one of `lesson`, `lab` and `mission`",
-  )
-  .refine(({ lab, stages }) => lab || !stages, "only a step with `lab` can have `stages`");
+const stepFields = {
+  lesson: id.optional().describe("The id of a lesson to read."),
+  lab: id.optional().describe("The id of a lab to solve."),
+  stages: z
+    .array(words)
+    .min(1)
+    .optional()
+    .describe(
+      "With `lab`: the ids of the stages to do, each with the stages that were split from it. Without it, the step is the whole lab.",
+    ),
+  mission: id.optional().describe("The id of a mission to complete."),
+};
+
+const trackStepFields = z.strictObject({
+  ...stepFields,
+  "break-it": id
+    .optional()
+    .describe('The id of a lab whose exercise "Break it" to solve. It follows the lab\'s step.'),
+  added: z
+    .boolean()
+    .optional()
+    .describe(
+      "`true` marks a step that a track gained after readers could finish it. The track counts as finished without it, and then shows it as new.",
+    ),
+});
+
+export type StepEntry = z.output<typeof trackStepFields>;
+
+const hasOneKind = (step: StepEntry): boolean =>
+  [step.lesson, step.lab, step.mission, step["break-it"]].filter(Boolean).length === 1;
+const hasLabForStages = ({ lab, stages }: StepEntry): boolean => Boolean(lab) || !stages;
+const stagesNeedLab = "only a step with `lab` can have `stages`";
+
+const trackStep = trackStepFields
+  .refine(hasOneKind, "a step needs exactly one of `lesson`, `lab`, `mission` and `break-it`")
+  .refine(hasLabForStages, stagesNeedLab);
+
+const pathStep = z
+  .strictObject(stepFields)
+  .refine(hasOneKind, "a step needs exactly one of `lesson`, `lab` and `mission`")
+  .refine(hasLabForStages, stagesNeedLab);
 
 export const trackEntry = z
   .strictObject({
@@ -35,7 +58,7 @@ export const trackEntry = z
       .array(trackStep)
       .min(1)
       .optional()
-      .describe("Lessons, labs and missions in the order of study."),
+      .describe("Lessons, labs, missions and exercises in the order of study."),
     finale: z
       .boolean()
       .optional()
@@ -46,10 +69,10 @@ export const trackEntry = z
   .superRefine(requiredUnlessBuiltIn("track", builtInTracks, ["title", "audience", "steps"]));
 
 export const pathEntry = z.strictObject({
-  start: z.array(trackStep).optional().describe("The first steps, exactly in this order."),
+  start: z.array(pathStep).optional().describe("The first steps, exactly in this order."),
   order: z
     .array(
-      trackStep.refine(
+      pathStep.refine(
         ({ lab }) => !lab,
         "a lab follows its lesson, so `order` lists only lessons and missions",
       ),
@@ -59,5 +82,3 @@ export const pathEntry = z.strictObject({
       "Lessons and missions. The rest of the course follows in this order, each lesson with its labs and unlisted missions.",
     ),
 });
-
-export type StepEntry = z.output<typeof trackStep>;

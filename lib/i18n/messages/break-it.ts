@@ -7,6 +7,11 @@ export const en = {
   start: {
     spoiler: (lab: string) =>
       `The code is nearly the reference solution of “${lab}”, so finish that lab first.`,
+    finishedOnly: (lab: string) =>
+      `The code is nearly the reference solution of “${lab}”. You get only the files of the stages that you have finished.`,
+    tooEarly: (lab: string) =>
+      `The bugs are in stages of “${lab}” that you have not finished yet. Do your track’s step in that lab first.`,
+    skipped: "Your track continues without this step. You can come back to it later.",
     recorded:
       "Starting counts as opening that solution. If you are in a class and have not passed the lab, your instructor can see that.",
     button: "Start",
@@ -54,6 +59,7 @@ export const en = {
       text: "Write the fewest steps that reach the line you suspect. Then add a step whose result depends on it, and expect what the contract says. The console of the last check lists the faulty version's result for each step.",
     },
   ],
+  source: "Read about this bug in a real project",
   passed: { title: "You exposed the bug", open: "Bug exposed" },
   staff: {
     bug: (bug: number) => `This student has bug ${bug}`,
@@ -78,6 +84,10 @@ export const zh: typeof en = {
   lead: "这个版本的组件看起来没问题，其实有一个 bug。请通过阅读代码找到它，再写一个小测试把它暴露出来。",
   start: {
     spoiler: (lab) => `这份代码与实验“${lab}”的参考实现几乎相同，建议先完成那个实验。`,
+    finishedOnly: (lab) => `这份代码与实验“${lab}”的参考实现几乎相同。你只会看到已完成阶段的文件。`,
+    tooEarly: (lab) =>
+      `这些 bug 位于实验“${lab}”中你还没完成的阶段。请先完成路线中该实验的那一步。`,
+    skipped: "你的学习路线会跳过这一步，以后可以再回来做。",
     recorded:
       "开始练习等同于查看参考实现。如果你加入了班级，而且还没有通过该实验，教师会看到这条记录。",
     button: "开始",
@@ -124,6 +134,7 @@ export const zh: typeof en = {
       text: "用最少的步骤走到你怀疑的那一行，再加一个结果取决于它的步骤，按约定写下期望。最后一项检查的控制台会列出有 bug 的版本每一步的结果。",
     },
   ],
+  source: "看看真实项目中的这个 bug",
   passed: { title: "你暴露了这个 bug", open: "bug 已暴露" },
   staff: {
     bug: (bug) => `这名学生分到的是 ${bug} 号 bug`,

@@ -2,13 +2,18 @@
 export const en = {
   start: "Start here",
   continue: "Continue: {name}",
-  next: { lesson: "Next lesson: {name}", lab: "Next: {name}", mission: "Next mission: {name}" },
+  next: {
+    lesson: "Next lesson: {name}",
+    lab: "Next: {name}",
+    mission: "Next mission: {name}",
+    "break-it": "Next: {name}",
+  },
   /** Between a lab's title and its stage. */
   comma: ", ",
   /** After a mission's title. */
   needsCode: " (needs code)",
   card: "Next step · {kind} · {minutes} min",
-  kinds: { lesson: "Lesson", lab: "Coding", mission: "Mission" },
+  kinds: { lesson: "Lesson", lab: "Coding", mission: "Mission", "break-it": "Exercise" },
   finishReading: "Finish reading: {name}",
   keepReading: "Or keep reading: ",
   anotherMission: "Another mission: {name}",
@@ -18,6 +23,7 @@ export const en = {
   finished: "You have finished the track “{title}”.",
   finishesTrack: "Mark this lesson as read to finish the track “{title}”.",
   finale: "Finale: Five parts, one cluster",
+  newStep: "New step · {name}",
   anotherTrack: "Pick another track",
   wholeCourse: "Continue with the whole course",
 };
@@ -25,11 +31,16 @@ export const en = {
 export const zh: typeof en = {
   start: "从这里开始",
   continue: "继续：{name}",
-  next: { lesson: "下一课：{name}", lab: "下一步：{name}", mission: "下一个任务：{name}" },
+  next: {
+    lesson: "下一课：{name}",
+    lab: "下一步：{name}",
+    mission: "下一个任务：{name}",
+    "break-it": "下一步：{name}",
+  },
   comma: "，",
   needsCode: "（需要写代码）",
   card: "下一步 · {kind} · {minutes} 分钟",
-  kinds: { lesson: "课程", lab: "写代码", mission: "任务" },
+  kinds: { lesson: "课程", lab: "写代码", mission: "任务", "break-it": "练习" },
   finishReading: "回去读完：{name}",
   keepReading: "也可以接着读：",
   anotherMission: "再做一个任务：{name}",
@@ -39,6 +50,7 @@ export const zh: typeof en = {
   finished: "你已学完路线“{title}”。",
   finishesTrack: "把这一课标为已读，就学完了路线“{title}”。",
   finale: "终点站：五个组件，一个集群",
+  newStep: "新增步骤 · {name}",
   anotherTrack: "换一条路线",
   wholeCourse: "继续学习完整课程",
 };

@@ -14,15 +14,16 @@ export const en = {
   label: "Track",
   hours: (hours: number) => `about ${hours} ${hours === 1 ? "hour" : "hours"}`,
   minutes: (minutes: number) => `${minutes} min`,
-  contents: (lessons: number, labs: number, missions: number) =>
+  contents: (lessons: number, labs: number, missions: number, bugs: number) =>
     [
       lessons && `${lessons} ${lessons === 1 ? "lesson" : "lessons"}`,
       labs && `${labs} ${labs === 1 ? "lab" : "labs"}`,
       missions && `${missions} ${missions === 1 ? "mission" : "missions"}`,
+      bugs && `${bugs} ${bugs === 1 ? "bug" : "bugs"} to find`,
     ]
       .filter(Boolean)
       .join(" · "),
-  kinds: { lesson: "Lesson", lab: "Lab", mission: "Mission" },
+  kinds: { lesson: "Lesson", lab: "Lab", mission: "Mission", "break-it": "Exercise" },
   stages: (numbers: readonly number[]) =>
     `${numbers.length === 1 ? "stage" : "stages"} ${toRanges(numbers).join(", ")}`,
   withSubjects: (stages: string, subjects: readonly string[]) =>
@@ -42,8 +43,11 @@ export const en = {
       "Follow one `kubectl apply` through your five components, then break the cluster and watch them recover. You can open it at any time: the reference solutions stand in for unfinished parts.",
   },
   done: "done",
+  new: "new",
+  withheld: "skipped: withheld",
   next: "up next",
   progress: (done: number, all: number) => `${done} of ${all} steps`,
+  newSteps: (count: number) => `${count} new`,
   noCode: "No coding",
   assumes: "Before you start:",
 };
@@ -55,11 +59,16 @@ export const zh: typeof en = {
   label: "学习路线",
   hours: (hours) => `约 ${hours} 小时`,
   minutes: (minutes) => `${minutes} 分钟`,
-  contents: (lessons, labs, missions) =>
-    [lessons && `${lessons} 课`, labs && `${labs} 个实验`, missions && `${missions} 个任务`]
+  contents: (lessons, labs, missions, bugs) =>
+    [
+      lessons && `${lessons} 课`,
+      labs && `${labs} 个实验`,
+      missions && `${missions} 个任务`,
+      bugs && `${bugs} 个找 bug 练习`,
+    ]
       .filter(Boolean)
       .join(" · "),
-  kinds: { lesson: "课程", lab: "实验", mission: "任务" },
+  kinds: { lesson: "课程", lab: "实验", mission: "任务", "break-it": "练习" },
   stages: (numbers) => `阶段 ${toRanges(numbers).join("、")}`,
   withSubjects: (stages, subjects) => `${stages}：${subjects.join("；")}`,
   yours: "当前路线",
@@ -77,8 +86,11 @@ export const zh: typeof en = {
       "跟着一次 `kubectl apply` 走过你写的五个组件，再制造故障，看它们怎样恢复。随时都可以打开，没写完的部分由参考实现代替。",
   },
   done: "已完成",
+  new: "新增",
+  withheld: "未开放，已跳过",
   next: "下一步",
   progress: (done, all) => `完成 ${done}/${all} 步`,
+  newSteps: (count) => `新增 ${count} 步`,
   noCode: "不用写代码",
   assumes: "建议先学：",
 };

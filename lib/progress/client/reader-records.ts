@@ -1,3 +1,4 @@
+import { parseBreakItId } from "@/lib/contract/break-it";
 import { type Evidence, type EvidenceByLab, groupEvidence } from "@/lib/contract/evidence";
 import { isMissionLab, missionStages } from "@/lib/contract/mission";
 import { stepKey } from "@/lib/contract/track";
@@ -113,6 +114,13 @@ function listFrom(source: Evidence["source"], all: EvidenceByLab): [string, Evid
   ]);
 }
 
+/** The step that a pass belongs to. */
+function getStepKey(lab: string, stage: string): string {
+  if (lab === missionStages) return stepKey("mission", stage);
+  const exercise = parseBreakItId(lab);
+  return exercise ? stepKey("break-it", exercise.lab) : stepKey("lab", lab);
+}
+
 async function summarize(progress: OwnedProgress): Promise<void> {
   const reading = [progress.lessonsRead(), progress.loadEvidence()] as const;
   // If the storage fails, the last summary stays, and new records can still go to the account.
@@ -127,10 +135,7 @@ async function summarize(progress: OwnedProgress): Promise<void> {
     .sort((a, b) => b.at - a.at);
   const finished = [
     ...[...read].map(([lesson, at]) => ({ key: stepKey("lesson", lesson), at })),
-    ...passes.map(({ lab, stage, at }) => ({
-      key: lab === missionStages ? stepKey("mission", stage) : stepKey("lab", lab),
-      at,
-    })),
+    ...passes.map(({ lab, stage, at }) => ({ key: getStepKey(lab, stage), at })),
   ].sort((a, b) => b.at - a.at);
   noteReader({
     recent: [...new Set(finished.map(({ key }) => key))].slice(0, recentSteps),

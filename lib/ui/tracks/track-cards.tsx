@@ -39,7 +39,7 @@ export function TrackSize({ locale, track }: { locale: Locale; track: Track }) {
     <p className={styles.size}>
       <strong>{text.hours(roughHours(track.minutes))}</strong>{" "}
       <span>
-        {text.contents(count("lesson"), count("lab"), count("mission"))}
+        {text.contents(count("lesson"), count("lab"), count("mission"), count("break-it"))}
         {!track.needsCode && ` · ${text.noCode}`}
       </span>
     </p>

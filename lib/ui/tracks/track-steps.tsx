@@ -1,5 +1,5 @@
 import { Flag } from "lucide";
-import { isStepDone, type Track, type TrackProgress } from "@/lib/contract/track";
+import { listStepStatuses, type Track, type TrackProgress } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/tracks";
 import { inlineMarkup } from "../mdx/inline-markup";
@@ -9,42 +9,45 @@ import { ProgressBar } from "../primitives/progress-bar";
 import { StatusMark } from "../primitives/status-mark";
 import styles from "./tracks.module.css";
 
+const marks = { done: "passed", new: "open", withheld: "planned" } as const;
+
 interface ProgressProps {
   locale: Locale;
   track: Track;
   progress: TrackProgress;
 }
 
+/** Counts only the steps that the track waits for, so a finished track has a full bar. */
 export function TrackProgressBar({ locale, track: { steps }, progress }: ProgressProps) {
   const text = messages[locale];
-  const done = steps.filter((step) => isStepDone(step, progress)).length;
+  const statuses = listStepStatuses(steps, progress);
+  const count = (status: string) => statuses.filter((each) => each === status).length;
+  const done = count("done");
+  const all = done + count("open");
+  const news = count("new") > 0 ? ` · ${text.newSteps(count("new"))}` : "";
   return (
-    <ProgressBar
-      label={text.steps}
-      value={done}
-      max={steps.length}
-      text={text.progress(done, steps.length)}
-    />
+    <ProgressBar label={text.steps} value={done} max={all} text={text.progress(done, all) + news} />
   );
 }
 
 interface Props extends ProgressProps {
-  /** The reader's next lesson, lab or mission. */
+  /** The reader's next step. */
   next: { readonly kind: string; readonly id: string } | undefined;
 }
 
 /** A track's steps in order, with marks on those that are done and on the next one. Its finale follows them. */
 export function TrackSteps({ locale, track, progress, next }: Props) {
   const text = messages[locale];
-  const done = track.steps.filter((step) => isStepDone(step, progress));
+  const statuses = listStepStatuses(track.steps, progress);
   const current = track.steps.find(
-    (step) => step.kind === next?.kind && step.id === next.id && !done.includes(step),
+    (step, index) => step.kind === next?.kind && step.id === next.id && statuses[index] === "open",
   );
   return (
     <>
       <ol>
         {track.steps.map((step, index) => {
           const numbers = step.stages?.map(({ number }) => number);
+          const status = statuses[index] ?? "open";
           return (
             <li key={index} aria-current={step === current ? "step" : undefined}>
               <span className={styles.number}>{index + 1}</span>{" "}
@@ -58,7 +61,7 @@ export function TrackSteps({ locale, track, progress, next }: Props) {
                   {text.minutes(step.minutes)}
                 </small>
               </span>{" "}
-              {done.includes(step) && <StatusMark status="passed">{text.done}</StatusMark>}
+              {status !== "open" && <StatusMark status={marks[status]}>{text[status]}</StatusMark>}
               {step === current && <StatusMark status="open">{text.next}</StatusMark>}
             </li>
           );

@@ -27,7 +27,7 @@ export async function readSite(site: Tree) {
   const course = await projectCourse(files, project, "en");
   const tracks = project.manifest.tracks.map((track) => ({
     ...track,
-    steps: track.steps.filter(({ lab }) => !lab),
+    steps: track.steps.filter((step) => !step.lab && !step["break-it"]),
   }));
   const issues = [...project.issues, ...checkTracks({ ...project.manifest, tracks }, course)];
   return {

@@ -114,7 +114,7 @@ export function AfterPass({ offersSubmit = false }: { readonly offersSubmit?: bo
           <p>{invitation}</p>
         </div>
       )}
-      {breakItHref && (
+      {breakItHref && breakItHref !== next?.href && (
         <div className={styles.way}>
           <LinkButton size="small" href={breakItHref}>
             <Icon of={Bug} /> {breakIt[locale].name}

@@ -42,6 +42,15 @@ it("makes a step's stages of one lab one assignment", () => {
   ]);
 });
 
+it("offers a track's exercise as an assignment of its own", () => {
+  const step: TrackStep = { kind: "break-it", id: "queue", title: "Bug", href: "", minutes: 20 };
+  const track = { id: "t", title: "", audience: "", minutes: 20, steps: [step], needsCode: true };
+  const breakIt = { ...lab, id: "queue--break-it", points: 3 };
+  expect(planTrack(track, catalogOf({ ...lab, breakIt }), "en").lessons).toEqual([
+    [{ item: "break-it:queue", title: "Bug", minutes: 20, points: 3 }],
+  ]);
+});
+
 it("leaves an optional lesson out of a module's plan", () => {
   const lesson = (id: string): CourseLesson => ({
     ...{ id, title: id, status: "ready", summary: "", minutes: 20, questions: 0 },

@@ -18,12 +18,18 @@ import {
 } from "@/lib/classes/model/item";
 import { hasScore } from "@/lib/classes/model/kinds";
 import type { Course } from "@/lib/content";
+import { breakItMinutes } from "@/lib/contract/break-it";
 import { selectStages } from "@/lib/contract/split-stages";
 import type { Track, TrackStage, TrackStep } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
 import type { PlanItem, PlanModule } from "./draft";
 
-const itemsByKind = { lesson: lessonItem, lab: labItem, mission: missionItem };
+const itemsByKind = {
+  lesson: lessonItem,
+  lab: labItem,
+  mission: missionItem,
+  "break-it": breakItItem,
+};
 
 function itemOf(
   kind: TrackStep["kind"],
@@ -49,9 +55,6 @@ export function planModules({ modules }: Course, catalog: Catalog): PlanModule[]
     }))
     .filter(({ lessons }) => lessons.length > 0);
 }
-
-/** The exercise "Break it" has no estimate of its own. */
-const breakItMinutes = 20;
 
 /** An assigned stage includes the stages that were split from it. */
 function minutesOfStage(stages: readonly Omit<TrackStage, "number">[], id: string): number {

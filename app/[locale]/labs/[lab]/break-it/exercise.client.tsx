@@ -1,30 +1,48 @@
 "use client";
-import { type ReactNode, useState, useSyncExternalStore } from "react";
+import { type ReactNode, useEffect, useState, useSyncExternalStore } from "react";
 import { isStaticSite } from "@/lib/browser/site-url";
-import { breakItId } from "@/lib/contract/break-it";
+import { type BreakIt, breakItId, type Bug, createRefusal } from "@/lib/contract/break-it";
 import { evidenceOf } from "@/lib/contract/evidence";
-import { findPass } from "@/lib/contract/stage-status";
+import type { StageReference } from "@/lib/contract/split-stages";
+import { areFinished, computeLabStatus, findPass } from "@/lib/contract/stage-status";
 import * as breakIt from "@/lib/i18n/messages/break-it";
 import * as challenges from "@/lib/i18n/messages/challenges";
+import { readerProgress } from "@/lib/progress/client/reader";
 import { useReader } from "@/lib/progress/client/use-reader";
 import { Button } from "@/lib/ui/primitives/button";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
-import { Notice } from "@/lib/ui/primitives/notice";
 import { Select } from "@/lib/ui/primitives/select";
-import { Page } from "@/lib/ui/shell/page";
 import { mainId } from "@/lib/ui/shell/skip-link";
+import { NextButtons } from "@/lib/ui/tracks/next-buttons";
 import { createStored, useStored } from "@/lib/ui/workspace/stored";
+import type { StudyPlan } from "../../../_progress/next-step";
+import { labOnTrack, nextAction } from "../../../_progress/on-track";
+import { useLearner } from "../../../_progress/use-learner";
+import type { Position } from "../../../_tracks/positions";
+import { TrackPosition } from "../../../_tracks/track-position";
 import labStyles from "../lab.module.css";
+import { useAssignments } from "../use-assignments.client";
 import styles from "./break-it.module.css";
-import { useFaultyVersion } from "./use-faulty-version";
+import { listHiddenFiles, offerBugs, removeFiles, type Student } from "./scope";
+import { StartPage } from "./start-page";
+import { isRefusal, useFaultyVersion } from "./use-faulty-version";
 import { BreakItWorkspace, type BreakItWorkspaceProps } from "./workspace.client";
 
 interface Props extends Pick<BreakItWorkspaceProps, "locale" | "grader" | "setup"> {
   readonly title: string;
   /** The lab whose component has the bug. */
-  readonly parent: { readonly id: string; readonly title: string };
+  readonly parent: {
+    readonly id: string;
+    readonly title: string;
+    readonly stages: readonly StageReference[];
+    /** The ids of the stages up to its milestone, if it has one. */
+    readonly basics: readonly string[] | undefined;
+  };
   readonly ownUrl: string;
-  readonly bugs: readonly { readonly number: number; readonly url: string }[];
+  readonly bugs: readonly (Pick<Bug, "number" | "neededStages"> & { readonly url: string })[];
+  readonly stagesByFile: BreakIt["stagesByFile"];
+  readonly plan: StudyPlan;
+  readonly positions: readonly Position[];
   /** The instructions. */
   readonly children: ReactNode;
 }
@@ -34,12 +52,35 @@ const own = "own";
 const neverChanges = () => () => {};
 const bugInUrl = (): string | null => new URLSearchParams(location.search).get("bug");
 
+function useStudent({ parent, locale }: Props, isOnTrack: boolean): Student {
+  const { viewer, evidence } = useReader();
+  const status = computeLabStatus(parent, evidence);
+  // Outside a track, an assignment changes nothing about the offered bugs.
+  const asker = isOnTrack ? viewer?.id : undefined;
+  const { assignments } = useAssignments(breakItId(parent.id), locale, asker);
+  const hasMilestone = parent.basics !== undefined && areFinished(status, parent.basics);
+  return { status, isOnTrack, hasMilestone, isAssigned: assignments !== undefined };
+}
+
+/** Lets the reader's track continue without the exercise. If storing fails, the next visit tries again. */
+function recordRefusal(lab: string): void {
+  void readerProgress()
+    .then((progress) => progress.recordEvidence(breakItId(lab), [createRefusal()]))
+    .catch(() => undefined);
+}
+
 /** Asks before it fetches the faulty version, because the server records that as a view of the reference solution. */
 export function BreakItExercise(props: Props): ReactNode {
-  const { locale, title, parent, bugs } = props;
+  const { locale, title, parent, plan, positions } = props;
   const words = breakIt[locale];
   const { viewer, evidence } = useReader();
   const passOf = (lab: string) => findPass(evidenceOf(evidence, lab));
+  const learner = useLearner();
+  const trackStep = labOnTrack(plan, learner, parent.id, "break-it");
+  const isOnTrack = trackStep !== undefined;
+  const here = { kind: "break-it", id: parent.id } as const;
+  const next = trackStep?.isDone ? nextAction(plan, learner, here) : undefined;
+  const student = useStudent(props, isOnTrack);
   // The stored value names the reader who has agreed, because several may share a browser.
   const [stored] = useState(() => createStored(`reconcile.break-it.${parent.id}`, "", String));
   const [agreed, agree] = useStored(stored);
@@ -48,88 +89,100 @@ export function BreakItExercise(props: Props): ReactNode {
   const hasStarted = isReaderKnown && (agreed === reader || passOf(parent.id) === "verified");
   const linked = useSyncExternalStore(neverChanges, bugInUrl, () => null);
   const [picked, pick] = useState<string>();
-  const chosen = picked ?? linked;
-  const url = bugs.find(({ number }) => String(number) === chosen)?.url ?? props.ownUrl;
+  const chosen = props.bugs.find(({ number }) => String(number) === (picked ?? linked));
+  const { bugs, hasOwn } = offerBugs(props.bugs, student, chosen);
+  const url = chosen?.url ?? (hasOwn ? props.ownUrl : bugs[0]?.url);
   const [loaded, retry] = useFaultyVersion(hasStarted ? url : undefined);
+
+  const isWithheld = isOnTrack && isRefusal(loaded);
+  useEffect(() => {
+    if (isWithheld) recordRefusal(parent.id);
+  }, [isWithheld, parent.id]);
 
   function choose(value: string): void {
     pick(value);
     history.replaceState(history.state, "", value === own ? location.pathname : `?bug=${value}`);
   }
 
-  if (typeof loaded === "object") {
-    const isExposed = (bug?: number) => passOf(breakItId(parent.id, bug)) !== undefined;
-    const option = (name: string, bug?: number) => ({
-      value: String(bug ?? own),
-      label: isExposed(bug) ? words.bugs.exposed(name) : name,
-    });
-    const left = bugs.filter(({ number }) => number !== loaded.bug && !isExposed(number));
-    const next = left.find(({ number }) => number > (loaded.bug ?? 0)) ?? left[0];
-    const { nextBug, others } = challenges[locale].breakIt;
-    const nextSteps = (
-      <p className={styles.row}>
-        {next && (
-          <Button size="small" kind="primary" onClick={() => choose(String(next.number))}>
-            {nextBug}
-          </Button>
-        )}
-        <LinkButton size="small" href={`/${locale}/course#challenges`}>
-          {others}
-        </LinkButton>
-      </p>
-    );
-    const isOwn = loaded.bug === undefined;
-    const options = [
-      ...(viewer || isOwn ? [option(words.bugs.own)] : []),
-      ...bugs.map(({ number }) => option(words.bugs.numbered(number), number)),
-    ];
+  if (typeof loaded !== "object") {
+    const waiting = hasStarted ? "loading" : "asking";
     return (
-      <main id={mainId} tabIndex={-1} className={labStyles.page}>
-        <BreakItWorkspace
-          key={loaded.lab.id}
-          lab={loaded.lab}
-          parentId={parent.id}
-          locale={locale}
-          grader={props.grader}
-          setup={props.setup}
-          afterChallenge={nextSteps}
-        >
-          <Select
-            label={words.bugs.label}
-            options={options}
-            value={String(loaded.bug ?? own)}
-            onValueChange={choose}
-          />
-          <p className={styles.note}>
-            {!isStaticSite() && (isOwn ? words.bugs.ownNote : words.bugs.practiceNote)}
-          </p>
-          {props.children}
-        </BreakItWorkspace>
-      </main>
+      <StartPage
+        {...{ locale, title, parent, positions, isOnTrack, next }}
+        state={url === undefined ? "early" : (loaded ?? waiting)}
+        onStart={isReaderKnown ? () => agree(reader) : undefined}
+        onRetry={retry}
+      />
     );
   }
 
-  return (
-    <Page narrow>
-      <h1>{title}</h1>
-      <p>{words.lead}</p>
-      <p>{words.start.spoiler(parent.title)}</p>
-      {!hasStarted && !isStaticSite() && <p>{words.start.recorded}</p>}
-      {hasStarted && loaded === undefined && <p role="status">{words.start.loading}</p>}
-      {loaded !== undefined && (
-        <Notice tone={loaded === "failed" ? "warn" : "info"} role="alert">
-          {loaded === "failed" ? words.start.failed : words.refusals[loaded]}
-        </Notice>
+  const isExposed = (bug?: number) => passOf(breakItId(parent.id, bug)) !== undefined;
+  const option = (name: string, bug?: number) => ({
+    value: String(bug ?? own),
+    label: isExposed(bug) ? words.bugs.exposed(name) : name,
+  });
+  const left = bugs.filter(({ number }) => number !== loaded.bug && !isExposed(number));
+  const another = left.find(({ number }) => number > (loaded.bug ?? 0)) ?? left[0];
+  const { nextBug, others } = challenges[locale].breakIt;
+  const nextSteps = (
+    <>
+      {loaded.source && (
+        <p>
+          <a href={loaded.source} target="_blank" rel="noreferrer">
+            {words.source}
+          </a>
+        </p>
       )}
-      <p className={styles.row}>
-        {!hasStarted && (
-          <Button kind="primary" disabled={!isReaderKnown} onClick={() => agree(reader)}>
-            {words.start.button}
+      <div className={styles.row}>
+        {next && <NextButtons size="small" next={next} />}
+        {another && (
+          <Button
+            size="small"
+            kind={isOnTrack ? "secondary" : "primary"}
+            onClick={() => choose(String(another.number))}
+          >
+            {nextBug}
           </Button>
         )}
-        {loaded === "failed" && <Button onClick={retry}>{words.start.retry}</Button>}
-        <LinkButton href={`/${locale}/labs/${parent.id}`}>{words.start.toLab}</LinkButton>
-      </p>
-    </Page>
+        {!isOnTrack && (
+          <LinkButton size="small" href={`/${locale}/course#challenges`}>
+            {others}
+          </LinkButton>
+        )}
+      </div>
+    </>
+  );
+  const isOwn = loaded.bug === undefined;
+  const options = [
+    ...((viewer && hasOwn) || isOwn ? [option(words.bugs.own)] : []),
+    ...bugs.map(({ number }) => option(words.bugs.numbered(number), number)),
+  ];
+  const hidden = listHiddenFiles(props.stagesByFile, loaded, student);
+  return (
+    <main id={mainId} tabIndex={-1} className={labStyles.page}>
+      <BreakItWorkspace
+        key={[loaded.lab.id, ...hidden].join()}
+        lab={removeFiles(loaded.lab, hidden)}
+        parentId={parent.id}
+        locale={locale}
+        grader={props.grader}
+        setup={props.setup}
+        next={next}
+        trackStep={trackStep}
+        position={<TrackPosition positions={positions} isCompact />}
+        afterChallenge={nextSteps}
+      >
+        <Select
+          label={words.bugs.label}
+          options={options}
+          value={String(loaded.bug ?? own)}
+          onValueChange={choose}
+        />
+        <p className={styles.note}>
+          {!isStaticSite() && (isOwn ? words.bugs.ownNote : words.bugs.practiceNote)}
+        </p>
+        {props.children}
+      </BreakItWorkspace>
+    </main>
   );
 }

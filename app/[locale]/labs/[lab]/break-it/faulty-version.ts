@@ -1,15 +1,14 @@
 import {
   type BreakIt,
   breakItId,
+  breakItMinutes as minutes,
   breakItStage,
   type Bug,
   starterWith,
 } from "@/lib/contract/break-it";
 import type { WorkspaceLab } from "@/lib/ui/workspace/types";
 
-const minutes = 15;
-
-export interface FaultyVersion {
+export interface FaultyVersion extends Pick<Bug, "source" | "neededStages"> {
   /** The bug's number if it is for practice, and absent for the viewer's own bug. */
   readonly bug?: number;
   readonly lab: WorkspaceLab;
@@ -25,6 +24,8 @@ export function faultyVersion(
   const { version, title, files, groups, tests, api } = exercise;
   return {
     ...(!isOwn && { bug: bug.number }),
+    ...(bug.source && { source: bug.source }),
+    neededStages: bug.neededStages,
     lab: {
       ...{ version, title, files, groups, tests, api, minutes },
       id: breakItId(exercise.lab, isOwn ? undefined : bug.number),

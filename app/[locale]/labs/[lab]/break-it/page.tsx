@@ -2,7 +2,9 @@ import type { Metadata } from "next";
 import { NextIntlClientProvider } from "next-intl";
 import { setRequestLocale } from "next-intl/server";
 import { notFound } from "next/navigation";
-import { getLabTexts } from "@/lib/content";
+import { getCourse, getLabTexts } from "@/lib/content";
+import { toStageReference } from "@/lib/contract/split-stages";
+import { milestoneStages } from "@/lib/contract/stages";
 import { readSandboxIndex, sandboxUrls } from "@/lib/grader/browser/assets.server";
 import { isLocale } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
@@ -11,6 +13,8 @@ import { breakItOf } from "@/lib/site/break-it";
 import { findOfferedLab } from "@/lib/site/labs";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import type { LocaleProps } from "../../../page-locale";
+import { studyPlan } from "../../../_progress/study-plan";
+import { positionsOf } from "../../../_tracks/positions";
 import { editorSetup } from "../editor-setup.server";
 import { LabText } from "../lab-text";
 import { BreakItExercise } from "./exercise.client";
@@ -38,7 +42,8 @@ export default async function BreakItPage(props: LocaleProps<"lab">) {
   const { locale, lab, exercise } = found;
   setRequestLocale(locale);
   const { lead, guide } = breakIt[locale];
-  const [texts, setup, sandbox] = await Promise.all([
+  const [course, texts, setup, sandbox] = await Promise.all([
+    getCourse(locale),
     getLabTexts(lab.id, locale),
     editorSetup(locale),
     readSandboxIndex(),
@@ -54,9 +59,21 @@ export default async function BreakItPage(props: LocaleProps<"lab">) {
         key={exercise.version}
         locale={locale}
         title={exercise.title[locale]}
-        parent={{ id: lab.id, title: lab.title[locale] }}
+        parent={{
+          id: lab.id,
+          title: lab.title[locale],
+          stages: lab.groups.map(toStageReference),
+          basics: lab.milestone && milestoneStages(lab),
+        }}
+        stagesByFile={exercise.stagesByFile}
+        plan={studyPlan(course, locale)}
+        positions={positionsOf(course.tracks, { kind: "break-it", id: lab.id }, locale)}
         ownUrl={fileUrl(locale, lab.id, "own")}
-        bugs={exercise.bugs.map(({ number }) => ({ number, url: fileUrl(locale, lab.id, number) }))}
+        bugs={exercise.bugs.map(({ number, neededStages }) => ({
+          number,
+          neededStages,
+          url: fileUrl(locale, lab.id, number),
+        }))}
         grader={{ bundleUrl: fileUrl(locale, lab.id, "bundle"), sandbox: sandboxUrls(sandbox) }}
         setup={setup}
       >

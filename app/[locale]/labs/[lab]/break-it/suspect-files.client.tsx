@@ -6,10 +6,11 @@ import styles from "./break-it.module.css";
 
 /** A button for each file that may have the bug, which opens it in the editor. */
 export function SuspectFiles({ paths }: { readonly paths: readonly string[] }): ReactNode {
-  const { goTo } = useWorkspace();
+  const { lab, goTo } = useWorkspace();
+  const shown = paths.filter((file) => Object.hasOwn(lab.starter, file));
   return (
     <p className={styles.row}>
-      {paths.map((file) => (
+      {shown.map((file) => (
         <Button key={file} size="small" onClick={() => goTo({ file, line: 1, column: 1 })}>
           {file}
         </Button>

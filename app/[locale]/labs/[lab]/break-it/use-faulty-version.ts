@@ -10,7 +10,7 @@ export type Refusal = keyof typeof breakIt.en.refusals;
 /** Undefined while there is no URL, and while it loads. */
 export type Loaded = FaultyVersion | Refusal | "failed" | undefined;
 
-const isRefusal = (code: unknown): code is Refusal =>
+export const isRefusal = (code: unknown): code is Refusal =>
   typeof code === "string" && Object.hasOwn(breakIt.en.refusals, code);
 
 async function fetchVersion(url: string): Promise<FaultyVersion | Refusal> {

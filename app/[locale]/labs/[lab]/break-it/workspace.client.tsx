@@ -5,11 +5,15 @@ import type { BrowserGraderOptions } from "@/lib/grader/browser/client";
 import type { Locale } from "@/lib/i18n/locales";
 import * as breakIt from "@/lib/i18n/messages/break-it";
 import type { EditorSetup, WorkspaceLab } from "@/lib/ui/workspace/types";
+import type { WorkspaceInput } from "@/lib/ui/workspace/use-workspace-value";
 import { Workspace } from "@/lib/ui/workspace/workspace";
 import { createServices } from "../services.client";
 import { useReaderInput } from "../use-reader-input.client";
 
-export interface BreakItWorkspaceProps {
+export interface BreakItWorkspaceProps extends Pick<
+  WorkspaceInput,
+  "next" | "trackStep" | "position"
+> {
   readonly lab: WorkspaceLab;
   /** The id of the lab whose component has the bug. */
   readonly parentId: string;
@@ -40,7 +44,9 @@ function breakItServices(
 
 /** The labs' workspace, with the faulty version as its given files. */
 export function BreakItWorkspace(props: BreakItWorkspaceProps): ReactNode {
-  const { lab, parentId, grader, setup, locale, children } = props;
+  const { parentId, grader, setup, locale, children } = props;
+  // The workspace needs one object for its whole life. The parent changes the key for other files.
+  const [lab] = useState(props.lab);
   const [services] = useState(() => breakItServices({ lab, grader, locale }));
   const reader = useReaderInput(lab.id, locale, breakItPath(parentId));
   useEffect(() => services.start(), [services]);
@@ -51,6 +57,9 @@ export function BreakItWorkspace(props: BreakItWorkspaceProps): ReactNode {
       services={services}
       setup={setup}
       {...reader}
+      next={props.next}
+      trackStep={props.trackStep}
+      position={props.position}
       afterChallenge={props.afterChallenge}
       guide={{ instructions: children, hints }}
     />

@@ -5,6 +5,7 @@ import type { FinaleLab, FinaleServices } from "@/cluster/ui/finale/services";
 import type { StageReference } from "@/lib/contract/split-stages";
 import {
   isStepDone,
+  isTrackFinished,
   type StepLink,
   type StepReference,
   type TrackProgress,
@@ -48,7 +49,7 @@ export function OwnFinale({ urls, labs, ending, ...page }: Props): ReactNode {
     };
   });
   const entries = labs.map((lab) => [lab.id, describeLab(lab, reader, page.locale)]);
-  const isFinished = ending?.steps.every((step) => isStepDone(step, reader));
+  const isFinished = ending && isTrackFinished(ending.steps, reader);
   const finished = isFinished ? ending?.text : undefined;
   return <FinalePage {...page} {...{ services, finished }} labs={Object.fromEntries(entries)} />;
 }

@@ -5,6 +5,8 @@ import { actions } from "@/lib/classes/actions";
 import { attempt, catalogOf, enroll, hireAssistant, lab, newClass } from "@/lib/classes/testing";
 import type { ReferencePolicy } from "@/lib/config/references";
 import { breakItId } from "@/lib/contract/break-it";
+import { milestoneStages } from "@/lib/contract/stages";
+import { mergeProgress, mergeSchema } from "@/lib/progress";
 import { findBreakIt, offersBreakIt } from "@/lib/site/break-it";
 import { requireLab } from "@/lib/site/require-lab";
 import { onSqlite } from "@/tests/helpers/databases";
@@ -53,6 +55,22 @@ it("gives classmates different bugs, the same one after a reload, and records th
   expect(other.lab.starter).not.toEqual(own.lab.starter);
   expect(await version("own", ada.viewer)).toEqual(own);
   expect(await db.referenceView.count({ where: { lab: id } })).toBe(2);
+});
+
+it("draws no bug of a later stage for students who have stopped at a lab's milestone", async () => {
+  const { db, teacher } = await setUp();
+  const stages = milestoneStages(await requireLab("informer")).map((stage) => ({
+    lab: "informer",
+    stage,
+    doneAt: 1,
+  }));
+  for (let i = 0; i < 6; i++) {
+    const { viewer } = await enroll(teacher);
+    await mergeProgress(db, viewer, mergeSchema.parse({ device: "laptop", stages }));
+    await callRoute(db, GET, { viewer, params: { locale: "en", lab: "informer", file: "own" } });
+  }
+  const drawn = new Set((await db.bugDraw.findMany()).map(({ bug }) => bug));
+  expect([...drawn].sort()).toEqual(["1", "2", "4", "5", "6"]);
 });
 
 it("sends a guest the first bug for practice, without comments or anything of another bug", async () => {

@@ -1,13 +1,25 @@
-import { viewerOfRequest } from "@/lib/auth";
+import { type Viewer, viewerOfRequest } from "@/lib/auth";
 import { isStaticSite } from "@/lib/browser/site-url";
+import type { BreakIt, Bug } from "@/lib/contract/break-it";
 import { database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
-import { admitToBreakIt, findBreakIt, ownBug, readBreakItBundle } from "@/lib/site/break-it";
+import {
+  admitToBreakIt,
+  findBreakIt,
+  listDrawableBugs,
+  ownBug,
+  readBreakItBundle,
+} from "@/lib/site/break-it";
 import { guarded, json } from "@/lib/site/json-route";
 import { fileName } from "../files";
 import { faultyVersion } from "../faulty-version";
 
 const headers = { "cache-control": "no-store", "x-robots-tag": "noindex" };
+
+async function drawBug(viewer: Viewer, exercise: BreakIt): Promise<Bug> {
+  const drawable = await listDrawableBugs(database(), viewer, exercise);
+  return ownBug(database(), viewer.id, exercise, drawable);
+}
 
 /** A faulty version, or the script that grades it. Neither is part of the page, because both reveal the reference solution. */
 export const GET = guarded(async (request, param) => {
@@ -22,7 +34,7 @@ export const GET = guarded(async (request, param) => {
     return new Response(await readBreakItBundle(exercise), {
       headers: { ...headers, "content-type": "text/plain; charset=utf-8" },
     });
-  const own = viewer && !numbered ? await ownBug(database(), viewer.id, exercise) : undefined;
+  const own = viewer && !numbered ? await drawBug(viewer, exercise) : undefined;
   // A guest has no bug of their own, and practices from the first one on.
   const bug = own ?? numbered ?? exercise.bugs[0]!;
   return json(faultyVersion(exercise, bug, own !== undefined, param("locale")), 200, headers);

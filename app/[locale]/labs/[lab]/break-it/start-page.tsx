@@ -1,0 +1,72 @@
+import type { ReactNode } from "react";
+import { isStaticSite } from "@/lib/browser/site-url";
+import type { NextAction } from "@/lib/contract/track";
+import type { Locale } from "@/lib/i18n/locales";
+import * as breakIt from "@/lib/i18n/messages/break-it";
+import { Button } from "@/lib/ui/primitives/button";
+import { LinkButton } from "@/lib/ui/primitives/link-button";
+import { Notice } from "@/lib/ui/primitives/notice";
+import { Page } from "@/lib/ui/shell/page";
+import { NextButtons } from "@/lib/ui/tracks/next-buttons";
+import type { Position } from "../../../_tracks/positions";
+import { TrackPosition } from "../../../_tracks/track-position";
+import styles from "./break-it.module.css";
+import { isRefusal, type Refusal } from "./use-faulty-version";
+
+interface Props {
+  readonly locale: Locale;
+  readonly title: string;
+  readonly parent: { readonly id: string; readonly title: string };
+  readonly positions: readonly Position[];
+  /** `early`: the student is on a track, and has not finished the stages of any bug. */
+  readonly state: "early" | "asking" | "loading" | "failed" | Refusal;
+  readonly isOnTrack: boolean;
+  /** The next step, once the track no longer waits for this one. */
+  readonly next: NextAction | undefined;
+  /** Undefined until the reader is known. */
+  readonly onStart: (() => void) | undefined;
+  readonly onRetry: () => void;
+}
+
+/** The page before the workspace. It asks whether to start, or says why the exercise cannot open. */
+export function StartPage(props: Props): ReactNode {
+  const { locale, parent, state, isOnTrack, onStart } = props;
+  const { lead, start, refusals } = breakIt[locale];
+  const describeCode = isOnTrack ? start.finishedOnly : start.spoiler;
+  const next = isRefusal(state) ? props.next : undefined;
+  return (
+    <Page narrow>
+      <TrackPosition positions={props.positions} />
+      <h1>{props.title}</h1>
+      <p>{lead}</p>
+      <p>{state === "early" ? start.tooEarly(parent.title) : describeCode(parent.title)}</p>
+      {state === "asking" && !isStaticSite() && <p>{start.recorded}</p>}
+      {state === "loading" && <p role="status">{start.loading}</p>}
+      {state === "failed" && (
+        <Notice tone="warn" role="alert">
+          {start.failed}
+        </Notice>
+      )}
+      {isRefusal(state) && (
+        <Notice tone="info" role="alert">
+          {refusals[state]} {next && start.skipped}
+        </Notice>
+      )}
+      <div className={styles.row}>
+        {state === "asking" && (
+          <Button kind="primary" disabled={!onStart} onClick={onStart}>
+            {start.button}
+          </Button>
+        )}
+        {state === "failed" && <Button onClick={props.onRetry}>{start.retry}</Button>}
+        {next && <NextButtons next={next} />}
+        <LinkButton
+          kind={state === "early" ? "primary" : "secondary"}
+          href={`/${locale}/labs/${parent.id}`}
+        >
+          {start.toLab}
+        </LinkButton>
+      </div>
+    </Page>
+  );
+}
