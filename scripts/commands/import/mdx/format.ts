@@ -36,6 +36,9 @@ export function toMdx(
   return mustBeMdx ? { file, reason: "invalid", detail: errors.join("; ") } : undefined;
 }
 
+/** Other tools read `2021-02-12T16:59:59-6:00` as a time. Here it stays a text, and `Date` needs `-06:00`. */
+const shortTimeZone = /(?<=\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d ?[-+])\d:\d\d/g;
+
 /** The fields of a note's front matter that its lesson's code reads, with their types. */
 export function findUsedFields({ text, fields }: NoteFile, body: string): Settings {
   const uses = [...withoutCodeBlocks(body).matchAll(/\bfrontmatter(?:\??\.(\w+)|(?=\s*[}),;[]))/g)];
@@ -43,5 +46,6 @@ export function findUsedFields({ text, fields }: NoteFile, body: string): Settin
   const isUsed = ([key]: [string, unknown]) => uses.some(([, name = key]) => name === key);
   // In the fields that the import reads, YAML's `false` is a text, which would switch an answer on.
   const { yaml } = splitFrontMatter(text);
-  return Object.fromEntries(entriesAt(yaml === null ? fields : parseData(yaml)).filter(isUsed));
+  const typed = yaml === null ? fields : parseData(yaml.replace(shortTimeZone, "0$&"));
+  return Object.fromEntries(entriesAt(typed).filter(isUsed));
 }

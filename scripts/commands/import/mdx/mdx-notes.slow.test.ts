@@ -200,6 +200,15 @@ export const Card = (_: { a: Metadata }) => (
   });
 });
 
+it("gives a text's code a time that only YAML 1.1 can read, in the form that Date reads", async () => {
+  const { run, build } = notesWith({
+    "a.mdx":
+      "---\ndue: { at: 2021-02-12T16:59:59-6:00 }\n---\nDue {new Date(frontMatter.due.at).toISOString()}",
+  });
+  await run(".", { allowCode: allowed.allowCode });
+  expect((await build("a")).html).toBe("<p>Due 2021-02-12T22:59:59.000Z</p>");
+});
+
 describe("the summary", () => {
   const using = (name: string) => `import A from "./${name}";\n\n<A>One.</A>\n\n<A>Two.</A>`;
 
