@@ -127,7 +127,7 @@ test("a lab opens on the assigned stages, and a loop in another stage costs noth
   });
   await page.goto("/en/progress");
   await page.goto(`/en/labs/informer#assignment-${id}`);
-  await expect(page.getByRole("heading", { name: /^Stage 8 · / })).toBeInViewport();
+  await expect(page.getByRole("heading", { name: /^Stage 9 · / })).toBeInViewport();
 });
 
 test("stages from a terminal and from another device count on every page", async ({
