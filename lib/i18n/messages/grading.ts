@@ -13,7 +13,7 @@ export const en = {
   actual: "actual",
   console: "Console",
   faults:
-    "Smallest set of faults that reproduces the failure ({processes}; seed {seed}; until {until} ms)",
+    "Faults that reproduce the failure ({processes}; seed {seed}; until {until} ms)",
   noFaults: "The test fails even without faults ({processes}; seed {seed}; until {until} ms)",
   hiddenTest: "runs on the server only",
   stop: {
@@ -115,7 +115,7 @@ export const zh: typeof en = {
   expected: "应为",
   actual: "实为",
   console: "控制台",
-  faults: "复现失败所需的最少故障（{processes}；随机种子 {seed}；运行到 {until} ms）",
+  faults: "能复现失败的故障（{processes}；随机种子 {seed}；运行到 {until} ms）",
   noFaults: "没有任何故障也会失败（{processes}；随机种子 {seed}；运行到 {until} ms）",
   hiddenTest: "只在服务器上运行",
   stop: {

@@ -144,7 +144,7 @@ export const en = {
     ] as readonly (readonly [string, string])[],
   },
   schedule: {
-    title: "Smallest set of faults that reproduces the failure",
+    title: "Faults that reproduce the failure",
     none: "The test fails even without faults.",
     processes: (names: string) => `Processes: ${names}`,
     seed: "Seed",
@@ -315,7 +315,7 @@ export const zh: typeof en = {
     ],
   },
   schedule: {
-    title: "复现失败所需的最少故障",
+    title: "能复现失败的故障",
     none: "没有任何故障也会失败。",
     processes: (names) => `进程：${names}`,
     seed: "随机种子",

@@ -52,10 +52,10 @@ describe("a failure under faults", () => {
       faults: [{ kind: "crash", at: 120, for: 330, process: "n2" }],
     } as const;
     expect(printed(schedule, "en")).toContain(
-      "  Smallest set of faults that reproduces the failure (n1 n2; seed 99; until 470 ms)\n    120–450 ms: crash n2\n",
+      "  Faults that reproduce the failure (n1 n2; seed 99; until 470 ms)\n    120–450 ms: crash n2\n",
     );
     expect(printed(schedule, "zh")).toContain(
-      "  复现失败所需的最少故障（n1 n2；随机种子 99；运行到 470 ms）\n    120–450 ms: crash n2\n",
+      "  能复现失败的故障（n1 n2；随机种子 99；运行到 470 ms）\n    120–450 ms: crash n2\n",
     );
   });
 
