@@ -1,6 +1,6 @@
 import { language } from "../../cli/language";
 import { defaultSeed } from "../../shared/grading/messages";
-import { defaultInspectPort } from "../../shared/student/launch-configuration";
+import { defaultInspectPort } from "@/lib/student-folder/launch-configuration";
 import { Terminal } from "../../shared/student/terminal";
 import { test } from "../../shared/student/test-command";
 

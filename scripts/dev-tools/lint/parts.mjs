@@ -36,6 +36,10 @@ export const parts = {
     files: "lib/lab-folder",
     mayImport: ["contract", "grader", "content", "files", "yaml"],
   },
+  "student-folder": {
+    files: "lib/student-folder",
+    mayImport: ["contract", "grader", "content", "i18n", "config"],
+  },
   browser: { files: "lib/browser", mayImport: [] },
   // It imports only the types of its fields.
   "process-state": {
@@ -96,6 +100,7 @@ export const parts = {
       "labs-view",
       "cluster-ui",
       "labs-api",
+      "student-folder",
       "yaml",
     ],
   },

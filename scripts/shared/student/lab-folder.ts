@@ -8,9 +8,10 @@ import { limits } from "@/lib/grader/compile/limits";
 import { listLabOptions, tsconfigOptions } from "@/lib/grader/compile/options";
 import { readText, writeWhole } from "@/lib/files";
 import type { Locale } from "@/lib/i18n/locales";
+import { root } from "../../launcher/root.mjs";
 import { readSubmission } from "../grading/files";
-import { launchConfiguration } from "./launch-configuration";
-import { plainMarkdown } from "./markdown";
+import { launchConfiguration } from "@/lib/student-folder/launch-configuration";
+import { plainMarkdown } from "@/lib/student-folder/markdown";
 import { message, Refusal } from "./messages";
 import { copiesFolder, writeTestCopies } from "./test-copies";
 import { tutorFile, writeTutorFile } from "./tutor-file";
@@ -75,7 +76,7 @@ export function writeLab(
   write("INSTRUCTIONS.md", instructions.join("\n\n"), "lab");
   if (kit.hints) write("HINTS.md", plainMarkdown(kit.hints, locale), "lab");
   if (!writeTutorFile(folder, lab.title, locale)) kept.push(tutorFile);
-  write(".vscode/launch.json", launchConfiguration(folder, lab, locale), "student");
+  write(".vscode/launch.json", launchConfiguration(findProgram(folder), lab, locale), "student");
   const include = ["**/*.ts", "**/*.mts", "**/*.js", "**/*.mjs", ".reconcile/api.d.ts"];
   write(
     "tsconfig.json",
@@ -90,6 +91,13 @@ export function writeLab(
   writeWhole(path.join(testsOf(folder), lab.id, lab.bundles.full), kit.bundle);
   writeWhole(path.join(testsOf(folder), lab.id, "manifest.json"), JSON.stringify(lab));
   return kept;
+}
+
+/** A relative path keeps working when the lab is moved together with the installed package. */
+function findProgram(folder: string): string {
+  const launcher = path.relative(folder, path.join(root, "scripts", "reconcile.mjs"));
+  if (path.isAbsolute(launcher)) return launcher;
+  return `\${workspaceFolder}/${launcher.replaceAll(path.sep, "/")}`;
 }
 
 export function requireLab(folder: string): LabManifest {

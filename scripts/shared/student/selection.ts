@@ -1,19 +1,10 @@
 import type { LabManifest } from "@/lib/contract/lab";
 import { selectStages } from "@/lib/contract/split-stages";
 import type { Locale } from "@/lib/i18n/locales";
+import { listTestChoices } from "@/lib/student-folder/test-choices";
 import { message, Refusal } from "./messages";
 
 type Lab = Pick<LabManifest, "groups" | "tests">;
-
-/** The values that `--only` accepts, with their titles: each stage's number, followed by its tests' ids. */
-export function choices(lab: Lab, locale: Locale): { value: string; label: string }[] {
-  return lab.groups.flatMap((group, index) => [
-    { value: String(index + 1), label: group.title[locale] },
-    ...lab.tests
-      .filter((test) => test.group === group.id)
-      .map(({ id, title }) => ({ value: id, label: `  ${title[locale]}` })),
-  ]);
-}
 
 /**
  * The ids of the tests that `--only` names.
@@ -27,7 +18,7 @@ export function selectTests(lab: Lab, name: string, locale: Locale): string[] {
   const stages = (named.length > 0 ? named : numbered).map(({ id }) => id);
   const tests = lab.tests.filter(({ group }) => stages.includes(group)).map(({ id }) => id);
   if (tests.length > 0) return tests;
-  const all = choices(lab, locale);
+  const all = listTestChoices(lab, locale);
   const width = Math.max(...all.map(({ value }) => value.length));
   const list = all.map(({ value, label }) => `  ${value.padEnd(width)}  ${label}`).join("\n");
   throw new Refusal(message("unknownTest", { name, list }));

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
-import { root } from "../built-labs";
+import { root } from "@/scripts/shared/built-labs";
 import { labIds } from "@/lib/lab-folder/sources";
 import { plainMarkdown } from "./markdown";
 
