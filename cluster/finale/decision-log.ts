@@ -4,7 +4,7 @@ import { moduleId } from "@/cluster/live/linker/module-id";
 import type { ProbeContext } from "@/cluster/session/demonstration/probe";
 import { probes } from "@/cluster/session/demonstration/probes";
 import { toModuleId } from "@/lib/contract/module-ids";
-import { parts, type PartId } from "./parts";
+import { partOf, type Part, type PartId } from "./parts";
 import type { Decision } from "./protocol";
 import type { Supervisor } from "./supervisor";
 
@@ -12,6 +12,7 @@ export interface LoggedDecision extends Decision {
   readonly part: PartId;
   readonly time: number;
   readonly process: string;
+  readonly tag: string | undefined;
 }
 
 type Context = Omit<ProbeContext, "report" | "loadFile">;
@@ -28,27 +29,31 @@ export class DecisionLog {
     this.#supervisor = supervisor;
     this.#context = context;
     const table = { ...kit.table };
-    for (const { id: part, files } of parts)
-      for (const [lab, names] of Object.entries(files))
-        for (const file of names) {
-          const id = moduleId(lab, toModuleId(file));
-          table[id] = { ...table[id]!, onLoad: this.#attachProbe(part, lab, file) };
-        }
+    for (const name of Object.keys(probes)) {
+      const [lab = "", file = ""] = name.split("/");
+      const part = partOf(lab);
+      if (!part) continue;
+      const id = moduleId(lab, toModuleId(file));
+      table[id] = { ...table[id]!, onLoad: this.#attachProbe(part, lab, file) };
+    }
     this.kit = { ...kit, table };
   }
 
-  #attachProbe(part: PartId, lab: string, file: string): NonNullable<Module["onLoad"]> {
+  #attachProbe(part: Part, lab: string, file: string): NonNullable<Module["onLoad"]> {
     const { now, process } = this.#context;
+    const isListed = part.files[lab]!.includes(file);
     return (exports, replacement, load, entry) => {
       // The Raft log has its own copy of the reference's election, which must not count.
       if (entry === raftIds.log && lab !== "raft-log") return;
       probes[`${lab}/${file}`]!.attach?.(exports, {
         ...this.#context,
         loadFile: (name) => load(moduleId(lab, name)),
-        report: ({ call, en, zh, isYes }) => {
+        report: ({ call, en, zh, isYes, violation, tag }) => {
+          // The decisions of a part's other files are shown only if they break a rule.
+          if (!isListed && !violation) return;
           const own = replacement && this.#supervisor.findFunction(lab, file, call);
-          const decision = { lab, file, call, ...own, isYes, text: { en, zh } };
-          this.entries.push({ ...decision, part, time: now(), process: process() });
+          const decision = { lab, file, call, ...own, isYes, violation, text: { en, zh } };
+          this.entries.push({ ...decision, tag, part: part.id, time: now(), process: process() });
         },
       });
     };
@@ -58,10 +63,3 @@ export class DecisionLog {
 /** Whether a decision takes a write toward its commit. */
 export const isReplication = ({ lab, call, isYes }: Decision): boolean =>
   lab === "raft-log" && !(call === "maybeCommit" && !isYes);
-
-/** The informer's queue reports a change only after `processDeltas` has handled it. This lists the cause first. */
-export function inPipelineOrder(decisions: readonly LoggedDecision[]): LoggedDecision[] {
-  const stageOf = ({ file }: Decision): number =>
-    ["delta_fifo.ts", "process_deltas.ts"].indexOf(file);
-  return decisions.toSorted((a, b) => stageOf(a) - stageOf(b));
-}

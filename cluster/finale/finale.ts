@@ -3,18 +3,26 @@ import { messageOf } from "@/lib/contract/message-of";
 import { toFileName } from "@/lib/contract/module-ids";
 import type { Replacements } from "@/cluster/live/linker/link";
 import { say } from "@/cluster/tools/why/words";
-import { cutWatch, failReconcile, killLeader } from "./faults";
+import { stopEtcd } from "./faults/etcd";
+import type { Fault } from "./faults/fault";
+import { failReconcile } from "./faults/reconcile";
+import { cutWatch } from "./faults/watch";
 import { apply } from "./journey";
 import { partOf } from "./parts";
-import type { Chapter, ChapterId, Problem } from "./protocol";
+import type { Chapter, ChapterChoice, FaultId, Problem, Questions } from "./protocol";
 import { FinaleRun, Missed, type RunOptions } from "./run";
 
-const scripts: Readonly<Record<ChapterId, (run: FinaleRun) => Promise<void>>> = {
-  apply,
-  leader: killLeader,
+const faults: Readonly<Record<FaultId, Fault>> = {
+  etcd: stopEtcd,
   watch: cutWatch,
   reconcile: failReconcile,
 };
+
+function playOn(run: FinaleRun, { chapter, victim = "" }: ChapterChoice): Promise<void> {
+  if (chapter === "apply") return apply(run);
+  run.beginChapter();
+  return faults[chapter].play(run, victim);
+}
 
 const crashed = say("The cluster crashed", "集群崩溃了");
 const stopped = say("The run ends here.", "运行到这里就停下了。");
@@ -24,7 +32,8 @@ export class Finale {
   readonly #options: RunOptions;
   readonly #own: Replacements;
   readonly #run: FinaleRun;
-  readonly #played: ChapterId[] = [];
+  readonly #played: ChapterChoice[] = [];
+  #isRepeating = false;
 
   /** @param own compiled with `rounds: 0` */
   constructor(options: RunOptions, own: Replacements) {
@@ -33,18 +42,28 @@ export class Finale {
     this.#run = new FinaleRun(options, own);
   }
 
+  /** The virtual time in ms. */
+  get now(): number {
+    return this.#run.now;
+  }
+
   /** Takes the error of a rejected promise that nobody handles. */
   noteError(error: unknown): void {
     this.#run.supervisor.noteError(error);
   }
 
+  /** Takes a line from the console, during the call that logs it. */
+  noteLine(text: string): void {
+    if (!this.#isRepeating) this.#run.logLine(text);
+  }
+
   /** Begin with "apply". After a chapter with a problem, the cluster can't go on. */
-  async play(chapter: ChapterId): Promise<Chapter> {
+  async play(choice: ChapterChoice): Promise<Chapter> {
     const run = this.#run;
-    this.#played.push(chapter);
+    this.#played.push(choice);
     try {
-      await scripts[chapter](run);
-      return { stops: run.stops };
+      await playOn(run, choice);
+      return { ...run.endChapter(), questions: this.#ask() };
     } catch (error) {
       const isMissed = error instanceof Missed;
       if (!isMissed) run.supervisor.noteError(error);
@@ -54,16 +73,25 @@ export class Finale {
         ({ kind: "unknown", message: isMissed ? undefined : messageOf(error) } as const);
       const lab = "at" in problem ? problem.at.lab : "lab" in problem ? problem.lab : "";
       const part = partOf(lab);
+      // A wrong result has no line, but the part's decisions may show it, also those of earlier chapters.
+      const broken = run.decisionsOf(part?.id, 0).filter(({ violation }) => violation);
       run.addStop({
         title: isMissed ? error.title : crashed,
         say: stopped,
         place: part?.places[0] ?? "api",
         isFault: true,
-        // A wrong result has no line, but the part's decisions may show it.
-        decisions: problem.kind === "wrong" ? run.decisionsOf(part?.id) : [],
+        decisions: problem.kind === "wrong" ? [...broken, ...run.decisionsOf(part?.id)] : [],
       });
-      return { stops: run.stops, problem };
+      return { ...run.endChapter(), problem };
     }
+  }
+
+  #ask(): Questions {
+    const questions = Object.entries(faults).map(([id, fault]) => {
+      const question = fault.ask(this.#run);
+      return [id, { ...question, places: this.#run.draw({ place: question.place }) }];
+    });
+    return Object.fromEntries(questions);
   }
 
   /**
@@ -86,11 +114,14 @@ export class Finale {
 
   async #failsWith(own: Replacements): Promise<boolean> {
     const run = new FinaleRun(this.#options, own);
+    this.#isRepeating = true;
     try {
-      for (const chapter of this.#played) await scripts[chapter](run);
+      for (const choice of this.#played) await playOn(run, choice);
       return false;
     } catch {
       return true;
+    } finally {
+      this.#isRepeating = false;
     }
   }
 }

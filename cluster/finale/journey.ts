@@ -8,7 +8,7 @@ import { say } from "@/cluster/tools/why/words";
 import { applyCommand, fillFirstNode } from "@/cluster/tours/apply/files";
 import type { StepId } from "@/cluster/tours/apply/run";
 import type { PlaceId } from "@/cluster/tours/apply/setting";
-import { inPipelineOrder, isReplication } from "./decision-log";
+import { isReplication } from "./decision-log";
 import { Missed, type FinaleRun } from "./run";
 
 /** n1 is nearly full and n3 has a soft taint, so the scheduler has to filter and to score. */
@@ -96,7 +96,7 @@ function showControllers(run: FinaleRun, stored: Moment, expanded: Moment, creat
       "API Server 不会调用控制器。控制器的 Informer 一直 watch 着 API Server，先把每次变化写进缓存，再调用控制器的处理函数。",
     ),
     send: [{ from: "api", to: "deployments", label: "watch" }],
-    decisions: inPipelineOrder(informed),
+    decisions: informed,
     time: informed.at(-1)?.time ?? stored.time,
     view: { step: "etcd", revision: stored.revision },
   });
@@ -119,8 +119,8 @@ function showControllers(run: FinaleRun, stored: Moment, expanded: Moment, creat
     place: "api",
     title: say(`added ${countOf(added, "toleration")} to the pod`, `给 Pod 加上了 ${added} 条容忍`),
     say: say(
-      "The ReplicaSet's pod goes through the same chain. Its tolerations decide how long it may stay on a node that has failed.",
-      "ReplicaSet 创建的 Pod 也要经过同一条准入链。节点出故障后，Pod 还能在上面留多久，由它的容忍决定。",
+      "The ReplicaSet's pod goes through the same chain. By default, it gets tolerations that let it stay for 300 seconds on a node that has failed.",
+      "ReplicaSet 创建的 Pod 也要经过同一条准入链。它默认会得到两条容忍，节点出故障后，还能在上面留 300 秒。",
     ),
     send: [{ from: "replicasets", to: "api", label: "Pod" }],
     decisions: run
@@ -139,8 +139,8 @@ function showPlacement(run: FinaleRun, created: Moment, bound: Moment): void {
     place: "scheduler",
     title: say(`chose the node \`${node}\` for the pod`, `为 Pod 选中了节点 \`${node}\``),
     say: say(
-      "`n1` is nearly full, and `n3` has a taint that pods prefer to avoid. Filters rule out nodes, and scores rank the rest.",
-      "`n1` 快满了，`n3` 带着一个 Pod 应尽量避开的污点。先过滤掉放不下的节点，再给剩下的打分。",
+      "`n1` is nearly full, and `n3` has a taint that pods prefer to avoid. Filters rule out nodes, scores rank the rest, and the highest total wins.",
+      "`n1` 快满了，`n3` 带着一个 Pod 应尽量避开的污点。先过滤掉放不下的节点，再给剩下的打分，总分最高的胜出。",
     ),
     send: [
       { from: "api", to: "scheduler", label: "watch" },

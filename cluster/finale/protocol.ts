@@ -7,11 +7,17 @@ import type { PlaceId } from "@/cluster/tours/apply/setting";
 import type { PartId } from "./parts";
 
 /** The first chapter boots the cluster. The others are faults, which can follow it in any order. */
-export const chapterIds = ["apply", "leader", "watch", "reconcile"] as const;
+export const chapterIds = ["apply", "etcd", "watch", "reconcile"] as const;
 export type ChapterId = (typeof chapterIds)[number];
+export type FaultId = Exclude<ChapterId, "apply">;
 
-export interface FinaleRequest {
+export interface ChapterChoice {
   readonly chapter: ChapterId;
+  /** For a fault, the id of one of its question's victims. */
+  readonly victim?: string | undefined;
+}
+
+export interface FinaleRequest extends ChapterChoice {
   /** The student's modules, compiled with `rounds: 0`. Only the first request has them. */
   readonly own?: Replacements | undefined;
 }
@@ -33,6 +39,23 @@ export interface Decision {
   /** Backticks mark code. */
   readonly text: Text;
   readonly isYes?: boolean | undefined;
+  /** The rule that the decision breaks, if it breaks one. */
+  readonly violation?: Text | undefined;
+}
+
+export interface ConsoleLine {
+  readonly text: string;
+  readonly process: string;
+  /** This is undefined if the browser's stack traces name no file. */
+  readonly at: CodeLine | undefined;
+  /** How often it was logged in a row. */
+  readonly count: number;
+}
+
+export interface ConsoleOutput {
+  readonly lines: readonly ConsoleLine[];
+  /** How many earlier lines are left out. */
+  readonly omitted: number;
 }
 
 /** A moment at which the picture stops. */
@@ -51,6 +74,38 @@ export interface Stop extends Pick<StepEvents, "send"> {
   readonly decisions: readonly Decision[];
   /** Commands, each after `$ `, and their output. */
   readonly transcript?: string | undefined;
+  /** What the student's code has logged since the previous stop. */
+  readonly console?: ConsoleOutput | undefined;
+}
+
+export interface Choice {
+  readonly id: string;
+  /** Backticks mark code. */
+  readonly label: Text;
+}
+
+export interface Victim extends Choice {
+  /** The label of the button that causes the fault. */
+  readonly action: Text;
+  /** The ids of the picture's items that it hits. */
+  readonly marks?: readonly string[];
+}
+
+/** What the student chooses and predicts before a fault. */
+export interface Question extends Pick<Stop, "say" | "place" | "places"> {
+  /** With only one, there is no choice. */
+  readonly victims: readonly Victim[];
+  readonly ask: Text;
+  readonly answers: readonly Choice[];
+}
+
+export type Questions = Readonly<Record<FaultId, Question>>;
+
+/** What really happened in a run. */
+export interface Outcome {
+  /** The id of one of the question's answers. */
+  readonly answer: string;
+  readonly reason: Text;
 }
 
 /** Why a chapter did not reach its end. */
@@ -67,4 +122,8 @@ export interface Chapter {
   /** With a problem, the last stop says what did not happen. */
   readonly stops: readonly Stop[];
   readonly problem?: Problem | undefined;
+  /** A fault has one, unless the run ended too early. */
+  readonly outcome?: Outcome | undefined;
+  /** The questions for the cluster as this chapter leaves it. After a problem, there are none. */
+  readonly questions?: Questions | undefined;
 }

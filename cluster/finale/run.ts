@@ -8,8 +8,10 @@ import { etcdLeader, memberStatus } from "@/cluster/live/live-etcd";
 import { say } from "@/cluster/tools/why/words";
 import { pictureOf, type FullState, type View } from "@/cluster/tours/apply/picture";
 import { ApplyRun } from "@/cluster/tours/apply/run";
+import { ConsoleLog } from "./console-log";
 import { DecisionLog, type LoggedDecision } from "./decision-log";
-import type { Decision, Stop } from "./protocol";
+import type { Chapter, Outcome, Stop } from "./protocol";
+import { selectDecisions } from "./select-decisions";
 import { Supervisor } from "./supervisor";
 
 export interface RunOptions {
@@ -18,7 +20,10 @@ export interface RunOptions {
 }
 
 /** A chapter's description of a stop. `addStop` adds the picture, the time and the terminal's output. */
-export interface StopPlan extends Omit<Stop, "places" | "time" | "transcript" | "decisions"> {
+export interface StopPlan extends Omit<
+  Stop,
+  "places" | "time" | "transcript" | "console" | "decisions"
+> {
   readonly decisions?: readonly LoggedDecision[];
   /** The step and the etcd revision to draw. By default, the picture shows the cluster's current state. */
   readonly view?: Partial<Omit<View, "place">>;
@@ -45,16 +50,21 @@ class StrictSimulation extends Simulation {
     super.spawn(name, factory, { ...options, onError: "throw" });
 }
 
-/** More decisions than this would not fit beside the picture. */
-const mostDecisions = 7;
+interface ReachedStop extends Omit<Stop, "decisions"> {
+  readonly decisions: readonly LoggedDecision[];
+}
 
 /** The tour's cluster on a student's parts, and the stops that its current chapter has reached. */
 export class FinaleRun {
   readonly supervisor: Supervisor;
-  stops: Stop[] = [];
   /** The kind of object whose informer in the controller manager reports its decisions. */
   followedKind = "Deployment";
   readonly #options: RunOptions;
+  readonly #console = new ConsoleLog();
+  #outcome: Outcome | undefined;
+  #stops: ReachedStop[] = [];
+  /** How many of the log's decisions earlier chapters have covered. */
+  #covered = 0;
   #tour: ApplyRun | undefined;
   #log: DecisionLog | undefined;
   #chapterStart = 0;
@@ -69,7 +79,7 @@ export class FinaleRun {
 
   /** @throws what the student's modules throw while they load */
   boot(): void {
-    const process = (): string => this.#tour?.session.live.recorder.activeProcess ?? "";
+    const process = (): string => this.#process;
     this.#log = new DecisionLog(this.#options.kit, this.supervisor, {
       now: () => this.now,
       process,
@@ -96,10 +106,43 @@ export class FinaleRun {
     return this.#tour?.session.live.sim.now ?? 0;
   }
 
+  get #process(): string {
+    return this.#tour?.session.live.recorder.activeProcess ?? "";
+  }
+
   /** The times of the following stops count from now. */
   beginChapter(): void {
-    this.stops = [];
+    this.#stops = [];
+    this.#outcome = undefined;
     this.#chapterStart = this.#lastStop = this.now;
+  }
+
+  /** Returns the chapter's stops. Each rule that was broken meanwhile is at one of them, even if the script lists other decisions. */
+  endChapter(): Chapter {
+    const entries = this.#log?.entries ?? [];
+    const listed = new Set(this.#stops.flatMap(({ decisions }) => decisions));
+    const broken = entries.slice(this.#covered).filter((one) => one.violation && !listed.has(one));
+    this.#covered = entries.length;
+    const findStop = ({ part, time }: LoggedDecision): ReachedStop | undefined =>
+      this.#stops.find((stop) => stop.part === part && this.#chapterStart + stop.time >= time) ??
+      this.#stops.at(-1);
+    const stops = this.#stops.map((stop) => {
+      const added = broken.filter((decision) => findStop(decision) === stop);
+      const decisions = selectDecisions([...stop.decisions, ...added]);
+      return { ...stop, decisions, console: this.#console.take(this.#chapterStart + stop.time) };
+    });
+    return { stops, outcome: this.#outcome };
+  }
+
+  /** Adds a line to the console. Call this while the student's code logs it. */
+  logLine(text: string): void {
+    const at = this.supervisor.findLine(new Error());
+    this.#console.add(text, { time: this.now, process: this.#process, at });
+  }
+
+  /** Records what has happened, unless an error of the student's code has cut the wait for it short. */
+  settle(outcome: Outcome): void {
+    if (!this.supervisor.problem) this.#outcome = outcome;
   }
 
   /** Runs commands. The next stop shows them, with their output. */
@@ -137,25 +180,27 @@ export class FinaleRun {
   }
 
   addStop({ decisions = [], view, marks, time = this.now, isFault, ...stop }: StopPlan): void {
-    const places = this.#draw(
-      { step: "packet", revision: Infinity, ...view, place: stop.place },
-      isFault,
-    );
+    const places = this.draw({ ...view, place: stop.place }, isFault);
     this.#lastStop = time;
-    this.stops.push({
+    this.#stops.push({
       ...stop,
       time: time - this.#chapterStart,
       places: { ...places, ...marks },
-      decisions: withoutRepeats(decisions).slice(0, mostDecisions),
+      decisions,
       transcript: this.#printed || undefined,
     });
     this.#printed = "";
   }
 
-  /** The page draws the admission chain in place of the API server's checks. */
-  #draw(view: View, isFault = false): Stop["places"] {
+  /** Takes back the latest stop, whose claim has turned out to be false. */
+  retractStop(): void {
+    this.#stops.pop();
+  }
+
+  /** Draws the cluster, by default as it is now. The page draws the admission chain in place of the API server's checks. */
+  draw(view: Partial<View> & Pick<View, "place">, isFault = false): Stop["places"] {
     if (!this.#tour) return {};
-    const places = pictureOf(this.#tour, view);
+    const places = pictureOf(this.#tour, { step: "packet", revision: Infinity, ...view });
     const drawn = {
       ...places,
       api: { ...places.api, items: [] },
@@ -176,10 +221,4 @@ export class FinaleRun {
       : say("no leader", "没有 Leader");
     return { ...state, note, items: [...members, ...items] };
   }
-}
-
-function withoutRepeats(decisions: readonly LoggedDecision[]): Decision[] {
-  const isFirst = ({ text }: Decision, index: number): boolean =>
-    decisions.findIndex((other) => other.text.en === text.en) === index;
-  return decisions.filter(isFirst);
 }

@@ -91,10 +91,15 @@ export class Supervisor {
   /** @param from the function that it left, for browsers whose stack traces name no file */
   noteError(error: unknown, from?: CodeLine): void {
     if (this.problem || isExpected(error)) return;
+    const at = this.findLine(error) ?? from;
+    if (at) this.problem = { kind: "threw", at, message: String(error) };
+  }
+
+  /** The student's innermost line in an error's stack trace. */
+  findLine(error: unknown): CodeLine | undefined {
     const [frame] = studentFrames(error, this.#sources);
     const [lab = "", ...path] = frame?.file.split("/") ?? [];
-    const at = frame ? { lab, file: path.join("/"), line: frame.line } : from;
-    if (at) this.problem = { kind: "threw", at, message: String(error) };
+    return frame && { lab, file: path.join("/"), line: frame.line };
   }
 
   #supervise(module: OwnModule): Factory {

@@ -1,5 +1,6 @@
 /** The finale's worker in the browser's sandbox, where the student's parts run. */
 import { replaceBuiltins } from "@/lib/grader/harness/builtins";
+import { ConsoleState, formatLine, installConsole } from "@/lib/grader/harness/console";
 import type { Kit } from "@/cluster/live/linker/kit";
 import { drain } from "@/cluster/session/worker/drain";
 import { Finale } from "./finale";
@@ -12,14 +13,21 @@ let finale: Finale | undefined;
 
 replaceBuiltins(globalThis);
 
+const state = new ConsoleState();
+installConsole(globalThis, () => ({
+  state,
+  now: finale?.now ?? 0,
+  write: (_level, values) => finale?.noteLine(formatLine(values, state.depth)),
+}));
+
 self.addEventListener("unhandledrejection", (event) => {
   event.preventDefault();
   finale?.noteError(event.reason);
 });
 
-async function play({ chapter, own = {} }: FinaleRequest): Promise<Chapter> {
+async function play({ own = {}, ...choice }: FinaleRequest): Promise<Chapter> {
   finale ??= new Finale({ kit, drain }, own);
-  return finale.play(chapter);
+  return finale.play(choice);
 }
 
 self.addEventListener("message", ({ data }: MessageEvent<Message>) => {

@@ -1,13 +1,17 @@
-import { readFileSync } from "node:fs";
+import { execSync } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { expect, test } from "@playwright/test";
 import { strFromU8, unzipSync } from "fflate";
 import { finaleWords } from "@/cluster/ui/finale/words";
-import { sameCode } from "@/lib/contract/stage-code";
+import { writeWhole } from "@/lib/files";
 import { messages } from "@/lib/i18n/messages";
+import { writeWork } from "@/lib/progress/client/work-file/format";
 import { centralLabs } from "@/tests/first-track/track";
 import { expectAccessibleInBothThemes } from "./helpers/axe";
 import { button } from "./helpers/controls";
-import { finishTrack } from "./helpers/finished-track";
+import { finishTrack, loadWork } from "./helpers/finished-track";
 
 const words = finaleWords.en;
 
@@ -28,6 +32,11 @@ test("a student runs kubectl apply on their five parts, breaks the cluster, and 
       await main.press("Enter");
       await expect(title).toContainText(text);
     }
+  }
+
+  async function predict(answer: string, victim?: string): Promise<void> {
+    if (victim) await page.getByRole("radio", { name: victim }).check();
+    await page.getByRole("radio", { name: answer }).check();
   }
 
   await test.step("before any lab, the reference stands in", async () => {
@@ -74,37 +83,59 @@ test("a student runs kubectl apply on their five parts, breaks the cluster, and 
     await expect(page.locator("[data-place=n2] [data-items]")).toContainText("Ready");
   });
 
-  await test.step("their code recovers from each fault", async () => {
+  await test.step("a fault waits for a prediction, which is judged for the chosen victim", async () => {
+    await advanceTo(words.chapters.etcd);
+    await main.press("Enter");
+    await expect(page.getByText(words.question.needsAnswer)).toBeVisible();
+    await expect(page.getByRole("radio", { name: "The same leader" })).toBeFocused();
+    await page.keyboard.press("Space");
+    await expectAccessibleInBothThemes(page);
     await advanceTo("lost its leader", "Your Raft elected", "one member down", "up to date");
+    await expect(page.getByText(words.question.wrong)).toBeVisible();
+    await expect(page.getByText(/A new leader commits it\. etcd-\d took over/)).toBeVisible();
+    await button(page, words.question.repeat).click();
+    await predict("can't be committed", "Both followers");
+    await advanceTo("leader is alone", "did not commit", "up to date");
+    await expect(page.getByText(words.question.right)).toBeVisible();
+  });
+
+  await test.step("their code recovers from the other faults", async () => {
+    await advanceTo(words.chapters.watch);
+    await predict("missing from a new list");
     await advanceTo(
       "missed a deletion",
       "Your informer noticed",
       "found the deletion",
       "recovered",
     );
-    await advanceTo(
-      "reconcile fails",
-      "Your work queue scheduled",
-      "until it succeeded",
-      "recovered",
-    );
+    await advanceTo(words.chapters.reconcile);
+    await predict("10 to 30");
+    await advanceTo("reconcile fails", "Your work queue scheduled", "it succeeded", "recovered");
+    await expect(page.getByText(words.question.right)).toBeVisible();
     await main.press("Enter");
     await expect(page.getByRole("heading", { name: words.closing.title })).toBeInViewport();
     await expect(finished).toBeInViewport();
   });
 
-  await test.step("the download has all that they wrote, and no reference was requested", async () => {
+  await test.step("the download has all that they wrote, and its tests run", async () => {
     const downloading = page.waitForEvent("download");
     await button(page, words.closing.download).click();
-    const archive = Object.entries(unzipSync(readFileSync(await (await downloading).path())));
-    const written = centralLabs.flatMap((lab) =>
-      Object.entries(lab.written)
-        .filter(([file, text]) => !sameCode(text, lab.manifest.starter[file]))
-        .map(([file, text]) => [`${lab.id}/${file}`, text]),
-    );
-    const saved = archive.map(([path, bytes]) => [path, strFromU8(bytes)]);
-    expect(Object.fromEntries(saved)).toEqual(Object.fromEntries(written));
+    const archive = unzipSync(readFileSync(await (await downloading).path()));
+    for (const { id, manifest, written } of centralLabs)
+      for (const { path } of manifest.files)
+        expect(strFromU8(archive[`labs/${id}/${path}`]!), path).toBe(written[path]);
     expect(requests.filter((url) => url.includes("/solution"))).toEqual([]);
+
+    const folder = mkdtempSync(join(tmpdir(), "reconcile-finale-"));
+    try {
+      for (const [path, bytes] of Object.entries(archive)) writeWhole(join(folder, path), bytes);
+      const run = (command: string) => execSync(command, { cwd: folder, encoding: "utf8" });
+      run("npm install --offline --no-audit");
+      // The command fails unless the track's stages pass. This lab has unwritten stages after those.
+      run("npx --no-install reconcile test labs/admission-chain");
+    } finally {
+      rmSync(folder, { recursive: true });
+    }
   });
 
   await test.step("the free cluster runs the same parts", async () => {
@@ -113,10 +144,41 @@ test("a student runs kubectl apply on their five parts, breaks the cluster, and 
   });
 });
 
+test("a guest runs a draft that no test has passed, and sees its broken rule and its console", async ({
+  page,
+}) => {
+  const panel = page.locator("main [aria-live=polite]");
+  const lowest = `export function selectHost(scores: { name: string; totalScore: number }[]) {
+    console.log("choosing among", scores.length);
+    return scores.toSorted((a, b) => a.totalScore - b.totalScore)[0]!.name;
+  }`;
+  const drafts: Parameters<typeof writeWork>[0]["drafts"] = [
+    { lab: "scheduler", files: { "select_host.ts": lowest }, savedAt: Date.now() },
+    { lab: "workqueue", files: { "queue.ts": "\nexport class {" }, savedAt: Date.now() },
+  ];
+  const none = { stages: [], passes: [], lessons: [], history: [], quizAnswers: [] };
+  await loadWork(page, writeWork({ drafts, ...none, clusterFiles: [] }));
+  await page.goto("/en/labs/cluster/finale");
+  await expect(panel.locator("h2")).toHaveText(words.start.title(0));
+  await button(page, words.draft.run).click();
+  await expect(panel).toContainText(/doesn't compile.*queue\.ts:2/);
+  await button(page, "7. Scheduler").click();
+  await expect(panel.locator("h2")).toContainText(
+    "chose the node n3 for the pod, but broke a rule",
+  );
+  await expect(panel.locator("[data-violation]")).toContainText("the highest total");
+  await expect(panel).toContainText("choosing among 2 select_host.ts:2");
+  await expectAccessibleInBothThemes(page);
+  await button(page, "1. kubectl").click();
+  await button(page, words.draft.back).click();
+  await button(page, "7. Scheduler").click();
+  await expect(panel.locator("h2")).toContainText("The reference scheduler chose the node n2");
+});
+
 test.describe("on a phone", () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test("a guest taps through the first stops, in Chinese and with reduced motion", async ({
+  test("a guest taps through the first stops and a prediction, in Chinese and with reduced motion", async ({
     page,
   }) => {
     const main = page.locator("[data-main]");
@@ -129,6 +191,12 @@ test.describe("on a phone", () => {
       await main.tap();
       await expect(title).toContainText(text);
     }
+    await button(page, finaleWords.zh.chapters.etcd).tap();
+    const answer = page.getByRole("radio", { name: "由新选出的 Leader 提交" });
+    await expect(answer).toBeInViewport();
+    await answer.tap();
+    await main.tap();
+    await expect(title).toContainText("etcd 失去了 Leader");
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(
       390,
     );

@@ -306,6 +306,9 @@ test("the finale runs for a guest, with the reference standing in", async ({ pag
   await expect(page.locator("[aria-live] h2")).toContainText(
     "The reference admission chain let the Deployment in",
   );
+  // The download is made of these files.
+  for (const file of ["en/labs/cluster/finale/folders.json", "reconcile-student.tgz"])
+    await expect(await page.request.head(site + file)).toBeOK();
   expect(problems).toEqual([]);
 });
 

@@ -1,64 +1,27 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { describe, expect, it } from "vitest";
-import { Finale } from "@/cluster/finale/finale";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { parts } from "@/cluster/finale/parts";
-import { chapterIds, type Chapter, type ChapterId } from "@/cluster/finale/protocol";
+import type { Chapter } from "@/cluster/finale/protocol";
 import { finishedFiles } from "@/lib/contract/mix";
-import type { SourceFiles } from "@/lib/contract/report";
-import { compile } from "@/lib/grader/compile";
-import { drain } from "@/lib/sim/testing/drain";
 import { root } from "@/scripts/shared/built-labs";
-import { builtKit, builtLabs } from "@/scripts/shared/cluster/built";
-import { centralLabs, finishedOnTrack } from "./track";
+import {
+  change,
+  decisionsOf,
+  minorityCommit,
+  onTrack,
+  openFinale,
+  play,
+  stopsOf,
+  textOf,
+  type Work,
+} from "./play-finale";
+import { centralLabs } from "./track";
 
-/** By lab, the files that are the student's. */
-type Work = Record<string, SourceFiles>;
-
-const kit = builtKit();
-const labs = builtLabs();
-const onTrack: Work = Object.fromEntries(centralLabs.map((lab) => [lab.id, finishedOnTrack(lab)]));
-
-/** Compiles as the page does. */
-function compileWork(work: Work) {
-  const compiled = Object.entries(work).map(([id, own]) => {
-    const { sources } = centralLabs.find((lab) => lab.id === id)!;
-    const lab = { ...labs[id]!, rounds: 0, skipsHabits: true };
-    const editable = lab.files.filter(({ readonly }) => !readonly).map((file) => file.path);
-    const files = editable.map((file) => [file, own[file] ?? sources.solution[file]]);
-    const result = compile(Object.fromEntries(files), lab);
-    if (!result.ok) throw new Error(result.stop.message);
-    return [id, result.modules.filter((module) => module.path in own)];
-  });
-  return Object.fromEntries(compiled);
-}
-
-async function play(work: Work, ids: readonly ChapterId[] = ["apply"]): Promise<Chapter[]> {
-  const finale = new Finale({ kit, drain }, compileWork(work));
-  const chapters = [];
-  for (const id of ids) chapters.push(await finale.play(id));
-  return chapters;
-}
-
-/** The track's files of one lab, with one change, and the line of that change. */
-function change(lab: string, file: string, from: RegExp, to: string) {
-  const text = onTrack[lab]![file]!;
-  const line = text.slice(0, from.exec(text)!.index).split("\n").length;
-  const work = { [lab]: { ...onTrack[lab], [file]: text.replace(from, to) } };
-  return { work, at: { lab, file, line } };
-}
-
-const stopsOf = (chapters: Chapter[]) => chapters.flatMap(({ stops }) => stops);
-const decisionsOf = (chapters: Chapter[]) => stopsOf(chapters).flatMap((stop) => stop.decisions);
-const textOf = (chapters: Chapter[]) =>
-  stopsOf(chapters)
-    .flatMap(({ title, decisions }) => [title, ...decisions.map(({ text }) => text)])
-    .map(({ en }) => en)
-    .join("\n");
-
-/** Every chapter has reached its end, and each decision links to the student's function, if it is theirs. */
+/** Every chapter has reached its end without a broken rule, and each decision links to the student's function, if it is theirs. */
 function expectComplete(chapters: Chapter[], work: Work) {
   expect(chapters.map(({ problem }) => problem)).toEqual(chapters.map(() => undefined));
+  expect(decisionsOf(chapters).filter(({ violation }) => violation)).toEqual([]);
   const silent = stopsOf(chapters).filter(({ part, decisions }) => part && decisions.length === 0);
   expect(silent.map(({ title }) => title.en)).toEqual([]);
   for (const { lab, file, call, line } of decisionsOf(chapters)) {
@@ -69,7 +32,7 @@ function expectComplete(chapters: Chapter[], work: Work) {
 }
 
 it("runs the files of a student who has done only the track's stages", async () => {
-  const chapters = await play(onTrack, chapterIds);
+  const chapters = await play(onTrack, "etcd etcd-1", "watch apiserver", "reconcile");
   expectComplete(chapters, onTrack);
   expect(chapters[0]!.stops.map(({ part }) => part)).toEqual([
     ...["admission", "raft", "informer", "workqueue", "admission", "scheduler"],
@@ -105,7 +68,17 @@ it("runs whole labs, in their alternative solutions where they have one, with th
     return [id, Object.fromEntries(files)];
   });
   const work = Object.fromEntries(whole);
-  expectComplete(await play(work, ["apply", "reconcile", "watch", "leader"]), work);
+  expectComplete(
+    await play(
+      work,
+      "reconcile",
+      "watch network",
+      "watch apiserver",
+      "etcd followers",
+      "etcd etcd-1",
+    ),
+    work,
+  );
 });
 
 it("credits the student with only their files, in a mix with references", async () => {
@@ -162,7 +135,7 @@ describe("names the part and the line", () => {
       / replace\(.*\{/,
       '$& if (this.hasSynced()) throw new Error("again");',
     );
-    const chapters = await play(work, ["apply", "watch"]);
+    const chapters = await play(work, "watch apiserver");
     expect(chapters.map(({ problem }) => problem)).toMatchObject([
       undefined,
       { kind: "threw", at },
@@ -197,10 +170,11 @@ describe("claims no deed that did not happen", () => {
   it("of a queue that drops a failed key", async () => {
     const retry = /this\.addAfter\(item, (.*)\);/;
     const { work } = change("workqueue", "rate_limiting.ts", retry, "$1;");
-    const [, chapter] = await play(work, ["apply", "reconcile"]);
+    const [, chapter] = await play(work, "reconcile");
     expect(deedsOf(chapter!)).toEqual([]);
     expect(chapter!.stops.at(-1)!.title.en).toBe("No retry created the pod");
     expect(chapter!.problem).toBeDefined();
+    expect(chapter!.outcome?.answer).toBe("few");
   });
 
   it.each([
@@ -208,7 +182,7 @@ describe("claims no deed that did not happen", () => {
     ["throws", "this.#backoff.step = null!;", "threw"],
   ])("of a Reflector that %s when its watch breaks", async (_, failure, kind) => {
     const { work } = change("informer", "reflector.ts", / cancel\(\);/, failure);
-    const [applied, chapter] = await play(work, ["apply", "watch"]);
+    const [applied, chapter] = await play(work, "watch apiserver");
     expect(applied!.problem).toBeUndefined();
     expect(deedsOf(chapter!)).toEqual([]);
     expect(chapter!.problem).toMatchObject({ kind, at: { file: "reflector.ts" } });
@@ -221,4 +195,70 @@ it("names the part whose wrong result stops the run, after the stops that did ha
   const [chapter] = await play({ workqueue: onTrack.workqueue!, ...work });
   expect(chapter!.problem).toEqual({ kind: "wrong", lab: "scheduler" });
   expect(textOf([chapter!])).toMatch(/added 2 tolerations[^]*The pod got no node[^]*Rejected `n2`/);
+});
+
+describe("judges a prediction by the run", () => {
+  const silentTimer = `export class ElectionTimer {
+    #isFirst = true;
+    constructor(readonly timers: { set(name: string, ms: number): void; cancel(name: string): void }) {}
+    reset() { if (this.#isFirst) this.timers.set("election", 1000); else this.stop(); this.#isFirst = false; }
+    stop() { this.timers.cancel("election"); }
+  }`;
+  const ignoresDeletions = `export function processDeltas(handler: any, store: any, deltas: any[]) {
+    for (const { type, object } of deltas) {
+      if (type === "Deleted") continue;
+      const old = store.get(object);
+      store.update(object);
+      old ? handler.onUpdate(old, object) : handler.onAdd(object, false);
+    }
+  }`;
+  const constantWait = `${onTrack.workqueue!["rate_limiters.ts"]}
+    ItemExponentialFailureRateLimiter.prototype.when = () => 20;`;
+  const answersOf = (chapters: Chapter[]) =>
+    chapters.slice(1).map(({ outcome }) => outcome?.answer);
+
+  it("for each victim, also when a fault is repeated", async () => {
+    const etcd = ["etcd etcd-2", "etcd followers", "etcd etcd-1"];
+    const chapters = await play({}, ...etcd, "watch network", "watch apiserver", "reconcile");
+    expectComplete(chapters, {});
+    expect(answersOf(chapters)).toEqual(["same", "blocked", "new", "event", "list", "some"]);
+    expect(textOf([chapters[2]!])).toMatch(/Did not commit.*`proof-2`[^]*Committed.*`proof-2`/);
+    const leaders = [chapters[0]!, chapters[3]!].map(({ questions }) =>
+      questions!.etcd.victims.find(({ label }) => label.en.includes("the leader")),
+    );
+    expect(leaders.map((victim) => victim?.id)).toEqual(["etcd-1", expect.stringMatching(/[23]/)]);
+  });
+
+  it.each([
+    ["etcd followers", "raft-log", "commit.ts", minorityCommit, "same"],
+    ["etcd etcd-1", "raft-election", "election_timer.ts", silentTimer, "blocked"],
+    ["watch apiserver", "informer", "process_deltas.ts", ignoresDeletions, "never"],
+    ["reconcile", "workqueue", "rate_limiters.ts", constantWait, "many"],
+  ])("in which %s meets a broken %s", async (fault, lab, file, text, answer) => {
+    expect(answersOf(await play({ [lab]: { [file]: text } }, fault))).toEqual([answer]);
+  });
+
+  it("and not at all if the student's code throws first", async () => {
+    const { work } = change(
+      "raft-election",
+      "handlers.ts",
+      /function handleRequestVote\(.*\{/,
+      '$& if (raft.hardState.currentTerm > 1) throw new Error("no");',
+    );
+    const [, chapter] = await play(work, "etcd etcd-1");
+    expect(chapter).toMatchObject({ problem: { kind: "threw" }, outcome: undefined });
+  });
+});
+
+it("shows the console's output at the stop that follows it, and once if the run is repeated", async () => {
+  const logs =
+    '$& console.log("no room"); console.log("no room"); return { code: "Unschedulable", reasons: [] };';
+  const { work, at } = change("scheduler", "fit.ts", / filter\(.*\{/, logs);
+  const finale = openFinale(work);
+  const spy = vi.spyOn(console, "log").mockImplementation((text) => finale.noteLine(text));
+  onTestFinished(() => spy.mockRestore());
+  const stops = stopsOf(await play(finale));
+  const line = { text: "no room", process: "scheduler", at, count: 6 };
+  expect(stops.flatMap((stop) => stop.console ?? [])).toEqual([{ lines: [line], omitted: 0 }]);
+  expect(stops.at(-1)!.console).toBeDefined();
 });

@@ -1,20 +1,4 @@
-import { existsSync } from "node:fs";
-import { readFile } from "node:fs/promises";
-import path from "node:path";
-import { projectRoot } from "@/lib/config/root";
-import { studentPackageName, studentPackagePath } from "@/lib/config/student-package";
-import { Problem } from "@/lib/i18n/problem";
 import { query } from "@/lib/site/json-route";
+import { sendStudentPackage } from "@/lib/site/student-package";
 
-/** The commands with which a student works in their own editor. */
-export const GET = query(async () => {
-  const file = path.join(/* turbopackIgnore: true */ projectRoot(), studentPackagePath);
-  if (!existsSync(/* turbopackIgnore: true */ file)) throw new Problem("not-found");
-  return new Response(await readFile(/* turbopackIgnore: true */ file), {
-    headers: {
-      "content-type": "application/gzip",
-      "content-disposition": `attachment; filename="${studentPackageName}"`,
-      "cache-control": "private, no-store",
-    },
-  });
-});
+export const GET = query(sendStudentPackage);

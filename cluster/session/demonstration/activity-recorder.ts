@@ -7,7 +7,7 @@ import type { Session } from "../session";
 import type { Activity, Decision, Entry, ObservedFile, OwnLogLine } from "./activity";
 import { EntryList } from "./entry-list";
 import { ObjectTracker } from "./objects";
-import { draw, type Drawing, type Marks } from "./picture";
+import { draw, markAsWrong, type Drawing, type Marks } from "./picture";
 import type { Finding, Probe } from "./probe";
 import { probes } from "./probes";
 import { informerNode } from "./probes/informer";
@@ -111,18 +111,20 @@ export class ActivityRecorder {
 
   #addDecision(finding: Finding, replacement: Module | undefined): void {
     this.#forgetOtherCode();
-    if (this.#commandCount === 0 || this.#isReading || finding.isRoutine) return;
+    const { call, en, zh, isYes, violation, subject = `${this.#commandCount} ${en}` } = finding;
+    if (this.#commandCount === 0 || this.#isReading || (finding.isRoutine && !violation)) return;
     // A process keeps its old code until it restarts.
     if (replacement?.code !== this.#code) return;
-    const { call, en, zh, isYes, subject = `${this.#commandCount} ${en}` } = finding;
     const drawing = this.#probe.picture && { places: {} };
-    const details = { call, text: { en, zh }, isYes, commands: this.#unlistedCommands, drawing };
-    const isNew = this.#decisions.add({ ...this.#moment, subject, text: en }, details);
+    const commands = this.#unlistedCommands;
+    const details = { call, text: { en, zh }, isYes, violation, commands, drawing };
+    const text = en + (violation?.en ?? "");
+    const isNew = this.#decisions.add({ ...this.#moment, subject, text }, details);
     if (!isNew) return;
     this.#unlistedCommands = [];
+    const marks = violation ? markAsWrong(finding.marks) : finding.marks;
     // The picture waits until the process has acted on the decision.
-    if (drawing)
-      void Promise.resolve().then(() => Object.assign(drawing, this.#draw(finding.marks)));
+    if (drawing) void Promise.resolve().then(() => Object.assign(drawing, this.#draw(marks)));
   }
 
   #draw(marks: Marks | undefined): Drawing | undefined {

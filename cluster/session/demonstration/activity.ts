@@ -25,6 +25,8 @@ export interface Decision extends Entry {
   readonly text: Text;
   /** This is set if the decision answers a yes-or-no question. */
   readonly isYes?: boolean | undefined;
+  /** The rule that the decision breaks, if it breaks one. */
+  readonly violation?: Text | undefined;
   /** The commands since the previous decision that may have led to this one. */
   readonly commands: readonly string[];
   /** The cluster right after the first occurrence, if the probe has a picture. */

@@ -35,6 +35,13 @@ export function draw(name: PictureName, snapshot: Snapshot, marks: Marks = {}): 
   return { ...drawing, places, send: marks.send ?? [] };
 }
 
+/** Gives every highlight the color of a failure. */
+export function markAsWrong({ places = {}, ...marks }: Marks = {}): Marks {
+  const recolor = (mark: Mark): Mark => (mark.tone ? { ...mark, tone: "fail" } : mark);
+  const entries = Object.entries(places).map(([id, mark]) => [id, recolor(mark)]);
+  return { ...marks, places: Object.fromEntries(entries) };
+}
+
 /** Shortens the name of a Deployment's pod to the suffix in which it differs from the others. */
 export const shortenPodName = (name: string): string =>
   name.replace(/^.+-\w{8,10}-(?=\w{5}$)/, "…");

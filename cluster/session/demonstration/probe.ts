@@ -5,15 +5,20 @@ import type { Decision } from "./activity";
 import type { ObjectSource } from "./objects";
 import { shortenPodName, type Mark, type Marks, type PictureName } from "./picture";
 
-export interface Finding extends Text, Pick<Decision, "call" | "isYes"> {
+/** The rule that a decision breaks, or undefined. No correct solution may get one, whatever its design. */
+export type Violation = Text | undefined;
+
+export interface Finding extends Text, Pick<Decision, "call" | "isYes" | "violation"> {
   /**
    * A finding with a subject is listed only if it differs from the last one about that subject.
    * Any other finding is listed once for each command.
    */
   readonly subject?: string;
   readonly marks?: Marks;
-  /** A demonstration leaves it out, because it would bury the others. The finale shows it. */
+  /** A demonstration leaves it out, because it would bury the others, unless it breaks a rule. The finale shows it. */
   readonly isRoutine?: boolean;
+  /** A script finds the decision by this, to tell what happened in a run. */
+  readonly tag?: string | undefined;
 }
 
 export interface ProbeContext {

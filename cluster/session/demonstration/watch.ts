@@ -107,3 +107,12 @@ export function watchItems<T>(iterable: Iterable<T>, after: (items: readonly T[]
   watchResults(generator, "next", (step) => (step.done ? after(items) : items.push(step.value)));
   watchResults(generator, "return", () => after(items));
 }
+
+/** Returns a function that creates one value for each object, when it first gets that object. */
+export function onceForEach<K extends object, V>(create: (key: K) => V): (key: K) => V {
+  const values = new WeakMap<K, V>();
+  return (key) => {
+    if (!values.has(key)) values.set(key, create(key));
+    return values.get(key) as V;
+  };
+}

@@ -1,4 +1,3 @@
-import { ArrowRight, Check, Minus } from "lucide";
 import type { ReactNode } from "react";
 import type { Decision, Entry, OwnLogLine } from "@/cluster/session/demonstration/activity";
 import { clockText } from "@/cluster/session/timeline/clock-text";
@@ -6,22 +5,11 @@ import type { Locale } from "@/lib/i18n/locales";
 import { Icon } from "@/lib/ui/primitives/icon";
 import shared from "../common/console.module.css";
 import styles from "./demonstration.module.css";
+import { markCode } from "./mark-code";
 import { Pane } from "./pane";
 import type { Playback } from "./use-playback";
+import { chooseIcon, Violation } from "./violation";
 import { demonstrationWords } from "./words";
-
-/** A decision quotes values from the student's code, so backticks are its only markup. */
-function markCode(text: string): ReactNode {
-  return text.split("`").map((piece, index) =>
-    index % 2 ? (
-      <code translate="no" key={index}>
-        {piece}
-      </code>
-    ) : (
-      piece
-    ),
-  );
-}
 
 function describeOrigin(
   place: string | undefined,
@@ -51,10 +39,13 @@ export function Decisions({ title, decisions, playback, locale }: DecisionsProps
       {decisions.length === 0 && <p className={shared.note}>{words.noDecisions}</p>}
       <ol className={styles.entries}>
         {decisions.map((decision) => {
-          const { id, time, commands, call, text, isYes } = decision;
-          const verdict = isYes ? Check : Minus;
+          const { id, time, commands, call, text, violation } = decision;
           return (
-            <li key={id} aria-current={id === playback?.shownId ? "step" : undefined}>
+            <li
+              key={id}
+              data-violation={violation && ""}
+              aria-current={id === playback?.shownId ? "step" : undefined}
+            >
               {commands.map((command, index) => (
                 <code key={index} className={styles.command} title={command} translate="no">
                   $ {command}
@@ -72,10 +63,11 @@ export function Decisions({ title, decisions, playback, locale }: DecisionsProps
               ) : (
                 <small>{clockText(time)}</small>
               )}
-              <Icon of={isYes === undefined ? ArrowRight : verdict} size={14} />
+              <Icon of={chooseIcon(decision)} size={14} />
               <p>
                 {markCode(text[locale])}{" "}
                 <small translate="no">{describeOrigin(`${call}()`, decision, words.times)}</small>
+                {violation && <Violation rule={violation} locale={locale} />}
               </p>
             </li>
           );

@@ -3,6 +3,7 @@ import { useState, type ReactNode } from "react";
 import { labsOf, parts, type Part } from "@/cluster/finale/parts";
 import type { Chapter } from "@/cluster/finale/protocol";
 import { finaleLabs } from "@/lib/contract/finale";
+import type { SourceFiles } from "@/lib/contract/report";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { Button } from "@/lib/ui/primitives/button";
 import { Icon } from "@/lib/ui/primitives/icon";
@@ -10,6 +11,7 @@ import { Link } from "@/lib/ui/primitives/link";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { download } from "@/lib/ui/workspace/download";
+import { listOwnFiles } from "../store/mix-files";
 import { authorOfPart, ownSources } from "./authorship";
 import styles from "./closing.module.css";
 import { useFinale } from "./context";
@@ -27,24 +29,27 @@ interface Props {
 export function Closing({ chapters, finished, freeCluster }: Props): ReactNode {
   const { words: all, found, labs, services } = useFinale();
   const words = all.closing;
-  const [hasFailed, setFailed] = useState(false);
+  const [downloadState, setDownload] = useState<"busy" | "failed">();
   const sources = ownSources(finaleLabs, found?.files ?? {});
   const hasCode = Object.keys(sources).length > 0;
 
   async function downloadCode(): Promise<void> {
-    const { strToU8, zipSync } = await import("fflate");
-    // The drafts also have the student's code in files that are not finished, and so don't run.
-    const texts: Record<string, string> = {};
-    for (const lab of Object.keys(labs))
-      for (const [file, text] of Object.entries(await services.loadChangedFiles(lab)))
-        texts[`${lab}/${file}`] = text;
-    const files = Object.entries({ ...texts, ...sources }).map(([path, text]) => [
-      path,
-      strToU8(text),
-    ]);
-    const archive = new Uint8Array(zipSync(Object.fromEntries(files)));
-    download("my-kubernetes.zip", new Blob([archive], { type: "application/zip" }));
-    setFailed(false);
+    const own: Record<string, SourceFiles> = {};
+    for (const lab of Object.keys(labs)) {
+      const files = found?.files[lab] ?? {};
+      const finished = listOwnFiles(files).map((file) => [file, files[file]]);
+      // The draft also has the student's code in files that are not finished, and so don't run.
+      own[lab] = { ...(await services.loadChangedFiles(lab)), ...Object.fromEntries(finished) };
+    }
+    download("my-kubernetes.zip", await services.zipProject(own));
+  }
+
+  function startDownload(): void {
+    setDownload("busy");
+    downloadCode().then(
+      () => setDownload(undefined),
+      () => setDownload("failed"),
+    );
   }
 
   return (
@@ -57,8 +62,8 @@ export function Closing({ chapters, finished, freeCluster }: Props): ReactNode {
         </div>
         <div className={styles.actions}>
           {hasCode && (
-            <Button onClick={() => void downloadCode().catch(() => setFailed(true))}>
-              <Icon of={Download} /> {words.download}
+            <Button busy={downloadState === "busy"} onClick={startDownload}>
+              {downloadState !== "busy" && <Icon of={Download} />} {words.download}
             </Button>
           )}
           {freeCluster && (
@@ -68,7 +73,9 @@ export function Closing({ chapters, finished, freeCluster }: Props): ReactNode {
           )}
         </div>
       </header>
-      {hasFailed && <Notice tone="fail" role="alert" title={words.notDownloaded} />}
+      {downloadState === "failed" && (
+        <Notice tone="fail" role="alert" title={words.notDownloaded} />
+      )}
       <ul className={styles.parts}>
         {parts.map((part) => (
           <PartRow key={part.id} {...{ part, chapters }} />
@@ -97,8 +104,11 @@ function PartRow({ part, chapters }: Pick<Props, "chapters"> & { readonly part: 
         <p className={styles.role}>{words.roles[part.id]}</p>
         {stops.length > 0 && <h4>{words.inRun}</h4>}
         <ul className={styles.deeds}>
-          {stops.map(({ title }, index) => (
-            <li key={index}>{inlineMarkup(title[locale])}</li>
+          {stops.map(({ title, decisions }, index) => (
+            <li key={index}>
+              {inlineMarkup(title[locale])}
+              {decisions.some(({ violation }) => violation) && <strong>{all.brokeRule}</strong>}
+            </li>
           ))}
         </ul>
       </div>

@@ -2,7 +2,7 @@ import { createContext, use } from "react";
 import type { CodeLine } from "@/cluster/finale/protocol";
 import type { Locale } from "@/lib/i18n/locales";
 import type { OwnParts } from "../store/services";
-import type { FinaleLabs, FinaleServices } from "./services";
+import type { Drafts, FinaleLabs, FinaleServices } from "./services";
 import { finaleWords } from "./words";
 
 export interface FinaleSetting {
@@ -11,6 +11,12 @@ export interface FinaleSetting {
   readonly labs: FinaleLabs;
   /** The student's code. It is undefined while it loads. */
   readonly found: OwnParts | undefined;
+  /** If the student has asked to run their drafts, `found` includes these. */
+  readonly drafts: Drafts | undefined;
+  /** Starts a new cluster on the drafts as they are now. */
+  readonly runDrafts: () => Promise<void>;
+  /** Starts a new cluster without the drafts. */
+  readonly runFinished: () => void;
   /** The labs that the student has replaced with the reference after a problem. */
   readonly setAside: readonly string[];
   /** Their code for the other labs. */

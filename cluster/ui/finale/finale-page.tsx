@@ -7,6 +7,7 @@ import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import type { OwnParts } from "../store/services";
 import { Closing } from "./closing";
 import { FinaleContext, type FinaleSetting } from "./context";
+import { withDrafts } from "./draft";
 import { CodeDialog } from "./own-code";
 import { Player } from "./player";
 import type { FinaleLabs, FinaleServices } from "./services";
@@ -26,16 +27,36 @@ interface Props {
 
 /** Runs one `kubectl apply` and three faults on the student's parts, and sums up what they built. */
 export function FinalePage(props: Props): ReactNode {
-  const [attempt, setAttempt] = useState({ count: 0, setAside: [] as readonly string[] });
-  const { value: found } = useLoaded(props.services.ownParts);
-  const restart = (labs: readonly string[] = []): void =>
-    setAttempt(({ count, setAside }) => ({ count: count + 1, setAside: [...setAside, ...labs] }));
-  return <Attempt key={attempt.count} {...props} {...{ found, restart }} {...attempt} />;
+  const { services } = props;
+  const [attempt, setAttempt] = useState<AttemptState>({
+    count: 0,
+    setAside: [],
+    drafts: undefined,
+  });
+  const { value: tested } = useLoaded(services.ownParts);
+  const { drafts } = attempt;
+  const found = useMemo(
+    () => (tested && drafts ? withDrafts(tested, drafts) : tested),
+    [tested, drafts],
+  );
+  const begin = (change: Partial<AttemptState>): void =>
+    setAttempt((last) => ({ ...last, ...change, count: last.count + 1 }));
+  const actions: Actions = {
+    restart: (labs = []) => begin({ setAside: [...attempt.setAside, ...labs] }),
+    runFinished: () => begin({ setAside: [], drafts: undefined }),
+    runDrafts: async () =>
+      begin({ setAside: [], drafts: await services.compileDrafts(tested?.files ?? {}) }),
+  };
+  return <Attempt key={attempt.count} {...props} {...actions} {...attempt} found={found} />;
 }
 
-interface AttemptProps extends Props, Pick<FinaleSetting, "found" | "setAside" | "restart"> {
+type Actions = Pick<FinaleSetting, "restart" | "runDrafts" | "runFinished">;
+
+interface AttemptState extends Pick<FinaleSetting, "setAside" | "drafts"> {
   readonly count: number;
 }
+
+type AttemptProps = Props & Actions & AttemptState & Pick<FinaleSetting, "found">;
 
 function Attempt({ track, finished, freeCluster, count, ...given }: AttemptProps): ReactNode {
   const { services, found, setAside } = given;

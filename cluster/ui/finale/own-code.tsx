@@ -37,9 +37,10 @@ export function CodeDialog({ at, onClose }: DialogProps): ReactNode {
   );
 }
 
-/** The student's function that made a stop's last decision, if the window has room. The decision's button opens it too. */
+/** The student's function that broke a rule or made a stop's last decision, if the window has room. The decision's button opens it too. */
 export function CodeExcerpt({ stop }: { readonly stop: Stop }): ReactNode {
-  const { lab = "", file = "", line = 0 } = stop.decisions.findLast((one) => one.line) ?? {};
+  const own = stop.decisions.filter((one) => one.line);
+  const { lab = "", file = "", line = 0 } = own.find((one) => one.violation) ?? own.at(-1) ?? {};
   const at = { lab, file, line };
   const { locale } = useFinale();
   const text = useOwnText(at);

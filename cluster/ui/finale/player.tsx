@@ -1,6 +1,6 @@
 import { ArrowDown, ArrowRight, Check, ChevronLeft, Play, Unplug } from "lucide";
 import { useEffect, useMemo, useRef, useState, type ReactNode } from "react";
-import { chapterIds, type ChapterId } from "@/cluster/finale/protocol";
+import { chapterIds, type ChapterId, type FaultId } from "@/cluster/finale/protocol";
 import { applyCommand } from "@/cluster/tours/apply/files";
 import type { StepLink } from "@/lib/contract/track";
 import { Button, type ButtonProps } from "@/lib/ui/primitives/button";
@@ -12,9 +12,11 @@ import { MovingPicture } from "@/lib/ui/scene/moving-picture";
 import { Stage } from "@/lib/ui/tour/stage";
 import { closingId } from "./closing";
 import { useFinale } from "./context";
+import { RunDraftButton } from "./draft";
 import { CodeExcerpt } from "./own-code";
 import styles from "./player.module.css";
 import { ProblemNotice } from "./problem-notice";
+import { QuestionPanel, Verdict, type Prediction } from "./question-panel";
 import { listStops, scriptOf } from "./script";
 import { StartPanel, StopPanel } from "./stop-panel";
 import type { Run } from "./use-run";
@@ -44,19 +46,31 @@ export function Player({ run, track, takesFocus }: Props): ReactNode {
   const [seen, setSeen] = useState<readonly ChapterId[]>([]);
   const { chapter, step, isForward } = position;
   const stops = listStops(chapters, chapter);
+  const [predictions, setPredictions] = useState<Partial<Record<ChapterId, Prediction>>>({});
+  const [needsAnswer, setNeedsAnswer] = useState(false);
+  const [hasDraftFailed, setDraftFailed] = useState(false);
+  const prediction = predictions[chapter];
+  const isAsking = prediction !== undefined && !chapters[chapter];
   const script = useMemo(
-    () => scriptOf(chapters, chapter, running?.files, locale),
-    [chapters, chapter, running, locale],
+    () => scriptOf(chapters, chapter, prediction, running?.files, locale),
+    [chapters, chapter, prediction, running, locale],
   );
   const frames = script.scene.runs[0]!.frames;
   const stop = stops[step];
-  const isLast = step === stops.length - 1;
+  const isLast = stop !== undefined && step === stops.length - 1;
   const problem = isLast ? chapters[chapter]?.problem : undefined;
-  const hasEnded = !!failure || Object.values(chapters).some((one) => one.problem);
+  const hasEnded = !!failure || !run.questions;
 
   const picture = useRef<HTMLDivElement>(null);
   const main = useRef<HTMLButtonElement>(null);
+  const questionPanel = useRef<HTMLDivElement>(null);
   useEffect(() => void (takesFocus && main.current?.focus()), [takesFocus]);
+  const askedQuestion = isAsking ? prediction.question : undefined;
+  useEffect(() => {
+    if (!askedQuestion) return;
+    questionPanel.current?.focus({ preventScroll: true });
+    questionPanel.current?.scrollIntoView({ block: "nearest" });
+  }, [askedQuestion]);
 
   function show(to: Position): void {
     setPosition(to);
@@ -69,8 +83,27 @@ export function Player({ run, track, takesFocus }: Props): ReactNode {
     if (to > 0 && to === stops.length - 1) setSeen([...seen, chapter]);
   }
 
-  async function open(id: ChapterId): Promise<void> {
-    if (chapters[id] || (await run.play(id))) show({ chapter: id, step: 0, isForward: false });
+  function ask(id: FaultId): void {
+    const question = run.questions![id];
+    setPredictions({ ...predictions, [id]: { question, victim: question.victims[0]!.id } });
+    setNeedsAnswer(false);
+    setSeen(seen.filter((one) => one !== id));
+    run.forget(id);
+    setPosition({ chapter: id, step: 0, isForward: false });
+  }
+
+  function open(id: ChapterId): void {
+    if (id === "apply" || chapters[id]) show({ chapter: id, step: 0, isForward: false });
+    else ask(id);
+  }
+
+  async function causeFault({ victim, answer }: Prediction): Promise<void> {
+    if (!answer) {
+      setNeedsAnswer(true);
+      questionPanel.current?.querySelector<HTMLElement>("[data-choices=answers] input")?.focus();
+    } else if (await run.play({ chapter, victim })) {
+      show({ chapter, step: 1, isForward: true });
+    }
   }
 
   function mainAction(): ButtonProps {
@@ -82,19 +115,29 @@ export function Player({ run, track, takesFocus }: Props): ReactNode {
     if (failure) return { children: words.failure.retry, onClick: () => restart() };
     if (isBusy) return { busy: true, children: chapters.apply ? words.running : words.booting };
     const onward = (): void => goTo(step + 1);
-    if (!stop)
+    if (isAsking) {
+      const { action } = prediction.question.victims.find(({ id }) => id === prediction.victim)!;
+      return {
+        children: withIcon(Unplug, action[locale]),
+        onClick: () => void causeFault(prediction),
+      };
+    }
+    if (!stop && !prediction)
       return {
         children: withIcon(Play, <code translate="no">{applyCommand}</code>),
         onClick: onward,
       };
     if (!isLast) {
       const next = stops[step + 1]?.part;
-      const label = next && next !== stop.part ? words.nextPart(words.name(next)) : words.next;
+      const label = next && next !== stop?.part ? words.nextPart(words.name(next)) : words.next;
       return { children: withIcon(ArrowRight, label), onClick: onward };
     }
     const fault = chapterIds.find((id) => id !== "apply" && id !== chapter && !seen.includes(id));
     if (fault && !hasEnded)
-      return { children: withIcon(Unplug, words.chapters[fault]), onClick: () => void open(fault) };
+      return {
+        children: withIcon(ArrowRight, words.nextPart(words.chapters[fault])),
+        onClick: () => open(fault),
+      };
     return { children: withIcon(ArrowDown, words.toClosing), onClick: showClosing };
   }
 
@@ -110,6 +153,7 @@ export function Player({ run, track, takesFocus }: Props): ReactNode {
           {words.label}
         </p>
         <h1>{words.title}</h1>
+        <RunDraftButton onFailure={() => setDraftFailed(true)} />
       </header>
       <div ref={picture} className={styles.picture}>
         <Stage
@@ -128,13 +172,33 @@ export function Player({ run, track, takesFocus }: Props): ReactNode {
       </div>
       <div className={styles.text} aria-live="polite">
         {failure && <Notice tone="fail" role="alert" title={words.failure[failure]} />}
-        {stop ? (
+        {hasDraftFailed && <Notice tone="fail" role="alert" title={words.draft.failed} />}
+        {stop && (
           <StopPanel key={`${chapter} ${step}`} stop={stop}>
             {problem && <ProblemNotice problem={problem} />}
+            {isLast && prediction && (
+              <Verdict
+                prediction={prediction}
+                outcome={chapters[chapter]?.outcome}
+                onRepeat={hasEnded || chapter === "apply" ? undefined : () => ask(chapter)}
+              />
+            )}
           </StopPanel>
-        ) : (
-          <StartPanel />
         )}
+        {!stop && prediction && (
+          <QuestionPanel
+            key={chapter}
+            ref={questionPanel}
+            title={words.chapters[chapter]}
+            onChange={
+              isAsking && !isBusy
+                ? (next) => setPredictions({ ...predictions, [chapter]: next })
+                : undefined
+            }
+            {...{ prediction, needsAnswer }}
+          />
+        )}
+        {!stop && !prediction && <StartPanel />}
         {stop && <CodeExcerpt stop={stop} />}
       </div>
       <div className={styles.controls}>
@@ -158,7 +222,7 @@ export function Player({ run, track, takesFocus }: Props): ReactNode {
               type="button"
               aria-current={id === chapter}
               aria-disabled={isOff}
-              onClick={() => isOff || void open(id)}
+              onClick={() => isOff || open(id)}
             >
               <Icon of={isSeen ? Check : id === "apply" ? Play : Unplug} size={15} />
               {words.chapters[id]}

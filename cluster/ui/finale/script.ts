@@ -15,26 +15,42 @@ import type { Locale } from "@/lib/i18n/locales";
 import { pictureScripts } from "../demonstration/picture-scripts";
 import type { Compiled } from "../store/services";
 import { authorOfPart } from "./authorship";
+import type { Prediction } from "./question-panel";
 import type { Run } from "./use-run";
 import { finaleWords } from "./words";
 
 type Files = Compiled["files"] | undefined;
 
-/** The first chapter begins before its command, with a stop that is undefined. */
+/** The part of a stop that the picture shows. */
+type Shown = Partial<Stop> & Pick<Stop, "place" | "places">;
+
+/** Each chapter begins before its command or its fault, with a stop that is undefined. */
 export function listStops(chapters: Run["chapters"], id: ChapterId): (Stop | undefined)[] {
-  const stops = chapters[id]?.stops ?? [];
-  return id === "apply" ? [undefined, ...stops] : [...stops];
+  return [undefined, ...(chapters[id]?.stops ?? [])];
+}
+
+/** Draws the cluster before a fault, and highlights the chosen victim. */
+function drawQuestion({ question, victim }: Prediction): Shown {
+  const { place, places, victims } = question;
+  const marks = victims.find(({ id }) => id === victim)?.marks ?? [];
+  const items = places[place]?.items?.map((item): Item =>
+    typeof item !== "string" && marks.includes(item.id ?? "") ? { ...item, tone: "new" } : item,
+  );
+  return { place, places: { ...places, [place]: { ...places[place], items } } };
 }
 
 /** The scene's first run is the shown chapter. Its second keeps room for the others. */
 export function scriptOf(
   chapters: Run["chapters"],
   shown: ChapterId,
+  prediction: Prediction | undefined,
   files: Files,
   locale: Locale,
 ): TourScript {
   const words = finaleWords[locale];
-  const stops = listStops(chapters, shown);
+  const stops = listStops(chapters, shown).map(
+    (stop) => stop ?? (prediction && drawQuestion(prediction)),
+  );
   const all = Object.values(chapters).flatMap((chapter) => chapter.stops);
   const picture = scriptIn(JSON.stringify(pictureScripts.cluster), locale);
   const labelOf = (place: PlaceId): string => picture.places.find(({ id }) => id === place)!.label;
@@ -51,7 +67,7 @@ export function scriptOf(
   };
 }
 
-function frameOf(stop: Stop | undefined, files: Files, locale: Locale): Frame {
+function frameOf(stop: Shown | undefined, files: Files, locale: Locale): Frame {
   const translate = (text: WrittenText): string => toText(text)[locale];
   const itemOf = (item: Item): ScriptItem => {
     if (typeof item === "string") return { id: item, label: item };
@@ -76,14 +92,14 @@ function frameOf(stop: Stop | undefined, files: Files, locale: Locale): Frame {
       ...(tone && { tone }),
     })),
     cut: (stop?.cutOff ?? []).map((from) => ({ from, to: "api", arrow: false })),
-    ...(stop && { time: stop.time }),
+    ...(stop?.time !== undefined && { time: stop.time }),
   };
 }
 
 /** An item's id begins with its author, by which the page styles it. */
 function drawParts(
   place: PlaceId,
-  stop: Stop | undefined,
+  stop: Shown | undefined,
   files: Files,
   locale: Locale,
 ): ScriptItem[] {

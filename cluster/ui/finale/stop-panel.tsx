@@ -1,27 +1,33 @@
-import { ArrowRight, Check, X } from "lucide";
 import type { ReactNode } from "react";
 import { parts } from "@/cluster/finale/parts";
 import type { Decision, Stop } from "@/cluster/finale/protocol";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { Transcript } from "@/lib/ui/tour/record";
+import { chooseIcon, Violation } from "../demonstration/violation";
 import { authorOfDecisions, authorOfPart } from "./authorship";
+import { ConsolePanel } from "./console-output";
 import { useFinale } from "./context";
+import { DraftNotice } from "./draft";
 import { AuthorBadge, PartNotes, PartSize } from "./part-status";
 import styles from "./stop-panel.module.css";
 
 /** Says whose parts are about to run. */
 export function StartPanel(): ReactNode {
-  const { words, running } = useFinale();
+  const { words, running, drafts } = useFinale();
   const authors = parts.map((part) => running && authorOfPart(part, running.files));
   const own = authors.filter((author) => author === "mine").length;
   return (
     <div className={styles.panel}>
       <h2>{running ? words.start.title(own) : words.start.loading}</h2>
-      <p className={styles.say}>
-        {words.start.say}
-        {running && own < parts.length && words.start.standsIn}
-      </p>
+      {drafts ? (
+        <DraftNotice drafts={drafts} />
+      ) : (
+        <p className={styles.say}>
+          {words.start.say}
+          {running && own < parts.length && words.start.standsIn}
+        </p>
+      )}
       <ul className={styles.parts}>
         {parts.map((part, index) => (
           <li key={part.id}>
@@ -40,7 +46,7 @@ export function StartPanel(): ReactNode {
 
 interface Props {
   readonly stop: Stop;
-  /** The problem that ended the run here. */
+  /** The problem that ended the run here, and the verdict on the student's prediction. */
   readonly children: ReactNode;
 }
 
@@ -53,9 +59,11 @@ export function StopPanel({ stop, children }: Props): ReactNode {
       ? authorOfDecisions(decisions)
       : part && authorOfPart(part, running?.files ?? {});
   const subject = part && author && words.subject[author](part.id);
+  const isBroken = decisions.some(({ violation }) => violation);
+  const deed = isBroken ? title[locale] + words.brokeRule : title[locale];
   return (
-    <div className={styles.panel} data-tone={stop.places[stop.place]?.tone}>
-      <h2>{inlineMarkup(subject ? words.sentence(subject, title[locale]) : title[locale])}</h2>
+    <div className={styles.panel} data-tone={isBroken ? "fail" : stop.places[stop.place]?.tone}>
+      <h2>{inlineMarkup(subject ? words.sentence(subject, deed) : title[locale])}</h2>
       <p className={styles.say}>{inlineMarkup(say[locale])}</p>
       {children}
       {part && author && author !== "mine" && (
@@ -76,16 +84,17 @@ export function StopPanel({ stop, children }: Props): ReactNode {
           ))}
         </ol>
       )}
+      {stop.console && <ConsolePanel output={stop.console} />}
     </div>
   );
 }
 
 function DecisionItem({ decision }: { readonly decision: Decision }): ReactNode {
   const { words, locale, showLine } = useFinale();
-  const { lab, file, call, line, text, isYes } = decision;
+  const { lab, file, call, line, text, isYes, violation } = decision;
   return (
-    <li data-yes={isYes}>
-      <Icon of={isYes === undefined ? ArrowRight : isYes ? Check : X} size={16} />
+    <li data-yes={violation ? undefined : isYes} data-violation={violation && ""}>
+      <Icon of={chooseIcon(decision)} size={16} />
       <span>{inlineMarkup(text[locale])}</span>
       {line === undefined ? (
         <span className={styles.call}>{words.reference}</span>
@@ -100,6 +109,7 @@ function DecisionItem({ decision }: { readonly decision: Decision }): ReactNode 
           <code translate="no">{call}()</code>
         </button>
       )}
+      {violation && <Violation rule={violation} locale={locale} />}
     </li>
   );
 }

@@ -15,7 +15,7 @@ const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text
 const en = {
   title: "Five parts, one cluster",
   summary:
-    "Follow one kubectl apply through the five components that you wrote. Then break the cluster, and watch your code recover.",
+    "Follow one kubectl apply through the five components that you wrote. Then break the cluster, predict what your code will do, and watch it.",
   label: "Finale",
   picture: "The cluster",
   name: (part: PartId) => capitalize(enNames[part]),
@@ -35,7 +35,7 @@ const en = {
   chapters: {
     label: "What to run",
     apply: "Apply",
-    leader: "Kill etcd's leader",
+    etcd: "Break etcd",
     watch: "Cut the watch",
     reconcile: "Fail a reconcile",
     seen: "seen",
@@ -51,6 +51,34 @@ const en = {
     say: "They run together in one cluster, in your browser. Deploy a web server, and follow the request through each of them.",
     standsIn: " The reference solution stands in for code that you haven't finished.",
   },
+  question: {
+    victim: "Choose what breaks",
+    predict: (question: string) => `Predict: ${question}`,
+    needsAnswer: "Choose your prediction first.",
+    right: "You predicted it",
+    wrong: "Not what you predicted",
+    result: (result: string, reason: string) => `The result: ${result} ${reason}`,
+    unjudged: "The run ended before it could answer your prediction",
+    repeat: "Break something else",
+  },
+  draft: {
+    run: "Run my draft",
+    back: "Run my finished code",
+    running: (labs: readonly string[]) => `Your current draft runs: ${labs.join(", ")}`,
+    explanation:
+      "It may fail its tests. The reference stands in for files with an unwritten function. Each stop shows the output of `console.log`.",
+    notCompiled: (lab: string) => `Your draft of “${lab}” doesn't compile, so it doesn't run`,
+    same: "Your drafts have no other code to run",
+    advice:
+      "Change a file in one of the labs, or add a `console.log`, and run your draft again. A file runs once it has no unwritten function.",
+    failed: "Your draft couldn't be loaded. Check your connection, and try again.",
+  },
+  console: {
+    title: "Your console's output since the previous stop",
+    omitted: (count: number) => `Earlier lines that are left out: ${count}`,
+  },
+  /** It continues the title of a part's stop. */
+  brokeRule: ", but broke a rule",
   booting: "Starting the cluster…",
   running: "Running…",
   back: "Back",
@@ -73,7 +101,7 @@ const en = {
     unavailable: "Your finished files are missing or don't compile. Run the lab's tests again.",
     incomplete: "The reference stands in for some of your files. Run the lab's tests again.",
     edited: "Your draft has changed. The version that last passed the tests runs here.",
-    draftEdited: "Your draft has changed. Reload this page to run it.",
+    draftEdited: "Your draft has changed. To see the change, choose “Run my draft”.",
   },
   problem: {
     threw: (name: string, file: string, line: number) =>
@@ -100,7 +128,7 @@ const en = {
   closing: {
     title: "What you built",
     titleOfNone: "What you can build",
-    say: "Every Kubernetes cluster runs these five components. The originals are written in Go.",
+    say: "A standard Kubernetes cluster runs these five components. The originals are written in Go.",
     inRun: "In this run, it",
     deeper: "Further stages",
     upstream: "The same in Go",
@@ -135,7 +163,8 @@ const join = (left: string, right: string): string =>
 
 const zh: typeof en = {
   title: "五个组件，一个集群",
-  summary: "跟着一条 kubectl apply 走过你写的五个组件，再亲手制造故障，看你的代码怎样恢复。",
+  summary:
+    "跟着一条 kubectl apply 走过你写的五个组件，再亲手制造故障，先猜后看，你的代码会怎样应对。",
   label: "终点站",
   picture: "集群",
   name: (part) => zhNames[part],
@@ -154,7 +183,7 @@ const zh: typeof en = {
   chapters: {
     label: "运行什么",
     apply: "部署",
-    leader: "杀掉 etcd 的 Leader",
+    etcd: "让 etcd 宕机",
     watch: "切断 watch",
     reconcile: "让调和失败",
     seen: "已看完",
@@ -170,6 +199,33 @@ const zh: typeof en = {
     say: "它们在你的浏览器里组成了一个集群。部署一个 Web 服务，跟着请求把它们逐个走一遍。",
     standsIn: "还没写完的代码由参考实现补上。",
   },
+  question: {
+    victim: "选择故障",
+    predict: (question) => `猜一猜：${question}`,
+    needsAnswer: "请先选出你的预测。",
+    right: "猜对了",
+    wrong: "和你猜的不一样",
+    result: (result, reason) => `实际结果：${result}${reason}`,
+    unjudged: "运行提前结束了，无法判断你猜得对不对",
+    repeat: "换一种故障再试",
+  },
+  draft: {
+    run: "运行我的草稿",
+    back: "改回已完成的代码",
+    running: (labs) => `正在运行你当前的草稿：${labs.join("、")}`,
+    explanation:
+      "草稿不一定能通过测试。还有函数没写的文件由参考实现代替。每一站都会显示 `console.log` 的输出。",
+    notCompiled: (lab) => `“${lab}”的草稿无法编译，没有运行`,
+    same: "草稿里没有新的代码可以运行",
+    advice:
+      "到实验里改一个文件，或者加一行 `console.log`，再来运行草稿。文件里的函数都写了，它才会运行。",
+    failed: "没能读取你的草稿。请检查网络连接后重试。",
+  },
+  console: {
+    title: "上一站以来的控制台输出",
+    omitted: (count) => `省略了更早的 ${count} 行`,
+  },
+  brokeRule: "，但违反了规则",
   booting: "正在启动集群……",
   running: "正在运行……",
   back: "上一步",
@@ -192,7 +248,7 @@ const zh: typeof en = {
     unavailable: "没有找到你写完的文件，或者它们无法编译。请重新运行一次实验的测试。",
     incomplete: "你的部分文件由参考实现代替了。请重新运行一次实验的测试。",
     edited: "你的草稿有改动。这里运行的是最近一次通过测试的版本。",
-    draftEdited: "你的草稿有改动。刷新本页即可运行新的草稿。",
+    draftEdited: "你的草稿有改动。点击“运行我的草稿”即可看到效果。",
   },
   problem: {
     threw: (name, file, line) => `${join(name, "在")} ${file} 第 ${line} 行抛出了错误`,
@@ -216,7 +272,7 @@ const zh: typeof en = {
   closing: {
     title: "你的成果",
     titleOfNone: "你可以亲手实现的组件",
-    say: "每个 Kubernetes 集群里都运行着这五个组件。它们的原版是用 Go 写的。",
+    say: "标准的 Kubernetes 集群里都运行着这五个组件。它们的原版是用 Go 写的。",
     inRun: "在这次运行中，它",
     deeper: "继续深入",
     upstream: "对应的 Go 源码",

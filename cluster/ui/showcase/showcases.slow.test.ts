@@ -282,7 +282,9 @@ async function play({ lab, file, commands, nodes }: Case, replacements: Replacem
   const unmarked = decisions.filter(({ drawing }) =>
     Object.values(drawing?.places ?? {}).every(({ tone }) => !tone),
   );
-  return { output, objects, unmarked, decisions: decisions.map(({ text }) => text.en).join("\n") };
+  const broken = decisions.filter(({ violation }) => violation);
+  const texts = decisions.map(({ text }) => text.en);
+  return { output, objects, unmarked, broken, decisions: texts.join("\n") };
 }
 
 async function compileBroken({ name, lab, file = "", fault = "" }: Case) {
@@ -296,7 +298,8 @@ async function compileBroken({ name, lab, file = "", fault = "" }: Case) {
 describe("a demonstration", () => {
   it.each(demonstrations)("of $name shows what it promises", async (demonstration) => {
     const { lab, file, promise } = demonstration;
-    const { output, objects, unmarked, decisions } = await play(demonstration);
+    const { output, objects, unmarked, broken, decisions } = await play(demonstration);
+    expect(broken).toEqual([]);
     expect(output).toMatch(promise);
     expect(output).not.toMatch(/^error:/m);
     for (const [text] of output.matchAll(table))
@@ -319,9 +322,13 @@ describe("a demonstration", () => {
     "of $name has another result if only that file is broken",
     async (demonstration) => {
       const { name, lab, file, promise } = demonstration;
-      const broken = await compileBroken(demonstration);
-      expect(broken.map(({ id }) => `${id}.ts`)).toEqual([file]);
-      const { output, decisions } = await play(demonstration, { [lab]: broken });
+      const modules = await compileBroken(demonstration);
+      expect(modules.map(({ id }) => `${id}.ts`)).toEqual([file]);
+      const { output, broken, decisions } = await play(demonstration, { [lab]: modules });
+      // The finale's tests have a case for each rule.
+      if (name === "raft-log/commit.ts") expect(broken[0]?.violation?.en).toContain("needs 2 of 3");
+      const tones = broken.flatMap(({ drawing }) => Object.values(drawing?.places ?? {}));
+      expect(tones.filter(({ tone }) => tone === "ok")).toEqual([]);
       if (!ofDecisions[name]) expect(output).not.toMatch(promise);
       if (demonstration.decisions) expect(decisions).not.toMatch(demonstration.decisions);
     },
@@ -336,7 +343,8 @@ describe("a demonstration", () => {
         (one) => one.lab === lab.id && own.includes(one.file!),
       )!;
       const modules = await compileChangedFiles(lab.sources, files);
-      const { output, decisions } = await play(latest, { [lab.id]: modules });
+      const { output, broken, decisions } = await play(latest, { [lab.id]: modules });
+      expect(broken).toEqual([]);
       expect(output).toMatch(latest.promise);
       expect(decisions).toMatch(latest.decisions!);
     },

@@ -1,4 +1,4 @@
-/** The README that `reconcile get --all` writes, in Markdown. The student is its speaker. */
+/** The READMEs of `reconcile get --all` and of the finale's download, in Markdown. The student is its speaker. */
 export const en = {
   clusterTitle: "# My Kubernetes",
   labsTitle: "# My labs",
@@ -36,6 +36,19 @@ npx --no-install reconcile test {labs}/{lab}
 \`\`\`
 
 The files under "My code" began as the course's starter code. The other files in each lab's folder came with the course.`,
+  download: `I wrote these Kubernetes components in TypeScript for Reconcile, a course on how Kubernetes works inside. Each lab's instructions say which of its files came with the course.
+
+{list}
+
+To run the visible tests, you need a current version of Node, and no network:
+
+\`\`\`sh
+npm install
+npx --no-install reconcile test labs/{lab}   # one lab; add --only 1 for its first stage
+npm test   # one lab after another, until one fails
+\`\`\`
+
+A lab passes once the stages that the course's track asks for do. Some labs have further stages.`,
 };
 
 export const zh: typeof en = {
@@ -75,4 +88,17 @@ npx --no-install reconcile test {labs}/{lab}
 \`\`\`
 
 “我的代码”一栏的文件是在课程的起始代码上完成的，实验目录中的其他文件由课程提供。`,
+  download: `这是我在 Reconcile（调和）课程中用 TypeScript 实现的 Kubernetes 组件，这门课讲的是 Kubernetes 的内部原理。哪些文件由课程提供，见各实验的说明。
+
+{list}
+
+运行可见的测试只需要较新的 Node，不用联网：
+
+\`\`\`sh
+npm install
+npx --no-install reconcile test labs/{lab}   # 测试一个实验；加上 --only 1 只测第一个阶段
+npm test   # 逐个测试，遇到没通过的实验就停下
+\`\`\`
+
+学习路线要求的阶段都通过，实验就算通过。有些实验后面还有更多阶段。`,
 };

@@ -39,6 +39,9 @@ export async function recordFinale({ page, locale, hold }: Recording): Promise<v
 
   await advance(2200);
   await advance(2000);
+  await page.locator("[data-choices=answers] input").nth(1).check();
+  await hold(1200);
+  await advance(2000);
   await advance(3500);
 }
 

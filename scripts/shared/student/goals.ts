@@ -3,10 +3,9 @@ import path from "node:path";
 import { type Goals, listLabGoal } from "@/lib/contract/goal";
 import type { LabManifest } from "@/lib/contract/lab";
 import { readText, writeWhole } from "@/lib/files";
+import { goalsFile } from "@/lib/student-folder/lab-files";
 import { Refusal } from "./messages";
 import { ask, type Login } from "./site";
-
-const goalsFile = (folder: string): string => path.join(folder, ".reconcile", "goals.json");
 
 /** Asks the site for the goals, and stores them in the folder. */
 export async function updateGoals(account: Login, folder: string, lab: string): Promise<void> {
@@ -15,7 +14,7 @@ export async function updateGoals(account: Login, folder: string, lab: string): 
       account,
       `/api/goals/${encodeURIComponent(lab)}`,
     );
-    if (goals) writeWhole(goalsFile(folder), JSON.stringify(goals));
+    if (goals) writeWhole(path.join(folder, goalsFile), JSON.stringify(goals));
   } catch (error) {
     // A site before release 1.4 has no such route. After an outage, the stored goals still apply.
     if (!(error instanceof Refusal)) throw error;
@@ -26,7 +25,7 @@ export async function updateGoals(account: Login, folder: string, lab: string): 
 export function readGoals(folder: string, lab: Pick<LabManifest, "groups">): Goals {
   const ids = lab.groups.map(({ id }) => id);
   try {
-    const goals = JSON.parse(readText(goalsFile(folder)) ?? "") as Goals;
+    const goals = JSON.parse(readText(path.join(folder, goalsFile)) ?? "") as Goals;
     const fits =
       goals.length > 0 && goals.every(({ stages }) => stages.every((id) => ids.includes(id)));
     return fits ? goals : listLabGoal(ids);

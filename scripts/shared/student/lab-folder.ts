@@ -5,19 +5,16 @@ import type { LabManifest } from "@/lib/contract/lab";
 import { studentFileName } from "@/lib/contract/module-ids";
 import type { SourceFiles } from "@/lib/contract/report";
 import { limits } from "@/lib/grader/compile/limits";
-import { listLabOptions, tsconfigOptions } from "@/lib/grader/compile/options";
 import { readText, writeWhole } from "@/lib/files";
 import type { Locale } from "@/lib/i18n/locales";
+import { listLabFiles, testsFolder, tutorFile } from "@/lib/student-folder/lab-files";
 import { root } from "../../launcher/root.mjs";
 import { readSubmission } from "../grading/files";
-import { launchConfiguration } from "@/lib/student-folder/launch-configuration";
-import { plainMarkdown } from "@/lib/student-folder/markdown";
 import { message, Refusal } from "./messages";
-import { copiesFolder, writeTestCopies } from "./test-copies";
-import { tutorFile, writeTutorFile } from "./tutor-file";
+import { writeTestCopies } from "./test-copies";
+import { writeTutorFile } from "./tutor-file";
 
-/** Where a student's folder keeps its lab's tests, laid out as the grader expects. */
-export const testsOf = (folder: string): string => path.join(folder, ".reconcile", "labs");
+export const testsOf = (folder: string): string => path.join(folder, testsFolder);
 
 export function labIn(folder: string): LabManifest | undefined {
   const ids = existsSync(testsOf(folder)) ? readdirSync(testsOf(folder)) : [];
@@ -56,40 +53,13 @@ export function writeLab(
 
   writeTestCopies(folder, kit);
   const kept: string[] = [];
-  const write = (file: string, text: string, owner: "lab" | "student") => {
-    const target = path.join(folder, file);
-    if (existsSync(target) && (owner === "student" || !present)) kept.push(file);
-    else writeWhole(target, text);
-  };
-  const starter = locale === "zh" ? lab.translated.zh : lab.starter;
-  for (const { path: file, readonly } of lab.files) {
-    if (readonly) write(file, starter[file] ?? "", "lab");
-    else write(file, draft[file] ?? starter[file] ?? "", "student");
+  for (const file of listLabFiles(kit, { locale, draft, program: findProgram(folder) })) {
+    const target = path.join(folder, file.path);
+    const isKept = file.owner === "student" || (file.owner === "lab" && !present);
+    if (isKept && existsSync(target)) kept.push(file.path);
+    else writeWhole(target, file.text);
   }
-  const instructions = [
-    `# ${lab.title[locale]}`,
-    message("howToWork")[locale],
-    ...(kit.hints ? [message("seeHints")[locale]] : []),
-    ...(kit.testSources ? [message("seeTests", { folder: copiesFolder })[locale]] : []),
-    plainMarkdown(kit.instructions, locale),
-  ];
-  write("INSTRUCTIONS.md", instructions.join("\n\n"), "lab");
-  if (kit.hints) write("HINTS.md", plainMarkdown(kit.hints, locale), "lab");
   if (!writeTutorFile(folder, lab.title, locale)) kept.push(tutorFile);
-  write(".vscode/launch.json", launchConfiguration(findProgram(folder), lab, locale), "student");
-  const include = ["**/*.ts", "**/*.mts", "**/*.js", "**/*.mjs", ".reconcile/api.d.ts"];
-  write(
-    "tsconfig.json",
-    JSON.stringify(
-      { compilerOptions: { ...tsconfigOptions, ...listLabOptions(lab) }, include },
-      null,
-      2,
-    ),
-    "student",
-  );
-  writeWhole(path.join(folder, ".reconcile", "api.d.ts"), kit.types);
-  writeWhole(path.join(testsOf(folder), lab.id, lab.bundles.full), kit.bundle);
-  writeWhole(path.join(testsOf(folder), lab.id, "manifest.json"), JSON.stringify(lab));
   return kept;
 }
 

@@ -5,6 +5,7 @@ import path from "node:path";
 import type { LabKit } from "@/lib/content/read/lab-kit";
 import { readText, writeWhole } from "@/lib/files";
 import type { SubmissionDetail } from "@/lib/progress";
+import { tutorFile } from "@/lib/student-folder/lab-files";
 import type { Progress } from "./commands";
 import { updateGitignore } from "./gitignore";
 import { writeLab } from "./lab-folder";
@@ -12,7 +13,6 @@ import { message, Refusal } from "./messages";
 import { isGenerated, isPart, labsFolder, type PassedLab, readme } from "./portfolio-readme";
 import { ask, type Login, savedLogin, TokenRefused } from "./site";
 import type { Terminal } from "./terminal";
-import { tutorFile } from "./tutor-file";
 
 /** The default folder of `get --all`. It is the current one if that is the repository, and has no copy of it. */
 export function portfolioFolderFrom(current: string): string {

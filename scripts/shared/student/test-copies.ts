@@ -4,12 +4,11 @@ import path from "node:path";
 import type { LabKit } from "@/lib/content/read/lab-kit";
 import type { TestLine } from "@/lib/contract/test-sources";
 import { readText, writeWhole } from "@/lib/files";
+import { copiesFolder } from "@/lib/student-folder/lab-files";
 import { typedPath } from "../typed-path";
 import { message } from "./messages";
 import type { Terminal } from "./terminal";
 
-/** It is outside the student's TypeScript project, which has no types for Vitest. */
-export const copiesFolder = ".reconcile/visible-tests";
 const linesFile = `${copiesFolder}/.lines.json`;
 
 export function writeTestCopies(folder: string, { testSources }: LabKit): void {

@@ -4,9 +4,7 @@ import type { Text } from "@/lib/contract/text";
 import { readText, writeWhole } from "@/lib/files";
 import { type Locale, locales } from "@/lib/i18n/locales";
 import * as tutor from "@/lib/i18n/messages/tutor";
-
-/** Coding agents read their instructions from a file with this name. */
-export const tutorFile = "AGENTS.md";
+import { tutorFile } from "@/lib/student-folder/lab-files";
 
 /**
  * Asks the student's coding agent to act as a tutor. An existing file is replaced only if it is our

@@ -38,7 +38,12 @@ export async function finishTrack(
   page: Page,
   changes?: Record<string, SourceFiles>,
 ): Promise<void> {
-  const buffer = Buffer.from(finishedTrackFile(changes));
+  await loadWork(page, finishedTrackFile(changes));
+}
+
+/** @param text the text of a work file */
+export async function loadWork(page: Page, text: string): Promise<void> {
+  const buffer = Buffer.from(text);
   await page.goto("/en/progress");
   await loadWorkFile(page, { name: "work.json", mimeType: "application/json", buffer });
   await page.getByText("The file was loaded.").waitFor();

@@ -1,5 +1,5 @@
-import type { AdmissionAttributes, AdmissionPlugin, Pod } from "@reconcile/api";
-import type * as DefaultTolerationSeconds from "@/labs/admission-chain/solution/default_toleration_seconds";
+import type { AdmissionAttributes, AdmissionPlugin, Pod, Toleration } from "@reconcile/api";
+import * as DefaultTolerationSeconds from "@/labs/admission-chain/solution/default_toleration_seconds";
 import type * as AdmissionChain from "@/labs/admission-chain/solution/admission_chain";
 import type * as Rules from "@/labs/admission-chain/solution/rules";
 import type * as FailurePolicy from "@/labs/admission-chain/solution/failure_policy";
@@ -17,10 +17,18 @@ import {
   countOf,
   highlight,
   nameWorkload,
-  type ProbeContext,
+  type Finding,
   type Probes,
 } from "../probe";
-import { watchCalls, watchInstances, watchRejections, watchResults } from "../watch";
+import {
+  ChainJudge,
+  includesToleration,
+  judgeFailure,
+  judgeMatch,
+  tolerationRule,
+  type Phase,
+} from "../rules/admission";
+import { onceForEach, watchCalls, watchInstances, watchRejections, watchResults } from "../watch";
 
 type Request = Readonly<AdmissionAttributes>;
 
@@ -31,6 +39,9 @@ const shown = {
 
 const createsPod = ({ operation, resource, subresource, namespace }: Request): boolean =>
   operation === "CREATE" && resource.resource === "pods" && !subresource && namespace === "default";
+
+const createsDeployment = ({ operation, resource }: Request): boolean =>
+  operation === "CREATE" && resource.resource === "deployments";
 
 const nameOf = ({ name, object }: Request): string =>
   name || !object ? code(name) : nameWorkload(object);
@@ -54,40 +65,73 @@ const markRefusal = (note: WrittenText = { en: "refused", zh: "已拒绝" }): Ma
   send: [{ from: "api", to: "kubectl", label: { en: "error", zh: "错误" }, tone: "fail" }],
 });
 
-/** Reports how many plugins a chain calls for a new Deployment, in each of its two phases. */
-function watchDeployments(
-  chain: AdmissionChain.AdmissionChain,
-  plugins: readonly AdmissionPlugin[],
-  report: ProbeContext["report"],
-): void {
-  const called = new WeakMap<Request, number>();
-  for (const call of ["admit", "validate"] as const) {
-    for (const plugin of plugins)
-      watchCalls(plugin, call, ([request]) => {
-        called.set(request, (called.get(request) ?? 0) + 1);
-      });
-    watchCalls(chain, call, ([request]) => {
-      if (request.operation !== "CREATE" || request.resource.resource !== "deployments") return;
-      called.set(request, 0);
-      const before = JSON.stringify(request.object);
-      return () => {
-        const count = called.get(request) ?? 0;
-        const name = nameOf(request);
-        const isSame = JSON.stringify(request.object) === before;
-        const mutated = {
-          en: `Passed the Deployment ${name} through ${countOf(count, "mutating plugin")}, which ${isSame ? "left it as it was" : "changed it"}.`,
-          zh: `让 Deployment ${name} 依次经过 ${count} 个变更型插件，它${isSame ? "没有被修改" : "被修改了"}。`,
-        };
-        const validated = {
-          isYes: true,
-          en: `Asked ${countOf(count, "validating plugin")}, and admitted the Deployment.`,
-          zh: `询问了 ${count} 个验证型插件，随后放行了 Deployment。`,
-        };
-        report({ call, isRoutine: true, ...(call === "admit" ? mutated : validated) });
+/** Describes a phase of the chain that has let a new Deployment or pod pass. */
+function describePhase(call: Phase, request: Request, count: number, isSame: boolean): Finding {
+  const isPod = createsPod(request);
+  const name = nameOf(request);
+  const kind = isPod ? "Pod" : "Deployment";
+  if (call === "admit")
+    return {
+      call,
+      isRoutine: true,
+      en: `Passed the ${kind} ${name} through ${countOf(count, "mutating plugin")}, which ${isSame ? "left it as it was" : "changed it"}.`,
+      zh: `${kind} ${name} 依次经过了 ${count} 个变更型插件，${isSame ? "内容没有变化" : "内容有改动"}。`,
+      marks: markCheck(nameRound(roundOf(request))),
+    };
+  const admitted = { call, isYes: true, marks: markAcceptance() };
+  return isPod
+    ? {
+        ...admitted,
+        en: `Validated the finished pod ${name}, and admitted it.`,
+        zh: `校验了最终的 Pod ${name}，准入通过。`,
+      }
+    : {
+        ...admitted,
+        isRoutine: true,
+        en: `Asked ${countOf(count, "validating plugin")}, and admitted the Deployment.`,
+        zh: `询问了 ${count} 个验证型插件，随后放行了 Deployment。`,
       };
-    });
-  }
 }
+
+const readTolerations = ({ object }: Request): readonly Toleration[] =>
+  (object as Pod).spec?.tolerations ?? [];
+
+/** Describes each toleration that a pod has after the plugin, and each that it should have. */
+function describeTolerations(request: Request, own: Request, expected: Request): Finding[] {
+  const pod = nameOf(request);
+  const actual = readTolerations(request);
+  const present = actual.map((toleration): Finding => {
+    const { key = "", effect, tolerationSeconds = "∞" } = toleration;
+    const isKept = includesToleration(readTolerations(own), toleration);
+    const isRight = includesToleration(readTolerations(expected), toleration);
+    return {
+      call: "admit",
+      violation: isRight ? undefined : tolerationRule,
+      en: isKept
+        ? `Kept the toleration ${code(key)} of the pod ${pod}.`
+        : `Added a toleration to ${pod}: ${code(key)}, ${code(effect)}, for ${tolerationSeconds} seconds.`,
+      zh: isKept
+        ? `保留了 Pod ${pod} 原有的容忍 ${code(key)}。`
+        : `给 ${pod} 加上了容忍 ${code(key)}，效果为 ${code(effect)}，时长 ${tolerationSeconds} 秒。`,
+      marks: markCheck(`${isKept ? "" : "+ "}${key.split("/").at(-1)}`),
+    };
+  });
+  const missing = readTolerations(expected)
+    .filter(({ key }) => !actual.some((toleration) => toleration.key === key))
+    .map(({ key = "" }) => ({
+      call: "admit",
+      violation: tolerationRule,
+      en: `Left the pod ${pod} without the toleration ${code(key)}.`,
+      zh: `Pod ${pod} 最终缺少容忍 ${code(key)}。`,
+      marks: markCheck(`− ${key.split("/").at(-1)}`),
+    }));
+  return [...present, ...missing];
+}
+
+const copyRequest = (request: Request): AdmissionAttributes => ({
+  ...request,
+  object: JSON.parse(JSON.stringify(request.object)) as Pod,
+});
 
 export const admission: Probes = {
   "admission-chain/default_toleration_seconds.ts": {
@@ -97,24 +141,11 @@ export const admission: Probes = {
       watchInstances(file, "DefaultTolerationSeconds", (plugin) =>
         watchCalls(plugin, "admit", ([request]) => {
           if (!createsPod(request)) return undefined;
-          const readTolerations = () => (request.object as Pod).spec?.tolerations ?? [];
-          const before = readTolerations().map(({ key }) => key);
-          const pod = nameOf(request);
-          return () => {
-            for (const { key = "", effect, tolerationSeconds = "∞" } of readTolerations()) {
-              const isKept = before.includes(key);
-              report({
-                call: "admit",
-                en: isKept
-                  ? `Kept the toleration ${code(key)} of the pod ${pod}.`
-                  : `Added a toleration to ${pod}: ${code(key)}, ${code(effect)}, for ${tolerationSeconds} seconds.`,
-                zh: isKept
-                  ? `保留了 Pod ${pod} 原有的容忍 ${code(key)}。`
-                  : `给 ${pod} 加上了容忍 ${code(key)}，效果为 ${code(effect)}，时长 ${tolerationSeconds} 秒。`,
-                marks: markCheck(`${isKept ? "" : "+ "}${key.split("/").at(-1)}`),
-              });
-            }
-          };
+          const own = copyRequest(request);
+          const expected = copyRequest(request);
+          // The reference makes its change before it returns its promise.
+          void new DefaultTolerationSeconds.DefaultTolerationSeconds().admit(expected);
+          return () => describeTolerations(request, own, expected).forEach(report);
         }),
       );
     },
@@ -124,8 +155,8 @@ export const admission: Probes = {
     attach(file: typeof AdmissionChain, { report }) {
       /** For each request, the latest round that has begun. */
       const rounds = new WeakMap<Request, number>();
-      const watched = new WeakSet<AdmissionPlugin>();
-      const watchPlugin = (plugin: AdmissionPlugin): void =>
+      // A plugin without state serves every life of the API server.
+      const watchPlugin = onceForEach((plugin: AdmissionPlugin) =>
         watchCalls(plugin, "admit", ([request]) => {
           if (!createsPod(request)) return undefined;
           const round = roundOf(request);
@@ -147,37 +178,45 @@ export const admission: Probes = {
               marks: markCheck(nameRound(round)),
             });
           };
-        });
-      watchInstances(file, "AdmissionChain", (chain, [plugins]) => {
-        watchDeployments(chain, plugins, report);
-        // A plugin without state serves every life of the API server.
-        for (const plugin of plugins.filter((one) => !watched.has(one))) {
-          watched.add(plugin);
-          watchPlugin(plugin);
-        }
-        watchResults(chain, "validate", (_, [request]) => {
-          if (!createsPod(request)) return;
-          report({
-            call: "validate",
-            isYes: true,
-            en: `Validated the finished pod ${nameOf(request)}, and admitted it.`,
-            zh: `校验了最终的 Pod ${nameOf(request)}，准入通过。`,
-            marks: markAcceptance(),
+        }),
+      );
+      let latestJudge: ChainJudge;
+      const watchChain = (chain: AdmissionChain.AdmissionChain, judge: ChainJudge): void => {
+        for (const call of ["admit", "validate"] as const)
+          watchCalls(chain, call, ([request]) => {
+            if (!createsPod(request) && !createsDeployment(request)) return undefined;
+            judge.beginPhase(request);
+            const before = JSON.stringify(request.object);
+            return () => {
+              const isSame = JSON.stringify(request.object) === before;
+              const finding = describePhase(call, request, judge.countCalls(request, call), isSame);
+              report({ ...finding, violation: judge.judgePhase(request, call) });
+            };
           });
-        });
-      });
+      };
+      watchInstances(
+        file,
+        "AdmissionChain",
+        (chain) => watchChain(chain, latestJudge),
+        // A chain may ask its plugins which operations they handle while it is constructed.
+        ([plugins]) => {
+          latestJudge = new ChainJudge(plugins);
+          plugins.forEach(watchPlugin);
+        },
+      );
     },
   },
   "admission-chain/rules.ts": {
     ...shown,
     attach(file: typeof Rules, { report }) {
-      watchResults(file, "matchesRule", (isYes, [, request]) => {
-        const { operation, resource, subresource, namespace } = request;
+      watchResults(file, "matchesRule", (isYes, args) => {
+        const { operation, resource, subresource, namespace } = args[1];
         if (namespace !== "default" || resource.resource === "events") return;
         const target = `${operation} ${resource.resource}${subresource && `/${subresource}`}`;
         report({
           call: "matchesRule",
           isYes,
+          violation: judgeMatch(isYes, args),
           en: `The webhook's rule ${isYes ? "matches" : "doesn't match"} ${code(target)}.`,
           zh: `webhook 的规则${isYes ? "匹配" : "不匹配"} ${code(target)}。`,
           marks: isYes ? markCheck(target, true) : markCheck(target),
@@ -201,6 +240,7 @@ export const admission: Probes = {
         report({
           call: "underFailurePolicy",
           isYes,
+          violation: judgeFailure(isYes, policy, isDenial),
           en: `${isYes ? "Let the request pass" : "Refused the request"} under the policy ${code(policy)}, after ${en}.`,
           zh: `${zh}。策略是 ${code(policy)}，${isYes ? "放行了请求" : "没有放行"}。`,
           marks: isYes ? markAcceptance(policy) : markRefusal(policy),

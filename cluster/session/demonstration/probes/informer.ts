@@ -1,4 +1,9 @@
-import { isDeletedFinalStateUnknown, type KubernetesObject, type Watch } from "@reconcile/api";
+import {
+  isDeletedFinalStateUnknown,
+  type Delta,
+  type KubernetesObject,
+  type Watch,
+} from "@reconcile/api";
 import type * as Backoff from "@/labs/informer/solution/backoff";
 import type * as Reflector from "@/labs/informer/solution/reflector";
 import type * as DeltaFifo from "@/labs/informer/solution/delta_fifo";
@@ -17,9 +22,17 @@ import {
   formatDelay,
   highlight,
   isInDefault,
+  type Finding,
   type ProbeContext,
   type Probes,
 } from "../probe";
+import {
+  DeltaJudge,
+  HandlerJudge,
+  handlerRule,
+  judgeBackoff,
+  ResumeJudge,
+} from "../rules/informer";
 import { createForwarder, watchCalls, watchInstances, watchResults } from "../watch";
 
 /** Every process has informers. The demonstrations follow those of this node's kubelet. */
@@ -52,21 +65,46 @@ const markChange = (object: unknown, note: string): Marks =>
     ? markResponse("list", { en: "tombstone", zh: "墓碑" })
     : markResponse("Pod", note);
 
+/** A handler's call has its method as its tag, or this one if a list has revealed a deletion. */
+export const tombstoneTag = "tombstone";
+
+function describeDelta({ type, object }: Delta<unknown>): Finding {
+  const name = nameOf(object);
+  const common = { call: "pop", marks: markChange(object, type) };
+  if (!isDeletedFinalStateUnknown(object))
+    return {
+      ...common,
+      en: `Passed on ${code(type)} for the ${name}.`,
+      zh: `${name} 的 ${code(type)} 事件出队。`,
+    };
+  return {
+    ...common,
+    en: `Noticed that the ${name} is missing from a new list, and passed on ${code(type)} with a tombstone.`,
+    zh: `发现重新 list 的结果里少了 ${name}，于是补发了带墓碑的 ${code(type)}。`,
+  };
+}
+
 export const informer: Probes = {
   "informer/backoff.ts": {
     ...shown,
     attach(file: typeof Backoff, { report, followsInformer }) {
       let followed: object | undefined;
-      watchInstances(file, "Backoff", (backoff) => {
+      watchInstances(file, "Backoff", (backoff, [options]) => {
+        // After this time, the waits may begin again with the shortest.
+        const firstReset = options.clock.now() + options.resetInterval;
         let count = 0;
         watchResults(backoff, "step", (delay) => {
+          count++;
           if (!followsInformer("Pod")) return;
           followed ??= backoff;
           if (followed !== backoff) return;
           const wait = formatDelay(delay);
-          count++;
           report({
             call: "step",
+            violation:
+              options.clock.now() < firstReset
+                ? judgeBackoff(delay, count - 1, options)
+                : undefined,
             en: `Made a Reflector wait ${wait} after failure ${count}.`,
             zh: `第 ${count} 次失败后，让 Reflector 等待 ${wait}。`,
             marks: {
@@ -89,12 +127,15 @@ export const informer: Probes = {
         let kind: string | undefined;
         const followsPods = (): boolean => kind === "Pod" && followsInformer(kind);
         let failure = "";
-        const noteErrors = (watch: Watch<KubernetesObject>): void =>
+        const judge = new ResumeJudge();
+        const noteEvents = (watch: Watch<KubernetesObject>): void =>
           watchResults(watch, "next", (event) => {
+            if (event) judge.noteEvent(event);
             if (event?.type === "ERROR") failure = `${event.object.code} ${event.object.reason}`;
           });
         watchResults(listerWatcher, "list", (list) => {
           kind = list.kind?.replace(/List$/, "");
+          judge.noteList(list.metadata?.resourceVersion);
         });
         watchCalls(listerWatcher, "list", () => {
           if (!followsPods()) return;
@@ -107,15 +148,16 @@ export const informer: Probes = {
           failure = "";
         });
         watchCalls(listerWatcher, "watch", ([options]) => {
-          if (!followsPods()) return undefined;
+          if (!followsPods()) return noteEvents;
           const version = code(options?.resourceVersion);
           report({
             call: "watch",
+            violation: judge.judgeWatch(options?.resourceVersion),
             en: `Asked to watch the pods from version ${version}.`,
             zh: `请求从版本 ${version} 开始 watch Pod。`,
             marks: markRequest("watch"),
           });
-          return noteErrors;
+          return noteEvents;
         });
         watchResults(store, "replace", (_, [items, version]) => {
           if (!followsPods()) return;
@@ -129,6 +171,8 @@ export const informer: Probes = {
             marks: markResponse("list", { en: count, zh: `${listed} 个 Pod` }),
           });
         });
+        for (const method of ["add", "update", "delete"] as const)
+          watchResults(store, method, (_, [object]) => judge.noteStored(unwrap(object)));
         for (const method of ["add", "delete"] as const)
           watchResults(store, method, (_, [object]) => {
             if (!isReported(object, followsInformer)) return;
@@ -154,25 +198,27 @@ export const informer: Probes = {
   "informer/delta_fifo.ts": {
     ...shown,
     attach(file: typeof DeltaFifo, { report, followsInformer }) {
-      watchInstances(file, "DeltaFIFO", (queue) =>
-        watchResults(queue, "pop", (deltas = []) => {
-          for (const { type, object } of deltas) {
-            if (!isReported(object, followsInformer)) continue;
-            const isTombstone = isDeletedFinalStateUnknown(object);
-            const name = nameOf(object);
-            report({
-              call: "pop",
-              en: isTombstone
-                ? `Noticed that the ${name} is missing from a new list, and passed on ${code(type)} with a tombstone.`
-                : `Passed on ${code(type)} for the ${name}.`,
-              zh: isTombstone
-                ? `发现重新 list 的结果里少了 ${name}，于是补发了带墓碑的 ${code(type)}。`
-                : `交出了 ${name} 的 ${code(type)} 事件。`,
-              marks: markChange(object, type),
-            });
-          }
-        }),
-      );
+      watchInstances(file, "DeltaFIFO", (queue) => {
+        const judge = new DeltaJudge();
+        for (const method of ["add", "update"] as const)
+          watchCalls(queue, method, ([object]) => {
+            if (isReported(object, followsInformer)) judge.noteChange(unwrap(object));
+          });
+        watchCalls(queue, "replace", ([list]) => judge.noteList(list.map(unwrap)));
+        watchCalls(queue, "pop", (args) =>
+          watchCalls(args, 0, ([deltas]) => {
+            for (const delta of deltas) {
+              if (!isReported(delta.object, followsInformer)) continue;
+              const object = unwrap(delta.object);
+              const ofTombstone = isDeletedFinalStateUnknown(delta.object)
+                ? judge.judgeTombstone(object)
+                : undefined;
+              const violation = judge.judgeDeltas(deltas, object) ?? ofTombstone;
+              report({ ...describeDelta(delta), violation });
+            }
+          }),
+        );
+      });
     },
   },
   "informer/process_deltas.ts": {
@@ -180,9 +226,10 @@ export const informer: Probes = {
     attach(file: typeof ProcessDeltas, { report, followsInformer }) {
       watchCalls(file, "processDeltas", (args) => {
         const [handler, store, deltas] = args;
-        if (!isReported(deltas[0]?.object, followsInformer)) return;
+        if (!isReported(deltas[0]?.object, followsInformer)) return undefined;
         args[0] = createForwarder(handler);
         args[1] = createForwarder(store);
+        const judge = new HandlerJudge(args[1], deltas);
         let written: string | undefined;
         for (const method of ["add", "update", "delete"] as const)
           watchResults(args[1], method, () => (written = code(`store.${method}`)));
@@ -191,15 +238,27 @@ export const informer: Probes = {
             const name = codeName(unwrap(object));
             const isTombstone = isDeletedFinalStateUnknown(object);
             const en = isTombstone ? `the tombstone of ${name}, which the new list lacks` : name;
-            const zh = isTombstone ? `重新 list 时少了 ${name}。针对它的墓碑` : `针对 ${name}`;
+            const zh = isTombstone ? `重新 list 时少了 ${name}，于是根据墓碑` : `处理 ${name} 时，`;
             report({
               call: "processDeltas",
+              violation: judge.judgeCall(method),
+              tag: isTombstone ? tombstoneTag : method,
               en: `Called ${written ? `${written} and then ` : ""}${code(method)} for ${en}.`,
-              zh: `${zh}，${written ? `先调用 ${written}，再` : ""}调用 ${code(method)}。`,
+              zh: `${zh}${written ? `先调用 ${written}，再` : ""}调用 ${code(method)}。`,
               marks: markChange(object, method),
             });
             written = undefined;
           });
+        return () => {
+          for (const { type, object } of judge.unreported)
+            report({
+              call: "processDeltas",
+              violation: handlerRule,
+              en: `Called no handler for ${code(type)} of the ${nameOf(object)}.`,
+              zh: `处理 ${nameOf(object)} 的 ${code(type)} 事件时，没有调用处理函数。`,
+              marks: markChange(object, type),
+            });
+        };
       });
     },
   },

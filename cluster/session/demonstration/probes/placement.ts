@@ -1,7 +1,8 @@
 /** The probes of the lab that filters and scores nodes. */
 import type { NodeInfo, PluginStatus, Pod } from "@reconcile/api";
-import type * as TaintToleration from "@/labs/scheduler/solution/taint_toleration";
-import type * as Fit from "@/labs/scheduler/solution/fit";
+import * as TaintToleration from "@/labs/scheduler/solution/taint_toleration";
+import * as Fit from "@/labs/scheduler/solution/fit";
+import { podResource } from "@/labs/scheduler/solution/resources";
 import type * as RunScore from "@/labs/scheduler/solution/run_score";
 import type * as SelectHost from "@/labs/scheduler/solution/select_host";
 import type * as FitError from "@/labs/scheduler/solution/fit_error";
@@ -14,6 +15,14 @@ import type { Text } from "@/lib/contract/text";
 import { listNodes, pods, taintedNodes } from "../objects";
 import type { Mark } from "../picture";
 import { code, codeList, highlight, nameWorkload, type Finding, type Probes } from "../probe";
+import {
+  countAvoidedTaints,
+  isAccepted,
+  judgeChoice,
+  judgeFilter,
+  judgeTaintScore,
+  TotalJudge,
+} from "../rules/scheduler";
 import { watchCalls, watchInstances, watchResults } from "../watch";
 
 const withTaints = { objects: [pods, taintedNodes], picture: "cluster" } as const;
@@ -33,7 +42,7 @@ function markScores(scores: readonly SelectHost.TotalScore[]): Record<string, Ma
 }
 
 function describeFilter(status: PluginStatus | undefined, pod: Pod, node: NodeInfo): Finding {
-  const isYes = !status || status.code === "Success";
+  const isYes = isAccepted(status);
   const name = nameWorkload(pod);
   const reasons = codeList(status?.reasons ?? []);
   return {
@@ -60,13 +69,21 @@ export const placement: Probes = {
     ...withTaints,
     attach(file: typeof TaintToleration, { report }) {
       watchInstances(file, "TaintToleration", (plugin) => {
-        watchResults(plugin, "filter", (status, [, pod, node]) =>
-          report(describeFilter(status, pod, node)),
-        );
+        const reference = new TaintToleration.TaintToleration();
+        watchResults(plugin, "filter", (status, [state, pod, node]) => {
+          const reasons = reference.filter(state, pod, node)?.reasons ?? [];
+          const violation = judgeFilter(isAccepted(status), reasons);
+          report({ ...describeFilter(status, pod, node), violation });
+        });
+        const taints = new Map<string, number>();
+        watchCalls(plugin, "score", ([, pod, node]) => {
+          taints.set(node.name, countAvoidedTaints(node, pod));
+        });
         watchResults(plugin, "normalizeScore", (_, [, pod, scores]) => {
           for (const { name, score } of scores)
             report({
               call: "normalizeScore",
+              violation: judgeTaintScore({ name, score }, scores, taints),
               en: `Gave ${code(name)} a taint score of ${score} out of 100 for ${nameWorkload(pod)}.`,
               zh: `调度 ${nameWorkload(pod)} 时，按污点给 ${code(name)} 打了 ${score} 分（满分 100）。`,
               marks: { places: { ...highlight("scheduler"), ...highlight(name, pointsOf(score)) } },
@@ -78,22 +95,28 @@ export const placement: Probes = {
   "scheduler/fit.ts": {
     ...withCpus,
     attach(file: typeof Fit, { report }) {
-      watchInstances(file, "Fit", (plugin) =>
-        watchResults(plugin, "filter", (status, [, pod, node]) =>
-          report(describeFilter(status, pod, node)),
-        ),
+      watchInstances(file, "Fit", (plugin, [args]) =>
+        watchResults(plugin, "filter", (status, [, pod, node]) => {
+          const reasons = Fit.fitsRequest(podResource(pod), node, args).map(({ reason }) => reason);
+          const violation = judgeFilter(isAccepted(status), reasons);
+          report({ ...describeFilter(status, pod, node), violation });
+        }),
       );
     },
   },
   "scheduler/run_score.ts": {
     ...withTaints,
     attach(file: typeof RunScore, { report }) {
-      watchResults(file, "runScorePlugins", (results, [, , pod]) => {
+      const judge = new TotalJudge();
+      watchCalls(file, "runScorePlugins", ([plugins]) => judge.beginPod(plugins));
+      watchResults(file, "runScorePlugins", (results, [plugins, { skipScorePlugins }, pod]) => {
+        const active = plugins.filter(({ plugin }) => !skipScorePlugins.has(plugin.name));
         for (const [index, { name, scores, totalScore }] of results.entries()) {
           const terms = scores.map((one) => `${code(one.name)} ${one.score}`).join(" + ");
           const scored = markScores(results.slice(0, index));
           report({
             call: "runScorePlugins",
+            violation: judge.judgeTotal({ name, totalScore }, active),
             en: `Gave ${code(name)} a weighted total of ${totalScore} for ${nameWorkload(pod)}: ${terms}.`,
             zh: `为 ${nameWorkload(pod)} 算出 ${code(name)} 的加权总分是 ${totalScore}：${terms}。`,
             marks: {
@@ -116,6 +139,7 @@ export const placement: Probes = {
         const places = markScores(scores);
         report({
           call: "selectHost",
+          violation: judgeChoice(chosen, scores),
           en: `Chose ${code(chosen)} from the totals ${totals}.`,
           zh: `各节点的总分是 ${totals}，选中了 ${code(chosen)}。`,
           marks: {

@@ -1,3 +1,4 @@
+import type { RaftMessage, RequestVote } from "@reconcile/api";
 import type * as HardState from "@/labs/raft-election/solution/hard_state";
 import type * as UpToDate from "@/labs/raft-election/solution/up_to_date";
 import type * as ElectionTimer from "@/labs/raft-election/solution/election_timer";
@@ -7,7 +8,15 @@ import type * as Raft from "@/labs/raft-election/solution/raft";
 import type { Text } from "@/lib/contract/text";
 import { configMaps, etcdMembers } from "../objects";
 import { code, codeList, countOf, highlight, type Finding, type Probes } from "../probe";
-import { watchCalls, watchInstances, watchResults } from "../watch";
+import {
+  createSaveJudge,
+  judgeComparison,
+  judgeWin,
+  RoleJudge,
+  stepDownRule,
+  VoteJudge,
+} from "../rules/raft-election";
+import { onceForEach, watchCalls, watchInstances, watchResults } from "../watch";
 
 const members = { objects: [etcdMembers], picture: "raft" } as const;
 const withConfigMaps = { ...members, objects: [etcdMembers, configMaps] } as const;
@@ -48,11 +57,21 @@ function describeRole(
   };
 }
 
+function describeStaleLeader({ name, hardState }: Raft.Raft, later: number): Omit<Finding, "call"> {
+  return {
+    violation: stepDownRule,
+    en: `${code(name)} heard of term ${later}, and stayed the leader of term ${hardState.currentTerm}.`,
+    zh: `${code(name)} 收到了任期 ${later} 的消息，却仍在当任期 ${hardState.currentTerm} 的 Leader。`,
+    marks: { places: highlight(name) },
+  };
+}
+
 export const raftElection: Probes = {
   "raft-election/hard_state.ts": {
     ...members,
     attach(file: typeof HardState, { report, process }) {
-      watchInstances(file, "HardStateStore", (store) => {
+      watchInstances(file, "HardStateStore", (store, [disk]) => {
+        const judgeSave = createSaveJudge(disk);
         const { currentTerm, votedFor: restored } = store;
         const name = code(process());
         report({
@@ -65,6 +84,8 @@ export const raftElection: Probes = {
           if (candidate === null) return;
           report({
             call: "save",
+            // A store may skip the write of a vote that it has read from the disk.
+            violation: term === currentTerm && candidate === restored ? undefined : judgeSave(),
             en: `${code(process())} saved its vote for ${code(candidate)} in term ${term}.`,
             zh: `${code(process())} 保存了任期 ${term} 里投给 ${code(candidate)} 的一票。`,
             marks: { places: highlight(process(), votedFor(candidate)) },
@@ -80,6 +101,7 @@ export const raftElection: Probes = {
         report({
           call: "isUpToDate",
           isYes,
+          violation: judgeComparison(isYes, theirs, own),
           en: `The candidate's log is ${isYes ? "up to date" : "out of date"}. It ends at index ${theirs.lastIndex} in term ${theirs.lastTerm}, and the voter's at index ${own.lastIndex} in term ${own.lastTerm}.`,
           zh: `候选者的日志${isYes ? "足够新" : "已经落后"}：它的末尾是任期 ${theirs.lastTerm} 的索引 ${theirs.lastIndex}，投票者的是任期 ${own.lastTerm} 的索引 ${own.lastIndex}。`,
           marks: {
@@ -126,7 +148,7 @@ export const raftElection: Probes = {
   "raft-election/votes.ts": {
     ...withConfigMaps,
     attach(file: typeof Votes, { report, process }) {
-      watchInstances(file, "Votes", (votes) => {
+      watchInstances(file, "Votes", (votes, [servers]) => {
         const granted = new Set<string>();
         const refused = new Set<string>();
         watchResults(votes, "record", (_, [server, isGranted]) =>
@@ -142,6 +164,7 @@ export const raftElection: Probes = {
             // A member that is cut off campaigns again and again.
             subject: `${to} ${voters.join()}`,
             isYes,
+            violation: isYes ? judgeWin(granted.size, servers.length) : undefined,
             en: `The election is ${code(result)}, with ${count} (${codeList(granted)}) and ${countOf(refused.size, "refusal")}.`,
             zh: `${granted.size} 票赞成（${codeList(granted)}），${refused.size} 票反对，判定选举结果为 ${code(result)}。`,
             marks: {
@@ -156,16 +179,16 @@ export const raftElection: Probes = {
   "raft-election/handlers.ts": {
     ...members,
     attach(file: typeof Handlers, { report }) {
-      const watched = new WeakSet<object>();
-      watchCalls(file, "handleRequestVote", ([raft]) => {
-        if (watched.has(raft)) return;
-        watched.add(raft);
+      let request: RequestVote;
+      const watchVotes = onceForEach((raft: Raft.Raft) => {
+        const judge = new VoteJudge();
         watchResults(raft, "send", (_, [to, message]) => {
           if (message.type !== "RequestVoteResponse") return;
           const { voteGranted: isYes, term } = message;
           report({
             call: "handleRequestVote",
             isYes,
+            violation: isYes ? judge.judgeVote(request, term, raft.log) : undefined,
             en: `${code(raft.name)} ${isYes ? "voted" : "refused to vote"} for ${code(to)} in term ${term}.`,
             zh: `${code(raft.name)} 在任期 ${term} ${isYes ? "把票投给了" : "拒绝投票给"} ${code(to)}。`,
             marks: {
@@ -174,6 +197,10 @@ export const raftElection: Probes = {
             },
           });
         });
+      });
+      watchCalls(file, "handleRequestVote", ([raft, , latest]) => {
+        request = latest;
+        watchVotes(raft);
       });
       watchCalls(file, "handleRequestVoteResponse", ([raft, from, { voteGranted, term }]) => {
         if (raft.role !== "candidate") return undefined;
@@ -202,15 +229,23 @@ export const raftElection: Probes = {
   },
   "raft-election/raft.ts": {
     ...members,
-    attach(file: typeof Raft, { report }) {
-      watchInstances(file, "Raft", (raft, [, { servers }]) => {
+    attach(file: typeof Raft, { report, now }) {
+      watchInstances(file, "Raft", (raft, [, config]) => {
+        const judge = new RoleJudge(config, now);
+        const readRole = () => ({ role: raft.role, term: raft.hardState.currentTerm });
         for (const call of ["onTimer", "onMessage"] as const)
-          watchCalls(raft, call, () => {
-            const { role } = raft;
-            const term = raft.hardState.currentTerm;
+          watchCalls(raft, call, ([from, json]) => {
+            const before = readRole();
+            const message = json as RaftMessage | undefined;
+            if (message) judge.noteMessage(from, message, before.term);
             return () => {
-              if (raft.role === role && raft.hardState.currentTerm === term) return;
-              report({ call, ...describeRole(raft, servers, role === "leader") });
+              const after = readRole();
+              const wasLeader = before.role === "leader";
+              if (after.role !== before.role || after.term !== before.term) {
+                const violation = judge.judgeChange(before, after);
+                report({ call, violation, ...describeRole(raft, config.servers, wasLeader) });
+              } else if (wasLeader && message && message.term > after.term)
+                report({ call, ...describeStaleLeader(raft, message.term) });
             };
           });
       });

@@ -1,4 +1,4 @@
-import type { Entry, KeyValueCommand } from "@reconcile/api";
+import type { AppendEntries, AppendEntriesResponse, Entry, KeyValueCommand } from "@reconcile/api";
 import type * as Follower from "@/labs/raft-log/solution/follower";
 import type * as Commit from "@/labs/raft-log/solution/commit";
 import type * as Progress from "@/labs/raft-log/solution/progress";
@@ -8,8 +8,9 @@ import type * as Snapshot from "@/labs/raft-log/solution/snapshot";
 import type { Server } from "@/labs/raft-log/solution/server";
 import type { Text } from "@/lib/contract/text";
 import { configMaps, etcdMembers } from "../objects";
-import { code, codeList, highlight, type Probes } from "../probe";
-import { watchCalls, watchInstances, watchResults } from "../watch";
+import { code, codeList, highlight, type Finding, type Probes } from "../probe";
+import { AppendJudge, CommitJudge } from "../rules/raft-log";
+import { onceForEach, watchCalls, watchInstances, watchResults } from "../watch";
 
 const shown = { objects: [etcdMembers, configMaps], picture: "raft" } as const;
 
@@ -24,83 +25,95 @@ function findWritten({ command }: Pick<Entry, "command">): string | undefined {
 const findLatestWritten = (entries: readonly Pick<Entry, "command">[]): string | undefined =>
   entries.map(findWritten).findLast(Boolean);
 
-/** Returns a function that calls `watch` once for each server. */
-function onceForEach(watch: (server: Server) => void): (server: Server) => void {
-  const watched = new WeakSet<Server>();
-  return (server) => {
-    if (!watched.has(server)) watch(server);
-    watched.add(server);
+const hasUpTo = (index: number | undefined): Text => ({ en: `has ${index}`, zh: `已有 ${index}` });
+
+function describeAppend(
+  name: string,
+  { entries, leaderId, term }: AppendEntries,
+  { success, matchIndex }: AppendEntriesResponse,
+): Finding {
+  const written = findLatestWritten(entries);
+  const en = written ? `the write of ${code(written)}` : `entries of term ${term}`;
+  const zh = written ? `对 ${code(written)} 的写入` : `任期 ${term} 的条目`;
+  return {
+    call: "handleAppendEntries",
+    isYes: success,
+    en: success
+      ? `${code(name)} accepted ${en} from ${code(leaderId)}, and confirmed index ${matchIndex}.`
+      : `${code(name)} rejected ${en} from ${code(leaderId)}.`,
+    zh: success
+      ? `${code(name)} 接受了 ${code(leaderId)} 发来的${zh}，确认到索引 ${matchIndex}。`
+      : `${code(name)} 拒绝了 ${code(leaderId)} 发来的${zh}。`,
+    marks: {
+      places: highlight(name, success ? hasUpTo(matchIndex) : undefined, success),
+      send: [{ from: leaderId, to: name, label: written ?? { en: "entries", zh: "条目" } }],
+    },
   };
 }
 
-const hasUpTo = (index: number | undefined): Text => ({ en: `has ${index}`, zh: `已有 ${index}` });
+function describeCommit(server: Server, entry: Entry, judge: CommitJudge): Finding {
+  const isYes = server.commitIndex >= entry.index;
+  const members = server.replication.servers;
+  const holders = members.filter((member) => judge.findLastIndex(member) >= entry.index);
+  const name = code(findWritten(entry));
+  const notes = members.map((member) => [member, { note: hasUpTo(judge.findLastIndex(member)) }]);
+  return {
+    call: "maybeCommit",
+    isYes,
+    violation: isYes ? judge.judgeCommit(holders.length) : undefined,
+    en: `${isYes ? "Committed" : "Did not commit"} entry ${entry.index}, the write of ${name}. It is on ${holders.length} of ${members.length} members: ${codeList(holders)}.`,
+    zh: `条目 ${entry.index}（写入 ${name}）${isYes ? "已提交" : "暂不提交"}。${members.length} 个成员里，${holders.length} 个已写入日志：${codeList(holders)}。`,
+    marks: {
+      places: {
+        ...Object.fromEntries(notes),
+        ...highlight(server.name, `commit ${server.commitIndex}`, isYes || undefined),
+      },
+    },
+  };
+}
 
 export const raftLog: Probes = {
   "raft-log/follower.ts": {
     ...shown,
     attach(file: typeof Follower, { report }) {
-      watchResults(file, "handleAppendEntries", ({ success, matchIndex }, [{ name }, request]) => {
-        const { entries, leaderId, term, prevLogTerm } = request;
-        const written = findLatestWritten(entries);
-        const startsTerm = entries.length > 0 && term !== prevLogTerm;
-        if (success && !written && !startsTerm) return;
-        const en = written ? `the write of ${code(written)}` : `entries of term ${term}`;
-        const zh = written ? `对 ${code(written)} 的写入` : `任期 ${term} 的条目`;
-        report({
-          call: "handleAppendEntries",
-          isYes: success,
-          en: success
-            ? `${code(name)} accepted ${en} from ${code(leaderId)}, and confirmed index ${matchIndex}.`
-            : `${code(name)} rejected ${en} from ${code(leaderId)}.`,
-          zh: success
-            ? `${code(name)} 接受了 ${code(leaderId)} 发来的${zh}，确认到索引 ${matchIndex}。`
-            : `${code(name)} 拒绝了 ${code(leaderId)} 发来的${zh}。`,
-          marks: {
-            places: highlight(name, success ? hasUpTo(matchIndex) : undefined, success),
-            send: [{ from: leaderId, to: name, label: written ?? { en: "entries", zh: "条目" } }],
-          },
-        });
+      const judgeOf = onceForEach((server: Server) => new AppendJudge(server));
+      watchCalls(file, "handleAppendEntries", ([server, request]) => {
+        const judge = judgeOf(server);
+        const committed = server.commitIndex;
+        return (response) => {
+          const { entries, term, prevLogTerm } = request;
+          const violation = judge.judgeResponse(request, response, committed);
+          const startsTerm = entries.length > 0 && term !== prevLogTerm;
+          if (violation || !response.success || startsTerm || findLatestWritten(entries))
+            report({ ...describeAppend(server.name, request, response), violation });
+        };
       });
     },
   },
   "raft-log/commit.ts": {
     ...shown,
     attach(file: typeof Commit, { report }) {
-      /** Each leader's latest write of such an object, until it is committed. */
-      const pending = new WeakMap<Server, Entry>();
-      const watchLog = onceForEach((server) =>
+      /** Returns a function that reports on the leader's latest write of such an object, until it is committed. */
+      const watchWrites = onceForEach((server: Server) => {
+        const judge = new CommitJudge(server);
+        let pending: Entry | undefined;
+        const reportPending = (): void => {
+          if (!pending || server.role !== "leader") return;
+          const finding = describeCommit(server, pending, judge);
+          if (finding.isYes) pending = undefined;
+          report(finding);
+        };
         watchCalls(server.log, "append", ([entries]) => {
-          const entry = entries.findLast(findWritten);
-          if (entry && server.role === "leader") pending.set(server, entry);
-        }),
-      );
-      watchResults(file, "maybeCommit", (_, [server]) => {
-        watchLog(server);
-        const entry = pending.get(server);
-        if (!entry) return;
-        const isYes = server.commitIndex >= entry.index;
-        if (isYes) pending.delete(server);
-        const members = [...server.progress];
-        const holders = members.filter(([, { matchIndex }]) => matchIndex >= entry.index);
-        const names = holders.map(([name]) => name);
-        const name = code(findWritten(entry));
-        const notes = members.map(([member, { matchIndex }]) => [
-          member,
-          { note: hasUpTo(matchIndex) },
-        ]);
-        report({
-          call: "maybeCommit",
-          isYes,
-          en: `${isYes ? "Committed" : "Did not commit"} entry ${entry.index}, the write of ${name}. It is on ${names.length} of ${members.length} members: ${codeList(names)}.`,
-          zh: `${isYes ? "提交了" : "没有提交"}条目 ${entry.index}（写入 ${name}）。${members.length} 个成员中有 ${names.length} 个拥有它：${codeList(names)}。`,
-          marks: {
-            places: {
-              ...Object.fromEntries(notes),
-              ...highlight(server.name, `commit ${server.commitIndex}`, isYes || undefined),
-            },
-          },
+          pending =
+            server.role === "leader" ? (entries.findLast(findWritten) ?? pending) : undefined;
         });
+        // The leader's other code may move the commit index too.
+        watchResults(server, "onMessage", () => {
+          if (pending && server.commitIndex >= pending.index) reportPending();
+        });
+        return reportPending;
       });
+      watchResults(file, "maybeCommit", (_, [server]) => watchWrites(server)());
     },
   },
   "raft-log/progress.ts": {
@@ -146,7 +159,7 @@ export const raftLog: Probes = {
     ...shown,
     attach(file: typeof Leader, { report }) {
       let call = "";
-      const watchMessages = onceForEach((server) =>
+      const watchMessages = onceForEach((server: Server) =>
         watchResults(server, "send", (_, [to, message]) => {
           const entries = message.type === "AppendEntries" ? message.entries : [];
           const written = findLatestWritten(entries);
@@ -186,7 +199,7 @@ export const raftLog: Probes = {
   "raft-log/apply.ts": {
     ...shown,
     attach(file: typeof Apply, { report }) {
-      const watchMachine = onceForEach(({ name, machine }) =>
+      const watchMachine = onceForEach(({ name, machine }: Server) =>
         watchResults(machine, "apply", (_, [entry]) => {
           const written = findWritten(entry);
           if (!written) return;

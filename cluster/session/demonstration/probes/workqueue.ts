@@ -1,4 +1,4 @@
-import type { TypedRateLimiter } from "@reconcile/api";
+import type { TypedRateLimiter, TypedRateLimitingInterface } from "@reconcile/api";
 import type * as Queue from "@/labs/workqueue/solution/queue";
 import type * as Delaying from "@/labs/workqueue/solution/delaying";
 import type * as RateLimiting from "@/labs/workqueue/solution/rate_limiting";
@@ -6,8 +6,25 @@ import type * as RateLimiters from "@/labs/workqueue/solution/rate_limiters";
 import type { WrittenText } from "@/lib/contract/text";
 import { deployments, pods, replicaSets } from "../objects";
 import type { Marks } from "../picture";
-import { code, countOf, formatDelay, highlight, toSeconds, type Probes } from "../probe";
-import { watchCalls, watchInstances, watchResults } from "../watch";
+import {
+  code,
+  countOf,
+  formatDelay,
+  highlight,
+  toSeconds,
+  type Finding,
+  type ProbeContext,
+  type Probes,
+} from "../probe";
+import {
+  createWaitJudge,
+  earlyAddRule,
+  HandOutJudge,
+  watchEarlyAdds,
+  watchEarlyRetries,
+  type OnEarlyAdd,
+} from "../rules/workqueue";
+import { onceForEach, watchCalls, watchInstances, watchResults } from "../watch";
 
 const shown = { objects: [deployments, replicaSets, pods], picture: "cluster" } as const;
 
@@ -21,8 +38,11 @@ function markController(key: unknown, note: WrittenText, isYes?: boolean): Marks
   return key === "default/guestbook" ? { places: highlight("deployments", note, isYes) } : {};
 }
 
-const markRetry = (key: unknown, delay: string): Marks => ({
-  ...markController(key, { en: `retry in ${delay}`, zh: `${delay} 后重试` }),
+const markRetry = (key: unknown, delay: number): Marks => ({
+  ...markController(key, {
+    en: `retry in ${formatDelay(delay)}`,
+    zh: `${formatDelay(delay)} 后重试`,
+  }),
   send: [{ from: "api", to: "replicasets", label: { en: "error", zh: "出错" }, tone: "fail" }],
 });
 
@@ -38,7 +58,7 @@ interface Failure {
 /** Passes on each delay that a limiter gives the ReplicaSet's key, and the end of its failures. */
 function watchLimiter(
   limiter: TypedRateLimiter<unknown>,
-  onFailure: (failure: Failure, delay: string) => void,
+  onFailure: (failure: Failure, delay: number) => void,
   onForget: (failure: Failure) => void,
 ): void {
   const failures = new Map<unknown, number>();
@@ -46,7 +66,7 @@ function watchLimiter(
     if (!isReplicaSetKey(key)) return;
     const count = (failures.get(key) ?? 0) + 1;
     failures.set(key, count);
-    onFailure({ key, count }, formatDelay(delay));
+    onFailure({ key, count }, delay);
   });
   watchResults(limiter, "forget", (_, [key]) => {
     const count = failures.get(key);
@@ -55,35 +75,57 @@ function watchLimiter(
   });
 }
 
+function describeHandOut(key: unknown, adds: number): Finding {
+  const handOut = { call: "get", tag: String(key) };
+  if (adds < 2)
+    return {
+      ...handOut,
+      isRoutine: true,
+      en: `Handed the key ${code(key)} to a worker.`,
+      zh: `把 key ${code(key)} 交给了 worker。`,
+      marks: markController(key, { en: "1 item", zh: "1 个任务" }),
+    };
+  return {
+    ...handOut,
+    en: `Merged ${adds} adds of ${code(key)} into one item for a worker.`,
+    zh: `把 ${code(key)} 的 ${adds} 次入队合并成一个任务，交给了 worker。`,
+    marks: markController(key, { en: `${adds} adds → 1 item`, zh: `${adds} 次入队 → 1 个任务` }),
+  };
+}
+
+const reportEarly =
+  (call: string, report: ProbeContext["report"]): OnEarlyAdd =>
+  (key, early) => {
+    if (!isDefaultKey(key)) return;
+    report({
+      call,
+      violation: earlyAddRule,
+      en: `Let ${code(key)} into the queue ${formatDelay(early)} before it was due.`,
+      zh: `提前 ${formatDelay(early)} 就把 ${code(key)} 放进了队列。`,
+      marks: markController(key, { en: "too early", zh: "过早入队" }),
+    });
+  };
+
 export const workqueue: Probes = {
   "workqueue/queue.ts": {
     ...shown,
-    attach(file: typeof Queue, { report }) {
+    attach(file: typeof Queue, { report, now }) {
+      const judgeOf = onceForEach(
+        (queue: object) => new HandOutJudge(queue as TypedRateLimitingInterface<unknown>, now),
+      );
       watchInstances(file, "Queue", (queue) => {
         const adds = new Map<unknown, number>();
         watchCalls(queue, "add", ([key]) => {
           if (isDefaultKey(key)) adds.set(key, (adds.get(key) ?? 0) + 1);
         });
-        watchResults(queue, "get", ({ item: key }) => {
-          const count = adds.get(key) ?? 0;
-          adds.delete(key);
-          if (count === 1)
-            report({
-              call: "get",
-              isRoutine: true,
-              en: `Handed the key ${code(key)} to a worker.`,
-              zh: `把 key ${code(key)} 交给了 worker。`,
-            });
-          if (count < 2) return;
-          report({
-            call: "get",
-            en: `Merged ${count} adds of ${code(key)} into one item for a worker.`,
-            zh: `把 ${code(key)} 的 ${count} 次入队合并成一个任务，交给了 worker。`,
-            marks: markController(key, {
-              en: `${count} adds → 1 item`,
-              zh: `${count} 次入队 → 1 个任务`,
-            }),
-          });
+        watchCalls(queue, "get", () => {
+          const judge = judgeOf(queue);
+          return ({ item: key }) => {
+            if (!isDefaultKey(key)) return;
+            const count = adds.get(key) ?? 0;
+            adds.delete(key);
+            report({ ...describeHandOut(key, count), violation: judge.judgeHandOut(key, count) });
+          };
         });
       });
     },
@@ -92,6 +134,7 @@ export const workqueue: Probes = {
     ...shown,
     attach(file: typeof Delaying, { report, now }) {
       watchInstances(file, "DelayingQueue", (queue) => {
+        watchEarlyAdds(queue, now, reportEarly("addAfter", report));
         const delays = new Map<unknown, { readonly from: number; readonly until: number }>();
         watchResults(queue, "addAfter", (_, [key, delay]) => {
           const until = now() + delay;
@@ -126,14 +169,15 @@ export const workqueue: Probes = {
   "workqueue/rate_limiting.ts": {
     ...shown,
     attach(file: typeof RateLimiting, { report }) {
-      watchInstances(file, "RateLimitingQueue", (_, [limiter]) =>
+      watchInstances(file, "RateLimitingQueue", (queue, [limiter]) => {
+        watchEarlyRetries(queue, limiter, reportEarly("addRateLimited", report));
         watchLimiter(
           limiter,
           ({ key, count }, delay) =>
             report({
               call: "addRateLimited",
-              en: `Asked the limiter when retry ${count} is due: in ${delay}.`,
-              zh: `向限速器询问第 ${count} 次重试的时间：${delay} 之后。`,
+              en: `Asked the limiter when retry ${count} is due: in ${formatDelay(delay)}.`,
+              zh: `向限速器询问第 ${count} 次重试的时间：${formatDelay(delay)} 之后。`,
               marks: markRetry(key, delay),
             }),
           ({ key, count }) =>
@@ -144,21 +188,23 @@ export const workqueue: Probes = {
               zh: `让限速器忘掉 ${code(key)} 的 ${count} 次失败。`,
               marks: markSuccess(key),
             }),
-        ),
-      );
+        );
+      });
     },
   },
   "workqueue/rate_limiters.ts": {
     ...shown,
     attach(file: typeof RateLimiters, { report }) {
-      watchResults(file, "defaultControllerRateLimiter", (limiter) =>
+      watchResults(file, "defaultControllerRateLimiter", (limiter, [clock]) => {
+        const judgeWait = createWaitJudge(limiter, clock);
         watchLimiter(
           limiter,
           ({ key, count }, delay) =>
             report({
               call: "when",
-              en: `Chose a wait of ${delay} after failure ${count}.`,
-              zh: `第 ${count} 次失败后，决定等待 ${delay}。`,
+              violation: judgeWait(delay),
+              en: `Chose a wait of ${formatDelay(delay)} after failure ${count}.`,
+              zh: `第 ${count} 次失败后，决定等待 ${formatDelay(delay)}。`,
               marks: markRetry(key, delay),
             }),
           ({ key, count }) =>
@@ -166,11 +212,11 @@ export const workqueue: Probes = {
               call: "forget",
               isYes: true,
               en: `Was told that ${code(key)} succeeded after ${countOf(count, "failure")}.`,
-              zh: `得知 ${code(key)} 在 ${count} 次失败后调和成功。`,
+              zh: `${code(key)} 失败 ${count} 次之后调和成功，限速器收到了通知。`,
               marks: markSuccess(key),
             }),
-        ),
-      );
+        );
+      });
     },
   },
 };

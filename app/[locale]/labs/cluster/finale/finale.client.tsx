@@ -17,6 +17,8 @@ import { openWorker } from "../open-worker.client";
 import { ownParts } from "../own-parts.client";
 import { loadDraft } from "../passing-files.client";
 import type { ClusterUrls } from "../services.client";
+import { compileDrafts } from "./draft-parts.client";
+import { zipProject, type ProjectUrls } from "./project.client";
 
 export interface LabOutline {
   readonly id: string;
@@ -29,6 +31,7 @@ export interface LabOutline {
 interface Props {
   readonly locale: Locale;
   readonly urls: ClusterUrls;
+  readonly project: ProjectUrls;
   readonly labs: readonly LabOutline[];
   readonly track: StepLink | undefined;
   /** The track's steps, and the sentence for a reader who has done them all. */
@@ -36,7 +39,7 @@ interface Props {
   readonly freeCluster: string | undefined;
 }
 
-export function OwnFinale({ urls, labs, ending, ...page }: Props): ReactNode {
+export function OwnFinale({ urls, project, labs, ending, ...page }: Props): ReactNode {
   const reader = useReader();
   const [services] = useState((): FinaleServices => {
     const ids = labs.map(({ id }) => id);
@@ -44,6 +47,8 @@ export function OwnFinale({ urls, labs, ending, ...page }: Props): ReactNode {
       openSandbox: () =>
         openWorker(urls.frame, `${urls.assets}/finale.js`, `${urls.assets}/kit.json`),
       ownParts: () => ownParts(urls, ids, { runsMixes: true, rounds: 0 }),
+      compileDrafts: (finished) => compileDrafts(urls, ids, finished),
+      zipProject: (own) => zipProject(project, own, page.locale),
       loadDraft,
       loadChangedFiles: (lab) => loadChangedFiles(urls, lab),
     };

@@ -1,5 +1,7 @@
 import { notFound } from "next/navigation";
 import { finaleWords } from "@/cluster/ui/finale/words";
+import { siteUrl } from "@/lib/browser/site-url";
+import { studentPackageName } from "@/lib/config/student-package";
 import { getCourse } from "@/lib/content";
 import { finaleLabs } from "@/lib/contract/finale";
 import { toStageReference } from "@/lib/contract/split-stages";
@@ -29,10 +31,14 @@ export default async function FinaleRoute({ params }: LocaleProps) {
     steps: track.steps,
     text: fill(nextStepWords[locale].finished, { title: track.title }),
   };
+  const project = {
+    folders: siteUrl(`/${locale}/labs/cluster/finale/folders.json`),
+    commands: siteUrl(`/${studentPackageName}`),
+  };
   return (
     <Page className={styles.page}>
       <OwnFinale
-        {...{ locale, labs, ending }}
+        {...{ locale, labs, ending, project }}
         urls={await clusterUrls(locale)}
         track={track && { label: track.title, href: `/${locale}/tracks/${track.id}` }}
         freeCluster={(await hasCluster(locale)) ? `/${locale}/labs/cluster` : undefined}

@@ -1,0 +1,30 @@
+import type { ReactNode } from "react";
+import type { ConsoleOutput } from "@/cluster/finale/protocol";
+import { scrollable } from "@/lib/ui/mdx/scrollable";
+import styles from "./console-output.module.css";
+import { useFinale } from "./context";
+
+/** What the student's code has logged since the previous stop. */
+export function ConsolePanel({ output }: { readonly output: ConsoleOutput }): ReactNode {
+  const words = useFinale().words.console;
+  const { lines, omitted } = output;
+  return (
+    // A screen reader announces each stop, but should not read out a whole log.
+    <details className={styles.console} aria-live="off" open>
+      <summary>{words.title}</summary>
+      <div {...scrollable(words.title)}>
+        {omitted > 0 && <p>{words.omitted(omitted)}</p>}
+        <ol translate="no">
+          {lines.map(({ text, at, process, count }, index) => {
+            const origin = [at && `${at.file}:${at.line}`, process, count > 1 && `×${count}`];
+            return (
+              <li key={index}>
+                <samp>{text}</samp> <small>{origin.filter(Boolean).join(" · ")}</small>
+              </li>
+            );
+          })}
+        </ol>
+      </div>
+    </details>
+  );
+}

@@ -1,0 +1,75 @@
+/** Lets the student run their current drafts in place of their finished code. */
+import { FilePenLine } from "lucide";
+import { useState, type ReactNode } from "react";
+import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
+import { Button } from "@/lib/ui/primitives/button";
+import { Icon } from "@/lib/ui/primitives/icon";
+import { Link } from "@/lib/ui/primitives/link";
+import { Notice } from "@/lib/ui/primitives/notice";
+import type { OwnParts } from "../store/services";
+import { useFinale } from "./context";
+import type { Drafts } from "./services";
+import styles from "./stop-panel.module.css";
+
+export function withDrafts(finished: OwnParts, { own, files }: Drafts): OwnParts {
+  const origins = Object.fromEntries(Object.keys(own).map((lab) => [lab, "draft" as const]));
+  return {
+    ...finished,
+    own: { ...finished.own, ...own },
+    files: { ...finished.files, ...files },
+    origins: { ...finished.origins, ...origins },
+  };
+}
+
+/** Reads the drafts again each time, because the lab may be open in another tab. */
+export function RunDraftButton({ onFailure }: { readonly onFailure: () => void }): ReactNode {
+  const { words, found, runDrafts } = useFinale();
+  const [isBusy, setBusy] = useState(false);
+  function run(): void {
+    setBusy(true);
+    runDrafts().catch(() => {
+      setBusy(false);
+      onFailure();
+    });
+  }
+  return (
+    <Button size="small" busy={isBusy} aria-disabled={!found} onClick={() => found && run()}>
+      {!isBusy && <Icon of={FilePenLine} size={15} />} {words.draft.run}
+    </Button>
+  );
+}
+
+/** Says which drafts run, and why the others don't. */
+export function DraftNotice({ drafts }: { readonly drafts: Drafts }): ReactNode {
+  const { words: all, locale, labs, runFinished } = useFinale();
+  const words = all.draft;
+  const titleOf = (lab: string): string => labs[lab]?.title ?? lab;
+  const running = Object.keys(drafts.own).map(titleOf);
+  return (
+    <>
+      {drafts.errors.map(({ lab, at, message }) => (
+        <Notice key={lab} tone="fail" title={words.notCompiled(titleOf(lab))}>
+          <p>
+            {at && <code translate="no">{`${at.file}:${at.line}`}</code>}{" "}
+            {inlineMarkup(message[locale])} <Link href={labs[lab]!.href}>{all.openLab}</Link>
+          </p>
+        </Notice>
+      ))}
+      {running.length > 0 && (
+        <Notice tone="info" title={words.running(running)}>
+          <p>{inlineMarkup(words.explanation)}</p>
+          <div className={styles.actions}>
+            <Button size="small" onClick={runFinished}>
+              {words.back}
+            </Button>
+          </div>
+        </Notice>
+      )}
+      {running.length + drafts.errors.length === 0 && (
+        <Notice tone="info" title={words.same}>
+          <p>{inlineMarkup(words.advice)}</p>
+        </Notice>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,70 @@
+/** Plays the finale on a student's files, without a browser. */
+import { Finale } from "@/cluster/finale/finale";
+import type { Chapter, ChapterId } from "@/cluster/finale/protocol";
+import type { SourceFiles } from "@/lib/contract/report";
+import { compile } from "@/lib/grader/compile";
+import { drain } from "@/lib/sim/testing/drain";
+import { builtKit, builtLabs } from "@/scripts/shared/cluster/built";
+import { centralLabs, finishedOnTrack } from "./track";
+
+/** By lab, the files that are the student's. */
+export type Work = Record<string, SourceFiles>;
+
+const kit = builtKit();
+const labs = builtLabs();
+export const onTrack: Work = Object.fromEntries(
+  centralLabs.map((lab) => [lab.id, finishedOnTrack(lab)]),
+);
+
+/** Compiles as the page does. */
+function compileWork(work: Work) {
+  const compiled = Object.entries(work).map(([id, own]) => {
+    const { sources } = centralLabs.find((lab) => lab.id === id)!;
+    const lab = { ...labs[id]!, rounds: 0, skipsHabits: true };
+    const editable = lab.files.filter(({ readonly }) => !readonly).map((file) => file.path);
+    const files = editable.map((file) => [file, own[file] ?? sources.solution[file]]);
+    const result = compile(Object.fromEntries(files), lab);
+    if (!result.ok) throw new Error(result.stop.message);
+    return [id, result.modules.filter((module) => module.path in own)];
+  });
+  return Object.fromEntries(compiled);
+}
+
+export const openFinale = (work: Work): Finale => new Finale({ kit, drain }, compileWork(work));
+
+/** @param faults each a chapter's id and a victim's, which follow the first chapter */
+export async function play(work: Work | Finale, ...faults: string[]): Promise<Chapter[]> {
+  const finale = work instanceof Finale ? work : openFinale(work);
+  const chapters = [];
+  for (const choice of ["apply", ...faults]) {
+    const [chapter, victim] = choice.split(" ");
+    chapters.push(await finale.play({ chapter: chapter as ChapterId, victim }));
+    if (chapters.at(-1)!.problem) break;
+  }
+  return chapters;
+}
+
+/** The track's files of one lab, with one change, and the line of that change. */
+export function change(lab: string, file: string, from: RegExp, to: string) {
+  const text = onTrack[lab]![file]!;
+  const line = text.slice(0, from.exec(text)!.index).split("\n").length;
+  const work = { [lab]: { ...onTrack[lab], [file]: text.replace(from, to) } };
+  return { work, at: { lab, file, line } };
+}
+
+export const stopsOf = (chapters: Chapter[]) => chapters.flatMap(({ stops }) => stops);
+export const decisionsOf = (chapters: Chapter[]) =>
+  stopsOf(chapters).flatMap((stop) => stop.decisions);
+export const textOf = (chapters: Chapter[]) =>
+  stopsOf(chapters)
+    .flatMap(({ title, decisions }) => [title, ...decisions.map(({ text }) => text)])
+    .map(({ en }) => en)
+    .join("\n");
+
+/** A `commit.ts` for which the leader's own copy is enough. */
+export const minorityCommit = `export const committedIndex = (): number => 0;
+export function maybeCommit(server: { log: { lastIndex: number }; commitIndex: number }): boolean {
+  if (server.log.lastIndex <= server.commitIndex) return false;
+  server.commitIndex = server.log.lastIndex;
+  return true;
+}`;
