@@ -147,7 +147,7 @@ onEachDatabase("a course that changes", (databases) => {
     await publish([teacher], courseOf([{ ...lab, files: paths, starter, translated: { zh } }]));
 
     const draft = (await getDraft(db, student.viewer, lab.id))!;
-    const next = { "a.ts": "// 新 a", "b.ts": "// 新 b" };
+    const next = { "a.ts": "// 新 a\nlet a;", "b.ts": "// 新 b\nlet b;" };
     expect([draft.files, starterChanges(draft, next, new Set(), {})]).toEqual([
       files,
       { earlier: { "a.ts": "// 实现 a" }, removed: { "lost.ts": "also mine" } },
