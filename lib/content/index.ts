@@ -1,13 +1,12 @@
 /** The content of the course. Asked for a language that the course lacks, these functions answer in its own. */
 import { cache } from "react";
-import { environment } from "@/lib/config";
 import { processState } from "@/lib/config/process-state";
-import type { ReferencePolicy } from "@/lib/config/references";
 import type { MissionListing } from "@/lib/contract/mission";
 import type { Locale } from "@/lib/i18n/locales";
 import type { Proof } from "./check/proofread";
 import { courseLocale } from "./languages";
 import { removeExerciseSteps } from "./read/tracks";
+import { chooseReferencePolicy } from "./reference-policy";
 import type { ContentStore } from "./store/content-store";
 import type {
   Course,
@@ -69,11 +68,6 @@ export async function getCourse(locale: Locale): Promise<Course> {
   const offered = withoutExercises.get(course) ?? removeExerciseSteps(course);
   withoutExercises.set(course, offered);
   return offered;
-}
-
-/** The host's setting, or else the course's choice. */
-export function chooseReferencePolicy(course: Course): ReferencePolicy {
-  return environment().REFERENCES ?? course.references ?? "always";
 }
 
 /** A lesson by its stable id; null when the course has no such lesson, or only plans it. */
