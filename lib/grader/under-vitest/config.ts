@@ -8,6 +8,7 @@ import path from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Plugin, ViteUserConfig } from "vitest/config";
 import { findStudentModule, localSpecifier, toFileName } from "../../contract/module-ids.ts";
+import { compileFactory, factoryQuery, writeSimulateModule } from "./module-factories.ts";
 import {
   createAliasResolver,
   findAliasedHelper,
@@ -29,6 +30,8 @@ const modules: Readonly<Record<string, string>> = {
 
 /** Starts the id of a virtual module, through which tests import a student's file. */
 const forTests = "\0student:";
+/** Starts the id of a lab's own `@reconcile/vitest`. */
+const forSimulate = "\0simulate:";
 
 /** An import that would get the student's file in the lab gets the solution's. */
 function resolveInLab(specifier: string, importer: string): string | undefined {
@@ -67,14 +70,22 @@ const labs: Plugin = {
   },
   resolveId(specifier, importer = "") {
     const isOurs = toPosix(importer).startsWith(`${toPosix(platform)}/`);
+    const lab = specifier === "@reconcile/vitest" && findLab(importer);
+    if (lab) return forSimulate + Buffer.from(lab).toString("hex");
+    if (specifier.endsWith(factoryQuery)) return undefined;
     const found = modules[specifier] ?? (isOurs ? undefined : resolveInLab(specifier, importer));
     if (found) return toPosix(found);
     if (!specifier.startsWith("@/")) return undefined;
     const file = path.join(platform, specifier.slice(2));
     return [`${file}.ts`, path.join(file, "index.ts"), file].map(toPosix).find(existsSync);
   },
-  load: (id) =>
-    id.startsWith(forTests) ? writeModuleForTests(id.slice(forTests.length)) : undefined,
+  load(id) {
+    if (id.startsWith(forTests)) return writeModuleForTests(id.slice(forTests.length));
+    if (id.endsWith(factoryQuery)) return compileFactory(id.slice(0, -factoryQuery.length));
+    if (!id.startsWith(forSimulate)) return undefined;
+    const lab = Buffer.from(id.slice(forSimulate.length), "hex").toString();
+    return writeSimulateModule(lab, here);
+  },
 };
 
 export default {

@@ -176,6 +176,15 @@ describe("inside simulate", () => {
   });
 });
 
+it("names the line of an error in a process's module under Vitest", async () => {
+  const [result] = await runUnderVitest({
+    "solution/work.ts": 'type A = 1;\n\nexport function start() {\n  throw new Error("no");\n}',
+    "a.test.ts": `import { simulate } from "@reconcile/vitest"; import { start } from "./work";
+      it("a", () => simulate(async (t) => { const sim = t.sim(); sim.spawn("n", () => start()); await sim.run(); }));`,
+  });
+  expect(result?.failureMessages?.join()).toMatch(/work\.ts(\?\w+)?:4:/);
+});
+
 describe("a lab whose solution passes only under the rules of 1.3", () => {
   const plan = `{ count: 5, processes: ["a", "b"], faults: { count: 9, horizon: 50 }, until: 100 }`;
 
