@@ -6,6 +6,7 @@ import { findingLines } from "../../shared/checks/finding";
 import {
   checkedExcess,
   costProblem,
+  failsWithSeedOne,
   solutionFindings,
   startProblem,
 } from "../../shared/checks/grades";
@@ -127,6 +128,18 @@ describe("the check of labs", () => {
       "✓ solution passes with 2 of 3 seeds",
       `✗ solution passes with seed 2: ${said} --seed 2`,
     ]);
+  });
+
+  it.each([
+    [["passed", "failed"], false],
+    [["failed", "passed"], true],
+    [["failed", "failed"], true],
+  ])("tells from the results %j whether seed 1 failed", (statuses, expected) => {
+    const reports = statuses.map(
+      (status, index) =>
+        ({ seed: index + 1, verdict: status, tests: [{ id: "a", status }] }) as unknown as Report,
+    );
+    expect(failsWithSeedOne(solutionFindings("queue", reports))).toBe(expected);
   });
 
   it("notices a limit that has nothing to do with what the reference costs, and says what to write", () => {

@@ -11,7 +11,7 @@ import type { Languages } from "@/lib/i18n/locales";
 import { breakItFindings, breakItVariants } from "./break-it";
 import type { Depth } from "../../shared/checks/depth";
 import { advice, finding, forLegacyLab, newRule, type Finding } from "../../shared/checks/finding";
-import { deepFindings, quickFindings } from "../../shared/checks/grades";
+import { deepFindings, failsWithSeedOne, quickFindings } from "../../shared/checks/grades";
 import { mutated } from "@/lib/grader/mutant";
 import { openProblemFindings } from "./open-problem";
 import { orderFindings } from "../../shared/checks/order";
@@ -254,9 +254,8 @@ async function grade(
   const trusted = new TrustedGrader(manifest, buildDir);
   try {
     const grades = await deepFindings(lab, manifest, sandbox, trusted, caught);
-    const solutionFails = grades.some(
-      ({ what, problem }) => problem && what.startsWith("solution passes"),
-    );
+    // A mistake in a plan may be the reason why the solution fails with other seeds.
+    const solutionFails = failsWithSeedOne(grades);
     return [
       ...grades,
       ...(solutionFails ? [] : await checkBuiltSimulations(buildDir, manifest, lab.solution)),

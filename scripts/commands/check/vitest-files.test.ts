@@ -11,7 +11,7 @@ it("fails a visible comparison with the solution, and warns about a test that ca
     "starter/work.ts": "export const f = () => 0;",
     "solution/work.ts": "export const f = () => 1;",
     "a.test.ts": compares,
-    "a.hidden.test.ts": `${compares}\nf.toString();`,
+    "a.hidden.test.ts": `${compares}\nf.toString();\nexpect(f()).resolves.toBe(1);`,
     "b.test.ts": 'import { f } from "./solution/work";',
     "labs/sample/marked.json": '{ "skip": [], "todo": [] }',
   };
@@ -22,6 +22,7 @@ it("fails a visible comparison with the solution, and warns about a test that ca
     { problem: expect.stringMatching(/^a\.test\.ts:2: [^\n]*$/) },
     { suggestion: expect.stringMatching(/^\s*a\.hidden\.test\.ts:3: [^\n]*$/) },
     { what: expect.stringContaining("headings") },
+    { suggestion: expect.stringContaining("a.hidden.test.ts:4: nothing waits") },
   ]);
 });
 

@@ -14,6 +14,7 @@ import { locate } from "@/lib/grader/publish/syntax";
 import { findVoidTests } from "@/lib/grader/publish/vitest/void-tests";
 import type { LabSources } from "@/lib/lab-folder/sources";
 import { advice, finding, warning, type Finding } from "../../shared/checks/finding";
+import { findMissingAwaits } from "./missing-awaits";
 import { findStageMismatches } from "./stage-files";
 
 /** Tells the author of a Vitest lab which tests work differently than under Vitest. */
@@ -34,6 +35,7 @@ export function vitestFindings(buildDir: string, lab: LabSources): Finding[] {
         `${locate(specifier)}: the solution must not reach a browser, so this import gets the student's file too, and the test compares that file with itself. Move the test to a .hidden.test.ts file.`,
     );
   const voidTests = findVoidTests(modules, { ...lab.starter, ...lab.solution });
+  const missingAwaits = [...modules].flatMap(([name, { text }]) => findMissingAwaits(name, text));
   return [
     finding(
       "no visible test compares the student's file with the solution",
@@ -45,6 +47,7 @@ export function vitestFindings(buildDir: string, lab: LabSources): Finding[] {
       "the headings, test files and hidden files match",
       findStageMismatches(lab.folder, [...modules.keys()]),
     ),
+    warning("tests wait for their simulations and assertions", missingAwaits),
     ...(mixes ? [advice("imports from solution/ get the intended code", mixes)] : []),
     ...pointOut("skipped tests are graded like the others", skip),
     ...pointOut("tests marked todo are not graded", todo),

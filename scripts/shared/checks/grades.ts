@@ -165,6 +165,12 @@ export function solutionFindings(
   }));
 }
 
+/** Reads the result of `solutionFindings` for the reference. */
+export function failsWithSeedOne(findings: readonly Finding[]): boolean {
+  const titles = ["solution passes", "solution passes with seed 1"];
+  return findings.some(({ what, problem }) => problem && titles.includes(what));
+}
+
 /**
  * How many times too high a stated cost may be for `npm run check`. A release that makes grading
  * cheaper must not fail the labs of other courses, and a high limit fails no student.

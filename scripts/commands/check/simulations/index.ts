@@ -7,8 +7,9 @@ import { readText } from "@/lib/files";
 import { authorNotesFile, type AuthorNotes } from "@/lib/grader/publish/exempt-tests";
 import { warning, type Finding } from "../../../shared/checks/finding";
 import { auditLab, type Audit, type AuditedLab } from "./audit";
+import { findEmptyLoops } from "./empty-loops";
 
-/** Call this only if the reference passes, because nothing stops an endless loop. */
+/** Call this only if the reference passes with seed 1, because nothing stops an endless loop. */
 export function checkBuiltSimulations(
   buildDir: string,
   manifest: LabManifest,
@@ -36,6 +37,8 @@ export async function checkSimulations(
   const mistakes = tests.flatMap(([id, test]) =>
     test.listMistakes().map(({ at, message }) => `${namePlace(lab, id, at)}: ${message}`),
   );
+  for (const { test, at, message } of await findEmptyLoops(lab, audit))
+    mistakes.push(`${namePlace(lab, test, at)}: ${message}`);
   const counts = tests
     .filter(([, test]) => !test.counts.isEmpty)
     .map(

@@ -14,6 +14,7 @@ const solution = {
 const header = `import { simulate } from "@reconcile/vitest"; import { Store } from "./store";
   const plan = { count: 10, processes: ["c", "s"], until: 200, faults: { kinds: ["crash"], count: 2, horizon: 100 } };
   const withFaults = (changes) => ({ ...plan, faults: { ...plan.faults, ...changes } });
+  const none = new Map();
   const setUp = (sim) => { sim.client("c").send("s", 7); expect(sim.now).toBe(0); return sim.spawn("s", (cap) => new Store(cap)); };
   const play = async ({ faults, until }, sim) => { setUp(sim); sim.inject(faults); await sim.run({ until }); };`;
 
@@ -67,6 +68,11 @@ const mistakes: [body: string, said: string][] = [
   [withInvariant("() => [s].some(({ paused }) => paused)"), "returns a boolean"],
   [withInvariant('() => { if (s.paused) "paused"; }'), "returns no string"],
   [withInvariant('async () => (s.paused ? "paused" : undefined)'), "is async"],
+  ...[
+    '() => { for (const p of [s]) for (const [k] of none) if (p.component[k]) return "lost"; }',
+    '() => ([...none].some(([k]) => s.component[k]) ? "lost" : undefined)',
+    "() => { for (let i = 0; i < none.size; i++) expect(s.paused).toBe(false); }",
+  ].map((check): [string, string] => [withInvariant(check), "never has an item"]),
   [inSimulation('await sim.run(); sim.invariant("a", () => "late")'), "never checked"],
   [
     inSimulation(
@@ -90,6 +96,9 @@ const sound = [
   inSimulation("sim.at(99, () => expect.unreachable()); await sim.advance(5)"),
   withInvariant('() => s.paused && "paused"'),
   withInvariant("() => { expect(s.paused).toBe(false); }"),
+  withInvariant('() => { for (const p of [s]) if (p.paused) return "paused"; }'),
+  withInvariant('() => { if (s.paused) for (const [k] of none) return "lost " + k; }'),
+  withInvariant('() => [s].filter((p) => p.paused).some((p) => p.running) && "paused"'),
 ];
 
 const firstLine = header.split("\n").length + 1;

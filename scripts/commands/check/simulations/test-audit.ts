@@ -39,6 +39,14 @@ interface Expectation extends Mistake {
   readonly checks: (() => boolean)[];
 }
 
+interface Invariant {
+  readonly at: Place | undefined;
+  /** The text of its function in the bundle. */
+  readonly code: string;
+  /** The types of the values that it has returned. */
+  readonly returned: Set<string>;
+}
+
 const simulationOptions: readonly (keyof SimulationOptions)[] = [
   "seed",
   "network",
@@ -73,8 +81,8 @@ export class TestAudit implements SimulationObserver {
   readonly #host: AuditHost;
   readonly #mistakes: Mistake[] = [];
   readonly #expectations = new Map<string, Expectation>();
-  /** The types of the values that each line's invariant has returned. */
-  readonly #invariants = new Map<string, { at: Place | undefined; returned: Set<string> }>();
+  /** By line. */
+  readonly #invariants = new Map<string, Invariant>();
   #search: SearchOutcome | undefined;
   #firstSimulation: Place | undefined;
 
@@ -86,11 +94,15 @@ export class TestAudit implements SimulationObserver {
     const unmet = [...this.#expectations.values()].filter(
       ({ checks }) => !checks.some((holds) => holds()),
     );
-    const invariants = [...this.#invariants.values()].flatMap(({ at, returned }) => {
+    const invariants = this.listInvariants().flatMap(({ at, returned }) => {
       const message = findInvariantMistake(returned, at);
       return message ? { at, message } : [];
     });
     return [...this.#mistakes, ...unmet.filter((each) => !isDeadline(each)), ...invariants];
+  }
+
+  listInvariants(): Invariant[] {
+    return [...this.#invariants.values()];
   }
 
   async watchSearch(plan: SchedulePlan, search: () => Promise<void>): Promise<void> {
@@ -240,7 +252,9 @@ export class TestAudit implements SimulationObserver {
     intercept(sim, "invariant", (invariant, name, check) => {
       const at = this.#host.locate();
       const key = at ? `${at.path}:${at.line}` : name;
-      const record = this.#invariants.get(key) ?? { at, returned: new Set<string>() };
+      // The realm's own `toString` hides the text.
+      const code = Function.prototype.toString.call(check);
+      const record = this.#invariants.get(key) ?? { at, code, returned: new Set<string>() };
       this.#invariants.set(key, record);
       invariant(name, (touched) => {
         const result = check(touched);
