@@ -61,9 +61,9 @@ test("a student exposes their own bug, and the instructor sees the score and the
     await replaceFile(student, "test.ts", bug.test);
     await press(student, workspace.run.run);
     await expect(results).toContainText(lesson);
-    await expect(results.getByRole("button", { name: "Next bug" })).toBeVisible();
     await press(student, workspace.submit.submit);
     await expect(results).toContainText(goalWords.wholeLab);
+    await expect(results.getByRole("button", { name: "Next bug" })).toBeVisible();
   });
 
   await test.step("a reload keeps the test, and a practice bug has its own", async () => {

@@ -15,7 +15,7 @@ import { seedProgress } from "./helpers/progress-page";
 const informer = centralLabs.find(({ id }) => id === "informer")!;
 const trackPage = "/en/tracks/five-components";
 const exercisePage = "/en/labs/informer/break-it";
-const suggestion = (page: Page) => page.locator("[data-next-step]");
+const suggestion = (page: Page) => page.locator("[data-next-step]:visible");
 const row = (page: Page) =>
   page.getByRole("listitem").filter({ hasText: /Break it: the informer/ });
 
