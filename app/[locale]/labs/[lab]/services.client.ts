@@ -111,9 +111,11 @@ function runsOf(lab: WorkspaceLab): Runs {
     async keep(run, evidence) {
       const runs = await records();
       const { last } = await runs.load();
+      // A run that finishes a stage must not count as an edit after that stage.
+      const editedAt = evidence[0]?.at ?? Date.now();
       // The next step stays in this lab until a stage is finished. Running the same code again changes nothing.
       if (!lab.isBreakIt && (!last || !sameFiles(last.files, run.files)))
-        noteReader({ lab: lab.id, editedAt: Date.now() });
+        noteReader({ lab: lab.id, editedAt });
       await runs.keep(run, evidence);
     },
   };
