@@ -53,7 +53,10 @@ vi.mock("@/app/[locale]/labs/cluster/assigned", () => ({
 }));
 vi.mock("@/app/[locale]/labs/cluster/exam.client", () => ({ ExamClient: () => null }));
 vi.mock("@/app/[locale]/labs/cluster/setup.server", () => ({ clusterSetup: async () => ({}) }));
-vi.mock("@/lib/site/labs", () => ({ findLab: async () => null }));
+vi.mock("@/lib/site/labs", () => ({
+  findLab: async () => null,
+  readWrongSolutions: async () => [],
+}));
 vi.mock("@/app/[locale]/progress/submissions/[id]/stored-run.client", () => ({}));
 vi.mock("@/app/[locale]/progress/submissions/[id]/stored-score.client", () => ({}));
 vi.mock("@/app/[locale]/classes/[id]/attempts/[attempt]/oral/sheet.client", () => ({}));
