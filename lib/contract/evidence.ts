@@ -1,7 +1,4 @@
 /** Runs and grades leave evidence. `stage-status.ts` turns it into the status that pages display. */
-import type { Report } from "./report";
-import { listPassingStages, listReportedStages, listVisiblyPassedStages } from "./report-stages";
-import type { StageReference } from "./split-stages";
 
 /** The `stage` of evidence that is about all of a lab's tests in one run. No stage has this id. */
 export const wholeLab = ":all";
@@ -30,27 +27,6 @@ const none: readonly Evidence[] = [];
 
 export function evidenceOf(all: EvidenceByLab, lab: string): readonly Evidence[] {
   return (Object.hasOwn(all, lab) && all[lab]) || none;
-}
-
-/**
- * Returns the evidence of a run: one entry for each stage, and one for the whole lab.
- * @param stages the lab's stages at the time. A grade of the server records those that matter
- */
-export function readEvidence(
-  report: Report,
-  { source, at }: Pick<Evidence, "source" | "at">,
-  stages: readonly StageReference[] = report.splitStages ?? [],
-): Evidence[] {
-  const passing = source === "server" ? listPassingStages(report) : listVisiblyPassedStages(report);
-  const failing = stages.filter(({ id }) => !passing.includes(id));
-  function readResult(stage: string): StageOutcome {
-    if (stage === wholeLab) return report.verdict === "passed" ? "passed" : "failed";
-    if (!passing.includes(stage)) return "failed";
-    return failing.some(({ splitFrom }) => splitFrom === stage) ? "passed-alone" : "passed";
-  }
-  const { labVersion } = report;
-  const ids = [...listReportedStages(report), wholeLab];
-  return ids.map((stage) => ({ stage, source, labVersion, result: readResult(stage), at }));
 }
 
 /** Joins two passes of a stage. The result has the first time, and the best pass's latest version. */

@@ -1,5 +1,5 @@
 /** What a grade means for a student's goal. A report's own `verdict` is always about the whole lab. */
-import { readEvidence } from "./evidence";
+import { readEvidence } from "./report-evidence";
 import { type Goal, type Goals, listAskedStages } from "./goal";
 import type { Report } from "./report";
 import type { StageReference } from "./split-stages";

@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
-import { type Evidence, readEvidence, summarizeEvidence, wholeLab } from "./evidence";
+import { type Evidence, summarizeEvidence, wholeLab } from "./evidence";
+import { readEvidence } from "./report-evidence";
 import type { Report } from "./report";
 import { computeStatus } from "./stage-status";
 

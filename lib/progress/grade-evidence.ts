@@ -1,7 +1,8 @@
 /** The evidence that a student's grades give, whichever way they submitted. */
 import * as z from "zod";
 import type { Viewer } from "@/lib/auth/viewer";
-import { type Evidence, readEvidence, wholeLab } from "@/lib/contract/evidence";
+import { type Evidence, wholeLab } from "@/lib/contract/evidence";
+import { readEvidence } from "@/lib/contract/report-evidence";
 import { isMissionLab } from "@/lib/contract/mission";
 import type { Report } from "@/lib/contract/report";
 import type { Database } from "@/lib/db";

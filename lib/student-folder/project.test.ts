@@ -10,5 +10,5 @@ it("puts the student's files over the starter, and leaves out labs that they hav
     "labs/begun/a.ts": "mine",
     "labs/begun/b.ts": "starter",
   });
-  expect(JSON.parse(files["package.json"]!).scripts.test).toBe("reconcile test labs/begun");
+  expect(files["README.md"]).toContain("reconcile test labs/begun");
 });

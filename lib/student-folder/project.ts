@@ -21,7 +21,6 @@ export function writeProject(folders: ByLab, own: ByLab, locale: Locale): Source
   );
   const manifest = {
     private: true,
-    scripts: { test: labs.map((lab) => `reconcile test labs/${lab}`).join(" && ") },
     devDependencies: { reconcile: `file:${studentPackageName}` },
   };
   const words = portfolio[locale];

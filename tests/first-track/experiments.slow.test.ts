@@ -30,16 +30,17 @@ it.each(changes)(
     expect(listStageFiles(manifest, experiment.stage)).toContain(file);
     const grader = new TrustedGrader(manifest, path.join(root, "build"));
     onTestFinished(() => grader.close());
-    async function runWith(replacement: string) {
-      const files = { ...written, [file]: written[file]!.replace(before, replacement) };
+    const original = written[file]!;
+    async function runWith(text: string) {
+      const files = { ...written, [file]: text };
       const report = (await grader.grade(files, { seed: 1 }, 240_000))!;
       return findEffect(experiment, viewReport(manifest, { report, files, before: stages }));
     }
-    expect(await runWith(after)).toMatchObject({
+    expect(await runWith(original.replace(before, after))).toMatchObject({
       kind: "shown",
       test: { id: experiment.tests[0] },
     });
-    expect(await runWith(before)).toEqual({ kind: "none" });
-    expect(await runWith("(")).toEqual({ kind: "other" });
+    expect(await runWith(original)).toEqual({ kind: "none" });
+    expect(await runWith(`${original}\nthrow new Error("a slip");`)).toEqual({ kind: "other" });
   },
 );

@@ -1,8 +1,11 @@
 "use client";
 
 import type { ReactNode } from "react";
-import { findMissionPass } from "@/lib/contract/mission";
 import { useReader } from "@/lib/progress/client/use-reader";
+import { useLoaded } from "@/lib/ui/loading/use-loaded";
+
+/** Only a reader with progress loads the rule, which keeps it out of a lesson's script budget. */
+const loadRule = () => import("@/lib/contract/mission");
 
 /** Shows `verified` or `done` if the reader has completed the mission. */
 export function MissionMark({
@@ -14,6 +17,8 @@ export function MissionMark({
   verified: ReactNode;
   done: ReactNode;
 }) {
-  const pass = findMissionPass(id, useReader().evidence);
+  const { evidence } = useReader();
+  const rule = useLoaded(loadRule, Object.keys(evidence).length > 0).value;
+  const pass = rule?.findMissionPass(id, evidence);
   return pass && { verified, passed: done }[pass];
 }

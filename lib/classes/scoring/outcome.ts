@@ -4,7 +4,8 @@
  * A lab's tests are grouped in stages. The course sometimes splits a stage: the stage keeps its id,
  * and some of its tests move to new stages, which are called its parts.
  */
-import { readEvidence, type StageOutcome, wholeLab } from "@/lib/contract/evidence";
+import { type StageOutcome, wholeLab } from "@/lib/contract/evidence";
+import { readEvidence } from "@/lib/contract/report-evidence";
 import { isMissionLab } from "@/lib/contract/mission";
 import { type MissionResult, missionResultOf } from "@/lib/contract/mission-score";
 import { scoreOf } from "@/lib/contract/open-problem";

@@ -45,10 +45,9 @@ To run the visible tests, you need a current version of Node, and no network:
 \`\`\`sh
 npm install
 npx --no-install reconcile test labs/{lab}   # one lab; add --only 1 for its first stage
-npm test   # one lab after another, until one fails
 \`\`\`
 
-A lab passes once the stages that the course's track asks for do. Some labs have further stages.`,
+The result says whether the track's stages pass. Some labs have further stages, and the exit code is 0 only if those pass too.`,
 };
 
 export const zh: typeof en = {
@@ -97,8 +96,7 @@ npx --no-install reconcile test {labs}/{lab}
 \`\`\`sh
 npm install
 npx --no-install reconcile test labs/{lab}   # 测试一个实验；加上 --only 1 只测第一个阶段
-npm test   # 逐个测试，遇到没通过的实验就停下
 \`\`\`
 
-学习路线要求的阶段都通过，实验就算通过。有些实验后面还有更多阶段。`,
+测试结果会告诉你，学习路线要求的阶段是否通过。有些实验后面还有更多阶段，那些也通过了，退出码才是 0。`,
 };

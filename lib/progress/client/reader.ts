@@ -1,7 +1,6 @@
 import { storageName } from "@/lib/browser/site-url";
 import { Listeners } from "@/lib/browser/store";
-import { type EvidenceByLab, groupEvidence, readEvidence } from "@/lib/contract/evidence";
-import type { Report } from "@/lib/contract/report";
+import type { EvidenceByLab } from "@/lib/contract/evidence";
 import { mayHoldRecords } from "./database-name";
 import { currentSession, isOwnerCurrent, noteSignedOut, pageOwner } from "./page-owner";
 import type { OwnedProgress } from "./progress";
@@ -91,13 +90,6 @@ export function noteReader(news: Partial<Omit<Kept, "session">>): void {
     // The next page has to ask again.
   }
   listeners.notify();
-}
-
-/** Adds a grade to the reader's evidence at once. The next page asks the account again. */
-export function noteGrade(lab: string, report: Report): void {
-  const graded = readEvidence(report, { source: "server", at: Date.now() });
-  const known = Object.entries(currentReader().evidence);
-  noteReader({ evidence: groupEvidence([...known, [lab, graded]]), askedAt: 0 });
 }
 
 /** Leaves nothing of the reader to the next pages, and has the other tabs hide their work. */

@@ -1,5 +1,6 @@
 /** Adds to the status of a lab's stages what only the workspace knows: whether that code is in the editor. */
-import { type Evidence, readEvidence } from "@/lib/contract/evidence";
+import type { Evidence } from "@/lib/contract/evidence";
+import { readEvidence } from "@/lib/contract/report-evidence";
 import type { Goals } from "@/lib/contract/goal";
 import { computeGradeStatus, type GoalVerdict, judgeGoal } from "@/lib/contract/goal-verdict";
 import type { SourceFiles } from "@/lib/contract/report";

@@ -1,7 +1,8 @@
 "use client";
 import { useCallback, useEffect, useReducer, useRef, useState } from "react";
 import type { EarlyResult } from "@/lib/contract/debugging";
-import { type Evidence, readEvidence, summarizeEvidence } from "@/lib/contract/evidence";
+import { type Evidence, summarizeEvidence } from "@/lib/contract/evidence";
+import { readEvidence } from "@/lib/contract/report-evidence";
 import { hasAttempted, withOpenProblem } from "@/lib/contract/open-problem";
 import { sameFiles } from "@/lib/contract/report";
 import { sameProgram } from "@/lib/contract/stage-code";

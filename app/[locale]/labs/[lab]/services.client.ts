@@ -11,7 +11,8 @@ import type { Drafts, Runs, Submissions } from "@/lib/contract/work";
 import type { Locale } from "@/lib/i18n/locales";
 import { labRuns, labSubmissions } from "@/lib/progress/client";
 import { pageItems } from "@/lib/progress/client/items/page-items";
-import { noteGrade, noteReader } from "@/lib/progress/client/reader";
+import { noteReader } from "@/lib/progress/client/reader";
+import { noteGrade } from "@/lib/progress/client/note-grade";
 import { exchangedRecords, openRecords } from "@/lib/progress/client/reader-records";
 import type {
   InCluster,

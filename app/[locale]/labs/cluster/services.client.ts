@@ -7,7 +7,8 @@ import {
 } from "@/lib/contract/mission";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { SandboxUrls } from "@/lib/grader/browser/assets.server";
-import { currentReader, noteGrade, readerProgress } from "@/lib/progress/client/reader";
+import { currentReader, readerProgress } from "@/lib/progress/client/reader";
+import { noteGrade } from "@/lib/progress/client/note-grade";
 import { pageItems } from "@/lib/progress/client/items/page-items";
 import { labSubmissions } from "@/lib/progress/client/submissions";
 import { openWorker } from "./open-worker.client";
