@@ -50,8 +50,10 @@ export function createSuite(options: SuiteOptions): Suite<Modules> {
   async function failsOnFaulty(t: TestContext<Modules>): Promise<void> {
     const steps = stepsOf(t);
     // The test can import the given files and change their classes, so they are evaluated again.
+    // Copying the getters evaluates nothing. A spread would evaluate the test's module too.
+    const given = Object.getOwnPropertyDescriptors(t.afresh());
     // The reference stands in for the files of stages that the student has not done.
-    const faulty = { ...reference, ...t.afresh() };
+    const faulty: object = Object.create(reference, given);
     const outcome = await play(steps, createDriver(faulty), (line) => console.log(line));
     if (outcome.kind === "error") throw new AssertionFailed(outcome.failure);
     if (outcome.kind === "passed")
