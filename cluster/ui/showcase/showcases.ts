@@ -6,6 +6,7 @@ import { raftLog } from "./central/raft-log";
 import { scheduler } from "./central/scheduler";
 import { workqueue } from "./central/workqueue";
 import { controllers } from "./controllers";
+import { networkAndStorage } from "./network-and-storage";
 import { nodes } from "./nodes";
 import type { Showcase, Showcases } from "./showcase";
 
@@ -20,7 +21,13 @@ export const centralShowcases: Showcases = {
 };
 
 /** By lab. Every part of the cluster has one. */
-export const showcases: Showcases = { ...centralShowcases, ...apiServer, ...controllers, ...nodes };
+export const showcases: Showcases = {
+  ...centralShowcases,
+  ...apiServer,
+  ...controllers,
+  ...nodes,
+  ...networkAndStorage,
+};
 
 /** The query parameter of the cluster's page that names a lab whose showcase to play. */
 export const showcaseParameter = "lab";
