@@ -1,17 +1,53 @@
 /**
- * For each part of a track's finale, its labs and the files whose decisions the finale shows. The
- * first track's stages finish all of these files.
+ * The finales: the runs on the cluster with which a track can end. Each has the path of its page,
+ * without the language, and its parts. A part lists its labs, and in each the files whose decisions
+ * the run shows. The stages of the finale's track finish all of these files.
  */
-export const finaleFiles = {
-  admission: { "admission-chain": ["admission_chain.ts", "default_toleration_seconds.ts"] },
-  raft: {
-    "raft-election": ["raft.ts", "handlers.ts"],
-    "raft-log": ["leader.ts", "follower.ts", "commit.ts"],
+export const finales = {
+  components: {
+    path: "/labs/cluster/finale",
+    parts: {
+      admission: { "admission-chain": ["admission_chain.ts", "default_toleration_seconds.ts"] },
+      raft: {
+        "raft-election": ["raft.ts", "handlers.ts"],
+        "raft-log": ["leader.ts", "follower.ts", "commit.ts"],
+      },
+      informer: { informer: ["reflector.ts", "backoff.ts", "delta_fifo.ts", "process_deltas.ts"] },
+      workqueue: { workqueue: ["queue.ts", "rate_limiters.ts"] },
+      scheduler: { scheduler: ["taint_toleration.ts", "fit.ts", "run_score.ts", "select_host.ts"] },
+    },
   },
-  informer: { informer: ["reflector.ts", "backoff.ts", "delta_fifo.ts", "process_deltas.ts"] },
-  workqueue: { workqueue: ["queue.ts", "rate_limiters.ts"] },
-  scheduler: { scheduler: ["taint_toleration.ts", "fit.ts", "run_score.ts", "select_host.ts"] },
+  operator: {
+    path: "/labs/cluster/finale/operator",
+    parts: {
+      informer: { informer: ["reflector.ts", "backoff.ts", "delta_fifo.ts", "process_deltas.ts"] },
+      workqueue: { workqueue: ["queue.ts", "rate_limiters.ts"] },
+      operator: { operator: [] },
+    },
+  },
+  node: {
+    path: "/labs/cluster/finale/node",
+    parts: {
+      kubelet: { kubelet: [] },
+      cri: { cri: [] },
+      cni: { cni: [] },
+      "kube-proxy": { "kube-proxy": [] },
+      csi: { csi: [] },
+    },
+  },
 } as const;
 
-/** The labs whose code runs in the finale. */
-export const finaleLabs: readonly string[] = Object.values(finaleFiles).flatMap(Object.keys);
+export type FinaleId = keyof typeof finales;
+
+export const finaleIds = Object.keys(finales) as readonly FinaleId[];
+
+/** Returns the labs whose code runs in a finale. */
+export function listFinaleLabs(finale: FinaleId): string[] {
+  return Object.values(finales[finale].parts).flatMap(Object.keys);
+}
+
+/** The parts of the five components' finale, which `finale: true` names. */
+export const finaleFiles = finales.components.parts;
+
+/** The labs of the five components' finale. */
+export const finaleLabs: readonly string[] = listFinaleLabs("components");
