@@ -21,8 +21,8 @@ export function countStageLines(lab: CountedLab, solution: SourceFiles): number[
   for (const { path, readonly, stage = ids[0]! } of lab.files) {
     // An open problem is not a stage, and has no minutes.
     if (readonly || !ids.includes(stage)) continue;
-    const starter = parse(path, lab.starter[path]);
-    const reference = parse(path, solution[path]);
+    const starter = parseSource(path, lab.starter[path]);
+    const reference = parseSource(path, solution[path]);
     const stagesAt = createStageFinder(starter, reference, ids.indexOf(stage) + 1);
     for (const { position } of addedLines(starter, reference)) {
       const numbers = stagesAt(position).filter((number) => number <= ids.length);
@@ -32,12 +32,12 @@ export function countStageLines(lab: CountedLab, solution: SourceFiles): number[
   return counts.map(Math.round);
 }
 
-function parse(path: string, text = ""): ts.SourceFile {
+export function parseSource(path: string, text = ""): ts.SourceFile {
   return ts.createSourceFile(path, text, ts.ScriptTarget.Latest, true);
 }
 
 /** Returns a function from a position in the reference to the numbers of the stages that write it. */
-function createStageFinder(
+export function createStageFinder(
   starter: ts.SourceFile,
   reference: ts.SourceFile,
   fileStage: number,
