@@ -4,7 +4,7 @@ import { moduleId } from "@/cluster/live/linker/module-id";
 import type { ProbeContext } from "@/cluster/session/demonstration/probe";
 import { probes } from "@/cluster/session/demonstration/probes";
 import { toModuleId } from "@/lib/contract/module-ids";
-import { partOf, type Part, type PartId } from "./parts";
+import { partOf, type Part, type PartId } from "./components/outline";
 import type { Decision } from "./protocol";
 import type { Supervisor } from "./supervisor";
 

@@ -3,12 +3,12 @@ import { messageOf } from "@/lib/contract/message-of";
 import { toFileName } from "@/lib/contract/module-ids";
 import type { Replacements } from "@/cluster/live/linker/link";
 import { say } from "@/cluster/tools/why/words";
-import { stopEtcd } from "./faults/etcd";
-import type { Fault } from "./faults/fault";
-import { failReconcile } from "./faults/reconcile";
-import { cutWatch } from "./faults/watch";
-import { apply } from "./journey";
-import { partOf } from "./parts";
+import { stopEtcd } from "./components/faults/etcd";
+import type { Fault } from "./components/faults/fault";
+import { failReconcile } from "./components/faults/reconcile";
+import { cutWatch } from "./components/faults/watch";
+import { apply } from "./components/journey";
+import { partOf } from "./components/outline";
 import type { Chapter, ChapterChoice, FaultId, Problem, Questions } from "./protocol";
 import { FinaleRun, Missed, type RunOptions } from "./run";
 

@@ -4,7 +4,7 @@ import type { Text } from "@/lib/contract/text";
 import type { Replacements } from "@/cluster/live/linker/link";
 import type { FullState } from "@/cluster/tours/apply/picture";
 import type { PlaceId } from "@/cluster/tours/apply/setting";
-import type { PartId } from "./parts";
+import type { PartId } from "./components/outline";
 
 /** The first chapter boots the cluster. The others are faults, which can follow it in any order. */
 export const chapterIds = ["apply", "etcd", "watch", "reconcile"] as const;

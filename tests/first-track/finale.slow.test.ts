@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { parts } from "@/cluster/finale/parts";
+import { parts } from "@/cluster/finale/components/outline";
 import type { Chapter } from "@/cluster/finale/protocol";
 import { finishedFiles } from "@/lib/contract/mix";
 import { root } from "@/scripts/shared/built-labs";

@@ -1,5 +1,5 @@
 /** Whose code each part of the finale is. */
-import { labsOf, partOf, type Part } from "@/cluster/finale/parts";
+import { labsOf, partOf, type Part } from "@/cluster/finale/components/outline";
 import type { Decision } from "@/cluster/finale/protocol";
 import { listOwnFiles } from "../store/mix-files";
 import type { Compiled, OwnParts } from "../store/services";

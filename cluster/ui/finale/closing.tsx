@@ -1,6 +1,6 @@
 import { ArrowRight, Download } from "lucide";
 import { useState, type ReactNode } from "react";
-import { labsOf, parts, type Part } from "@/cluster/finale/parts";
+import { labsOf, parts, type Part } from "@/cluster/finale/components/outline";
 import type { Chapter } from "@/cluster/finale/protocol";
 import { finaleLabs } from "@/lib/contract/finale";
 import type { SourceFiles } from "@/lib/contract/report";

@@ -1,6 +1,6 @@
 /** Shows the code that ran. The page has only the student's files, and never a reference. */
 import type { ReactNode } from "react";
-import { partOf } from "@/cluster/finale/parts";
+import { partOf } from "@/cluster/finale/components/outline";
 import type { CodeLine, Stop } from "@/cluster/finale/protocol";
 import { Dialog } from "@/lib/ui/primitives/dialog";
 import { LinkButton } from "@/lib/ui/primitives/link-button";

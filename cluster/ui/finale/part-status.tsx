@@ -1,6 +1,6 @@
 import { BookOpen, UserRound } from "lucide";
 import type { ReactNode } from "react";
-import { labsOf, type Part } from "@/cluster/finale/parts";
+import { labsOf, type Part } from "@/cluster/finale/components/outline";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { Link } from "@/lib/ui/primitives/link";
 import { useIsEdited } from "../demonstration/use-is-edited";

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { partOf } from "@/cluster/finale/parts";
+import { partOf } from "@/cluster/finale/components/outline";
 import type { Problem } from "@/cluster/finale/protocol";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { Button } from "@/lib/ui/primitives/button";

@@ -1,5 +1,5 @@
 /** Turns the stops of a run into frames of the tour's picture, and adds the five parts to each. */
-import { parts } from "@/cluster/finale/parts";
+import { parts } from "@/cluster/finale/components/outline";
 import type { ChapterId, Stop } from "@/cluster/finale/protocol";
 import type { PlaceId } from "@/cluster/tours/apply/setting";
 import type { Item } from "@/lib/contract/scene";

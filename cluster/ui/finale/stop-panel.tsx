@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { parts } from "@/cluster/finale/parts";
+import { parts } from "@/cluster/finale/components/outline";
 import type { Decision, Stop } from "@/cluster/finale/protocol";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { Icon } from "@/lib/ui/primitives/icon";

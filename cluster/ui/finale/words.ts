@@ -1,4 +1,4 @@
-import type { PartId } from "@/cluster/finale/parts";
+import type { PartId } from "@/cluster/finale/components/outline";
 
 type Names = Readonly<Record<PartId, string>>;
 

@@ -1,8 +1,8 @@
 /** The student makes the ReplicaSet's reconcile fail for a while. */
 import { formatDelay } from "@/cluster/session/demonstration/probe";
 import { say, sentences } from "@/cluster/tools/why/words";
-import type { Outcome } from "../protocol";
-import type { FinaleRun } from "../run";
+import type { Outcome } from "../../protocol";
+import type { FinaleRun } from "../../run";
 import { deletePod, showNewPod, type Fault } from "./fault";
 
 const fewestAttempts = 10;

@@ -3,9 +3,9 @@ import type { Text } from "@/lib/contract/text";
 import { etcdLeader, memberStatus } from "@/cluster/live/live-etcd";
 import { code } from "@/cluster/session/demonstration/probe";
 import { say, sentences } from "@/cluster/tools/why/words";
-import { isReplication, type LoggedDecision } from "../decision-log";
-import type { Victim } from "../protocol";
-import type { FinaleRun } from "../run";
+import { isReplication, type LoggedDecision } from "../../decision-log";
+import type { Victim } from "../../protocol";
+import type { FinaleRun } from "../../run";
 import type { Fault } from "./fault";
 
 const bothFollowers = "followers";

@@ -1,7 +1,7 @@
 /** The student cuts the controllers off, and deletes the pod. */
 import { tombstoneTag } from "@/cluster/session/demonstration/probes/informer";
 import { say } from "@/cluster/tools/why/words";
-import type { FinaleRun } from "../run";
+import type { FinaleRun } from "../../run";
 import { deletePod, showNewPod, type Fault } from "./fault";
 
 const cutOff = ["deployments", "replicasets", "slices"] as const;

@@ -1,8 +1,8 @@
 import type { Pod } from "@reconcile/api";
 import { say } from "@/cluster/tools/why/words";
 import { showRunning } from "../journey";
-import type { Question } from "../protocol";
-import type { FinaleRun } from "../run";
+import type { Question } from "../../protocol";
+import type { FinaleRun } from "../../run";
 
 /** A chapter in which the student breaks the cluster. It leaves the cluster healthy again. */
 export interface Fault {

@@ -8,8 +8,8 @@ import { say } from "@/cluster/tools/why/words";
 import { applyCommand, fillFirstNode } from "@/cluster/tours/apply/files";
 import type { StepId } from "@/cluster/tours/apply/run";
 import type { PlaceId } from "@/cluster/tours/apply/setting";
-import { isReplication } from "./decision-log";
-import { Missed, type FinaleRun } from "./run";
+import { isReplication } from "../decision-log";
+import { Missed, type FinaleRun } from "../run";
 
 /** n1 is nearly full and n3 has a soft taint, so the scheduler has to filter and to score. */
 const setUp = [...fillFirstNode, "kubectl taint node n3 spot:PreferNoSchedule", "sleep 1"];
