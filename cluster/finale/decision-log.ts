@@ -1,23 +1,25 @@
 import type { Kit } from "@/cluster/live/linker/kit";
 import { raftIds, type Module } from "@/cluster/live/linker/link";
 import { moduleId } from "@/cluster/live/linker/module-id";
-import type { ProbeContext } from "@/cluster/session/demonstration/probe";
-import { probes } from "@/cluster/session/demonstration/probes";
+import type { ProbeContext, Probes } from "@/cluster/session/demonstration/probe";
 import { toModuleId } from "@/lib/contract/module-ids";
-import { partOf, type Part, type PartId } from "./components/outline";
+import { partOf, type FinaleOutline, type Part } from "./outline";
 import type { Decision } from "./protocol";
 import type { Supervisor } from "./supervisor";
 
 export interface LoggedDecision extends Decision {
-  readonly part: PartId;
+  readonly part: string;
   readonly time: number;
   readonly process: string;
   readonly tag: string | undefined;
 }
 
-type Context = Omit<ProbeContext, "report" | "loadFile">;
+interface Context extends Omit<ProbeContext, "report" | "loadFile"> {
+  readonly outline: FinaleOutline;
+  readonly probes: Probes;
+}
 
-/** Collects the decisions of all five parts, with the same probes that the demonstrations use. */
+/** Collects the decisions of a finale's parts, with the same probes that the demonstrations use. */
 export class DecisionLog {
   readonly entries: LoggedDecision[] = [];
   /** A copy of the kit with a probe on each part's files. The probes watch both the student's code and the reference. */
@@ -29,9 +31,9 @@ export class DecisionLog {
     this.#supervisor = supervisor;
     this.#context = context;
     const table = { ...kit.table };
-    for (const name of Object.keys(probes)) {
+    for (const name of Object.keys(context.probes)) {
       const [lab = "", file = ""] = name.split("/");
-      const part = partOf(lab);
+      const part = partOf(context.outline, lab);
       if (!part) continue;
       const id = moduleId(lab, toModuleId(file));
       table[id] = { ...table[id]!, onLoad: this.#attachProbe(part, lab, file) };
@@ -40,13 +42,13 @@ export class DecisionLog {
   }
 
   #attachProbe(part: Part, lab: string, file: string): NonNullable<Module["onLoad"]> {
-    const { now, process } = this.#context;
+    const { now, process, probes, followsInformer } = this.#context;
     const isListed = part.files[lab]!.includes(file);
     return (exports, replacement, load, entry) => {
       // The Raft log has its own copy of the reference's election, which must not count.
       if (entry === raftIds.log && lab !== "raft-log") return;
       probes[`${lab}/${file}`]!.attach?.(exports, {
-        ...this.#context,
+        ...{ now, process, followsInformer },
         loadFile: (name) => load(moduleId(lab, name)),
         report: ({ call, en, zh, isYes, violation, tag }) => {
           // The decisions of a part's other files are shown only if they break a rule.
@@ -59,7 +61,3 @@ export class DecisionLog {
     };
   }
 }
-
-/** Whether a decision takes a write toward its commit. */
-export const isReplication = ({ lab, call, isYes }: Decision): boolean =>
-  lab === "raft-log" && !(call === "maybeCommit" && !isYes);

@@ -1,45 +1,30 @@
-import { finaleLabs } from "@/lib/contract/finale";
 import { messageOf } from "@/lib/contract/message-of";
 import { toFileName } from "@/lib/contract/module-ids";
 import type { Replacements } from "@/cluster/live/linker/link";
 import { say } from "@/cluster/tools/why/words";
-import { stopEtcd } from "./components/faults/etcd";
-import type { Fault } from "./components/faults/fault";
-import { failReconcile } from "./components/faults/reconcile";
-import { cutWatch } from "./components/faults/watch";
-import { apply } from "./components/journey";
-import { partOf } from "./components/outline";
-import type { Chapter, ChapterChoice, FaultId, Problem, Questions } from "./protocol";
-import { FinaleRun, Missed, type RunOptions } from "./run";
-
-const faults: Readonly<Record<FaultId, Fault>> = {
-  etcd: stopEtcd,
-  watch: cutWatch,
-  reconcile: failReconcile,
-};
-
-function playOn(run: FinaleRun, { chapter, victim = "" }: ChapterChoice): Promise<void> {
-  if (chapter === "apply") return apply(run);
-  run.beginChapter();
-  return faults[chapter].play(run, victim);
-}
+import { firstChapter, labsOf, partOf } from "./outline";
+import type { Chapter, ChapterChoice, Problem, Questions } from "./protocol";
+import { Missed, type FinaleRun, type RunOptions } from "./run";
+import type { FinaleScript } from "./script";
 
 const crashed = say("The cluster crashed", "集群崩溃了");
 const stopped = say("The run ends here.", "运行到这里就停下了。");
 
 /** Plays chapters on one cluster that runs a student's parts, and finds the cause if one fails. */
 export class Finale {
+  readonly #script: FinaleScript;
   readonly #options: RunOptions;
   readonly #own: Replacements;
-  readonly #run: FinaleRun;
+  readonly #run: FinaleRun<object>;
   readonly #played: ChapterChoice[] = [];
   #isRepeating = false;
 
   /** @param own compiled with `rounds: 0` */
-  constructor(options: RunOptions, own: Replacements) {
+  constructor(script: FinaleScript, options: RunOptions, own: Replacements) {
+    this.#script = script;
     this.#options = options;
     this.#own = own;
-    this.#run = new FinaleRun(options, own);
+    this.#run = script.createRun(options, own);
   }
 
   /** The virtual time in ms. */
@@ -62,7 +47,7 @@ export class Finale {
     const run = this.#run;
     this.#played.push(choice);
     try {
-      await playOn(run, choice);
+      await this.#playOn(run, choice);
       return { ...run.endChapter(), questions: this.#ask() };
     } catch (error) {
       const isMissed = error instanceof Missed;
@@ -72,7 +57,7 @@ export class Finale {
         (await this.#findCulprit()) ??
         ({ kind: "unknown", message: isMissed ? undefined : messageOf(error) } as const);
       const lab = "at" in problem ? problem.at.lab : "lab" in problem ? problem.lab : "";
-      const part = partOf(lab);
+      const part = partOf(run.outline, lab);
       // A wrong result has no line, but the part's decisions may show it, also those of earlier chapters.
       const broken = run.decisionsOf(part?.id, 0).filter(({ violation }) => violation);
       run.addStop({
@@ -86,10 +71,16 @@ export class Finale {
     }
   }
 
+  #playOn(run: FinaleRun<object>, { chapter, victim = "" }: ChapterChoice): Promise<void> {
+    if (chapter === firstChapter) return this.#script.apply(run);
+    run.beginChapter();
+    return this.#script.chapters[chapter]!.play(run, victim);
+  }
+
   #ask(): Questions {
-    const questions = Object.entries(faults).map(([id, fault]) => {
-      const question = fault.ask(this.#run);
-      return [id, { ...question, places: this.#run.draw({ place: question.place }) }];
+    const questions = Object.entries(this.#script.chapters).map(([id, chapter]) => {
+      const question = chapter.ask(this.#run);
+      return [id, question && { ...question, places: this.#run.draw(question.place) }];
     });
     return Object.fromEntries(questions);
   }
@@ -99,7 +90,7 @@ export class Finale {
    * repeats the run with one lab of the student's at a time, and then with one file.
    */
   async #findCulprit(): Promise<Problem | undefined> {
-    for (const lab of finaleLabs) {
+    for (const lab of this.#run.outline.parts.flatMap(labsOf)) {
       const modules = this.#own[lab];
       if (!modules || !(await this.#failsWith({ [lab]: modules }))) continue;
       if (await this.#failsWith({})) return undefined;
@@ -113,10 +104,10 @@ export class Finale {
   }
 
   async #failsWith(own: Replacements): Promise<boolean> {
-    const run = new FinaleRun(this.#options, own);
+    const run = this.#script.createRun(this.#options, own);
     this.#isRepeating = true;
     try {
-      for (const choice of this.#played) await playOn(run, choice);
+      for (const choice of this.#played) await this.#playOn(run, choice);
       return false;
     } catch {
       return true;

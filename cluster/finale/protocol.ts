@@ -1,23 +1,18 @@
 /** The requests that the finale's page sends to its worker, and the worker's responses. */
+import type { FinaleId } from "@/lib/contract/finale";
 import type { StepEvents } from "@/lib/contract/scene";
 import type { Text } from "@/lib/contract/text";
 import type { Replacements } from "@/cluster/live/linker/link";
 import type { FullState } from "@/cluster/tours/apply/picture";
-import type { PlaceId } from "@/cluster/tours/apply/setting";
-import type { PartId } from "./components/outline";
-
-/** The first chapter boots the cluster. The others are faults, which can follow it in any order. */
-export const chapterIds = ["apply", "etcd", "watch", "reconcile"] as const;
-export type ChapterId = (typeof chapterIds)[number];
-export type FaultId = Exclude<ChapterId, "apply">;
 
 export interface ChapterChoice {
-  readonly chapter: ChapterId;
-  /** For a fault, the id of one of its question's victims. */
+  readonly chapter: string;
+  /** After the first chapter, the id of one of its question's victims. */
   readonly victim?: string | undefined;
 }
 
 export interface FinaleRequest extends ChapterChoice {
+  readonly finale: FinaleId;
   /** The student's modules, compiled with `rounds: 0`. Only the first request has them. */
   readonly own?: Replacements | undefined;
 }
@@ -61,14 +56,14 @@ export interface ConsoleOutput {
 /** A moment at which the picture stops. */
 export interface Stop extends Pick<StepEvents, "send"> {
   /** The part that acts. The title then continues a sentence that begins with the part's name. */
-  readonly part?: PartId | undefined;
+  readonly part?: string | undefined;
   readonly title: Text;
   readonly say: Text;
   /** The highlighted place. */
-  readonly place: PlaceId;
-  readonly places: Readonly<Partial<Record<PlaceId, FullState>>>;
+  readonly place: string;
+  readonly places: Readonly<Partial<Record<string, FullState>>>;
   /** The places that can't reach the API server. */
-  readonly cutOff?: readonly PlaceId[];
+  readonly cutOff?: readonly string[];
   /** Virtual ms since the chapter began. */
   readonly time: number;
   readonly decisions: readonly Decision[];
@@ -85,13 +80,13 @@ export interface Choice {
 }
 
 export interface Victim extends Choice {
-  /** The label of the button that causes the fault. */
+  /** The label of the button that starts the chapter. */
   readonly action: Text;
   /** The ids of the picture's items that it hits. */
   readonly marks?: readonly string[];
 }
 
-/** What the student chooses and predicts before a fault. */
+/** What the student chooses and predicts before a chapter. */
 export interface Question extends Pick<Stop, "say" | "place" | "places"> {
   /** With only one, there is no choice. */
   readonly victims: readonly Victim[];
@@ -99,7 +94,8 @@ export interface Question extends Pick<Stop, "say" | "place" | "places"> {
   readonly answers: readonly Choice[];
 }
 
-export type Questions = Readonly<Record<FaultId, Question>>;
+/** By id, the chapters that can be played now. */
+export type Questions = Readonly<Partial<Record<string, Question>>>;
 
 /** What really happened in a run. */
 export interface Outcome {
@@ -122,7 +118,7 @@ export interface Chapter {
   /** With a problem, the last stop says what did not happen. */
   readonly stops: readonly Stop[];
   readonly problem?: Problem | undefined;
-  /** A fault has one, unless the run ended too early. */
+  /** Each chapter but the first has one, unless the run ended too early. */
   readonly outcome?: Outcome | undefined;
   /** The questions for the cluster as this chapter leaves it. After a problem, there are none. */
   readonly questions?: Questions | undefined;

@@ -1,15 +1,15 @@
-import type { Item } from "@/lib/contract/scene";
+import { StatusError } from "@reconcile/api";
 import type { Text } from "@/lib/contract/text";
 import { Simulation } from "@/lib/sim";
 import type { Kit } from "@/cluster/live/linker/kit";
 import type { Replacements } from "@/cluster/live/linker/link";
 import type { LiveCluster } from "@/cluster/live/live-cluster";
-import { etcdLeader, memberStatus } from "@/cluster/live/live-etcd";
-import { say } from "@/cluster/tools/why/words";
-import { pictureOf, type FullState, type View } from "@/cluster/tours/apply/picture";
-import { ApplyRun } from "@/cluster/tours/apply/run";
+import type { Probes } from "@/cluster/session/demonstration/probe";
+import { probes } from "@/cluster/session/demonstration/probes";
+import { Session, type SessionOptions } from "@/cluster/session/session";
 import { ConsoleLog } from "./console-log";
 import { DecisionLog, type LoggedDecision } from "./decision-log";
+import type { FinaleOutline } from "./outline";
 import type { Chapter, Outcome, Stop } from "./protocol";
 import { selectDecisions } from "./select-decisions";
 import { Supervisor } from "./supervisor";
@@ -20,14 +20,14 @@ export interface RunOptions {
 }
 
 /** A chapter's description of a stop. `addStop` adds the picture, the time and the terminal's output. */
-export interface StopPlan extends Omit<
+export interface StopPlan<View> extends Omit<
   Stop,
   "places" | "time" | "transcript" | "console" | "decisions"
 > {
   readonly decisions?: readonly LoggedDecision[];
-  /** The step and the etcd revision to draw. By default, the picture shows the cluster's current state. */
-  readonly view?: Partial<Omit<View, "place">>;
-  /** These states replace the ones that the tour's picture draws. */
+  /** What the run needs to draw an earlier moment. By default, the picture shows the cluster's current state. */
+  readonly view?: View;
+  /** These states replace the ones that the run draws. */
   readonly marks?: Stop["places"];
   /** The default is now. */
   readonly time?: number;
@@ -54,18 +54,22 @@ interface ReachedStop extends Omit<Stop, "decisions"> {
   readonly decisions: readonly LoggedDecision[];
 }
 
-/** The tour's cluster on a student's parts, and the stops that its current chapter has reached. */
-export class FinaleRun {
+/**
+ * A cluster on a student's parts, and the stops that its current chapter has reached.
+ * Each finale has a subclass, which draws the cluster.
+ */
+export abstract class FinaleRun<View> {
+  abstract readonly outline: FinaleOutline;
   readonly supervisor: Supervisor;
-  /** The kind of object whose informer in the controller manager reports its decisions. */
-  followedKind = "Deployment";
+  /** The probes of the outline's labs report the decisions. */
+  protected readonly probes: Probes = probes;
   readonly #options: RunOptions;
   readonly #console = new ConsoleLog();
   #outcome: Outcome | undefined;
   #stops: ReachedStop[] = [];
   /** How many of the log's decisions earlier chapters have covered. */
   #covered = 0;
-  #tour: ApplyRun | undefined;
+  #session: Session | undefined;
   #log: DecisionLog | undefined;
   #chapterStart = 0;
   /** The time of the latest stop. */
@@ -74,18 +78,41 @@ export class FinaleRun {
 
   constructor(options: RunOptions, own: Replacements) {
     this.#options = options;
-    this.supervisor = new Supervisor(own, () => this.now);
+    this.supervisor = new Supervisor(
+      own,
+      () => this.now,
+      (error) => this.isExpected(error),
+    );
+  }
+
+  /** Returns the state of the picture's places. @param place the highlighted one */
+  protected abstract drawPlaces(place: string, view?: View): Stop["places"];
+
+  protected createSession(options: SessionOptions): Session {
+    return new Session(options);
+  }
+
+  /** Whether a lab asks for this exception, so that it doesn't end the run. */
+  protected isExpected(error: unknown): boolean {
+    return error instanceof StatusError;
+  }
+
+  /** Whether a process's informer for a kind reports its decisions. */
+  protected followsInformer(_process: string, _kind: string | undefined): boolean {
+    return false;
   }
 
   /** @throws what the student's modules throw while they load */
   boot(): void {
     const process = (): string => this.#process;
     this.#log = new DecisionLog(this.#options.kit, this.supervisor, {
+      outline: this.outline,
+      probes: this.probes,
       now: () => this.now,
       process,
-      followsInformer: (kind) => process() === "controller-manager" && kind === this.followedKind,
+      followsInformer: (kind) => this.followsInformer(process(), kind),
     });
-    this.#tour = new ApplyRun({
+    this.#session = this.createSession({
       kit: this.#log.kit,
       drain: this.#options.drain,
       replacements: this.supervisor.replacements,
@@ -94,20 +121,20 @@ export class FinaleRun {
     });
   }
 
-  get tour(): ApplyRun {
-    return this.#tour!;
+  get session(): Session {
+    return this.#session!;
   }
 
   get live(): LiveCluster {
-    return this.tour.session.live;
+    return this.session.live;
   }
 
   get now(): number {
-    return this.#tour?.session.live.sim.now ?? 0;
+    return this.#session?.live.sim.now ?? 0;
   }
 
   get #process(): string {
-    return this.#tour?.session.live.recorder.activeProcess ?? "";
+    return this.#session?.live.recorder.activeProcess ?? "";
   }
 
   /** The times of the following stops count from now. */
@@ -147,7 +174,7 @@ export class FinaleRun {
 
   /** Runs commands. The next stop shows them, with their output. */
   async type(...lines: string[]): Promise<void> {
-    this.print(await this.tour.session.play(lines));
+    this.print(await this.session.play(lines));
   }
 
   /** Adds a command's output to the next stop. */
@@ -155,11 +182,14 @@ export class FinaleRun {
     this.#printed += output;
   }
 
-  /** Lets time pass until the condition holds, the student's code fails, or this many seconds are over. */
-  async pass(seconds: number, hasHappened = (): unknown => false): Promise<void> {
+  /**
+   * Lets time pass until the condition holds, the student's code fails, or this many seconds are over.
+   * @param step the ms between two looks at the condition
+   */
+  async pass(seconds: number, hasHappened = (): unknown => false, step = 10): Promise<void> {
     const end = this.now + seconds * 1_000;
     while (!hasHappened() && !this.supervisor.problem && this.now < end)
-      await this.tour.session.tick(10);
+      await this.session.tick(step);
   }
 
   /** @param missed says what did not happen, if the time runs out */
@@ -179,8 +209,15 @@ export class FinaleRun {
     return entries.filter((one) => one.part === part && one.time >= from && one.time <= to);
   }
 
-  addStop({ decisions = [], view, marks, time = this.now, isFault, ...stop }: StopPlan): void {
-    const places = this.draw({ ...view, place: stop.place }, isFault);
+  addStop({
+    decisions = [],
+    view,
+    marks,
+    time = this.now,
+    isFault,
+    ...stop
+  }: StopPlan<View>): void {
+    const places = this.draw(stop.place, view, isFault);
     this.#lastStop = time;
     this.#stops.push({
       ...stop,
@@ -197,28 +234,10 @@ export class FinaleRun {
     this.#stops.pop();
   }
 
-  /** Draws the cluster, by default as it is now. The page draws the admission chain in place of the API server's checks. */
-  draw(view: Partial<View> & Pick<View, "place">, isFault = false): Stop["places"] {
-    if (!this.#tour) return {};
-    const places = pictureOf(this.#tour, { step: "packet", revision: Infinity, ...view });
-    const drawn = {
-      ...places,
-      api: { ...places.api, items: [] },
-      etcd: this.#drawEtcd(places.etcd),
-    };
-    return isFault ? { ...drawn, [view.place]: { ...drawn[view.place], tone: "fail" } } : drawn;
-  }
-
-  #drawEtcd({ items = [], ...state }: FullState): FullState {
-    const { cluster } = this.live;
-    const leader = etcdLeader(cluster);
-    const members = cluster.etcdMembers.map((name): Item => {
-      const tone = !memberStatus(cluster, name) ? "fail" : name === leader ? "ok" : undefined;
-      return { id: `member:${name}`, label: name, tone };
-    });
-    const note = leader
-      ? say(`${leader} leads`, `Leader 是 ${leader}`)
-      : say("no leader", "没有 Leader");
-    return { ...state, note, items: [...members, ...items] };
+  /** Draws the cluster, by default as it is now, and highlights a place. */
+  draw(place: string, view?: View, isFault = false): Stop["places"] {
+    if (!this.#session) return {};
+    const places = this.drawPlaces(place, view);
+    return { ...places, [place]: { ...places[place], tone: isFault ? "fail" : "new" } };
   }
 }

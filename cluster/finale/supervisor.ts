@@ -1,4 +1,3 @@
-import { StatusError } from "@reconcile/api";
 import { toFileName } from "@/lib/contract/module-ids";
 import type { Factory } from "@/lib/grader/harness/loader";
 import { studentFrames } from "@/lib/grader/harness/stack";
@@ -24,10 +23,6 @@ const mostSteps = 200_000;
 /** After that limit, this many further steps show which loops are still running. */
 const sampledSteps = 20_000;
 
-/** The labs ask for these exceptions: a refused request, and a pod that fits on no node. */
-const isExpected = (error: unknown): boolean =>
-  error instanceof StatusError || (error instanceof Error && "diagnosis" in error);
-
 const keyOf = ({ lab, file, call }: Omit<OwnFunction, "line">): string => `${lab}/${file} ${call}`;
 
 /** The sandbox hides the source of functions once this module has loaded, so it keeps the method. */
@@ -49,6 +44,7 @@ export class Supervisor {
   /** The first exception or endless loop. */
   problem: Problem | undefined;
   readonly #now: () => number;
+  readonly #isExpected: (error: unknown) => boolean;
   /** The student's files, by their names in stack traces. */
   readonly #sources = new Map<string, { readonly file: string }>();
   /** By lab, file and name. Of several with one name, it has the one that returned last. */
@@ -61,9 +57,11 @@ export class Supervisor {
   /**
    * @param own compiled with `rounds: 0`
    * @param now returns the virtual time
+   * @param isExpected says whether a lab asks for an exception
    */
-  constructor(own: Replacements, now: () => number) {
+  constructor(own: Replacements, now: () => number, isExpected: (error: unknown) => boolean) {
     this.#now = now;
+    this.#isExpected = isExpected;
     const supervised = Object.entries(own).map(([lab, modules]) => [
       lab,
       modules.map((module) => ({
@@ -90,7 +88,7 @@ export class Supervisor {
 
   /** @param from the function that it left, for browsers whose stack traces name no file */
   noteError(error: unknown, from?: CodeLine): void {
-    if (this.problem || isExpected(error)) return;
+    if (this.problem || this.#isExpected(error)) return;
     const at = this.findLine(error) ?? from;
     if (at) this.problem = { kind: "threw", at, message: String(error) };
   }

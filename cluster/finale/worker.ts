@@ -5,6 +5,7 @@ import type { Kit } from "@/cluster/live/linker/kit";
 import { drain } from "@/cluster/session/worker/drain";
 import { Finale } from "./finale";
 import type { Chapter, FinaleRequest } from "./protocol";
+import { scripts } from "./scripts";
 
 type Message = { type: "setup"; setup: string } | { type: "call"; data: FinaleRequest };
 
@@ -25,8 +26,8 @@ self.addEventListener("unhandledrejection", (event) => {
   finale?.noteError(event.reason);
 });
 
-async function play({ own = {}, ...choice }: FinaleRequest): Promise<Chapter> {
-  finale ??= new Finale({ kit, drain }, own);
+async function play({ finale: id, own = {}, ...choice }: FinaleRequest): Promise<Chapter> {
+  finale ??= new Finale(scripts[id]!, { kit, drain }, own);
   return finale.play(choice);
 }
 

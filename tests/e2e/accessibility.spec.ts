@@ -173,7 +173,7 @@ test.describe("with a contrast theme, at 200% and by keyboard", () => {
     const title = page.locator("[aria-live] h2");
     const main = page.locator("[data-main]");
     await page.goto("/en/labs/cluster/finale");
-    await expect(title).toHaveText(finaleWords.en.start.title(0));
+    await expect(title).toHaveText(finaleWords.en.start.title(0, 5));
     await expect(main).not.toHaveAttribute("aria-busy");
     await activate(main);
     await expect(title).toContainText("admission chain");

@@ -41,7 +41,7 @@ test("a student runs kubectl apply on their five parts, breaks the cluster, and 
 
   await test.step("before any lab, the reference stands in", async () => {
     await page.goto("/en/labs/cluster/finale");
-    await expect(title).toHaveText(words.start.title(0));
+    await expect(title).toHaveText(words.start.title(0, 5));
     const navigation = page.getByRole("navigation", { name: messages.en.site.mainNavigation });
     await expect(navigation.locator("[aria-current]")).toHaveCount(1);
     await advanceTo("The reference admission chain let the Deployment in");
@@ -64,14 +64,14 @@ test("a student runs kubectl apply on their five parts, breaks the cluster, and 
     await expect(dialog.locator("mark")).toContainText("no idea");
     await page.keyboard.press("Escape");
     await button(page, words.problem.useReference).click();
-    await expect(title).toHaveText(words.start.title(4));
+    await expect(title).toHaveText(words.start.title(4, 5));
     await expect(main).toBeFocused();
   });
 
   await test.step("the request stops at each part, and a decision leads to its function", async () => {
     await finishTrack(page);
     await page.goto("/en/labs/cluster/finale");
-    await expect(title).toHaveText(words.start.title(5));
+    await expect(title).toHaveText(words.start.title(5, 5));
     await expect(page.locator("[aria-live]").getByText(words.withDraft)).toHaveCount(5);
     await advanceTo("Your admission chain", "Your Raft", "Your informer", "Your work queue");
     await advanceTo("added 2 tolerations", "Your scheduler chose the node n2");
@@ -84,7 +84,7 @@ test("a student runs kubectl apply on their five parts, breaks the cluster, and 
   });
 
   await test.step("a fault waits for a prediction, which is judged for the chosen victim", async () => {
-    await advanceTo(words.chapters.etcd);
+    await advanceTo("Break etcd");
     await main.press("Enter");
     await expect(page.getByText(words.question.needsAnswer)).toBeVisible();
     await expect(page.getByRole("radio", { name: "The same leader" })).toBeFocused();
@@ -100,7 +100,7 @@ test("a student runs kubectl apply on their five parts, breaks the cluster, and 
   });
 
   await test.step("their code recovers from the other faults", async () => {
-    await advanceTo(words.chapters.watch);
+    await advanceTo("Cut the watch");
     await predict("missing from a new list");
     await advanceTo(
       "missed a deletion",
@@ -108,7 +108,7 @@ test("a student runs kubectl apply on their five parts, breaks the cluster, and 
       "found the deletion",
       "recovered",
     );
-    await advanceTo(words.chapters.reconcile);
+    await advanceTo("Fail a reconcile");
     await predict("10 to 30");
     await advanceTo("reconcile fails", "Your work queue scheduled", "it succeeded", "recovered");
     await expect(page.getByText(words.question.right)).toBeVisible();
@@ -160,7 +160,7 @@ test("a guest runs a draft that no test has passed, and sees its broken rule and
   const none = { stages: [], passes: [], lessons: [], history: [], quizAnswers: [] };
   await loadWork(page, writeWork({ drafts, ...none, clusterFiles: [] }));
   await page.goto("/en/labs/cluster/finale");
-  await expect(panel.locator("h2")).toHaveText(words.start.title(0));
+  await expect(panel.locator("h2")).toHaveText(words.start.title(0, 5));
   await button(page, words.draft.run).click();
   await expect(panel).toContainText(/doesn't compile.*queue\.ts:2/);
   await button(page, "7. Scheduler").click();
@@ -186,13 +186,13 @@ test.describe("on a phone", () => {
     const title = page.locator("[aria-live] h2");
     await page.emulateMedia({ reducedMotion: "reduce" });
     await page.goto("/zh/labs/cluster/finale");
-    await expect(title).toHaveText(finaleWords.zh.start.title(0));
+    await expect(title).toHaveText(finaleWords.zh.start.title(0, 5));
     await expect(main).toContainText("kubectl apply");
     for (const text of ["放行了 Deployment", "提交到了 etcd"]) {
       await main.tap();
       await expect(title).toContainText(text);
     }
-    await button(page, finaleWords.zh.chapters.etcd).tap();
+    await button(page, "让 etcd 宕机").tap();
     const answer = page.getByRole("radio", { name: "由新选出的 Leader 提交" });
     await expect(answer).toBeInViewport();
     await answer.tap();

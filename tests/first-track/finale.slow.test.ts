@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { parts } from "@/cluster/finale/components/outline";
+import { componentsOutline } from "@/cluster/finale/components/outline";
 import type { Chapter } from "@/cluster/finale/protocol";
 import { finishedFiles } from "@/lib/contract/mix";
 import { root } from "@/scripts/shared/built-labs";
@@ -40,7 +40,7 @@ it("runs the files of a student who has done only the track's stages", async () 
   ]);
   // Each file that makes a part count as the student's is theirs, and has decided something.
   const deciding = decisionsOf(chapters).filter(({ line }) => line !== undefined);
-  const listed = parts.flatMap(({ files }) =>
+  const listed = componentsOutline.parts.flatMap(({ files }) =>
     Object.entries(files).flatMap(([lab, names]) => names.map((file) => `${lab}/${file}`)),
   );
   expect(new Set(deciding.map(({ lab, file }) => `${lab}/${file}`))).toEqual(new Set(listed));
@@ -224,7 +224,7 @@ describe("judges a prediction by the run", () => {
     expect(answersOf(chapters)).toEqual(["same", "blocked", "new", "event", "list", "some"]);
     expect(textOf([chapters[2]!])).toMatch(/Did not commit.*`proof-2`[^]*Committed.*`proof-2`/);
     const leaders = [chapters[0]!, chapters[3]!].map(({ questions }) =>
-      questions!.etcd.victims.find(({ label }) => label.en.includes("the leader")),
+      questions!.etcd!.victims.find(({ label }) => label.en.includes("the leader")),
     );
     expect(leaders.map((victim) => victim?.id)).toEqual(["etcd-1", expect.stringMatching(/[23]/)]);
   });

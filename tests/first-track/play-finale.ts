@@ -1,9 +1,14 @@
 /** Plays the finale on a student's files, without a browser. */
+import path from "node:path";
+import { componentsScript } from "@/cluster/finale/components/script";
 import { Finale } from "@/cluster/finale/finale";
-import type { Chapter, ChapterId } from "@/cluster/finale/protocol";
+import type { Chapter } from "@/cluster/finale/protocol";
+import type { FinaleScript } from "@/cluster/finale/script";
 import type { SourceFiles } from "@/lib/contract/report";
 import { compile } from "@/lib/grader/compile";
+import { labSources } from "@/lib/lab-folder/sources";
 import { drain } from "@/lib/sim/testing/drain";
+import { readManifest, root } from "@/scripts/shared/built-labs";
 import { builtKit, builtLabs } from "@/scripts/shared/cluster/built";
 import { centralLabs, finishedOnTrack } from "./track";
 
@@ -19,7 +24,7 @@ export const onTrack: Work = Object.fromEntries(
 /** Compiles as the page does. */
 function compileWork(work: Work) {
   const compiled = Object.entries(work).map(([id, own]) => {
-    const { sources } = centralLabs.find((lab) => lab.id === id)!;
+    const sources = labSources(path.join(root, "labs", id), readManifest(id)!);
     const lab = { ...labs[id]!, rounds: 0, skipsHabits: true };
     const editable = lab.files.filter(({ readonly }) => !readonly).map((file) => file.path);
     const files = editable.map((file) => [file, own[file] ?? sources.solution[file]]);
@@ -30,7 +35,8 @@ function compileWork(work: Work) {
   return Object.fromEntries(compiled);
 }
 
-export const openFinale = (work: Work): Finale => new Finale({ kit, drain }, compileWork(work));
+export const openFinale = (work: Work, script: FinaleScript = componentsScript): Finale =>
+  new Finale(script, { kit, drain }, compileWork(work));
 
 /** @param faults each a chapter's id and a victim's, which follow the first chapter */
 export async function play(work: Work | Finale, ...faults: string[]): Promise<Chapter[]> {
@@ -38,7 +44,7 @@ export async function play(work: Work | Finale, ...faults: string[]): Promise<Ch
   const chapters = [];
   for (const choice of ["apply", ...faults]) {
     const [chapter, victim] = choice.split(" ");
-    chapters.push(await finale.play({ chapter: chapter as ChapterId, victim }));
+    chapters.push(await finale.play({ chapter: chapter!, victim }));
     if (chapters.at(-1)!.problem) break;
   }
   return chapters;

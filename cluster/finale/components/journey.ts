@@ -8,8 +8,9 @@ import { say } from "@/cluster/tools/why/words";
 import { applyCommand, fillFirstNode } from "@/cluster/tours/apply/files";
 import type { StepId } from "@/cluster/tours/apply/run";
 import type { PlaceId } from "@/cluster/tours/apply/setting";
-import { isReplication } from "../decision-log";
-import { Missed, type FinaleRun } from "../run";
+import type { Decision } from "../protocol";
+import { Missed } from "../run";
+import type { ComponentsRun } from "./run";
 
 /** n1 is nearly full and n3 has a soft taint, so the scheduler has to filter and to score. */
 const setUp = [...fillFirstNode, "kubectl taint node n3 spot:PreferNoSchedule", "sleep 1"];
@@ -17,7 +18,11 @@ const setUp = [...fillFirstNode, "kubectl taint node n3 spot:PreferNoSchedule", 
 /** About twice as long as the reference takes, in seconds. */
 const patience = 10;
 
-export async function apply(run: FinaleRun): Promise<void> {
+/** Whether a decision takes a write toward its commit. */
+export const isReplication = ({ lab, call, isYes }: Decision): boolean =>
+  lab === "raft-log" && !(call === "maybeCommit" && !isYes);
+
+export async function apply(run: ComponentsRun): Promise<void> {
   run.boot();
   const { tour } = run;
   await tour.session.play(setUp);
@@ -49,7 +54,7 @@ export async function apply(run: FinaleRun): Promise<void> {
   );
 }
 
-function showWrite(run: FinaleRun, stored: Moment): void {
+function showWrite(run: ComponentsRun, stored: Moment): void {
   const { start } = run.tour;
   const admitted = run.decisionsOf("admission", start, stored.time);
   run.addStop({
@@ -85,7 +90,12 @@ function showWrite(run: FinaleRun, stored: Moment): void {
   });
 }
 
-function showControllers(run: FinaleRun, stored: Moment, expanded: Moment, created: Moment): void {
+function showControllers(
+  run: ComponentsRun,
+  stored: Moment,
+  expanded: Moment,
+  created: Moment,
+): void {
   const informed = run.decisionsOf("informer", stored.time, expanded.time);
   run.addStop({
     part: "informer",
@@ -131,7 +141,7 @@ function showControllers(run: FinaleRun, stored: Moment, expanded: Moment, creat
   });
 }
 
-function showPlacement(run: FinaleRun, created: Moment, bound: Moment): void {
+function showPlacement(run: ComponentsRun, created: Moment, bound: Moment): void {
   const node = run.tour.object<Pod>("Pod")?.spec?.nodeName as PlaceId;
   const decisions = run.decisionsOf("scheduler", created.time, bound.time);
   run.addStop({
@@ -155,7 +165,7 @@ function showPlacement(run: FinaleRun, created: Moment, bound: Moment): void {
 }
 
 /** Ends a chapter with a request to the Service. */
-export async function showRunning(run: FinaleRun, title: Text, text: Text): Promise<void> {
+export async function showRunning(run: ComponentsRun, title: Text, text: Text): Promise<void> {
   const { tour } = run;
   const missed = say("The web server did not answer", "Web 服务没有响应");
   const isServing = (): boolean => {

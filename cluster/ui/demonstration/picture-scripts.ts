@@ -7,7 +7,7 @@ import type { WrittenText } from "@/lib/contract/text";
 
 type Setting = Pick<SceneDefinition, "layout" | "phone" | "places" | "links">;
 
-function toScript({
+export function toScript({
   layout,
   phone = layout,
   places,

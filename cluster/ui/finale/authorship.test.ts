@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { informerPart, workqueuePart } from "@/cluster/finale/components/outline";
 import { packMix } from "../store/mix-files";
 import { findGap } from "./authorship";
 
@@ -17,6 +18,6 @@ it.each([
     origins: { workqueue: origin },
     unavailable: [],
   };
-  expect(findGap("workqueue", running, isEdited)).toBe(gap);
-  expect(findGap("informer", running, isEdited)).toBe("unavailable");
+  expect(findGap(workqueuePart, "workqueue", running, isEdited)).toBe(gap);
+  expect(findGap(informerPart, "informer", running, isEdited)).toBe("unavailable");
 });

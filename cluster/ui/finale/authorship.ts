@@ -1,5 +1,5 @@
 /** Whose code each part of the finale is. */
-import { labsOf, partOf, type Part } from "@/cluster/finale/components/outline";
+import { labsOf, type Part } from "@/cluster/finale/outline";
 import type { Decision } from "@/cluster/finale/protocol";
 import { listOwnFiles } from "../store/mix-files";
 import type { Compiled, OwnParts } from "../store/services";
@@ -25,10 +25,15 @@ type Gap = "unavailable" | "incomplete" | "edited" | "draftEdited";
  * Why a lab whose stages are done doesn't run all of the student's latest code.
  * @param isEdited whether the draft differs from the files that run
  */
-export function findGap(lab: string, running: OwnParts, isEdited: boolean): Gap | undefined {
+export function findGap(
+  part: Part,
+  lab: string,
+  running: OwnParts,
+  isEdited: boolean,
+): Gap | undefined {
   if (!running.own[lab]) return "unavailable";
   const own = listOwnFiles(running.files[lab]);
-  if (partOf(lab)!.files[lab]!.some((file) => !own.includes(file))) return "incomplete";
+  if (part.files[lab]!.some((file) => !own.includes(file))) return "incomplete";
   if (!isEdited) return undefined;
   return runsDraft(lab, running) ? "draftEdited" : "edited";
 }

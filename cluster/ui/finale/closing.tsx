@@ -1,8 +1,7 @@
 import { ArrowRight, Download } from "lucide";
 import { useState, type ReactNode } from "react";
-import { labsOf, parts, type Part } from "@/cluster/finale/components/outline";
+import { labsOf, type Part } from "@/cluster/finale/outline";
 import type { Chapter } from "@/cluster/finale/protocol";
-import { finaleLabs } from "@/lib/contract/finale";
 import type { SourceFiles } from "@/lib/contract/report";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { Button } from "@/lib/ui/primitives/button";
@@ -10,6 +9,7 @@ import { Icon } from "@/lib/ui/primitives/icon";
 import { Link } from "@/lib/ui/primitives/link";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { Notice } from "@/lib/ui/primitives/notice";
+import { Transcript } from "@/lib/ui/tour/record";
 import { download } from "@/lib/ui/workspace/download";
 import { listOwnFiles } from "../store/mix-files";
 import { authorOfPart, ownSources } from "./authorship";
@@ -25,12 +25,13 @@ interface Props {
   readonly freeCluster: string | undefined;
 }
 
-/** The end of the track: the five parts, the student's files, and where to go from here. */
+/** The end of the track: the parts, the student's files, and where to go from here. */
 export function Closing({ chapters, finished, freeCluster }: Props): ReactNode {
-  const { words: all, found, labs, services } = useFinale();
+  const { outline, locale, words: all, found, labs, services } = useFinale();
   const words = all.closing;
+  const { onward } = outline;
   const [downloadState, setDownload] = useState<"busy" | "failed">();
-  const sources = ownSources(finaleLabs, found?.files ?? {});
+  const sources = ownSources(outline.parts.flatMap(labsOf), found?.files ?? {});
   const hasCode = Object.keys(sources).length > 0;
 
   async function downloadCode(): Promise<void> {
@@ -58,7 +59,7 @@ export function Closing({ chapters, finished, freeCluster }: Props): ReactNode {
         <div>
           <h2>{found && !hasCode ? words.titleOfNone : words.title}</h2>
           {finished && <p className={styles.finished}>{finished}</p>}
-          <p>{words.say}</p>
+          <p>{outline.closing[locale]}</p>
         </div>
         <div className={styles.actions}>
           {hasCode && (
@@ -66,7 +67,7 @@ export function Closing({ chapters, finished, freeCluster }: Props): ReactNode {
               {downloadState !== "busy" && <Icon of={Download} />} {words.download}
             </Button>
           )}
-          {freeCluster && (
+          {freeCluster && !onward && (
             <LinkButton kind="primary" href={freeCluster}>
               {words.freeCluster} <Icon of={ArrowRight} />
             </LinkButton>
@@ -77,10 +78,17 @@ export function Closing({ chapters, finished, freeCluster }: Props): ReactNode {
         <Notice tone="fail" role="alert" title={words.notDownloaded} />
       )}
       <ul className={styles.parts}>
-        {parts.map((part) => (
+        {outline.parts.map((part) => (
           <PartRow key={part.id} {...{ part, chapters }} />
         ))}
       </ul>
+      {onward && (
+        <div className={styles.onward}>
+          <h3>{onward.title[locale]}</h3>
+          <p>{inlineMarkup(onward.say[locale])}</p>
+          <Transcript text={onward.commands} label={onward.title[locale]} />
+        </div>
+      )}
     </section>
   );
 }
@@ -95,13 +103,13 @@ function PartRow({ part, chapters }: Pick<Props, "chapters"> & { readonly part: 
   return (
     <li>
       <div className={styles.name}>
-        <h3>{all.name(part.id)}</h3>
+        <h3>{all.name(part)}</h3>
         {running && <AuthorBadge author={authorOfPart(part, running.files)} />}
         <PartSize part={part} />
         <PartNotes part={part} />
       </div>
       <div>
-        <p className={styles.role}>{words.roles[part.id]}</p>
+        <p className={styles.role}>{part.role[locale]}</p>
         {stops.length > 0 && <h4>{words.inRun}</h4>}
         <ul className={styles.deeds}>
           {stops.map(({ title, decisions }, index) => (

@@ -1,4 +1,5 @@
 import { createContext, use } from "react";
+import type { FinaleOutline } from "@/cluster/finale/outline";
 import type { CodeLine } from "@/cluster/finale/protocol";
 import type { Locale } from "@/lib/i18n/locales";
 import type { OwnParts } from "../store/services";
@@ -6,6 +7,7 @@ import type { Drafts, FinaleLabs, FinaleServices } from "./services";
 import { finaleWords } from "./words";
 
 export interface FinaleSetting {
+  readonly outline: FinaleOutline;
   readonly locale: Locale;
   readonly services: FinaleServices;
   readonly labs: FinaleLabs;

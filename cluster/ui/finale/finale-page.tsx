@@ -1,5 +1,6 @@
 "use client";
 import { useMemo, useState, type ReactNode } from "react";
+import type { FinaleOutline } from "@/cluster/finale/outline";
 import type { CodeLine } from "@/cluster/finale/protocol";
 import type { StepLink } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
@@ -14,6 +15,7 @@ import type { FinaleLabs, FinaleServices } from "./services";
 import { useRun } from "./use-run";
 
 interface Props {
+  readonly outline: FinaleOutline;
   readonly locale: Locale;
   readonly services: FinaleServices;
   readonly labs: FinaleLabs;
@@ -25,7 +27,7 @@ interface Props {
   readonly freeCluster: string | undefined;
 }
 
-/** Runs one `kubectl apply` and three faults on the student's parts, and sums up what they built. */
+/** Runs a finale's chapters on the student's parts, and sums up what they built. */
 export function FinalePage(props: Props): ReactNode {
   const { services } = props;
   const [attempt, setAttempt] = useState<AttemptState>({
@@ -59,9 +61,9 @@ interface AttemptState extends Pick<FinaleSetting, "setAside" | "drafts"> {
 type AttemptProps = Props & Actions & AttemptState & Pick<FinaleSetting, "found">;
 
 function Attempt({ track, finished, freeCluster, count, ...given }: AttemptProps): ReactNode {
-  const { services, found, setAside } = given;
+  const { outline, services, found, setAside } = given;
   const running = useMemo(() => found && without(found, setAside), [found, setAside]);
-  const run = useRun(services, running?.own);
+  const run = useRun(outline.id, services, running?.own);
   const [shownLine, showLine] = useState<CodeLine>();
   return (
     <FinaleContext value={{ ...given, running, showLine }}>

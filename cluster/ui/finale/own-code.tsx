@@ -1,6 +1,6 @@
 /** Shows the code that ran. The page has only the student's files, and never a reference. */
 import type { ReactNode } from "react";
-import { partOf } from "@/cluster/finale/components/outline";
+import { partOf } from "@/cluster/finale/outline";
 import type { CodeLine, Stop } from "@/cluster/finale/protocol";
 import { Dialog } from "@/lib/ui/primitives/dialog";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
@@ -20,7 +20,7 @@ interface DialogProps {
 }
 
 export function CodeDialog({ at, onClose }: DialogProps): ReactNode {
-  const { words, locale, labs } = useFinale();
+  const { outline, words, locale, labs } = useFinale();
   const text = useOwnText(at);
   const href = labs[at.lab]?.href;
   return (
@@ -28,7 +28,7 @@ export function CodeDialog({ at, onClose }: DialogProps): ReactNode {
       open
       wide
       onOpenChange={onClose}
-      title={words.subject.mine(partOf(at.lab)!.id)}
+      title={words.subject.mine(partOf(outline, at.lab)!)}
       closeLabel={words.close}
       actions={href && <LinkButton href={href}>{words.openLab}</LinkButton>}
     >

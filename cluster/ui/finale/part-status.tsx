@@ -1,6 +1,6 @@
 import { BookOpen, UserRound } from "lucide";
 import type { ReactNode } from "react";
-import { labsOf, type Part } from "@/cluster/finale/components/outline";
+import { labsOf, type Part } from "@/cluster/finale/outline";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { Link } from "@/lib/ui/primitives/link";
 import { useIsEdited } from "../demonstration/use-is-edited";
@@ -44,13 +44,13 @@ export function PartNotes({ part }: { readonly part: Part }): ReactNode {
   return (
     <span className={styles.notes}>
       {shown.map((lab) => (
-        <LabNote key={lab} id={lab} />
+        <LabNote key={lab} part={part} id={lab} />
       ))}
     </span>
   );
 }
 
-function LabNote({ id }: { readonly id: string }): ReactNode {
+function LabNote({ part, id }: { readonly part: Part; readonly id: string }): ReactNode {
   const { words, labs, running, setAside, services } = useFinale();
   const isEdited = useIsEdited(id, running?.files[id], services.loadDraft);
   const lab = labs[id];
@@ -58,7 +58,7 @@ function LabNote({ id }: { readonly id: string }): ReactNode {
   if (!lab) return <span>{words.notInCourse}</span>;
   if (setAside.includes(id)) return <span>{words.setAside}</span>;
   if (lab.next) return <Link href={lab.next.href}>{words.continueLab(lab.next.label)}</Link>;
-  const gap = findGap(id, running, isEdited);
+  const gap = findGap(part, id, running, isEdited);
   return (
     gap && (
       <span>

@@ -1,7 +1,6 @@
 import { ArrowDown, ArrowRight, Check, ChevronLeft, Play, Unplug } from "lucide";
 import { useEffect, useMemo, useRef, useState, type ReactNode } from "react";
-import { chapterIds, type ChapterId, type FaultId } from "@/cluster/finale/protocol";
-import { applyCommand } from "@/cluster/tours/apply/files";
+import { firstChapter, type ChapterOutline } from "@/cluster/finale/outline";
 import type { StepLink } from "@/lib/contract/track";
 import { Button, type ButtonProps } from "@/lib/ui/primitives/button";
 import { Icon } from "@/lib/ui/primitives/icon";
@@ -29,37 +28,38 @@ interface Props {
 }
 
 interface Position {
-  readonly chapter: ChapterId;
+  readonly chapter: string;
   readonly step: number;
   readonly isForward: boolean;
 }
 
 /** The picture, the text of its current stop, and the controls. It moves only when the student asks. */
 export function Player({ run, track, takesFocus }: Props): ReactNode {
-  const { words, locale, running, restart } = useFinale();
+  const { outline, words, locale, running, restart } = useFinale();
   const { chapters, isBusy, failure } = run;
   const [position, setPosition] = useState<Position>({
-    chapter: "apply",
+    chapter: firstChapter,
     step: 0,
     isForward: false,
   });
-  const [seen, setSeen] = useState<readonly ChapterId[]>([]);
+  const [seen, setSeen] = useState<readonly string[]>([]);
   const { chapter, step, isForward } = position;
+  const current = outline.chapters.find(({ id }) => id === chapter)!;
   const stops = listStops(chapters, chapter);
-  const [predictions, setPredictions] = useState<Partial<Record<ChapterId, Prediction>>>({});
+  const [predictions, setPredictions] = useState<Partial<Record<string, Prediction>>>({});
   const [needsAnswer, setNeedsAnswer] = useState(false);
   const [hasDraftFailed, setDraftFailed] = useState(false);
   const prediction = predictions[chapter];
   const isAsking = prediction !== undefined && !chapters[chapter];
   const script = useMemo(
-    () => scriptOf(chapters, chapter, prediction, running?.files, locale),
-    [chapters, chapter, prediction, running, locale],
+    () => scriptOf(chapters, chapter, prediction, { outline, files: running?.files, locale }),
+    [chapters, chapter, prediction, outline, running, locale],
   );
   const frames = script.scene.runs[0]!.frames;
   const stop = stops[step];
   const isLast = stop !== undefined && step === stops.length - 1;
   const problem = isLast ? chapters[chapter]?.problem : undefined;
-  const hasEnded = !!failure || !run.questions;
+  const canAsk = (id: string): boolean => !failure && !!run.questions?.[id];
 
   const picture = useRef<HTMLDivElement>(null);
   const main = useRef<HTMLButtonElement>(null);
@@ -83,8 +83,8 @@ export function Player({ run, track, takesFocus }: Props): ReactNode {
     if (to > 0 && to === stops.length - 1) setSeen([...seen, chapter]);
   }
 
-  function ask(id: FaultId): void {
-    const question = run.questions![id];
+  function ask(id: string): void {
+    const question = run.questions![id]!;
     setPredictions({ ...predictions, [id]: { question, victim: question.victims[0]!.id } });
     setNeedsAnswer(false);
     setSeen(seen.filter((one) => one !== id));
@@ -92,12 +92,12 @@ export function Player({ run, track, takesFocus }: Props): ReactNode {
     setPosition({ chapter: id, step: 0, isForward: false });
   }
 
-  function open(id: ChapterId): void {
-    if (id === "apply" || chapters[id]) show({ chapter: id, step: 0, isForward: false });
+  function open(id: string): void {
+    if (id === firstChapter || chapters[id]) show({ chapter: id, step: 0, isForward: false });
     else ask(id);
   }
 
-  async function causeFault({ victim, answer }: Prediction): Promise<void> {
+  async function playChapter({ victim, answer }: Prediction): Promise<void> {
     if (!answer) {
       setNeedsAnswer(true);
       questionPanel.current?.querySelector<HTMLElement>("[data-choices=answers] input")?.focus();
@@ -113,36 +113,39 @@ export function Player({ run, track, takesFocus }: Props): ReactNode {
       </>
     );
     if (failure) return { children: words.failure.retry, onClick: () => restart() };
-    if (isBusy) return { busy: true, children: chapters.apply ? words.running : words.booting };
+    if (isBusy)
+      return { busy: true, children: chapters[firstChapter] ? words.running : words.booting };
     const onward = (): void => goTo(step + 1);
     if (isAsking) {
       const { action } = prediction.question.victims.find(({ id }) => id === prediction.victim)!;
       return {
-        children: withIcon(Unplug, action[locale]),
-        onClick: () => void causeFault(prediction),
+        children: withIcon(iconOf(current), action[locale]),
+        onClick: () => void playChapter(prediction),
       };
     }
     if (!stop && !prediction)
       return {
-        children: withIcon(Play, <code translate="no">{applyCommand}</code>),
+        children: withIcon(Play, <code translate="no">{outline.command}</code>),
         onClick: onward,
       };
     if (!isLast) {
-      const next = stops[step + 1]?.part;
-      const label = next && next !== stop?.part ? words.nextPart(words.name(next)) : words.next;
+      const next = outline.parts.find(({ id }) => id === stops[step + 1]?.part);
+      const label = next && next.id !== stop?.part ? words.nextPart(words.name(next)) : words.next;
       return { children: withIcon(ArrowRight, label), onClick: onward };
     }
-    const fault = chapterIds.find((id) => id !== "apply" && id !== chapter && !seen.includes(id));
-    if (fault && !hasEnded)
+    const unseen = outline.chapters.find(
+      ({ id }) => id !== chapter && !seen.includes(id) && canAsk(id),
+    );
+    if (unseen)
       return {
-        children: withIcon(ArrowRight, words.nextPart(words.chapters[fault])),
-        onClick: () => open(fault),
+        children: withIcon(ArrowRight, words.nextPart(unseen.label[locale])),
+        onClick: () => open(unseen.id),
       };
     return { children: withIcon(ArrowDown, words.toClosing), onClick: showClosing };
   }
 
   return (
-    <section className={styles.player}>
+    <section className={styles.player} data-finale={outline.id}>
       <header className={styles.head}>
         <p>
           {track && (
@@ -152,7 +155,7 @@ export function Player({ run, track, takesFocus }: Props): ReactNode {
           )}
           {words.label}
         </p>
-        <h1>{words.title}</h1>
+        <h1>{outline.title[locale]}</h1>
         <RunDraftButton onFailure={() => setDraftFailed(true)} />
       </header>
       <div ref={picture} className={styles.picture}>
@@ -178,9 +181,10 @@ export function Player({ run, track, takesFocus }: Props): ReactNode {
             {problem && <ProblemNotice problem={problem} />}
             {isLast && prediction && (
               <Verdict
+                chapter={current}
                 prediction={prediction}
                 outcome={chapters[chapter]?.outcome}
-                onRepeat={hasEnded || chapter === "apply" ? undefined : () => ask(chapter)}
+                onRepeat={canAsk(chapter) ? () => ask(chapter) : undefined}
               />
             )}
           </StopPanel>
@@ -189,7 +193,7 @@ export function Player({ run, track, takesFocus }: Props): ReactNode {
           <QuestionPanel
             key={chapter}
             ref={questionPanel}
-            title={words.chapters[chapter]}
+            chapter={current}
             onChange={
               isAsking && !isBusy
                 ? (next) => setPredictions({ ...predictions, [chapter]: next })
@@ -213,8 +217,9 @@ export function Player({ run, track, takesFocus }: Props): ReactNode {
         <Button ref={main} kind="primary" data-main {...mainAction()} />
       </div>
       <div className={styles.chapters} role="group" aria-label={words.chapters.label}>
-        {chapterIds.map((id) => {
-          const isOff = !chapters[id] && (isBusy || hasEnded);
+        {outline.chapters.map((one) => {
+          const { id, label } = one;
+          const isOff = !chapters[id] && (isBusy || !canAsk(id));
           const isSeen = seen.includes(id) && !chapters[id]?.problem;
           return (
             <button
@@ -224,8 +229,8 @@ export function Player({ run, track, takesFocus }: Props): ReactNode {
               aria-disabled={isOff}
               onClick={() => isOff || open(id)}
             >
-              <Icon of={isSeen ? Check : id === "apply" ? Play : Unplug} size={15} />
-              {words.chapters[id]}
+              <Icon of={isSeen ? Check : iconOf(one)} size={15} />
+              {label[locale]}
               {isSeen && <VisuallyHidden>{` (${words.chapters.seen})`}</VisuallyHidden>}
             </button>
           );
@@ -234,6 +239,8 @@ export function Player({ run, track, takesFocus }: Props): ReactNode {
     </section>
   );
 }
+
+const iconOf = ({ isFault }: ChapterOutline): typeof Play => (isFault ? Unplug : Play);
 
 function showClosing(): void {
   const closing = document.getElementById(closingId);

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { partOf } from "@/cluster/finale/components/outline";
+import { partOf } from "@/cluster/finale/outline";
 import type { Problem } from "@/cluster/finale/protocol";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { Button } from "@/lib/ui/primitives/button";
@@ -10,7 +10,7 @@ import styles from "./stop-panel.module.css";
 
 /** Names the part and the line that ended the run, and offers to see the rest without that code. */
 export function ProblemNotice({ problem }: { readonly problem: Problem }): ReactNode {
-  const { words: all, labs, showLine, restart } = useFinale();
+  const { outline, words: all, labs, showLine, restart } = useFinale();
   const words = all.problem;
   const message = "message" in problem && problem.message && (
     <pre className={styles.message} translate="no">
@@ -26,7 +26,7 @@ export function ProblemNotice({ problem }: { readonly problem: Problem }): React
     );
   const id = problem.kind === "wrong" ? problem.lab : problem.at.lab;
   const lab = labs[id];
-  const name = all.subject.mine(partOf(id)!.id);
+  const name = all.subject.mine(partOf(outline, id)!);
   const title =
     problem.kind === "wrong"
       ? words.wrong(name)

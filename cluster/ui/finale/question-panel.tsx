@@ -1,4 +1,5 @@
 import { useId, type ReactNode, type Ref } from "react";
+import type { ChapterOutline } from "@/cluster/finale/outline";
 import type { Choice, Outcome, Question } from "@/cluster/finale/protocol";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import predict from "@/lib/ui/predict/prediction.module.css";
@@ -17,26 +18,32 @@ export interface Prediction {
 
 interface Props {
   readonly ref: Ref<HTMLDivElement>;
-  readonly title: string;
+  readonly chapter: ChapterOutline;
   readonly prediction: Prediction;
-  /** Without it, the fault has been caused, and the choices are final. */
+  /** Without it, the chapter has been played, and the choices are final. */
   readonly onChange: ((prediction: Prediction) => void) | undefined;
   /** Whether the student has tried to continue without an answer. */
   readonly needsAnswer: boolean;
 }
 
-/** Before a fault, the student chooses its victim and predicts the result. */
-export function QuestionPanel({ ref, title, prediction, onChange, needsAnswer }: Props): ReactNode {
+/** Before a chapter, the student chooses its victim and predicts the result. */
+export function QuestionPanel({
+  ref,
+  chapter,
+  prediction,
+  onChange,
+  needsAnswer,
+}: Props): ReactNode {
   const { words, locale } = useFinale();
   const { question, victim, answer } = prediction;
   return (
     <div ref={ref} className={`${panel.panel} ${styles.question}`} tabIndex={-1}>
-      <h2>{title}</h2>
+      <h2>{chapter.label[locale]}</h2>
       <p className={panel.say}>{inlineMarkup(question.say[locale])}</p>
       {question.victims.length > 1 && (
         <Choices
           kind="victims"
-          legend={words.question.victim}
+          legend={chapter.isFault ? words.question.victim : words.question.change}
           choices={question.victims}
           chosen={victim}
           onChoose={onChange && ((id) => onChange({ ...prediction, victim: id }))}
@@ -79,6 +86,7 @@ function Choices({ kind, legend, choices, chosen, onChoose }: ChoicesProps): Rea
 }
 
 interface VerdictProps {
+  readonly chapter: ChapterOutline;
   readonly prediction: Prediction;
   readonly outcome: Outcome | undefined;
   /** This is undefined if the cluster can't go on. */
@@ -86,7 +94,7 @@ interface VerdictProps {
 }
 
 /** Compares a prediction with what happened in this run. */
-export function Verdict({ prediction, outcome, onRepeat }: VerdictProps): ReactNode {
+export function Verdict({ chapter, prediction, outcome, onRepeat }: VerdictProps): ReactNode {
   const { words: all, locale } = useFinale();
   const words = all.question;
   const { answers, victims } = prediction.question;
@@ -103,7 +111,7 @@ export function Verdict({ prediction, outcome, onRepeat }: VerdictProps): ReactN
       {onRepeat && victims.length > 1 && (
         <div className={panel.actions}>
           <Button size="small" onClick={onRepeat}>
-            {words.repeat}
+            {chapter.isFault ? words.repeat : words.repeatChange}
           </Button>
         </div>
       )}

@@ -1,7 +1,6 @@
-/** Turns the stops of a run into frames of the tour's picture, and adds the five parts to each. */
-import { parts } from "@/cluster/finale/components/outline";
-import type { ChapterId, Stop } from "@/cluster/finale/protocol";
-import type { PlaceId } from "@/cluster/tours/apply/setting";
+/** Turns the stops of a run into frames of its picture, and adds the parts to each. */
+import type { FinaleOutline } from "@/cluster/finale/outline";
+import type { Stop } from "@/cluster/finale/protocol";
 import type { Item } from "@/lib/contract/scene";
 import {
   scriptIn,
@@ -12,20 +11,25 @@ import {
 import { toText, type WrittenText } from "@/lib/contract/text";
 import type { TourScript } from "@/lib/contract/tour";
 import type { Locale } from "@/lib/i18n/locales";
-import { pictureScripts } from "../demonstration/picture-scripts";
+import { toScript } from "../demonstration/picture-scripts";
 import type { Compiled } from "../store/services";
 import { authorOfPart } from "./authorship";
 import type { Prediction } from "./question-panel";
 import type { Run } from "./use-run";
 import { finaleWords } from "./words";
 
-type Files = Compiled["files"] | undefined;
+interface Setting {
+  readonly outline: FinaleOutline;
+  /** The student's files that run. They are undefined while they load. */
+  readonly files: Compiled["files"] | undefined;
+  readonly locale: Locale;
+}
 
 /** The part of a stop that the picture shows. */
 type Shown = Partial<Stop> & Pick<Stop, "place" | "places">;
 
 /** Each chapter begins before its command or its fault, with a stop that is undefined. */
-export function listStops(chapters: Run["chapters"], id: ChapterId): (Stop | undefined)[] {
+export function listStops(chapters: Run["chapters"], id: string): (Stop | undefined)[] {
   return [undefined, ...(chapters[id]?.stops ?? [])];
 }
 
@@ -42,47 +46,49 @@ function drawQuestion({ question, victim }: Prediction): Shown {
 /** The scene's first run is the shown chapter. Its second keeps room for the others. */
 export function scriptOf(
   chapters: Run["chapters"],
-  shown: ChapterId,
+  shown: string,
   prediction: Prediction | undefined,
-  files: Files,
-  locale: Locale,
+  setting: Setting,
 ): TourScript {
+  const { outline, locale } = setting;
   const words = finaleWords[locale];
   const stops = listStops(chapters, shown).map(
     (stop) => stop ?? (prediction && drawQuestion(prediction)),
   );
   const all = Object.values(chapters).flatMap((chapter) => chapter.stops);
-  const picture = scriptIn(JSON.stringify(pictureScripts.cluster), locale);
-  const labelOf = (place: PlaceId): string => picture.places.find(({ id }) => id === place)!.label;
+  const picture = scriptIn(JSON.stringify(toScript(outline.setting)), locale);
+  const labelOf = (place: string): string => picture.places.find(({ id }) => id === place)!.label;
   const runs = [stops, all].map((run) => ({
     chosen: [],
-    frames: run.map((stop) => frameOf(stop, files, locale)),
+    frames: run.map((stop) => frameOf(stop, setting)),
   }));
   return {
     scene: { ...picture, runs },
-    steps: stops.map((stop, index) => ({
-      id: String(index),
-      label: stop?.part ? words.name(stop.part) : labelOf(stop?.place ?? "kubectl"),
-    })),
+    steps: stops.map((stop, index) => {
+      const part = outline.parts.find(({ id }) => id === stop?.part);
+      const place = stop?.place ?? picture.places[0]!.id;
+      return { id: String(index), label: part ? words.name(part) : labelOf(place) };
+    }),
   };
 }
 
-function frameOf(stop: Shown | undefined, files: Files, locale: Locale): Frame {
+function frameOf(stop: Shown | undefined, setting: Setting): Frame {
+  const { outline, locale } = setting;
   const translate = (text: WrittenText): string => toText(text)[locale];
   const itemOf = (item: Item): ScriptItem => {
     if (typeof item === "string") return { id: item, label: item };
     const { label, id = toText(label).en, tone, from } = item;
     return { id, label: translate(label), ...(tone && { tone }), ...(from && { from }) };
   };
-  const stateOf = (place: PlaceId): ScriptState => {
+  const stateOf = (place: string): ScriptState => {
     const { items = [], note, tone } = stop?.places[place] ?? {};
     return {
-      items: [...drawParts(place, stop, files, locale), ...items.map(itemOf)],
+      items: [...drawParts(place, stop, setting), ...items.map(itemOf)],
       ...(note && { note: translate(note) }),
       ...(tone && { tone }),
     };
   };
-  const places = pictureScripts.cluster.places.map(({ id }) => [id, stateOf(id as PlaceId)]);
+  const places = Object.keys(outline.setting.places).map((id) => [id, stateOf(id)]);
   return {
     say: "",
     places: Object.fromEntries(places),
@@ -98,20 +104,19 @@ function frameOf(stop: Shown | undefined, files: Files, locale: Locale): Frame {
 
 /** An item's id begins with its author, by which the page styles it. */
 function drawParts(
-  place: PlaceId,
+  place: string,
   stop: Shown | undefined,
-  files: Files,
-  locale: Locale,
+  { outline, files, locale }: Setting,
 ): ScriptItem[] {
   const words = finaleWords[locale];
-  return parts
+  return outline.parts
     .filter(({ places }) => places.includes(place))
     .map((part) => {
       const author = files && authorOfPart(part, files);
       const isActive = stop?.part === part.id && stop.place === place;
       return {
         id: `part:${author}:${part.id}`,
-        label: author ? words.chip[author](part.id) : words.name(part.id),
+        label: author ? words.chip[author](part) : words.name(part),
         ...(isActive && { tone: "new" }),
       };
     });

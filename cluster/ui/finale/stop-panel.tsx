@@ -1,5 +1,4 @@
 import type { ReactNode } from "react";
-import { parts } from "@/cluster/finale/components/outline";
 import type { Decision, Stop } from "@/cluster/finale/protocol";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { Icon } from "@/lib/ui/primitives/icon";
@@ -14,17 +13,18 @@ import styles from "./stop-panel.module.css";
 
 /** Says whose parts are about to run. */
 export function StartPanel(): ReactNode {
-  const { words, running, drafts } = useFinale();
+  const { outline, locale, words, running, drafts } = useFinale();
+  const { parts } = outline;
   const authors = parts.map((part) => running && authorOfPart(part, running.files));
   const own = authors.filter((author) => author === "mine").length;
   return (
     <div className={styles.panel}>
-      <h2>{running ? words.start.title(own) : words.start.loading}</h2>
+      <h2>{running ? words.start.title(own, parts.length) : words.start.loading}</h2>
       {drafts ? (
         <DraftNotice drafts={drafts} />
       ) : (
         <p className={styles.say}>
-          {words.start.say}
+          {inlineMarkup(outline.intro[locale])}
           {running && own < parts.length && words.start.standsIn}
         </p>
       )}
@@ -32,7 +32,7 @@ export function StartPanel(): ReactNode {
         {parts.map((part, index) => (
           <li key={part.id}>
             <div>
-              <strong>{words.name(part.id)}</strong>
+              <strong>{words.name(part)}</strong>
               <PartSize part={part} />
               <PartNotes part={part} />
             </div>
@@ -51,14 +51,14 @@ interface Props {
 }
 
 export function StopPanel({ stop, children }: Props): ReactNode {
-  const { words, locale, running } = useFinale();
+  const { outline, words, locale, running } = useFinale();
   const { title, say, decisions, transcript } = stop;
-  const part = parts.find(({ id }) => id === stop.part);
+  const part = outline.parts.find(({ id }) => id === stop.part);
   const author =
     decisions.length > 0
       ? authorOfDecisions(decisions)
       : part && authorOfPart(part, running?.files ?? {});
-  const subject = part && author && words.subject[author](part.id);
+  const subject = part && author && words.subject[author](part);
   const isBroken = decisions.some(({ violation }) => violation);
   const deed = isBroken ? title[locale] + words.brokeRule : title[locale];
   return (

@@ -1,58 +1,41 @@
-import type { PartId } from "@/cluster/finale/components/outline";
+import type { Part } from "@/cluster/finale/outline";
 
-type Names = Readonly<Record<PartId, string>>;
-
-const enNames: Names = {
-  admission: "admission chain",
-  raft: "Raft",
-  informer: "informer",
-  workqueue: "work queue",
-  scheduler: "scheduler",
-};
+const enNumbers = ["no", "one", "two", "three", "four", "five", "six"];
+const zhNumbers = "零一两三四五六";
 
 const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 const en = {
-  title: "Five parts, one cluster",
-  summary:
-    "Follow one kubectl apply through the five components that you wrote. Then break the cluster, predict what your code will do, and watch it.",
   label: "Finale",
   picture: "The cluster",
-  name: (part: PartId) => capitalize(enNames[part]),
+  name: ({ name }: Part) => capitalize(name.en),
   /** A part's name in the picture, and as the subject of a sentence. */
   subject: {
-    mine: (part: PartId) => `Your ${enNames[part]}`,
-    partly: (part: PartId) => (part === "raft" ? "Raft" : `The ${enNames[part]}`),
-    reference: (part: PartId) => `The reference ${enNames[part]}`,
+    mine: ({ name }: Part) => `Your ${name.en}`,
+    partly: ({ name, isProperName }: Part) => (isProperName ? name.en : `The ${name.en}`),
+    reference: ({ name }: Part) => `The reference ${name.en}`,
   },
   chip: {
-    mine: (part: PartId) => `Your ${enNames[part]}`,
-    partly: (part: PartId) => `${capitalize(enNames[part])}, partly yours`,
-    reference: (part: PartId) => `Reference ${enNames[part]}`,
+    mine: ({ name }: Part) => `Your ${name.en}`,
+    partly: ({ name }: Part) => `${capitalize(name.en)}, partly yours`,
+    reference: ({ name }: Part) => `Reference ${name.en}`,
   },
   sentence: (subject: string, rest: string) => `${subject} ${rest}`,
   authors: { mine: "Your code", partly: "Partly your code", reference: "Reference solution" },
-  chapters: {
-    label: "What to run",
-    apply: "Apply",
-    etcd: "Break etcd",
-    watch: "Cut the watch",
-    reconcile: "Fail a reconcile",
-    seen: "seen",
-  },
+  chapters: { label: "What to run", seen: "seen" },
   start: {
     loading: "Looking for your code…",
-    title: (own: number) =>
-      own === 5
-        ? "You wrote all five parts"
+    title: (own: number, all: number) =>
+      own === all
+        ? `You wrote all ${enNumbers[all]} parts`
         : own === 0
-          ? "Five parts to make your own"
-          : `${own} of 5 parts ${own === 1 ? "is" : "are"} yours`,
-    say: "They run together in one cluster, in your browser. Deploy a web server, and follow the request through each of them.",
+          ? `${capitalize(enNumbers[all]!)} parts to make your own`
+          : `${own} of ${all} parts ${own === 1 ? "is" : "are"} yours`,
     standsIn: " The reference solution stands in for code that you haven't finished.",
   },
   question: {
     victim: "Choose what breaks",
+    change: "Choose what changes",
     predict: (question: string) => `Predict: ${question}`,
     needsAnswer: "Choose your prediction first.",
     right: "You predicted it",
@@ -60,6 +43,7 @@ const en = {
     result: (result: string, reason: string) => `The result: ${result} ${reason}`,
     unjudged: "The run ended before it could answer your prediction",
     repeat: "Break something else",
+    repeatChange: "Make another change",
   },
   draft: {
     run: "Run my draft",
@@ -128,33 +112,13 @@ const en = {
   closing: {
     title: "What you built",
     titleOfNone: "What you can build",
-    say: "A standard Kubernetes cluster runs these five components. The originals are written in Go.",
     inRun: "In this run, it",
     deeper: "Further stages",
     upstream: "The same in Go",
     download: "Download your code",
     notDownloaded: "The download failed. Check your connection, and try again.",
     freeCluster: "Use these parts in the cluster",
-    roles: {
-      admission:
-        "Runs inside the API server. It can change or refuse each object before the object is stored.",
-      raft: "Keeps etcd's three members in agreement. It elects a leader, and commits a write once a majority has it.",
-      informer:
-        "Keeps a controller's cache in step with the API server, and tells the controller about each change.",
-      workqueue:
-        "Holds the keys that a controller has to reconcile. It merges duplicates, and delays retries.",
-      scheduler:
-        "Chooses a node for each pod. It rules out the nodes that don't fit, and scores the others.",
-    } satisfies Names,
   },
-};
-
-const zhNames: Names = {
-  admission: "准入链",
-  raft: "Raft",
-  informer: "Informer",
-  workqueue: "工作队列",
-  scheduler: "调度器",
 };
 
 /** Chinese text has a space where it meets a Latin word. */
@@ -162,45 +126,35 @@ const join = (left: string, right: string): string =>
   /[\w`]$/.test(left) || /^[\w`]/.test(right) ? `${left} ${right}` : left + right;
 
 const zh: typeof en = {
-  title: "五个组件，一个集群",
-  summary:
-    "跟着一条 kubectl apply 走过你写的五个组件，再亲手制造故障，先猜后看，你的代码会怎样应对。",
   label: "终点站",
   picture: "集群",
-  name: (part) => zhNames[part],
+  name: ({ name }) => name.zh,
   subject: {
-    mine: (part) => join("你的", zhNames[part]),
-    partly: (part) => zhNames[part],
-    reference: (part) => join("参考实现的", zhNames[part]),
+    mine: ({ name }) => join("你的", name.zh),
+    partly: ({ name }) => name.zh,
+    reference: ({ name }) => join("参考实现的", name.zh),
   },
   chip: {
-    mine: (part) => join("你的", zhNames[part]),
-    partly: (part) => `${zhNames[part]}（部分是你的）`,
-    reference: (part) => `${zhNames[part]}（参考实现）`,
+    mine: ({ name }) => join("你的", name.zh),
+    partly: ({ name }) => `${name.zh}（部分是你的）`,
+    reference: ({ name }) => `${name.zh}（参考实现）`,
   },
   sentence: join,
   authors: { mine: "你的代码", partly: "部分是你的代码", reference: "参考实现" },
-  chapters: {
-    label: "运行什么",
-    apply: "部署",
-    etcd: "让 etcd 宕机",
-    watch: "切断 watch",
-    reconcile: "让调和失败",
-    seen: "已看完",
-  },
+  chapters: { label: "运行什么", seen: "已看完" },
   start: {
     loading: "正在查找你的代码……",
-    title: (own) =>
-      own === 5
-        ? "五个组件都是你写的"
+    title: (own, all) =>
+      own === all
+        ? `${zhNumbers[all]}个组件都是你写的`
         : own === 0
-          ? "五个组件，等你来写"
-          : `五个组件里，有 ${own} 个是你写的`,
-    say: "它们在你的浏览器里组成了一个集群。部署一个 Web 服务，跟着请求把它们逐个走一遍。",
+          ? `${zhNumbers[all]}个组件，等你来写`
+          : `${zhNumbers[all]}个组件里，有 ${own} 个是你写的`,
     standsIn: "还没写完的代码由参考实现补上。",
   },
   question: {
     victim: "选择故障",
+    change: "选择要做的改动",
     predict: (question) => `猜一猜：${question}`,
     needsAnswer: "请先选出你的预测。",
     right: "猜对了",
@@ -208,6 +162,7 @@ const zh: typeof en = {
     result: (result, reason) => `实际结果：${result}${reason}`,
     unjudged: "运行提前结束了，无法判断你猜得对不对",
     repeat: "换一种故障再试",
+    repeatChange: "再做一次改动",
   },
   draft: {
     run: "运行我的草稿",
@@ -272,20 +227,12 @@ const zh: typeof en = {
   closing: {
     title: "你的成果",
     titleOfNone: "你可以亲手实现的组件",
-    say: "标准的 Kubernetes 集群里都运行着这五个组件。它们的原版是用 Go 写的。",
     inRun: "在这次运行中，它",
     deeper: "继续深入",
     upstream: "对应的 Go 源码",
     download: "下载你的代码",
     notDownloaded: "下载失败。请检查网络连接后重试。",
     freeCluster: "在集群里使用这些组件",
-    roles: {
-      admission: "运行在 API Server 内部。每个对象写入之前，它都可以修改或拒绝。",
-      raft: "让 etcd 的三个成员保持一致：选出 Leader，等多数成员收到一次写入后再提交。",
-      informer: "让控制器的缓存跟上 API Server，并把每次变化通知给控制器。",
-      workqueue: "保存控制器要调和的 key：合并重复的 key，推迟失败后的重试。",
-      scheduler: "为每个 Pod 选择节点：先排除放不下的节点，再给其余节点打分。",
-    },
   },
 };
 

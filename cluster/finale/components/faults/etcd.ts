@@ -3,9 +3,10 @@ import type { Text } from "@/lib/contract/text";
 import { etcdLeader, memberStatus } from "@/cluster/live/live-etcd";
 import { code } from "@/cluster/session/demonstration/probe";
 import { say, sentences } from "@/cluster/tools/why/words";
-import { isReplication, type LoggedDecision } from "../../decision-log";
+import type { LoggedDecision } from "../../decision-log";
 import type { Victim } from "../../protocol";
-import type { FinaleRun } from "../../run";
+import { isReplication } from "../journey";
+import type { ComponentsRun } from "../run";
 import type { Fault } from "./fault";
 
 const bothFollowers = "followers";
@@ -13,7 +14,7 @@ const bothFollowers = "followers";
 const nameMembers = (members: readonly string[]): Text =>
   say(members.map(code).join(" and "), members.map(code).join(" 和 "));
 
-function listFollowers({ live: { cluster } }: FinaleRun): string[] {
+function listFollowers({ live: { cluster } }: ComponentsRun): string[] {
   return cluster.etcdMembers.filter((name) => name !== etcdLeader(cluster));
 }
 
@@ -75,7 +76,7 @@ export const stopEtcd: Fault = {
   },
 };
 
-async function showElection(run: FinaleRun): Promise<void> {
+async function showElection(run: ComponentsRun): Promise<void> {
   const { cluster } = run.live;
   await run.pass(15, () => etcdLeader(cluster));
   const leader = etcdLeader(cluster);
@@ -102,7 +103,7 @@ async function showElection(run: FinaleRun): Promise<void> {
 
 /** Returns whether the write was committed. */
 async function showWrite(
-  run: FinaleRun,
+  run: ComponentsRun,
   old: string,
   stopped: readonly string[],
 ): Promise<boolean> {
@@ -185,7 +186,7 @@ const commitsLate = say(
 );
 
 async function showReturn(
-  run: FinaleRun,
+  run: ComponentsRun,
   stopped: readonly string[],
   hasTimedOut: boolean,
 ): Promise<void> {

@@ -1,19 +1,14 @@
 import type { Pod } from "@reconcile/api";
 import { say } from "@/cluster/tools/why/words";
+import type { ChapterScript } from "../../script";
 import { showRunning } from "../journey";
-import type { Question } from "../../protocol";
-import type { FinaleRun } from "../../run";
+import type { ComponentsRun } from "../run";
 
 /** A chapter in which the student breaks the cluster. It leaves the cluster healthy again. */
-export interface Fault {
-  /** Returns the question for the cluster's current state. */
-  ask(run: FinaleRun): Omit<Question, "places">;
-  /** Calls `run.settle` as soon as the answer is known. @param victim the id of one of the question's victims */
-  play(run: FinaleRun, victim: string): Promise<void>;
-}
+export type Fault = ChapterScript<ComponentsRun>;
 
 /** Returns a function that tells whether the pod has been replaced. */
-export async function deletePod(run: FinaleRun): Promise<() => boolean> {
+export async function deletePod(run: ComponentsRun): Promise<() => boolean> {
   const findName = () => run.tour.object<Pod>("Pod")?.metadata?.name;
   const old = findName();
   await run.type(`kubectl delete pod ${old}`);
@@ -21,7 +16,7 @@ export async function deletePod(run: FinaleRun): Promise<() => boolean> {
   return () => (findName() ?? old) !== old;
 }
 
-export const showNewPod = (run: FinaleRun): Promise<void> =>
+export const showNewPod = (run: ComponentsRun): Promise<void> =>
   showRunning(
     run,
     say("The cluster has recovered", "集群恢复了"),

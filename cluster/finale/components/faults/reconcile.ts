@@ -2,7 +2,7 @@
 import { formatDelay } from "@/cluster/session/demonstration/probe";
 import { say, sentences } from "@/cluster/tools/why/words";
 import type { Outcome } from "../../protocol";
-import type { FinaleRun } from "../../run";
+import type { ComponentsRun } from "../run";
 import { deletePod, showNewPod, type Fault } from "./fault";
 
 const fewestAttempts = 10;
@@ -106,7 +106,7 @@ export const failReconcile: Fault = {
 };
 
 /** @param deleted the time of the pod's deletion */
-function countAttempts(run: FinaleRun, deleted: number): Outcome {
+function countAttempts(run: ComponentsRun, deleted: number): Outcome {
   const key = `default/${run.tour.tracked("ReplicaSet")?.name}`;
   const times = run
     .decisionsOf("workqueue", deleted, deleted + 3_000)

@@ -1,7 +1,7 @@
 /** The student cuts the controllers off, and deletes the pod. */
 import { tombstoneTag } from "@/cluster/session/demonstration/probes/informer";
 import { say } from "@/cluster/tools/why/words";
-import type { FinaleRun } from "../../run";
+import type { ComponentsRun } from "../run";
 import { deletePod, showNewPod, type Fault } from "./fault";
 
 const cutOff = ["deployments", "replicasets", "slices"] as const;
@@ -76,7 +76,7 @@ export const cutWatch: Fault = {
   },
 };
 
-async function showRestart(run: FinaleRun): Promise<void> {
+async function showRestart(run: ComponentsRun): Promise<void> {
   await run.type("fault kill apiserver");
   await run.pass(5);
   const hasAskedAgain = (): boolean =>
@@ -97,7 +97,7 @@ async function showRestart(run: FinaleRun): Promise<void> {
   });
 }
 
-async function showDiscovery(run: FinaleRun, isReplaced: () => boolean): Promise<void> {
+async function showDiscovery(run: ComponentsRun, isReplaced: () => boolean): Promise<void> {
   await run.type("fault heal");
   await run.pass(70, isReplaced);
   const replacedAt = isReplaced() ? run.tour.tracked("Pod")!.versions[0]!.time : Infinity;

@@ -1,6 +1,7 @@
 "use client";
 import { useState, type ReactNode } from "react";
 import { FinalePage } from "@/cluster/ui/finale/finale-page";
+import type { FinaleOutline } from "@/cluster/ui/finale/outlines";
 import type { FinaleLab, FinaleServices } from "@/cluster/ui/finale/services";
 import type { StageReference } from "@/lib/contract/split-stages";
 import {
@@ -24,11 +25,12 @@ export interface LabOutline {
   readonly id: string;
   readonly title: string;
   readonly stages: readonly (StageReference & { readonly title: string })[];
-  /** How many of the stages make the part the student's. */
-  readonly needed: number;
+  /** The ids of the stages that make the part the student's. */
+  readonly needed: readonly string[];
 }
 
 interface Props {
+  readonly outline: FinaleOutline;
   readonly locale: Locale;
   readonly urls: ClusterUrls;
   readonly project: ProjectUrls;
@@ -66,6 +68,7 @@ function describeLab(lab: LabOutline, progress: TrackProgress, locale: Locale): 
     among
       .filter((stage) => !isStepDone({ kind: "lab", id, stages: [stage] }, progress))
       .map((stage) => ({ label: stage.title, href: `${href}#stage-${stage.id}` }));
-  const [next] = linkUnfinished(stages.slice(0, needed));
-  return { title, href, next, deeper: linkUnfinished(stages.slice(needed)) };
+  const [next] = linkUnfinished(stages.filter((stage) => needed.includes(stage.id)));
+  const deeper = linkUnfinished(stages.filter((stage) => !needed.includes(stage.id)));
+  return { title, href, next, deeper };
 }

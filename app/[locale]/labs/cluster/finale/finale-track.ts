@@ -1,0 +1,19 @@
+import { getCourse } from "@/lib/content";
+import { finales, type FinaleId } from "@/lib/contract/finale";
+import type { Track } from "@/lib/contract/track";
+import type { Locale } from "@/lib/i18n/locales";
+
+/** The track that ends with a finale, if the course has one. */
+export type FinaleTrack = Track | undefined;
+
+export async function findFinaleTrack(id: FinaleId, locale: Locale): Promise<FinaleTrack> {
+  const { tracks } = await getCourse(locale);
+  return tracks.find(({ finale }) => finale === `/${locale}${finales[id].path}`);
+}
+
+/** Returns the ids of the stages of each step that takes a part of a lab. */
+export function listTrackStages(track: FinaleTrack, lab: string): string[][] {
+  return (track?.steps ?? []).flatMap(({ kind, id, stages }) =>
+    kind === "lab" && id === lab && stages ? [stages.map((stage) => stage.id)] : [],
+  );
+}

@@ -1,0 +1,64 @@
+/** What a finale's page knows before the run. It is plain data, which the route passes to the browser. */
+import type { FinaleId } from "@/lib/contract/finale";
+import type { SceneDefinition } from "@/lib/contract/scene";
+import type { Text } from "@/lib/contract/text";
+
+/** A component that the student can have written. */
+export interface Part {
+  readonly id: string;
+  /** The name as it appears inside a sentence. */
+  readonly name: Text;
+  /** An English sentence has no article before such a name. */
+  readonly isProperName?: boolean;
+  /** What it does in a cluster. */
+  readonly role: Text;
+  /** By lab, the files whose decisions the finale shows. */
+  readonly files: Readonly<Record<string, readonly string[]>>;
+  /** Where the picture draws it. */
+  readonly places: readonly string[];
+  /** The same component in Go, at the version that the lessons cite. */
+  readonly upstream: { readonly name: string; readonly url: string };
+}
+
+export interface ChapterOutline {
+  readonly id: string;
+  readonly label: Text;
+  /** Whether the student breaks something in it. */
+  readonly isFault?: boolean;
+}
+
+/** The id of each finale's first chapter, which boots the cluster. */
+export const firstChapter = "apply";
+
+export interface FinaleOutline {
+  readonly id: FinaleId;
+  readonly title: Text;
+  /** The page's description. */
+  readonly summary: Text;
+  /** The text before the first command. */
+  readonly intro: Text;
+  /** The text above the list of parts, at the end. */
+  readonly closing: Text;
+  /** The first chapter's command. */
+  readonly command: string;
+  /** The picture. */
+  readonly setting: Pick<SceneDefinition, "layout" | "phone" | "places" | "links">;
+  readonly parts: readonly Part[];
+  readonly chapters: readonly ChapterOutline[];
+  /** What the student can do next on their own machine. Without it, the page offers the free cluster. */
+  readonly onward?: { readonly title: Text; readonly say: Text; readonly commands: string };
+}
+
+export const linkUpstream = (
+  repository: string,
+  version: string,
+  path: string,
+): Part["upstream"] => ({
+  name: `${repository} · ${path.split("/").at(-1)}`,
+  url: `https://github.com/${repository}/blob/${version}/${path}`,
+});
+
+export const labsOf = ({ files }: Part): string[] => Object.keys(files);
+
+export const partOf = ({ parts }: FinaleOutline, lab: string): Part | undefined =>
+  parts.find(({ files }) => lab in files);
