@@ -27,6 +27,7 @@ modules:
         short: { en: dockershim, zh: dockershim }
         assumes: [why-kubernetes]
         labs: [runtime-adapter]
+        practice: [runtime-adapter]
 
   - id: state
     title: { en: "State: etcd, Raft, ZooKeeper", zh: 状态：etcd、Raft 与 ZooKeeper }
@@ -65,10 +66,12 @@ modules:
         short: { en: Handler chain, zh: 请求处理链 }
         assumes: [why-kubernetes]
         labs: [handler-chain]
+        practice: [handler-chain]
       - id: access-control
         short: { en: Access control, zh: 认证与授权 }
         assumes: [apiserver-chain]
         labs: [rbac]
+        practice: [rbac]
       - id: admission
         short: { en: Admission, zh: 准入控制 }
         assumes: [apiserver-chain]
@@ -77,6 +80,7 @@ modules:
         short: { en: Watch cache, zh: watch 缓存 }
         assumes: [etcd, apiserver-chain]
         labs: [watch-cache]
+        practice: [watch-cache]
       - id: flow-control
         short: { en: Flow control, zh: 流量控制 }
         assumes: [apiserver-chain]
@@ -85,6 +89,7 @@ modules:
         short: { en: "CRDs, operators", zh: CRD 与 Operator }
         assumes: [why-kubernetes, apiserver-chain]
         labs: [crd, operator]
+        practice: [crd]
 
   - id: client-go
     title: { en: client-go, zh: client-go }
@@ -96,6 +101,7 @@ modules:
         short: { en: Clients, zh: 客户端 }
         assumes: [apiserver-chain]
         labs: [rest-client]
+        practice: [rest-client]
       - id: informer
         short: { en: Informer, zh: Informer }
         assumes: [etcd]
@@ -104,6 +110,7 @@ modules:
         short: { en: Resync, zh: Resync }
         assumes: [informer]
         labs: [resync]
+        practice: [resync]
       - id: workqueue
         short: { en: Work queue, zh: 工作队列 }
         assumes: [why-kubernetes]
@@ -127,6 +134,7 @@ modules:
         short: { en: Helm, zh: Helm }
         assumes: [rolling-update]
         labs: [helm]
+        practice: [helm]
 
   - id: scheduler
     title: { en: The scheduler, zh: 调度器 }
@@ -245,6 +253,7 @@ modules:
         short: { en: Diagnosis, zh: 故障诊断 }
         assumes: [scheduler, kubelet]
         labs: [pod-doctor]
+        practice: [pod-doctor]
       - id: large-clusters
         short: { en: Scale, zh: 大规模集群 }
         assumes: [watch-cache, flow-control]
@@ -253,6 +262,7 @@ modules:
         short: { en: Configuration, zh: 配置与端口 }
         assumes: [service]
         labs: [config-resolver]
+        practice: [config-resolver]
       - id: clustering-an-app
         short: { en: Moving in, zh: 应用上集群 }
         assumes: [rolling-update, service]
@@ -268,14 +278,17 @@ modules:
         short: { en: Asking, zh: 提问 }
         assumes: [why-kubernetes]
         labs: [question-triage]
+        practice: [question-triage]
       - id: contributing
         short: { en: Contributing, zh: 贡献 }
         assumes: [asking-questions]
         labs: [contributor-bot]
+        practice: [contributor-bot]
       - id: open-source-business
         short: { en: Business, zh: 商业模式 }
         assumes: [contributing]
         labs: [metering]
+        practice: [metering]
 
   - id: capstone
     title: { en: Capstone, zh: 毕业设计 }
@@ -381,24 +394,24 @@ tracks:
       - lesson: kubectl-apply
       - lesson: workqueue
       - lab: workqueue
-      - { break-it: workqueue, added: true }
+      - break-it: workqueue
       - lesson: etcd
       - lesson: informer
       - lab: informer
         stages: [reflector, failures, queue, store, process-deltas]
-      - { break-it: informer, added: true }
+      - break-it: informer
       - lesson: scheduler
       - lab: scheduler
         stages: [filter, taint-count, normalize, fit, total, select, message]
-      - { break-it: scheduler, added: true }
+      - break-it: scheduler
       - lesson: apiserver-chain
       - lesson: admission
       - lab: admission-chain
         stages: [chain, matching, policy]
-      - { break-it: admission-chain, added: true }
+      - break-it: admission-chain
       - lesson: raft-election
       - lab: raft-election
-      - { break-it: raft-election, added: true }
+      - break-it: raft-election
       - lesson: raft-log
       - lab: raft-log
         stages: [follower, progress, leader, apply]
@@ -677,6 +690,244 @@ tracks:
       - lesson: high-availability
       - lab: leader-lease
         stages: [quorum, lock, acquire, lead]
+      - lesson: zookeeper
+      - mission: etcd-partition
+      - mission: standby-never-leads
+
+# A student who finished a released track stays finished. Each track is here in its shortest released version:
+# whoever finished another version has done these steps too.
+formerTracks:
+  - id: five-components
+    steps:
+      - lesson: why-kubernetes
+      - { lab: reconcile-loop, stages: [missing, drift, events, scaling] }
+      - lesson: kubectl-apply
+      - lesson: workqueue
+      - lab: workqueue
+      - lesson: etcd
+      - lesson: informer
+      - { lab: informer, stages: [reflector, failures, queue, store, process-deltas] }
+      - lesson: scheduler
+      - { lab: scheduler, stages: [filter, taint-count, normalize, fit, total, select, message] }
+      - lesson: apiserver-chain
+      - lesson: admission
+      - { lab: admission-chain, stages: [chain, matching, policy] }
+      - lesson: raft-election
+      - lab: raft-election
+      - lesson: raft-log
+      - { lab: raft-log, stages: [follower, progress, leader, apply] }
+
+  - id: weekend
+    steps:
+      - lesson: why-kubernetes
+      - { lab: reconcile-loop, stages: [missing, drift, events, scaling] }
+      - mission: deploy
+      - lesson: etcd
+      - lesson: apiserver-chain
+      - { lab: handler-chain, stages: [info, filters] }
+      - lesson: informer
+      - lesson: workqueue
+      - { lab: workqueue, stages: [queue] }
+      - lesson: rolling-update
+      - mission: bad-release
+      - lesson: scheduler
+      - { lab: scheduler, stages: [filter] }
+      - lesson: dockershim
+      - lesson: kubelet
+      - { lab: kubelet, stages: [restarts] }
+      - lesson: cni
+      - lesson: service
+      - mission: connection-refused
+      - lesson: capstone
+      - mission: lost-node
+
+  - id: operators
+    steps:
+      - lesson: why-kubernetes
+      - lab: reconcile-loop
+      - lesson: etcd
+      - lesson: apiserver-chain
+      - lesson: client-objects
+      - mission: release-conflicts
+      - lesson: informer
+      - { lab: informer, stages: [indexer, queue, reflector] }
+      - lesson: resync
+      - lesson: workqueue
+      - lab: workqueue
+      - mission: scaling-ignored
+      - lesson: admission
+      - lesson: crd-operator
+      - lab: operator
+      - mission: namespace-terminating
+      - mission: setting-disappears
+      - lesson: high-availability
+
+  - id: on-call
+    steps:
+      - lesson: why-kubernetes
+      - mission: deploy
+      - lesson: rolling-update
+      - mission: bad-release
+      - mission: rollout-never-finishes
+      - lesson: scheduler
+      - mission: pods-stay-pending
+      - mission: drain
+      - lesson: dockershim
+      - lesson: kubelet
+      - mission: restarts-without-errors
+      - mission: container-never-starts
+      - mission: lost-node
+      - lesson: pod-diagnosis
+      - mission: worker-keeps-exiting
+      - mission: stuck-pod
+      - lesson: cni
+      - mission: requests-time-out
+      - lesson: service
+      - mission: connection-refused
+      - mission: host-not-found
+      - lesson: csi
+      - mission: database-stays-down
+      - lesson: apiserver-chain
+      - lesson: access-control
+      - mission: pipeline-forbidden
+      - lesson: admission
+      - mission: deployment-without-pods
+      - mission: nothing-can-be-deployed
+      - lesson: flow-control
+      - mission: flood
+      - lesson: autoscaling
+      - mission: replicas-come-and-go
+      - lesson: etcd
+      - lesson: high-availability
+      - mission: kubectl-times-out
+      - mission: etcd-partition
+      - mission: on-call
+
+  - id: workloads
+    steps:
+      - lesson: why-kubernetes
+      - lesson: rolling-update
+      - lesson: etcd
+      - lesson: informer
+      - lesson: ownership
+      - mission: deletion-never-finishes
+      - lab: ownership
+      - mission: cleanup-breaks-app
+      - lesson: jobs
+      - mission: import-never-completes
+      - lab: jobs
+      - mission: backups-stopped
+      - lesson: dockershim
+      - lesson: kubelet
+      - mission: pod-keeps-being-replaced
+      - lesson: node-health
+      - mission: node-drops-out
+      - lab: node-health
+      - mission: pods-never-move
+      - lesson: statefulsets
+      - mission: patch-never-arrives
+      - lab: statefulsets
+      - mission: duplicate-entry-numbers
+
+  - id: traffic
+    steps:
+      - lesson: why-kubernetes
+      - lesson: dockershim
+      - lesson: kubelet
+      - lesson: cni
+      - lesson: service
+      - mission: connection-refused
+      - lesson: dns
+      - mission: new-name-unreachable
+      - lab: dns
+      - mission: slow-payments
+      - lesson: network-policy
+      - mission: orders-stop-after-change
+      - lab: network-policy
+      - mission: scanner-gets-in
+      - lesson: gateway-api
+      - mission: gateway-answers-404
+      - lab: gateway-api
+      - mission: some-payments-fail
+      - mission: down-after-upgrade
+      - mission: everything-fails-at-once
+
+  - id: platform
+    steps:
+      - lesson: why-kubernetes
+      - lesson: rolling-update
+      - lesson: autoscaling
+      - lesson: server-side-apply
+      - mission: setting-never-goes
+      - lab: server-side-apply
+      - mission: cleanup-commit
+      - lesson: scheduler
+      - lesson: gpus
+      - mission: idle-gpus
+      - lab: gpus
+      - mission: training-never-starts
+      - lesson: etcd
+      - lesson: informer
+      - lesson: scheduler-architecture
+      - lesson: scheduler-framework
+      - lesson: preemption
+      - mission: writes-fail-after-onboarding
+      - lesson: apiserver-chain
+      - lesson: flow-control
+      - mission: locked-out
+
+  - id: scheduler
+    steps:
+      - lesson: why-kubernetes
+      - lesson: scheduler
+      - lab: scheduler
+      - mission: pods-stay-pending
+      - mission: zone-without-replica
+      - lesson: etcd
+      - lesson: informer
+      - lesson: scheduler-architecture
+      - { lab: scheduling-queue, stages: [order, backoff, events] }
+      - lesson: scheduler-framework
+      - { lab: scheduling-framework, stages: [filter, reserve, cycle] }
+      - lesson: preemption
+      - { lab: preemption, stages: [cost, victims, choice] }
+      - mission: drain
+      - mission: wrong-pod-preempted
+
+  - id: node
+    steps:
+      - lesson: why-kubernetes
+      - lesson: dockershim
+      - lesson: kubelet
+      - mission: restarts-without-errors
+      - { lab: kubelet, stages: [restarts, actions, init, probes, phase, conditions, sync] }
+      - lesson: cri
+      - { lab: cri, stages: [reference, layers] }
+      - lesson: cni
+      - { lab: cni, stages: [ranges, addresses, bridge] }
+      - lesson: service
+      - mission: connection-refused
+      - { lab: kube-proxy, stages: [endpoints, affinity, policies] }
+      - lesson: csi
+      - mission: restore-stays-pending
+      - { lab: csi, stages: [create, refuse, attach, stage, publish] }
+      - lesson: scheduler
+      - lesson: pod-diagnosis
+      - mission: stuck-pod
+
+  - id: consensus
+    steps:
+      - lesson: why-kubernetes
+      - lesson: etcd
+      - { lab: mvcc-store, stages: [index, store, compaction, txn] }
+      - lesson: raft-election
+      - lab: raft-election
+      - mission: kubectl-times-out
+      - lesson: raft-log
+      - lab: raft-log
+      - mission: etcd-maintenance
+      - lesson: high-availability
+      - { lab: leader-lease, stages: [quorum, lock, acquire, lead] }
       - lesson: zookeeper
       - mission: etcd-partition
       - mission: standby-never-leads

@@ -96,6 +96,45 @@ export const builtInTracks: readonly string[] = [
   "consensus",
 ];
 
+/** The labs whose demonstration runs the student's code, so that a track can end with it. */
+export const builtInDemonstrations: readonly string[] = [
+  "admission-chain",
+  "cluster-autoscaler",
+  "cni",
+  "crd",
+  "cri",
+  "csi",
+  "dns",
+  "fair-queuing",
+  "gateway-api",
+  "gpus",
+  "handler-chain",
+  "hpa",
+  "informer",
+  "jobs",
+  "kube-proxy",
+  "kubelet",
+  "leader-lease",
+  "mvcc-store",
+  "network-policy",
+  "node-health",
+  "ownership",
+  "preemption",
+  "raft-election",
+  "raft-log",
+  "rbac",
+  "rest-client",
+  "resync",
+  "rolling-update",
+  "scheduler",
+  "scheduling-framework",
+  "scheduling-queue",
+  "server-side-apply",
+  "statefulsets",
+  "watch-cache",
+  "workqueue",
+];
+
 /** `path` is the lesson's folder below content/. */
 export const builtInLessons: ReadonlyMap<string, { path: string; labs: readonly string[] }> =
   new Map(

@@ -21,6 +21,7 @@ import type {
 
 export { courseHas, labIdsOf, labsOf, lessonsById, missionsOf, readyLessons } from "./read/course";
 export { defaultPath, lessonOfMission, stepKeysOf, suggestedLessons } from "./read/default-path";
+export { hasClusterPage } from "./read/endings";
 export { courseLocale, getLanguages } from "./languages";
 export { type MdxComponentMap, type MdxSection, renderMdx, renderMdxSections } from "./mdx/render";
 export { chineseAdvice } from "./check/advice-zh";

@@ -9,7 +9,7 @@ import type { Text } from "@/lib/contract/text";
 import type { StepReference, Track } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
 import type { ContentIssue } from "./check/issue";
-import type { StepEntry } from "./schema/track";
+import type { EndingEntry, StepEntry } from "./schema/track";
 import type { TextBundle } from "@/lib/contract/text-bundle";
 
 /** What pages know of the course, in one language. Plain data: it may be handed to a client component. */
@@ -120,8 +120,8 @@ export interface CourseLab {
     readonly name: string;
     readonly minutes: number;
   })[];
-  /** The ids of its stages before they were split. */
-  readonly formerOrder?: readonly string[];
+  /** It is practice in depth, so the default path doesn't wait for it. */
+  readonly isPractice?: true;
   /** Ids of its own lesson, and of the lessons of the labs that it builds on. */
   readonly assumes: readonly string[];
 }
@@ -283,20 +283,23 @@ export interface CourseManifest {
     readonly summary: Text;
     readonly lessons: readonly ManifestLesson[];
   }[];
-  readonly tracks: readonly {
-    readonly id: string;
-    readonly title: Text;
-    readonly audience: Text;
-    /** A built-in track in a course that differs from the built-in one. It may skip a lesson that a step assumes. */
-    readonly adapted?: boolean;
-    readonly steps: readonly ManifestStep[];
-    /** Set if the track asks for the finale. */
-    readonly finale?: { readonly line: number };
-  }[];
+  readonly tracks: readonly ManifestTrack[];
   readonly path?: Readonly<Record<"start" | "order", readonly ManifestStep[]>> & {
     /** The course lacks some built-in lessons or labs, so the path may skip a lesson that a step assumes. */
     readonly adapted?: boolean;
   };
+}
+
+export interface ManifestTrack {
+  readonly id: string;
+  readonly title: Text;
+  readonly audience: Text;
+  /** A built-in track in a course that differs from the built-in one. It may skip a lesson that a step assumes. */
+  readonly adapted?: boolean;
+  readonly steps: readonly ManifestStep[];
+  /** The steps of each of its earlier versions. */
+  readonly formerSteps: readonly (readonly ManifestStep[])[];
+  readonly ending?: EndingEntry & { readonly line: number };
 }
 
 /** A step with its line in course.yaml. */
@@ -309,6 +312,8 @@ export interface ManifestLesson {
   readonly short?: Text;
   readonly skippable?: boolean;
   readonly labs: readonly string[];
+  /** Those of `labs` that are practice in depth. */
+  readonly practice?: readonly string[];
   readonly assumes: readonly string[];
   readonly optional?: boolean;
   /** Set while the lesson is yet to be written. */

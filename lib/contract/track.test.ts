@@ -50,9 +50,3 @@ it("finishes a track without an exercise that was withheld, which is not called 
   expect(isTrackFinished([exercise], refused)).toBe(true);
   expect(listStepStatuses([exercise], refused)).toEqual(["withheld"]);
 });
-
-it("shows an added step as new only to a reader who has finished the others", () => {
-  const track = [steps[0], step("lesson", "etcd", { isAdded: true })];
-  expect(listStepStatuses(track, progress({}))).toEqual(["open", "open"]);
-  expect(listStepStatuses(track, { lessons: ["loop"], evidence: {} })).toEqual(["done", "new"]);
-});

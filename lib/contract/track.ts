@@ -1,5 +1,6 @@
 import { hasExposedBug, wasRefused } from "./break-it";
 import type { EvidenceByLab } from "./evidence";
+import type { FinaleId } from "./finale";
 import { isMissionDone } from "./mission";
 import type { StageReference } from "./split-stages";
 import { areFinished, computeLabStatus } from "./stage-status";
@@ -14,9 +15,16 @@ export interface Track {
   readonly steps: readonly TrackStep[];
   /** False if it has no lab, and no mission that needs code. */
   readonly needsCode: boolean;
-  /** The URL of the page that ends the track. It is a goal, and not one of the steps. */
-  readonly finale?: string;
+  /** The steps of each earlier version. A student who has done one version has finished the track. */
+  readonly formerSteps?: readonly (readonly StepReference[])[];
+  readonly ending?: TrackEnding;
 }
+
+/** A final mission is the track's last step. A demonstration or a finale follows the steps. */
+export type TrackEnding = { readonly href: string } & (
+  | { readonly kind: "finale"; readonly id: FinaleId }
+  | { readonly kind: "mission" | "demonstration"; readonly id: string; readonly title: string }
+);
 
 export interface TrackStep {
   readonly kind: "lesson" | "lab" | "mission" | "break-it";
@@ -31,8 +39,6 @@ export interface TrackStep {
   readonly stages?: readonly TrackStage[];
   /** Only if the step is a whole lab: all of its stages. */
   readonly allStages?: readonly StageReference[];
-  /** The track gained this step after readers could finish it. Nobody needs it to finish the track. */
-  readonly isAdded?: true;
 }
 
 export interface TrackStage extends StageReference {
@@ -48,7 +54,7 @@ export interface TrackProgress {
 }
 
 /** A step without its texts. A lab without `stages` is the whole lab. */
-export interface StepReference extends Pick<TrackStep, "kind" | "id" | "allStages" | "isAdded"> {
+export interface StepReference extends Pick<TrackStep, "kind" | "id" | "allStages"> {
   readonly stages?: readonly StageReference[];
 }
 
@@ -81,9 +87,8 @@ export function isStepLeft(step: StepReference, progress: TrackProgress): boolea
   return !isWithheld && !isStepDone(step, progress);
 }
 
-/** An added step never takes a finished track away. */
 export function isTrackFinished(steps: readonly StepReference[], progress: TrackProgress): boolean {
-  return steps.every((step) => step.isAdded || !isStepLeft(step, progress));
+  return steps.every((step) => !isStepLeft(step, progress));
 }
 
 /** `new`: it was added to a track that the reader has finished. `withheld`: see {@link isStepLeft}. */

@@ -6,7 +6,9 @@ import { studyPlan } from "./study-plan";
 import { finish, follow, newLearner } from "./testing";
 
 const course = await openBuilt().course("en");
-const lessons = readyLessons(course).filter(({ optional }) => !optional);
+const lessons = readyLessons(course)
+  .filter(({ optional }) => !optional)
+  .map((lesson) => ({ ...lesson, labs: lesson.labs.filter(({ isPractice }) => !isPractice) }));
 const plan = studyPlan(course, "en");
 const minutesOf = (steps: readonly Step[]) => steps.reduce((sum, { minutes }) => sum + minutes, 0);
 
@@ -29,13 +31,14 @@ describe("following the next step through the built-in course", () => {
       .filter((run) => run.length > count || (run.length > 1 && minutesOf(run) > minutes))
       .map((run) => run.map(({ key }) => key));
 
-  it("reaches every lesson, stage and mission once", () => {
+  it("reaches every lesson, stage and mission once, except for the labs that are practice in depth", () => {
     const all = lessons.flatMap(({ id, labs, missions }) => [
       `lesson:${id}`,
       ...labs.flatMap((lab) => lab.stages.map((stage) => `lab:${lab.id}/${stage.id}`)),
       ...missions.map((mission) => `mission:${mission.id}`),
     ]);
     expect(all.length).toBeGreaterThan(300);
+    expect(labsOf(readyLessons(course)).filter(({ isPractice }) => isPractice)).toHaveLength(13);
     expect(keys.toSorted()).toEqual(all.toSorted());
   });
 

@@ -57,16 +57,6 @@ describe("the first track's exercises", () => {
     const evidence = { ...beforeFirst.evidence, [breakItId("workqueue")]: [createRefusal()] };
     expect(nextAction(plan, { ...beforeFirst, evidence })?.href).toBe("/en/learn/etcd");
   });
-
-  it("leave the track finished for a student who did it without them, and are offered as new", () => {
-    const earlierSteps = steps.filter((step) => !isExercise(step));
-    const learner = having(track, earlierSteps);
-    expect(nextAction(plan, learner)).toMatchObject({
-      finished: expect.stringContaining("You have finished"),
-      href: "/en/labs/cluster/finale",
-      other: { label: expect.stringMatching(/^New step/), href: "/en/labs/workqueue/break-it" },
-    });
-  });
 });
 
 it("follows the whole course on a page outside a finished track", () => {

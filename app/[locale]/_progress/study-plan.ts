@@ -30,10 +30,9 @@ export function studyPlan(course: Course, locale: Locale): StudyPlan {
   const all = stepsOf(outline).map(({ key }) => key);
   const route = (keys: readonly string[]) => keys.map((key) => all.indexOf(key));
   const indexesOf = (step: TrackStep) => route(stepKeysOf(step, lessons));
-  const tracks = course.tracks.map(({ id, title, steps, finale }) => {
-    const added = steps.filter(({ isAdded }) => isAdded).flatMap(indexesOf);
-    const track = { title, steps: steps.map(indexesOf), ...(added.length > 0 && { added }) };
-    return [id, { ...track, ...(finale && { finale }) }];
+  const tracks = course.tracks.map(({ id, title, steps, ending }) => {
+    const finale = ending?.kind === "finale" && ending.href;
+    return [id, { title, steps: steps.map(indexesOf), ...(finale && { finale }) }];
   });
   const plan = { ...outline, path: route(defaultPath(course)), tracks: Object.fromEntries(tracks) };
   plans.set(course, plan);

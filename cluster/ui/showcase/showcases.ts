@@ -29,9 +29,6 @@ export const showcases: Showcases = {
   ...networkAndStorage,
 };
 
-/** The query parameter of the cluster's page that names a lab whose showcase to play. */
-export const showcaseParameter = "lab";
-
 export function showcaseOf(lab: string): Showcase | undefined {
   return Object.hasOwn(showcases, lab) ? showcases[lab] : undefined;
 }

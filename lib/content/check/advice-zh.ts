@@ -67,6 +67,8 @@ export const chineseAdvice: Readonly<Record<IssueCode, string>> = {
     "你替换过的内置文件有了更新。运行 override 命令：加 --diff 查看改动，加 --merge 合并，加 --accept 保留自己的版本。",
   "override-unrecorded":
     "这个文件替换了内置文件，但还没有记录原文。请运行一次 override 命令，加 --accept。",
+  "track-finished-early":
+    "按顺序学习的新学生还没走到最后一步，就会完成这条路线的旧版本，被算作已学完。请把新增的步骤放到旧版本的最后一步之前。",
   "track-prerequisite": "学习路线缺少某一步的先修内容。请把先修内容加到这一步之前。",
   "translation-order":
     "译文的标题 id 要和原文相同，顺序也要一致；预测题的 id、答案和命令也要相同。",

@@ -58,7 +58,9 @@ export const issueCodes = {
   "override-outdated": "A built-in file has changed since the course replaced it with its own.",
   "override-unrecorded":
     "A file replaces a built-in one, and `npm run override` has not recorded its original.",
-  "track-prerequisite": "A track lists a lesson or stage without one that it assumes.",
+  "track-prerequisite": "A track lists a step without a lesson or stage that it assumes.",
+  "track-finished-early":
+    "A student who follows a track completes one of its former versions before its last step.",
   "translation-order": "A translation's headings or predictions differ from those of its source.",
   "translation-missing": "A text, or a section of it, is not translated yet.",
   "translation-stale": "The source of a translated section has changed since it was translated.",

@@ -19,7 +19,6 @@ const lab = (id: string, buildsOn: string[]) => ({
 /** Its stages were "one" and "two". Both have been split, and "one" has moved to the end. */
 const recut = {
   ...lab("recut", []),
-  formerOrder: ["one", "two"],
   stages: { "two-a": 1, "one-a": 2, two: 4, one: 8 },
   groups: [
     { id: "two-a", title: words, splitFrom: "two" },
@@ -81,12 +80,19 @@ it("accepts a track that splits a lab, and adds up only the listed stages", () =
   });
 });
 
+it("accepts a step without its lab's first stages", () => {
+  expect(read("lesson: etcd", "lab: store, stages: [two]")).toMatchObject({
+    issues: [],
+    track: { minutes: 27, steps: [{}, { stages: [{ id: "two", number: 2 }] }] },
+  });
+});
+
 it("accepts an exercise after the stages of one of its bugs, and counts its minutes", () => {
-  const steps = ["lesson: etcd", "lab: store, stages: [one]", "break-it: store, added: true"];
+  const steps = ["lesson: etcd", "lab: store, stages: [one]", "break-it: store"];
   const { issues, track } = read(...steps);
   expect(issues).toEqual([]);
   expect(track?.minutes).toBe(37);
-  expect(track?.steps[2]).toMatchObject({ href: "/en/labs/store/break-it", isAdded: true });
+  expect(track?.steps[2]).toMatchObject({ href: "/en/labs/store/break-it" });
   const [without] = removeExerciseSteps({ modules: [], tracks: [track!] }).tracks;
   expect(without).toMatchObject({ minutes: 17, steps: track!.steps.slice(0, 2) });
 });
@@ -111,12 +117,10 @@ it.each([
 });
 
 it.each([
-  [["lesson: etcd", "lab: recut, stages: [one-a]"], /^16 track-prerequisite .*stage "two-a"/],
-  [["lesson: etcd", "lab: recut, stages: [two]"], /^16 track-prerequisite .*stage "one-a"/],
+  [["lab: store, stages: [two]"], /^15 track-prerequisite .*assumes lesson "etcd"/],
   [["lesson: raft", "lesson: etcd"], /^15 track-prerequisite .*"raft" assumes lesson "etcd"/],
   [["lab: store"], /^15 track-prerequisite .*assumes lesson "etcd"/],
   [["lesson: watch", "lab: cache"], /^16 track-prerequisite .*assumes lesson "etcd"/],
-  [["lesson: etcd", "lab: store, stages: [two]"], /^16 track-prerequisite .*assumes stage "one"/],
   [["lesson: etcd", "lab: store, stages: [ten]"], /^16 reference-unknown .*stages are one, two/],
   [["lesson: etcd", "lesson: etcd"], /^16 id-duplicate/],
   [["lesson: later"], /^15 reference-unknown .*no written lesson "later"/],
@@ -141,6 +145,79 @@ it.each([
   ]);
 });
 
+describe("a track's former version", () => {
+  const former = (steps: string, id = "tour") => `formerTracks: [{ id: ${id}, steps: [${steps}] }]`;
+  const steps = ["lesson: etcd", "lesson: raft", "lab: store, stages: [two]"];
+
+  it.each([
+    "{ lesson: etcd }, { lab: store, stages: [two] }",
+    "{ lesson: etcd }, { lesson: watch }",
+  ])("may have the last step, or one that was dropped: %s", (listed) => {
+    const { issues, track } = readWith(former(listed), steps);
+    expect(issues).toEqual([]);
+    expect(track?.formerSteps).toMatchObject([[{ kind: "lesson", id: "etcd" }, {}]]);
+  });
+
+  it("gets a warning if a new student completes it before the end", () => {
+    expect(readWith(former("{ lesson: etcd }, { lesson: gone }"), steps).issues).toEqual([
+      expect.stringMatching(/^17 track-finished-early/),
+    ]);
+  });
+
+  it("needs the id of a track", () => {
+    expect(readWith(former("{ lesson: etcd }", "tuor"), steps).issues).toEqual([
+      expect.stringMatching(/^18 reference-unknown .*no track "tuor".*"tour"/),
+    ]);
+  });
+});
+
+describe("a track's ending", () => {
+  function readEnding(ending: string, { hasMission = true } = {}) {
+    const { value, issues } = parseManifest(`languages: [en]
+modules: [{ id: all, title: All, lessons: [{ id: etcd, labs: [gpus, store] }] }]
+tracks:
+  - id: tour
+    title: Tour
+    audience: Anyone
+    steps: [{ lesson: etcd }, { lab: gpus }, { lab: store }${hasMission ? ", { mission: drain }" : ""}]
+    ending: ${ending}`);
+    if (!value) return { issues: issues.map(({ message }) => message) };
+    const card = { title: "Title", summary: "", minutes: 7 };
+    const labOf = (id: string) => lab(id, []) as unknown as LabManifest;
+    const drain = { id: "drain", lesson: "etcd", kind: "mission", title: words, summary: words };
+    const course = courseFor("en", value, () => card, labOf, (hasMission ? [drain] : []) as never);
+    const found = checkTracks(value, course).map((it) => `${it.line} ${it.message}`);
+    return { ending: course.tracks[0]?.ending, issues: found };
+  }
+
+  it.each([
+    ["{ mission: drain }", "mission", "/en/missions/drain"],
+    ["{ demonstration: gpus }", "demonstration", "/en/labs/cluster?lab=gpus"],
+  ])("can be %s", (written, kind, href) => {
+    expect(readEnding(written)).toMatchObject({ issues: [], ending: { kind, href } });
+  });
+
+  it.each([
+    ["{ mission: flood }", /^8 .*"flood". Make that its last step/],
+    ["{ demonstration: dns }", /^8 .*"dns". Add that lab as a step/],
+    ["{ demonstration: store }", /^8 .*"store" has no demonstration/],
+    ["{ finale: node }", /^8 .*course lacks: kubelet/],
+    ["{ finale: nodes }", /components.*operator.*node/],
+    ["{ finale: node, mission: drain }", /exactly one/],
+    ["{ mission: drain }\n    finale: true", /one ending/],
+  ])("cannot be %j", (written, issue) => {
+    const { ending, issues } = readEnding(written);
+    expect(issues).toEqual([expect.stringMatching(issue)]);
+    expect(ending).toBeUndefined();
+  });
+
+  it("is no demonstration in a course without the cluster's page", () => {
+    expect(readEnding("{ demonstration: gpus }", { hasMission: false }).issues).toEqual([
+      expect.stringMatching(/cluster's page/),
+    ]);
+  });
+});
+
 describe("a track's finale", () => {
   function readFinale(ids: readonly string[], { adapted = false } = {}) {
     const value = parseManifest(`languages: [en]
@@ -159,7 +236,7 @@ tracks:
   it("is a link, and not a step", () => {
     expect(readFinale(finaleLabs)).toMatchObject({
       issues: [],
-      track: { finale: "/en/labs/cluster/finale", minutes: 7, steps: [{ id: "etcd" }] },
+      track: { ending: { href: "/en/labs/cluster/finale" }, minutes: 7, steps: [{ id: "etcd" }] },
     });
   });
 
@@ -174,6 +251,6 @@ tracks:
   it("is left out of a built-in track in such a course, without an error", () => {
     const { track, issues } = readFinale(withoutInformer, { adapted: true });
     expect(issues).toEqual([]);
-    expect(track.finale).toBeUndefined();
+    expect(track.ending).toBeUndefined();
   });
 });

@@ -1,8 +1,10 @@
+import { stepKeysOf } from "../read/default-path";
+import { resolveEnding } from "../read/endings";
 import { manifestFile } from "../read/manifest";
-import { missingForFinale, stagesOfStep } from "../read/tracks";
+import { stagesOfStep, stepsFor } from "../read/tracks";
 import type { StepEntry } from "../schema/track";
-import type { Course, CourseLab, CourseLesson, CourseManifest, ManifestStep } from "../types";
-import { errorAt, type ContentIssue, type IssueCode } from "./issue";
+import type { Course, CourseLesson, CourseManifest, ManifestStep, ManifestTrack } from "../types";
+import { errorAt, warningAt, type ContentIssue, type IssueCode } from "./issue";
 import { didYouMean } from "./suggest";
 
 type Problem = readonly [IssueCode, string];
@@ -32,22 +34,40 @@ export function checkTracks(manifest: CourseManifest, course: Course): ContentIs
       const checked = adapted ? steps.filter((step) => !step["break-it"]) : steps;
       return check(`track "${id}"`, checked, adapted);
     }),
-    ...tracks.flatMap((track) => checkFinale(track, lessons)),
+    // A built-in track in a remix loses its ending without an error, as it loses its steps.
+    ...tracks
+      .filter(({ adapted }) => !adapted)
+      .flatMap((track) => [...checkEnding(track, lessons), ...checkFormerSteps(track, lessons)]),
     ...check("path.start", path?.start ?? [], path?.adapted),
     // The default path moves an assumed lesson ahead by itself.
     ...check("path.order", path?.order ?? [], true),
   ];
 }
 
-/** A built-in track loses its finale without an error, as it loses its steps. */
-function checkFinale(
-  { id, finale, adapted }: CourseManifest["tracks"][number],
+function checkEnding(
+  { id, steps, ending }: ManifestTrack,
   lessons: readonly CourseLesson[],
 ): ContentIssue[] {
-  const missing = missingForFinale(lessons);
-  if (!finale || adapted || missing.length === 0) return [];
-  const message = `track "${id}": the finale needs labs that the course lacks: ${missing.join(", ")}. Add them, or remove \`finale\``;
-  return [errorAt("reference-unknown", manifestFile, finale.line, message)];
+  if (!ending) return [];
+  const { problem } = resolveEnding("en", ending, stepsFor("en", steps, lessons), lessons);
+  if (!problem) return [];
+  return [errorAt("reference-unknown", manifestFile, ending.line, `track "${id}": ${problem}`)];
+}
+
+/** Progress doesn't record which version a student followed, so a former one may count too early. */
+function checkFormerSteps(
+  { id, steps, formerSteps }: ManifestTrack,
+  lessons: readonly CourseLesson[],
+): ContentIssue[] {
+  const listKeys = (some: readonly StepEntry[]): string[] =>
+    stepsFor("en", some, lessons).flatMap((step) => stepKeysOf(step, lessons));
+  const beforeEnd = listKeys(steps).slice(0, -1);
+  const isDoneEarly = formerSteps
+    .map(listKeys)
+    .some((keys) => keys.length > 0 && keys.every((key) => beforeEnd.includes(key)));
+  if (!isDoneEarly) return [];
+  const message = `track "${id}": a new student completes its version in \`formerTracks\` before the end, and so counts as finished. Put the new steps before that version's last step`;
+  return [warningAt("track-finished-early", manifestFile, steps.at(-1)?.line ?? 1, message)];
 }
 
 const similar = (typed: string, among: readonly { id: string }[]) =>
@@ -104,24 +124,10 @@ function stepProblems(
     const missing = step.stages?.find((id) => !ids.includes(id));
     if (missing !== undefined)
       return unknown(`${stageName(missing)}. Its stages are ${ids.join(", ")}`);
-    const needsOrder = !followsFormerOrder(lab, step, earlierSteps);
     for (const stage of stagesOfStep(lab, step, earlierSteps)) {
-      const before = needsOrder && ids[ids.indexOf(stage.id) - 1];
-      visit(stageName(stage.id), before ? [stageName(before)] : lab.assumes.map(lessonName));
+      visit(stageName(stage.id), lab.assumes.map(lessonName));
       if (problems.length > 0) break;
     }
   }
   return problems;
-}
-
-/** Whether a step was valid before its lab's stages were split and reordered. It still is. */
-function followsFormerOrder(
-  { id, formerOrder }: CourseLab,
-  step: StepEntry,
-  earlierSteps: readonly StepEntry[],
-): boolean {
-  if (!formerOrder) return false;
-  const steps = [...earlierSteps, step].filter(({ lab }) => lab === id);
-  const listed = steps.flatMap(({ stages = [] }) => stages);
-  return listed.every((stage, index) => stage === formerOrder[index]);
 }

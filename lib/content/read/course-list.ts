@@ -130,10 +130,6 @@ function adaptPath(
   return sizeOf(kept) >= sizeOf(path) * leastShareOfTrack ? kept : { start: [], order: [] };
 }
 
-/** Added steps are not counted, so that a course never loses a track because that has grown. */
-const countFirst = (steps: readonly StepEntry[]): number =>
-  steps.filter(({ added }) => !added).length;
-
 function adaptTracks(
   { tracks }: CourseManifest,
   { isLeftOut, isWhole }: LeftOut,
@@ -145,16 +141,26 @@ function adaptTracks(
       ? track.steps.map((step, s) => ({ ...step, line: lines?.[s] ?? 1 }))
       : track.steps;
     const hasOwnSteps = !builtInTracks.includes(track.id) || Boolean(lines?.length);
-    // A remix's course.yaml is generated, so an error in the finale points to the author's last step.
-    const finale = combined && track.finale && { finale: { line: lines?.at(-1) ?? 1 } };
-    if (hasOwnSteps || (isWhole && !combined)) return { ...track, steps: all, ...finale };
+    // A remix's course.yaml is generated, so these problems point to the author's last step.
+    const line = lines?.at(-1) ?? 1;
+    const moved = combined && {
+      formerSteps: track.formerSteps.map((steps) => steps.map((step) => ({ ...step, line }))),
+      ...(track.ending && { ending: { ...track.ending, line } }),
+    };
+    if (hasOwnSteps || (isWhole && !combined)) return { ...track, steps: all, ...moved };
     const steps = all.filter((step) => !isLeftOut(step));
     // A track that the author has asked for by its id stays as long as it has a step.
-    // Otherwise it also needs its last lab, which is the goal that its description promises.
-    const goal = all.findLast(({ lab }) => lab);
-    const isOffered = lines
-      ? steps.length > 0
-      : countFirst(steps) >= countFirst(all) * leastShareOfTrack && (!goal || steps.includes(goal));
-    return isOffered ? { ...track, steps, adapted: true } : [];
+    // Its former versions count too, so that an upgrade takes no track away from a course.
+    const isOffered =
+      lines !== undefined ||
+      [all, ...track.formerSteps].some((version) => keepsPromise(version, isLeftOut));
+    return isOffered && steps.length > 0 ? { ...track, steps, adapted: true } : [];
   });
+}
+
+/** A built-in track needs most of its steps, and its last lab, which is the goal that it describes. */
+function keepsPromise(steps: readonly StepEntry[], isLeftOut: LeftOut["isLeftOut"]): boolean {
+  const kept = steps.filter((step) => !isLeftOut(step));
+  const goal = steps.findLast(({ lab }) => lab);
+  return kept.length >= steps.length * leastShareOfTrack && (!goal || kept.includes(goal));
 }

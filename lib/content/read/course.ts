@@ -25,6 +25,7 @@ export function courseFor(
   const { name, references, report, path } = manifest;
   const home = chooseHome(locale, manifest);
   const entries = manifest.modules.flatMap((module) => module.lessons);
+  const practice = new Set(entries.flatMap((entry) => entry.practice ?? []));
   const lessonsWith = (labs: readonly string[]) =>
     entries.filter((entry) => entry.labs.some((lab) => labs.includes(lab))).map(({ id }) => id);
   const modules = manifest.modules.map((module, index) => ({
@@ -34,7 +35,9 @@ export function courseFor(
     summary: module.summary[locale],
     lessons: module.lessons.map((entry): CourseLesson => {
       const card = entry.planned ? null : cardOf(entry.id);
-      const labs = entry.labs.flatMap((id) => labCard(locale, labOf(id), lessonsWith));
+      const labs = entry.labs
+        .flatMap((id) => labCard(locale, labOf(id), lessonsWith))
+        .map((lab): CourseLab => (practice.has(lab.id) ? { ...lab, isPractice: true } : lab));
       const short = entry.short && { short: entry.short[locale] };
       if (!card)
         return {
@@ -135,7 +138,6 @@ function labCard(
         name: stageName(stage.title[locale]),
         minutes: lab.stages[stage.id] ?? 0,
       })),
-      ...(lab.formerOrder && { formerOrder: lab.formerOrder }),
       assumes: lessonsWith([...lab.buildsOn, lab.id]),
     },
   ];

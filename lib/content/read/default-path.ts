@@ -49,6 +49,7 @@ export function stepKeysOf(
 /**
  * The key of every lesson, lab stage and mission, once. The steps of `path.start` come first. After them, the labs follow
  * each other in the order of their lessons, and lessons and missions are spread evenly between their stages.
+ * A lab that is practice in depth has only the stages that `path.start` lists.
  */
 export function defaultPath(course: Course): string[] {
   const lessons = suggestedLessons(course);
@@ -142,14 +143,16 @@ function studyOrder(lessons: readonly CourseLesson[], listed: readonly string[])
 
 function stagesOf(lessons: readonly CourseLesson[]): Stage[] {
   return lessons.flatMap((lesson) =>
-    lesson.labs.flatMap((lab) =>
-      lab.stages.map(({ id, minutes }, index) => ({
-        key: stepKey("lab", lab.id, id),
-        minutes,
-        isFirst: index === 0,
-        lesson: stepKey("lesson", lesson.id),
-      })),
-    ),
+    lesson.labs
+      .filter(({ isPractice }) => !isPractice)
+      .flatMap((lab) =>
+        lab.stages.map(({ id, minutes }, index) => ({
+          key: stepKey("lab", lab.id, id),
+          minutes,
+          isFirst: index === 0,
+          lesson: stepKey("lesson", lesson.id),
+        })),
+      ),
   );
 }
 

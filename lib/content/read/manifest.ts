@@ -1,8 +1,9 @@
 import type * as z from "zod";
-import { builtInModules } from "../built-in";
+import { builtInModules, builtInTracks } from "../built-in";
 import { errorAt, type ContentIssue } from "../check/issue";
+import { didYouMean } from "../check/suggest";
 import { courseSchema, type lessonEntry } from "../schema/course";
-import type { CourseManifest } from "../types";
+import type { CourseManifest, ManifestTrack } from "../types";
 import { parseYaml, type ParsedYaml } from "../files/yaml";
 
 export const manifestFile = "content/course.yaml";
@@ -44,6 +45,13 @@ export function parseManifest(source: string): {
     if (tracks.findIndex((other) => other.id === id) === t) return;
     const line = parsed.lineOf(["tracks", t, "id"]);
     issues.push(errorAt("id-duplicate", manifestFile, line, `duplicate track id "${id}"`));
+  });
+  const trackIds = [...builtInTracks, ...(parsed.value.tracks ?? []).map(({ id }) => id)];
+  parsed.value.formerTracks?.forEach(({ id }, t) => {
+    if (trackIds.includes(id)) return;
+    const line = parsed.lineOf(["formerTracks", t, "id"]);
+    const message = `formerTracks: the course has no track "${id}"${didYouMean(id, trackIds)}`;
+    issues.push(errorAt("reference-unknown", manifestFile, line, message));
   });
   const lineOf = (lesson: string) => lines.get(lesson) ?? 1;
   return issues.length > 0
@@ -130,22 +138,36 @@ function toManifest(
         ...(lesson.short && { short: lesson.short }),
         ...(lesson.skippable && { skippable: true }),
         labs: [...new Set(lesson.labs)],
+        ...(lesson.practice && { practice: lesson.practice }),
         assumes: lesson.assumes ?? [],
         ...(lesson.optional && { optional: true }),
         planned: lesson.planned ?? null,
       })),
     })),
-    tracks: (course.tracks ?? []).map((track, t) => ({
-      id: track.id,
-      title: track.title ?? named(track.id),
-      audience: track.audience ?? named(track.id),
-      steps: (track.steps ?? []).map((step, s) => ({
-        ...step,
-        line: lineOf(["tracks", t, "steps", s]),
-      })),
-      ...(track.finale && { finale: { line: lineOf(["tracks", t, "finale"]) } }),
-    })),
+    tracks: listTracks(course, lineOf),
   };
+}
+
+function listTracks(
+  { tracks = [], formerTracks = [] }: z.output<typeof courseSchema>,
+  lineOf: ParsedYaml<unknown>["lineOf"],
+): ManifestTrack[] {
+  const formerLists = formerTracks.map(({ id, steps }, t) => ({
+    id,
+    steps: steps.map((step, s) => ({ ...step, line: lineOf(["formerTracks", t, "steps", s]) })),
+  }));
+  return tracks.map(({ id, title, audience, steps = [], ending, finale }, t) => {
+    const lineIn = (...path: PropertyKey[]): number => lineOf(["tracks", t, ...path]);
+    return {
+      id,
+      title: title ?? named(id),
+      audience: audience ?? named(id),
+      steps: steps.map((step, s) => ({ ...step, line: lineIn("steps", s) })),
+      formerSteps: formerLists.filter((list) => list.id === id).map((list) => list.steps),
+      ...(ending && { ending: { ...ending, line: lineIn("ending") } }),
+      ...(finale && { ending: { finale: "components", line: lineIn("finale") } }),
+    };
+  });
 }
 
 function builtInLessonsOf(module: string): z.output<typeof lessonEntry>[] {

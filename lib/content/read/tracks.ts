@@ -1,21 +1,24 @@
 import { breakItMinutes, breakItPath } from "@/lib/contract/break-it";
-import { finaleLabs } from "@/lib/contract/finale";
 import { missionPath } from "@/lib/contract/mission";
 import { selectStages, toStageReference } from "@/lib/contract/split-stages";
-import type { Track, TrackStep } from "@/lib/contract/track";
+import type { StepReference, Track, TrackStep } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
 import type { StepEntry } from "../schema/track";
-import type { Course, CourseLab, CourseLesson, CourseManifest } from "../types";
+import type { Course, CourseLab, CourseLesson, ManifestTrack } from "../types";
+import { resolveEnding } from "./endings";
 
-/** A track in one language. Steps that do not exist, and a finale that cannot run, are left out; check/tracks.ts reports them. */
+/** A track in one language. Steps that do not exist, and an ending that cannot run, are left out; check/tracks.ts reports them. */
 export function trackFor(
   locale: Locale,
-  entry: CourseManifest["tracks"][number],
+  entry: ManifestTrack,
   lessons: readonly CourseLesson[],
 ): Track {
   const steps = stepsFor(locale, entry.steps, lessons);
   const withCode = lessons.flatMap(({ missions }) => missions).filter(({ needsCode }) => needsCode);
-  const hasFinale = entry.finale && missingForFinale(lessons).length === 0;
+  const ending = entry.ending && resolveEnding(locale, entry.ending, steps, lessons).ending;
+  const formerSteps = entry.formerSteps.map((former) =>
+    stepsFor(locale, former, lessons).map(toStepReference),
+  );
   return {
     id: entry.id,
     title: entry.title[locale],
@@ -25,8 +28,13 @@ export function trackFor(
     needsCode: entry.steps.some(
       ({ lab, mission }) => lab || withCode.some(({ id }) => id === mission),
     ),
-    ...(hasFinale && { finale: `/${locale}/labs/cluster/finale` }),
+    ...(formerSteps.length > 0 && { formerSteps }),
+    ...(ending && { ending }),
   };
+}
+
+function toStepReference({ kind, id, stages }: TrackStep): StepReference {
+  return { kind, id, ...(stages && { stages: stages.map(toStageReference) }) };
 }
 
 const sumMinutes = (parts: readonly { readonly minutes: number }[]): number =>
@@ -34,18 +42,13 @@ const sumMinutes = (parts: readonly { readonly minutes: number }[]): number =>
 
 /** The course, with no exercise "Break it" on any track. */
 export function removeExerciseSteps(course: Course): Course {
+  const isKept = ({ kind }: StepReference): boolean => kind !== "break-it";
   const tracks = course.tracks.map((track) => {
-    const steps = track.steps.filter(({ kind }) => kind !== "break-it");
-    return { ...track, steps, minutes: sumMinutes(steps) };
+    const steps = track.steps.filter(isKept);
+    const formerSteps = (track.formerSteps ?? []).map((former) => former.filter(isKept));
+    return { ...track, steps, formerSteps, minutes: sumMinutes(steps) };
   });
   return { ...course, tracks };
-}
-
-/** The ids of the labs that the finale needs and the course lacks. */
-export function missingForFinale(lessons: readonly CourseLesson[]): string[] {
-  const written = lessons.filter(({ status }) => status === "ready");
-  const labs = written.flatMap((lesson) => lesson.labs.map(({ id }) => id));
-  return finaleLabs.filter((id) => !labs.includes(id));
 }
 
 export const stepsFor = (
@@ -53,11 +56,7 @@ export const stepsFor = (
   steps: readonly StepEntry[],
   lessons: readonly CourseLesson[],
 ): TrackStep[] =>
-  steps.flatMap((entry, index) => {
-    const step = stepFor(locale, entry, lessons, steps.slice(0, index));
-    if (!step) return [];
-    return entry.added ? { ...step, isAdded: true } : step;
-  });
+  steps.flatMap((entry, index) => stepFor(locale, entry, lessons, steps.slice(0, index)) ?? []);
 
 /** The stages of a lab's step: the listed ones, and those split from them that no earlier step lists. */
 export function stagesOfStep(

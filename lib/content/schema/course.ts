@@ -6,9 +6,9 @@ import { builtInModules } from "../built-in";
 import { dialects } from "../markdown/dialects";
 import { idOr, requiredUnlessBuiltIn } from "./entry";
 import { id, text, words } from "./text";
-import { pathEntry, trackEntry } from "./track";
+import { formerTrackEntry, pathEntry, trackEntry } from "./track";
 
-export const lessonEntry = z.strictObject({
+const lessonFields = z.strictObject({
   id: id.describe(
     "The permanent id. The lesson's URL (`/en/learn/<id>`) and saved progress depend on it.",
   ),
@@ -31,6 +31,12 @@ export const lessonEntry = z.strictObject({
     .optional()
     .describe(
       "Ids of the labs (folders of `labs/`) that belong to the lesson, in order. They may be built-in labs.",
+    ),
+  practice: z
+    .array(id)
+    .optional()
+    .describe(
+      "Those of `labs` that are practice in depth. They count and can be assigned, but the default path doesn't wait for them.",
     ),
   assumes: z
     .array(id)
@@ -56,6 +62,11 @@ export const lessonEntry = z.strictObject({
       "The title of a lesson that is not written yet, and appears only on the course map. Remove it when the files exist.",
     ),
 });
+
+export const lessonEntry = lessonFields.refine(
+  ({ labs, practice = [] }) => !labs || practice.every((lab) => labs.includes(lab)),
+  { path: ["practice"], message: "may name only labs that this lesson's `labs` lists" },
+);
 
 const moduleEntry = z
   .strictObject({
@@ -131,6 +142,12 @@ export const courseSchema = z
       .array(idOr(trackEntry))
       .optional()
       .describe("Shorter paths through the course, which the course page offers."),
+    formerTracks: z
+      .array(formerTrackEntry)
+      .optional()
+      .describe(
+        "Earlier versions of [tracks](authoring-lessons.md#tracks), each with `id` and `steps`. A student who has done those steps has finished the track.",
+      ),
     path: pathEntry
       .optional()
       .describe(

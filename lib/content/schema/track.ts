@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { finaleIds } from "@/lib/contract/finale";
 import { builtInTracks } from "../built-in";
 import { requiredUnlessBuiltIn } from "./entry";
 import { id, text, words } from "./text";
@@ -11,7 +12,7 @@ const stepFields = {
     .min(1)
     .optional()
     .describe(
-      "With `lab`: the ids of the stages to do, each with the stages that were split from it. Without it, the step is the whole lab.",
+      "With `lab`: the ids of any stages that can be done without the others, each with the stages that were split from it. Without it, the step is the whole lab.",
     ),
   mission: id.optional().describe("The id of a mission to complete."),
 };
@@ -21,12 +22,6 @@ const trackStepFields = z.strictObject({
   "break-it": id
     .optional()
     .describe('The id of a lab whose exercise "Break it" to solve. It follows the lab\'s step.'),
-  added: z
-    .boolean()
-    .optional()
-    .describe(
-      "`true` marks a step that a track gained after readers could finish it. The track counts as finished without it, and then shows it as new.",
-    ),
 });
 
 export type StepEntry = z.output<typeof trackStepFields>;
@@ -45,6 +40,24 @@ const pathStep = z
   .refine(hasOneKind, "a step needs exactly one of `lesson`, `lab` and `mission`")
   .refine(hasLabForStages, stagesNeedLab);
 
+const endingEntry = z
+  .strictObject({
+    mission: id.optional().describe("The id of the final incident. It is the track's last step."),
+    demonstration: id
+      .optional()
+      .describe(
+        "The id of a built-in lab on the track, whose code is shown at work in the cluster.",
+      ),
+    finale: z.enum(finaleIds).optional().describe("A run of the student's code from several labs."),
+  })
+  .refine(
+    ({ mission, demonstration, finale }) =>
+      [mission, demonstration, finale].filter(Boolean).length === 1,
+    "an ending needs exactly one of `mission`, `demonstration` and `finale`",
+  );
+
+export type EndingEntry = z.output<typeof endingEntry>;
+
 export const trackEntry = z
   .strictObject({
     id: id.describe(
@@ -59,14 +72,24 @@ export const trackEntry = z
       .min(1)
       .optional()
       .describe("Lessons, labs, missions and exercises in the order of study."),
+    ending: endingEntry
+      .optional()
+      .describe("How the track ends: one of `mission`, `demonstration` and `finale`."),
     finale: z
       .boolean()
       .optional()
-      .describe(
-        "`true` ends the track with the page on which the student's five components run as one cluster. It is not a step.",
-      ),
+      .describe("`true` is short for `ending: { finale: components }`."),
+  })
+  .refine(({ ending, finale }) => !ending || !finale, {
+    path: ["finale"],
+    message: "a track has one ending. Remove `finale` or `ending`",
   })
   .superRefine(requiredUnlessBuiltIn("track", builtInTracks, ["title", "audience", "steps"]));
+
+export const formerTrackEntry = z.strictObject({
+  id: id.describe("The id of the track."),
+  steps: z.array(trackStep).min(1).describe("The steps that the track had."),
+});
 
 export const pathEntry = z.strictObject({
   start: z.array(pathStep).optional().describe("The first steps, exactly in this order."),

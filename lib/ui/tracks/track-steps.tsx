@@ -67,11 +67,11 @@ export function TrackSteps({ locale, track, progress, next }: Props) {
           );
         })}
       </ol>
-      {track.finale && (
+      {track.ending?.kind === "finale" && (
         <div className={styles.finale}>
           <Icon of={Flag} size={15} /> <span className={styles.kind}>{text.finale.kind}</span>{" "}
           <div>
-            <Link href={track.finale}>{text.finale.title}</Link>
+            <Link href={track.ending.href}>{text.finale.title}</Link>
             <p>{inlineMarkup(text.finale.summary)}</p>
           </div>
         </div>

@@ -18,6 +18,7 @@ interface Lesson {
   readonly id: string;
   readonly path?: string;
   readonly labs?: readonly string[];
+  readonly practice?: readonly string[] | undefined;
   readonly planned?: unknown;
 }
 interface Module {
@@ -29,6 +30,7 @@ interface Module {
 interface Track {
   readonly id: string;
   readonly steps?: readonly unknown[];
+  readonly ending?: unknown;
   readonly finale?: boolean | undefined;
 }
 interface Manifest {
@@ -36,6 +38,7 @@ interface Manifest {
   readonly builtIn?: "before" | "after";
   readonly modules?: readonly (Module | string)[];
   readonly tracks?: readonly (Track | string)[];
+  readonly formerTracks?: readonly Track[];
   readonly path?: unknown;
 }
 
@@ -91,7 +94,8 @@ export function remixOf(platform: Tree, course: Tree): Remix | undefined {
     const hasFolder = filesIn(course, `content/${usual}`).length > 0;
     const path = entry.path ?? (hasFolder ? usual : original.path);
     lessons.push({ id: entry.id, original: `content/${original.path}`, folder: `content/${path}` });
-    return { ...original, ...entry, path };
+    const practice = original.practice?.filter((lab) => entry.labs?.includes(lab) !== false);
+    return { ...original, practice, ...entry, path };
   }
   const inOrder = own.builtIn === "after" ? [...listed, ...others] : [...others, ...listed];
   const modules = inOrder.flatMap((module) => {
@@ -115,7 +119,8 @@ export function remixOf(platform: Tree, course: Tree): Remix | undefined {
     others.length === builtInModules.length &&
     ![...placed].some((id) => originals.has(id));
   const path = own.path ?? (beginsAsBuiltIn ? builtIn.path : undefined);
-  const manifest = { ...own, modules, tracks: resolveTracks(builtIn, own), path };
+  const tracks = resolveTracks(builtIn, own);
+  const manifest = { ...own, modules, tracks, formerTracks: listFormerTracks(builtIn, own), path };
   return { manifest, lessons, ...linesIn(course, modules) };
 }
 
@@ -161,15 +166,29 @@ function isOwnLesson(course: Tree, module: Module, written: Lesson | string): bo
 function resolveTracks(builtIn: Manifest, own: Manifest): Track[] {
   const originals: Track[] = (builtIn.tracks ?? []).map(expandId);
   if (!own.tracks) return originals;
-  const listed = own.tracks.map<Track>(expandId).map((track) => ({
-    ...originals.find(({ id }) => id === track.id),
-    // The built-in finale belongs to the built-in steps.
-    ...(track.steps && { finale: undefined }),
-    ...track,
-  }));
+  const listed = own.tracks.map<Track>(expandId).map((track) => {
+    // The built-in ending belongs to the built-in steps.
+    const losesEnding = [track.steps, track.ending, track.finale].some(
+      (field) => field !== undefined,
+    );
+    return {
+      ...originals.find(({ id }) => id === track.id),
+      ...(losesEnding && { ending: undefined, finale: undefined }),
+      ...track,
+    };
+  });
   if (!own.builtIn || listed.length === 0) return listed;
   const others = originals.filter(({ id }) => !listed.some((track) => track.id === id));
   return own.builtIn === "after" ? [...listed, ...others] : [...others, ...listed];
+}
+
+/** A built-in track keeps its former versions, unless the course gives it steps of its own. */
+function listFormerTracks(builtIn: Manifest, own: Manifest): Track[] {
+  const rewritten = (own.tracks ?? []).map<Track>(expandId).filter(({ steps }) => steps);
+  const inherited = (builtIn.formerTracks ?? []).filter(
+    ({ id }) => !rewritten.some((track) => track.id === id),
+  );
+  return [...inherited, ...(own.formerTracks ?? [])];
 }
 
 /** Where the author wrote each entry, so that the check's messages point into their file. */

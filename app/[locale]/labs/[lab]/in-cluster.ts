@@ -1,4 +1,5 @@
-import { showcaseOf, showcaseParameter, swappableParts } from "@/cluster/ui/parts";
+import { showcaseOf, swappableParts } from "@/cluster/ui/parts";
+import { demonstrationPath } from "@/lib/contract/demonstration";
 import { clusterAssetsUrl } from "@/lib/grader/browser/assets.server";
 import type { Locale } from "@/lib/i18n/locales";
 import type { InCluster } from "@/lib/ui/workspace/types";
@@ -11,7 +12,7 @@ export async function inCluster(lab: string, locale: Locale): Promise<InCluster 
   return {
     runsOwnCode: swappableParts.some((part) => part.lab === lab),
     role: showcase.role[locale],
-    href: `/${locale}/labs/cluster?${showcaseParameter}=${lab}`,
+    href: demonstrationPath(locale, lab),
     shownFiles: showcase.demonstrations.flatMap(({ file }) => file ?? []),
     assets: await clusterAssetsUrl(),
   };

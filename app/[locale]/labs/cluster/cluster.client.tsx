@@ -4,9 +4,10 @@ import { useEffect, useState } from "react";
 import { DemonstrationPage } from "@/cluster/ui/demonstration/demonstration-page";
 import { FreeCluster } from "@/cluster/ui/free-cluster/free-cluster";
 import { freeClusterName, mostSavedClusters } from "@/cluster/ui/free-cluster/saved-clusters";
-import { showcaseOf, showcaseParameter } from "@/cluster/ui/showcase/showcases";
+import { showcaseOf } from "@/cluster/ui/showcase/showcases";
 import { SharedRunPage, useRunFragment } from "@/cluster/ui/replay/shared-run";
 import { siteUrl } from "@/lib/browser/site-url";
+import { demonstrationParameter } from "@/lib/contract/demonstration";
 import { missionPath } from "@/lib/contract/mission";
 import type { Locale } from "@/lib/i18n/locales";
 import { attemptStorage } from "@/lib/progress/client/attempts";
@@ -44,7 +45,7 @@ function movedMission(locale: Locale, missions: readonly string[]): string | und
  * because Next cannot prerender one that reads the query.
  */
 function LabInQuery({ onChange }: { readonly onChange: (lab: string) => void }): null {
-  const lab = useSearchParams().get(showcaseParameter) ?? "";
+  const lab = useSearchParams().get(demonstrationParameter) ?? "";
   useEffect(() => onChange(lab), [lab, onChange]);
   return null;
 }

@@ -95,6 +95,23 @@ tracks:
     says: /assumes lesson "later"/,
   },
   {
+    code: "track-finished-early",
+    spoil: [
+      course,
+      "      - id: later\n        planned: { en: Later, zh: 以后 }\n",
+      `      - { id: later, planned: { en: Later, zh: 以后 } }
+tracks:
+  - id: tour
+    title: { en: Tour, zh: 速览 }
+    audience: { en: Anyone, zh: 所有人 }
+    steps: [{ lesson: loop }, { lab: loop-lab }]
+formerTracks: [{ id: tour, steps: [{ lesson: loop }] }]
+`,
+    ],
+    at: `${course}:13`,
+    says: /counts as finished/,
+  },
+  {
     code: "quiz-answer",
     spoil: [quiz, "        correct: true\n", ""],
     at: `${quiz}:2`,

@@ -1,5 +1,5 @@
 import { getCourse } from "@/lib/content";
-import { finales, type FinaleId } from "@/lib/contract/finale";
+import type { FinaleId } from "@/lib/contract/finale";
 import type { Track } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
 
@@ -8,7 +8,7 @@ export type FinaleTrack = Track | undefined;
 
 export async function findFinaleTrack(id: FinaleId, locale: Locale): Promise<FinaleTrack> {
   const { tracks } = await getCourse(locale);
-  return tracks.find(({ finale }) => finale === `/${locale}${finales[id].path}`);
+  return tracks.find(({ ending }) => ending?.kind === "finale" && ending.id === id);
 }
 
 /** Returns the ids of the stages of each step that takes a part of a lab. */
