@@ -9,18 +9,34 @@
   zh: 阶段 3：把容器接入网络。到阶段 4 再确保失败的 ADD 不留下任何东西。
 - en: Stage 4. Deletes the container's interface and releases its addresses.
   zh: 阶段 4：删除容器的接口，并释放它的地址。
-- en: Stage 4. Releases the addresses of containers that no longer exist.
-  zh: 阶段 4：释放已经不存在的容器的地址。
-- en: Stage 5. Fails if any interface, address or route that ADD created is missing.
-  zh: 阶段 5：ADD 创建的接口、地址或路由有任何缺失，就报错。
-- en: Stage 5. Fails if the plugin cannot connect another container.
-  zh: 阶段 5：如果无法再接入一个容器，就报错。
+- en: Given. Fails if any interface, address or route that ADD created is missing.
+  zh: 已给出。ADD 创建的接口、地址或路由有任何缺失时报错。
+- en: Given. Fails if the plugin cannot connect another container.
+  zh: 已给出。插件无法再接入容器时报错。
+- en: Given. A deleted container's interfaces disappear with its namespace, so only its addresses need cleaning up.
+  zh: 已给出。容器删除后，它的接口随命名空间一起消失，所以只需要清理地址。
 - en: Given. Finds an interface in a network namespace, or on the node itself if `netns` is omitted.
   zh: 已给出：查找某个命名空间里的接口；没有 `netns` 时，查找节点自己的接口。
+- en: Given. Returns the result of ADD, once the container is connected. `port` is the node's end of the veth pair, and `ips` are the address plugin's entries.
+  zh: 已给出。容器接入网络之后，用它生成 ADD 的结果。`port` 是 veth 对在节点上的一端，`ips` 是地址插件返回的各项。
+- en: Given. Returns the default route's destination for this address's IP family.
+  zh: 已给出。返回该地址所属地址族的默认路由的目的网段。
+- en: CNI_NETNS is missing
+  zh: 缺少 CNI_NETNS
+- en: $1 is missing
+  zh: 缺少 $1
+- en: the interface $1
+  zh: 接口 $1
+- en: the connection of $1 to the bridge
+  zh: $1 与网桥的连接
+- en: the address $1
+  zh: 地址 $1
+- en: the route to $1
+  zh: 通向 $1 的路由
 - en: The host-local plugin, which allocates one node's IP addresses. An address is reserved while the folder has a file named after it. The plugin runs as a new process for each call, sometimes concurrently, so all its state must be in the folder.
   zh: host-local 插件，负责分配一个节点的 IP 地址。目录里有以某个地址命名的文件，就表示该地址已被占用。每次调用都会启动新的插件进程，还可能并发运行，所以状态必须全部保存在目录里。
-- en: Stage 2. Reserves one address from each range set, or none at all if any set is full.
-  zh: 阶段 2：从每组范围里各分一个地址；只要有一组用完了，就一个也不分。
+- en: Stage 2. Reserves a free address from the range set with the index `set`, and returns it. Throws if the set is full.
+  zh: 阶段 2：从序号为 `set` 的那组范围里占用一个空闲地址并返回。这一组已满时抛出错误。
 - en: Stage 2. Releases the addresses of this container's interface.
   zh: 阶段 2：释放该容器的指定接口占用的地址。
 - en: Stage 4. Releases every address that does not belong to a valid attachment.
@@ -29,10 +45,22 @@
   zh: 阶段 5：该容器的指定接口没有占用任何地址时报错。
 - en: Stage 5. Fails with code 50 if there is no address left for another container.
   zh: 阶段 5：如果没有地址可以分给下一个容器，就以错误码 50 报错。
+- en: Given. Reserves one address from each range set, or none at all if any set is full.
+  zh: 已给出。从每组范围里各占用一个地址；只要有一组已满，就一个也不占用。
+- en: Given. Returns the addresses that are reserved for an owner.
+  zh: 已给出。返回某个所有者占用的地址。
+- en: Given. Returns the reserved addresses and their owners.
+  zh: 已给出。返回已被占用的地址及其所有者。
 - en: Given. Returns the contents of an address file, which identify the address's owner.
   zh: 已给出：返回地址文件的内容，用来标识地址的所有者。
 - en: Given. Returns the range sets in the configuration.
   zh: 已给出：返回配置里的各组范围。
+- en: Given. Returns the error message for a full range set.
+  zh: 已给出。生成一组范围已满时的错误信息。
+- en: $1 has the address $2 already
+  zh: $1 已经有地址 $2
+- en: "failed to allocate all requested IPs: $1"
+  zh: 无法分配所请求的全部 IP：$1
 - en: no IP ranges specified
   zh: 没有指定 IP 地址范围
   keep: true
@@ -118,12 +146,44 @@
   zh: 插件配置
 - en: Stage 7. Makes the pods on all other nodes reachable from the node `self`. It is called again whenever a node is added, removed or changed.
   zh: 阶段 7：让节点 `self` 能访问其他所有节点上的 Pod。每当有节点加入、离开或变化，都会再次调用。
+- en: Given. Returns a node's pod ranges, each with the node's address of the same IP family.
+  zh: 已给出。返回节点的各个 Pod 网段，每个都配上该节点同一地址族的地址。
 - en: A range with all its defaults filled in.
   zh: 已补全所有默认值的范围。
-- en: Stage 1. Fills in a range's defaults. Throws if the range is invalid.
-  zh: 阶段 1：补全范围的默认值。范围不合法时抛出错误。
 - en: Stage 1. Yields the addresses of a range set in the order in which they are tried. It starts after the last allocated address, and wraps around.
   zh: 阶段 1：按尝试的顺序产出一组范围里的地址：从上次分配的地址之后开始，到末尾后绕回开头。
+- en: Given. Whether an address is in a range.
+  zh: 已给出。判断地址是否在范围内。
+- en: Given. Yields the addresses from `from` to `to`, including both, but not the gateway. `from` must not come after `to`.
+  zh: 已给出。产出从 `from` 到 `to` 的地址，包含两端，但跳过网关。`from` 不能在 `to` 之后。
+- en: Given. Fills in a range's defaults. Throws if the range is invalid.
+  zh: 已给出。为范围补上默认值。范围不合法时抛出错误。
+- en: Given. Addresses are compared as text, and an IPv6 address has many spellings.
+  zh: 已给出。地址按文本比较，而同一个 IPv6 地址有多种写法。
+- en: the subnet $1 is too small
+  zh: 子网 $1 太小
+- en: $1 is no subnet; do you mean $2?
+  zh: $1 不是子网，是想写 $2 吗？
+- en: $1 is not in $2
+  zh: $1 不在 $2 里
+- en: the range $1-$2 is empty
+  zh: 范围 $1-$2 是空的
+- en: A runtime may ask host-local for specific addresses. The stages do not cover that. Given.
+  zh: 运行时可以向 host-local 请求指定的地址，各阶段不涉及这个功能。已给出。
+- en: A requested address, and the range that contains it.
+  zh: 一个被申请的地址，以及包含它的范围。
+- en: The addresses that the runtime asks for in `args.cni.ips` or `runtimeConfig.ips`. A prefix length is ignored.
+  zh: 运行时通过 `args.cni.ips` 或 `runtimeConfig.ips` 申请的地址。前缀长度会被忽略。
+- en: Removes and returns the first requested address that is in one of the ranges.
+  zh: 取出并返回第一个落在这些范围里的申请地址。
+- en: Reserves a requested address, and throws if it is not available.
+  zh: 占用所请求的地址。该地址不可用时抛出错误。
+- en: Formats ranges for an error message.
+  zh: 把范围写成文本，用于错误信息。
+- en: requested ip $1 is subnet's gateway
+  zh: 所请求的 IP $1 是子网的网关
+- en: requested IP address $1 is not available in range set $2
+  zh: 所请求的 IP 地址 $1 在范围 $2 中不可用
 - en: An address in a result. `version` is 4 or 6, and appears in the output only up to CNI 0.4.0.
   zh: 结果中的一个地址。`version` 是 4 或 6，只在 CNI 0.4.0 及更早的版本中输出。
 - en: A result in a form that is independent of the CNI version.
@@ -198,18 +258,16 @@
   zh: 返回已占用的地址和各自的使用者。
 - en: Returns the contents of an address file, in the real plugin's format.
   zh: 返回地址文件的内容，格式和真正的插件一致。
-- en: A requested address, and the range that contains it.
-  zh: 一个被申请的地址，以及包含它的范围。
-- en: The addresses that the runtime asks for in `args.cni.ips` or `runtimeConfig.ips`. A prefix length is ignored.
-  zh: 运行时通过 `args.cni.ips` 或 `runtimeConfig.ips` 申请的地址。前缀长度会被忽略。
-- en: Removes and returns the first requested address that is in one of the ranges.
-  zh: 取出并返回第一个落在这些范围里的申请地址。
 - en: "Connects a node's containers through a bridge (plugins, main/bridge/bridge.go with `isDefaultGateway: true`). VLANs, masquerading and similar features are omitted. Unlike in the real plugin, a failed ADD leaves nothing behind, so it can be retried immediately."
   zh: "用网桥连接一个节点上的容器（plugins，main/bridge/bridge.go，相当于 `isDefaultGateway: true`）。VLAN、地址伪装等功能没有实现。和真正的插件不同，这里的 ADD 失败后不留残余，可以立即重试。"
 - en: This throws if the interface already exists. It then belongs to an earlier ADD, and must not be cleaned up.
   zh: 网卡已存在时这里会抛出错误。那块网卡属于之前的某次 ADD，不能把它清理掉。
+- en: "Stage 4: the runtime may try again, so a failed ADD undoes its work."
+  zh: 阶段 4：运行时可能重试，所以失败的 ADD 要撤销已做的操作。
 - en: Gives the container its address, and a default route through the bridge.
   zh: 给容器配上地址，以及一条经过网桥的默认路由。
+- en: "Stage 4: two subnets on one bridge would cut some containers off."
+  zh: 阶段 4：一个网桥上有两个子网，部分容器就会无法通信。
 - en: Deletes the interface before releasing its address, so that two containers never share the address.
   zh: 先删除网卡，再释放地址，这样两个容器永远不会同时使用一个地址。
 - en: Without a namespace `ifName` would be an interface of the node, such as its network card.

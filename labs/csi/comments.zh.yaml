@@ -27,8 +27,12 @@
   zh: $1 没有挂载在 $2
 - en: Stage 3. Attaches a volume to a node.
   zh: 阶段 3：把卷挂接到节点。
+- en: The cloud stores string tags with an attachment. These describe the requested settings.
+  zh: 云会随挂接保存一组字符串标签。下面的标签描述了请求的设置。
 - en: Stage 3. Detaches a volume from a node, or from all nodes if `nodeId` is "".
   zh: 阶段 3：把卷从节点分离；`nodeId` 为空字符串时，从所有节点分离。
+- en: no node $1
+  zh: 节点 $1 不存在
 - en: The driver's identity service, which reports the driver's name and capabilities. Given.
   zh: 驱动的 Identity 服务：报告驱动的名称和能力。已给出。
 - en: Helpers for the fields of requests. Given.
@@ -57,14 +61,26 @@
   zh: 是否允许同一节点上的多个 Pod 同时使用这个卷。
 - en: Converts a disk to the volume in a CSI response.
   zh: 把磁盘转换成 CSI 响应中的卷。
-- en: $1 is missing
-  zh: $1 不能为空
+- en: Waits for a call to the cloud, and turns its `ALREADY_EXISTS` into `ABORTED`. If the caller has just checked for a duplicate, that error means that a concurrent call won the race.
+  zh: 等待对云的调用，并把它的 `ALREADY_EXISTS` 换成 `ABORTED`。如果调用方刚检查过没有重复，这个错误就说明另一个并发的调用抢先了。
 - en: $1 cannot be changed
   zh: $1 不允许修改
+- en: another call for this volume is under way
+  zh: 针对这个卷的另一个调用正在进行
+- en: Whether the path is already mounted with these options. Throws `ALREADY_EXISTS` if it is mounted with others.
+  zh: 这个路径是否已经用这些选项挂载。如果是用别的选项挂载的，抛出 `ALREADY_EXISTS`。
+- en: Unmounts a path. Does nothing if nothing is mounted there.
+  zh: 卸载一个路径。该路径上没有挂载时什么也不做。
+- en: $1 is mounted for another use
+  zh: $1 已用其他选项挂载
 - en: Stage 5. Makes a staged volume available to one pod, at `targetPath`.
   zh: 阶段 5：把已暂存的卷挂载到 `targetPath`，供一个 Pod 使用。
 - en: Stage 5. Unmounts `targetPath` and removes the directory.
   zh: 阶段 5：卸载 `targetPath`，并删除这个目录。
+- en: stagingTargetPath is missing
+  zh: 缺少 stagingTargetPath
+- en: $1 is not on this node
+  zh: $1 不在本节点上
 - en: Snapshots and clones. Given. This is a finished part of the driver, which you can use as an example.
   zh: 快照与卷的克隆。已给出。这部分已经完整实现，可以当作范例。
 - en: Returns the id of the snapshot or disk to copy from, or undefined for an empty volume.
@@ -79,6 +95,8 @@
   zh: $1 已经是 $2 的快照
 - en: Stage 4. Mounts an attached volume once for the whole node.
   zh: 阶段 4：在节点上挂载已挂接的卷，整个节点只挂载一次。
+- en: A raw block device needs no staging.
+  zh: 裸块设备不需要暂存。
 - en: Stage 4. Unmounts the staging path. Succeeds if nothing is mounted there.
   zh: 阶段 4：卸载暂存路径。没有挂载时也算成功。
 - en: "Kubernetes' connection to a driver: one controller service, and a node service on every node."
@@ -113,14 +131,24 @@
   zh: NodeUnpublishVolume。
 - en: "Stage 6: makes a claim's volume available to the pods in `wanted`, and to no others. `wanted` is undefined if the claim was deleted. Stage 7: this must also work after an earlier run crashed between two calls."
   zh: 阶段 6：把 PVC 的卷交给 `wanted` 里的 Pod，并从其他 Pod 那里收回。PVC 已删除时，`wanted` 为 undefined。阶段 7：即使上一次运行在两个调用之间崩溃，也要做到这一点。
+- en: Given. Whether two entries are the same pod on the same node.
+  zh: 已给出。判断两项是否为同一节点上的同一个 Pod。
+- en: Given. Returns the nodes of some pods, each once.
+  zh: 已给出。返回一组 Pod 所在的节点，不含重复。
 - en: "Stage 1: creates one disk for each name, even if the call is repeated. Stage 2: returns the right error for a request that cannot be fulfilled."
   zh: 阶段 1：创建磁盘，一个名称只对应一块，重复调用也一样。阶段 2：请求无法满足时，返回正确的错误。
 - en: Stage 1. Deletes a volume. Succeeds if there is no such volume.
   zh: 阶段 1：删除卷。卷不存在时也算成功。
+- en: Given. Whether a disk has the size, capabilities, parameters and source that a request asks for.
+  zh: 已给出。判断磁盘的大小、能力、参数和来源是否都符合请求。
 - en: "Creates one disk for each name, even if the call is repeated (spec.md, CreateVolume). All state is in the cloud: the disk's name, and tags that record its intended use."
   zh: 每个名字只创建一块磁盘，即使调用重复（spec.md，CreateVolume）。所有状态都保存在云端：磁盘的名字，以及记录其用途的标签。
-- en: Turns `ALREADY_EXISTS` into `ABORTED`. The caller has just checked for a duplicate, so this error means that a concurrent call won the race.
-  zh: 把 `ALREADY_EXISTS` 转换成 `ABORTED`。调用方刚刚检查过没有重复，所以这个错误说明另一个并发调用抢先了。
+- en: "Stage 2: a name stands for one request."
+  zh: 阶段 2：一个名称只对应一个请求。
+- en: "Stage 2: only a new disk needs its source, which may be deleted before a retry."
+  zh: 阶段 2：只有新磁盘才需要来源，而来源可能在重试之前就被删除。
+- en: "Stage 2: the cloud offers only some sizes."
+  zh: 阶段 2：云只提供特定大小的磁盘。
 - en: The cloud refuses to delete an attached disk, with the code that CSI requires.
   zh: 云平台会拒绝删除仍然挂接着的磁盘，错误码正好符合 CSI 的要求。
 - en: Attaches a disk to a node (spec.md, ControllerPublishVolume). The attachment's tags record the requested settings.
@@ -129,8 +157,6 @@
   zh: 把已挂接的磁盘在整个节点上挂载一次（spec.md，NodeStageVolume）。裸块设备不需要暂存。
 - en: Format only a blank disk. Formatting any other would destroy its data.
   zh: 只格式化空白磁盘，否则会毁掉里面的数据。
-- en: Whether the path is already mounted with these options. Throws `ALREADY_EXISTS` if it is mounted with others.
-  zh: 这个路径是否已经用这些选项挂载。如果是用别的选项挂载的，抛出 `ALREADY_EXISTS`。
 - en: Makes a staged volume available to one pod (spec.md, NodePublishVolume).
   zh: 把已暂存的存储卷提供给一个 Pod（spec.md，NodePublishVolume）。
 - en: Linux would bind an empty directory too, and the pod would write to the node's own disk.
@@ -139,6 +165,10 @@
   zh: 被中断的调用可能已经卸载，但还没删除目录，所以每一步都要自己判断是否还需要做。
 - en: Makes a claim's volume available to the pods in `wanted`, and to no others. In a real cluster, external-provisioner, external-attacher and the kubelets share this job. The record lists every pod that may have the volume. It is written before the first call, so that a later run knows what to undo. Every call is safe to repeat, so this run can stop at any point.
   zh: 让 PVC 的存储卷只提供给 `wanted` 里的 Pod。在真实集群里，这项工作由 external-provisioner、external-attacher 和 kubelet 分担。记录里列出了所有可能持有该卷的 Pod。它在第一次调用之前就写好，这样之后再运行时就知道该撤销什么。每个调用都可以安全地重复，所以这次运行在任何位置中断都没关系。
+- en: "Stage 7: without a record, no call was ever made."
+  zh: 阶段 7：没有记录，说明从未发出过任何调用。
+- en: "Stage 7: the record names every pod that a crash could leave with the volume."
+  zh: 阶段 7：崩溃后可能仍持有卷的 Pod，都要写进记录。
 - en: This is needed even before a deletion, because a crash may have lost the response with the id.
   zh: 即使接下来要删除也需要这一步，因为带有 id 的响应可能在崩溃时丢失了。
 - en: Calls `prepare` and mounts, unless an earlier call has mounted the path already.

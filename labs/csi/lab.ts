@@ -11,7 +11,7 @@ export default defineLab({
     en: "You have built a driver that survives a crash between any two calls. The major clouds' drivers implement the same calls, and face the same failures.",
     zh: "你实现的驱动能够承受任意两个调用之间的崩溃。各大云厂商的驱动实现的是同样的调用，也要应对同样的故障。",
   },
-  stages: { create: 16, refuse: 14, attach: 23, stage: 30, publish: 26, order: 20, crash: 12 },
+  stages: { create: 15, refuse: 8, attach: 18, stage: 9, publish: 21, order: 27, crash: 6 },
   points: 20,
   files: [
     { path: "volumes.ts", lastStage: "refuse" },
@@ -20,6 +20,7 @@ export default defineLab({
     { path: "publishing.ts", stage: "publish" },
     { path: "volume_manager.ts", stage: "order", lastStage: "crash" },
     { path: "messages.ts", readonly: true },
+    { path: "mounts.ts", readonly: true },
     { path: "volume_calls.ts", readonly: true },
     { path: "controller.ts", readonly: true, from: "csi/solution" },
     { path: "node.ts", readonly: true, from: "csi/solution" },

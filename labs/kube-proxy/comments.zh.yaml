@@ -3,16 +3,24 @@
 
 - en: Stage 4. Returns the rules for every address at which this node serves a Service port. Build the keys with `addressKey`.
   zh: 阶段 4：返回本节点为该 Service 端口提供服务的所有地址，以及各地址的规则。键用 `addressKey` 生成。
+- en: Given. Whether the settings of kube-proxy allow node ports on this node address.
+  zh: 已给出。判断 kube-proxy 的设置是否允许在这个节点地址上开放节点端口。
+- en: Given. Prepends a rule that drops packets from outside `loadBalancerSourceRanges`. The last argument is the node's addresses in the Service's IP family.
+  zh: 已给出。在最前面加一条规则，丢弃来自 `loadBalancerSourceRanges` 之外的包。最后一个参数是与 Service 同一地址族的节点地址。
+- en: If the node itself holds a load balancer IP, its packets to that IP also have it as their source.
+  zh: 如果负载均衡器 IP 就配在本节点上，节点发往该 IP 的数据包的源地址也是它。
 - en: Stage 2. Chooses an endpoint for each new connection.
   zh: 阶段 2：为每个新连接选择端点。
 - en: Picks one of `endpoints`, the endpoints that this connection may use. The list is never empty.
   zh: 从该连接可用的端点 `endpoints` 中选出一个。这个列表不会为空。
-- en: Stage 1. Returns the ready endpoints. If there are none, returns the terminating endpoints that are still serving.
-  zh: 阶段 1：返回就绪的端点；一个都没有时，返回正在终止但仍能服务的端点。
-- en: Stage 1. Returns the endpoints for traffic that may go to any node.
-  zh: 阶段 1：流量可以发往任意节点时，返回应使用的端点。
+- en: Stage 1. Returns the endpoints that may get new connections.
+  zh: 阶段 1：返回可以接收新连接的端点。
 - en: Stage 1. Returns the endpoints for traffic that must stay on this node.
   zh: 阶段 1：流量必须留在本节点时，返回应使用的端点。
+- en: Given. Returns the endpoints for traffic that may go to any node. Topology hints narrow them to the nearby ones, and node hints take precedence over zone hints.
+  zh: 已给出。返回可发往任意节点的流量所用的端点。拓扑提示会把范围缩小到就近的端点，节点提示优先于可用区提示。
+- en: Given. Returns the endpoints whose hints name this node or zone. Returns undefined if an endpoint is not ready or has no hint, or if the hints would leave this node without an endpoint.
+  zh: 已给出。返回提示指向本节点或本可用区的端点。如果有端点未就绪或没有提示，或者按提示本节点将无端点可用，就返回 undefined。
 - en: "A model of netfilter, the part of the kernel that rewrites packets. kube-proxy never handles packets itself: it writes rules, and the kernel applies them. Given."
   zh: 模拟 netfilter，即内核中负责改写数据包的部分。kube-proxy 自己不处理数据包，它只写规则，由内核执行。本文件已给出。
 - en: A rule for the first packet of a connection. The first matching rule wins.
@@ -63,14 +71,22 @@
   zh: 阶段 3：返回节点端口、外部 IP 和负载均衡器 IP 使用的规则。
 - en: The label that names an EndpointSlice's Service.
   zh: 这个标签记录 EndpointSlice 所属的 Service。
-- en: Stage 5. Keeps the kernel's rules in sync with Services and EndpointSlices. Objects are identified by keys of the form `namespace/name`.
-  zh: 阶段 5：让内核里的规则与 Service、EndpointSlice 保持一致。对象用键 `namespace/name` 区分。
-- en: Called when a Service is created or changed, or with `undefined` when it is deleted.
-  zh: Service 创建或变更时调用；删除时传入 `undefined`。
-- en: Called when an EndpointSlice is created or changed, or with `undefined` when it is deleted.
-  zh: EndpointSlice 创建或变更时调用；删除时传入 `undefined`。
-- en: Writes only the rules that have changed since the last call.
-  zh: 只写入上次调用以来有变化的规则。
+- en: Keeps the kernel's rules in sync with Services and EndpointSlices. Objects are identified by keys of the form `namespace/name`.
+  zh: 让内核里的规则与 Service 和 EndpointSlice 保持同步。对象用 `namespace/name` 形式的 key 标识。
+- en: The keys of each Service's slices.
+  zh: 每个 Service 的 EndpointSlice 的 key。
+- en: The keys of the Services that have changed, or whose slices have. Only your code empties it.
+  zh: 自身或其 EndpointSlice 有变化的 Service 的键。只有你的代码会清空它。
+- en: "For your code: the chains that it last wrote for each Service, by address."
+  zh: 供你的代码使用：上次为每个 Service 写入的规则，以地址为键。
+- en: Stage 5. Brings the kernel's rules up to date. In stage 6 it writes only what has changed, and in stage 7 it deletes stale UDP flows.
+  zh: 阶段 5：把内核中的规则更新到最新。阶段 6 只写入有变化的部分，阶段 7 还要删除失效的 UDP 连接。
+- en: Given. Called when a Service is created or changed, or with `undefined` when it is deleted.
+  zh: 已给出。Service 创建或修改时调用；删除时传入 `undefined`。
+- en: Given. Called when an EndpointSlice is created or changed, or with `undefined` when it is deleted.
+  zh: 已给出。EndpointSlice 创建或修改时调用；删除时传入 `undefined`。
+- en: Given. Returns the endpoints of one port of a Service, from all its slices.
+  zh: 已给出。从 Service 的所有 EndpointSlice 中取出某个端口的端点。
 - en: kube-proxy's view of Services, EndpointSlices and its own node. Given.
   zh: kube-proxy 掌握的 Service、EndpointSlice 和本节点的信息。本文件已给出。
 - en: One port of one pod behind a Service.
@@ -143,18 +159,18 @@
   zh: 节点的这个地址上是否提供 NodePort。
 - en: Prepends a rule that drops packets from outside the Service's source ranges.
   zh: 在最前面加一条规则，丢弃来源不在 Service 允许网段内的数据包。
-- en: If the node itself holds a load balancer IP, its packets to that IP also have it as their source.
-  zh: 如果负载均衡器 IP 就配在本节点上，节点发往该 IP 的数据包的源地址也是它。
-- en: Keeps the kernel's rules in sync with Services and EndpointSlices. Objects are identified by keys of the form `namespace/name`.
-  zh: 让内核里的规则与 Service 和 EndpointSlice 保持同步。对象用 `namespace/name` 形式的 key 标识。
-- en: The keys of each Service's slices.
-  zh: 每个 Service 的 EndpointSlice 的 key。
 - en: The Services whose rules may have changed.
   zh: 规则可能已经变化的 Service。
 - en: The chains that were last written for each Service.
   zh: 上一次为每个 Service 写入的链。
+- en: Writes only the rules that have changed since the last call.
+  zh: 只写入上次调用以来有变化的规则。
 - en: Delete first, because an address may have moved from one Service to another.
   zh: 先删除，因为地址可能从一个 Service 转给了另一个。
+- en: "Stage 6: an unchanged address is not written again."
+  zh: 阶段 6：没有变化的地址不再重复写入。
+- en: "Stage 7: the new rules must be in place before a flow is deleted."
+  zh: 阶段 7：删除连接之前，新规则必须已经写好。
 - en: Deletes stale UDP flows. UDP has no end-of-connection signal, so the kernel would otherwise keep sending an active client's packets to a deleted pod (pkg/proxy/conntrack/cleanup.go).
   zh: 删除过期的 UDP 流。UDP 没有连接结束的信号，不删的话，内核会一直把活跃客户端的数据包发给已删除的 Pod（pkg/proxy/conntrack/cleanup.go）。
 - en: Each client's last visit, by Service port and then by client. The oldest comes first.

@@ -127,7 +127,27 @@ export function hiddenCases(lab: Builder): void {
 
   hiddenCase(
     lab,
-    "updates",
+    "install",
+    {
+      en: "The Proxier installs the rules of other Services",
+      zh: "Proxier 能为其他 Service 写入规则",
+    },
+    (t, same) => {
+      const db4 = backend("db-4", "node-7");
+      const proxied = new ProxiedNode(t, [db4]);
+      const fates = () =>
+        ["10.100.4.21", "10.100.4.22"].map((ip) => proxied.scene.fate("shop", ip));
+      proxied.hear(service("ledger", "10.100.4.21"), service("wiki", "10.100.4.22")).sync();
+      same(fates(), ["reject", "reject"]);
+      proxied.hear(service("ledger", "10.100.4.22"), slice("ledger-x", "ledger", [db4]));
+      proxied.loses("Service", "wiki").sync();
+      same(fates(), ["none", "to db-4"]);
+    },
+  );
+
+  hiddenCase(
+    lab,
+    "writes",
     {
       en: "The Proxier follows the changes to other Services",
       zh: "Proxier 能跟随其他 Service 的变化",
@@ -152,6 +172,29 @@ export function hiddenCases(lab: Builder): void {
         { writes: writes.sort(), fate: proxied.scene.fate("shop", "10.100.4.21") },
         { writes: ["delete TCP 10.100.4.22:80", "set TCP 10.100.4.21:80"], fate: "to db-4, db-5" },
       );
+    },
+  );
+
+  hiddenCase(
+    lab,
+    "updates",
+    {
+      en: "The Proxier deletes the stale UDP flows of another Service",
+      zh: "Proxier 能删除另一个 Service 失效的 UDP 连接",
+    },
+    (t, same) => {
+      const [db4, db5] = [backend("db-4", "node-7"), backend("db-5", "node-8")];
+      const proxied = new ProxiedNode(t, [db4, db5]);
+      const ports = [{ name: "dns", port: 514, protocol: "UDP" as const }];
+      const packet = { protocol: "UDP", sourcePort: 40514 } as const;
+      const reached = () =>
+        proxied.scene.connect("shop", "10.100.4.21", 514, packet).flow.endpoint?.ip;
+      proxied
+        .hear(service("logs", "10.100.4.21", { ports }), slice("logs-x", "logs", [db4]))
+        .sync();
+      same(reached(), db4.endpoint.ip);
+      proxied.hear(slice("logs-x", "logs", [db5])).sync();
+      same(reached(), db5.endpoint.ip);
     },
   );
 }

@@ -38,13 +38,9 @@ export class Bridge implements CNIPlugin {
       this.#network.setMaster(port, bridge);
       const { ips = [] } = await this.#ipam.add(args, config);
       for (const ip of ips) this.#connect(bridge, ifName, netns, ip);
-      return {
-        cniVersion: config.cniVersion,
-        interfaces: [this.#shown(bridge), this.#shown(port), this.#shown(ifName, netns)],
-        ips: ips.map((ip) => ({ ...ip, interface: 2 })),
-        routes: ips.map(({ gateway = "" }) => ({ dst: everywhere(gateway), gw: gateway })),
-      };
+      return this.#buildResult(args, config, port, ips);
     } catch (error) {
+      // Stage 4: the runtime may try again, so a failed ADD undoes its work.
       await this.del(args, config);
       throw error;
     }
@@ -61,6 +57,7 @@ export class Bridge implements CNIPlugin {
   #ensureAddress(bridge: string, address: string): void {
     const present = this.#find(bridge)?.addresses ?? [];
     if (present.includes(address)) return;
+    // Stage 4: two subnets on one bridge would cut some containers off.
     if (present.some((other) => isIPv6(other) === isIPv6(address)))
       throw new CNIError(100, `"${bridge}" already has an IP address different from ${address}`);
     this.#network.addAddress(bridge, address);
@@ -92,7 +89,7 @@ export class Bridge implements CNIPlugin {
     const present = this.#network.routes(args.netns);
     for (const { dst, gw } of routes)
       if (!present.some((route) => route.dst === dst && (gw ?? route.gw) === route.gw))
-        missing(`the way to ${dst}`);
+        missing(`the route to ${dst}`);
   }
 
   async status(config: CNIPluginConfig): Promise<void> {
@@ -109,6 +106,20 @@ export class Bridge implements CNIPlugin {
 
   #find(name: string, netns?: string): NetworkLink | undefined {
     return this.#network.links(netns).find((link) => link.name === name);
+  }
+
+  #buildResult(
+    { ifName, netns }: CNIArgs,
+    config: CNIPluginConfig,
+    port: string,
+    ips: readonly CNIAddress[],
+  ): CNIResult {
+    return {
+      cniVersion: config.cniVersion,
+      interfaces: [this.#shown(bridgeOf(config)), this.#shown(port), this.#shown(ifName, netns)],
+      ips: ips.map((ip) => ({ ...ip, interface: 2 })),
+      routes: ips.map(({ gateway = "" }) => ({ dst: everywhere(gateway), gw: gateway })),
+    };
   }
 
   #shown(name: string, sandbox?: string): CNIInterface {

@@ -1,7 +1,5 @@
 import {
-  canonicalIP,
   CNIError,
-  compareIPs,
   parseCIDR,
   type CNIAddress,
   type CNIArgs,
@@ -11,6 +9,7 @@ import {
   type SharedFolder,
 } from "@reconcile/api";
 import { candidates, completeRange, type CompleteRange } from "./ranges";
+import { formatRanges, requestedIPs, reserveRequested, takeRequest } from "./requested_ips";
 
 /**
  * Allocates one node's IP addresses (plugins, ipam/host-local). An address is reserved while there
@@ -38,7 +37,7 @@ export class HostLocal implements CNIPlugin {
         ips.push(
           request === undefined
             ? await this.#reserve(owner, ranges, set)
-            : await this.#reserveRequested(owner, ranges, set, request),
+            : await reserveRequested(this.#folder, owner, ranges, set, request),
         );
       }
       if (requested.size > 0)
@@ -67,22 +66,6 @@ export class HostLocal implements CNIPlugin {
       return candidate;
     }
     throw new CNIError(100, noneLeft(ranges));
-  }
-
-  async #reserveRequested(
-    owner: string,
-    ranges: readonly CompleteRange[],
-    set: number,
-    { ip, range: { subnet, gateway } }: Request,
-  ): Promise<CNIAddress> {
-    if (ip === gateway) throw new CNIError(100, `requested ip ${ip} is subnet's gateway`);
-    if (!(await this.#folder.create(ip, owner)))
-      throw new CNIError(
-        100,
-        `requested IP address ${ip} is not available in range set ${textOf(ranges)}`,
-      );
-    await this.#folder.write(`last_reserved_ip.${set}`, ip);
-    return { address: `${ip}/${parseCIDR(subnet).prefixLength}`, gateway };
   }
 
   async del(args: CNIArgs): Promise<void> {
@@ -140,50 +123,11 @@ function rangeSetsOf({ ipam }: CNIPluginConfig): CompleteRange[][] {
   return sets.map((ranges) => ranges.map(completeRange));
 }
 
-/** A requested address, and the range that contains it. */
-interface Request {
-  readonly ip: string;
-  readonly range: CompleteRange;
-}
-
-/** The addresses that the runtime asks for in `args.cni.ips` or `runtimeConfig.ips`. A prefix length is ignored. */
-function requestedIPs(config: CNIPluginConfig): Set<string> {
-  const { args, runtimeConfig } = config as {
-    args?: { cni?: { ips?: string[] } };
-    runtimeConfig?: { ips?: string[] };
-  };
-  const texts = [...(args?.cni?.ips ?? []), ...(runtimeConfig?.ips ?? [])];
-  return new Set(
-    texts.map((text) => (text.includes("/") ? parseCIDR(text).ip : canonicalIP(text))),
-  );
-}
-
-/** Removes and returns the first requested address that is in one of the ranges. */
-function takeRequest(
-  requested: Set<string>,
-  ranges: readonly CompleteRange[],
-): Request | undefined {
-  for (const ip of requested) {
-    const range = ranges.find(
-      ({ rangeStart, rangeEnd }) =>
-        compareIPs(rangeStart, ip) <= 0 && compareIPs(ip, rangeEnd) <= 0,
-    );
-    if (range === undefined) continue;
-    requested.delete(ip);
-    return { ip, range };
-  }
-  return undefined;
-}
-
 function hasFree(ranges: readonly CompleteRange[], taken: ReadonlySet<string>): boolean {
   for (const { address } of candidates(ranges)) if (!taken.has(parseCIDR(address).ip)) return true;
   return false;
 }
 
 function noneLeft(ranges: readonly CompleteRange[]): string {
-  return `no IP addresses available in range set: ${textOf(ranges)}`;
-}
-
-function textOf(ranges: readonly CompleteRange[]): string {
-  return ranges.map(({ rangeStart, rangeEnd }) => `${rangeStart}-${rangeEnd}`).join(",");
+  return `no IP addresses available in range set: ${formatRanges(ranges)}`;
 }

@@ -4,6 +4,7 @@ export * as host_local from "./host_local";
 export * as bridge from "./bridge";
 export * as runtime from "./runtime";
 export * as node_routes from "./node_routes";
+export * as requested_ips from "./requested_ips";
 export * as network_config from "./network_config";
 export * as results from "./results";
 export * as versions from "./versions";

@@ -4,8 +4,7 @@ import {
   type ControllerPublishVolumeRequest,
   type ControllerUnpublishVolumeRequest,
 } from "@reconcile/api";
-import { capabilityText, isMultiNode, requireFields } from "./messages";
-import { pendingIfTaken } from "./volumes";
+import { capabilityText, isMultiNode, pendingIfTaken, requireFields } from "./messages";
 
 /**
  * Attaches a disk to a node (spec.md, ControllerPublishVolume). The attachment's tags record the

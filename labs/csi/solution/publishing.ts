@@ -5,7 +5,7 @@ import {
   type NodeUnpublishVolumeRequest,
 } from "@reconcile/api";
 import { isShared, mountOptions, requireFields } from "./messages";
-import { isMounted, unmountAll } from "./staging";
+import { isMounted, unmountAll } from "./mounts";
 
 /** Makes a staged volume available to one pod (spec.md, NodePublishVolume). */
 export async function nodePublishVolume(

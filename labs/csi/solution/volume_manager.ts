@@ -18,9 +18,11 @@ export async function reconcileVolume(
   wanted: readonly VolumeUser[] | undefined,
 ): Promise<void> {
   const known = records.read(claim);
+  // Stage 7: without a record, no call was ever made.
   if (known === undefined && wanted === undefined) return;
   const users = wanted ?? [];
   const leaving = (known ?? []).filter((user) => !users.some((other) => isSame(user, other)));
+  // Stage 7: the record names every pod that a crash could leave with the volume.
   records.write(claim, [...leaving, ...users]);
 
   const calls = new VolumeCalls(driver, claim);

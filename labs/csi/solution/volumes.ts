@@ -1,13 +1,20 @@
 import {
   RpcError,
-  rpcCodeOf,
   type CloudDisk,
   type CloudDisks,
   type CreateVolumeRequest,
   type CreateVolumeResponse,
   type DeleteVolumeRequest,
 } from "@reconcile/api";
-import { diskOptions, diskSize, fits, isCreatedFor, requireFields, toVolume } from "./messages";
+import {
+  diskOptions,
+  diskSize,
+  fits,
+  isCreatedFor,
+  pendingIfTaken,
+  requireFields,
+  toVolume,
+} from "./messages";
 import { findSource, sourceIdOf } from "./snapshots";
 
 /**
@@ -21,12 +28,15 @@ export async function createVolume(
   const { name } = requireFields(request, "name", "volumeCapabilities");
   const existing = (await cloud.listDisks()).find((disk) => disk.name === name);
   if (existing !== undefined) {
+    // Stage 2: a name stands for one request.
     if (!isCompatible(existing, request))
       throw new RpcError("ALREADY_EXISTS", `${name} is ${existing.id}, made for something else`);
     return { volume: toVolume(existing) };
   }
+  // Stage 2: only a new disk needs its source, which may be deleted before a retry.
   const source = await findSource(cloud, request.volumeContentSource);
   const sizeBytes = diskSize(request.capacityRange, source?.sizeBytes);
+  // Stage 2: the cloud offers only some sizes.
   if (sizeBytes === undefined) throw new RpcError("OUT_OF_RANGE", "no disk has such a size");
   const options = { ...diskOptions(request), sizeBytes, sourceId: source?.id };
   const disk = await pendingIfTaken(cloud.createDisk(name, options));
@@ -39,19 +49,6 @@ function isCompatible(disk: CloudDisk, request: CreateVolumeRequest): boolean {
     isCreatedFor(disk, request) &&
     disk.sourceId === sourceIdOf(request.volumeContentSource)
   );
-}
-
-/**
- * Turns `ALREADY_EXISTS` into `ABORTED`. The caller has just checked for a duplicate, so this error
- * means that a concurrent call won the race.
- */
-export async function pendingIfTaken<T>(call: Promise<T>): Promise<T> {
-  try {
-    return await call;
-  } catch (error) {
-    if (rpcCodeOf(error) !== "ALREADY_EXISTS") throw error;
-    throw new RpcError("ABORTED", "another call for this volume is under way");
-  }
 }
 
 export async function deleteVolume(cloud: CloudDisks, request: DeleteVolumeRequest): Promise<void> {

@@ -1,5 +1,6 @@
 import {
   RpcError,
+  rpcCodeOf,
   type CSIVolume,
   type CapacityRange,
   type CloudDisk,
@@ -120,4 +121,17 @@ export function toVolume({ id, sizeBytes, sourceId }: CloudDisk): CSIVolume {
     ? { snapshot: { snapshotId: sourceId } }
     : { volume: { volumeId: sourceId } };
   return { ...volume, contentSource };
+}
+
+/**
+ * Waits for a call to the cloud, and turns its `ALREADY_EXISTS` into `ABORTED`. If the caller has
+ * just checked for a duplicate, that error means that a concurrent call won the race.
+ */
+export async function pendingIfTaken<T>(call: Promise<T>): Promise<T> {
+  try {
+    return await call;
+  } catch (error) {
+    if (rpcCodeOf(error) !== "ALREADY_EXISTS") throw error;
+    throw new RpcError("ABORTED", "another call for this volume is under way");
+  }
 }

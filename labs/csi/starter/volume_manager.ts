@@ -19,3 +19,9 @@ export async function reconcileVolume(
   const calls = new VolumeCalls(driver, claim);
   throw new Error("not written yet: reconcileVolume");
 }
+
+/** Given. Whether two entries are the same pod on the same node. */
+const isSame = (a: VolumeUser, b: VolumeUser) => a.pod === b.pod && a.node === b.node;
+
+/** Given. Returns the nodes of some pods, each once. */
+const nodesOf = (users: readonly VolumeUser[]) => new Set(users.map(({ node }) => node));

@@ -20,8 +20,48 @@ function flowsOf(proxied: ProxiedNode): string[] {
     .sort();
 }
 
-/** Stage 5, rule 5: which UDP flows are deleted. */
 export function flowTests(lab: Builder): void {
+  lab.test(
+    "updates.udp",
+    {
+      en: "UDP packets are no longer sent to a pod that is gone",
+      zh: "UDP 包不会继续发往已经消失的 Pod",
+    },
+    (t) => {
+      const proxied = new ProxiedNode(t);
+      const ports = [
+        { name: "http", port: 80 },
+        { name: "dns", port: 53, protocol: "UDP" as const },
+      ];
+      proxied.hear(service("web", clusterIP, { ports }), slice("web-a", "web", [web1])).sync();
+      const { scene } = proxied;
+      const reached = (protocol: "TCP" | "UDP") => {
+        const port = protocol === "UDP" ? 53 : 80;
+        const { flow } = scene.connect("shop", clusterIP, port, { protocol, sourcePort: 5000 });
+        return scene.nameOf(flow.endpoint?.ip ?? flow.verdict);
+      };
+      reached("UDP");
+      reached("TCP");
+      const ending = backend("web-1", "node-1", "ending");
+      scene.become("web-1", "ending");
+      proxied.hear(slice("web-a", "web", [ending, web2])).sync();
+      t.expect(reached("UDP"), {
+        en: "A client sends all its DNS queries from one port, so the kernel treats them as one flow. Its endpoint web-1 is terminating but still serving, so the next query should still go there",
+        zh: "客户端的 DNS 查询都从同一个端口发出，内核把它们视为同一条连接。它的端点 web-1 正在终止但仍能服务，所以下一个查询仍应发往 web-1",
+      }).toBe("web-1");
+      scene.become("web-1", "gone");
+      proxied.hear(slice("web-a", "web", [web2])).sync();
+      t.expect(reached("UDP"), {
+        en: "web-1 is gone, so the next DNS query should go to web-2. The kernel does not check the rules again for a tracked flow, so the stale flow has to be deleted",
+        zh: "web-1 已消失，下一个 DNS 查询应发往 web-2。内核不会为已跟踪的连接重新匹配规则，所以必须删除失效的连接",
+      }).toBe("web-2");
+      t.expect(reached("TCP"), {
+        en: "The TCP flow to web-1 should not be deleted. TCP detects a broken connection on its own",
+        zh: "到 web-1 的 TCP 连接不应删除，TCP 自己能发现连接中断",
+      }).toBe("web-1");
+    },
+  );
+
   lab.test(
     "updates.udp-serving",
     {

@@ -62,10 +62,12 @@ export class Proxier {
     for (const [service, chains] of wanted) {
       const written = this.#written.get(service);
       for (const [address, chain] of chains)
+        // Stage 6: an unchanged address is not written again.
         if (!deepEqual(chain, written?.get(address))) this.#table.set(address, chain);
       if (chains.size > 0) this.#written.set(service, chains);
       else this.#written.delete(service);
     }
+    // Stage 7: the new rules must be in place before a flow is deleted.
     this.#cleanStaleFlows(services);
   }
 

@@ -1,0 +1,1 @@
+export * from "../starter/requested_ips";
