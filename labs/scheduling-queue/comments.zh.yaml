@@ -49,20 +49,26 @@
   zh: 加入 Pod，已存在时调整它的位置。不唤醒等待的调用。
 - en: Removes and returns the first pod, which is then in flight. Waits if there is none. Returns undefined once the queue is closed and empty.
   zh: 取出第一个 Pod，此后它处于在途状态。没有时等待；队列关闭并且为空时返回 undefined。
+- en: Stage 1. This first attempt hands out any pod, even one that is being scheduled already.
+  zh: 阶段 1：这个初版不加检查就交出 Pod，哪怕它正在被调度。
 - en: Wakes all callers that are waiting in `pop`.
   zh: 唤醒在 `pop` 中等待的调用。
 - en: Stage 4. Records an event if any pods are in flight.
   zh: 阶段 4：有 Pod 在途时，记录事件。
 - en: Stage 4. Returns the events since the pod was popped.
   zh: 阶段 4：返回 Pod 取出之后发生的事件。
-- en: Marks the pod as no longer in flight, and drops the events that no other pod needs.
-  zh: Pod 不再处于在途状态。删除不再需要的事件。
+- en: Marks the pod as no longer in flight. From stage 4 on, also drops the events that no other pod needs.
+  zh: 结束 Pod 的在途状态。从阶段 4 起，还要删除其他 Pod 不再需要的事件。
+- en: The end of a backoff is rounded down to a multiple of this many ms. Within one such window, priority decides.
+  zh: 退避的结束时间向下取整到这么多毫秒。在同一个窗口里结束的，按优先级排序。
 - en: In milliseconds.
   zh: 单位是毫秒。
 - en: Stage 2. Returns how long a pod must wait after `count` consecutive failures, in ms.
   zh: 阶段 2：连续失败 `count` 次的 Pod 要等待多久，单位是毫秒。
-- en: Stage 2. Failed pods that must wait before their next attempt. Keep pods that failed with an error separate, because they must not be popped early.
-  zh: 阶段 2：失败之后等待重试的 Pod。因出错而失败的单独存放，不能提前取出。
+- en: Failed pods that wait for their next attempt. Those that failed with an error are kept apart, and never popped early.
+  zh: 失败之后等待重试的 Pod。因出错而失败的单独存放，不会被提前取出。
+- en: Returns the start of the window in which the pod's backoff ends, or 0 if it has none. The result is cached in `backoffExpiration`.
+  zh: 返回 Pod 的退避结束时所在窗口的起点；没有退避则返回 0。结果缓存在 `backoffExpiration` 里。
 - en: Whether the pod is still backing off.
   zh: Pod 是否还在退避？
 - en: Removes and returns all pods whose backoff is over.
@@ -79,8 +85,8 @@
   zh: Informer 中 Pod 的最新状态；已经不存在时返回 undefined。
 - en: The plugins that rejected the pod. Absent if the attempt ended with an error.
   zh: 哪些插件拒绝了 Pod。出错不算拒绝，这时不提供。
-- en: Stage 8. Handles a popped pod that wasn't scheduled. Returns it to the queue, unless it has been deleted or bound. Either way, it is no longer in flight.
-  zh: 阶段 8：`pop` 取出的 Pod 没有调度成功，让它归队，除非它已经不存在或已有节点。无论哪种情况，它都不再处于在途状态。
+- en: Handles a popped pod that wasn't scheduled. Returns it to the queue, unless it has been deleted or bound. Either way, it is no longer in flight.
+  zh: 取出的 Pod 没有调度成功时，让它归队，除非它已被删除或已绑定。无论哪种情况，它都不再在途。
 - en: Stage 8. Handles a failure for a pod that was already assumed on a node (`assumed.spec.nodeName`). Its resources are freed, which may help other pods.
   zh: 阶段 8：Pod 已经 assume 到节点（`assumed.spec.nodeName`）之后又失败了。它的资源随之释放，可能对其他 Pod 有帮助。
 - en: A heap whose items can be looked up by key (backend/heap/heap.go). `less` defines the order. `addOrUpdate`, `delete` and `pop` take O(log n) time.
@@ -119,6 +125,8 @@
   zh: 处理等待期间被更新或删除的 Pod（backend/queue/scheduling_queue.go 的 PriorityQueue）。
 - en: Stage 5. Handles an update to a pod.
   zh: 阶段 5：处理 Pod 的更新。
+- en: Removes the pod from whichever queue it is in, along with its nomination.
+  zh: 把 Pod 从所在的队列中移除，并清除它的提名。
 - en: Stage 5.
   zh: 阶段 5。
 - en: "`namespace/name`, the key of a pod in the queues."
@@ -133,24 +141,42 @@
   zh: 收集各插件注册的事件及其 queueing hint。只调用一次。
 - en: Stage 3. Decides whether the event could help a rejected pod.
   zh: 阶段 3：这个事件对被拒绝的 Pod 有没有帮助？
+- en: Asks a plugin's hint whether an event could help the pod. A hint that is missing or throws counts as yes.
+  zh: 询问插件的 hint：这个事件对 Pod 是否可能有帮助。没有 hint 或抛出异常，都算有帮助。
+- en: A needless retry costs less than a pod that is stuck.
+  zh: 宁可白试一次，也不能让 Pod 一直卡住。
+- en: The intervals of the two flushes, and the longest time that a rejected pod waits for an event, in ms.
+  zh: 两种定时检查的间隔，以及被拒绝的 Pod 等待事件的最长时间，单位是毫秒。
 - en: Adds pods to the queue, pops them, and requeues them after a failure. ThreeQueues performs the actual moves.
   zh: 负责 Pod 的入队、出队，以及失败之后的归队。具体的移动由 ThreeQueues 完成。
 - en: Adds a new pod.
   zh: 加入新的 Pod。
 - en: Stage 2. Requeues a pod that failed with an error, which leaves both of its plugin sets empty. From stage 3 on, also requeues a pod that was rejected.
   zh: 阶段 2：让出错的 Pod 归队，这时它的两个插件集合都是空的。从阶段 3 起，也处理被拒绝的 Pod。
-- en: Stage 3. Handles a cluster event by moving the pods that it could help.
-  zh: 阶段 3：处理集群事件，移动它可能帮到的 Pod。
-- en: Stage 3. Moves a pod out of unschedulablePods if the event may help it.
-  zh: 阶段 3：如果事件可能对 Pod 有帮助，就把它移出 unschedulablePods。
-- en: "Stage 2: run flushBackoffQCompleted every second. Stage 4: run flushUnschedulablePodsLeftover every 30 seconds."
-  zh: 阶段 2：每秒调用 flushBackoffQCompleted。阶段 4：每 30 秒调用 flushUnschedulablePodsLeftover。
-- en: Stage 2. Moves the pods whose backoff is over to the active queue.
-  zh: 阶段 2：把退避结束的 Pod 移到 active 队列。
-- en: Stage 4. Moves the pods that have been in unschedulablePods for too long.
-  zh: 阶段 4：移走在 unschedulablePods 里停留过久的 Pod。
+- en: Handles a cluster event by moving the pods that it could help.
+  zh: 处理集群事件，移动它可能帮到的 Pod。
+- en: A gated pod moves only for an event that the gating plugin has registered for.
+  zh: 只有拦住 Pod 的插件注册过的事件，才能移动被门控的 Pod。
+- en: Moves a pod out of unschedulablePods if the event may help it.
+  zh: 如果这个事件可能对 Pod 有帮助，就把它移出 unschedulablePods。
+- en: Starts the two periodic flushes.
+  zh: 启动两种定时检查。
+- en: Moves the pods whose backoff is over to the active queue.
+  zh: 把退避结束的 Pod 移到 active 队列。
+- en: Moves the pods that have been in unschedulablePods for too long.
+  zh: 移走在 unschedulablePods 里停留过久的 Pod。
+- en: What the cache has counted for a pod, and on which node.
+  zh: 缓存为一个 Pod 计入了什么，计在哪个节点上。
+- en: The scheduler has placed the pod, and the informer has not confirmed it yet.
+  zh: 调度器已为 Pod 选定节点，Informer 还没有确认。
 - en: Stage 7. The scheduler's own record of nodes and pods. Assumed pods do not expire.
   zh: 阶段 7：调度器自己记录的节点和 Pod。assume 的 Pod 不会过期。
+- en: Every known pod, by uid. Its node may not be known yet.
+  zh: 所有已知的 Pod，以 uid 为键。Pod 所在的节点可能还未知。
+- en: "The binding request has returned. That confirms nothing: only the informer does."
+  zh: 绑定请求已经返回。这不算确认，只有 Informer 才能确认。
+- en: Records the pod and counts it on `spec.nodeName`, even if it is counted already.
+  zh: 记录 Pod，并把它计入 `spec.nodeName`，不检查是否已经计入过。
 - en: Ends of backoffs are rounded down to so many ms, so that among pods of one window the priority decides, and not the millisecond.
   zh: 退避的结束时间向下取整到这么多毫秒，这样同一个窗口里的 Pod 按优先级排序，而不是比谁早一毫秒。
 - en: "How long a pod waits that failed `count` times in a row: nothing, `initial`, twice as much, … `max` at most. In ms."
@@ -177,8 +203,10 @@
   zh: 现在可以调度的 Pod、正在调度的 Pod，以及这期间发生的事件（backend/queue/active_queue.go）。
 - en: uid → how many events had come when the pod was popped. In the order of the pops, so the first value is the least.
   zh: uid → 取出该 Pod 时已经来过多少个事件。按取出的顺序排列，所以第一个值最小。
-- en: Events that have come and been thrown away again.
-  zh: 已经来过、又被丢弃的事件的数量。
+- en: Stage 4. The events that some pod in flight has not seen.
+  zh: 阶段 4：还有在途的 Pod 没看到的事件。
+- en: Stage 4. The number of events that have been dropped from the front of the list.
+  zh: 阶段 4：已从列表开头删除的事件数。
 - en: "`backoffQ`: where to look when nothing else is left; undefined if pods may not be taken from there."
   zh: "`backoffQ`：没有别的 Pod 时去哪里找。不允许从那里取 Pod 时传 undefined。"
 - en: "Puts the pod in, or to its new place. Wakes nobody: see {@link broadcast}."
@@ -193,34 +221,32 @@
   zh: 如果有 Pod 正在调度，就为它们记下这个事件。
 - en: What has happened since the pod was popped.
   zh: 这个 Pod 被取出之后发生的事件。
-- en: The pod is not in flight any more. Events that came before all the others were popped are of no use to anybody now.
-  zh: 这个 Pod 的调度结束了。早于其余所有 Pod 取出时刻的事件，已经没有用了。
-- en: How many events are kept.
-  zh: 目前保留着多少个事件。
+- en: Stages 1 and 4. Marks the pod as no longer in flight, and drops the events from before the earliest remaining pop.
+  zh: 阶段 1、4：结束 Pod 的在途状态，并删除早于其余所有 Pod 取出时刻的事件。
+- en: Stage 4. The number of events that are kept.
+  zh: 阶段 4：目前保留的事件数。
 - en: How often backoffQ is flushed, how often leftovers are looked for, and how long a pod has to have lain there for that; in ms.
   zh: 依次是：刷新 backoffQ 的间隔、检查滞留 Pod 的间隔，以及 Pod 停留多久才算滞留。单位毫秒。
 - en: The way of a pod into the queue, out of it, and back after it was refused (backend/queue/scheduling_queue.go).
   zh: Pod 入队、出队，以及被拒绝后重新入队的过程（backend/queue/scheduling_queue.go）。
 - en: The pod was refused, or an error happened (then no plugin is named).
   zh: Pod 被拒绝了，或者调度时出了错（这时没有记录任何插件）。
+- en: Stage 3. A rejection has its own count.
+  zh: 阶段 3：被拒绝的次数单独统计。
 - en: Something has happened in the cluster.
   zh: 集群里发生了一个事件。
-- en: A gated pod is not going anywhere, unless its gate has waited for this.
-  zh: 被门控的 Pod 原地不动，除非拦住它的插件等的就是这个事件。
-- en: Moves a pod out of unschedulablePods if the event may help it.
-  zh: 如果这个事件可能对 Pod 有帮助，就把它移出 unschedulablePods。
+- en: Stage 4. Pods in flight are checked against the event when they return.
+  zh: 阶段 4：在途的 Pod 归队时，再检查这个事件。
 - en: "An event may have been missed, or a hint be wrong: after 5 minutes a pod is tried anyway. Gated pods stay."
   zh: 事件可能被漏掉，hint 也可能判断错，所以 5 分钟之后无论如何都再试一次。被门控的 Pod 除外。
-- en: What came while the pod was in flight may have helped it.
-  zh: Pod 正在调度时到来的事件，可能已经帮到了它。
+- en: Stage 4. An event that arrived while the pod was in flight may have helped it.
+  zh: 阶段 4：Pod 在途期间发生的事件，可能已经帮到了它。
 - en: Which plugin waits for what. Asked once (buildQueueingHintMap in pkg/scheduler/scheduler.go).
   zh: 哪个插件在等哪些事件。只询问一次（pkg/scheduler/scheduler.go 的 buildQueueingHintMap）。
 - en: Can the event help a pod that was refused? Only the plugins that refused it are asked (isPodWorthRequeuing in backend/queue/scheduling_queue.go).
   zh: 这个事件能否帮到被拒绝的 Pod。只询问拒绝过它的插件（backend/queue/scheduling_queue.go 的 isPodWorthRequeuing）。
 - en: "No plugin refused it: an error brought it here, and no event is needed to try again."
   zh: 没有插件拒绝它：它是因为出错才回来的，不需要等任何事件就可以重试。
-- en: Better to try in vain than to leave the pod lying for ever.
-  zh: 宁可白试一次，也不能让 Pod 永远滞留。
 - en: "Asks the PreEnqueue plugins, the one that gates the pod now before all others, and notes in the pod who keeps it out (runPreEnqueuePlugins in backend/queue/scheduling_queue.go). `eventsOf`: the events that a plugin has registered."
   zh: 询问 PreEnqueue 插件，先问目前拦住这个 Pod 的那个，并在 Pod 上记下是谁拦住了它（backend/queue/scheduling_queue.go 的 runPreEnqueuePlugins）。`eventsOf` 返回插件注册的事件。
 - en: "PriorityQueue of backend/queue/scheduling_queue.go: pods change and go while they wait."

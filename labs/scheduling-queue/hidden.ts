@@ -5,20 +5,16 @@ import type { Modules } from "./behaviours/student";
 import { hiddenCases } from "./hidden-cases";
 
 export default suite<Modules>((lab) => {
-  lab.group(
-    "binding",
-    { en: "Stage 8: when scheduling or binding fails", zh: "阶段 8：调度或绑定失败时" },
-    () => {
-      lab.test(
-        "more.random",
-        {
-          en: "Longer runs: no node is ever overcommitted, and no pod is lost",
-          zh: "更长的随机场景下，节点不超额分配，Pod 不丢失",
-        },
-        (t) => t.seeds(6, (seed) => randomRun(t, seed, 50)),
-      );
-    },
-  );
+  lab.group("binding", { en: "Stage 8: when a binding fails", zh: "阶段 8：绑定失败时" }, () => {
+    lab.test(
+      "more.random",
+      {
+        en: "Longer runs: no node is ever overcommitted, and no pod is lost",
+        zh: "更长的随机场景下，节点不超额分配，Pod 不丢失",
+      },
+      (t) => t.seeds(6, (seed) => randomRun(t, seed, 50)),
+    );
+  });
 
   lab.group(
     "backoff",

@@ -56,13 +56,9 @@ export default suite<Modules>((lab) => {
   lab.group("cache", { en: "Stage 7: the scheduler's cache", zh: "阶段 7：调度器的缓存" }, () => {
     cacheTests(lab);
   });
-  lab.group(
-    "binding",
-    { en: "Stage 8: when scheduling or binding fails", zh: "阶段 8：调度或绑定失败时" },
-    () => {
-      bindingTests(lab);
-      failureCaseTests(lab);
-      randomTests(lab);
-    },
-  );
+  lab.group("binding", { en: "Stage 8: when a binding fails", zh: "阶段 8：绑定失败时" }, () => {
+    bindingTests(lab);
+    failureCaseTests(lab);
+    randomTests(lab);
+  });
 });

@@ -23,8 +23,9 @@ export class ActiveQueue {
   readonly #changed = new Condition();
   /** uid → how many events had come when the pod was popped. In the order of the pops, so the first value is the least. */
   readonly #inFlightPods = new Map<string, number>();
+  /** Stage 4. The events that some pod in flight has not seen. */
   readonly #events: InFlightEvent[] = [];
-  /** Events that have come and been thrown away again. */
+  /** Stage 4. The number of events that have been dropped from the front of the list. */
   #dropped = 0;
   #closed = false;
 
@@ -100,7 +101,7 @@ export class ActiveQueue {
     return from === undefined ? [] : this.#events.slice(from - this.#dropped);
   }
 
-  /** The pod is not in flight any more. Events that came before all the others were popped are of no use to anybody now. */
+  /** Stages 1 and 4. Marks the pod as no longer in flight, and drops the events from before the earliest remaining pop. */
   done(uid: string): void {
     if (!this.#inFlightPods.delete(uid)) return;
     const [earliest = this.#dropped + this.#events.length] = this.#inFlightPods.values();
@@ -112,7 +113,7 @@ export class ActiveQueue {
     return [...this.#inFlightPods.keys()];
   }
 
-  /** How many events are kept. */
+  /** Stage 4. The number of events that are kept. */
   get numInFlightEvents(): number {
     return this.#events.length;
   }

@@ -61,7 +61,7 @@ function helps(
   try {
     return queueingHintFn(pod, oldObj, newObj) === "Queue";
   } catch {
-    // Better to try in vain than to leave the pod lying for ever.
+    // A needless retry costs less than a pod that is stuck.
     return true;
   }
 }

@@ -43,6 +43,7 @@ export class Requeueing extends ThreeQueues {
       if (rejectorPlugins(info).size === 0) {
         info.consecutiveErrorsCount += 1;
       } else {
+        // Stage 3. A rejection has its own count.
         info.unschedulableCount += 1;
         info.consecutiveErrorsCount = 0;
       }
@@ -64,7 +65,7 @@ export class Requeueing extends ThreeQueues {
     const happened = { event, oldObj, newObj };
     for (const info of [...this.unschedulable.values()]) {
       if (preCheck !== undefined && !preCheck(info.podInfo.pod)) continue;
-      // A gated pod is not going anywhere, unless its gate has waited for this.
+      // A gated pod moves only for an event that the gating plugin has registered for.
       if (
         info.gatingPlugin !== undefined &&
         !info.gatingPluginEvents.some((registered) => matchClusterEvents(registered, event))
@@ -72,6 +73,7 @@ export class Requeueing extends ThreeQueues {
         continue;
       this.moveIfWorth(info, happened);
     }
+    // Stage 4. Pods in flight are checked against the event when they return.
     this.activeQ.addEventIfAnyInFlight(happened);
   }
 
@@ -110,7 +112,7 @@ export class Requeueing extends ThreeQueues {
     }
   }
 
-  /** What came while the pod was in flight may have helped it. */
+  /** Stage 4. An event that arrived while the pod was in flight may have helped it. */
   #strategyFor(info: QueuedPodInfo): QueueingStrategy {
     if (rejectorPlugins(info).size === 0) return "QueueAfterBackoff";
     let strategy: QueueingStrategy = "QueueSkip";

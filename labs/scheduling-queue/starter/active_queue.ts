@@ -23,6 +23,8 @@ export interface BackoffQPopper {
 export class ActiveQueue {
   readonly #queue: KeyedHeap<QueuedPodInfo>;
   readonly #backoffQ: BackoffQPopper | undefined;
+  readonly #changed = new Condition();
+  #closed = false;
 
   /**
    * `pop` falls back to `backoffQ` when this queue is empty. If `backoffQ` is undefined, pods are
@@ -38,7 +40,7 @@ export class ActiveQueue {
 
   /** Adds the pod, or updates its position if it is already here. Doesn't wake a waiting `pop`. */
   add(info: QueuedPodInfo): void {
-    throw new Error("not written yet: ActiveQueue.add");
+    this.#queue.addOrUpdate(info);
   }
 
   get(key: string): QueuedPodInfo | undefined {
@@ -55,19 +57,37 @@ export class ActiveQueue {
 
   /** Removes and returns the first pod, which is then in flight. Waits if there is none. Returns undefined once the queue is closed and empty. */
   async pop(): Promise<QueuedPodInfo | undefined> {
-    throw new Error("not written yet: ActiveQueue.pop");
+    for (;;) {
+      const info = this.#queue.pop() ?? this.#backoffQ?.popBackoff();
+      if (info === undefined) {
+        if (this.#closed) return undefined;
+        await this.#changed.wait();
+        continue;
+      }
+      // Stage 1. This first attempt hands out any pod, even one that is being scheduled already.
+      info.attempts += 1;
+      info.unschedulablePlugins.clear();
+      info.pendingPlugins.clear();
+      info.backoffExpiration = undefined;
+      return info;
+    }
   }
 
   /** Wakes all callers that are waiting in `pop`. */
-  broadcast(): void {}
+  broadcast(): void {
+    this.#changed.broadcast();
+  }
 
-  close(): void {}
+  close(): void {
+    this.#closed = true;
+    this.broadcast();
+  }
 
   /** Stage 4. Records an event if any pods are in flight. */
   addEventIfAnyInFlight(event: InFlightEvent): void {}
 
   isInFlight(uid: string): boolean {
-    return false;
+    return this.inFlightPods().includes(uid);
   }
 
   /** Stage 4. Returns the events since the pod was popped. */
@@ -75,10 +95,10 @@ export class ActiveQueue {
     return [];
   }
 
-  /** Marks the pod as no longer in flight, and drops the events that no other pod needs. */
+  /** Marks the pod as no longer in flight. From stage 4 on, also drops the events that no other pod needs. */
   done(uid: string): void {}
 
   inFlightPods(): string[] {
-    return [];
+    throw new Error("not written yet: ActiveQueue.inFlightPods");
   }
 }

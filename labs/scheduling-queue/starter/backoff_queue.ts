@@ -2,6 +2,9 @@ import type { Clock, QueuedPodInfo } from "@reconcile/api";
 import { KeyedHeap } from "./keyed_heap";
 import { podKey, rejectorPlugins } from "./queued_pod";
 
+/** The end of a backoff is rounded down to a multiple of this many ms. Within one such window, priority decides. */
+const orderingWindow = 1000;
+
 export interface BackoffConfig {
   readonly clock: Clock;
   /** The order of the active queue. */
@@ -17,29 +20,60 @@ export function backoffDuration(count: number, initial: number, max: number): nu
   throw new Error("not written yet: backoffDuration");
 }
 
-/**
- * Stage 2. Failed pods that must wait before their next attempt. Keep pods that failed with an
- * error separate, because they must not be popped early.
- */
+/** Failed pods that wait for their next attempt. Those that failed with an error are kept apart, and never popped early. */
 export class BackoffQueue {
   readonly #config: BackoffConfig;
+  readonly #refused: KeyedHeap<QueuedPodInfo>;
+  readonly #failed: KeyedHeap<QueuedPodInfo>;
 
   constructor(config: BackoffConfig) {
     this.#config = config;
+    const keyOf = ({ podInfo }: QueuedPodInfo) => podKey(podInfo.pod);
+    const earlier = (a: QueuedPodInfo, b: QueuedPodInfo) =>
+      this.backoffTime(a) - this.backoffTime(b);
+    this.#refused = new KeyedHeap(
+      keyOf,
+      (a, b) => earlier(a, b) < 0 || (earlier(a, b) === 0 && config.less(a, b)),
+    );
+    this.#failed = new KeyedHeap(keyOf, (a, b) => earlier(a, b) < 0);
+  }
+
+  /** Returns the start of the window in which the pod's backoff ends, or 0 if it has none. The result is cached in `backoffExpiration`. */
+  backoffTime(info: QueuedPodInfo): number {
+    const count =
+      info.consecutiveErrorsCount > 0 ? info.consecutiveErrorsCount : info.unschedulableCount;
+    if (count === 0) return 0;
+    info.backoffExpiration ??= windowOf(
+      info.timestamp + backoffDuration(count, this.#config.initial, this.#config.max),
+    );
+    return info.backoffExpiration;
   }
 
   /** Whether the pod is still backing off. */
   isPodBackingOff(info: QueuedPodInfo): boolean {
-    throw new Error("not written yet: BackoffQueue.isPodBackingOff");
+    return (
+      this.backoffTime(info) > 0 && this.backoffTime(info) >= windowOf(this.#config.clock.now())
+    );
   }
 
   add(info: QueuedPodInfo): void {
-    throw new Error("not written yet: BackoffQueue.add");
+    (rejectorPlugins(info).size === 0 ? this.#failed : this.#refused).addOrUpdate(info);
   }
 
   /** Removes and returns all pods whose backoff is over. */
   popAllBackoffCompleted(): QueuedPodInfo[] {
-    return [];
+    const completed: QueuedPodInfo[] = [];
+    for (const heap of [this.#refused, this.#failed]) {
+      for (
+        let first = heap.peek();
+        first !== undefined && !this.isPodBackingOff(first);
+        first = heap.peek()
+      ) {
+        heap.pop();
+        completed.push(first);
+      }
+    }
+    return completed;
   }
 
   /**
@@ -47,24 +81,28 @@ export class BackoffQueue {
    * a pod that failed with an error.
    */
   popBackoff(): QueuedPodInfo | undefined {
-    return undefined;
+    return this.#refused.pop();
   }
 
   /** How many pods `popBackoff` could return. */
   get lenBackoff(): number {
-    return 0;
+    return this.#refused.size;
   }
 
   get(key: string): QueuedPodInfo | undefined {
-    return undefined;
+    return this.#refused.get(key) ?? this.#failed.get(key);
   }
 
   /** Removes and returns a pod; undefined if it is not here. */
   delete(key: string): QueuedPodInfo | undefined {
-    return undefined;
+    return this.#refused.delete(key) ?? this.#failed.delete(key);
   }
 
   list(): QueuedPodInfo[] {
-    return [];
+    return [...this.#refused.list(), ...this.#failed.list()];
   }
+}
+
+function windowOf(time: number): number {
+  return Math.floor(time / orderingWindow) * orderingWindow;
 }

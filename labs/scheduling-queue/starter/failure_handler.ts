@@ -24,15 +24,25 @@ export interface Refusal {
 }
 
 /**
- * Stage 8. Handles a popped pod that wasn't scheduled. Returns it to the queue, unless it has been
+ * Handles a popped pod that wasn't scheduled. Returns it to the queue, unless it has been
  * deleted or bound. Either way, it is no longer in flight.
  */
 export function handleSchedulingFailure(
-  context: FailureContext,
+  { queue, newPodInfo, getPod }: FailureContext,
   info: QueuedPodInfo,
   refusal: Refusal | undefined,
 ): void {
-  throw new Error("not written yet: handleSchedulingFailure");
+  const latest = getPod(info.podInfo.pod);
+  const isAnother = latest !== undefined && podUID(latest) !== podUID(info.podInfo.pod);
+  if (latest === undefined || isAnother || latest.spec?.nodeName) {
+    queue.done(podUID(info.podInfo.pod));
+    return;
+  }
+  for (const plugin of refusal?.unschedulablePlugins ?? []) info.unschedulablePlugins.add(plugin);
+  for (const plugin of refusal?.pendingPlugins ?? []) info.pendingPlugins.add(plugin);
+  // The pod may have changed since it was popped.
+  info.podInfo = newPodInfo(latest);
+  queue.addUnschedulableIfNotPresent(info);
 }
 
 /**

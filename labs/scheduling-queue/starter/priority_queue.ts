@@ -29,9 +29,10 @@ export class PriorityQueue extends Requeueing implements SchedulingQueue {
     throw new Error("not written yet: PriorityQueue.update");
   }
 
-  /** Stage 5. */
+  /** Removes the pod from whichever queue it is in, along with its nomination. */
   delete(pod: Pod): void {
-    throw new Error("not written yet: PriorityQueue.delete");
+    this.#nominator.deleteNominatedPodIfExists(pod);
+    this.remove(podKey(pod));
   }
 
   /** Stage 5. */

@@ -31,3 +31,19 @@ export function isPodWorthRequeuing(
 ): QueueingStrategy {
   throw new Error("not written yet: isPodWorthRequeuing");
 }
+
+/** Asks a plugin's hint whether an event could help the pod. A hint that is missing or throws counts as yes. */
+function helps(
+  { queueingHintFn }: QueueingHintFunction,
+  pod: Pod,
+  oldObj: object | undefined,
+  newObj: object | undefined,
+): boolean {
+  if (queueingHintFn === undefined) return true;
+  try {
+    return queueingHintFn(pod, oldObj, newObj) === "Queue";
+  } catch {
+    // A needless retry costs less than a pod that is stuck.
+    return true;
+  }
+}

@@ -12,6 +12,11 @@ import { newQueuedPodInfo, podKey, podUID, rejectorPlugins } from "./queued_pod"
 import { isPodWorthRequeuing } from "./queueing_hints";
 import { ThreeQueues } from "./three_queues";
 
+/** The intervals of the two flushes, and the longest time that a rejected pod waits for an event, in ms. */
+export const flushBackoffInterval = 1000;
+export const flushUnschedulableInterval = 30_000;
+export const defaultMaxInUnschedulablePods = 5 * 60_000;
+
 /**
  * Adds pods to the queue, pops them, and requeues them after a failure. ThreeQueues performs the
  * actual moves.
@@ -40,27 +45,38 @@ export class Requeueing extends ThreeQueues {
     throw new Error("not written yet: Requeueing.addUnschedulableIfNotPresent");
   }
 
-  /** Stage 3. Handles a cluster event by moving the pods that it could help. */
+  /** Handles a cluster event by moving the pods that it could help. */
   moveAllToActiveOrBackoffQueue(
     event: ClusterEvent,
     oldObj: object | undefined,
     newObj: object | undefined,
     preCheck?: PreEnqueueCheck,
   ): void {
-    throw new Error("not written yet: Requeueing.moveAllToActiveOrBackoffQueue");
+    const happened = { event, oldObj, newObj };
+    for (const info of [...this.unschedulable.values()]) {
+      if (preCheck !== undefined && !preCheck(info.podInfo.pod)) continue;
+      // A gated pod moves only for an event that the gating plugin has registered for.
+      if (
+        info.gatingPlugin !== undefined &&
+        !info.gatingPluginEvents.some((registered) => matchClusterEvents(registered, event))
+      )
+        continue;
+      this.moveIfWorth(info, happened);
+    }
   }
 
-  /** Stage 3. Moves a pod out of unschedulablePods if the event may help it. */
+  /** Moves a pod out of unschedulablePods if the event may help it. */
   protected moveIfWorth(info: QueuedPodInfo, happened: InFlightEvent): void {
-    throw new Error("not written yet: Requeueing.moveIfWorth");
+    const strategy = isPodWorthRequeuing(info, happened, this.hints);
+    if (strategy === "QueueSkip") return;
+    this.unschedulable.delete(podKey(info.podInfo.pod));
+    this.requeue(info, strategy);
   }
 
-  /**
-   * Stage 2: run flushBackoffQCompleted every second. Stage 4: run flushUnschedulablePodsLeftover
-   * every 30 seconds.
-   */
+  /** Starts the two periodic flushes. */
   run(): void {
-    throw new Error("not written yet: Requeueing.run");
+    this.#repeat(flushBackoffInterval, () => this.flushBackoffQCompleted());
+    this.#repeat(flushUnschedulableInterval, () => this.flushUnschedulablePodsLeftover());
   }
 
   close(): void {
@@ -68,9 +84,29 @@ export class Requeueing extends ThreeQueues {
     this.activeQ.close();
   }
 
-  /** Stage 2. Moves the pods whose backoff is over to the active queue. */
-  flushBackoffQCompleted(): void {}
+  /** Moves the pods whose backoff is over to the active queue. */
+  flushBackoffQCompleted(): void {
+    for (const info of this.backoffQ.popAllBackoffCompleted()) this.moveToActiveQ(info, true);
+  }
 
-  /** Stage 4. Moves the pods that have been in unschedulablePods for too long. */
-  flushUnschedulablePodsLeftover(): void {}
+  /** Moves the pods that have been in unschedulablePods for too long. */
+  flushUnschedulablePodsLeftover(): void {
+    const { clock, podMaxInUnschedulablePods = defaultMaxInUnschedulablePods } = this.config;
+    for (const info of [...this.unschedulable.values()]) {
+      if (
+        info.gatingPlugin !== undefined ||
+        clock.now() - info.timestamp <= podMaxInUnschedulablePods
+      )
+        continue;
+      this.moveIfWorth(info, { event: wildCardEvent, oldObj: undefined, newObj: undefined });
+    }
+  }
+
+  #repeat(interval: number, action: () => void): void {
+    this.config.clock.setTimer(interval, () => {
+      if (this.#closed) return;
+      action();
+      this.#repeat(interval, action);
+    });
+  }
 }

@@ -2,10 +2,21 @@ import type { Node, NodeInfo, Pod, PodInfo, SchedulerCache, SharedLister } from 
 import type { NodeTable } from "./node_table";
 import { podUID } from "./queued_pod";
 
+/** What the cache has counted for a pod, and on which node. */
+interface PodState {
+  readonly info: PodInfo;
+  readonly nodeName: string;
+  /** The scheduler has placed the pod, and the informer has not confirmed it yet. */
+  readonly assumed: boolean;
+}
+
 /** Stage 7. The scheduler's own record of nodes and pods. Assumed pods do not expire. */
 export class Cache implements SchedulerCache {
   readonly #nodes: NodeTable;
   readonly #newPodInfo: (pod: Pod) => PodInfo;
+  /** Every known pod, by uid. Its node may not be known yet. */
+  readonly #pods = new Map<string, PodState>();
+  readonly #knownNodes = new Set<string>();
 
   constructor(nodes: NodeTable, newPodInfo: (pod: Pod) => PodInfo) {
     this.#nodes = nodes;
@@ -16,7 +27,8 @@ export class Cache implements SchedulerCache {
     throw new Error("not written yet: Cache.assumePod");
   }
 
-  finishBinding(pod: Pod): void {}
+  /** The binding request has returned. That confirms nothing: only the informer does. */
+  finishBinding(_pod: Pod): void {}
 
   forgetPod(pod: Pod): void {
     throw new Error("not written yet: Cache.forgetPod");
@@ -39,18 +51,33 @@ export class Cache implements SchedulerCache {
   }
 
   addNode(node: Node): NodeInfo {
-    return this.#nodes.addNode(node);
+    const info = this.#nodes.addNode(node);
+    if (!this.#knownNodes.has(info.name)) {
+      this.#knownNodes.add(info.name);
+      for (const state of this.#pods.values())
+        if (state.nodeName === info.name) this.#nodes.addPod(state.info, info.name);
+    }
+    return info;
   }
 
-  updateNode(oldNode: Node, newNode: Node): NodeInfo {
-    return this.#nodes.addNode(newNode);
+  updateNode(_oldNode: Node, newNode: Node): NodeInfo {
+    return this.addNode(newNode);
   }
 
   removeNode(node: Node): void {
-    this.#nodes.removeNode(node.metadata?.name ?? "");
+    const name = node.metadata?.name ?? "";
+    this.#knownNodes.delete(name);
+    this.#nodes.removeNode(name);
   }
 
   updateSnapshot(): SharedLister {
     return this.#nodes;
+  }
+
+  /** Records the pod and counts it on `spec.nodeName`, even if it is counted already. */
+  #put(pod: Pod, assumed: boolean): void {
+    const state = { info: this.#newPodInfo(pod), nodeName: pod.spec?.nodeName ?? "", assumed };
+    this.#pods.set(podUID(pod), state);
+    this.#nodes.addPod(state.info, state.nodeName);
   }
 }
