@@ -13,8 +13,12 @@
   zh: 有 Pod 被删除时，preEnqueue 可能会放行抢占者。抢占者是否因此可以调度，由拒绝过它的插件判断。
 - en: Pods in two groups, each in the original order.
   zh: 分成两组的 Pod，各自保持原有的顺序。
-- en: Stage 1. Finds the pods whose eviction would violate a PodDisruptionBudget, if the pods were evicted in this order. status.disruptionsAllowed is the number of evictions that a budget allows. labelSelectorAsSelector returns a selector with the methods empty() and matches(labels). It throws if spec.selector is invalid.
-  zh: 阶段 1：假设按此顺序逐个驱逐，找出哪些 Pod 的驱逐会违反 PodDisruptionBudget。status.disruptionsAllowed 是预算允许驱逐的个数。labelSelectorAsSelector 返回的选择器有 empty() 和 matches(labels) 两个方法；spec.selector 无效时，它会抛出异常。
+- en: Stage 1. Finds the pods whose eviction would violate a PodDisruptionBudget, if the pods were evicted in this order. status.disruptionsAllowed is the number of evictions that a budget allows.
+  zh: 阶段 1：假设按这个顺序驱逐 Pod，找出哪些会违反 PodDisruptionBudget。status.disruptionsAllowed 是预算允许驱逐的个数。
+- en: Returns the budget's selector, or undefined if it is invalid.
+  zh: 返回预算的选择器；选择器无效时返回 undefined。
+- en: Whether the pod counts against the budget. A pod in `status.disruptedPods` has been counted already.
+  zh: Pod 是否计入这个预算。`status.disruptedPods` 里的 Pod 已经计过数。
 - en: The pods that would be preempted on one node, and the number of budget violations.
   zh: 一个节点上要被抢占的 Pod，以及违反预算的次数。
 - en: The most important pod comes first. In a candidate, the list is never empty.
@@ -81,18 +85,14 @@
   zh: 牺牲者，或者抢占对该节点没有用的原因。
 - en: Stage 2. Finds the pods that must be preempted for `pod` to fit on the node. `state` and `nodeInfo` are copies, so you can change them.
   zh: 阶段 2：为了让 `pod` 放得下，至少要移走节点上的哪些 Pod。`state` 和 `nodeInfo` 都是副本，可以随意修改。
-- en: To remove a pod, call nodeInfo.removePod(podInfo.pod), and then framework.runPreFilterExtensionRemovePod(state, pod, podInfo, nodeInfo), so that the plugins know about it. To put it back, call nodeInfo.addPodInfo(podInfo) and framework.runPreFilterExtensionAddPod(state, pod, podInfo, nodeInfo). framework.runFilterPluginsWithNominatedPods(state, pod, nodeInfo) returns undefined if the pod fits now.
-  zh: 移走 Pod：先调用 nodeInfo.removePod(podInfo.pod)，然后调用 framework.runPreFilterExtensionRemovePod(state, pod, podInfo, nodeInfo) 通知插件。放回 Pod：调用 nodeInfo.addPodInfo(podInfo) 和 framework.runPreFilterExtensionAddPod(state, pod, podInfo, nodeInfo)。framework.runFilterPluginsWithNominatedPods(state, pod, nodeInfo) 返回 undefined，表示 Pod 现在放得下。
+- en: Plugins keep their own counts of pods, so `remove` and `add` tell them about each change.
+  zh: 插件有自己的 Pod 计数，所以 `remove` 和 `add` 会把每次改动通知它们。
 - en: Is `a` more important than `b`? A higher priority is; of equal ones the pod that has run longer (util.MoreImportantPod).
   zh: "`a` 是否比 `b` 更重要：优先级高的更重要，相同则运行更久的更重要（util.MoreImportantPod）。"
 - en: Pods in two groups, each in the order in which they came.
   zh: 分成两组的 Pod，每组保持原来的顺序。
 - en: Which pods would a budget protect, if they went one after the other in this order? (filterPodsWithPDBViolation in plugins/defaultpreemption/default_preemption.go)
   zh: 如果按这个顺序逐个删除这些 Pod，哪些会违反 PDB（plugins/defaultpreemption/default_preemption.go 的 filterPodsWithPDBViolation）。
-- en: "Undefined if it cannot be read: then it selects nothing."
-  zh: 选择器无法解析时返回 undefined，表示不选中任何 Pod。
-- en: Does the pod count against the budget? One whose eviction was allowed already has been counted by the disruption controller's books.
-  zh: 这个 Pod 是否要占用该 PDB 的额度。已获准驱逐的 Pod，disruption 控制器已经算过了。
 - en: What the dry run asks of the framework.
   zh: 模拟抢占需要框架提供的能力。
 - en: Victims, or why preemption does not help on this node.

@@ -11,7 +11,7 @@ export default defineLab({
     en: "You have built the code that makes room for an important pod. You also know why it sometimes does nothing: deleting pods that wouldn't help is worse than waiting.",
     zh: "你实现了为重要的 Pod 腾出位置的过程，也明白了它有时为什么按兵不动：删了 Pod 也无济于事，还不如等待。",
   },
-  stages: { cost: 31, victims: 29, choice: 54, plugin: 52, telling: 47 },
+  stages: { cost: 26, victims: 30, choice: 54, plugin: 52, telling: 47 },
   points: 30,
   files: [
     { path: "importance.ts", stage: "cost" },

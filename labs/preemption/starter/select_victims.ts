@@ -11,7 +11,7 @@ import { filterPodsWithPDBViolation } from "./budgets";
 import type { Victims } from "./candidate";
 import { byImportance } from "./importance";
 import { podPriority } from "./pods";
-import { unresolvable } from "./status";
+import { isSuccess, unresolvable } from "./status";
 
 /** The parts of the framework that the dry run needs. */
 export type WhatIf = Pick<
@@ -27,14 +27,6 @@ export type Selected = { readonly victims: Victims } | { readonly status: Plugin
 /**
  * Stage 2. Finds the pods that must be preempted for `pod` to fit on the node. `state` and
  * `nodeInfo` are copies, so you can change them.
- *
- * To remove a pod, call nodeInfo.removePod(podInfo.pod), and then
- * framework.runPreFilterExtensionRemovePod(state, pod, podInfo, nodeInfo), so
- * that the plugins know about it. To put it back, call
- * nodeInfo.addPodInfo(podInfo) and
- * framework.runPreFilterExtensionAddPod(state, pod, podInfo, nodeInfo).
- * framework.runFilterPluginsWithNominatedPods(state, pod, nodeInfo) returns
- * undefined if the pod fits now.
  */
 export function selectVictimsOnNode(
   framework: WhatIf,
@@ -43,5 +35,20 @@ export function selectVictimsOnNode(
   nodeInfo: NodeInfo,
   pdbs: readonly PodDisruptionBudget[],
 ): Selected {
+  // Plugins keep their own counts of pods, so `remove` and `add` tell them about each change.
+  const filter = () => framework.runFilterPluginsWithNominatedPods(state, pod, nodeInfo);
+  const remove = (podInfo: PodInfo) => {
+    nodeInfo.removePod(podInfo.pod);
+    check(framework.runPreFilterExtensionRemovePod(state, pod, podInfo, nodeInfo));
+  };
+  const add = (podInfo: PodInfo) => {
+    nodeInfo.addPodInfo(podInfo);
+    check(framework.runPreFilterExtensionAddPod(state, pod, podInfo, nodeInfo));
+  };
+
   throw new Error("not written yet: selectVictimsOnNode");
+}
+
+function check(status: PluginStatus | undefined): void {
+  if (!isSuccess(status)) throw new Error(status?.reasons.join(", "));
 }
