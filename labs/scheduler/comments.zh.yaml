@@ -252,6 +252,8 @@
   zh: 调度器对每个 Pod 调用它一次，传入全部节点，之后才调用 filter。
 - en: There are no constraints, so filter will not be called.
   zh: 没有约束，所以不会调用 filter。
+- en: Stage 12. Count the matching pods of each domain here.
+  zh: 阶段 12：在这里统计每个域里匹配的 Pod。
 - en: One of a pod's topology spread constraints, in parsed form.
   zh: Pod 的一条拓扑分布约束（已解析）。
 - en: Does the constraint count this pod?

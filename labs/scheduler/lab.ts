@@ -24,7 +24,7 @@ export default defineLab({
     select: 21,
     message: 25,
     score: 54,
-    neighbours: 115,
+    neighbours: 25,
     affinity: 31,
     choose: 36,
   },
