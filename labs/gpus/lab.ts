@@ -11,7 +11,7 @@ export default defineLab({
     en: "You have built the core of dynamic resource allocation, and the all-or-nothing rule that batch schedulers use for training jobs.",
     zh: "你实现了动态资源分配（DRA）的核心，以及批处理调度器调度训练作业时所用的“全有或全无”规则。",
   },
-  stages: { devices: 15, search: 25, ledger: 25, gangs: 25 },
+  stages: { devices: 20, search: 37, ledger: 22, gangs: 18 },
   points: 20,
   files: [
     { path: "devices.ts", stage: "devices" },
