@@ -1,7 +1,29 @@
 import { mistakes } from "../../live/mistakes";
+import { applyInline } from "./central/apply-inline";
 import type { Showcases } from "./showcase";
 
 const showTaints = mistakes["node-health"]!.demo.at(-1)!;
+
+const applyLargePod = applyInline(`
+apiVersion: v1
+kind: Pod
+metadata: { name: report }
+spec:
+  containers:
+  - { name: report, image: "cruncher:1", resources: { requests: { cpu: 3 } } }`);
+
+/** Registers a webhook for bindings whose server can't be reached. */
+const breakBindings = applyInline(`
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: { name: offline }
+webhooks:
+- name: offline.example.com
+  clientConfig: { url: "https://samples.example.com/offline" }
+  rules:
+  - { apiGroups: [""], apiVersions: ["*"], operations: [CREATE], resources: [pods/binding] }
+  sideEffects: None
+  admissionReviewVersions: [v1]`);
 
 /** The labs about choosing a node for a pod, and running it there. */
 export const nodes: Showcases = {
@@ -12,11 +34,46 @@ export const nodes: Showcases = {
     },
     demonstrations: [
       {
+        file: "queueing_hints.ts",
+        commands: [
+          "kubectl apply -f heavy.yaml",
+          "sleep 3",
+          applyLargePod,
+          "sleep 2",
+          "kubectl label node n1 team=web",
+          "kubectl get pod report",
+          "kubectl scale deployment heavy --replicas=2",
+          "sleep 10",
+          "kubectl get pod report",
+        ],
+        outcome: {
+          en: "No node has room for `report`. A new label on a node can't change that, so your code lets the pod wait. When another pod is deleted, your code wakes it, and it runs.",
+          zh: "哪个节点都放不下 `report`。给节点加标签无济于事，所以你的代码让它继续等待。另一个 Pod 被删除后，你的代码唤醒了它，它随即开始运行。",
+        },
+      },
+      {
         file: "scheduler_cache.ts",
         commands: mistakes["scheduling-queue"]!.demo,
         outcome: {
           en: "Six pods wait while the nodes are cordoned, and uncordoning wakes them. Each node has room for one, so exactly three run.",
           zh: "节点被封锁期间，六个 Pod 都在等待，解除封锁后它们被唤醒。每个节点只放得下一个，所以正好有三个在运行。",
+        },
+      },
+      {
+        file: "failure_handler.ts",
+        commands: [
+          breakBindings,
+          "sleep 1",
+          applyLargePod,
+          "sleep 5",
+          "kubectl get pod report",
+          "kubectl delete validatingwebhookconfiguration offline",
+          "sleep 15",
+          "kubectl get pod report",
+        ],
+        outcome: {
+          en: "A webhook that can't be reached makes every binding fail. Each time, your code frees the pod's room and returns the pod to the queue. Once the webhook is deleted, the next attempt succeeds.",
+          zh: "一个连不上的 webhook 让每次绑定都失败。每失败一次，你的代码就释放这个 Pod 的位置，并让它归队。删除 webhook 之后，下一次尝试就成功了。",
         },
       },
     ],

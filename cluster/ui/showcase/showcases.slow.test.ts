@@ -107,6 +107,7 @@ const decided: Readonly<Record<string, RegExp>> = {
 const caughtUp = /etcd-1 +true +1 +(\d+) [^]*etcd-3 +false +1 +\1 /;
 const stoppedContainer = /crictl ps\nNODE.*\n$/;
 const retriedPod = /guestbook +0\/3[^]*guestbook +3\/3/;
+const pendingThenRunning = /^report +0\/1 +Pending[^]*^report +1\/1 +Running/m;
 const onlyPinned = /denied the request[^]*\npinned .*\n$/;
 
 /** The name of a mutant, or a text of the reference and its replacement. */
@@ -178,6 +179,16 @@ const ofDecisions: Readonly<Record<string, readonly [RegExp, RegExp, Fault]>> = 
     /^120\n([^]*Running){3}/m,
     /Checked 100 of 120 nodes, starting at (`n\d+`)[^]*starting at (?!\1)/,
     "always-from-the-first",
+  ],
+  "scheduling-queue/queueing_hints.ts": [
+    pendingThenRunning,
+    /`Node\/UpdateNodeLabel` doesn't wake `report`[^]*`AssignedPod\/Delete` wakes `report`/,
+    ['strategy = "QueueAfterBackoff";', ""],
+  ],
+  "scheduling-queue/failure_handler.ts": [
+    pendingThenRunning,
+    /Freed the room of `report` on `n\d`/,
+    "place-not-returned",
   ],
   "admission-chain/admission_chain.ts": [
     /"proxy","\/var\/run\/secrets/,

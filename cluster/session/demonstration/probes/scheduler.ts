@@ -1,12 +1,61 @@
+import { ActionType, type ClusterEvent } from "@reconcile/api";
+import type * as FailureHandler from "@/labs/scheduling-queue/solution/failure_handler";
+import type * as QueueingHints from "@/labs/scheduling-queue/solution/queueing_hints";
 import type * as SchedulerCache from "@/labs/scheduling-queue/solution/scheduler_cache";
 import type * as Cycle from "@/labs/scheduling-framework/solution/cycle";
 import type * as Gangs from "@/labs/gpus/solution/gangs";
 import type * as SelectVictims from "@/labs/preemption/solution/select_victims";
 import { pods } from "../objects";
-import { code, codeName, codeNames, nameWorkload, type Probes } from "../probe";
-import { watchCalls, watchInstances, watchResults } from "../watch";
+import { code, codeList, codeName, codeNames, nameWorkload, type Probes } from "../probe";
+import { onceForEach, watchCalls, watchInstances, watchResults } from "../watch";
+
+function nameEvent({ resource, actionType }: ClusterEvent): string {
+  const action = Object.entries(ActionType).find(([, bits]) => bits === actionType);
+  return code(action ? `${resource}/${action[0]}` : resource);
+}
 
 export const scheduler: Probes = {
+  "scheduling-queue/queueing_hints.ts": {
+    objects: [pods],
+    attach(file: typeof QueueingHints, { report }) {
+      watchResults(file, "isPodWorthRequeuing", (strategy, [info, { event }]) => {
+        const isYes = strategy !== "QueueSkip";
+        const name = codeName(info.podInfo.pod);
+        const plugins = codeList([...info.unschedulablePlugins, ...info.pendingPlugins]);
+        report({
+          call: "isPodWorthRequeuing",
+          isYes,
+          en: `The event ${nameEvent(event)} ${isYes ? "wakes" : "doesn't wake"} ${name}, which was rejected by ${plugins}.`,
+          zh: `${name} 被 ${plugins} 拒绝过，事件 ${nameEvent(event)} ${isYes ? "唤醒了它" : "没有唤醒它"}。`,
+        });
+      });
+    },
+  },
+  "scheduling-queue/failure_handler.ts": {
+    objects: [pods],
+    attach(file: typeof FailureHandler, { report }) {
+      const watchForgetting = onceForEach((cache: FailureHandler.FailureContext["cache"]) => {
+        const forgotten = new Set<string | undefined>();
+        watchResults(cache, "forgetPod", (_, [pod]) => forgotten.add(pod.metadata?.uid));
+        return forgotten;
+      });
+      watchCalls(file, "handleBindingCycleFailure", ([{ cache }, , assumed]) => {
+        const forgotten = watchForgetting(cache);
+        forgotten.clear();
+        return () => {
+          const isYes = forgotten.has(assumed.metadata?.uid);
+          const name = codeName(assumed);
+          const node = code(assumed.spec?.nodeName);
+          report({
+            call: "handleBindingCycleFailure",
+            isYes,
+            en: `${isYes ? "Freed" : "Kept"} the room of ${name} on ${node} after its binding failed.`,
+            zh: `${name} 绑定失败后，${isYes ? "释放" : "保留"}了它在 ${node} 上的位置。`,
+          });
+        };
+      });
+    },
+  },
   "scheduling-queue/scheduler_cache.ts": {
     objects: [pods],
     attach(file: typeof SchedulerCache, { report }) {
