@@ -35,6 +35,12 @@ export interface ClusterOptions {
   readonly usage?: readonly ImageUsage[] | undefined;
   /** Whether nginx and httpd listen only on port 80, and two containers cannot share a port. */
   readonly hasRealPorts?: boolean | undefined;
+  /**
+   * Whether the csi lab's code decides what a pod finds in its volume. The kubelet then calls
+   * `reconcileVolume`, and a container reaches its files through the driver's mounts. Claims must
+   * ask for 10Gi or more, because that function repeats CreateVolume with this size.
+   */
+  readonly mountsThroughDriver?: boolean | undefined;
   /** Whether Events, logs and reviews are those of release 1.1, on which its recordings depend. */
   readonly isBehaviorVersion1?: boolean | undefined;
   /** The add-ons to run, by default all. A trace with fewer processes is easier to read. */

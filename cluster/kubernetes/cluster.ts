@@ -63,6 +63,7 @@ export class Cluster {
   });
   readonly hasRealPorts: boolean;
   readonly isBehaviorVersion1: boolean;
+  readonly #mountsThroughDriver: boolean;
   readonly #addons: readonly Addon[];
   readonly #usage: readonly ImageUsage[];
   readonly #registry: AnyImageRegistry;
@@ -80,6 +81,7 @@ export class Cluster {
       program,
       usage = [],
       hasRealPorts = false,
+      mountsThroughDriver = false,
       isBehaviorVersion1 = false,
       addons = everyAddon,
       autoscaling,
@@ -103,6 +105,7 @@ export class Cluster {
     this.#addons = addons;
     this.#usage = usage;
     this.hasRealPorts = hasRealPorts;
+    this.#mountsThroughDriver = mountsThroughDriver;
     this.isBehaviorVersion1 = isBehaviorVersion1;
     this.#connector = connector;
     this.#registry = new AnyImageRegistry(program);
@@ -265,6 +268,7 @@ export class Cluster {
         capacity,
         usage: this.#usage,
         hasRealPorts: this.hasRealPorts,
+        mountsThroughDriver: this.#mountsThroughDriver,
         isBehaviorVersion1: this.isBehaviorVersion1,
         connector: this.#connector,
         ...surroundings,

@@ -31,8 +31,9 @@ export interface LiveOptions extends Partial<ClusterShape> {
   readonly newSimulation?: (options: SimulationOptions) => Simulation;
   readonly seed?: number;
   readonly replacements?: Replacements;
-  /** `ClusterOptions` describes these two. */
+  /** `ClusterOptions` describes these three. */
   readonly hasRealPorts?: boolean;
+  readonly mountsThroughDriver?: boolean;
   readonly isBehaviorVersion1?: boolean;
   /** The virtual time at which it boots, in ms. */
   readonly startAt?: number;
@@ -115,6 +116,7 @@ export class LiveCluster {
     memory,
     usage,
     hasRealPorts,
+    mountsThroughDriver,
     isBehaviorVersion1,
     listRate,
     addons = ["raft", "standby", "autoscaler"],
@@ -154,6 +156,7 @@ export class LiveCluster {
         .map((name) => newNode(name, { labels: { type: "hollow" } })),
       usage,
       hasRealPorts,
+      mountsThroughDriver,
       isBehaviorVersion1,
       proxies: smallCluster,
       connector: this.network,

@@ -12,7 +12,7 @@ import {
 import { HttpServer } from "@/labs/world/http/server";
 import { RESTClusterClient } from "@/cluster/basics/client/client";
 import { type ClusterClient, selecting } from "@/cluster/basics/client/cluster-client";
-import type { ClientParts, NodeParts } from "./parts";
+import type { ClientParts, NodeParts, StorageParts } from "./parts";
 import { withAddresses } from "../node/addresses";
 import { recordContainerEvents, withMadeUpNotice } from "../node/container-events";
 import { errorResponse } from "@/labs/world/apiserver/responses";
@@ -30,6 +30,7 @@ import { Heartbeat } from "../node/heartbeat";
 import type { Machine } from "./machine";
 import { atSocket } from "../node/socket";
 import { VolumeManager } from "../storage/volume-manager";
+import { createVolumeReconciler } from "../storage/volume-reconciler";
 
 /** The kubelet as a process: it registers its node, hears of the pods that are bound to it, and runs them on its machine. */
 export class KubeletProcess implements AsyncComponent {
@@ -50,7 +51,7 @@ export class KubeletProcess implements AsyncComponent {
   /** @param node what it registers, beside what the machine knows itself */
   constructor(
     capabilities: Capabilities,
-    parts: ClientParts & NodeParts,
+    parts: ClientParts & NodeParts & StorageParts,
     machine: Machine,
     node: Node,
   ) {
@@ -69,10 +70,15 @@ export class KubeletProcess implements AsyncComponent {
     );
     const measure = () => ({ conditions: [this.#pressure.condition] });
     this.#heartbeat = new Heartbeat(this.#client, this.#node, clock, measure, log);
+    const driver = atSocket(machine.csi, clock);
+    const controller = machine.csiController && atSocket(machine.csiController, clock);
     this.#volumes = new VolumeManager({
       ...{ clock, disk, log, client: this.#client, nodeName: name },
       runtime: atSocket(machine.runtime, clock),
-      driver: atSocket(machine.csi, clock),
+      driver,
+      reconcile:
+        controller &&
+        createVolumeReconciler(parts.reconcileVolume, { controller, node: () => driver }, disk),
       podOf: (uid) =>
         this.#pods
           .getIndexer()

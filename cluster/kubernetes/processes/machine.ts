@@ -1,4 +1,5 @@
 import type {
+  CSIController,
   Clock,
   ImageService,
   Random,
@@ -22,6 +23,7 @@ import { withStagingFolder } from "@/labs/world/storage/staging-folder";
 import { StorageNode } from "@/labs/world/storage/storage-node";
 import { addressesOf } from "../node/addresses";
 import { CNIPodNetwork } from "../network/pod-network";
+import { targetPathOf } from "../storage/volumes";
 
 export interface MachineOptions {
   readonly name: string;
@@ -35,6 +37,7 @@ export interface MachineOptions {
   readonly capacity: ResourceList | undefined;
   readonly usage: readonly ImageUsage[];
   readonly hasRealPorts?: boolean;
+  readonly mountsThroughDriver?: boolean;
   readonly isBehaviorVersion1?: boolean;
   /** The disks and mounts from before a reboot. */
   readonly storage?: StorageNode;
@@ -72,6 +75,8 @@ export class Machine {
   readonly random: Random;
   /** The driver for volumes, as far as it runs on each node. */
   readonly csi: ReturnType<StorageParts["csiNode"]>;
+  /** The rest of the driver. It is set only with `mountsThroughDriver`. */
+  readonly csiController: CSIController | undefined;
 
   constructor(
     {
@@ -85,6 +90,7 @@ export class Machine {
       capacity,
       usage,
       hasRealPorts = false,
+      mountsThroughDriver = false,
       isBehaviorVersion1 = false,
       storage,
     }: MachineOptions,
@@ -100,6 +106,7 @@ export class Machine {
     this.netfilter = new Netfilter(parts.balancer(clock, random));
     this.storage = storage ?? new StorageNode(cloud.disks, name);
     this.csi = withStagingFolder(parts.csiNode(this.storage, name), this.storage);
+    this.csiController = mountsThroughDriver ? parts.csiController(cloud.disks) : undefined;
     this.clock = clock;
     this.random = random;
     this.connector = connector;
@@ -112,7 +119,10 @@ export class Machine {
     this.volumeFiles = {
       pods: new Map(),
       host: cloud.machineFiles(name),
-      remote: (volume) => cloud.volumeFiles(volume),
+      remote: (volume, pod) =>
+        mountsThroughDriver && volume.spec?.csi
+          ? this.storage.resolve(targetPathOf(volume, pod))
+          : { files: cloud.volumeFiles(volume), path: "" },
     };
     const images = parts.images(registry);
     this.images = images;

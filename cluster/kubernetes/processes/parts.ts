@@ -7,6 +7,7 @@ import type { CustomResourceParts } from "@/labs/crd/registry/custom-resources";
 import { referenceParts as referenceCustomResources } from "@/labs/crd/registry/reference";
 import { ControllerServer } from "@/labs/csi/solution/controller";
 import { NodeServer } from "@/labs/csi/solution/node";
+import { reconcileVolume } from "@/labs/csi/solution/volume_manager";
 import { Images } from "@/labs/cri/solution/images";
 import { ContainerRuntime, type RuntimeParts } from "@/labs/cri/solution/runtime";
 import {
@@ -119,6 +120,8 @@ export interface StorageParts {
     mounter: Mounter,
     node: string,
   ) => CSINodeService & Pick<NodeServer, "nodeGetInfo">;
+  /** Only a cluster with `mountsThroughDriver` calls it. */
+  readonly reconcileVolume: typeof reconcileVolume;
 }
 
 /** A whole scheduler, and what of it is shown. */
@@ -174,6 +177,7 @@ export const referenceParts: ClusterParts = {
   networkPlugin: (network, addresses) => new Bridge(network, new HostLocal(addresses)),
   csiController: (cloud) => new ControllerServer(cloud),
   csiNode: (mounter, node) => new NodeServer(mounter, node),
+  reconcileVolume,
   syncRoutes,
   dns: dnsParts,
   syncFirewall: syncNode,

@@ -14,6 +14,8 @@ import { wrapped } from "@/labs/world/wrapped";
 import type { ClusterClient } from "@/cluster/basics/client/cluster-client";
 import { changeNodeStatus } from "@/cluster/basics/client/node-status";
 import type { NodeServer } from "@/labs/csi/solution/node";
+import type { VolumeUser } from "@/labs/csi/solution/volume_calls";
+import type { VolumeReconciler } from "./volume-reconciler";
 import { attachedName, claimsOf, isBound, isTerminated, volumeCalls } from "./volumes";
 
 /** So long a pod's start waits for a volume to be attached, and so often is looked, in ms. Later, the kubelet tries the whole pod again. */
@@ -41,6 +43,8 @@ export interface VolumeManagerOptions {
   readonly nodeName: string;
   readonly runtime: RuntimeService;
   readonly driver: CSINodeService & Pick<NodeServer, "nodeGetInfo">;
+  /** If it is set, it decides which calls the driver gets. */
+  readonly reconcile?: VolumeReconciler | undefined;
   /** The pod of that uid, as the API server has it. */
   readonly podOf: (uid: string) => Pod | undefined;
   /** Hears which volume is behind each claim of a pod that is starting. */
@@ -126,10 +130,11 @@ export class VolumeManager {
     };
     // One operation per volume, as upstream: a slow unmount would otherwise delete the new mount's record.
     if (this.#unmounting === record.name) throw unavailable(`${record.name} is being unmounted`);
-    const { disk, nodeName } = this.#options;
+    const { disk, nodeName, reconcile } = this.#options;
     disk.write(keyOf(record), record as never);
     disk.sync();
     await this.#waitUntilAttached(record.name);
+    if (reconcile) return reconcile(record.claim, this.#usersOf(record.name));
     const calls = volumeCalls({ node: () => this.#options.driver }, record.claim);
     await calls.stage(record.handle, nodeName);
     await calls.publish(record.handle, { pod, node: nodeName });
@@ -167,13 +172,15 @@ export class VolumeManager {
   }
 
   async #unmount(record: MountRecord): Promise<void> {
-    const { disk, client, nodeName } = this.#options;
-    const { pod, handle, name } = record;
-    const calls = volumeCalls({ node: () => this.#options.driver }, record.claim);
-    await calls.unpublish(handle, { pod, node: nodeName });
-    const isShared = () => this.#records().some((one) => one.name === name && one.pod !== pod);
+    const { disk, client, nodeName, reconcile } = this.#options;
+    const { pod, claim, handle, name } = record;
+    const calls = volumeCalls({ node: () => this.#options.driver }, claim);
+    const listOthers = () => this.#usersOf(name).filter((user) => user.pod !== pod);
+    const isShared = () => listOthers().length > 0;
+    if (reconcile) await reconcile(claim, listOthers());
+    else await calls.unpublish(handle, { pod, node: nodeName });
     if (!isShared()) {
-      await calls.unstage(handle, nodeName);
+      if (!reconcile) await calls.unstage(handle, nodeName);
       await changeNodeStatus(client, nodeName, ({ volumesInUse = [] }) =>
         volumesInUse.includes(name) && !isShared()
           ? { volumesInUse: volumesInUse.filter((one) => one !== name) }
@@ -182,6 +189,12 @@ export class VolumeManager {
     }
     disk.delete(keyOf(record));
     disk.sync();
+  }
+
+  /** Returns the pods that have a record for this volume. */
+  #usersOf(name: string): VolumeUser[] {
+    const records = this.#records().filter((record) => record.name === name);
+    return records.map(({ pod }) => ({ pod, node: this.#options.nodeName }));
   }
 
   #records(): MountRecord[] {

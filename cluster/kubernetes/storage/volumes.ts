@@ -70,3 +70,8 @@ export function isTerminated({ status }: Pod): boolean {
 export function volumeCalls(driver: Partial<CSIDriverClient>, claimUid = ""): VolumeCalls {
   return new VolumeCalls(driver as CSIDriverClient, claimUid);
 }
+
+/** The folder on the node at which the driver mounts a volume for a pod. */
+export function targetPathOf({ spec }: PersistentVolume, { metadata }: Pod): string {
+  return volumeCalls({}, spec?.claimRef?.uid).targetPath(metadata?.uid ?? "");
+}

@@ -83,7 +83,7 @@ export class VolumeCalls {
     return this.#driver.node(node).nodePublishVolume({
       volumeId,
       stagingTargetPath: this.#stagingPath,
-      targetPath: this.#targetPath(pod),
+      targetPath: this.targetPath(pod),
       volumeCapability,
       readonly: false,
     });
@@ -91,7 +91,7 @@ export class VolumeCalls {
 
   /** NodeUnpublishVolume. */
   unpublish(volumeId: string, { node, pod }: VolumeUser): Promise<void> {
-    const request = { volumeId, targetPath: this.#targetPath(pod) };
+    const request = { volumeId, targetPath: this.targetPath(pod) };
     return this.#driver.node(node).nodeUnpublishVolume(request);
   }
 
@@ -99,7 +99,7 @@ export class VolumeCalls {
     return `/kubelet/plugins/${this.#name}/globalmount`;
   }
 
-  #targetPath(pod: string): string {
+  targetPath(pod: string): string {
     return `/kubelet/pods/${pod}/volumes/${this.#name}/mount`;
   }
 }

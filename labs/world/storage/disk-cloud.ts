@@ -79,6 +79,11 @@ export class DiskCloud implements CloudDisks {
     return disk?.attachments.some((each) => each.node === node) ? disk : undefined;
   }
 
+  /** Returns what is on a disk, whether it is attached or not. */
+  contentsOf(diskId: string): DiskContents | undefined {
+    return this.#disks.get(diskId)?.contents;
+  }
+
   async listDisks(): Promise<CloudDisk[]> {
     return [...this.#disks.values()].map(shown);
   }

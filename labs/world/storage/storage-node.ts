@@ -111,6 +111,12 @@ export class StorageNode implements Mounter {
     return contents.files.get(at);
   }
 
+  /** Returns the files of the disk that a path leads to, and the path among them. */
+  resolve(path: string): { readonly files: Map<string, string>; readonly path: string } {
+    const { contents, at } = this.#tree(path);
+    return { files: contents.files, path: at };
+  }
+
   /** For the trace. */
   show(): Json {
     return {

@@ -37,8 +37,8 @@ export interface VolumeFiles {
   readonly pods: Map<string, Map<string, VolumeRoot>>;
   /** The node's own disk, for hostPath and local volumes. */
   readonly host: Files;
-  /** The contents of a volume that every node can reach. */
-  remote(volume: PersistentVolume): Files;
+  /** The contents of a volume that every node can reach, as a pod gets them. */
+  remote(volume: PersistentVolume, pod: Pod): VolumeRoot;
 }
 
 /** Undefined for a volume that the pod itself fills. */
@@ -114,9 +114,7 @@ export class PodVolumes {
   #connect(pod: Pod, { name }: Volume, storage: PersistentVolume): void {
     const { hostPath, local } = storage.spec ?? {};
     const onNode = hostPath ?? (local && { path: local.path, type: "Directory" });
-    const root = onNode
-      ? this.#onNode(pod, onNode)
-      : { files: this.#files.remote(storage), path: "" };
+    const root = onNode ? this.#onNode(pod, onNode) : this.#files.remote(storage, pod);
     this.#rootsOf(pod).set(name, root);
   }
 
