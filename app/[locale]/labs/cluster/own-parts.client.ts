@@ -1,7 +1,7 @@
 import { packMix } from "@/cluster/ui/store/mix-files";
 import type { CodeOrigin, OwnParts } from "@/cluster/ui/store/services";
 import { evidenceOf } from "@/lib/contract/evidence";
-import { filesAfterMilestone, type LabWithMilestone, type Mix } from "@/lib/contract/mix";
+import { filesAfterMilestone, finishedFiles, type LabWithMilestone, type Mix } from "@/lib/contract/mix";
 import type { SourceFiles } from "@/lib/contract/report";
 import { computeLabStatus } from "@/lib/contract/stage-status";
 import type { CompiledFor, CompileResult } from "@/lib/grader/compile";
@@ -18,6 +18,8 @@ type PartLab = CompiledFor & LabWithMilestone;
 interface Options extends Pick<CompiledFor, "rounds"> {
   /** Whether the finished files of a lab that has not been passed count too. */
   readonly runsMixes: boolean;
+  /** By lab, the stages that a track takes. Like a milestone, they let files run without a tested mix. */
+  readonly trackStages?: Readonly<Record<string, readonly string[]>>;
 }
 
 /** A student's code for one part. Without `files`, it could not be found. */
@@ -32,7 +34,7 @@ interface FoundCode {
 export async function ownParts(
   urls: ClusterUrls,
   labs: readonly string[],
-  { runsMixes, rounds }: Options,
+  { runsMixes, rounds, trackStages }: Options,
 ): Promise<OwnParts> {
   const progress = await knownProgress().catch(() => null);
   const { evidence } = currentReader();
@@ -51,7 +53,7 @@ export async function ownParts(
         const lab = (await known)[id];
         if (!lab) return;
         const { pass, done } = computeLabStatus({ id, stages: lab.groups }, evidence);
-        const search = { progress, id, lab, urls, done };
+        const search = { progress, id, lab, urls, done, onTrack: trackStages?.[id] };
         let versions: FoundCode[] = [];
         if (pass) versions = await findWhole(search);
         else if (runsMixes) versions = await findMixes(search);
@@ -83,6 +85,13 @@ interface Search {
   readonly urls: ClusterUrls;
   /** The ids of the student's finished stages. */
   readonly done: readonly string[];
+  readonly onTrack: readonly string[] | undefined;
+}
+
+/** Returns the finished files, or none before the student has done the milestone or the track's stages. */
+function listFinished({ lab, onTrack }: Search, done: readonly string[]): string[] {
+  const isTrackDone = onTrack?.every((stage) => done.includes(stage));
+  return isTrackDone ? finishedFiles(lab, done) : filesAfterMilestone(lab, done);
 }
 
 const listEditable = ({ files }: PartLab): string[] =>
@@ -103,12 +112,12 @@ async function findWhole({ progress, id, lab, urls }: Search): Promise<FoundCode
  * on, a submission or the draft has those.
  */
 async function findMixes(search: Search): Promise<FoundCode[]> {
-  const { progress, id, lab, urls, done } = search;
+  const { progress, id, urls, done } = search;
   const stored = await loadMix(progress, id).catch(() => undefined);
   const mix = stored?.assets === urls.assets ? stored : undefined;
   const tested: FoundCode = { files: mix?.files, own: mix?.own, origin: "mix" };
   const isInMix = (path: string): boolean => mix?.own.includes(path) ?? false;
-  const finished = filesAfterMilestone(lab, done);
+  const finished = listFinished(search, done);
   if (finished.every(isInMix)) return stored ? [tested] : [];
   const searches = await Promise.allSettled([mixSubmission(search), mixDraft(search, finished)]);
   const found = searches.flatMap((each) => (each.status === "fulfilled" && each.value) || []);
@@ -124,7 +133,7 @@ async function mixSubmission(search: Search): Promise<FoundMix | undefined> {
   if (progress.owner === null) return undefined;
   const submission = await findFurthestSubmission(id, lab.groups);
   if (!submission) return undefined;
-  const finished = filesAfterMilestone(lab, submission.status.done);
+  const finished = listFinished(search, submission.status.done);
   return { ...(await mixFiles(search, submission.files, finished)), origin: "submission" };
 }
 

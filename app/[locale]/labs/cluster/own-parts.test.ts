@@ -61,8 +61,8 @@ function storeMix(...names: string[]) {
 }
 
 /** Where the running files come from, and their paths. */
-async function running() {
-  const { files, origins, unavailable } = await ownParts(urls, ["queue"], { runsMixes: true });
+async function running(trackStages?: Record<string, string[]>) {
+  const { files, origins, unavailable } = await ownParts(urls, ["queue"], { runsMixes: true, trackStages });
   return unavailable.length > 0 ? "unavailable" : [origins?.queue, ...listOwnFiles(files.queue)];
 }
 
@@ -80,6 +80,12 @@ it.each([
   storeMix("a");
   browser.draft["b.ts"] = text;
   expect(await running()).toEqual(["mix", "a.ts"]);
+});
+
+it("runs the files of a track's stages without a tested mix, also before the milestone", async () => {
+  browser.reader.evidence = passesOf({ stages: ["queue/b"] });
+  expect(await running({ queue: ["b"] })).toEqual(["draft", "b.ts"]);
+  expect(await running({ queue: ["b", "c"] })).toEqual([undefined]);
 });
 
 it("runs no file that has a stub or is the starter", async () => {

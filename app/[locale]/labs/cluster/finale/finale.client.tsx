@@ -45,10 +45,11 @@ export function OwnFinale({ urls, project, labs, ending, ...page }: Props): Reac
   const reader = useReader();
   const [services] = useState((): FinaleServices => {
     const ids = labs.map(({ id }) => id);
+    const trackStages = Object.fromEntries(labs.map(({ id, needed }) => [id, needed]));
     return {
       openSandbox: () =>
         openWorker(urls.frame, `${urls.assets}/finale.js`, `${urls.assets}/kit.json`),
-      ownParts: () => ownParts(urls, ids, { runsMixes: true, rounds: 0 }),
+      ownParts: () => ownParts(urls, ids, { runsMixes: true, rounds: 0, trackStages }),
       compileDrafts: (finished) => compileDrafts(urls, ids, finished),
       zipProject: (own) => zipProject(project, own, page.locale),
       loadDraft,
