@@ -2,6 +2,7 @@ import type { CodeLine, ConsoleLine, ConsoleOutput } from "./protocol";
 
 interface Call extends Omit<ConsoleLine, "count"> {
   readonly time: number;
+  readonly index: number;
 }
 
 const longestLine = 1_500;
@@ -13,16 +14,22 @@ const mostLines = 50;
 export class ConsoleLog {
   #calls: Call[] = [];
   #dropped = 0;
+  #count = 0;
+
+  /** How many lines have been logged. It tells apart moments within one virtual instant. */
+  get count(): number {
+    return this.#count;
+  }
 
   add(text: string, origin: { time: number; process: string; at: CodeLine | undefined }): void {
-    this.#calls.push({ ...origin, text: text.slice(0, longestLine) });
+    this.#calls.push({ ...origin, index: this.#count++, text: text.slice(0, longestLine) });
     if (this.#calls.length > mostCalls)
       this.#dropped += this.#calls.splice(0, mostCalls / 2).length;
   }
 
-  /** Removes the output up to a time, and returns its latest lines. Equal lines in a row are counted. */
-  take(until: number): ConsoleOutput | undefined {
-    const calls = this.#calls.filter(({ time }) => time <= until);
+  /** Removes the output up to a time and a count, and returns its latest lines. Equal lines in a row are counted. */
+  take(until: number, count = Infinity): ConsoleOutput | undefined {
+    const calls = this.#calls.filter(({ time, index }) => time <= until && index < count);
     if (calls.length === 0) return undefined;
     this.#calls = this.#calls.slice(calls.length);
     const all: ConsoleLine[] = [];

@@ -52,6 +52,8 @@ class StrictSimulation extends Simulation {
 
 interface ReachedStop extends Omit<Stop, "decisions"> {
   readonly decisions: readonly LoggedDecision[];
+  /** How many lines the console had by then. */
+  readonly logged: number;
 }
 
 /**
@@ -153,10 +155,11 @@ export abstract class FinaleRun<View> {
     const findStop = ({ part, time }: LoggedDecision): ReachedStop | undefined =>
       this.#stops.find((stop) => stop.part === part && this.#chapterStart + stop.time >= time) ??
       this.#stops.at(-1);
-    const stops = this.#stops.map((stop) => {
-      const added = broken.filter((decision) => findStop(decision) === stop);
+    const stops = this.#stops.map((reached) => {
+      const { logged, ...stop } = reached;
+      const added = broken.filter((decision) => findStop(decision) === reached);
       const decisions = selectDecisions([...stop.decisions, ...added]);
-      return { ...stop, decisions, console: this.#console.take(this.#chapterStart + stop.time) };
+      return { ...stop, decisions, console: this.#console.take(this.#chapterStart + stop.time, logged) };
     });
     return { stops, outcome: this.#outcome };
   }
@@ -224,6 +227,7 @@ export abstract class FinaleRun<View> {
       time: time - this.#chapterStart,
       places: { ...places, ...marks },
       decisions,
+      logged: this.#console.count,
       transcript: this.#printed || undefined,
     });
     this.#printed = "";
