@@ -159,7 +159,11 @@ export abstract class FinaleRun<View> {
       const { logged, ...stop } = reached;
       const added = broken.filter((decision) => findStop(decision) === reached);
       const decisions = selectDecisions([...stop.decisions, ...added]);
-      return { ...stop, decisions, console: this.#console.take(this.#chapterStart + stop.time, logged) };
+      return {
+        ...stop,
+        decisions,
+        console: this.#console.take(this.#chapterStart + stop.time, logged),
+      };
     });
     return { stops, outcome: this.#outcome };
   }

@@ -1,7 +1,12 @@
 import { packMix } from "@/cluster/ui/store/mix-files";
 import type { CodeOrigin, OwnParts } from "@/cluster/ui/store/services";
 import { evidenceOf } from "@/lib/contract/evidence";
-import { filesAfterMilestone, finishedFiles, type LabWithMilestone, type Mix } from "@/lib/contract/mix";
+import {
+  filesAfterMilestone,
+  finishedFiles,
+  type LabWithMilestone,
+  type Mix,
+} from "@/lib/contract/mix";
 import type { SourceFiles } from "@/lib/contract/report";
 import { computeLabStatus } from "@/lib/contract/stage-status";
 import type { CompiledFor, CompileResult } from "@/lib/grader/compile";

@@ -62,7 +62,10 @@ function storeMix(...names: string[]) {
 
 /** Where the running files come from, and their paths. */
 async function running(trackStages?: Record<string, string[]>) {
-  const { files, origins, unavailable } = await ownParts(urls, ["queue"], { runsMixes: true, trackStages });
+  const { files, origins, unavailable } = await ownParts(urls, ["queue"], {
+    runsMixes: true,
+    trackStages,
+  });
   return unavailable.length > 0 ? "unavailable" : [origins?.queue, ...listOwnFiles(files.queue)];
 }
 
