@@ -23,6 +23,10 @@ export interface Output {
   readonly text: string;
 }
 
+/** Returns the output as the terminal shows it. */
+export const toTranscript = (output: readonly Output[]): string =>
+  output.map(({ kind, text }) => (kind === "command" ? `$ ${text}` : text)).join("");
+
 export interface SessionOptions extends LiveOptions {
   readonly locale?: keyof Text;
   /** It decides the seed and the shape of the cluster. */
@@ -215,9 +219,7 @@ export class Session {
     await this.tick(0);
     this.run(lines, true);
     await this.tick(0);
-    return this.takeOutput()
-      .map(({ kind, text }) => (kind === "command" ? `$ ${text}` : text))
-      .join("");
+    return toTranscript(this.takeOutput());
   }
 
   async #boot(

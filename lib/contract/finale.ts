@@ -28,11 +28,11 @@ export const finales = {
   node: {
     path: "/labs/cluster/finale/node",
     parts: {
-      kubelet: { kubelet: [] },
-      cri: { cri: [] },
-      cni: { cni: [] },
-      "kube-proxy": { "kube-proxy": [] },
-      csi: { csi: [] },
+      kubelet: { kubelet: ["restarts.ts", "actions.ts", "sync_pod.ts", "pleg.ts", "kubelet.ts"] },
+      cri: { cri: ["layers.ts", "bundle.ts", "runtime.ts"] },
+      cni: { cni: ["ranges.ts", "host_local.ts", "bridge.ts", "node_routes.ts"] },
+      "kube-proxy": { "kube-proxy": ["endpoints.ts", "policies.ts", "addresses.ts", "proxier.ts"] },
+      csi: { csi: ["volumes.ts", "attach.ts", "staging.ts", "publishing.ts", "volume_manager.ts"] },
     },
   },
 } as const;

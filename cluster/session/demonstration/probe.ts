@@ -48,6 +48,9 @@ export const isInDefault = (object: KubernetesObject | undefined): boolean =>
 
 export const code = (value: unknown): string => `\`${String(value)}\``;
 
+/** Six digits tell a node's containers apart, and are enough for `crictl`. */
+export const shortenId = (id: string): string => id.slice(0, 6);
+
 export const codeName = (object: KubernetesObject | undefined): string =>
   code(object?.metadata?.name);
 

@@ -49,6 +49,15 @@ export const nodes: Probes = {
         const name = codeName(args[0]);
         const runtime = createForwarder(args[3].runtime);
         args[3] = { ...args[3], runtime };
+        watchCalls(runtime, "runPodSandbox", () =>
+          report({
+            call: "syncPod",
+            isRoutine: true,
+            tag: "sandbox",
+            en: `Asked the runtime for a sandbox for ${name}.`,
+            zh: `请运行时为 ${name} 创建沙箱。`,
+          }),
+        );
         watchResults(runtime, "startContainer", () =>
           report({
             call: "syncPod",
@@ -100,6 +109,14 @@ export const nodes: Probes = {
             call: "runPodSandbox",
             en: `Set up a sandbox for ${code(metadata.name)}.`,
             zh: `为 ${code(metadata.name)} 建好了沙箱。`,
+          }),
+        );
+        watchResults(runtime, "stopPodSandbox", () =>
+          report({
+            call: "stopPodSandbox",
+            isRoutine: true,
+            en: "Stopped the sandbox.",
+            zh: "停止了沙箱。",
           }),
         );
         for (const oci of new Set(Object.values(handlers))) {
