@@ -97,16 +97,30 @@
   zh: 需要新沙箱的原因；沙箱可用时为 ""。
 - en: Given. Whether the pod needs a new sandbox.
   zh: 已给出。判断 Pod 是否需要新沙箱。
-- en: Stage 2. Compares the pod's spec with the runtime's state, and returns the actions to take.
-  zh: 阶段 2。对比 Pod 的 spec 和运行时的实际状态，返回要执行的动作。
+- en: Given. Compares the pod's spec with the runtime's state, and returns the actions to take.
+  zh: 已给出。对比 Pod 的 spec 和运行时的实际状态，返回要执行的动作。
+- en: Given. Returns the actions for a new sandbox. Everything starts over, except for work that has finished.
+  zh: 已给出。返回需要新沙箱时的动作。除了已完成的工作，一切从头开始。
+- en: Given. Adds the actions for the regular containers to those for the init containers.
+  zh: 已给出。在 Init 容器的动作之外，再加上普通容器的动作。
+- en: Sidecars alone do not keep a pod alive.
+  zh: 只剩 sidecar 的话，Pod 不会继续运行。
+- en: True if no regular container will keep running or be started.
+  zh: 没有普通容器会继续运行或需要启动时为 true。
+- en: Indexes into the pod's `containers`, in ascending order.
+  zh: Pod 的 `containers` 中的下标，从小到大排列。
+- en: Stage 2. Returns the regular containers to start in a usable sandbox, and whether the pod is finished. Stage 3 adds the containers to stop.
+  zh: 阶段 2。沙箱可用时，返回要启动的普通容器，以及 Pod 是否已结束。阶段 3 再加上要停止的容器。
 - en: The statuses of both init and regular containers, or undefined if they are not known yet.
   zh: Init 容器和普通容器的状态列表；尚未获取到时为 undefined。
-- en: "Stage 6. Returns the `ContainersReady` condition: whether all regular containers and sidecars are ready."
-  zh: 阶段 6。返回 `ContainersReady`：普通容器和 sidecar 是否都已就绪。
-- en: Stage 6. Returns the `Ready` condition, which decides whether Services send traffic to the pod.
-  zh: 阶段 6。返回 `Ready`，它决定 Service 是否把流量发给该 Pod。
-- en: "Stage 6. Returns the `Initialized` condition: whether initialization is complete."
-  zh: 阶段 6。返回 `Initialized`：Pod 是否已完成初始化。
+- en: "Stage 7. Returns the `ContainersReady` condition: whether all regular containers and sidecars are ready."
+  zh: 阶段 7。返回 `ContainersReady`：普通容器和 sidecar 是否都已就绪。
+- en: This placeholder is enough for the sync loop.
+  zh: 这个占位实现足以让同步循环运行。
+- en: Stage 7. Returns the `Ready` condition, which decides whether Services send traffic to the pod.
+  zh: 阶段 7。返回 `Ready`，它决定 Service 是否把流量发给该 Pod。
+- en: "Stage 7. Returns the `Initialized` condition: whether initialization is complete."
+  zh: 阶段 7。返回 `Initialized`：Pod 是否已完成初始化。
 - en: "Given. Returns the `PodReadyToStartContainers` condition: whether the pod has a sandbox with a network."
   zh: 已给出。返回 `PodReadyToStartContainers`：Pod 是否已有配好网络的沙箱。
 - en: Given. Returns the names of the containers that have no status (`unknown`), and of those that fail `isMet` (`unmet`).
@@ -119,14 +133,14 @@
   zh: 测量的时间，单位毫秒。
 - en: "A pod and its usage of each resource: `memory`, `ephemeral-storage`, `inodes` and `pids`. `usage` is absent if there are no statistics for the pod."
   zh: Pod 及其各项资源的用量：`memory`、`ephemeral-storage`、`inodes`、`pids`。没有统计数据时，`usage` 不存在。
-- en: Stage 11. Returns the thresholds that are met, meaning that too little of the resource is available.
-  zh: 阶段 11。返回已触发的阈值，即可用量已经不足的那些。
-- en: Stage 11. Returns the thresholds that have been met for at least their grace period.
-  zh: 阶段 11。返回持续触发已满宽限期的阈值。
+- en: Stage 15. Returns the thresholds that are met, meaning that too little of the resource is available.
+  zh: 阶段 15。返回已触发的阈值，即可用量已经不足的那些。
+- en: Stage 15. Returns the thresholds that have been met for at least their grace period.
+  zh: 阶段 15。返回持续触发已满宽限期的阈值。
 - en: "@param observedAt the time at which each threshold was first met, in ms"
   zh: "@param observedAt 各阈值开始触发的时间，单位毫秒"
-- en: Stage 11. Returns the pods in eviction order.
-  zh: 阶段 11。按驱逐的先后顺序返回各 Pod。
+- en: Stage 15. Returns the pods in eviction order.
+  zh: 阶段 15。按驱逐的先后顺序返回各 Pod。
 - en: Given. Returns the pod's usage minus its request. Inodes and pids cannot be requested, so their request is 0.
   zh: 已给出。返回用量减去 request 的差值。inode 和 PID 不能设置 request，按 0 计算。
 - en: Helpers for image names. Given.
@@ -173,34 +187,34 @@
   zh: Pod 的 `initContainers` 中的下标，按升序排列。
 - en: Whether an init container is a sidecar, which keeps running alongside the regular containers.
   zh: 判断 Init 容器是否为 sidecar。sidecar 会与普通容器一起持续运行。
-- en: Stage 3. Returns whether the pod is initialized, and which init containers to start or stop.
-  zh: 阶段 3。返回 Pod 是否已完成初始化，以及要启动或停止哪些 Init 容器。
+- en: Stage 4. Returns whether the pod is initialized, and which init containers to start or stop.
+  zh: 阶段 4。返回 Pod 是否已完成初始化，以及要启动或停止哪些 Init 容器。
 - en: The configured pod sources. No pod is removed until all of them have reported.
   zh: 已配置的 Pod 来源。要等所有来源都上报过，才会清理 Pod。
 - en: How often the kubelet lists the runtime's containers, in ms.
   zh: 轮询运行时的间隔，单位毫秒。
 - en: The delay before retrying a container that failed to start, in ms.
   zh: 容器启动失败后的重试间隔，单位毫秒。
-- en: Stage 9. The kubelet's main loop. It detects which pods may need work, and syncs them.
-  zh: 阶段 9。kubelet 的主循环：发现可能需要处理的 Pod，并同步它们。
+- en: Stage 12. The kubelet's main loop. It detects which pods may need work, and syncs them.
+  zh: 阶段 12。kubelet 的主循环：发现可能需要处理的 Pod，并同步它们。
 - en: The most recent start errors, keyed by pod uid and then by container name.
   zh: 最近一次的启动错误，先按 Pod 的 uid、再按容器名索引。
-- en: Stage 9. Polls the runtime for changes forever.
-  zh: 阶段 9。持续轮询运行时，发现其中的变化。
-- en: Stage 9. Called with the complete list of a source's pods.
-  zh: 阶段 9。接收某个来源当前的完整 Pod 列表。
+- en: Stage 12. Polls the runtime for changes forever.
+  zh: 阶段 12。持续轮询运行时，发现其中的变化。
+- en: Stage 12. Called with the complete list of a source's pods.
+  zh: 阶段 12。接收某个来源当前的完整 Pod 列表。
 - en: Schedules a sync of this pod.
   zh: 触发该 Pod 的一次同步。
 - en: Syncs one pod. It always compares the desired state with the actual state, regardless of what triggered it.
   zh: 同步一个 Pod。无论由什么触发，都重新对比期望状态与实际状态。
 - en: Stopping containers can take a long time, so report the current status first.
   zh: 停止容器可能很耗时，所以先上报当前状态。
-- en: Stage 9. Computes the pod's actions and carries them out. Returns the start errors, and schedules a retry if there are any.
-  zh: 阶段 9。计算并执行该 Pod 的动作。返回启动错误；有错误时安排稍后重试。
+- en: Stage 12. Computes the pod's actions and carries them out. Returns the start errors, and schedules a retry if there are any.
+  zh: 阶段 12。计算并执行该 Pod 的动作。返回启动错误；有错误时安排稍后重试。
 - en: Stops a pod that is being deleted, has finished or was evicted. None of its containers is started again.
   zh: 停止正在删除、已运行结束或已被驱逐的 Pod。它的容器都不会再启动。
-- en: Stage 9. Removes a pod that is not in any source. This is only safe once every source has reported.
-  zh: 阶段 9。清理不属于任何来源的 Pod。所有来源都上报过之后，这样做才是安全的。
+- en: Stage 13. Removes a pod that is not in any source. The version below is not safe right after the kubelet has started.
+  zh: 阶段 13。清理不属于任何来源的 Pod。kubelet 刚启动时，下面的写法并不安全。
 - en: The parts of a container's status that affect the pod's phase.
   zh: 容器状态中会影响 Pod phase 的部分。
 - en: "`stopped` means that the container has exited at least once and is not running now."
@@ -209,14 +223,14 @@
   zh: 为 true 表示 Pod 正在删除或已被驱逐，它的容器都不会再启动。
 - en: True if a regular container has been started in the current sandbox.
   zh: 为 true 表示当前沙箱里已经启动过普通容器。
-- en: Stage 5. Computes the pod's phase from its container statuses.
-  zh: 阶段 5。根据各容器的状态计算 Pod 的 phase。
+- en: Stage 6. Computes the pod's phase from its container statuses. The placeholder below knows only two phases, which is enough for the sync loop.
+  zh: 阶段 6。根据各容器的状态计算 Pod 的 phase。下面的占位实现只区分两种 phase，足以让同步循环运行。
 - en: Given. Reduces a container's status to a `Progress`.
   zh: 已给出。把容器状态归纳为 `Progress`。
 - en: A pod's phase, with its reason and message.
   zh: Pod 的 phase 及其 reason 和 message。
-- en: Stage 5. Chooses the phase to report. `computed` comes from `getPhase`, `previous` is the kubelet's last report, and `api` is the API server's copy.
-  zh: 阶段 5。决定上报哪个 phase。`computed` 来自 `getPhase`，`previous` 是 kubelet 上一次上报的值，`api` 是 API Server 上的值。
+- en: Stage 6. Chooses the phase to report. `computed` comes from `getPhase`, `previous` is the kubelet's last report, and `api` is the API server's copy. The placeholder below is enough for the sync loop.
+  zh: 阶段 6。决定上报哪个 phase。`computed` 来自 `getPhase`，`previous` 是 kubelet 上一次上报的值，`api` 是 API Server 上的值。下面的占位实现足以让同步循环运行。
 - en: Whether the phase is terminal. A pod never leaves a terminal phase.
   zh: 判断 phase 是否为终态。Pod 进入终态后不会再改变。
 - en: A state change of a container or a sandbox. Sandboxes use the same event types as containers.
@@ -225,14 +239,18 @@
   zh: 所属 Pod 的 uid。
 - en: The containers and sandboxes in one listing, keyed by id.
   zh: 一次列举得到的容器和沙箱，以 ID 为键。
-- en: Stage 9. The pod lifecycle event generator (PLEG). It detects changes in the runtime by comparing consecutive listings.
-  zh: 阶段 9。Pod 生命周期事件生成器（PLEG）：对比前后两次列举的结果，发现运行时中的变化。
+- en: Stage 11. The pod lifecycle event generator (PLEG). It detects changes in the runtime by comparing consecutive listings.
+  zh: 阶段 11。Pod 生命周期事件生成器（PLEG）：对比前后两次列举的结果，发现运行时中的变化。
 - en: Called once a second. Returns the events since the previous call.
   zh: 每秒调用一次，返回上次调用以来的事件。
 - en: Returns the uids of all pods that had a container or sandbox in the last listing.
   zh: 返回上一次列举中出现过的所有 Pod 的 uid。
 - en: Given. Lists the runtime's containers and sandboxes. If the call fails, returns the previous listing.
   zh: 已给出。列出运行时中的容器和沙箱。调用失败时返回上一次的结果。
+- en: Given. Returns the events for a state change. An undefined state means that the container is not listed.
+  zh: 已给出。返回一次状态变化对应的事件。状态为 undefined 表示容器不在列表中。
+- en: If the exit was never observed, report it first.
+  zh: 如果从未观察到它退出，先补报退出事件。
 - en: A change to one pod.
   zh: 单个 Pod 的一次变更。
 - en: "- ADD: the pod is new."
@@ -245,10 +263,10 @@
   zh: "- REMOVE：已从来源中消失。"
 - en: "- RECONCILE: only its status has changed."
   zh: "- RECONCILE：只有 status 有变化。"
-- en: Stage 8. The pods that should run on this node, merged from all sources.
-  zh: 阶段 8。汇总所有来源，得到本节点应运行的 Pod。
-- en: Replaces a source's pods with its latest complete list, and returns the changes.
-  zh: 用最新的完整列表替换某个来源的 Pod，并返回其中的变更。
+- en: Stage 10. The pods that should run on this node, merged from all sources.
+  zh: 阶段 10。汇总所有来源，得到本节点应运行的 Pod。
+- en: Replaces a source's pods with its latest complete list, and returns the changes. The version below reports every pod as updated, which is enough for the sync loop.
+  zh: 用最新的完整列表替换某个来源的 Pod，并返回其中的变更。下面的写法把每个 Pod 都报告为已更新，足以让同步循环运行。
 - en: Returns the pods from all sources.
   zh: 返回所有来源的 Pod。
 - en: "Given. Returns the pod's desired state: its spec, labels, annotations and deletion fields."
@@ -275,8 +293,8 @@
   zh: 返回 kubelet 最近一次计算出的 Pod 状态；还没有时返回 undefined。
 - en: Runs the probe against the container once.
   zh: 对容器执行一次探测。
-- en: Stage 4. Runs one probe of one container. The same worker is used across container restarts.
-  zh: 阶段 4。负责一个容器的一个探针。容器重启后仍沿用同一个 worker。
+- en: Stage 5. Runs one probe of one container. The same worker is used across container restarts.
+  zh: 阶段 5。负责一个容器的一个探针。容器重启后仍沿用同一个 worker。
 - en: While true, probing is paused until the container is replaced.
   zh: 为 true 时暂停探测，直到容器被替换。
 - en: The number of consecutive probes with the same outcome.
@@ -384,20 +402,20 @@
   zh: 带上 uid，避免误改同名的另一个 Pod。
 - en: The services that the kubelet needs to run pods.
   zh: 运行 Pod 所依赖的各项服务。
-- en: Stage 7. Carries out the actions from `computePodActions`. Returns the start errors, keyed by container name.
-  zh: 阶段 7。执行 `computePodActions` 给出的动作。返回启动错误，以容器名为键。
+- en: Stage 8. Carries out the actions from `computePodActions`. From Stage 9 on, it returns the start errors, keyed by container name.
+  zh: 阶段 8。执行 `computePodActions` 给出的动作。从阶段 9 起，还要返回启动错误，以容器名为键。
 - en: Given. Stops the containers in `containersToKill`.
   zh: 已给出。停止 `containersToKill` 中的容器。
-- en: Stage 7. Creates and starts one container. Throws a StartError if it cannot start yet.
-  zh: 阶段 7。创建并启动一个容器。暂时无法启动时抛出 StartError。
+- en: Stage 8. Creates and starts one container. Throws a StartError if it cannot start yet.
+  zh: 阶段 8。创建并启动一个容器。暂时无法启动时抛出 StartError。
 - en: The minimum time that a container gets to exit before it is killed, in ms.
   zh: 强制杀掉容器之前，至少留给它的退出时间，单位毫秒。
-- en: Stage 10. Returns the container's grace period, in ms. The placeholder below is enough for earlier stages.
-  zh: 阶段 10。返回容器的宽限期，单位毫秒。前面的阶段使用现有的简化实现即可。
-- en: Stage 10. Stops the pod's containers, then its sandbox. The placeholder below stops all containers at once, which is enough for earlier stages.
-  zh: 阶段 10。先停止 Pod 的容器，再停止沙箱。现有的简化实现会同时停止所有容器，足够前面的阶段使用。
-- en: Stage 10. Stops one container, and resolves when it has exited.
-  zh: 阶段 10。停止一个容器，等它退出之后才 resolve。
+- en: Stage 14. Returns the container's grace period, in ms. The placeholder below is enough for earlier stages.
+  zh: 阶段 14。返回容器的宽限期，单位毫秒。前面的阶段使用现有的简化实现即可。
+- en: Stage 14. Stops the pod's containers, then its sandbox. The placeholder below stops all containers at once, which is enough for earlier stages.
+  zh: 阶段 14。先停止 Pod 的容器，再停止沙箱。现有的简化实现会同时停止所有容器，足够前面的阶段使用。
+- en: Stage 14. Stops one container, and resolves when it has exited.
+  zh: 阶段 14。停止一个容器，等它退出之后才 resolve。
 - en: "@param turn resolves when the containers that must stop before this one have exited"
   zh: "@param turn 排在该容器之前的容器全部退出后，这个 Promise 才会 resolve"
 - en: Finds a container's spec by name.
@@ -462,24 +480,26 @@
   zh: 阶段 1。用指数退避推迟反复退出的容器的重启（pkg/kubelet/kuberuntime/kuberuntime_manager.go，doBackOff）。
 - en: Whether the pod needs a new sandbox (pkg/kubelet/kuberuntime/util/util.go, PodSandboxChanged).
   zh: Pod 是否需要新的沙箱（pkg/kubelet/kuberuntime/util/util.go，PodSandboxChanged）。
-- en: Stage 2. Compares the pod's spec with the runtime's state, and returns the actions to take (pkg/kubelet/kuberuntime/kuberuntime_manager.go, computePodActions). In-place resizing is omitted.
-  zh: 阶段 2。比较 Pod 的 spec 和运行时的状态，返回要执行的操作（pkg/kubelet/kuberuntime/kuberuntime_manager.go，computePodActions）。原地调整资源没有实现。
+- en: Compares the pod's spec with the runtime's state, and returns the actions to take (pkg/kubelet/kuberuntime/kuberuntime_manager.go, computePodActions). In-place resizing is omitted.
+  zh: 比较 Pod 的 spec 和运行时的状态，返回要执行的操作（pkg/kubelet/kuberuntime/kuberuntime_manager.go，computePodActions）。原地调整资源没有实现。
 - en: Returns the actions for a new sandbox. Everything starts over, except for work that has finished.
   zh: 返回换新沙箱时要执行的操作。除了已经完成的工作，一切从头开始。
+- en: Adds the actions for the regular containers to those for the init containers.
+  zh: 在 Init 容器的动作之外，再加上普通容器的动作。
+- en: Stages 2 and 3. Returns the regular containers to start and to stop in a usable sandbox.
+  zh: 阶段 2 和 3。沙箱可用时，返回要启动和要停止的普通容器。
 - en: It may still be running, and two copies must never run at once.
   zh: 它可能还在运行，而同一个容器绝不能同时运行两份。
-- en: Sidecars alone do not keep a pod alive.
-  zh: 只剩 sidecar 的话，Pod 不会继续运行。
-- en: Returns the reason to stop a running container, or undefined if it can keep running.
-  zh: 返回停止一个运行中容器的原因。可以继续运行则返回 undefined。
+- en: Stage 3. Returns the reason to stop a running container, or undefined if it can keep running.
+  zh: 阶段 3。返回停止一个运行中容器的原因。可以继续运行则返回 undefined。
 - en: The decision for one init container.
   zh: 对一个 init 容器做出的决定。
 - en: True if the next container may start.
   zh: 下一个容器可以启动时为 true。
 - en: True if this container should be started or restarted.
   zh: 这个容器应该启动或重启时为 true。
-- en: Stage 3. Returns whether the pod is initialized, and which init containers to start or stop (pkg/kubelet/kuberuntime/kuberuntime_container.go, computeInitContainerActions).
-  zh: 阶段 3。返回 Pod 是否已完成初始化，以及要启动或停止哪些 init 容器（pkg/kubelet/kuberuntime/kuberuntime_container.go，computeInitContainerActions）。
+- en: Stage 4. Returns whether the pod is initialized, and which init containers to start or stop (pkg/kubelet/kuberuntime/kuberuntime_container.go, computeInitContainerActions).
+  zh: 阶段 4。返回 Pod 是否已完成初始化，以及要启动或停止哪些 init 容器（pkg/kubelet/kuberuntime/kuberuntime_container.go，computeInitContainerActions）。
 - en: It searches from last to first. The last container that was started proves that the earlier ones are done, even if the runtime has removed them. Before that point, only sidecars matter.
   zh: 查找是从后往前进行的。最后一个启动过的容器证明它前面的都已完成，即使运行时已经把它们删除。在它之前，只需要关心 sidecar。
 - en: An init container runs until it has succeeded once.
@@ -490,20 +510,20 @@
   zh: 不论重启策略是什么，sidecar 都要保持运行。它启动之后就算完成，即使存活探针失败。
 - en: The results that a container has before its first probe.
   zh: 容器在第一次探测之前的结果。
-- en: Stage 4. Runs one probe of one container, across all of the container's restarts (pkg/kubelet/prober/worker.go).
-  zh: 阶段 4。为一个容器执行一种探针，容器重启后也继续负责（pkg/kubelet/prober/worker.go）。
+- en: Stage 5. Runs one probe of one container, across all of the container's restarts (pkg/kubelet/prober/worker.go).
+  zh: 阶段 5。为一个容器执行一种探针，容器重启后也继续负责（pkg/kubelet/prober/worker.go）。
 - en: Stores an outcome once it has occurred enough times in a row.
   zh: 同一个结果连续出现足够多次之后，才把它保存下来。
 - en: Stop probing a container that is about to be restarted, or whose startup probe has a result.
   zh: 容器即将重启，或者启动探针已经有了结果，就不再探测。
-- en: Stage 5. Computes the pod's phase from its container statuses (pkg/kubelet/kubelet_pods.go, getPhase).
-  zh: 阶段 5。根据容器状态计算 Pod 的阶段（pkg/kubelet/kubelet_pods.go，getPhase）。
+- en: Stage 6. Computes the pod's phase from its container statuses (pkg/kubelet/kubelet_pods.go, getPhase).
+  zh: 阶段 6。根据容器状态计算 Pod 的阶段（pkg/kubelet/kubelet_pods.go，getPhase）。
 - en: Every container has stopped. Sidecars do not count from here on.
   zh: 所有容器都已停止。从这里开始不再考虑 sidecar。
-- en: Stage 5. Chooses the phase to report, given the computed phase, the previous report and the API server's copy (pkg/kubelet/kubelet_pods.go, generateAPIPodStatus).
-  zh: 阶段 5。根据算出的阶段、上一次的上报和 API Server 里的副本，选出要上报的阶段（pkg/kubelet/kubelet_pods.go，generateAPIPodStatus）。
-- en: Stage 6. Returns the `ContainersReady` condition. This file follows pkg/kubelet/status/generate.go.
-  zh: 阶段 6。返回 `ContainersReady` 状况。本文件参照 pkg/kubelet/status/generate.go。
+- en: Stage 6. Chooses the phase to report, given the computed phase, the previous report and the API server's copy (pkg/kubelet/kubelet_pods.go, generateAPIPodStatus).
+  zh: 阶段 6。根据算出的阶段、上一次的上报和 API Server 里的副本，选出要上报的阶段（pkg/kubelet/kubelet_pods.go，generateAPIPodStatus）。
+- en: Stage 7. Returns the `ContainersReady` condition. This file follows pkg/kubelet/status/generate.go.
+  zh: 阶段 7。返回 `ContainersReady` 状况。本文件参照 pkg/kubelet/status/generate.go。
 - en: Once a regular container has started, the pod stays initialized even while sidecars restart.
   zh: 只要有普通容器启动过，即使 sidecar 正在重启，Pod 也仍然算已初始化。
 - en: "Returns the `PodReadyToStartContainers` condition: whether the pod has a sandbox with a network."
@@ -512,46 +532,50 @@
   zh: 返回没有状态的容器（`unknown`）和不满足 `isMet` 的容器（`unmet`）的名字。
 - en: "Formats a message such as `containers with unready status: [app proxy]`."
   zh: "生成形如 `containers with unready status: [app proxy]` 的消息。"
-- en: Stage 7. Carries out the actions from `computePodActions` (pkg/kubelet/kuberuntime/kuberuntime_manager.go, SyncPod). Returns the start errors, keyed by container name.
-  zh: 阶段 7。执行 `computePodActions` 给出的操作（pkg/kubelet/kuberuntime/kuberuntime_manager.go，SyncPod）。返回启动错误，以容器名为 key。
+- en: Stages 8 and 9. Carries out the actions from `computePodActions` (pkg/kubelet/kuberuntime/kuberuntime_manager.go, SyncPod). Returns the start errors, keyed by container name.
+  zh: 阶段 8 和 9。执行 `computePodActions` 给出的操作（pkg/kubelet/kuberuntime/kuberuntime_manager.go，SyncPod）。返回启动错误，以容器名为 key。
 - en: One container that cannot start must not block the others.
   zh: 一个容器起不来，不能妨碍其他容器。
-- en: Stage 8. The pods that should run on this node, merged from all sources (pkg/kubelet/config/config.go).
-  zh: 阶段 8。合并所有来源之后，应该在本节点运行的 Pod（pkg/kubelet/config/config.go）。
+- en: Stages 8 and 9. Creates and starts one container. Throws a StartError if it cannot start yet.
+  zh: 阶段 8 和 9。创建并启动一个容器。暂时无法启动时抛出 StartError。
+- en: Stage 10. The pods that should run on this node, merged from all sources (pkg/kubelet/config/config.go).
+  zh: 阶段 10。合并所有来源之后，应该在本节点运行的 Pod（pkg/kubelet/config/config.go）。
 - en: Replaces a source's pods with its latest complete list, and returns the changes. Mirror pods are ignored.
   zh: 用最新的完整列表替换某个来源的 Pod，并返回其中的变化。镜像 Pod 会被忽略。
 - en: Returns the pod's desired state.
   zh: 返回 Pod 的期望状态。
-- en: Stage 9. The pod lifecycle event generator (PLEG). It detects changes in the runtime by comparing consecutive listings (pkg/kubelet/pleg/generic.go).
-  zh: 阶段 9。Pod 生命周期事件生成器（PLEG）。它比较前后两次列举的结果，发现运行时里的变化（pkg/kubelet/pleg/generic.go）。
+- en: Stage 11. The pod lifecycle event generator (PLEG). It detects changes in the runtime by comparing consecutive listings (pkg/kubelet/pleg/generic.go).
+  zh: 阶段 11。Pod 生命周期事件生成器（PLEG）。它比较前后两次列举的结果，发现运行时里的变化（pkg/kubelet/pleg/generic.go）。
 - en: Lists the runtime's containers and sandboxes. If the call fails, returns the previous listing.
   zh: 列出运行时里的容器和沙箱。调用失败时返回上一次的结果。
 - en: Returns the events for a state change. An undefined state means that the container is not listed.
   zh: 返回一次状态变化对应的事件。状态为 undefined 表示列表里没有这个容器。
-- en: If the exit was never observed, report it first.
-  zh: 如果从未观察到它退出，先补报退出事件。
-- en: Stage 9. The kubelet's main loop. It detects which pods may need work, and syncs them (pkg/kubelet/kubelet.go).
-  zh: 阶段 9。kubelet 的主循环。它找出可能需要处理的 Pod，并同步它们（pkg/kubelet/kubelet.go）。
+- en: Stage 12. The kubelet's main loop. It detects which pods may need work, and syncs them (pkg/kubelet/kubelet.go).
+  zh: 阶段 12。kubelet 的主循环。它找出可能需要处理的 Pod，并同步它们（pkg/kubelet/kubelet.go）。
 - en: Polls the runtime for changes forever.
   zh: 不停地轮询运行时的变化。
+- en: Stage 13. A pod that was deleted while the kubelet was down causes no further event.
+  zh: 阶段 13。kubelet 停机期间被删除的 Pod 不会再产生事件。
 - en: Called with the complete list of a source's pods.
   zh: 调用时传入某个来源的完整 Pod 列表。
+- en: Stage 13. An empty list counts as a report too.
+  zh: 阶段 13。空列表也算上报过。
 - en: The kubelet writes the status itself, so a status change matters only for readiness gates.
   zh: status 是 kubelet 自己写的，所以它的变化只对 readiness gate 有意义。
 - en: Computes the pod's actions and carries them out. Returns the start errors, and schedules a retry if there are any.
   zh: 算出 Pod 需要的操作并执行。返回启动错误；如果有错误，还会安排一次重试。
 - en: Removes a pod that is not in any source, once every source has reported.
   zh: 等所有来源都上报过之后，移除不属于任何来源的 Pod。
-- en: Stage 10. Returns the container's grace period, in ms (pkg/kubelet/kuberuntime/kuberuntime_container.go, setTerminationGracePeriod).
-  zh: 阶段 10。返回容器的宽限期，单位毫秒（pkg/kubelet/kuberuntime/kuberuntime_container.go，setTerminationGracePeriod）。
-- en: Stage 10. Stops the pod's containers, then its sandbox. All containers share one grace period. Sidecars stop last, in reverse start order, because the others may still need them (pkg/kubelet/kuberuntime/kuberuntime_termination_order.go).
-  zh: 阶段 10。先停止 Pod 的容器，再停止沙箱。所有容器共用一个宽限期。sidecar 最后停止，顺序与启动相反，因为其他容器可能还需要它们（pkg/kubelet/kuberuntime/kuberuntime_termination_order.go）。
+- en: Stage 14. Returns the container's grace period, in ms (pkg/kubelet/kuberuntime/kuberuntime_container.go, setTerminationGracePeriod).
+  zh: 阶段 14。返回容器的宽限期，单位毫秒（pkg/kubelet/kuberuntime/kuberuntime_container.go，setTerminationGracePeriod）。
+- en: Stage 14. Stops the pod's containers, then its sandbox. All containers share one grace period. Sidecars stop last, in reverse start order, because the others may still need them (pkg/kubelet/kuberuntime/kuberuntime_termination_order.go).
+  zh: 阶段 14。先停止 Pod 的容器，再停止沙箱。所有容器共用一个宽限期。sidecar 最后停止，顺序与启动相反，因为其他容器可能还需要它们（pkg/kubelet/kuberuntime/kuberuntime_termination_order.go）。
 - en: Groups the containers in stop order. Each group waits for the earlier ones.
   zh: 按停止顺序给容器分组。每一组都要等前面的组结束。
-- en: Stage 10. Stops one container, and resolves when it has exited. Its `preStop` hook and the wait for `turn` count against the grace period.
-  zh: 阶段 10。停止一个容器，等它退出后返回。`preStop` 钩子和等待 `turn` 的时间都计入宽限期。
-- en: Stage 11. Returns the thresholds that are met. This file follows pkg/kubelet/eviction/helpers.go.
-  zh: 阶段 11。返回已经触发的阈值。本文件参照 pkg/kubelet/eviction/helpers.go。
+- en: Stage 14. Stops one container, and resolves when it has exited. Its `preStop` hook and the wait for `turn` count against the grace period.
+  zh: 阶段 14。停止一个容器，等它退出后返回。`preStop` 钩子和等待 `turn` 的时间都计入宽限期。
+- en: Stage 15. Returns the thresholds that are met. This file follows pkg/kubelet/eviction/helpers.go.
+  zh: 阶段 15。返回已经触发的阈值。本文件参照 pkg/kubelet/eviction/helpers.go。
 - en: Pods without statistics come first, then those that use more than they request.
   zh: 没有统计数据的 Pod 排在最前，其次是用量超过请求量的 Pod。
 - en: Returns the pod's usage minus its request. Inodes and pids cannot be requested.

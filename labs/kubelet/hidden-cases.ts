@@ -12,6 +12,9 @@ import { inWords as updatesInWords } from "./behaviours/sources";
 import type { Builder, Modules } from "./behaviours/student";
 import { bareKubelet } from "./behaviours/waking";
 
+const workerPod = (name: string, image: string): Pod =>
+  manifest([{ name: "worker", image }], {}, { name, uid: `id-${name}` });
+
 /** The visible rules of each stage, with other names and numbers. */
 export function hiddenCases(lab: Builder): void {
   hiddenCase(
@@ -51,6 +54,30 @@ export function hiddenCases(lab: Builder): void {
         delays.push(backOff.delay("mailer/worker", finishedAt));
       }
       same(delays, [0, 10000, 0, 20000, 0, 40000, 0]);
+    },
+  );
+
+  hiddenCase(
+    lab,
+    "missing",
+    {
+      en: "The missing containers of other pods are started",
+      zh: "其他 Pod 缺少的容器同样会启动",
+    },
+    (t, same) => {
+      const pod = manifest(
+        ["db", "seed", "sync"],
+        { restartPolicy: "OnFailure" },
+        { name: "shop" },
+      );
+      same(
+        [
+          inSandbox({ seed: "exited 0", sync: "exited 9" }),
+          inSandbox({ db: "exited 0", seed: "exited 0", sync: "running" }),
+          inSandbox({ db: "exited 0", seed: "exited 0", sync: "exited 0, exited 9" }),
+        ].map((seen) => decisionOf(t.student, pod, seen)),
+        [["start db", "start sync"], ["nothing"], ["stop the pod"]],
+      );
     },
   );
 
@@ -163,7 +190,7 @@ export function hiddenCases(lab: Builder): void {
 
   hiddenCase(
     lab,
-    "sync",
+    "start",
     {
       en: "syncPod starts other containers, and replaces one whose image has changed",
       zh: "syncPod 能启动其他容器，并替换镜像已变更的容器",
@@ -185,6 +212,34 @@ export function hiddenCases(lab: Builder): void {
         one.calls.filter((call) => /^(start|stop)Container/.test(call)),
         ["startContainer db", "startContainer cache", "stopContainer db", "startContainer db"],
       );
+    },
+  );
+
+  hiddenCase(
+    lab,
+    "sync",
+    {
+      en: "syncPod reports the start errors of other containers",
+      zh: "syncPod 能报告其他容器的启动错误",
+    },
+    async (t, same) => {
+      const one = new OnePod(t);
+      const containers = [
+        { name: "db", image: "fails:1" },
+        { name: "cache", image: "missing:1" },
+      ];
+      const pod = manifest(containers, {}, { name: "shop", uid: "uid-shop" });
+      const passes: string[][] = [];
+      for (const wait of [0, 700, 4_000, 7_000]) {
+        await one.sim.advance(wait);
+        passes.push((await one.pass(pod)).sort());
+      }
+      same(passes, [
+        ["cache: ErrImagePull"],
+        ["cache: ImagePullBackOff"],
+        ["cache: ImagePullBackOff", "db: CrashLoopBackOff"],
+        ["cache: ErrImagePull"],
+      ]);
     },
   );
 
@@ -228,13 +283,27 @@ export function hiddenCases(lab: Builder): void {
 
   hiddenCase(
     lab,
-    "loop",
+    "relist",
+    { en: "relist reports the changes in other pods", zh: "relist 能报告其他 Pod 的变化" },
+    async (t, same) => {
+      const one = new OnePod(t);
+      const pleg = new t.student.pleg.Pleg(one.runtime);
+      const relist = async () => (await pleg.relist()).map(({ type, pod }) => `${type} ${pod}`);
+      await one.pass(workerPod("batch", "fails:1"));
+      await one.pass(workerPod("wiki", "web:2"));
+      same((await relist()).length, 4);
+      await one.sim.advance(800);
+      same([await relist(), await relist()], [["ContainerDied id-batch"], []]);
+    },
+  );
+
+  hiddenCase(
+    lab,
+    "wake",
     { en: "The sync loop restarts and removes other pods", zh: "同步循环能重启和移除其他 Pod" },
     async (t, same) => {
       const { one, kubelet, synced, run } = bareKubelet(t);
-      const pod = (name: string, image: string) =>
-        manifest([{ name: "worker", image }], {}, { name, uid: `id-${name}` });
-      const [batch, wiki] = [pod("batch", "job:1"), pod("wiki", "web:2")];
+      const [batch, wiki] = [workerPod("batch", "job:1"), workerPod("wiki", "web:2")];
       run();
       kubelet.update("api", [batch, wiki]);
       await synced(2_500);
@@ -245,6 +314,29 @@ export function hiddenCases(lab: Builder): void {
         { batch: (await states(batch))[0], wiki: await states(wiki) },
         { batch: "running", wiki: [] },
       );
+    },
+  );
+
+  hiddenCase(
+    lab,
+    "loop",
+    {
+      en: "A restarted kubelet removes other pods only when every source has reported",
+      zh: "kubelet 重启后，同样要等所有来源都上报才清理其他 Pod",
+    },
+    async (t, same) => {
+      const { one, kubelet, synced, run } = bareKubelet(t, ["file", "api"]);
+      const [batch, wiki] = [workerPod("batch", "web:1"), workerPod("wiki", "web:2")];
+      for (const pod of [batch, wiki]) await one.pass(pod);
+      const listPods = async () =>
+        (await one.runtime.listPodSandbox()).map(({ metadata }) => metadata.name).sort();
+      run();
+      kubelet.update("api", [wiki]);
+      await synced(4_200);
+      same(await listPods(), ["batch", "wiki"]);
+      kubelet.update("file", []);
+      await synced(2_000);
+      same(await listPods(), ["wiki"]);
     },
   );
 

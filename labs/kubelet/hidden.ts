@@ -10,7 +10,7 @@ import * as reference from "./solution";
 export default suite<Modules>((lab) => {
   lab.group(
     "init",
-    { en: "Stage 3: init containers and sidecars", zh: "阶段 3：Init 容器与 sidecar" },
+    { en: "Stage 4: init containers and sidecars", zh: "阶段 4：Init 容器与 sidecar" },
     () => {
       lab.test(
         "hidden.actions",
@@ -27,7 +27,7 @@ export default suite<Modules>((lab) => {
     },
   );
 
-  lab.group("phase", { en: "Stage 5: the pod's phase", zh: "阶段 5：Pod 的 phase" }, () => {
+  lab.group("phase", { en: "Stage 6: the pod's phase", zh: "阶段 6：Pod 的 phase" }, () => {
     lab.test(
       "hidden.phase",
       {
@@ -48,7 +48,7 @@ export default suite<Modules>((lab) => {
     );
   });
 
-  lab.group("eviction", { en: "Stage 11: eviction", zh: "阶段 11：驱逐" }, () => {
+  lab.group("eviction", { en: "Stage 15: eviction", zh: "阶段 15：驱逐" }, () => {
     lab.test(
       "hidden.rank",
       {

@@ -60,8 +60,8 @@ test("a student finds their way around the largest lab on a laptop and a phone",
 
   await test.step("a stage opens at its first unwritten function", async () => {
     await expect.poll(() => lineAtCursor(page)).toContain("not written yet: restartsAfter");
-    await stages(page).getByRole("button", { name: "Stage 7" }).click();
-    await expect(page.getByRole("heading", { name: /^Stage 7 · / })).toBeInViewport({ ratio: 1 });
+    await stages(page).getByRole("button", { name: "Stage 8" }).click();
+    await expect(page.getByRole("heading", { name: /^Stage 8 · / })).toBeInViewport({ ratio: 1 });
     await expect.poll(() => lineAtCursor(page)).toContain("not written yet: syncPod");
   });
 
@@ -110,8 +110,7 @@ test("a student finds their way around the largest lab on a laptop and a phone",
   await test.step("quick open finds a file by a few letters", async () => {
     await page.keyboard.press("ControlOrMeta+p");
     const list = page.getByRole("listbox", { name: words.files.label });
-    await expect(list.getByRole("group", { name: /^Stage 9/ }).getByRole("option")).toHaveText([
-      "pleg.ts",
+    await expect(list.getByRole("group", { name: /^Stage 12/ }).getByRole("option")).toHaveText([
       "kubelet.ts",
     ]);
     await expect(page.getByRole("combobox", { name: words.files.search })).toBeFocused();
@@ -130,8 +129,8 @@ test("a student finds their way around the largest lab on a laptop and a phone",
   await test.step("a correct stage says what it needs, and the code keeps a hundred columns", async () => {
     await write(page, "sync_pod.ts", solution("kubelet", "sync_pod.ts"));
     await page.keyboard.press("ControlOrMeta+Enter");
-    const stage7 = page.locator("details[data-state] > summary", { hasText: "Stage 7:" });
-    await expect(stage7).toContainText(/Finish Stage \d.* first/);
+    const stage8 = page.locator("details[data-state] > summary", { hasText: "Stage 8:" });
+    await expect(stage8).toContainText(/Finish Stage \d.* first/);
     const columns = await page.evaluate(
       () => (window as WithMonaco).monaco.editor.getEditors()[0]?.getLayoutInfo().viewportColumn,
     );

@@ -3,32 +3,8 @@ import type { Builder } from "./student";
 
 const running = { sandboxes: ["ready 0"] };
 
-export function actionTests(lab: Builder): void {
-  lab.test(
-    "actions.new",
-    {
-      en: "A new pod gets a sandbox and all its containers, and a running pod is left alone",
-      zh: "新 Pod 要创建沙箱并启动所有容器，正常运行的 Pod 保持不变",
-    },
-    (t) => {
-      const pod = manifest(["app", "log"]);
-      const containers = { app: "running", log: "running" };
-      t.expect(
-        {
-          "nothing exists yet": decide(t, pod, {}),
-          "both are running": decide(t, pod, { ...running, containers }),
-        },
-        {
-          en: 'The pod has the containers "app" and "log". computePodActions should start both if nothing exists yet, and do nothing if both are running',
-          zh: "Pod 有 app 和 log 两个容器。尚未创建时，computePodActions 应启动两者；都在运行时，不应有任何动作",
-        },
-      ).toEqual({
-        "nothing exists yet": ["stop the pod", "create sandbox 0", "start app", "start log"],
-        "both are running": ["nothing"],
-      });
-    },
-  );
-
+/** Which containers are started, and when the pod is finished. */
+export function missingTests(lab: Builder): void {
   lab.test(
     "actions.restart",
     {
@@ -54,54 +30,77 @@ export function actionTests(lab: Builder): void {
   );
 
   lab.test(
-    "actions.unwell",
+    "actions.missing",
     {
-      en: "A running container is replaced when it fails its liveness or startup probe, or when its image has changed",
-      zh: "存活探针失败、启动探针失败或镜像变更时，替换运行中的容器",
+      en: "A container that has never run is started, and one that has succeeded is not",
+      zh: "从未运行过的容器要启动，已成功结束的不再启动",
     },
     (t) => {
-      const seen = {
-        ...running,
-        containers: { app: "running", slow: "running", old: "running", fine: "running" },
-        outdated: ["old"],
-        probes: { app: "liveness failure", slow: "startup failure", fine: "liveness success" },
-      };
-      const names = ["app", "slow", "old", "fine"];
-      t.expect(
-        {
-          Always: decide(t, manifest(names), seen),
-          Never: decide(t, manifest(names, { restartPolicy: "Never" }), seen),
-        },
-        {
-          en: 'The container "app" fails its liveness probe, "slow" fails its startup probe, and "old" runs an outdated image. All three should be stopped. With Always, all three restart. With Never, only "old" does, because the user asked for the new image',
-          zh: "容器 app 的存活探针失败，slow 的启动探针失败，old 的镜像已过时，三者都应停止。策略为 Always 时三者都重启；为 Never 时只重启 old，因为换镜像是用户主动要求的",
-        },
-      ).toEqual({
-        Always: [
-          "stop app (liveness)",
-          "stop old (changed)",
-          "stop slow (startup)",
-          "start app",
-          "start slow",
-          "start old",
+      const pod = manifest(["job", "app"], { restartPolicy: "OnFailure" });
+      expectDecisions(
+        t,
+        [
+          "The sandbox is ready, and has no containers yet",
+          "沙箱已就绪，里面还没有容器",
+          pod,
+          inSandbox(),
+          ["start job", "start app"],
         ],
-        Never: ["stop app (liveness)", "stop old (changed)", "stop slow (startup)", "start old"],
-      });
+        [
+          "job was created but never started, and app does not exist",
+          "job 已创建但从未启动，app 还不存在",
+          pod,
+          inSandbox({ job: "created" }),
+          ["start job", "start app"],
+        ],
+        [
+          "With OnFailure, job has succeeded, and app runs after an earlier failure",
+          "策略为 OnFailure，job 已成功结束，app 失败过一次，现在正在运行",
+          pod,
+          inSandbox({ job: "exited 0", app: "running, exited 1" }),
+          ["nothing"],
+        ],
+      );
     },
   );
 
   lab.test(
-    "actions.unknown",
+    "actions.done",
     {
-      en: "A container in an unknown state is stopped before it is replaced",
-      zh: "状态未知的容器要先停掉，再启动新的",
+      en: "The sandbox is stopped when no container is running or needs to start",
+      zh: "没有容器在运行或需要启动时，停止沙箱",
     },
     (t) => {
-      const containers = { app: "unknown", log: "running" };
-      t.expect(decide(t, manifest(["app", "log"]), { ...running, containers }), {
-        en: 'The runtime cannot tell whether the container "app" is still running. It should be stopped before a new one starts, because two copies could corrupt their data',
-        zh: "运行时无法确定容器 app 是否还在运行。应先停止它再启动新容器，因为两个实例同时运行可能损坏数据",
-      }).toEqual(["stop app (unknown)", "start app"]);
+      const pod = manifest(["a", "b"], { restartPolicy: "OnFailure" });
+      t.expect(decide(t, pod, { ...running, containers: { a: "exited 0", b: "exited 0" } }), {
+        en: "The restartPolicy is OnFailure, and both containers have succeeded. computePodActions should set killPod and start nothing",
+        zh: "restartPolicy 为 OnFailure，两个容器都已成功结束。computePodActions 应设置 killPod，且不启动任何容器",
+      }).toEqual(["stop the pod"]);
+    },
+  );
+
+  lab.test(
+    "actions.new",
+    {
+      en: "A new pod gets a sandbox and all its containers, and a running pod is left alone",
+      zh: "新 Pod 要创建沙箱并启动所有容器，正常运行的 Pod 保持不变",
+    },
+    (t) => {
+      const pod = manifest(["app", "log"]);
+      const containers = { app: "running", log: "running" };
+      t.expect(
+        {
+          "nothing exists yet": decide(t, pod, {}),
+          "both are running": decide(t, pod, { ...running, containers }),
+        },
+        {
+          en: 'The pod has the containers "app" and "log". computePodActions should start both if nothing exists yet, and do nothing if both are running',
+          zh: "Pod 有 app 和 log 两个容器。尚未创建时，computePodActions 应启动两者；都在运行时，不应有任何动作",
+        },
+      ).toEqual({
+        "nothing exists yet": ["stop the pod", "create sandbox 0", "start app", "start log"],
+        "both are running": ["nothing"],
+      });
     },
   );
 
@@ -160,17 +159,49 @@ export function actionTests(lab: Builder): void {
   );
 
   lab.test(
-    "actions.done",
+    "actions.unfinished",
     {
-      en: "The sandbox is stopped when no container is running or needs to start",
-      zh: "没有容器在运行或需要启动时，停止沙箱",
+      en: "A new sandbox skips only the containers that have really finished",
+      zh: "换新沙箱时，只跳过确实已完成的容器",
     },
     (t) => {
-      const pod = manifest(["a", "b"], { restartPolicy: "OnFailure" });
-      t.expect(decide(t, pod, { ...running, containers: { a: "exited 0", b: "exited 0" } }), {
-        en: "The restartPolicy is OnFailure, and both containers have succeeded. computePodActions should set killPod and start nothing",
-        zh: "restartPolicy 为 OnFailure，两个容器都已成功结束。computePodActions 应设置 killPod，且不启动任何容器",
-      }).toEqual(["stop the pod"]);
+      const lost = (containers: Record<string, string>) => ({ sandboxes: ["lost 0"], containers });
+      const [never, onFailure] = [
+        manifest(["a", "b"], { restartPolicy: "Never" }),
+        manifest(["a", "b"], { restartPolicy: "OnFailure" }),
+      ];
+      const again = ["stop the pod", "create sandbox 1"];
+      expectDecisions(
+        t,
+        [
+          "The sandbox is lost. With OnFailure, a still runs, and b failed after an earlier success",
+          "沙箱丢失。策略为 OnFailure，a 还在运行，b 先成功过、后来失败了",
+          onFailure,
+          lost({ a: "running", b: "exited 1, exited 0" }),
+          [...again, "start a", "start b"],
+        ],
+        [
+          "The sandbox is lost. With OnFailure, a was never created, and b succeeded on its second try",
+          "沙箱丢失。策略为 OnFailure，a 从未创建，b 第二次运行时成功",
+          onFailure,
+          lost({ b: "exited 0, exited 1" }),
+          [...again, "start a"],
+        ],
+        [
+          "The sandbox is lost. With Never, a was never created, and b still runs",
+          "沙箱丢失。策略为 Never，a 从未创建，b 还在运行",
+          never,
+          lost({ b: "running" }),
+          ["stop the pod"],
+        ],
+        [
+          "With Never, the runtime has a container a, but no sandbox, so attempt is 0",
+          "策略为 Never，运行时里有容器 a，但没有沙箱，所以 attempt 为 0",
+          never,
+          { containers: { a: "exited 1" } },
+          ["stop the pod", "create sandbox 0", "start a", "start b"],
+        ],
+      );
     },
   );
 
@@ -190,6 +221,104 @@ export function actionTests(lab: Builder): void {
         en: 'kubectl debug added two ephemeral containers: "first" has exited, and "second" was never started. Only "second" should be started',
         zh: "kubectl debug 添加了两个临时容器：first 已退出，second 从未启动。应只启动 second",
       }).toEqual(["start second"]);
+    },
+  );
+
+  lab.test(
+    "actions.debug-once",
+    {
+      en: "An ephemeral container needs a working sandbox, and does not keep the pod alive",
+      zh: "临时容器需要可用的沙箱，且不会阻止 Pod 结束",
+    },
+    (t) => {
+      const ephemeralContainers = ["first", "second"].map((name) => ({ name, image: "web:1" }));
+      const pod = manifest(["app"], { restartPolicy: "OnFailure", ephemeralContainers });
+      expectDecisions(
+        t,
+        [
+          "Two ephemeral containers are new",
+          "新加了两个临时容器",
+          pod,
+          inSandbox({ app: "running" }),
+          ["start first", "start second"],
+        ],
+        [
+          "One ephemeral container ran in an earlier sandbox, and the other is in an unknown state",
+          "一个临时容器在以前的沙箱里运行过，另一个状态未知",
+          pod,
+          inSandbox({ app: "running", first: "exited 0 before", second: "unknown" }),
+          ["nothing"],
+        ],
+        [
+          "Two ephemeral containers are new, and there is no sandbox",
+          "新加了两个临时容器，但还没有沙箱",
+          pod,
+          {},
+          ["stop the pod", "create sandbox 0", "start app"],
+        ],
+        [
+          "app has succeeded, and only ephemeral containers run",
+          "app 已成功结束，只有临时容器还在运行",
+          pod,
+          inSandbox({ app: "exited 0", first: "running", second: "running" }),
+          ["stop the pod"],
+        ],
+      );
+    },
+  );
+}
+
+/** Which containers are stopped, and which of those start again. */
+export function replacementTests(lab: Builder): void {
+  lab.test(
+    "actions.unwell",
+    {
+      en: "A running container is replaced when it fails its liveness or startup probe, or when its image has changed",
+      zh: "存活探针失败、启动探针失败或镜像变更时，替换运行中的容器",
+    },
+    (t) => {
+      const seen = {
+        ...running,
+        containers: { app: "running", slow: "running", old: "running", fine: "running" },
+        outdated: ["old"],
+        probes: { app: "liveness failure", slow: "startup failure", fine: "liveness success" },
+      };
+      const names = ["app", "slow", "old", "fine"];
+      t.expect(
+        {
+          Always: decide(t, manifest(names), seen),
+          Never: decide(t, manifest(names, { restartPolicy: "Never" }), seen),
+        },
+        {
+          en: 'The container "app" fails its liveness probe, "slow" fails its startup probe, and "old" runs an outdated image. All three should be stopped. With Always, all three restart. With Never, only "old" does, because the user asked for the new image',
+          zh: "容器 app 的存活探针失败，slow 的启动探针失败，old 的镜像已过时，三者都应停止。策略为 Always 时三者都重启；为 Never 时只重启 old，因为换镜像是用户主动要求的",
+        },
+      ).toEqual({
+        Always: [
+          "stop app (liveness)",
+          "stop old (changed)",
+          "stop slow (startup)",
+          "start app",
+          "start slow",
+          "start old",
+        ],
+        Never: ["stop app (liveness)", "stop old (changed)", "stop slow (startup)", "start old"],
+      });
+    },
+  );
+
+  lab.test(
+    "actions.unknown",
+    {
+      en: "A container in an unknown state is stopped before it is replaced",
+      zh: "状态未知的容器要先停掉，再启动新的",
+    },
+    (t) => {
+      const containers = { app: "unknown", log: "running" };
+      t.expect(decide(t, manifest(["app", "log"]), { ...running, containers }), {
+        en: 'The runtime cannot tell whether the container "app" is still running. It should be stopped before a new one starts, because two copies could corrupt their data',
+        zh: "运行时无法确定容器 app 是否还在运行。应先停止它再启动新容器，因为两个实例同时运行可能损坏数据",
+      }).toEqual(["stop app (unknown)", "start app"]);
     },
   );
 
@@ -275,110 +404,6 @@ export function actionTests(lab: Builder): void {
           pod,
           inSandbox({ ...containers, job: "exited 0 before" }),
           ["nothing"],
-        ],
-        [
-          "The sandbox is ready, and has no containers yet",
-          "沙箱已就绪，里面还没有容器",
-          pod,
-          inSandbox(),
-          ["start job", "start app"],
-        ],
-        [
-          "job was created but never started, and app does not exist",
-          "job 已创建但从未启动，app 还不存在",
-          pod,
-          inSandbox({ job: "created" }),
-          ["start job", "start app"],
-        ],
-      );
-    },
-  );
-
-  lab.test(
-    "actions.unfinished",
-    {
-      en: "A new sandbox skips only the containers that have really finished",
-      zh: "换新沙箱时，只跳过确实已完成的容器",
-    },
-    (t) => {
-      const lost = (containers: Record<string, string>) => ({ sandboxes: ["lost 0"], containers });
-      const [never, onFailure] = [
-        manifest(["a", "b"], { restartPolicy: "Never" }),
-        manifest(["a", "b"], { restartPolicy: "OnFailure" }),
-      ];
-      const again = ["stop the pod", "create sandbox 1"];
-      expectDecisions(
-        t,
-        [
-          "The sandbox is lost. With OnFailure, a still runs, and b failed after an earlier success",
-          "沙箱丢失。策略为 OnFailure，a 还在运行，b 先成功过、后来失败了",
-          onFailure,
-          lost({ a: "running", b: "exited 1, exited 0" }),
-          [...again, "start a", "start b"],
-        ],
-        [
-          "The sandbox is lost. With OnFailure, a was never created, and b succeeded on its second try",
-          "沙箱丢失。策略为 OnFailure，a 从未创建，b 第二次运行时成功",
-          onFailure,
-          lost({ b: "exited 0, exited 1" }),
-          [...again, "start a"],
-        ],
-        [
-          "The sandbox is lost. With Never, a was never created, and b still runs",
-          "沙箱丢失。策略为 Never，a 从未创建，b 还在运行",
-          never,
-          lost({ b: "running" }),
-          ["stop the pod"],
-        ],
-        [
-          "With Never, the runtime has a container a, but no sandbox, so attempt is 0",
-          "策略为 Never，运行时里有容器 a，但没有沙箱，所以 attempt 为 0",
-          never,
-          { containers: { a: "exited 1" } },
-          ["stop the pod", "create sandbox 0", "start a", "start b"],
-        ],
-      );
-    },
-  );
-
-  lab.test(
-    "actions.debug-once",
-    {
-      en: "An ephemeral container needs a working sandbox, and does not keep the pod alive",
-      zh: "临时容器需要可用的沙箱，且不会阻止 Pod 结束",
-    },
-    (t) => {
-      const ephemeralContainers = ["first", "second"].map((name) => ({ name, image: "web:1" }));
-      const pod = manifest(["app"], { restartPolicy: "OnFailure", ephemeralContainers });
-      expectDecisions(
-        t,
-        [
-          "Two ephemeral containers are new",
-          "新加了两个临时容器",
-          pod,
-          inSandbox({ app: "running" }),
-          ["start first", "start second"],
-        ],
-        [
-          "One ephemeral container ran in an earlier sandbox, and the other is in an unknown state",
-          "一个临时容器在以前的沙箱里运行过，另一个状态未知",
-          pod,
-          inSandbox({ app: "running", first: "exited 0 before", second: "unknown" }),
-          ["nothing"],
-        ],
-        [
-          "Two ephemeral containers are new, and there is no sandbox",
-          "新加了两个临时容器，但还没有沙箱",
-          pod,
-          {},
-          ["stop the pod", "create sandbox 0", "start app"],
-        ],
-        [
-          "app has succeeded, and only ephemeral containers run",
-          "app 已成功结束，只有临时容器还在运行",
-          pod,
-          inSandbox({ app: "exited 0", first: "running", second: "running" }),
-          ["stop the pod"],
         ],
       );
     },

@@ -26,7 +26,8 @@ export function inWords(pod: Pod | undefined): string {
   ].join(": ");
 }
 
-export function loopTests(lab: Builder): void {
+/** The events of a real pod's life. */
+export function eventTests(lab: Builder): void {
   lab.test(
     "loop.events",
     {
@@ -59,7 +60,10 @@ export function loopTests(lab: Builder): void {
       });
     },
   );
+}
 
+/** The sync loop on a whole node. */
+export function loopTests(lab: Builder): void {
   lab.test(
     "loop.runs",
     {
@@ -125,25 +129,23 @@ export function loopTests(lab: Builder): void {
       zh: "存活探针失败的容器会被重启",
     },
     async (t) => {
-      let answers = true;
-      const node = nodeOf(t, { probe: async () => (answers ? "success" : "failure") });
-      const livenessProbe = { periodSeconds: 1, failureThreshold: 2 };
-      const spec = { containers: [{ name: "app", image: "web:1", livenessProbe }] };
-      await node.create(podOf("web", {}, { spec }));
-      await node.sim.advance(3_000);
-      node.sim.note("app hangs");
-      answers = false;
-      await node.sim.advance(1_500);
-      answers = true;
-      await node.sim.advance(3_000);
-      const [status] = node.pod("web")?.status?.containerStatuses ?? [];
+      const { one, probes, kubelet, synced } = bareKubelet(t);
+      const pod = manifest(["app"]);
+      kubelet.update("api", [pod]);
+      await synced(1_000);
+      const [first] = (await one.look(pod)).containers;
+      one.sim.note("app fails its liveness probe");
+      probes.resultsOf(pod).liveness.set(first?.id ?? "", "failure");
+      kubelet.wake("uid-web");
+      await synced(3_000);
+      const { containers } = await one.look(pod);
       t.expect(
-        { restarts: status?.restartCount, runs: status?.state?.running !== undefined },
+        containers.map(({ state }) => state),
         {
-          en: "The liveness probe failed twice in a row, which reaches its failureThreshold. Three seconds later, the container should have restarted once and be running",
-          zh: "存活探针连续失败两次，达到了 failureThreshold。3 秒后，容器应已重启一次并在运行",
+          en: "The liveness result of a running container became failure, and its pod was woken. Three seconds later, a new container should have replaced it. Container states, newest first",
+          zh: "运行中容器的存活探针结果变为 failure，它的 Pod 随即被唤醒。3 秒后，应已有新容器取代它。各容器的状态（从新到旧）",
         },
-      ).toEqual({ restarts: 1, runs: true });
+      ).toEqual(["running", "exited"]);
     },
   );
 
@@ -196,6 +198,33 @@ export function loopTests(lab: Builder): void {
     },
   );
 
+  lab.test(
+    "loop.static",
+    {
+      en: "A static pod runs without the API server, and appears in the API later",
+      zh: "静态 Pod 不依赖 API Server 就能运行，之后再显示在 API 里",
+    },
+    async (t) => {
+      const node = nodeOf(t, { sources: ["api", "file"] });
+      node.world.process.crash();
+      node.setFiles([podOf("etcd", { etcd: "web:1" })]);
+      await node.sim.advance(3_000);
+      const alone = await node.running();
+      node.world.process.restart();
+      await node.sim.advance(15_000);
+      t.expect(
+        { alone, mirror: inWords(node.pod("etcd-node-1")), after: await node.running() },
+        {
+          en: 'A static pod manifest is added while the API server is down. The pod\'s container should be running within 3 s (shown as "alone"). Once the API server is back, a mirror pod should appear in the API ("mirror"), and no second container should start ("after")',
+          zh: "API Server 停机期间，节点上新增了一份静态 Pod 清单。容器应在 3 秒内运行（alone）。API Server 恢复后应出现镜像 Pod（mirror），且仍只有一个容器在运行（after）",
+        },
+      ).toEqual({ alone: ["etcd"], mirror: "Running: etcd running", after: ["etcd"] });
+    },
+  );
+}
+
+/** A kubelet that starts on a node where pods are already running. */
+export function kubeletRestartTests(lab: Builder): void {
   lab.test(
     "loop.crash",
     {
@@ -267,30 +296,6 @@ export function loopTests(lab: Builder): void {
           zh: "一个运行中的 Pod 不在任何来源里，它的容器退出需要 4 秒。删除沙箱会直接杀死容器，所以 2.5 秒后容器应仍在运行。容器状态",
         },
       ).toEqual(["CONTAINER_RUNNING"]);
-    },
-  );
-
-  lab.test(
-    "loop.static",
-    {
-      en: "A static pod runs without the API server, and appears in the API later",
-      zh: "静态 Pod 不依赖 API Server 就能运行，之后再显示在 API 里",
-    },
-    async (t) => {
-      const node = nodeOf(t, { sources: ["api", "file"] });
-      node.world.process.crash();
-      node.setFiles([podOf("etcd", { etcd: "web:1" })]);
-      await node.sim.advance(3_000);
-      const alone = await node.running();
-      node.world.process.restart();
-      await node.sim.advance(15_000);
-      t.expect(
-        { alone, mirror: inWords(node.pod("etcd-node-1")), after: await node.running() },
-        {
-          en: 'A static pod manifest is added while the API server is down. The pod\'s container should be running within 3 s (shown as "alone"). Once the API server is back, a mirror pod should appear in the API ("mirror"), and no second container should start ("after")',
-          zh: "API Server 停机期间，节点上新增了一份静态 Pod 清单。容器应在 3 秒内运行（alone）。API Server 恢复后应出现镜像 Pod（mirror），且仍只有一个容器在运行（after）",
-        },
-      ).toEqual({ alone: ["etcd"], mirror: "Running: etcd running", after: ["etcd"] });
     },
   );
 }

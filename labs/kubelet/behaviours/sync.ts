@@ -6,7 +6,8 @@ import type { Builder } from "./student";
 
 const image = (name: string, ref: string) => ({ name, image: ref });
 
-export function syncTests(lab: Builder): void {
+/** The runtime calls that carry out the actions. */
+export function startTests(lab: Builder): void {
   lab.test(
     "sync.order",
     {
@@ -38,19 +39,20 @@ export function syncTests(lab: Builder): void {
       zh: "syncPod 只启动动作中列出的容器",
     },
     async (t) => {
-      const one = new OnePod(t);
       const pod = manifest(["app"], { initContainers: [image("migrate", "job:1")] });
-      await one.pass(pod);
-      const first = one.calls.filter((call) => call.startsWith("start"));
-      await one.sim.advance(4_000);
-      await one.pass(pod);
-      t.expect(
-        { first, later: one.calls.filter((call) => call.startsWith("start")).slice(first.length) },
-        {
-          en: 'The first sync should start only the init container "migrate". After it succeeds, the next sync should start only the container "app"',
-          zh: "第一次同步应只启动 Init 容器 migrate；它成功后，下一次同步应只启动 app",
-        },
-      ).toEqual({ first: ["startContainer migrate"], later: ["startContainer app"] });
+      const listStarts = async (actions: typeof noActions) => {
+        const node = new ScriptedNode(t);
+        await node.run(() => node.syncPod(pod, runtimeStatus(inSandbox()), actions));
+        return node.begun.filter((call) => call.includes("startContainer"));
+      };
+      t.expect(await listStarts({ ...noActions, initContainersToStart: [0] }), {
+        en: 'The actions list only the init container "migrate", so syncPod should not start the container "app" yet',
+        zh: "动作里只有 Init 容器 migrate，syncPod 此时不应启动 app",
+      }).toEqual(["1 s: startContainer new migrate"]);
+      t.expect(await listStarts({ ...noActions, containersToStart: [0] }), {
+        en: 'The actions list only the container "app", so syncPod should not start the init container "migrate"',
+        zh: "动作里只有容器 app，syncPod 不应启动 Init 容器 migrate",
+      }).toEqual(["1 s: startContainer new app"]);
     },
   );
 
@@ -74,46 +76,6 @@ export function syncTests(lab: Builder): void {
           zh: "容器 app 退出后再次同步 Pod，新容器的编号（配置中的 metadata.attempt）应为 1。运行时会拒绝重复的编号",
         },
       ).toEqual(["number 1: running", "number 0: exited"]);
-    },
-  );
-
-  lab.test(
-    "sync.waits",
-    {
-      en: "A crashing container is not restarted until its back-off has passed",
-      zh: "反复退出的容器要等退避结束才重启",
-    },
-    async (t) => {
-      const one = new OnePod(t);
-      const pod = manifest([image("app", "fails:1")]);
-      const passes: string[][] = [];
-      for (const wait of [0, 1_000, 1_000, 10_000]) {
-        await one.sim.advance(wait);
-        passes.push(await one.pass(pod));
-      }
-      t.expect(passes, {
-        en: "The container exits 0.5 s after each start, and syncPod runs at 0, 1, 2 and 12 s. Only the sync at 2 s should return CrashLoopBackOff",
-        zh: "容器每次启动 0.5 秒后退出，syncPod 分别在第 0、1、2、12 秒执行。只有第 2 秒的那次应返回 CrashLoopBackOff",
-      }).toEqual([[], [], ["app: CrashLoopBackOff"], []]);
-    },
-  );
-
-  lab.test(
-    "sync.others",
-    {
-      en: "A failed image pull does not stop other containers from starting",
-      zh: "一个镜像拉取失败，不影响其他容器启动",
-    },
-    async (t) => {
-      const one = new OnePod(t);
-      const errors = await one.pass(manifest([image("app", "missing:1"), image("log", "web:1")]));
-      t.expect(
-        { errors, started: one.calls.filter((call) => call.startsWith("start")) },
-        {
-          en: 'The image of the container "app" cannot be pulled. syncPod should return ErrImagePull for "app", and still start the container "log"',
-          zh: "app 的镜像无法拉取。syncPod 应为 app 返回 ErrImagePull，并照常启动 log",
-        },
-      ).toEqual({ errors: ["app: ErrImagePull"], started: ["startContainer log"] });
     },
   );
 
@@ -199,6 +161,49 @@ export function syncTests(lab: Builder): void {
         "3 s: startContainer new proxy",
         "5 s: startContainer new app",
       ]);
+    },
+  );
+}
+
+/** Containers that cannot start yet, and runtime calls that fail. */
+export function startErrorTests(lab: Builder): void {
+  lab.test(
+    "sync.waits",
+    {
+      en: "A crashing container is not restarted until its back-off has passed",
+      zh: "反复退出的容器要等退避结束才重启",
+    },
+    async (t) => {
+      const one = new OnePod(t);
+      const pod = manifest([image("app", "fails:1")]);
+      const passes: string[][] = [];
+      for (const wait of [0, 1_000, 1_000, 10_000]) {
+        await one.sim.advance(wait);
+        passes.push(await one.pass(pod));
+      }
+      t.expect(passes, {
+        en: "The container exits 0.5 s after each start, and syncPod runs at 0, 1, 2 and 12 s. Only the sync at 2 s should return CrashLoopBackOff",
+        zh: "容器每次启动 0.5 秒后退出，syncPod 分别在第 0、1、2、12 秒执行。只有第 2 秒的那次应返回 CrashLoopBackOff",
+      }).toEqual([[], [], ["app: CrashLoopBackOff"], []]);
+    },
+  );
+
+  lab.test(
+    "sync.others",
+    {
+      en: "A failed image pull does not stop other containers from starting",
+      zh: "一个镜像拉取失败，不影响其他容器启动",
+    },
+    async (t) => {
+      const one = new OnePod(t);
+      const errors = await one.pass(manifest([image("app", "missing:1"), image("log", "web:1")]));
+      t.expect(
+        { errors, started: one.calls.filter((call) => call.startsWith("start")) },
+        {
+          en: 'The image of the container "app" cannot be pulled. syncPod should return ErrImagePull for "app", and still start the container "log"',
+          zh: "app 的镜像无法拉取。syncPod 应为 app 返回 ErrImagePull，并照常启动 log",
+        },
+      ).toEqual({ errors: ["app: ErrImagePull"], started: ["startContainer log"] });
     },
   );
 

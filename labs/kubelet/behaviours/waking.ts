@@ -46,8 +46,8 @@ export function bareKubelet(t: Context, sources: Parts["sources"] = ["api"]) {
   return { one, probes, kubelet, synced, run };
 }
 
-/** When stage 9 wakes a pod, tested without the rest of the node. */
-export function wakingTests(lab: Builder): void {
+/** Every state change that a listing can show. */
+export function transitionTests(lab: Builder): void {
   lab.test(
     "loop.transitions",
     {
@@ -105,7 +105,10 @@ export function wakingTests(lab: Builder): void {
       }
     },
   );
+}
 
+/** When the kubelet wakes a pod, tested without the rest of the node. */
+export function wakingTests(lab: Builder): void {
   lab.test(
     "loop.updates",
     { en: "update wakes every pod that has changed", zh: "update 唤醒每个有变化的 Pod" },
@@ -176,7 +179,10 @@ export function wakingTests(lab: Builder): void {
       }).toEqual(["a at 10 s", "a at 20 s", "b at 10 s", "b at 20 s"]);
     },
   );
+}
 
+/** When a kubelet with several sources may remove a pod. */
+export function allSourcesTests(lab: Builder): void {
   lab.test(
     "loop.all-sources",
     {

@@ -29,7 +29,7 @@ const probeFields = {
 } as const;
 
 /**
- * Stage 4. Runs one probe of one container, across all of the container's restarts
+ * Stage 5. Runs one probe of one container, across all of the container's restarts
  * (pkg/kubelet/prober/worker.go).
  */
 export class ProbeWorker {

@@ -2,7 +2,7 @@ import type { Container, Pod } from "@reconcile/api";
 import { computeInitActions } from "./init_containers";
 import type { Probes } from "./probe_results";
 import { restartPolicyOf, shouldContainerBeRestarted } from "./restarts";
-import { newestContainer, type RuntimeStatus } from "./runtime_status";
+import { newestContainer, type RuntimeContainer, type RuntimeStatus } from "./runtime_status";
 
 /** The reason for stopping a container. */
 export type KillReason = "changed" | "liveness" | "startup" | "unknown";
@@ -68,7 +68,7 @@ function faultOf(pod: Pod, sandboxes: RuntimeStatus["sandboxes"]): string {
   return "";
 }
 
-/** Stage 2. Compares the pod's spec with the runtime's state, and returns the actions to take. */
+/** Given. Compares the pod's spec with the runtime's state, and returns the actions to take. */
 export function computePodActions(pod: Pod, status: RuntimeStatus, probes: Probes): PodActions {
   const { changed, attempt, sandboxId } = podSandboxChanged(pod, status);
   const nothing: PodActions = {
@@ -81,5 +81,79 @@ export function computePodActions(pod: Pod, status: RuntimeStatus, probes: Probe
     ephemeralContainersToStart: [],
     containersToKill: [],
   };
-  throw new Error("not written yet: computePodActions");
+  if (changed) return { ...nothing, ...startAnew(pod, status, attempt) };
+
+  const ephemeralContainersToStart = indexesOf(
+    pod.spec?.ephemeralContainers,
+    ({ name }) => newestContainer(status, name) === undefined,
+  );
+  const init = computeInitActions(pod, status, probes);
+  const actions: PodActions = {
+    ...nothing,
+    killPod: init.failed,
+    initContainersToStart: init.toStart,
+    ephemeralContainersToStart,
+    containersToKill: init.toKill,
+  };
+  return init.initialized && !init.failed ? withContainers(actions, pod, status, probes) : actions;
+}
+
+/**
+ * Given. Returns the actions for a new sandbox. Everything starts over, except for work that has
+ * finished.
+ */
+function startAnew(pod: Pod, status: RuntimeStatus, attempt: number): Partial<PodActions> {
+  const ran = status.containers.length > 0;
+  if (pod.spec?.restartPolicy === "Never" && attempt !== 0 && ran) return { createSandbox: false };
+  const containersToStart = indexesOf(pod.spec?.containers, (container) => {
+    const newest = newestContainer(status, container.name);
+    const succeeded = newest?.state === "exited" && newest.exitCode === 0;
+    return !(succeeded && restartPolicyOf(container, pod) === "OnFailure");
+  });
+  if (containersToStart.length === 0) return { createSandbox: false };
+  return (pod.spec?.initContainers ?? []).length > 0
+    ? { initContainersToStart: [0] }
+    : { containersToStart };
+}
+
+/** Given. Adds the actions for the regular containers to those for the init containers. */
+function withContainers(
+  actions: PodActions,
+  pod: Pod,
+  status: RuntimeStatus,
+  probes: Probes,
+): PodActions {
+  const { finished, toStart, toKill } = computeContainerActions(pod, status, probes);
+  return {
+    ...actions,
+    killPod: finished,
+    // Sidecars alone do not keep a pod alive.
+    initContainersToStart: finished ? [] : actions.initContainersToStart,
+    containersToStart: toStart,
+    containersToKill: [...actions.containersToKill, ...toKill],
+  };
+}
+
+interface ContainerActions {
+  /** True if no regular container will keep running or be started. */
+  readonly finished: boolean;
+  /** Indexes into the pod's `containers`, in ascending order. */
+  readonly toStart: readonly number[];
+  readonly toKill: readonly ContainerToKill[];
+}
+
+/**
+ * Stage 2. Returns the regular containers to start in a usable sandbox, and whether the pod is
+ * finished. Stage 3 adds the containers to stop.
+ */
+function computeContainerActions(
+  pod: Pod,
+  status: RuntimeStatus,
+  probes: Probes,
+): ContainerActions {
+  throw new Error("not written yet: computeContainerActions");
+}
+
+function indexesOf<T>(list: readonly T[] | undefined, wanted: (item: T) => boolean): number[] {
+  return (list ?? []).flatMap((item, i) => (wanted(item) ? [i] : []));
 }

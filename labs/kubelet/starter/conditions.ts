@@ -7,7 +7,7 @@ import type { RuntimeStatus } from "./runtime_status";
 export type KnownStatuses = readonly ContainerStatus[] | undefined;
 
 /**
- * Stage 6. Returns the `ContainersReady` condition: whether all regular containers and sidecars are
+ * Stage 7. Returns the `ContainersReady` condition: whether all regular containers and sidecars are
  * ready.
  */
 export function containersReadyCondition(
@@ -15,11 +15,12 @@ export function containersReadyCondition(
   statuses: KnownStatuses,
   phase: PodPhase,
 ): PodCondition {
-  throw new Error("not written yet: containersReadyCondition");
+  // This placeholder is enough for the sync loop.
+  return { type: "ContainersReady", status: "Unknown" };
 }
 
 /**
- * Stage 6. Returns the `Ready` condition, which decides whether Services send traffic to the pod.
+ * Stage 7. Returns the `Ready` condition, which decides whether Services send traffic to the pod.
  */
 export function readyCondition(
   pod: Pod,
@@ -27,16 +28,18 @@ export function readyCondition(
   phase: PodPhase,
   conditions: readonly PodCondition[],
 ): PodCondition {
-  throw new Error("not written yet: readyCondition");
+  // This placeholder is enough for the sync loop.
+  return { type: "Ready", status: "Unknown" };
 }
 
-/** Stage 6. Returns the `Initialized` condition: whether initialization is complete. */
+/** Stage 7. Returns the `Initialized` condition: whether initialization is complete. */
 export function initializedCondition(
   pod: Pod,
   statuses: KnownStatuses,
   phase: PodPhase,
 ): PodCondition {
-  throw new Error("not written yet: initializedCondition");
+  // This placeholder is enough for the sync loop.
+  return { type: "Initialized", status: "Unknown" };
 }
 
 /**

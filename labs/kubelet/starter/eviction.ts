@@ -21,7 +21,7 @@ export interface PodUsage {
 }
 
 /**
- * Stage 11. Returns the thresholds that are met, meaning that too little of the resource is
+ * Stage 15. Returns the thresholds that are met, meaning that too little of the resource is
  * available.
  */
 export function thresholdsMet(
@@ -33,7 +33,7 @@ export function thresholdsMet(
 }
 
 /**
- * Stage 11. Returns the thresholds that have been met for at least their grace period.
+ * Stage 15. Returns the thresholds that have been met for at least their grace period.
  * @param observedAt the time at which each threshold was first met, in ms
  */
 export function thresholdsMetGracePeriod(
@@ -43,7 +43,7 @@ export function thresholdsMetGracePeriod(
   throw new Error("not written yet: thresholdsMetGracePeriod");
 }
 
-/** Stage 11. Returns the pods in eviction order. */
+/** Stage 15. Returns the pods in eviction order. */
 export function rankPods(signal: Signal, pods: readonly PodUsage[]): PodUsage[] {
   throw new Error("not written yet: rankPods");
 }

@@ -19,7 +19,7 @@ export function isSidecar({ restartPolicy }: Container): boolean {
   return restartPolicy === "Always";
 }
 
-/** Stage 3. Returns whether the pod is initialized, and which init containers to start or stop. */
+/** Stage 4. Returns whether the pod is initialized, and which init containers to start or stop. */
 export function computeInitActions(pod: Pod, status: RuntimeStatus, probes: Probes): InitActions {
   const containers = pod.spec?.initContainers ?? [];
   if (containers.length === 0) return { initialized: true, failed: false, toStart: [], toKill: [] };

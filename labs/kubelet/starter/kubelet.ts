@@ -30,7 +30,7 @@ const relistPeriod = 1_000;
 /** The delay before retrying a container that failed to start, in ms. */
 const backOffPeriod = 10_000;
 
-/** Stage 9. The kubelet's main loop. It detects which pods may need work, and syncs them. */
+/** Stage 12. The kubelet's main loop. It detects which pods may need work, and syncs them. */
 export class Kubelet {
   readonly #parts: KubeletParts;
   readonly #pleg: Pleg;
@@ -45,12 +45,12 @@ export class Kubelet {
     this.#workers = new PodWorkers(parts.node.clock, (uid) => this.#syncPod(uid));
   }
 
-  /** Stage 9. Polls the runtime for changes forever. */
+  /** Stage 12. Polls the runtime for changes forever. */
   async run(): Promise<void> {
     throw new Error("not written yet: Kubelet.run");
   }
 
-  /** Stage 9. Called with the complete list of a source's pods. */
+  /** Stage 12. Called with the complete list of a source's pods. */
   update(source: PodSource, pods: readonly Pod[]): void {
     throw new Error("not written yet: Kubelet.update");
   }
@@ -96,7 +96,7 @@ export class Kubelet {
   }
 
   /**
-   * Stage 9. Computes the pod's actions and carries them out. Returns the start errors, and
+   * Stage 12. Computes the pod's actions and carries them out. Returns the start errors, and
    * schedules a retry if there are any.
    */
   async #act(pod: Pod, seen: RuntimeStatus, probes: Probes): Promise<Map<string, StartError>> {
@@ -115,8 +115,8 @@ export class Kubelet {
   }
 
   /**
-   * Stage 9. Removes a pod that is not in any source. This is only safe once every source has
-   * reported.
+   * Stage 13. Removes a pod that is not in any source. The version below is not safe right after
+   * the kubelet has started.
    */
   async #remove(uid: string): Promise<void> {
     const { sources, node, statuses, probes } = this.#parts;

@@ -21,13 +21,18 @@ export interface PhaseFacts {
   readonly initialized: boolean;
 }
 
-/** Stage 5. Computes the pod's phase from its container statuses. */
+/**
+ * Stage 6. Computes the pod's phase from its container statuses. The placeholder below knows only
+ * two phases, which is enough for the sync loop.
+ */
 export function getPhase(
   pod: Pod,
   statuses: readonly ContainerStatus[],
   { terminal, initialized }: PhaseFacts,
 ): PodPhase {
-  throw new Error("not written yet: getPhase");
+  const mayFinish = terminal || (pod.spec?.restartPolicy ?? "Always") !== "Always";
+  const hasSucceeded = statuses.every(({ state }) => state?.terminated?.exitCode === 0);
+  return mayFinish && hasSucceeded ? "Succeeded" : "Running";
 }
 
 /** Given. Reduces a container's status to a `Progress`. */
@@ -47,15 +52,16 @@ export interface PublishedPhase {
 }
 
 /**
- * Stage 5. Chooses the phase to report. `computed` comes from `getPhase`, `previous` is the
- * kubelet's last report, and `api` is the API server's copy.
+ * Stage 6. Chooses the phase to report. `computed` comes from `getPhase`, `previous` is the
+ * kubelet's last report, and `api` is the API server's copy. The placeholder below is enough for
+ * the sync loop.
  */
 export function nextPhase(
   computed: PodPhase,
   previous: PublishedPhase,
   api: PublishedPhase,
 ): PublishedPhase {
-  throw new Error("not written yet: nextPhase");
+  return { phase: previous.phase === "Succeeded" ? previous.phase : computed };
 }
 
 /** Whether the phase is terminal. A pod never leaves a terminal phase. */

@@ -15,7 +15,7 @@ type State = "running" | "exited" | "unknown";
 type Records = ReadonlyMap<string, { readonly pod: string; readonly state: State }>;
 
 /**
- * Stage 9. The pod lifecycle event generator (PLEG). It detects changes in the runtime by comparing
+ * Stage 11. The pod lifecycle event generator (PLEG). It detects changes in the runtime by comparing
  * consecutive listings.
  */
 export class Pleg {
@@ -67,4 +67,23 @@ function recordOf(labels: Readonly<Record<string, string>>, state: State) {
 function stateOf(state: CRIContainerState): State {
   if (state === "CONTAINER_RUNNING") return "running";
   return state === "CONTAINER_EXITED" ? "exited" : "unknown";
+}
+
+/**
+ * Given. Returns the events for a state change. An undefined state means that the container is not
+ * listed.
+ */
+function eventsOf(before: State | undefined, now: State | undefined): PodLifecycleEvent["type"][] {
+  if (before === now) return [];
+  switch (now) {
+    case "running":
+      return ["ContainerStarted"];
+    case "exited":
+      return ["ContainerDied"];
+    case "unknown":
+      return ["ContainerChanged"];
+    case undefined:
+      // If the exit was never observed, report it first.
+      return before === "exited" ? ["ContainerRemoved"] : ["ContainerDied", "ContainerRemoved"];
+  }
 }

@@ -14,17 +14,29 @@ export interface PodUpdate {
   readonly pod: Pod;
 }
 
-/** Stage 8. The pods that should run on this node, merged from all sources. */
+/** Stage 10. The pods that should run on this node, merged from all sources. */
 export class PodConfig {
   readonly #nodeName: string;
+  readonly #sources = new Map<PodSource, ReadonlyMap<string, Pod>>();
 
   constructor(nodeName: string) {
     this.#nodeName = nodeName;
   }
 
-  /** Replaces a source's pods with its latest complete list, and returns the changes. */
+  /**
+   * Replaces a source's pods with its latest complete list, and returns the changes. The version
+   * below reports every pod as updated, which is enough for the sync loop.
+   */
   set(source: PodSource, pods: readonly Pod[]): PodUpdate[] {
-    throw new Error("not written yet: PodConfig.set");
+    const before = this.#sources.get(source) ?? new Map<string, Pod>();
+    const wanted = pods
+      .filter((pod) => !isMirrorPod(pod))
+      .map((pod) => (source === "api" ? pod : asStaticPod(pod, source, this.#nodeName)));
+    const after = new Map(wanted.map((pod) => [uidOf(pod), pod]));
+    this.#sources.set(source, after);
+
+    const all = new Map([...before, ...after]);
+    return [...all.values()].map((pod) => ({ op: "UPDATE", pod }));
   }
 
   get(uid: string): Pod | undefined {
@@ -33,7 +45,7 @@ export class PodConfig {
 
   /** Returns the pods from all sources. */
   pods(): Pod[] {
-    throw new Error("not written yet: PodConfig.pods");
+    return [...this.#sources.values()].flatMap((pods) => [...pods.values()]);
   }
 }
 

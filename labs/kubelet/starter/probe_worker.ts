@@ -21,7 +21,7 @@ const probeFields = {
   readiness: "readinessProbe",
 } as const;
 
-/** Stage 4. Runs one probe of one container. The same worker is used across container restarts. */
+/** Stage 5. Runs one probe of one container. The same worker is used across container restarts. */
 export class ProbeWorker {
   /** While true, probing is paused until the container is replaced. */
   onHold = false;

@@ -14,8 +14,8 @@ export interface NodeServices extends Killer {
 }
 
 /**
- * Stage 7. Carries out the actions from `computePodActions`. Returns the start errors, keyed by
- * container name.
+ * Stage 8. Carries out the actions from `computePodActions`. From Stage 9 on, it returns the start
+ * errors, keyed by container name.
  */
 export async function syncPod(
   pod: Pod,
@@ -44,7 +44,7 @@ async function killContainers(
   );
 }
 
-/** Stage 7. Creates and starts one container. Throws a StartError if it cannot start yet. */
+/** Stage 8. Creates and starts one container. Throws a StartError if it cannot start yet. */
 async function startContainer(
   pod: Pod,
   container: Container,

@@ -12,7 +12,7 @@ export interface Killer {
 }
 
 /**
- * Stage 10. Returns the container's grace period, in ms. The placeholder below is enough for
+ * Stage 14. Returns the container's grace period, in ms. The placeholder below is enough for
  * earlier stages.
  */
 export function gracePeriodOf(pod: Pod, container?: Container, reason?: KillReason): number {
@@ -20,7 +20,7 @@ export function gracePeriodOf(pod: Pod, container?: Container, reason?: KillReas
 }
 
 /**
- * Stage 10. Stops the pod's containers, then its sandbox. The placeholder below stops all
+ * Stage 14. Stops the pod's containers, then its sandbox. The placeholder below stops all
  * containers at once, which is enough for earlier stages.
  */
 export async function killPod(
@@ -39,7 +39,7 @@ export async function killPod(
 }
 
 /**
- * Stage 10. Stops one container, and resolves when it has exited.
+ * Stage 14. Stops one container, and resolves when it has exited.
  * @param turn resolves when the containers that must stop before this one have exited
  */
 export async function stopContainer(
