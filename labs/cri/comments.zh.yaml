@@ -100,6 +100,8 @@
   keep: true
 - en: Stage 6. Builds the bundle from which a low-level runtime creates a container. `netns` is the network namespace of the pod's sandbox.
   zh: 阶段 6：生成低层运行时创建容器所需的 bundle。`netns` 是 Pod 沙箱的网络命名空间。
+- en: Merges the image's environment variables with the pod's. The pod's values win. Given.
+  zh: 合并镜像和 Pod 的环境变量，重名时以 Pod 的为准。已给出。
 - en: Stage 3. Returns the layer that turns `lower` into `upper`, sorted by path.
   zh: 阶段 3：返回能把 `lower` 变成 `upper` 的镜像层，条目按路径排序。
 - en: Patterns for the parts of an image reference (distribution/reference, regexp.go). Given.
@@ -120,14 +122,16 @@
   zh: 拉取时用过的名称，其中的标签换成了清单的摘要。
 - en: The node's image store.
   zh: 节点的镜像存储。
-- en: Stage 4. Pulls an image and returns its id.
-  zh: 阶段 4：拉取镜像，返回它的 id。
-- en: Stage 4. Finds an image by its id or by any of its names.
-  zh: 阶段 4：按 id 或任意一个名称查找镜像。
+- en: Stage 4. Pulls an image and returns its id. The version below downloads everything each time, and keeps only the latest name. That is enough to run containers.
+  zh: 阶段 4：拉取镜像，返回它的 id。下面的写法每次都下载全部内容，而且只保留最近一次的名称，但足以运行容器。
+- en: Finds an image by its id or by any of its names. Given.
+  zh: 按 id 或任意一个名称查找镜像。已给出。
 - en: Stage 4. Removes the image with all its names.
   zh: 阶段 4：删除镜像，连同它的所有名称。
 - en: Stage 2. Applies a layer on top of `lower`, and returns the resulting file system. Must not change `lower`.
   zh: 阶段 2：在 `lower` 之上应用一层，返回得到的文件系统。不要改动 `lower`。
+- en: Writes one ordinary entry into the tree. It replaces whatever is at its path, except that two directories are merged. Given.
+  zh: 把一个普通条目写入文件树。它会替换该路径上原有的内容；新旧两者都是目录时则合并。已给出。
 - en: Stage 5. Returns the default policy for a container that has no `imagePullPolicy`.
   zh: 阶段 5：返回容器未设置 `imagePullPolicy` 时的默认策略。
 - en: Stage 5. Makes sure that an image is on the node, and returns its id.
@@ -136,22 +140,24 @@
   zh: 阶段 1：把镜像引用拆成各个部分，不补全任何内容。格式不对时抛出 RpcError，code 为 INVALID_ARGUMENT。
 - en: "Stage 1. Expands a short name to a full reference: `nginx` becomes `docker.io/library/nginx`."
   zh: 阶段 1：把简写补全为完整的引用，例如 `nginx` 补全为 `docker.io/library/nginx`。
-- en: "Stage 1. Returns the reference that the runtime pulls: the full name with either a tag or a digest."
-  zh: 阶段 1：返回运行时实际拉取的引用，即完整名称加上标签或摘要，二者取一。
+- en: "Stage 1. Returns the reference that the runtime pulls: the full name with either a tag or a digest. The placeholder below knows only names like `web:1`, which is enough to run containers."
+  zh: 阶段 1：返回运行时实际拉取的引用，即完整名称加上标签或摘要，二者取一。下面的占位实现只认识 `web:1` 这样的名称，但足以运行容器。
 - en: The part of a high-level runtime that runs pods. The read-only methods are given.
   zh: 高层运行时中负责运行 Pod 的部分。只读的方法已给出。
 - en: Stage 7. Creates a pod's sandbox, and returns its id.
   zh: 阶段 7：为 Pod 创建沙箱，返回沙箱的 id。
-- en: Stage 7. Kills all containers in the sandbox, and releases its network.
-  zh: 阶段 7：强制结束沙箱里的所有容器，并释放网络。
-- en: Stage 7.
-  zh: 阶段 7。
-- en: Stage 7. Creates a container in the sandbox's low-level runtime, and returns its id.
-  zh: 阶段 7：用沙箱的低层运行时创建容器，返回容器的 id。
-- en: Stage 7. Sends SIGTERM, and then SIGKILL after `timeout` ms.
-  zh: 阶段 7：先发 SIGTERM，`timeout` 毫秒后发 SIGKILL。
-- en: Stage 7. Removes a container, even if it is running.
-  zh: 阶段 7：删除容器，即使它还在运行。
+- en: Stage 9. Kills all containers in the sandbox, and releases its network.
+  zh: 阶段 9：强制结束沙箱里的所有容器，并释放网络。
+- en: Stage 10. Removes a sandbox with its containers, even if they are running.
+  zh: 阶段 10：删除沙箱及其中的容器，即使它们还在运行。
+- en: Stage 8. Creates a container in the sandbox's low-level runtime, and returns its id.
+  zh: 阶段 8：用沙箱的低层运行时创建容器，返回容器的 id。
+- en: Stage 8. Starts a container that has been created.
+  zh: 阶段 8：启动已创建的容器。
+- en: Stage 9. Sends SIGTERM, and then SIGKILL after `timeout` ms.
+  zh: 阶段 9：先发 SIGTERM，`timeout` 毫秒后发 SIGKILL。
+- en: Stage 10. Removes a container, even if it is running.
+  zh: 阶段 10：删除容器，即使它还在运行。
 - en: Returns the layer that turns `lower` into `upper`, sorted by path. `docker build` writes one after each instruction (image-spec, layer.md).
   zh: 返回能把 `lower` 变成 `upper` 的那一层，按路径排序。`docker build` 每执行一条指令就写出这样一层（image-spec，layer.md）。
 - en: A path needs no whiteout if its directory was deleted or replaced.

@@ -2,7 +2,7 @@ import { hiddenCase } from "@/labs/world/testing/hidden-case";
 import { bundle } from "./behaviours/bundles";
 import { changed } from "./behaviours/changes";
 import { storeOf } from "./behaviours/image-store";
-import { NodeScene } from "./behaviours/node-scene";
+import { NodeScene, sandboxOf } from "./behaviours/node-scene";
 import { outcome } from "./behaviours/refusal";
 import { SmallRegistry, digestOf } from "./behaviours/small-registry";
 import type { Builder } from "./behaviours/student";
@@ -131,7 +131,42 @@ export function hiddenCases(lab: Builder): void {
 
   hiddenCase(
     lab,
-    "runtime",
+    "sandbox",
+    { en: "Other pods get one sandbox each", zh: "其他 Pod 同样各得到一个沙箱" },
+    async (t, same) => {
+      const scene = new NodeScene(t);
+      const ids = [await scene.sandbox("ledger", "runsc"), await scene.sandbox("mailer")];
+      const repeat = () => scene.runtime.runPodSandbox(sandboxOf("mailer"));
+      same(await scene.outcome("RunPodSandbox mailer again", repeat), "ALREADY_EXISTS");
+      same(scene.network.given.size, 2);
+      for (const id of ids)
+        same((await scene.runtime.podSandboxStatus(id)).network.ip, scene.network.given.get(id));
+    },
+  );
+
+  hiddenCase(
+    lab,
+    "container",
+    {
+      en: "Containers with the same name run in different pods",
+      zh: "同名的容器可以运行在不同的 Pod 里",
+    },
+    async (t, same) => {
+      const scene = new NodeScene(t);
+      const config = { metadata: { name: "db", attempt: 6 } };
+      const lasting = await scene.container(await scene.sandbox("ledger"), "stubborn", config);
+      const brief = await scene.container(await scene.sandbox("mailer"), "job", config);
+      await scene.sim.advance(250);
+      same(
+        [await scene.state(lasting), await scene.state(brief)],
+        ["CONTAINER_RUNNING", "CONTAINER_EXITED 3"],
+      );
+    },
+  );
+
+  hiddenCase(
+    lab,
+    "stop",
     {
       en: "The runtime runs another pod, and waits as long as it is told to",
       zh: "运行时能运行另一个 Pod，并按指定的时长等待",
@@ -143,6 +178,24 @@ export function hiddenCases(lab: Builder): void {
       const from = scene.sim.now;
       await scene.call("StopContainer db", () => scene.runtime.stopContainer(id, 7_300));
       same([scene.sim.now - from, await scene.state(id)], [7300, "CONTAINER_EXITED 137"]);
+    },
+  );
+
+  hiddenCase(
+    lab,
+    "runtime",
+    {
+      en: "Another pod's container is removed, and its name can be used again",
+      zh: "另一个 Pod 的容器删除之后，名称可以再用",
+    },
+    async (t, same) => {
+      const scene = new NodeScene(t);
+      const pod = await scene.sandbox("ledger", "runsc");
+      const config = { metadata: { name: "db", attempt: 6 } };
+      const first = await scene.container(pod, "stubborn", config);
+      await scene.call("RemoveContainer db", () => scene.runtime.removeContainer(first));
+      const second = await scene.container(pod, "stubborn", config);
+      same([scene.runsc.show().length, await scene.state(second)], [1, "CONTAINER_RUNNING"]);
     },
   );
 }

@@ -29,7 +29,7 @@ export default suite<Modules>((lab) => {
     );
   });
 
-  lab.group("runtime", { en: "Stage 7: pods", zh: "阶段 7：运行 Pod" }, () => {
+  lab.group("runtime", { en: "Stage 10: leave nothing behind", zh: "阶段 10：清理干净" }, () => {
     lab.test(
       "hidden.any-calls",
       {

@@ -1,5 +1,7 @@
 import { defineLab } from "@/lib/contract/lab";
 
+const formerOrder = ["reference", "layers", "changes", "images", "policy", "bundle", "runtime"];
+
 export default defineLab({
   id: "cri",
   title: { en: "Build a container runtime", zh: "实现一个容器运行时" },
@@ -13,13 +15,19 @@ export default defineLab({
   },
   stages: {
     reference: 31,
-    layers: 28,
+    layers: 25,
     changes: 18,
-    images: 41,
+    images: 42,
     policy: 10,
-    bundle: 24,
-    runtime: 64,
+    bundle: 25,
+    sandbox: 27,
+    container: 22,
+    stop: 21,
+    runtime: 12,
   },
+  splitFrom: { sandbox: "runtime", container: "runtime", stop: "runtime" },
+  formerOrder,
+  formerHints: formerOrder.map((stage) => [stage]),
   points: 30,
   files: [
     { path: "reference.ts", stage: "reference" },
@@ -28,7 +36,7 @@ export default defineLab({
     { path: "images.ts", stage: "images" },
     { path: "pull_policy.ts", stage: "policy" },
     { path: "bundle.ts", stage: "bundle" },
-    { path: "runtime.ts", stage: "runtime" },
+    { path: "runtime.ts", stage: "sandbox", lastStage: "runtime" },
     { path: "grammar.ts", readonly: true },
     { path: "files.ts", readonly: true, from: "world/runtime" },
   ],

@@ -2,7 +2,7 @@ import { suite } from "@/lib/grader/harness/api";
 import { bundleTests } from "./behaviours/bundles";
 import { changeTests } from "./behaviours/changes";
 import { containerTests } from "./behaviours/containers";
-import { endingTests } from "./behaviours/endings";
+import { removalTests, stopTests } from "./behaviours/endings";
 import { failureTests } from "./behaviours/failures";
 import { imageStoreTests } from "./behaviours/image-store";
 import { imageTests } from "./behaviours/images";
@@ -28,10 +28,19 @@ export default suite<Modules>((lab) => {
     policyTests(lab),
   );
   lab.group("bundle", { en: "Stage 6: the bundle", zh: "阶段 6：bundle" }, () => bundleTests(lab));
-  lab.group("runtime", { en: "Stage 7: pods", zh: "阶段 7：运行 Pod" }, () => {
-    sandboxTests(lab);
-    containerTests(lab);
-    endingTests(lab);
+  lab.group(
+    "sandbox",
+    { en: "Stage 7: a sandbox for the pod", zh: "阶段 7：为 Pod 创建沙箱" },
+    () => sandboxTests(lab),
+  );
+  lab.group("container", { en: "Stage 8: run a container", zh: "阶段 8：运行容器" }, () =>
+    containerTests(lab),
+  );
+  lab.group("stop", { en: "Stage 9: stop a container", zh: "阶段 9：停止容器" }, () =>
+    stopTests(lab),
+  );
+  lab.group("runtime", { en: "Stage 10: leave nothing behind", zh: "阶段 10：清理干净" }, () => {
+    removalTests(lab);
     failureTests(lab);
   });
 });

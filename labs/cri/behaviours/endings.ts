@@ -1,7 +1,62 @@
 import { containerOf, NodeScene, sandboxOf } from "./node-scene";
 import type { Builder } from "./student";
 
-export function endingTests(lab: Builder): void {
+/** Stopping containers and sandboxes. */
+export function stopTests(lab: Builder): void {
+  lab.test(
+    "runtime.grace",
+    {
+      en: "A container may exit on its own until its grace period ends",
+      zh: "容器可以在宽限期内自行退出",
+    },
+    async (t) => {
+      const scene = new NodeScene(t);
+      const web = await scene.sandbox("web");
+      const seen: Record<string, string> = {};
+      for (const name of ["web", "stubborn"]) {
+        const id = await scene.container(web, name);
+        const before = scene.sim.now;
+        await scene.call(`StopContainer ${name}`, () => scene.runtime.stopContainer(id, 2_000));
+        seen[name] = `${await scene.state(id)}, ${scene.sim.now - before} ms`;
+      }
+      t.expect(seen, {
+        en: 'stopContainer was called with a timeout of 2000 ms. The container "web" exits on SIGTERM, so it should stop immediately. "stubborn" ignores SIGTERM, so it should be killed after 2000 ms',
+        zh: "以 2000 ms 的超时调用 stopContainer。容器 web 收到 SIGTERM 就退出，应立即停止；stubborn 忽略 SIGTERM，应在 2000 ms 后被杀掉",
+      }).toEqual({ web: "CONTAINER_EXITED 0, 0 ms", stubborn: "CONTAINER_EXITED 137, 2000 ms" });
+    },
+  );
+
+  lab.test(
+    "runtime.stop-early",
+    {
+      en: "stopContainer returns as soon as the container exits",
+      zh: "容器一退出，stopContainer 就返回",
+    },
+    async (t) => {
+      const scene = new NodeScene(t);
+      const web = await scene.sandbox("web");
+      for (const [attempt, program, timeout, expected] of [
+        [0, "slow", 2_000, "CONTAINER_EXITED 0 after 500 ms"],
+        [1, "slow", 1, "CONTAINER_EXITED 137 after 1 ms"],
+        [2, "sh", 0, "CONTAINER_EXITED 137 after 0 ms"],
+      ] as const) {
+        const id = await scene.container(web, "stubborn", {
+          metadata: { name: "app", attempt },
+          command: [program],
+        });
+        const before = scene.sim.now;
+        await scene.call(`StopContainer, ${timeout} ms`, () =>
+          scene.runtime.stopContainer(id, timeout),
+        );
+        const needs = program === "slow" ? 500 : 0;
+        t.expect(`${await scene.state(id)} after ${scene.sim.now - before} ms`, {
+          en: `The container exits ${needs} ms after SIGTERM, and the timeout is ${timeout} ms. stopContainer should wait only until the container exits or the timeout expires, whichever comes first. Exit code 137 means SIGKILL`,
+          zh: `容器收到 SIGTERM 后 ${needs} ms 退出，超时为 ${timeout} ms。stopContainer 应只等到两者中较早的时刻。退出码 137 表示被 SIGKILL 杀掉`,
+        }).toBe(expected);
+      }
+    },
+  );
+
   lab.test(
     "runtime.stop-sandbox",
     {
@@ -30,6 +85,41 @@ export function endingTests(lab: Builder): void {
           zh: "已停止的沙箱在删除之前应保留，状态为未就绪。它的 IP 地址应已释放，可供下一个 Pod 使用",
         },
       ).toEqual({ state: "SANDBOX_NOTREADY", ip: "", addressesInUse: 1 });
+    },
+  );
+
+  lab.test(
+    "runtime.stopped-sandbox",
+    { en: "No container starts in a stopped sandbox", zh: "已停止的沙箱里不能启动容器" },
+    async (t) => {
+      const scene = new NodeScene(t);
+      const web = await scene.sandbox("web");
+      await scene.pull("web:1");
+      const id = await scene.call("CreateContainer web", () =>
+        scene.runtime.createContainer(web, containerOf("web"), sandboxOf("web")),
+      );
+      await scene.call("StopPodSandbox web", () => scene.runtime.stopPodSandbox(web));
+      t.expect(await scene.outcome("StartContainer web", () => scene.runtime.startContainer(id)), {
+        en: "A container was created, and its sandbox was then stopped. startContainer should fail, because the pod no longer has a network",
+        zh: "容器创建之后，它的沙箱被停止了。Pod 已经没有网络，所以 startContainer 应报错",
+      }).toBe("FAILED_PRECONDITION");
+    },
+  );
+}
+
+/** Removing containers and sandboxes. */
+export function removalTests(lab: Builder): void {
+  lab.test(
+    "runtime.remove-running",
+    { en: "A running container can be removed", zh: "运行中的容器也能删除" },
+    async (t) => {
+      const scene = new NodeScene(t);
+      const id = await scene.container(await scene.sandbox("web"), "stubborn");
+      await scene.call("RemoveContainer stubborn", () => scene.runtime.removeContainer(id));
+      t.expect(scene.runc.show().length, {
+        en: "removeContainer should stop the container and then delete it from runc, which deletes only stopped containers. Number of containers left in runc",
+        zh: "removeContainer 应先停止容器，再从 runc 中删除，因为 runc 只能删除已停止的容器。runc 中剩余的容器数",
+      }).toBe(0);
     },
   );
 

@@ -1,3 +1,4 @@
+import type { Around } from "@/labs/world/wrapped";
 import { NodeScene, sandboxOf } from "./node-scene";
 import type { Builder } from "./student";
 
@@ -42,6 +43,50 @@ export function sandboxTests(lab: Builder): void {
         en: "The network works again, so the same call should now succeed. The failed attempt must not leave a sandbox record behind",
         zh: "网络恢复后，同样的调用应当成功。失败的那次尝试不能留下沙箱记录",
       }).toBe("no error");
+    },
+  );
+
+  lab.test(
+    "runtime.half-set-up",
+    {
+      en: "A network setup that fails halfway does not leak an IP address",
+      zh: "网络配置中途失败时，不会泄漏 IP 地址",
+    },
+    async (t) => {
+      const around: Around = async (call, _args, run) => {
+        const result = await run();
+        if (call === "setUp") throw new Error("failed to add the default route");
+        return result;
+      };
+      const scene = new NodeScene(t, { around });
+      await scene.outcome("RunPodSandbox web, and the network fails halfway", () =>
+        scene.runtime.runPodSandbox(sandboxOf("web")),
+      );
+      t.expect(scene.network.given.size, {
+        en: "network.setUp took an IP address and then failed. runPodSandbox should have released the address. Addresses in use",
+        zh: "network.setUp 分配了 IP 地址之后才失败，runPodSandbox 应当释放这个地址。仍被占用的地址数",
+      }).toBe(0);
+    },
+  );
+
+  lab.test(
+    "runtime.unknown-handler",
+    { en: "A pod with an unknown handler is rejected", zh: "handler 不存在的 Pod 会被拒绝" },
+    async (t) => {
+      const scene = new NodeScene(t);
+      const run = () => scene.runtime.runPodSandbox(sandboxOf("web"), "kata");
+      t.expect(await scene.outcome("RunPodSandbox with the handler kata", run), {
+        en: "runPodSandbox should fail for a handler that is not configured. Otherwise the pod would run with less isolation than it asked for",
+        zh: "handler 未配置时，runPodSandbox 应报错，否则 Pod 会以低于要求的隔离级别运行",
+      }).toBe("INVALID_ARGUMENT");
+      const sandboxes = (await scene.runtime.listPodSandbox()).length;
+      t.expect(
+        { sandboxes, addressesInUse: scene.network.given.size },
+        {
+          en: "The pod has an unknown handler and was rejected, so it should have neither a sandbox nor an IP address",
+          zh: "Pod 因 handler 不存在而被拒绝，不应当占用沙箱或地址",
+        },
+      ).toEqual({ sandboxes: 0, addressesInUse: 0 });
     },
   );
 

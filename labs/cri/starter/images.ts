@@ -28,14 +28,36 @@ export class Images implements ImageService {
     this.#registry = registry;
   }
 
-  /** Stage 4. Pulls an image and returns its id. */
+  /**
+   * Stage 4. Pulls an image and returns its id. The version below downloads everything each time,
+   * and keeps only the latest name. That is enough to run containers.
+   */
   async pullImage({ image }: ImageSpec): Promise<string> {
-    throw new Error("not written yet: Images.pullImage");
+    const reference = pullReference(image);
+    const repository = `${reference.domain}/${reference.path}`;
+    const manifest = await this.#registry.manifest(repository, reference.digest || reference.tag);
+    const config = await this.#registry.config(repository, manifest.config);
+    const layers: (readonly TarEntry[])[] = [];
+    for (const digest of manifest.layers)
+      layers.push(await this.#registry.layer(repository, digest));
+    this.#images.set(manifest.config, {
+      id: manifest.config,
+      config,
+      rootfs: unpack(layers),
+      repoTags: new Set([formatReference(reference)]),
+      repoDigests: new Set(),
+    });
+    return manifest.config;
   }
 
-  /** Stage 4. Finds an image by its id or by any of its names. */
+  /** Finds an image by its id or by any of its names. Given. */
   find(image: string): StoredImage | undefined {
-    throw new Error("not written yet: Images.find");
+    const id = imageId(image);
+    if (id !== undefined) return this.#images.get(id);
+    const name = formatReference(pullReference(image));
+    return [...this.#images.values()].find(
+      ({ repoTags, repoDigests }) => repoTags.has(name) || repoDigests.has(name),
+    );
   }
 
   /** Stage 4. Removes the image with all its names. */

@@ -36,10 +36,11 @@ export function normalizeReference(text: string): Reference {
 
 /**
  * Stage 1. Returns the reference that the runtime pulls: the full name with either a tag or a
- * digest.
+ * digest. The placeholder below knows only names like `web:1`, which is enough to run containers.
  */
 export function pullReference(text: string): Reference {
-  throw new Error("not written yet: pullReference");
+  const [name = "", tag = ""] = text.split(":");
+  return { domain: "docker.io", path: `library/${name}`, tag, digest: "" };
 }
 
 /**

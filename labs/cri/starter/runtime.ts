@@ -53,6 +53,12 @@ const states = {
   stopped: "CONTAINER_EXITED",
 } as const;
 
+/**
+ * Returns the pod's network mode. `NODE` means that it uses the node's network instead of its own.
+ */
+const networkOf = ({ linux }: PodSandboxConfig) =>
+  linux?.securityContext.namespaceOptions.network ?? "POD";
+
 /** The part of a high-level runtime that runs pods. The read-only methods are given. */
 export class ContainerRuntime implements RuntimeService {
   protected readonly parts: RuntimeParts;
@@ -68,19 +74,24 @@ export class ContainerRuntime implements RuntimeService {
     throw new Error("not written yet: ContainerRuntime.runPodSandbox");
   }
 
-  /** Stage 7. Kills all containers in the sandbox, and releases its network. */
+  /** Stage 9. Kills all containers in the sandbox, and releases its network. */
   async stopPodSandbox(id: string): Promise<void> {
     throw new Error("not written yet: ContainerRuntime.stopPodSandbox");
   }
 
-  /** Stage 7. */
+  /** Stage 10. Removes a sandbox with its containers, even if they are running. */
   async removePodSandbox(id: string): Promise<void> {
     throw new Error("not written yet: ContainerRuntime.removePodSandbox");
   }
 
   async podSandboxStatus(id: string): Promise<PodSandboxStatus> {
     const sandbox = this.#sandbox(id);
-    return { ...shownSandbox(sandbox), network: { ip: sandbox.ip } };
+    const options = { network: networkOf(sandbox.config) };
+    return {
+      ...shownSandbox(sandbox),
+      network: { ip: sandbox.ip },
+      ...(sandbox.config.linux && { linux: { namespaces: { options } } }),
+    };
   }
 
   async listPodSandbox(filter: PodSandboxFilter = {}): Promise<PodSandbox[]> {
@@ -89,28 +100,28 @@ export class ContainerRuntime implements RuntimeService {
       .filter((sandbox) => matches(sandbox, filter));
   }
 
-  /** Stage 7. Creates a container in the sandbox's low-level runtime, and returns its id. */
+  /** Stage 8. Creates a container in the sandbox's low-level runtime, and returns its id. */
   async createContainer(podSandboxId: string, config: ContainerConfig): Promise<string> {
     throw new Error("not written yet: ContainerRuntime.createContainer");
   }
 
-  /** Stage 7. */
+  /** Stage 8. Starts a container that has been created. */
   async startContainer(id: string): Promise<void> {
     throw new Error("not written yet: ContainerRuntime.startContainer");
   }
 
-  /** Stage 7. Sends SIGTERM, and then SIGKILL after `timeout` ms. */
+  /** Stage 9. Sends SIGTERM, and then SIGKILL after `timeout` ms. */
   async stopContainer(id: string, timeout: number): Promise<void> {
     throw new Error("not written yet: ContainerRuntime.stopContainer");
   }
 
-  /** Stage 7. Removes a container, even if it is running. */
+  /** Stage 10. Removes a container, even if it is running. */
   async removeContainer(id: string): Promise<void> {
     throw new Error("not written yet: ContainerRuntime.removeContainer");
   }
 
   async containerStatus(id: string): Promise<CRIContainerStatus> {
-    const container = this.#container(id);
+    const container = this.container(id);
     const { podSandboxId: _, ...shown } = shownContainer(container);
     const { startedAt, finishedAt, exitCode } = container.sandbox.oci.state(id);
     return { ...shown, startedAt, finishedAt, exitCode };
@@ -127,6 +138,10 @@ export class ContainerRuntime implements RuntimeService {
       );
   }
 
+  #runs(id: string): boolean {
+    return this.#containers.get(id)?.sandbox.oci.state(id).status === "running";
+  }
+
   #inside(podSandboxId: string): Container[] {
     return [...this.#containers.values()].filter(({ sandbox }) => sandbox.id === podSandboxId);
   }
@@ -137,7 +152,7 @@ export class ContainerRuntime implements RuntimeService {
     return sandbox;
   }
 
-  #container(id: string): Container {
+  protected container(id: string): Container {
     const container = this.#containers.get(id);
     if (container === undefined) throw new RpcError("NOT_FOUND", `container "${id}": not found`);
     return container;
