@@ -189,6 +189,21 @@ export const nodes: Showcases = {
           zh: "容器一启动就崩溃。你的代码每次都等退避结束才重启它，等待期间 Pod 显示 CrashLoopBackOff。",
         },
       },
+      {
+        file: "kubelet.ts",
+        nodes: 1,
+        commands: [
+          "kubectl run web --image=web",
+          "sleep 5",
+          "ssh n1 'crictl stop $(crictl ps -q --name web)'",
+          "sleep 3",
+          "kubectl get pods",
+        ],
+        outcome: {
+          en: "The container is killed on the node, and nobody tells the kubelet. Your loop notices the exit and syncs the pod, which is running again after one restart.",
+          zh: "容器在节点上被杀掉了，没有人通知 kubelet。你的循环发现它已退出，于是同步这个 Pod。Pod 重启了一次，又在运行了。",
+        },
+      },
     ],
   },
   "node-health": {
@@ -225,8 +240,8 @@ export const nodes: Showcases = {
         file: "runtime.ts",
         commands: mistakes.cri!.demo,
         outcome: {
-          en: "The new image replaces the container. Your runtime sends SIGTERM first, so the old one exits cleanly with code 0.",
-          zh: "换了镜像，容器就要重建。你的运行时先发送 SIGTERM，所以旧容器正常退出，退出码是 0。",
+          en: "Your runtime gives the pod a sandbox, and runs its container. A new image then replaces that container. Your runtime sends SIGTERM first, so the old one exits cleanly with code 0.",
+          zh: "你的运行时为 Pod 建好沙箱，并运行它的容器。随后换了镜像，容器就要重建。运行时先发送 SIGTERM，所以旧容器正常退出，退出码是 0。",
         },
       },
     ],

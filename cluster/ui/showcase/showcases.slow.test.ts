@@ -87,11 +87,13 @@ const ofStages: Readonly<Record<string, readonly [promise: RegExp, mutant: strin
   "rolling-update/limits.ts": [/ 5 +5 +0 .*\n.* 8 +8 +8 /, "rounds-up"],
   "scheduler/taint_toleration.ts": [/(Running +n3\n.*){3}$/, "taint-score-not-reversed"],
   "kubelet/restarts.ts": [/^fails .* [2-4] \(.*\nsucceeds .*Completed +0 /m, "restarts-successes"],
+  "kubelet/kubelet.ts": [/^web +1\/1 +Running +1 /m, "waits-to-be-told"],
   "dns/zone.ts": [/^10\.96\.0\.1\n[^]*status: NOERROR[^]*status: NXDOMAIN/m, "no-data-is-nxdomain"],
 };
 
 /** By `lab/file`, decisions that the reference makes, and that the broken file doesn't. */
 const decided: Readonly<Record<string, RegExp>> = {
+  "kubelet/kubelet.ts": /changed `web`[^]*(starting a container of `web`[^]*){2}/,
   "informer/indexer.ts": /Found 3 pods.*\nNo longer lists[^]*Found 5 pods/,
   "informer/delta_fifo.ts": /`trainer` is missing from a new list/,
   "workqueue/delaying.ts": /delay of ([\d.]+) seconds[^]*to a worker, \1 seconds after/,

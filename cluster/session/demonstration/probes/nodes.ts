@@ -1,3 +1,4 @@
+import type * as Kubelet from "@/labs/kubelet/solution/kubelet";
 import type * as Restarts from "@/labs/kubelet/solution/restarts";
 import type * as SyncPod from "@/labs/kubelet/solution/sync_pod";
 import type * as Eviction from "@/labs/node-health/solution/eviction";
@@ -77,6 +78,42 @@ export const nodes: Probes = {
               zh: `暂不启动 ${name} 的容器：${code(reason)}。`,
             });
         };
+      });
+    },
+  },
+  "kubelet/kubelet.ts": {
+    objects: [restartedPods],
+    attach(file: typeof Kubelet, { report }) {
+      watchInstances(file, "Kubelet", (kubelet, [{ node }]) => {
+        const names = new Map<string | undefined, string>();
+        let isUpdating = false;
+        watchCalls(kubelet, "update", ([, listed]) => {
+          for (const pod of listed) names.set(pod.metadata?.uid, codeName(pod));
+          isUpdating = true;
+          return () => (isUpdating = false);
+        });
+        watchCalls(kubelet, "wake", ([uid]) => {
+          const name = names.get(uid);
+          if (name === undefined) return;
+          const text = isUpdating
+            ? {
+                en: `A new list changed ${name}, so the loop woke it.`,
+                zh: `新的列表里 ${name} 有变化，于是唤醒了它。`,
+              }
+            : {
+                en: `Woke ${name} without a new list.`,
+                zh: `没有收到新的列表，循环自己唤醒了 ${name}。`,
+              };
+          report({ call: isUpdating ? "update" : "wake", subject: name, ...text });
+        });
+        watchResults(node.images, "ensureImageExists", (_, [pod]) =>
+          report({
+            call: "#act",
+            isYes: true,
+            en: `A sync is starting a container of ${codeName(pod)}.`,
+            zh: `这次同步开始启动 ${codeName(pod)} 的容器。`,
+          }),
+        );
       });
     },
   },
