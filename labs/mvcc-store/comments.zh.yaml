@@ -81,30 +81,34 @@
   zh: key 在某个 revision 时的状态。
 - en: The revision of the last put. The backend stores the value under it.
   zh: 最后一次写入的 revision，backend 以它为索引保存值。
-- en: "Stage 1. The index of one key: its revisions, but not its values."
-  zh: 阶段 1：一个 key 的索引，只记录它的各个 revision，不保存值。
+- en: "The index of one key: its revisions, but not its values."
+  zh: 单个 key 的索引：只有各个 revision，没有值。
 - en: The key's most recent revision.
   zh: 最后一个 revision。
 - en: Oldest first. There is always at least one generation.
   zh: 各个 generation，最早的在前，至少有一个。
 - en: True if the key has no revisions left, so it can be removed from the store's index.
   zh: key 已经没有任何记录，可以从 store 的索引中移除。
-- en: Ends the generation. Returns false if the key does not exist.
-  zh: 结束当前的 generation。key 不存在时返回 false。
-- en: Returns the state of the key at `atRev`, or undefined if it did not exist then or that revision was compacted.
-  zh: key 在 revision `atRev` 时的状态；当时不存在，或已被压缩，则返回 undefined。
-- en: Removes everything that is not needed to read at `atRev` or later. Adds the newest revision at or before `atRev` to `available`, if it is still needed.
-  zh: 只保留读取 `atRev` 及之后的状态所需的内容。不晚于 `atRev` 的最后一个 revision 如果仍然要用，就把它加入 `available`。
+- en: Adds a revision to the last generation.
+  zh: 往最后一个 generation 追加一个 revision。
+- en: Stage 3. Records a deletion, which ends the generation. Returns false if the key does not exist.
+  zh: 阶段 3。记录一次删除，结束当前的 generation。key 不存在时返回 false。
+- en: Stage 2. Returns the state of the key at `atRev`, or undefined if it did not exist then or that revision was compacted. So far it always returns the latest state.
+  zh: 阶段 2。返回 key 在 `atRev` 时的状态；当时不存在或该 revision 已被压缩，则返回 undefined。目前它总是返回最新的状态。
+- en: Stage 9. Removes everything that is not needed to read at `atRev` or later. Adds the newest revision at or before `atRev` to `available`, if it is still needed.
+  zh: 阶段 9。删除读取 `atRev` 及之后的状态时用不到的内容。不晚于 `atRev` 的最后一个 revision 如果还有用，就加入 `available`。
 - en: Given. Returns the revisions from `rev` on. Of those that share a main revision, it returns only the last, because clients never see the others.
   zh: 已给出：从 `rev` 开始的 revision。main 相同的只保留最后一个，因为客户端看不到其余的。
-- en: Whether `key` is in the range. Hover over `KeyRange` to see which keys a range contains.
-  zh: "`key` 是否在范围内。把鼠标悬停在 `KeyRange` 上，可以查看范围的含义。"
+- en: put at $1.$2, which is not after the key's last revision
+  zh: 在 $1.$2 写入，但它并不晚于这个 key 的上一个 revision
+- en: Stage 4. Returns whether `key` is in the range. So far it ignores `rangeEnd`.
+  zh: 阶段 4。返回 `key` 是否在范围内。目前它不理会 `rangeEnd`。
 - en: The maximum TTL, in milliseconds.
   zh: TTL 的上限，单位是毫秒。
 - en: A lease that has not expired. Times are in milliseconds.
   zh: 尚未结束的租约。时间单位都是毫秒。
-- en: Stage 8. A store with leases, the last part of etcd's API in this lab.
-  zh: 阶段 8：支持租约的 store，本实验的 etcd API 至此完整。
+- en: Stage 14. A store with leases, the last part of etcd's API in this lab.
+  zh: 阶段 14。带租约的 store，这是本实验里 etcd API 的最后一部分。
 - en: The leases by id. Keep this field's name so that the trace can show them.
   zh: 所有租约，按 id 查找。沿用这个名称，就能在轨迹里看到它们。
 - en: A map with sorted keys, for iterating over ranges. etcd uses a B-tree (github.com/google/btree); this is a sorted array with binary search and the same methods.
@@ -117,8 +121,8 @@
   zh: 创建 store 的配置。
 - en: The store's only source of time and timers.
   zh: store 的时间和定时器都要取自这里。
-- en: Stage 2, together with write_txn.ts. A key-value store that keeps every revision. Hover over a method (or over KV) to see what it must do and what it throws.
-  zh: 阶段 2（与 write_txn.ts 一起完成）：保存所有的 key 和值，以及它们的每个 revision。把鼠标悬停在方法（或 KV）上，可以查看它的约定和会抛出的错误。
+- en: A key-value store that keeps every revision. Hover over a method (or over KV) to see what it must do and what it throws.
+  zh: 保留所有 revision 的键值存储。把鼠标悬停在方法（或 KV）上，可以查看它要做什么、会抛出什么错误。
 - en: The trace shows the contents of the store if these fields keep their names.
   zh: 沿用这些名称，就能在轨迹里看到 store 的内容。
 - en: The index of each key.
@@ -129,18 +133,30 @@
   zh: 最后一次改动的 revision。
 - en: "Executes a range request that has already been validated. `now` is the current revision as the caller sees it: inside a write transaction that has made a change, it is `currentRevision + 1`."
   zh: 执行已经检查过的 range 请求。`now` 是调用方看到的当前 revision：在已有改动的写事务内部，它比 `currentRevision` 大 1。
-- en: Runs one write transaction. If `body` changes something, the store's revision goes up by one, and `committed` is called with the changes.
-  zh: 执行一个写事务。如果 `body` 有改动，store 的 revision 加一，并以这些改动为参数调用 `committed`。
-- en: Throws if the range request is invalid.
-  zh: range 请求不合法时抛出错误。
-- en: Throws if the put request is invalid. Stage 8 adds another check.
-  zh: put 请求不合法时抛出错误。阶段 8 会增加检查。
-- en: Called after each write transaction that has changed something, with its changes in order. Stages 6 and 8 override it.
-  zh: 每个有改动的写事务之后调用，参数是按顺序排列的改动。阶段 6 和 8 会重写它。
+- en: The keys are sorted, so all later ones are outside the range too.
+  zh: key 是有序的，所以后面的也都不在范围内。
+- en: Stage 10. Frees everything that only a read before `revision` would need.
+  zh: 阶段 10。清除只有读取 `revision` 之前的状态才用得到的内容。
+- en: Stage 5. Runs one write transaction, and passes its changes to `committed`. So far it uses a revision even if `body` changes nothing.
+  zh: 阶段 5。执行一个写事务，并把它的改动传给 `committed`。目前即使 `body` 没有改动，也会占用一个 revision。
+- en: Stage 5. Throws if the range request is invalid. Stage 10 adds another check.
+  zh: 阶段 5。查询请求不合法时抛出错误。阶段 10 会再加一项检查。
+- en: Throws if the put request is invalid. Stage 14 adds another check.
+  zh: 写入请求不合法时抛出错误。阶段 14 会再加一项检查。
+- en: Called after each write transaction that has changed something, with its changes in order. Stages 7 and 14 override it.
+  zh: 每个有改动的写事务完成后调用，参数是按顺序排列的改动。阶段 7 和 14 会重写它。
 - en: The maximum number of comparisons in a transaction, and of operations in each branch.
   zh: 一个事务中比较的数量上限，也是每个分支的操作数上限。
-- en: Stage 4. A store with transactions.
-  zh: 阶段 4：支持事务的 store。
+- en: A store with transactions.
+  zh: 支持事务的 store。
+- en: Stage 6. Runs one of two branches, depending on the comparisons. Stages 11 and 12 add checks.
+  zh: 阶段 6。根据比较的结果，执行两个分支之一。阶段 11 和 12 会加上检查。
+- en: The state of a key that does not exist.
+  zh: 不存在的 key 的状态。
+- en: Returns whether a comparison is true for one key's state.
+  zh: 返回一个比较对某个 key 的状态是否成立。
+- en: Runs one operation inside a write transaction, and returns its response.
+  zh: 在写事务里执行一个操作，并返回它的响应。
 - en: An open watch.
   zh: 一个正在进行的 watch。
 - en: Whether the client asked for the state before each change.
@@ -149,26 +165,52 @@
   zh: 客户端需要、但还没有发送给它的第一个 revision。
 - en: The maximum time between catch-up attempts for a watcher that is behind, in milliseconds.
   zh: 落后的 watcher 最多等多久就会尝试补发，单位是毫秒。
-- en: Stage 6. A store that can be watched.
-  zh: 阶段 6：支持 watch 的 store。
+- en: Stage 7. A store that can be watched.
+  zh: 阶段 7。可以 watch 的 store。
 - en: Watchers are kept in two groups, as in etcd. You may change this, but the trace shows the watchers only if the fields keep these names.
   zh: 与 etcd 一样分成两组。可以修改，但只有沿用这些名称，才能在轨迹里看到有哪些 watcher。
 - en: Watchers that are up to date.
   zh: 已跟上进度的 watcher。
 - en: Watchers that are behind, because they started at a past revision or their channel was full.
   zh: 落后的 watcher：起点在过去，或者发送时通道已满。
-- en: The client has canceled the watch.
-  zh: 客户端取消了 watch。
-- en: Stage 2, together with store.ts. A write transaction in progress. All its changes have the same main revision, the one after the store's current revision, and `sub` numbers them.
-  zh: 阶段 2（与 store.ts 一起完成）：进行中的写事务。其中所有改动的 main 相同，都是 store 的下一个 revision；`sub` 是改动的编号。
+- en: "Stage 13: the client has canceled the watch."
+  zh: 阶段 13：客户端取消了 watch。
+- en: Called after each write transaction, with its changes. They always include `prevKv`.
+  zh: 每个写事务完成后调用，参数是它的改动，其中总是带有 `prevKv`。
+- en: Sends events in one response, with `prevKv` only if the client asked for it. Returns false if the channel is full.
+  zh: 把事件放在一个响应里发送，客户端请求了 `prevKv` 才附上它。通道已满时返回 false。
+- en: Turns a backend record into an event, with the key's previous state if it can still be read.
+  zh: 把 backend 的一条记录变成事件。key 之前的状态如果还读得到，也一并附上。
+- en: A write transaction in progress. All its changes have the same main revision, the one after the store's current revision, and `sub` numbers them.
+  zh: 进行中的写事务。它的所有改动共用一个 main revision，即 store 当前 revision 的下一个，由 `sub` 分别编号。
 - en: The main revision of all changes in this transaction.
   zh: 本事务中所有改动共用的 main revision。
 - en: "The changes so far, in order. Always set `prevKv` if the key existed before, whether or not the request asked for it: watches and leases will need it."
   zh: 到目前为止的改动，按顺序排列。只要 key 原来存在，就附上 `prevKv`，无论请求里有没有要求：watch 和租约会用到。
-- en: Must see the changes that this transaction has made so far.
-  zh: 必须能看到本事务已经做出的改动。
-- en: Whether `key` is one of the keys of the range.
-  zh: "`key` 是否在这个范围内。"
+- en: Reads keys, including the changes that this transaction has made so far.
+  zh: 读取 key，能看到本事务已经做出的改动。
+- en: Stage 1. Records a new state of the key.
+  zh: 阶段 1。记录 key 的新状态。
+- en: Stage 5. Deletes every key in the range.
+  zh: 阶段 5。删除范围内的所有 key。
+- en: "The current revision as this transaction sees it: its own, once it has changed something."
+  zh: 本事务看到的当前 revision：一旦有了改动，就是它自己的 revision。
+- en: Returns the index of a key, and creates an empty one for a new key.
+  zh: 返回 key 的索引；如果是新的 key，就创建一个空索引。
+- en: Returns the revision for the next change. Pass the same object to the index and to `#append`.
+  zh: 返回下一次改动的 revision。传给索引和 `#append` 的必须是同一个对象。
+- en: Stores a change in the backend, and adds it to `events`. It does not update the index.
+  zh: 把一次改动存入 backend，并加入 `events`。它不更新索引。
+- en: Returns the event for a key's deletion. As in etcd, its `kv` has only the key and the revision.
+  zh: 返回删除一个 key 的事件。与 etcd 一样，它的 `kv` 里只有 key 和 revision。
+- en: A write transaction in progress (etcd's server/storage/mvcc/kvstore_txn.go). It writes to the index and the backend at once, at the revision after the store's, where only the transaction itself looks before the store's revision has moved on.
+  zh: 一个进行中的写事务（etcd 的 server/storage/mvcc/kvstore_txn.go）。它直接写入索引和后端，用的是存储当前 revision 的下一个。在存储的 revision 前进之前，只有事务自己看得到这些改动。
+- en: The revision of what is changed here.
+  zh: 这个事务里的改动所用的 revision。
+- en: What was changed so far, each with the key as it was before.
+  zh: 到目前为止的改动，每一条都带着 key 之前的状态。
+- en: "Where the transaction sees the store: at its own revision once it has changed something."
+  zh: 事务看到的 revision：一旦有了改动，就是它自己的那个。
 - en: "A key's life from a creation to its deletion. The last one of a deleted key is empty: the life that has not begun."
   zh: 一个 key 从创建到删除的一代。已删除的 key，最后一代是空的，表示还没开始的下一代。
 - en: The revision of its first put; undefined while it is empty.
@@ -197,10 +239,12 @@
   zh: 丢弃读取 `atRev` 及之后的状态时用不到的内容，并把不晚于 `atRev` 且仍需保留的那个 revision 加入 `available`。正好位于 `atRev` 的墓碑会保留（从 etcd 3.5.16 起；在那之前，从这里开始的 watch 会漏掉删除事件）。
 - en: The generation that contains atRev, or the first that began after it.
   zh: 找到包含 atRev 的那一代，或者在它之后开始的第一代。
-- en: The generation in which `atRev` lies; undefined if it lies between two, or before the first.
-  zh: 返回 `atRev` 所在的那一代。如果它位于两代之间或第一代之前，返回 undefined。
+- en: Stage 3. Returns the generation that contains `atRev`, or undefined if the key did not exist then.
+  zh: 阶段 3。返回 `atRev` 所在的 generation；如果当时 key 不存在，返回 undefined。
 - en: The index of the last revision that is not after `atRev`; -1 if there is none.
   zh: 返回最后一个不晚于 `atRev` 的 revision 的下标，没有则返回 -1。
+- en: Whether `key` is one of the keys of the range.
+  zh: "`key` 是否在这个范围内。"
 - en: What a store is made with.
   zh: 创建存储所需的配置。
 - en: The store's only source of time.
@@ -217,24 +261,24 @@
   zh: key 是升序的：遇到第一个不在范围内的，后面的也都不在。
 - en: Throws if the range cannot be answered.
   zh: 无法执行这个范围查询时抛出错误。
+- en: "Stage 10: the revision of the compaction itself can still be read."
+  zh: 阶段 10：压缩位置本身仍然可读。
 - en: Throws if the put cannot be carried out.
   zh: 无法执行这个 put 时抛出错误。
 - en: Called after each write transaction that has changed something, with its changes in order. Further stages override it.
   zh: 每个有改动的写事务结束后调用，按顺序传入它的改动。后面的阶段会重写这个方法。
-- en: A write transaction in progress (etcd's server/storage/mvcc/kvstore_txn.go). It writes to the index and the backend at once, at the revision after the store's, where only the transaction itself looks before the store's revision has moved on.
-  zh: 一个进行中的写事务（etcd 的 server/storage/mvcc/kvstore_txn.go）。它直接写入索引和后端，用的是存储当前 revision 的下一个。在存储的 revision 前进之前，只有事务自己看得到这些改动。
-- en: The revision of what is changed here.
-  zh: 这个事务里的改动所用的 revision。
-- en: What was changed so far, each with the key as it was before.
-  zh: 到目前为止的改动，每一条都带着 key 之前的状态。
-- en: "Where the transaction sees the store: at its own revision once it has changed something."
-  zh: 事务看到的 revision：一旦有了改动，就是它自己的那个。
 - en: At most so many comparisons, and so many operations in each list (etcd's --max-txn-ops).
   zh: 比较条件的数量上限，也是每个列表里操作的数量上限（etcd 的 --max-txn-ops）。
 - en: A store with transactions (etcd's server/etcdserver/txn/txn.go and api/v3rpc/key.go).
   zh: 支持事务的存储（etcd 的 server/etcdserver/txn/txn.go 和 api/v3rpc/key.go）。
-- en: All that can go wrong is asked before anything is changed.
-  zh: 在做任何改动之前，先检查所有可能出错的地方。
+- en: "Stage 12: these limits apply to both branches."
+  zh: 阶段 12：这些上限对两个分支都适用。
+- en: "Stage 12: no comparison may have an empty key."
+  zh: 阶段 12：比较的 key 不能为空。
+- en: "Stage 12: the branch that will not run must be valid too."
+  zh: 阶段 12：不执行的分支也必须合法。
+- en: "Stage 11: a write cannot be undone, so every check comes before the first one."
+  zh: 阶段 11：写入无法撤销，所以全部检查都要在第一次写入之前完成。
 - en: 'Nothing is there: its numbers are 0. It has no value, so not even "!=" holds of it.'
   zh: key 不存在：它的各个数值都是 0。它没有值，所以对值的比较连 "!=" 都不成立。
 - en: "A list may put a key only once, and not put what it deletes: both would happen at the same revision."
@@ -255,14 +299,24 @@
   zh: 支持 watch 的存储（etcd 的 server/storage/mvcc/watchable_store.go）。watcher 分为两组。已同步的已经看到了所有变更，新的变更一发生就发给它们。另一组是落后的：要么起点在过去，要么发送时通道没有空位。存储会反复从后端读取并补发，直到它们追上。
 - en: etcd keeps what it could not send, for its third group, the victims. Here such a watcher is merely behind.
   zh: etcd 会把没发出去的事件留给第三组，叫作 victims。在这里，这样的 watcher 只是算作落后。
+- en: "Stage 13: an empty key stands for the smallest one."
+  zh: 阶段 13：空 key 表示最小的 key。
 - en: "Upstream's words for these: a negative start is compacted, and a range that ends before it begins is an empty watcher range."
   zh: 这两种情况上游的说法是：起点为负算作已被压缩，终点在起点之前算作空的 watch 范围。
+- en: "Stage 13: the watch is canceled immediately."
+  zh: 阶段 13：这样的 watch 立即取消。
+- en: "Stage 8: the watch starts in the past."
+  zh: 阶段 8：watch 从过去开始。
+- en: Stage 13. Moves a watcher to the group that a timer serves.
+  zh: 阶段 13。把 watcher 移到由定时器补发事件的那一组。
 - en: Sends those that are behind what they have missed. Whoever is still behind afterwards has its turn again, after those who had none.
   zh: 给落后的 watcher 补发错过的事件。之后仍然落后的，排到还没轮到的那些后面。
-- en: Sends one response with what the watcher has missed, and answers whether it is up to date now.
-  zh: 用一个响应补发 watcher 错过的事件，并返回它现在是否已经追上。
+- en: Stage 8. Sends the missed events in one response. Returns whether the watcher is now up to date.
+  zh: 阶段 8。把错过的事件放在一个响应里发送。返回 watcher 是否已经追上。
 - en: Answers false if there was no room for the last response.
   zh: 通道里放不下最后这个响应时返回 false。
+- en: Stage 13. Removes a watcher whose client has canceled it.
+  zh: 阶段 13。移除已被客户端取消的 watcher。
 - en: The longest that may be asked for, in milliseconds.
   zh: 可以申请的最长 TTL，单位毫秒。
 - en: A lease that has not ended. Times in milliseconds.

@@ -3,16 +3,61 @@ import { comparedCases, hiddenCase } from "@/labs/world/testing/hidden-case";
 import { del, put, range } from "./behaviours/operations";
 import { Reader } from "./behaviours/reader";
 import { all, Scene, storeScene, txnScene, watchScene } from "./behaviours/scene";
-import type { Builder } from "./behaviours/student";
+import type { Builder, Modules } from "./behaviours/student";
 import { kvText, refused } from "./behaviours/words";
 import * as reference from "./solution";
+
+/** Puts and deletes one key at the given revisions, and then reads it at each revision. */
+function readHistory({ key_index }: Modules, puts: number[], deletions: number[]): unknown[] {
+  const index = new key_index.KeyIndex();
+  const revisions = Array.from({ length: 16 }, (_, i) => i + 1);
+  const deleted: boolean[] = [];
+  for (const main of revisions) {
+    if (puts.includes(main)) index.put({ main, sub: main % 3 });
+    if (deletions.includes(main)) deleted.push(index.tombstone({ main, sub: 0 }));
+  }
+  const states = revisions.map((atRev) => {
+    const state = index.get(atRev);
+    return state && [state.modified.main, state.modified.sub, state.created.main, state.version];
+  });
+  return [deleted, states];
+}
 
 /** The visible rules of each stage, with other names and numbers. */
 export function hiddenCases(lab: Builder): void {
   const compared = comparedCases(lab, reference);
 
   compared(
-    "index",
+    "put",
+    { en: "Puts of other keys get the right numbers", zh: "写入其他 key 时，各个编号同样正确" },
+    (student, t) => {
+      const scene = storeScene({ ...t, student });
+      scene.puts("pod=7 node=8 pod=9 pod=10 svc=11");
+      const { header, prevKv } = scene.store.put({
+        key: "node",
+        value: "",
+        lease: 31,
+        prevKv: true,
+      });
+      const states = ["pod", "node", "svc", "job"].map((key) => scene.kvs({ key }));
+      return [header.revision, kvText(prevKv), states];
+    },
+  );
+
+  compared(
+    "past",
+    { en: "The index finds the past states of another key", zh: "索引能查到另一个 key 过去的状态" },
+    (student) => readHistory(student, [3, 6, 7, 11, 14], []),
+  );
+
+  compared(
+    "generations",
+    { en: "The index tells several generations apart", zh: "索引能区分多个 generation" },
+    (student) => readHistory(student, [2, 5, 6, 10, 11, 15], [3, 8, 9, 13]),
+  );
+
+  compared(
+    { stage: "ranges", name: "index" },
     { en: "contains handles other keys and ranges", zh: "contains 能处理其他 key 和范围" },
     ({ key_range }) =>
       [
@@ -67,7 +112,7 @@ export function hiddenCases(lab: Builder): void {
   );
 
   compared(
-    "txn",
+    { stage: "swap", name: "txn" },
     { en: "Transactions compare and change other keys", zh: "事务能比较和修改其他 key" },
     (student, t) => {
       const scene = txnScene({ ...t, student });
@@ -91,6 +136,22 @@ export function hiddenCases(lab: Builder): void {
     },
   );
 
+  compared(
+    { stage: "txn", name: "atomic" },
+    { en: "Other transactions that throw change nothing", zh: "其他抛出错误的事务同样不留下改动" },
+    (student, t) => {
+      const scene = txnScene({ ...t, student });
+      scene.puts("job=p pod=q svc=r pod=s job=t");
+      scene.compact(5);
+      const errors = [4, 7, 5].map((revision) => {
+        const read = { requestRange: { key: "pod", revision } };
+        const success = [del("svc"), put(`at/${revision}`, "u"), read];
+        return refused(() => scene.store.txn({ success }));
+      });
+      return [errors, scene.revision(), scene.kvs(all)];
+    },
+  );
+
   hiddenCase(
     lab,
     "limits",
@@ -111,6 +172,26 @@ export function hiddenCases(lab: Builder): void {
           refused(() => store.txn(request)),
           error,
         );
+    },
+  );
+
+  hiddenCase(
+    lab,
+    "live",
+    {
+      en: "A watch on other keys gets their new events",
+      zh: "watch 其他 key 时，能收到它们的新事件",
+    },
+    async (t, same) => {
+      const scene = watchScene(t);
+      scene.puts("pod/x=5 pod/y=6");
+      const pods = { key: "pod/", rangeEnd: "pod0" };
+      const reader = new Reader(scene, { ...pods, startRevision: 5, prevKv: true });
+      scene.puts("pod/x=7 svc=8 pod/y=9");
+      scene.del("pod/", "pod0");
+      await scene.sim.advance(0);
+      same(reader.texts, ["6: PUT pod/y=9", "7: DELETE pod/x, 7: DELETE pod/y"]);
+      same(reader.eventsWithBefore[0], "6: PUT pod/y=9 (was 6)");
     },
   );
 

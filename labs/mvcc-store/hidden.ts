@@ -9,7 +9,7 @@ import { LeaseStore } from "./solution/lease";
 
 /** Run on the server only: further seeds, and comparison with the reference. Titles name behaviours, nothing computed. */
 export default suite<Modules>((lab) => {
-  lab.group("index", { en: "Stage 1: the index of a key", zh: "阶段 1：单个 key 的索引" }, () => {
+  lab.group("index", { en: "Stage 9: compacting one key", zh: "阶段 9：压缩单个 key" }, () => {
     lab.test(
       "hidden.index-random",
       {
@@ -19,17 +19,21 @@ export default suite<Modules>((lab) => {
       (t) => t.seeds(2, (seed) => randomHistory(t, seed)),
     );
   });
-  lab.group("watch", { en: "Stage 6: watches", zh: "阶段 6：watch" }, () => {
-    lab.test(
-      "hidden.watch-crowd",
-      {
-        en: "Many writers, many readers: each reader gets every change once, in order",
-        zh: "多个客户端同时写入和 watch：每个 watch 都按顺序收到每次变化，不重不漏",
-      },
-      (t) => t.seeds(2, (seed) => crowd(t, seed)),
-    );
-  });
-  lab.group("lease", { en: "Stage 8: leases", zh: "阶段 8：租约" }, () => {
+  lab.group(
+    "watch",
+    { en: "Stage 8: a watch from the past", zh: "阶段 8：从过去开始的 watch" },
+    () => {
+      lab.test(
+        "hidden.watch-crowd",
+        {
+          en: "Many writers, many readers: each reader gets every change once, in order",
+          zh: "多个客户端同时写入和 watch：每个 watch 都按顺序收到每次变化，不重不漏",
+        },
+        (t) => t.seeds(2, (seed) => crowd(t, seed)),
+      );
+    },
+  );
+  lab.group("lease", { en: "Stage 14: leases", zh: "阶段 14：租约" }, () => {
     lab.test(
       "hidden.random",
       {

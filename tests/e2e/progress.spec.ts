@@ -38,7 +38,7 @@ test("a guest's map lights up, boots as their cluster, and joins their account",
     const stages = ["mvcc-store/index", "mvcc-store/store", "cluster/connection-refused"];
     await seedProgress(page, { lessons: ["informer"], stages });
     await expect(part("Informer")).toHaveAccessibleName(/: read$/);
-    await expect(part("2 of 8 stages")).toHaveAttribute("href", "/en/labs/mvcc-store");
+    await expect(part("6 of 14 stages")).toHaveAttribute("href", "/en/labs/mvcc-store");
     await expect(flag).toBeVisible();
     await expect(boot).toHaveCount(0);
   });

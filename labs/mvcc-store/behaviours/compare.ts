@@ -19,7 +19,7 @@ function expectCompare(
     .toBe(expected);
 }
 
-/** Stage 4: comparisons at their edges. */
+/** Stage 6: comparisons at their edges. */
 export function compareTests(lab: Builder): void {
   lab.test(
     "txn.compare-types",

@@ -40,46 +40,7 @@ function expectStates(
   }
 }
 
-export function indexTests(lab: Builder): void {
-  lab.test(
-    "index.contains",
-    {
-      en: "A range is a single key, everything between two keys, or everything from a key on",
-      zh: "范围可以是单个 key、两个 key 之间的区间，或从某个 key 起的所有 key",
-    },
-    (t) => {
-      const keys = ["a", "a/1", "a/2", "b", "c"];
-      const contained = (range: { key: string; rangeEnd?: string }) =>
-        keys.filter((key) =>
-          checkReturnType(t, "contains", booleanType, t.student.key_range.contains(range, key)),
-        );
-      const among = (range: string) => ({
-        en: `contains should match only the keys in ${range}. Matches among ${keys.join(" ")}`,
-        zh: `contains 只应匹配 ${range} 内的 key。${keys.join(" ")} 之中匹配到的 key`,
-      });
-      t.expect(contained({ key: "a" }), among('{ key: "a" }')).toEqual(["a"]);
-      t.expect(contained({ key: "a", rangeEnd: "" }), among('{ key: "a", rangeEnd: "" }')).toEqual([
-        "a",
-      ]);
-      t.expect(
-        contained({ key: "a", rangeEnd: "b" }),
-        among('{ key: "a", rangeEnd: "b" }'),
-      ).toEqual(["a", "a/1", "a/2"]);
-      t.expect(
-        contained({ key: "a/", rangeEnd: "a0" }),
-        among('{ key: "a/", rangeEnd: "a0" }'),
-      ).toEqual(["a/1", "a/2"]);
-      t.expect(
-        contained({ key: "b", rangeEnd: "\0" }),
-        among('{ key: "b", rangeEnd: "\\0" }'),
-      ).toEqual(["b", "c"]);
-      t.expect(
-        contained({ key: "c", rangeEnd: "a" }),
-        among('{ key: "c", rangeEnd: "a" }'),
-      ).toEqual([]);
-    },
-  );
-
+export function pastTests(lab: Builder): void {
   lab.test(
     "index.put",
     {
@@ -123,7 +84,9 @@ export function indexTests(lab: Builder): void {
       );
     },
   );
+}
 
+export function generationTests(lab: Builder): void {
   lab.test(
     "index.tombstone",
     {
@@ -184,7 +147,50 @@ export function indexTests(lab: Builder): void {
       }).toEqual(["2.0", "3.0"]);
     },
   );
+}
 
+export function rangeTests(lab: Builder): void {
+  lab.test(
+    "index.contains",
+    {
+      en: "A range is a single key, everything between two keys, or everything from a key on",
+      zh: "范围可以是单个 key、两个 key 之间的区间，或从某个 key 起的所有 key",
+    },
+    (t) => {
+      const keys = ["a", "a/1", "a/2", "b", "c"];
+      const contained = (range: { key: string; rangeEnd?: string }) =>
+        keys.filter((key) =>
+          checkReturnType(t, "contains", booleanType, t.student.key_range.contains(range, key)),
+        );
+      const among = (range: string) => ({
+        en: `contains should match only the keys in ${range}. Matches among ${keys.join(" ")}`,
+        zh: `contains 只应匹配 ${range} 内的 key。${keys.join(" ")} 之中匹配到的 key`,
+      });
+      t.expect(contained({ key: "a" }), among('{ key: "a" }')).toEqual(["a"]);
+      t.expect(contained({ key: "a", rangeEnd: "" }), among('{ key: "a", rangeEnd: "" }')).toEqual([
+        "a",
+      ]);
+      t.expect(
+        contained({ key: "a", rangeEnd: "b" }),
+        among('{ key: "a", rangeEnd: "b" }'),
+      ).toEqual(["a", "a/1", "a/2"]);
+      t.expect(
+        contained({ key: "a/", rangeEnd: "a0" }),
+        among('{ key: "a/", rangeEnd: "a0" }'),
+      ).toEqual(["a/1", "a/2"]);
+      t.expect(
+        contained({ key: "b", rangeEnd: "\0" }),
+        among('{ key: "b", rangeEnd: "\\0" }'),
+      ).toEqual(["b", "c"]);
+      t.expect(
+        contained({ key: "c", rangeEnd: "a" }),
+        among('{ key: "c", rangeEnd: "a" }'),
+      ).toEqual([]);
+    },
+  );
+}
+
+export function indexCompactionTests(lab: Builder): void {
   lab.test(
     "index.compact",
     {

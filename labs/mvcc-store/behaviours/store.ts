@@ -1,9 +1,22 @@
 import type { EtcdEvent } from "@reconcile/api";
 import { Scene, all, storeScene } from "./scene";
-import type { Builder } from "./student";
+import type { Builder, Context } from "./student";
 import { eventTextWithBefore, kvText } from "./words";
 
-export function storeTests(lab: Builder): void {
+/** Creates a store that adds a line to `calls` for each call of `committed`. */
+function recordCommits(t: Context, calls: string[]) {
+  return new Scene(t, (config) => {
+    const store = new t.student.store.Store(config);
+    return Object.assign(store, {
+      committed: (events: readonly EtcdEvent[]) => {
+        const { revision } = store.range({ key: "no such key" }).header;
+        calls.push(`store at ${revision}: ${events.map(eventTextWithBefore).join(", ")}`);
+      },
+    });
+  });
+}
+
+export function putTests(lab: Builder): void {
   lab.test(
     "store.put",
     {
@@ -33,6 +46,54 @@ export function storeTests(lab: Builder): void {
     },
   );
 
+  lab.test(
+    "store.put-lease",
+    { en: "A key has the lease of its last put, or none", zh: "key 的 lease 以最后一次写入为准" },
+    (t) => {
+      const scene = storeScene(t);
+      scene.put("a", "1", 7);
+      scene.put("a", "1");
+      scene.expectKvs({ key: "a" }, ["a=1 · created 2 · modified 3 · version 2"], {
+        en: 'Key "a" was put with lease 7, then without a lease. It should now have no lease',
+        zh: "a 先带租约 7 写入，再不带租约写入，此时不应再有租约",
+      });
+    },
+  );
+
+  lab.test(
+    "store.put-event",
+    {
+      en: "A put's event always has the previous state, and its response only on request",
+      zh: "put 的事件总是带有之前的状态，响应则只在请求时才带",
+    },
+    (t) => {
+      const calls: string[] = [];
+      const scene = recordCommits(t, calls);
+      scene.put("a", "1", 7);
+      const asked = scene.act("put(a=2, prevKv)", (store) =>
+        store.put({ key: "a", value: "2", prevKv: true }),
+      );
+      t.expect(kvText(asked.prevKv), {
+        en: 'Key "a" was put with lease 7. A second put requested prevKv, so it should return that state',
+        zh: "a 已带租约 7 写入。第二次 put 请求了 prevKv，应返回之前的状态",
+      }).toBe("a=1 · created 2 · modified 2 · version 1 · lease 7");
+      t.expect(kvText(scene.put("a", "3").prevKv), {
+        en: "A third put did not request prevKv, so it should not return it",
+        zh: "第三次 put 没有请求 prevKv，不应返回它",
+      }).toBe("nothing");
+      t.expect(calls, {
+        en: 'Each of three puts should record one event, with prevKv (shown as "was") if the key existed. Events',
+        zh: "三次 put 应各记录一个事件；key 原先存在时，事件要带 prevKv（显示为 was）。实际的事件",
+      }).toEqual([
+        "store at 2: 2: PUT a=1",
+        "store at 3: 3: PUT a=2 (was 1)",
+        "store at 4: 4: PUT a=3 (was 2)",
+      ]);
+    },
+  );
+}
+
+export function storeTests(lab: Builder): void {
   lab.test(
     "store.range",
     {
@@ -182,20 +243,6 @@ export function storeTests(lab: Builder): void {
   );
 
   lab.test(
-    "store.put-lease",
-    { en: "A key has the lease of its last put, or none", zh: "key 的 lease 以最后一次写入为准" },
-    (t) => {
-      const scene = storeScene(t);
-      scene.put("a", "1", 7);
-      scene.put("a", "1");
-      scene.expectKvs({ key: "a" }, ["a=1 · created 2 · modified 3 · version 2"], {
-        en: 'Key "a" was put with lease 7, then without a lease. It should now have no lease',
-        zh: "a 先带租约 7 写入，再不带租约写入，此时不应再有租约",
-      });
-    },
-  );
-
-  lab.test(
     "store.prev-kv",
     {
       en: "prevKv is returned only if the request asked for it",
@@ -246,15 +293,7 @@ export function storeTests(lab: Builder): void {
     },
     (t) => {
       const calls: string[] = [];
-      const scene = new Scene(t, (config) => {
-        const store = new t.student.store.Store(config);
-        return Object.assign(store, {
-          committed: (events: readonly EtcdEvent[]) => {
-            const { revision } = store.range({ key: "no such key" }).header;
-            calls.push(`store at ${revision}: ${events.map(eventTextWithBefore).join(", ")}`);
-          },
-        });
-      });
+      const scene = recordCommits(t, calls);
       scene.puts("a=1 a=2 b=3");
       scene.del("x");
       scene.del("a", "c");

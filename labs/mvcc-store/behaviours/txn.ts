@@ -1,10 +1,11 @@
 import type { Compare, RequestOp } from "@reconcile/api";
 import { del, put, range } from "./operations";
+import { race } from "./race";
 import { all, txnScene } from "./scene";
 import type { Builder } from "./student";
 import { kvText, refused } from "./words";
 
-export function txnTests(lab: Builder): void {
+export function swapTests(lab: Builder): void {
   lab.test(
     "txn.swap",
     {
@@ -310,6 +311,17 @@ export function txnTests(lab: Builder): void {
     },
   );
 
+  lab.test(
+    "txn.counter",
+    {
+      en: "Three clients increment one counter, and no update is lost",
+      zh: "三个客户端给同一个计数器加一，不丢失任何更新",
+    },
+    (t) => race(t, t.seed),
+  );
+}
+
+export function atomicTests(lab: Builder): void {
   lab.test(
     "txn.atomic",
     {

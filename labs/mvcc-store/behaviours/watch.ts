@@ -2,7 +2,7 @@ import { Reader } from "./reader";
 import { all, watchScene } from "./scene";
 import type { Builder } from "./student";
 
-export function watchTests(lab: Builder): void {
+export function liveWatchTests(lab: Builder): void {
   lab.test(
     "watch.now",
     { en: "A watch reports every change from now on", zh: "watch 推送此后的每一次变化" },
@@ -67,6 +67,53 @@ export function watchTests(lab: Builder): void {
     },
   );
 
+  lab.test(
+    "watch.future",
+    {
+      en: "A watch from a future revision waits for it",
+      zh: "起始 revision 还没到的 watch，到了才开始推送",
+    },
+    async (t) => {
+      const scene = watchScene(t);
+      const reader = new Reader(scene, { ...all, startRevision: 4 });
+      await reader.settle();
+      scene.puts("a=1 b=2 c=3 d=4");
+      await reader.settle();
+      t.expect(reader.events, {
+        en: "The store was at revision 1 when a watch started from revision 4. Puts followed at revisions 2 to 5, and the watch should get only the last two",
+        zh: "store 的 revision 是 1 时，从 4 开始 watch。随后在 2～5 写入四次，watch 只应收到后两次",
+      }).toEqual(["4: PUT c=3", "5: PUT d=4"]);
+    },
+  );
+
+  lab.test(
+    "watch.at-once",
+    {
+      en: "An up-to-date watcher gets changes immediately, regardless of other watchers",
+      zh: "已追上的 watcher 立即收到变化，不受其他 watcher 影响",
+    },
+    async (t) => {
+      const scene = watchScene(t);
+      new Reader(scene, { key: "a", startRevision: 9 }, { name: "future" });
+      const readers = [0, 2].map(
+        (startRevision) =>
+          [
+            startRevision,
+            new Reader(scene, { key: "a", startRevision }, { name: `from-${startRevision}` }),
+          ] as const,
+      );
+      scene.put("a", "1");
+      await scene.sim.advance(0);
+      for (const [start, reader] of readers)
+        t.expect(reader.events, {
+          en: `The store was at revision 1 when one watch started from revision 9 and another from ${start}. Then key "a" was put. The second watch should get the event immediately`,
+          zh: `store 的 revision 是 1 时，先后打开从 9 开始和从 ${start} 开始的 watch，然后写入 a。后一个 watch 应立即收到事件`,
+        }).toEqual(["2: PUT a=1"]);
+    },
+  );
+}
+
+export function watchTests(lab: Builder): void {
   lab.test(
     "watch.past",
     {
@@ -140,25 +187,6 @@ export function watchTests(lab: Builder): void {
         events: ["4: DELETE a/1", "4: DELETE a/2", "5: PUT a/3=3", "5: PUT a/4=4"],
         split: [],
       });
-    },
-  );
-
-  lab.test(
-    "watch.future",
-    {
-      en: "A watch from a future revision waits for it",
-      zh: "起始 revision 还没到的 watch，到了才开始推送",
-    },
-    async (t) => {
-      const scene = watchScene(t);
-      const reader = new Reader(scene, { ...all, startRevision: 4 });
-      await reader.settle();
-      scene.puts("a=1 b=2 c=3 d=4");
-      await reader.settle();
-      t.expect(reader.events, {
-        en: "The store was at revision 1 when a watch started from revision 4. Puts followed at revisions 2 to 5, and the watch should get only the last two",
-        zh: "store 的 revision 是 1 时，从 4 开始 watch。随后在 2～5 写入四次，watch 只应收到后两次",
-      }).toEqual(["4: PUT c=3", "5: PUT d=4"]);
     },
   );
 
@@ -286,32 +314,6 @@ export function watchTests(lab: Builder): void {
         }).toEqual(
           i === 1 ? ["3: PUT a=2 (was 1)", "4: PUT a=3 (was 2)"] : ["3: PUT a=2", "4: PUT a=3"],
         );
-    },
-  );
-
-  lab.test(
-    "watch.at-once",
-    {
-      en: "An up-to-date watcher gets changes immediately, regardless of other watchers",
-      zh: "已追上的 watcher 立即收到变化，不受其他 watcher 影响",
-    },
-    async (t) => {
-      const scene = watchScene(t);
-      new Reader(scene, { key: "a", startRevision: 9 }, { name: "future" });
-      const readers = [0, 2].map(
-        (startRevision) =>
-          [
-            startRevision,
-            new Reader(scene, { key: "a", startRevision }, { name: `from-${startRevision}` }),
-          ] as const,
-      );
-      scene.put("a", "1");
-      await scene.sim.advance(0);
-      for (const [start, reader] of readers)
-        t.expect(reader.events, {
-          en: `The store was at revision 1 when one watch started from revision 9 and another from ${start}. Then key "a" was put. The second watch should get the event immediately`,
-          zh: `store 的 revision 是 1 时，先后打开从 9 开始和从 ${start} 开始的 watch，然后写入 a。后一个 watch 应立即收到事件`,
-        }).toEqual(["2: PUT a=1"]);
     },
   );
 }

@@ -1,8 +1,8 @@
 // Written from lab.ts by `npm run generate`.
-export * as key_range from "./key_range";
-export * as key_index from "./key_index";
-export * as store from "./store";
 export * as write_txn from "./write_txn";
+export * as key_index from "./key_index";
+export * as key_range from "./key_range";
+export * as store from "./store";
 export * as txn from "./txn";
 export * as watch from "./watch";
 export * as lease from "./lease";

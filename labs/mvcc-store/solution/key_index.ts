@@ -85,7 +85,7 @@ export class KeyIndex {
     generation.revisions = generation.revisions.slice(n);
   }
 
-  /** The generation in which `atRev` lies; undefined if it lies between two, or before the first. */
+  /** Stage 3. Returns the generation that contains `atRev`, or undefined if the key did not exist then. */
   #findGeneration(atRev: number): Generation | undefined {
     for (let i = this.generations.length - 1; i >= 0; i--) {
       const generation = this.generations[i]!;

@@ -102,6 +102,7 @@ export class Store implements Omit<KV, "txn"> {
   protected checkRange({ key, revision = 0 }: RangeRequest): void {
     this.checkKey({ key });
     if (revision > this.currentRevision) throw etcdError("ErrFutureRev");
+    // Stage 10: the revision of the compaction itself can still be read.
     if (revision > 0 && revision < this.compactRevision) throw etcdError("ErrCompacted");
   }
 

@@ -18,9 +18,12 @@ export const maxTxnOps = 128;
 /** A store with transactions (etcd's server/etcdserver/txn/txn.go and api/v3rpc/key.go). */
 export class TxnStore extends Store implements KV {
   txn({ compare = [], success = [], failure = [] }: TxnRequest): TxnResponse {
+    // Stage 12: these limits apply to both branches.
     if (Math.max(compare.length, success.length, failure.length) > maxTxnOps)
       throw etcdError("ErrTooManyOps");
+    // Stage 12: no comparison may have an empty key.
     for (const comparison of compare) this.checkKey(comparison);
+    // Stage 12: the branch that will not run must be valid too.
     for (const list of [success, failure]) {
       for (const op of list) this.checkKey(requestOf(op));
       checkDuplicates(list);
@@ -28,7 +31,7 @@ export class TxnStore extends Store implements KV {
 
     const succeeded = compare.every((comparison) => this.#holds(comparison));
     const ops = succeeded ? success : failure;
-    // All that can go wrong is asked before anything is changed.
+    // Stage 11: a write cannot be undone, so every check comes before the first one.
     for (const op of ops) {
       if ("requestRange" in op) this.checkRange(op.requestRange);
       if ("requestPut" in op) this.checkPut(op.requestPut);

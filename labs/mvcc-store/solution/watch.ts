@@ -41,6 +41,7 @@ export class WatchableStore extends TxnStore implements Watcher {
   #resync: Timer | undefined;
 
   watch({ startRevision = 0, prevKv = false, ...request }: WatchCreateRequest): WatchChan {
+    // Stage 13: an empty key stands for the smallest one.
     const range = request.key === "" ? { ...request, key: "\0" } : request;
     const channel = new WatchChannel(() => this.#forget(watching));
     const watching: Watching = { range, prevKv, minRevision: startRevision, channel };
@@ -48,11 +49,13 @@ export class WatchableStore extends TxnStore implements Watcher {
     const next = this.currentRevision + 1;
     // Upstream's words for these: a negative start is compacted, and a range that ends before it begins is an empty watcher range.
     if (startRevision < 0 || !contains(range, range.key)) {
+      // Stage 13: the watch is canceled immediately.
       this.#end(watching, 0);
     } else if (startRevision === 0 || startRevision >= next) {
       watching.minRevision = Math.max(startRevision, next);
       this.synced.add(watching);
     } else {
+      // Stage 8: the watch starts in the past.
       this.#fallBehind(watching);
     }
     return channel;
@@ -71,6 +74,7 @@ export class WatchableStore extends TxnStore implements Watcher {
     }
   }
 
+  /** Stage 13. Moves a watcher to the group that a timer serves. */
   #fallBehind(watching: Watching): void {
     this.synced.delete(watching);
     this.unsynced.add(watching);
@@ -98,7 +102,7 @@ export class WatchableStore extends TxnStore implements Watcher {
     if (waiting !== undefined) this.#fallBehind(waiting);
   }
 
-  /** Sends one response with what the watcher has missed, and answers whether it is up to date now. */
+  /** Stage 8. Sends the missed events in one response. Returns whether the watcher is now up to date. */
   #catchUp(watching: Watching, stored: readonly StoredKeyValue[]): boolean {
     const missed = stored.filter(
       ({ revision, kv }) =>
@@ -135,6 +139,7 @@ export class WatchableStore extends TxnStore implements Watcher {
     return sent;
   }
 
+  /** Stage 13. Removes a watcher whose client has canceled it. */
   #forget(watching: Watching): void {
     this.synced.delete(watching);
     this.unsynced.delete(watching);

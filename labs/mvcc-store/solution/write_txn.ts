@@ -2,6 +2,7 @@ import type {
   DeleteRangeRequest,
   DeleteRangeResponse,
   EtcdEvent,
+  KeyValue,
   PutRequest,
   PutResponse,
   RangeRequest,
@@ -32,28 +33,15 @@ export class WriteTxn {
   }
 
   put({ key, value, lease = 0, prevKv: wanted = false }: PutRequest): PutResponse {
-    const { index } = this.#store;
-    let keyIndex = index.get(key);
-    if (keyIndex === undefined) index.set(key, (keyIndex = new KeyIndex()));
+    const keyIndex = this.#findOrCreateIndex(key);
     const before = keyIndex.get(this.revision);
     const prevKv = before && this.#store.backend.get(before.modified).kv;
     const revision = this.#next();
     keyIndex.put(revision);
-    this.#append(
-      {
-        type: "PUT",
-        ...(prevKv && { prevKv }),
-        kv: {
-          key,
-          value,
-          lease,
-          createRevision: before?.created.main ?? this.revision,
-          modRevision: this.revision,
-          version: (before?.version ?? 0) + 1,
-        },
-      },
-      revision,
-    );
+    const createRevision = before?.created.main ?? this.revision;
+    const version = (before?.version ?? 0) + 1;
+    const kv = { key, value, lease, createRevision, modRevision: this.revision, version };
+    this.#append({ type: "PUT", ...(prevKv && { prevKv }), kv }, revision);
     return { header: { revision: this.revision }, ...(wanted && prevKv && { prevKv }) };
   }
 
@@ -62,21 +50,7 @@ export class WriteTxn {
     for (const prevKv of prevKvs) {
       const revision = this.#next();
       this.#store.index.get(prevKv.key)?.tombstone(revision);
-      this.#append(
-        {
-          type: "DELETE",
-          prevKv,
-          kv: {
-            key: prevKv.key,
-            value: "",
-            createRevision: 0,
-            modRevision: this.revision,
-            version: 0,
-            lease: 0,
-          },
-        },
-        revision,
-      );
+      this.#append(describeDeletion(prevKv, this.revision), revision);
     }
     return {
       header: { revision: this.#now },
@@ -90,6 +64,14 @@ export class WriteTxn {
     return this.events.length > 0 ? this.revision : this.#store.currentRevision;
   }
 
+  /** Returns the index of a key, and creates an empty one for a new key. */
+  #findOrCreateIndex(key: string): KeyIndex {
+    const { index } = this.#store;
+    let keyIndex = index.get(key);
+    if (keyIndex === undefined) index.set(key, (keyIndex = new KeyIndex()));
+    return keyIndex;
+  }
+
   #next(): Revision {
     return { main: this.revision, sub: this.events.length };
   }
@@ -98,4 +80,10 @@ export class WriteTxn {
     this.#store.backend.append({ revision, kv: event.kv, tombstone: event.type === "DELETE" });
     this.events.push(event);
   }
+}
+
+/** Returns the event for a key's deletion. As in etcd, its `kv` has only the key and the revision. */
+function describeDeletion(prevKv: KeyValue, modRevision: number): EtcdEvent {
+  const kv = { key: prevKv.key, value: "", createRevision: 0, modRevision, version: 0, lease: 0 };
+  return { type: "DELETE", prevKv, kv };
 }

@@ -27,39 +27,49 @@ export interface KeyState {
   readonly version: number;
 }
 
-/** Stage 1. The index of one key: its revisions, but not its values. */
+/** The index of one key: its revisions, but not its values. */
 export class KeyIndex {
   /** The key's most recent revision. */
   modified: Revision = { main: 0, sub: 0 };
   /** Oldest first. There is always at least one generation. */
-  generations: Generation[] = [{ created: undefined, version: 0, revisions: [] }];
+  generations: Generation[] = [newGeneration()];
 
   /** True if the key has no revisions left, so it can be removed from the store's index. */
   get isEmpty(): boolean {
-    throw new Error("not written yet: KeyIndex.isEmpty");
+    return this.generations.length === 1 && this.#last().revisions.length === 0;
   }
 
+  /** Adds a revision to the last generation. */
   put(revision: Revision): void {
-    throw new Error("not written yet: KeyIndex.put");
+    if (!isAfter(revision, this.modified))
+      throw new Error(
+        `put at ${revision.main}.${revision.sub}, which is not after the key's last revision`,
+      );
+    const generation = this.#last();
+    generation.created ??= revision;
+    generation.revisions.push(revision);
+    generation.version += 1;
+    this.modified = revision;
   }
 
-  /** Ends the generation. Returns false if the key does not exist. */
+  /** Stage 3. Records a deletion, which ends the generation. Returns false if the key does not exist. */
   tombstone(revision: Revision): boolean {
     throw new Error("not written yet: KeyIndex.tombstone");
   }
 
   /**
-   * Returns the state of the key at `atRev`, or undefined if it did not exist then or that revision
-   * was compacted.
+   * Stage 2. Returns the state of the key at `atRev`, or undefined if it did not exist then or that
+   * revision was compacted. So far it always returns the latest state.
    */
   get(atRev: number): KeyState | undefined {
-    throw new Error("not written yet: KeyIndex.get");
+    const { revisions, created, version } = this.#last();
+    if (created === undefined) return undefined;
+    return { modified: revisions.at(-1)!, created, version };
   }
 
   /**
-   * Removes everything that is not needed to read at `atRev` or later. Adds
-   * the newest revision at or before `atRev` to `available`, if it is still
-   * needed.
+   * Stage 9. Removes everything that is not needed to read at `atRev` or later. Adds the newest
+   * revision at or before `atRev` to `available`, if it is still needed.
    */
   compact(atRev: number, available: Set<Revision>): void {
     throw new Error("not written yet: KeyIndex.compact");
@@ -75,4 +85,12 @@ export class KeyIndex {
       .filter(({ main }) => main >= rev);
     return all.filter(({ main }, i) => all[i + 1]?.main !== main);
   }
+
+  #last(): Generation {
+    return this.generations[this.generations.length - 1]!;
+  }
+}
+
+function newGeneration(): Generation {
+  return { created: undefined, version: 0, revisions: [] };
 }

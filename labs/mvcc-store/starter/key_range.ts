@@ -1,9 +1,6 @@
 import type { KeyRange } from "@reconcile/api";
 
-/**
- * Whether `key` is in the range. Hover over `KeyRange` to see which keys a
- * range contains.
- */
+/** Stage 4. Returns whether `key` is in the range. So far it ignores `rangeEnd`. */
 export function contains(range: KeyRange, key: string): boolean {
-  throw new Error("not written yet: contains");
+  return key === range.key;
 }

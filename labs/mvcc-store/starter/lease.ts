@@ -13,7 +13,7 @@ export interface Lease {
   timer: Timer;
 }
 
-/** Stage 8. A store with leases, the last part of etcd's API in this lab. */
+/** Stage 14. A store with leases, the last part of etcd's API in this lab. */
 export class LeaseStore extends WatchableStore implements Etcd {
   /** The leases by id. Keep this field's name so that the trace can show them. */
   readonly leaseMap = new Map<number, Lease>();

@@ -11,7 +11,7 @@ import type {
 } from "@reconcile/api";
 import { Backend, type Revision } from "./backend";
 import { etcdError } from "./errors";
-import type { KeyIndex } from "./key_index";
+import type { KeyIndex, KeyState } from "./key_index";
 import { contains } from "./key_range";
 import { SortedMap } from "./sorted_map";
 import { WriteTxn } from "./write_txn";
@@ -23,8 +23,8 @@ export interface StoreConfig {
 }
 
 /**
- * Stage 2, together with write_txn.ts. A key-value store that keeps every revision. Hover over a
- * method (or over KV) to see what it must do and what it throws.
+ * A key-value store that keeps every revision. Hover over a method (or over KV) to see what it
+ * must do and what it throws.
  */
 export class Store implements Omit<KV, "txn"> {
   // The trace shows the contents of the store if these fields keep their names.
@@ -63,30 +63,49 @@ export class Store implements Omit<KV, "txn"> {
    * Executes a range request that has already been validated. `now` is the current revision as the
    * caller sees it: inside a write transaction that has made a change, it is `currentRevision + 1`.
    */
-  rangeAt(request: RangeRequest, now: number): RangeResponse {
-    throw new Error("not written yet: Store.rangeAt");
+  rangeAt(
+    { limit = 0, revision = 0, countOnly = false, ...range }: RangeRequest,
+    now: number,
+  ): RangeResponse {
+    const found: KeyState[] = [];
+    for (const [key, keyIndex] of this.index.ascend(range.key)) {
+      // The keys are sorted, so all later ones are outside the range too.
+      if (!contains(range, key)) break;
+      const state = keyIndex.get(revision > 0 ? revision : now);
+      if (state !== undefined) found.push(state);
+    }
+    const wanted = countOnly ? [] : limit > 0 ? found.slice(0, limit) : found;
+    return {
+      header: { revision: now },
+      kvs: wanted.map(({ modified }) => this.backend.get(modified).kv),
+      more: !countOnly && wanted.length < found.length,
+      count: found.length,
+    };
   }
 
+  /** Stage 10. Frees everything that only a read before `revision` would need. */
   compact(revision: number): void {
     throw new Error("not written yet: Store.compact");
   }
 
   /**
-   * Runs one write transaction. If `body` changes something, the store's
-   * revision goes up by one, and `committed` is called with the changes.
+   * Stage 5. Runs one write transaction, and passes its changes to `committed`. So far it uses a
+   * revision even if `body` changes nothing.
    */
   write<T>(body: (txn: WriteTxn) => T): T {
     const txn = new WriteTxn(this);
-    throw new Error("not written yet: Store.write");
+    const result = body(txn);
+    this.currentRevision = txn.revision;
+    this.committed(txn.events);
+    return result;
   }
 
-  /** Throws if the range request is invalid. */
+  /** Stage 5. Throws if the range request is invalid. Stage 10 adds another check. */
   protected checkRange({ key, revision = 0 }: RangeRequest): void {
     this.checkKey({ key });
-    throw new Error("not written yet: Store.checkRange");
   }
 
-  /** Throws if the put request is invalid. Stage 8 adds another check. */
+  /** Throws if the put request is invalid. Stage 14 adds another check. */
   protected checkPut(request: PutRequest): void {
     this.checkKey(request);
   }
@@ -97,7 +116,7 @@ export class Store implements Omit<KV, "txn"> {
 
   /**
    * Called after each write transaction that has changed something, with its
-   * changes in order. Stages 6 and 8 override it.
+   * changes in order. Stages 7 and 14 override it.
    */
   protected committed(events: readonly EtcdEvent[]): void {}
 }
