@@ -59,22 +59,44 @@
   zh: 最近一次观察到的 Lease 内容。
 - en: When `observedRecord` last changed, by this process's clock.
   zh: 上次看到变化的时刻，以本进程的时钟为准。
-- en: "Stage 6: reject invalid settings here."
-  zh: 阶段 6：在这里拒绝不合法的设置。
+- en: Fires when `stop` is called.
+  zh: 调用 `stop` 时触发。
+- en: Stage 6. Throws if the settings are invalid.
+  zh: 阶段 6。设置不合法时抛出错误。
 - en: The leader as far as this candidate knows; `""` if there is none.
   zh: 这个候选者所知道的 Leader；没有则为 `""`。
 - en: Stage 3. Makes one attempt to acquire or renew the lease. Resolves to whether this candidate now holds it. Never rejects.
   zh: 阶段 3：尝试一次，拿到 Lease 或者为它续约。返回现在是否持有 Lease，不抛出错误。
+- en: Stage 3. Takes note of a spec that was just read from the server.
+  zh: 阶段 3。处理刚从服务端读到的 spec。
+- en: Stage 3. Returns whether the observed lease is still valid at `now`, by this process's clock.
+  zh: 阶段 3。按本进程的时钟，返回看到的 Lease 在 `now` 时是否仍然有效。
 - en: Stage 4. Acquires the lease and keeps renewing it. Resolves when the lease is lost or `stop` is called.
   zh: 阶段 4：获取 Lease 并持续续约，直到失去 Lease 或 `stop` 被调用才 resolve。
 - en: Ends `run`.
   zh: 结束 `run`。
+- en: Calls `#tryRelease`, and resolves to false if that takes longer than `renewDeadline`.
+  zh: 调用 `#tryRelease`；超过 `renewDeadline` 还没完成，就返回 false。
 - en: Stage 5. Releases the lease if this candidate still holds it. Resolves to false on failure.
   zh: 阶段 5：如果 Lease 还属于这个候选者，就释放它。失败时返回 false。
 - en: Stage 6. Throws if this candidate still considers itself the leader more than `maxTolerableExpiredLease` ms after its lease expired.
   zh: 阶段 6：如果候选者仍认为自己是 Leader，而 Lease 到期已超过 `maxTolerableExpiredLease` 毫秒，就抛出错误。
-- en: Stage 7. Like `tryAcquireOrRenew`, but renews only a lease that the API server has given to this candidate.
-  zh: 阶段 7：与 `tryAcquireOrRenew` 类似，但只为 API Server 分配给自己的 Lease 续约。
+- en: The rest of this class is given.
+  zh: 这个类的其余部分已给出。
+- en: Makes one attempt in a coordinated election, where the API server chooses the holder.
+  zh: 协调选主中的一次尝试。这种选主由 API Server 指定持有者。
+- en: "Makes one attempt: `tryAcquireOrRenew`, unless the election is coordinated."
+  zh: 尝试一次。除非是协调选主，否则调用的就是 `tryAcquireOrRenew`。
+- en: Waits until this candidate holds the lease. Resolves to false if `stop` is called first.
+  zh: 一直等到自己持有 Lease。如果 `stop` 先被调用，返回 false。
+- en: Calls `onNewLeader` if the leader has changed since the last call.
+  zh: 如果 Leader 与上次调用时不同，就调用 `onNewLeader`。
+- en: Writes this candidate into the lease, and remembers the new spec. `before` is the spec that an update replaces. Resolves to whether the write succeeded. It does not check who may write.
+  zh: 把自己写成 Lease 的持有者，并记下新的 spec。`before` 是 update 要替换的 spec。返回写入是否成功。它不检查自己是否有权写入。
+- en: Logs an error, and returns false.
+  zh: 记录错误日志，并返回 false。
+- en: Remembers a spec, together with the current time.
+  zh: 记下一个 spec，以及当前的时间。
 - en: The fields of a LeaseCandidate object that determine who leads.
   zh: LeaseCandidate 对象中用来挑选 Leader 的字段。
 - en: The Kubernetes version that the candidate emulates. During an upgrade this may be older than `binaryVersion`.

@@ -34,7 +34,7 @@ export default suite<Modules>((lab) => {
   );
   lab.group(
     "cluster",
-    { en: "Stage 6: run a replicated component", zh: "阶段 6：运行多个副本的组件" },
+    { en: "Stage 6: never two leaders", zh: "阶段 6：绝不能有两个 Leader" },
     () => clusterTests(lab),
   );
   lab.group(
