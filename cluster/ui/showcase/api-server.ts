@@ -1,6 +1,9 @@
 import { mistakes } from "../../live/mistakes";
 import type { Showcases } from "./showcase";
 
+/** Reads the ConfigMap `notes` at the revision that is saved in the file `version`. */
+const readOldNotes = `kubectl get --raw "/api/v1/namespaces/default/configmaps?fieldSelector=metadata.name=notes&resourceVersionMatch=Exact&resourceVersion=$(cat version)" | jq -c '.items[].data'`;
+
 /** The labs about etcd and the API server. */
 export const apiServer: Showcases = {
   "mvcc-store": {
@@ -9,6 +12,18 @@ export const apiServer: Showcases = {
       zh: "集群里 etcd 的每个成员都用你的存储保存数据。每个对象都是其中的一个 key，对象的 `resourceVersion` 就是你的存储分配给那次写入的 revision。",
     },
     demonstrations: [
+      {
+        file: "write_txn.ts",
+        commands: [
+          "kubectl create configmap notes -o yaml > copy.yaml",
+          "kubectl label configmap notes color=blue",
+          "kubectl replace -f copy.yaml",
+        ],
+        outcome: {
+          en: "The label gives the key a new `modRevision`. The saved copy still has the old one, so it is refused with a conflict, and the label is not lost.",
+          zh: "加上标签之后，这个 key 有了新的 `modRevision`。保存的副本里还是旧的那个，所以它因冲突被拒绝，标签没有丢。",
+        },
+      },
       {
         file: "key_index.ts",
         commands: [
@@ -20,6 +35,21 @@ export const apiServer: Showcases = {
         outcome: {
           en: "Each write gets a higher revision. After the deletion, your index no longer finds the key.",
           zh: "每次写入都得到一个更大的 revision。删除之后，你的索引就查不到这个 key 了。",
+        },
+      },
+      {
+        file: "store.ts",
+        commands: [
+          "kubectl create configmap notes --from-literal=color=red -o jsonpath='{.metadata.resourceVersion}' > version",
+          `kubectl patch configmap notes -p '{"data":{"color":"blue"}}'`,
+          readOldNotes,
+          "sleep 610",
+          readOldNotes,
+          "kubectl get configmap notes -o jsonpath='{.data}'",
+        ],
+        outcome: {
+          en: "The ConfigMap is blue, but a read at the old revision still finds it red. Ten minutes later, your store has compacted that revision, and refuses the same read. The current value is still there.",
+          zh: "ConfigMap 已经改成 blue，但按旧的 revision 读取，得到的仍是 red。十分钟后，你的 store 压缩掉了那个 revision，同样的读取就被拒绝了，而当前的值还在。",
         },
       },
     ],

@@ -94,6 +94,7 @@ const ofStages: Readonly<Record<string, readonly [promise: RegExp, mutant: strin
 /** By `lab/file`, decisions that the reference makes, and that the broken file doesn't. */
 const decided: Readonly<Record<string, RegExp>> = {
   "kubelet/kubelet.ts": /changed `web`[^]*(starting a container of `web`[^]*){2}/,
+  "leader-lease/leader_elector.ts": /`scheduler` stepped down[^]*`scheduler-2` started leading/,
   "informer/indexer.ts": /Found 3 pods.*\nNo longer lists[^]*Found 5 pods/,
   "informer/delta_fifo.ts": /`trainer` is missing from a new list/,
   "workqueue/delaying.ts": /delay of ([\d.]+) seconds[^]*to a worker, \1 seconds after/,
@@ -117,6 +118,16 @@ type Fault = string | readonly [from: string, to: string];
 
 /** The demonstrations whose result is in the decisions: the output, the decisions, and a fault that changes those. */
 const ofDecisions: Readonly<Record<string, readonly [RegExp, RegExp, Fault]>> = {
+  "mvcc-store/write_txn.ts": [
+    /labeled[^]*\(Conflict\)/,
+    /version 1 .* (\d+) and `modRevision` \1\.\n.*version 2 .* \1 and `modRevision` (?!\1)/,
+    ["before?.created.main ?? this.revision", "this.revision"],
+  ],
+  "mvcc-store/store.ts": [
+    /\{"color":"red"\}\n[^]*\(Expired\)[^]*\{"color":"blue"\}\n?$/,
+    /as of revision \d+.*\nCompacted/,
+    ["if (revision <= this.compactRevision)", "if (revision > this.compactRevision)"],
+  ],
   "workqueue/rate_limiting.ts": [
     retriedPod,
     /retry 9 is due: in 1\.3 s[^]*forget \d\d failures/,

@@ -3,7 +3,7 @@ import type * as ResourceClient from "@/labs/rest-client/solution/resource_clien
 import type * as SharedProcessor from "@/labs/resync/solution/shared_processor";
 import type * as LeaderElector from "@/labs/leader-lease/solution/leader_elector";
 import { deployments, leases, pods, replicaSets } from "../objects";
-import { code, codeName, isInDefault, type Probes } from "../probe";
+import { code, codeName, isInDefault, toSeconds, type Probes } from "../probe";
 import { watchCalls, watchInstances, watchResults } from "../watch";
 
 export const clientGo: Probes = {
@@ -56,8 +56,8 @@ export const clientGo: Probes = {
   },
   "leader-lease/leader_elector.ts": {
     objects: [leases],
-    attach(file: typeof LeaderElector, { report }) {
-      watchInstances(file, "LeaderElector", (elector, [{ lock }]) => {
+    attach(file: typeof LeaderElector, { report, now }) {
+      watchInstances(file, "LeaderElector", (elector, [{ lock, callbacks }]) => {
         if (!lock.identity.startsWith("scheduler")) return;
         const name = code(lock.identity.split("_")[0]);
         watchResults(elector, "tryAcquireOrRenew", (isYes) =>
@@ -67,6 +67,20 @@ export const clientGo: Probes = {
             isYes,
             en: isYes ? `${name} holds the Lease.` : `${name} did not take the Lease.`,
             zh: isYes ? `${name} 持有 Lease。` : `${name} 没有取得 Lease。`,
+          }),
+        );
+        watchCalls(callbacks, "onStartedLeading", () =>
+          report({
+            call: "run",
+            en: `${name} started leading at ${toSeconds(now())} s.`,
+            zh: `${name} 在 ${toSeconds(now())} s 时上任。`,
+          }),
+        );
+        watchCalls(callbacks, "onStoppedLeading", () =>
+          report({
+            call: "run",
+            en: `${name} stepped down at ${toSeconds(now())} s.`,
+            zh: `${name} 在 ${toSeconds(now())} s 时退位。`,
           }),
         );
       });
