@@ -10,6 +10,7 @@ import {
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/home";
 import * as missionMessages from "@/lib/i18n/messages/missions";
+import * as trackMessages from "@/lib/i18n/messages/tracks";
 import { identityOf } from "@/lib/site/identity";
 import { Doors } from "@/lib/ui/home/doors";
 import { FailureFigure } from "@/lib/ui/home/failure-figure";
@@ -18,13 +19,14 @@ import { Topics } from "@/lib/ui/home/topics";
 import { Link } from "@/lib/ui/primitives/link";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { Page } from "@/lib/ui/shell/page";
-import { TrackCards } from "@/lib/ui/tracks/track-cards";
+import { findHourRange } from "@/lib/ui/tracks/hours";
 import { localizedMetadata, pageLocale, type LocaleProps } from "./page-locale";
 import { doorsOf } from "./_home/doors";
 import { Hero } from "./_home/hero";
 import styles from "./_home/home.module.css";
 import { MovedAnchors } from "./_home/moved-anchors.client";
-import { YourTrack } from "./_tracks/your-track";
+import { planWithFormerSteps } from "./_progress/study-plan";
+import { TrackList } from "./_tracks/track-list";
 import { OutageCards, outagesOf } from "./missions/outages";
 
 export const generateMetadata = localizedMetadata(async (locale) => {
@@ -86,13 +88,9 @@ function Tracks({ locale, course }: { locale: Locale; course: Course }) {
     <section className={styles.section} aria-labelledby="first-tracks">
       <div className={styles.head}>
         <h2 id="first-tracks">{text.title}</h2>
-        <p>{text.lead}</p>
+        <p>{trackMessages[locale].lead(...findHourRange(tracks))}</p>
       </div>
-      <TrackCards
-        locale={locale}
-        tracks={tracks.slice(0, tracksShown)}
-        markOf={(id) => <YourTrack locale={locale} id={id} />}
-      />
+      <TrackList plan={planWithFormerSteps(course, locale)} tracks={tracks.slice(0, tracksShown)} />
       {tracks.length > tracksShown && (
         <p className={styles.allTracks}>
           <Link href={`/${locale}/course#tracks`}>{text.all(tracks.length)}</Link>

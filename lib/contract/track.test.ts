@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { breakItId, createRefusal } from "./break-it";
+import { breakItId } from "./break-it";
 import { passesOf } from "./testing";
-import { isStepDone, isTrackFinished, listStepStatuses, type TrackStep } from "./track";
+import { isStepDone, type TrackStep } from "./track";
 
 const step = (kind: TrackStep["kind"], id: string, more = {}) => ({
   kind,
@@ -42,11 +42,4 @@ it("counts an exercise as done when any of its bugs is exposed, but not when its
   expect(isStepDone(exercise, progress({ stages: [breakItId("queue", 2)] }))).toBe(true);
   expect(isStepDone(exercise, progress({ verified: [breakItId("queue")] }))).toBe(true);
   expect(isStepDone(exercise, progress({ verified: ["queue", breakItId("other")] }))).toBe(false);
-});
-
-it("finishes a track without an exercise that was withheld, which is not called done", () => {
-  const refused = { lessons: [], evidence: { [breakItId("queue")]: [createRefusal()] } };
-  expect(isTrackFinished([exercise], progress({}))).toBe(false);
-  expect(isTrackFinished([exercise], refused)).toBe(true);
-  expect(listStepStatuses([exercise], refused)).toEqual(["withheld"]);
 });

@@ -87,25 +87,15 @@ export function isStepLeft(step: StepReference, progress: TrackProgress): boolea
   return !isWithheld && !isStepDone(step, progress);
 }
 
-export function isTrackFinished(steps: readonly StepReference[], progress: TrackProgress): boolean {
-  return steps.every((step) => !isStepLeft(step, progress));
-}
+/**
+ * `new`: the reader finished an earlier version of the track, which lacked it. `withheld`: see
+ * {@link isStepLeft}. `skipped`: it is a lesson on basics, and the reader has gone past it.
+ */
+export type StepStatus = "done" | "open" | "new" | "withheld" | "skipped";
 
-/** `new`: it was added to a track that the reader has finished. `withheld`: see {@link isStepLeft}. */
-export type StepStatus = "done" | "open" | "new" | "withheld";
-
-/** The status of each step of a track, in order. */
-export function listStepStatuses(
-  steps: readonly StepReference[],
-  progress: TrackProgress,
-): StepStatus[] {
-  const isFinished = isTrackFinished(steps, progress);
-  return steps.map((step) => {
-    if (isStepDone(step, progress)) return "done";
-    if (!isStepLeft(step, progress)) return "withheld";
-    return isFinished ? "new" : "open";
-  });
-}
+/** The page that sums up a reader's work on a track. */
+export const trackSummaryPath = (locale: string, track: string): string =>
+  `/${locale}/tracks/${track}/summary`;
 
 /** Names a lesson, a mission, an exercise, a lab, or one stage of a lab. */
 export const stepKey = (kind: TrackStep["kind"], id: string, stage?: string): string =>

@@ -24,7 +24,7 @@ test("a student runs kubectl apply on their five parts, breaks the cluster, and 
   const main = page.locator("[data-main]");
   const title = page.locator("[aria-live] h2");
   const dialog = page.getByRole("dialog");
-  const finished = page.getByText("You have finished the track");
+  const toSummary = page.getByRole("link", { name: "See your track’s summary" });
   async function advanceTo(...titles: string[]): Promise<void> {
     for (const text of titles) {
       await expect(main).not.toHaveAttribute("aria-busy");
@@ -49,7 +49,6 @@ test("a student runs kubectl apply on their five parts, breaks the cluster, and 
     await expect(next).toHaveAttribute("href", "/en/labs/admission-chain#stage-mutate");
     await expect(button(page, /^Show your/)).toHaveCount(0);
     await expect(button(page, words.closing.download)).toHaveCount(0);
-    await expect(finished).toHaveCount(0);
   });
 
   await test.step("a part that throws is named with its line, and can be set aside", async () => {
@@ -114,7 +113,8 @@ test("a student runs kubectl apply on their five parts, breaks the cluster, and 
     await expect(page.getByText(words.question.right)).toBeVisible();
     await main.press("Enter");
     await expect(page.getByRole("heading", { name: words.closing.title })).toBeInViewport();
-    await expect(finished).toBeInViewport();
+    await expect(toSummary).toBeInViewport();
+    await expect(toSummary).toHaveAttribute("href", "/en/tracks/five-components/summary");
   });
 
   await test.step("the download has all that they wrote, and its tests run", async () => {

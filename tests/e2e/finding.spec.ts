@@ -57,7 +57,7 @@ test("a track steers Continue, the next link and the progress page until it is l
   page,
 }) => {
   await visit(page, "/en/course");
-  await expect(page.getByText(/whole course takes about \d+ hours/)).toBeVisible();
+  await expect(page.getByText(/^A track takes about \d+ to \d+ hours/)).toBeVisible();
   await page.getByRole("link", { name: "Go on call" }).click();
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("Go on call");
   await expectAccessibleInBothThemes(page);

@@ -134,7 +134,10 @@ test("a track says where the student is, from its first step to its finale", asy
     await other.goto("/en/learn/etcd");
     await expect(openLab(other)).toBeVisible();
     await page.goto("/en/tracks/five-components");
-    await expect(page.getByRole("main").getByRole("link").last()).toHaveAttribute("href", finale);
+    await expect(page.getByRole("link", { name: "Five parts, one cluster" })).toHaveAttribute(
+      "href",
+      finale,
+    );
     await hydrated(suggestion(page));
     await suggestion(page).click();
     await expect(position(page, "why-kubernetes")).toBeInViewport();

@@ -1,6 +1,9 @@
 /** Opens a course that was remixed with release 1.3. */
 import { describe, expect, it } from "vitest";
-import { readyLessons } from "@/lib/content";
+import { planWithFormerSteps } from "@/app/[locale]/_progress/study-plan";
+import { finish, newLearner } from "@/app/[locale]/_progress/testing";
+import { computeTrackStatus } from "@/app/[locale]/_progress/track-status";
+import { readyLessons, stepKeysOf } from "@/lib/content";
 import { formatIssue } from "@/lib/content/check/issue";
 import { readLabTexts, splitHints } from "@/lib/content/read/lab-texts";
 import { stepsFor } from "@/lib/content/read/tracks";
@@ -22,6 +25,14 @@ it.each(tracks)("has the same stages in the track $id", ({ steps }) => {
     const released = lab.released.stages.filter((id) => now.includes(id));
     expect(released).toEqual(listStepStages(lab, steps[index]?.stages));
   }
+});
+
+it.each(releasedCourse.tracks)("keeps the built-in track $id finished", ({ id, steps }) => {
+  const lessons = readyLessons(course);
+  const keys = stepsFor("en", steps, lessons).flatMap((step) => stepKeysOf(step, lessons));
+  const graduate = keys.reduce(finish, newLearner);
+  const plan = planWithFormerSteps(course, "en");
+  expect(computeTrackStatus(plan, graduate, id).isFinished).toBe(true);
 });
 
 describe.each(centralLabs)("the lab $id", ({ id, released, current }) => {

@@ -10,7 +10,7 @@ import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { courseIds } from "@/lib/ui/progress/done";
 import { progressModules } from "../_progress/account-done.server";
 import { Continue } from "../_progress/continue.client";
-import { studyPlan } from "../_progress/study-plan";
+import { planWithFormerSteps } from "../_progress/study-plan";
 import { HomeAgenda } from "../classes/_parts/home-agenda.client";
 import { DailyReviewOffer } from "../review/offer.client";
 import { tour } from "./doors";
@@ -43,7 +43,7 @@ export async function Hero({ locale, course }: Props) {
         <p className={styles.welcome}>{text.welcome}</p>
         <p className={styles.lead}>{course.home?.lead ?? text.lead}</p>
         <div className={styles.actions}>
-          <Continue plan={studyPlan(course, locale)} />
+          <Continue plan={planWithFormerSteps(course, locale)} />
           <LinkButton
             href={hasTour ? `/${locale}/learn/${tour}` : `/${locale}/course`}
             className={styles.lookAround}

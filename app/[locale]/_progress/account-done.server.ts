@@ -53,6 +53,7 @@ function progressLesson(
       href: `/${locale}/labs/${lab.id}`,
       stages: lab.stages.map(toStageReference),
       ...(lab.basics && { basics: lab.basics }),
+      ...(lab.isPractice && { isPractice: true }),
     })),
   };
 }

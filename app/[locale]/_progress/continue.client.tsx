@@ -7,7 +7,7 @@ import { nextStep, type StudyPlan } from "./next-step";
 import { trackEnding } from "./on-track";
 import { useLearner } from "./use-learner";
 
-/** A button to the reader's next step, or their track's ending. It has `data-start` until they have begun. `plan` comes from `studyPlan(course, locale)`. */
+/** A button to the reader's next step, or their track's ending. It has `data-start` until they have begun. `plan` comes from `planWithFormerSteps(course, locale)`. */
 export function Continue({ plan }: { readonly plan: StudyPlan }) {
   const learner = useLearner();
   const ending = trackEnding(plan, learner);

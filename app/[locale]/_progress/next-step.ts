@@ -2,7 +2,13 @@
 import { breakItMinutes, breakItPath } from "@/lib/contract/break-it";
 import { evidenceOf, groupEvidence } from "@/lib/contract/evidence";
 import { createMissionPass, missionPath, missionStages } from "@/lib/contract/mission";
-import { isStepDone, isStepLeft, stepKey, type TrackStep } from "@/lib/contract/track";
+import {
+  isStepDone,
+  isStepLeft,
+  stepKey,
+  type StepLink,
+  type TrackStep,
+} from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
 import type * as messages from "@/lib/i18n/messages/next-step";
 import type { Reader } from "@/lib/progress/client/reader";
@@ -36,9 +42,10 @@ export interface PlanTrack {
   readonly title: string;
   /** The track's steps. A step in a lab has an index for each of its stages. */
   readonly steps: readonly (readonly number[])[];
-  /** The indexes that belong to added steps. The track is finished without them. */
-  readonly added?: readonly number[];
-  readonly finale?: string;
+  /** The indexes of each earlier version. Only `planWithFormerSteps` has them. */
+  readonly formerSteps?: readonly (readonly number[])[];
+  /** `isStep` is set for a final mission. Other endings follow the last step. */
+  readonly ending?: StepLink & { readonly isStep?: true };
 }
 
 /** The course, as far as the next step depends on it. Many pages carry it, so its routes are indexes into `stepsOf`. */
@@ -79,6 +86,11 @@ export function stepsOf(outline: Outline): readonly Step[] {
   const steps = stepsByLessons.get(outline.lessons) ?? listSteps(outline);
   stepsByLessons.set(outline.lessons, steps);
   return steps;
+}
+
+export function stepsAt(outline: Outline, indexes: readonly number[]): Step[] {
+  const steps = stepsOf(outline);
+  return indexes.flatMap((index) => steps[index] ?? []);
 }
 
 function listSteps({ locale, lessons, words }: Outline): Step[] {
@@ -126,7 +138,7 @@ export function chosenTrack({ tracks }: StudyPlan, { track }: Learner): PlanTrac
 }
 
 /**
- * The next step in the chosen track until that is finished, and otherwise on the course's path. Undefined when all is done.
+ * The next step in the chosen track until none is left, and otherwise on the course's path. Undefined when all is done.
  * @param kind for a reader who wants only steps of this kind
  * @param among the ids that may be returned. Default: all
  */
@@ -150,10 +162,7 @@ export function nextOnTrack(
 ): Step | undefined {
   const track = chosenTrack(plan, learner);
   if (!track) return undefined;
-  const route = track.steps.flat();
-  const required = route.filter((index) => !track.added?.includes(index));
-  if (!nextAmong(plan, required, learner)) return undefined;
-  const next = nextAmong(plan, route, learner, kind, among);
+  const next = nextAmong(plan, track.steps.flat(), learner, kind, among);
   return next && { ...next, name: next.title };
 }
 
@@ -166,9 +175,7 @@ function nextAmong(
 ): Step | undefined {
   const isWanted = (step: Step) =>
     (!kind || step.kind === kind) && among?.includes(step.id) !== false;
-  const steps = stepsOf(plan);
-  const route = indexes.flatMap((index) => steps[index] ?? []);
-  const next = nextOnRoute(route, learner, isWanted);
+  const next = nextOnRoute(stepsAt(plan, indexes), learner, isWanted);
   if (next?.kind !== "lesson" || !next.lesson.hasOpening || !hasBegunLab(next.lesson, learner))
     return next;
   return { ...next, isBegun: true, name: next.title, href: `${next.href}#lesson-text` };
@@ -201,16 +208,26 @@ export const isDone = (
 const hasBegunLab = ({ labs }: PlanLesson, { evidence }: Learner) =>
   labs.some(({ id }) => evidenceOf(evidence, id).length > 0);
 
+/** The steps of a route that the learner still has to do. A lesson on basics that they have gone past is not among them. */
+export function listStepsLeft(route: readonly Step[], learner: Learner): Step[] {
+  return omitDoneAndSkipped(route, new Set(route.filter((step) => isDone(step, learner))));
+}
+
+function omitDoneAndSkipped(route: readonly Step[], done: ReadonlySet<Step>): Step[] {
+  const furthest = route.findLastIndex((step) => step.kind !== "lab" && done.has(step));
+  const isSkipped = (step: Step, index: number): boolean =>
+    step.kind === "lesson" && step.lesson.skippable === true && index < furthest;
+  return route.filter((step, index) => !done.has(step) && !isSkipped(step, index));
+}
+
 function nextOnRoute(
   route: readonly Step[],
   learner: Learner,
   isWanted: (step: Step) => boolean,
 ): Step | undefined {
   const done = new Set(route.filter((step) => isDone(step, learner)));
-  const furthest = route.findLastIndex((step) => step.kind !== "lab" && done.has(step));
-  const isSkipped = (step: Step) =>
-    step.kind === "lesson" && step.lesson.skippable === true && route.indexOf(step) < furthest;
-  const open = route.filter((step) => !done.has(step) && isWanted(step) && !isSkipped(step));
+  const left = new Set(omitDoneAndSkipped(route, done));
+  const open = [...left].filter(isWanted);
   const nextStageOf = (lab: string) => open.find((step) => step.kind === "lab" && step.id === lab);
 
   // The learner has left a stage unfinished, and has done nothing since.
@@ -233,8 +250,7 @@ function nextOnRoute(
 
   // Not everybody marks a lesson as read, so a begun lab counts too. An opening is done before its lesson is read.
   const isKnown = (step: Step) =>
-    done.has(step) ||
-    isSkipped(step) ||
+    !left.has(step) ||
     (step.kind === "lesson" && !step.lesson.hasOpening && hasBegunLab(step.lesson, learner));
   const wanted = open.filter((step) => !isKnown(step));
   // A learner who has jumped ahead goes on from there, for as long as there are steps that they are ready for.

@@ -2,9 +2,10 @@ import { describe, expect, it } from "vitest";
 import { openBuilt } from "@/lib/content/store/built";
 import { breakItId, createRefusal } from "@/lib/contract/break-it";
 import { positionsOf } from "../_tracks/positions";
-import { nextOnTrack, type Learner } from "./next-step";
-import { labOnTrack, nextAction } from "./on-track";
-import { studyPlan } from "./study-plan";
+import { nextOnTrack, type Learner, type PlanTrack } from "./next-step";
+import { labOnTrack, linkAfterEnding, nextAction } from "./on-track";
+import { planWithFormerSteps, studyPlan } from "./study-plan";
+import { computeTrackStatus } from "./track-status";
 import { finish, follow, newLearner } from "./testing";
 
 const course = await openBuilt().course("en");
@@ -30,12 +31,44 @@ describe.each(course.tracks)("on the track $id", (track) => {
     expect([...new Set(numbers)]).toEqual(track.steps.map((_, index) => index + 1));
   });
 
-  it("the last step leads to an ending, and the whole course is a second choice", () => {
+  it("the last step leads to its demonstration or finale, or else to the summary", () => {
+    const { ending } = track;
+    const summary = `/en/tracks/${track.id}/summary`;
     expect(nextAction(plan, having(track.id, steps), steps.at(-1))).toMatchObject({
       finished: `You have finished the track “${track.title}”.`,
-      href: track.id === "five-components" ? "/en/labs/cluster/finale" : "/en/course#tracks",
-      other: { label: "Continue with the whole course" },
+      href: ending && ending.kind !== "mission" ? ending.href : summary,
     });
+  });
+
+  it("a new student who goes in order is not finished before the end", () => {
+    const almost = having(track.id, steps.slice(0, -1));
+    const status = computeTrackStatus(planWithFormerSteps(course, "en"), almost, track.id);
+    expect(status).toMatchObject({ isFinished: false, minutesLeft: steps.at(-1)!.minutes });
+  });
+});
+
+describe("an ending", () => {
+  const withEnding = (id: string, ending: NonNullable<PlanTrack["ending"]>) => ({
+    ...plan,
+    tracks: { [id]: { ...plan.tracks[id]!, ending } },
+  });
+
+  it("that is a mission is announced by the step before it", () => {
+    const steps = stepsOn("on-call");
+    const { href } = steps.at(-1)!;
+    const ended = withEnding("on-call", { label: "Final incident", href, isStep: true });
+    const action = nextAction(ended, having("on-call", steps.slice(0, -1)), steps.at(-2));
+    expect(action).toEqual({ label: "Final incident", href });
+  });
+
+  it("that is a demonstration leads to the summary only at the track's end", () => {
+    const steps = stepsOn("consensus");
+    const href = "/en/labs/cluster?lab=raft-log";
+    const ended = withEnding("consensus", { label: "Watch", href });
+    const finished = having("consensus", steps);
+    expect(linkAfterEnding(ended, finished, href)?.href).toBe("/en/tracks/consensus/summary");
+    expect(linkAfterEnding(ended, finished, "/en/labs/cluster?lab=dns")).toBeUndefined();
+    expect(linkAfterEnding(ended, having("consensus", steps.slice(0, -1)), href)).toBeUndefined();
   });
 });
 
@@ -56,6 +89,16 @@ describe("the first track's exercises", () => {
     expect(nextAction(plan, beforeFirst)?.href).toBe("/en/labs/workqueue/break-it");
     const evidence = { ...beforeFirst.evidence, [breakItId("workqueue")]: [createRefusal()] };
     expect(nextAction(plan, { ...beforeFirst, evidence })?.href).toBe("/en/learn/etcd");
+  });
+
+  it("leave the track finished for a student who did it without them, and are offered as new", () => {
+    const earlierSteps = steps.filter((step) => !isExercise(step));
+    const learner = having(track, earlierSteps);
+    expect(nextAction(planWithFormerSteps(course, "en"), learner)).toMatchObject({
+      finished: expect.stringContaining("You have finished"),
+      href: "/en/labs/cluster/finale",
+      other: { label: expect.stringMatching(/^New step/), href: "/en/labs/workqueue/break-it" },
+    });
   });
 });
 

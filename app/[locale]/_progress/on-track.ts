@@ -1,5 +1,10 @@
 /** Where the reader is on their track, and what they are offered at its end. */
-import type { NextAction, StepReference } from "@/lib/contract/track";
+import {
+  trackSummaryPath,
+  type NextAction,
+  type StepLink,
+  type StepReference,
+} from "@/lib/contract/track";
 import { fill } from "@/lib/i18n/fill";
 import type { LabOnTrack } from "@/lib/ui/workspace/types";
 import {
@@ -7,21 +12,21 @@ import {
   isDone,
   nextOnTrack,
   nextStep,
-  stepsOf,
+  stepsAt,
   type Learner,
   type Step,
   type StudyPlan,
 } from "./next-step";
 import { stepLink } from "./step-link";
+import { computeTrackStatus } from "./track-status";
 
 /** The lesson, lab, mission or exercise whose page is open. */
 type Here = Pick<StepReference, "kind" | "id">;
 
 /** The steps of the chosen track. Each is a lesson, a mission, an exercise, or some stages of a lab. */
 function trackSteps(plan: StudyPlan, learner: Learner): Step[][] {
-  const all = stepsOf(plan);
   const steps = chosenTrack(plan, learner)?.steps ?? [];
-  return steps.map((indexes) => indexes.flatMap((index) => all[index] ?? []));
+  return steps.map((indexes) => stepsAt(plan, indexes));
 }
 
 const isAt = (parts: readonly Step[], here: Here): boolean =>
@@ -30,6 +35,16 @@ const isAt = (parts: readonly Step[], here: Here): boolean =>
 const areDone = (parts: readonly Step[], learner: Learner): boolean =>
   parts.every((part) => isDone(part, learner));
 
+export function linkToSummary({ locale, words }: StudyPlan, track: string): StepLink {
+  return { label: words.summary, href: trackSummaryPath(locale, track) };
+}
+
+/** The link to what follows the chosen track's last step: its demonstration or finale, or else its summary. */
+function linkPastSteps(plan: StudyPlan, learner: Learner): StepLink {
+  const ending = chosenTrack(plan, learner)?.ending;
+  return ending && !ending.isStep ? ending : linkToSummary(plan, learner.track);
+}
+
 /** The main action for a reader who has finished their track. A page that is not on the track follows the course instead. */
 export function trackEnding(
   plan: StudyPlan,
@@ -37,31 +52,52 @@ export function trackEnding(
   here?: Here,
 ): NextAction | undefined {
   const track = chosenTrack(plan, learner);
-  if (!track || nextOnTrack(plan, learner)) return undefined;
+  if (!track) return undefined;
+  const { isFinished, firstLeft } = computeTrackStatus(plan, learner, learner.track);
+  if (!isFinished) return undefined;
   if (here && !trackSteps(plan, learner).some((parts) => isAt(parts, here))) return undefined;
-  const { words, locale } = plan;
-  const inCourse = nextStep(plan, learner);
-  const added = track.added?.flatMap((index) => stepsOf(plan)[index] ?? []);
-  const fresh = added?.find((step) => !isDone(step, learner));
-  const toFresh = fresh && { label: fill(words.newStep, { name: fresh.title }), href: fresh.href };
+  const { words } = plan;
+  const main = linkPastSteps(plan, learner);
+  const summary = linkToSummary(plan, learner.track);
+  const toNew = firstLeft && {
+    label: fill(words.newStep, { name: firstLeft.title }),
+    href: firstLeft.href,
+  };
   return {
+    ...main,
     finished: fill(words.finished, { title: track.title }),
-    label: track.finale ? words.finale : words.anotherTrack,
-    href: track.finale ?? `/${locale}/course#tracks`,
-    other: toFresh ?? (inCourse && { label: words.wholeCourse, href: inCourse.href }),
+    other: toNew ?? (main.href === summary.href ? undefined : summary),
   };
 }
 
-/** The next step or the track's ending. A reader who has done the last step but skipped others is also offered the finale. */
+/** The next step or the track's ending. A reader who has done the last step but skipped others is offered both. */
 export function nextAction(plan: StudyPlan, learner: Learner, here?: Here): NextAction | undefined {
-  const ending = trackEnding(plan, learner, here);
-  if (ending) return ending;
+  const finished = trackEnding(plan, learner, here);
+  if (finished) return finished;
   const link = stepLink(plan, nextStep(plan, learner));
-  const finale = chosenTrack(plan, learner)?.finale;
+  const ending = chosenTrack(plan, learner)?.ending;
+  if (link && link.href === ending?.href) return { ...link, label: ending.label };
   const last = trackSteps(plan, learner).at(-1) ?? [];
   const isAtEnd = here && isAt(last, here) && areDone(last, learner);
-  if (!link || !finale || !isAtEnd) return link;
-  return { ...link, other: { label: plan.words.finale, href: finale } };
+  return link && isAtEnd ? { ...link, other: linkPastSteps(plan, learner) } : link;
+}
+
+/**
+ * The link from a demonstration to the summary of a track that ends with it. A lab also offers its
+ * demonstration earlier, so the reader must have reached the track's end.
+ */
+export function linkAfterEnding(
+  plan: StudyPlan,
+  learner: Learner,
+  href: string,
+): StepLink | undefined {
+  const reached = Object.keys(plan.tracks).filter((id) => {
+    if (plan.tracks[id]?.ending?.href !== href) return false;
+    const { isFinished, steps } = computeTrackStatus(plan, learner, id);
+    return isFinished || steps.at(-1) === "done";
+  });
+  const track = reached.find((id) => id === learner.track) ?? reached[0];
+  return track === undefined ? undefined : linkToSummary(plan, track);
 }
 
 /** The place of a lab, or of its exercise, on the chosen track. If the track returns to the lab, the earlier step counts until the reader gets to the later one. */

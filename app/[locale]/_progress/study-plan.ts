@@ -6,22 +6,41 @@ import {
   type CourseLab,
   type CourseLesson,
 } from "@/lib/content";
-import type { TrackStep } from "@/lib/contract/track";
+import type { StepReference, Track, TrackEnding } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/next-step";
-import { stepsOf, type PlanLesson, type PlanStage, type StudyPlan } from "./next-step";
+import * as trackMessages from "@/lib/i18n/messages/tracks";
+import { nameEnding } from "@/lib/ui/tracks/ending-name";
+import {
+  stepsOf,
+  type PlanLesson,
+  type PlanStage,
+  type PlanTrack,
+  type StudyPlan,
+} from "./next-step";
 
 /** A page that hands the same object to several components sends it only once. */
-const plans = new WeakMap<Course, StudyPlan>();
+const plans = new WeakMap<Course, { plain: StudyPlan; withFormerSteps: StudyPlan }>();
 
-/** The data from which the browser finds the reader's next step. */
+/** The data from which the browser finds the reader's next step. The page of a step leads on through its track's current version. */
 export function studyPlan(course: Course, locale: Locale): StudyPlan {
+  return getPlans(course, locale).plain;
+}
+
+/** The plan for pages that show how far the reader is on a track. It adds the tracks' earlier versions. */
+export function planWithFormerSteps(course: Course, locale: Locale): StudyPlan {
+  return getPlans(course, locale).withFormerSteps;
+}
+
+function getPlans(course: Course, locale: Locale): Record<"plain" | "withFormerSteps", StudyPlan> {
   const known = plans.get(course);
-  if (known?.locale === locale) return known;
-  const lessons = readyLessons(course).filter((each) => !each.optional || isOnTrack(each, course));
-  const exercises = course.tracks
-    .flatMap(({ steps }) => steps)
-    .filter(({ kind }) => kind === "break-it");
+  if (known?.plain.locale === locale) return known;
+  const onTracks = course.tracks.flatMap(({ steps, formerSteps = [] }) => [
+    ...steps,
+    ...formerSteps.flat(),
+  ]);
+  const lessons = readyLessons(course).filter((each) => !each.optional || hasAny(each, onTracks));
+  const exercises = onTracks.filter(({ kind }) => kind === "break-it");
   const outline = {
     locale,
     words: messages[locale],
@@ -29,26 +48,42 @@ export function studyPlan(course: Course, locale: Locale): StudyPlan {
   };
   const all = stepsOf(outline).map(({ key }) => key);
   const route = (keys: readonly string[]) => keys.map((key) => all.indexOf(key));
-  const indexesOf = (step: TrackStep) => route(stepKeysOf(step, lessons));
-  const tracks = course.tracks.map(({ id, title, steps, ending }) => {
-    const finale = ending?.kind === "finale" && ending.href;
-    return [id, { title, steps: steps.map(indexesOf), ...(finale && { finale }) }];
+  const indexesOf = (step: StepReference) => route(stepKeysOf(step, lessons));
+  const planTrack = ({ title, steps, ending }: Track): PlanTrack => ({
+    title,
+    steps: steps.map(indexesOf),
+    ...(ending && { ending: planEnding(ending, locale) }),
   });
-  const plan = { ...outline, path: route(defaultPath(course)), tracks: Object.fromEntries(tracks) };
-  plans.set(course, plan);
-  return plan;
+  const addFormerSteps = (track: Track): PlanTrack => ({
+    ...planTrack(track),
+    formerSteps: track.formerSteps?.map((steps) => steps.flatMap(indexesOf)) ?? [],
+  });
+  const path = route(defaultPath(course));
+  const planWith = (convert: (track: Track) => PlanTrack): StudyPlan => {
+    const tracks = course.tracks.map((track) => [track.id, convert(track)]);
+    return { ...outline, path, tracks: Object.fromEntries(tracks) };
+  };
+  const both = { plain: planWith(planTrack), withFormerSteps: planWith(addFormerSteps) };
+  plans.set(course, both);
+  return both;
 }
 
-/** Whether a track lists the lesson, or one of its labs or missions. */
-function isOnTrack(lesson: CourseLesson, { tracks }: Course): boolean {
-  return tracks.some(({ steps }) => steps.some((step) => stepKeysOf(step, [lesson]).length > 0));
+function planEnding(ending: TrackEnding, locale: Locale): NonNullable<PlanTrack["ending"]> {
+  const text = trackMessages[locale];
+  const label = text.toEnding[ending.kind](nameEnding(ending, locale));
+  return { label, href: ending.href, ...(ending.kind === "mission" && { isStep: true }) };
+}
+
+/** Whether one of these steps is the lesson, or one of its labs or missions. */
+function hasAny(lesson: CourseLesson, steps: readonly StepReference[]): boolean {
+  return steps.some((step) => stepKeysOf(step, [lesson]).length > 0);
 }
 
 /** @param exercises the steps "Break it" of all tracks */
 function planLesson(
   lesson: CourseLesson,
   locale: Locale,
-  exercises: readonly TrackStep[],
+  exercises: readonly StepReference[],
 ): PlanLesson {
   const { id, title, lang, short, minutes, assumes, skippable, labs, missions } = lesson;
   return {

@@ -37,8 +37,11 @@ export function positionsOf(
   );
 }
 
-/** The ids of the tracks that take no stage of this lab. */
-export function tracksWithoutLab(tracks: readonly Track[], lab: string): string[] {
-  const hasLab = ({ steps }: Track) => steps.some(({ kind, id }) => kind === "lab" && id === lab);
+/** The ids of the tracks that take no stage of this lab, or lack the given stage. */
+export function tracksWithoutLab(tracks: readonly Track[], lab: string, stage?: string): string[] {
+  const hasStage = ({ stages }: TrackStep): boolean =>
+    !stage || !stages || stages.some(({ id }) => id === stage);
+  const hasLab = ({ steps }: Track) =>
+    steps.some((step) => step.kind === "lab" && step.id === lab && hasStage(step));
   return tracks.filter((track) => !hasLab(track)).map(({ id }) => id);
 }

@@ -1,18 +1,22 @@
 "use client";
 
-import type { Track } from "@/lib/contract/track";
+import { trackSummaryPath, type Track } from "@/lib/contract/track";
 import * as messages from "@/lib/i18n/messages/tracks";
 import { chooseTrack } from "@/lib/progress/client/chosen-track";
 import { Button } from "@/lib/ui/primitives/button";
+import { Link } from "@/lib/ui/primitives/link";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { NextButtons } from "@/lib/ui/tracks/next-buttons";
-import { TrackProgressBar, TrackSteps } from "@/lib/ui/tracks/track-steps";
+import { TrackEndingCard, TrackProgressBar, TrackSteps } from "@/lib/ui/tracks/track-steps";
 import styles from "@/lib/ui/tracks/tracks.module.css";
-import { nextOnTrack, type StudyPlan } from "../_progress/next-step";
+import type { StudyPlan } from "../_progress/next-step";
 import { trackEnding } from "../_progress/on-track";
+import { computeTrackStatus, findStepToOpen } from "../_progress/track-status";
 import { useLearner } from "../_progress/use-learner";
+import { TrackButton } from "./track-button";
 
 interface Props {
+  /** It comes from `planWithFormerSteps`. */
   readonly plan: StudyPlan;
   readonly track: Track;
   /** Puts the list of steps into a closed fold. */
@@ -21,35 +25,36 @@ interface Props {
 
 /** A track's steps, with buttons to start, continue or leave it. */
 export function TrackView({ plan, track, isFolded = false }: Props) {
-  const { locale, words } = plan;
+  const { locale } = plan;
   const text = messages[locale];
   const learner = useLearner();
   const isChosen = learner.track === track.id;
-  const follower = { ...learner, track: track.id };
-  const next = nextOnTrack(plan, follower);
-  const ending = trackEnding(plan, follower);
-  const steps = <TrackSteps locale={locale} track={track} progress={learner} next={next} />;
+  const statuses = computeTrackStatus(plan, learner, track.id).steps;
+  const next = findStepToOpen(plan, learner, track.id);
+  const ending = trackEnding(plan, { ...learner, track: track.id });
+  const steps = (
+    <>
+      <TrackSteps {...{ locale, track, statuses, isChosen, next }} />
+      {track.ending && <TrackEndingCard locale={locale} ending={track.ending} />}
+      <p className={styles.toSummary}>
+        <Link href={trackSummaryPath(locale, track.id)}>{text.toSummary}</Link>
+      </p>
+    </>
+  );
   return (
     <>
       <div className={styles.actions}>
-        {next && (
-          <LinkButton
-            kind="primary"
-            data-next-step=""
-            href={next.href}
-            onClick={() => chooseTrack(track.id)}
-          >
-            {isChosen ? text.continue(next.name) : text.start}
-          </LinkButton>
+        {ending && (
+          <NextButtons
+            next={{ ...ending, finished: text.finished, ...(next && { other: undefined }) }}
+          />
         )}
-        {ending && <NextButtons next={{ ...ending, finished: text.finished, other: undefined }} />}
-        {ending?.label !== words.anotherTrack && (
-          <LinkButton href={`/${locale}/course#tracks`}>{words.anotherTrack}</LinkButton>
-        )}
+        <TrackButton {...{ plan, learner }} id={track.id} isMain={!ending} />
+        <LinkButton href={`/${locale}/course#tracks`}>{text.anotherTrack}</LinkButton>
         {isChosen && <Button onClick={() => chooseTrack("")}>{text.leave}</Button>}
       </div>
       <div className={styles.steps}>
-        <TrackProgressBar locale={locale} track={track} progress={learner} />
+        <TrackProgressBar locale={locale} statuses={statuses} />
         {isFolded ? (
           <details>
             <summary>{text.allSteps}</summary>

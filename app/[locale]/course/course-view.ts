@@ -2,6 +2,7 @@ import type { Course, CourseLesson } from "@/lib/content";
 import { fill } from "@/lib/i18n/fill";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/course";
+import * as trackMessages from "@/lib/i18n/messages/tracks";
 import type { AtlasModule } from "@/lib/ui/atlas/region";
 import type { ContentsModule } from "@/lib/ui/course/contents";
 
@@ -39,6 +40,7 @@ export function contentsModules(course: Course, locale: Locale): ContentsModule[
         minutes: lab.split
           ? fill(text.split, { first: lab.split.first, rest: lab.split.rest })
           : minutes(lab.minutes),
+        ...(lab.isPractice && { note: trackMessages[locale].practice }),
       })),
     })),
   }));

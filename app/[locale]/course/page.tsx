@@ -9,13 +9,13 @@ import { Atlas, showsMachine } from "@/lib/ui/atlas/atlas";
 import { Contents } from "@/lib/ui/course/contents";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { Page } from "@/lib/ui/shell/page";
-import { roughHours } from "@/lib/ui/tracks/hours";
-import { TrackCards } from "@/lib/ui/tracks/track-cards";
+import { findHourRange, roughHours } from "@/lib/ui/tracks/hours";
 import { localizedMetadata, pageLocale, type LocaleProps } from "../page-locale";
 import { ChallengeCards } from "../_challenges/challenge-cards";
 import { challengesOf } from "../_challenges/challenges";
 import { lessonMarks } from "../_progress/lesson-marks";
-import { YourTrack } from "../_tracks/your-track";
+import { planWithFormerSteps } from "../_progress/study-plan";
+import { TrackList } from "../_tracks/track-list";
 import { atlasModules, contentsModules } from "./course-view";
 import styles from "./course.module.css";
 
@@ -85,12 +85,11 @@ function Tracks({ locale, course }: { locale: Locale; course: Course }) {
   return (
     <section className={styles.section} aria-labelledby="tracks">
       <h2 id="tracks">{text.question}</h2>
-      <p className={styles.sectionLead}>{text.lead(roughHours(minutes))}</p>
-      <TrackCards
-        locale={locale}
-        tracks={course.tracks}
-        markOf={(id) => <YourTrack locale={locale} id={id} />}
-      />
+      <p className={styles.sectionLead}>
+        {text.lead(...findHourRange(course.tracks))}
+        {text.switching(roughHours(minutes))}
+      </p>
+      <TrackList plan={planWithFormerSteps(course, locale)} tracks={course.tracks} />
     </section>
   );
 }

@@ -1,12 +1,13 @@
 import { getTranslations } from "next-intl/server";
 import { notFound, redirect } from "next/navigation";
-import { courseHas, getCourse } from "@/lib/content";
+import { courseHas, getCourse, labsOf, readyLessons } from "@/lib/content";
 import { breakItPath } from "@/lib/contract/break-it";
 import type { LabManifest } from "@/lib/contract/lab";
 import { toStageReference } from "@/lib/contract/split-stages";
 import { milestoneMinutes } from "@/lib/contract/stages";
 import { isLocale } from "@/lib/i18n/locales";
 import * as breakIt from "@/lib/i18n/messages/break-it";
+import * as trackMessages from "@/lib/i18n/messages/tracks";
 import { Link } from "@/lib/ui/primitives/link";
 import { Page } from "@/lib/ui/shell/page";
 import { localizedMetadata, type LocaleProps } from "../page-locale";
@@ -42,6 +43,9 @@ export default async function LabsPage({ params }: LocaleProps) {
     const split = milestoneMinutes(lab);
     return split ? t("split", split) : t("minutes", { minutes: lab.minutes });
   };
+  const practice = labsOf(readyLessons(course)).flatMap(({ id, isPractice }) =>
+    isPractice ? id : [],
+  );
   const cluster = clusterListing(locale);
   const last = course.modules.find(({ lessons }) =>
     lessons.some(({ id }) => id === cluster.lesson),
@@ -50,6 +54,7 @@ export default async function LabsPage({ params }: LocaleProps) {
     <Page>
       <h1>{t("title")}</h1>
       <p className={styles.lead}>{t("lead")}</p>
+      {practice.length > 0 && <p className={styles.note}>{trackMessages[locale].aboutPractice}</p>}
       {primer && (
         <p>
           <Link href={primer}>{t("primer")}</Link>
@@ -66,6 +71,9 @@ export default async function LabsPage({ params }: LocaleProps) {
                 </h3>
                 <p>{lab.summary[locale]}</p>
                 <p className={styles.facts}>
+                  {practice.includes(lab.id) && (
+                    <strong>{trackMessages[locale].practice} · </strong>
+                  )}
                   {minutesOf(lab)} · {t("tests", { count: lab.tests.length })}{" "}
                   <LabMark
                     locale={locale}

@@ -3,7 +3,7 @@ import { courseHas, getCourse, missionsOf } from "@/lib/content";
 import * as messages from "@/lib/i18n/messages/missions";
 import { Page } from "@/lib/ui/shell/page";
 import { localizedMetadata, pageLocale, type LocaleProps } from "../page-locale";
-import { studyPlan } from "../_progress/study-plan";
+import { planWithFormerSteps } from "../_progress/study-plan";
 import { practiceExamInvitation } from "../practice-exam/invitation";
 import { FilteredMissions } from "./filtered-missions.client";
 import { MissionCard } from "./mission-list";
@@ -50,7 +50,7 @@ export default async function MissionsPage({ params }: LocaleProps) {
             {text.variants} {await practiceExamInvitation(locale)}
           </p>
         </div>
-        <MissionProgress plan={studyPlan(course, locale)} missions={all} />
+        <MissionProgress plan={planWithFormerSteps(course, locale)} missions={all} />
       </div>
       {outages.length > 0 && (
         <section className={styles.outages} aria-labelledby="real-outages">

@@ -19,7 +19,7 @@ import { SubmissionsTable } from "@/lib/ui/progress/submissions-table";
 import { Page } from "@/lib/ui/shell/page";
 import { localizedMetadata, pageLocale, type LocaleProps } from "../page-locale";
 import { accountDone, progressModules } from "../_progress/account-done.server";
-import { studyPlan } from "../_progress/study-plan";
+import { planWithFormerSteps } from "../_progress/study-plan";
 import { hasCluster } from "../labs/cluster/listing";
 import { ChosenTrack } from "./chosen-track";
 import { LiveOverview } from "./overview.client";
@@ -66,7 +66,7 @@ export default async function ProgressPage({ params }: LocaleProps) {
           modules={modules}
           account={done}
           clusterParts={mayBoot ? swappableParts.map(({ lab }) => lab) : []}
-          plan={studyPlan(course, locale)}
+          plan={planWithFormerSteps(course, locale)}
           note={
             !viewer && (
               <>

@@ -5,7 +5,7 @@ import { offeredGenerators } from "@/lib/site/generators";
 import { Page } from "@/lib/ui/shell/page";
 import { localizedMetadata, pageLocale, type LocaleProps } from "../page-locale";
 import { Continue } from "../_progress/continue.client";
-import { studyPlan } from "../_progress/study-plan";
+import { planWithFormerSteps } from "../_progress/study-plan";
 import { practiceExamInvitation } from "../practice-exam/invitation";
 import styles from "./daily-review.module.css";
 import { ReviewExpiry } from "./expiry.client";
@@ -28,7 +28,7 @@ export default async function DailyReviewPage({ params }: LocaleProps) {
   return (
     <Page narrow className={styles.page}>
       <DailyReviewSession locale={locale} generators={await offeredGenerators()}>
-        <Continue plan={studyPlan(course, locale)} />
+        <Continue plan={planWithFormerSteps(course, locale)} />
         {await practiceExamInvitation(locale)}
       </DailyReviewSession>
       <ReviewExpiry locale={locale} />

@@ -1,6 +1,7 @@
 "use client";
 import { useEffect, useState, useSyncExternalStore, type ReactNode } from "react";
 import type { SourceFiles } from "@/lib/contract/report";
+import type { StepLink } from "@/lib/contract/track";
 import { Button } from "@/lib/ui/primitives/button";
 import { ClusterConsole, type ClusterPageProps } from "../console/console";
 import type { Showcase } from "../showcase/showcase";
@@ -15,6 +16,8 @@ import { demonstrationWords } from "./words";
 interface Props extends ClusterPageProps {
   readonly lab: string;
   readonly showcase: Showcase;
+  /** Set if the demonstration ends the reader's track. */
+  readonly next?: StepLink | undefined;
   readonly loadDraft: (lab: string) => Promise<SourceFiles | undefined>;
 }
 
@@ -46,7 +49,8 @@ interface RunProps extends Props {
 }
 
 function DemonstrationRun(props: RunProps): ReactNode {
-  const { lab, showcase, loadDraft, isRepeated, chosenFile, onChoose, onRepeat, ...page } = props;
+  const { lab, showcase, next, loadDraft, isRepeated, chosenFile, onChoose, onRepeat, ...page } =
+    props;
   const { locale, services } = page;
   const words = demonstrationWords[locale];
   const [store] = useState(
@@ -73,6 +77,7 @@ function DemonstrationRun(props: RunProps): ReactNode {
     return (
       <DemonstrationView
         {...{ store, state, locale, lab, showcase, demonstration, isEdited, onChoose, onRepeat }}
+        next={next}
         takesFocus={isRepeated || chosenView !== undefined}
         onShowAll={() => chooseView("cluster")}
       />

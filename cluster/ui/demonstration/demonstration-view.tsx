@@ -1,12 +1,14 @@
 import { Network, RotateCcw } from "lucide";
 import { useEffect, useRef, type ReactNode } from "react";
 import { swappableParts } from "@/cluster/live/swappable-parts";
+import type { StepLink } from "@/lib/contract/track";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { Button } from "@/lib/ui/primitives/button";
 import { classNames } from "@/lib/ui/primitives/class-names";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { Link } from "@/lib/ui/primitives/link";
 import { Select } from "@/lib/ui/primitives/select";
+import { NextButtons } from "@/lib/ui/tracks/next-buttons";
 import { useMediaQuery } from "@/lib/ui/workspace/use-media-query";
 import shared from "../common/console.module.css";
 import { Clock } from "../console/clock";
@@ -29,6 +31,7 @@ interface Props extends PanelProps {
   readonly showcase: Showcase;
   readonly demonstration: Demonstration;
   readonly isEdited: boolean;
+  readonly next: StepLink | undefined;
   /** The button that led to this view has disappeared, so the heading gets the focus. */
   readonly takesFocus: boolean;
   readonly onChoose: (file: string) => void;
@@ -43,6 +46,7 @@ export function DemonstrationView(props: Props): ReactNode {
     showcase,
     demonstration,
     isEdited,
+    next,
     takesFocus,
     onChoose,
     onRepeat,
@@ -103,6 +107,7 @@ export function DemonstrationView(props: Props): ReactNode {
             <Icon of={Network} size={14} /> <span className={styles.label}>{words.showAll}</span>
           </Button>
         </div>
+        {next && <NextButtons size="small" next={next} />}
       </header>
       <div className={shared.notices}>
         <Trouble {...panel} />

@@ -1,4 +1,4 @@
-import { ArrowRight, Download } from "lucide";
+import { Download } from "lucide";
 import { useState, type ReactNode } from "react";
 import { labsOf, type Part } from "@/cluster/finale/outline";
 import type { Chapter } from "@/cluster/finale/protocol";
@@ -21,12 +21,12 @@ export const closingId = "built";
 
 interface Props {
   readonly chapters: readonly Chapter[];
-  readonly finished: string | undefined;
+  readonly toSummary: ReactNode;
   readonly freeCluster: string | undefined;
 }
 
 /** The end of the track: the parts, the student's files, and where to go from here. */
-export function Closing({ chapters, finished, freeCluster }: Props): ReactNode {
+export function Closing({ chapters, toSummary, freeCluster }: Props): ReactNode {
   const { outline, locale, words: all, found, labs, services } = useFinale();
   const words = all.closing;
   const { onward } = outline;
@@ -58,7 +58,6 @@ export function Closing({ chapters, finished, freeCluster }: Props): ReactNode {
       <header>
         <div>
           <h2>{found && !hasCode ? words.titleOfNone : words.title}</h2>
-          {finished && <p className={styles.finished}>{finished}</p>}
           <p>{outline.closing[locale]}</p>
         </div>
         <div className={styles.actions}>
@@ -68,10 +67,9 @@ export function Closing({ chapters, finished, freeCluster }: Props): ReactNode {
             </Button>
           )}
           {freeCluster && !onward && (
-            <LinkButton kind="primary" href={freeCluster}>
-              {words.freeCluster} <Icon of={ArrowRight} />
-            </LinkButton>
+            <LinkButton href={freeCluster}>{words.freeCluster}</LinkButton>
           )}
+          {toSummary}
         </div>
       </header>
       {downloadState === "failed" && (

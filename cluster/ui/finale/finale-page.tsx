@@ -21,8 +21,8 @@ interface Props {
   readonly labs: FinaleLabs;
   /** The track that ends here. */
   readonly track: StepLink | undefined;
-  /** A sentence that says that the reader has finished that track, if they have. */
-  readonly finished: string | undefined;
+  /** The button to that track's summary. */
+  readonly toSummary: ReactNode;
   /** The URL of the free cluster, if the course has one. */
   readonly freeCluster: string | undefined;
 }
@@ -60,7 +60,7 @@ interface AttemptState extends Pick<FinaleSetting, "setAside" | "drafts"> {
 
 type AttemptProps = Props & Actions & AttemptState & Pick<FinaleSetting, "found">;
 
-function Attempt({ track, finished, freeCluster, count, ...given }: AttemptProps): ReactNode {
+function Attempt({ track, toSummary, freeCluster, count, ...given }: AttemptProps): ReactNode {
   const { outline, services, found, setAside } = given;
   const running = useMemo(() => found && without(found, setAside), [found, setAside]);
   const run = useRun(outline.id, services, running?.own);
@@ -68,7 +68,7 @@ function Attempt({ track, finished, freeCluster, count, ...given }: AttemptProps
   return (
     <FinaleContext value={{ ...given, running, showLine }}>
       <Player run={run} track={track} takesFocus={count > 0} />
-      <Closing chapters={Object.values(run.chapters)} {...{ finished, freeCluster }} />
+      <Closing chapters={Object.values(run.chapters)} {...{ toSummary, freeCluster }} />
       {shownLine && <CodeDialog at={shownLine} onClose={() => showLine(undefined)} />}
     </FinaleContext>
   );

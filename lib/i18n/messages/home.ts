@@ -50,7 +50,6 @@ export const en = {
   },
   tracks: {
     title: "Follow a track",
-    lead: "A track takes you through only the parts that you need, in order.",
     all: (tracks: number) => `See all ${tracks} tracks`,
   },
   failure: {
@@ -124,7 +123,6 @@ export const zh: typeof en = {
   },
   tracks: {
     title: "跟着路线学",
-    lead: "每条路线只挑出你需要的内容，并排好了顺序。",
     all: (tracks) => `查看全部 ${tracks} 条路线`,
   },
   failure: {

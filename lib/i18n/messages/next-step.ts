@@ -22,10 +22,8 @@ export const en = {
   skip: "Mark it as read and skip to: {name}",
   finished: "You have finished the track “{title}”.",
   finishesTrack: "Mark this lesson as read to finish the track “{title}”.",
-  finale: "Finale: Five parts, one cluster",
+  summary: "See your track’s summary",
   newStep: "New step · {name}",
-  anotherTrack: "Pick another track",
-  wholeCourse: "Continue with the whole course",
 };
 
 export const zh: typeof en = {
@@ -49,8 +47,6 @@ export const zh: typeof en = {
   skip: "标为已读，跳到：{name}",
   finished: "你已学完路线“{title}”。",
   finishesTrack: "把这一课标为已读，就学完了路线“{title}”。",
-  finale: "终点站：五个组件，一个集群",
+  summary: "查看路线总结",
   newStep: "新增步骤 · {name}",
-  anotherTrack: "换一条路线",
-  wholeCourse: "继续学习完整课程",
 };

@@ -13,6 +13,7 @@ import {
 import { sendUnsentDrafts } from "./unsent-drafts";
 import { browserProgress, type OwnedProgress, type ServerProgress } from "./progress";
 import { currentReader, noteReader, type Reader } from "./reader";
+import { readTrackStart } from "./track-start";
 
 /** What another device has done may be missing for so long: pages are turned more often than that. */
 const askAgainMs = 60_000;
@@ -137,8 +138,10 @@ async function summarize(progress: OwnedProgress): Promise<void> {
     ...[...read].map(([lesson, at]) => ({ key: stepKey("lesson", lesson), at })),
     ...passes.map(({ lab, stage, at }) => ({ key: getStepKey(lab, stage), at })),
   ].sort((a, b) => b.at - a.at);
+  const trackStart = readTrackStart();
+  const sinceStart = finished.filter(({ at }) => at >= trackStart);
   noteReader({
-    recent: [...new Set(finished.map(({ key }) => key))].slice(0, recentSteps),
+    recent: [...new Set(sinceStart.map(({ key }) => key))].slice(0, recentSteps),
     doneAt: finished[0]?.at ?? 0,
     lessons: [...read.keys()],
     evidence,

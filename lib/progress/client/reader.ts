@@ -20,9 +20,9 @@ export interface Reader {
   readonly lab: string;
   /** When changed code was last run in `lab`, in ms since the epoch; 0 if never. */
   readonly editedAt: number;
-  /** The few lessons, missions and labs in which something was finished last, newest first. Each is a `stepKey`. */
+  /** The few lessons, missions and labs in which something was finished since they started their track, newest first. Each is a `stepKey`. */
   readonly recent: readonly string[];
-  /** When the first of `recent` was finished. */
+  /** When they last finished something. */
   readonly doneAt: number;
 }
 

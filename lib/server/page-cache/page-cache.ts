@@ -16,7 +16,7 @@ import { renderer } from "../render";
  * Course pages, which are the same for every visitor. The browser loads personal data afterwards.
  */
 const pages = new RegExp(
-  `^/(${locales.join("|")})(?:/(?:about|course|glossary|practice-exam|review(?:/mission)?|(?:labs|missions)(?:/[a-z0-9-]+)?|tracks/[a-z0-9-]+|learn/[a-z0-9-]+(?:/present)?))?$`,
+  `^/(${locales.join("|")})(?:/(?:about|course|glossary|practice-exam|review(?:/mission)?|(?:labs|missions)(?:/[a-z0-9-]+)?|tracks/[a-z0-9-]+(?:/summary)?|learn/[a-z0-9-]+(?:/present)?))?$`,
 );
 /**
  * Static files that are worth compressing. Their names change with their content. The hints for

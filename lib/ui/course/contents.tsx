@@ -20,7 +20,7 @@ export interface ContentsLesson {
   href: string | null;
   /** "12 min", or empty. */
   minutes: string;
-  labs: readonly { id: string; name: string; href: string; minutes: string }[];
+  labs: readonly { id: string; name: string; href: string; minutes: string; note?: string }[];
 }
 
 /** The course as a table of contents. */
@@ -69,7 +69,8 @@ export function Contents({
                     {lesson.labs.map((lab) => (
                       <span key={lab.id} className={styles.lab}>
                         <Link href={lab.href}>{lab.name}</Link>{" "}
-                        <span className={styles.minutes}>{lab.minutes}</span>
+                        <span className={styles.minutes}>{lab.minutes}</span>{" "}
+                        {lab.note && <span className={styles.minutes}>· {lab.note}</span>}
                       </span>
                     ))}
                   </>

@@ -34,6 +34,8 @@ export interface ProgressLab {
   stages: readonly StageReference[];
   /** The ids of the stages up to its milestone, if it has one. */
   basics?: readonly string[] | undefined;
+  /** It is practice in depth. */
+  isPractice?: boolean;
 }
 
 export interface ProgressMission {

@@ -5,6 +5,7 @@ import type { CourseHas } from "@/lib/i18n/course-has";
 import { fill } from "@/lib/i18n/fill";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/progress";
+import * as trackMessages from "@/lib/i18n/messages/tracks";
 import { Link } from "../primitives/link";
 import { ProgressBar } from "../primitives/progress-bar";
 import { StatusMark } from "../primitives/status-mark";
@@ -120,7 +121,9 @@ function ModuleProgress({
                 <td>
                   {lesson.labs.map((lab) => (
                     <div key={lab.id} className={styles.lab}>
-                      <Link href={lab.href}>{lab.title}</Link> {labMark(lab, done, locale)}
+                      <Link href={lab.href}>{lab.title}</Link>{" "}
+                      {lab.isPractice && <small>{trackMessages[locale].practice} </small>}
+                      {labMark(lab, done, locale)}
                     </div>
                   ))}
                 </td>

@@ -1,5 +1,6 @@
 import { Flag } from "lucide";
-import { listStepStatuses, type Track, type TrackProgress } from "@/lib/contract/track";
+import type { ReactNode } from "react";
+import type { StepStatus, Track, TrackEnding, TrackStep } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/tracks";
 import { inlineMarkup } from "../mdx/inline-markup";
@@ -7,21 +8,21 @@ import { Icon } from "../primitives/icon";
 import { Link } from "../primitives/link";
 import { ProgressBar } from "../primitives/progress-bar";
 import { StatusMark } from "../primitives/status-mark";
+import { nameEnding } from "./ending-name";
 import styles from "./tracks.module.css";
 
-const marks = { done: "passed", new: "open", withheld: "planned" } as const;
+const marks = { done: "passed", new: "open", withheld: "planned", skipped: "planned" } as const;
 
 interface ProgressProps {
-  locale: Locale;
-  track: Track;
-  progress: TrackProgress;
+  readonly locale: Locale;
+  /** The status of each of the track's steps. */
+  readonly statuses: readonly StepStatus[];
 }
 
 /** Counts only the steps that the track waits for, so a finished track has a full bar. */
-export function TrackProgressBar({ locale, track: { steps }, progress }: ProgressProps) {
+export function TrackProgressBar({ locale, statuses }: ProgressProps): ReactNode {
   const text = messages[locale];
-  const statuses = listStepStatuses(steps, progress);
-  const count = (status: string) => statuses.filter((each) => each === status).length;
+  const count = (status: StepStatus) => statuses.filter((each) => each === status).length;
   const done = count("done");
   const all = done + count("open");
   const news = count("new") > 0 ? ` · ${text.newSteps(count("new"))}` : "";
@@ -31,51 +32,74 @@ export function TrackProgressBar({ locale, track: { steps }, progress }: Progres
 }
 
 interface Props extends ProgressProps {
+  readonly track: Track;
+  /** Whether the reader follows this track. */
+  readonly isChosen: boolean;
   /** The reader's next step. */
-  next: { readonly kind: string; readonly id: string } | undefined;
+  readonly next?: { readonly kind: string; readonly id: string } | undefined;
+  /** Lists only the steps with one of these statuses. */
+  readonly only?: readonly StepStatus[];
 }
 
-/** A track's steps in order, with marks on those that are done and on the next one. Its finale follows them. */
-export function TrackSteps({ locale, track, progress, next }: Props) {
+/** A track's steps in order, with marks on those that are done and on the next one. */
+export function TrackSteps({ locale, track, statuses, isChosen, next, only }: Props): ReactNode {
   const text = messages[locale];
-  const statuses = listStepStatuses(track.steps, progress);
   const current = track.steps.find(
     (step, index) => step.kind === next?.kind && step.id === next.id && statuses[index] === "open",
   );
   return (
-    <>
-      <ol>
-        {track.steps.map((step, index) => {
-          const numbers = step.stages?.map(({ number }) => number);
-          const status = statuses[index] ?? "open";
-          return (
-            <li key={index} aria-current={step === current ? "step" : undefined}>
-              <span className={styles.number}>{index + 1}</span>{" "}
-              <span className={styles.kind}>{text.kinds[step.kind]}</span>{" "}
-              <span>
-                <Link href={step.href} lang={step.lang}>
-                  {step.title}
-                </Link>{" "}
-                <small>
-                  {numbers && `${text.stages(numbers)} · `}
-                  {text.minutes(step.minutes)}
-                </small>
-              </span>{" "}
-              {status !== "open" && <StatusMark status={marks[status]}>{text[status]}</StatusMark>}
-              {step === current && <StatusMark status="open">{text.next}</StatusMark>}
-            </li>
-          );
-        })}
-      </ol>
-      {track.ending?.kind === "finale" && (
-        <div className={styles.finale}>
-          <Icon of={Flag} size={15} /> <span className={styles.kind}>{text.finale.kind}</span>{" "}
-          <div>
-            <Link href={track.ending.href}>{text.finale.title}</Link>
-            <p>{inlineMarkup(text.finale.summary)}</p>
-          </div>
-        </div>
-      )}
-    </>
+    <ol>
+      {track.steps.map((step, index) => {
+        const numbers = step.stages?.map(({ number }) => number);
+        const status = statuses[index] ?? "open";
+        if (only && !only.includes(status)) return null;
+        return (
+          <li key={index} aria-current={step === current ? "step" : undefined}>
+            <span className={styles.number}>{index + 1}</span>{" "}
+            <span className={styles.kind}>{text.kinds[step.kind]}</span>{" "}
+            <span>
+              <Link href={isChosen ? step.href : linkToFirstStage(step)} lang={step.lang}>
+                {step.title}
+              </Link>{" "}
+              <small>
+                {numbers && `${text.stages(numbers)} · `}
+                {text.minutes(step.minutes)}
+              </small>
+            </span>{" "}
+            {status !== "open" && <StatusMark status={marks[status]}>{text[status]}</StatusMark>}
+            {step === current && <StatusMark status="open">{text.next}</StatusMark>}
+          </li>
+        );
+      })}
+    </ol>
+  );
+}
+
+/** A lab opens at a track's stages only for a reader who follows that track. Others need this link. */
+function linkToFirstStage({ href, stages }: TrackStep): string {
+  const first = stages?.[0];
+  return first && first.number > 1 ? `${href}#stage-${first.id}` : href;
+}
+
+interface EndingProps {
+  readonly locale: Locale;
+  readonly ending: TrackEnding;
+}
+
+export function TrackEndingCard({ locale, ending }: EndingProps): ReactNode {
+  const text = messages[locale];
+  const about =
+    ending.kind === "finale" ? text.finales[ending.id].summary : text.aboutEnding[ending.kind];
+  return (
+    <div className={styles.ending}>
+      <Icon of={Flag} size={15} /> <span className={styles.kind}>{text.ending}</span>{" "}
+      <div>
+        <Link href={ending.href}>{nameEnding(ending, locale)}</Link>
+        <p>
+          {inlineMarkup(about)}
+          {ending.kind !== "mission" && text.aboutEnding.anyTime}
+        </p>
+      </div>
+    </div>
   );
 }

@@ -162,9 +162,11 @@ export interface WorkspaceServices {
    * Hands the finished files of a run to the cluster, if they pass the lab's tests together with the reference. Absent if the lab is
    * no part of the cluster. Rejects if the site has failed.
    * @param done the ids of the stages that pass in that run
+   * @param left the ids of the others, in the order in which the student is led through them
    */
   readonly findOffer?: (
     files: SourceFiles,
     done: readonly string[],
+    left: readonly string[],
   ) => Promise<DemonstrationOffer | undefined>;
 }

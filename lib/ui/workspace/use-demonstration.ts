@@ -22,7 +22,11 @@ export function useDemonstration(
   const check = useCallback(async () => {
     if (!files || !view) return undefined;
     const done = view.groups.flatMap(({ id, state }) => (state === "done" ? [id] : []));
-    return findOffer?.(files, done);
+    const askedFirst = view.groups.toSorted(
+      (a, b) => Number(a.isOptional ?? false) - Number(b.isOptional ?? false),
+    );
+    const left = askedFirst.flatMap(({ id, state }) => (state === "done" ? [] : [id]));
+    return findOffer?.(files, done, left);
   }, [findOffer, files, view]);
   const offer = useLoaded(check, findOffer !== undefined && !hasPassed);
   const [hasFile, setHasFile] = useState(false);

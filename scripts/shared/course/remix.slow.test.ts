@@ -160,11 +160,16 @@ ${ownModule}      - { id: durability, labs: [bank-account, mvcc-store], assumes:
     expect(course.tracks[0]?.steps[0]).toMatchObject({ kind: "lesson", id: "etcd" });
   });
 
-  it("inherits a track's finale only with its steps", () => {
-    const finaleOf = (track: string) =>
-      parse(textIn(siteOf(`${withEtcd}tracks: [${track}]\n`), manifest)).tracks[0].finale;
-    expect(finaleOf("five-components")).toBe(true);
-    expect(finaleOf("{ id: five-components, steps: [{ lesson: etcd }] }")).toBeUndefined();
+  it("inherits a track's ending and former versions only with its steps", () => {
+    const read = (track: string) => {
+      const site = siteOf(`${withEtcd}tracks: [${track}]\n`);
+      const { ending, formerSteps } = parseManifest(textIn(site, manifest)).value!.tracks[0]!;
+      return [ending?.finale, formerSteps.length];
+    };
+    expect(read("five-components")).toEqual(["components", 1]);
+    expect(read("{ id: five-components, finale: false }")).toEqual([undefined, 1]);
+    expect(read("{ id: five-components, ending: { finale: node } }")).toEqual(["node", 1]);
+    expect(read("{ id: five-components, steps: [{ lesson: etcd }] }")).toEqual([undefined, 0]);
   });
 
   it("does not offer a track whose last lab is left out", async () => {

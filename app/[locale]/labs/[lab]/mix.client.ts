@@ -80,8 +80,8 @@ export function createOfferFinder(
   async function checkRun(
     written: SourceFiles,
     done: readonly string[],
+    left: readonly string[],
   ): Promise<DemonstrationOffer | undefined> {
-    const left = lab.groups.flatMap(({ id }) => (done.includes(id) ? [] : [id]));
     const [nextStage] = left;
     if (nextStage === undefined) return undefined;
     const own = finishedFiles(lab, done);
@@ -94,8 +94,8 @@ export function createOfferFinder(
     return { neededStage: left.find((id) => needed.includes(id)) ?? nextStage };
   }
 
-  return async (written, done) => {
-    const offer = await checkRun(written, done);
+  return async (written, done, left) => {
+    const offer = await checkRun(written, done, left);
     if (!offer || "file" in offer) return offer;
     // The cluster still has the last mix that passed.
     const stored = await loadMix(await openRecords(), lab.id);

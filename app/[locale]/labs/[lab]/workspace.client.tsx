@@ -14,7 +14,7 @@ import type {
   WorkspaceLab,
 } from "@/lib/ui/workspace/types";
 import { Workspace } from "@/lib/ui/workspace/workspace";
-import { nextStep, stepsOf, type StudyPlan } from "../../_progress/next-step";
+import { isDone, nextStep, stepsOf, type StudyPlan } from "../../_progress/next-step";
 import { labOnTrack, nextAction } from "../../_progress/on-track";
 import { stepLink } from "../../_progress/step-link";
 import { useLearner } from "../../_progress/use-learner";
@@ -75,7 +75,11 @@ export function LabWorkspace({
   const action = nextAction(plan, learner, { kind: "lab", id: lab.id });
   const trackStep = labOnTrack(plan, learner, lab.id);
   const goals = useGoals(plan, lab, learner.track, reader.assignments?.goals);
-  const onward = isInThisLab && !action?.finished ? undefined : action;
+  // No route has a lab that is practice in depth, but whoever has opened it came for its stages.
+  const isPracticing =
+    goals[0].kind === "lab" &&
+    stepsOf(plan).some((one) => one.kind === "lab" && one.id === lab.id && !isDone(one, learner));
+  const onward = (isInThisLab || isPracticing) && !action?.finished ? undefined : action;
   // The default path would lead a class's student to work that they were not given.
   const next = reader.assignments && !trackStep ? linkToClass(reader.assignments, locale) : onward;
   const afterScore = stepLink(plan, hardest, "tryMission") ?? next;

@@ -7,13 +7,14 @@ import { freeClusterName, mostSavedClusters } from "@/cluster/ui/free-cluster/sa
 import { showcaseOf } from "@/cluster/ui/showcase/showcases";
 import { SharedRunPage, useRunFragment } from "@/cluster/ui/replay/shared-run";
 import { siteUrl } from "@/lib/browser/site-url";
-import { demonstrationParameter } from "@/lib/contract/demonstration";
+import { demonstrationParameter, demonstrationPath } from "@/lib/contract/demonstration";
 import { missionPath } from "@/lib/contract/mission";
 import type { Locale } from "@/lib/i18n/locales";
 import { attemptStorage } from "@/lib/progress/client/attempts";
 import { openRecords } from "@/lib/progress/client/reader-records";
 import { useHydrated } from "@/lib/ui/primitives/use-hydrated";
 import { nextStep, type StudyPlan } from "../../_progress/next-step";
+import { linkAfterEnding } from "../../_progress/on-track";
 import { stepLink } from "../../_progress/step-link";
 import { useLearner } from "../../_progress/use-learner";
 import { createPartCompiler } from "./part-compiler.client";
@@ -55,7 +56,8 @@ export function OwnCluster({ urls, hasLesson, hasMissions, labs, plan, missions 
   const [services] = useState(() => createServices(urls, { runsMixes: true }));
   const [compiler] = useState(() => createPartCompiler(urls, locale));
   const [storage] = useState(() => attemptStorage(freeClusterName, openRecords, mostSavedClusters));
-  const suggestion = stepLink(plan, nextStep(plan, useLearner(), "mission"), "tryMission");
+  const learner = useLearner();
+  const suggestion = stepLink(plan, nextStep(plan, learner, "mission"), "tryMission");
   const isHydrated = useHydrated();
   const moved = isHydrated ? movedMission(locale, missions) : undefined;
   useEffect(() => {
@@ -72,7 +74,12 @@ export function OwnCluster({ urls, hasLesson, hasMissions, labs, plan, missions 
       {fragment ? (
         <SharedRunPage key={fragment} locale={locale} {...{ fragment, services, labs }} />
       ) : lab && showcase ? (
-        <DemonstrationPage key={lab} {...page} {...{ lab, showcase, loadDraft }} />
+        <DemonstrationPage
+          key={lab}
+          {...page}
+          {...{ lab, showcase, loadDraft }}
+          next={linkAfterEnding(plan, learner, demonstrationPath(locale, lab))}
+        />
       ) : (
         <FreeCluster
           {...page}

@@ -5,7 +5,7 @@ import { courseHas, getCourse, labIdsOf, missionsOf, readyLessons } from "@/lib/
 import { isLocale } from "@/lib/i18n/locales";
 import { mainId } from "@/lib/ui/shell/skip-link";
 import { localizedMetadata, type LocaleProps } from "../../page-locale";
-import { studyPlan } from "../../_progress/study-plan";
+import { planWithFormerSteps } from "../../_progress/study-plan";
 import { OwnCluster } from "./cluster.client";
 import { hasCluster } from "./listing";
 import { clusterUrls } from "./urls.server";
@@ -25,7 +25,7 @@ export default async function ClusterPage({ params }: LocaleProps) {
   return (
     <main id={mainId} tabIndex={-1}>
       <OwnCluster
-        plan={studyPlan(course, locale)}
+        plan={planWithFormerSteps(course, locale)}
         missions={missionsOf(course).map(({ id }) => id)}
         urls={await clusterUrls(locale)}
         hasLesson={hasLesson}

@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import type { CourseLab } from "@/lib/content";
 import { toStageReference } from "@/lib/contract/split-stages";
 import type { Locale } from "@/lib/i18n/locales";
+import * as trackMessages from "@/lib/i18n/messages/tracks";
 import { LabCard } from "@/lib/ui/lesson/lab-card";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import { clusterListing } from "../../labs/cluster/listing";
@@ -22,6 +23,7 @@ export async function renderLabCards({
 }): Promise<{ id: string; card: ReactNode }[]> {
   const t = await getTranslations({ locale, namespace: "lesson.lab" });
   const cluster = clusterListing(locale);
+  const heading = closing ? t("closing") : t("heading");
   function minutesOf(
     lab: Pick<CourseLab, "minutes"> & Partial<Pick<CourseLab, "split" | "stages">>,
   ): string {
@@ -40,7 +42,7 @@ export async function renderLabCards({
         href={`/${locale}/labs/${lab.id}`}
         title={lab.title}
         summary={lab.summary}
-        heading={closing ? t("closing") : t("heading")}
+        heading={"isPractice" in lab ? trackMessages[locale].practice : heading}
         minutes={minutesOf(lab)}
         open={t("open")}
         state={

@@ -70,7 +70,11 @@ export default async function LessonPage({ params }: LocaleProps<"lesson">) {
       {toProof}
       <ContentProblems locale={locale} issues={loaded.issues} />
       {opening && (
-        <LessonOpening lab={opening} plan={plan} foldedOn={tracksWithout(opening.id)}>
+        <LessonOpening
+          lab={opening}
+          plan={plan}
+          foldedOn={tracksWithoutLab(course.tracks, opening.id, opening.groups[0]?.id)}
+        >
           {title}
         </LessonOpening>
       )}

@@ -2,7 +2,6 @@ import type { Metadata } from "next";
 import { notFound } from "next/navigation";
 import { setRequestLocale } from "next-intl/server";
 import { getCourse } from "@/lib/content";
-import { isLocale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/tracks";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { Link } from "@/lib/ui/primitives/link";
@@ -10,15 +9,10 @@ import { Page } from "@/lib/ui/shell/page";
 import { TrackSize } from "@/lib/ui/tracks/track-cards";
 import styles from "@/lib/ui/tracks/tracks.module.css";
 import type { LocaleProps } from "../../page-locale";
-import { studyPlan } from "../../_progress/study-plan";
+import { planWithFormerSteps } from "../../_progress/study-plan";
+import { TrackHours } from "../../_tracks/track-marks.client";
 import { TrackView } from "../../_tracks/track-view.client";
-
-async function findTrack({ params }: LocaleProps<"track">) {
-  const { locale, track: id } = await params;
-  if (!isLocale(locale)) return undefined;
-  const track = (await getCourse(locale)).tracks.find((each) => each.id === id);
-  return track && { locale, track };
-}
+import { findTrack } from "./find-track";
 
 export async function generateMetadata(props: LocaleProps<"track">): Promise<Metadata> {
   const found = await findTrack(props);
@@ -28,6 +22,7 @@ export async function generateMetadata(props: LocaleProps<"track">): Promise<Met
 export default async function TrackPage(props: LocaleProps<"track">) {
   const { locale, track } = (await findTrack(props)) ?? notFound();
   setRequestLocale(locale);
+  const plan = planWithFormerSteps(await getCourse(locale), locale);
   return (
     <Page>
       <header className={styles.head}>
@@ -36,9 +31,9 @@ export default async function TrackPage(props: LocaleProps<"track">) {
         </p>
         <h1>{track.title}</h1>
         <p className={styles.audience}>{inlineMarkup(track.audience)}</p>
-        <TrackSize locale={locale} track={track} />
+        <TrackSize locale={locale} track={track} hours={<TrackHours plan={plan} id={track.id} />} />
       </header>
-      <TrackView plan={studyPlan(await getCourse(locale), locale)} track={track} />
+      <TrackView plan={plan} track={track} />
     </Page>
   );
 }

@@ -6,11 +6,10 @@ import { siteUrl } from "@/lib/browser/site-url";
 import { studentPackageName } from "@/lib/config/student-package";
 import { finales, listFinaleLabs } from "@/lib/contract/finale";
 import { toStageReference } from "@/lib/contract/split-stages";
-import { fill } from "@/lib/i18n/fill";
 import type { Locale } from "@/lib/i18n/locales";
-import * as nextStepWords from "@/lib/i18n/messages/next-step";
 import { findOfferedLab } from "@/lib/site/labs";
 import { Page } from "@/lib/ui/shell/page";
+import { SummaryButton } from "../../../_tracks/summary-button";
 import { hasCluster } from "../listing";
 import { clusterUrls } from "../urls.server";
 import { OwnFinale, type LabOutline } from "./finale.client";
@@ -28,10 +27,6 @@ export async function renderFinale(outline: FinaleOutline, locale: Locale): Prom
   const found = listFinaleLabs(outline.id).map((id) => outlineLab(id, track, locale));
   const labs = (await Promise.all(found)).flat();
   if (labs.length === 0) notFound();
-  const ending = track && {
-    steps: track.steps,
-    text: fill(nextStepWords[locale].finished, { title: track.title }),
-  };
   const project = {
     folders: siteUrl(`/${locale}${finales[outline.id].path}/folders.json`),
     commands: siteUrl(`/${studentPackageName}`),
@@ -39,7 +34,8 @@ export async function renderFinale(outline: FinaleOutline, locale: Locale): Prom
   return (
     <Page className={styles.page}>
       <OwnFinale
-        {...{ outline, locale, labs, ending, project }}
+        {...{ outline, locale, labs, project }}
+        toSummary={track && <SummaryButton locale={locale} finale={outline.id} />}
         urls={await clusterUrls(locale)}
         track={track && { label: track.title, href: `/${locale}/tracks/${track.id}` }}
         freeCluster={(await hasCluster(locale)) ? `/${locale}/labs/cluster` : undefined}

@@ -4,13 +4,7 @@ import { FinalePage } from "@/cluster/ui/finale/finale-page";
 import type { FinaleOutline } from "@/cluster/ui/finale/outlines";
 import type { FinaleLab, FinaleServices } from "@/cluster/ui/finale/services";
 import type { StageReference } from "@/lib/contract/split-stages";
-import {
-  isStepDone,
-  isTrackFinished,
-  type StepLink,
-  type StepReference,
-  type TrackProgress,
-} from "@/lib/contract/track";
+import { isStepDone, type StepLink, type TrackProgress } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
 import { useReader } from "@/lib/progress/client/use-reader";
 import { loadChangedFiles } from "../draft-files.client";
@@ -36,12 +30,11 @@ interface Props {
   readonly project: ProjectUrls;
   readonly labs: readonly LabOutline[];
   readonly track: StepLink | undefined;
-  /** The track's steps, and the sentence for a reader who has done them all. */
-  readonly ending: { readonly steps: readonly StepReference[]; readonly text: string } | undefined;
+  readonly toSummary: ReactNode;
   readonly freeCluster: string | undefined;
 }
 
-export function OwnFinale({ urls, project, labs, ending, ...page }: Props): ReactNode {
+export function OwnFinale({ urls, project, labs, ...page }: Props): ReactNode {
   const reader = useReader();
   const [services] = useState((): FinaleServices => {
     const ids = labs.map(({ id }) => id);
@@ -57,9 +50,7 @@ export function OwnFinale({ urls, project, labs, ending, ...page }: Props): Reac
     };
   });
   const entries = labs.map((lab) => [lab.id, describeLab(lab, reader, page.locale)]);
-  const isFinished = ending && isTrackFinished(ending.steps, reader);
-  const finished = isFinished ? ending?.text : undefined;
-  return <FinalePage {...page} {...{ services, finished }} labs={Object.fromEntries(entries)} />;
+  return <FinalePage {...page} services={services} labs={Object.fromEntries(entries)} />;
 }
 
 function describeLab(lab: LabOutline, progress: TrackProgress, locale: Locale): FinaleLab {

@@ -1,0 +1,54 @@
+const pluralize = (count: number, noun: string): string => (count === 1 ? noun : `${noun}s`);
+
+/** The page that sums up a reader's work on a track. */
+export const en = {
+  title: (track: string) => `${track}: your summary`,
+  finished: "You have finished this track.",
+  changed: "It has gained steps since the version that you finished.",
+  unfinished: "You have not finished this track yet. This is your work so far.",
+  notBegun: "You have not done any step of this track yet. Your work will appear here.",
+  totals: {
+    stages: (count: number) => `${pluralize(count, "stage")} passed`,
+    missions: (count: number) => `${pluralize(count, "mission")} solved`,
+    exercises: (count: number) => `${pluralize(count, "bug hunt")} solved`,
+    lessons: (count: number) => `${pluralize(count, "lesson")} read`,
+  },
+  built: "What you built",
+  stages: (done: number, all: number) => `${done} of the lab’s ${all} stages passed`,
+  wholeLab: "The whole lab passed",
+  solved: "What you solved",
+  left: "What is left",
+  added: "New on this track",
+  next: "Your next track",
+  start: (track: string) => `Start “${track}”`,
+  noneLeft: "The course has no other track left for you.",
+  allTracks: "See all tracks",
+  wholeCourse: "Continue with the whole course",
+  needsScript: "Your progress is kept in the browser, so this page needs JavaScript.",
+};
+
+export const zh: typeof en = {
+  title: (track) => `${track}：学习总结`,
+  finished: "这条路线你已经学完了。",
+  changed: "与你学完的版本相比，它又增加了一些步骤。",
+  unfinished: "这条路线你还没有学完，下面是目前的成果。",
+  notBegun: "你还没有完成这条路线上的任何一步。完成之后，成果会显示在这里。",
+  totals: {
+    stages: () => "个阶段已通过",
+    missions: () => "个任务已解决",
+    exercises: () => "个找 bug 练习已完成",
+    lessons: () => "课已读",
+  },
+  built: "你实现了什么",
+  stages: (done, all) => `实验共 ${all} 个阶段，已通过 ${done} 个`,
+  wholeLab: "整个实验已通过",
+  solved: "你解决了什么",
+  left: "还剩哪些步骤",
+  added: "路线新增的步骤",
+  next: "下一条路线",
+  start: (track) => `开始“${track}”`,
+  noneLeft: "课程里没有其他待学的路线了。",
+  allTracks: "查看全部路线",
+  wholeCourse: "继续学习完整课程",
+  needsScript: "学习进度保存在浏览器里，本页需要启用 JavaScript。",
+};
