@@ -23,10 +23,6 @@
   zh: 节点上不足的资源。
 - en: The pod requests more than the whole node has, so preemption can't help.
   zh: Pod 请求的比整个节点的总量还多，抢占没有用。
-- en: Stage 6. Extended resources that the filter ignores, because a scheduler extender checks them. The tests do not require this setting.
-  zh: 阶段 6：过滤时忽略的扩展资源，它们由调度器的 Extender 检查。测试不要求这项设置。
-- en: Resource groups to ignore. A resource's group is the part of its name before the slash.
-  zh: 要忽略的资源组，即资源名中斜杠前面的部分。
 - en: Checks whether the node has the resources that the pod requests (the filter in plugins/noderesources/fit.go).
   zh: 检查节点是否有 Pod 请求的资源（plugins/noderesources/fit.go 的过滤部分）。
 - en: Stage 6. The resources to ignore.
@@ -202,6 +198,12 @@
   zh: 与 podResource 相同，但没有请求 CPU 或内存的容器按默认值计算。
 - en: The amount of one resource.
   zh: 某一种资源的数量。
+- en: Describes a resource that a node lacks, with a reason such as "Insufficient cpu".
+  zh: 描述节点缺少的一种资源，原因形如 "Insufficient cpu"。
+- en: The extended resources that the filter ignores, because a scheduler extender checks them. No stage needs this.
+  zh: 过滤时忽略的扩展资源，它们由调度器的 Extender 检查。各个阶段都用不到。
+- en: A resource's group is the part of its name before the slash.
+  zh: 资源组是资源名中斜杠前面的部分。
 - en: "Whether this is an extended resource, such as `vendor.com/device`: outside the Kubernetes domains, and without a quota prefix (v1helper.IsExtendedResourceName)."
   zh: 扩展资源，例如 `vendor.com/device`：域名不属于 Kubernetes，也不带配额前缀（v1helper.IsExtendedResourceName）。
 - en: "Whether this is a scalar resource: an extended resource, huge pages or attachable volumes (util.IsScalarResourceName)."

@@ -8,7 +8,13 @@ import type {
   Resource,
 } from "@reconcile/api";
 import { Fixed } from "./fixed";
-import { isExtendedResourceName, podResource } from "./resources";
+import {
+  describeShortage,
+  isExtendedResourceName,
+  isIgnored,
+  podResource,
+  type FitArgs,
+} from "./resources";
 import { newStatus } from "./status";
 
 const preFilterStateKey = "PreFilterNodeResourcesFit";
@@ -22,16 +28,6 @@ export interface InsufficientResource {
   readonly capacity: number;
   /** The pod requests more than the whole node has, so preemption can't help. */
   readonly unresolvable: boolean;
-}
-
-/**
- * Stage 6. Extended resources that the filter ignores, because a scheduler extender checks them. The
- * tests do not require this setting.
- */
-export interface FitArgs {
-  readonly ignoredResources?: readonly string[];
-  /** Resource groups to ignore. A resource's group is the part of its name before the slash. */
-  readonly ignoredResourceGroups?: readonly string[];
 }
 
 /**
@@ -119,22 +115,6 @@ function check(
   capacity: number,
 ): void {
   if (request === 0 || request <= capacity - used) return;
-  missing.push({
-    resourceName,
-    reason: `Insufficient ${resourceName}`,
-    requested: request,
-    used,
-    capacity,
-    unresolvable: request > capacity,
-  });
-}
-
-function isIgnored(
-  name: string,
-  { ignoredResources = [], ignoredResourceGroups = [] }: FitArgs,
-): boolean {
-  return (
-    ignoredResources.includes(name) ||
-    ignoredResourceGroups.includes(name.slice(0, name.indexOf("/")))
-  );
+  const shortage = describeShortage(resourceName, request, used, capacity);
+  missing.push({ ...shortage, unresolvable: request > capacity });
 }

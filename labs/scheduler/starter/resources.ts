@@ -124,6 +124,29 @@ export function amountOf(resource: Resource, name: string): number {
   }
 }
 
+/** Describes a resource that a node lacks, with a reason such as "Insufficient cpu". */
+export function describeShortage(
+  resourceName: string,
+  requested: number,
+  used: number,
+  capacity: number,
+): { resourceName: string; reason: string; requested: number; used: number; capacity: number } {
+  return { resourceName, reason: `Insufficient ${resourceName}`, requested, used, capacity };
+}
+
+/** The extended resources that the filter ignores, because a scheduler extender checks them. No stage needs this. */
+export interface FitArgs {
+  readonly ignoredResources?: readonly string[];
+  /** A resource's group is the part of its name before the slash. */
+  readonly ignoredResourceGroups?: readonly string[];
+}
+
+export function isIgnored(name: string, args: FitArgs): boolean {
+  const { ignoredResources = [], ignoredResourceGroups = [] } = args;
+  const group = name.slice(0, name.indexOf("/"));
+  return ignoredResources.includes(name) || ignoredResourceGroups.includes(group);
+}
+
 /**
  * Whether this is an extended resource, such as `vendor.com/device`: outside the Kubernetes
  * domains, and without a quota prefix (v1helper.IsExtendedResourceName).
