@@ -29,8 +29,8 @@
   zh: 对象在图里看着像垃圾，如果服务端也确认如此，就删除它。
 - en: The longest time that a controller waits for its events, in ms.
   zh: 控制器等待事件的最长时间，单位 ms。
-- en: A controller's writes that its cache does not show yet, by the key of their owner.
-  zh: 控制器已经写入、但缓存里还看不到的变更，按属主的 key 记录。
+- en: Stage 5. A controller's writes that its cache does not show yet, by the key of their owner.
+  zh: 阶段 5。控制器已经写入、但缓存里还看不到的变更，按属主的 key 记录。
 - en: Replaces the key's expectations with a number of creations, and the UIDs of the deletions.
   zh: 用创建的数量和要删除的 UID 覆盖该 key 的期望。
 - en: "Counts one creation as done: its event has come, or will never come."
@@ -41,8 +41,8 @@
   zh: 控制器是否可以依据缓存行动。
 - en: Drops the expectations of an owner that has been deleted.
   zh: 丢弃已删除属主的期望。
-- en: Deletes and then creates pods, and keeps the expectations right.
-  zh: 先删除、再创建 Pod，并让期望保持准确。
+- en: Stage 6. Deletes and then creates pods, and keeps the expectations right.
+  zh: 阶段 6。先删除、再创建 Pod，并让期望保持准确。
 - en: Detaches the owner's dependents, and then lets its deletion finish.
   zh: 解除依赖对象对属主的引用，然后让属主的删除完成。
 - en: Lets a foreground deletion finish, unless a dependent still blocks it.

@@ -3,6 +3,7 @@ import { suite } from "@/lib/grader/harness/api";
 import { claimScene, competition, controlledBy, matching } from "./behaviours/adoption";
 import { chaos } from "./behaviours/chaos";
 import { change, scaling } from "./behaviours/expectations";
+import { expectationSequences } from "./behaviours/sequences/expectations";
 import { graphScene } from "./behaviours/graph";
 import { foreground, held, newRig, orphan, startCollector } from "./behaviours/scene";
 import type { Modules } from "./behaviours/student";
@@ -103,6 +104,13 @@ export default suite<Modules>((lab) => {
       same(referencesOf(store.get("Pod/q")), [referenceTo(job)]);
       await competition(t, t.seed + 103);
     },
+  );
+
+  hiddenCase(
+    lab,
+    "waiting",
+    { en: "Other sequences of calls and pauses", zh: "调用和等待的其他序列" },
+    (t) => expectationSequences(t, { count: 4, length: 25, skip: 50 }),
   );
 
   hiddenCase(

@@ -1,7 +1,7 @@
 import { suite } from "@/lib/grader/harness/api";
 import { adoptionTests } from "./behaviours/adoption";
 import { backgroundTests } from "./behaviours/background";
-import { expectationTests } from "./behaviours/expectations";
+import { changeTests, waitingTests } from "./behaviours/expectations";
 import { graphTests } from "./behaviours/graph";
 import { foregroundTests, orphanTests } from "./behaviours/policies";
 import { refusalTests } from "./behaviours/refusals";
@@ -30,8 +30,12 @@ export default suite<Modules>((lab) => {
     refusalTests.adoption(lab);
     sequenceTests.adoption(lab);
   });
+  lab.group("waiting", stages.waiting, () => {
+    waitingTests(lab);
+    sequenceTests.waiting(lab);
+  });
   lab.group("expectations", stages.expectations, () => {
-    expectationTests(lab);
+    changeTests(lab);
     sequenceTests.expectations(lab);
   });
 });

@@ -76,7 +76,7 @@ function expectChange(t: Context, actual: Change, story: Text, expected: Change)
   }).toEqual(expected.satisfied);
 }
 
-export function expectationTests(lab: Builder): void {
+export function waitingTests(lab: Builder): void {
   lab.test(
     "expectations.creations",
     { en: "Creations are counted for each key", zh: "创建按 key 分别计数" },
@@ -194,7 +194,9 @@ export function expectationTests(lab: Builder): void {
       }
     },
   );
+}
 
+export function changeTests(lab: Builder): void {
   lab.test(
     "expectations.change",
     { en: "changePods expects an event for each request", zh: "changePods 为每个请求期望一个事件" },

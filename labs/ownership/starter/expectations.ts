@@ -5,7 +5,7 @@ import { sendAll, slowStart, type PodChanges, type PodClient } from "./requests"
 /** The longest time that a controller waits for its events, in ms. */
 export const timeout = 5 * 60_000;
 
-/** A controller's writes that its cache does not show yet, by the key of their owner. */
+/** Stage 5. A controller's writes that its cache does not show yet, by the key of their owner. */
 export class Expectations {
   readonly #clock: Clock;
 
@@ -39,7 +39,7 @@ export class Expectations {
   }
 }
 
-/** Deletes and then creates pods, and keeps the expectations right. */
+/** Stage 6. Deletes and then creates pods, and keeps the expectations right. */
 export async function changePods(
   expectations: Expectations,
   key: string,

@@ -106,7 +106,7 @@ const outcomeTexts = {
 type Outcome = keyof typeof outcomeTexts;
 const resource = { group: "", resource: "pods" };
 
-/** Stage 5: each step is a pod to create or to delete, and what becomes of its request. */
+/** Stage 6: each step is a pod to create or to delete, and what becomes of its request. */
 export function changeSequences(t: Context, plan: SequencePlan): Promise<void> {
   return sequences(t, plan, async (run) => {
     const sim = t.sim();

@@ -55,7 +55,7 @@ export const sequenceTests = {
       (t) => claimSequences(t, { count: 12, length: 4 }),
     );
   },
-  expectations(lab: Builder): void {
+  waiting(lab: Builder): void {
     lab.test(
       "expectations.sequences",
       {
@@ -64,6 +64,8 @@ export const sequenceTests = {
       },
       (t) => expectationSequences(t, { count: 6, length: 25 }),
     );
+  },
+  expectations(lab: Builder): void {
     lab.test(
       "expectations.change-sequences",
       {
