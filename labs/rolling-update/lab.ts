@@ -18,8 +18,8 @@ export default defineLab({
     progress: 13,
     scaling: 26,
     sync: 15,
-    server: 17,
-    traffic: 12,
+    server: 25,
+    traffic: 9,
   },
   points: 30,
   files: [

@@ -1,4 +1,5 @@
 import type { Text } from "@/lib/contract/text";
+import { readAllowance, syncOneUpdate } from "../play/given-controller";
 import { losses, typicalTraffic, type Loss, type Traffic } from "../play/load-balancer";
 import { Rollout } from "../play/rollout";
 import { sizes } from "./scene";
@@ -34,15 +35,15 @@ interface Update {
   readonly seed?: number;
 }
 
-/** Updates the student's manifest and server from v1 to v2 with the student's controller. */
+/** Updates the student's manifest and server from v1 to v2. */
 export function expectNoLoss(
   t: Context,
   reasons: readonly Loss[],
   { replicas, traffic, warmUp, seed = t.seed }: Update,
 ): void {
-  const { controller, manifest, server } = t.student;
+  const { manifest, server } = t.student;
   const rollout = new Rollout(t.sim({ seed }), {
-    sync: controller.syncDeployment,
+    sync: syncOneUpdate,
     spec: manifest.webSpec("v1", replicas),
     program: server.Server,
     traffic: { ...typicalTraffic(2 * replicas, replicas), ...traffic },
@@ -149,7 +150,7 @@ export function trafficTests(lab: Builder): void {
       for (const replicas of [1, 2, 3, 4, 5]) {
         const spec = t.student.manifest.webSpec("v1", replicas);
         t.expect(
-          { replicas: spec.replicas, unavailable: t.student.limits.limitsOf({ spec }).unavailable },
+          { replicas: spec.replicas, unavailable: readAllowance({ spec }).missing },
           {
             en: `webSpec should ask for ${replicas} replicas, and let none be unavailable. At 90% load, the remaining pods can't absorb the loss of even one`,
             zh: `webSpec 应要求 ${replicas} 个副本，并且不允许任何 Pod 不可用。负载已达 90%，少一个 Pod，其余的就承受不住`,
