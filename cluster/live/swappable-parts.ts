@@ -58,6 +58,7 @@ export const swappableParts: readonly SwappablePart[] = [
     "controller-manager",
   ]),
   part("watch-cache", "apiserver", "Watch cache", "watch 缓存"),
+  part("reconcile-loop", "controller-manager", "ReplicaSets", "ReplicaSet"),
   part("ownership", "controller-manager", "Ownership", "属主关系"),
   part("rolling-update", "controller-manager", "Deployments", "Deployment"),
   part("statefulsets", "controller-manager", "StatefulSets", "StatefulSet"),

@@ -19,12 +19,14 @@
   zh: 还缺几个 Pod？
 - en: Which pods are extra? List their names.
   zh: 哪些 Pod 是多余的？列出它们的名字。
+- en: Plans how to get to `desired` pods. It keeps the first pods in `actual`.
+  zh: 算出要创建和删除什么，才能正好有 `desired` 个 Pod。保留的是 `actual` 里排在前面的。
 - en: The most pods that one pass creates or deletes. Kubernetes' BurstReplicas is 500.
   zh: 一轮最多创建或删除这么多个 Pod（Kubernetes 的 BurstReplicas 是 500）。
-- en: Plans how to get to `desired` pods. The last pods in `actual` are deleted first.
-  zh: 算出要创建和删除什么，才能正好有 `desired` 个 Pod。`actual` 末尾的最先删除。
 - en: "One pass of the loop: observe, compare, act. It follows pkg/controller/replicaset, but has no cache. Its reads are never stale, so it need not remember which pods it has just created."
   zh: 循环的一轮：观察、比较、行动。参照 pkg/controller/replicaset，但不用缓存。读到的状态永远不会过期，所以不需要记住自己刚刚创建了什么。
+- en: A plan may name any pods. Delete as many from the end, where those that are not ready are.
+  zh: 计划可以列出任意几个 Pod。这里从列表末尾删掉同样的个数，未就绪的 Pod 都排在那里。
 - en: "Whatever has happened, the answer is the same: look at what is there."
   zh: 不管发生了什么事件，处理方式都一样：重新观察实际状态。
 - en: "`reconcile` deletes from the front, so pods that are not ready go there."

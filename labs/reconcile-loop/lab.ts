@@ -25,7 +25,7 @@ export default defineLab({
   points: 20,
   files: [
     { path: "reconcile.ts", stage: "missing" },
-    { path: "controller.ts", stage: "drift" },
+    { path: "controller.ts", stage: "drift", lastStage: "bounded" },
     { path: "cluster.ts", readonly: true },
   ],
   buildsOn: [],

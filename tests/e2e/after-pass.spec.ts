@@ -71,10 +71,11 @@ test("after a pass, a student compares solutions and watches their code work in 
     await button(page, close).click();
   });
 
-  await test.step("it has no part, so the cluster shows the same loop in its own code", async () => {
+  await test.step("for a lab without a part, the cluster shows the idea in its own code", async () => {
+    await pass(page, "runtime-adapter");
     await page.getByRole("link", { name: words.cluster.runIdea }).click();
     await expect(demonstration).toContainText(demonstrationWords.en.noPart);
-    await expect(terminal).toContainText(/deleted[^]*(Running[^]*){3}/);
+    await expect(terminal).toContainText(/n\d\s+web/);
   });
 
   await test.step("a lab with a part leads to a cluster that runs the student's code, also after a reload", async () => {
@@ -230,7 +231,7 @@ test("a later visit on a phone offers the comparison, and says why when it is wi
     route.fulfill({ status, json: { code, message: text } }),
   );
   await button(page, words.open).click();
-  await expect(page.getByRole("link", { name: words.cluster.runIdea })).toBeVisible();
+  await expect(page.getByRole("link", { name: words.cluster.runOwn }).first()).toBeVisible();
   await button(page, words.compare.open).click();
   await expect(page.getByRole("dialog")).toContainText(text.en + words.compare.withheld);
 });

@@ -166,7 +166,7 @@ test("a failure starts with the test's message, and guesses only about code that
   const innocent = "export function unused(): string {\n  return 1;\n}\n";
   const line = forgetful.split("\n").findIndex((code) => code.includes("pods.create(")) + 1;
   await page.goto("/en/labs/reconcile-loop");
-  await paste(page, innocent + files["reconcile.ts"]!.replace("most = 10", "most: string = 10"));
+  await paste(page, innocent + files["reconcile.ts"]!.replace("missing =", "missing: string ="));
   await page.getByRole("tab", { name: "controller.ts" }).click();
   await paste(page, forgetful);
   await button(page, words.run.run).click();

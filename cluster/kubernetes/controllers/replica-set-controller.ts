@@ -1,9 +1,10 @@
 import { getControllerOf } from "@reconcile/api";
 import type { GroupVersionKind, Pod, ReplicaSet, ReplicaSetStatus } from "@reconcile/api";
+import { reconcile } from "@/labs/reconcile-loop/solution/reconcile";
 import type { ClusterClient } from "@/cluster/basics/client/cluster-client";
 import type { ControllerContext } from "@/cluster/basics/client/controller";
 import { deletionOrder } from "./deletion-order";
-import { isTerminating, uidOf } from "@/cluster/basics/objects/objects";
+import { isTerminating, nameOf, uidOf } from "@/cluster/basics/objects/objects";
 import { burst, PodOwnerController } from "./pod-owner-controller";
 import { isActive } from "@/cluster/basics/objects/pod-state";
 import { replicaSetStatus } from "./replica-set-status";
@@ -38,13 +39,17 @@ export class ReplicaSetController extends PodOwnerController<ReplicaSet> {
   }
 
   async #scale(set: ReplicaSet, active: readonly Pod[]): Promise<void> {
-    const missing = (set.spec?.replicas ?? 1) - active.length;
-    if (missing > 0)
+    const plan = reconcile(set.spec?.replicas ?? 1, active.map(nameOf));
+    // The plan may name any pods, but Kubernetes has an order in which it deletes them.
+    const extra = plan.delete.length;
+    if (plan.create > 0)
       await this.changePods(set, {
-        create: Array<Pod>(Math.min(missing, burst)).fill(this.podFrom(set, set.spec?.template)),
+        create: Array<Pod>(Math.min(plan.create, burst)).fill(
+          this.podFrom(set, set.spec?.template),
+        ),
       });
-    else if (missing < 0)
-      await this.changePods(set, { remove: this.#inDeletionOrder(set, active).slice(0, -missing) });
+    else if (extra > 0)
+      await this.changePods(set, { remove: this.#inDeletionOrder(set, active).slice(0, extra) });
   }
 
   /** Pods of the same Deployment count as related, so a rollout thins out crowded nodes first. */

@@ -5,7 +5,9 @@ import { isAddress } from "../apiserver/registry/validation/network";
 import { directZone } from "../dns/lookups";
 import { absentServer, NameService, type Socket } from "../dns/name-service";
 import { routerAddress } from "./cloud";
+import { hubNameOf } from "../node/applications";
 import type { DaemonFactory } from "../node/daemon";
+import { ReportServer } from "../node/report-server";
 import { listeningContainer, pageAt } from "../node/kubelet/containers";
 import { BGPRouting } from "./bgp/bgp-routing";
 import { refused, timedOut } from "@/cluster/basics/protocols/client";
@@ -69,6 +71,10 @@ export class ClusterNetwork implements PodConnector {
   }
 
   daemonFor(pod: Pod, container: Container): DaemonFactory | undefined {
+    if (hubNameOf(container.image ?? "") === "report-server") {
+      const { parts, sim } = this.#sources.cluster();
+      return (context) => new ReportServer(parts.WebServer, sim.clock, context);
+    }
     return this.#names.daemonFor(pod, container, this.#socketOf(pod, pod.status?.podIP ?? ""));
   }
 

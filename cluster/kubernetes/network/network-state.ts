@@ -28,7 +28,7 @@ export interface NetworkSources {
     readonly hollowNodes: ReadonlySet<string | undefined>;
     readonly cloud: Cloud;
     readonly isBehaviorVersion1: boolean;
-    readonly parts: Pick<NetworkParts, "syncFirewall">;
+    readonly parts: Pick<NetworkParts, "syncFirewall" | "WebServer">;
   } & ReturnType<BGPSources["cluster"]>;
   readonly isPoweredOn: (node: string) => boolean;
   readonly isCutOff: (node: string) => boolean;

@@ -11,6 +11,7 @@ import {
 } from "@reconcile/api";
 import type { NetworkRuntime } from "@/labs/cni/solution/runtime";
 import type { syncNode } from "@/labs/network-policy/solution/agent";
+import type { Server } from "@/labs/rolling-update/solution/server";
 
 /** The replaceable parts of a node's network. */
 export interface NetworkParts {
@@ -21,6 +22,8 @@ export interface NetworkParts {
   ) => Pick<NetworkRuntime, "add" | "del">;
   /** The CNI plugin that connects pods, with what assigns their addresses; `addresses` is the folder that says which are taken. */
   readonly networkPlugin: (network: NodeNetwork, addresses: SharedFolder) => CNIPlugin;
+  /** Responds to the requests that reach a container of the image `report-server`. */
+  readonly WebServer: typeof Server;
   /** Compiles the NetworkPolicies into a node's firewall. */
   readonly syncFirewall: typeof syncNode;
 }

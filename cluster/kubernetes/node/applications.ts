@@ -36,6 +36,8 @@ const catalog = new Map<string, ReadonlyMap<string, Application>>([
       ["leaky", guestbook],
     ]),
   ],
+  // report-server.ts has its program.
+  ["report-server", new Map([["1.0", { listensAfter: 0, port: 8080 }]])],
   ["logship-sidecar", new Map([["2.1", { listensAfter: 0, port: 2020 }]])],
   [
     "hello-world",

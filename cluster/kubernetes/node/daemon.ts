@@ -7,6 +7,8 @@ export interface Daemon {
   listens(port: number): boolean;
   /** Handles a request to a port on which it listens. */
   serve(target: Target): Promise<Reply>;
+  /** Handles SIGTERM. Without it, the image decides when the container ends. */
+  terminate?(): void;
   /** Called once the container has ended. */
   stop(): void;
 }

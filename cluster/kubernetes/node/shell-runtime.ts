@@ -160,8 +160,10 @@ export class ShellRuntime extends LowLevelRuntime {
 
   override async kill(id: string, signal: "SIGTERM" | "SIGKILL"): Promise<void> {
     const container = this.#containers.get(id);
-    if (container?.log && this.state(id).status === "running")
-      container.exitCode = signal === "SIGTERM" ? terminated : killed;
+    const isRunning = container?.log && this.state(id).status === "running";
+    if (isRunning && signal === "SIGTERM" && container.daemon?.terminate)
+      return container.daemon.terminate();
+    if (isRunning) container.exitCode = signal === "SIGTERM" ? terminated : killed;
     await super.kill(id, signal);
   }
 

@@ -30,6 +30,7 @@ import { RBACAuthorizer } from "@/labs/rbac/solution/authorizer";
 import type { RuleResolver } from "@/labs/rbac/solution/resolver";
 import { UnionAuthorizer } from "@/labs/rbac/solution/union_authorizer";
 import { syncDeployment } from "@/labs/rolling-update/solution/controller";
+import { Server } from "@/labs/rolling-update/solution/server";
 import { Cacher } from "@/labs/watch-cache/solution/cacher";
 import type { Admission } from "@/labs/world/apiserver/admission";
 import type { ClientParts } from "@/cluster/basics/client/parts";
@@ -180,6 +181,7 @@ export const referenceParts: ClusterParts = {
   reconcileVolume,
   syncRoutes,
   dns: dnsParts,
+  WebServer: Server,
   syncFirewall: syncNode,
   proxier: (node, table) => new Proxier(node, table),
   balancer: (clock, random) => new Balancer(clock, random),

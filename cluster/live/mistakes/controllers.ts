@@ -2,6 +2,21 @@ import { apply, deployed, setImage } from "./guestbook";
 import type { Mistakes } from "./mistake";
 
 export const controllers: Mistakes = {
+  "reconcile-loop": {
+    mutant: "never-deletes",
+    text: {
+      en: "The loop creates missing pods, but never deletes extra ones. A Deployment that is scaled down keeps all of its pods.",
+      zh: "控制循环只补缺少的 Pod，从不删除多余的。Deployment 缩容之后，Pod 一个也没少。",
+    },
+    demo: [
+      apply,
+      "sleep 5",
+      "kubectl scale deployment guestbook --replicas=1",
+      "sleep 5",
+      "kubectl get replicasets",
+    ],
+    symptom: / 1 +3 /,
+  },
   ownership: {
     mutant: "orphans-keep-references",
     text: {

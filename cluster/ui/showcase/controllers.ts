@@ -5,21 +5,25 @@ import type { Showcases } from "./showcase";
 export const controllers: Showcases = {
   "reconcile-loop": {
     role: {
-      en: "Your controller manages one ReplicaSet, so the cluster doesn't run it. The cluster's own ReplicaSet controller runs the same loop for all of them: it counts the pods, and creates or deletes the difference.",
-      zh: "你的控制器只管理一个 ReplicaSet，所以集群不会运行它。集群自带的 ReplicaSet 控制器为所有 ReplicaSet 运行同样的循环：数一数 Pod，少了就创建，多了就删除。",
+      en: "The cluster's ReplicaSet controller calls your `reconcile` for every ReplicaSet, and creates or deletes as many pods as your plan says. Your `controller.ts` manages only `web`, so the cluster doesn't run that file.",
+      zh: "集群的 ReplicaSet 控制器为每个 ReplicaSet 调用你的 `reconcile`，你的计划说增删几个 Pod，它就增删几个。你的 `controller.ts` 只管理 `web`，所以集群不运行这个文件。",
     },
     demonstrations: [
       {
+        file: "reconcile.ts",
         commands: [
           "kubectl apply -f guestbook.yaml",
           "sleep 5",
           "kubectl delete $(kubectl get pods -o name | head -1)",
           "sleep 5",
           "kubectl get pods",
+          "kubectl scale deployment guestbook --replicas=1",
+          "sleep 5",
+          "kubectl get pods",
         ],
         outcome: {
-          en: "One of three pods is deleted. The loop notices the difference and creates another, which is the youngest in the list.",
-          zh: "三个 Pod 被删掉了一个。控制循环发现数量不对，又补上一个，也就是列表里 AGE 最小的那个。",
+          en: "One of three pods is deleted, and your function asks for another, which is the youngest in the list. When only one pod is wanted, it finds two too many.",
+          zh: "三个 Pod 被删掉了一个，你的函数要求补上一个，也就是列表里 AGE 最小的那个。副本数改成 1 之后，它又算出多了两个。",
         },
       },
     ],
@@ -114,6 +118,22 @@ export const controllers: Showcases = {
           zh: "你的代码解除了 ReplicaSet 的属主关系，所以 Deployment 删除后 Pod 还在。新的 Deployment 收养了这个 ReplicaSet。最后的前台删除一直等到所有 Pod 消失才返回。",
         },
       },
+      {
+        file: "expectations.ts",
+        commands: [
+          "kubectl create quota room --hard=pods=2",
+          "kubectl create deployment web --image=nginx --replicas=5",
+          "sleep 1",
+          "kubectl get replicasets",
+          "kubectl delete quota room",
+          "sleep 10",
+          "kubectl get replicasets",
+        ],
+        outcome: {
+          en: "A quota allows only two of five pods. Your code makes the controller wait for the pods that were created, but not for the refused ones. Without the quota, it reaches exactly five within seconds.",
+          zh: "配额只允许创建五个 Pod 中的两个。你的代码让控制器等待已创建的 Pod，但不等被拒绝的。配额删除之后，几秒钟内副本数就正好达到五个。",
+        },
+      },
     ],
   },
   "server-side-apply": {
@@ -162,8 +182,8 @@ export const controllers: Showcases = {
   },
   "rolling-update": {
     role: {
-      en: "Your code is the cluster's Deployment controller. For each rollout, it decides how many new pods to start and when an old one may stop.",
-      zh: "集群里的 Deployment 控制器就是你的代码。每次发布启动多少个新 Pod、旧 Pod 什么时候可以停，都由它决定。",
+      en: "Your code is the cluster's Deployment controller. For each rollout, it decides how many new pods to start and when an old one may stop. Your server runs in the image `report-server`.",
+      zh: "集群里的 Deployment 控制器就是你的代码。每次发布启动多少个新 Pod、旧 Pod 什么时候可以停，都由它决定。镜像 `report-server` 里运行的则是你的服务端。",
     },
     demonstrations: [
       {
@@ -193,6 +213,25 @@ export const controllers: Showcases = {
         outcome: {
           en: "Version 2.0 crashes. Your code tries one new pod, and keeps all three old ones serving.",
           zh: "2.0 版本一启动就崩溃。你的代码只试了一个新 Pod，三个旧 Pod 全部保留，继续提供服务。",
+        },
+      },
+      {
+        file: "server.ts",
+        commands: [
+          "kubectl create deployment reports --image=report-server:1.0",
+          "kubectl expose deployment reports --port=8080",
+          "sleep 8",
+          "kubectl run user --image=busybox --restart=Never -- wget -qO- reports:8080",
+          "sleep 3",
+          "kubectl rollout restart deployment reports",
+          "sleep 3",
+          "kubectl get pods",
+          "sleep 5",
+          "kubectl logs user",
+        ],
+        outcome: {
+          en: "A user asks for a report that takes 8 seconds, and a rollout replaces the pod in the meantime. Your server closes its port on SIGTERM, but exits only after the user has the report.",
+          zh: "用户请求了一份要 8 秒才能生成的报表，其间一次发布替换了这个 Pod。你的服务端收到 SIGTERM 就关闭端口，但等用户拿到报表之后才退出。",
         },
       },
     ],

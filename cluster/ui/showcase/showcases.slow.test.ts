@@ -27,7 +27,7 @@ const promised: Readonly<Record<string, RegExp>> = {
   "admission-chain": /gpu op=Exists\n.*not-ready.*\n.*unreachable/,
   crd: /\(no change\)[^]*spec:\n {2}keep: 7\n$/,
   "watch-cache": /name.\n"kept"\n"kube-root-ca.crt"\n$/,
-  "reconcile-loop": /deleted[^]*(Running.* 1\ds\n.*){2}Running.* \ds\n$/,
+  "reconcile-loop": /deleted[^]*(Running[^]*){3}scaled[^]*AGE\n.*Running.*\n$/,
   "rest-client": /guestbook +3\/3/,
   informer: /crictl ps\nNODE.*\n$/,
   resync: /No resources found/,
@@ -76,6 +76,8 @@ const ofStages: Readonly<Record<string, readonly [promise: RegExp, mutant: strin
     "seconds-for-milliseconds",
   ],
   "ownership/graph.ts": [/(Running[^]*){3}No resources found/, "edges-go-with-owner"],
+  "ownership/expectations.ts": [/ 5 +2 +\d [^]* 5 +5 +5 /, "waits-for-refused-pods"],
+  "rolling-update/server.ts": [/Terminating[^]*Here is your report\n$/, "exits-early"],
   "server-side-apply/owners.ts": [
     /"kubectl-create"(?!.*color).*font.*\n.*"kubectl-patch".*color/,
     "update-shares",
@@ -95,6 +97,8 @@ const ofStages: Readonly<Record<string, readonly [promise: RegExp, mutant: strin
 const decided: Readonly<Record<string, RegExp>> = {
   "kubelet/kubelet.ts": /changed `web`[^]*(starting a container of `web`[^]*){2}/,
   "leader-lease/leader_elector.ts": /`scheduler` stepped down[^]*`scheduler-2` started leading/,
+  "reconcile-loop/reconcile.ts": /3 wanted and 2 found, .* create 1 pod[^]*3 found, .* delete 2/,
+  "rolling-update/server.ts": /Closed the port, with 1 .*\nSent the response.\nExited, with 0 /,
   "informer/indexer.ts": /Found 3 pods.*\nNo longer lists[^]*Found 5 pods/,
   "informer/delta_fifo.ts": /`trainer` is missing from a new list/,
   "workqueue/delaying.ts": /delay of ([\d.]+) seconds[^]*to a worker, \1 seconds after/,

@@ -2,6 +2,9 @@ import { isNotFound, type Pod, type ReplicaSet, type WatchEvent } from "@reconci
 import { isReady, nameOf, newPod, type Api } from "./cluster";
 import { reconcile } from "./reconcile";
 
+/** The most pods that one pass creates or deletes. Kubernetes' BurstReplicas is 500. */
+const most = 10;
+
 /**
  * One pass of the loop: observe, compare, act. It follows pkg/controller/replicaset, but has no
  * cache. Its reads are never stale, so it need not remember which pods it has just created.
@@ -15,8 +18,10 @@ export async function sync({ pods, replicaSets }: Api): Promise<void> {
 
   const plan = reconcile(web.spec?.replicas ?? 1, active.map(nameOf));
 
-  for (let i = 0; i < plan.create; i++) await pods.create(newPod(web));
-  for (const name of plan.delete) await pods.delete(name);
+  for (let i = 0; i < Math.min(plan.create, most); i++) await pods.create(newPod(web));
+  // A plan may name any pods. Delete as many from the end, where those that are not ready are.
+  const extra = active.toReversed().slice(0, Math.min(plan.delete.length, most));
+  for (const pod of extra) await pods.delete(nameOf(pod));
   if (web.status?.replicas !== active.length)
     await replicaSets.updateStatus({ ...web, status: { replicas: active.length } });
 }

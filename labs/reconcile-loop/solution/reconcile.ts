@@ -1,12 +1,9 @@
-/** The most pods that one pass creates or deletes. Kubernetes' BurstReplicas is 500. */
-const most = 10;
-
-/** Plans how to get to `desired` pods. The last pods in `actual` are deleted first. */
+/** Plans how to get to `desired` pods. It keeps the first pods in `actual`. */
 export function reconcile(desired: number, actual: string[]) {
   const missing = desired - actual.length;
 
   return {
-    create: Math.min(Math.max(missing, 0), most),
-    delete: actual.slice(desired).slice(-most),
+    create: Math.max(missing, 0),
+    delete: actual.slice(desired),
   };
 }

@@ -1,3 +1,6 @@
+import type * as Reconcile from "@/labs/reconcile-loop/solution/reconcile";
+import type * as Expectations from "@/labs/ownership/solution/expectations";
+import type * as Server from "@/labs/rolling-update/solution/server";
 import type * as Graph from "@/labs/ownership/solution/graph";
 import type * as Finalizers from "@/labs/ownership/solution/finalizers";
 import type * as Sync from "@/labs/server-side-apply/solution/sync";
@@ -14,7 +17,22 @@ import { code, codeList, codeName, codeNames, countOf, isInDefault, type Probes 
 import { createForwarder, watchCalls, watchInstances, watchResults } from "../watch";
 
 export const controllers: Probes = {
-  "reconcile-loop": { objects: [replicaSets, pods] },
+  "reconcile-loop/reconcile.ts": {
+    objects: [replicaSets, pods],
+    attach(file: typeof Reconcile, { report }) {
+      watchCalls(file, "reconcile", ([desired, actual]) => {
+        // The student's function may change the list.
+        const found = actual.length;
+        return (plan) =>
+          report({
+            call: "reconcile",
+            subject: "plan",
+            en: `With ${desired} wanted and ${found} found, planned to create ${countOf(plan.create, "pod")} and delete ${plan.delete.length}.`,
+            zh: `想要 ${desired} 个 Pod，现有 ${found} 个：计划新建 ${plan.create} 个，删除 ${plan.delete.length} 个。`,
+          });
+      });
+    },
+  },
   "ownership/graph.ts": {
     objects: [deployments, replicaSets, pods],
     attach(file: typeof Graph, { report }) {
@@ -68,6 +86,29 @@ export const controllers: Probes = {
               });
           };
         });
+    },
+  },
+  "ownership/expectations.ts": {
+    objects: [replicaSets, pods],
+    attach(file: typeof Expectations, { report }) {
+      watchInstances(file, "Expectations", (expectations) => {
+        watchResults(expectations, "expect", (_, [key, creations, uids]) =>
+          report({
+            call: "expect",
+            en: `${code(key)} expects ${countOf(creations, "creation")} and ${countOf(uids.length, "deletion")}.`,
+            zh: `${code(key)} 期望 ${creations} 次创建、${uids.length} 次删除。`,
+          }),
+        );
+        watchResults(expectations, "satisfied", (isYes, [key]) =>
+          report({
+            call: "satisfied",
+            subject: key,
+            isYes,
+            en: `${code(key)} ${isYes ? "may act on its cache" : "must wait for its cache"}.`,
+            zh: `${code(key)} ${isYes ? "可以依据缓存行动" : "必须等缓存跟上"}。`,
+          }),
+        );
+      });
     },
   },
   "server-side-apply/sync.ts": {
@@ -126,6 +167,37 @@ export const controllers: Probes = {
             en: `The old ReplicaSet ${codeName(set)} keeps ${countOf(set.spec?.replicas ?? 0, "pod")}.`,
             zh: `旧 ReplicaSet ${codeName(set)} 保留 ${set.spec?.replicas} 个 Pod。`,
           });
+      });
+    },
+  },
+  "rolling-update/server.ts": {
+    objects: [pods],
+    attach(file: typeof Server, { report }) {
+      watchInstances(file, "Server", (server, [host]) => {
+        let inFlight = 0;
+        watchCalls(server, "onRequest", ([request]) => {
+          inFlight++;
+          report({ call: "onRequest", en: "Accepted a request.", zh: "接受了一个请求。" });
+          watchResults(request, "respond", () => {
+            inFlight--;
+            report({ call: "onRequest", en: "Sent the response.", zh: "发出了响应。" });
+          });
+        });
+        watchCalls(host, "closeListener", () =>
+          report({
+            call: "onSigterm",
+            en: `Closed the port, with ${countOf(inFlight, "request")} in flight.`,
+            zh: `关闭了端口，此时有 ${inFlight} 个在途请求。`,
+          }),
+        );
+        watchCalls(host, "exit", () =>
+          report({
+            call: "onSigterm",
+            isYes: inFlight === 0,
+            en: `Exited, with ${countOf(inFlight, "request")} in flight.`,
+            zh: `退出了进程，此时有 ${inFlight} 个在途请求。`,
+          }),
+        );
       });
     },
   },
