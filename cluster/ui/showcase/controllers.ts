@@ -122,6 +122,7 @@ export const controllers: Showcases = {
         file: "expectations.ts",
         commands: [
           "kubectl create quota room --hard=pods=2",
+          "sleep 3",
           "kubectl create deployment web --image=nginx --replicas=5",
           "sleep 1",
           "kubectl get replicasets",
@@ -130,8 +131,8 @@ export const controllers: Showcases = {
           "kubectl get replicasets",
         ],
         outcome: {
-          en: "A quota allows only two of five pods. Your code makes the controller wait for the pods that were created, but not for the refused ones. Without the quota, it reaches exactly five within seconds.",
-          zh: "配额只允许创建五个 Pod 中的两个。你的代码让控制器等待已创建的 Pod，但不等被拒绝的。配额删除之后，几秒钟内副本数就正好达到五个。",
+          en: "A quota allows only two of five pods. Your code expects no event for the refused ones, so the controller keeps trying instead of waiting for five minutes. Without the quota, it has exactly five pods within seconds.",
+          zh: "配额只允许创建五个 Pod 中的两个。你的代码不等被拒绝的 Pod 的事件，所以控制器会继续重试，而不是空等五分钟。配额删除之后，几秒钟内副本数就正好达到五个。",
         },
       },
     ],
