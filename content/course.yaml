@@ -323,7 +323,7 @@ path:
     - mission: restarts-without-errors
     - { lab: reconcile-loop, stages: [bounded] }
     - mission: pod-vanishes
-    - { lab: rolling-update, stages: [limits] }
+    - { lab: rolling-update, stages: [server, traffic] }
     - lesson: pod-diagnosis
     - mission: worker-keeps-exiting
   # Long labs alternate with short ones, and consensus comes late.
@@ -420,27 +420,25 @@ tracks:
   - id: weekend
     title: { en: A weekend tour, zh: 周末速览 }
     audience:
-      en: For anyone who uses kubectl and wonders what happens next. Visit every main component, write a few small pieces in TypeScript, and fix a live cluster.
-      zh: 适合会用 kubectl、想知道命令背后发生了什么的人。把主要组件都走一遍，用 TypeScript 写几小段，再修好一个运行中的集群。
+      en: For anyone who uses kubectl and wonders what happens next. Visit every main component, write a few small pieces in TypeScript, and reboot a node without an outage.
+      zh: 适合会用 kubectl、想知道命令背后发生了什么的人。把主要组件都走一遍，用 TypeScript 写几小段，最后在不中断服务的前提下重启一个节点。
     steps:
       - lesson: why-kubernetes
       - lab: reconcile-loop
         stages: [missing, drift, events, scaling]
       - mission: deploy
       - lesson: kubectl-apply
-      - lesson: etcd
       - lesson: apiserver-chain
-      - lab: handler-chain
-        stages: [info, filters]
+      - mission: pods-come-back
+      - lesson: etcd
       - lesson: informer
+      - mission: pod-vanishes
       - lesson: workqueue
       - lab: workqueue
-        stages: [queue]
-      - lesson: rolling-update
-      - mission: bad-release
+        stages: [queue, shutdown]
       - lesson: scheduler
       - lab: scheduler
-        stages: [filter]
+        stages: [filter, taint-count, normalize]
       - lesson: dockershim
       - lesson: kubelet
       - lab: kubelet
@@ -448,44 +446,54 @@ tracks:
       - lesson: cni
       - lesson: service
       - mission: connection-refused
+      - lesson: rolling-update
+      - mission: bad-release
+      - lab: rolling-update
+        stages: [server, traffic]
       - lesson: capstone
       - mission: lost-node
+      - mission: drain
+    ending: { mission: drain }
 
   - id: operators
     title: { en: Write operators, zh: 编写 Operator }
     audience:
-      en: For developers who write controllers. Learn what informers and work queues guarantee, then build an operator that survives crashes and conflicts.
-      zh: 适合要写控制器的开发者。先弄清 Informer 和工作队列保证了什么，再写一个经得起崩溃和写冲突的 Operator。
+      en: For developers who write controllers. Learn what informers and work queues guarantee, and how to act on a stale cache. Then build an operator, and watch it survive crashes on the cluster.
+      zh: 适合要写控制器的开发者。先弄清 Informer 和工作队列保证了什么、缓存过时了该怎么办，再写一个 Operator，看它在集群里经受崩溃的考验。
     steps:
       - lesson: why-kubernetes
       - lab: reconcile-loop
         stages: [missing, drift, events, scaling]
-      - lesson: kubectl-apply
-      - lesson: etcd
       - lesson: apiserver-chain
       - lesson: client-objects
       - mission: release-conflicts
       - lesson: workqueue
       - lab: workqueue
+      - break-it: workqueue
+      - mission: scaling-ignored
+      - lesson: etcd
       - lesson: informer
       - lab: informer
-        stages: [indexer, queue, reflector]
+        stages: [reflector, failures, queue, store, process-deltas]
+      - break-it: informer
       - lesson: resync
-      - mission: scaling-ignored
-      - lesson: admission
+      - lesson: ownership
+      - lab: ownership
+        stages: [expectations]
       - lab: reconcile-loop
         stages: [deletion, status, bounded]
+      - lesson: high-availability
       - lesson: crd-operator
-      - lab: operator
       - mission: namespace-terminating
       - mission: setting-disappears
-      - lesson: high-availability
+      - lab: operator
+    ending: { finale: operator }
 
   - id: on-call
     title: { en: Go on call, zh: 值班排障 }
     audience:
-      en: For SREs and anyone who gets paged. Learn where each component records what went wrong, and practice on incidents in a live cluster. The missions on this track are solved in the terminal.
-      zh: 适合 SRE 和要值班的工程师。了解各个组件把故障线索记在哪里，再到运行中的集群里实战排障。这条路线上的任务都在终端里完成。
+      en: For SREs and anyone who gets paged. Learn where each component records what went wrong, from DNS to silent nodes, and practice on incidents in a live cluster. The missions on this track are solved in the terminal.
+      zh: 适合 SRE 和要值班的工程师。从 DNS 到失联的节点，了解各个组件把故障线索记在哪里，再到运行中的集群里实战排障。这条路线上的任务都在终端里完成。
     steps:
       - lesson: kubectl-basics
       - mission: deploy
@@ -501,7 +509,8 @@ tracks:
       - lesson: dockershim
       - lesson: kubelet
       - mission: restarts-without-errors
-      - mission: container-never-starts
+      - lesson: node-health
+      - mission: node-drops-out
       - mission: lost-node
       - lesson: pod-diagnosis
       - mission: worker-keeps-exiting
@@ -510,7 +519,9 @@ tracks:
       - mission: requests-time-out
       - lesson: service
       - mission: connection-refused
+      - lesson: dns
       - mission: host-not-found
+      - mission: slow-payments
       - lesson: csi
       - mission: database-stays-down
       - lesson: apiserver-chain
@@ -521,13 +532,12 @@ tracks:
       - mission: nothing-can-be-deployed
       - lesson: flow-control
       - mission: flood
-      - lesson: autoscaling
-      - mission: replicas-come-and-go
       - lesson: etcd
       - lesson: high-availability
-      - mission: kubectl-times-out
       - mission: etcd-partition
+      - mission: everything-fails-at-once
       - mission: on-call
+    ending: { mission: on-call }
 
   - id: workloads
     title: { en: Run stateful and batch work, zh: 有状态与批处理负载 }
@@ -536,16 +546,19 @@ tracks:
       zh: 适合在 Kubernetes 上运行数据库和批处理作业的工程师。亲手实现负责删除、替换和统计 Pod 的控制器，弄清缓存过期、节点失联时它们还能保证什么。
     steps:
       - lesson: why-kubernetes
-      - lesson: rolling-update
+      - mission: pods-come-back
       - lesson: etcd
       - lesson: informer
+      - mission: pod-vanishes
       - lesson: ownership
       - mission: deletion-never-finishes
       - lab: ownership
+      - break-it: ownership
       - mission: cleanup-breaks-app
       - lesson: jobs
       - mission: import-never-completes
       - lab: jobs
+      - mission: too-many-job-pods
       - mission: backups-stopped
       - lesson: dockershim
       - lesson: kubelet
@@ -554,23 +567,31 @@ tracks:
       - mission: node-drops-out
       - lab: node-health
       - mission: pods-never-move
+      - lesson: rolling-update
       - lesson: statefulsets
       - mission: patch-never-arrives
       - lab: statefulsets
       - mission: duplicate-entry-numbers
+    ending: { mission: duplicate-entry-numbers }
 
   - id: traffic
     title: { en: Follow a request, zh: 追踪一个请求 }
     audience:
-      en: For engineers who debug connections. Write the cluster's DNS, a policy compiler and a gateway, and then work through two real network outages.
-      zh: 适合经常排查连接问题的工程师。亲手实现集群 DNS、网络策略编译器和网关，再处理两起源自真实事故的网络故障。
+      en: For engineers who debug connections. Release a service without losing a request, and write the cluster's DNS, a policy compiler and a gateway's routing. Then work through two real network outages.
+      zh: 适合经常排查连接问题的工程师。先做到发布时不丢请求，再亲手实现集群 DNS、网络策略编译器和网关的路由，最后处理两起源自真实事故的网络故障。
     steps:
       - lesson: why-kubernetes
+      - mission: deploy
       - lesson: dockershim
       - lesson: kubelet
+      - mission: restarts-without-errors
       - lesson: cni
       - lesson: service
       - mission: connection-refused
+      - lesson: rolling-update
+      - lab: rolling-update
+        stages: [server, traffic]
+      - mission: errors-in-every-release
       - lesson: dns
       - mission: new-name-unreachable
       - lab: dns
@@ -582,117 +603,133 @@ tracks:
       - lesson: gateway-api
       - mission: gateway-answers-404
       - lab: gateway-api
+        stages: [matches, attach, backends]
       - mission: some-payments-fail
       - mission: down-after-upgrade
       - mission: everything-fails-at-once
+    ending: { mission: everything-fails-at-once }
 
   - id: platform
     title: { en: Run a shared cluster, zh: 运营共享集群 }
     audience:
-      en: For platform teams. Learn who owns a field under GitOps and how jobs share GPUs, and then work through two real outages in which one workload harmed all others.
-      zh: 适合平台团队。弄清 GitOps 之下字段归谁所有、作业怎样共用 GPU，再处理两起源自真实事故的故障：一个负载拖垮了所有人。
+      en: For platform teams. Learn who owns a field under GitOps, who may read a Secret, and how jobs share GPUs. Then work through two real outages in which one workload harmed all others.
+      zh: 适合平台团队。弄清 GitOps 之下字段归谁所有、谁能读取 Secret、作业怎样共用 GPU，再处理两起源自真实事故的故障：一个负载拖垮了所有人。
     steps:
       - lesson: why-kubernetes
       - lesson: rolling-update
+      - mission: bad-release
       - lesson: autoscaling
+      - mission: never-scales-down
+      - lesson: etcd
       - lesson: server-side-apply
       - mission: setting-never-goes
       - lab: server-side-apply
       - mission: cleanup-commit
+      - lesson: apiserver-chain
+      - lesson: access-control
+      - mission: secrets-readable
+      - lesson: informer
+      - lesson: watch-cache
+      - mission: ghost-objects
       - lesson: scheduler
       - lesson: gpus
       - mission: idle-gpus
       - lab: gpus
-      - mission: training-never-starts
-      - lesson: etcd
-      - lesson: informer
       - lesson: scheduler-architecture
       - lesson: scheduler-framework
+      - mission: training-never-starts
       - lesson: preemption
       - mission: writes-fail-after-onboarding
-      - lesson: apiserver-chain
       - lesson: flow-control
       - mission: locked-out
+    ending: { mission: locked-out }
 
   - id: scheduler
     title: { en: Understand the scheduler, zh: 吃透调度器 }
     audience:
-      en: For platform and batch engineers who tune or extend scheduling. Write the filters, the queue and the plugin framework, and see how preemption picks its victims.
-      zh: 适合需要调优或扩展调度的平台、批处理工程师。亲手实现过滤插件、调度队列和插件框架，弄清抢占如何挑选牺牲者。
+      en: For platform and batch engineers who tune or extend scheduling. Write the filters, the queue, the cache and preemption's choice of victims, and then hand out GPUs to competing jobs.
+      zh: 适合需要调优或扩展调度的平台、批处理工程师。亲手实现过滤插件、调度队列、缓存和抢占时牺牲者的选择，最后为互相争抢的作业分配 GPU。
     steps:
       - lesson: why-kubernetes
-      - lesson: kubectl-apply
       - lesson: scheduler
-      - lab: scheduler
       - mission: pods-stay-pending
-      - mission: zone-without-replica
+      - lab: scheduler
+        stages: [filter, taint-count, normalize, fit, total, select, message, neighbours]
+      - break-it: scheduler
+      - mission: pending-with-room
       - lesson: etcd
       - lesson: informer
+      - mission: zone-without-replica
       - lesson: scheduler-architecture
       - lab: scheduling-queue
-        stages: [order, backoff, events]
+        stages: [order, backoff, events, flight, cache, binding]
       - lesson: scheduler-framework
-      - lab: scheduling-framework
-        stages: [filter, reserve, cycle]
       - lesson: preemption
       - lab: preemption
-        stages: [cost, victims, choice]
+        stages: [cost, victims]
       - mission: drain
       - mission: wrong-pod-preempted
+      - lesson: gpus
+      - mission: training-never-starts
+      - lab: gpus
+    ending: { demonstration: gpus }
 
   - id: node
     title: { en: Understand the node, zh: 吃透节点 }
     audience:
-      en: For engineers who work on runtimes, networking or storage. Follow a pod from its spec to running containers with an IP address and a disk.
-      zh: 适合从事容器运行时、网络或存储的工程师。跟着一个 Pod，看它怎样从一份 spec 变成有 IP、有磁盘的容器。
+      en: For engineers who work on runtimes, networking or storage. Write the code that starts a pod and gives it a container, an IP address and a disk. Then watch one pod run on your node.
+      zh: 适合从事容器运行时、网络或存储的工程师。亲手写出启动 Pod 的代码，为它提供容器、IP 地址和磁盘，最后看着一个 Pod 在你的节点上跑起来。
     steps:
       - lesson: why-kubernetes
       - lesson: kubectl-apply
+      - mission: deploy
       - lesson: dockershim
       - lesson: kubelet
       - mission: restarts-without-errors
       - lab: kubelet
-        stages: [restarts, actions, init, probes, phase, conditions, sync]
+        stages: [restarts, actions, sync, loop]
+      - mission: killed-despite-probes
       - lesson: cri
+      - mission: container-never-starts
       - lab: cri
-        stages: [reference, layers]
+        stages: [layers, bundle, runtime]
       - lesson: cni
       - lab: cni
-        stages: [ranges, addresses, bridge]
+        stages: [ranges, addresses, bridge, cleanup, checks, routes]
       - lesson: service
       - mission: connection-refused
       - lab: kube-proxy
-        stages: [endpoints, affinity, policies]
+        stages: [endpoints, policies, addresses, updates]
+      - mission: one-pod-does-all
       - lesson: csi
       - mission: restore-stays-pending
       - lab: csi
-        stages: [create, refuse, attach, stage, publish]
-      - lesson: scheduler
-      - lesson: pod-diagnosis
-      - mission: stuck-pod
+    ending: { finale: node }
 
   - id: consensus
     title: { en: Build consensus, zh: 实现共识算法 }
     audience:
-      en: For students of distributed systems. Write Raft and a versioned store, run them under crashes and network partitions, and elect a leader with a lease.
-      zh: 适合学习分布式系统的人。实现 Raft 和多版本存储，让它们经受崩溃和网络分区的考验，再用租约完成选主。
+      en: For students of distributed systems. Write a versioned store with watches, then Raft, and elect a leader with a lease. Test them under crashes and network partitions.
+      zh: 适合学习分布式系统的人。实现支持 watch 的多版本存储和 Raft，再用租约完成选主，并让它们经受崩溃和网络分区的考验。
     steps:
       - lesson: why-kubernetes
       - lesson: etcd
       - lab: mvcc-store
-        stages: [index, store, compaction, txn]
+        stages: [store, watch, index, compaction, txn]
       - lesson: raft-election
       - lab: raft-election
+      - break-it: raft-election
       - mission: kubectl-times-out
       - lesson: raft-log
       - lab: raft-log
+        stages: [follower, progress, leader, apply]
       - mission: etcd-maintenance
       - lesson: high-availability
-      - lab: leader-lease
-        stages: [quorum, lock, acquire, lead]
-      - lesson: zookeeper
       - mission: etcd-partition
+      - lab: leader-lease
+        stages: [lock, acquire, lead, release, cluster]
       - mission: standby-never-leads
+    ending: { demonstration: leader-lease }
 
 # A student who finished a released track stays finished. Each track is here in its shortest released version:
 # whoever finished another version has done these steps too.

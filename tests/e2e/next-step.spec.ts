@@ -184,7 +184,7 @@ test("a track says where the student is, from its first step to its finale", asy
 
   await test.step("a mission has its step too, and a page outside the track has none", async () => {
     await page.goto("/en/missions/release-conflicts");
-    await expect(page.getByRole("link", { name: /^Step 7 of 20/ })).toBeInViewport();
+    await expect(page.getByRole("link", { name: /^Step 5 of 22/ })).toBeInViewport();
     await page.goto("/en/learn/helm");
     await expect(page.getByRole("link", { name: /^Module \d/ })).toBeVisible();
     await expect(page.getByRole("link", { name: /^Step \d/ })).toHaveCount(0);

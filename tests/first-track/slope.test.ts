@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { milestoneStages } from "@/lib/contract/stages";
 import { countStageLines } from "@/scripts/shared/stage-size/stage-lines";
-import { centralLabs, firstTrack } from "./track";
+import { centralLabs } from "./track";
 
 const labs = centralLabs.map((lab) => ({
   ...lab,
@@ -24,9 +24,4 @@ it("asks for at most 700 lines in the six central labs", () => {
   expect(labs).toHaveLength(6);
   const total = labs.flatMap(({ lines }) => lines).reduce((sum, count) => sum + count);
   expect(total).toBeLessThanOrEqual(700);
-});
-
-it("has at most two lessons in a row", () => {
-  const kinds = firstTrack.steps.map(({ kind }) => kind).join();
-  expect(kinds).not.toContain("lesson,lesson,lesson");
 });

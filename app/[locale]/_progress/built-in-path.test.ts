@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { labsOf, missionsOf, readyLessons } from "@/lib/content";
+import { stepKeysOf } from "@/lib/content/read/default-path";
 import { openBuilt } from "@/lib/content/store/built";
 import { stepsOf, type Step } from "./next-step";
 import { studyPlan } from "./study-plan";
@@ -43,6 +44,8 @@ describe("following the next step through the built-in course", () => {
   });
 
   it("reaches nothing before what it builds on", () => {
+    // tests/tracks proves that the stages of the path's start need no others.
+    const start = course.path!.start.flatMap((step) => stepKeysOf(step, lessons));
     const pairs = [
       ...lessons.flatMap(({ id, assumes }) =>
         assumes.map((need) => [`lesson:${need}`, `lesson:${id}`]),
@@ -51,7 +54,8 @@ describe("following the next step through the built-in course", () => {
         ...assumes.map((need) => [`lesson:${need}`, `lab:${id}`]),
         ...stages
           .slice(1)
-          .map((stage, n) => [`lab:${id}/${stages[n]?.id}`, `lab:${id}/${stage.id}`]),
+          .map((stage, n) => [`lab:${id}/${stages[n]?.id}`, `lab:${id}/${stage.id}`])
+          .filter(([before = "", key = ""]) => start.includes(before) || !start.includes(key)),
         ...labsOf(
           lessons.filter(
             (each) => assumes.includes(each.id) && !each.labs.some((lab) => lab.id === id),

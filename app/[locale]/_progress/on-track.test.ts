@@ -128,8 +128,8 @@ it("keeps a lab's earlier step until the reader gets to the later one", () => {
     return labOnTrack(plan, having("operators", done), "reconcile-loop");
   };
   expect(placeAfter("lab:reconcile-loop/scaling")).toMatchObject({ number: 2, isDone: true });
-  expect(placeAfter("lesson:admission")).toMatchObject({ number: 15, isDone: false });
-  expect(placeAfter("lab:reconcile-loop/bounded")).toMatchObject({ number: 15, isDone: true });
+  expect(placeAfter("lab:ownership/expectations")).toMatchObject({ number: 17, isDone: false });
+  expect(placeAfter("lab:reconcile-loop/bounded")).toMatchObject({ number: 17, isDone: true });
 });
 
 it.each(["", "removed", "constructor"])("has no place and no ending on the track %j", (track) => {

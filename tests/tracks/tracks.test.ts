@@ -1,0 +1,78 @@
+import { describe, expect, it } from "vitest";
+import { inCluster } from "@/app/[locale]/labs/[lab]/in-cluster";
+import { finishedFiles } from "@/lib/contract/mix";
+import { readManifest } from "@/scripts/shared/built-labs";
+import { course, listLabSteps } from "./steps";
+
+const lessons = course.modules.flatMap((module) => module.lessons);
+const journeys = [...course.tracks, { id: "default path", steps: course.path!.start }].map(
+  ({ id, steps }) => {
+    // A lab's last step has the stages of all its steps.
+    const stagesByLab = new Map(listLabSteps(steps).map(({ lab, stages }) => [lab, stages]));
+    return { id, steps, stagesByLab };
+  },
+);
+
+describe.each(journeys)("$id", ({ steps, stagesByLab }) => {
+  const labs = [...stagesByLab].map(([id, stages]) => ({ manifest: readManifest(id)!, stages }));
+
+  it("has no stage over 40 minutes", () => {
+    const long = labs.flatMap(({ manifest, stages }) =>
+      stages.filter((id) => manifest.stages[id]! > 40).map((id) => `${manifest.id}/${id}`),
+    );
+    expect(long).toEqual([]);
+  });
+
+  it("reaches a demonstration of the student's code in each lab", async () => {
+    for (const { manifest, stages } of labs) {
+      const finished = finishedFiles(manifest, stages);
+      const offer = await inCluster(manifest.id, "en");
+      const shown = offer?.shownFiles.filter((file) => finished.includes(file)) ?? [];
+      expect.soft(shown, manifest.id).not.toEqual([]);
+    }
+  });
+
+  it("has at most two lessons in a row", () => {
+    expect(steps.map(({ kind }) => kind).join()).not.toContain("lesson,lesson,lesson");
+  });
+
+  it("takes no stage of the informer without the stage that uses its code", () => {
+    const users = { reflector: "relist", tombstones: "relist", store: "process-deltas" };
+    const stages = stagesByLab.get("informer") ?? [];
+    const unused = Object.entries(users).filter(
+      ([stage, user]) => stages.includes(stage) && !stages.includes(user),
+    );
+    expect(unused).toEqual([]);
+  });
+});
+
+it("gives every track an ending", () => {
+  expect(course.tracks.filter(({ ending }) => !ending).map(({ id }) => id)).toEqual([]);
+});
+
+it("teaches the authors of operators the relist and stale caches", () => {
+  const { stagesByLab } = journeys.find(({ id }) => id === "operators")!;
+  expect(stagesByLab.get("informer")).toEqual(expect.arrayContaining(["relist", "process-deltas"]));
+  expect(stagesByLab.get("ownership")).toContain("expectations");
+});
+
+const listOnTracks = (kind: string) =>
+  course.tracks.flatMap(({ steps }) => steps.flatMap((step) => (step.kind === kind ? step.id : [])));
+
+it("has every mission with a bug in Kubernetes itself on a track", () => {
+  const missions = lessons.flatMap((lesson) => lesson.missions);
+  const bugHunts = missions.filter(({ needsCode }) => needsCode).map(({ id }) => id);
+  expect(bugHunts).not.toEqual([]);
+  expect(listOnTracks("mission")).toEqual(expect.arrayContaining(bugHunts));
+});
+
+it('has "Break it" on a track, if a track takes the stages of one of its bugs', () => {
+  const reachable = lessons
+    .flatMap((lesson) => lesson.labs)
+    .filter(({ id, breakIt }) =>
+      journeys.some(({ stagesByLab }) =>
+        breakIt?.stagesByBug.some((bug) => bug.every((stage) => stagesByLab.get(id)?.includes(stage))),
+      ),
+    );
+  expect(new Set(listOnTracks("break-it"))).toEqual(new Set(reachable.map(({ id }) => id)));
+});
