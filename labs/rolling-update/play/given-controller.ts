@@ -22,7 +22,7 @@ export function syncOneUpdate({ deployment, replicaSets }: Observed): Writes {
   const desired = sizeOf(deployment);
   const isComplete = availableOf(newSet) === desired && sum(oldSets, sizeOf) === 0;
   const reason = isComplete ? "NewReplicaSetAvailable" : "ReplicaSetUpdated";
-  const conditions = [{ type: "Progressing", status: "True", reason }];
+  const conditions = [{ type: "Progressing", status: "True" as const, reason }];
   return {
     create: found ? [] : [newSet],
     update: deployment.spec?.paused ? [] : resizeSets(deployment, newSet, oldSets),
