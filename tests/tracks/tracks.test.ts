@@ -57,7 +57,9 @@ it("teaches the authors of operators the relist and stale caches", () => {
 });
 
 const listOnTracks = (kind: string) =>
-  course.tracks.flatMap(({ steps }) => steps.flatMap((step) => (step.kind === kind ? step.id : [])));
+  course.tracks.flatMap(({ steps }) =>
+    steps.flatMap((step) => (step.kind === kind ? step.id : [])),
+  );
 
 it("has every mission with a bug in Kubernetes itself on a track", () => {
   const missions = lessons.flatMap((lesson) => lesson.missions);
@@ -71,7 +73,9 @@ it('has "Break it" on a track, if a track takes the stages of one of its bugs', 
     .flatMap((lesson) => lesson.labs)
     .filter(({ id, breakIt }) =>
       journeys.some(({ stagesByLab }) =>
-        breakIt?.stagesByBug.some((bug) => bug.every((stage) => stagesByLab.get(id)?.includes(stage))),
+        breakIt?.stagesByBug.some((bug) =>
+          bug.every((stage) => stagesByLab.get(id)?.includes(stage)),
+        ),
       ),
     );
   expect(new Set(listOnTracks("break-it"))).toEqual(new Set(reachable.map(({ id }) => id)));
