@@ -8,8 +8,9 @@ import { hasBegun } from "./status";
 const lookAgain: Result = { requeueAfter: 500 };
 
 /**
- * Takes the next step towards the members that are wanted. etcd's list of members is changed first when one comes, and first when one goes. So it
- * says of every half-done step which way to go on.
+ * Stage 3. Takes the next step toward the desired members. etcd's member list changes first, both
+ * when a member joins and when it leaves. So the list tells a later pass how to finish a half-done
+ * step.
  */
 export async function reconcileMembers(
   api: Api,
@@ -18,15 +19,18 @@ export async function reconcileMembers(
 ): Promise<Result> {
   const { members, claims, pods } = seen;
 
-  // A pod that does not start in the old version may do so in the wanted one.
+  // Stage 7: a pod that does not start in the old version may start in the desired one.
   for (const pod of pods.values())
     if (!isReady(pod) && !isUpToDate(cluster, pod)) {
       await remove(api.pods, pod);
       return lookAgain;
     }
+  // Stage 2: no member responds until the first one has started.
   if (members === undefined) return startMembers(api, cluster, seen);
 
+  // Stage 4: a pod or a claim without a member is left over.
   const left = [...pods.keys(), ...claims.keys()].find((name) => !byName(members, name));
+  // Stage 4: its member has left etcd, so it can be deleted.
   if (left !== undefined) {
     await remove(api.pods, pods.get(left));
     await remove(api.claims, claims.get(left));
@@ -34,6 +38,7 @@ export async function reconcileMembers(
   }
 
   for (const member of withDisksFirst(members, seen)) {
+    // Stage 6: a member that has run, and has no claim, has lost its disk.
     if (member.started && !claims.has(member.name) && (await isGone(api.claims, member.name))) {
       await api.etcd.memberRemove(member.id);
       return lookAgain;
@@ -42,6 +47,7 @@ export async function reconcileMembers(
   }
 
   const { size } = cluster.spec;
+  // Stage 4: a member leaves etcd first, and a later pass deletes its pod and its claim.
   if (members.length > size) {
     const last = members.findLast(({ healthy }) => !healthy) ?? members.at(-1);
     await api.etcd.memberRemove(last?.id ?? "");
@@ -57,10 +63,11 @@ export async function reconcileMembers(
     await api.etcd.memberAddAsLearner(freeName(cluster, members));
     return lookAgain;
   }
+  // Stage 7: all members are healthy here.
   return upgrade(api, cluster, seen, members);
 }
 
-/** While no member answers: the first one begins the database, and later there are only pods to be started again. */
+/** Stages 2 and 6. While no member responds, this starts the first one, or restarts the pods of an existing database. */
 export async function startMembers(api: Api, cluster: EtcdCluster, seen: Seen): Promise<Result> {
   if (hasBegun(cluster))
     for (const name of seen.claims.keys()) await start(api, cluster, seen, name, "existing");
@@ -106,7 +113,7 @@ async function remove<T extends KubernetesObject>(
     await client.delete(name, { preconditions: { uid } });
 }
 
-/** Whether an object that is missing in the cache is really missing. */
+/** Stage 9. Whether an object that is missing in the cache is really missing. */
 async function isGone<T extends KubernetesObject>(
   client: ResourceInterface<T>,
   name: string,
@@ -120,7 +127,7 @@ async function isGone<T extends KubernetesObject>(
   }
 }
 
-/** etcd needs a majority to remove a member that lost its disk, so the members that only lack a pod must get it first. */
+/** Stage 6. etcd needs a majority to remove a member that lost its disk, so the members that only lack a pod must get it first. */
 function withDisksFirst(members: readonly Member[], { claims }: Seen): Member[] {
   const withDisk = members.filter(({ name }) => claims.has(name));
   return [...withDisk, ...members.filter((member) => !withDisk.includes(member))];

@@ -15,7 +15,9 @@ export async function reconcile(api: Api, name: string): Promise<Result> {
     return undefined;
   });
   if (cluster === undefined) return {};
+  // Stage 8: the finalizer decides what kind of pass this is.
   const { deletionTimestamp, finalizers = [] } = cluster.metadata ?? {};
+  // Stage 8: the finalizer is added before anything is created.
   if (deletionTimestamp === undefined && !finalizers.includes(finalizer)) {
     await setFinalizers(api, cluster, [...finalizers, finalizer]);
     // That is a change, and so leads to the next pass.
@@ -23,9 +25,11 @@ export async function reconcile(api: Api, name: string): Promise<Result> {
   }
 
   const seen = await look(api, cluster);
+  // Stage 8: a cluster that is being deleted only needs its backup.
   if (deletionTimestamp !== undefined) return finalize(api, cluster, seen);
 
   if (seen.service === undefined) await api.services.create(ownedBy(cluster, newService(cluster)));
+  // Stage 5: the status comes first, because the next call may throw.
   await reportStatus(api, cluster, seen);
   return reconcileMembers(api, cluster, seen);
 }

@@ -37,7 +37,7 @@ function statusOf(
     lastTransitionTime: now,
     observedGeneration,
   });
-  // Once true, it stays: from then on there are data that could be lost.
+  // Stage 6: this condition stays true, because there is now data that could be lost.
   if (isAvailable && !hasCondition(conditions, "BootstrapComplete"))
     setStatusCondition(conditions, {
       type: "BootstrapComplete",
@@ -50,7 +50,7 @@ function statusOf(
   return { ...status, observedGeneration, memberCount: members.length, conditions };
 }
 
-/** Whether there has ever been a database. */
+/** Stage 6. Whether there has ever been a database. */
 export function hasBegun({ status }: EtcdCluster): boolean {
   return hasCondition(status?.conditions ?? [], "BootstrapComplete");
 }
