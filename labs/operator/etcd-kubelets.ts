@@ -12,7 +12,7 @@ import type { StoredObjects } from "@/labs/world/apiserver/stored-objects";
 const pace = { starts: 200, crashLoop: 1_000 };
 
 /** The program in the pods. */
-interface Etcd {
+export interface Etcd {
   /** The names or images of the pods that do not start. */
   readonly stuck: ReadonlySet<string>;
   isRunning(podUid: string): boolean;
@@ -90,14 +90,21 @@ export class EtcdKubelets {
     );
   }
 
-  /** The uid of the claim that the pod uses; undefined if there is none. */
-  #claimOf({ spec }: Pod): string | undefined {
-    const wanted = spec?.volumes?.find((volume) => volume.persistentVolumeClaim);
-    const claim = this.#objects
-      .of<PersistentVolumeClaim>("persistentvolumeclaims")
-      .find(({ metadata }) => metadata?.name === wanted?.persistentVolumeClaim?.claimName);
-    return claim?.metadata?.uid;
+  #claimOf(pod: Pod): string | undefined {
+    return findClaim(pod, this.#objects.of<PersistentVolumeClaim>("persistentvolumeclaims"));
   }
+}
+
+/** Returns the uid of the claim that a pod uses, or undefined if that doesn't exist. */
+export function findClaim(
+  { spec }: Pod,
+  claims: readonly PersistentVolumeClaim[],
+): string | undefined {
+  const wanted = spec?.volumes?.find((volume) => volume.persistentVolumeClaim);
+  const claim = claims.find(
+    ({ metadata }) => metadata?.name === wanted?.persistentVolumeClaim?.claimName,
+  );
+  return claim?.metadata?.uid;
 }
 
 export function withUid<T extends KubernetesObject>(

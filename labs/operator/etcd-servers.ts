@@ -1,12 +1,13 @@
 import { RpcError, type Clock, type PersistentVolumeClaim, type Pod } from "@reconcile/api";
-import type { ApiClient } from "@/labs/world/apiserver/client";
-import type { ObjectStore } from "@/labs/world/apiserver/object-store";
-import { StoredObjects } from "@/labs/world/apiserver/stored-objects";
-import { EtcdKubelets, withUid } from "./etcd-kubelets";
+import type { StoredObjects } from "@/labs/world/apiserver/stored-objects";
+import { withUid, type Etcd, type EtcdKubelets } from "./etcd-kubelets";
 import type { EtcdClient, Member } from "./starter/cluster";
 
 /** How long a new member takes to copy the data, in ms. */
 const copyTime = 400;
+
+type Objects = Pick<StoredObjects, "of">;
+type Kubelets = Pick<EtcdKubelets, "plan">;
 
 /** Members that know of each other. There should be one such group. */
 interface Database {
@@ -58,8 +59,8 @@ export class EtcdServers implements EtcdClient {
   readonly starts: string[] = [];
   /** Members whose pods do not start: their node is away, or their image. */
   readonly stuck = new Set<string>();
-  readonly #kubelets: EtcdKubelets;
-  readonly #objects: StoredObjects;
+  readonly #kubelets: Kubelets;
+  readonly #objects: Objects;
   readonly #clock: Clock;
   readonly #onChange: () => void;
   /** By the uid of the claim. */
@@ -70,11 +71,17 @@ export class EtcdServers implements EtcdClient {
   #leader: MemberRecord | undefined;
   #ids = 0;
 
-  constructor(client: ApiClient, store: ObjectStore, clock: Clock, onChange: () => void) {
-    this.#objects = new StoredObjects(store);
+  /** Call {@link tell} after each change to the objects. @param createKubelets returns what starts etcd in the pods */
+  constructor(
+    objects: Objects,
+    clock: Clock,
+    onChange: () => void,
+    createKubelets: (etcd: Etcd) => Kubelets,
+  ) {
+    this.#objects = objects;
     this.#clock = clock;
     this.#onChange = onChange;
-    this.#kubelets = new EtcdKubelets(client, this.#objects, clock, {
+    this.#kubelets = createKubelets({
       stuck: this.stuck,
       isRunning: (uid) => this.#servers.has(uid),
       start: (pod, claim) => {
@@ -84,7 +91,6 @@ export class EtcdServers implements EtcdClient {
         return refusal;
       },
     });
-    store.follow("etcd-servers", this);
   }
 
   readonly revision = Infinity;
@@ -216,6 +222,10 @@ export class EtcdServers implements EtcdClient {
     if (owner === undefined) return "empty";
     if (owner.database !== this.#databases[0]) return "another database";
     return owner.database.members.includes(owner.member) ? "data" : "of a removed member";
+  }
+
+  nameMember(id: string): string | undefined {
+    return this.#databases[0]?.members.find((member) => member.id === id)?.name;
   }
 
   get names(): string[] {

@@ -2,7 +2,6 @@ import {
   getControllerOf,
   newServiceUnavailable,
   RpcError,
-  StatusError,
   type AsyncComponent,
   type Capabilities,
   type Json,
@@ -13,8 +12,8 @@ import {
 import type { ResourcePath } from "@/labs/world/apiserver/client";
 import { RpcClient } from "@/labs/world/rpc/rpc";
 import { RemoteApi } from "@/labs/world/world";
-import { errorsIn, passedOn } from "@/labs/world/rejections";
 import type * as solution from "./solution";
+import { isFailedRequest } from "./failed-request";
 import { ObjectCache } from "./object-cache";
 import type { Api, EtcdClient } from "./starter/cluster";
 
@@ -150,13 +149,7 @@ export class OperatorProcess implements AsyncComponent {
         result?.requeueAfter === undefined ? "done" : `again in ${result.requeueAfter} ms`;
       this.#hooks.onPass(undefined);
     } catch (error) {
-      // What is no answer of a server is a mistake in the code, and ends the test.
-      if (
-        !passedOn(error, StatusError) &&
-        !passedOn(error, RpcError) &&
-        !errorsIn(error).some(isBroken)
-      )
-        throw error;
+      if (!isFailedRequest(error)) throw error;
       this.#addAfter(name, retryDelay);
       this.#last = (error as Error).message;
       this.#hooks.onPass((error as Error).message);
@@ -200,7 +193,3 @@ export class OperatorProcess implements AsyncComponent {
 }
 
 const nameIn = (object: unknown): string => (object as KubernetesObject).metadata?.name ?? "";
-
-function isBroken(error: unknown): boolean {
-  return error instanceof Error && error.name === "ConnectionError";
-}

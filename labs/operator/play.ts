@@ -15,6 +15,7 @@ import { StoredObjects } from "@/labs/world/apiserver/stored-objects";
 import { timestamp } from "@/labs/world/apiserver/timestamp";
 import { RpcServer } from "@/labs/world/rpc/rpc";
 import { World } from "@/labs/world/world";
+import { EtcdKubelets } from "./etcd-kubelets";
 import { EtcdServers } from "./etcd-servers";
 import { etcdService, OperatorProcess, type OperatorModules } from "./operator-process";
 import { etcdClusterKind, type EtcdCluster } from "./starter/cluster";
@@ -82,9 +83,15 @@ export class OperatorPlay {
       runsPods: { pace: { starts: Infinity, getsReady: Infinity, ends: 200 } },
     });
     this.#objects = new StoredObjects(this.world.store);
-    this.etcd = new EtcdServers(this.world.client, this.world.store, sim.clock, () => {
-      if (etcd.running) etcd.observe();
-    });
+    this.etcd = new EtcdServers(
+      this.#objects,
+      sim.clock,
+      () => {
+        if (etcd.running) etcd.observe();
+      },
+      (program) => new EtcdKubelets(this.world.client, this.#objects, sim.clock, program),
+    );
+    this.world.store.follow("etcd-servers", this.etcd);
     const etcd = sim.spawn("etcd", (cap) => new RpcServer(cap, { [etcdService]: this.etcd }), {
       observe: () => this.#show(),
     });
