@@ -50,11 +50,22 @@ export class DecisionLog {
       probes[`${lab}/${file}`]!.attach?.(exports, {
         ...{ now, process, followsInformer },
         loadFile: (name) => load(moduleId(lab, name)),
-        report: ({ call, en, zh, isYes, violation, tag }) => {
+        report: ({ call, en, zh, isYes, violation, tag, stack }) => {
           // The decisions of a part's other files are shown only if they break a rule.
           if (!isListed && !violation) return;
           const own = replacement && this.#supervisor.findFunction(lab, file, call);
-          const decision = { lab, file, call, ...own, isYes, violation, text: { en, zh } };
+          const at = stack && this.#supervisor.findLine(stack);
+          const exact = at?.lab === lab && at.file === file ? at : undefined;
+          const decision = {
+            lab,
+            file,
+            call,
+            ...own,
+            ...exact,
+            isYes,
+            violation,
+            text: { en, zh },
+          };
           this.entries.push({ ...decision, tag, part: part.id, time: now(), process: process() });
         },
       });

@@ -86,6 +86,12 @@ export class Supervisor {
     return [...new Map(calls.map((call) => [call.file, call])).values()];
   }
 
+  /** Call this when a process is killed on purpose, because the calls in it never return. */
+  forgetWaiting(lab: string): void {
+    for (const [promise, call] of this.#unsettled)
+      if (call.lab === lab) this.#unsettled.delete(promise);
+  }
+
   /** @param from the function that it left, for browsers whose stack traces name no file */
   noteError(error: unknown, from?: CodeLine): void {
     if (this.problem || this.#isExpected(error)) return;

@@ -27,7 +27,7 @@ self.addEventListener("unhandledrejection", (event) => {
 });
 
 async function play({ finale: id, own = {}, ...choice }: FinaleRequest): Promise<Chapter> {
-  finale ??= new Finale(scripts[id]!, { kit, drain }, own);
+  finale ??= new Finale(scripts[id], { kit, drain }, own);
   return finale.play(choice);
 }
 

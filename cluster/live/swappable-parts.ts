@@ -99,3 +99,6 @@ export const swappableParts: readonly SwappablePart[] = [
   part("resync", "library", "Shared informer", "共享 Informer", [...clients, "apiserver"]),
   part("leader-lease", "library", "Leader election", "选主", ["controller-manager", "scheduler"]),
 ];
+
+/** The labs whose references the cluster has in compiled form. The operator runs only in its finale. */
+export const linkedLabs: readonly string[] = [...swappableParts.map(({ lab }) => lab), "operator"];

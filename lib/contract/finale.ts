@@ -20,9 +20,9 @@ export const finales = {
   operator: {
     path: "/labs/cluster/finale/operator",
     parts: {
-      informer: { informer: ["reflector.ts", "backoff.ts", "delta_fifo.ts", "process_deltas.ts"] },
-      workqueue: { workqueue: ["queue.ts", "rate_limiters.ts"] },
-      operator: { operator: [] },
+      informer: { informer: ["reflector.ts", "delta_fifo.ts", "process_deltas.ts"] },
+      workqueue: { workqueue: ["queue.ts", "delaying.ts"] },
+      operator: { operator: ["owned.ts", "status.ts", "operator.ts", "members.ts"] },
     },
   },
   node: {

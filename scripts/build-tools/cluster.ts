@@ -2,7 +2,7 @@
 import path from "node:path";
 import * as api from "@reconcile/api";
 import { bundle } from "@/lib/config/bundle.mjs";
-import { swappableParts } from "@/cluster/live/swappable-parts";
+import { linkedLabs } from "@/cluster/live/swappable-parts";
 import type { LabWithMilestone } from "@/lib/contract/mix";
 import type { CompiledFor } from "@/lib/grader/compile";
 import { labIds, readLab, type LabSources } from "@/lib/lab-folder/sources";
@@ -48,7 +48,7 @@ async function bundleWorker(entry: string): Promise<string> {
 // An instructor's own course may leave out the built-in labs.
 const present = labIds(root);
 const labs = await Promise.all(
-  swappableParts.filter(({ lab }) => present.includes(lab)).map(({ lab }) => readLab(root, lab)),
+  linkedLabs.filter((lab) => present.includes(lab)).map((lab) => readLab(root, lab)),
 );
 await publishCluster(root, {
   contents: await buildKit(root, labs),

@@ -96,6 +96,10 @@ export function linkRaft(table: ModuleTable, replacements: Replacements): RaftPr
   };
 }
 
+/** Evaluates one module that the cluster's programs don't import, such as a file of the operator lab. */
+export const linkModule = (table: ModuleTable, replacements: Replacements, id: string): object =>
+  evaluate(table, replacements, id);
+
 /** The kit's copy of an npm package, which behaves the same in Node, a browser and the server's sandbox. */
 export const linkLibrary = (table: ModuleTable, name: string): object => evaluate(table, {}, name);
 

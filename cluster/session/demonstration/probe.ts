@@ -19,6 +19,8 @@ export interface Finding extends Text, Pick<Decision, "call" | "isYes" | "violat
   readonly isRoutine?: boolean;
   /** A script finds the decision by this, to tell what happened in a run. */
   readonly tag?: string | undefined;
+  /** An error that was created during the decision. The finale shows its line, instead of the function's first. */
+  readonly stack?: Error;
 }
 
 export interface ProbeContext {

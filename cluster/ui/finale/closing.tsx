@@ -1,7 +1,7 @@
 import { Download } from "lucide";
 import { useState, type ReactNode } from "react";
 import { labsOf, type Part } from "@/cluster/finale/outline";
-import type { Chapter } from "@/cluster/finale/protocol";
+import type { Chapter, Stop } from "@/cluster/finale/protocol";
 import type { SourceFiles } from "@/lib/contract/report";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { Button } from "@/lib/ui/primitives/button";
@@ -91,12 +91,16 @@ export function Closing({ chapters, toSummary, freeCluster }: Props): ReactNode 
   );
 }
 
+const breaksRule = ({ decisions }: Stop): boolean => decisions.some(({ violation }) => violation);
+
 function PartRow({ part, chapters }: Pick<Props, "chapters"> & { readonly part: Part }): ReactNode {
   const { words: all, locale, labs, running } = useFinale();
   const words = all.closing;
   const stops = chapters
     .flatMap((chapter) => chapter.stops)
     .filter((stop) => stop.part === part.id);
+  // Several chapters may have the same stop.
+  const deeds = new Map(stops.map((stop) => [`${stop.title.en} ${breaksRule(stop)}`, stop]));
   const deeper = labsOf(part).flatMap((lab) => labs[lab]?.deeper ?? []);
   return (
     <li>
@@ -110,10 +114,10 @@ function PartRow({ part, chapters }: Pick<Props, "chapters"> & { readonly part: 
         <p className={styles.role}>{part.role[locale]}</p>
         {stops.length > 0 && <h4>{words.inRun}</h4>}
         <ul className={styles.deeds}>
-          {stops.map(({ title, decisions }, index) => (
-            <li key={index}>
-              {inlineMarkup(title[locale])}
-              {decisions.some(({ violation }) => violation) && <strong>{all.brokeRule}</strong>}
+          {[...deeds].map(([key, stop]) => (
+            <li key={key}>
+              {inlineMarkup(stop.title[locale])}
+              {breaksRule(stop) && <strong>{all.brokeRule}</strong>}
             </li>
           ))}
         </ul>

@@ -16,6 +16,7 @@ import {
 } from "@/cluster/live/linker/link";
 import { moduleId } from "@/cluster/live/linker/module-id";
 import { mistakes } from "@/cluster/live/mistakes";
+import { swappableParts } from "@/cluster/live/swappable-parts";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { LabSources } from "@/lib/lab-folder/sources";
 import { callLines } from "./call-lines";
@@ -133,6 +134,9 @@ export function compileChangedFiles({ definition, solution }: LabSources, files:
   );
 }
 
+const isSwappable = ({ definition }: LabSources): boolean =>
+  swappableParts.some(({ lab }) => lab === definition.id);
+
 /** @param named each `lab/mutant`, with a file that names it */
 export async function compileBugs(
   named: readonly (readonly [bug: string, file: string])[],
@@ -140,7 +144,7 @@ export async function compileBugs(
 ): Promise<Kit["bugs"]> {
   const bugs = named.map(async ([bug, file]) => {
     const [id, mutant] = bug.split("/");
-    const lab = labs.find(({ definition }) => definition.id === id);
+    const lab = labs.filter(isSwappable).find(({ definition }) => definition.id === id);
     if (!lab) throw new Error(`${file}: the lab "${id}" is not one of the cluster's parts.`);
     return [bug, await compileMutant(lab, mutant, file)] as const;
   });
@@ -151,13 +155,15 @@ export async function buildKit(
   root: string,
   labs: readonly LabSources[],
 ): Promise<Omit<Kit, "version">> {
-  const wrong = labs.map(
-    async (lab) =>
-      [
-        lab.definition.id,
-        await compileMutant(lab, mistakes[lab.definition.id]?.mutant, "cluster/live/mistakes"),
-      ] as const,
-  );
+  const wrong = labs
+    .filter(isSwappable)
+    .map(
+      async (lab) =>
+        [
+          lab.definition.id,
+          await compileMutant(lab, mistakes[lab.definition.id]?.mutant, "cluster/live/mistakes"),
+        ] as const,
+    );
   return {
     bugs: await compileBugs([...missionBugs(root)], labs),
     mistakes: Object.fromEntries(await Promise.all(wrong)),

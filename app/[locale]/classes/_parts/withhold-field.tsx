@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { swappableParts } from "@/cluster/ui/parts";
+import { linkedLabs } from "@/cluster/ui/parts";
 import type { Assignment } from "@/lib/classes/model/assignments";
 import { labItem } from "@/lib/classes/model/item";
 import { labIdOf } from "@/lib/classes/model/kinds";
@@ -29,7 +29,7 @@ export async function WithholdField({
     ? [
         later.length > 0 &&
           t.laterLabs(new Intl.ListFormat(locale).format(later.map(({ title }) => title[locale]))),
-        swappableParts.some((part) => part.lab === lab) && t.cluster,
+        linkedLabs.includes(lab) && t.cluster,
         labs.some(({ id, preview }) => id === lab && preview) && t.preview,
         t.figures,
       ]

@@ -1,5 +1,7 @@
+import { findFinalePart } from "@/cluster/ui/finale/outlines";
 import { showcaseOf, swappableParts } from "@/cluster/ui/parts";
 import { demonstrationPath } from "@/lib/contract/demonstration";
+import { finales } from "@/lib/contract/finale";
 import { clusterAssetsUrl } from "@/lib/grader/browser/assets.server";
 import type { Locale } from "@/lib/i18n/locales";
 import type { InCluster } from "@/lib/ui/workspace/types";
@@ -7,13 +9,32 @@ import { hasCluster } from "../cluster/listing";
 
 /** The data with which a lab's page offers a demonstration in the cluster. Undefined if the course has no cluster, or the cluster has nothing to show. */
 export async function inCluster(lab: string, locale: Locale): Promise<InCluster | undefined> {
+  const demonstration = describeShowcase(lab, locale) ?? describeFinale(lab, locale);
+  if (!demonstration || !(await hasCluster(locale))) return undefined;
+  return { ...demonstration, assets: await clusterAssetsUrl() };
+}
+
+type Demonstration = Omit<InCluster, "assets">;
+
+function describeShowcase(lab: string, locale: Locale): Demonstration | undefined {
   const showcase = showcaseOf(lab);
-  if (!showcase || !(await hasCluster(locale))) return undefined;
+  if (!showcase) return undefined;
   return {
     runsOwnCode: swappableParts.some((part) => part.lab === lab),
     role: showcase.role[locale],
     href: demonstrationPath(locale, lab),
     shownFiles: showcase.demonstrations.flatMap(({ file }) => file ?? []),
-    assets: await clusterAssetsUrl(),
+  };
+}
+
+/** A lab whose code runs only in a finale has that as its demonstration. */
+function describeFinale(lab: string, locale: Locale): Demonstration | undefined {
+  const found = findFinalePart(lab);
+  if (!found) return undefined;
+  return {
+    runsOwnCode: true,
+    role: found.part.role[locale],
+    href: `/${locale}${finales[found.finale].path}`,
+    shownFiles: found.part.files[lab]!,
   };
 }

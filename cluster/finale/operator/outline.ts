@@ -1,0 +1,85 @@
+/** The finale of the operators' track. */
+import { finales } from "@/lib/contract/finale";
+import type { Place } from "@/lib/contract/scene";
+import { say } from "@/cluster/tools/why/words";
+import { informerPart, workqueuePart } from "../components/outline";
+import { firstChapter, linkUpstream, type FinaleOutline } from "../outline";
+import { applyCommand } from "./files";
+
+const files = finales.operator.parts;
+
+/** The members that the picture has room for. */
+export const memberNames: readonly string[] = ["db-0", "db-1", "db-2", "db-3", "db-4"];
+
+const places: Record<string, Place> = {
+  kubectl: { kind: "process", label: "kubectl" },
+  api: { kind: "process", label: say("API server", "API Server") },
+  backups: { kind: "store", label: say("Backups", "备份") },
+  operator: { kind: "process", label: "etcd-operator" },
+  ...Object.fromEntries(memberNames.map((name) => [name, { kind: "node", label: name }])),
+};
+
+export const operatorOutline: FinaleOutline = {
+  id: "operator",
+  title: say("Your operator on the cluster", "在集群里运行你的 Operator"),
+  summary: say(
+    "Apply an EtcdCluster, and watch your operator build it. Then scale it, kill the operator, lose a disk and delete it.",
+    "提交一个 EtcdCluster，看你的 Operator 把它搭建起来；再扩缩容、杀掉 Operator、丢一块磁盘，最后删除它。",
+  ),
+  intro: say(
+    "They run as one process, in a cluster that has the `EtcdCluster` CRD. The cluster schedules the pods and provisions their disks. The etcd in those pods is the lab's model.",
+    "它们合成一个进程，运行在装好了 `EtcdCluster` CRD 的集群里。Pod 的调度和磁盘的供应都由集群完成，Pod 里的 etcd 则是实验中用过的那个模型。",
+  ),
+  closing: say(
+    "An operator that is written with controller-runtime has the same three parts.",
+    "用 controller-runtime 写的 Operator，也是由这三部分组成的。",
+  ),
+  command: applyCommand,
+  setting: {
+    layout: [
+      "kubectl operator db-0",
+      "api operator db-1",
+      "api operator db-2",
+      "api operator db-3",
+      "backups operator db-4",
+    ],
+    places,
+    links: ["kubectl - api", ...["api", "backups", ...memberNames].map((id) => `${id} - operator`)],
+  },
+  parts: [
+    { ...informerPart, files: files.informer, places: ["operator"] },
+    { ...workqueuePart, files: files.workqueue, places: ["operator"] },
+    {
+      id: "operator",
+      name: say("operator", "Operator"),
+      role: say(
+        "Builds and repairs an etcd cluster. It compares the EtcdCluster with the members, pods and disks, and takes one safe step in each pass.",
+        "负责搭建和修复 etcd 集群：对比 EtcdCluster 和实际的成员、Pod、磁盘，每轮调和只走安全的一步。",
+      ),
+      files: files.operator,
+      places: ["operator"],
+      upstream: linkUpstream(
+        "etcd-io/etcd-operator",
+        "main",
+        "internal/controller/etcdcluster_controller.go",
+      ),
+    },
+  ],
+  chapters: [
+    { id: firstChapter, label: say("Apply", "部署") },
+    { id: "scale", label: say("Scale", "扩缩容") },
+    { id: "kill", label: say("Kill the operator", "杀掉进程"), isFault: true },
+    { id: "disk", label: say("Lose a disk", "丢失磁盘"), isFault: true },
+    { id: "delete", label: say("Delete", "删除") },
+  ],
+  onward: {
+    title: say("Write a controller of your own", "写一个你自己的控制器"),
+    say: say(
+      "The first command creates a project with a CRD, a controller and tests. The second runs it against a real cluster, such as one from kind. Both need Reconcile's full package, or a checkout of its repository.",
+      "第一条命令会生成一个项目，里面有 CRD、控制器和测试；第二条命令让它连上真实的集群运行，比如用 kind 建的集群。两条命令都需要完整的 Reconcile 软件包，或者一份仓库的检出。",
+    ),
+    commands: `$ npx --no-install reconcile new controller my-controller
+$ npx --no-install reconcile run controller my-controller --kubeconfig kind.kubeconfig
+`,
+  },
+};
