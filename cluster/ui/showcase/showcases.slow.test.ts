@@ -50,8 +50,7 @@ const promised: Readonly<Record<string, RegExp>> = {
   kubelet: /CrashLoopBackOff +[2-4] /,
   "node-health": /n1 +NoSchedule,NoExecute\n[^]*TAINTS\n(n\d +NoSchedule\n){3}$/,
   cri: /Exit Code: +0/,
-  cni: /^(?![^]*refused)[^]*Hello .* on (n\d)[^]*Hello .* on (?!\1)/,
-  csi: /data +Bound[^]*database +1\/1 +Running/,
+  csi: /data +Bound[^]*database +1\/1 +Running[^]*No resources found/,
   dns: /status: NOERROR[^]*Address: 10\.96\.0\.1\n/,
   "network-policy": /timed out[^]*Hello from[^]*tcp dport 8080 accept/,
   "kube-proxy": /0\/1 +Running[^]*curl .*\n(Hello .*\n){12}$/,
@@ -90,6 +89,9 @@ const ofStages: Readonly<Record<string, readonly [promise: RegExp, mutant: strin
   "scheduler/taint_toleration.ts": [/(Running +n3\n.*){3}$/, "taint-score-not-reversed"],
   "kubelet/restarts.ts": [/^fails .* [2-4] \(.*\nsucceeds .*Completed +0 /m, "restarts-successes"],
   "kubelet/kubelet.ts": [/^web +1\/1 +Running +1 /m, "waits-to-be-told"],
+  "cni/ranges.ts": [/^old +(\S+)\n[^]*^new +(?!\1\n)10\./m, "begins-at-last"],
+  "cni/bridge.ts": [/Hello from guestbook/, "not-plugged-in"],
+  "cni/host_local.ts": [/^(10\S+) .*\n(?!\1 )(10\S+) .*\n(?!\1 |\2 )10/m, "always-the-first"],
   "dns/zone.ts": [/^10\.96\.0\.1\n[^]*status: NOERROR[^]*status: NXDOMAIN/m, "no-data-is-nxdomain"],
 };
 
@@ -115,6 +117,7 @@ const caughtUp = /etcd-1 +true +1 +(\d+) [^]*etcd-3 +false +1 +\1 /;
 const stoppedContainer = /crictl ps\nNODE.*\n$/;
 const retriedPod = /guestbook +0\/3[^]*guestbook +3\/3/;
 const pendingThenRunning = /^report +0\/1 +Pending[^]*^report +1\/1 +Running/m;
+const movedDatabase = /database +Running +n1\n[^]*database +Running +n2\n/;
 const onlyPinned = /denied the request[^]*\npinned .*\n$/;
 
 /** The name of a mutant, or a text of the reference and its replacement. */
@@ -241,6 +244,26 @@ const ofDecisions: Readonly<Record<string, readonly [RegExp, RegExp, Fault]>> = 
     onlyPinned,
     /Accepted .*`pinned`.*\nRefused `floating`/,
     ["errors.length > 0", "false"],
+  ],
+  "csi/attach.ts": [
+    movedDatabase,
+    /Attached .*`n1`.*\nDetached .*`n1`.*\nAttached .*`n2`/,
+    ["await cloud.detachDisk(volumeId, node)", ""],
+  ],
+  "csi/staging.ts": [
+    movedDatabase,
+    /`n1`, formatted.*\n.*`n1`, mounted.*\n.*`n1`, unmounted.*\n.*`n2`, mounted/,
+    "always-formats",
+  ],
+  "csi/publishing.ts": [
+    movedDatabase,
+    /`n1`, mounted.*\n.*`n1`, unmounted.*\n.*`n1`, removed.*\n.*`n2`, mounted/,
+    "leaves-folder",
+  ],
+  "kube-proxy/proxier.ts": [
+    /(Hello .*\n){4}[^]*curl .*\n(Hello .*\n)\2{3}/,
+    /forward to `\S+`, `\S+`, `\S+`\.[^]*forward to `\S+`\.\n.*deleted the rules/,
+    ["this.#table.delete(address)", ""],
   ],
   "raft-election/hard_state.ts": [
     /true +2 [^]*true +[3-9] /,

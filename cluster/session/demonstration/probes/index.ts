@@ -2,6 +2,7 @@ import type { Probes } from "../probe";
 import { admission } from "./admission";
 import { apiServer } from "./api-server";
 import { clientGo } from "./client-go";
+import { cni } from "./cni";
 import { controllers } from "./controllers";
 import { etcd } from "./etcd";
 import { informer } from "./informer";
@@ -11,6 +12,7 @@ import { placement } from "./placement";
 import { raftElection } from "./raft-election";
 import { raftLog } from "./raft-log";
 import { scheduler } from "./scheduler";
+import { storage } from "./storage";
 import { workqueue } from "./workqueue";
 
 export const probes: Probes = {
@@ -26,5 +28,7 @@ export const probes: Probes = {
   ...placement,
   ...scheduler,
   ...nodes,
+  ...cni,
   ...network,
+  ...storage,
 };

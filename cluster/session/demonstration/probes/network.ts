@@ -1,13 +1,13 @@
-import type * as Ranges from "@/labs/cni/solution/ranges";
 import type * as Zone from "@/labs/dns/solution/zone";
 import type * as Cache from "@/labs/dns/solution/cache";
 import type * as Compile from "@/labs/network-policy/solution/compile";
 import type * as Endpoints from "@/labs/kube-proxy/solution/endpoints";
+import type * as Proxier from "@/labs/kube-proxy/solution/proxier";
 import type * as Backends from "@/labs/gateway-api/solution/backends";
 import { at } from "@/cluster/basics/printers/column";
-import { listNodes, listStored, podAddresses, pods, services } from "../objects";
+import { listStored, podAddresses, pods, services } from "../objects";
 import { code, codeList, type Finding, type Probes } from "../probe";
-import { watchCalls, watchInstances, watchItems, watchResults } from "../watch";
+import { createForwarder, watchCalls, watchInstances, watchResults } from "../watch";
 
 /** At its start, CoreDNS asks itself for a random number, to detect forwarding loops. */
 const isLoopCheck = (name: string): boolean => /^\d+\.$/.test(name);
@@ -28,22 +28,6 @@ function describeAnswer(
 }
 
 export const network: Probes = {
-  "cni/ranges.ts": {
-    objects: [podAddresses, listNodes(at("Range", ".spec.podCIDR"))],
-    attach(file: typeof Ranges, { report }) {
-      watchResults(file, "candidates", (candidates, [ranges]) =>
-        watchItems(candidates, ([first]) => {
-          if (!first) return;
-          const subnets = codeList(ranges.map(({ subnet }) => subnet));
-          report({
-            call: "candidates",
-            en: `Proposed ${code(first.address)} from ${subnets}, with the gateway ${code(first.gateway)}.`,
-            zh: `从 ${subnets} 中选出 ${code(first.address)}，网关是 ${code(first.gateway)}。`,
-          });
-        }),
-      );
-    },
-  },
   "dns/zone.ts": {
     objects: [services, pods],
     attach(file: typeof Zone, { report }) {
@@ -114,6 +98,38 @@ export const network: Probes = {
           });
         }
       });
+    },
+  },
+  "kube-proxy/proxier.ts": {
+    objects: [services, podAddresses],
+    attach(file: typeof Proxier, { report }) {
+      watchInstances(
+        file,
+        "Proxier",
+        () => {},
+        (args) => {
+          const node = code(args[0].name);
+          const table = createForwarder(args[1]);
+          args[1] = table;
+          watchResults(table, "set", (_, [address, { port, rules }]) => {
+            // The API server's Service is in every cluster.
+            if (port.name.startsWith("default/kubernetes:")) return;
+            const ips = new Set(rules.flatMap(({ to = [] }) => to.map(({ ip }) => ip)));
+            report({
+              call: "syncProxyRules",
+              en: `On ${node}, set ${code(address)} to ${ips.size > 0 ? `forward to ${codeList(ips)}` : "refuse connections"}.`,
+              zh: `在 ${node} 上写入了 ${code(address)} 的规则：${ips.size > 0 ? `转发到 ${codeList(ips)}` : "不接受连接"}。`,
+            });
+          });
+          watchResults(table, "delete", (_, [address]) =>
+            report({
+              call: "syncProxyRules",
+              en: `On ${node}, deleted the rules for ${code(address)}.`,
+              zh: `在 ${node} 上删除了 ${code(address)} 的规则。`,
+            }),
+          );
+        },
+      );
     },
   },
   "gateway-api/backends.ts": {

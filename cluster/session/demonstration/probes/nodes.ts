@@ -3,10 +3,9 @@ import type * as Restarts from "@/labs/kubelet/solution/restarts";
 import type * as SyncPod from "@/labs/kubelet/solution/sync_pod";
 import type * as Eviction from "@/labs/node-health/solution/eviction";
 import type * as Runtime from "@/labs/cri/solution/runtime";
-import type * as Volumes from "@/labs/csi/solution/volumes";
 import { at } from "@/cluster/basics/printers/column";
 import { nodeStatusText } from "@/cluster/basics/printers/status";
-import { listPods, listStored, pods, podStatus, taintedNodes } from "../objects";
+import { listPods, pods, podStatus, taintedNodes } from "../objects";
 import { code, codeList, codeName, toSeconds, type Probes } from "../probe";
 import { createForwarder, watchCalls, watchInstances, watchResults } from "../watch";
 
@@ -174,27 +173,6 @@ export const nodes: Probes = {
             });
           });
         }
-      });
-    },
-  },
-  "csi/volumes.ts": {
-    objects: [
-      listStored(
-        "PersistentVolumeClaim",
-        "persistentvolumeclaims/default",
-        at("Status", ".status.phase"),
-        at("Capacity", ".status.capacity.storage"),
-      ),
-      pods,
-    ],
-    attach(file: typeof Volumes, { report }) {
-      watchResults(file, "createVolume", ({ volume }, [, { name }]) => {
-        const size = volume.capacityBytes / 2 ** 30;
-        report({
-          call: "createVolume",
-          en: `Provided the disk ${code(volume.volumeId)}, with ${size} GiB, for ${code(name)}.`,
-          zh: `为 ${code(name)} 提供了 ${size} GiB 的磁盘 ${code(volume.volumeId)}。`,
-        });
       });
     },
   },

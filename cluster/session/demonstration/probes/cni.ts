@@ -1,0 +1,88 @@
+import type * as Bridge from "@/labs/cni/solution/bridge";
+import type * as HostLocal from "@/labs/cni/solution/host_local";
+import type * as Ranges from "@/labs/cni/solution/ranges";
+import { at } from "@/cluster/basics/printers/column";
+import { listNodes, podAddresses } from "../objects";
+import { code, codeList, type Probes } from "../probe";
+import { createForwarder, watchInstances, watchItems, watchResults } from "../watch";
+
+const nodeRanges = listNodes(at("Range", ".spec.podCIDR"));
+
+export const cni: Probes = {
+  "cni/ranges.ts": {
+    objects: [podAddresses, nodeRanges],
+    attach(file: typeof Ranges, { report }) {
+      watchResults(file, "candidates", (candidates, [ranges]) =>
+        watchItems(candidates, ([first]) => {
+          if (!first) return;
+          const subnets = codeList(ranges.map(({ subnet }) => subnet));
+          report({
+            call: "candidates",
+            en: `Proposed ${code(first.address)} from ${subnets}, with the gateway ${code(first.gateway)}.`,
+            zh: `从 ${subnets} 中选出 ${code(first.address)}，网关是 ${code(first.gateway)}。`,
+          });
+        }),
+      );
+    },
+  },
+  "cni/bridge.ts": {
+    objects: [podAddresses],
+    attach(file: typeof Bridge, { report }) {
+      watchInstances(
+        file,
+        "Bridge",
+        () => {},
+        (args) => {
+          const network = createForwarder(args[0]);
+          args[0] = network;
+          watchResults(network, "setMaster", (_, [port, bridge]) =>
+            report({
+              call: "add",
+              en: `Plugged ${code(port)} into the bridge ${code(bridge)}.`,
+              zh: `把 ${code(port)} 接到了网桥 ${code(bridge)} 上。`,
+            }),
+          );
+          watchResults(network, "addAddress", (_, [link, address]) =>
+            report({
+              call: "add",
+              en: `Gave ${code(link)} the address ${code(address)}.`,
+              zh: `给 ${code(link)} 配置了地址 ${code(address)}。`,
+            }),
+          );
+          watchResults(network, "deleteLink", (_, [link]) =>
+            report({
+              call: "del",
+              en: `Deleted the interface ${code(link)}.`,
+              zh: `删除了接口 ${code(link)}。`,
+            }),
+          );
+        },
+      );
+    },
+  },
+  "cni/host_local.ts": {
+    objects: [podAddresses, nodeRanges],
+    attach(file: typeof HostLocal, { report }) {
+      watchInstances(
+        file,
+        "HostLocal",
+        () => {},
+        (args) => {
+          const folder = createForwarder(args[0]);
+          args[0] = folder;
+          watchResults(folder, "create", (isYes, [name]) =>
+            report({
+              call: "add",
+              isYes,
+              en: isYes ? `Reserved ${code(name)}.` : `Found ${code(name)} taken.`,
+              zh: isYes ? `占用了 ${code(name)}。` : `发现 ${code(name)} 已被占用。`,
+            }),
+          );
+          watchResults(folder, "remove", (_, [name]) =>
+            report({ call: "del", en: `Released ${code(name)}.`, zh: `释放了 ${code(name)}。` }),
+          );
+        },
+      );
+    },
+  },
+};
