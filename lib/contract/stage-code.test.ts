@@ -87,6 +87,13 @@ it("calls a stage unwritten only if the files cannot hold its code", () => {
   expect(unwrittenStages(lab, withAdd)).toEqual(["shutdown", "delay"]);
 });
 
+it("calls a stage without stubs unwritten while the file that it extends is the starter's", () => {
+  const files = [{ ...lab.files[0]!, lastStage: "drain" }, lab.files[1]!];
+  const withDelay = { ...lab.starter, "delay.ts": "wait();" };
+  expect(unwrittenStages({ ...lab, files }, withDelay)).toEqual(["queue", "shutdown", "drain"]);
+  expect(unwrittenStages({ ...lab, files }, withAdd)).toEqual(["shutdown", "delay"]);
+});
+
 it("compares code without its comments, but with its strings", () => {
   expect(sameCode(`${stub("f")} // one`, 'throw new Error("尚未实现：f"); /* 一 */')).toBe(true);
   expect(sameCode('get("http://a");', 'get("http://b");')).toBe(false);

@@ -135,11 +135,11 @@ export function unwrittenStages(lab: StagedLab, files: SourceFiles): string[] {
   );
   return lab.groups.flatMap(({ id }) => {
     const stubs = stubsOf(lab).filter(({ stage }) => stage === id);
-    const isUnwritten =
-      !changed.some(({ stage }) => stage === id) &&
-      (lab.files.some(({ stage }) => stage === id) || stubs.length > 0 || changed.length === 0) &&
-      stubs.every((stub) => findStub(stub, files));
-    return isUnwritten ? [id] : [];
+    const onlyExtends = stubs.length === 0 && !lab.files.some(({ stage }) => stage === id);
+    const extended = onlyExtends ? listStageFiles(lab, id) : [];
+    const hasChanged = changed.some(({ path, stage }) => stage === id || extended.includes(path));
+    const hasAllStubs = stubs.every((stub) => findStub(stub, files));
+    return !hasChanged && hasAllStubs ? [id] : [];
   });
 }
 
