@@ -1,4 +1,4 @@
-/** What a grade means for a student's goal. A report's own `verdict` is always about the whole lab. */
+/** Judges a grade by the student's goal. A report's own `verdict` is always about the whole lab. */
 import { readEvidence } from "./report-evidence";
 import { type Goal, type Goals, listAskedStages } from "./goal";
 import type { Report } from "./report";

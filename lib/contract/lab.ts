@@ -52,7 +52,7 @@ export interface Opening {
 export interface Experiment {
   /** The id of the stage in which they wrote the safeguard. */
   readonly stage: string;
-  /** What to remove, in words that fit any design. Backticks mark code, in all of these texts. */
+  /** The safeguard to remove, in words that fit any design. Backticks mark code, in all of these texts. */
   readonly change: Text;
   readonly question: Text;
   readonly options: readonly Text[];

@@ -1,4 +1,4 @@
-/** What a report says about a lab's stages. Scores and evidence both use these rules. */
+/** Reads the results of a lab's stages from a report. Scores and evidence both use these rules. */
 import type { Report } from "./report";
 
 type Results = Pick<Report, "tests" | "stop">;

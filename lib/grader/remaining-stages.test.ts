@@ -19,7 +19,7 @@ interface Program {
   /** Why the sandbox ends in a test, by the test's id. `load` is the time before the first test. */
   readonly stops: Readonly<Record<string, Stop["code"]>>;
   readonly compileStop?: Stop;
-  /** What each test prints. */
+  /** The output of each test. */
   readonly output?: object;
 }
 

@@ -34,7 +34,7 @@ export const tsconfigOptions = {
   lib: ["esnext"],
 };
 
-/** What a Vitest lab changes in those options. Its author's editor has the same index rule. */
+/** The options that a Vitest lab overrides. Its author's editor has the same index rule. */
 export function listLabOptions({ files, hasTimers }: Pick<LabManifest, "files" | "hasTimers">): {
   noUncheckedIndexedAccess?: boolean;
   paths?: Record<string, string[]>;

@@ -9,7 +9,7 @@ import { openRecords } from "@/lib/progress/client/reader-records";
 
 interface FoundSubmission {
   readonly files: SourceFiles;
-  /** What this submission alone has passed. */
+  /** The status that follows from this submission alone. */
   readonly status: LabStatus;
 }
 

@@ -1,7 +1,7 @@
 import type { Experiment } from "@/lib/contract/lab";
 import type { ReportView, TestView } from "../results/view";
 
-/** What a run shows of an experiment: its failure, no failure at all, or another one. */
+/** An experiment's effect on a run: the expected failure, no failure at all, or another one. */
 export type Effect =
   { readonly kind: "shown"; readonly test: TestView } | { readonly kind: "none" | "other" };
 

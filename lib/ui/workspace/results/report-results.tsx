@@ -23,7 +23,7 @@ export function ReportResults({
 }: {
   readonly run: ShownRun;
   readonly onServer: boolean;
-  /** What the run shows of an experiment that is under way. */
+  /** The effect of the experiment that is under way, if any. */
   readonly effect: Effect | undefined;
 }) {
   const t = useTranslations("workspace.results");

@@ -3,7 +3,7 @@ import ts from "typescript";
 import { listNodes } from "@/lib/grader/publish/syntax";
 import { findCall, type Place } from "./calls";
 
-/** What an expression's syntax says about its value. */
+/** The kind of an expression's value, as far as its syntax shows. */
 type Shape = "text" | "other" | "unknown";
 
 const { SyntaxKind } = ts;

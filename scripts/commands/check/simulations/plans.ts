@@ -61,7 +61,7 @@ function findFaultMistakes({ processes, until }: SchedulePlan, faults: FaultOpti
   return mistakes;
 }
 
-/** What became of the faults of one call of `t.schedules`. */
+/** The faults that one call of `t.schedules` planned, and those that happened. */
 export interface SearchOutcome {
   readonly counts: FaultCounts;
   /** The numbers of faults that were passed to `sim.inject`, and that began. */
