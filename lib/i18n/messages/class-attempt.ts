@@ -43,7 +43,7 @@ export const en = {
 export const zh: typeof en = {
   attempt: {
     stages(n, all) {
-      if (all > 1) return `通过 ${n}/${all} 个阶段`;
+      if (all > 1) return `${n}/${all} 个阶段通过`;
       return n > 0 ? "已通过" : "未通过";
     },
     notBegun: "从这次提交看不出这个阶段已经开始。",
