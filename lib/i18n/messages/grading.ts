@@ -13,7 +13,7 @@ export const en = {
   actual: "actual",
   console: "Console",
   faults:
-    "Faults that reproduce the failure ({processes}; seed {seed}; until {until} ms)",
+    "A set of faults that reproduces the failure ({processes}; seed {seed}; until {until} ms)",
   noFaults: "The test fails even without faults ({processes}; seed {seed}; until {until} ms)",
   hiddenTest: "runs on the server only",
   stop: {

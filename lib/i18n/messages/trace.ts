@@ -144,7 +144,7 @@ export const en = {
     ] as readonly (readonly [string, string])[],
   },
   schedule: {
-    title: "Faults that reproduce the failure",
+    title: "A set of faults that reproduces the failure",
     none: "The test fails even without faults.",
     processes: (names: string) => `Processes: ${names}`,
     seed: "Seed",

@@ -52,7 +52,7 @@ describe("a failure under faults", () => {
       faults: [{ kind: "crash", at: 120, for: 330, process: "n2" }],
     } as const;
     expect(printed(schedule, "en")).toContain(
-      "  Faults that reproduce the failure (n1 n2; seed 99; until 470 ms)\n    120–450 ms: crash n2\n",
+      "  A set of faults that reproduces the failure (n1 n2; seed 99; until 470 ms)\n    120–450 ms: crash n2\n",
     );
     expect(printed(schedule, "zh")).toContain(
       "  能复现失败的故障（n1 n2；随机种子 99；运行到 470 ms）\n    120–450 ms: crash n2\n",
