@@ -39,6 +39,7 @@ export class Repository {
   /** The rules of git apply from the first of these folders that contains a file. */
   readonly #ruleTops: string[];
   readonly #rules = new Map<string, IgnoreRules>();
+  #allFiles: readonly string[] | undefined;
   #byName: ReadonlyMap<string, readonly string[]> | undefined;
 
   /**
@@ -79,11 +80,20 @@ export class Repository {
     return file && kindOf(file) === "file" && !this.refusalOf(file) ? file : undefined;
   }
 
+  /** All of the repository's notes. One outside `named` may decide whether one inside is hidden. */
+  listAllNotes(): string[] {
+    return this.#listAllFiles().filter((file) => noteExtension.test(file));
+  }
+
+  #listAllFiles(): readonly string[] {
+    this.#allFiles ??= (this.top === this.named ? this.#listing : this.#list(this.top)).files;
+    return this.#allFiles;
+  }
+
   /** The repository's files whose path ends like this, the nearest to `from` first. */
   endingWith(ending: string, from: string): string[] {
-    this.#byName ??= groupBy(
-      (this.top === this.named ? this.#listing : this.#list(this.top)).files,
-      (file) => folded(path.basename(file)).replace(noteExtension, ""),
+    this.#byName ??= groupBy(this.#listAllFiles(), (file) =>
+      folded(path.basename(file)).replace(noteExtension, ""),
     );
     const wanted = folded(path.sep + path.join(...ending.split("/")));
     const distance = (file: string) => pathFrom(path.dirname(from), file).split("/").length;

@@ -70,14 +70,21 @@ function idOf(docs: Docs, page: Pick<Page, "path" | "fields">): string {
   return [...folders, textAt(page.fields, "id") ?? withoutNumber(stemOf(page.path))].join("/");
 }
 
-/** The texts, and so the ids, in the items of a sidebar that a class hides. */
-function listHiddenIds(item: unknown, isInHidden = false): string[] {
-  if (typeof item === "string") return isInHidden ? [item] : [];
-  if (typeof item !== "object" || item === null) return [];
+/** The items that a class hides in a sidebar, with all items below them. */
+function listHiddenItems(item: unknown, isInHidden = false): unknown[] {
+  if (typeof item !== "object" || item === null) return isInHidden ? [item] : [];
   const isHidden = isInHidden || isHidingClass(textAt(item, "className"));
-  return Object.entries(item)
-    .filter(([key]) => !/^(?:type|label|className)$/.test(key))
-    .flatMap(([, inner]) => listHiddenIds(inner, isHidden));
+  const inner = Object.entries(item)
+    .filter(([key]) => !/^(?:type|label|className|dirName)$/.test(key))
+    .flatMap(([, value]) => listHiddenItems(value, isHidden));
+  return isHidden ? [item, ...inner] : inner;
+}
+
+/** Whether a sidebar's item is the page's id, or generates the items of a folder with the page. */
+function namesPage(item: unknown, docs: Docs, page: Pick<Page, "path" | "fields">): boolean {
+  const generated = textAt(item, "dirName");
+  if (generated) return isWithin(path.join(docs.folder, generated), page.path);
+  return item === idOf(docs, page);
 }
 
 /** The folder with a language's translations. Its labels are in a JSON file of the same name. */
@@ -198,7 +205,9 @@ export const docusaurus: Tool = {
         const categories = foldersUpTo(docs.folder, path.dirname(original)).map(categoryFileIn);
         const isHidden =
           categories.some((file) => isHidingClass(textAt(readSettings(file), "className"))) ||
-          listHiddenIds(docs.sidebars).includes(idOf(docs, { path: original, fields }));
+          listHiddenItems(docs.sidebars).some((item) =>
+            namesPage(item, docs, { path: original, fields }),
+          );
         return isHidden ? "className" : undefined;
       },
       outline(edition) {

@@ -2,7 +2,7 @@
 import { readdirSync } from "node:fs";
 import path from "node:path";
 import { imageFile } from "@/lib/content/mdx/image";
-import { hidingField, unpublishedBy } from "../source/front-matter";
+import { hidingField, readFrontMatter, unpublishedBy } from "../source/front-matter";
 import { byNaturalOrder, stemOf, titleFromName } from "../source/names";
 import type { Page } from "../source/page";
 import { groupBy, isWithin, pathFrom } from "../source/paths";
@@ -112,6 +112,28 @@ export const jekyll: Tool = {
         fields,
       ) as Record<string, unknown>;
 
+    const findHidingField = (each: string, fields: object): string | undefined =>
+      hidingField(withDefaults(each, fields)) ??
+      hidingField(at(config, "just_the_docs", "collections", collectionOf(each) ?? ""));
+    const notes = repository
+      .listAllNotes()
+      .filter((each) => isWithin(source, each))
+      .map((each) => ({ file: each, fields: readFrontMatter(textOfFile(each)).fields }));
+    const notesByTitle = groupBy(notes, ({ fields }) => textAt(fields, "title"));
+
+    /** Just the Docs lists a page only below its parent. @param seen the titles of the pages below it */
+    function hasHiddenParent(each: string, fields: object, seen: readonly string[] = []): boolean {
+      const title = textAt(withDefaults(each, fields), "parent");
+      const parents = title && !seen.includes(title) && notesByTitle.get(title);
+      if (!parents) return false;
+      return parents.every(
+        (parent) =>
+          findHidingField(parent.file, parent.fields) ??
+          unpublishedBy(withDefaults(parent.file, parent.fields)) ??
+          hasHiddenParent(parent.file, parent.fields, [...seen, title]),
+      );
+    }
+
     function urlsOf(page: Page): string[] {
       const fields = withDefaults(page.file, page.fields);
       const collection = collectionOf(page.file);
@@ -211,8 +233,7 @@ export const jekyll: Tool = {
         return isFuture && !isOn(at(config, "future")) ? "future" : housekeepingIn(source, each);
       },
       hiddenBy: (each, fields) =>
-        hidingField(withDefaults(each, fields)) ??
-        hidingField(at(config, "just_the_docs", "collections", collectionOf(each) ?? "")),
+        findHidingField(each, fields) ?? (hasHiddenParent(each, fields) ? "parent" : undefined),
       outline(edition) {
         const { pages } = edition;
         if (

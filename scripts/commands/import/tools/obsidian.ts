@@ -69,7 +69,8 @@ export const obsidian: Tool = {
   title: "Obsidian",
   dialect: "obsidian",
   markIn: (folder) => kindOf(folder, ".obsidian") && path.join(folder, ".obsidian"),
-  open(folder, { named, root, notes }) {
+  open(folder, repository) {
+    const { named, root } = repository;
     const settingsOf = (name: string) => readSettings(path.join(folder, ".obsidian", name));
     const templates = [
       textAt(settingsOf("templates.json"), "folder"),
@@ -82,6 +83,7 @@ export const obsidian: Tool = {
       folders.some((each) => `${pathFrom(folder, file)}/`.startsWith(`${each}/`));
     const isUnpublished = (file: string) => isIn(excluded, file);
     const markOf = (file: string) => publishingMark(readFrontMatter(textOfFile(file)).fields);
+    const notes = repository.listAllNotes().filter((file) => isWithin(folder, file));
     const selection = included.length > 0 ? "publish.json" : notes.map(markOf).find(Boolean);
     const hiddenBy = (file: string) =>
       selection && !markOf(file) && !isIn(included, file) ? selection : undefined;

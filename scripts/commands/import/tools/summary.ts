@@ -3,6 +3,7 @@ import path from "node:path";
 import { unescape } from "node:querystring";
 import { readFrontMatter } from "../source/front-matter";
 import { isIndexName, stemOf } from "../source/names";
+import { readNoteFile } from "../source/page";
 import { foldersUpTo, isWithin, pathFrom } from "../source/paths";
 import { ignoreRules, isIgnoredBy } from "../source/patterns";
 import { at, firstFile, isOn, kindOf, readSettings, textAt, textOfFile } from "../source/settings";
@@ -43,6 +44,18 @@ function withoutHiddenParts(entries: readonly Entry[], folder: string): Entry[] 
     if (isOn(at(fields, "hidden")) || textAt(fields, "if")) return [];
     return { ...entry, children: withoutHiddenParts(entry.children, folder) };
   });
+}
+
+/** The files that the summary lists only below a hidden page. */
+function listHiddenSubpages(summary: string | undefined): Set<string> {
+  if (!summary) return new Set();
+  const folder = path.dirname(summary);
+  const entries = readLinkList(summary, (link) => {
+    const note = readNoteFile(path.join(folder, unescape(link)));
+    return "reason" in note ? undefined : { ...note, path: note.file, key: link, mark: undefined };
+  });
+  const shown = pagesIn(withoutHiddenParts(entries, folder)).map(({ file }) => file);
+  return new Set(pagesIn(entries).flatMap(({ file }) => (shown.includes(file) ? [] : file)));
 }
 
 const anchor = /ANCHOR(?<end>_END)?:\s*(?<name>[\w-]+)/;
@@ -99,6 +112,7 @@ export const gitbook: Tool = {
     const ignored = ignoreRules(
       [".bookignore", ".ignore"].map((name) => textOfFile(path.join(folder, name))).join("\n"),
     );
+    const subpages = listHiddenSubpages(firstFile(root, [summary ?? "SUMMARY.md"]));
     return {
       title: textAt(settings, "title"),
       pageFolders: [{ folder: root }],
@@ -107,6 +121,7 @@ export const gitbook: Tool = {
         const isIgnored = isWithin(folder, each) && isIgnoredBy(ignored, pathFrom(folder, each));
         return isIgnored ? ".bookignore" : undefined;
       },
+      hiddenBy: (each) => (subpages.has(each) ? "SUMMARY.md" : undefined),
       unreadable: settings || !file ? [] : [file],
       outline(edition) {
         const outline = summaryOutline(root, edition, summary) ?? { entries: [] };
