@@ -1,12 +1,15 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { beforeEach, expect, it, vi } from "vitest";
 import { memoryFiles } from "@/lib/content/files/files";
 import { labKit, type LabKit } from "@/lib/content/read/lab-kit";
 import type { LabManifest } from "@/lib/contract/lab";
+import { goalsFile } from "@/lib/student-folder/lab-files";
 import { submit } from "./commands";
+import { fetchGoals } from "./goals";
 import { writeLab } from "./lab-folder";
+import { Refusal } from "./messages";
 import { ask } from "./site";
 import { Terminal } from "./terminal";
 
@@ -65,6 +68,15 @@ it("says that the server recorded a pass, but not after a failure or in JSON", a
   expect(await submitWithVerdict("passed")).toMatch(/verified and recorded your pass\.$/);
   expect(await submitWithVerdict("failed")).not.toContain("recorded");
   expect(JSON.parse(await submitWithVerdict("passed", true))).toMatchObject({ verdict: "passed" });
+});
+
+it("shows no points if the site does not send the current ones", async () => {
+  const assignment = { id: "a", points: { score: 0, maximum: 15 }, isSettled: false };
+  const goals = [{ kind: "assignment", stages: ["sum"], assignment }];
+  writeFileSync(path.join(folder, goalsFile), JSON.stringify(goals));
+  vi.mocked(ask).mockRejectedValue(new Refusal(title));
+  const [goal] = await fetchGoals({ site: "", token: "t" }, folder, manifest);
+  expect(goal).toMatchObject({ stages: ["sum"], assignment: { id: "a", points: undefined } });
 });
 
 it("points to a copy of the failed test, and removes the copy when the lab does", async () => {

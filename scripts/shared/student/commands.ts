@@ -15,7 +15,7 @@ import { localeAmong } from "@/lib/i18n/locales";
 import type { SubmissionDetail } from "@/lib/progress";
 import { labsInOrder } from "../checks/order";
 import { ensureLabsBuilt, builtApiTypes, readManifest, root } from "../built-labs";
-import { readGoals, updateGoals } from "./goals";
+import { fetchGoals, updateGoals } from "./goals";
 import { codeIn, requireLab, writeLab } from "./lab-folder";
 import { ask, savedLogin, saveLogin, siteOf } from "./site";
 import type { Terminal } from "./terminal";
@@ -88,8 +88,7 @@ export async function submit(terminal: Terminal, folder: string): Promise<void> 
     const { report } = submission;
     if (submission.passedEarlierVersion) terminal.say(message("labUpdated"));
     if (report) {
-      await updateGoals(account, folder, lab.id);
-      const goals = readGoals(folder, manifest);
+      const goals = await fetchGoals(account, folder, manifest);
       const graded = { ...manifest, tests: [...manifest.tests, ...hiddenTests] };
       const { failed } = terminal.report(report, graded, sent.files, goals, id);
       printTestLine(terminal, folder, failed);
