@@ -105,9 +105,13 @@ it("blanks a function that is assigned to a constant", () => {
   );
 });
 
-it.each(["export const two = 2;", "export { one as uno };", "export function open() {"])(
-  "makes no starter of a solution with `%s`",
-  (more) => expect(starterOf(`export function one() { return 1; }\n${more}`)).toBeUndefined(),
+it.each([
+  "export const two = 2;",
+  "export { one as uno };",
+  "export function open() {",
+  "const steps = { add: () => 1 }; export type Step = keyof typeof steps;",
+])("makes no starter of a solution with `%s`", (more) =>
+  expect(starterOf(`export function one() { return 1; }\n${more}`)).toBeUndefined(),
 );
 
 it("replaces the sample and what is missing, and never what an author wrote", () => {

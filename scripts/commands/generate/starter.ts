@@ -9,7 +9,7 @@ import { isSampleStarter } from "../../shared/templates/lab-files";
 
 /**
  * A solution's exported functions and classes with blank bodies, its exported types, and the imports and declarations that these still name. Undefined if it
- * exports anything else: only the author knows how much of a constant is the answer.
+ * exports or needs anything else: only the author knows how much of a constant is the answer.
  */
 export function starterOf(solution: string): string | undefined {
   // After a syntax error, nobody can tell where a body ends.
@@ -28,8 +28,11 @@ export function starterOf(solution: string): string | undefined {
   if (kept.size === 0) return undefined;
   // This loop also visits the declarations that it adds.
   for (const text of kept.values())
-    for (const statement of findDeclarations(source, listReferences(text)))
-      if (!kept.has(statement)) kept.set(statement, blankStatement(statement) ?? textOf(statement));
+    for (const statement of findDeclarations(source, listReferences(text))) {
+      const needed = isPlainValue(statement) ? textOf(statement) : blankStatement(statement);
+      if (needed === undefined) return undefined;
+      kept.set(statement, needed);
+    }
   const parts = source.statements.flatMap((statement) => kept.get(statement) ?? []);
   const words = new Set(parts.join(" ").match(/[\w$]+/g));
   const imports = source.statements.filter(ts.isImportDeclaration).flatMap((statement) => {
@@ -38,6 +41,14 @@ export function starterOf(solution: string): string | undefined {
     return needed ? [statement.getText()] : [];
   });
   return `${[imports.join("\n"), ...parts].filter(Boolean).join("\n\n")}\n`;
+}
+
+/** An enum, or a constant such as a default limit, has no logic in it. */
+function isPlainValue(statement: ts.Statement): boolean {
+  if (!ts.isVariableStatement(statement)) return ts.isEnumDeclaration(statement);
+  return statement.declarationList.declarations.every(
+    ({ initializer }) => initializer !== undefined && ts.isLiteralExpression(initializer),
+  );
 }
 
 /** @returns undefined unless it declares a function, a class or a type */
