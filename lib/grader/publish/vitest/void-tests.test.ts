@@ -41,6 +41,7 @@ it.each([
   "async () => { const start = Date.now(); await wait(); Date.now() - start }",
   "const start = Date.now(); vi.advanceTimersByTime(5); Date.now() - start",
   "Date.now() - 1000",
+  "const expectSize = () => expect(size); expectSize().toBe(3)",
   "expect(size).to.be.ok; expect(size).not.toBeNull()",
   'it("is in time", async () => { await wait(); }, 100)',
   'it("may be slow", () => { mine([]); }, 60_000)',

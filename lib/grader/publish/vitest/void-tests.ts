@@ -90,7 +90,10 @@ function createProgram(
 
 /** Recognizes `expect(value);` and `expect(value).toBeTruthy;`. Chai's properties, such as `to.be.true`, do assert. */
 function lacksMatcher(node: ts.Node): boolean {
-  const isResult = ts.isArrowFunction(node.parent ?? node) && ts.isExpression(node);
+  const { parent = node } = node;
+  // A named helper may return `expect(value)`, so that its caller adds the matcher.
+  const isCallback = ts.isArrowFunction(parent) && ts.isCallExpression(parent.parent);
+  const isResult = isCallback && ts.isExpression(node);
   let chain = ts.isExpressionStatement(node) ? node.expression : isResult ? node : undefined;
   if (chain && ts.isAwaitExpression(chain)) chain = chain.expression;
   while (

@@ -24,6 +24,16 @@ export interface Audit {
   readonly hasPassed: boolean;
 }
 
+/** Correct code may search an erased disk forever, so that run has a limit on each module's loops. */
+const mostIterations = 5_000_000;
+
+/** @param compiled a module that was compiled with `rounds`, and so takes a handler for the limit */
+function limitLoops(compiled: unknown): Factory {
+  return (compiled as (onLimit: () => never) => Factory)(() => {
+    throw new Error("The loop does not end.");
+  });
+}
+
 export async function auditLab(
   { manifest, bundle, lines, solution }: AuditedLab,
   { erasesDisks = false, ...start }: Partial<StartOptions> & { erasesDisks?: boolean } = {},
@@ -52,14 +62,19 @@ export async function auditLab(
     findSimulationObserver: (test) => tests.get(test),
   };
   const realm = new TrustedRealm(bundle);
-  const { modules } = compile(solution, { ...manifest, skipsHabits: true });
+  const rounds = erasesDisks ? mostIterations : undefined;
+  const { modules } = compile(solution, {
+    ...manifest,
+    skipsHabits: true,
+    ...(rounds && { rounds }),
+  });
   const given = manifest.files.filter(({ readonly }) => readonly).map(({ path }) => path);
   for (const module of modules)
-    realm.define(module, (factory) =>
-      given.includes(module.path)
-        ? factory
-        : watchExports(factory, (copy) => usedCopies?.add(copy)),
-    );
+    realm.define(module, (compiled) => {
+      const factory = rounds ? limitLoops(compiled) : compiled;
+      if (given.includes(module.path)) return factory;
+      return watchExports(factory, (copy) => usedCopies?.add(copy));
+    });
   const events = await realm.run({ seed: 1, ...start }, observer);
   const hasPassed = events.every(
     (event) =>

@@ -151,6 +151,29 @@ it("counts the faults of sound tests, and warns about none", async () => {
   expect(others).toEqual([{ what: "simulated tests do what they appear to" }]);
 });
 
+it("ends although the solution searches an erased disk forever", async () => {
+  const store = `export function open({ disk }, isNew) {
+    if (isNew) { disk.write("entry", 1); disk.sync(); }
+    while (disk.read("entry") === undefined);
+    return {};
+  }`;
+  const { manifest, fullBundle, notes } = await publishFiles({
+    "a.test.ts": `import { simulate } from "@reconcile/vitest"; import { open } from "./store";
+      it("restarts", () => simulate(async (t) => {
+        let lives = 0;
+        const sim = t.sim();
+        sim.spawn("s", (cap) => open(cap, lives++ === 0));
+        sim.inject([{ kind: "crash", process: "s", at: 1, for: 1 }]);
+        await sim.run({ until: 10 });
+        expect(lives).toBe(2);
+      }));`,
+    "starter/store.ts": 'export function open() { throw new Error("not written yet: open"); }',
+    "solution/store.ts": store,
+  });
+  const lab = { manifest, bundle: fullBundle, lines: notes.lines, solution: { "store.ts": store } };
+  expect(JSON.stringify(await checkSimulations(lab))).not.toContain("erases its disk");
+});
+
 it("accepts the quick start's crash test, which fails a store that does not sync", async () => {
   const store = readExample("authoring-quick-start.md", "solution/store.ts");
   const starter = store.replace(/.*sync.*/, "");
