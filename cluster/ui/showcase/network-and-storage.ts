@@ -78,6 +78,14 @@ export const networkAndStorage: Showcases = {
           zh: "三个 Pod 在同一个节点上同时启动，你的插件为它们各占用了一个不同的地址。其中两个被删除后，它们的地址也被释放。",
         },
       },
+      {
+        file: "node_routes.ts",
+        commands: ["kubectl apply -f burst.yaml", "sleep 70", "kubectl get nodes -l pool=burst"],
+        outcome: {
+          en: "The autoscaler adds the node `n4`. Your code adds one route for its pods, and leaves the other routes alone. In this cluster, the routes are on the cloud's router.",
+          zh: "自动扩缩容添加了节点 `n4`。你的代码为它的 Pod 添加了一条路由，其他路由保持不变。在这个集群里，路由写在云的路由器上。",
+        },
+      },
     ],
   },
   csi: {

@@ -1,10 +1,11 @@
 import type * as Bridge from "@/labs/cni/solution/bridge";
 import type * as HostLocal from "@/labs/cni/solution/host_local";
+import type * as NodeRoutes from "@/labs/cni/solution/node_routes";
 import type * as Ranges from "@/labs/cni/solution/ranges";
 import { at } from "@/cluster/basics/printers/column";
 import { listNodes, podAddresses } from "../objects";
 import { code, codeList, type Probes } from "../probe";
-import { createForwarder, watchInstances, watchItems, watchResults } from "../watch";
+import { createForwarder, watchCalls, watchInstances, watchItems, watchResults } from "../watch";
 
 const nodeRanges = listNodes(at("Range", ".spec.podCIDR"));
 
@@ -83,6 +84,29 @@ export const cni: Probes = {
           );
         },
       );
+    },
+  },
+  "cni/node_routes.ts": {
+    objects: [nodeRanges],
+    attach(file: typeof NodeRoutes, { report }) {
+      watchCalls(file, "syncRoutes", (args) => {
+        const network = createForwarder(args[0]);
+        args[0] = network;
+        watchResults(network, "addRoute", (_, [range, gateway]) =>
+          report({
+            call: "syncRoutes",
+            en: `Added a route to ${code(range)} through ${code(gateway)}.`,
+            zh: `添加了经 ${code(gateway)} 通向 ${code(range)} 的路由。`,
+          }),
+        );
+        watchResults(network, "deleteRoute", (_, [range]) =>
+          report({
+            call: "syncRoutes",
+            en: `Deleted the route to ${code(range)}.`,
+            zh: `删除了通向 ${code(range)} 的路由。`,
+          }),
+        );
+      });
     },
   },
 };
