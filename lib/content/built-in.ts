@@ -123,6 +123,7 @@ export const builtInDemonstrations: readonly string[] = [
   "raft-election",
   "raft-log",
   "rbac",
+  "reconcile-loop",
   "rest-client",
   "resync",
   "rolling-update",

@@ -2,7 +2,7 @@ const pluralize = (count: number, noun: string): string => (count === 1 ? noun :
 
 /** The page that sums up a reader's work on a track. */
 export const en = {
-  title: (track: string) => `${track}: your summary`,
+  title: (track: string) => `Your summary: ${track}`,
   finished: "You have finished this track.",
   changed: "It has gained steps since the version that you finished.",
   unfinished: "You have not finished this track yet. This is your work so far.",
@@ -28,7 +28,7 @@ export const en = {
 };
 
 export const zh: typeof en = {
-  title: (track) => `${track}：学习总结`,
+  title: (track) => `学习总结：${track}`,
   finished: "这条路线你已经学完了。",
   changed: "与你学完的版本相比，它又增加了一些步骤。",
   unfinished: "这条路线你还没有学完，下面是目前的成果。",

@@ -138,7 +138,7 @@ export const zh: typeof en = {
       summary: "跟着一次 `kubectl apply` 走过你写的五个组件，再制造故障，看它们怎样恢复。",
     },
     operator: {
-      title: "让你的 Operator 在集群上运行",
+      title: "在集群里运行你的 Operator",
       summary:
         "提交一个 `EtcdCluster`，看你的代码把它建起来。然后给它扩容，杀掉 Operator，弄丢一块磁盘，最后删除它。",
     },

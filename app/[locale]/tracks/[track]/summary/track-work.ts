@@ -19,24 +19,25 @@ export function listTrackWork(
   const listIds = (kind: StepReference["kind"]): string[] => [
     ...new Set(all.filter((step) => step.kind === kind).map(({ id }) => id)),
   ];
-  const labs = listIds("lab").flatMap((id) => manifests.find((lab) => lab.id === id) ?? []);
+  const listings = labsOf(readyLessons(course));
+  const labs = listIds("lab").flatMap((id) => {
+    const manifest = manifests.find((lab) => lab.id === id);
+    const title = listings.find((lab) => lab.id === id)?.title;
+    return manifest && title ? describeLab(manifest, title, locale) : [];
+  });
   const missions = listIds("mission").flatMap((id): Problem[] => {
     const title = missionsOf(course).find((mission) => mission.id === id)?.title;
     return title ? [{ kind: "mission", id, title, href: missionPath(locale, id) }] : [];
   });
   const exercises = listIds("break-it").flatMap((id): Problem[] => {
-    const title = labsOf(readyLessons(course)).find((lab) => lab.id === id)?.breakIt?.title;
+    const title = listings.find((lab) => lab.id === id)?.breakIt?.title;
     return title ? [{ kind: "break-it", id, title, href: `/${locale}${breakItPath(id)}` }] : [];
   });
-  return {
-    lessons: listIds("lesson"),
-    labs: labs.map((lab) => describeLab(lab, locale)),
-    problems: [...missions, ...exercises],
-  };
+  return { lessons: listIds("lesson"), labs, problems: [...missions, ...exercises] };
 }
 
-function describeLab(lab: LabManifest, locale: Locale): LabWork {
-  const { id, title, groups, built, milestone } = lab;
+function describeLab(lab: LabManifest, title: string, locale: Locale): LabWork {
+  const { id, groups, built, milestone } = lab;
   const stages = groups.map((stage) => ({
     ...toStageReference(stage),
     title: stage.title[locale],
@@ -45,5 +46,5 @@ function describeLab(lab: LabManifest, locale: Locale): LabWork {
     ...(built ? [{ stages: groups.map((stage) => stage.id), text: built[locale] }] : []),
     ...(milestone ? [{ stages: milestoneStages(lab), text: milestone.built[locale] }] : []),
   ];
-  return { id, title: title[locale], href: `/${locale}/labs/${id}`, stages, results };
+  return { id, title, href: `/${locale}/labs/${id}`, stages, results };
 }
