@@ -23,6 +23,12 @@ export class NodeRun extends FinaleRun<never> {
     return new NodeState(this.live);
   }
 
+  /** The kubelet's loop is meant to run forever, and the calls of a killed kubelet never return. */
+  override beginChapter(): void {
+    super.beginChapter();
+    this.supervisor.forgetWaiting("kubelet");
+  }
+
   /** Stops at the very event, because a pod gets its disk, address and container in one instant. */
   override async pass(seconds: number, hasHappened = (): unknown => false): Promise<void> {
     const end = this.now + seconds * 1_000;

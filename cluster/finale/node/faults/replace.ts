@@ -87,6 +87,7 @@ async function interruptUnmount(run: NodeRun): Promise<void> {
   const { mounts } = node;
   await run.expect(patience, () => node.mounts < mounts, stayedMounted);
   run.live.faults.kill(podNode);
+  for (const lab of ["kubelet", "csi"]) run.supervisor.forgetWaiting(lab);
   run.addStop({
     place: "kubelet",
     isFault: true,
