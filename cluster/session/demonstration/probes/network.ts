@@ -90,7 +90,8 @@ export const network: Probes = {
           if (port === 6443) continue;
           const isYes = chosen.some((endpoint) => endpoint.ip === ip);
           report({
-            call: "clusterEndpoints",
+            // `clusterEndpoints` is given, and calls this function.
+            call: "usableEndpoints",
             subject: `${ip} ${ready}`,
             isYes,
             en: `${isYes ? "Chose" : "Left out"} ${code(ip)}, which is ${ready ? "ready" : "not ready"}.`,

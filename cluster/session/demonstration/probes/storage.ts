@@ -25,13 +25,20 @@ export const storage: Probes = {
   "csi/volumes.ts": {
     objects: [claims, pods],
     attach(file: typeof Volumes, { report }) {
-      watchResults(file, "createVolume", ({ volume }, [, { name }]) => {
+      const provided = new Set<string>();
+      watchResults(file, "createVolume", ({ volume }) => {
+        const disk = code(volume.volumeId);
         const size = volume.capacityBytes / 2 ** 30;
-        report({
-          call: "createVolume",
-          en: `Provided the disk ${code(volume.volumeId)}, with ${size} GiB, for ${code(name)}.`,
-          zh: `为 ${code(name)} 提供了 ${size} GiB 的磁盘 ${code(volume.volumeId)}。`,
-        });
+        const first = {
+          en: `Provided the disk ${disk}, with ${size} GiB.`,
+          zh: `提供了 ${size} GiB 的磁盘 ${disk}。`,
+        };
+        const repeated = {
+          en: `Returned ${disk} again for a repeated call.`,
+          zh: `这是一次重复调用，再次返回了 ${disk}。`,
+        };
+        report({ call: "createVolume", ...(provided.has(disk) ? repeated : first) });
+        provided.add(disk);
       });
       watchResults(file, "deleteVolume", (_, [, { volumeId }]) =>
         report({
