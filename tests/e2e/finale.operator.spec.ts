@@ -1,22 +1,13 @@
 import { readFileSync } from "node:fs";
-import { expect, test, type Page } from "@playwright/test";
+import { expect, test } from "@playwright/test";
 import { finaleWords } from "@/cluster/ui/finale/words";
 import { writeWork } from "@/lib/progress/client/work-file/format";
 import { expectAccessibleInBothThemes } from "./helpers/axe";
 import { button } from "./helpers/controls";
+import { advanceTo } from "./helpers/finale";
 import { loadWork } from "./helpers/finished-track";
 
 const words = finaleWords.en;
-
-/** Presses the main button once for each title. */
-async function advanceTo(page: Page, ...titles: string[]): Promise<void> {
-  const main = page.locator("[data-main]");
-  for (const text of titles) {
-    await expect(main).not.toHaveAttribute("aria-busy");
-    await main.press("Enter");
-    await expect(page.locator("[aria-live] h2")).toContainText(text);
-  }
-}
 
 test("a guest's operator builds a cluster, survives a kill and a lost disk, and deletes it", async ({
   page,

@@ -307,7 +307,8 @@ test("the finale runs for a guest, with the reference standing in", async ({ pag
     "The reference admission chain let the Deployment in",
   );
   // The download is made of these files.
-  for (const file of ["en/labs/cluster/finale/folders.json", "reconcile-student.tgz"])
+  const folders = ["finale", "finale/node"].map((run) => `en/labs/cluster/${run}/folders.json`);
+  for (const file of [...folders, "reconcile-student.tgz"])
     await expect(await page.request.head(site + file)).toBeOK();
   expect(problems).toEqual([]);
 });

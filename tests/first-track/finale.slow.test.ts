@@ -8,28 +8,15 @@ import { root } from "@/scripts/shared/built-labs";
 import {
   change,
   decisionsOf,
+  expectComplete,
   minorityCommit,
   onTrack,
   openFinale,
   play,
   stopsOf,
   textOf,
-  type Work,
 } from "./play-finale";
 import { centralLabs } from "./track";
-
-/** Every chapter has reached its end without a broken rule, and each decision links to the student's function, if it is theirs. */
-function expectComplete(chapters: Chapter[], work: Work) {
-  expect(chapters.map(({ problem }) => problem)).toEqual(chapters.map(() => undefined));
-  expect(decisionsOf(chapters).filter(({ violation }) => violation)).toEqual([]);
-  const silent = stopsOf(chapters).filter(({ part, decisions }) => part && decisions.length === 0);
-  expect(silent.map(({ title }) => title.en)).toEqual([]);
-  for (const { lab, file, call, line } of decisionsOf(chapters)) {
-    const text = work[lab]?.[file];
-    if (text === undefined) expect(line, `${file} ${call}`).toBeUndefined();
-    else expect(text.split("\n")[line! - 1], `${file} ${call}`).toContain(call);
-  }
-}
 
 it("runs the files of a student who has done only the track's stages", async () => {
   const chapters = await play(onTrack, "etcd etcd-1", "watch apiserver", "reconcile");

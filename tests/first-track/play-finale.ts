@@ -1,5 +1,6 @@
 /** Plays the finale on a student's files, without a browser. */
 import path from "node:path";
+import { expect } from "vitest";
 import { componentsScript } from "@/cluster/finale/components/script";
 import { Finale } from "@/cluster/finale/finale";
 import type { Chapter } from "@/cluster/finale/protocol";
@@ -66,6 +67,19 @@ export const textOf = (chapters: Chapter[]) =>
     .flatMap(({ title, decisions }) => [title, ...decisions.map(({ text }) => text)])
     .map(({ en }) => en)
     .join("\n");
+
+/** Every chapter has reached its end without a broken rule, and each decision links to the student's function, if it is theirs. */
+export function expectComplete(chapters: Chapter[], work: Work) {
+  expect(chapters.map(({ problem }) => problem)).toEqual(chapters.map(() => undefined));
+  expect(decisionsOf(chapters).filter(({ violation }) => violation)).toEqual([]);
+  const silent = stopsOf(chapters).filter(({ part, decisions }) => part && decisions.length === 0);
+  expect(silent.map(({ title }) => title.en)).toEqual([]);
+  for (const { lab, file, call, line } of decisionsOf(chapters)) {
+    const text = work[lab]?.[file];
+    if (text === undefined) expect(line, `${file} ${call}`).toBeUndefined();
+    else expect(text.split("\n")[line! - 1], `${file} ${call}`).toContain(call);
+  }
+}
 
 /** A `commit.ts` for which the leader's own copy is enough. */
 export const minorityCommit = `export const committedIndex = (): number => 0;

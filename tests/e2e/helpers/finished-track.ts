@@ -4,19 +4,22 @@ import { writeWork } from "@/lib/progress/client/work-file/format";
 import { centralLabs, firstTrack } from "@/tests/first-track/track";
 import { loadWorkFile } from "./work-file";
 
-/** The work file of a student who has finished the first track. @param changes by lab, files in place of theirs */
-export function finishedTrackFile(changes: Record<string, SourceFiles> = {}): string {
+const first = { track: firstTrack, labs: centralLabs };
+
+/** The work file of a student who has finished a track, by default the first. @param changes by lab, files in place of theirs */
+export function finishedTrackFile(
+  changes: Record<string, SourceFiles> = {},
+  { track, labs }: typeof first = first,
+): string {
   const now = Date.now();
-  const whole = centralLabs.filter(
-    ({ manifest, stages }) => stages.length === manifest.groups.length,
-  );
+  const whole = labs.filter(({ manifest, stages }) => stages.length === manifest.groups.length);
   return writeWork({
-    drafts: centralLabs.map(({ id, manifest, written }) => {
+    drafts: labs.map(({ id, manifest, written }) => {
       const editable = manifest.files.filter(({ readonly }) => !readonly);
       const files = Object.fromEntries(editable.map(({ path }) => [path, written[path]!]));
       return { lab: id, files: { ...files, ...changes[id] }, savedAt: now };
     }),
-    stages: firstTrack.steps.flatMap(({ id, stages = [] }) =>
+    stages: track.steps.flatMap(({ id, stages = [] }) =>
       stages.map((stage) => ({ lab: id, stage: stage.id, doneAt: now })),
     ),
     passes: whole.map(({ id, manifest }) => ({
@@ -24,7 +27,7 @@ export function finishedTrackFile(changes: Record<string, SourceFiles> = {}): st
       labVersion: manifest.version,
       passedAt: now,
     })),
-    lessons: firstTrack.steps.flatMap(({ kind, id }) =>
+    lessons: track.steps.flatMap(({ kind, id }) =>
       kind === "lesson" ? { lesson: id, readAt: now } : [],
     ),
     history: [],
