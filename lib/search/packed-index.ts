@@ -8,19 +8,17 @@ type PackedField = readonly number[];
 
 /** MiniSearch's index with gaps in place of document ids. Small numbers repeat, so they compress much better. */
 export interface PackedIndex extends Omit<AsPlainObject, "index" | "documentIds" | "fieldLength"> {
-  /** These two are lists, because MiniSearch numbers its documents from 0, and we remove none. */
-  readonly documentIds: readonly unknown[];
+  /** This is a list, because MiniSearch numbers its documents from 0, and we remove none. */
   readonly fieldLength: readonly number[][];
   readonly terms: readonly string[];
   /** For each term, the fields in which it occurs. */
   readonly postings: readonly (readonly PackedField[])[];
 }
 
-/** Packs an index for download. */
-export function packIndex({ index, ...rest }: AsPlainObject): PackedIndex {
+/** Packs an index for download. Each document's id must be its position, so the ids are left out. */
+export function packIndex({ index, documentIds: _, ...rest }: AsPlainObject): PackedIndex {
   return {
     ...rest,
-    documentIds: Object.values(rest.documentIds),
     fieldLength: Object.values(rest.fieldLength),
     terms: index.map(([term]) => term),
     postings: index.map(([, fields]) =>
@@ -43,7 +41,7 @@ export function packIndex({ index, ...rest }: AsPlainObject): PackedIndex {
 export function unpackIndex({ terms, postings, ...rest }: PackedIndex): AsPlainObject {
   return {
     ...rest,
-    documentIds: Object.fromEntries(rest.documentIds.entries()),
+    documentIds: Object.fromEntries(rest.fieldLength.map((_, id) => [id, id])),
     fieldLength: Object.fromEntries(rest.fieldLength.entries()),
     index: terms.map((term, i) => [term, Object.fromEntries(postings[i]!.map(unpackField))]),
   };
