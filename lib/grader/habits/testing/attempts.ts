@@ -67,7 +67,7 @@ const acting = attemptsAt(
     lab: "reconcile-loop",
     stage: "drift",
     file: "controller.ts",
-    replaces: /for \(let i = 0[^]*?delete\(name\);/,
+    replaces: /for \(let i = 0[^]*?delete\(nameOf\(pod\)\);/,
   },
   [
     "for _ in range(plan.create):\n    await pods.create(newPod(web))\n  for name in plan.delete:\n    await pods.delete(name)",
