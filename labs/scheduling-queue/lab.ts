@@ -45,7 +45,7 @@ export default defineLab({
     { path: "condition.ts", readonly: true, from: "workqueue/starter" },
   ],
   buildsOn: [],
-  startsAt: "order.priority",
+  startsAt: "order.wakes",
   referenceFuel: 212,
   limits: { fuel: 3940 },
 });
