@@ -13,6 +13,7 @@ import { root } from "@/scripts/launcher/root.mjs";
 import { loadQuickJs } from "../engine/quickjs";
 import type { LabManifest } from "../../contract/lab";
 import { engineCode } from "./engine-code";
+import { authorNotesFile } from "./exempt-tests";
 import { gradeHere, LabError, publishLab } from "./publish-lab";
 
 const engineFor = await loadQuickJs(await engineCode(root));
@@ -63,9 +64,10 @@ test("a manifest lists what the suites declare, the starter, and a fuel limit ma
 test("what a browser gets holds neither hidden tests nor the solution", async () => {
   await publish();
   expect(built("full.js")).toContain("thousandth secret");
-  for (const name of readdirSync(path.join(buildDir, "labs", "tiny")).filter(
-    (file) => file !== "full.js",
-  )) {
+  // Only the grader and `check` read these two.
+  const unpublished = ["full.js", authorNotesFile];
+  for (const name of readdirSync(path.join(buildDir, "labs", "tiny"))) {
+    if (unpublished.includes(name)) continue;
     expect(built(name)).not.toContain("thousandth secret");
     expect(built(name).replaceAll(" ", "")).not.toContain("this.count+=step");
   }
