@@ -174,7 +174,7 @@ it.each<[string, Edit]>([
     {
       lab: "reconcile-loop",
       stage: "bounded",
-      file: "reconcile.ts",
+      file: "controller.ts",
       from: "most = 10",
       to: "most = 3",
     },
