@@ -158,8 +158,8 @@
   zh: 已给出。产出从 `from` 到 `to` 的地址，包含两端，但跳过网关。`from` 不能在 `to` 之后。
 - en: Given. Fills in a range's defaults. Throws if the range is invalid.
   zh: 已给出。为范围补上默认值。范围不合法时抛出错误。
-- en: Given. Addresses are compared as text, and an IPv6 address has many spellings.
-  zh: 已给出。地址按文本比较，而同一个 IPv6 地址有多种写法。
+- en: Given. Converts the range's addresses to their canonical form, because they are compared as text and an IPv6 address has many spellings.
+  zh: 已给出。把范围里的地址转换成规范形式，因为地址是按文本比较的，而同一个 IPv6 地址有很多种写法。
 - en: the subnet $1 is too small
   zh: 子网 $1 太小
 - en: $1 is no subnet; do you mean $2?
@@ -248,8 +248,8 @@
   zh: 为地址范围补上默认值，范围无效则抛出错误（plugins，host-local/backend/allocator/range.go，Canonicalize）。
 - en: Yields the addresses of a range set, starting after the last allocated address and wrapping around (allocator.go, GetIter and Next). A released address is therefore reused as late as possible.
   zh: 依次产出一组范围里的地址，从上次分配的地址之后开始，到末尾再绕回开头（allocator.go，GetIter 和 Next）。这样，释放的地址会尽可能晚地被重新使用。
-- en: Addresses are compared as text, and an IPv6 address has many spellings.
-  zh: 地址是按文本比较的，而同一个 IPv6 地址有很多种写法。
+- en: Converts the range's addresses to their canonical form, because they are compared as text and an IPv6 address has many spellings.
+  zh: 把范围里的地址转换成规范形式，因为地址是按文本比较的，而同一个 IPv6 地址有很多种写法。
 - en: Allocates one node's IP addresses (plugins, ipam/host-local). An address is reserved while there is a file named after it, which contains its owner. The real plugin also locks the folder. Here, the atomic `create` settles races. DNS and routes are omitted. Requesting a specific address is supported, but is not part of the lab.
   zh: 为一个节点分配 IP 地址（plugins，ipam/host-local）。只要存在以某个地址命名的文件，该地址就已被占用，文件内容是它的使用者。真正的插件还会给目录加锁，这里靠原子的 `create` 来解决竞争。DNS 和路由没有实现。可以申请指定的地址，但这不属于实验内容。
 - en: The real host-local has no GC yet. This one follows the specification.
@@ -266,7 +266,7 @@
   zh: 阶段 4：运行时可能重试，所以失败的 ADD 要撤销已做的操作。
 - en: Gives the container its address, and a default route through the bridge.
   zh: 给容器配上地址，以及一条经过网桥的默认路由。
-- en: "Stage 4: two subnets on one bridge would cut some containers off."
+- en: "Stage 4: a second subnet on the bridge would disconnect some containers."
   zh: 阶段 4：一个网桥上有两个子网，部分容器就会无法通信。
 - en: Deletes the interface before releasing its address, so that two containers never share the address.
   zh: 先删除网卡，再释放地址，这样两个容器永远不会同时使用一个地址。

@@ -143,8 +143,8 @@
   zh: 已给出。判断磁盘的大小、能力、参数和来源是否都符合请求。
 - en: "Creates one disk for each name, even if the call is repeated (spec.md, CreateVolume). All state is in the cloud: the disk's name, and tags that record its intended use."
   zh: 每个名字只创建一块磁盘，即使调用重复（spec.md，CreateVolume）。所有状态都保存在云端：磁盘的名字，以及记录其用途的标签。
-- en: "Stage 2: a name stands for one request."
-  zh: 阶段 2：一个名称只对应一个请求。
+- en: "Stage 2: an existing name may be used again only for a compatible request."
+  zh: 阶段 2：名称已存在时，只接受与已有的卷兼容的请求。
 - en: "Stage 2: only a new disk needs its source, which may be deleted before a retry."
   zh: 阶段 2：只有新磁盘才需要来源，而来源可能在重试之前就被删除。
 - en: "Stage 2: the cloud offers only some sizes."
@@ -159,7 +159,7 @@
   zh: 只格式化空白磁盘，否则会毁掉里面的数据。
 - en: Makes a staged volume available to one pod (spec.md, NodePublishVolume).
   zh: 把已暂存的存储卷提供给一个 Pod（spec.md，NodePublishVolume）。
-- en: Linux would bind an empty directory too, and the pod would write to the node's own disk.
+- en: Linux would also bind-mount an unstaged, empty directory, and the pod would then write to the node's own disk.
   zh: Linux 对空目录也照样绑定挂载，那样 Pod 就会写到节点自己的磁盘上。
 - en: An interrupted call may have removed the mount but not the directory, so each step checks whether it is needed.
   zh: 被中断的调用可能已经卸载，但还没删除目录，所以每一步都要自己判断是否还需要做。
@@ -167,7 +167,7 @@
   zh: 让 PVC 的存储卷只提供给 `wanted` 里的 Pod。在真实集群里，这项工作由 external-provisioner、external-attacher 和 kubelet 分担。记录里列出了所有可能持有该卷的 Pod。它在第一次调用之前就写好，这样之后再运行时就知道该撤销什么。每个调用都可以安全地重复，所以这次运行在任何位置中断都没关系。
 - en: "Stage 7: without a record, no call was ever made."
   zh: 阶段 7：没有记录，说明从未发出过任何调用。
-- en: "Stage 7: the record names every pod that a crash could leave with the volume."
+- en: "Stage 7: first record every pod that could still have the volume after a crash."
   zh: 阶段 7：崩溃后可能仍持有卷的 Pod，都要写进记录。
 - en: This is needed even before a deletion, because a crash may have lost the response with the id.
   zh: 即使接下来要删除也需要这一步，因为带有 id 的响应可能在崩溃时丢失了。

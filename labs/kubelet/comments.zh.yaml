@@ -488,8 +488,8 @@
   zh: 在 Init 容器的动作之外，再加上普通容器的动作。
 - en: Stages 2 and 3. Returns the regular containers to start and to stop in a usable sandbox.
   zh: 阶段 2 和 3。沙箱可用时，返回要启动和要停止的普通容器。
-- en: It may still be running, and two copies must never run at once.
-  zh: 它可能还在运行，而同一个容器绝不能同时运行两份。
+- en: A container in the unknown state may still be running. Kill it first, because two copies must never run at once.
+  zh: 处于 unknown 状态的容器可能还在运行。先把它停掉，因为同一个容器绝不能同时运行两份。
 - en: Stage 3. Returns the reason to stop a running container, or undefined if it can keep running.
   zh: 阶段 3。返回停止一个运行中容器的原因。可以继续运行则返回 undefined。
 - en: The decision for one init container.
@@ -554,8 +554,8 @@
   zh: 阶段 12。kubelet 的主循环。它找出可能需要处理的 Pod，并同步它们（pkg/kubelet/kubelet.go）。
 - en: Polls the runtime for changes forever.
   zh: 不停地轮询运行时的变化。
-- en: Stage 13. A pod that was deleted while the kubelet was down causes no further event.
-  zh: 阶段 13。kubelet 停机期间被删除的 Pod 不会再产生事件。
+- en: Stage 13. A pod that was deleted while the kubelet was down causes no further event, so look for such pods after every listing.
+  zh: 阶段 13。kubelet 停机期间被删除的 Pod 不会再产生事件，所以每次列出容器后都要查找这样的 Pod。
 - en: Called with the complete list of a source's pods.
   zh: 调用时传入某个来源的完整 Pod 列表。
 - en: Stage 13. An empty list counts as a report too.

@@ -63,7 +63,7 @@
   zh: 调用 `stop` 时触发。
 - en: Stage 6. Throws if the settings are invalid.
   zh: 阶段 6。设置不合法时抛出错误。
-- en: The leader as far as this candidate knows; `""` if there is none.
+- en: Returns the last leader that this candidate observed, or `""` if there is none.
   zh: 这个候选者所知道的 Leader；没有则为 `""`。
 - en: Stage 3. Makes one attempt to acquire or renew the lease. Resolves to whether this candidate now holds it. Never rejects.
   zh: 阶段 3：尝试一次，拿到 Lease 或者为它续约。返回现在是否持有 Lease，不抛出错误。
@@ -135,51 +135,51 @@
   zh: "`a` 较旧时返回 -1，`b` 较旧时返回 1，相同时返回 0。无效的版本号按 0.0.0 计算。"
 - en: A prerelease sorts before its release, and numeric identifiers sort before alphabetic ones.
   zh: 预发布版本排在正式版本之前，数字标识符排在字母标识符之前。
-- en: Whether the member with this name may be removed now (etcdserver/server.go, mayRemoveMember). Upstream accepts a removal for which there is no quorum, and then waits for one in vain; here it is refused.
+- en: Whether the member with this name may be removed now (etcdserver/server.go, mayRemoveMember). etcd can accept a removal while it has no quorum, and the request then waits for one. This function refuses it.
   zh: 现在能否移除这个成员（etcdserver/server.go，mayRemoveMember）。没有多数派时，上游会接受移除请求，然后白白等待；这里直接拒绝。
-- en: Whether a new member may be added now (mayAddMember). Every member is taken to have been started once, so that only the connections count.
+- en: Whether a new member may be added now (mayAddMember). It assumes that every member has been started, so it checks only the connections.
   zh: 现在能否添加新成员（mayAddMember）。这里假定每个成员都启动过，所以只看连接状态。
-- en: "A Lease object as the thing that candidates compete for (resourcelock/leaselock.go). Left out: events, and labels of its own."
+- en: A lock that is stored in a Lease object (resourcelock/leaselock.go). Events and custom labels are omitted.
   zh: 把 Lease 对象当作候选者争夺的锁（resourcelock/leaselock.go）。没有实现事件和它自己的标签。
-- en: "As the server sent it last: an update names its version."
-  zh: 服务端最近一次返回的对象，更新时要带上它的版本。
-- en: "Takes part in the election of a leader (tools/leaderelection/leaderelection.go). Two things are safer than upstream: the work of a leader ends before its lease is released, not after, and only a lease that is still its own is released."
+- en: The Lease from the last response. An update sends its resourceVersion, so it fails if another write came first.
+  zh: 最近一次响应里的 Lease。更新时会带上它的 resourceVersion，所以如果别人抢先写入，更新就会失败。
+- en: "One candidate in a leader election (tools/leaderelection/leaderelection.go). It is safer than client-go's in two ways: it stops the leader's work before it releases the lease, and it releases the lease only if it still holds it."
   zh: 参与选主（tools/leaderelection/leaderelection.go）。有两处比上游更安全：Leader 的工作在释放租约之前结束，而不是之后；而且只释放仍然属于自己的租约。
-- en: What the lease said when it was last seen to change, and when that was by this process's own clock.
+- en: The lease's latest known record, and the time by this process's own clock at which it saw the record change.
   zh: 最近一次观察到租约变化时它的内容，以及按本进程的时钟那是什么时候。
-- en: "Waits for the lease, leads, and resolves when that is over: the lease was lost, or `stop` was called."
+- en: Acquires the lease and keeps renewing it. Resolves when the lease is lost or `stop` is called.
   zh: 等待租约，担任 Leader，直到失去租约或者 `stop` 被调用才返回。
-- en: A try that is still under way must not take the lease again.
+- en: An attempt that is still in progress must not acquire the lease again.
   zh: 还在进行中的尝试不能再把租约拿回来。
 - en: Throws if this leader's lease ran out more than `maxTolerableExpiredLease` ms ago, and it has not stopped.
   zh: 如果这个 Leader 的租约已经过期超过 `maxTolerableExpiredLease` 毫秒，而它还没有停止，就抛出错误。
-- en: One try to get the lease, or to keep it.
+- en: Makes one attempt to acquire or renew the lease. Returns whether it succeeded.
   zh: 尝试获取或续约一次。
-- en: A leader expects the lease to be as it has left it, and saves the read.
-  zh: Leader 认为租约还是自己上次写入的样子，所以省掉一次读取。
-- en: Renews a lease that the API server has given to this candidate; never takes one.
+- en: The leader assumes that the lease is unchanged since its last write, and skips the read. If it has changed, the update fails with a conflict.
+  zh: Leader 假定租约自上次写入后没有变过，所以省掉一次读取。如果变过，更新会因冲突而失败。
+- en: Renews a lease that the API server has assigned to this candidate. It never acquires a lease by itself.
   zh: 为 API Server 指派给这个候选者的租约续约，从不主动抢占。
-- en: "The server prefers somebody else: this term ends when the lease runs out."
+- en: The API server prefers another candidate, so stop renewing and let the lease expire.
   zh: 服务端更希望别人来当 Leader：租约到期，这一任就结束。
-- en: Gives the lease back, if it is still this candidate's.
+- en: Releases the lease, if this candidate still holds it.
   zh: 如果租约仍然属于这个候选者，就释放它。
-- en: A renewal that was under way has come first.
-  zh: 冲突说明一次进行中的续约抢先写入了。
-- en: Tries until the lease is this candidate's; false if it was stopped.
+- en: A conflict means that another write, such as a late renewal, came first. In that case, read the lease again and retry.
+  zh: 冲突说明另一次写入（比如迟到的续约）抢先了。这时重新读取租约再试。
+- en: Retries until this candidate holds the lease. Returns false if the elector is stopped first.
   zh: 不断尝试，直到获得租约。被停止则返回 false。
-- en: Renews the lease until that fails for too long, or until it is stopped.
+- en: Keeps renewing the lease until renewals have failed for `renewDeadline` ms, or the elector is stopped.
   zh: 不断续约，直到连续失败太久，或者被停止。
-- en: A request that hangs must not hold the leader beyond its deadline.
+- en: A request that hangs must not keep this candidate leading past its deadline.
   zh: 卡住的请求不能让 Leader 拖过续约期限。
-- en: "Writes this candidate into the lease. `before`: what the lease says until now."
+- en: Writes this candidate as the lease's holder. `before` is the lease's current record.
   zh: 把这个候选者写进租约。`before` 是租约目前的内容。
-- en: "Others' clocks may be wrong: not the times in the record count, but when it was seen to change."
+- en: Notes when the record changed, by the local clock. The timestamps in the record are not used, because other machines' clocks may be wrong.
   zh: 别人的时钟可能不准，所以不看记录里的时间，只看自己什么时候观察到它变化。
-- en: Refuses times with which two could lead at once, or a leader would give up after a single try (leaderelection.go, NewLeaderElector).
+- en: Throws if the durations would allow two leaders at once, or make a leader give up after a single attempt (leaderelection.go, NewLeaderElector).
   zh: 拒绝可能导致同时出现两个 Leader，或者让 Leader 只试一次就放弃的时间参数（leaderelection.go，NewLeaderElector）。
-- en: An elector that has the work done while it leads (kube-controller-manager's app/controllermanager.go, leaderElectAndRun). Upstream exits as soon as it has lost; here the work may end first.
+- en: Returns an elector that runs `work` while it is the leader (kube-controller-manager's app/controllermanager.go, leaderElectAndRun). Kubernetes exits as soon as it loses the lease, whereas this elector waits for the work to stop.
   zh: 创建一个选举器，在担任 Leader 期间执行工作（kube-controller-manager 的 app/controllermanager.go，leaderElectAndRun）。上游一失去租约就退出，这里会先让工作结束。
-- en: "-1: `a` is the better leader. 1: `b` is. (pkg/controlplane/controller/leaderelection/election.go, all of this file)"
+- en: Returns -1 if `a` is the better leader, and 1 if `b` is. This file follows pkg/controlplane/controller/leaderelection/election.go.
   zh: 返回 -1 表示 `a` 更适合当 Leader，1 表示 `b` 更适合。本文件参照 pkg/controlplane/controller/leaderelection/election.go。
 - en: The strategy of the newest candidates. Throws if they do not agree, or if there are none. Like Kubernetes, it also throws if two older candidates disagree before a newer one is seen.
   zh: 返回版本最新的候选者们的策略。它们意见不一致，或者没有候选者时，抛出错误。和 Kubernetes 一样，如果在遇到更新的候选者之前，两个较旧的候选者就已经不一致，也会抛出错误。

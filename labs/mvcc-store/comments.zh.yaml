@@ -203,39 +203,39 @@
   zh: 把一次改动存入 backend，并加入 `events`。它不更新索引。
 - en: Returns the event for a key's deletion. As in etcd, its `kv` has only the key and the revision.
   zh: 返回删除一个 key 的事件。与 etcd 一样，它的 `kv` 里只有 key 和 revision。
-- en: A write transaction in progress (etcd's server/storage/mvcc/kvstore_txn.go). It writes to the index and the backend at once, at the revision after the store's, where only the transaction itself looks before the store's revision has moved on.
+- en: A write transaction in progress (etcd's server/storage/mvcc/kvstore_txn.go). It writes directly to the index and the backend, at the store's revision plus one. Other readers do not see these changes until the store's revision advances.
   zh: 一个进行中的写事务（etcd 的 server/storage/mvcc/kvstore_txn.go）。它直接写入索引和后端，用的是存储当前 revision 的下一个。在存储的 revision 前进之前，只有事务自己看得到这些改动。
-- en: The revision of what is changed here.
+- en: The revision that this transaction's changes get.
   zh: 这个事务里的改动所用的 revision。
-- en: What was changed so far, each with the key as it was before.
+- en: The changes so far, each with the key's previous value.
   zh: 到目前为止的改动，每一条都带着 key 之前的状态。
-- en: "Where the transaction sees the store: at its own revision once it has changed something."
+- en: The revision at which the transaction reads. After its first change, this is its own revision, so that it sees its own writes.
   zh: 事务看到的 revision：一旦有了改动，就是它自己的那个。
-- en: "A key's life from a creation to its deletion. The last one of a deleted key is empty: the life that has not begun."
+- en: One lifetime of a key, from its creation to its deletion. A deleted key's last generation is empty until the key is created again.
   zh: 一个 key 从创建到删除的一代。已删除的 key，最后一代是空的，表示还没开始的下一代。
-- en: The revision of its first put; undefined while it is empty.
+- en: The revision of the generation's first put, or undefined while it is empty.
   zh: 这一代第一次 put 的 revision。为空时是 undefined。
-- en: How many revisions it has seen, those included that were compacted.
+- en: The number of revisions that the generation has had, including compacted ones.
   zh: 这一代一共有过多少个 revision，包括已被压缩的。
-- en: Those that are kept, in order. If the generation has ended, the last of them is the tombstone.
+- en: The revisions that are still stored, in order. If the generation has ended, the last one is the tombstone.
   zh: 仍然保留的 revision，按顺序排列。如果这一代已经结束，最后一个就是墓碑。
-- en: Where a key stands at some revision.
+- en: A key's state at some revision.
   zh: 一个 key 在某个 revision 时的状态。
-- en: Where in the backend its value is.
-  zh: 它的值在后端里的位置。
-- en: "All that the index knows of one key (etcd's server/storage/mvcc/key_index.go): its revisions, not its values."
+- en: The revision of the key's last change. The backend stores the value under this revision.
+  zh: key 最近一次变更的 revision。后端按这个 revision 保存它的值。
+- en: The index entry of one key (etcd's server/storage/mvcc/key_index.go). It holds the key's revisions, but not its values.
   zh: 索引里关于一个 key 的全部信息（etcd 的 server/storage/mvcc/key_index.go）：只有 revision，没有值。
-- en: "Nothing is known of the key any more: it can leave the index."
+- en: True if the key has no revisions left, so it can be removed from the index.
   zh: 这个 key 已经没有任何记录，可以从索引里删除。
-- en: Ends the generation. Answers false if the key does not exist.
+- en: Records a deletion, which ends the current generation. Returns false if the key does not exist.
   zh: 结束这一代。key 不存在时返回 false。
-- en: How the key stood at revision `atRev`; undefined if it did not exist then, or that is compacted.
+- en: Returns the key's state at revision `atRev`, or undefined if the key did not exist then or that revision was compacted.
   zh: 返回 key 在 `atRev` 时的状态。当时不存在或者已被压缩，则返回 undefined。
-- en: "Counted from the end: of a compacted generation the first revisions are gone, but its version has counted them."
+- en: Count back from the latest version, because compaction may have removed the generation's first revisions.
   zh: 从末尾倒着数：压缩之后，这一代最前面的 revision 没有了，但 version 里仍然算着它们。
-- en: The revisions from `rev` on; of several with the same main revision only the last, since nobody outside ever saw the others.
+- en: Returns the revisions from `rev` on. If several have the same main revision, it returns only the last, because no client could read the others.
   zh: 返回从 `rev` 开始的 revision。主版本号相同的只保留最后一个，因为外部从未见过其他几个。
-- en: Forgets what is not needed to look at `atRev` or later, and adds to `available` the one revision of `atRev` or before that is. A tombstone at `atRev` itself is kept (since etcd 3.5.16; before, a watch from there missed the deletion).
+- en: Removes the revisions that are not needed to read at `atRev` or later. If a revision at or before `atRev` is kept, it is added to `available`. A tombstone at exactly `atRev` is kept, as in etcd since 3.5.16. Before that, a watch from `atRev` missed the deletion.
   zh: 丢弃读取 `atRev` 及之后的状态时用不到的内容，并把不晚于 `atRev` 且仍需保留的那个 revision 加入 `available`。正好位于 `atRev` 的墓碑会保留（从 etcd 3.5.16 起；在那之前，从这里开始的 watch 会漏掉删除事件）。
 - en: The generation that contains atRev, or the first that began after it.
   zh: 找到包含 atRev 的那一代，或者在它之后开始的第一代。
@@ -243,31 +243,31 @@
   zh: 阶段 3。返回 `atRev` 所在的 generation；如果当时 key 不存在，返回 undefined。
 - en: The index of the last revision that is not after `atRev`; -1 if there is none.
   zh: 返回最后一个不晚于 `atRev` 的 revision 的下标，没有则返回 -1。
-- en: Whether `key` is one of the keys of the range.
+- en: Whether the range contains `key`.
   zh: "`key` 是否在这个范围内。"
-- en: What a store is made with.
+- en: The store's dependencies.
   zh: 创建存储所需的配置。
 - en: The store's only source of time.
   zh: 存储唯一的时间来源。
-- en: "Keys and values with all their revisions (etcd's server/storage/mvcc/kvstore.go): an index in memory, and a backend in the order of revisions."
+- en: Stores keys and values with all their revisions (etcd's server/storage/mvcc/kvstore.go). An in-memory index maps each key to its revisions, and a backend holds the values in revision order.
   zh: 保存 key、值和它们的所有 revision（etcd 的 server/storage/mvcc/kvstore.go）：一个内存索引，加一个按 revision 排序的后端。
-- en: The revision of the last change. A new store has 1.
+- en: The revision of the last change. A new store starts at 1.
   zh: 最近一次变更的 revision。新建的存储是 1。
-- en: "One write transaction: what `body` changes has one revision, the next. Checks must be over before, for nothing is taken back."
+- en: Runs `body` as one write transaction. All of its changes get the same revision, the next one. Validate the request first, because there is no rollback.
   zh: 一个写事务：`body` 里的所有改动共用下一个 revision。检查必须事先做完，因为这里不会回滚。
-- en: "A range whose request was checked before. `now` is the store's revision as whoever asks sees it: inside of a write transaction that has changed something it is one more than `currentRevision`."
+- en: "Reads a range. The request must have been validated. `now` is the current revision as the caller sees it: inside a write transaction that has changed something, it is `currentRevision + 1`."
   zh: 执行一个已经检查过的范围查询。`now` 是调用方看到的存储 revision：在已经有改动的写事务里，它比 `currentRevision` 大 1。
-- en: "Keys ascend: after the first that is not in the range, none is."
+- en: The keys are sorted, so all later keys are outside the range too.
   zh: key 是升序的：遇到第一个不在范围内的，后面的也都不在。
-- en: Throws if the range cannot be answered.
+- en: Throws if the range request is invalid, or if its revision is not available.
   zh: 无法执行这个范围查询时抛出错误。
 - en: "Stage 10: the revision of the compaction itself can still be read."
   zh: 阶段 10：压缩位置本身仍然可读。
-- en: Throws if the put cannot be carried out.
+- en: Throws if the put request is invalid.
   zh: 无法执行这个 put 时抛出错误。
-- en: Called after each write transaction that has changed something, with its changes in order. Further stages override it.
+- en: Called after each write transaction that has changed something, with its changes in order. Subclasses in later stages override it.
   zh: 每个有改动的写事务结束后调用，按顺序传入它的改动。后面的阶段会重写这个方法。
-- en: At most so many comparisons, and so many operations in each list (etcd's --max-txn-ops).
+- en: The maximum number of comparisons, and of operations in each branch (etcd's --max-txn-ops).
   zh: 比较条件的数量上限，也是每个列表里操作的数量上限（etcd 的 --max-txn-ops）。
 - en: A store with transactions (etcd's server/etcdserver/txn/txn.go and api/v3rpc/key.go).
   zh: 支持事务的存储（etcd 的 server/etcdserver/txn/txn.go 和 api/v3rpc/key.go）。
@@ -279,49 +279,49 @@
   zh: 阶段 12：不执行的分支也必须合法。
 - en: "Stage 11: a write cannot be undone, so every check comes before the first one."
   zh: 阶段 11：写入无法撤销，所以全部检查都要在第一次写入之前完成。
-- en: 'Nothing is there: its numbers are 0. It has no value, so not even "!=" holds of it.'
+- en: A missing key is compared as if its version, revisions and lease were 0. It has no value, so every comparison of the value fails, even "!=".
   zh: key 不存在：它的各个数值都是 0。它没有值，所以对值的比较连 "!=" 都不成立。
-- en: "A list may put a key only once, and not put what it deletes: both would happen at the same revision."
+- en: Throws if a branch puts a key twice, or both puts and deletes it, because the two changes would have the same revision.
   zh: 一个列表里同一个 key 只能 put 一次，也不能 put 它要删除的 key，因为两者会发生在同一个 revision。
-- en: One watch that is under way.
+- en: The state of one active watch.
   zh: 一个进行中的 watch。
-- en: Whether its reader wants to know what was there before.
+- en: Whether events should include the key's previous value.
   zh: 读取方是否想要变更之前的值。
-- en: The first revision that its reader has not been sent, and wants.
+- en: The next revision that the watcher needs.
   zh: 读取方需要、但还没有发给它的第一个 revision。
-- en: How long a watcher that is behind waits at most, in milliseconds.
-  zh: 落后的 watcher 最多等待多久，单位毫秒。
-- en: So many watchers that are behind are served at a time …
-  zh: 每次最多处理这么多个落后的 watcher……
-- en: … and each gets at most so many revisions in one response.
-  zh: ……每个响应里最多包含这么多个 revision。
-- en: "A store that can be watched (etcd's server/storage/mvcc/watchable_store.go). Watchers are in two groups. Those that are synced have seen everything, and are sent each change as it happens. The others are behind: because they start in the past, or because there was no room when something was to be sent. They are served from the backend, again and again, until they have caught up."
+- en: The longest time between two attempts to catch up unsynced watchers, in milliseconds.
+  zh: 两次为落后的 watcher 补发事件之间最多间隔多久，单位毫秒。
+- en: The maximum number of unsynced watchers that are served in one round.
+  zh: 每一轮最多处理多少个落后的 watcher。
+- en: The maximum number of revisions in one response to an unsynced watcher.
+  zh: 发给落后的 watcher 的一个响应里，最多包含多少个 revision。
+- en: A store that can be watched (etcd's server/storage/mvcc/watchable_store.go). Watchers are in two groups. Synced watchers are up to date, and get each change as it happens. Unsynced watchers are behind, because they started in the past or because their channel was full. A timer sends them events from the backend until they have caught up.
   zh: 支持 watch 的存储（etcd 的 server/storage/mvcc/watchable_store.go）。watcher 分为两组。已同步的已经看到了所有变更，新的变更一发生就发给它们。另一组是落后的：要么起点在过去，要么发送时通道没有空位。存储会反复从后端读取并补发，直到它们追上。
-- en: etcd keeps what it could not send, for its third group, the victims. Here such a watcher is merely behind.
+- en: etcd has a third group, the victims, for which it keeps the events that it could not send. Here such a watcher simply becomes unsynced.
   zh: etcd 会把没发出去的事件留给第三组，叫作 victims。在这里，这样的 watcher 只是算作落后。
 - en: "Stage 13: an empty key stands for the smallest one."
   zh: 阶段 13：空 key 表示最小的 key。
-- en: "Upstream's words for these: a negative start is compacted, and a range that ends before it begins is an empty watcher range."
-  zh: 这两种情况上游的说法是：起点为负算作已被压缩，终点在起点之前算作空的 watch 范围。
+- en: "etcd refuses both cases: it reports a negative start revision as compacted, and a range that ends before it begins as an empty watcher range."
+  zh: etcd 拒绝这两种情况：起始 revision 为负时报告已被压缩，终点在起点之前时报告 watch 范围为空。
 - en: "Stage 13: the watch is canceled immediately."
   zh: 阶段 13：这样的 watch 立即取消。
 - en: "Stage 8: the watch starts in the past."
   zh: 阶段 8：watch 从过去开始。
-- en: Stage 13. Moves a watcher to the group that a timer serves.
+- en: Stage 13. Marks a watcher as unsynced, and starts the timer that will catch it up.
   zh: 阶段 13。把 watcher 移到由定时器补发事件的那一组。
-- en: Sends those that are behind what they have missed. Whoever is still behind afterwards has its turn again, after those who had none.
+- en: Sends unsynced watchers the events that they have missed. A watcher that is still behind moves to the end of the line, so that the others get a turn first.
   zh: 给落后的 watcher 补发错过的事件。之后仍然落后的，排到还没轮到的那些后面。
 - en: Stage 8. Sends the missed events in one response. Returns whether the watcher is now up to date.
   zh: 阶段 8。把错过的事件放在一个响应里发送。返回 watcher 是否已经追上。
-- en: Answers false if there was no room for the last response.
-  zh: 通道里放不下最后这个响应时返回 false。
+- en: Sends a final response that cancels the watch, and closes the channel. Returns false if the channel is full.
+  zh: 发送取消 watch 的最后一个响应，并关闭通道。通道已满时返回 false。
 - en: Stage 13. Removes a watcher whose client has canceled it.
   zh: 阶段 13。移除已被客户端取消的 watcher。
-- en: The longest that may be asked for, in milliseconds.
+- en: The longest TTL that a client may request, in milliseconds.
   zh: 可以申请的最长 TTL，单位毫秒。
-- en: A lease that has not ended. Times in milliseconds.
+- en: An active lease. Times are in milliseconds.
   zh: 一个还没有结束的租约。时间的单位是毫秒。
-- en: A store with leases (etcd's server/lease/lessor.go). etcd looks twice a second for leases that have expired; here each lease has a timer. What concerns the replacement of a leader (Promote, Demote, checkpoints) is not here.
+- en: A store with leases (etcd's server/lease/lessor.go). etcd checks for expired leases twice a second, whereas here each lease has a timer. Leader changes (Promote, Demote and checkpoints) are omitted.
   zh: 支持租约的存储（etcd 的 server/lease/lessor.go）。etcd 每秒检查两次有没有过期的租约，这里则是每个租约一个定时器。与 Leader 更替有关的部分（Promote、Demote、检查点）没有实现。
-- en: A whole term, from now.
-  zh: 从现在开始的一个完整租期。
+- en: Starts a timer that revokes the lease after `ttl` ms. Returns the timer and the expiry time.
+  zh: 启动定时器，在 `ttl` 毫秒后撤销租约。返回定时器和到期时间。

@@ -75,15 +75,15 @@
   zh: 把 condition 加入列表；已有同类型的，就替换它。
 - en: Updates the cluster's status from the observed state. Skips the write if nothing has changed.
   zh: 根据实际状态更新集群的 status。没有变化就不写入。
-- en: The cluster is not removed before the operator has taken this off.
+- en: The API server does not remove the cluster until the operator has removed this finalizer.
   zh: Operator 去掉这个 finalizer 之前，集群对象不会被删除。
-- en: "One pass: etcd-operator's internal/controller/etcdcluster_controller.go, with pods of its own in the place of a StatefulSet, and with a last backup."
+- en: Runs one reconcile pass (etcd-operator's internal/controller/etcdcluster_controller.go). This version manages pods directly instead of through a StatefulSet, and takes a final backup.
   zh: 一轮调和。参照 etcd-operator 的 internal/controller/etcdcluster_controller.go，但直接管理 Pod 而不用 StatefulSet，并且在删除前做最后一次备份。
 - en: "Stage 8: the finalizer decides what kind of pass this is."
   zh: 阶段 8：finalizer 决定这一轮该做什么。
 - en: "Stage 8: the finalizer is added before anything is created."
   zh: 阶段 8：创建任何对象之前，先加上 finalizer。
-- en: That is a change, and so leads to the next pass.
+- en: The update causes a watch event, which triggers the next pass.
   zh: 这次写入本身就是一个变化，会触发下一轮。
 - en: "Stage 8: a cluster that is being deleted only needs its backup."
   zh: 阶段 8：正在删除的集群只需要做备份。
@@ -91,20 +91,20 @@
   zh: 阶段 5：先上报状态，因为下一个调用可能抛出错误。
 - en: Saves the data before the garbage collector deletes the disks.
   zh: 赶在垃圾回收器删除磁盘之前备份数据。
-- en: The same file, however often this is tried.
+- en: The file's name is always the same, so a retry does not create a second backup.
   zh: 无论重试多少次，写的都是同一个文件。
-- en: Nothing in Kubernetes changes when etcd has copied its data, so the operator has to look again by itself.
+- en: No Kubernetes event tells the operator that etcd has finished copying data, so it requeues the cluster to check again.
   zh: etcd 复制完数据时，Kubernetes 里没有任何对象会变化，所以 Operator 必须自己再来查看。
 - en: Stage 3. Takes the next step toward the desired members. etcd's member list changes first, both when a member joins and when it leaves. So the list tells a later pass how to finish a half-done step.
   zh: 阶段 3：朝期望的成员数量迈出下一步。无论加成员还是减成员，都先修改 etcd 的成员列表。这样，任何做到一半的步骤，之后的调和都能根据这个列表接着做完。
-- en: "Stage 7: a pod that does not start in the old version may start in the desired one."
-  zh: 阶段 7：在旧版本下起不来的 Pod，换成期望的版本也许就能起来。
+- en: "Stage 7: replace an outdated pod that is not ready, because it may start with the desired version."
+  zh: 阶段 7：替换版本过时且未就绪的 Pod，因为换成期望的版本后它也许就能启动。
 - en: "Stage 2: no member responds until the first one has started."
   zh: 阶段 2：第一个成员启动之前，没有成员会响应。
 - en: "Stage 4: a pod or a claim without a member is left over."
   zh: 阶段 4：没有对应成员的 Pod 和 PVC 都是残留。
-- en: "Stage 4: its member has left etcd, so it can be deleted."
-  zh: 阶段 4：它的成员已经退出 etcd，可以删除。
+- en: "Stage 4: the member has left etcd, so its pod and its claim can be deleted."
+  zh: 阶段 4：这个成员已经退出 etcd，可以删除它的 Pod 和 PVC。
 - en: "Stage 6: a member that has run, and has no claim, has lost its disk."
   zh: 阶段 6：运行过却没有 PVC 的成员，就是丢了磁盘。
 - en: "Stage 4: a member leaves etcd first, and a later pass deletes its pod and its claim."
@@ -113,18 +113,18 @@
   zh: 阶段 7：走到这里时，所有成员都是健康的。
 - en: Stages 2 and 6. While no member responds, this starts the first one, or restarts the pods of an existing database.
   zh: 阶段 2 和 6：没有任何成员响应时，启动第一个成员；如果数据库已经存在，就只重新启动它的 Pod。
-- en: "One pod after the other is replaced, each only while all members are well. The leader's is the last: its end costs an election."
-  zh: 逐个替换 Pod，每次都要求所有成员健康。Leader 的 Pod 最后替换，因为停掉它会引发一次选举。
-- en: A member's claim and pod, as far as they are missing.
+- en: Replaces one outdated pod. The leader's pod is replaced last, because stopping the leader causes an election.
+  zh: 替换一个版本过时的 Pod。Leader 的 Pod 最后替换，因为停掉它会引发一次选举。
+- en: Creates a member's claim and pod, if they are missing.
   zh: 为成员补上缺失的 PVC 和 Pod。
-- en: Deletes this very object, and not one that has taken its name since.
+- en: Deletes the object. The uid precondition protects a newer object that has the same name.
   zh: 只删除这个对象本身，不会误删后来出现的同名对象。
 - en: Stage 9. Whether an object that is missing in the cache is really missing.
   zh: 阶段 9：缓存里找不到的对象，是否真的不存在。
 - en: Stage 6. etcd needs a majority to remove a member that lost its disk, so the members that only lack a pod must get it first.
   zh: 阶段 6：etcd 需要多数派才能移除丢了磁盘的成员，所以要先给只缺 Pod 的成员补上 Pod。
-- en: "Puts a condition into the list, in the place of the one of its type: apimachinery's pkg/api/meta/conditions.go."
-  zh: 把一个状况放进列表，替换同类型的那个（apimachinery 的 pkg/api/meta/conditions.go）。
+- en: Adds a condition to the list, or replaces the one of the same type (apimachinery's pkg/api/meta/conditions.go). `lastTransitionTime` changes only if the status does.
+  zh: 把一个状况加入列表，或者替换同类型的那个（apimachinery 的 pkg/api/meta/conditions.go）。只有 status 变了，`lastTransitionTime` 才会变。
 - en: "Stage 6: this condition stays true, because there is now data that could be lost."
   zh: 阶段 6：这个 condition 一旦为 True 就不再改变，因为从此就有可能丢失的数据了。
 - en: Stage 6. Whether there has ever been a database.

@@ -87,79 +87,77 @@
   zh: 阶段 2：为了让 `pod` 放得下，至少要移走节点上的哪些 Pod。`state` 和 `nodeInfo` 都是副本，可以随意修改。
 - en: Plugins keep their own counts of pods, so `remove` and `add` tell them about each change.
   zh: 插件有自己的 Pod 计数，所以 `remove` 和 `add` 会把每次改动通知它们。
-- en: Is `a` more important than `b`? A higher priority is; of equal ones the pod that has run longer (util.MoreImportantPod).
+- en: Whether `a` is more important than `b`. The higher priority wins. With equal priorities, the pod that started earlier wins (util.MoreImportantPod).
   zh: "`a` 是否比 `b` 更重要：优先级高的更重要，相同则运行更久的更重要（util.MoreImportantPod）。"
-- en: Pods in two groups, each in the order in which they came.
+- en: The pods whose eviction would violate a budget, and the others. Both lists keep the input's order.
   zh: 分成两组的 Pod，每组保持原来的顺序。
-- en: Which pods would a budget protect, if they went one after the other in this order? (filterPodsWithPDBViolation in plugins/defaultpreemption/default_preemption.go)
+- en: Splits the pods by whether evicting them, one after another in this order, would violate a PodDisruptionBudget (filterPodsWithPDBViolation in plugins/defaultpreemption/default_preemption.go).
   zh: 如果按这个顺序逐个删除这些 Pod，哪些会违反 PDB（plugins/defaultpreemption/default_preemption.go 的 filterPodsWithPDBViolation）。
-- en: What the dry run asks of the framework.
+- en: The framework methods that the dry run needs.
   zh: 模拟抢占需要框架提供的能力。
 - en: Victims, or why preemption does not help on this node.
   zh: 牺牲者，或者抢占在这个节点上无济于事的原因。
-- en: The fewest pods that must go so that `pod` fits on the node (SelectVictimsOnNode in plugins/defaultpreemption/default_preemption.go). `state` and `nodeInfo` are copies and are changed. If the pod fits with all of them back, there are no victims.
-  zh: 为了让 `pod` 放得进这个节点，必须删除哪些 Pod（plugins/defaultpreemption/default_preemption.go 的 SelectVictimsOnNode）。`state` 和 `nodeInfo` 是副本，会被修改。如果全部放回之后仍然放得下，就没有牺牲者。
-- en: "It might fail only because it wants to be near a victim. Upstream does not try: being near to less important pods is not recommended."
-  zh: 失败也可能只是因为它要求靠近某个牺牲者。上游不处理这种情况：不建议对优先级更低的 Pod 设置亲和性。
-- en: What a dry run is made on.
-  zh: 一次模拟抢占的输入。
+- en: Chooses the pods to evict so that `pod` fits on the node (SelectVictimsOnNode in plugins/defaultpreemption/default_preemption.go). It removes all lower-priority pods, and then adds back each one that still leaves room. It modifies `state` and `nodeInfo`, so pass copies.
+  zh: 选出要驱逐哪些 Pod，才能让 `pod` 放得进这个节点（plugins/defaultpreemption/default_preemption.go 的 SelectVictimsOnNode）。先移除所有优先级更低的 Pod，再把不妨碍它的逐个放回。`state` 和 `nodeInfo` 会被修改，所以要传入副本。
+- en: If the pod does not fit even now, give up on this node. The cause may be its affinity to a pod that was just removed, but Kubernetes does not support that case.
+  zh: 如果这样仍然放不下，就放弃这个节点。原因也可能是它对刚被移除的某个 Pod 有亲和性，但 Kubernetes 不支持这种情况。
 - en: "The node to begin with: an index into `potentialNodes`."
   zh: 从哪个节点开始，是 `potentialNodes` 的下标。
-- en: Those that break no budget first; in the order in which they were found.
+- en: The candidates that violate no budget come first. Each group is in the order in which it was found.
   zh: 不违反 PDB 的排在前面，其余按找到的顺序。
-- en: Why the others are none. Nodes that were not looked at are missing.
+- en: The reason why each of the other nodes is not a candidate. Nodes that were not checked have no entry.
   zh: 其他节点不能成为候选的原因。没有检查过的节点不在其中。
-- en: "DefaultPreemptionArgs: how many candidates are looked for."
+- en: The settings for how many candidates to look for (DefaultPreemptionArgs).
   zh: DefaultPreemptionArgs：要找多少个候选节点。
 - en: How many candidates are enough among `numNodes` nodes (calculateNumCandidates in plugins/defaultpreemption/default_preemption.go).
   zh: 在 `numNodes` 个节点里，找到多少个候选就够了（plugins/defaultpreemption/default_preemption.go 的 calculateNumCandidates）。
-- en: Preempts in thought, node by node, until there are enough candidates (DryRunPreemption in framework/preemption/preemption.go). Candidates that break budgets are only enough if there is one that does not. Upstream looks at several nodes at once; here one after the other.
+- en: Simulates preemption on one node after another, until there are enough candidates (DryRunPreemption in framework/preemption/preemption.go). The search stops early only if at least one candidate violates no budget. Kubernetes checks several nodes in parallel.
   zh: 逐个节点模拟抢占，直到候选足够（framework/preemption/preemption.go 的 DryRunPreemption）。至少要有一个不违反 PDB 的候选，才算足够。上游会并行检查多个节点，这里是逐个检查。
-- en: A list holds no more than what is enough.
-  zh: 每个列表里的候选都不超过所需的数量。
-- en: What a plugin throws is an Error status of the node.
+- en: Keep at most `candidatesNum` of the candidates that violate a budget.
+  zh: 违反 PDB 的候选最多保留 `candidatesNum` 个。
+- en: Calls `select`, and turns a plugin's exception into an Error status for the node.
   zh: 插件抛出的错误，记为这个节点的 Error 状态。
-- en: Makes a number of what preemption on a node would do; the higher the better.
+- en: Scores the victims on one node. A higher score means less harm.
   zh: 给在某个节点上抢占的后果打分，越高越好。
-- en: "Asked in this order: the next one only about the nodes that are still equal."
+- en: The criteria are applied in this order. Each one only breaks the ties that the earlier ones have left.
   zh: 按这个顺序比较，后一条标准只用于仍然并列的节点。
-- en: "2^31 makes every priority a positive number: two pods of priority -5 are worse than one."
+- en: Adding 2^31 makes every priority non-negative, so that two victims of priority -5 count as worse than one.
   zh: 加上 2^31 之后，优先级都不再是负数：牺牲两个优先级为 -5 的 Pod，比牺牲一个更糟。
-- en: The node on which preemption does least harm (pickOneNodeForPreemption in framework/preemption/preemption.go). Of equal ones the first.
+- en: Returns the candidate on which preemption does the least harm, or the first of them in a tie (pickOneNodeForPreemption in framework/preemption/preemption.go).
   zh: 返回抢占造成损害最小的节点（framework/preemption/preemption.go 的 pickOneNodeForPreemption）。并列时取第一个。
-- en: When the oldest of the most important victims started (util.GetEarliestPodStartTime).
+- en: Returns the earliest start time among the victims with the highest priority (util.GetEarliestPodStartTime).
   zh: 优先级最高的牺牲者里，最早启动的那个的启动时间（util.GetEarliestPodStartTime）。
-- en: "Why the pod may not preempt others; undefined if it may (PodEligibleToPreemptOthers in plugins/defaultpreemption/default_preemption.go). `nominatedNode`: the node of its `status.nominatedNodeName`, if there is one; `nominatedNodeStatus`: what the filters just said about it."
+- en: Returns the reason why the pod may not preempt others, or undefined if it may (PodEligibleToPreemptOthers in plugins/defaultpreemption/default_preemption.go). `nominatedNode` is the node in the pod's `status.nominatedNodeName`, if any. `nominatedNodeStatus` is the filters' result for that node in this cycle.
   zh: 返回这个 Pod 不能抢占的原因，可以抢占则返回 undefined（plugins/defaultpreemption/default_preemption.go 的 PodEligibleToPreemptOthers）。`nominatedNode` 是 `status.nominatedNodeName` 指向的节点（如果有），`nominatedNodeStatus` 是过滤器刚刚对该节点给出的结果。
-- en: "It will never get in there: look for another place."
-  zh: 它永远进不了那个节点，所以另找地方。
-- en: Who carries out what was decided.
+- en: If the pod has no nominated node, or can never fit there, it may preempt on another node.
+  zh: 如果 Pod 没有提名节点，或者永远放不进那个节点，就可以去别的节点抢占。
+- en: Carries out a preemption on the chosen node.
   zh: 负责执行抢占决定的组件。
-- en: Decides what is preempted for a pod that fits nowhere (Evaluator in framework/preemption/preemption.go).
+- en: Chooses the node and the victims for a pod that fits on no node (Evaluator in framework/preemption/preemption.go).
   zh: 为哪里都放不下的 Pod 决定抢占谁（framework/preemption/preemption.go 的 Evaluator）。
-- en: Success with the node to be nominated; Unschedulable with the nomination "" if preemption does not help; Unschedulable without a word on the nomination if the pod may not preempt (now).
+- en: Returns Success and the node to nominate if it starts a preemption. If preemption cannot help, it returns Unschedulable and clears the nomination. If the pod may not preempt now, it returns Unschedulable and leaves the nomination unchanged.
   zh: 成功时返回 Success 和要提名的节点；抢占无济于事时返回 Unschedulable，并把提名清空为 ""；Pod 目前不能抢占时返回 Unschedulable，不改动提名。
-- en: Only nodes that said Unschedulable may be helped; the others have reasons that no pod's going would change.
+- en: Runs the dry run on the nodes whose status is Unschedulable. Evicting pods cannot fix the other nodes.
   zh: 只有结果是 Unschedulable 的节点才值得考虑。其他节点失败的原因，删除任何 Pod 都改变不了。
-- en: '"0/5 nodes are available: 2 Insufficient cpu, 3 Preemption is not helpful for scheduling."'
+- en: 'Builds a message such as "0/5 nodes are available: 2 Insufficient cpu, 3 Preemption is not helpful for scheduling."'
   zh: '例如 "0/5 nodes are available: 2 Insufficient cpu, 3 Preemption is not helpful for scheduling."'
-- en: Takes one victim away (PreemptPod in framework/preemption/executor.go). Rejects if the API server does not do it; that the pod is gone already is no failure.
+- en: Preempts one victim (PreemptPod in framework/preemption/executor.go). Rejects if an API call fails, unless the pod has already been deleted.
   zh: 删除一个牺牲者（framework/preemption/executor.go 的 PreemptPod）。API Server 没有执行时抛出错误；Pod 已经不存在不算失败。
-- en: "It waits in Permit and was never bound: it goes back to the queue, and need not be deleted."
+- en: The victim is waiting in Permit and was never bound, so it returns to the queue instead of being deleted.
   zh: 它还在 Permit 阶段等待，从未绑定过：让它回到队列就行，不必删除。
-- en: Pods as an informer knows them.
+- en: Reads pods from an informer's cache.
   zh: Informer 缓存里的 Pod。
-- en: Tells the victims, beside the scheduling cycles (Executor in framework/preemption/executor.go, its asynchronous half).
+- en: Deletes the victims in the background, so that scheduling cycles can continue (the asynchronous part of Executor in framework/preemption/executor.go).
   zh: 在调度周期之外处理牺牲者（framework/preemption/executor.go 里 Executor 的异步部分）。
-- en: "By uid of the preemptor: the last victim, once it is that one's turn."
+- en: The preemptions in progress, keyed by the preemptor's uid. The value is undefined until the last victim's turn, and is then that victim.
   zh: 以抢占者的 uid 为 key。轮到最后一个牺牲者时，值就是那个牺牲者。
-- en: Begins to preempt, and returns at once.
+- en: Starts the preemption, and returns without waiting for it.
   zh: 开始抢占，并立即返回。
-- en: Is the pod kept out of the queue because its preemption is under way? Not any more once its last victim is seen to go.
+- en: Whether the pod's preemption is still in progress, which keeps the pod out of the active queue. It counts as finished once the informer shows the last victim as terminating or deleted.
   zh: 这个 Pod 是否因为抢占还在进行而不能入队。一旦看到最后一个牺牲者开始删除，就不再拦它。
-- en: The queue hears of the last deletion before the call returns, and must then not find the pod locked.
+- en: The queue may get the last deletion's event before the call returns. Record the victim first, so that `isPodRunningPreemption` no longer blocks the preemptor at that point.
   zh: 队列会在调用返回之前就得知最后这次删除，那时 Pod 不能还处于被拦住的状态。
-- en: No event may come that would wake the pod.
-  zh: 可能不会再有事件来唤醒这个 Pod。
-- en: Pods of lower priority that were promised this node look for another place at once. False if a call failed.
+- en: After a failure, there may be no deletion event to requeue the preemptor, so activate it directly.
+  zh: 失败之后可能不会有删除事件让抢占者重新入队，所以直接激活它。
+- en: Clears the nominations of lower-priority pods for this node, so that they look for another node. Returns false if a call failed.
   zh: 让被提名到这个节点、优先级更低的 Pod 立即另找地方。有调用失败则返回 false。

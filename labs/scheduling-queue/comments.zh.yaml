@@ -7,12 +7,12 @@
   zh: Informer 中 Pod 的最新状态；已经不存在时返回 undefined。
 - en: The plugins that rejected a pod. Absent if the attempt ended with an error.
   zh: 哪些插件拒绝了 Pod。出错不算拒绝，这时不提供。
-- en: handleSchedulingFailure in pkg/scheduler/schedule_one.go.
-  zh: 对应 pkg/scheduler/schedule_one.go 的 handleSchedulingFailure。
+- en: Requeues a pod after a failed attempt, unless it has been deleted, replaced or bound (handleSchedulingFailure in pkg/scheduler/schedule_one.go).
+  zh: 调度失败后让 Pod 重新入队，除非它已被删除、替换或绑定（pkg/scheduler/schedule_one.go 的 handleSchedulingFailure）。
 - en: The pod may have changed since it was popped.
   zh: 取出之后，Pod 可能已经变化。
-- en: handleBindingCycleError in pkg/scheduler/schedule_one.go.
-  zh: 对应 pkg/scheduler/schedule_one.go 的 handleBindingCycleError。
+- en: Removes the assumed pod from the cache after its binding cycle has failed, and requeues it (handleBindingCycleError in pkg/scheduler/schedule_one.go).
+  zh: 绑定周期失败后，从缓存里移除假定绑定的 Pod，并让它重新入队（pkg/scheduler/schedule_one.go 的 handleBindingCycleError）。
 - en: To other pods, this looks like a deleted pod. The freed resources can't help the pod itself, so requeue it first and exclude it from the event.
   zh: 对其他 Pod 来说，这相当于删除了一个 Pod。但释放的资源对这个 Pod 自己没有帮助，所以先让它归队，发送事件时再把它排除。
 - en: Returns false if the informer has confirmed the pod in the meantime. In that case the binding succeeded and only the response was lost, so no resources are freed.
@@ -143,8 +143,8 @@
   zh: 阶段 3：这个事件对被拒绝的 Pod 有没有帮助？
 - en: Asks a plugin's hint whether an event could help the pod. A hint that is missing or throws counts as yes.
   zh: 询问插件的 hint：这个事件对 Pod 是否可能有帮助。没有 hint 或抛出异常，都算有帮助。
-- en: A needless retry costs less than a pod that is stuck.
-  zh: 宁可白试一次，也不能让 Pod 一直卡住。
+- en: If the hint throws, requeue the pod. A needless retry costs less than a pod that is stuck.
+  zh: hint 抛出异常时，让 Pod 重新入队。宁可白试一次，也不能让 Pod 一直卡住。
 - en: The intervals of the two flushes, and the longest time that a rejected pod waits for an event, in ms.
   zh: 两种定时检查的间隔，以及被拒绝的 Pod 等待事件的最长时间，单位是毫秒。
 - en: Adds pods to the queue, pops them, and requeues them after a failure. ThreeQueues performs the actual moves.
@@ -177,99 +177,99 @@
   zh: 绑定请求已经返回。这不算确认，只有 Informer 才能确认。
 - en: Records the pod and counts it on `spec.nodeName`, even if it is counted already.
   zh: 记录 Pod，并把它计入 `spec.nodeName`，不检查是否已经计入过。
-- en: Ends of backoffs are rounded down to so many ms, so that among pods of one window the priority decides, and not the millisecond.
+- en: The end of a backoff is rounded down to a multiple of this many ms. Pods whose backoff ends in the same window are then ordered by priority.
   zh: 退避的结束时间向下取整到这么多毫秒，这样同一个窗口里的 Pod 按优先级排序，而不是比谁早一毫秒。
-- en: "How long a pod waits that failed `count` times in a row: nothing, `initial`, twice as much, … `max` at most. In ms."
+- en: Returns the backoff after `count` failures in a row, in ms. It is 0 without failures, and otherwise starts at `initial` and doubles up to `max`.
   zh: 连续失败 `count` 次的 Pod 要等多久：依次是不等、`initial`、再翻倍……最多 `max`。单位毫秒。
-- en: "Pods that failed and wait until they may be tried again (backend/queue/backoff_queue.go). Those that failed with an error are apart: nobody may pop them early."
+- en: Holds failed pods until their backoff ends (backend/queue/backoff_queue.go). Pods that failed with an error have a separate heap, because they must not be popped early.
   zh: 调度失败、正在等待重试的 Pod（backend/queue/backoff_queue.go）。因出错而失败的单独存放，不允许提前取出。
-- en: The window in which the pod's backoff ends, by its first ms; 0 if it has none. Remembered in the pod, until the pod comes back once more.
+- en: Returns the start of the window in which the pod's backoff ends, or 0 if it has no backoff. The result is cached in `info` until the pod's next attempt.
   zh: Pod 的退避在哪个窗口结束，用窗口的起始毫秒表示；没有退避则是 0。结果缓存在 Pod 上，直到它再次回到队列。
 - en: A pod is backing off until its window is over.
   zh: 所在的窗口结束之前，Pod 都处于退避中。
 - en: Takes out all pods whose backoff is over.
   zh: 取出所有退避已经结束的 Pod。
-- en: The pod that is due first, though it is not due yet; never one that failed with an error.
+- en: Pops the pod whose backoff ends first, even if it has not ended yet. Pods that failed with an error are never popped this way.
   zh: 取出最先到期的 Pod，即使它还没到期。因出错而失败的 Pod 不会被取出。
-- en: How many `popBackoff` could give.
+- en: The number of pods that `popBackoff` can return.
   zh: "`popBackoff` 能取出多少个 Pod。"
-- en: Takes a pod out; undefined if it is not here.
+- en: Removes and returns a pod. Returns undefined if it is not in this queue.
   zh: 取出一个 Pod。不在这里则返回 undefined。
 - en: An event that came while a pod was in flight.
   zh: 在某个 Pod 正被调度期间到来的事件。
 - en: Gives a pod that is still backing off to an idle scheduler.
   zh: 调度器空闲时，把仍在退避的 Pod 提前交给它。
-- en: The pods that may be tried now, the ones that are being tried, and what has happened since (backend/queue/active_queue.go).
+- en: Holds the pods that are ready for a scheduling attempt (backend/queue/active_queue.go). It also tracks the pods in flight, which are being attempted now, and the events since they were popped.
   zh: 现在可以调度的 Pod、正在调度的 Pod，以及这期间发生的事件（backend/queue/active_queue.go）。
-- en: uid → how many events had come when the pod was popped. In the order of the pops, so the first value is the least.
+- en: Maps the uid of each pod in flight to the number of events recorded before it was popped. The entries are in pop order, so the first value is the smallest.
   zh: uid → 取出该 Pod 时已经来过多少个事件。按取出的顺序排列，所以第一个值最小。
 - en: Stage 4. The events that some pod in flight has not seen.
   zh: 阶段 4：还有在途的 Pod 没看到的事件。
 - en: Stage 4. The number of events that have been dropped from the front of the list.
   zh: 阶段 4：已从列表开头删除的事件数。
-- en: "`backoffQ`: where to look when nothing else is left; undefined if pods may not be taken from there."
+- en: "`pop` takes a pod from `backoffQ` when this queue is empty. Pass undefined to turn that off."
   zh: "`backoffQ`：没有别的 Pod 时去哪里找。不允许从那里取 Pod 时传 undefined。"
-- en: "Puts the pod in, or to its new place. Wakes nobody: see {@link broadcast}."
+- en: "Adds the pod, or updates its position. This does not wake a waiting `pop`: see {@link broadcast}."
   zh: 放入 Pod，或者调整它的位置。不会唤醒等待者，参见 {@link broadcast}。
-- en: The first pod; from now on it is in flight. Undefined once the queue is closed and empty.
+- en: Waits for the first pod, removes it, and marks it as in flight. Returns undefined once the queue is closed and empty.
   zh: 取出第一个 Pod，从此它就算正在调度。队列已关闭且为空时返回 undefined。
-- en: "Tried already: twice at the same time would be wrong."
+- en: Skip a pod that is already in flight, because it must not be scheduled twice at the same time.
   zh: 它已经在调度中，不能同时调度两次。
-- en: Wakes those who wait in {@link pop}.
+- en: Wakes all callers that are waiting in {@link pop}.
   zh: 唤醒在 {@link pop} 里等待的调用。
-- en: Notes an event for the pods that are in flight, if there are any.
+- en: Records an event for the pods that are in flight, if there are any.
   zh: 如果有 Pod 正在调度，就为它们记下这个事件。
-- en: What has happened since the pod was popped.
+- en: Returns the events that have arrived since the pod was popped.
   zh: 这个 Pod 被取出之后发生的事件。
 - en: Stages 1 and 4. Marks the pod as no longer in flight, and drops the events from before the earliest remaining pop.
   zh: 阶段 1、4：结束 Pod 的在途状态，并删除早于其余所有 Pod 取出时刻的事件。
 - en: Stage 4. The number of events that are kept.
   zh: 阶段 4：目前保留的事件数。
-- en: How often backoffQ is flushed, how often leftovers are looked for, and how long a pod has to have lain there for that; in ms.
+- en: How often backoffQ is flushed, how often unschedulablePods is flushed, and how long a pod must have waited there to be flushed. All are in ms.
   zh: 依次是：刷新 backoffQ 的间隔、检查滞留 Pod 的间隔，以及 Pod 停留多久才算滞留。单位毫秒。
-- en: The way of a pod into the queue, out of it, and back after it was refused (backend/queue/scheduling_queue.go).
+- en: Adds pods, pops them, and requeues them after a failed attempt (backend/queue/scheduling_queue.go).
   zh: Pod 入队、出队，以及被拒绝后重新入队的过程（backend/queue/scheduling_queue.go）。
-- en: The pod was refused, or an error happened (then no plugin is named).
+- en: Puts a pod back after a failed attempt. If `info` names no rejecting plugin, the attempt ended with an error.
   zh: Pod 被拒绝了，或者调度时出了错（这时没有记录任何插件）。
 - en: Stage 3. A rejection has its own count.
   zh: 阶段 3：被拒绝的次数单独统计。
-- en: Something has happened in the cluster.
-  zh: 集群里发生了一个事件。
+- en: "Handles a cluster event: requeues the unschedulable pods that it may help."
+  zh: 处理一个集群事件：让可能因此变得可调度的 Pod 重新入队。
 - en: Stage 4. Pods in flight are checked against the event when they return.
   zh: 阶段 4：在途的 Pod 归队时，再检查这个事件。
-- en: "An event may have been missed, or a hint be wrong: after 5 minutes a pod is tried anyway. Gated pods stay."
+- en: Retries pods that have been unschedulable for too long (5 minutes by default), because an event may have been missed or a hint may be wrong. Gated pods stay.
   zh: 事件可能被漏掉，hint 也可能判断错，所以 5 分钟之后无论如何都再试一次。被门控的 Pod 除外。
 - en: Stage 4. An event that arrived while the pod was in flight may have helped it.
   zh: 阶段 4：Pod 在途期间发生的事件，可能已经帮到了它。
-- en: Which plugin waits for what. Asked once (buildQueueingHintMap in pkg/scheduler/scheduler.go).
+- en: Collects the events that each plugin registers for, with their queueing hints. It is called once (buildQueueingHintMap in pkg/scheduler/scheduler.go).
   zh: 哪个插件在等哪些事件。只询问一次（pkg/scheduler/scheduler.go 的 buildQueueingHintMap）。
-- en: Can the event help a pod that was refused? Only the plugins that refused it are asked (isPodWorthRequeuing in backend/queue/scheduling_queue.go).
+- en: Decides whether and how an event requeues a rejected pod. Only the plugins that rejected the pod are asked (isPodWorthRequeuing in backend/queue/scheduling_queue.go).
   zh: 这个事件能否帮到被拒绝的 Pod。只询问拒绝过它的插件（backend/queue/scheduling_queue.go 的 isPodWorthRequeuing）。
-- en: "No plugin refused it: an error brought it here, and no event is needed to try again."
+- en: If no plugin rejected the pod, its attempt ended with an error, so it is retried without waiting for a particular event.
   zh: 没有插件拒绝它：它是因为出错才回来的，不需要等任何事件就可以重试。
-- en: "Asks the PreEnqueue plugins, the one that gates the pod now before all others, and notes in the pod who keeps it out (runPreEnqueuePlugins in backend/queue/scheduling_queue.go). `eventsOf`: the events that a plugin has registered."
+- en: Runs the PreEnqueue plugins, and records in `info` the first one that rejects (gates) the pod (runPreEnqueuePlugins in backend/queue/scheduling_queue.go). The plugin that gated the pod last time runs first. `eventsOf` returns the events that a plugin has registered for.
   zh: 询问 PreEnqueue 插件，先问目前拦住这个 Pod 的那个，并在 Pod 上记下是谁拦住了它（backend/queue/scheduling_queue.go 的 runPreEnqueuePlugins）。`eventsOf` 返回插件注册的事件。
-- en: "PriorityQueue of backend/queue/scheduling_queue.go: pods change and go while they wait."
-  zh: 对应 backend/queue/scheduling_queue.go 的 PriorityQueue：处理 Pod 在等待期间的更新和删除。
-- en: "The pod's object has changed: it stays where it is, unless the change itself may help it."
+- en: The complete queue (PriorityQueue in backend/queue/scheduling_queue.go). It adds nominations, and handles pods that are updated or deleted while they wait.
+  zh: 完整的队列（backend/queue/scheduling_queue.go 的 PriorityQueue）。它增加了提名，并处理 Pod 在等待期间的更新和删除。
+- en: Handles an update of a pod. The pod stays in its current queue, unless the change may make it schedulable.
   zh: Pod 对象变了：它留在原来的队列里，除非这次变化本身可能对它有帮助。
-- en: Its priority may be another one.
-  zh: 它的优先级可能变了。
-- en: Asked for every node of every cycle, and mostly the answer.
+- en: Add the pod again to update its position, because its priority may have changed.
+  zh: Pod 的优先级可能变了，所以重新放入，以调整它的位置。
+- en: A shared empty result. Every cycle asks for each node's nominated pods, and most nodes have none.
   zh: 每个调度周期都会对每个节点查询一次，而结果大多是这个空列表。
-- en: Which pods have been promised a place on which node (backend/queue/nominator.go).
+- en: Tracks which pods are nominated for which node (backend/queue/nominator.go).
   zh: 记录哪些 Pod 被提名到了哪个节点（backend/queue/nominator.go）。
-- en: Without `nominatingInfo`, or with mode noop, the pod's own status says which node it is.
+- en: Nominates the pod for a node. Without `nominatingInfo`, or in the mode noop, the node comes from the pod's `status.nominatedNodeName`.
   zh: 没有 `nominatingInfo`，或者模式是 noop 时，以 Pod 自己 status 里的节点为准。
-- en: "An update that says nothing of a node, before and after, does not end a nomination: the API server may not know of it yet."
+- en: Keeps the nomination if neither version of the pod has a `nominatedNodeName`, because the API server may not have stored it yet.
   zh: 更新前后都没有提名节点时，不取消提名，因为 API Server 可能还不知道这次提名。
-- en: A pod that the cache has on a node.
+- en: A pod in the cache, and the node that it is assigned to.
   zh: 缓存里放在某个节点上的 Pod。
-- en: Put there by the scheduler; no informer has said so yet.
+- en: True if the scheduler has chosen the node, but the informer has not confirmed the binding yet.
   zh: 是调度器自己放上去的，Informer 还没有确认。
-- en: The scheduler's picture of the cluster (backend/cache/cache.go). Assumed pods do not expire, as upstream's default is since 1.22 (durationToExpireAssumedPod = 0); a pod whose node is not known yet is kept, and counted once the node is there.
+- en: The scheduler's view of the cluster's nodes and pods (backend/cache/cache.go). Assumed pods do not expire, which is Kubernetes' default since 1.22 (durationToExpireAssumedPod = 0). A pod on an unknown node is kept, and is counted once the node is added.
   zh: 调度器眼中的集群（backend/cache/cache.go）。假定绑定的 Pod 不会过期，与上游 1.22 以来的默认行为一致（durationToExpireAssumedPod = 0）。节点还未知的 Pod 会先保留，等节点出现后再计入。
-- en: What it starts upstream is the clock of an assumed pod, and assumed pods do not expire.
+- en: In Kubernetes, this starts an assumed pod's expiry timer. Assumed pods do not expire here, so there is nothing to do.
   zh: 在上游，这个方法会开始为假定绑定的 Pod 计时，而这里的 Pod 不会过期。
-- en: Takes the pod off the node on which the cache has it, whatever the object says.
+- en: Removes the pod from the node that the cache has recorded, even if `pod` names another node.
   zh: 从缓存里记录的那个节点上移除 Pod，不管对象里写的是哪个节点。

@@ -57,7 +57,7 @@ export class Bridge implements CNIPlugin {
   #ensureAddress(bridge: string, address: string): void {
     const present = this.#find(bridge)?.addresses ?? [];
     if (present.includes(address)) return;
-    // Stage 4: two subnets on one bridge would cut some containers off.
+    // Stage 4: a second subnet on the bridge would disconnect some containers.
     if (present.some((other) => isIPv6(other) === isIPv6(address)))
       throw new CNIError(100, `"${bridge}" already has an IP address different from ${address}`);
     this.#network.addAddress(bridge, address);

@@ -58,7 +58,10 @@ function contains({ rangeStart, rangeEnd }: CompleteRange, ip: string): boolean 
   return compareIPs(rangeStart, ip) <= 0 && compareIPs(ip, rangeEnd) <= 0;
 }
 
-/** Addresses are compared as text, and an IPv6 address has many spellings. */
+/**
+ * Converts the range's addresses to their canonical form, because they are compared as text and an
+ * IPv6 address has many spellings.
+ */
 function withCanonicalIPs(range: AddressRange): AddressRange {
   const result = { ...range };
   for (const field of ["rangeStart", "rangeEnd", "gateway"] as const) {

@@ -59,7 +59,10 @@ export function completeRange(configured: AddressRange): CompleteRange {
   return { subnet, rangeStart, rangeEnd, gateway: range.gateway ?? nextIP(first) };
 }
 
-/** Given. Addresses are compared as text, and an IPv6 address has many spellings. */
+/**
+ * Given. Converts the range's addresses to their canonical form, because they are compared as text
+ * and an IPv6 address has many spellings.
+ */
 function withCanonicalIPs(range: AddressRange): AddressRange {
   const result = { ...range };
   for (const field of ["rangeStart", "rangeEnd", "gateway"] as const) {

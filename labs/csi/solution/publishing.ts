@@ -29,7 +29,8 @@ export async function nodePublishVolume(
   const mounts = await mounter.list();
   const isBlock = volumeCapability.block !== undefined;
   const source = isBlock ? device : stagingTargetPath;
-  // Linux would bind an empty directory too, and the pod would write to the node's own disk.
+  // Linux would also bind-mount an unstaged, empty directory, and the pod would then write to the
+  // node's own disk.
   if (!isBlock && !mounts.some(({ path }) => path === stagingTargetPath))
     throw new RpcError("FAILED_PRECONDITION", `${volumeId} is not staged`);
   const other = mounts.find((mount) => mount.device === source);

@@ -22,7 +22,7 @@ export async function reconcileVolume(
   if (known === undefined && wanted === undefined) return;
   const users = wanted ?? [];
   const leaving = (known ?? []).filter((user) => !users.some((other) => isSame(user, other)));
-  // Stage 7: the record names every pod that a crash could leave with the volume.
+  // Stage 7: first record every pod that could still have the volume after a crash.
   records.write(claim, [...leaving, ...users]);
 
   const calls = new VolumeCalls(driver, claim);

@@ -28,7 +28,7 @@ export async function createVolume(
   const { name } = requireFields(request, "name", "volumeCapabilities");
   const existing = (await cloud.listDisks()).find((disk) => disk.name === name);
   if (existing !== undefined) {
-    // Stage 2: a name stands for one request.
+    // Stage 2: an existing name may be used again only for a compatible request.
     if (!isCompatible(existing, request))
       throw new RpcError("ALREADY_EXISTS", `${name} is ${existing.id}, made for something else`);
     return { volume: toVolume(existing) };

@@ -9,8 +9,9 @@ import { Stop } from "./stop";
 export type Work = (stop: Stop) => Promise<void>;
 
 /**
- * An elector that has the work done while it leads (kube-controller-manager's app/controllermanager.go, leaderElectAndRun). Upstream exits as soon as it
- * has lost; here the work may end first.
+ * Returns an elector that runs `work` while it is the leader (kube-controller-manager's
+ * app/controllermanager.go, leaderElectAndRun). Kubernetes exits as soon as it loses the lease,
+ * whereas this elector waits for the work to stop.
  */
 export function electorFor(
   config: Omit<LeaderElectionConfig, "callbacks">,

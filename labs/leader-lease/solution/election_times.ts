@@ -1,6 +1,9 @@
 import { jitterFactor, type ElectionTimes } from "./config";
 
-/** Refuses times with which two could lead at once, or a leader would give up after a single try (leaderelection.go, NewLeaderElector). */
+/**
+ * Throws if the durations would allow two leaders at once, or make a leader give up after a single
+ * attempt (leaderelection.go, NewLeaderElector).
+ */
 export function validateTimes({ leaseDuration, renewDeadline, retryPeriod }: ElectionTimes): void {
   if (!(retryPeriod > 0)) throw new Error("retryPeriod must be greater than zero");
   if (leaseDuration <= renewDeadline)

@@ -16,15 +16,17 @@ export function failureTolerance(members: number): number {
 }
 
 /**
- * Whether the member with this name may be removed now (etcdserver/server.go, mayRemoveMember). Upstream accepts a removal for which there is no quorum,
- * and then waits for one in vain; here it is refused.
+ * Whether the member with this name may be removed now (etcdserver/server.go, mayRemoveMember).
+ * etcd can accept a removal while it has no quorum, and the request then waits for one. This
+ * function refuses it.
  */
 export function mayRemoveMember(members: readonly EtcdMember[], name: string): boolean {
   return hasQuorum(members) && hasQuorum(members.filter((member) => member.name !== name));
 }
 
 /**
- * Whether a new member may be added now (mayAddMember). Every member is taken to have been started once, so that only the connections count.
+ * Whether a new member may be added now (mayAddMember). It assumes that every member has been
+ * started, so it checks only the connections.
  */
 export function mayAddMember(members: readonly EtcdMember[]): boolean {
   return members.every(({ connected }) => connected);

@@ -6,11 +6,15 @@ import { Stop } from "./stop";
 import { withTimeout } from "./timeout";
 
 /**
- * Takes part in the election of a leader (tools/leaderelection/leaderelection.go). Two things are safer than upstream: the work of a leader ends
- * before its lease is released, not after, and only a lease that is still its own is released.
+ * One candidate in a leader election (tools/leaderelection/leaderelection.go). It is safer than
+ * client-go's in two ways: it stops the leader's work before it releases the lease, and it releases
+ * the lease only if it still holds it.
  */
 export class LeaderElector {
-  /** What the lease said when it was last seen to change, and when that was by this process's own clock. */
+  /**
+   * The lease's latest known record, and the time by this process's own clock at which it saw the
+   * record change.
+   */
   observedRecord: LeaseSpec = {};
   observedTime = 0;
   readonly #config: LeaderElectionConfig;
@@ -23,14 +27,16 @@ export class LeaderElector {
     this.#config = config;
   }
 
-  /** Waits for the lease, leads, and resolves when that is over: the lease was lost, or `stop` was called. */
+  /**
+   * Acquires the lease and keeps renewing it. Resolves when the lease is lost or `stop` is called.
+   */
   async run(): Promise<void> {
     const { callbacks, releaseOnCancel } = this.#config;
     const acquired = await this.#acquire();
     if (acquired) {
       void callbacks.onStartedLeading();
       await this.#renew();
-      // A try that is still under way must not take the lease again.
+      // An attempt that is still in progress must not acquire the lease again.
       this.stop();
     }
     await callbacks.onStoppedLeading();
@@ -41,7 +47,7 @@ export class LeaderElector {
     this.#stopping.stop();
   }
 
-  /** The leader as far as this candidate knows; `""` if there is none. */
+  /** Returns the last leader that this candidate observed, or `""` if there is none. */
   getLeader(): string {
     return this.observedRecord.holderIdentity ?? "";
   }
@@ -58,10 +64,11 @@ export class LeaderElector {
       throw new Error(`failed to renew the lease for ${age} ms`);
   }
 
-  /** One try to get the lease, or to keep it. */
+  /** Makes one attempt to acquire or renew the lease. Returns whether it succeeded. */
   async tryAcquireOrRenew(): Promise<boolean> {
     const now = this.#config.clock.now();
-    // A leader expects the lease to be as it has left it, and saves the read.
+    // The leader assumes that the lease is unchanged since its last write, and skips the read. If
+    // it has changed, the update fails with a conflict.
     if (this.isLeader() && this.#isLeaseValid(now)) {
       if (await this.#write("update", this.observedRecord)) return true;
     }
@@ -76,7 +83,10 @@ export class LeaderElector {
     return this.#write("update", record);
   }
 
-  /** Renews a lease that the API server has given to this candidate; never takes one. */
+  /**
+   * Renews a lease that the API server has assigned to this candidate. It never acquires a lease by
+   * itself.
+   */
   async tryCoordinatedRenew(): Promise<boolean> {
     const now = this.#config.clock.now();
     let record: LeaseSpec;
@@ -87,12 +97,12 @@ export class LeaderElector {
     }
     this.#observe(record);
     if (!this.isLeader() || !this.#isLeaseValid(now)) return false;
-    // The server prefers somebody else: this term ends when the lease runs out.
+    // The API server prefers another candidate, so stop renewing and let the lease expire.
     if (record.preferredHolder) return false;
     return this.#write("update", record);
   }
 
-  /** Gives the lease back, if it is still this candidate's. */
+  /** Releases the lease, if this candidate still holds it. */
   async release(): Promise<boolean> {
     const { clock, renewDeadline } = this.#config;
     const deadline = withTimeout(new Stop(), clock, renewDeadline);
@@ -119,14 +129,17 @@ export class LeaderElector {
         this.#setObservedRecord(free);
         return true;
       } catch (error) {
-        // A renewal that was under way has come first.
+        // A conflict means that another write, such as a late renewal, came first. In that case,
+        // read the lease again and retry.
         if (!isConflict(error)) return this.#failed("release", error);
       }
     }
     return false;
   }
 
-  /** Tries until the lease is this candidate's; false if it was stopped. */
+  /**
+   * Retries until this candidate holds the lease. Returns false if the elector is stopped first.
+   */
   async #acquire(): Promise<boolean> {
     const { clock, random, retryPeriod } = this.#config;
     while (!this.#stopping.stopped) {
@@ -138,7 +151,10 @@ export class LeaderElector {
     return false;
   }
 
-  /** Renews the lease until that fails for too long, or until it is stopped. */
+  /**
+   * Keeps renewing the lease until renewals have failed for `renewDeadline` ms, or the elector is
+   * stopped.
+   */
   async #renew(): Promise<void> {
     const { clock, retryPeriod } = this.#config;
     while (await this.#renewInTime()) await this.#stopping.sleep(clock, retryPeriod);
@@ -150,7 +166,7 @@ export class LeaderElector {
     let renewed = false;
     while (!renewed && !deadline.stopped) {
       const next = clock.now() + retryPeriod;
-      // A request that hangs must not hold the leader beyond its deadline.
+      // A request that hangs must not keep this candidate leading past its deadline.
       renewed = (await deadline.orStopped(this.#try())) ?? false;
       this.#reportTransition();
       if (!renewed) await deadline.sleep(clock, next - clock.now());
@@ -163,7 +179,7 @@ export class LeaderElector {
     return this.#config.coordinated ? this.tryCoordinatedRenew() : this.tryAcquireOrRenew();
   }
 
-  /** Writes this candidate into the lease. `before`: what the lease says until now. */
+  /** Writes this candidate as the lease's holder. `before` is the lease's current record. */
   async #write(verb: "create" | "update", before?: LeaseSpec): Promise<boolean> {
     if (this.#stopping.stopped) return false;
     const { lock, clock, leaseDuration } = this.#config;
@@ -193,7 +209,10 @@ export class LeaderElector {
     return false;
   }
 
-  /** Others' clocks may be wrong: not the times in the record count, but when it was seen to change. */
+  /**
+   * Notes when the record changed, by the local clock. The timestamps in the record are not used,
+   * because other machines' clocks may be wrong.
+   */
   #observe(record: LeaseSpec): void {
     if (!deepEqual(record, this.observedRecord)) this.#setObservedRecord(record);
   }

@@ -15,7 +15,10 @@ export interface LeaseCandidate {
   readonly strategy?: string;
 }
 
-/** -1: `a` is the better leader. 1: `b` is. (pkg/controlplane/controller/leaderelection/election.go, all of this file) */
+/**
+ * Returns -1 if `a` is the better leader, and 1 if `b` is. This file follows
+ * pkg/controlplane/controller/leaderelection/election.go.
+ */
 export function compareCandidates(a: LeaseCandidate, b: LeaseCandidate): -1 | 1 {
   const order =
     compareVersions(a.emulationVersion, b.emulationVersion) ||

@@ -9,11 +9,17 @@ export interface LeaseLockConfig {
   readonly identity: string;
 }
 
-/** A Lease object as the thing that candidates compete for (resourcelock/leaselock.go). Left out: events, and labels of its own. */
+/**
+ * A lock that is stored in a Lease object (resourcelock/leaselock.go). Events and custom labels are
+ * omitted.
+ */
 export class LeaseLock implements ResourceLock {
   readonly identity: string;
   readonly #config: LeaseLockConfig;
-  /** As the server sent it last: an update names its version. */
+  /**
+   * The Lease from the last response. An update sends its resourceVersion, so it fails if another
+   * write came first.
+   */
   #lease: Lease | undefined;
 
   constructor(config: LeaseLockConfig) {

@@ -21,7 +21,7 @@ export class LeaderElector {
     this.#config = config;
   }
 
-  /** The leader as far as this candidate knows; `""` if there is none. */
+  /** Returns the last leader that this candidate observed, or `""` if there is none. */
   getLeader(): string {
     return this.observedRecord.holderIdentity ?? "";
   }

@@ -1,29 +1,38 @@
 import { isAfter, type Revision } from "./backend";
 
-/** A key's life from a creation to its deletion. The last one of a deleted key is empty: the life that has not begun. */
+/**
+ * One lifetime of a key, from its creation to its deletion. A deleted key's last generation is
+ * empty until the key is created again.
+ */
 export interface Generation {
-  /** The revision of its first put; undefined while it is empty. */
+  /** The revision of the generation's first put, or undefined while it is empty. */
   created: Revision | undefined;
-  /** How many revisions it has seen, those included that were compacted. */
+  /** The number of revisions that the generation has had, including compacted ones. */
   version: number;
-  /** Those that are kept, in order. If the generation has ended, the last of them is the tombstone. */
+  /**
+   * The revisions that are still stored, in order. If the generation has ended, the last one is the
+   * tombstone.
+   */
   revisions: Revision[];
 }
 
-/** Where a key stands at some revision. */
+/** A key's state at some revision. */
 export interface KeyState {
-  /** Where in the backend its value is. */
+  /** The revision of the key's last change. The backend stores the value under this revision. */
   readonly modified: Revision;
   readonly created: Revision;
   readonly version: number;
 }
 
-/** All that the index knows of one key (etcd's server/storage/mvcc/key_index.go): its revisions, not its values. */
+/**
+ * The index entry of one key (etcd's server/storage/mvcc/key_index.go). It holds the key's
+ * revisions, but not its values.
+ */
 export class KeyIndex {
   modified: Revision = { main: 0, sub: 0 };
   generations: Generation[] = [newGeneration()];
 
-  /** Nothing is known of the key any more: it can leave the index. */
+  /** True if the key has no revisions left, so it can be removed from the index. */
   get isEmpty(): boolean {
     return this.generations.length === 1 && this.#last().revisions.length === 0;
   }
@@ -40,7 +49,9 @@ export class KeyIndex {
     this.modified = revision;
   }
 
-  /** Ends the generation. Answers false if the key does not exist. */
+  /**
+   * Records a deletion, which ends the current generation. Returns false if the key does not exist.
+   */
   tombstone(revision: Revision): boolean {
     if (this.#last().revisions.length === 0) return false;
     this.put(revision);
@@ -48,18 +59,25 @@ export class KeyIndex {
     return true;
   }
 
-  /** How the key stood at revision `atRev`; undefined if it did not exist then, or that is compacted. */
+  /**
+   * Returns the key's state at revision `atRev`, or undefined if the key did not exist then or that
+   * revision was compacted.
+   */
   get(atRev: number): KeyState | undefined {
     const generation = this.#findGeneration(atRev);
     if (generation?.created === undefined) return undefined;
     const { revisions, created, version } = generation;
     const n = lastUpTo(revisions, atRev);
     const modified = revisions[n];
-    // Counted from the end: of a compacted generation the first revisions are gone, but its version has counted them.
+    // Count back from the latest version, because compaction may have removed the generation's
+    // first revisions.
     return modified && { modified, created, version: version - (revisions.length - 1 - n) };
   }
 
-  /** The revisions from `rev` on; of several with the same main revision only the last, since nobody outside ever saw the others. */
+  /**
+   * Returns the revisions from `rev` on. If several have the same main revision, it returns only
+   * the last, because no client could read the others.
+   */
   since(rev: number): Revision[] {
     const all = this.generations
       .flatMap(({ revisions }) => revisions)
@@ -68,8 +86,9 @@ export class KeyIndex {
   }
 
   /**
-   * Forgets what is not needed to look at `atRev` or later, and adds to `available` the one revision of `atRev` or before that is. A tombstone at
-   * `atRev` itself is kept (since etcd 3.5.16; before, a watch from there missed the deletion).
+   * Removes the revisions that are not needed to read at `atRev` or later. If a revision at or
+   * before `atRev` is kept, it is added to `available`. A tombstone at exactly `atRev` is kept, as
+   * in etcd since 3.5.16. Before that, a watch from `atRev` missed the deletion.
    */
   compact(atRev: number, available: Set<Revision>): void {
     // The generation that contains atRev, or the first that began after it.

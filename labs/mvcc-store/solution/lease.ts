@@ -2,10 +2,10 @@ import type { Etcd, EtcdEvent, LeaseStatus, PutRequest, Timer } from "@reconcile
 import { etcdError } from "./errors";
 import { WatchableStore } from "./watch";
 
-/** The longest that may be asked for, in milliseconds. */
+/** The longest TTL that a client may request, in milliseconds. */
 export const maxLeaseTTL = 9_000_000_000_000;
 
-/** A lease that has not ended. Times in milliseconds. */
+/** An active lease. Times are in milliseconds. */
 export interface Lease {
   readonly ttl: number;
   readonly keys: Set<string>;
@@ -14,8 +14,9 @@ export interface Lease {
 }
 
 /**
- * A store with leases (etcd's server/lease/lessor.go). etcd looks twice a second for leases that have expired; here each
- * lease has a timer. What concerns the replacement of a leader (Promote, Demote, checkpoints) is not here.
+ * A store with leases (etcd's server/lease/lessor.go). etcd checks for expired leases twice a
+ * second, whereas here each lease has a timer. Leader changes (Promote, Demote and checkpoints) are
+ * omitted.
  */
 export class LeaseStore extends WatchableStore implements Etcd {
   readonly leaseMap = new Map<number, Lease>();
@@ -70,7 +71,9 @@ export class LeaseStore extends WatchableStore implements Etcd {
     return lease;
   }
 
-  /** A whole term, from now. */
+  /**
+   * Starts a timer that revokes the lease after `ttl` ms. Returns the timer and the expiry time.
+   */
   #term(id: number, ttl: number): Pick<Lease, "expiresAt" | "timer"> {
     return {
       expiresAt: this.clock.now() + ttl,

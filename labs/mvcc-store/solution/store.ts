@@ -16,17 +16,20 @@ import { contains } from "./key_range";
 import { SortedMap } from "./sorted_map";
 import { WriteTxn } from "./write_txn";
 
-/** What a store is made with. */
+/** The store's dependencies. */
 export interface StoreConfig {
   /** The store's only source of time. */
   readonly clock: Clock;
 }
 
-/** Keys and values with all their revisions (etcd's server/storage/mvcc/kvstore.go): an index in memory, and a backend in the order of revisions. */
+/**
+ * Stores keys and values with all their revisions (etcd's server/storage/mvcc/kvstore.go). An
+ * in-memory index maps each key to its revisions, and a backend holds the values in revision order.
+ */
 export class Store implements Omit<KV, "txn"> {
   readonly index = new SortedMap<KeyIndex>();
   readonly backend = new Backend();
-  /** The revision of the last change. A new store has 1. */
+  /** The revision of the last change. A new store starts at 1. */
   currentRevision = 1;
   /** The revision of the last compaction. */
   compactRevision = -1;
@@ -63,7 +66,10 @@ export class Store implements Omit<KV, "txn"> {
     this.backend.compact(revision, (stored) => available.has(stored));
   }
 
-  /** One write transaction: what `body` changes has one revision, the next. Checks must be over before, for nothing is taken back. */
+  /**
+   * Runs `body` as one write transaction. All of its changes get the same revision, the next one.
+   * Validate the request first, because there is no rollback.
+   */
   write<T>(body: (txn: WriteTxn) => T): T {
     const txn = new WriteTxn(this);
     const result = body(txn);
@@ -75,8 +81,9 @@ export class Store implements Omit<KV, "txn"> {
   }
 
   /**
-   * A range whose request was checked before. `now` is the store's revision as whoever asks sees it: inside of a write transaction that has changed
-   * something it is one more than `currentRevision`.
+   * Reads a range. The request must have been validated. `now` is the current revision as the
+   * caller sees it: inside a write transaction that has changed something, it is
+   * `currentRevision + 1`.
    */
   rangeAt(
     { limit = 0, revision = 0, countOnly = false, ...range }: RangeRequest,
@@ -84,7 +91,7 @@ export class Store implements Omit<KV, "txn"> {
   ): RangeResponse {
     const found: KeyState[] = [];
     for (const [key, keyIndex] of this.index.ascend(range.key)) {
-      // Keys ascend: after the first that is not in the range, none is.
+      // The keys are sorted, so all later keys are outside the range too.
       if (!contains(range, key)) break;
       const state = keyIndex.get(revision > 0 ? revision : now);
       if (state !== undefined) found.push(state);
@@ -98,7 +105,7 @@ export class Store implements Omit<KV, "txn"> {
     };
   }
 
-  /** Throws if the range cannot be answered. */
+  /** Throws if the range request is invalid, or if its revision is not available. */
   protected checkRange({ key, revision = 0 }: RangeRequest): void {
     this.checkKey({ key });
     if (revision > this.currentRevision) throw etcdError("ErrFutureRev");
@@ -106,7 +113,7 @@ export class Store implements Omit<KV, "txn"> {
     if (revision > 0 && revision < this.compactRevision) throw etcdError("ErrCompacted");
   }
 
-  /** Throws if the put cannot be carried out. */
+  /** Throws if the put request is invalid. */
   protected checkPut(request: PutRequest): void {
     this.checkKey(request);
   }
@@ -115,6 +122,9 @@ export class Store implements Omit<KV, "txn"> {
     if (key === "") throw etcdError("ErrEmptyKey");
   }
 
-  /** Called after each write transaction that has changed something, with its changes in order. Further stages override it. */
+  /**
+   * Called after each write transaction that has changed something, with its changes in order.
+   * Subclasses in later stages override it.
+   */
   protected committed(_events: readonly EtcdEvent[]): void {}
 }

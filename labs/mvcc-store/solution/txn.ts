@@ -12,7 +12,7 @@ import { contains } from "./key_range";
 import { Store } from "./store";
 import type { WriteTxn } from "./write_txn";
 
-/** At most so many comparisons, and so many operations in each list (etcd's --max-txn-ops). */
+/** The maximum number of comparisons, and of operations in each branch (etcd's --max-txn-ops). */
 export const maxTxnOps = 128;
 
 /** A store with transactions (etcd's server/etcdserver/txn/txn.go and api/v3rpc/key.go). */
@@ -50,7 +50,8 @@ export class TxnStore extends Store implements KV {
     const { key, rangeEnd = "" } = compare;
     const { kvs } = this.rangeAt({ key, rangeEnd }, this.currentRevision);
     if (kvs.length > 0) return kvs.every((kv) => holdsFor(compare, kv));
-    // Nothing is there: its numbers are 0. It has no value, so not even "!=" holds of it.
+    // A missing key is compared as if its version, revisions and lease were 0. It has no value, so
+    // every comparison of the value fails, even "!=".
     return compare.target !== "value" && holdsFor(compare, absent);
   }
 }
@@ -97,7 +98,10 @@ function requestOf(op: RequestOp): { readonly key: string } {
   return "requestPut" in op ? op.requestPut : op.requestDeleteRange;
 }
 
-/** A list may put a key only once, and not put what it deletes: both would happen at the same revision. */
+/**
+ * Throws if a branch puts a key twice, or both puts and deletes it, because the two changes would
+ * have the same revision.
+ */
 function checkDuplicates(list: readonly RequestOp[]): void {
   const deletes = list.flatMap((op) => ("requestDeleteRange" in op ? [op.requestDeleteRange] : []));
   const puts = new Set<string>();

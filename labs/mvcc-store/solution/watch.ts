@@ -11,29 +11,31 @@ import { contains } from "./key_range";
 import type { StoredKeyValue } from "./backend";
 import { TxnStore } from "./txn";
 
-/** One watch that is under way. */
+/** The state of one active watch. */
 export interface Watching {
   readonly range: KeyRange;
-  /** Whether its reader wants to know what was there before. */
+  /** Whether events should include the key's previous value. */
   readonly prevKv: boolean;
-  /** The first revision that its reader has not been sent, and wants. */
+  /** The next revision that the watcher needs. */
   minRevision: number;
   readonly channel: WatchChannel;
 }
 
-/** How long a watcher that is behind waits at most, in milliseconds. */
+/** The longest time between two attempts to catch up unsynced watchers, in milliseconds. */
 export const resyncPeriod = 100;
-/** So many watchers that are behind are served at a time … */
+/** The maximum number of unsynced watchers that are served in one round. */
 export const maxWatchersPerSync = 512;
-/** … and each gets at most so many revisions in one response. */
+/** The maximum number of revisions in one response to an unsynced watcher. */
 const maxRevisionsPerResponse = 1000;
 
 /**
- * A store that can be watched (etcd's server/storage/mvcc/watchable_store.go). Watchers are in two groups. Those that are synced have seen
- * everything, and are sent each change as it happens. The others are behind: because they start in the past, or because there was no room when
- * something was to be sent. They are served from the backend, again and again, until they have caught up.
+ * A store that can be watched (etcd's server/storage/mvcc/watchable_store.go). Watchers are in two
+ * groups. Synced watchers are up to date, and get each change as it happens. Unsynced watchers are
+ * behind, because they started in the past or because their channel was full. A timer sends them
+ * events from the backend until they have caught up.
  *
- * etcd keeps what it could not send, for its third group, the victims. Here such a watcher is merely behind.
+ * etcd has a third group, the victims, for which it keeps the events that it could not send. Here
+ * such a watcher simply becomes unsynced.
  */
 export class WatchableStore extends TxnStore implements Watcher {
   readonly synced = new Set<Watching>();
@@ -47,7 +49,8 @@ export class WatchableStore extends TxnStore implements Watcher {
     const watching: Watching = { range, prevKv, minRevision: startRevision, channel };
 
     const next = this.currentRevision + 1;
-    // Upstream's words for these: a negative start is compacted, and a range that ends before it begins is an empty watcher range.
+    // etcd refuses both cases: it reports a negative start revision as compacted, and a range that
+    // ends before it begins as an empty watcher range.
     if (startRevision < 0 || !contains(range, range.key)) {
       // Stage 13: the watch is canceled immediately.
       this.#end(watching, 0);
@@ -74,7 +77,7 @@ export class WatchableStore extends TxnStore implements Watcher {
     }
   }
 
-  /** Stage 13. Moves a watcher to the group that a timer serves. */
+  /** Stage 13. Marks a watcher as unsynced, and starts the timer that will catch it up. */
   #fallBehind(watching: Watching): void {
     this.synced.delete(watching);
     this.unsynced.add(watching);
@@ -84,7 +87,10 @@ export class WatchableStore extends TxnStore implements Watcher {
     });
   }
 
-  /** Sends those that are behind what they have missed. Whoever is still behind afterwards has its turn again, after those who had none. */
+  /**
+   * Sends unsynced watchers the events that they have missed. A watcher that is still behind moves
+   * to the end of the line, so that the others get a turn first.
+   */
   #syncWatchers(): void {
     const chosen = [...this.unsynced].slice(0, maxWatchersPerSync);
     const stored = this.backend.since(Math.min(...chosen.map(({ minRevision }) => minRevision)));
@@ -127,7 +133,10 @@ export class WatchableStore extends TxnStore implements Watcher {
     });
   }
 
-  /** Answers false if there was no room for the last response. */
+  /**
+   * Sends a final response that cancels the watch, and closes the channel. Returns false if the
+   * channel is full.
+   */
   #end({ channel }: Watching, compactRevision: number): boolean {
     const sent = channel.send({
       header: { revision: this.currentRevision },

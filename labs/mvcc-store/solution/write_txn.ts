@@ -13,13 +13,14 @@ import { KeyIndex } from "./key_index";
 import type { Store } from "./store";
 
 /**
- * A write transaction in progress (etcd's server/storage/mvcc/kvstore_txn.go). It writes to the index and the backend at once, at the revision
- * after the store's, where only the transaction itself looks before the store's revision has moved on.
+ * A write transaction in progress (etcd's server/storage/mvcc/kvstore_txn.go). It writes directly
+ * to the index and the backend, at the store's revision plus one. Other readers do not see these
+ * changes until the store's revision advances.
  */
 export class WriteTxn {
-  /** The revision of what is changed here. */
+  /** The revision that this transaction's changes get. */
   readonly revision: number;
-  /** What was changed so far, each with the key as it was before. */
+  /** The changes so far, each with the key's previous value. */
   readonly events: EtcdEvent[] = [];
   readonly #store: Store;
 
@@ -59,7 +60,10 @@ export class WriteTxn {
     };
   }
 
-  /** Where the transaction sees the store: at its own revision once it has changed something. */
+  /**
+   * The revision at which the transaction reads. After its first change, this is its own revision,
+   * so that it sees its own writes.
+   */
   get #now(): number {
     return this.events.length > 0 ? this.revision : this.#store.currentRevision;
   }

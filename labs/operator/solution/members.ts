@@ -4,7 +4,10 @@ import { isReady, isUpToDate, memberName, newClaim, newPod } from "./manifests";
 import { ownedBy } from "./owned";
 import { hasBegun } from "./status";
 
-/** Nothing in Kubernetes changes when etcd has copied its data, so the operator has to look again by itself. */
+/**
+ * No Kubernetes event tells the operator that etcd has finished copying data, so it requeues the
+ * cluster to check again.
+ */
 const lookAgain: Result = { requeueAfter: 500 };
 
 /**
@@ -19,7 +22,8 @@ export async function reconcileMembers(
 ): Promise<Result> {
   const { members, claims, pods } = seen;
 
-  // Stage 7: a pod that does not start in the old version may start in the desired one.
+  // Stage 7: replace an outdated pod that is not ready, because it may start with the desired
+  // version.
   for (const pod of pods.values())
     if (!isReady(pod) && !isUpToDate(cluster, pod)) {
       await remove(api.pods, pod);
@@ -30,7 +34,7 @@ export async function reconcileMembers(
 
   // Stage 4: a pod or a claim without a member is left over.
   const left = [...pods.keys(), ...claims.keys()].find((name) => !byName(members, name));
-  // Stage 4: its member has left etcd, so it can be deleted.
+  // Stage 4: the member has left etcd, so its pod and its claim can be deleted.
   if (left !== undefined) {
     await remove(api.pods, pods.get(left));
     await remove(api.claims, claims.get(left));
@@ -75,7 +79,10 @@ export async function startMembers(api: Api, cluster: EtcdCluster, seen: Seen): 
   return lookAgain;
 }
 
-/** One pod after the other is replaced, each only while all members are well. The leader's is the last: its end costs an election. */
+/**
+ * Replaces one outdated pod. The leader's pod is replaced last, because stopping the leader causes
+ * an election.
+ */
 async function upgrade(
   api: Api,
   cluster: EtcdCluster,
@@ -91,7 +98,7 @@ async function upgrade(
   return lookAgain;
 }
 
-/** A member's claim and pod, as far as they are missing. */
+/** Creates a member's claim and pod, if they are missing. */
 async function start(
   api: Api,
   cluster: EtcdCluster,
@@ -103,7 +110,7 @@ async function start(
   if (!pods.has(name)) await api.pods.create(ownedBy(cluster, newPod(cluster, name, state)));
 }
 
-/** Deletes this very object, and not one that has taken its name since. */
+/** Deletes the object. The uid precondition protects a newer object that has the same name. */
 async function remove<T extends KubernetesObject>(
   client: ResourceInterface<T>,
   object: T | undefined,

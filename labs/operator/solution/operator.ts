@@ -5,10 +5,13 @@ import { reconcileMembers, startMembers } from "./members";
 import { ownedBy } from "./owned";
 import { hasBegun, reportStatus } from "./status";
 
-/** The cluster is not removed before the operator has taken this off. */
+/** The API server does not remove the cluster until the operator has removed this finalizer. */
 const finalizer = "operator.etcd.io/backup";
 
-/** One pass: etcd-operator's internal/controller/etcdcluster_controller.go, with pods of its own in the place of a StatefulSet, and with a last backup. */
+/**
+ * Runs one reconcile pass (etcd-operator's internal/controller/etcdcluster_controller.go). This
+ * version manages pods directly instead of through a StatefulSet, and takes a final backup.
+ */
 export async function reconcile(api: Api, name: string): Promise<Result> {
   const cluster = await api.clusters.get(name).catch((error: unknown) => {
     if (!isNotFound(error)) throw error;
@@ -20,7 +23,7 @@ export async function reconcile(api: Api, name: string): Promise<Result> {
   // Stage 8: the finalizer is added before anything is created.
   if (deletionTimestamp === undefined && !finalizers.includes(finalizer)) {
     await setFinalizers(api, cluster, [...finalizers, finalizer]);
-    // That is a change, and so leads to the next pass.
+    // The update causes a watch event, which triggers the next pass.
     return {};
   }
 
@@ -41,7 +44,7 @@ async function finalize(api: Api, cluster: EtcdCluster, seen: Seen): Promise<Res
   const hasData = seen.members !== undefined || (hasBegun(cluster) && seen.claims.size > 0);
   if (hasData) {
     if (seen.members === undefined) return startMembers(api, cluster, seen);
-    // The same file, however often this is tried.
+    // The file's name is always the same, so a retry does not create a second backup.
     await api.etcd.snapshotSave(`${name}-${uid}`);
   }
   await setFinalizers(

@@ -1,7 +1,10 @@
 import { deepEqual, type Condition } from "@reconcile/api";
 import type { Api, EtcdCluster, EtcdClusterStatus, Seen } from "./cluster";
 
-/** Puts a condition into the list, in the place of the one of its type: apimachinery's pkg/api/meta/conditions.go. */
+/**
+ * Adds a condition to the list, or replaces the one of the same type (apimachinery's
+ * pkg/api/meta/conditions.go). `lastTransitionTime` changes only if the status does.
+ */
 export function setStatusCondition(conditions: Condition[], condition: Condition): void {
   const at = conditions.findIndex(({ type }) => type === condition.type);
   const old = conditions[at];

@@ -13,7 +13,7 @@ import { byImportance } from "./importance";
 import { podPriority } from "./pods";
 import { isSuccess, unresolvable } from "./status";
 
-/** What the dry run asks of the framework. */
+/** The framework methods that the dry run needs. */
 export type WhatIf = Pick<
   FrameworkHandle,
   | "runFilterPluginsWithNominatedPods"
@@ -25,8 +25,9 @@ export type WhatIf = Pick<
 export type Selected = { readonly victims: Victims } | { readonly status: PluginStatus };
 
 /**
- * The fewest pods that must go so that `pod` fits on the node (SelectVictimsOnNode in plugins/defaultpreemption/default_preemption.go).
- * `state` and `nodeInfo` are copies and are changed. If the pod fits with all of them back, there are no victims.
+ * Chooses the pods to evict so that `pod` fits on the node (SelectVictimsOnNode in
+ * plugins/defaultpreemption/default_preemption.go). It removes all lower-priority pods, and then
+ * adds back each one that still leaves room. It modifies `state` and `nodeInfo`, so pass copies.
  */
 export function selectVictimsOnNode(
   framework: WhatIf,
@@ -49,7 +50,8 @@ export function selectVictimsOnNode(
   if (potential.length === 0)
     return { status: unresolvable("No preemption victims found for incoming pod") };
   potential.forEach(remove);
-  // It might fail only because it wants to be near a victim. Upstream does not try: being near to less important pods is not recommended.
+  // If the pod does not fit even now, give up on this node. The cause may be its affinity to a pod
+  // that was just removed, but Kubernetes does not support that case.
   const status = filter();
   if (status !== undefined && !isSuccess(status)) return { status };
 

@@ -16,12 +16,18 @@ export interface BackoffQPopper {
   popBackoff(): QueuedPodInfo | undefined;
 }
 
-/** The pods that may be tried now, the ones that are being tried, and what has happened since (backend/queue/active_queue.go). */
+/**
+ * Holds the pods that are ready for a scheduling attempt (backend/queue/active_queue.go). It also
+ * tracks the pods in flight, which are being attempted now, and the events since they were popped.
+ */
 export class ActiveQueue {
   readonly #queue: KeyedHeap<QueuedPodInfo>;
   readonly #backoffQ: BackoffQPopper | undefined;
   readonly #changed = new Condition();
-  /** uid → how many events had come when the pod was popped. In the order of the pops, so the first value is the least. */
+  /**
+   * Maps the uid of each pod in flight to the number of events recorded before it was popped. The
+   * entries are in pop order, so the first value is the smallest.
+   */
   readonly #inFlightPods = new Map<string, number>();
   /** Stage 4. The events that some pod in flight has not seen. */
   readonly #events: InFlightEvent[] = [];
@@ -29,7 +35,9 @@ export class ActiveQueue {
   #dropped = 0;
   #closed = false;
 
-  /** `backoffQ`: where to look when nothing else is left; undefined if pods may not be taken from there. */
+  /**
+   * `pop` takes a pod from `backoffQ` when this queue is empty. Pass undefined to turn that off.
+   */
   constructor(
     less: (a: QueuedPodInfo, b: QueuedPodInfo) => boolean,
     backoffQ: BackoffQPopper | undefined,
@@ -38,7 +46,10 @@ export class ActiveQueue {
     this.#backoffQ = backoffQ;
   }
 
-  /** Puts the pod in, or to its new place. Wakes nobody: see {@link broadcast}. */
+  /**
+   * Adds the pod, or updates its position. This does not wake a waiting `pop`: see
+   * {@link broadcast}.
+   */
   add(info: QueuedPodInfo): void {
     this.#queue.addOrUpdate(info);
   }
@@ -55,7 +66,10 @@ export class ActiveQueue {
     return this.#queue.list();
   }
 
-  /** The first pod; from now on it is in flight. Undefined once the queue is closed and empty. */
+  /**
+   * Waits for the first pod, removes it, and marks it as in flight. Returns undefined once the
+   * queue is closed and empty.
+   */
   async pop(): Promise<QueuedPodInfo | undefined> {
     for (;;) {
       const info = this.#queue.pop() ?? this.#backoffQ?.popBackoff();
@@ -65,7 +79,8 @@ export class ActiveQueue {
         continue;
       }
       const uid = podUID(info.podInfo.pod);
-      // Tried already: twice at the same time would be wrong.
+      // Skip a pod that is already in flight, because it must not be scheduled twice at the same
+      // time.
       if (this.#inFlightPods.has(uid)) continue;
       info.attempts += 1;
       info.unschedulablePlugins.clear();
@@ -76,7 +91,7 @@ export class ActiveQueue {
     }
   }
 
-  /** Wakes those who wait in {@link pop}. */
+  /** Wakes all callers that are waiting in {@link pop}. */
   broadcast(): void {
     this.#changed.broadcast();
   }
@@ -86,7 +101,7 @@ export class ActiveQueue {
     this.broadcast();
   }
 
-  /** Notes an event for the pods that are in flight, if there are any. */
+  /** Records an event for the pods that are in flight, if there are any. */
   addEventIfAnyInFlight(event: InFlightEvent): void {
     if (this.#inFlightPods.size > 0) this.#events.push(event);
   }
@@ -95,7 +110,7 @@ export class ActiveQueue {
     return this.#inFlightPods.has(uid);
   }
 
-  /** What has happened since the pod was popped. */
+  /** Returns the events that have arrived since the pod was popped. */
   eventsSincePop(uid: string): readonly InFlightEvent[] {
     const from = this.#inFlightPods.get(uid);
     return from === undefined ? [] : this.#events.slice(from - this.#dropped);

@@ -2,7 +2,10 @@ import type { Clock, QueuedPodInfo } from "@reconcile/api";
 import { KeyedHeap } from "./keyed_heap";
 import { podKey, rejectorPlugins } from "./queued_pod";
 
-/** Ends of backoffs are rounded down to so many ms, so that among pods of one window the priority decides, and not the millisecond. */
+/**
+ * The end of a backoff is rounded down to a multiple of this many ms. Pods whose backoff ends in
+ * the same window are then ordered by priority.
+ */
 const orderingWindow = 1000;
 
 export interface BackoffConfig {
@@ -15,12 +18,18 @@ export interface BackoffConfig {
   readonly max: number;
 }
 
-/** How long a pod waits that failed `count` times in a row: nothing, `initial`, twice as much, … `max` at most. In ms. */
+/**
+ * Returns the backoff after `count` failures in a row, in ms. It is 0 without failures, and
+ * otherwise starts at `initial` and doubles up to `max`.
+ */
 export function backoffDuration(count: number, initial: number, max: number): number {
   return count === 0 ? 0 : Math.min(initial * 2 ** (count - 1), max);
 }
 
-/** Pods that failed and wait until they may be tried again (backend/queue/backoff_queue.go). Those that failed with an error are apart: nobody may pop them early. */
+/**
+ * Holds failed pods until their backoff ends (backend/queue/backoff_queue.go). Pods that failed
+ * with an error have a separate heap, because they must not be popped early.
+ */
 export class BackoffQueue {
   readonly #config: BackoffConfig;
   readonly #refused: KeyedHeap<QueuedPodInfo>;
@@ -38,7 +47,10 @@ export class BackoffQueue {
     this.#failed = new KeyedHeap(keyOf, (a, b) => earlier(a, b) < 0);
   }
 
-  /** The window in which the pod's backoff ends, by its first ms; 0 if it has none. Remembered in the pod, until the pod comes back once more. */
+  /**
+   * Returns the start of the window in which the pod's backoff ends, or 0 if it has no backoff. The
+   * result is cached in `info` until the pod's next attempt.
+   */
   backoffTime(info: QueuedPodInfo): number {
     const count =
       info.consecutiveErrorsCount > 0 ? info.consecutiveErrorsCount : info.unschedulableCount;
@@ -76,12 +88,15 @@ export class BackoffQueue {
     return completed;
   }
 
-  /** The pod that is due first, though it is not due yet; never one that failed with an error. */
+  /**
+   * Pops the pod whose backoff ends first, even if it has not ended yet. Pods that failed with an
+   * error are never popped this way.
+   */
   popBackoff(): QueuedPodInfo | undefined {
     return this.#refused.pop();
   }
 
-  /** How many `popBackoff` could give. */
+  /** The number of pods that `popBackoff` can return. */
   get lenBackoff(): number {
     return this.#refused.size;
   }
@@ -90,7 +105,7 @@ export class BackoffQueue {
     return this.#refused.get(key) ?? this.#failed.get(key);
   }
 
-  /** Takes a pod out; undefined if it is not here. */
+  /** Removes and returns a pod. Returns undefined if it is not in this queue. */
   delete(key: string): QueuedPodInfo | undefined {
     return this.#refused.delete(key) ?? this.#failed.delete(key);
   }

@@ -23,7 +23,10 @@ export interface Refusal {
   readonly pendingPlugins: ReadonlySet<string>;
 }
 
-/** handleSchedulingFailure in pkg/scheduler/schedule_one.go. */
+/**
+ * Requeues a pod after a failed attempt, unless it has been deleted, replaced or bound
+ * (handleSchedulingFailure in pkg/scheduler/schedule_one.go).
+ */
 export function handleSchedulingFailure(
   { queue, newPodInfo, getPod }: FailureContext,
   info: QueuedPodInfo,
@@ -42,7 +45,10 @@ export function handleSchedulingFailure(
   queue.addUnschedulableIfNotPresent(info);
 }
 
-/** handleBindingCycleError in pkg/scheduler/schedule_one.go. */
+/**
+ * Removes the assumed pod from the cache after its binding cycle has failed, and requeues it
+ * (handleBindingCycleError in pkg/scheduler/schedule_one.go).
+ */
 export function handleBindingCycleFailure(
   context: FailureContext,
   info: QueuedPodInfo,

@@ -1,15 +1,18 @@
 import type { NominatingInfo, Pod, PodInfo, PodNominator } from "@reconcile/api";
 import { podUID } from "./queued_pod";
 
-// Asked for every node of every cycle, and mostly the answer.
+// A shared empty result. Every cycle asks for each node's nominated pods, and most nodes have none.
 const nobody: readonly PodInfo[] = [];
 
-/** Which pods have been promised a place on which node (backend/queue/nominator.go). */
+/** Tracks which pods are nominated for which node (backend/queue/nominator.go). */
 export class Nominator implements PodNominator {
   readonly #byNode = new Map<string, Map<string, PodInfo>>();
   readonly #nodeOf = new Map<string, string>();
 
-  /** Without `nominatingInfo`, or with mode noop, the pod's own status says which node it is. */
+  /**
+   * Nominates the pod for a node. Without `nominatingInfo`, or in the mode noop, the node comes
+   * from the pod's `status.nominatedNodeName`.
+   */
   addNominatedPod(podInfo: PodInfo, nominatingInfo?: NominatingInfo): void {
     const { pod } = podInfo;
     this.deleteNominatedPodIfExists(pod);
@@ -34,7 +37,10 @@ export class Nominator implements PodNominator {
     if (pods?.size === 0) this.#byNode.delete(node);
   }
 
-  /** An update that says nothing of a node, before and after, does not end a nomination: the API server may not know of it yet. */
+  /**
+   * Keeps the nomination if neither version of the pod has a `nominatedNodeName`, because the API
+   * server may not have stored it yet.
+   */
   updateNominatedPod(oldPod: Pod, newPodInfo: PodInfo): void {
     const known = this.#nodeOf.get(podUID(oldPod));
     const keeps =

@@ -1,8 +1,9 @@
 import type { ClusterEvent, PreEnqueuePlugin, QueuedPodInfo } from "@reconcile/api";
 
 /**
- * Asks the PreEnqueue plugins, the one that gates the pod now before all others, and notes in the pod who keeps it out (runPreEnqueuePlugins in
- * backend/queue/scheduling_queue.go). `eventsOf`: the events that a plugin has registered.
+ * Runs the PreEnqueue plugins, and records in `info` the first one that rejects (gates) the pod
+ * (runPreEnqueuePlugins in backend/queue/scheduling_queue.go). The plugin that gated the pod last
+ * time runs first. `eventsOf` returns the events that a plugin has registered for.
  */
 export function runPreEnqueuePlugins(
   plugins: readonly PreEnqueuePlugin[],

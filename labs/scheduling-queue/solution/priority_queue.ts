@@ -11,7 +11,10 @@ import { Nominator } from "./nominator";
 import { newQueuedPodInfo, podKey, podUID } from "./queued_pod";
 import { Requeueing } from "./requeueing";
 
-/** PriorityQueue of backend/queue/scheduling_queue.go: pods change and go while they wait. */
+/**
+ * The complete queue (PriorityQueue in backend/queue/scheduling_queue.go). It adds nominations, and
+ * handles pods that are updated or deleted while they wait.
+ */
 export class PriorityQueue extends Requeueing implements SchedulingQueue {
   readonly #nominator = new Nominator();
 
@@ -21,7 +24,10 @@ export class PriorityQueue extends Requeueing implements SchedulingQueue {
     this.moveToActiveQ(info);
   }
 
-  /** The pod's object has changed: it stays where it is, unless the change itself may help it. */
+  /**
+   * Handles an update of a pod. The pod stays in its current queue, unless the change may make it
+   * schedulable.
+   */
   update(oldPod: Pod | undefined, newPod: Pod): void {
     const happened = podSchedulingPropertiesChange(oldPod, newPod).map((event) => ({
       event,
@@ -39,7 +45,7 @@ export class PriorityQueue extends Requeueing implements SchedulingQueue {
     }
     info.podInfo = this.config.newPodInfo(newPod);
     this.#nominator.updateNominatedPod(oldPod ?? newPod, info.podInfo);
-    // Its priority may be another one.
+    // Add the pod again to update its position, because its priority may have changed.
     if (this.activeQ.get(podKey(newPod)) !== undefined) this.activeQ.add(info);
     else if (this.backoffQ.get(podKey(newPod)) !== undefined) this.backoffQ.add(info);
     else

@@ -10,7 +10,10 @@ import {
 import type { InFlightEvent } from "./active_queue";
 import { podUID, rejectorPlugins } from "./queued_pod";
 
-/** Which plugin waits for what. Asked once (buildQueueingHintMap in pkg/scheduler/scheduler.go). */
+/**
+ * Collects the events that each plugin registers for, with their queueing hints. It is called once
+ * (buildQueueingHintMap in pkg/scheduler/scheduler.go).
+ */
 export function queueingHintsOf(plugins: readonly EnqueueExtensions[]): QueueingHintFunction[] {
   return plugins.flatMap((plugin) =>
     plugin.eventsToRegister().map(({ event, queueingHintFn }) => ({
@@ -22,7 +25,8 @@ export function queueingHintsOf(plugins: readonly EnqueueExtensions[]): Queueing
 }
 
 /**
- * Can the event help a pod that was refused? Only the plugins that refused it are asked (isPodWorthRequeuing in backend/queue/scheduling_queue.go).
+ * Decides whether and how an event requeues a rejected pod. Only the plugins that rejected the pod
+ * are asked (isPodWorthRequeuing in backend/queue/scheduling_queue.go).
  */
 export function isPodWorthRequeuing(
   info: QueuedPodInfo,
@@ -31,7 +35,8 @@ export function isPodWorthRequeuing(
 ): QueueingStrategy {
   const rejectors = rejectorPlugins(info);
   const { pod } = info.podInfo;
-  // No plugin refused it: an error brought it here, and no event is needed to try again.
+  // If no plugin rejected the pod, its attempt ended with an error, so it is retried without
+  // waiting for a particular event.
   if (rejectors.size === 0) return "QueueAfterBackoff";
   if (isWildCardEvent(event))
     return newObj === undefined || podUID(newObj as Pod) === podUID(pod)
@@ -61,7 +66,7 @@ function helps(
   try {
     return queueingHintFn(pod, oldObj, newObj) === "Queue";
   } catch {
-    // A needless retry costs less than a pod that is stuck.
+    // If the hint throws, requeue the pod. A needless retry costs less than a pod that is stuck.
     return true;
   }
 }

@@ -12,12 +12,18 @@ import { newQueuedPodInfo, podKey, podUID, rejectorPlugins } from "./queued_pod"
 import { isPodWorthRequeuing } from "./queueing_hints";
 import { ThreeQueues } from "./three_queues";
 
-/** How often backoffQ is flushed, how often leftovers are looked for, and how long a pod has to have lain there for that; in ms. */
+/**
+ * How often backoffQ is flushed, how often unschedulablePods is flushed, and how long a pod must
+ * have waited there to be flushed. All are in ms.
+ */
 export const flushBackoffInterval = 1000;
 export const flushUnschedulableInterval = 30_000;
 export const defaultMaxInUnschedulablePods = 5 * 60_000;
 
-/** The way of a pod into the queue, out of it, and back after it was refused (backend/queue/scheduling_queue.go). */
+/**
+ * Adds pods, pops them, and requeues them after a failed attempt
+ * (backend/queue/scheduling_queue.go).
+ */
 export class Requeueing extends ThreeQueues {
   #closed = false;
 
@@ -34,7 +40,10 @@ export class Requeueing extends ThreeQueues {
     this.activeQ.done(uid);
   }
 
-  /** The pod was refused, or an error happened (then no plugin is named). */
+  /**
+   * Puts a pod back after a failed attempt. If `info` names no rejecting plugin, the attempt ended
+   * with an error.
+   */
   addUnschedulableIfNotPresent(info: QueuedPodInfo): void {
     const { pod } = info.podInfo;
     try {
@@ -55,7 +64,7 @@ export class Requeueing extends ThreeQueues {
     }
   }
 
-  /** Something has happened in the cluster. */
+  /** Handles a cluster event: requeues the unschedulable pods that it may help. */
   moveAllToActiveOrBackoffQueue(
     event: ClusterEvent,
     oldObj: object | undefined,
@@ -99,7 +108,10 @@ export class Requeueing extends ThreeQueues {
     for (const info of this.backoffQ.popAllBackoffCompleted()) this.moveToActiveQ(info, true);
   }
 
-  /** An event may have been missed, or a hint be wrong: after 5 minutes a pod is tried anyway. Gated pods stay. */
+  /**
+   * Retries pods that have been unschedulable for too long (5 minutes by default), because an event
+   * may have been missed or a hint may be wrong. Gated pods stay.
+   */
   flushUnschedulablePodsLeftover(): void {
     const { clock, podMaxInUnschedulablePods = defaultMaxInUnschedulablePods } = this.config;
     for (const info of [...this.unschedulable.values()]) {

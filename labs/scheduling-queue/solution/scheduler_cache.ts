@@ -2,17 +2,20 @@ import type { Node, NodeInfo, Pod, PodInfo, SchedulerCache, SharedLister } from 
 import type { NodeTable } from "./node_table";
 import { podUID } from "./queued_pod";
 
-/** A pod that the cache has on a node. */
+/** A pod in the cache, and the node that it is assigned to. */
 interface PodState {
   readonly info: PodInfo;
   readonly nodeName: string;
-  /** Put there by the scheduler; no informer has said so yet. */
+  /**
+   * True if the scheduler has chosen the node, but the informer has not confirmed the binding yet.
+   */
   readonly assumed: boolean;
 }
 
 /**
- * The scheduler's picture of the cluster (backend/cache/cache.go). Assumed pods do not expire, as upstream's default is since 1.22
- * (durationToExpireAssumedPod = 0); a pod whose node is not known yet is kept, and counted once the node is there.
+ * The scheduler's view of the cluster's nodes and pods (backend/cache/cache.go). Assumed pods do
+ * not expire, which is Kubernetes' default since 1.22 (durationToExpireAssumedPod = 0). A pod on an
+ * unknown node is kept, and is counted once the node is added.
  */
 export class Cache implements SchedulerCache {
   readonly #nodes: NodeTable;
@@ -32,7 +35,8 @@ export class Cache implements SchedulerCache {
   }
 
   finishBinding(_pod: Pod): void {
-    // What it starts upstream is the clock of an assumed pod, and assumed pods do not expire.
+    // In Kubernetes, this starts an assumed pod's expiry timer. Assumed pods do not expire here, so
+    // there is nothing to do.
   }
 
   forgetPod(pod: Pod): void {
@@ -94,7 +98,9 @@ export class Cache implements SchedulerCache {
     this.#nodes.addPod(state.info, state.nodeName);
   }
 
-  /** Takes the pod off the node on which the cache has it, whatever the object says. */
+  /**
+   * Removes the pod from the node that the cache has recorded, even if `pod` names another node.
+   */
   #take(pod: Pod): void {
     const state = this.#pods.get(podUID(pod));
     if (state === undefined) return;

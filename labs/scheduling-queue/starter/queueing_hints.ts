@@ -43,7 +43,7 @@ function helps(
   try {
     return queueingHintFn(pod, oldObj, newObj) === "Queue";
   } catch {
-    // A needless retry costs less than a pod that is stuck.
+    // If the hint throws, requeue the pod. A needless retry costs less than a pod that is stuck.
     return true;
   }
 }
