@@ -7,13 +7,13 @@ import { fail } from "../launcher/output.mjs";
 import { comesBuilt, isCheckout, root, startCommand } from "../launcher/root.mjs";
 import { type CourseUse, currentCourse } from "../shared/course/current";
 import { checkSettings, loadSettings, nodeSettings } from "../shared/settings/load";
-import { text, translate } from "./language";
+import { help, translate } from "./language";
 
 /** The headings of `reconcile --help`, in order. */
 export const groups = {
   hosts: "For hosts:",
   authors: "For authors (docs/own-course.md):",
-  students: text("For students (docs/own-editor.md):", "学生用（docs/own-editor.md）："),
+  students: help.forStudents,
   contributors: "In a git checkout:",
 } as const;
 
@@ -35,10 +35,10 @@ export function command(
 ): Command {
   const self = new Command(name);
   const hint = () =>
-    `${translate("Usage:")} ${self.createHelp().commandUsage(self)}\n${text("For details, add --help.", "加上 --help 可以查看详细说明。")}`;
+    `${translate("Usage:")} ${self.createHelp().commandUsage(self)}\n${help.forDetails}`;
   return self
     .description(summary)
-    .helpOption("-h, --help", text("prints this help", "显示这份帮助"))
+    .helpOption("-h, --help", help.options.help)
     .configureHelp({ styleTitle: translate })
     .configureOutput({ outputError: (error, write) => write(`${translate(error)}${hint()}\n`) })
     .exitOverride(({ exitCode }) => process.exit(exitCode && 2))

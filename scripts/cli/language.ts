@@ -1,5 +1,6 @@
 /** Students' commands have their help and errors in both languages. */
 import { isLocale, type Locale } from "@/lib/i18n/locales";
+import * as commandHelp from "@/lib/i18n/messages/command-help";
 
 const flag = /(?:^| )--lang[= ](\w+)/.exec(process.argv.slice(2).join(" "))?.[1];
 const { LC_ALL, LC_MESSAGES, LANG } = process.env;
@@ -8,7 +9,7 @@ const wanted = [flag, (LC_ALL || LC_MESSAGES || LANG)?.slice(0, 2)];
 /** The language of `--lang`, or else the terminal's. The help needs it before the arguments are parsed. */
 export const language: Locale = wanted.find((tag): tag is Locale => isLocale(tag ?? "")) ?? "en";
 
-export const text = (en: string, zh: string): string => (language === "zh" ? zh : en);
+export const help: typeof commandHelp.en = commandHelp[language];
 
 const chinese: readonly (readonly [RegExp, string])[] = [
   [/^Usage:/, "用法："],
@@ -29,8 +30,6 @@ const chinese: readonly (readonly [RegExp, string])[] = [
 
 /** Translates a heading or an error of Commander, which has only English. */
 export function translate(english: string): string {
-  return text(
-    english,
-    chinese.reduce((result, [from, to]) => result.replace(from, to), english),
-  );
+  if (language !== "zh") return english;
+  return chinese.reduce((result, [from, to]) => result.replace(from, to), english);
 }

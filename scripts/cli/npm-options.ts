@@ -1,7 +1,7 @@
 /** npm 10 and 11 keep an option that has no `--` before it, and pass it on only as a variable. */
 import path from "node:path";
 import type { Command } from "commander";
-import { text } from "./language";
+import { help } from "./language";
 
 type Variables = Readonly<Record<string, string | undefined>>;
 
@@ -20,10 +20,7 @@ export function checkOptionsTakenByNpm(
   const isDirectCall = scriptCommand === chosen.name() && !hasOuterNpm(env);
   for (const flag of findTakenFlags(chosen, args, env)) {
     const example = `npm run ${script} -- … ${flag}`;
-    const message = text(
-      `npm took ${flag} for itself. To pass it on, put -- before the arguments: ${example}`,
-      `${flag} 被 npm 当成了自己的选项。要把它传给命令，请在参数前加上 --：${example}`,
-    );
+    const message = help.takenByNpm(flag, example);
     if (isDirectCall && !npmSettings.includes(flag)) chosen.error(message);
     else console.warn(message);
   }

@@ -8,18 +8,14 @@ import submit from "./submit";
 import test from "./test";
 import { endWithNpm } from "../launcher/children.mjs";
 import { command } from "../cli/command";
-import { text } from "../cli/language";
+import { help } from "../cli/language";
 
-const summary = text(
-  "This package has the commands for labs. Others, such as cluster and run, need Reconcile's full package.",
-  "这个软件包只含做实验用的命令。cluster、run 等其他命令需要 Reconcile 的完整软件包。",
-);
-const program = command("reconcile", summary, { settings: false })
+const program = command("reconcile", help.studentPackage, { settings: false })
   .version(version, "-v, --version")
   .helpCommand(false)
-  .showHelpAfterError(summary);
+  .showHelpAfterError(help.studentPackage);
 for (const each of [login, get, test, submit, status, logout])
-  program.addCommand(each.helpGroup(text("Commands:", "命令：")));
+  program.addCommand(each.helpGroup(help.commands));
 
 endWithNpm();
 await program.parseAsync();

@@ -1,19 +1,13 @@
 import { command, groups, lazily } from "../../cli/command";
-import { text } from "../../cli/language";
+import { help } from "../../cli/language";
 import { jsonOption, langOption } from "../../cli/options";
 import { save } from "./messages";
 
-export default command(
-  "doctor",
-  text(
-    "explains why pods aren't running, from saved kubectl output",
-    "根据保存的 kubectl 输出，分析 Pod 为什么跑不起来",
-  ),
-)
+export default command("doctor", help.doctor.summary)
   .helpGroup(groups.students)
-  .argument("<files...>", text("JSON or YAML; - is standard input", "JSON 或 YAML；- 表示标准输入"))
+  .argument("<files...>", help.doctor.files)
   .addOption(jsonOption())
-  .option("--all", text("lists every affected pod", "列出全部受影响的 Pod"))
+  .option("--all", help.doctor.all)
   .addOption(langOption())
   .addHelpText("after", `\n${save}`)
   .action(lazily(() => import("./main")));

@@ -1,26 +1,16 @@
 import { command, groups, lazily } from "../../cli/command";
-import { text, translate } from "../../cli/language";
+import { help, translate } from "../../cli/language";
 import { jsonOption, langOption, seedOption } from "../../cli/options";
 import { printJsonError } from "./json-error";
 
-const grade = command(
-  "grade",
-  text("grades files in the server's sandbox", "在服务器所用的沙箱中评测文件"),
-  { course: "optional" },
-)
+const grade = command("grade", help.grade.summary, { course: "optional" })
   .helpGroup(groups.students)
   .argument("<lab>")
-  .argument("<files...>", text("a folder, or the lab's files", "一个目录，或实验的各个文件"))
+  .argument("<files...>", help.grade.files)
   .addOption(jsonOption())
   .addOption(seedOption())
   .addOption(langOption())
-  .addHelpText(
-    "after",
-    text(
-      "\nExit code: 0 passed, 1 failed, 2 not graded.",
-      "\n退出码：0 通过，1 未通过，2 未能评测。",
-    ),
-  )
+  .addHelpText("after", help.grade.exitCodes)
   .action(lazily(() => import("./main")));
 
 // With --json, standard output is exactly one object, even if the arguments are wrong.

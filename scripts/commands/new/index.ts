@@ -1,7 +1,7 @@
 import { Option } from "commander";
 import { locales } from "@/lib/i18n/locales";
 import { command, groups, lazily } from "../../cli/command";
-import { text } from "../../cli/language";
+import { help } from "../../cli/language";
 import { langOption } from "../../cli/options";
 
 const create = lazily(() => import("./main"));
@@ -31,13 +31,7 @@ export default command(
   .addCommand(part("mission", "adds a mission").option(...inLesson))
   .addCommand(part("try-it", "adds a small exercise on the cluster").option(...inLesson))
   .addCommand(
-    command(
-      "controller",
-      text(
-        "starts a controller of your own, with tests in the simulation",
-        "新建一个自己的控制器项目，自带模拟测试",
-      ),
-    )
+    command("controller", help.newController.summary)
       .argument("[folder]")
       .addOption(langOption())
       .action(lazily(() => import("./controller"))),

@@ -1,38 +1,16 @@
 import { command, groups } from "../../cli/command";
-import { text } from "../../cli/language";
+import { help } from "../../cli/language";
 import { jsonOption, langOption, seedOption, wholeNumber } from "../../cli/options";
 import { typedPath } from "../../shared/typed-path";
 import type { Options } from "./lab";
 
-export default command(
-  "test",
-  text(
-    "runs the visible tests on this computer; works offline",
-    "在本机运行可见的测试，离线也能用",
-  ),
-)
+export default command("test", help.test.summary)
   .helpGroup(groups.students)
-  .argument(
-    "[folder]",
-    text("the lab's folder. The default is the current one", "实验所在的目录，默认是当前目录"),
-  )
-  .option(
-    "--only [name]",
-    text(
-      "runs one test (by id) or one stage (by number or id)",
-      "只运行一个测试（写 id）或一个阶段（写序号或 id）",
-    ),
-  )
-  .option("-w, --watch", text("runs again whenever you save a file", "每次保存文件后重新运行"))
-  .option(
-    "--inspect",
-    text("runs under a debugger, outside the sandbox", "在沙箱之外运行，供调试器连接"),
-  )
-  .option(
-    "--inspect-port <N>",
-    text("the same, on another port", "同上，但换一个端口"),
-    wholeNumber(0, 65_535),
-  )
+  .argument("[folder]", help.options.labFolder)
+  .option("--only [name]", help.test.only)
+  .option("-w, --watch", help.test.watch)
+  .option("--inspect", help.test.inspect)
+  .option("--inspect-port <N>", help.test.inspectPort, wholeNumber(0, 65_535))
   .addOption(seedOption())
   .addOption(jsonOption())
   .addOption(langOption())
