@@ -1,19 +1,22 @@
-import { getLocale, getTranslations } from "next-intl/server";
+import { getLocale } from "next-intl/server";
+import { localeAmong, locales } from "@/lib/i18n/locales";
+import { messages } from "@/lib/i18n/messages";
 import { PlainMessage } from "@/lib/ui/message/plain-message";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 
 export default async function NotFound() {
-  const [locale, t] = await Promise.all([getLocale(), getTranslations("site.notFound")]);
+  const locale = localeAmong(locales, await getLocale());
+  const words = messages[locale].site.notFound;
   return (
     <PlainMessage
-      title={t("title")}
+      title={words.title}
       actions={
         <LinkButton kind="primary" href={`/${locale}/course`}>
-          {t("action")}
+          {words.action}
         </LinkButton>
       }
     >
-      <p>{t("explanation")}</p>
+      <p>{words.explanation}</p>
     </PlainMessage>
   );
 }

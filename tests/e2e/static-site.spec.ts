@@ -11,6 +11,7 @@ import type { BrowserGrader, createBrowserGrader } from "@/lib/grader/browser/cl
 import { graderScript } from "@/lib/grader/browser/testing/site";
 import { messages } from "@/lib/i18n/messages";
 import { en as review } from "@/lib/i18n/messages/daily-review";
+import { en as labList } from "@/lib/i18n/messages/lab-list";
 import { en as lecture } from "@/lib/i18n/messages/lecture";
 import * as workFile from "@/lib/i18n/messages/work-file";
 import { listFiles } from "@/scripts/commands/export/host-limits";
@@ -485,7 +486,7 @@ test("an exercise runs in the static course, and stays solved", async ({ page })
   const exercise = page.locator('[data-exercise="replace"]');
   const code = exercise.getByRole("textbox");
   await page.goto(`${site}en/labs/`);
-  await page.getByRole("link", { name: workspace.labs.primer }).click();
+  await page.getByRole("link", { name: labList.primer }).click();
   await expect(code).toBeEditable();
   await code.fill((await code.inputValue()).replace("pods.delete", "await pods.delete"));
   await exercise.getByRole("button", { name: "Run" }).click();

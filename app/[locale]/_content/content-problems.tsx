@@ -1,11 +1,11 @@
-import { getTranslations } from "next-intl/server";
 import { byPlace, chineseAdvice, type ContentIssue } from "@/lib/content";
 import type { Locale } from "@/lib/i18n/locales";
+import { messages } from "@/lib/i18n/messages";
 import { Notice } from "@/lib/ui/primitives/notice";
 import styles from "./content-problems.module.css";
 
 /** Lists content problems for the author. Built content has no issues, so readers never see this. */
-export async function ContentProblems({
+export function ContentProblems({
   locale,
   issues,
   fatal = false,
@@ -15,14 +15,14 @@ export async function ContentProblems({
   fatal?: boolean;
 }) {
   if (issues.length === 0) return null;
-  const t = await getTranslations({ locale, namespace: "lesson.problems" });
+  const words = messages[locale].lesson.problems;
   const worst = issues.some(({ level }) => level === "error") ? "fail" : "warn";
   const errorsFirst = ["error", "warning"].flatMap((level) =>
     issues.filter((issue) => issue.level === level).sort(byPlace),
   );
   return (
-    <Notice tone={worst} title={fatal ? t("heading") : t("warnings")} className={styles.problems}>
-      <p>{t(worst === "fail" ? "hint" : "warningsHint")}</p>
+    <Notice tone={worst} title={fatal ? words.heading : words.warnings} className={styles.problems}>
+      <p>{worst === "fail" ? words.hint : words.warningsHint}</p>
       <ul className={styles.list}>
         {errorsFirst.map((issue) => (
           <li key={`${issue.file}:${issue.line}:${issue.code}:${issue.message}`}>

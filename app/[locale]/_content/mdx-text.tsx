@@ -1,4 +1,3 @@
-import { getTranslations } from "next-intl/server";
 import type { ReactNode } from "react";
 import {
   getCourse,
@@ -16,6 +15,7 @@ import { codeLanguages, isCodeLanguage } from "@/lib/content/schema/code";
 import { courseVersion } from "@/lib/contract/kubernetes-version";
 import { jsonIn, scriptIn } from "@/lib/contract/scene-script";
 import type { TourRecord, TourScript } from "@/lib/contract/tour";
+import { fill } from "@/lib/i18n/fill";
 import type { Locale } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
 import { mdxComponents } from "@/lib/ui/mdx/components";
@@ -66,11 +66,8 @@ export async function textComponents({
   lesson,
   belowHeading = () => null,
 }: Omit<MdxTextProps, "arrange">): Promise<MdxComponentMap> {
-  const [t, glossary, course] = await Promise.all([
-    getTranslations({ locale, namespace: "lesson.mdx" }),
-    getGlossary(locale),
-    getCourse(locale),
-  ]);
+  const words = messages[locale].lesson.mdx;
+  const [glossary, course] = await Promise.all([getGlossary(locale), getCourse(locale)]);
   const ready = new Set(readyLessons(course).map(({ id }) => id));
   const labs = new Set([...labIdsOf(course), ...((await hasCluster(locale)) ? ["cluster"] : [])]);
   const terms = new Map(glossary.map((entry) => [entry.id, entry]));
@@ -83,30 +80,30 @@ export async function textComponents({
   };
   const builtIn = mdxComponents({
     strings: {
-      copy: t("copy"),
-      copied: t("copied"),
-      copyFailed: t("copyFailed"),
-      code: (title) => t("code", { title }),
-      tryOnKind: t("tryOnKind"),
-      realOutput: t("realOutput", { version: courseVersion }),
-      simulatedOutput: t("simulatedOutput"),
-      table: t("table"),
-      task: t("task"),
-      missingImage: t("missingImage"),
-      note: t("note"),
-      tip: t("tip"),
-      warning: t("warning"),
-      changed: (since) => t("changed", { since }),
-      later: t("later", { version: courseVersion }),
-      predict: messages[locale].lesson.mdx.predict,
-      definitionOf: (term) => t("definitionOf", { term }),
-      diagram: t("diagram"),
-      diagramWithoutTitle: t("diagramWithoutTitle"),
-      diagramSource: t("diagramSource"),
-      enlarge: messages[locale].lesson.mdx.enlarge,
+      copy: words.copy,
+      copied: words.copied,
+      copyFailed: words.copyFailed,
+      code: (title) => fill(words.code, { title }),
+      tryOnKind: words.tryOnKind,
+      realOutput: fill(words.realOutput, { version: courseVersion }),
+      simulatedOutput: words.simulatedOutput,
+      table: words.table,
+      task: words.task,
+      missingImage: words.missingImage,
+      note: words.note,
+      tip: words.tip,
+      warning: words.warning,
+      changed: (since) => fill(words.changed, { since }),
+      later: fill(words.later, { version: courseVersion }),
+      predict: words.predict,
+      definitionOf: (term) => fill(words.definitionOf, { term }),
+      diagram: words.diagram,
+      diagramWithoutTitle: words.diagramWithoutTitle,
+      diagramSource: words.diagramSource,
+      enlarge: words.enlarge,
     },
     languageName: (language) => {
-      if (language === "text") return t("plainText");
+      if (language === "text") return words.plainText;
       return isCodeLanguage(language) ? codeLanguages[language] : language;
     },
     term: (id) => terms.get(id) ?? null,
@@ -122,7 +119,7 @@ export async function textComponents({
         name={name}
         caption={caption}
         script={scriptIn(script, text.original ?? locale)}
-        strings={messages[locale].lesson.mdx.scene}
+        strings={words.scene}
       >
         {children}
       </Scene>
@@ -132,7 +129,7 @@ export async function textComponents({
         name={name}
         caption={caption}
         script={jsonIn(script, text.original ?? locale) as TourScript}
-        strings={messages[locale].lesson.mdx.tour}
+        strings={words.tour}
       >
         {children}
       </Tour>
@@ -141,7 +138,7 @@ export async function textComponents({
       <Recorded
         shows={shows}
         record={jsonIn(record, text.original ?? locale) as TourRecord}
-        strings={messages[locale].lesson.mdx.tour}
+        strings={words.tour}
       >
         {children}
       </Recorded>

@@ -1,12 +1,13 @@
-import { getTranslations } from "next-intl/server";
 import { notFound, redirect } from "next/navigation";
 import { courseHas, getCourse, labsOf, readyLessons } from "@/lib/content";
 import { breakItPath } from "@/lib/contract/break-it";
 import type { LabManifest } from "@/lib/contract/lab";
 import { toStageReference } from "@/lib/contract/split-stages";
 import { milestoneMinutes } from "@/lib/contract/stages";
+import { fill } from "@/lib/i18n/fill";
 import { isLocale } from "@/lib/i18n/locales";
 import * as breakIt from "@/lib/i18n/messages/break-it";
+import * as labList from "@/lib/i18n/messages/lab-list";
 import * as trackMessages from "@/lib/i18n/messages/tracks";
 import { Link } from "@/lib/ui/primitives/link";
 import { Page } from "@/lib/ui/shell/page";
@@ -21,16 +22,16 @@ import styles from "./labs.module.css";
 
 export const generateMetadata = localizedMetadata(async (locale) => {
   if (!courseHas(await getCourse(locale)).labs) return {};
-  const t = await getTranslations({ locale, namespace: "workspace.labs" });
-  return { title: t("title"), description: t("lead") };
+  const { title, lead } = labList[locale];
+  return { title, description: lead };
 });
 
 /** Every lab of the course, module by module. */
 export default async function LabsPage({ params }: LocaleProps) {
   const { locale } = await params;
   if (!isLocale(locale)) notFound();
-  const [t, labs, course, primer] = await Promise.all([
-    getTranslations({ locale, namespace: "workspace.labs" }),
+  const words = labList[locale];
+  const [labs, course, primer] = await Promise.all([
     allLabs(),
     getCourse(locale),
     primerPage(locale),
@@ -41,7 +42,7 @@ export default async function LabsPage({ params }: LocaleProps) {
   const withBreakIt = new Set(labs.flatMap(({ id }, index) => (offers[index] ? [id] : [])));
   const minutesOf = (lab: LabManifest) => {
     const split = milestoneMinutes(lab);
-    return split ? t("split", split) : t("minutes", { minutes: lab.minutes });
+    return split ? fill(words.split, split) : fill(words.minutes, { minutes: lab.minutes });
   };
   const practice = labsOf(readyLessons(course)).flatMap(({ id, isPractice }) =>
     isPractice ? id : [],
@@ -52,12 +53,12 @@ export default async function LabsPage({ params }: LocaleProps) {
   );
   return (
     <Page>
-      <h1>{t("title")}</h1>
-      <p className={styles.lead}>{t("lead")}</p>
+      <h1>{words.title}</h1>
+      <p className={styles.lead}>{words.lead}</p>
       {practice.length > 0 && <p className={styles.note}>{trackMessages[locale].aboutPractice}</p>}
       {primer && (
         <p>
-          <Link href={primer}>{t("primer")}</Link>
+          <Link href={primer}>{words.primer}</Link>
         </p>
       )}
       {modules.map((module) => (
@@ -74,7 +75,7 @@ export default async function LabsPage({ params }: LocaleProps) {
                   {practice.includes(lab.id) && (
                     <strong>{trackMessages[locale].practice} · </strong>
                   )}
-                  {minutesOf(lab)} · {t("tests", { count: lab.tests.length })}{" "}
+                  {minutesOf(lab)} · {words.tests(lab.tests.length)}{" "}
                   <LabMark
                     locale={locale}
                     lab={{ id: lab.id, stages: lab.groups.map(toStageReference) }}
@@ -82,7 +83,7 @@ export default async function LabsPage({ params }: LocaleProps) {
                 </p>
                 {lessons.map((lesson) => (
                   <Link key={lesson} href={`/${locale}/learn/${lesson}`}>
-                    {t("lesson")}
+                    {words.lesson}
                   </Link>
                 ))}
                 {withBreakIt.has(lab.id) && (
@@ -105,8 +106,8 @@ export default async function LabsPage({ params }: LocaleProps) {
                 <Link href={`/${locale}/labs/${cluster.id}`}>{cluster.title}</Link>
               </h3>
               <p>{cluster.summary}</p>
-              <p className={styles.facts}>{t("minutes", { minutes: cluster.minutes })}</p>
-              <Link href={`/${locale}/learn/${cluster.lesson}`}>{t("lesson")}</Link>
+              <p className={styles.facts}>{fill(words.minutes, { minutes: cluster.minutes })}</p>
+              <Link href={`/${locale}/learn/${cluster.lesson}`}>{words.lesson}</Link>
             </li>
           </ul>
         </section>

@@ -1,3 +1,6 @@
+const describeMarks = (count: number): string =>
+  `${count === 1 ? "one affected section is" : `${count} affected sections are`} marked below`;
+
 export const en = {
   module: "Module {number} · {title}",
   minutes: "{minutes} min read",
@@ -46,10 +49,13 @@ export const en = {
   },
   untranslated: "This text is not translated yet, so it is shown in Chinese.",
   stale: {
-    lesson:
-      "The English original has changed since this translation: {count, plural, one {one affected section is} other {# affected sections are}} marked below.",
-    lessonFromChinese:
-      "The Chinese original has changed since this translation: {count, plural, one {one affected section is} other {# affected sections are}} marked below.",
+    /** The key is the language of the original. */
+    changed: {
+      en: (count: number) =>
+        `The English original has changed since this translation: ${describeMarks(count)}.`,
+      zh: (count: number) =>
+        `The Chinese original has changed since this translation: ${describeMarks(count)}.`,
+    },
     section: "The original of this section has changed since it was translated.",
     read: "Read the original",
     missing: "Not translated yet:",
@@ -192,8 +198,10 @@ export const zh: typeof en = {
   read: { mark: "标记为已读", done: "已读", failed: "浏览器没能保存阅读进度，请重试。" },
   untranslated: "这部分内容还没有中文版，以下是英文原文。",
   stale: {
-    lesson: "翻译之后英文原文有改动，涉及 {count} 个小节，已在文中标出。",
-    lessonFromChinese: "翻译之后中文原文有改动，涉及 {count} 个小节，已在文中标出。",
+    changed: {
+      en: (count) => `翻译之后英文原文有改动，涉及 ${count} 个小节，已在文中标出。`,
+      zh: (count) => `翻译之后中文原文有改动，涉及 ${count} 个小节，已在文中标出。`,
+    },
     section: "翻译之后，这一节的原文有改动。",
     read: "查看原文",
     missing: "尚未翻译：",

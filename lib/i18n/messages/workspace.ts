@@ -7,14 +7,7 @@ import * as saving from "./workspace-saving";
 /** The lab workspace: panes, toolbar, results, hints, solution, save state. Words for reports are in grading.ts. */
 export const en = {
   labs: {
-    title: "Labs",
-    lead: "In each lab, you build one Kubernetes component and test it in your browser.",
     minutes: "about {minutes} min",
-    split: "basics {first} min, advanced {rest} min",
-    tests: "{count, plural, one {# test} other {# tests}}",
-    open: "Open the lab",
-    lesson: "Read the lesson",
-    primer: "Coming from Python or Go? Start with the TypeScript primer.",
   },
   pane: {
     instructions: "Instructions",
@@ -221,14 +214,7 @@ export const en = {
 
 export const zh: typeof en = {
   labs: {
-    title: "实验",
-    lead: "每个实验对应 Kubernetes 的一个组件，直接在浏览器里编写和测试。",
     minutes: "约 {minutes} 分钟",
-    split: "基础\u00a0{first}\u00a0分钟，进阶\u00a0{rest}\u00a0分钟",
-    tests: "{count} 个测试",
-    open: "打开实验",
-    lesson: "阅读本课",
-    primer: "平时写 Python 或 Go？可以先看 TypeScript 入门。",
   },
   pane: {
     instructions: "说明",

@@ -1,4 +1,3 @@
-import { getTranslations } from "next-intl/server";
 import { siteUrl } from "@/lib/browser/site-url";
 import { getCourse, lessonsById, type Lesson } from "@/lib/content";
 import { messages } from "@/lib/i18n/messages";
@@ -35,14 +34,14 @@ export async function LessonEnd({
   report: string | undefined;
 }) {
   const { locale } = lesson;
-  const t = await getTranslations({ locale, namespace: "lesson" });
+  const words = messages[locale].lesson;
   const challenges = await challengesOf(lessonsById(await getCourse(locale), [lesson.id]), locale);
-  const labs = await renderLabCards({ locale, lesson: lesson.id, labs: place.labs, closing: true });
+  const labs = renderLabCards({ locale, lesson: lesson.id, labs: place.labs, closing: true });
   return (
     <>
       {lesson.translation.missing.length > 0 && (
         <div className={`${styles.stale} ${styles.staleTop}`} lang={lesson.translation.source}>
-          {t("stale.missing")}
+          {words.stale.missing}
           <ul>
             {lesson.translation.missing.map(({ id, text }) => (
               <li key={id}>
@@ -59,7 +58,7 @@ export async function LessonEnd({
         <LessonRead
           lesson={lesson.id}
           minutes={lesson.minutes}
-          strings={{ mark: t("read.mark"), done: t("read.done"), failed: t("read.failed") }}
+          strings={{ mark: words.read.mark, done: words.read.done, failed: words.read.failed }}
         />
         <ReadersNextCard plan={plan} lesson={lesson.id} labs={labs}>
           <NextCard
@@ -74,7 +73,7 @@ export async function LessonEnd({
       </div>
       {lesson.sources.length > 0 && (
         <section className={styles.sources}>
-          <h2>{t("sources")}</h2>
+          <h2>{words.sources}</h2>
           <ul>
             {lesson.sources.map(({ title, url, note }) => (
               <li key={title}>

@@ -1,8 +1,9 @@
 import { CalendarCheck, Clock, Presentation } from "lucide";
-import { getFormatter, getTranslations } from "next-intl/server";
 import type { ReactNode } from "react";
 import { siteUrl } from "@/lib/browser/site-url";
 import type { Lesson } from "@/lib/content";
+import { fill } from "@/lib/i18n/fill";
+import { messages } from "@/lib/i18n/messages";
 import * as lecture from "@/lib/i18n/messages/lecture";
 import styles from "@/lib/ui/lesson/lesson.module.css";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
@@ -18,7 +19,7 @@ import { Icon } from "@/lib/ui/primitives/icon";
 import { Link } from "@/lib/ui/primitives/link";
 
 /** The lesson's title, below its step on the reader's track, or else its module. */
-export async function LessonTitle({
+export function LessonTitle({
   lesson,
   place,
   positions,
@@ -28,7 +29,7 @@ export async function LessonTitle({
   positions: readonly Position[];
 }) {
   const { locale } = lesson;
-  const t = await getTranslations({ locale, namespace: "lesson" });
+  const words = messages[locale].lesson;
   return (
     <>
       <div className={styles.above}>
@@ -37,7 +38,7 @@ export async function LessonTitle({
           <ExceptOnTracks ids={positions.map(({ track }) => track)}>
             <p className={styles.module}>
               <Link href={`/${locale}/course#module-${place.module.id}`}>
-                {t("module", { number: place.module.number, title: place.module.title })}
+                {fill(words.module, { number: place.module.number, title: place.module.title })}
               </Link>
             </p>
           </ExceptOnTracks>
@@ -51,7 +52,7 @@ export async function LessonTitle({
 }
 
 /** The summary, the facts and the folded objectives, below `children`, the title. They leave the first screen to the lesson's opening. */
-export async function LessonHead({
+export function LessonHead({
   lesson,
   place,
   plan,
@@ -63,13 +64,10 @@ export async function LessonHead({
   children: ReactNode;
 }) {
   const { locale, translation } = lesson;
-  const [t, format] = await Promise.all([
-    getTranslations({ locale, namespace: "lesson" }),
-    getFormatter({ locale }),
-  ]);
+  const words = messages[locale].lesson;
   const date =
     lesson.updated &&
-    format.dateTime(new Date(lesson.updated), { dateStyle: "long", timeZone: "UTC" });
+    new Date(lesson.updated).toLocaleDateString(locale, { dateStyle: "long", timeZone: "UTC" });
   return (
     <header className={styles.head}>
       {children}
@@ -81,12 +79,12 @@ export async function LessonHead({
       <ul className={styles.facts}>
         <li>
           <Icon of={Clock} size={15} />
-          {t("minutes", { minutes: lesson.minutes })}
+          {fill(words.minutes, { minutes: lesson.minutes })}
         </li>
         {date && (
           <li>
             <Icon of={CalendarCheck} size={15} />
-            {t("updated", { date })}
+            {fill(words.updated, { date })}
           </li>
         )}
         <li>
@@ -98,7 +96,7 @@ export async function LessonHead({
       </ul>
       {lesson.objectives.length > 0 && (
         <details className={styles.objectives}>
-          <summary>{t("showObjectives")}</summary>
+          <summary>{words.showObjectives}</summary>
           <ul lang={langOf(lesson)}>
             {lesson.objectives.map((objective) => (
               <li key={objective}>{inlineMarkup(objective)}</li>
@@ -111,9 +109,7 @@ export async function LessonHead({
       <UntranslatedNotice text={lesson} locale={locale} />
       {translation.stale.length > 0 && (
         <p className={`${styles.stale} ${styles.staleTop}`}>
-          {t(translation.source === "en" ? "stale.lesson" : "stale.lessonFromChinese", {
-            count: translation.stale.length,
-          })}
+          {words.stale.changed[translation.source](translation.stale.length)}
         </p>
       )}
     </header>

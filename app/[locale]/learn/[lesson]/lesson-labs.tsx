@@ -1,8 +1,9 @@
-import { getTranslations } from "next-intl/server";
 import type { ReactNode } from "react";
 import type { CourseLab } from "@/lib/content";
 import { toStageReference } from "@/lib/contract/split-stages";
+import { fill } from "@/lib/i18n/fill";
 import type { Locale } from "@/lib/i18n/locales";
+import { messages } from "@/lib/i18n/messages";
 import * as trackMessages from "@/lib/i18n/messages/tracks";
 import { LabCard } from "@/lib/ui/lesson/lab-card";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
@@ -10,7 +11,7 @@ import { clusterListing } from "../../labs/cluster/listing";
 import { LabState } from "./lab-state.client";
 
 /** The lesson's labs as cards, with what the reader has reached in them. */
-export async function renderLabCards({
+export function renderLabCards({
   locale,
   lesson,
   labs,
@@ -20,19 +21,19 @@ export async function renderLabCards({
   lesson: string;
   labs: readonly CourseLab[];
   closing?: boolean;
-}): Promise<{ id: string; card: ReactNode }[]> {
-  const t = await getTranslations({ locale, namespace: "lesson.lab" });
+}): { id: string; card: ReactNode }[] {
+  const words = messages[locale].lesson.lab;
   const cluster = clusterListing(locale);
-  const heading = closing ? t("closing") : t("heading");
+  const heading = closing ? words.closing : words.heading;
   function minutesOf(
     lab: Pick<CourseLab, "minutes"> & Partial<Pick<CourseLab, "split" | "stages">>,
   ): string {
-    if (lab.split) return t("split", lab.split);
+    if (lab.split) return fill(words.split, lab.split);
     const [first, ...later] = lab.stages ?? [];
     // Beside the lesson's first sentence, the length of a whole lab would put readers off.
     return !closing && first && later.length > 0
-      ? t("staged", { count: later.length + 1, minutes: first.minutes })
-      : t("minutes", { minutes: lab.minutes });
+      ? fill(words.staged, { count: later.length + 1, minutes: first.minutes })
+      : fill(words.minutes, { minutes: lab.minutes });
   }
   return [...labs, ...(lesson === cluster.lesson ? [cluster] : [])].map((lab) => ({
     id: lab.id,
@@ -44,12 +45,12 @@ export async function renderLabCards({
         summary={lab.summary}
         heading={"isPractice" in lab ? trackMessages[locale].practice : heading}
         minutes={minutesOf(lab)}
-        open={t("open")}
+        open={words.open}
         state={
           <LabState
             lab={{ id: lab.id, stages: "stages" in lab ? lab.stages.map(toStageReference) : [] }}
-            verified={<StatusMark status="verified">{t("verified")}</StatusMark>}
-            passed={<StatusMark status="local">{t("passed")}</StatusMark>}
+            verified={<StatusMark status="verified">{words.verified}</StatusMark>}
+            passed={<StatusMark status="local">{words.passed}</StatusMark>}
           />
         }
       />

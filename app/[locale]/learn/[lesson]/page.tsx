@@ -1,9 +1,9 @@
 import type { Metadata } from "next";
 import { notFound } from "next/navigation";
-import { getTranslations } from "next-intl/server";
 import { isAuthoring } from "@/lib/content/preview";
 import { getCourse, getLanguages, getLesson, type Lesson } from "@/lib/content";
 import { isLocale } from "@/lib/i18n/locales";
+import { messages } from "@/lib/i18n/messages";
 import { reportUrl } from "@/lib/site/report-url";
 import { Contents, FoldedContents } from "@/lib/ui/lesson/contents";
 import { FoldOpener } from "@/lib/ui/lesson/fold-opener";
@@ -37,11 +37,11 @@ export default async function LessonPage({ params }: LocaleProps<"lesson">) {
   const [loaded, course] = await Promise.all([getLesson(id, locale), getCourse(locale)]);
   if (!loaded) notFound();
   const place = placeInCourse(course, id);
-  const t = await getTranslations({ locale, namespace: "lesson" });
+  const words = messages[locale].lesson;
   const toProof = isAuthoring() && (
     <p>
       <a href={`/${locale}/author/${id}`}>
-        {t((await getLanguages()).length > 1 ? "proof.title" : "proof.oneLanguage")}
+        {(await getLanguages()).length > 1 ? words.proof.title : words.proof.oneLanguage}
       </a>
     </p>
   );
@@ -56,10 +56,10 @@ export default async function LessonPage({ params }: LocaleProps<"lesson">) {
   const lesson = loaded.value;
   const stale = new Set(lesson.translation.stale);
   const sourceIds = new Map(Object.entries(lesson.translation.sourceIds ?? {}));
-  const entries = await contentsOf(lesson);
+  const entries = contentsOf(lesson);
   const opening = await openingLab(place.labs);
   const plan = studyPlan(course, locale);
-  const labs = await renderLabCards({ locale, lesson: id, labs: place.labs });
+  const labs = renderLabCards({ locale, lesson: id, labs: place.labs });
   const positions = positionsOf(course.tracks, { kind: "lesson", id }, locale);
   const title = <LessonTitle lesson={lesson} place={place} positions={positions} />;
   // The cluster has a card too, but is not a lab that a track could list.
@@ -81,7 +81,7 @@ export default async function LessonPage({ params }: LocaleProps<"lesson">) {
       <div id="lesson-text" className={styles.layout}>
         <div className={styles.contents}>
           <div className={styles.sticky}>
-            {entries.length > 0 && <Contents label={t("contents")} entries={entries} />}
+            {entries.length > 0 && <Contents label={words.contents} entries={entries} />}
           </div>
         </div>
         <LessonHead lesson={lesson} place={place} plan={plan}>
@@ -89,7 +89,7 @@ export default async function LessonPage({ params }: LocaleProps<"lesson">) {
         </LessonHead>
         <article className={styles.text}>
           <div className={styles.folded}>
-            {entries.length > 0 && <FoldedContents label={t("contents")} entries={entries} />}
+            {entries.length > 0 && <FoldedContents label={words.contents} entries={entries} />}
           </div>
           <MdxText
             text={lesson}
@@ -130,11 +130,11 @@ export default async function LessonPage({ params }: LocaleProps<"lesson">) {
 }
 
 /** The text's headings of the first three levels and, at their end, the quiz. */
-async function contentsOf(lesson: Lesson) {
+function contentsOf(lesson: Lesson) {
   const { locale, quiz } = lesson;
   const headings = lesson.headings
     .filter(({ level }) => level <= 4)
     .map((heading) => ({ ...heading, lang: langOf(lesson) }));
-  const t = await getTranslations({ locale, namespace: "lesson.quiz" });
-  return quiz.length > 0 ? [...headings, { id: "quiz", level: 2, text: t("heading") }] : headings;
+  const words = messages[locale].lesson.quiz;
+  return quiz.length > 0 ? [...headings, { id: "quiz", level: 2, text: words.heading }] : headings;
 }

@@ -1,10 +1,10 @@
-import { getTranslations } from "next-intl/server";
 import { siteUrl } from "@/lib/browser/site-url";
 import type { Locale } from "@/lib/i18n/locales";
+import { messages } from "@/lib/i18n/messages";
 import styles from "@/lib/ui/lesson/lesson.module.css";
 
 /** Below a heading: this section was translated from an older text. */
-export async function StaleSection({
+export function StaleSection({
   locale,
   source,
   lesson,
@@ -15,12 +15,12 @@ export async function StaleSection({
   lesson: string;
   heading: string;
 }) {
-  const t = await getTranslations({ locale, namespace: "lesson.stale" });
+  const words = messages[locale].lesson.stale;
   return (
     <p className={styles.stale}>
-      {t("section")}{" "}
+      {words.section}{" "}
       <a href={siteUrl(`/${source}/learn/${lesson}#${heading}`)} hrefLang={source}>
-        {t("read")}
+        {words.read}
       </a>
     </p>
   );
