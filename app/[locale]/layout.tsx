@@ -3,7 +3,7 @@ import "@/lib/ui/base.css";
 import { CircleUserRound, Search } from "lucide";
 import type { ReactNode } from "react";
 import { isStaticSite, siteUrl } from "@/lib/browser/site-url";
-import { isAuthoring } from "@/lib/content/preview";
+import { isAuthoring } from "@/lib/content/files/authoring";
 import { productVersion } from "@/lib/config/version";
 import { courseHas, getCourse, getGlossary, getLanguages, getSearchFolder } from "@/lib/content";
 import { fill } from "@/lib/i18n/fill";

@@ -1,7 +1,7 @@
 import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { builtFile } from "@/lib/content/store/built-files";
-import type { Course } from "@/lib/content/types";
+import { builtFile } from "@/lib/content/files/built-files";
+import type { Course } from "@/lib/content/model/types";
 import { locales } from "@/lib/i18n/locales";
 
 /** Fills `folder` with the built course of `root`, `times` times over under new ids. A server takes it as RECONCILE_ROOT. */

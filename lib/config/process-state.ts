@@ -1,7 +1,7 @@
 import type { EventEmitter } from "node:events";
 import type { sessionClaim } from "@/lib/auth/session-cookie";
 import type { WatchedContent } from "@/lib/content/files/watch";
-import type { CoursePreview } from "@/lib/content/preview";
+import type { CoursePreview } from "@/lib/content/store/course-preview";
 import type { ContentStore } from "@/lib/content/store/content-store";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { Database } from "@/lib/db/client";

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { builtInLessons } from "./built-in";
-import { parseLessonText } from "./read/lesson-document";
-import { mainPathOf } from "./read/reading-time";
+import { builtInLessons } from "./schema/built-in";
+import { parseLessonText } from "./document/lesson-document";
+import { mainPathOf } from "./document/reading-time";
 
 const lessons = [...builtInLessons.values()].flatMap(({ path }) =>
   (["en", "zh"] as const).map((locale) => {

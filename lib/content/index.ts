@@ -3,9 +3,9 @@ import { cache } from "react";
 import { processState } from "@/lib/config/process-state";
 import type { MissionListing } from "@/lib/contract/mission";
 import type { Locale } from "@/lib/i18n/locales";
-import type { Proof } from "./check/proofread";
+import type { Proof } from "./assemble/proofread";
 import { courseLocale } from "./languages";
-import { removeExerciseSteps } from "./read/tracks";
+import { removeExerciseSteps } from "./course/tracks";
 import { chooseReferencePolicy } from "./reference-policy";
 import type { ContentStore } from "./store/content-store";
 import type {
@@ -17,16 +17,28 @@ import type {
   Lesson,
   Loaded,
   MissionParts,
-} from "./types";
+} from "./model/types";
 
-export { courseHas, labIdsOf, labsOf, lessonsById, missionsOf, readyLessons } from "./read/course";
-export { defaultPath, lessonOfMission, stepKeysOf, suggestedLessons } from "./read/default-path";
-export { hasClusterPage } from "./read/endings";
+export {
+  courseHas,
+  labIdsOf,
+  labsOf,
+  lessonsById,
+  missionsOf,
+  readyLessons,
+} from "./course/course";
+export { defaultPath, lessonOfMission, stepKeysOf, suggestedLessons } from "./course/default-path";
+export { hasClusterPage } from "./course/endings";
 export { courseLocale, getLanguages } from "./languages";
-export { type MdxComponentMap, type MdxSection, renderMdx, renderMdxSections } from "./mdx/render";
-export { chineseAdvice } from "./check/advice-zh";
-export { byPlace, formatIssue, type ContentIssue } from "./check/issue";
-export type * from "./types";
+export {
+  type MdxComponentMap,
+  type MdxSection,
+  renderMdx,
+  renderMdxSections,
+} from "./compile/render";
+export { chineseAdvice } from "./issues/advice-zh";
+export { byPlace, formatIssue, type ContentIssue } from "./issues/issue";
+export type * from "./model/types";
 
 let opened = processState.preview?.store;
 

@@ -3,7 +3,7 @@ import { processState } from "@/lib/config/process-state";
 import { localeAmong, locales, type Languages, type Locale } from "@/lib/i18n/locales";
 import { diskFiles } from "./files/files";
 import { projectRoot } from "./files/root";
-import { builtFile } from "./store/built-files";
+import { builtFile } from "./files/built-files";
 
 let built: Languages | undefined;
 
@@ -12,7 +12,7 @@ export async function getLanguages(): Promise<Languages> {
   if (processState.preview) return processState.preview.languages();
   const files = diskFiles(projectRoot());
   if (process.env.NODE_ENV !== "production")
-    return (await import("./read/languages")).readLanguages(files);
+    return (await import("./course/languages")).readLanguages(files);
   built ??= JSON.parse((await files.read(builtFile.languages)) ?? "null") ?? undefined;
   return built ?? locales;
 }

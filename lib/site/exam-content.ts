@@ -1,6 +1,6 @@
 import type { ExamContent } from "@/lib/classes/model/exam-content";
 import { getExamQuestions, getGenerators, getGeneratorScript } from "@/lib/content";
-import type { ExamQuestion } from "@/lib/content/types";
+import type { ExamQuestion } from "@/lib/content/model/types";
 import type { QuestionGenerator } from "@/lib/contract/generated-question";
 import { generator } from "@/lib/contract/generator";
 import { missionLab } from "@/lib/contract/mission";

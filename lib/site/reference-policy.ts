@@ -1,7 +1,7 @@
 /** The policy on reference solutions, and what it means for the course's missions. The export uses this file too, so it needs no database. */
 import type { ReferencePolicy } from "@/lib/config/references";
 import { getCourse, getLanguages, getMissions, labIdsOf } from "@/lib/content";
-import { missionsWithoutSource } from "@/lib/content/missions-without-source";
+import { missionsWithoutSource } from "@/lib/content/course/missions-without-source";
 import { chooseReferencePolicy } from "@/lib/content/reference-policy";
 import type { MissionListing } from "@/lib/contract/mission";
 import type { Locale } from "@/lib/i18n/locales";

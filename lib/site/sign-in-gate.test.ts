@@ -3,7 +3,7 @@ import { refuseGuest } from "./sign-in-gate";
 
 vi.mock("@/lib/auth/current-viewer", () => ({ viewerOfRequest: async () => null }));
 vi.mock("@/lib/config", () => ({ environment: () => ({ REQUIRE_SIGN_IN: "1" }) }));
-vi.mock("@/lib/content/read/languages", () => ({ readLanguages: async () => ["zh", "en"] }));
+vi.mock("@/lib/content/course/languages", () => ({ readLanguages: async () => ["zh", "en"] }));
 
 it.each([
   ["/", "fr-FR", "zh"],

@@ -2,11 +2,11 @@
  * Builds the content that a site needs before it can serve: everything except the compiled texts of
  * lessons and labs. content.ts adds those later, and content-part.ts when a visitor is earlier.
  */
-import { byPlace, distinctIssues } from "@/lib/content/check/issue";
-import { readOverview } from "@/lib/content/check/overview";
+import { byPlace, distinctIssues } from "@/lib/content/issues/issue";
+import { readOverview } from "@/lib/content/assemble/overview";
 import { projectRoot } from "@/lib/content/files/root";
 import { readProject } from "@/lib/content/read/project";
-import { builtFile } from "@/lib/content/store/built-files";
+import { builtFile } from "@/lib/content/files/built-files";
 import { openContent } from "./saved-content";
 import { exitOnErrors, replaceContent } from "./write-content";
 

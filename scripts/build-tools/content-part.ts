@@ -1,7 +1,7 @@
 /** Compiles the texts of one lesson and its labs, for a server whose build has not reached them (lib/content/store/read-built.ts). */
-import { checkContent } from "@/lib/content/check/check-content";
+import { checkContent } from "@/lib/content/assemble/check-content";
 import { projectPath, projectRoot } from "@/lib/content/files/root";
-import { builtFile } from "@/lib/content/store/built-files";
+import { builtFile } from "@/lib/content/files/built-files";
 import { readText } from "@/lib/files";
 import { openContent } from "./saved-content";
 import { addContent, exitOnErrors } from "./write-content";

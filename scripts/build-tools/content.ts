@@ -6,7 +6,7 @@ import path from "node:path";
 import { reportInputs } from "@/lib/config/bundle.mjs";
 import { isInCourse } from "@/lib/content/bundle/imports";
 import { projectRoot } from "@/lib/content/files/root";
-import { builtFolder } from "@/lib/content/store/built-files";
+import { builtFolder } from "@/lib/content/files/built-files";
 import { writeWhole } from "@/lib/files";
 import { wholeContent } from "./check-all-content";
 import { openContent } from "./saved-content";

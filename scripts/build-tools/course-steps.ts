@@ -1,4 +1,4 @@
-import { localeOfText } from "@/lib/content/read/text-file";
+import { localeOfText } from "@/lib/content/files/text-file";
 import { courseRecordFile } from "@/lib/content/bundle/course-record";
 import { platformRecord } from "@/lib/grader/publish/tool-digests";
 import { missionBugs, mutantPatchPath } from "./cluster/mission-bugs";

@@ -6,7 +6,7 @@ import { existsSync, readdirSync, rmSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import path from "node:path";
 import pLimit from "p-limit";
-import { builtInLabs } from "@/lib/content/built-in";
+import { builtInLabs } from "@/lib/content/schema/built-in";
 import { bundleChild } from "@/lib/grader/publish/bundle-child";
 import { publishAll } from "@/lib/grader/publish/publish-all";
 import { publishLab } from "@/lib/grader/publish/publish-lab";

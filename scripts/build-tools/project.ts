@@ -39,7 +39,7 @@ export const isOwnLab = (id: string): boolean => course?.labs.includes(id) ?? tr
 export async function onlyLanguage(): Promise<Locale | undefined> {
   if (!course) return undefined;
   // The YAML parser would slow down the start of commands that have no course.
-  const { readLanguages } = await import("@/lib/content/read/languages");
+  const { readLanguages } = await import("@/lib/content/course/languages");
   const [first, second] = await readLanguages(diskFiles(root));
   return second ? undefined : first;
 }

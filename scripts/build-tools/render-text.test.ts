@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { compileMdx } from "@/lib/content/mdx/compile";
+import { compileMdx } from "@/lib/content/compile/compile";
 import { textRenderer } from "./render-text";
 
 const compiled = (text: string) => compileMdx(text, { heading: "Notes", back: "Back" });

@@ -3,11 +3,11 @@ import { createRequire } from "node:module";
 import type { ReactNode } from "react";
 import { bundle } from "@/lib/config/bundle.mjs";
 import { codeLanguages, isCodeLanguage } from "@/lib/content/schema/code";
-import type { RenderText } from "@/lib/content/check/check-content";
+import type { RenderText } from "@/lib/content/assemble/check-content";
 import { diskFiles, type ContentFiles } from "@/lib/content/files/files";
 import { dependOn, reuseSaved } from "@/lib/content/files/reuse";
 import { projectPath, projectRoot } from "@/lib/content/files/root";
-import type { renderMdx } from "@/lib/content/mdx/render";
+import type { renderMdx } from "@/lib/content/compile/render";
 import { digest } from "@/lib/files";
 import { en as lessonMessages } from "@/lib/i18n/messages/lesson";
 import type { mdxComponents } from "@/lib/ui/mdx/components";
@@ -22,7 +22,7 @@ interface Bundle {
 
 const source = `
 export { mdxComponents } from "./lib/ui/mdx/components";
-export { renderMdx } from "./lib/content/mdx/render";
+export { renderMdx } from "./lib/content/compile/render";
 export { renderToStaticMarkup } from "react-dom/server";
 `;
 

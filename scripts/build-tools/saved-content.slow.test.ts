@@ -4,7 +4,7 @@ import path from "node:path";
 import { build as esbuild } from "esbuild";
 import fc from "fast-check";
 import { afterEach, expect, test, vi } from "vitest";
-import { checkContent, type RenderText } from "@/lib/content/check/check-content";
+import { checkContent, type RenderText } from "@/lib/content/assemble/check-content";
 import { diskFiles, listFiles, type ContentFiles } from "@/lib/content/files/files";
 import { stampedProject } from "@/lib/content/testing/stamped";
 import { temporaryProject } from "@/lib/content/testing/temporary-project";
@@ -162,7 +162,7 @@ test("the cache keeps what the course needs, drops the rest, and survives damage
 test("a saved result is dropped when any code of the check changes", async () => {
   const { metafile } = await esbuild({
     absWorkingDir: platform,
-    entryPoints: ["lib/content/check/check-content.ts"],
+    entryPoints: ["lib/content/assemble/check-content.ts"],
     bundle: true,
     packages: "external",
     platform: "node",

@@ -1,16 +1,16 @@
 /** Writes built content where the server reads it. A server may be running, so no file is ever missing or partial. */
 import { readdirSync, rmSync } from "node:fs";
 import path from "node:path";
-import { formatIssues, hasErrors, type ContentIssue } from "@/lib/content/check/issue";
-import type { BuiltContent } from "@/lib/content/check/overview";
+import { formatIssues, hasErrors, type ContentIssue } from "@/lib/content/issues/issue";
+import type { BuiltContent } from "@/lib/content/assemble/overview";
 import { diskFiles } from "@/lib/content/files/files";
 import { projectRoot } from "@/lib/content/files/root";
 import { attachmentsFolder } from "@/lib/content/mdx/attachments";
 import { imagesFolder } from "@/lib/content/mdx/image";
 import { publishImages } from "@/lib/content/mdx/publish-images";
-import { readLanguages } from "@/lib/content/read/languages";
+import { readLanguages } from "@/lib/content/course/languages";
 import { publishSearch, searchFolder } from "@/lib/content/search/publish";
-import { builtFile, builtFolder } from "@/lib/content/store/built-files";
+import { builtFile, builtFolder } from "@/lib/content/files/built-files";
 import { readBytes, writeWhole } from "@/lib/files";
 import { keepOnly } from "./publish-labs";
 import { textCompilerDigest } from "./source-digests";

@@ -5,7 +5,7 @@ import { expect, type Locator, type Page, test } from "@playwright/test";
 import { consoleWords } from "@/cluster/ui/common/words";
 import { sourceWords } from "@/cluster/ui/source/words";
 import lab from "@/labs/workqueue/lab";
-import { builtFile } from "@/lib/content/store/built-files";
+import { builtFile } from "@/lib/content/files/built-files";
 import type { MissionParts } from "@/lib/contract/mission";
 import { answerFor, variantOf } from "@/lib/contract/mission-variant";
 import { messages } from "@/lib/i18n/messages";

@@ -5,7 +5,7 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } f
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, test } from "@playwright/test";
-import { builtFile } from "@/lib/content/store/built-files";
+import { builtFile } from "@/lib/content/files/built-files";
 import { writeWhole } from "@/lib/files";
 import { messages } from "@/lib/i18n/messages";
 import { linkTree } from "@/scripts/shared/site/link-files";

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "@playwright/test";
-import { builtFile } from "@/lib/content/store/built-files";
+import { builtFile } from "@/lib/content/files/built-files";
 import type { QuestionGenerator } from "@/lib/contract/generated-question";
 import { en as words } from "@/lib/i18n/messages/generated-question";
 import { root } from "@/scripts/launcher/root.mjs";

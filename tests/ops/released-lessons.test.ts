@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { diskFiles } from "@/lib/content/files/files";
-import { predictionsFile } from "@/lib/content/read/predictions";
+import { predictionsFile } from "@/lib/content/document/predictions";
 import { readProject } from "@/lib/content/read/project";
 import { sceneFile } from "@/lib/content/scenes/lab-scene";
 import released from "./released-lessons.json";

@@ -2,10 +2,10 @@
 import { readFileSync } from "node:fs";
 import { expect } from "vitest";
 import { stringify } from "yaml";
-import { formatIssue } from "@/lib/content/check/issue";
+import { formatIssue } from "@/lib/content/issues/issue";
 import { checkTracks } from "@/lib/content/check/tracks";
 import { memoryFiles } from "@/lib/content/files/files";
-import { readCourseList } from "@/lib/content/read/course-list";
+import { readCourseList } from "@/lib/content/course/course-list";
 import { readProject } from "@/lib/content/read/project";
 import { openBuilt } from "@/lib/content/store/built";
 import { combine } from "@/scripts/shared/course/combine";

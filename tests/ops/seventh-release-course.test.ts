@@ -1,10 +1,10 @@
 /** Opens a course that was remixed with release 1.2. */
 import { describe, expect, it } from "vitest";
 import { readyLessons } from "@/lib/content";
-import { formatIssue } from "@/lib/content/check/issue";
+import { formatIssue } from "@/lib/content/issues/issue";
 import { renumberStages } from "@/lib/content/read/former-numbers";
 import { readLabTexts, splitHints } from "@/lib/content/read/lab-texts";
-import { stepsFor } from "@/lib/content/read/tracks";
+import { stepsFor } from "@/lib/content/course/tracks";
 import { passesOf } from "@/lib/contract/testing";
 import { isStepDone } from "@/lib/contract/track";
 import { locales } from "@/lib/i18n/locales";

@@ -1,5 +1,5 @@
 import { labsOf, type CourseLesson } from "@/lib/content";
-import { curlyQuotes } from "@/lib/content/mdx/curly-quotes";
+import { curlyQuotes } from "@/lib/content/schema/curly-quotes";
 import { breakItPath } from "@/lib/contract/break-it";
 import { fitsPracticeExam, practiceExamPath } from "@/lib/contract/practice-exam";
 import type { StepLink } from "@/lib/contract/track";

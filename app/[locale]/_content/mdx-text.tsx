@@ -10,7 +10,7 @@ import {
   type MdxComponentMap,
   type MdxSection,
 } from "@/lib/content";
-import { kindSetupLink } from "@/lib/content/built-in";
+import { kindSetupLink } from "@/lib/content/schema/built-in";
 import { codeLanguages, isCodeLanguage } from "@/lib/content/schema/code";
 import { courseVersion } from "@/lib/contract/kubernetes-version";
 import { jsonIn, scriptIn } from "@/lib/contract/scene-script";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { labsOf, missionsOf, readyLessons } from "@/lib/content";
-import { stepKeysOf } from "@/lib/content/read/default-path";
+import { stepKeysOf } from "@/lib/content/course/default-path";
 import { openBuilt } from "@/lib/content/store/built";
 import { stepsOf, type Step } from "./next-step";
 import { studyPlan } from "./study-plan";

@@ -1,8 +1,8 @@
 import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, it } from "vitest";
-import { courseFor, type LessonCard } from "@/lib/content/read/course";
-import { parseManifest } from "@/lib/content/read/manifest";
+import { courseFor, type LessonCard } from "@/lib/content/course/course";
+import { parseManifest } from "@/lib/content/course/manifest";
 import { Contents } from "@/lib/ui/course/contents";
 import { atlasModules, contentsModules } from "./course-view";
 

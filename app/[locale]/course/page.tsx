@@ -1,5 +1,5 @@
 import { courseHas, getCourse, labsOf, missionsOf, readyLessons, type Course } from "@/lib/content";
-import { builtInLessons } from "@/lib/content/built-in";
+import { builtInLessons } from "@/lib/content/schema/built-in";
 import { fill } from "@/lib/i18n/fill";
 import type { Locale } from "@/lib/i18n/locales";
 import * as challengeMessages from "@/lib/i18n/messages/challenges";

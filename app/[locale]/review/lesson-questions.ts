@@ -1,4 +1,8 @@
-import type { LessonQuestions, QuizQuestion, DailyReviewPrediction } from "@/lib/content/types";
+import type {
+  LessonQuestions,
+  QuizQuestion,
+  DailyReviewPrediction,
+} from "@/lib/content/model/types";
 import type { GeneratorListing } from "@/lib/contract/generated-question";
 import { storedPredictionId } from "@/lib/contract/prediction";
 import { languageTag, type Locale } from "@/lib/i18n/locales";

@@ -1,7 +1,7 @@
 /** A lesson's quiz question or prediction, asked again. The answer goes to `onAnswer`, and not to the lesson's records. */
 import { useState } from "react";
 import { missionMarkup } from "@/cluster/ui/common/mission-markup";
-import type { QuizQuestion, DailyReviewPrediction } from "@/lib/content/types";
+import type { QuizQuestion, DailyReviewPrediction } from "@/lib/content/model/types";
 import type { RichText } from "@/lib/contract/rich-text";
 import { languageTag, type Locale } from "@/lib/i18n/locales";
 import * as lessonMessages from "@/lib/i18n/messages/lesson";

@@ -1,5 +1,5 @@
 import { valuesIn } from "@/lib/contract/prediction";
-import type { DailyReviewPrediction } from "@/lib/content/types";
+import type { DailyReviewPrediction } from "@/lib/content/model/types";
 import { stream } from "@/lib/sim/random/streams";
 
 export function shuffled<T>(options: readonly T[], seed: number): T[] {

@@ -1,7 +1,7 @@
 import Papa from "papaparse";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { examQuestionsOf, parseQuiz } from "@/lib/content/read/quiz";
-import type { ExamQuestion } from "@/lib/content/types";
+import type { ExamQuestion } from "@/lib/content/model/types";
 import type { Paper } from "@/lib/contract/exam";
 import { randomFrom, stream } from "@/lib/sim/random/streams";
 import { examContent } from "@/lib/site/exam-content";

@@ -14,7 +14,7 @@ import {
   type Child,
   type Statement,
   type SyntaxNode,
-} from "./syntax-tree";
+} from "../mdx/javascript";
 
 /**
  * Changes the nodes.

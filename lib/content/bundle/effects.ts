@@ -12,7 +12,7 @@ import {
   readKey,
   variableOfTag,
   type SyntaxNode,
-} from "./syntax-tree";
+} from "../mdx/javascript";
 
 /** A definition that nothing reads, and whose code may change something. */
 export interface Effect {

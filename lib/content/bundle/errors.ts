@@ -1,5 +1,5 @@
 /** Tells the errors that only a server has from those that every reader would get. */
-import { errorAt, warningAt, type ContentIssue } from "../check/issue";
+import { errorAt, warningAt, type ContentIssue } from "../issues/issue";
 import type { Place } from "../mdx/elements";
 import { componentDocs } from "../schema/components";
 import type { BundleOutput } from "./bundle";

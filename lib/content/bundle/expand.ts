@@ -6,7 +6,7 @@ import path from "node:path/posix";
 import type { Nodes } from "mdast";
 import { isValidElement, type ReactElement } from "react";
 import { bundlesFolder, type Props } from "@/lib/contract/text-bundle";
-import { errorAt, warningAt, type ContentIssue } from "../check/issue";
+import { errorAt, warningAt, type ContentIssue } from "../issues/issue";
 import { isHtmlName, isJsx, lineOf, readProps, type JsxElement, type Place } from "../mdx/elements";
 import { braceMessage } from "../mdx/syntax";
 import type { BundleOutput } from "./bundle";

@@ -12,13 +12,13 @@ import type {
   PluginBuild,
 } from "esbuild";
 import { bundlesFolder } from "@/lib/contract/text-bundle";
-import type { ContentIssue } from "../check/issue";
+import type { ContentIssue } from "../issues/issue";
 import { decodeImported } from "../files/decode";
 import type { ContentFiles } from "../files/files";
 import { isSiteModule } from "../markdown/site-components";
-import type { PublicFile } from "../mdx/publish-images";
-import { findTailwindRule, tailwindAdvice } from "../mdx/tailwind";
-import { isTextFile, localeOfText } from "../read/text-file";
+import type { PublicFile } from "../model/assets";
+import { findTailwindRule, tailwindAdvice } from "../html/tailwind";
+import { isTextFile, localeOfText } from "../files/text-file";
 import { candidatesOf, isAsset } from "./module-files";
 import { findSecret, isSolution, type SecretRules } from "./secrets";
 

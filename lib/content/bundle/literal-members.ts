@@ -12,7 +12,7 @@ import {
   type Declarator,
   type Statement,
   type SyntaxNode,
-} from "./syntax-tree";
+} from "../mdx/javascript";
 
 /** The values of members, by paths such as `meta.show`. */
 type Members = ReadonlyMap<string, unknown>;

@@ -4,7 +4,7 @@ import type { Root, RootContent } from "mdast";
 import { parse } from "yaml";
 import { parseMdx } from "../mdx/tree";
 import { inlineConstants } from "./constants";
-import { listBoundNames, type Statement } from "./syntax-tree";
+import { listBoundNames, type Statement } from "../mdx/javascript";
 
 /** Describes how a text's imports and exports are edited before they are bundled. */
 export interface ModuleChanges {

@@ -3,7 +3,7 @@ import type { Nodes, Root } from "mdast";
 import { visit } from "unist-util-visit";
 import { isExpression, isHtmlName, isJsx, isScript, type JsxElement } from "../mdx/elements";
 import { componentDocs } from "../schema/components";
-import { isMarkdownFile } from "../read/text-file";
+import { isMarkdownFile } from "../files/text-file";
 import { createSharedDefinitions, sharedName } from "./shared-components";
 import {
   layoutName,
@@ -12,7 +12,8 @@ import {
   listTags,
   variableOfTag,
   type Definitions,
-} from "./syntax-tree";
+  findDefinitions,
+} from "../mdx/javascript";
 
 export interface TextCode {
   readonly file: string;
@@ -23,10 +24,6 @@ export interface TextCode {
   /** The expressions and elements that must be evaluated. The layout has the index after them. */
   readonly pieces: readonly Nodes[];
   readonly hasLayout: boolean;
-}
-
-export function findDefinitions(tree: Root): Definitions[] {
-  return tree.children.filter((node) => node.type === "mdxjsEsm");
 }
 
 /** @param sharedFile the course's `mdx-components.tsx`. A text that needs it gets an import */

@@ -13,7 +13,7 @@ import {
   type Child,
   type Declarator,
   type SyntaxNode,
-} from "./syntax-tree";
+} from "../mdx/javascript";
 
 const browserVariable = /^(?:crypto|window|document|navigator|location|(?:local|session)Storage)$/;
 /** These count only in the expression itself, because many functions use them for a fixed result. */

@@ -1,10 +1,10 @@
 import { symlinkSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { formatIssue } from "../check/issue";
+import { formatIssue } from "../issues/issue";
 import { FileCache } from "../files/file-cache";
 import { memoryFiles } from "../files/files";
 import { reusingFiles } from "../files/reusing-files";
-import { readLessonText } from "../read/lesson-document";
+import { readLessonText } from "../document/lesson-document";
 import { plainSections } from "../search/sections";
 import { readOwnLesson } from "../testing/own-lesson";
 import { temporaryProject } from "../testing/temporary-project";

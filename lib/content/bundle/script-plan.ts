@@ -1,5 +1,5 @@
 /** Decides which code goes into the script that readers download. */
-import { warningAt, type ContentIssue } from "../check/issue";
+import { warningAt, type ContentIssue } from "../issues/issue";
 import { parseMdx } from "../mdx/tree";
 import type { ComputedValue } from "./bundled-text";
 import { listEffects } from "./effects";
@@ -9,7 +9,12 @@ import { isData } from "./nodes";
 import type { TextCode } from "./pieces";
 import type { ReaderCode } from "./reader-code";
 import { ScriptWriter, type TextNames } from "./script-writer";
-import { listDeclarators, listDeclaredNames, listStatements, listVariables } from "./syntax-tree";
+import {
+  listDeclarators,
+  listDeclaredNames,
+  listStatements,
+  listVariables,
+} from "../mdx/javascript";
 
 export interface ScriptPlan {
   readonly entry: string;

@@ -18,7 +18,7 @@ import {
   listTags,
   listVariables,
   variableOfTag,
-} from "./syntax-tree";
+} from "../mdx/javascript";
 
 /** The values of the names of each text that the page shows. The main text is the first. */
 export type TextNames = ReadonlyMap<TextCode, ReadonlyMap<string, unknown>>;

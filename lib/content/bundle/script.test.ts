@@ -4,7 +4,7 @@ import * as jsxRuntime from "react/jsx-runtime";
 import { renderToStaticMarkup } from "react-dom/server";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { createPlaceholder } from "@/lib/contract/text-bundle";
-import { formatIssue } from "../check/issue";
+import { formatIssue } from "../issues/issue";
 import { readOwnLesson } from "../testing/own-lesson";
 
 const files = {

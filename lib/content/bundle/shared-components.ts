@@ -1,7 +1,7 @@
 /** A course's `content/mdx-components.tsx` gives components to all its MDX texts, as it does in Next. */
 import type { ContentFiles } from "../files/files";
 import { parseMdx } from "../mdx/tree";
-import type { Definitions } from "./syntax-tree";
+import type { Definitions } from "../mdx/javascript";
 
 /** A text that uses one of the components has all of them in this variable. */
 export const sharedName = "_shared";

@@ -1,7 +1,7 @@
 /** Finds the children that a component does not show at first. */
 import { Parser } from "htmlparser2";
 import type { Nodes } from "mdast";
-import type { IsConcealed } from "../mdx/concealment";
+import type { IsConcealed } from "../html/concealment";
 import type { RenderedIsland } from "./evaluate";
 
 interface OpenElement {

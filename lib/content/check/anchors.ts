@@ -2,13 +2,13 @@ import type { Link, Root } from "mdast";
 import { oncePer } from "../files/reuse";
 import { unescape } from "node:querystring";
 import { visit } from "unist-util-visit";
-import { builtInLessons } from "../built-in";
+import { builtInLessons } from "../schema/built-in";
 import { placeOf } from "../mdx/elements";
-import { errorAt, warningAt, type ContentIssue } from "./issue";
+import { errorAt, warningAt, type ContentIssue } from "../issues/issue";
 import { findAnchor } from "./link";
-import type { LessonFolder } from "../read/lesson-folder";
-import { glossaryFile, type Glossary } from "../read/glossary";
-import { quizSection, topSection } from "../read/outline";
+import type { LessonFolder } from "../model/lesson-folder";
+import { glossaryFile, type Glossary } from "../schema/glossary";
+import { quizSection, topSection } from "../document/outline";
 
 const linksIn = oncePer((tree: Root): Link[] => {
   const links: Link[] = [];

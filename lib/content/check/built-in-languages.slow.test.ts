@@ -4,12 +4,12 @@ import { expect, test } from "vitest";
 import { diskFiles } from "../files/files";
 import { projectRoot } from "../files/root";
 import { parseYaml } from "../files/yaml";
-import { readLanguages } from "../read/languages";
+import { readLanguages } from "../course/languages";
 import { courseSchema } from "../schema/course";
 import { glossarySchema } from "../schema/glossary";
 import { missionSchema } from "../schema/mission";
 import { quizSchema } from "../schema/quiz";
-import { formatIssue } from "./issue";
+import { formatIssue } from "../issues/issue";
 import { checkTranslated } from "./untranslated";
 
 const files = diskFiles(projectRoot());

@@ -1,7 +1,7 @@
 import { isUtf8 } from "node:buffer";
 import { checkEncoding, decodeText } from "../files/decode";
 import type { ContentFiles } from "../files/files";
-import { errorAt, type ContentIssue } from "./issue";
+import { errorAt, type ContentIssue } from "../issues/issue";
 
 /** A lab's code reaches students as it was saved, and compilers read only UTF-8. */
 export async function checkCode(

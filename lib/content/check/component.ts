@@ -1,9 +1,9 @@
 import type { Nodes } from "mdast";
 import type * as z from "zod";
-import { errorAt, type ContentIssue } from "./issue";
+import { errorAt, type ContentIssue } from "../issues/issue";
 import { fieldMessage } from "@/lib/yaml/field-messages";
 import { isExpression, isHtmlName } from "../mdx/elements";
-import type { KnownIds } from "./known-names";
+import type { KnownIds } from "../model/known-ids";
 import { componentDocs, type ComponentName } from "../schema/components";
 
 type JsxNode = Extract<Nodes, { type: "mdxJsxFlowElement" | "mdxJsxTextElement" }>;

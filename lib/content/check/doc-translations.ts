@@ -1,5 +1,6 @@
-import { hashText, type Section } from "../read/outline";
-import { errorAt, warningAt, type ContentIssue } from "./issue";
+import { hashText } from "../document/outline";
+import type { Section } from "../model/document";
+import { errorAt, warningAt, type ContentIssue } from "../issues/issue";
 
 /** The pages of the manual that also exist in Chinese. */
 export const translatedDocs: Readonly<Record<string, string>> = {

@@ -1,12 +1,12 @@
 /** Checks the ids in the lesson entries of course.yaml. */
-import { builtInLabs, builtInLessons } from "../built-in";
+import { builtInLabs, builtInLessons } from "../schema/built-in";
 import type { ContentFiles } from "../files/files";
-import { findMainFile, readBuiltLab } from "../read/labs";
-import { manifestFile } from "../read/manifest";
-import type { ManifestLesson } from "../types";
-import { errorAt, warningAt, type ContentIssue } from "./issue";
-import type { KnownIds } from "./known-names";
-import { didYouMean } from "./suggest";
+import { findMainFile, readBuiltLab } from "../course/labs";
+import { manifestFile } from "../course/manifest";
+import type { ManifestLesson } from "../model/types";
+import { errorAt, warningAt, type ContentIssue } from "../issues/issue";
+import type { KnownIds } from "../model/known-ids";
+import { didYouMean } from "../issues/suggest";
 
 /** A lesson's `labs` and `assumes` must name things that exist. */
 export function checkEntry(entry: ManifestLesson, known: KnownIds, line: number): ContentIssue[] {

@@ -3,8 +3,8 @@ import { visit } from "unist-util-visit";
 import { exportedNames, isCheck } from "@/lib/contract/exercise";
 import { isElement, lineOf } from "../mdx/elements";
 import { exerciseBlocks, exercisesIn, type ExerciseParts } from "../mdx/exercise-parts";
-import type { MdxDocument } from "../read/lesson-document";
-import { errorAt, type ContentIssue } from "./issue";
+import type { MdxDocument } from "../model/document";
+import { errorAt, type ContentIssue } from "../issues/issue";
 
 /** Checks how a text's exercises are written. scripts/commands/check-content/replay runs them. */
 export function checkExercises({ tree, file }: MdxDocument): ContentIssue[] {

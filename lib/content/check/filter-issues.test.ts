@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { memoryFiles } from "../files/files";
 import { stampedProject } from "../testing/stamped";
-import { checkContent } from "./check-content";
+import { checkContent } from "../assemble/check-content";
 
 /** A second lesson, `later`. Both lessons and the lab have a mistake each. */
 function spoiled() {

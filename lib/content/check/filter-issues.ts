@@ -1,6 +1,6 @@
-import { glossaryFile } from "../read/glossary";
-import { manifestFile } from "../read/manifest";
-import type { ManifestLesson } from "../types";
+import { glossaryFile } from "../schema/glossary";
+import { manifestFile } from "../course/manifest";
+import type { ManifestLesson } from "../model/types";
 
 /** Whether a file, by its path from the project's root, belongs to the part of the course that is being checked. */
 export type Part = (file: string) => boolean;

@@ -8,13 +8,13 @@ import { isElement, propertyOf } from "../mdx/elements";
 import { embedded } from "../mdx/image";
 import { headingId, headingText } from "../mdx/tree";
 import { isMermaid } from "../mermaid/block";
-import type { MdxDocument } from "../read/lesson-document";
-import { isMarkdownFile } from "../read/text-file";
+import type { MdxDocument } from "../model/document";
+import { isMarkdownFile } from "../files/text-file";
 import { codeLanguages, isCodeLanguage, parseOwnCodeMeta } from "../schema/code";
 import { builtInFrontMatterSchema } from "../schema/lesson";
 import { idPattern } from "../schema/text";
 import { checkImage } from "./image";
-import { errorAt, type ContentIssue } from "./issue";
+import { errorAt, type ContentIssue } from "../issues/issue";
 import { checkPossibleMarkup } from "./literal";
 
 const linkForms = /^(?:(?:#|lesson:|lab:|https?:\/\/)\S+|mailto:[^\s@]+@[^\s@]+)$/;

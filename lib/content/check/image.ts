@@ -1,6 +1,6 @@
 import type { Image } from "mdast";
 import type { Locale } from "@/lib/i18n/locales";
-import { errorAt, type ContentIssue } from "./issue";
+import { errorAt, type ContentIssue } from "../issues/issue";
 
 const chinese = /\p{Script=Han}/u;
 const sentence = /[a-z]+ [a-z]+ [a-z]+/i;

@@ -1,14 +1,14 @@
 import { expect, test, vi } from "vitest";
 import { missionFiles } from "@/scripts/commands/new/mission-files";
 import { memoryFiles } from "../files/files";
-import { chineseAdvice } from "./advice-zh";
-import { errorAt, formatIssues, issueCodes } from "./issue";
+import { chineseAdvice } from "../issues/advice-zh";
+import { errorAt, formatIssues, issueCodes } from "../issues/issue";
 import type { Case } from "../testing/issue-cases/case";
 import { courseCases } from "../testing/issue-cases/course";
 import { fileCases } from "../testing/issue-cases/files";
 import { textCases } from "../testing/issue-cases/texts";
 import { stampedProject } from "../testing/stamped";
-import { checkContent } from "./check-content";
+import { checkContent } from "../assemble/check-content";
 
 // The cases are checked as the built-in course is. strictness.test.ts has the rules for other courses.
 vi.mock("./strictness", async (original) => ({

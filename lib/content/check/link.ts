@@ -4,15 +4,15 @@ import { slug } from "github-slugger";
 import type { Link, Nodes, Parents } from "mdast";
 import { visit } from "unist-util-visit";
 import { isLocale } from "@/lib/i18n/locales";
-import { errorAt, warningAt, type ContentIssue } from "./issue";
-import { leadsToLeftOut, type KnownIds } from "./known-names";
-import { didYouMean } from "./suggest";
+import { errorAt, warningAt, type ContentIssue } from "../issues/issue";
+import { leadsToLeftOut, type KnownIds } from "../model/known-ids";
+import { didYouMean } from "../issues/suggest";
 import { isImageLink } from "../mdx/attachments";
-import type { TextLinks } from "../mdx/links";
+import type { TextLinks } from "../model/assets";
 import { unparsedLinks } from "../mdx/unparsed-links";
-import type { MdxDocument } from "../read/lesson-document";
-import { topSection, type Outline } from "../read/outline";
-import { localeOfText } from "../read/text-file";
+import type { MdxDocument, Outline } from "../model/document";
+import { topSection } from "../document/outline";
+import { localeOfText } from "../files/text-file";
 
 /** Where a link leads. */
 interface Target {

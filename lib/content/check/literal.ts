@@ -1,5 +1,5 @@
 import type { Parents, Text } from "mdast";
-import { errorAt, warningAt, type ContentIssue } from "./issue";
+import { errorAt, warningAt, type ContentIssue } from "../issues/issue";
 import { calloutKinds } from "../mdx/shorthand";
 
 const han = "\\p{Script=Han}\\u2018-\\u201d\\u3000-\\u303f\\uff00-\\uffef";

@@ -1,9 +1,9 @@
 /** A mission with a bug shows a lab's reference solution as the source to fix, so the policy on references decides who can complete it. */
 import type { MissionListing } from "@/lib/contract/mission";
-import { missionsWithoutSource } from "../missions-without-source";
-import { manifestFile } from "../read/manifest";
-import type { CourseManifest } from "../types";
-import { warningAt, type ContentIssue } from "./issue";
+import { missionsWithoutSource } from "../course/missions-without-source";
+import { manifestFile } from "../course/manifest";
+import type { CourseManifest } from "../model/types";
+import { warningAt, type ContentIssue } from "../issues/issue";
 
 /** @param source the text of the author's course.yaml */
 export function checkMissionSources(

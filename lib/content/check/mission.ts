@@ -4,7 +4,7 @@ import { secondsAllowed } from "@/lib/contract/mission-deadline";
 import { placeholder } from "@/lib/contract/mission-variant";
 import { longestMission, longestReplay } from "@/lib/contract/recording";
 import type { MissionFile } from "../schema/mission";
-import { errorAt, warningAt, type ContentIssue } from "./issue";
+import { errorAt, warningAt, type ContentIssue } from "../issues/issue";
 import { diagnosisProblems } from "./mission-diagnosis";
 
 type Path = readonly PropertyKey[];

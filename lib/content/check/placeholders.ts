@@ -1,5 +1,5 @@
 import type { Text } from "@/lib/contract/text";
-import { warningAt, type ContentIssue } from "./issue";
+import { warningAt, type ContentIssue } from "../issues/issue";
 
 /** Marks placeholder text in a new lesson or lab. `npm run check` reports it in labs, and the content check in lessons. */
 export const toWrite = { en: "(to be written)", zh: "（待写）" } as const;

@@ -1,10 +1,5 @@
-import { numberIn, plainAnswer, valuesIn, type Expected } from "@/lib/contract/prediction";
-
-/** What a prediction says about its run's output. */
-export interface Claim extends Pick<Expected, "kind" | "answer"> {
-  readonly pick?: string | undefined;
-  readonly values: readonly string[];
-}
+import { numberIn, plainAnswer, valuesIn } from "@/lib/contract/prediction";
+import type { Claim } from "../document/predictions";
 
 /** Says why an output does not prove the answer. Undefined if it does. */
 export function disproof(claim: Claim, output: string): string | undefined {

@@ -1,10 +1,11 @@
 import { describe, expect, test } from "vitest";
 import type { JsxElement } from "../mdx/elements";
-import { parseMdxText } from "../read/lesson-document";
-import { predictionScripts } from "../read/replayed-commands";
+import { parseMdxText } from "../document/lesson-document";
+import { predictionScripts } from "../document/replayed-commands";
 import { checkComponent } from "./component";
-import type { KnownIds } from "./known-names";
-import { disproof, type Claim } from "./prediction-result";
+import type { KnownIds } from "../model/known-ids";
+import { disproof } from "./prediction-result";
+import type { Claim } from "../document/predictions";
 import { checkPredictions, comparePredictions } from "./predictions";
 
 const choices = '<Choice value="a">Why a.</Choice>\n<Choice value="b" />';

@@ -3,11 +3,11 @@ import { visit } from "unist-util-visit";
 import { longestAnswer, numberIn, valuesIn } from "@/lib/contract/prediction";
 import { isElement, lineOf, propertyOf } from "../mdx/elements";
 import { parseTranscript } from "../mdx/transcript";
-import type { MdxDocument } from "../read/lesson-document";
-import { predictionsIn, type Prediction } from "../read/predictions";
-import { blocksIn } from "../read/replayed-commands";
+import type { MdxDocument } from "../model/document";
+import { predictionsIn, type Prediction } from "../document/predictions";
+import { blocksIn } from "../document/replayed-commands";
 import { parseCodeMeta } from "../schema/code";
-import { errorAt, warningAt, type ContentIssue } from "./issue";
+import { errorAt, warningAt, type ContentIssue } from "../issues/issue";
 
 /** Checks how a text's predictions are written. scripts/commands/check-content/replay proves their answers. */
 export function checkPredictions({ tree, file }: MdxDocument): ContentIssue[] {

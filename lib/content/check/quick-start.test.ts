@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { memoryFiles } from "../files/files";
 import { projectPath } from "../files/root";
-import { checkContent } from "./check-content";
+import { checkContent } from "../assemble/check-content";
 import { readOwnLesson } from "../testing/own-lesson";
 
 test.each([

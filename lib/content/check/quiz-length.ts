@@ -1,6 +1,6 @@
 import { locales, type Locale } from "@/lib/i18n/locales";
 import type { Quiz } from "../schema/quiz";
-import { warningAt, type ContentIssue } from "./issue";
+import { warningAt, type ContentIssue } from "../issues/issue";
 
 type Question = Quiz["questions"][number];
 

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
 import { memoryFiles } from "../files/files";
-import { builtFile } from "../store/built-files";
-import type { Lesson } from "../types";
-import { checkContent } from "./check-content";
-import { formatIssue } from "./issue";
+import { builtFile } from "../files/built-files";
+import type { Lesson } from "../model/types";
+import { checkContent } from "../assemble/check-content";
+import { formatIssue } from "../issues/issue";
 
 async function check(components: string, texts: Record<string, string>) {
   const ids = Object.keys(texts);

@@ -7,7 +7,7 @@ import { globalRoles } from "../markdown/site-components";
 import { isHtmlName } from "../mdx/elements";
 import { parseMdx } from "../mdx/tree";
 import { componentDocs } from "../schema/components";
-import { warningAt, type ContentIssue } from "./issue";
+import { warningAt, type ContentIssue } from "../issues/issue";
 
 /** Loads `mdx-components.tsx` as a text would, even if no text uses it yet. */
 export async function checkSharedComponents(files: ContentFiles): Promise<ContentIssue[]> {

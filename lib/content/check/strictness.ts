@@ -2,15 +2,13 @@
  * Decides which files must follow the strict rules, and what those are. They hold for the built-in
  * course only. In a course of one's own, a matter of style is a warning at most.
  */
-import { builtInLabs, builtInLessons } from "../built-in";
+import { builtInLabs, builtInLessons } from "../schema/built-in";
 import type { ContentFiles } from "../files/files";
-import type { ContentIssue, IssueCode } from "./issue";
+import type { ContentIssue, IssueCode } from "../issues/issue";
+import type { IsStrict } from "../model/known-ids";
 
 /** In the workspace of a course, this file lists the files that come from the course's own folder. */
 export const ownFilesRecord = "own-files.json";
-
-/** Whether a file, by its path from the project's root, must follow the strict rules. */
-export type IsStrict = (file: string) => boolean;
 
 const builtInFolders = [
   ...[...builtInLessons.values()].map(({ path }) => `content/${path}/`),

@@ -1,13 +1,13 @@
 import type { Code, Nodes, Parents } from "mdast";
 import { visit } from "unist-util-visit";
 import type { Locale } from "@/lib/i18n/locales";
-import { errorAt, warningAt, type ContentIssue } from "./issue";
-import type { KnownIds } from "./known-names";
-import type { MdxDocument } from "../read/lesson-document";
-import { isMarkdownFile } from "../read/text-file";
+import { errorAt, warningAt, type ContentIssue } from "../issues/issue";
+import type { KnownIds } from "../model/known-ids";
+import type { MdxDocument } from "../model/document";
+import { isMarkdownFile } from "../files/text-file";
 import { parseCodeMeta } from "../schema/code";
 import { checkHouseStyle } from "./house-style";
-import { didYouMean } from "./suggest";
+import { didYouMean } from "../issues/suggest";
 import { checkComponent } from "./component";
 import { checkExercises } from "./exercises";
 import { checkBareAddress, checkIslandUrls, checkLink, checkUnparsedLinks } from "./link";

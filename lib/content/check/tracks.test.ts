@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { finaleLabs } from "@/lib/contract/finale";
 import type { LabManifest } from "@/lib/contract/lab";
-import { courseFor } from "../read/course";
-import { parseManifest } from "../read/manifest";
-import { removeExerciseSteps } from "../read/tracks";
+import { courseFor } from "../course/course";
+import { parseManifest } from "../course/manifest";
+import { removeExerciseSteps } from "../course/tracks";
 import { checkTracks } from "./tracks";
 
 const words = { en: "Words", zh: "文字" };

@@ -1,11 +1,17 @@
-import { stepKeysOf } from "../read/default-path";
-import { resolveEnding } from "../read/endings";
-import { manifestFile } from "../read/manifest";
-import { stagesOfStep, stepsFor } from "../read/tracks";
+import { stepKeysOf } from "../course/default-path";
+import { resolveEnding } from "../course/endings";
+import { manifestFile } from "../course/manifest";
+import { stagesOfStep, stepsFor } from "../course/tracks";
 import type { StepEntry } from "../schema/track";
-import type { Course, CourseLesson, CourseManifest, ManifestStep, ManifestTrack } from "../types";
-import { errorAt, warningAt, type ContentIssue, type IssueCode } from "./issue";
-import { didYouMean } from "./suggest";
+import type {
+  Course,
+  CourseLesson,
+  CourseManifest,
+  ManifestStep,
+  ManifestTrack,
+} from "../model/types";
+import { errorAt, warningAt, type ContentIssue, type IssueCode } from "../issues/issue";
+import { didYouMean } from "../issues/suggest";
 
 type Problem = readonly [IssueCode, string];
 

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { parseLessonText, type LessonDocument } from "../read/lesson-document";
+import { parseLessonText } from "../document/lesson-document";
+import type { LessonDocument } from "../model/document";
 import { compareTranslation } from "./translation";
 
 const front = (translated: Record<string, string> = {}) =>

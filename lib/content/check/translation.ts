@@ -1,7 +1,7 @@
-import { warningAt, type ContentIssue } from "./issue";
+import { warningAt, type ContentIssue } from "../issues/issue";
 import { comparePredictions } from "./predictions";
-import type { LessonDocument } from "../read/lesson-document";
-import type { TranslationState } from "../types";
+import type { LessonDocument } from "../model/document";
+import type { TranslationState } from "../model/types";
 
 /**
  * Maps the id of each heading of a translation to that of its counterpart in the source. Generated ids

@@ -1,11 +1,11 @@
 import type { Code } from "mdast";
 import { visit } from "unist-util-visit";
-import { checkFormulas } from "../formulas/check";
+import { checkFormulas } from "./formulas";
 import { lineOf } from "../mdx/elements";
 import { isMermaid } from "../mermaid/block";
 import { drawDiagram } from "../mermaid/draw";
-import type { MdxDocument } from "../read/lesson-document";
-import { warningAt, type ContentIssue } from "./issue";
+import type { MdxDocument } from "../model/document";
+import { warningAt, type ContentIssue } from "../issues/issue";
 
 /** Checks a text's formulas and Mermaid diagrams. A faulty one shows its source, so all issues are warnings. */
 export async function checkTypesetting({

@@ -1,7 +1,7 @@
 import type { ContentFiles } from "../files/files";
-import { readLanguages } from "../read/languages";
+import { readLanguages } from "../course/languages";
 import type { ParsedText } from "../schema/text";
-import { warningAt, type ContentIssue } from "./issue";
+import { warningAt, type ContentIssue } from "../issues/issue";
 
 /**
  * In a bilingual course, warns once about a YAML file that has texts in one language only.

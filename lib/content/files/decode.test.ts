@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { decodeText, plainSpaces } from "./decode";
 import { memoryFiles } from "./files";
 import { stampedProject } from "../testing/stamped";
-import { checkContent } from "../check/check-content";
+import { checkContent } from "../assemble/check-content";
 
 const utf16 = (text: string) => Buffer.from(`\ufeff${text}`, "utf16le");
 

@@ -1,7 +1,7 @@
 import { isUtf8 } from "node:buffer";
 import { decodeText } from "@/lib/contract/decode-text";
 import { decodeFile } from "@/lib/i18n/decode";
-import { errorAt, warningAt, type ContentIssue } from "../check/issue";
+import { errorAt, warningAt, type ContentIssue } from "../issues/issue";
 
 export { decodeText };
 

@@ -1,5 +1,5 @@
 /** This cache lets the preview and the build redo only the work that an edit affects. Plain files bypass it. */
-import { hasErrors, type ContentIssue } from "../check/issue";
+import { hasErrors, type ContentIssue } from "../issues/issue";
 import type { ContentFiles } from "./files";
 
 /**

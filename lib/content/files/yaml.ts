@@ -1,6 +1,6 @@
 import type * as z from "zod";
 import { readYaml, type ReadYaml, type YamlOptions } from "@/lib/yaml/read";
-import type { ContentIssue } from "../check/issue";
+import type { ContentIssue } from "../issues/issue";
 import { checkEncoding } from "./decode";
 
 export interface YamlPlace {

@@ -3,11 +3,11 @@ import { expect, it, vi } from "vitest";
 import { Formula } from "@/lib/ui/mdx/formula";
 import { checkTypesetting } from "../check/typesetting";
 import { parseMarkdown } from "../markdown/parse";
-import { compileMdx } from "../mdx/compile";
-import { toMarkup } from "../mdx/markup";
-import { renderMdx } from "../mdx/render";
+import { compileMdx } from "../compile/compile";
+import { toMarkup } from "../compile/markup";
+import { renderMdx } from "../compile/render";
 import { parseGlossary } from "../read/glossary";
-import { parseMdxText } from "../read/lesson-document";
+import { parseMdxText } from "../document/lesson-document";
 import { plainSections } from "../search/sections";
 import { plainFormula } from "./plain-text";
 

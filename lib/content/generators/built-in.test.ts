@@ -2,12 +2,12 @@
 import path from "node:path";
 import { describe, expect, test } from "vitest";
 import type { Generated } from "@/lib/contract/generated-question";
-import { builtInLessons, builtInModules } from "../built-in";
+import { builtInLessons, builtInModules } from "../schema/built-in";
 import { diskFiles } from "../files/files";
 import { projectRoot } from "../files/root";
 import { questionProblem, textsOf } from "./check";
 import { compileGenerator } from "./compile";
-import { generatorFiles } from "./files";
+import { generatorFiles } from "../course/generator-files";
 
 const root = projectRoot();
 const contentFiles = await diskFiles(root).list("content");

@@ -2,9 +2,9 @@ import type { Generated, QuestionGenerator } from "@/lib/contract/generated-ques
 import { messageOf } from "@/lib/contract/message-of";
 import type { Text } from "@/lib/contract/text";
 import type { Languages } from "@/lib/i18n/locales";
-import { errorAt, warningAt, type ContentIssue } from "../check/issue";
-import { unlessStuck } from "../files/unless-stuck";
-import { checkNotTypeset } from "../formulas/not-typeset";
+import { errorAt, warningAt, type ContentIssue } from "../issues/issue";
+import { unlessStuck } from "../files/reject-if-never-settled";
+import { checkNotTypeset } from "../check/not-typeset";
 import type { FoundGenerator } from "./read";
 
 const seeds = [1, 2, 3, 4, 5, 6, 7, 8];

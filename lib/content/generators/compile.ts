@@ -1,11 +1,11 @@
 import { transform } from "esbuild";
 import { bundle } from "@/lib/config/bundle.mjs";
 import type { QuestionGenerator } from "@/lib/contract/generated-question";
-import { builtInLabs } from "../built-in";
+import { builtInLabs } from "../schema/built-in";
 import { diskFiles, type ContentFiles } from "../files/files";
 import { firstProblem } from "../files/load-module";
 import { dependOn, reuseSaved } from "../files/reuse";
-import type { CourseGenerator } from "../types";
+import type { CourseGenerator } from "../model/types";
 
 export interface CompiledGenerator extends Pick<CourseGenerator, "ownReferences"> {
   /** A minified ES module. */

@@ -1,14 +1,14 @@
 /** Finds the lessons' question generators, and compiles each into a script for the browser. */
 import path from "node:path";
 import { messageOf } from "@/lib/contract/message-of";
-import { errorAt, type ContentIssue } from "../check/issue";
-import { didYouMean } from "../check/suggest";
+import { errorAt, type ContentIssue } from "../issues/issue";
+import { didYouMean } from "../issues/suggest";
 import type { ContentFiles } from "../files/files";
 import { projectRoot } from "../files/root";
 import type { Project } from "../read/project";
-import type { CourseGenerator } from "../types";
+import type { CourseGenerator } from "../model/types";
 import { compileGenerator, type CompiledGenerator } from "./compile";
-import { generatorFiles } from "./files";
+import { generatorFiles } from "../course/generator-files";
 
 export interface FoundGenerator extends Omit<CompiledGenerator, "ownReferences"> {
   readonly entry: CourseGenerator;

@@ -9,7 +9,7 @@ import { readHtml } from "./html";
 import { blockTags, isBlock } from "./layout";
 import { childrenOf, filler, gap, isAdjacent, isBlank, text, withChildren } from "./nodes";
 import type { Closing, Item, Mark, Opening, Placed } from "./nodes";
-import { isProduct, withProducts } from "./products";
+import { isProduct, withProducts } from "./multiplication-signs";
 import { readHint, readQuote } from "./quotes";
 import { lineOf, quoted, type Reading } from "./reading";
 import { noteReference } from "./references";

@@ -1,6 +1,6 @@
 /** Removes private comments before a text is parsed, because they ignore its block structure. */
 import type { Root } from "mdast";
-import type { Extension } from "./dialects";
+import type { Extension } from "../schema/dialects";
 import { childrenOf, filler, type Item } from "./nodes";
 import { isDoubtful, isProse } from "./percent-signs";
 import { quoted, type Reading } from "./reading";

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { parseMdx } from "../mdx/tree";
-import { dialects, type Dialect } from "./dialects";
+import { dialects, type Dialect } from "../schema/dialects";
 import { readOtherToolsInMdx } from "./in-mdx";
 import { findReferences, parseMarkdown } from "./parse";
 import { sketch } from "./testing";

@@ -4,7 +4,7 @@ import { SKIP, visit } from "unist-util-visit";
 import { isElement } from "../mdx/elements";
 import { expandShorthand } from "../mdx/shorthand";
 import { definitionLists } from "./definition-lists";
-import type { Dialect, Extension } from "./dialects";
+import type { Dialect, Extension } from "../schema/dialects";
 import { withEmoji } from "./emoji";
 import { layOut } from "./layout";
 import { setSize } from "./links";

@@ -2,12 +2,12 @@
 import type { Root } from "mdast";
 import { EXIT, visit } from "unist-util-visit";
 import { isAnswerTitle } from "@/lib/contract/answer-title";
-import { findDefinitions } from "../bundle/pieces";
-import { distinctIssues, errorAt, type ContentIssue } from "../check/issue";
+import { findDefinitions } from "../mdx/javascript";
+import { distinctIssues, errorAt, type ContentIssue } from "../issues/issue";
 import { mdxParser } from "../mdx/tree";
 import { readBlocks } from "./blocks";
 import { parseWithoutComments } from "./comments";
-import type { Dialect } from "./dialects";
+import type { Dialect } from "../schema/dialects";
 import { hiddenFlag } from "./fences";
 import { finish } from "./finish";
 import { reportLeftovers } from "./leftovers";

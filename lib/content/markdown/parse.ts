@@ -1,7 +1,7 @@
 /**
  * Reads `.md` files. The steps are: blank private text (slides.ts, comments.ts); parse, with other
  * tools' syntax as marks (rules.ts); replace marks and HTML (blocks.ts); tidy up (finish.ts);
- * and report what is left (leftovers.ts). Each step applies only the extensions in dialects.ts that
+ * and report what is left (leftovers.ts). Each step applies only the extensions in schema/dialects.ts that
  * the text has declared.
  */
 import type { Root } from "mdast";
@@ -10,16 +10,16 @@ import remarkCjkFriendly from "remark-cjk-friendly/parseOnly";
 import remarkGfm from "remark-gfm";
 import remarkParse from "remark-parse";
 import { unified } from "unified";
-import { byPlace, distinctIssues, errorAt, type ContentIssue } from "../check/issue";
+import { byPlace, distinctIssues, errorAt, type ContentIssue } from "../issues/issue";
 import { splitFrontMatter } from "../files/front-matter";
 import { isEvidentFormula } from "../formulas/delimiters";
 import { remarkFormulas } from "../formulas/syntax";
 import { endAutolinks } from "../mdx/autolinks";
 import { gfmOptions } from "../mdx/tree";
-import { readFrontMatter } from "../read/front-matter";
+import { readFrontMatter } from "./front-matter";
 import { deepestNesting, readBlocks } from "./blocks";
 import { parseWithoutComments } from "./comments";
-import type { Dialect } from "./dialects";
+import type { Dialect } from "../schema/dialects";
 import { finish } from "./finish";
 import { reportLeftovers } from "./leftovers";
 import { remarkMarks } from "./marks";

@@ -1,8 +1,8 @@
 import type { Root } from "mdast";
 import { visit } from "unist-util-visit";
-import { errorAt, warningAt, type ContentIssue } from "../check/issue";
-import { shortened } from "../check/shortened";
-import { dialects, hasExtension, type Dialect, type Extension } from "./dialects";
+import { errorAt, warningAt, type ContentIssue } from "../issues/issue";
+import { shortened } from "../issues/shorten";
+import { dialects, hasExtension, type Dialect, type Extension } from "../schema/dialects";
 import type { Item, Placed } from "./nodes";
 import type { Reference } from "./references";
 

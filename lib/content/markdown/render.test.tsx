@@ -2,10 +2,10 @@ import { parseFragment, serialize } from "parse5";
 import type { ReactNode } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
-import { compileMdx } from "../mdx/compile";
-import { footnoteLabels } from "../mdx/footnotes";
-import { renderMdx } from "../mdx/render";
-import { parseMdxText } from "../read/lesson-document";
+import { compileMdx } from "../compile/compile";
+import { footnoteLabels } from "../compile/footnotes";
+import { renderMdx } from "../compile/render";
+import { parseMdxText } from "../document/lesson-document";
 import { plainSections } from "../search/sections";
 import { parseMarkdown } from "./parse";
 

@@ -8,7 +8,7 @@ import {
   withOptions,
   type Container,
 } from "./containers";
-import type { Extension } from "./dialects";
+import type { Extension } from "../schema/dialects";
 import { blockTags } from "./layout";
 import { imageOf, looseLink, wikilink } from "./links";
 import type { MarkRule } from "./marks";

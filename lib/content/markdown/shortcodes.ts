@@ -2,7 +2,7 @@
 import { imageFile } from "../mdx/image";
 import { argumentsOf, hides, meaningOf, parseTitle, withOptions } from "./containers";
 import type { Builder } from "./rules";
-import type { Extension } from "./dialects";
+import type { Extension } from "../schema/dialects";
 import { embedOf, imageOf, isRelative } from "./links";
 import { gap, text, type Item, type Mark } from "./nodes";
 import { lineOf, quoted } from "./reading";

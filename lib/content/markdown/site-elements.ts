@@ -2,12 +2,11 @@
 import path from "node:path/posix";
 import type { Nodes, Root } from "mdast";
 import { isAnswerTitle } from "@/lib/contract/answer-title";
-import { findDefinitions } from "../bundle/pieces";
-import { listDeclaredNames } from "../bundle/syntax-tree";
+import { findDefinitions, listDeclaredNames } from "../mdx/javascript";
 import { isJsx, type JsxElement } from "../mdx/elements";
 import { literalProperty } from "../mdx/literals";
 import { parseMdx } from "../mdx/tree";
-import { localeOfText } from "../read/text-file";
+import { localeOfText } from "../files/text-file";
 import { isCallout, meaningOf } from "./containers";
 import { isBlock, layOut } from "./layout";
 import { element, text, withChildren, type Item } from "./nodes";

@@ -1,7 +1,7 @@
 /** Decides what a `<tag>` is: one of our components, another tool's, HTML, or plain text. */
 import { createProcessor } from "@mdx-js/mdx";
 import type { Root } from "mdast";
-import { errorAt } from "../check/issue";
+import { errorAt } from "../issues/issue";
 import type { JsxElement } from "../mdx/elements";
 import { syntaxIssue, unclosed } from "../mdx/syntax";
 import { componentDocs } from "../schema/components";

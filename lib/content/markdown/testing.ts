@@ -1,5 +1,5 @@
 import type { Nodes, Root } from "mdast";
-import type { ContentIssue } from "../check/issue";
+import type { ContentIssue } from "../issues/issue";
 import { propertyOf } from "../mdx/elements";
 
 /** A tree in one line, such as `p(a strong(b)) Fold:Title(p(c))`, and then each issue as `level@line`. */

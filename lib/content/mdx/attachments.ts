@@ -3,12 +3,11 @@ import { createHash } from "node:crypto";
 import path from "node:path/posix";
 import type { Image, Link, Nodes, Root } from "mdast";
 import { visit } from "unist-util-visit";
-import { warningAt, type ContentIssue } from "../check/issue";
+import { warningAt, type ContentIssue } from "../issues/issue";
 import type { ContentFiles } from "../files/files";
 import { lineOf } from "./elements";
 import { findImage } from "./image-name";
-import type { TextLinks } from "./links";
-import type { PublicFile } from "./publish-images";
+import type { TextLinks, PublicFile, TextAttachments } from "../model/assets";
 
 declare module "mdast" {
   interface LinkData {
@@ -22,9 +21,6 @@ export const largestAttachment = 25 * 2 ** 20;
 
 /** The URL path of published attachments. */
 export const attachmentsFolder = "/_reconcile/files";
-
-/** A text's attachments, by the URL written in the text. */
-export type TextAttachments = Readonly<Record<string, PublicFile>>;
 
 const video = /\.(?:mp4|m4v|webm|ogv|mov)$/i;
 const audio = /\.(?:mp3|m4a|ogg|oga|wav|flac)$/i;

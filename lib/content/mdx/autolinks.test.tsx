@@ -1,8 +1,8 @@
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
-import { compileMdx } from "./compile";
-import { parseMdxText } from "../read/lesson-document";
-import { renderMdx } from "./render";
+import { compileMdx } from "../compile/compile";
+import { parseMdxText } from "../document/lesson-document";
+import { renderMdx } from "../compile/render";
 
 const link = (address: string, href = address) => `<a href="${href}">${address}</a>`;
 

@@ -1,13 +1,13 @@
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
-import { formatIssue } from "../check/issue";
+import { formatIssue } from "../issues/issue";
 import { diskFiles, memoryFiles } from "../files/files";
 import { projectRoot } from "../files/root";
 import { readImage } from "./image";
-import { renderMdx } from "./render";
+import { renderMdx } from "../compile/render";
 import { stampedProject } from "../testing/stamped";
-import type { Lesson } from "../types";
-import { checkContent } from "../check/check-content";
+import type { Lesson } from "../model/types";
+import { checkContent } from "../assemble/check-content";
 
 /** A PNG's head: all that says its size. */
 const png = (width: number, height: number) => {

@@ -5,20 +5,12 @@ import { imageSize } from "image-size";
 import type { Image, Nodes, Root } from "mdast";
 import { visit } from "unist-util-visit";
 import type { ContentFiles } from "../files/files";
-import { warningAt, type ContentIssue } from "../check/issue";
+import { warningAt, type ContentIssue } from "../issues/issue";
 import { isEmbeddedFile } from "./attachments";
 import { findImage } from "./image-name";
-import type { PublicFile } from "./publish-images";
+import type { TextImage, TextImages } from "../model/assets";
 import { unparsedLinks, type UnparsedLink } from "./unparsed-links";
 import { placeOf, type Place } from "./elements";
-
-export interface TextImage extends PublicFile {
-  readonly width: number;
-  readonly height: number;
-}
-
-/** A text's images, by the URL written in the text. */
-export type TextImages = Readonly<Record<string, TextImage>>;
 
 /** The formats that all browsers support. They are detected from the content, not the extension. */
 const formats = new Set(["png", "jpg", "gif", "webp", "avif", "svg", "bmp", "ico"]);

@@ -1,8 +1,6 @@
 import type { Nodes, Root } from "mdast";
 import { visit } from "unist-util-visit";
-
-/** By the URL that a text has: the URL that the page uses, or null for a link that is shown as text. */
-export type TextLinks = Readonly<Record<string, string | null>>;
+import type { TextLinks } from "../model/assets";
 
 /** Remark plugin: applies {@link TextLinks}. */
 export function placeLinks(links: TextLinks) {

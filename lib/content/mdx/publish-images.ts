@@ -3,16 +3,7 @@ import path from "node:path";
 import type { ContentFiles } from "../files/files";
 import { projectRoot } from "../files/root";
 import { writeAtomically } from "../files/write-atomically";
-
-/** An image, an attachment, or a part of a text's bundle. */
-export interface PublicFile {
-  /** From the project's root. */
-  readonly file: string;
-  /** The URL path. It changes with the content, so browsers can cache it. */
-  readonly address: string;
-  /** Is published in place of the file's own content. */
-  readonly content?: Uint8Array;
-}
+import type { PublicFile } from "../model/assets";
 
 /** Copies files to where browsers ask for them. A file that is there already is current, because its URL depends on its content. */
 export async function publishImages(

@@ -1,7 +1,7 @@
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
-import { compileMdx } from "./compile";
-import { renderMdx } from "./render";
+import { compileMdx } from "../compile/compile";
+import { renderMdx } from "../compile/render";
 import type { codeLanguages } from "../schema/code";
 import { codeAliases } from "../schema/code";
 

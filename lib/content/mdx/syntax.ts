@@ -1,7 +1,7 @@
 import type { Root } from "mdast";
-import { errorAt, type ContentIssue } from "../check/issue";
-import { shortened } from "../check/shortened";
-import { SceneError } from "../scenes/scene-error";
+import { errorAt, type ContentIssue } from "../issues/issue";
+import { shortened } from "../issues/shorten";
+import { SceneError } from "../issues/scene-error";
 import { componentDocs } from "../schema/components";
 
 /** The parser's error, a VFileMessage. */

@@ -1,8 +1,8 @@
 import type { ReactNode } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, it } from "vitest";
-import { compileMdx } from "../mdx/compile";
-import { renderMdx } from "../mdx/render";
+import { compileMdx } from "../compile/compile";
+import { renderMdx } from "../compile/render";
 import { drawDiagram } from "./draw";
 
 it("draws for both themes, whichever theme the source names", async () => {

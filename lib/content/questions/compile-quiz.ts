@@ -3,11 +3,11 @@ import path from "node:path/posix";
 import type { EmbeddedImages } from "@/lib/contract/rich-text";
 import { digestText } from "@/lib/contract/text-digest";
 import { locales } from "@/lib/i18n/locales";
-import { distinctIssues, errorAt, warningAt, type ContentIssue } from "../check/issue";
-import type { KnownIds } from "../check/known-names";
+import { distinctIssues, errorAt, warningAt, type ContentIssue } from "../issues/issue";
+import type { KnownIds } from "../model/known-ids";
 import type { ContentFiles } from "../files/files";
-import { findFormula } from "../formulas/not-typeset";
-import type { PublicFile } from "../mdx/publish-images";
+import { findFormula } from "../check/not-typeset";
+import type { PublicFile } from "../model/assets";
 import type { Quiz } from "../schema/quiz";
 import type { ParsedQuestionText } from "../schema/text";
 

@@ -2,25 +2,25 @@
 import type { Nodes, Root } from "mdast";
 import { visit } from "unist-util-visit";
 import { richComponents, type RichText } from "@/lib/contract/rich-text";
-import { hasErrors, warningAt, type ContentIssue } from "../check/issue";
-import { leadsToLeftOut, type KnownIds } from "../check/known-names";
+import { hasErrors, warningAt, type ContentIssue } from "../issues/issue";
+import { leadsToLeftOut, type KnownIds } from "../model/known-ids";
 import { resolveLinks } from "../check/link";
-import { shortened } from "../check/shortened";
+import { shortened } from "../issues/shorten";
 import { underRules } from "../check/strictness";
 import { checkText } from "../check/text";
 import type { ContentFiles } from "../files/files";
-import { checkFormulas } from "../formulas/check";
+import { checkFormulas } from "../check/formulas";
 import { plainFormula } from "../formulas/plain-text";
 import { isFormula } from "../formulas/syntax";
 import { isBlock } from "../markdown/layout";
 import { parseMarkdown } from "../markdown/parse";
-import { compileMdx } from "../mdx/compile";
+import { compileMdx } from "../compile/compile";
 import { lineOf } from "../mdx/elements";
-import { footnoteLabels } from "../mdx/footnotes";
+import { footnoteLabels } from "../compile/footnotes";
 import { readImages, type ReadImages } from "../mdx/image";
 import { isMermaid } from "../mermaid/block";
-import type { TextFile } from "../read/languages";
-import { outlineOf } from "../read/outline";
+import type { TextFile } from "../course/languages";
+import { outlineOf } from "../document/outline";
 import { toRichText } from "./to-rich-text";
 
 export interface CompiledText extends ReadImages {

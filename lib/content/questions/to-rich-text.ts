@@ -1,5 +1,5 @@
 import { richComponents, type RichText } from "@/lib/contract/rich-text";
-import type { CompiledMdx } from "../types";
+import type { CompiledMdx } from "../model/types";
 
 const fragment = "";
 

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { formatIssue } from "../check/issue";
+import { formatIssue } from "../issues/issue";
 import { memoryFiles } from "../files/files";
 import { readCourseImages } from "./course-images";
 

@@ -1,8 +1,9 @@
-import { errorAt, warningAt, type ContentIssue } from "../check/issue";
+import { errorAt, warningAt, type ContentIssue } from "../issues/issue";
 import type { ContentFiles } from "../files/files";
-import { readImage, type TextImage } from "../mdx/image";
-import type { CourseManifest } from "../types";
-import { manifestFile } from "./manifest";
+import { readImage } from "../mdx/image";
+import type { TextImage } from "../model/assets";
+import type { CourseManifest } from "../model/types";
+import { manifestFile } from "../course/manifest";
 
 /** The images that course.yaml names. */
 export type CourseImages = Partial<Record<"logo" | "preview", TextImage>>;

@@ -1,8 +1,8 @@
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
 import { missionMarkup } from "@/cluster/ui/common/mission-markup";
-import type { DailyReviewQuestion } from "../types";
-import { parseMdxText } from "./lesson-document";
+import type { DailyReviewQuestion } from "../model/types";
+import { parseMdxText } from "../document/lesson-document";
 import { parseQuiz, quizFor } from "./quiz";
 import { dailyReviewQuestionsOf, dailyReviewMaterialOf } from "./daily-review";
 

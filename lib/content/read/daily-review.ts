@@ -5,15 +5,21 @@ import type { Markup } from "@/lib/contract/mission";
 import { oncePer } from "../files/reuse";
 import type { Formula } from "../formulas/syntax";
 import { typesetFormulas, type Typesetting } from "../formulas/typeset";
-import { curlyQuotesAroundCode, setQuotes } from "../mdx/curly-quotes";
+import { curlyQuotesAroundCode } from "../schema/curly-quotes";
+import { setQuotes } from "../compile/set-quotes";
 import { isElement, propertyOf } from "../mdx/elements";
-import { placeImages, type TextImages } from "../mdx/image";
-import { joinChinese } from "../mdx/join-chinese";
-import { toMarkup } from "../mdx/markup";
+import { placeImages } from "../mdx/image";
+import type { TextImages } from "../model/assets";
+import { joinChinese } from "../compile/join-chinese";
+import { toMarkup } from "../compile/markup";
 import type { Quiz } from "../schema/quiz";
-import type { DailyReviewMaterial, DailyReviewPrediction, DailyReviewQuestion } from "../types";
-import type { MdxDocument } from "./lesson-document";
-import { predictionsIn, type Prediction } from "./predictions";
+import type {
+  DailyReviewMaterial,
+  DailyReviewPrediction,
+  DailyReviewQuestion,
+} from "../model/types";
+import type { MdxDocument } from "../model/document";
+import { predictionsIn, type Prediction } from "../document/predictions";
 import { refersToOthers } from "./quiz";
 
 type Formulas = ReadonlyMap<Formula, Typesetting>;

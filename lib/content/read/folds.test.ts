@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { checkContent } from "../check/check-content";
+import { checkContent } from "../assemble/check-content";
 import { memoryFiles } from "../files/files";
 import { plainSections } from "../search/sections";
 import { goodProject } from "../testing/good-project";
-import { parseMdxText } from "./lesson-document";
-import { mainPathOf } from "./reading-time";
+import { parseMdxText } from "../document/lesson-document";
+import { mainPathOf } from "../document/reading-time";
 
 const words = (count: number) => "word ".repeat(count);
 const text = `## Main {#main}

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { memoryFiles } from "../files/files";
 import { stampedProject } from "../testing/stamped";
-import { glossaryFile } from "./glossary";
+import { glossaryFile } from "../schema/glossary";
 import { readProject } from "./project";
 
 const term = (id: string, more = "") =>

@@ -1,11 +1,8 @@
 import * as z from "zod";
-import { errorAt, type ContentIssue } from "../check/issue";
-import { glossarySchema } from "../schema/glossary";
+import { errorAt, type ContentIssue } from "../issues/issue";
+import { glossarySchema, glossaryFile, type Glossary } from "../schema/glossary";
 import { parseYaml } from "../files/yaml";
-import { checkYamlFormulas } from "../formulas/not-typeset";
-
-export const glossaryFile = "content/glossary.yaml";
-export type Glossary = z.output<typeof glossarySchema>;
+import { checkYamlFormulas } from "../check/not-typeset";
 
 export interface ParsedGlossary {
   /** The valid terms. An error in one term does not keep the others from being used and checked. */

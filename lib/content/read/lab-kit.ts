@@ -3,7 +3,7 @@ import type { TestSources } from "@/lib/contract/test-sources";
 import { locales, type Locale } from "@/lib/i18n/locales";
 import type { ContentFiles } from "../files/files";
 import { timerTypes } from "@/lib/contract/language/timers";
-import { findTextFiles } from "./languages";
+import { findTextFiles } from "../course/languages";
 
 /** Everything needed to work on a lab outside the browser. A site sends no more than the lab's page has. */
 export interface LabKit {

@@ -1,51 +1,28 @@
 import type { Locale } from "@/lib/i18n/locales";
 import { checkText } from "../check/text";
 import type { ContentFiles } from "../files/files";
-import { errorAt, type ContentIssue } from "../check/issue";
-import { readAttachments, type TextAttachments } from "../mdx/attachments";
-import { readImages, type TextImages } from "../mdx/image";
+import { errorAt, type ContentIssue } from "../issues/issue";
+import { readAttachments } from "../mdx/attachments";
+import type { TextAttachments, TextImages, PublicFile, TextLinks } from "../model/assets";
+import { readImages } from "../mdx/image";
 import { checkLessonFile } from "../check/house-style";
 import { resolveLinks } from "../check/link";
 import { underRules } from "../check/strictness";
-import type { TextLinks } from "../mdx/links";
-import type { PublicFile } from "../mdx/publish-images";
-import type { KnownIds } from "../check/known-names";
-import { readTextFiles } from "./languages";
-import { readLessonText, type LessonDocument, type ParsedLesson } from "./lesson-document";
-import { manifestFile } from "./manifest";
-import { checkSavedEncoding } from "./pasted-output";
-import { predictionsIn } from "./predictions";
+import type { KnownIds } from "../model/known-ids";
+import { readTextFiles } from "../course/languages";
+import { readLessonText, type ParsedLesson } from "../document/lesson-document";
+import type { LessonDocument } from "../model/document";
+import { manifestFile } from "../course/manifest";
+import { checkSavedEncoding } from "../document/pasted-output";
+import { predictionsIn } from "../document/predictions";
 import { examQuestionsOf, parseQuiz, publicQuiz } from "./quiz";
 import { compileQuiz } from "../questions/compile-quiz";
-import type { Quiz } from "../schema/quiz";
 import { checkWritten } from "../check/placeholders";
 import { compareTranslation } from "../check/translation";
 import { checkTranslated } from "../check/untranslated";
-import type { ExamQuestion, ManifestLesson, TranslationState } from "../types";
+import type { ManifestLesson, TranslationState } from "../model/types";
 import type { ImportedFiles } from "../bundle/run-code";
-
-/** A lesson's folder, read and checked: texts in each language, and the quiz. Parts with errors are absent. */
-export interface LessonFolder {
-  /** A language without a translation has the document of the other language. */
-  readonly documents: Partial<Record<Locale, LessonDocument>>;
-  /** The course's languages that have a file, with or without errors. */
-  readonly written: readonly Locale[];
-  /** The images that each text shows. */
-  readonly images: Partial<Record<Locale, TextImages>>;
-  /** The links of each text that lead elsewhere than their URL says, or nowhere. */
-  readonly links: Partial<Record<Locale, TextLinks>>;
-  readonly attachments: Partial<Record<Locale, TextAttachments>>;
-  /** The scripts, style sheets and assets of the texts' bundles. */
-  readonly bundled: readonly PublicFile[];
-  /** The files that the texts show, attach or import, including those that a mistake keeps from being published. */
-  readonly namedFiles: readonly string[];
-  readonly translations: Partial<Record<Locale, TranslationState>>;
-  /** It lacks the questions for exams only. */
-  readonly quiz?: Quiz | undefined;
-  readonly quizImages: readonly PublicFile[];
-  readonly examQuestions: readonly ExamQuestion[];
-  readonly issues: readonly ContentIssue[];
-}
+import type { LessonFolder } from "../model/lesson-folder";
 
 /** @param manifestLine line of the lesson's entry in course.yaml */
 export async function readLessonFolder(

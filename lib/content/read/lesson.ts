@@ -1,14 +1,14 @@
 import type { Languages, Locale } from "@/lib/i18n/locales";
 import type { ContentFiles } from "../files/files";
-import { compileMdx } from "../mdx/compile";
-import { footnoteLabels } from "../mdx/footnotes";
-import { cannotBeShown, hasErrors } from "../check/issue";
+import { compileMdx } from "../compile/compile";
+import { footnoteLabels } from "../compile/footnotes";
+import { cannotBeShown, hasErrors } from "../issues/issue";
 import { checkTypesetting } from "../check/typesetting";
-import type { LessonFolder } from "./lesson-folder";
+import type { LessonFolder } from "../model/lesson-folder";
 import { quizFor } from "./quiz";
 import { dailyReviewMaterialOf } from "./daily-review";
 import { syntaxIssue } from "../mdx/syntax";
-import type { Lesson, Loaded } from "../types";
+import type { Lesson, Loaded } from "../model/types";
 
 /**
  * Compiles a lesson in one language. What is wrong with the other language does not keep this one from being shown.

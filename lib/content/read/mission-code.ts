@@ -1,12 +1,12 @@
 import type { Root, RootContent } from "mdast";
 import type { TextBundle } from "@/lib/contract/text-bundle";
-import { findDefinitions } from "../bundle/pieces";
+import { findDefinitions } from "../mdx/javascript";
 import { hasCodeOrHtml, runCode, type ImportedFiles } from "../bundle/run-code";
-import { distinctIssues, type ContentIssue } from "../check/issue";
+import { distinctIssues, type ContentIssue } from "../issues/issue";
 import type { ContentFiles } from "../files/files";
 import { lineOf } from "../mdx/elements";
 import { headingText } from "../mdx/tree";
-import type { MdxDocument } from "./lesson-document";
+import type { MdxDocument } from "../model/document";
 
 export interface MissionCode extends ImportedFiles {
   readonly document: MdxDocument;

@@ -3,7 +3,7 @@ import { answerFor, variantOf } from "@/lib/contract/mission-variant";
 import { commandsIn, isUnfinished } from "@/lib/contract/command-splitter/commands";
 import { neededBy } from "@/scripts/commands/export/public-files";
 import { missionFiles, tryItElement, tryItFiles } from "@/scripts/commands/new/mission-files";
-import { formatIssue } from "../check/issue";
+import { formatIssue } from "../issues/issue";
 import { memoryFiles } from "../files/files";
 import { findMissions, readMissions } from "./missions";
 

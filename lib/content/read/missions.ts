@@ -10,8 +10,8 @@ import {
 } from "@/lib/contract/mission";
 import type { PossibleCause } from "@/lib/contract/mission-diagnosis";
 import { locales, type Locale } from "@/lib/i18n/locales";
-import { errorAt, hasErrors, warningAt } from "../check/issue";
-import { digestOfKnown, type KnownIds } from "../check/known-names";
+import { errorAt, hasErrors, warningAt } from "../issues/issue";
+import { digestOfKnown, type KnownIds } from "../model/known-ids";
 import { checkMission } from "../check/mission";
 import { checkWritten } from "../check/placeholders";
 import { checkTranslated } from "../check/untranslated";
@@ -20,8 +20,8 @@ import { reuseSaved } from "../files/reuse";
 import { parseYaml } from "../files/yaml";
 import { missionSchema, type MissionFile } from "../schema/mission";
 import { idPattern } from "../schema/text";
-import type { CourseManifest, Loaded, MissionParts } from "../types";
-import { readTextFiles } from "./languages";
+import type { CourseManifest, Loaded, MissionParts } from "../model/types";
+import { readTextFiles } from "../course/languages";
 import {
   asUntranslated,
   causeSection,
@@ -32,10 +32,10 @@ import {
   readMissionText,
   type MissionText,
 } from "./mission-text";
-import { hashText } from "./outline";
-import { textFileNames } from "./text-file";
+import { hashText } from "../document/outline";
+import { textFileNames } from "../files/text-file";
 import { readTryIt } from "./try-it";
-import type { PublicFile } from "../mdx/publish-images";
+import type { PublicFile } from "../model/assets";
 
 export interface MissionPlace {
   readonly id: string;

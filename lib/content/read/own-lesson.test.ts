@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { readOwnLesson } from "../testing/own-lesson";
-import { parseLessonText } from "./lesson-document";
+import { parseLessonText } from "../document/lesson-document";
 
 const svg = '<svg xmlns="http://www.w3.org/2000/svg" width="80" height="40"></svg>';
 

@@ -1,11 +1,11 @@
 import { joinOptions } from "@/lib/contract/chosen-options";
 import { textInLocale, type EmbeddedImages, type QuestionText } from "@/lib/contract/rich-text";
 import { locales, type Languages, type Locale } from "@/lib/i18n/locales";
-import { errorAt, warningAt, type ContentIssue } from "../check/issue";
+import { errorAt, warningAt, type ContentIssue } from "../issues/issue";
 import { checkAnswerLengths } from "../check/quiz-length";
-import { hashText } from "./outline";
+import { hashText } from "../document/outline";
 import { quizSchema, type Quiz } from "../schema/quiz";
-import type { ExamQuestion, QuizQuestion } from "../types";
+import type { ExamQuestion, QuizQuestion } from "../model/types";
 import { parseYaml, type ParsedYaml } from "../files/yaml";
 
 /**

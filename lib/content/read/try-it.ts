@@ -1,8 +1,8 @@
-import { errorAt, type ContentIssue } from "../check/issue";
+import { errorAt, type ContentIssue } from "../issues/issue";
 import type { ContentFiles } from "../files/files";
-import { readTextFiles } from "./languages";
-import { readLessonText } from "./lesson-document";
-import { tryItCommands } from "./replayed-commands";
+import { readTextFiles } from "../course/languages";
+import { readLessonText } from "../document/lesson-document";
+import { tryItCommands } from "../document/replayed-commands";
 
 const withoutComments = (commands: readonly string[]) =>
   commands.map((line) => line.replace(/\s+#[^'"]*$/, "")).join("\n");

@@ -1,6 +1,6 @@
 import type { Grid } from "@/lib/contract/scene-script";
 import { sceneLimits } from "../schema/scene";
-import { SceneFieldError } from "./scene-error";
+import { SceneFieldError } from "../issues/scene-error";
 
 /** A browser silently ignores an invalid grid, so this throws an error that says what is wrong with it. */
 export function checkGrid(field: string, grid: Grid, places: readonly string[]): void {

@@ -2,11 +2,11 @@
 import type { Code, Nodes, Root } from "mdast";
 import { visit } from "unist-util-visit";
 import { messageOf } from "@/lib/contract/message-of";
-import type { ContentIssue } from "../check/issue";
+import type { ContentIssue } from "../issues/issue";
 import type { ContentFiles } from "../files/files";
 import { projectRoot } from "../files/root";
 import { labScene } from "./lab-scene";
-import { SceneError, SceneFieldError } from "./scene-error";
+import { SceneError, SceneFieldError } from "../issues/scene-error";
 import { scriptOf, type SceneSource } from "./script";
 import { parseScene, writtenScene } from "./written-scene";
 

@@ -7,7 +7,7 @@ import { dotted, fieldMessage, inMatchingForm } from "@/lib/yaml/field-messages"
 import type { ContentFiles } from "../files/files";
 import { loadModule } from "../files/load-module";
 import { projectRoot } from "../files/root";
-import { unlessStuck } from "../files/unless-stuck";
+import { unlessStuck } from "../files/reject-if-never-settled";
 import { settingSchema, stepSchema, type Step } from "../schema/scene";
 import { describeChoices, type Chosen, type SceneSource } from "./script";
 

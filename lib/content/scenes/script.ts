@@ -5,7 +5,7 @@ import type { Text } from "@/lib/contract/text";
 import { messageOf } from "@/lib/contract/message-of";
 import { sceneLimits, type Setting, type Step } from "../schema/scene";
 import { checkGrid, gridForPhone } from "./grid";
-import { SceneFieldError } from "./scene-error";
+import { SceneFieldError } from "../issues/scene-error";
 
 export type Chosen = Readonly<Record<string, OptionValue>>;
 

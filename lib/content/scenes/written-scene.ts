@@ -5,7 +5,7 @@ import { messageOf } from "@/lib/contract/message-of";
 import { parseYaml, type ParsedYaml } from "../files/yaml";
 import { lineOf } from "../mdx/elements";
 import { writtenSceneSchema } from "../schema/scene";
-import { SceneError, sceneField, SceneFieldError } from "./scene-error";
+import { SceneError, sceneField, SceneFieldError } from "../issues/scene-error";
 import { checkStep, optionNamed, type Chosen, type SceneSource } from "./script";
 
 export function parseScene(yaml: Code, file = ""): ParsedYaml<z.output<typeof writtenSceneSchema>> {

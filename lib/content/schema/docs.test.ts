@@ -5,7 +5,7 @@ import { docsFiles, fillDocs } from "./docs";
 import { projectPath } from "../files/root";
 import { componentDocs } from "./components";
 import { stampedProject } from "../testing/stamped";
-import { checkContent } from "../check/check-content";
+import { checkContent } from "../assemble/check-content";
 
 test.each(docsFiles)("%s is what the schemas say (else: npm run generate)", (file) => {
   const written = readFileSync(projectPath(file), "utf8");

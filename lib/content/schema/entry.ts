@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { didYouMean } from "../check/suggest";
+import { didYouMean } from "../issues/suggest";
 
 /** `- etcd` in a list is short for `- id: etcd`. */
 export const expandId = <T>(item: T | string): T | { id: string } =>

@@ -20,3 +20,7 @@ export const glossarySchema = z.strictObject({
     )
     .describe("Entries, by id in alphabetical order."),
 });
+
+export const glossaryFile = "content/glossary.yaml";
+
+export type Glossary = z.output<typeof glossarySchema>;

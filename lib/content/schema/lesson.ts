@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { locales } from "@/lib/i18n/locales";
-import { dialects } from "../markdown/dialects";
+import { dialects } from "./dialects";
 import { prose, sectionId, words } from "./text";
 
 const isDay = (text: string): boolean =>

@@ -3,7 +3,7 @@ import type { QuestionText } from "@/lib/contract/rich-text";
 import { toText, type Text } from "@/lib/contract/text";
 import type { Locale } from "@/lib/i18n/locales";
 import { mustBeText } from "@/lib/yaml/field-messages";
-import { curlyQuotesAroundCode } from "../mdx/curly-quotes";
+import { curlyQuotesAroundCode } from "./curly-quotes";
 
 /** Ids appear in URLs, stored progress and file names: lower-case words with hyphens, never changed once published. */
 export const idPattern = /^[a-z][a-z0-9]*(-[a-z0-9]+)*$/;

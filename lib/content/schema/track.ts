@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { finaleIds } from "@/lib/contract/finale";
-import { builtInTracks } from "../built-in";
+import { builtInTracks } from "./built-in";
 import { requiredUnlessBuiltIn } from "./entry";
 import { id, text, words } from "./text";
 

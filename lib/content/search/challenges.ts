@@ -4,8 +4,8 @@ import { locales, type Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/challenges";
 import type { SearchDocument } from "@/lib/search/index-file";
 import type { ContentFiles } from "../files/files";
-import { labsOf, missionsOf, readyLessons } from "../read/course";
-import type { Course } from "../types";
+import { labsOf, missionsOf, readyLessons } from "../course/course";
+import type { Course } from "../model/types";
 
 /** "Break it", the practice exam and open problems. Their names in either language find them. */
 export async function challengeDocuments(

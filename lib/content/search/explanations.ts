@@ -1,7 +1,7 @@
 import type { Locale } from "@/lib/i18n/locales";
-import type { Glossary } from "../read/glossary";
+import type { Glossary } from "../schema/glossary";
 import type { Project } from "../read/project";
-import type { GlossaryEntry } from "../types";
+import type { GlossaryEntry } from "../model/types";
 import { sectionsOfLesson, type PlainSection } from "./sections";
 
 type Term = Glossary["terms"][number];

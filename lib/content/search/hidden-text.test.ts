@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { memoryFiles } from "../files/files";
-import { readLessonText } from "../read/lesson-document";
+import { readLessonText } from "../document/lesson-document";
 import { readOwnLesson } from "../testing/own-lesson";
 import { plainSections } from "./sections";
 

@@ -3,7 +3,7 @@ import { fill, variantOf } from "@/lib/contract/mission-variant";
 import type { Locale } from "@/lib/i18n/locales";
 import type { SearchDocument } from "@/lib/search/index-file";
 import type { Project } from "../read/project";
-import type { CourseLesson } from "../types";
+import type { CourseLesson } from "../model/types";
 
 /** A mission's text is much shorter than a lesson's section, so the same words would otherwise rank it lower. */
 const weight = 1.2;

@@ -6,7 +6,7 @@ import type { Locale } from "@/lib/i18n/locales";
 import { Searcher } from "@/lib/search/searcher";
 import { projectPath } from "../files/root";
 import { openBuilt } from "../store/built";
-import { builtFile } from "../store/built-files";
+import { builtFile } from "../files/built-files";
 
 const readJson = (...file: string[]) => JSON.parse(readFileSync(projectPath(...file), "utf8"));
 

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { openBuilt } from "./built";
-import { builtFile } from "./built-files";
+import { builtFile } from "../files/built-files";
 
 let root: string;
 beforeEach(async () => {

@@ -1,6 +1,6 @@
 import type { MissionListing } from "@/lib/contract/mission";
 import type { Locale } from "@/lib/i18n/locales";
-import { builtFile } from "./built-files";
+import { builtFile } from "../files/built-files";
 import { readBuilt } from "./read-built";
 import type { ContentStore } from "./content-store";
 import type {
@@ -11,7 +11,7 @@ import type {
   LabTexts,
   Lesson,
   MissionParts,
-} from "../types";
+} from "../model/types";
 
 /** Content as scripts/build-tools/content.ts left it: checked, compiled, read once and kept. */
 export function openBuilt(): ContentStore {

@@ -1,6 +1,6 @@
 import type { MissionListing } from "@/lib/contract/mission";
 import type { Locale } from "@/lib/i18n/locales";
-import type { Proof } from "../check/proofread";
+import type { Proof } from "../assemble/proofread";
 import type {
   Course,
   CourseGenerator,
@@ -10,7 +10,7 @@ import type {
   Lesson,
   Loaded,
   MissionParts,
-} from "../types";
+} from "../model/types";
 
 /** Where pages get content from; two implementations, and a page never learns which it has. */
 export interface ContentStore {

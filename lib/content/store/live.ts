@@ -12,9 +12,9 @@ import { assembleLesson } from "../read/lesson";
 import { publicFilesOf } from "../read/lesson-folder";
 import { listMissions } from "../read/missions";
 import { projectCourse, projectExamQuestions, readProject, type Project } from "../read/project";
-import type { ContentIssue } from "../check/issue";
-import { findFurtherIssues } from "../check/further-issues";
-import { proofread } from "../check/proofread";
+import type { ContentIssue } from "../issues/issue";
+import { findFurtherIssues } from "../assemble/further-issues";
+import { proofread } from "../assemble/proofread";
 import { publishImages } from "../mdx/publish-images";
 import type { ContentStore } from "./content-store";
 

@@ -4,7 +4,7 @@ import { readFile } from "node:fs/promises";
 import { promisify } from "node:util";
 import pLimit from "p-limit";
 import { projectPath, projectRoot } from "../files/root";
-import { builtFile } from "./built-files";
+import { builtFile } from "../files/built-files";
 
 const compiler = ["run-bundled.mjs", "content-part.ts"].map(
   (file) => `scripts/build-tools/${file}`,

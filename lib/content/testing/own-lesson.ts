@@ -1,11 +1,11 @@
 import { createElement, type ReactNode } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import type { Locale } from "@/lib/i18n/locales";
-import { checkContent } from "../check/check-content";
+import { checkContent } from "../assemble/check-content";
 import { memoryFiles } from "../files/files";
-import { renderMdx } from "../mdx/render";
-import { builtFile } from "../store/built-files";
-import type { Lesson } from "../types";
+import { renderMdx } from "../compile/render";
+import { builtFile } from "../files/built-files";
+import type { Lesson } from "../model/types";
 
 const wrapper =
   (tag: string) =>

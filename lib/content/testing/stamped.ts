@@ -1,4 +1,4 @@
-import { parseLessonText } from "../read/lesson-document";
+import { parseLessonText } from "../document/lesson-document";
 import { goodProject } from "./good-project";
 
 /** The good project with its translation stamped. */

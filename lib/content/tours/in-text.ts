@@ -4,7 +4,7 @@ import { visit } from "unist-util-visit";
 import { messageOf } from "@/lib/contract/message-of";
 import { isElement, lineOf, propertyOf, type JsxElement } from "../mdx/elements";
 import { idOfHeading } from "../mdx/heading-ids";
-import { SceneError } from "../scenes/scene-error";
+import { SceneError } from "../issues/scene-error";
 import { parseCodeMeta } from "../schema/code";
 import { loadTour, type FinishedTour } from "./load";
 

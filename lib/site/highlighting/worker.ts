@@ -1,6 +1,6 @@
 /** The thread that highlights students' code. It is bundled to build/grader/highlighter.mjs. */
 import { parentPort } from "node:worker_threads";
-import { highlighterFor } from "@/lib/content/mdx/highlighter";
+import { highlighterFor } from "@/lib/content/compile/highlighter";
 import type { CodeLine, Token } from "./tokens";
 
 export interface HighlightRequest {

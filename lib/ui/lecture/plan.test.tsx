@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { expect, test } from "vitest";
-import { compileMdx } from "@/lib/content/mdx/compile";
-import { renderMdxSections } from "@/lib/content/mdx/render";
+import { compileMdx } from "@/lib/content/compile/compile";
+import { renderMdxSections } from "@/lib/content/compile/render";
 import { markHeadingIds } from "@/lib/content/mdx/tree";
 import { blocksIn, nameOf, textOf } from "./blocks";
 import { planLecture, type PlannedScreen } from "./plan";

@@ -1,13 +1,13 @@
 /** Prints a line for each issue, then `N passed, N failed`, counted by files. Warnings fail nothing. */
 import { existsSync, readFileSync } from "node:fs";
 import { compareDocTranslation, translatedDocs } from "@/lib/content/check/doc-translations";
-import { type ContentIssue, formatIssues, hasErrors } from "@/lib/content/check/issue";
+import { type ContentIssue, formatIssues, hasErrors } from "@/lib/content/issues/issue";
 import { diskFiles } from "@/lib/content/files/files";
 import { projectPath, projectRoot } from "@/lib/content/files/root";
-import { readCourseList } from "@/lib/content/read/course-list";
-import { readLanguages } from "@/lib/content/read/languages";
-import { isTextFile } from "@/lib/content/read/text-file";
-import type { WholeContent } from "@/lib/content/check/check-content";
+import { readCourseList } from "@/lib/content/course/course-list";
+import { readLanguages } from "@/lib/content/course/languages";
+import { isTextFile } from "@/lib/content/files/text-file";
+import type { WholeContent } from "@/lib/content/assemble/check-content";
 import { course, isOwnLab } from "../../build-tools/project";
 import { outdatedSteps } from "../../build-tools/run-steps";
 import {

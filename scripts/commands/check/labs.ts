@@ -2,7 +2,7 @@ import { availableParallelism } from "node:os";
 import path from "node:path";
 import pLimit from "p-limit";
 import { diskFiles } from "@/lib/content/files/files";
-import { readLanguages } from "@/lib/content/read/languages";
+import { readLanguages } from "@/lib/content/course/languages";
 import type { LabDefinition, LabManifest } from "@/lib/contract/lab";
 import { listLabOptions } from "@/lib/grader/compile/options";
 import { TrustedGrader } from "@/lib/grader/trusted/grader";

@@ -1,5 +1,5 @@
-import { chineseAdvice } from "@/lib/content/check/advice-zh";
-import { formatIssue } from "@/lib/content/check/issue";
+import { chineseAdvice } from "@/lib/content/issues/advice-zh";
+import { formatIssue } from "@/lib/content/issues/issue";
 import { digest } from "@/lib/files";
 import { sourceDigests } from "../../build-tools/source-digests";
 import { buildCluster, canBuild, root } from "../../shared/built-labs";

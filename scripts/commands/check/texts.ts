@@ -6,7 +6,7 @@ import { stageName } from "@/lib/contract/stages";
 import type { Text } from "@/lib/contract/text";
 import { decodeText } from "@/lib/content/files/decode";
 import { unwrittenLines } from "@/lib/content/check/placeholders";
-import { readmeNames, textFileNames } from "@/lib/content/read/text-file";
+import { readmeNames, textFileNames } from "@/lib/content/files/text-file";
 import { locales, type Languages, type Locale } from "@/lib/i18n/locales";
 import { advice, finding, houseRule, type Finding } from "../../shared/checks/finding";
 import type { LabSources } from "@/lib/lab-folder/sources";

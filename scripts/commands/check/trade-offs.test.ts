@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { builtInLabs } from "@/lib/content/built-in";
+import { builtInLabs } from "@/lib/content/schema/built-in";
 import { locales } from "@/lib/i18n/locales";
 import { readTradeOffs, tradeOffsFile } from "@/lib/lab-folder/trade-offs";
 import { root } from "../../launcher/root.mjs";

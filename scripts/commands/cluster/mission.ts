@@ -1,7 +1,7 @@
 /** Finds the missions of `--mission` and `--link`. */
 import { aligned } from "@/cluster/tools/kubectl/output";
-import { formatIssue } from "@/lib/content/check/issue";
-import { closestId } from "@/lib/content/check/suggest";
+import { formatIssue } from "@/lib/content/issues/issue";
+import { closestId } from "@/lib/content/issues/suggest";
 import type { MissionParts } from "@/lib/contract/mission";
 import { terminalObstacle } from "@/lib/contract/mission-terminal";
 import type { Locale } from "@/lib/i18n/locales";

@@ -1,6 +1,6 @@
 import path from "node:path";
 import { diskFiles } from "@/lib/content/files/files";
-import { readLanguages } from "@/lib/content/read/languages";
+import { readLanguages } from "@/lib/content/course/languages";
 import { LabError } from "@/lib/grader/publish/lab-error";
 import { course, isOwnLab } from "../../build-tools/project";
 import { labIds, readDefinition } from "@/lib/lab-folder/sources";

@@ -2,12 +2,12 @@
 import path from "node:path";
 import { courseRecordFile, type CourseRecord } from "@/lib/content/bundle/course-record";
 import { sharedComponentFiles } from "@/lib/content/bundle/shared-components";
-import { checkContent, type RenderText } from "@/lib/content/check/check-content";
-import { distinctIssues, type ContentIssue } from "@/lib/content/check/issue";
+import { checkContent, type RenderText } from "@/lib/content/assemble/check-content";
+import { distinctIssues, type ContentIssue } from "@/lib/content/issues/issue";
 import { ownFilesRecord } from "@/lib/content/check/strictness";
 import { memoryFiles } from "@/lib/content/files/files";
 import { importedFolder } from "@/lib/content/read/imported";
-import { manifestFile } from "@/lib/content/read/manifest";
+import { manifestFile } from "@/lib/content/course/manifest";
 import { root as platform } from "../../launcher/root.mjs";
 import { combine } from "../../shared/course/combine";
 import { courseParts, readTree, textIn, type Tree } from "../../shared/course/mirror";

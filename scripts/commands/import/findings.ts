@@ -1,5 +1,5 @@
 /** The findings that an import reports. Paths are absolute, and name the original files. */
-import type { ContentIssue } from "@/lib/content/check/issue";
+import type { ContentIssue } from "@/lib/content/issues/issue";
 
 /** A file or folder that did not become a lesson, or whose lesson was left alone. */
 export interface Skipped {

@@ -2,8 +2,8 @@
 import path from "node:path";
 import { stringify } from "yaml";
 import { sharedComponentFiles } from "@/lib/content/bundle/shared-components";
-import type { ContentIssue } from "@/lib/content/check/issue";
-import { manifestFile, parseManifest } from "@/lib/content/read/manifest";
+import type { ContentIssue } from "@/lib/content/issues/issue";
+import { manifestFile, parseManifest } from "@/lib/content/course/manifest";
 import { isLocale, type Locale } from "@/lib/i18n/locales";
 import * as homeMessages from "@/lib/i18n/messages/home";
 import { root as platform } from "../../launcher/root.mjs";

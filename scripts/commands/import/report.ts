@@ -1,9 +1,9 @@
 /** Prints an import's outline, what it skipped, and the summary of what readers will see. */
 import path from "node:path";
-import { chineseAdvice } from "@/lib/content/check/advice-zh";
-import { tailwindAdvice } from "@/lib/content/mdx/tailwind";
+import { chineseAdvice } from "@/lib/content/issues/advice-zh";
+import { tailwindAdvice } from "@/lib/content/html/tailwind";
 import type { Locale } from "@/lib/i18n/locales";
-import type { ContentIssue } from "@/lib/content/check/issue";
+import type { ContentIssue } from "@/lib/content/issues/issue";
 import type { Findings } from "./findings";
 import type { Imported } from "./import-notes";
 import { importMessages } from "./messages";

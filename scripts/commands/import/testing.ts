@@ -3,13 +3,13 @@ import { existsSync, mkdtempSync, readFileSync, realpathSync, rmSync } from "nod
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { onTestFinished } from "vitest";
-import { checkContent } from "@/lib/content/check/check-content";
+import { checkContent } from "@/lib/content/assemble/check-content";
 import { memoryFiles } from "@/lib/content/files/files";
-import { parseManifest } from "@/lib/content/read/manifest";
-import { textFileNames } from "@/lib/content/read/text-file";
-import { builtFile } from "@/lib/content/store/built-files";
+import { parseManifest } from "@/lib/content/course/manifest";
+import { textFileNames } from "@/lib/content/files/text-file";
+import { builtFile } from "@/lib/content/files/built-files";
 import { renderPlainly } from "@/lib/content/testing/own-lesson";
-import type { Lesson } from "@/lib/content/types";
+import type { Lesson } from "@/lib/content/model/types";
 import { writeWhole } from "@/lib/files";
 import type { Locale } from "@/lib/i18n/locales";
 import { readTree } from "../../shared/course/mirror";

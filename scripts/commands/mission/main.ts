@@ -3,7 +3,7 @@ import { inspect } from "node:util";
 import { disclosureOf } from "@/cluster/tools/why/disclosure";
 import { Player } from "@/cluster/session/player";
 import { messageOf } from "@/lib/contract/message-of";
-import { formatIssue } from "@/lib/content/check/issue";
+import { formatIssue } from "@/lib/content/issues/issue";
 import { rerunOf } from "@/lib/contract/mission-prevention";
 import { answerFor, variantOf } from "@/lib/contract/mission-variant";
 import { drain } from "@/lib/sim/testing/drain";

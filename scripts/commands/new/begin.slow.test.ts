@@ -21,7 +21,7 @@ import type { LabManifest } from "@/lib/contract/lab";
 import { engineCode } from "@/lib/grader/publish/engine-code";
 import { gradeHere, publishLab } from "@/lib/grader/publish/publish-lab";
 import { diskFiles } from "@/lib/content/files/files";
-import { checkContent } from "@/lib/content/check/check-content";
+import { checkContent } from "@/lib/content/assemble/check-content";
 import { apiTypes } from "@/scripts/build-tools/api-types";
 import { measuredLab } from "../generate/measured";
 import { scaffoldLab, scaffoldLesson } from "./begin";

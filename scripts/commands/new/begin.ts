@@ -1,11 +1,11 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { builtInLessons } from "@/lib/content/built-in";
+import { builtInLessons } from "@/lib/content/schema/built-in";
 import { placeholderTitle } from "@/lib/content/check/placeholders";
 import { diskFiles } from "@/lib/content/files/files";
-import { readCourseList } from "@/lib/content/read/course-list";
-import { languagesIn } from "@/lib/content/read/languages";
-import { writtenLessons } from "@/lib/content/read/manifest";
+import { readCourseList } from "@/lib/content/course/course-list";
+import { languagesIn } from "@/lib/content/course/languages";
+import { writtenLessons } from "@/lib/content/course/manifest";
 import { findMissions } from "@/lib/content/read/missions";
 import { toText, type Text } from "@/lib/contract/text";
 import type { Languages } from "@/lib/i18n/locales";

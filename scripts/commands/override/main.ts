@@ -2,8 +2,8 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { currentCourse } from "../../shared/course/current";
-import { builtInLabs } from "@/lib/content/built-in";
-import { manifestFile } from "@/lib/content/read/manifest";
+import { builtInLabs } from "@/lib/content/schema/built-in";
+import { manifestFile } from "@/lib/content/course/manifest";
 import { root as platform } from "../../launcher/root.mjs";
 import { readTree, writeTree } from "../../shared/course/mirror";
 import { CourseError } from "../../shared/course/course-entry";

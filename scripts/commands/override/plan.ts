@@ -1,9 +1,9 @@
 import { createTwoFilesPatch } from "diff";
 import { merge } from "node-diff3";
-import { builtInLabs, builtInLessons } from "@/lib/content/built-in";
-import { formatIssue, hasErrors } from "@/lib/content/check/issue";
-import { didYouMean } from "@/lib/content/check/suggest";
-import { manifestFile, parseManifest } from "@/lib/content/read/manifest";
+import { builtInLabs, builtInLessons } from "@/lib/content/schema/built-in";
+import { formatIssue, hasErrors } from "@/lib/content/issues/issue";
+import { didYouMean } from "@/lib/content/issues/suggest";
+import { manifestFile, parseManifest } from "@/lib/content/course/manifest";
 import { locales } from "@/lib/i18n/locales";
 import { textIn, type Tree } from "../../shared/course/mirror";
 import {

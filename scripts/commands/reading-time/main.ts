@@ -1,12 +1,12 @@
 /** `npm run reading-time [-- <lesson>…]`: prints the size of each lesson's main path, which is everything that is not folded. */
 import { diskFiles } from "@/lib/content/files/files";
 import { projectRoot } from "@/lib/content/files/root";
-import { readCourseList } from "@/lib/content/read/course-list";
-import { readLanguages } from "@/lib/content/read/languages";
-import { readLessonText } from "@/lib/content/read/lesson-document";
-import { mainPathOf } from "@/lib/content/read/reading-time";
-import { textFileNames } from "@/lib/content/read/text-file";
-import { formatIssues } from "@/lib/content/check/issue";
+import { readCourseList } from "@/lib/content/course/course-list";
+import { readLanguages } from "@/lib/content/course/languages";
+import { readLessonText } from "@/lib/content/document/lesson-document";
+import { mainPathOf } from "@/lib/content/document/reading-time";
+import { textFileNames } from "@/lib/content/files/text-file";
+import { formatIssues } from "@/lib/content/issues/issue";
 
 export default async function main(named: readonly string[]): Promise<void> {
   const files = diskFiles(projectRoot());

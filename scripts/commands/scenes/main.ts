@@ -1,4 +1,4 @@
-import { localeOfText } from "@/lib/content/read/text-file";
+import { localeOfText } from "@/lib/content/files/text-file";
 import { diskFiles } from "@/lib/content/files/files";
 import { projectPath, projectRoot } from "@/lib/content/files/root";
 import { labScene, sceneNames } from "@/lib/content/scenes/lab-scene";
@@ -39,7 +39,7 @@ async function addLabScene(name: string): Promise<void> {
 }
 
 async function addLessonScenes(lesson: string, file: string): Promise<void> {
-  const { readLessonText } = await import("@/lib/content/read/lesson-document");
+  const { readLessonText } = await import("@/lib/content/document/lesson-document");
   const { scenesOf } = await import("@/lib/content/scenes/in-text");
   const locale = localeOfText(file) ?? "en";
   const source = (await files.read(file)) ?? "";

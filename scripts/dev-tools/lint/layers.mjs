@@ -1,5 +1,5 @@
 /**
- * The order of the folders in cluster/ and lib/classes/, lowest first. A folder may import only those before it.
+ * The order of the folders in cluster/, lib/classes/ and lib/content/, lowest first. A folder may import only those before it.
  * "." stands for the files beside the folders, and for each folder that is not listed.
  * docs/cluster-internals.md and docs/architecture.md describe the layers.
  */
@@ -15,6 +15,8 @@ const orders = {
     demonstration finale free-cluster mission-page try-it replay assigned exam .`,
   "lib/classes": `basics spreadsheets model scoring secrecy history members work reports course
     lti actions . testing`,
+  "lib/content": `issues files schema model course formulas mermaid mdx markdown html bundle document
+    scenes tours check compile questions read generators search assemble store . testing`,
 };
 
 /** Says why a file may not import a target. Both are paths from the project's root. */

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import { builtInLabs } from "@/lib/content/built-in";
+import { builtInLabs } from "@/lib/content/schema/built-in";
 import { decodeText } from "@/lib/content/files/decode";
-import { writtenLessons } from "@/lib/content/read/manifest";
+import { writtenLessons } from "@/lib/content/course/manifest";
 import { finding, type Finding } from "./finding";
 import type { LabSources } from "@/lib/lab-folder/sources";
 

@@ -1,4 +1,4 @@
-import { builtInLabs } from "@/lib/content/built-in";
+import { builtInLabs } from "@/lib/content/schema/built-in";
 import { course } from "../../build-tools/project";
 
 /** Whether a lab is ours. A course may have a lab of its own with the id of a built-in one. */

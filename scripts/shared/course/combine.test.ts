@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { figureNames } from "@/lib/content/read/figures";
 import { memoryFiles } from "@/lib/content/files/files";
-import { parseManifest } from "@/lib/content/read/manifest";
+import { parseManifest } from "@/lib/content/course/manifest";
 import { combine } from "./combine";
 import { readTree, type Tree } from "./mirror";
 

@@ -1,11 +1,11 @@
 import { stringify } from "yaml";
 import { unlessSame } from "@/lib/content/files/reuse";
-import { combinedFile, type Combined } from "@/lib/content/read/combined";
+import { combinedFile, type Combined } from "@/lib/content/course/combined";
 import { figuresFile } from "@/lib/content/read/figures";
-import { glossaryFile } from "@/lib/content/read/glossary";
-import { formatIssues, hasErrors } from "@/lib/content/check/issue";
-import { languagesIn } from "@/lib/content/read/languages";
-import { manifestFile, parseManifest } from "@/lib/content/read/manifest";
+import { glossaryFile } from "@/lib/content/schema/glossary";
+import { formatIssues, hasErrors } from "@/lib/content/issues/issue";
+import { languagesIn } from "@/lib/content/course/languages";
+import { manifestFile, parseManifest } from "@/lib/content/course/manifest";
 import { reservedLabIds } from "@/lib/contract/lab";
 import { locales } from "@/lib/i18n/locales";
 import { CourseError } from "./course-entry";

@@ -1,9 +1,9 @@
 import { isMap, isSeq, type Node, type YAMLMap, type YAMLSeq } from "yaml";
-import { builtInLessons, builtInModules } from "@/lib/content/built-in";
+import { builtInLessons, builtInModules } from "@/lib/content/schema/built-in";
 import { placeholderTitle, toWrite } from "@/lib/content/check/placeholders";
-import { didYouMean } from "@/lib/content/check/suggest";
-import { languagesIn } from "@/lib/content/read/languages";
-import { writtenManifest } from "@/lib/content/read/manifest";
+import { didYouMean } from "@/lib/content/issues/suggest";
+import { languagesIn } from "@/lib/content/course/languages";
+import { writtenManifest } from "@/lib/content/course/manifest";
 import { expandId } from "@/lib/content/schema/entry";
 import type { Text } from "@/lib/contract/text";
 import { editableYaml } from "@/lib/yaml/document";

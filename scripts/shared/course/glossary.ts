@@ -1,10 +1,10 @@
 import { isSeq, stringify } from "yaml";
-import { formatIssue, hasErrors } from "@/lib/content/check/issue";
+import { formatIssue, hasErrors } from "@/lib/content/issues/issue";
 import { plainSpaces } from "@/lib/content/files/decode";
 import { unlessSame } from "@/lib/content/files/reuse";
 import { parseYaml } from "@/lib/content/files/yaml";
-import { glossaryFile, parseGlossary, type Glossary } from "@/lib/content/read/glossary";
-import { glossarySchema } from "@/lib/content/schema/glossary";
+import { parseGlossary } from "@/lib/content/read/glossary";
+import { glossaryFile, type Glossary, glossarySchema } from "@/lib/content/schema/glossary";
 import { editableYaml } from "@/lib/yaml/document";
 import { CourseError } from "./course-entry";
 

@@ -1,6 +1,6 @@
 /** A course's files that replace built-in ones, and the record of the originals that they were made from. */
-import { warningAt, type ContentIssue } from "@/lib/content/check/issue";
-import { hashText } from "@/lib/content/read/outline";
+import { warningAt, type ContentIssue } from "@/lib/content/issues/issue";
+import { hashText } from "@/lib/content/document/outline";
 import { filesIn, textIn, type Tree } from "./mirror";
 import type { UsedLesson } from "./remix";
 

@@ -6,7 +6,7 @@ import { processState } from "@/lib/config/process-state";
 import { diskFiles } from "@/lib/content/files/files";
 import { projectRoot } from "@/lib/content/files/root";
 import { WatchedContent } from "@/lib/content/files/watch";
-import { readLanguages } from "@/lib/content/read/languages";
+import { readLanguages } from "@/lib/content/course/languages";
 import { openWatched } from "@/lib/content/store/live";
 import { tellHost } from "@/lib/server/process";
 import { importFromServer } from "../../launcher/load.mjs";

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { parse, stringify } from "yaml";
 import { memoryFiles } from "@/lib/content/files/files";
-import { readCourseList } from "@/lib/content/read/course-list";
+import { readCourseList } from "@/lib/content/course/course-list";
 import { readLabTexts } from "@/lib/content/read/lab-texts";
-import { parseManifest } from "@/lib/content/read/manifest";
+import { parseManifest } from "@/lib/content/course/manifest";
 import { explainedGlossary } from "@/lib/content/search/explanations";
 import { combine } from "./combine";
 import { readTree, textIn, type Tree } from "./mirror";

@@ -1,10 +1,14 @@
 /** Resolves the built-in modules, lessons and tracks that a course lists by id. */
-import { builtInLabs, builtInLessons, builtInModules as builtInIds } from "@/lib/content/built-in";
+import {
+  builtInLabs,
+  builtInLessons,
+  builtInModules as builtInIds,
+} from "@/lib/content/schema/built-in";
 import { decodeText } from "@/lib/content/files/decode";
 import { oncePer } from "@/lib/content/files/reuse";
 import { parseYaml } from "@/lib/content/files/yaml";
-import type { Combined } from "@/lib/content/read/combined";
-import { manifestFile, parseManifest } from "@/lib/content/read/manifest";
+import type { Combined } from "@/lib/content/course/combined";
+import { manifestFile, parseManifest } from "@/lib/content/course/manifest";
 import { labOfBug } from "@/lib/contract/mission";
 import { courseSchema } from "@/lib/content/schema/course";
 import { expandId } from "@/lib/content/schema/entry";

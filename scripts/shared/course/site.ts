@@ -8,7 +8,7 @@ import {
   rmSync,
 } from "node:fs";
 import path from "node:path";
-import { manifestFile } from "@/lib/content/read/manifest";
+import { manifestFile } from "@/lib/content/course/manifest";
 import { sourceFiles } from "../../build-tools/project-files";
 import { root as platform } from "../../launcher/root.mjs";
 import { linkFile, linkTree } from "../site/link-files";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { parse } from "yaml";
-import { builtInModules } from "@/lib/content/built-in";
+import { builtInModules } from "@/lib/content/schema/built-in";
 import { expandId } from "@/lib/content/schema/entry";
 import { CourseText } from "./course-entry";
 

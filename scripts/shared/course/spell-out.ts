@@ -1,5 +1,5 @@
 import { isMap, isScalar, isSeq, type Document, type YAMLMap, type YAMLSeq } from "yaml";
-import { builtInModules } from "@/lib/content/built-in";
+import { builtInModules } from "@/lib/content/schema/built-in";
 import { editableYaml } from "@/lib/yaml/document";
 
 export const idOf = (entry: unknown): string => String(isMap(entry) ? entry.get("id") : entry);

@@ -1,6 +1,6 @@
 /** Fixtures for the tests of remixes. Not part of the product. */
-import { builtInLabs } from "@/lib/content/built-in";
-import { formatIssue } from "@/lib/content/check/issue";
+import { builtInLabs } from "@/lib/content/schema/built-in";
+import { formatIssue } from "@/lib/content/issues/issue";
 import { checkTracks } from "@/lib/content/check/tracks";
 import { memoryFiles } from "@/lib/content/files/files";
 import { projectCourse, readProject } from "@/lib/content/read/project";

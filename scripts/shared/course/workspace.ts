@@ -2,7 +2,7 @@ import { existsSync, rmSync, statSync } from "node:fs";
 import path from "node:path";
 import { courseRecordFile, type CourseRecord } from "@/lib/content/bundle/course-record";
 import { figuresFile } from "@/lib/content/read/figures";
-import { manifestFile } from "@/lib/content/read/manifest";
+import { manifestFile } from "@/lib/content/course/manifest";
 import { isUnitTest, sourcesOf } from "../../build-tools/project-files";
 import { courseSteps } from "../../build-tools/course-steps";
 import { ownFilesRecord } from "@/lib/content/check/strictness";

@@ -1,10 +1,10 @@
-import { formatIssue } from "@/lib/content/check/issue";
+import { formatIssue } from "@/lib/content/issues/issue";
 import { diskFiles } from "@/lib/content/files/files";
-import { listLabs } from "@/lib/content/read/labs";
-import { readCourseList } from "@/lib/content/read/course-list";
+import { listLabs } from "@/lib/content/course/labs";
+import { readCourseList } from "@/lib/content/course/course-list";
 import { findMissions, readMissions } from "@/lib/content/read/missions";
 import { openBuilt } from "@/lib/content/store/built";
-import type { Loaded, MissionParts } from "@/lib/content/types";
+import type { Loaded, MissionParts } from "@/lib/content/model/types";
 import { BuildFailed, canBuild, root } from "../built-labs";
 
 export type Playable = Pick<MissionParts, "mission" | "answer">;

@@ -1,4 +1,4 @@
-import { formatIssue } from "@/lib/content/check/issue";
+import { formatIssue } from "@/lib/content/issues/issue";
 import { loadMissions, type Playable } from "./load";
 
 /** One of the course's missions, for a test. */

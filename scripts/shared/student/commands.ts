@@ -4,7 +4,7 @@ import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
 import { diskFiles } from "@/lib/content/files/files";
 import { labKit, type LabKit } from "@/lib/content/read/lab-kit";
-import { readLanguages } from "@/lib/content/read/languages";
+import { readLanguages } from "@/lib/content/course/languages";
 import type { EvidenceByLab } from "@/lib/contract/evidence";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { StageReference } from "@/lib/contract/split-stages";

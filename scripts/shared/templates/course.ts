@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { manifestFile } from "@/lib/content/read/manifest";
+import { manifestFile } from "@/lib/content/course/manifest";
 import { readText } from "@/lib/files";
 import type { Locale } from "@/lib/i18n/locales";
 import { copyGuides, guidesFolder } from "../guides";

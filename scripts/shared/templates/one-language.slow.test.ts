@@ -1,8 +1,8 @@
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { checkContent } from "@/lib/content/check/check-content";
-import { formatIssue } from "@/lib/content/check/issue";
+import { checkContent } from "@/lib/content/assemble/check-content";
+import { formatIssue } from "@/lib/content/issues/issue";
 import { diskFiles } from "@/lib/content/files/files";
 import { labKit } from "@/lib/content/read/lab-kit";
 import type { LabManifest } from "@/lib/contract/lab";

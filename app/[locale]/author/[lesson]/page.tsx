@@ -1,6 +1,6 @@
 import { notFound } from "next/navigation";
 import { getProof } from "@/lib/content";
-import type { Passage } from "@/lib/content/check/proofread";
+import type { Passage } from "@/lib/content/assemble/proofread";
 import { fill } from "@/lib/i18n/fill";
 import { isLocale, languageTag, type Locale } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { showcaseOf, swappableParts } from "@/cluster/ui/parts";
 import { centralShowcases } from "@/cluster/ui/showcase/showcases";
-import { builtInDemonstrations } from "@/lib/content/built-in";
+import { builtInDemonstrations } from "@/lib/content/schema/built-in";
 import { openBuilt } from "@/lib/content/store/built";
 import { finishedFiles, finishingStage } from "@/lib/contract/mix";
 import { stubsOf } from "@/lib/contract/stage-code";
@@ -15,7 +15,7 @@ const shownFiles = (lab: string) =>
 
 it("lets a track end with the demonstration of each of the cluster's parts", () => {
   const labs = swappableParts.map(({ lab }) => lab).toSorted();
-  expect(builtInDemonstrations, "Add the lab to lib/content/built-in.ts.").toEqual(labs);
+  expect(builtInDemonstrations, "Add the lab to lib/content/schema/built-in.ts.").toEqual(labs);
 });
 
 /** The stated minutes of lab work until a finished file has a demonstration. */

@@ -1,6 +1,6 @@
 import type { Metadata } from "next";
 import { notFound } from "next/navigation";
-import { isAuthoring } from "@/lib/content/preview";
+import { isAuthoring } from "@/lib/content/files/authoring";
 import { getCourse, getLanguages, getLesson, type Lesson } from "@/lib/content";
 import { isLocale } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";

@@ -1,4 +1,4 @@
-import type { CourseMission } from "@/lib/content/types";
+import type { CourseMission } from "@/lib/content/model/types";
 import { difficulties } from "@/lib/contract/mission";
 import { nextStep, type Learner, type Step, type StudyPlan } from "../../_progress/next-step";
 

@@ -1,4 +1,4 @@
-import { isAuthoring } from "@/lib/content/preview";
+import { isAuthoring } from "@/lib/content/files/authoring";
 import { watchedContent } from "@/lib/content/files/watch";
 import { serverStopping } from "@/lib/site/grading/events";
 

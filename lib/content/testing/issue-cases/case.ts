@@ -1,4 +1,4 @@
-import type { IssueCode } from "../../check/issue";
+import type { IssueCode } from "../../issues/issue";
 
 export const en = "content/basics/loop/en.mdx";
 export const zh = "content/basics/loop/zh.mdx";

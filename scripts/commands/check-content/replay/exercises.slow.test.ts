@@ -1,7 +1,8 @@
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { exercisesIn } from "@/lib/content/mdx/exercise-parts";
-import { parseLessonText, type MdxDocument } from "@/lib/content/read/lesson-document";
+import { parseLessonText } from "@/lib/content/document/lesson-document";
+import type { MdxDocument } from "@/lib/content/model/document";
 import { mistakeIn, type ExerciseResult } from "@/lib/contract/exercise";
 import { openExerciseRunner, proveExercises, type ExerciseRunner } from "./exercises";
 

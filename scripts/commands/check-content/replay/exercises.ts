@@ -1,9 +1,9 @@
 import path from "node:path";
 import { checkExercises } from "@/lib/content/check/exercises";
-import { errorAt, type ContentIssue } from "@/lib/content/check/issue";
+import { errorAt, type ContentIssue } from "@/lib/content/issues/issue";
 import { lineOf } from "@/lib/content/mdx/elements";
 import { exercisesIn, type ExerciseParts } from "@/lib/content/mdx/exercise-parts";
-import type { MdxDocument } from "@/lib/content/read/lesson-document";
+import type { MdxDocument } from "@/lib/content/model/document";
 import { exerciseFiles, exerciseResult, type ExerciseResult } from "@/lib/contract/exercise";
 import { compile } from "@/lib/grader/compile";
 import { bundleExercises } from "@/lib/grader/publish/exercises";

@@ -1,10 +1,10 @@
 import path from "node:path";
 import { Worker } from "node:worker_threads";
-import { errorAt, type ContentIssue } from "@/lib/content/check/issue";
+import { errorAt, type ContentIssue } from "@/lib/content/issues/issue";
 import { disproof } from "@/lib/content/check/prediction-result";
 import { bundleModule } from "@/lib/content/files/load-module";
 import { lineOf } from "@/lib/content/mdx/elements";
-import { predictionsFile, type Prediction } from "@/lib/content/read/predictions";
+import { predictionsFile, type Prediction } from "@/lib/content/document/predictions";
 import { digest } from "@/lib/files";
 import { PassedBefore } from "../../../shared/checks/passed-before";
 import { matchesExactly } from "./output";

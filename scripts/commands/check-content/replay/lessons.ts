@@ -1,16 +1,17 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
-import type { ContentIssue } from "@/lib/content/check/issue";
+import type { ContentIssue } from "@/lib/content/issues/issue";
 import { checkPredictions } from "@/lib/content/check/predictions";
 import type { ContentFiles } from "@/lib/content/files/files";
-import { localeOfText } from "@/lib/content/read/text-file";
-import { readLessonText, type MdxDocument } from "@/lib/content/read/lesson-document";
-import { predictionsIn } from "@/lib/content/read/predictions";
+import { localeOfText } from "@/lib/content/files/text-file";
+import { readLessonText } from "@/lib/content/document/lesson-document";
+import type { MdxDocument } from "@/lib/content/model/document";
+import { predictionsIn } from "@/lib/content/document/predictions";
 import {
   predictionScripts,
   replayedCommands,
   type ReplayedCommand,
-} from "@/lib/content/read/replayed-commands";
+} from "@/lib/content/document/replayed-commands";
 import type { Mission } from "@/lib/contract/mission";
 import { digest } from "@/lib/files";
 import { buildCluster, ensureLabsBuilt, root } from "../../../shared/built-labs";

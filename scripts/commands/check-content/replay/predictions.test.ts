@@ -4,8 +4,8 @@ import path from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { memoryFiles } from "@/lib/content/files/files";
 import { loadModule } from "@/lib/content/files/load-module";
-import { parseMdxText } from "@/lib/content/read/lesson-document";
-import { predictionsIn } from "@/lib/content/read/predictions";
+import { parseMdxText } from "@/lib/content/document/lesson-document";
+import { predictionsIn } from "@/lib/content/document/predictions";
 import { FunctionProofs } from "./functions";
 import { replayLessons } from "./lessons";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { parseMdxText } from "@/lib/content/read/lesson-document";
-import { predictionScripts, replayedCommands } from "@/lib/content/read/replayed-commands";
+import { parseMdxText } from "@/lib/content/document/lesson-document";
+import { predictionScripts, replayedCommands } from "@/lib/content/document/replayed-commands";
 import { builtKit } from "../../../shared/cluster/built";
 import { matchesOutput } from "./output";
 import { replay } from "./replay";

@@ -1,6 +1,6 @@
-import { errorAt, type ContentIssue } from "@/lib/content/check/issue";
+import { errorAt, type ContentIssue } from "@/lib/content/issues/issue";
 import { disproof } from "@/lib/content/check/prediction-result";
-import type { ReplayedCommand } from "@/lib/content/read/replayed-commands";
+import type { ReplayedCommand } from "@/lib/content/document/replayed-commands";
 import { matchesOutput } from "./output";
 
 /** A shell on a cluster. */

@@ -1,8 +1,8 @@
 /** Plans and writes the lessons' files. An instructor's edits always stay. */
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
-import { manifestFile } from "@/lib/content/read/manifest";
-import { localeOfText } from "@/lib/content/read/text-file";
+import { manifestFile } from "@/lib/content/course/manifest";
+import { localeOfText } from "@/lib/content/files/text-file";
 import { locales, type Locale } from "@/lib/i18n/locales";
 import { findOwnCode } from "../mdx/own-code";
 import type { SiteCode } from "../mdx/site-code";

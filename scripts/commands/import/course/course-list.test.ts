@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { parseManifest } from "@/lib/content/read/manifest";
+import { parseManifest } from "@/lib/content/course/manifest";
 import { withOutline } from "./course-list";
 
 const pathOf = (id: string) => `${id === "f" ? "net" : "os"}/${id}`;

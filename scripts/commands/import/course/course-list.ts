@@ -1,6 +1,6 @@
 /** Writes an outline into the text of course.yaml. Its comments and all other fields stay. */
 import { isMap, isSeq, type Document, type YAMLMap } from "yaml";
-import { parseManifest } from "@/lib/content/read/manifest";
+import { parseManifest } from "@/lib/content/course/manifest";
 import type { Locale } from "@/lib/i18n/locales";
 import { editableYaml } from "@/lib/yaml/document";
 import { blockEntry, blockList, idOf } from "../../../shared/course/spell-out";

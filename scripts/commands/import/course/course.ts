@@ -1,12 +1,12 @@
 /** The course as it is before an import. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { formatIssues } from "@/lib/content/check/issue";
+import { formatIssues } from "@/lib/content/issues/issue";
 import { decodeText } from "@/lib/content/files/decode";
-import { languagesIn } from "@/lib/content/read/languages";
-import { manifestFile, parseManifest } from "@/lib/content/read/manifest";
-import { textFileNames } from "@/lib/content/read/text-file";
-import type { CourseManifest } from "@/lib/content/types";
+import { languagesIn } from "@/lib/content/course/languages";
+import { manifestFile, parseManifest } from "@/lib/content/course/manifest";
+import { textFileNames } from "@/lib/content/files/text-file";
+import type { CourseManifest } from "@/lib/content/model/types";
 import { decodeFile } from "@/lib/i18n/decode";
 import type { Locale } from "@/lib/i18n/locales";
 import { Refusal } from "../messages";

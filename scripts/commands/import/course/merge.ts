@@ -4,8 +4,8 @@
  */
 import { existsSync } from "node:fs";
 import path from "node:path";
-import { builtInModules } from "@/lib/content/built-in";
-import { writtenManifest } from "@/lib/content/read/manifest";
+import { builtInModules } from "@/lib/content/schema/built-in";
+import { writtenManifest } from "@/lib/content/course/manifest";
 import { locales, type Locale } from "@/lib/i18n/locales";
 import {
   byNaturalOrder,

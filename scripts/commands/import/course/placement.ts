@@ -1,7 +1,7 @@
 /** Gives each lesson its id, and each of its texts a language. */
 import { existsSync } from "node:fs";
 import path from "node:path";
-import { builtInLabs, builtInLessons } from "@/lib/content/built-in";
+import { builtInLabs, builtInLessons } from "@/lib/content/schema/built-in";
 import { importedFolder } from "@/lib/content/read/imported";
 import { locales, type Locale } from "@/lib/i18n/locales";
 import type { Skipped } from "../findings";

@@ -1,6 +1,6 @@
 /** Decides whether a note becomes an MDX lesson, and prepares its text for that. */
 import { splitFrontMatter } from "@/lib/content/files/front-matter";
-import type { Dialect } from "@/lib/content/markdown/dialects";
+import type { Dialect } from "@/lib/content/schema/dialects";
 import type { Skipped } from "../findings";
 import type { NoteFile } from "../source/page";
 import { entriesAt, parseData, type Settings } from "../source/settings";

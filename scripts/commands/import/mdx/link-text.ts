@@ -1,7 +1,7 @@
 /** Keeps the code of an MDX text that can work in a course, and takes the rest out. */
 import globals from "globals";
 import type { Nodes } from "mdast";
-import { findDefinitions } from "@/lib/content/bundle/pieces";
+import { findDefinitions } from "@/lib/content/mdx/javascript";
 import { splitFrontMatter } from "@/lib/content/files/front-matter";
 import { roleOfTag, siteModules, type Role } from "@/lib/content/markdown/site-components";
 import { findRoles } from "@/lib/content/markdown/site-elements";
@@ -13,7 +13,7 @@ import {
   type JsxElement,
 } from "@/lib/content/mdx/elements";
 import { componentDocs, type ComponentName } from "@/lib/content/schema/components";
-import { shortened } from "@/lib/content/check/shortened";
+import { shortened } from "@/lib/content/issues/shorten";
 import { applyEdits, lineAt, removal, spanOf, type Edit, type Span } from "./edits";
 import {
   Linking,

@@ -2,7 +2,7 @@
 import type { Root } from "mdast";
 import { visit } from "unist-util-visit";
 import { hides, meaningOf } from "@/lib/content/markdown/containers";
-import { createConcealmentTest } from "@/lib/content/mdx/concealment";
+import { createConcealmentTest } from "@/lib/content/html/concealment";
 import { isElement, propertyOf, type JsxElement } from "@/lib/content/mdx/elements";
 import { expressionOf, literalOf, type Expression } from "@/lib/content/mdx/literals";
 import { spanOf } from "./edits";

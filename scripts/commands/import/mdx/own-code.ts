@@ -2,11 +2,11 @@
 import type { Nodes } from "mdast";
 import { visit } from "unist-util-visit";
 import { splitFrontMatter } from "@/lib/content/files/front-matter";
-import { dialects } from "@/lib/content/markdown/dialects";
+import { dialects } from "@/lib/content/schema/dialects";
 import { siteModules } from "@/lib/content/markdown/site-components";
 import { isExpression, isJsx, type JsxElement } from "@/lib/content/mdx/elements";
 import { expressionOf, type Expression } from "@/lib/content/mdx/literals";
-import { parseTree } from "@/lib/content/read/parse-tree";
+import { parseTree } from "@/lib/content/markdown/parse-tree";
 
 export const isTextImport = (name: string): boolean => /^(?:\.\.?|@)\/.*\.mdx?$/.test(name);
 

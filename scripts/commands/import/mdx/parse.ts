@@ -1,6 +1,6 @@
 /** Parses the MDX of other tools, which accept some text that MDX itself does not. */
 import type { Root } from "mdast";
-import type { ContentIssue } from "@/lib/content/check/issue";
+import type { ContentIssue } from "@/lib/content/issues/issue";
 import { parseForgivingly } from "@/lib/content/mdx/syntax";
 import { parseMdx } from "@/lib/content/mdx/tree";
 import { replaceComments, replaceDirectives } from "../text/template";

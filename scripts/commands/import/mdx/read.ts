@@ -1,14 +1,14 @@
 /** Reads an MDX note as its lesson will be read, without running its code. */
 import type { Nodes, Root } from "mdast";
 import { visit } from "unist-util-visit";
-import { findDefinitions } from "@/lib/content/bundle/pieces";
-import type { Dialect } from "@/lib/content/markdown/dialects";
+import { findDefinitions } from "@/lib/content/mdx/javascript";
+import type { Dialect } from "@/lib/content/schema/dialects";
 import { noteReference, type Reference } from "@/lib/content/markdown/references";
 import { roleOfTag } from "@/lib/content/markdown/site-components";
 import { findRoles } from "@/lib/content/markdown/site-elements";
 import { isJsx, isScript, lineOf, propertyOf } from "@/lib/content/mdx/elements";
 import { literalOf } from "@/lib/content/mdx/literals";
-import { parseTree } from "@/lib/content/read/parse-tree";
+import { parseTree } from "@/lib/content/markdown/parse-tree";
 import { isSettings, type Settings } from "../source/settings";
 import { spanOf } from "./edits";
 import { parseNote } from "./parse";

@@ -1,9 +1,9 @@
 /** Rewrites the parts of a note that its own tool would have resolved, and that need none of its code. */
 import type { Code, Nodes, Root } from "mdast";
 import { visit } from "unist-util-visit";
-import { findDefinitions } from "@/lib/content/bundle/pieces";
+import { findDefinitions } from "@/lib/content/mdx/javascript";
 import { withoutMagicComments } from "@/lib/content/markdown/code-comments";
-import { hasExtension, type Dialect } from "@/lib/content/markdown/dialects";
+import { hasExtension, type Dialect } from "@/lib/content/schema/dialects";
 import { withEmoji } from "@/lib/content/markdown/emoji";
 import { isAsset } from "@/lib/content/bundle/module-files";
 import { isSiteModule, roleOfTag, type Role } from "@/lib/content/markdown/site-components";

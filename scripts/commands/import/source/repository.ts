@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, realpathSync, statSync } from "node:fs";
 import { homedir } from "node:os";
 import path from "node:path";
-import { manifestFile } from "@/lib/content/read/manifest";
+import { manifestFile } from "@/lib/content/course/manifest";
 import { guidesFolder } from "../../../shared/guides";
 import type { Skipped } from "../findings";
 import { noteExtension } from "./names";

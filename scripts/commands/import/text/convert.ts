@@ -8,7 +8,8 @@ import { darkOnly, lightOnly, lineBreaksComment } from "@/lib/content/markdown/f
 import type { Reference } from "@/lib/content/markdown/references";
 import { isEmbeddedFile, largestAttachment } from "@/lib/content/mdx/attachments";
 import { imageFile } from "@/lib/content/mdx/image";
-import { topSection, type Outline } from "@/lib/content/read/outline";
+import { topSection } from "@/lib/content/document/outline";
+import type { Outline } from "@/lib/content/model/document";
 import type { Unconverted } from "../findings";
 import { findUsedFields } from "../mdx/format";
 import { linkNote, type CodeContext } from "../mdx/link-note";

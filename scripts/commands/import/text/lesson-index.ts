@@ -2,7 +2,7 @@
 import { realpathSync } from "node:fs";
 import path from "node:path";
 import { decodeText } from "@/lib/content/files/decode";
-import { parseLessonText } from "@/lib/content/read/lesson-document";
+import { parseLessonText } from "@/lib/content/document/lesson-document";
 import type { Locale } from "@/lib/i18n/locales";
 import type { Course } from "../course/course";
 import type { PlacedLesson } from "../course/placement";

@@ -1,5 +1,5 @@
 /** The model that every tool's adapter returns. All paths are absolute. */
-import type { Dialect } from "@/lib/content/markdown/dialects";
+import type { Dialect } from "@/lib/content/schema/dialects";
 import type { Page } from "../source/page";
 import type { Repository } from "../source/repository";
 import type { Settings } from "../source/settings";

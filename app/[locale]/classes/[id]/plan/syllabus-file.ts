@@ -3,7 +3,7 @@
  * track's. The planner imports this file on demand, because the parser is large.
  */
 import { isAlias, isMap, isSeq, stringify } from "yaml";
-import { closestId } from "@/lib/content/check/suggest";
+import { closestId } from "@/lib/content/issues/suggest";
 import { decodeFile } from "@/lib/i18n/decode";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/class-syllabus";

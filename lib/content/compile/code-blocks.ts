@@ -1,0 +1,135 @@
+import type { RehypeShikiCoreOptions } from "@shikijs/rehype/core";
+import type { Element, ElementContent } from "hast";
+import type { Code, Root } from "mdast";
+import { hastToHtml } from "shiki/core";
+import { visit } from "unist-util-visit";
+import { parseCodeMeta, splitCodeInfo, type CodeMeta } from "../schema/code";
+import { languageLabel } from "./highlighter";
+import { parseTranscript, type TranscriptStep } from "../mdx/transcript";
+
+function infoOf({ lang, meta }: Code): { language: string; meta: string } {
+  const info = splitCodeInfo(`${lang ?? ""} ${meta ?? ""}`.trim());
+  return { ...info, language: info.language.toLowerCase() || "text" };
+}
+
+export function codeLanguagesIn(tree: Root): string[] {
+  const languages = new Set<string>();
+  visit(tree, "code", (node) => void languages.add(infoOf(node).language));
+  return [...languages];
+}
+
+/** Remark plugin: separates each code block's language from its options. */
+export function normalizeCode() {
+  return (tree: Root): void => {
+    visit(tree, "code", (node) => {
+      const { language, meta } = infoOf(node);
+      Object.assign(node, { lang: language, meta: meta || null });
+    });
+  };
+}
+
+/**
+ * The HTML of a code block has no inline styles (the page's policy allows none), one class a token kind, one element a
+ * line, and the data attributes on <pre> that CodeBlock reads.
+ */
+export const codeBlocks: RehypeShikiCoreOptions = {
+  theme: "reconcile",
+  addLanguageClass: false,
+  fallbackLanguage: "text",
+  // Without it, a line that takes half a second on a busy machine stays without its colours.
+  tokenizeTimeLimit: 0,
+  transformers: [
+    {
+      name: "reconcile",
+      span(node) {
+        const kind = /var\(--code-(?:token-)?([a-z-]+)\)/.exec(
+          String(node.properties.style ?? ""),
+        )?.[1];
+        delete node.properties.style;
+        if (kind && kind !== "foreground") node.properties.class = `tok-${kind}`;
+      },
+      line(node, line) {
+        if (meta(this.options.meta).marks.has(line)) node.properties["data-marked"] = "";
+      },
+      pre(node) {
+        const { title, firstLine, replay } = meta(this.options.meta);
+        const steps = this.options.lang === "console" ? parseTranscript(this.source) : [];
+        node.properties = {
+          "data-language": languageLabel(this.options.lang),
+          // A try-it makes Run buttons from it.
+          ...(this.options.lang === "bash" && { "data-source": this.source }),
+          ...(steps.length > 0 && { "data-copy": steps.map((step) => step.command).join("\n") }),
+          ...(replay && { "data-replay": replay }),
+          ...(title === null ? {} : { "data-title": title }),
+          ...(firstLine === null ? {} : { "data-numbered": String(firstLine) }),
+        };
+        markCommands(node, steps);
+        if (firstLine !== null) number(node, firstLine);
+        node.children = node.children.map((code) =>
+          code.type === "element" ? asHtml(code) : code,
+        );
+      },
+    },
+  ],
+};
+
+function meta(given: { __raw?: string } | undefined): CodeMeta {
+  return parseCodeMeta(given?.__raw ?? "");
+}
+
+/** `<code dangerouslySetInnerHTML={{ __html }} />`. Tokens are half of the course's elements, and a string is far cheaper to compile and to render. */
+function asHtml(code: Element): ElementContent {
+  const html = { type: "Literal", value: hastToHtml(code.children) } as const;
+  const key = { type: "Identifier", name: "__html" } as const;
+  const plain = { kind: "init", method: false, shorthand: false, computed: false } as const;
+  return {
+    type: "mdxJsxTextElement",
+    name: "code",
+    children: [],
+    attributes: [
+      {
+        type: "mdxJsxAttribute",
+        name: "dangerouslySetInnerHTML",
+        value: {
+          type: "mdxJsxAttributeValueExpression",
+          value: "",
+          data: {
+            estree: {
+              type: "Program",
+              sourceType: "module",
+              body: [
+                {
+                  type: "ExpressionStatement",
+                  expression: {
+                    type: "ObjectExpression",
+                    properties: [{ type: "Property", key, value: html, ...plain }],
+                  },
+                },
+              ],
+            },
+          },
+        },
+      },
+    ],
+  };
+}
+
+function linesOf(pre: Element): Element[] {
+  return pre.children
+    .flatMap((code) => (code.type === "element" ? code.children : []))
+    .filter((child) => child.type === "element");
+}
+
+function markCommands(pre: Element, steps: readonly TranscriptStep[]): void {
+  const lines = linesOf(pre);
+  for (const { line, command } of steps)
+    for (const element of lines.slice(line - 1, line - 1 + command.split("\n").length))
+      element.properties["data-command"] = "";
+}
+
+/** Numbers are attributes, drawn by the style sheet: they are neither selected nor copied. */
+function number(pre: Element, first: number): void {
+  linesOf(pre).forEach((line, index) => {
+    line.properties["data-line"] = String(first + index);
+  });
+}

@@ -1,0 +1,74 @@
+import { type BreakIt, breakItFiles } from "@/lib/contract/break-it";
+import type { LabManifest } from "@/lib/contract/lab";
+import type { ContentFiles } from "../files/files";
+import { reuse } from "../files/reuse";
+import type { CourseManifest } from "../model/types";
+import { findLabIds } from "@/lib/contract/lab-layout";
+
+/** What the lab build wrote of a lab, null when it was not built (or has no such id). */
+export function readBuiltLab(files: ContentFiles, id: string): Promise<LabManifest | null> {
+  return reuse(files, `lab ${id}`, async (files) => {
+    const text = await files.read(`build/labs/${id}/manifest.json`);
+    return text === null ? null : (JSON.parse(text) as LabManifest);
+  });
+}
+
+export interface LabWithExercise extends LabManifest {
+  readonly breakIt?: BreakIt;
+}
+
+/** A built lab, with its exercise "Break it" if it has one. */
+export async function readLabWithExercise(
+  files: ContentFiles,
+  id: string,
+): Promise<LabWithExercise | null> {
+  const lab = await readBuiltLab(files, id);
+  const text = await files.read(`build/labs/${id}/${breakItFiles.manifest}`);
+  return lab && text !== null ? { ...lab, breakIt: JSON.parse(text) as BreakIt } : lab;
+}
+
+/** Returns the file at which an issue of a whole lab is reported. A Vitest lab has no lab.ts. */
+export async function findMainFile(files: ContentFiles, id: string): Promise<string> {
+  const definition = `labs/${id}/lab.ts`;
+  const text = await files.read(definition);
+  return text === null ? `labs/${id}/README.md` : definition;
+}
+
+/** Ids of the labs that exist, built or not. */
+export async function listLabs(files: ContentFiles): Promise<ReadonlySet<string>> {
+  const all = await files.list("labs", 2);
+  // Only a folder with a solution and no other sign of its form needs a deeper look.
+  const folders = new Set(all.flatMap((file) => /^labs\/[^/]+(?=\/)/.exec(file) ?? []));
+  const unsure = [...folders].filter(
+    (folder) => !all.includes(`${folder}/lab.ts`) && !all.includes(`${folder}/tests.ts`),
+  );
+  const deeper = unsure.map(async (folder) => {
+    const solution = await files.list(`${folder}/solution`);
+    return solution.length > 0 ? files.list(folder) : [];
+  });
+  return new Set(findLabIds([...all, ...(await Promise.all(deeper)).flat()]));
+}
+
+/** Adds each lab that no lesson lists to the lessons that its lab.ts names, as the first release allowed. */
+export async function withLegacyLabs(
+  files: ContentFiles,
+  manifest: CourseManifest,
+  all: ReadonlySet<string>,
+): Promise<CourseManifest> {
+  const listed = manifest.modules.flatMap(({ lessons }) => lessons.flatMap(({ labs }) => labs));
+  const others = await Promise.all(
+    [...all].filter((id) => !listed.includes(id)).map((id) => readBuiltLab(files, id)),
+  );
+  const labsOf = (lesson: string) =>
+    others.flatMap((lab) => (lab?.lessons?.includes(lesson) ? [lab.id] : []));
+  return {
+    ...manifest,
+    modules: manifest.modules.map((module) => ({
+      ...module,
+      lessons: module.lessons.map((each) => ({
+        ...each,
+        labs: [...each.labs, ...labsOf(each.id)],
+      })),
+    })),
+  };
+}
