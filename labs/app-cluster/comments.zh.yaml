@@ -41,8 +41,8 @@
   zh: 阶段 2：生成运行单个进程的 Pod 模板。
 - en: Stage 3. Returns the Deployment, StatefulSet or Job for one process.
   zh: 阶段 3：为一个进程生成 Deployment、StatefulSet 或 Job。
-- en: Every stuck process waits for another stuck one, so following them has to lead into a cycle.
-  zh: 每个卡住的进程都在等另一个卡住的进程，所以顺着找下去一定会走进一个环。
+- en: Returns the names in one cycle. Every stuck process waits for another stuck one, so following their dependencies must lead into a cycle.
+  zh: 返回一个环上的进程名。每个卡住的进程都在等另一个卡住的进程，所以顺着依赖找下去一定会走进一个环。
 - en: A Job's template is immutable, so a new template needs a new Job.
   zh: Job 的模板不可修改，所以模板变了就需要一个新的 Job。
 - en: The server fills in defaults, so the live object never equals the manifest.

@@ -9,8 +9,8 @@
   zh: 每个节点最近一次的结论，以及下次检查的时间。
 - en: Reserve room for pods that are about to be scheduled.
   zh: 为即将被调度的 Pod 预留资源。
-- en: When many nodes fail at once, adding nodes probably won't fix the cause.
-  zh: 大量节点同时故障时，加节点多半解决不了问题。
+- en: Whether few enough nodes are unready for scaling to continue. When many nodes fail at once, adding nodes probably won't fix the cause.
+  zh: 未就绪的节点是否足够少，可以继续扩缩容。大量节点同时故障时，加节点多半解决不了问题。
 - en: Whether the scheduler has tried this pod and found no node.
   zh: 调度器是否已经尝试过这个 Pod，并且没找到节点。
 - en: Whether the pod's priority is too low to justify adding or keeping a node.

@@ -103,57 +103,57 @@
   zh: '@param path 值的字段路径，例如 `spec.replicas`；整个对象为 `""`'
 - en: "@param old the value before the update, or undefined if there was none"
   zh: "@param old 更新之前的值；原来没有时为 undefined"
-- en: Removes the fields that the schema does not know, at every depth, and returns their paths. Of an object of Kubernetes (`isResourceRoot`, or `x-kubernetes-embedded-resource` in the schema) apiVersion, kind and metadata always stay. After apiextensions-apiserver pkg/apiserver/schema/pruning/algorithm.go.
+- en: Removes the fields that are not in the schema, at every depth, and returns their paths (apiextensions-apiserver, pkg/apiserver/schema/pruning/algorithm.go). A Kubernetes object (`isResourceRoot`, or `x-kubernetes-embedded-resource` in the schema) always keeps its apiVersion, kind and metadata.
   zh: 删除各个层级上 schema 不认识的字段，并返回它们的路径。对于 Kubernetes 对象（`isResourceRoot`，或者 schema 里标了 `x-kubernetes-embedded-resource`），apiVersion、kind 和 metadata 总是保留。参照 apiextensions-apiserver 的 pkg/apiserver/schema/pruning/algorithm.go。
 - en: Upstream never reports a top-level apiVersion, kind or metadata as unknown, even when it removes them.
   zh: 上游即使删除了顶层的 apiVersion、kind 或 metadata，也不会把它们报告为未知字段。
-- en: A list that keeps unknown fields keeps those of its items.
+- en: If a list preserves unknown fields, its items preserve them too.
   zh: 列表如果保留未知字段，它的元素也同样保留。
-- en: Removes null from fields that may not be null and have no default. After apiextensions-apiserver pkg/apiserver/schema/defaulting/prunenulls.go.
+- en: Removes the fields that are null although they are not nullable and have no default (apiextensions-apiserver, pkg/apiserver/schema/defaulting/prunenulls.go).
   zh: 删除那些不允许为 null、又没有默认值的 null 字段。参照 apiextensions-apiserver 的 pkg/apiserver/schema/defaulting/prunenulls.go。
-- en: Fills in what is missing, or null where null is no value. After pkg/apiserver/schema/defaulting/algorithm.go.
+- en: Applies defaults to the fields that are missing, or that are null but not nullable (pkg/apiserver/schema/defaulting/algorithm.go).
   zh: 为缺失的字段，以及不允许为 null 却是 null 的字段填入默认值。参照 pkg/apiserver/schema/defaulting/algorithm.go。
-- en: There is a default for it, and nothing that speaks against it.
+- en: "Whether the value needs its default: the schema has one, and the value is missing, or null but not nullable."
   zh: 这个位置有默认值，而且目前没有有效的值。
-- en: A default of null is none.
+- en: A default of null counts as no default.
   zh: 默认值为 null 等于没有默认值。
-- en: "What the schema finds wrong with a value. What an update leaves as it was (`old`) is not looked at: a stricter schema does not lock old objects. After kube-openapi pkg/validation/validate and apiextensions-apiserver pkg/apiserver/validation/ratcheting.go."
+- en: Returns the value's validation errors (kube-openapi, pkg/validation/validate). A value that equals `old` is skipped, so that existing objects can still be updated after the schema becomes stricter. This is called ratcheting (apiextensions-apiserver, pkg/apiserver/validation/ratcheting.go).
   zh: 返回这个值不符合 schema 的地方。更新时没有变化的部分（与 `old` 相同）不做检查，所以 schema 变严格不会把旧对象锁死。参照 kube-openapi 的 pkg/validation/validate 和 apiextensions-apiserver 的 pkg/apiserver/validation/ratcheting.go。
-- en: "The item of the old list that this one comes from: only lists with keys can tell."
+- en: Finds the previous version of this item in the old list. That is possible only in a list with map keys.
   zh: 返回这个元素在旧列表里对应的元素。只有带 key 的列表才能对应上。
-- en: Where a schema stands, and what is said if it has no type.
+- en: The error message for a missing `type`, by the schema's position.
   zh: schema 所在的位置，以及它在该位置缺少 type 时的报错信息。
-- en: Why a schema is not structural. Only a structural one says for every field whether it is known, and so can be pruned and defaulted by. After apiextensions-apiserver pkg/apiserver/schema/validation.go and complete.go; the rules on metadata and embedded resources are in labs/crd/definition.
+- en: Returns the reasons why a schema is not structural (apiextensions-apiserver, pkg/apiserver/schema/validation.go and complete.go). Pruning and defaulting need a structural schema, because only that says for every field whether it is known. The rules for metadata and embedded resources are in labs/crd/definition.
   zh: 返回 schema 不满足结构化要求的原因。只有结构化的 schema 才能确定每个字段是否已知，从而用于裁剪和填默认值。参照 apiextensions-apiserver 的 pkg/apiserver/schema/validation.go 和 complete.go；关于 metadata 和内嵌资源的规则在 labs/crd/definition 里。
-- en: What stands in allOf, anyOf, oneOf or not may say which values are valid, and nothing else.
-  zh: allOf、anyOf、oneOf 和 not 里只能规定哪些值有效，不能有别的内容。
-- en: Fields and items that a branch names, and the schema around it does not.
+- en: A schema inside allOf, anyOf, oneOf or not may only restrict values. This reports the keywords in it that define structure.
+  zh: allOf、anyOf、oneOf 和 not 里的 schema 只能限制取值。这个函数报告其中定义了结构的关键字。
+- en: Reports the fields and items that a branch mentions but the enclosing schema does not define.
   zh: 找出分支里提到、而外层 schema 没有声明的字段和元素。
-- en: The versions of which objects may lie in etcd, once a definition with these versions is accepted.
-  zh: 接受了包含这些版本的定义之后，etcd 里可能存有哪些版本的对象。
-- en: "Why `status.storedVersions` and `spec.versions` do not go together: of what lies in etcd, every version must still be known. After apiextensions-apiserver pkg/apis/apiextensions/validation, ValidateCustomResourceDefinitionStoredVersions."
+- en: Returns the new `status.storedVersions` after the CRD's versions change. It lists every version in which etcd may hold objects.
+  zh: 返回 CRD 的版本变化之后新的 `status.storedVersions`，它列出 etcd 里的对象可能属于的所有版本。
+- en: Validates `status.storedVersions` against `spec.versions`. Every version that etcd may hold must still be defined (apiextensions-apiserver, pkg/apis/apiextensions/validation, ValidateCustomResourceDefinitionStoredVersions).
   zh: 返回 `status.storedVersions` 和 `spec.versions` 不一致的地方：etcd 里可能存在的每个版本都必须仍然有定义。参照 apiextensions-apiserver 的 pkg/apis/apiextensions/validation，ValidateCustomResourceDefinitionStoredVersions。
-- en: "Brings objects from one version of their kind to another: as they are, or through the webhook that the definition names. After apiextensions-apiserver pkg/apiserver/conversion."
+- en: Converts objects to another version of their kind (apiextensions-apiserver, pkg/apiserver/conversion). It calls the CRD's conversion webhook if there is one, and otherwise changes only `apiVersion`.
   zh: 把对象从一个版本转换成另一个版本：要么内容保持不变，要么调用定义里指定的 webhook。参照 apiextensions-apiserver 的 pkg/apiserver/conversion。
-- en: "@param version one of the definition's, such as `v1`"
+- en: "@param version the name of one of the CRD's versions, such as `v1`"
   zh: "@param version 定义里的某个版本，例如 `v1`"
-- en: "What a webhook has made of an object, with the object's own metadata: only labels and annotations are the webhook's to change."
-  zh: 返回 webhook 转换后的对象，但沿用原对象的 metadata：webhook 只能修改标签和注解。
-- en: A new object begins with generation 1, and without a status if that has a subresource of its own. After apiextensions-apiserver pkg/registry/customresource/strategy.go.
+- en: Validates the webhook's result, and restores the original metadata. A webhook may change only the labels and annotations in it.
+  zh: 校验 webhook 的转换结果，并恢复原对象的 metadata：其中只有标签和注解允许 webhook 修改。
+- en: Sets a new object's generation to 1. With the status subresource, it also removes the status (apiextensions-apiserver, pkg/registry/customresource/strategy.go).
   zh: 新对象的 generation 从 1 开始。如果 status 是独立的子资源，新对象不带 status。参照 apiextensions-apiserver 的 pkg/registry/customresource/strategy.go。
-- en: Every change outside of metadata is a new generation. With the subresource, the status stays as it was.
+- en: Increments the generation if anything outside `metadata` has changed. With the status subresource, it first restores the old status.
   zh: metadata 之外的任何改动都会产生新的 generation。启用了子资源时，status 保持原样。
-- en: Through the subresource only the status changes, and the generation never does. After status_strategy.go.
+- en: An update of the status subresource changes only the status, and never the generation (status_strategy.go).
   zh: 通过子资源只能修改 status，generation 永远不变。参照 status_strategy.go。
-- en: Which version the client has seen is the storage's business.
+- en: Keep the client's resourceVersion, because the storage needs it to detect a conflict.
   zh: 保留客户端发来的版本号，是否冲突交给存储层判断。
-- en: What happens to an object between a client and etcd. Each schema applies to objects of its own version, so the order matters. After apiextensions-apiserver pkg/apiserver/customresource_handler.go.
+- en: Converts objects on their way between a client and etcd (apiextensions-apiserver, pkg/apiserver/customresource_handler.go). A schema applies only to objects of its own version, so the order of conversion, pruning and defaulting matters.
   zh: 对象在客户端和 etcd 之间要经过的处理。每个 schema 只适用于自己那个版本的对象，所以顺序很重要。参照 apiextensions-apiserver 的 pkg/apiserver/customresource_handler.go。
-- en: Tidies up what a client has sent, in place. Returns the paths of fields that no schema knows.
-  zh: 原地整理客户端发来的对象。返回 schema 不认识的字段的路径。
-- en: "The object as it goes to etcd: in the storage version."
+- en: Prunes a client's object and applies its defaults, in place. Returns the paths of the unknown fields that it removed.
+  zh: 原地裁剪客户端发来的对象，并填入默认值。返回被删除的未知字段的路径。
+- en: Returns the object in the storage version, ready to be written to etcd.
   zh: 返回要写入 etcd 的对象，也就是转换成存储版本之后的对象。
-- en: Objects from etcd, as clients of a version see them. Defaults are those of the version in which an object was stored.
+- en: Converts objects from etcd to the version that a client requested. Defaults come from the version in which each object was stored.
   zh: 把 etcd 里的对象转换成某个版本的客户端看到的样子。默认值取自对象存储时的那个版本。
-- en: Takes away what may not be there.
-  zh: 删除未知字段和不允许的 null。
+- en: Removes unknown fields and invalid nulls. Returns the paths of the unknown fields.
+  zh: 删除未知字段和不允许的 null。返回未知字段的路径。

@@ -77,30 +77,30 @@
   zh: 回答关于集群区域的问题（CoreDNS，plugin/kubernetes）。
 - en: Answers a question about the cluster's zone (CoreDNS, plugin/kubernetes). SRV and PTR records and IPv6 addresses are left out.
   zh: 回答关于集群区域的问题（CoreDNS，plugin/kubernetes）。省略了 SRV、PTR 记录和 IPv6 地址。
-- en: An alias stands for all types of its name.
-  zh: 别名适用于这个名字的所有类型。
-- en: Before the first list, a name that is missing from the caches may well exist.
+- en: A CNAME record answers a query of any type.
+  zh: CNAME 记录可以回答任何类型的查询。
+- en: Until the caches have synced, a name that is missing from them may still exist.
   zh: 第一次 list 完成之前，缓存里没有的名字完全可能存在。
 - en: The records of all types that a name has, or `undefined` if the name does not exist.
   zh: 一个名字的所有类型的记录；名字不存在时返回 `undefined`。
 - en: The addresses of a Service's ready endpoints, or of those that have this hostname.
   zh: Service 的就绪端点的地址；给出主机名时，只取主机名相符的端点。
-- en: An endpoint that moves between slices is in both for a while.
-  zh: 端点在 EndpointSlice 之间迁移时，会暂时同时出现在两边。
-- en: Looks a name up. After a timeout, glibc would still try the name as it is; this gives up.
+- en: A set removes duplicates, because an endpoint that moves between slices is in both for a while.
+  zh: 用集合去重，因为端点在 EndpointSlice 之间迁移时，会暂时同时出现在两边。
+- en: Looks up a name. It gives up after a timeout, whereas glibc would still try the name without a search domain.
   zh: 解析一个名字。超时之后 glibc 还会按原样再试一次，这里直接放弃。
-- en: This candidate may exist, so the lookup can no longer say that the name does not.
-  zh: 这个候选可能是存在的，所以不能再断定名字不存在。
-- en: Asks the servers in turn until one knows. A negative response is final.
-  zh: 依次询问各台服务器，直到有一台知道答案。否定响应就是最终结果。
+- en: After a SERVFAIL, this candidate may exist, so the lookup can no longer report "not-found".
+  zh: 收到 SERVFAIL 说明这个候选可能存在，所以不能再报告 "not-found"。
+- en: Queries the servers in turn until one gives a response other than SERVFAIL. A negative response is final too.
+  zh: 依次询问各台服务器，直到有一台给出 SERVFAIL 以外的响应。否定响应也是最终结果。
 - en: In ms, on the cache's clock.
   zh: 以缓存的时钟为准，单位是 ms。
 - en: A cache in front of a name server (CoreDNS, plugin/cache). It has no capacity and no prefetching.
   zh: 放在 DNS 服务器前面的缓存（CoreDNS，plugin/cache）。没有容量上限，也不做预取。
-- en: With the full TTL, a cache further down would keep the response for a second lifetime.
-  zh: 如果返回完整的 TTL，下一层缓存就会把响应再保留一个有效期。
-- en: The client doesn't wait, because a server that is down would cost it a timeout.
-  zh: 不让客户端等待，否则服务器故障时，它每次都要等到超时。
+- en: Return only the remaining TTL. With the full TTL, a downstream cache would keep the response after it has expired here.
+  zh: 只返回剩余的 TTL。如果返回完整的 TTL，响应在这里过期之后，下一层缓存还会继续使用它。
+- en: Serve the stale entry and refresh it in the background. If the server is down, waiting would cost the client a timeout.
+  zh: 先返回过期的条目，再在后台刷新。否则服务器故障时，客户端每次都要等到超时。
 - en: The data of a name, by type.
   zh: 一个名字的数据，按类型分组。
 - en: Builds all names of one Service as a zone file would list them. The Service's own name has the key "".

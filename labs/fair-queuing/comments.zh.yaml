@@ -15,8 +15,8 @@
   zh: 一个优先级及其运行时状态。
 - en: The schema, priority level and flow that a request is assigned to.
   zh: 请求所属的 FlowSchema、优先级和流。
-- en: "`service-accounts/alice`"
-  zh: "`service-accounts/alice`"
+- en: The schema's name and the flow distinguisher, such as `service-accounts/alice`.
+  zh: FlowSchema 的名字加上流的区分值，例如 `service-accounts/alice`。
 - en: Starts with a new cluster's default configuration.
   zh: 以新集群的默认配置开始。
 - en: Applies a new configuration. Invalid objects are ignored, and the mandatory ones are always present. If a level is removed, the requests already in it still run to completion.
@@ -181,73 +181,73 @@
   zh: 阶段 2：一个流可以使用的队列，即从 0 到 `queues` - 1 中取 `handSize` 个不同的数。哈希相同，结果总是相同。
 - en: Whether a schema's rules describe this request (util/flowcontrol/rule.go).
   zh: FlowSchema 的规则是否匹配这个请求（util/flowcontrol/rule.go）。
-- en: "The schema that decides about a request: of those that match, the one with the lowest precedence; of equal ones, the first by name."
+- en: Returns the matching FlowSchema with the lowest `matchingPrecedence`. A tie goes to the first by name.
   zh: 返回适用于这个请求的 FlowSchema：在匹配的里面取 precedence 最小的，相同则取名字靠前的。
-- en: What tells this request's flow from the others of its schema (computeFlowDistinguisher).
+- en: Returns the user name or namespace that separates this request's flow from the schema's other flows (computeFlowDistinguisher).
   zh: 返回用来区分这个请求的流和同一 FlowSchema 下其他流的值（computeFlowDistinguisher）。
 - en: '`["*"]` stands for every value.'
   zh: '`["*"]` 表示任意值。'
-- en: "Deals a flow its hand of queues (util/shufflesharding). The hash is read as a number whose digits have ever smaller bases: each digit picks one of the cards that are still in the deck. So every hand is equally likely, and the same hash always gets the same one."
-  zh: 给一个流发一手队列（util/shufflesharding）。把哈希值看成一个各位进制逐位减小的数，每一位从剩下的牌里挑出一张。这样每种组合的概率都相同，而且同一个哈希值总是得到同一手。
-- en: How long a request is expected to take, in ms. What it really took is settled when it has ended.
+- en: Chooses a flow's queues, like dealing a hand from a deck of cards (util/shufflesharding). Each step divides the hash by the number of cards left, and the remainder picks one. So every hand is equally likely, and the same hash always gets the same hand.
+  zh: 像发牌一样给一个流选出一手队列（util/shufflesharding）。每一步用哈希值除以剩余的牌数，按余数挑出一张。这样每种组合的概率都相同，而且同一个哈希值总是得到同一手。
+- en: How long a request is expected to take, in ms. When it ends, its queue's `nextDispatchR` is corrected with the actual time.
   zh: 一个请求的预计耗时，单位毫秒。请求结束后再按实际耗时修正。
-- en: What R was when the request came.
-  zh: 请求到达时 R 的值。
-- en: A queue, and what its requests use of the server.
+- en: The value of the progress meter R (see `#currentR`) when the request arrived.
+  zh: 请求到达时进度计 R（见 `#currentR`）的值。
+- en: A queue, with its waiting requests and the seats that its other requests hold.
   zh: 一个队列，以及它的请求占用了多少服务端资源。
-- en: What R will be when the next request of this queue is due.
+- en: The value of the progress meter R at which this queue's next request is due.
   zh: 轮到这个队列的下一个请求时，R 应该是多少。
-- en: "The seats of one priority level, and the queues in which requests wait for them: fairqueuing/queueset/queueset.go. Left out are metrics, changes of the number of queues, and the winding back of R: a double does not overflow."
+- en: The seats of one priority level, and the queues in which requests wait for them (fairqueuing/queueset/queueset.go). It omits metrics and changes to the number of queues. It also never winds R back, because a floating-point number does not overflow here.
   zh: 一个优先级的席位，以及请求等待席位的那些队列（fairqueuing/queueset/queueset.go）。没有实现指标、队列数量的调整和 R 的回绕，因为双精度浮点数不会溢出。
 - en: Seats that requests occupy.
   zh: 请求正占用的席位数。
-- en: Queues with requests that wait or are carried out.
+- en: The queues that have waiting or executing requests.
   zh: 有请求在等待或正在执行的队列。
-- en: "The progress meter: the seat-milliseconds that a queue has been entitled to since the start, if it was never empty."
-  zh: 进度计：一个从未空过的队列，从开始到现在应得的“席位·毫秒”数。
-- en: The queue that was served last. After it, its neighbour is looked at first.
+- en: "The progress meter R: the work, in seat-milliseconds, that a queue would have been entitled to if it had been active since the start."
+  zh: 进度计 R：一个从开始就一直活跃的队列，到现在应得的工作量，单位是“席位·毫秒”。
+- en: The index of the queue that was served last. The next search starts after it (round robin).
   zh: 上一次被服务的队列。下一次从它后面那个队列开始查找。
-- en: Carries a request out as soon as there are seats for it, or rejects it. Whatever `execute` throws is passed on.
+- en: Executes a request as soon as there are seats for it, or rejects it. An exception from `execute` is rethrown.
   zh: 一有席位就执行请求，否则拒绝它。`execute` 抛出的错误会原样传出。
-- en: Of the flow's hand, the queue with the least work waiting. Where the search begins changes, so that no queue is preferred.
+- en: Returns the queue in the flow's hand that has the least work waiting. The search's starting point rotates, so that ties do not always go to the same queue.
   zh: 在这个流的一手队列里，选出等待工作量最少的。查找的起点每次都不同，以免偏向某个队列。
 - en: Resolves to true when the request has its seats, and to false when it has waited too long.
   zh: 请求得到席位时返回 true，等待超时则返回 false。
-- en: An idle queue has saved up nothing, and owes nothing.
-  zh: 空闲的队列既没有积攒额度，也没有欠账。
-- en: Gives out seats for as long as the request whose turn it is has enough of them. Nobody overtakes it.
+- en: A queue that was idle starts at the current R, with no credit or debt from the past.
+  zh: 此前空闲的队列从当前的 R 开始，既没有积攒的额度，也没有欠账。
+- en: Dispatches requests until the next one does not fit. Smaller requests may not overtake that one.
   zh: 只要轮到的请求有足够的席位，就继续分配。任何请求都不能插到它前面。
-- en: The queue whose first request would be done first if every queue had the same part of the server to itself.
+- en: Returns the index of the queue whose first request would finish first if every active queue had an equal share of the seats.
   zh: 假设每个队列都独占相同份额的服务端，返回队首请求最先完成的那个队列。
-- en: The client has its answer, but the work goes on.
-  zh: 客户端已经收到响应，但相关工作还在继续。
-- en: What asks for more seats than there are is carried out alone.
+- en: The response is ready, but the request keeps its seats during the remaining work, such as notifying watchers.
+  zh: 响应已经就绪，但在完成剩余工作（比如通知 watcher）之前，请求仍然占着席位。
+- en: A request that needs more seats than the limit runs only when no other request is executing.
   zh: 需要的席位比总数还多的请求，要单独执行。
-- en: "Moves R on: the seats that have been at work since the last time, divided by the queues that wanted them. Comes before every change."
+- en: Advances R by the seat-milliseconds since the last call, divided by the number of active queues. Call it before every change of state.
   zh: 推进 R：用上次以来投入工作的席位，除以需要席位的队列数。每次状态变化之前都要调用。
-- en: "A queue that used less than its part cannot save the rest for later: no request is due before it came (boundNextDispatchLocked)."
+- en: Makes sure that no request is due before it arrived, so that a queue cannot save its unused share for later (boundNextDispatchLocked).
   zh: 没用完份额的队列不能把剩余的攒到以后：请求的调度时刻不能早于它到达的时刻（boundNextDispatchLocked）。
-- en: In seat-milliseconds.
-  zh: 单位是“席位·毫秒”。
+- en: Returns a request's estimated work, in seat-milliseconds.
+  zh: 返回一个请求的预计工作量，单位是“席位·毫秒”。
 - en: How many seats a level's requests asked for in the last period, whether they got them or had to wait.
   zh: 上一个周期里，一个优先级的请求需要多少席位，包括已得到的和还在等待的。
 - en: Divides the server's seats by shares (finishQueueSetReconfigsLocked of apf_controller.go). All numbers are rounded as upstream rounds them.
   zh: 按份额划分服务端的席位（apf_controller.go 的 finishQueueSetReconfigsLocked）。所有数字的取整方式都和上游一致。
-- en: A level gets back what it asked for, up to its own seats, before others may borrow any (updateBorrowingLocked).
+- en: Returns a level's claim on the seats. The level gets the seats that it needed, up to its nominal limit, before other levels may borrow any (updateBorrowingLocked).
   zh: 一个优先级先拿回自己需要的席位（最多到自己的名义份额），别的优先级才能借用（updateBorrowingLocked）。
-- en: "Divides seats in proportion to the targets, within the bounds: every claim gets the same multiple of its target, unless a bound stops it (conc_alloc.go). Undefined if the bounds do not allow this total."
+- en: Divides `total` seats in proportion to the targets. Every claim gets the same multiple of its target, limited to its bounds (conc_alloc.go). Returns undefined if the bounds do not allow this total.
   zh: 在上下限之内，按目标值的比例分配席位：每一方得到的都是其目标值的同一个倍数，除非碰到上下限（conc_alloc.go）。上下限凑不出这个总数时返回 undefined。
-- en: The sum grows with the proportion, in a straight line from one of these edges to the next.
-  zh: 总数随倍数增长，在相邻两个转折点之间是线性的。
-- en: "A level that wants nothing still counts for a little, as upstream has it: so the seats that nobody wants go somewhere."
+- en: An edge is a proportion at which a claim reaches one of its bounds. Between two edges, the sum of the seats grows linearly, so the right proportion can be interpolated.
+  zh: 转折点是某一方恰好碰到上限或下限时的倍数。在相邻两个转折点之间，席位总数线性增长，所以可以用插值求出所需的倍数。
+- en: Raises a target of 0 to a small positive number, as Kubernetes does, so that spare seats are assigned even if no level needs them.
   zh: 和上游一样，没有需求的优先级也按一个很小的值计算，这样没人要的席位也有去处。
-- en: "A quarter of the time that a request has: a client that still waits for its answer gets one."
-  zh: 请求总时限的四分之一，这样客户端收到答复时还没有放弃等待。
-- en: Lets each request in when its priority level has room for it (server/filters/priority-and-fairness.go). Schema and level are named by their UID, since the names that an administrator chose are nobody's business.
+- en: How long a request may wait in a queue, in ms. It is a quarter of the request timeout, so the client gets a response before it gives up.
+  zh: 请求最多可以排队多久，单位毫秒。它是请求总时限的四分之一，这样客户端收到响应时还没有放弃等待。
+- en: Admits each request when its priority level has seats for it (server/filters/priority-and-fairness.go). The response headers identify the schema and the level by UID, because the names that an administrator chose may be sensitive.
   zh: 请求所属的优先级有空位时才放行（server/filters/priority-and-fairness.go）。响应里用 UID 标识 FlowSchema 和优先级，以免泄露管理员起的名字。
-- en: A watch needs seats until it has begun; exec and the like never do.
+- en: A watch needs seats only until it has started. Other long-running requests, such as exec, need none.
   zh: watch 只在建立阶段需要席位，exec 之类的请求完全不需要。
-- en: Plain text, since a full server has no time to encode an object.
+- en: The response is plain text, so that an overloaded server spends no time on encoding an object.
   zh: 使用纯文本，因为满载的服务端没有余力去编码一个对象。
 - en: Stage 1. Whether one of the schema's rules describes this request.
   zh: 阶段 1。FlowSchema 里是否有规则匹配这个请求。

@@ -113,10 +113,10 @@
   zh: 先检查授权，路由的 status 才不会泄露别的命名空间的情况。
 - en: An invalid backend stays. Without it, its requests would go to another backend or route.
   zh: 无效的后端也要保留，否则它的请求会落到别的后端或路由上。
-- en: The proxy comes first. A status must not promise more than it does, nor delay a revocation.
-  zh: 先配置代理：status 不能抢先承诺，也不能耽误授权的撤销。
-- en: Two controllers that compared whole lists would reorder each other's entries forever.
-  zh: 两个控制器如果都比较整个列表，就会无休止地调换对方条目的顺序。
+- en: Program the proxy first. A status must not report a route that the proxy lacks, and a failed status write must not delay a revocation.
+  zh: 先配置代理：status 不能报告代理里还没有的路由，写 status 失败也不能耽误授权的撤销。
+- en: Compare only this controller's entries. Two controllers that compared whole lists would reorder each other's entries forever.
+  zh: 只比较这个控制器自己的条目。两个控制器如果都比较整个列表，就会无休止地调换对方条目的顺序。
 - en: The criteria in their order. The smaller value wins.
   zh: 按先后排列的各项标准，值小的胜出。
 - en: The result for each number of checks that a listener passes.

@@ -117,25 +117,25 @@
   zh: 按需求的顺序返回每个需求得到的设备；不存在满足全部需求的组合时返回 undefined。
 - en: A driver replaces a pool's slices one at a time, so old and new ones can exist together.
   zh: 驱动逐个替换资源池的 slice，所以新旧 slice 可能同时存在。
-- en: The earlier choices agree with each other, so one of them speaks for all.
+- en: The earlier choices all have the same value, so comparing with one of them is enough.
   zh: 先前的选择彼此一致，所以任取一个来比较即可。
 - en: A depth-first search, like allocateOne in k8s.io/dynamic-resource-allocation/structured.
   zh: 深度优先搜索，对应 k8s.io/dynamic-resource-allocation/structured 里的 allocateOne。
 - en: A demand takes its devices in the list's order, so that no set is tried twice.
   zh: 同一个需求按列表顺序取设备，这样同一个组合不会被试两次。
-- en: An entry counts until the cache has reached the version `until` of its claim.
+- en: An entry applies until the cached claim's resourceVersion reaches `until`.
   zh: 在缓存里的 claim 达到版本 `until` 之前，这条记录一直有效。
-- en: A gang that waits holds nothing, so nobody can be waiting for it.
-  zh: 等待中的 gang 什么也不占，所以不会有谁在等它。
+- en: An incomplete gang releases its reservations, so two gangs can never block each other.
+  zh: 凑不齐的 gang 会释放预留的资源，所以两个 gang 不会互相卡住。
 - en: "One of many good designs: teams may borrow idle GPUs, and lose them when the owner needs them. Kueue's cohorts work in a similar way. Inference goes first, and may preempt any small training job."
   zh: 好方案有很多，这是其中之一：团队可以借用空闲的 GPU，主人要用时再被收回。Kueue 的 cohort 也是类似的思路。推理作业最优先，可以抢占任何小型训练作业。
 - en: The actions of one call, and the state of the cluster after them.
   zh: 一次调用里的动作，以及执行这些动作之后的集群状态。
 - en: Starts the job if it fits, if necessary after preempting jobs that `mayPreempt` accepts.
   zh: 放得下就启动这个作业；必要时先抢占 `mayPreempt` 允许的作业。
-- en: Frees room for one pod after another. If some pod finds none, it preempts nothing.
+- en: Makes room for the job's pods, one at a time. If any pod finds no room, nothing is preempted.
   zh: 逐个为 Pod 腾出位置。只要有一个 Pod 腾不出位置，就什么都不抢占。
-- en: The node on which room for a pod costs the least work, and the jobs to preempt there.
+- en: Returns the node on which making room for a pod loses the least work, and the jobs to preempt there.
   zh: 为一个 Pod 腾位置时损失最小的节点，以及要在那里抢占的作业。
 - en: Builds the pools in one pass. A newer generation replaces what a pool has collected.
   zh: 一趟遍历建好所有资源池。遇到更新的一代，就丢掉这个池之前收集的设备。

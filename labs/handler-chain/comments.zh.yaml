@@ -51,65 +51,63 @@
   zh: 阶段 4：请求超过 `ms` 毫秒时返回 504，长时间运行的请求除外。
 - en: "Verbs that old clients put into the path: `/api/v1/watch/pods`."
   zh: 旧客户端会写进路径里的动词，例如 `/api/v1/watch/pods`。
-- en: Below `/namespaces/<name>/` these are sub-resources of the namespace, not resources in it.
+- en: After `/namespaces/<name>/`, these segments are subresources of the Namespace itself, not resources inside it.
   zh: 在 `/namespaces/<name>/` 之下，这些是命名空间的子资源，而不是命名空间里的资源。
-- en: "What method and path of a request mean: k8s.io/apiserver/pkg/endpoints/request/requestinfo.go."
+- en: Parses a request's method and path into its verb, resource, namespace and name (k8s.io/apiserver/pkg/endpoints/request/requestinfo.go).
   zh: 解析请求的方法和路径的含义（k8s.io/apiserver/pkg/endpoints/request/requestinfo.go）。
-- en: "Group, version, resource: with less it is a question about the API itself."
-  zh: 需要组、版本和资源三段。不足三段的请求问的是 API 本身。
-- en: What a proxy is asked for is the path of somebody else.
+- en: A resource request has a group, a version and a resource. A shorter path is a discovery request.
+  zh: 资源请求有组、版本和资源三段。更短的路径是 API 发现请求。
+- en: With the verb "proxy", the rest of the path belongs to the target, so it is not a subresource.
   zh: 代理请求的剩余部分是目标服务的路径，不是子资源。
-- en: A verb in the path is no "get", and takes no selectors.
-  zh: 写在路径里的动词不是 "get"，也不带选择器。
-- en: "A list of one: whoever may get an object by name may also list it by a field selector that selects nothing else."
-  zh: 只含一个对象的 list：能按名字 get 某个对象的人，也可以用只选中它的字段选择器来 list。
-- en: "Finds out who is asking (endpoints/filters/authentication.go). A request that shows no credentials, or wrong ones, ends here with 401. The credentials go no further: no webhook or aggregated server behind this one shall see them."
+- en: A GET or DELETE without a name applies to a collection. A verb from the path, such as `/watch/`, skips this step and gets no selectors.
+  zh: 不带名字的 GET 或 DELETE 针对的是整个集合。写在路径里的动词（比如 `/watch/`）跳过这一步，也不带选择器。
+- en: Returns the name that a field selector requires, or "". This lets a user whose permission is limited to one name list or watch that object.
+  zh: 返回字段选择器所要求的名字，没有则返回 ""。这样，权限只限于某个名字的用户也能 list 或 watch 那个对象。
+- en: Identifies the request's user (endpoints/filters/authentication.go). If authentication fails, the response is 401. Otherwise the Authorization header is removed, so that no webhook or aggregated server sees the credentials.
   zh: 确认请求者的身份（endpoints/filters/authentication.go）。没有凭据或凭据错误的请求到此为止，返回 401。凭据不再往后传，以免后面的 webhook 或聚合 API Server 看到。
-- en: Asks whether the user may do this (endpoints/filters/authorization.go). No opinion is a no.
+- en: Asks the authorizer whether the user may make this request (endpoints/filters/authorization.go). Any decision other than Allow, including NoOpinion, gives a 403.
   zh: 询问用户是否有权这样做（endpoints/filters/authorization.go）。“没有意见”按拒绝处理。
-- en: "The 403 in upstream's words: handlers/responsewriters/errors.go."
+- en: Builds the 403 error, with the same message as Kubernetes (handlers/responsewriters/errors.go).
   zh: 措辞与上游一致的 403（handlers/responsewriters/errors.go）。
-- en: Lets a user act as another one, if the authorizer lets them `impersonate` that user and each of the groups (endpoints/filters/impersonation.go). From here on the request is the other user's.
+- en: Lets a user act as another one, if the authorizer allows them to `impersonate` that user and each of the groups (endpoints/filters/impersonation.go). The inner filters see only the impersonated user in `context.user`.
   zh: 允许用户以另一个用户的身份行事，前提是鉴权器允许他 `impersonate` 该用户和每个组（endpoints/filters/impersonation.go）。从这里开始，请求就属于被伪装的用户。
-- en: "What has to be allowed: to impersonate the user, or service account, and each group."
+- en: "Returns the permissions to check: one to impersonate the user or service account, and one for each group."
   zh: 需要获得许可的操作：伪装成该用户或 ServiceAccount，以及伪装成每个组。
-- en: Whoever names no groups gets those that every such user has.
+- en: Builds the impersonated user. If the request names no groups, the user gets the default groups for its kind of account.
   zh: 没有指定组时，使用这类用户默认都有的组。
 - en: How many requests may be in flight at once. The defaults are kube-apiserver's.
   zh: 同时可以处理多少个请求。默认值与 kube-apiserver 相同。
-- en: "Plain text, as from kube-apiserver: a full server does not spend time on encoding an object."
+- en: The response is plain text, as in kube-apiserver, so that an overloaded server spends no time on encoding an object.
   zh: 和 kube-apiserver 一样使用纯文本：满载的服务端不应该花时间编码对象。
-- en: Refuses what is too much, at once and with the advice to come back in a second (server/filters/maxinflight.go). Reads and writes are counted apart, so that neither can shut the other out.
+- en: Rejects requests over the limit immediately, and tells the client to retry in one second (server/filters/maxinflight.go). Reads and writes have separate limits, so that neither can starve the other.
   zh: 立即拒绝超出限额的请求，并建议一秒后重试（server/filters/maxinflight.go）。读和写分开计数，这样一方不会把另一方挤掉。
-- en: Whoever may do everything always gets an answer, from a full server too.
-  zh: 拥有全部权限的用户总能得到处理，即使服务端已经满载。
-- en: Whom the user acted as, if it was somebody else.
+- en: Members of system:masters are served even when the server is at its limit.
+  zh: system:masters 组的成员总能得到处理，即使服务端已经满载。
+- en: The impersonated user, if the request used impersonation.
   zh: 用户伪装成了谁。没有伪装时不填。
-- en: "Notes that a request came, and how it ended (endpoints/filters/audit.go). Of a long-running request the beginning of the response is noted: its end may be hours away."
+- en: Records an audit event when a request arrives, and another when it ends (endpoints/filters/audit.go). For a long-running request, it records the start of the response instead, because the end may be hours away.
   zh: 记录请求的到达和结果（endpoints/filters/audit.go）。对于长时间运行的请求，记录的是响应开始的时刻，因为它可能几小时后才结束。
-- en: Answers 504 when a request takes longer than `ms`; long-running ones may (server/filters/timeout.go). What was begun goes on behind it.
+- en: Responds with 504 if a request takes longer than `ms` (server/filters/timeout.go). Long-running requests are exempt. The inner handler is not canceled, so the request may still take effect.
   zh: 请求耗时超过 `ms` 就返回 504，长时间运行的请求除外（server/filters/timeout.go）。已经开始的处理仍会在后台继续。
-- en: "A fault in one request must not end the server: it becomes a 500, and the log says what it was (server/filters/wrap.go)."
+- en: Logs an exception and turns it into a 500 response, so that one request cannot crash the server (server/filters/wrap.go).
   zh: 单个请求出错不能拖垮整个服务端：把它变成 500，并把原因写进日志（server/filters/wrap.go）。
-- en: How long a request may take that is not long-running, in ms, unless configured (`RequestTimeout` of pkg/server/config.go).
+- en: The default timeout, in ms, for requests that are not long-running (`RequestTimeout` in pkg/server/config.go).
   zh: 普通请求默认的最长耗时，单位毫秒（pkg/server/config.go 的 `RequestTimeout`）。
-- en: What a server's chain is made of.
+- en: The dependencies and settings of the handler chain.
   zh: 构建处理链所需的配置。
-- en: "`defaultRequestTimeout` unless given."
+- en: Defaults to `defaultRequestTimeout`.
   zh: 默认是 `defaultRequestTimeout`。
 - en: "The filters in the order of `DefaultBuildHandlerChain` (k8s.io/apiserver/pkg/server/config.go): the first is the outermost."
   zh: 按 `DefaultBuildHandlerChain` 的顺序排列的过滤器（k8s.io/apiserver/pkg/server/config.go），第一个在最外层。
-- en: The road of a request through all filters to its handler.
+- en: Wraps the handler in all filters, so that each request passes through them in order.
   zh: 把所有过滤器串起来，让请求依次经过它们，到达处理函数。
-- en: "The innermost handler: finds the resource that a request is about, and does what its verb says (endpoints/installer.go and endpoints/handlers). What the storage refuses becomes a response; any other error is the server's own."
+- en: The innermost handler. It finds the request's resource, and calls the storage method for its verb (endpoints/installer.go and endpoints/handlers). A StatusError becomes an error response, and any other error is rethrown.
   zh: 最内层的处理函数：找到请求针对的资源，再按动词执行操作（endpoints/installer.go 和 endpoints/handlers）。存储层的拒绝会变成响应，其他错误都算服务端自身的故障。
-- en: "@param otherwise answers what is no resource, such as /healthz and discovery"
-  zh: "@param otherwise 处理非资源请求，例如 /healthz 和 API 发现"
-- en: Of a resource in namespaces only lists and watches reach across all of them; one without has no path in any.
+- en: A namespaced resource needs a namespace in the path, except in a list or a watch. A cluster-scoped resource must not have one.
   zh: 对于命名空间级的资源，只有 list 和 watch 可以跨所有命名空间。集群级的资源不能出现在任何命名空间的路径下。
-- en: A sub-resource such as pods/web/binding is created for the object in its path.
-  zh: 创建 pods/web/binding 这样的子资源时，针对的是路径里的那个对象。
-- en: The options that stand in the query.
+- en: Sets the object's name from the path, if that has one, as in a POST to pods/web/binding.
+  zh: 路径里有名字时，用它作为对象的名字，比如向 pods/web/binding 发送 POST。
+- en: Parses the options in the URL's query string.
   zh: 从查询字符串里解析出的选项。
-- en: "The body: an object, or the array that a JSON patch is. Throws UnsupportedMediaType and BadRequest."
+- en: Parses the body, which must be a JSON object, or an array for a JSON patch. Throws UnsupportedMediaType or BadRequest.
   zh: 解析请求体：一个对象，JSON Patch 则是一个数组。可能抛出 UnsupportedMediaType 或 BadRequest。

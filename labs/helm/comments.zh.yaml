@@ -404,15 +404,15 @@
   zh: 键的排序规则：先标点，再数字（按数值大小），最后是字母。
 - en: At the top level, a null also removes a default that is itself null.
   zh: 在顶层，即使默认值本身就是 null，null 也会把它删掉。
-- en: A null has to survive until it meets the subchart's own defaults.
-  zh: null 必须一直保留，直到遇上子 chart 自己的默认值。
+- en: Keep the nulls here, because they still have to remove the subchart's own defaults.
+  zh: 这里要保留 null，因为之后还要靠它们删除子 chart 自己的默认值。
 - en: A map and a scalar can't be merged, so the subchart keeps what it has.
   zh: 映射和标量无法合并，所以子 chart 保留自己的值。
 - en: The last definition of a name wins, so parents are parsed after their subcharts.
   zh: 同名模板以最后的定义为准，所以父 chart 要在子 chart 之后解析。
 - en: For a custom resource, Helm compares only the two manifests.
   zh: 对于自定义资源，Helm 只比较新旧两份清单。
-- en: Deleting a definition would delete all of its custom resources.
-  zh: 删除 CRD 会连带删除它的所有自定义资源。
+- en: Never delete a CustomResourceDefinition, because that would delete all of its custom resources.
+  zh: 绝不删除 CRD，因为那会连带删除它的所有自定义资源。
 - en: As upstream, a failed hook leaves the revision pending.
   zh: 和上游一样，钩子失败后，这个版本会停留在 pending 状态。

@@ -49,7 +49,7 @@
   zh: 阶段 12：这些 key 各出队一次。
 - en: Implemented in the "resync" lab.
   zh: 在“resync”实验中实现。
-- en: "Stage 12: ask before this key is counted."
+- en: "Stage 12: call `hasSynced` before this key is subtracted from the count."
   zh: 阶段 12：要在这个 key 计数之前查询。
 - en: "Stage 12: the keys of the first list are popped before all others."
   zh: 阶段 12：首次 list 的 key 总是先于其他 key 出队。
@@ -77,7 +77,7 @@
   zh: 阶段 16：过时的索引值要从已存的对象得出。
 - en: "Stage 16: the key moves to its new index values."
   zh: 阶段 16：把 key 移到新的索引值下。
-- en: "Stage 16: the stored object decides, because `obj` may have other index values."
+- en: "Stage 16: use the stored object's index values, because those of `obj` may differ."
   zh: 阶段 16：以已存的对象为准，因为 `obj` 的索引值可能不同。
 - en: "Stage 16: an unknown key is in no index."
   zh: 阶段 16：未知的 key 不在任何索引里。
@@ -173,8 +173,8 @@
   zh: bookmark 只推进版本。
 - en: "Stage 7: bookmarks count too."
   zh: 阶段 7：bookmark 也算在内。
-- en: "Stage 7: reopening such a watch at once could flood the server."
-  zh: 阶段 7：这样的 watch 如果立即重建，可能产生大量请求。
+- en: "Stage 7: treat a very short, empty watch as an error, because reopening it at once could flood the server."
+  zh: 阶段 7：把很快结束又没有事件的 watch 当作错误，因为立即重建它可能产生大量请求。
 - en: "very short watch: it ended at once, and no event came"
   zh: watch 刚建立就结束了，没有收到任何事件
   keep: true

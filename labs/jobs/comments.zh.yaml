@@ -1,7 +1,7 @@
 # What the comments that students read say in Chinese. `npm run generate` adds what is new, with an empty `zh`, and removes what is
 # gone. A text may be of any length: it is broken into the lines that the English has.
 
-- en: "The controller around the sync: its client, its clock and its work queue."
+- en: "The parts of the controller that a sync uses: its client, its clock and its work queue."
   zh: 同步逻辑之外的控制器部分：客户端、时钟和工作队列。
 - en: Records an Event for the CronJob.
   zh: 为这个 CronJob 记录一个 Event。
@@ -47,8 +47,8 @@
   zh: 如果 Job 是过期的，刚计过数的 Pod 会被当成还没做的任务。
 - en: A pod that keeps its finalizer is already listed in the status, so the Job can continue.
   zh: finalizer 没移除掉的 Pod 已经登记在状态里了，所以 Job 可以继续。
-- en: An index stays in the status, and recording it twice does no harm. So two writes are enough.
-  zh: 索引会一直留在状态里，重复记录也没关系，所以两次写入就够了。
+- en: "An Indexed Job stores its completed indexes in the status, and recording an index twice is harmless. So a succeeded pod needs only two writes: record the index, then remove the finalizer."
+  zh: Indexed Job 把已完成的索引存在 status 里，重复记录也没关系。所以成功的 Pod 只需要两次写入：先记录索引，再移除 finalizer。
 - en: Without the finalizer, these pods don't count as failures.
   zh: 没有了 finalizer，这些 Pod 就不会算作失败。
 - en: Every pod of a Job is created with this finalizer. The pod can't disappear while it has it.
@@ -139,21 +139,21 @@
   zh: 接收上次调用以来结束的 Pod 的结束时间，顺序不定。
 - en: The ms until the Job may create a pod, or 0 if it may do so now.
   zh: 还要等多少毫秒 Job 才能创建 Pod；现在就可以则为 0。
-- en: The pods whose finalizer this process has removed, although its cache may still show it. A crash can't hurt, because it loses the stale cache together with this set.
+- en: The UIDs of the pods whose finalizer this process has removed, although its cache may still show the finalizer. Losing this set in a crash is safe, because the stale cache is lost too.
   zh: 本进程已经移除了 finalizer 的 Pod，缓存里可能还显示着。崩溃不要紧，因为过期的缓存会和这个集合一起丢失。
 - en: "Write 1: record the UIDs. Unlike adding 1 to a counter, this is safe to repeat."
   zh: 第 1 次写入：登记 UID。和给计数器加 1 不同，这一步重复执行也没关系。
-- en: "Write 2: let the pods go. From now on, no sync takes them for newly finished."
-  zh: 第 2 次写入：放走 Pod。从此不会再有哪次同步把它们当成新结束的。
-- en: "Write 3: trade each UID for a count. Both are in one object, so the change is atomic."
+- en: "Write 2: remove the finalizers. After that, no sync treats these pods as newly finished."
+  zh: 第 2 次写入：移除 finalizer。从此不会再有哪次同步把这些 Pod 当成新结束的。
+- en: "Write 3: remove each UID from its list, and increment the counter. Both are in the Job's status, so the change is atomic."
   zh: 第 3 次写入：把每个 UID 换成计数。两者在同一个对象里，所以这次修改是原子的。
 - en: Moves the listed UIDs into the counters, except for the pods that still hold their finalizer.
   zh: 把登记的 UID 转入计数器，还带着 finalizer 的 Pod 除外。
 - en: Without `completions`, the pods share a work queue, and a success means that it is empty.
   zh: 没有 `completions` 时，各个 Pod 共用一个任务队列，有 Pod 成功就说明队列空了。
-- en: The id names the work and not the attempt, so every attempt computes the same one.
-  zh: id 标识的是任务而不是某次尝试，所以每次尝试算出的都一样。
-- en: "The name is a lock: every attempt at this run computes the same one, and only one can create it."
+- en: The id identifies the payment, not the attempt, so a retry sends the same id and the bank rejects the duplicate.
+  zh: id 标识的是这笔付款而不是某次尝试，所以重试时 id 不变，银行会拒绝重复的转账。
+- en: The Job's name works as a lock. Every attempt at this run computes the same name, so only one can create the Job.
   zh: 名字就是锁：这次运行的每次尝试都算出同一个名字，而只有一次能创建成功。
 - en: The status comes last. If it came first, a crash in between would lose the run.
   zh: 状态最后写。如果先写状态，在两者之间崩溃就会丢掉这次运行。

@@ -81,7 +81,7 @@
   zh: 返回规则的对端所代表的地址。`namespace` 是策略所在的命名空间。
 - en: Narrows a rule for all ports to these ports. `pods` are all pods of the cluster.
   zh: 把一条不限端口的规则收窄到这些端口。`pods` 是集群里的所有 Pod。
-- en: Brings the firewall to the wanted entries. Packets arrive between any two writes.
+- en: Updates the firewall to the wanted entries. Packets can arrive between any two writes.
   zh: 把防火墙更新为目标条目。任意两次写入之间都可能有数据包到达。
 - en: This first attempt clears the firewall, and fills it again. Run the tests to see the gap.
   zh: 这个初版先清空防火墙，再重新填入。运行测试，看看中间的空档。
@@ -89,14 +89,16 @@
   zh: Pod 只要被选中就会被隔离，哪怕策略里没有规则。
 - en: An empty selector means all namespaces, but a missing one means the policy's own.
   zh: 空的选择器表示所有命名空间，没写选择器则表示策略所在的命名空间。
-- en: A name can be another number on each destination, so each destination gets its own rule.
-  zh: 同一个名字在不同的目的端上可能是不同的端口号，所以每个目的端各用一条规则。
-- en: A terminating pod may still run. If another pod has its address, it has already stopped.
+- en: A named port can have a different number on each destination pod, so each of them gets its own rule.
+  zh: 同一个具名端口在不同的目的 Pod 上可能是不同的端口号，所以每个目的 Pod 各用一条规则。
+- en: A terminating pod may still be running, so it keeps its address. But if another pod has the same address, the terminating pod has already stopped.
   zh: 正在终止的 Pod 可能还在运行。如果别的 Pod 已经拿到它的地址，说明它已经停止。
-- en: Only the firewall knows what an earlier agent or a failed write has left behind.
-  zh: 之前的 agent 或失败的写入留下了什么，只有防火墙自己知道。
-- en: Rules only allow, so the old and the new ones together allow whatever either set allows. Isolation changes while both are in place. A failed write throws, which skips the later steps.
-  zh: 规则只会放行，所以新旧规则同时存在时，放行的正是两者的并集。隔离状态就在这段时间里切换。写入失败会抛出异常，后面的步骤也就不再执行。
+- en: Updates the firewall to the wanted entries. Packets can arrive between any two writes, so the order of the writes matters.
+  zh: 把防火墙更新为目标条目。任意两次写入之间都可能有数据包到达，所以写入顺序很重要。
+- en: Read the current entries from the firewall, because an earlier agent or a failed write may have left some behind.
+  zh: 从防火墙读取当前的条目，因为之前的 agent 或失败的写入可能留下了一些。
+- en: Add the new rules first, and remove the old ones last. Rules only allow traffic, so in between, the firewall allows everything that either set allows. Isolation changes during that time. A failed write throws, which skips the later steps.
+  zh: 先添加新规则，最后才删除旧规则。规则只会放行，所以在这期间放行的正是两者的并集。隔离状态就在这段时间里切换。写入失败会抛出异常，后面的步骤也就不再执行。
 - en: Starts from the policies, so that a rule's peers are resolved once for all local pods.
   zh: 从策略出发，这样一条规则的对端只需为本节点的所有 Pod 解析一次。
 - en: Each block gets a rule of its own, so a new peer adds one rule and replaces none.

@@ -5,17 +5,17 @@
   zh: 控制器缓存中的节点，可能已经过时。
 - en: The node's Lease in the controller's cache.
   zh: 控制器缓存中该节点的 Lease。
-- en: The conditions that only a kubelet can know.
+- en: The conditions that only the kubelet reports.
   zh: 只有 kubelet 才能知道的 condition。
 - en: The node lifecycle controller (pkg/controller/nodelifecycle). It runs your stages 3 to 5.
   zh: 节点生命周期控制器（pkg/controller/nodelifecycle），运行你在阶段 3 到 5 写的代码。
 - en: Looks at every node once. A write that fails is left to a later round.
   zh: 把所有节点检查一遍。失败的写入留给之后的轮次处理。
-- en: The plan sees the previous round's conditions, so NoExecute comes a round after Unknown.
-  zh: planner 看到的是上一轮的 condition，所以 NoExecute 比 Unknown 晚一轮。
-- en: The `lastHeartbeatTime` of a condition stays as it is, because this is not a heartbeat.
-  zh: 这次写入不是心跳，所以各 condition 的 `lastHeartbeatTime` 保持不变。
-- en: The node's new taints, or undefined if it has the right ones. Other people's taints stay.
+- en: The planner sees the previous round's conditions, so a node gets its NoExecute taint at least one round after it is marked Unknown.
+  zh: planner 看到的是上一轮的 condition，所以节点被标为 Unknown 之后，至少再过一轮才会加上 NoExecute 污点。
+- en: Returns the node with the kubelet's conditions set to Unknown. Their `lastHeartbeatTime` stays the same, because this is not a heartbeat.
+  zh: 返回把 kubelet 的各个 condition 设为 Unknown 之后的节点。这次写入不是心跳，所以它们的 `lastHeartbeatTime` 保持不变。
+- en: Returns the node's new taints, or undefined if they are already correct. Taints that this controller does not manage are kept.
   zh: 节点的新污点列表；已经正确时返回 undefined。别人加的污点会保留。
 - en: Measures the machine. It receives the stored Node, which may advertise extended resources.
   zh: 测量机器的状况。参数是存储的 Node，其中可能声明了扩展资源。
@@ -107,7 +107,7 @@
   zh: 与上游的 tryUpdateNodeStatus 一样，例行检查读的是缓存。
 - en: The time of the last heartbeat on the controller's clock (upstream's `probeTimestamp`).
   zh: 按控制器的时钟，最近一次心跳的时间（上游的 `probeTimestamp`）。
-- en: These timestamps all have one format, so they sort like the times.
+- en: These timestamps all have the same format, so comparing them as strings compares the times.
   zh: 这些时间戳的格式相同，按字符串比较就是按时间比较。
 - en: A zone's rate limiter, which is a token bucket that holds one token.
   zh: 可用区的限速器，即容量为一的令牌桶。

@@ -73,12 +73,12 @@
   zh: 这次运行之前的事件，解释的是更早的某次退出。
 - en: A program can print "not found" too, so only trust it along with a shell's exit code.
   zh: 程序自己也可能输出 "not found"，所以只有同时出现 shell 的退出码时才采信。
-- en: Newer schedulers only say `taint(s)`, which includes the control plane's.
-  zh: 较新的调度器只说 `taint(s)`，其中也包括控制平面的污点。
+- en: Matches the control plane's taint. Newer schedulers only say `taint(s)` without naming the taint, so that matches too.
+  zh: 匹配控制平面的污点。较新的调度器只说 `taint(s)`，不写出污点的名字，所以这种写法也算匹配。
 - en: The kubelet only pulls images once the volumes and the sandbox are ready.
   zh: 存储卷和沙箱都就绪之后，kubelet 才会拉取镜像。
-- en: When a whole pod is stopped, its containers' exit codes are only a consequence.
-  zh: 整个 Pod 被停止时，容器的退出码只是结果，不是原因。
+- en: Explains why the whole pod was stopped. This check comes first, because the containers' exit codes are then only a consequence.
+  zh: 解释整个 Pod 为什么被停止。这项检查放在最前面，因为这时容器的退出码只是结果，不是原因。
 - en: The kubelet stops the sidecars of a pod that has failed.
   zh: Pod 失败后，kubelet 会停止它的 sidecar。
 - en: The kubelet reports a static pod's events under its own UID, not the mirror pod's.

@@ -33,7 +33,7 @@
   zh: 阶段 1：把 Markdown 按标题分节，只保留作者自己写的内容。
 - en: Stage 3. Labels a post and decides what to say. Called again after every edit or comment.
   zh: 阶段 3：给帖子打标签，并决定回复什么。每次编辑或有新评论时都会再次调用。
-- en: Under its own heading, a bare number is enough.
+- en: A bare number counts as a version if the section's heading says what it is.
   zh: 如果写在专门的标题下面，光有一个版本号就够了。
 - en: "No label here: it would make unfixed vulnerabilities easy to search for."
   zh: 这里不加标签，否则别人很容易搜到尚未修复的漏洞。

@@ -25,9 +25,9 @@
   zh: 一轮最多创建或删除这么多个 Pod（Kubernetes 的 BurstReplicas 是 500）。
 - en: "One pass of the loop: observe, compare, act. It follows pkg/controller/replicaset, but has no cache. Its reads are never stale, so it need not remember which pods it has just created."
   zh: 循环的一轮：观察、比较、行动。参照 pkg/controller/replicaset，但不用缓存。读到的状态永远不会过期，所以不需要记住自己刚刚创建了什么。
-- en: A plan may name any pods. Delete as many from the end, where those that are not ready are.
+- en: The plan may name any pods, so use only their number. Delete that many from the end of the list, because the pods that are not ready are sorted last.
   zh: 计划可以列出任意几个 Pod。这里从列表末尾删掉同样的个数，未就绪的 Pod 都排在那里。
-- en: "Whatever has happened, the answer is the same: look at what is there."
+- en: "Every event gets the same handling: ignore its contents, and sync from the current state."
   zh: 不管发生了什么事件，处理方式都一样：重新观察实际状态。
 - en: "`reconcile` deletes from the front, so pods that are not ready go there."
   zh: "`reconcile` 从列表开头删除，所以把未就绪的 Pod 放在开头。"

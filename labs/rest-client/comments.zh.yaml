@@ -65,55 +65,55 @@
   zh: 阶段 2：发送请求，最多重试 `maxRetries` 次。返回最后一次的响应；最后一次连接失败时，抛出连接错误。
 - en: Stage 4. Decodes the events in a watch's body. Each line is one JSON event, but chunks can end anywhere.
   zh: 阶段 4：解析 watch 响应体中的事件。每行一个 JSON 事件，但数据块可能在任意位置断开。
-- en: "A request that is being put together: client-go's rest/request.go."
+- en: Builds and sends one request (client-go's rest/request.go).
   zh: 一个正在构造的请求（client-go 的 rest/request.go）。
-- en: What the request is about, for errors that the server does not explain.
+- en: Describes the request, for building an error if the response has no Status.
   zh: 请求针对的是什么，用于描述服务端没有解释的错误。
-- en: Throws what is wrong with the request, before anything is sent.
+- en: Throws if the request is invalid, before anything is sent.
   zh: 在发送之前，如果请求有问题就抛出错误。
-- en: A value that becomes one segment of the path must not be able to leave its place.
-  zh: 作为路径里一段的值，不能跳出它所在的那一段。
+- en: Calls `set` only if the value is a valid path segment. A value such as ".." or "a/b" would make the URL refer to something else.
+  zh: 只有这个值是合法的路径段时才调用 `set`。".." 或 "a/b" 这样的值会让 URL 指向别的东西。
 - en: "Go's url.QueryEscape: everything but letters, digits and `-_.~` is escaped, and a space is a plus."
   zh: 等同于 Go 的 url.QueryEscape：除字母、数字和 `-_.~` 之外都转义，空格写成加号。
-- en: "A bucket of at most `burst` tokens that gets `qps` a second, evenly, and is full at the beginning: util/flowcontrol/throttle.go on golang.org/x/time/rate."
+- en: A token bucket that holds up to `burst` tokens, starts full, and gains `qps` tokens per second at an even rate (util/flowcontrol/throttle.go, which uses golang.org/x/time/rate).
   zh: 一个令牌桶，最多存 `burst` 个令牌，每秒匀速补充 `qps` 个，开始时是满的。参照基于 golang.org/x/time/rate 的 util/flowcontrol/throttle.go。
-- en: "A token may be taken before it is there: whoever comes next has to wait for one after it."
+- en: The count may become negative. That reserves a future token, so the next caller waits for a later one.
   zh: 令牌可以预支：下一个请求就得等再下一个令牌。
-- en: Sends a request, and again if the server asks for it (429 or 5xx with `Retry-After` in seconds), or if the connection failed and the request only reads. The last answer or error is what remains. See client-go's rest/with_retry.go; there a watch is sent again after fewer kinds of connection errors.
+- en: Sends a request. It retries after a 429 or 5xx that has `Retry-After` in seconds, and after a connection error in a GET. When no retries are left, it returns the last response or throws the last error. See client-go's rest/with_retry.go, which retries a watch after fewer kinds of connection errors.
   zh: 发送请求。服务端要求重试（429 或 5xx，且带有以秒为单位的 `Retry-After`），或者只读请求连接失败时，再次发送。以最后一次的响应或错误为结果。参见 client-go 的 rest/with_retry.go；在那里，会导致 watch 重发的连接错误种类更少。
-- en: "A write may have been carried out before the connection failed: only its sender can know whether it may be repeated."
-  zh: 连接失败之前，写操作可能已经执行了。能不能重发，只有调用方知道。
-- en: Seconds, if the server wants to be asked again.
+- en: Retry only reads. A write may have taken effect before the connection failed, and only the caller knows whether it is safe to repeat.
+  zh: 只重试读请求。连接失败之前，写操作可能已经执行了，能不能重发只有调用方知道。
+- en: Returns the seconds in `Retry-After`, or undefined if the response does not ask for a retry.
   zh: 服务端要求重试时，返回要等待的秒数。
-- en: What a request was about.
-  zh: 请求针对的是什么。
-- en: '`""` if the path named none.'
+- en: The verb and the target of a request, for error messages.
+  zh: 请求的动词和目标，用于错误信息。
+- en: The resource, or `""` if the path has none.
   zh: 路径里没有资源时是 `""`。
-- en: Longer answers of those who do not speak the API are cut off.
+- en: An error body that is not a Status is truncated to this length.
   zh: 不符合 API 格式的响应，超过这个长度就截断。
-- en: "What a response says: the object that came, or a StatusError. A server of the API explains its errors with a Status; of what a proxy in between says, the code is all that can be relied on. See `transformResponse` and `newUnstructuredResponseError` of client-go's rest/request.go."
+- en: Returns the object in a response, or throws a StatusError. The API server describes its errors with a Status. An error from a proxy has no Status, so this builds one from the HTTP status code. See `transformResponse` and `newUnstructuredResponseError` in client-go's rest/request.go.
   zh: 解析响应：返回其中的对象，或者抛出 StatusError。API Server 会用 Status 解释错误；如果响应来自中间的代理，可信的就只有状态码。参见 client-go 的 rest/request.go 里的 `transformResponse` 和 `newUnstructuredResponseError`。
-- en: "The events of a watch's body: one JSON object a line, cut into chunks wherever the network liked. See client-go's rest/watch and apimachinery's watch/streamwatcher.go."
+- en: Decodes the events in a watch's response body. Each line is one JSON object, and a network chunk can end anywhere in a line. See client-go's rest/watch and apimachinery's watch/streamwatcher.go.
   zh: watch 响应体里的事件：每行一个 JSON 对象，网络可能在任意位置把它切成块。参见 client-go 的 rest/watch 和 apimachinery 的 watch/streamwatcher.go。
-- en: What has come and is not a whole line yet.
+- en: The text that has been received but not yet returned as a line.
   zh: 已经收到、但还不满一行的内容。
-- en: After this nothing can be trusted to begin where an event begins.
+- en: End the watch, because after a malformed line it is unclear where the next event begins.
   zh: 出错之后，就无法确定下一个事件从哪里开始了。
-- en: The next line that is not empty. A line that the end of the stream cuts off was never said.
+- en: Returns the next non-empty line, or undefined when the stream ends. An incomplete last line is discarded.
   zh: 返回下一个非空行。流结束时不完整的那一行会被丢弃。
-- en: "One resource as requests: what every generated client does (client-go's gentype/type.go)."
+- en: Turns the operations on one resource into REST requests, as every generated client does (client-go's gentype/type.go).
   zh: 把对一种资源的操作变成请求，每个生成的客户端做的都是这件事（client-go 的 gentype/type.go）。
-- en: '@param namespace undefined for what lives in no namespace; `""`: of all namespaces'
+- en: '@param namespace undefined for a cluster-scoped resource, or `""` for all namespaces'
   zh: '@param namespace 不属于命名空间的资源传 undefined；`""` 表示所有命名空间'
-- en: An empty name would turn a request for one object into one for all of them; `name("")` refuses it.
-  zh: 名字为空，针对一个对象的请求就会变成针对所有对象；`name("")` 会拒绝它。
-- en: "Any resource of any group: client-go's dynamic/simple.go. All of its requests share one rate limiter, whatever the group."
+- en: Returns the object's name, or "". `Request.name` refuses "", because a URL without a name would refer to the whole collection.
+  zh: 返回对象的名字，没有则返回 ""。`Request.name` 会拒绝 ""，因为不带名字的 URL 指的是整个集合。
+- en: A client for any resource of any group (client-go's dynamic/simple.go). All of its requests share one rate limiter.
   zh: 可以访问任何组的任何资源（client-go 的 dynamic/simple.go）。不论哪个组，所有请求共用一个限流器。
-- en: No resource of the server is of that kind.
+- en: Thrown if the server has no resource of the requested kind.
   zh: 服务端没有这种 kind 的资源。
-- en: "What a server serves, asked the way every server answers: one request a group version. See client-go's discovery/discovery_client.go."
+- en: Discovers the server's groups and resources (client-go's discovery/discovery_client.go). It sends one request for each group version, which every server supports.
   zh: 查询服务端提供哪些资源，用的是所有服务端都支持的方式：每个组的每个版本一个请求。参见 client-go 的 discovery/discovery_client.go。
-- en: Of a sub-resource such as pods/status the kind is the object's as well.
+- en: Skip subresources such as pods/status, because they can have the same kind as their parent.
   zh: pods/status 这样的子资源，kind 和主资源相同，所以要排除。
-- en: "A server may have no core group, or hide a list: that is no reason to see nothing at all."
-  zh: 服务端可能没有核心组，也可能不让查看某个列表，但不能因此连其余的也不返回。
+- en: Returns undefined after a 404 or 403, so that discovery still finds the other groups if one list is missing or forbidden.
+  zh: 遇到 404 或 403 时返回 undefined，这样即使某个列表不存在或不允许查看，也仍然能发现其余的组。

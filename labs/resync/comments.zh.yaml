@@ -53,41 +53,41 @@
   zh: 按新的检查周期，重新计算每个监听器的周期。
 - en: Runs all listeners, including those added later, until `stop`. Then waits for all of them to finish.
   zh: 运行所有监听器，包括之后加入的，直到 `stop`，并等它们全部结束。
-- en: The queue of an informer, with the method that a resync is (`Resync` of tools/cache/delta_fifo.go).
+- en: Adds resync to the informer's queue (`Resync` in tools/cache/delta_fifo.go).
   zh: Informer 的队列，加上了 resync 方法（tools/cache/delta_fifo.go 的 `Resync`）。
-- en: Queues everything that the store has once more, as it is.
-  zh: 把存储里的所有对象原样再入队一次。
-- en: "What is queued already is newer than what the store has: behind it, the store's object would come back as if it were the latest."
-  zh: 已经在排队的内容比存储里的新。如果把存储里的对象排在它后面，旧对象就会被当成最新的。
-- en: "How often to ask whether a resync is due, in ms; 0: never."
+- en: Queues a Sync delta for each object in the store that is not already queued.
+  zh: 为存储里每个还没在排队的对象加入一个 Sync delta。
+- en: Skip a key that is already queued. Its deltas are newer than the stored object, which would otherwise be applied after them and undo them.
+  zh: 跳过已经在排队的 key。它的 delta 比存储里的对象新，如果把旧对象排在后面，就会覆盖这些变化。
+- en: How often to check whether a resync is due, in ms. 0 means never.
   zh: 每隔多久询问一次是否该 resync，单位毫秒。0 表示从不。
-- en: A reflector that has its store resynced while it watches (`watchWithResync` and `startResync` of tools/cache/reflector.go).
+- en: A reflector that periodically resyncs its store while it watches (`watchWithResync` and `startResync` in tools/cache/reflector.go).
   zh: 在 watch 期间定期对存储做 resync 的 Reflector（tools/cache/reflector.go 的 `watchWithResync` 和 `startResync`）。
-- en: Begins to count; the function that it returns ends that.
+- en: Starts the resync timer, and returns a function that stops it.
   zh: 开始计时。调用返回的函数可以停止计时。
-- en: "Of what length a listener's period becomes in an informer that looks every `check` ms; 0: no resync (`determineResyncPeriod`)."
+- en: Returns a listener's effective resync period in an informer that checks every `check` ms. 0 means no resync (`determineResyncPeriod`).
   zh: 在每 `check` 毫秒检查一次的 Informer 里，listener 实际的周期是多长。0 表示不做 resync（`determineResyncPeriod`）。
-- en: What was asked for, in ms.
+- en: The period that the handler requested, in ms.
   zh: 请求的周期，单位毫秒。
-- en: "What it is, in ms; 0: never."
+- en: The effective period, in ms. 0 means no resync.
   zh: 实际的周期，单位毫秒。0 表示从不。
-- en: A listener that knows when it wants to hear of everything again (the resync part of `processorListener`).
+- en: A listener that tracks when its next resync is due (the resync part of `processorListener`).
   zh: 知道自己何时需要 resync 的 listener（`processorListener` 里与 resync 有关的部分）。
 - en: All listeners of an informer, and which of them take part in the present resync (`sharedProcessor` of tools/cache/shared_informer.go).
   zh: 一个 Informer 的所有 listener，以及其中哪些参与当前这次 resync（tools/cache/shared_informer.go 的 `sharedProcessor`）。
-- en: Whether each listener gets what has not changed. At first each does.
-  zh: 每个 listener 是否接收没有变化的对象。一开始都接收。
-- en: Once `run` was called, the listener begins at once.
+- en: For each listener, whether it takes part in the current resync. The value is true for a new listener.
+  zh: 每个 listener 是否参与当前这次 resync。新的 listener 默认参与。
+- en: Adds a listener. If `run` has already been called, the listener starts immediately.
   zh: 如果已经调用过 `run`，这个 listener 会立即开始运行。
-- en: "@param sync whether the object is the same as before: then only those hear of it who take part in the resync"
+- en: "@param sync true if the object is unchanged. Only the listeners that take part in the current resync get such a notification."
   zh: "@param sync 对象是否和之前相同；如果相同，只通知参与这次 resync 的 listener"
-- en: Whether somebody wants a resync now. Those who do take part in it, and say when they want the next one.
+- en: Whether any listener is due for a resync. Each one that is due takes part in this resync, and schedules its next one.
   zh: 现在是否有 listener 需要 resync。需要的会参与这一次，并算出自己下一次的时间。
-- en: Runs the listeners, also those that come later, until `stop`.
+- en: Runs the listeners, including those that are added later, until `stop` is called.
   zh: 运行所有 listener，包括之后添加的，直到 `stop` 被调用。
-- en: "Makes the resync periods of a program's informers, in ms: each random, between `min` and twice that, so that they do not all resync at the same time (`ResyncPeriod` of cmd/kube-controller-manager/app)."
+- en: Returns a function that picks a random resync period between `min` and twice `min`, in ms, so that informers do not all resync at the same time (`ResyncPeriod` in cmd/kube-controller-manager/app).
   zh: 为程序里的各个 Informer 生成 resync 周期，单位毫秒：在 `min` 和它的两倍之间随机取值，避免它们同时 resync（cmd/kube-controller-manager/app 的 `ResyncPeriod`）。
-- en: "How often handlers want a resync that do not say it, in ms; 0, or absent: this informer does no resyncs at all."
+- en: The default resync period for handlers, in ms. If it is 0 or absent, this informer never resyncs.
   zh: 没有指定周期的 handler 默认的 resync 周期，单位毫秒。为 0 或不填时，这个 Informer 完全不做 resync。
 - en: See `ControllerConfig`.
   zh: 参见 `ControllerConfig`。
@@ -97,9 +97,9 @@
   zh: 一个程序里所有控制器共用的 Informer（tools/cache/shared_informer.go 的 `sharedIndexInformer`）。
 - en: How often the reflector asks whether a resync is due, in ms.
   zh: Reflector 每隔多久询问一次是否该 resync，单位毫秒。
-- en: Before anything else can be distributed, so that it hears of each object once and of later changes after that.
-  zh: 要赶在分发其他通知之前，这样每个对象它都恰好收到一次，之后才是新的变化。
-- en: "The same version: a resync, or a list that brought nothing new."
+- en: If the informer is already running, send the new handler every stored object now. No event can come in between, so it gets each object once, followed by the later changes.
+  zh: 如果 Informer 已经在运行，现在就把存储里的所有对象发给新的 handler。这期间不会有事件插进来，所以每个对象它都恰好收到一次，之后才是新的变化。
+- en: An unchanged resourceVersion means a resync, or a relist that found no change.
   zh: 版本相同：这是 resync，或者 list 没有带来新内容。
-- en: What a handler that asks for this period is to count as asking for. The shortest of those that come before the start sets the pace.
-  zh: 返回 handler 请求的周期最终按多少计算。启动之前注册的 handler 里，最短的周期决定检查的频率。
+- en: Returns the period that a handler gets when it requests `desired`. Before the informer starts, a shorter period also shortens the check period. Afterward, it is raised to the check period.
+  zh: 返回请求了 `desired` 的 handler 实际得到的周期。Informer 启动之前，更短的周期会让检查周期随之缩短；启动之后，它会被提高到检查周期。

@@ -107,12 +107,12 @@
   zh: FNV-1a 哈希，和 Kubernetes 一样用不含元音的字符表示。Kubernetes 对 Go 结构体求哈希，所以值与这里不同。
 - en: Go clients such as kubectl add or drop these fields when they are empty.
   zh: 这些字段为空时，kubectl 等 Go 客户端会自行添加或省略。
-- en: Upstream's NewRSNewReplicas.
-  zh: 对应上游的 NewRSNewReplicas。
-- en: Removing a pod that serves nothing costs no availability.
-  zh: 删除没有在提供服务的 Pod，不会降低可用性。
-- en: Upstream's scaleDownOldReplicaSetsForRollingUpdate.
-  zh: 对应上游的 scaleDownOldReplicaSetsForRollingUpdate。
+- en: Returns the size that the new ReplicaSet may grow to now, within the surge limit (NewRSNewReplicas in Kubernetes).
+  zh: 返回在 surge 上限之内，新 ReplicaSet 现在可以扩到多大（上游的 NewRSNewReplicas）。
+- en: Removes up to `budget` unavailable pods from the old ReplicaSets. They serve no traffic, so availability does not drop.
+  zh: 从旧 ReplicaSet 里删除最多 `budget` 个不可用的 Pod。它们没有在提供服务，所以可用性不会降低。
+- en: Scales down the old ReplicaSets as far as the minimum availability allows (scaleDownOldReplicaSetsForRollingUpdate in Kubernetes).
+  zh: 在保证最低可用数量的前提下，尽量缩容旧 ReplicaSet（上游的 scaleDownOldReplicaSetsForRollingUpdate）。
 - en: The web server inside each pod.
   zh: 每个 Pod 里运行的 Web 服务器。
 - en: One loop removes both unavailable and available pods, each kind from its own budget.

@@ -79,21 +79,21 @@
   zh: Pod 的沙箱就是一个 pause 容器（dockershim，docker_sandbox.go）。它的镜像已经在节点上；CNI 和检查点没有实现。
 - en: A container of a pod shares the network of its sandbox (dockershim, docker_container.go).
   zh: Pod 里的容器共用沙箱的网络（dockershim，docker_container.go）。
-- en: A call to Docker whose errors have the CRI's codes. A conflict is a name that is taken; the rare others, such as a start in a sandbox that has ended, get the same code, and the kubelet treats them alike.
+- en: Translates a Docker call's errors into CRI codes. A 409 usually means that the name is taken. Other conflicts, such as starting a container in a stopped sandbox, get the same code, because the kubelet handles them in the same way.
   zh: 调用 Docker，并把错误转换成 CRI 的错误码。冲突通常表示名字已被占用；其他少见的冲突，比如在已结束的沙箱里启动容器，也用同一个错误码，kubelet 对它们一视同仁。
-- en: "Docker does not know that the containers belong together: each is stopped, and the one that has the network last."
+- en: Docker has no concept of a pod, so this stops each container itself. The sandbox container stops last, because it holds the network.
   zh: Docker 不知道这些容器是一起的，所以要分别停止，持有网络的那个最后停。
-- en: "To stop or remove what is not there is no error in the CRI. Any other failure is one: the kubelet will try again."
+- en: Ignores a 404, because in the CRI, stopping or removing something that is already gone succeeds. Other errors are rethrown, so that the kubelet retries.
   zh: 在 CRI 里，停止或删除不存在的东西不算错误。其他失败都算，kubelet 会重试。
-- en: "Runs a pod, in the order of the kubelet (pkg/kubelet/kuberuntime, SyncPod): the sandbox, then for each container its image, the container, its start. Images are pulled as with `IfNotPresent`."
+- en: Runs a pod in the same order as the kubelet (pkg/kubelet/kuberuntime, SyncPod). It starts the sandbox. Then, for each container, it pulls the image if it is missing (`IfNotPresent`), creates the container, and starts it.
   zh: 按 kubelet 的顺序运行一个 Pod（pkg/kubelet/kuberuntime，SyncPod）：先是沙箱，再为每个容器准备镜像、创建、启动。镜像按 `IfNotPresent` 策略拉取。
-- en: "Ends a pod (killPodWithSyncResult): all containers at the same time, since the grace period is the pod's; then the sandbox."
+- en: Stops a pod's containers, and then its sandbox (killPodWithSyncResult). The containers stop in parallel, because they share one grace period.
   zh: 终止一个 Pod（killPodWithSyncResult）：宽限期属于整个 Pod，所以同时停止所有容器，然后停止沙箱。
-- en: The sockets on a node that an agent can speak to.
+- en: The sockets that an agent on a node can connect to.
   zh: 节点上可供代理程序连接的套接字。
 - en: "`/var/run` is a link to `/run`."
   zh: "`/var/run` 是指向 `/run` 的链接。"
-- en: The pods that have Docker's socket in one of their volumes, also if that is a directory above it.
+- en: Returns the pods that have a hostPath volume with Docker's socket, or with a directory that contains it.
   zh: 返回存储卷里包含 Docker 套接字的 Pod，挂载了它的上级目录也算。
-- en: Each running container of a pod, whatever the runtime is.
-  zh: 返回 Pod 里所有正在运行的容器，不论用的是哪种运行时。
+- en: Returns `namespace/pod/container` for each running container. It uses only the CRI, so it works with any runtime.
+  zh: 以 `namespace/pod/container` 的形式返回每个正在运行的容器。它只使用 CRI，所以适用于任何运行时。

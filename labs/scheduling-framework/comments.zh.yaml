@@ -90,83 +90,83 @@
   zh: "`timeouts`：每个插件允许 Pod 等待多久，单位是毫秒。"
 - en: The waiting pods by uid.
   zh: 等待许可的 Pod，按 uid 查找。
-- en: RunPreFilterPlugins in framework/runtime/framework.go. The nodes that plugins name are intersected; once none is left, no further plugin is asked.
+- en: Runs the PreFilter plugins, and intersects the sets of nodes that they return (RunPreFilterPlugins in framework/runtime/framework.go). It stops as soon as no node is left.
   zh: 对应 framework/runtime/framework.go 的 RunPreFilterPlugins。对各插件给出的节点取交集；交集为空之后，不再询问后面的插件。
-- en: "A set that grows: the plugins that come later may look at it."
-  zh: 这个集合会逐渐变大，后面的插件可以查看它。
-- en: "RunFilterPlugins in framework/runtime/framework.go: the first refusal is the answer."
+- en: Store the set before it is filled, so that each plugin can see which earlier ones returned Skip.
+  zh: 先保存这个集合再往里添加，这样每个插件都能看到前面哪些插件返回了 Skip。
+- en: Runs the Filter plugins on one node, and returns the first status that is not a success (RunFilterPlugins in framework/runtime/framework.go).
   zh: 对应 framework/runtime/framework.go 的 RunFilterPlugins：以第一个拒绝作为结果。
-- en: What filtering with nominated pods needs of the framework.
+- en: The framework methods that `runFilterPluginsWithNominatedPods` needs.
   zh: 考虑被提名的 Pod 来过滤时，需要框架提供的能力。
-- en: "RunFilterPluginsWithNominatedPods: the pod has to fit with the nominated pods of the node (they will come: resources, anti-affinity) and without (they are not there yet: affinity). What is added in thought is added to copies."
+- en: Checks that the pod fits both with and without the node's nominated pods (RunFilterPluginsWithNominatedPods). They may arrive, so they count for resources and anti-affinity. They may also never arrive, so affinity must not depend on them. They are added only to copies of the state and the node.
   zh: RunFilterPluginsWithNominatedPods：算上节点上被提名的 Pod 时要放得下（它们会来，影响资源和反亲和性），不算它们时也要放得下（它们还没来，影响亲和性）。假设性的添加都在副本上进行。
-- en: Asked about every node, of which hardly any has nominated pods.
-  zh: 每个节点都会调用它，而几乎所有节点都没有被提名的 Pod。
-- en: "RunPostFilterPlugins in framework/runtime/framework.go: the first plugin that makes room is the last that is asked."
+- en: Returns the other nominated pods whose priority is at least this pod's. It is called for every node, and most nodes have none.
+  zh: 返回优先级不低于这个 Pod 的其他被提名的 Pod。每个节点都会调用它，而大多数节点上一个也没有。
+- en: Runs the PostFilter plugins until one makes room for the pod (RunPostFilterPlugins in framework/runtime/framework.go).
   zh: 对应 framework/runtime/framework.go 的 RunPostFilterPlugins：有插件腾出了位置，就不再询问后面的。
-- en: What a plugin says of the nomination counts even if it found no room; "noop" says nothing.
+- en: A plugin can change the nomination even if it found no room. The mode "noop" leaves it unchanged.
   zh: 即使插件没有腾出位置，它对提名的修改也有效；"noop" 表示不修改。
-- en: "RunPreScorePlugins in framework/runtime/framework.go. All nodes passed already, so a refusal is out of place: it is an Error."
+- en: Runs the PreScore plugins (RunPreScorePlugins in framework/runtime/framework.go). The nodes have already passed filtering, so even a rejection is treated as an Error.
   zh: 对应 framework/runtime/framework.go 的 RunPreScorePlugins。节点都已通过过滤，这时不应该再有拒绝，所以一律算作 Error。
-- en: RunReservePluginsReserve in framework/runtime/framework.go. Whoever calls it and gets a no has to call {@link runReservePluginsUnreserve}.
+- en: Runs the Reserve plugins until one fails (RunReservePluginsReserve in framework/runtime/framework.go). After a failure, the caller must call {@link runReservePluginsUnreserve}.
   zh: 对应 framework/runtime/framework.go 的 RunReservePluginsReserve。调用失败时，调用方必须再调用 {@link runReservePluginsUnreserve}。
-- en: "All plugins, the last one first: also those whose Reserve was never called, which is why Unreserve must be idempotent."
+- en: Calls Unreserve on all plugins, in reverse order. That includes plugins whose Reserve was never called, so Unreserve must be idempotent.
   zh: 从后往前调用所有插件，包括没有执行过 Reserve 的，所以 Unreserve 必须是幂等的。
-- en: A pod that waits for the plugins that asked for time (framework/runtime/waiting_pods_map.go). What they say is kept, even if nobody waits for it yet.
+- en: A pod that is waiting for the Permit plugins that returned Wait (framework/runtime/waiting_pods_map.go). Their decision is stored, even if it comes before `waitOnPermit` is called.
   zh: 一个正在等待的 Pod，等的是那些要求等待的插件（framework/runtime/waiting_pods_map.go）。即使还没有人来等结果，插件的答复也会保留。
-- en: The plugins' answer together; undefined is a yes.
+- en: The plugins' combined decision. It resolves to undefined if all of them allow the pod.
   zh: 所有插件共同的答复。undefined 表示同意。
 - en: "A second answer has no effect: a promise settles once."
   zh: 第二次答复不起作用，因为 Promise 只会敲定一次。
 - en: The pods that wait, by uid.
   zh: 正在等待的 Pod，以 uid 为 key。
-- en: "RunPermitPlugins in framework/runtime/framework.go: one no is enough; otherwise the pod waits for all who asked for time."
+- en: Runs the Permit plugins (RunPermitPlugins in framework/runtime/framework.go). One rejection fails the pod. Otherwise, the pod waits for every plugin that returned Wait.
   zh: 对应 framework/runtime/framework.go 的 RunPermitPlugins：一个插件拒绝就算拒绝；否则 Pod 要等所有要求等待的插件。
-- en: "WaitOnPermit: at once if the pod does not wait. Afterwards it is among the waiting ones no more."
+- en: Waits for the Permit plugins' decision, and removes the pod from `waitingPods` (WaitOnPermit). Resolves immediately if the pod is not waiting.
   zh: WaitOnPermit：Pod 不需要等待时立即返回。返回之后，它就不再属于等待中的 Pod。
-- en: RunPreBindPlugins in framework/runtime/framework.go; one after the other, where upstream may run plugins at the same time that say `allowParallel`.
+- en: Runs the PreBind plugins one at a time (RunPreBindPlugins in framework/runtime/framework.go). Kubernetes can run the plugins that return `allowParallel` concurrently.
   zh: 对应 framework/runtime/framework.go 的 RunPreBindPlugins。这里逐个运行；上游可以并行运行声明了 `allowParallel` 的插件。
-- en: "RunBindPlugins: the first that does not skip has the pod. `Skip` if none wants it."
+- en: Calls the Bind plugins until one does not return Skip (RunBindPlugins). Returns Skip if all of them do.
   zh: RunBindPlugins：由第一个不跳过的插件绑定这个 Pod。都跳过则返回 `Skip`。
-- en: RunPostBindPlugins.
-  zh: 对应上游的 RunPostBindPlugins。
-- en: What both cycles work with.
+- en: Tells every PostBind plugin that the pod has been bound (RunPostBindPlugins).
+  zh: 通知每个 PostBind 插件 Pod 已经绑定（RunPostBindPlugins）。
+- en: The dependencies of the scheduling cycle and the binding cycle.
   zh: 两个周期都要用到的依赖。
-- en: Filters, scores, chooses (ScheduleAlgorithm). Throws a FitError if no node fits.
+- en: Filters and scores the nodes, and chooses one (ScheduleAlgorithm). Throws a FitError if no node fits.
   zh: 过滤、打分、选择节点（ScheduleAlgorithm）。没有节点合适时抛出 FitError。
-- en: Told of every failure, after the pod is back in the queue.
+- en: Called for every failure, after the pod is back in the queue.
   zh: 每次失败都会调用，时机在 Pod 回到队列之后。
-- en: A pod that has got a place, and is yet to be bound to it.
+- en: A pod that has been assigned a node, but is not bound to it yet.
   zh: 已经选定节点、还没有绑定的 Pod。
-- en: "schedulingCycle in pkg/scheduler/schedule_one.go. One pod after the other; undefined if the pod got no place, and it is back in the queue then. Never rejects: whatever is thrown fails this pod, and not the loop."
+- en: Chooses and reserves a node for one pod (schedulingCycle in pkg/scheduler/schedule_one.go). If that fails, it requeues the pod and returns undefined. It never rejects, so an exception fails only this pod and not the scheduler's loop.
   zh: 对应 pkg/scheduler/schedule_one.go 的 schedulingCycle。一次处理一个 Pod；没有选到节点时返回 undefined，这时 Pod 已经回到队列。它从不抛出错误：任何异常都只让这个 Pod 失败，不影响调度循环。
-- en: bindingCycle in pkg/scheduler/schedule_one.go. Runs while other pods are being scheduled.
-  zh: 对应 pkg/scheduler/schedule_one.go 的 bindingCycle。它运行的同时，其他 Pod 可以继续调度。
-- en: From here on nothing can refuse the pod for reasons that an event would take away.
-  zh: 从这里开始，Pod 不会再因为某个事件能消除的原因而被拒绝。
-- en: The algorithm found nothing. If it was a refusal (and no error), PostFilter may make room.
+- en: Waits for the Permit plugins, and binds the pod (bindingCycle in pkg/scheduler/schedule_one.go). It runs while other pods are being scheduled.
+  zh: 等待 Permit 插件的结果，然后绑定 Pod（pkg/scheduler/schedule_one.go 的 bindingCycle）。它运行的同时，其他 Pod 可以继续调度。
+- en: After Permit, no plugin can reject the pod for a reason that a cluster event could fix, so the queue can stop recording events for it.
+  zh: 通过 Permit 之后，Pod 不会再因为集群事件能消除的原因而被拒绝，所以队列不必再为它记录事件。
+- en: Handles an exception from the algorithm. After a FitError, the PostFilter plugins may make room for the pod.
   zh: 调度算法没有找到节点。如果是被拒绝而不是出错，PostFilter 也许能腾出位置。
-- en: "Before the next pod is looked at: it must not take the room that was made."
-  zh: 要在处理下一个 Pod 之前完成，以免腾出的位置被它占走。
-- en: "Something broke before the pod had a place: it is tried again, and whatever was nominated for it is void."
+- en: Record the nomination before the next pod is scheduled, so that no other pod takes the room that was made.
+  zh: 在调度下一个 Pod 之前记下提名，以免腾出的位置被别的 Pod 占走。
+- en: Handles an error before the pod has a node. It requeues the pod, and reports that its nomination should be cleared.
   zh: Pod 还没选到节点就出错了：之后会重试，它的提名也作废。
-- en: What a plugin throws is an Error status.
+- en: Turns a plugin's exception into an Error status.
   zh: 把插件抛出的错误转换成 Error 状态。
-- en: "After Reserve everything has to be undone: the plugins first, then the cache."
+- en: Handles a failure in or after Reserve. It calls Unreserve on the plugins, then removes the assumed pod from the cache and requeues it.
   zh: Reserve 之后失败，一切都要撤销：先是插件，再是缓存。
-- en: What an extender said of nodes.
+- en: The result of an extender's filter call.
   zh: 扩展器对各个节点给出的结果。
-- en: "The scheduler's side of an extender (pkg/scheduler/extender.go): a policy that is asked over HTTP."
+- en: The client for an extender, which is an HTTP service that filters and scores nodes (pkg/scheduler/extender.go).
   zh: 扩展器在调度器一侧的客户端（pkg/scheduler/extender.go）。扩展器是通过 HTTP 调用的调度策略。
-- en: Has it anything to do with this pod?
+- en: Whether the extender should be called for this pod.
   zh: 这个扩展器是否关心这个 Pod。
-- en: Which of the nodes may the pod go to? Rejects if the extender cannot be reached or says that something broke.
+- en: Asks the extender which of the nodes can run the pod. Rejects if the extender is unreachable or reports an error.
   zh: 返回 Pod 可以去其中哪些节点。扩展器连不上或者报告错误时，抛出错误。
 - en: Scores from 0 to 10, not weighted yet.
   zh: 0 到 10 的分数，还没有乘以权重。
-- en: An extender says 0 to 10 where a plugin says 0 to 100.
+- en: Converts an extender's scores, 0 to 10, to the plugins' range of 0 to 100.
   zh: 扩展器的分数是 0 到 10，插件的分数是 0 到 100。
-- en: "schedulePod in pkg/scheduler/schedule_one.go as it is with extenders: they are asked after the plugins, filters one after the other, priorities at the same time. What PreFilter and nominations do is left to the algorithm without extenders."
-  zh: 带扩展器时的 schedulePod（pkg/scheduler/schedule_one.go）：扩展器在插件之后调用，过滤是逐个进行的，打分是并行的。PreFilter 和提名的处理留给不带扩展器的算法。
-- en: "Scores are advice: without them the pod is scheduled all the same."
+- en: "The scheduling algorithm with extenders (schedulePod in pkg/scheduler/schedule_one.go). Extenders are called after the plugins: their filters one at a time, and their scoring in parallel. This version does not run PreFilter or try the nominated node first."
+  zh: 带扩展器的调度算法（pkg/scheduler/schedule_one.go 的 schedulePod）。扩展器在插件之后调用，过滤是逐个进行的，打分是并行的。这个版本不运行 PreFilter，也不会先尝试被提名的节点。
+- en: Scores are only advice, so the pod is still scheduled if this call fails.
   zh: 分数只是建议，拿不到也照样调度这个 Pod。

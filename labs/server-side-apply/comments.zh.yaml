@@ -111,18 +111,18 @@
   zh: 返回 apply 之后的对象及其所有者，或者抛出 `ConflictError`（structured-merge-diff 的 merge/update.go 里的 `Updater.Apply`）。上游还会把对象转换成每个管理者使用的 API 版本。
 - en: A field is removed only if this manager was its last owner.
   zh: 只有这个管理者是最后一个所有者时，字段才会被删除。
-- en: Only another value is a conflict. The same value makes the field shared.
+- en: A field conflicts only if the apply changes its value. Applying the same value shares its ownership.
   zh: 值不同才算冲突。值相同，字段就变为共有。
-- en: The others lose fields as in an update, but the applier owns exactly its configuration.
-  zh: 其他人失去字段的方式和 update 一样，而 apply 的一方恰好拥有自己的配置。
+- en: Other managers lose the changed fields, as in an update. The applying manager then owns exactly the fields in its configuration.
+  zh: 其他管理者和 update 时一样，失去被修改的字段。执行 apply 的管理者则恰好拥有它的配置里的那些字段。
 - en: Makes the cluster match one revision of an app. The label and the inventory follow Flux's kustomize-controller. The inventory grows before the applies, as that of kubectl's ApplySet does.
   zh: 让集群与应用的某个版本一致。标签和名录沿用 Flux 的 kustomize-controller 的做法。名录在 apply 之前扩充，与 kubectl 的 ApplySet 相同。
-- en: After a crash, an object that is missing from the inventory could never be pruned.
-  zh: 崩溃之后，不在名录里的对象就永远清理不掉了。
+- en: Record the objects before applying them. Otherwise, a crash could leave an object that is not in the inventory, and it would never be pruned.
+  zh: 先记录对象，再 apply。否则崩溃后可能留下不在名录里的对象，它永远不会被清理。
 - en: Tries every manifest, because one that fails may be waiting for a later one, such as its namespace.
   zh: 每份清单都要尝试，因为失败的那份可能在等后面的某一份，比如它的命名空间。
-- en: The inventory only says that the object may be this app's. The live object decides.
-  zh: 名录只说明对象可能属于这个应用，最终以现有对象为准。
+- en: Deletes an object if its live label still names this app and pruning is not disabled. The inventory alone is not proof, because it may be outdated.
+  zh: 只有现有对象的标签仍然指向这个应用、并且没有禁用清理时才删除它。名录可能已经过时，不能单凭它来判断。
 - en: "The opposite direction of `Owners`: the managers of each field."
   zh: "`Owners` 的反方向：每个字段有哪些管理者。"
 - en: A manager without a claim never appears in the result.

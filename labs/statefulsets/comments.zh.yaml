@@ -73,7 +73,7 @@
   zh: 返回此刻要删除的 Pod，之后 `scale` 会用新版本重建它；没有则返回 undefined（pkg/controller/statefulset/stateful_set_control.go）。
 - en: The API server refuses a second pod with this name, so the name works as a lock.
   zh: API Server 不接受第二个同名的 Pod，所以名字起到了锁的作用。
-- en: A new pod could never start with this claim. A later attempt finds it gone, and creates it.
+- en: A new pod could never start with a claim that is being deleted. Once the claim is gone, a later attempt creates it again.
   zh: 新 Pod 用这个 PVC 永远无法启动。之后重试时它已经消失，届时再重新创建。
 - en: A pod holds its ordinal until its object is gone, however long it has been terminating.
   zh: 只要对象还在，Pod 就一直占着序号，不管它已经终止了多久。
@@ -85,12 +85,12 @@
   zh: 判断管理员是否已宣告节点关机，且节点的状态与此相符。
 - en: Force-deletes the pods whose kubelet will never confirm that they have stopped (pkg/controller/podgc). Upstream also marks each pod as failed first.
   zh: 有些 Pod 永远等不到 kubelet 确认它们已停止，这个类负责强制删除它们（pkg/controller/podgc）。上游还会先把每个 Pod 标记为失败。
-- en: The time at which each missing node was first missed, by name.
+- en: The time at which each node was first found to be missing, by name.
   zh: 每个缺失节点第一次缺失的时间，以节点名为键。
-- en: A new node may be missing only from the cache, so the API server has the last word.
+- en: A new node may be missing only from the cache, so check with the API server before deleting its pods.
   zh: 新节点可能只是还没进入缓存，所以最终以 API Server 为准。
-- en: By now, the name may belong to the pod's replacement on a healthy node.
-  zh: 到这时，名字可能已经属于在健康节点上重建的 Pod。
+- en: The UID precondition protects the pod's replacement, which may already have the same name on a healthy node.
+  zh: UID 前置条件可以保护重建出来的 Pod：它可能已经在健康的节点上用了同一个名字。
 - en: Splits a pod's name into its StatefulSet's name and its ordinal.
   zh: 把 Pod 的名字拆成 StatefulSet 的名字和序号。
 - en: Creates all claims at once, and reads only those whose names turn out to be taken.

@@ -153,39 +153,39 @@
   zh: 变化之后的对象；如果是删除，则是最后已知的状态，加上删除时的版本。
 - en: When the cache received the change, in ms.
   zh: 缓存收到它的时间，单位是毫秒。
-- en: "So long, in ms, events should be kept: a little longer than it takes from one bookmark to the next."
+- en: How long events should be kept, in ms. This is a little longer than the interval between bookmarks.
   zh: 事件应该保留多久，单位毫秒：比两次书签的间隔稍长一点。
-- en: "The sliding window of the latest events: the cyclic buffer in k8s.io/apiserver/pkg/storage/cacher/watch_cache.go. Positions count on for ever; the event of position `i` is at `i % capacity`. What is in it is `[startIndex, endIndex)`."
+- en: A sliding window of the latest events (the cyclic buffer in k8s.io/apiserver/pkg/storage/cacher/watch_cache.go). Positions only ever increase, and position `i` is stored at `i % capacity`. The buffer holds the positions in `[startIndex, endIndex)`.
   zh: 最近事件的滑动窗口，对应 k8s.io/apiserver/pkg/storage/cacher/watch_cache.go 里的环形缓冲区。位置一直递增，位置 `i` 的事件存放在 `i % capacity`。缓冲区里的内容是 `[startIndex, endIndex)`。
-- en: A full buffer doubles if even its oldest event is fresh, and halves if the latest quarter alone reaches back long enough.
+- en: Resizes a full buffer. It doubles if even the oldest event is still fresh, and halves if the newest quarter alone covers `eventFreshDuration`.
   zh: 缓冲区满时：如果连最旧的事件都还很新，容量就翻倍；如果仅最近的四分之一就已覆盖足够长的时间，容量就减半。
-- en: So long, in ms, a request waits for the cache to come to the version that it asks for.
+- en: How long a request waits for the cache to reach the requested version, in ms.
   zh: 请求最多等多久，让缓存追上它要求的版本。单位毫秒。
-- en: Under which key an object is stored.
+- en: Returns the key under which an object is stored.
   zh: 返回对象存储时所用的 key。
-- en: "All objects of a resource as of one version, and the latest events that led to it: k8s.io/apiserver/pkg/storage/cacher/watch_cache.go. It is filled from one place, by `replace` and `processEvent`, in the order of versions."
+- en: Holds all objects of a resource at one version, and the most recent events (k8s.io/apiserver/pkg/storage/cacher/watch_cache.go). A single writer fills it in version order, through `replace` and `processEvent`.
   zh: 一种资源在某个版本时的所有对象，以及此前最近的事件（k8s.io/apiserver/pkg/storage/cacher/watch_cache.go）。它只有一个写入方，按版本顺序调用 `replace` 和 `processEvent`。
-- en: The version that the cache has come to.
+- en: The latest version that the cache has reached.
   zh: 缓存目前到达的版本。
-- en: Resolves when the version changes, or after so many milliseconds.
+- en: Resolves when the version changes, or after `ms` milliseconds.
   zh: 版本变化时，或者过了这么多毫秒之后返回。
-- en: What its reader is to get before anything else. It takes up no room.
+- en: The events that the client gets first. They do not count against `chanSize`.
   zh: 最先发给读取方的事件。它们不占缓冲区。
-- en: The version as of which the reader knows everything then.
+- en: The version that the client has reached once it has read the initial events.
   zh: 读完这些事件后，读取方就掌握了截至这个版本的全部状态。
-- en: So many events may wait for the reader.
+- en: The maximum number of events that can be buffered for the client.
   zh: 最多可以有多少个事件等待读取。
 - en: Called once, when the watch is over.
   zh: watch 结束时调用一次。
-- en: "One watch, with what its reader has not taken yet: k8s.io/apiserver/pkg/storage/cacher/cache_watcher.go."
+- en: One watch, and the events that its client has not read yet (k8s.io/apiserver/pkg/storage/cacher/cache_watcher.go).
   zh: 一个 watch，以及读取方还没有取走的事件（k8s.io/apiserver/pkg/storage/cacher/cache_watcher.go）。
-- en: The version up to which everything is on its way to the reader.
-  zh: 截至这个版本的事件都已经交付给读取方的通道。
-- en: Waits until there is room, or so many milliseconds.
+- en: All events up to this version have been buffered for the client, or filtered out.
+  zh: 截至这个版本的事件，要么已经放入客户端的缓冲区，要么已被过滤掉。
+- en: Waits until the buffer has room, or for at most `ms` milliseconds.
   zh: 等到有空位，最多等这么多毫秒。
-- en: "What an event means to a watcher: for one that does not select everything, objects come and go by being changed."
+- en: Converts a cache event into the event that this watcher should get, if any. With a selector, an object that starts to match is ADDED, and one that stops matching is DELETED.
   zh: 把事件转换成这个 watcher 应该看到的样子：带选择器时，一次修改可能让对象进入或离开它的范围。
-- en: So long before a watch's end it gets a last one, in ms.
+- en: A watch gets its last bookmark this many ms before its deadline.
   zh: 在 watch 结束前多久发送最后一个书签，单位毫秒。
 - en: "When the next bookmark is due: `nextBookmarkTime` in k8s.io/apiserver/pkg/storage/cacher/cache_watcher.go."
   zh: 下一个书签的发送时间（k8s.io/apiserver/pkg/storage/cacher/cache_watcher.go 的 `nextBookmarkTime`）。
@@ -193,29 +193,29 @@
   zh: 每到该发书签的时候就调用 `send`。上游把所有 watcher 按秒分桶，这里是每个 watcher 一个定时器。
 - en: "Hands every event to every watcher: `dispatchEvent` in k8s.io/apiserver/pkg/storage/cacher/cacher.go."
   zh: 把每个事件分发给所有 watcher（k8s.io/apiserver/pkg/storage/cacher/cacher.go 的 `dispatchEvent`）。
-- en: Every watcher has been handed everything up to this version.
+- en: All events up to this version have been dispatched to every watcher.
   zh: 截至这个版本的事件都已经分发给所有 watcher。
-- en: "Those who have no room get one common grace. Whoever has none afterwards is cut off: it is better served by a new watch."
+- en: Waits for the watchers whose buffers are full. They share one time budget. A watcher that is still full afterward is closed, and its client has to start a new watch.
   zh: 没有空位的 watcher 共用一段等待时间。之后仍然没有空位的就被关闭：对它来说，重新建立 watch 更好。
-- en: "Whether a list has to go to the underlying storage: `shouldDelegateList` in k8s.io/apiserver/pkg/storage/cacher/cacher.go, with ConsistentListFromCache off, since that needs an etcd that tells how far a watch has come."
+- en: Whether a list must be served by the underlying storage (`shouldDelegateList` in k8s.io/apiserver/pkg/storage/cacher/cacher.go). This follows Kubernetes with ConsistentListFromCache turned off, because that feature needs etcd's progress notifications.
   zh: list 是否必须交给底层存储（k8s.io/apiserver/pkg/storage/cacher/cacher.go 的 `shouldDelegateList`）。这里不启用 ConsistentListFromCache，因为它要求 etcd 能报告 watch 的进度。
-- en: What all keys begin with, such as `/registry/pods/`.
+- en: The common prefix of all keys, such as `/registry/pods/`.
   zh: 所有 key 共同的前缀，例如 `/registry/pods/`。
 - en: Makes an empty object of the resource's kind, for bookmarks.
   zh: 创建一个这种资源的空对象，供书签使用。
-- en: So many events may wait for each watcher's reader; 10 unless given.
+- en: The maximum number of buffered events for each watcher. Defaults to 10.
   zh: 每个 watcher 最多可以有多少个事件等待读取，默认是 10。
-- en: How long to wait, in ms, before what has failed is tried again.
+- en: The delay before retrying a failed list or watch, in ms.
   zh: 失败之后等多久再重试，单位毫秒。
-- en: "Serves lists and watches from memory, and hands everything else to the storage behind it: k8s.io/apiserver/pkg/storage/cacher/cacher.go. Upstream tells a watch that cannot begin by an ERROR event; here it rejects. Left out: indexes, and the requests for progress by which lists of the newest are served from the cache as well."
+- en: Serves lists and watches from memory, and passes all other requests to the underlying storage (k8s.io/apiserver/pkg/storage/cacher/cacher.go). If a watch cannot start, this version rejects, whereas Kubernetes sends an ERROR event. It omits indexes, and the progress requests that let the cache serve lists of the latest state.
   zh: 从内存响应 list 和 watch，其余操作交给底层存储（k8s.io/apiserver/pkg/storage/cacher/cacher.go）。watch 无法开始时，上游会发送 ERROR 事件，这里则是抛出错误。没有实现索引，也没有实现进度请求；有了后者，要求最新状态的 list 也能由缓存响应。
-- en: The newest state is not in the cache yet, perhaps.
-  zh: 最新的状态可能还没有进入缓存。
-- en: "From here to the end nothing is awaited: no event comes between what the reader gets first and what it gets then."
+- en: The cache may not have the latest state yet, so read that from the storage.
+  zh: 最新的状态可能还没有进入缓存，所以从底层存储读取。
+- en: There is no `await` from here on, so no event can be lost between collecting the initial events and registering the watcher.
   zh: 从这里到函数结束都没有 await，所以初始事件和后续事件之间不会漏掉任何事件。
-- en: Fills the cache and keeps it up to date. Returns when only a new list can mend it.
-  zh: 填充缓存并保持更新。只有必须重新 list 才能恢复时才结束。
-- en: Takes in what a watch brings until it ends.
+- en: Fills the cache and keeps it up to date. Throws if the list fails or the watch's version has expired, so that `run` lists again.
+  zh: 填充缓存并保持更新。list 失败或者 watch 的版本过期时抛出错误，由 `run` 重新 list。
+- en: Applies a watch's events to the cache and dispatches them, until the watch ends.
   zh: 持续处理 watch 的事件，直到它结束。
-- en: "What etcd is asked for while the cache is not filled: a page without selectors costs it little (`shouldDelegateListOnNotReadyCache` in cacher/delegator.go, KEP-4568)."
+- en: Whether a list has a limit and no selectors. Such a list is cheap for etcd, so it is passed on while the cache is not ready (`shouldDelegateListOnNotReadyCache` in cacher/delegator.go, KEP-4568).
   zh: 缓存还没填充时，可以交给 etcd 的请求：不带选择器的分页查询对它负担很小（cacher/delegator.go 的 `shouldDelegateListOnNotReadyCache`，KEP-4568）。

@@ -148,62 +148,62 @@
   zh: 阶段 8：返回一个数字，后来的持有者得到的数字一定更大。如果自己的 znode 已不存在（锁已丢失），抛出 `NoNode`。
 - en: A znode.
   zh: 一个 znode。
-- en: "How many children were ever created: the next sequence number."
+- en: The number of children that were ever created. It is also the next sequence number.
   zh: 一共创建过多少个子节点，也就是下一个序号。
-- en: The tree of znodes. Follows server/DataTree.java, and PrepRequestProcessor.java for what is refused.
+- en: The tree of znodes. It follows server/DataTree.java, and its checks follow PrepRequestProcessor.java.
   zh: znode 树。参照 server/DataTree.java；拒绝哪些请求，参照 PrepRequestProcessor.java。
 - en: By path.
   zh: 以路径为 key。
-- en: "Deletes the ephemeral znodes of a session that has ended: one change, whatever their number."
+- en: Deletes the ephemeral znodes of a session that has ended. All of the deletions share one zxid.
   zh: 删除已结束的会话的临时节点。不管有多少个，都算一次变更。
-- en: Sets a watch that stays. A recursive one hears of each znode below it, so changed lists of children would say nothing new.
+- en: Sets a persistent watch. A recursive watch already gets an event for each znode below the path, so it needs no child watch.
   zh: 设置一个持久的 watch。递归的 watch 会收到下面每个 znode 的事件，所以不必再通知子节点列表的变化。
-- en: Whoever is not there any more was created and deleted.
-  zh: 已经不在的子节点，各贡献了一次创建和一次删除。
+- en: "`cversion` counts the creations and deletions of children. The deletions are `created - numChildren`."
+  zh: "`cversion` 是子节点创建和删除的总次数，其中删除的次数是 `created - numChildren`。"
 - en: The timeout that the server grants.
   zh: 服务端最终给出的会话超时时间。
-- en: When a session ends that is heard from now, and never again. Servers look once a tick, so it is the first tick after the timeout.
+- en: Returns the time at which a session expires if its last contact is at `now`. The server checks once per tick, so this is the first tick after the timeout.
   zh: 如果此刻之后再也没有心跳，会话何时过期。服务端每个 tick 检查一次，所以是超时之后的第一个 tick。
-- en: Which sessions are alive. Follows server/SessionTrackerImpl.java and ExpiryQueue.java.
+- en: Tracks which sessions are alive. It follows server/SessionTrackerImpl.java and ExpiryQueue.java.
   zh: 记录哪些会话还活着。参照 server/SessionTrackerImpl.java 和 ExpiryQueue.java。
-- en: "A table of watches: who wants to hear about which path. Follows server/watch/WatchManager.java."
+- en: Stores the watchers of each path. It follows server/watch/WatchManager.java.
   zh: watch 表：谁在关注哪个路径。参照 server/watch/WatchManager.java。
-- en: By path, then by watcher.
-  zh: 先按路径、再按 watcher 索引。
-- en: Returns whether there was no such watch yet.
-  zh: 返回这个 watch 是不是新增的。
-- en: "Without a mode: in any mode."
-  zh: 不指定模式表示任意模式。
-- en: Removes a watch; without a mode, those of all modes. Returns whether there was one.
+- en: The modes of each watch, keyed by path and then by watcher.
+  zh: 每个 watch 的模式，先按路径、再按 watcher 索引。
+- en: Adds a watch. Returns false if it already existed.
+  zh: 添加一个 watch。如果它已经存在，返回 false。
+- en: Whether the watcher watches this path in `mode`, or in any mode if `mode` is omitted.
+  zh: watcher 是否以 `mode` 模式关注这个路径。不指定模式表示任意模式。
+- en: Removes the watch in `mode`, or in all modes if `mode` is omitted. Returns whether there was one.
   zh: 移除一个 watch；不指定模式则移除所有模式的。返回原来是否存在。
 - en: Removes everything that belongs to this watcher.
   zh: 移除这个 watcher 的所有 watch。
-- en: Tells everybody who watches `path`, except those in `suppress`, who have heard of this change already. Returns who was watching. Each watcher is told once, however many watches it has.
+- en: Notifies the watchers of `path`, except those in `suppress`, which already know of this change. Each watcher is notified once, even if it has several watches. Returns all watchers, including the suppressed ones.
   zh: 通知所有关注 `path` 的 watcher，但 `suppress` 里的除外，它们已经知道这次变化了。返回关注者的集合。每个 watcher 只通知一次，不管它有多少个 watch。
-- en: "Before anybody is told: a watcher may set its next watch at once."
-  zh: 要在通知之前移除，因为 watcher 可能马上就设置下一个 watch。
-- en: Compares names by the number that ZooKeeper has put behind them.
+- en: Remove the one-time watches before notifying anyone, because a watcher may set its next watch in its callback.
+  zh: 先移除一次性的 watch 再通知，因为 watcher 可能在回调里马上设置下一个 watch。
+- en: Compares names by the sequence number that ZooKeeper has appended to them.
   zh: 按 ZooKeeper 追加在名字后面的序号比较。
 - en: A lock for clients on different machines, after the recipe in ZooKeeper's documentation ("Locks").
   zh: 供不同机器上的客户端使用的锁，参照 ZooKeeper 文档里的配方（“Locks”）。
 - en: The path of this client's own znode, while it holds the lock or waits for it.
   zh: 这个客户端持有或等待锁期间，它自己的 znode 的路径。
-- en: "The znode may exist although its creation has failed: the connection can break before the answer comes. The guid tells it from others."
-  zh: 创建失败时 znode 也可能已经存在，因为连接可能在响应到达前断开。用 guid 可以认出自己的那个。
-- en: The client before this one in the queue.
+- en: Creates this client's znode. After a ConnectionLoss, the znode may exist even though no response arrived, so this looks for its guid before it retries.
+  zh: 创建这个客户端的 znode。遇到 ConnectionLoss 时，虽然没有收到响应，znode 也可能已经存在，所以重试之前先按 guid 查找。
+- en: Returns the name of the znode just before `mine` in the queue, or undefined if `mine` is first.
   zh: 队列里排在这个客户端前面的那个。
 - en: Chooses one of several clients as the leader. Follows zookeeper-recipes-election, LeaderElectionSupport.java.
   zh: 从多个客户端里选出一个 Leader。参照 zookeeper-recipes-election 的 LeaderElectionSupport.java。
 - en: The path of this client's own offer; undefined before `start` and after `stop`.
   zh: 这个客户端自己的参选节点的路径。`start` 之前和 `stop` 之后是 undefined。
-- en: It has gone since the list was read.
-  zh: 读完列表之后，这个节点被删除了。
-- en: Without a connection nobody can know whether the session is still alive, so the leader stops in time.
+- en: NoNode means that the offer was deleted after it was listed, so list again.
+  zh: NoNode 说明这个节点在列出之后被删除了，所以重新列一次。
+- en: While disconnected, a client cannot know whether its session has expired, so the leader steps down at once.
   zh: 连接断开时无法知道会话是否还活着，所以 Leader 要及时停下来。
-- en: One function for all watches, so that several on one znode count as one.
+- en: All watches use this same function, so that repeated watches on one znode fire only once.
   zh: 所有 watch 共用一个函数，这样同一个 znode 上的多个 watch 只算一个。
-- en: Stands before the storage that the lock protects, and turns away clients whose lock has passed to somebody else.
-  zh: 挡在受锁保护的存储前面，拒绝那些锁已经转给别人的客户端。
+- en: Guards the storage that the lock protects. It rejects a token that is lower than one it has seen, because the lock has then passed to another client.
+  zh: 守护受锁保护的存储。比见过的 token 更小的 token 会被拒绝，因为那说明锁已经转给了别的客户端。
 - en: "Whether `next` is better than `current`: the newer data wins, then the higher id."
   zh: "`next` 是否优于 `current`：数据更新的胜出，其次是 id 更大的。"
 - en: One server of an ensemble that looks for a leader. Follows server/quorum/FastLeaderElection.java, for a single round.

@@ -25,7 +25,10 @@ export function startOrder(processes: readonly Process[]): Process[][] {
   return waves;
 }
 
-/** Every stuck process waits for another stuck one, so following them has to lead into a cycle. */
+/**
+ * Returns the names in one cycle. Every stuck process waits for another stuck one, so following
+ * their dependencies must lead into a cycle.
+ */
 function findCycle(stuck: ReadonlyMap<string, Process>): string[] {
   const path: string[] = [];
   let [name = ""] = stuck.keys();

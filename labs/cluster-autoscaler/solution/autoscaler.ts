@@ -130,7 +130,10 @@ export class ClusterAutoscaler {
   }
 }
 
-/** When many nodes fail at once, adding nodes probably won't fix the cause. */
+/**
+ * Whether few enough nodes are unready for scaling to continue. When many nodes fail at once,
+ * adding nodes probably won't fix the cause.
+ */
 function isHealthy({ nodes, unready }: ClusterView): boolean {
   return (
     unready.length <= config.okTotalUnreadyCount ||

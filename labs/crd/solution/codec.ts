@@ -9,8 +9,9 @@ import { applyDefaults, dropNulls } from "./defaulting";
 import { prune } from "./pruning";
 
 /**
- * What happens to an object between a client and etcd. Each schema applies to objects of its own version, so the order matters. After apiextensions-apiserver
- * pkg/apiserver/customresource_handler.go.
+ * Converts objects on their way between a client and etcd (apiextensions-apiserver,
+ * pkg/apiserver/customresource_handler.go). A schema applies only to objects of its own version, so
+ * the order of conversion, pruning and defaulting matters.
  */
 export class CustomResourceCodec {
   readonly #crd: CustomResourceDefinition;
@@ -21,21 +22,27 @@ export class CustomResourceCodec {
     this.#converter = converter;
   }
 
-  /** Tidies up what a client has sent, in place. Returns the paths of fields that no schema knows. */
+  /**
+   * Prunes a client's object and applies its defaults, in place. Returns the paths of the unknown
+   * fields that it removed.
+   */
   decode(object: CustomResource): string[] {
     const unknown = this.#tidy(object);
     applyDefaults(object, this.#schemaFor(object));
     return unknown;
   }
 
-  /** The object as it goes to etcd: in the storage version. */
+  /** Returns the object in the storage version, ready to be written to etcd. */
   async encode(object: CustomResource): Promise<CustomResource> {
     const storage = this.#crd.spec.versions.find((version) => version.storage);
     const [stored] = await this.#to(storage?.name ?? "", [object]);
     return stored as CustomResource;
   }
 
-  /** Objects from etcd, as clients of a version see them. Defaults are those of the version in which an object was stored. */
+  /**
+   * Converts objects from etcd to the version that a client requested. Defaults come from the
+   * version in which each object was stored.
+   */
   async read(stored: readonly CustomResource[], version: string): Promise<CustomResource[]> {
     const objects = deepCopy(stored);
     for (const object of objects) this.decode(object);
@@ -48,7 +55,7 @@ export class CustomResourceCodec {
     return [...converted];
   }
 
-  /** Takes away what may not be there. */
+  /** Removes unknown fields and invalid nulls. Returns the paths of the unknown fields. */
   #tidy(object: CustomResource): string[] {
     const schema = this.#schemaFor(object);
     const unknown = prune(object, schema, true);

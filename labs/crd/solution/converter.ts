@@ -2,8 +2,9 @@ import { deepCopy, type CustomResource, type CustomResourceDefinition } from "@r
 import type { ConversionWebhook } from "./conversion_webhook";
 
 /**
- * Brings objects from one version of their kind to another: as they are, or through the webhook that the definition names. After apiextensions-apiserver
- * pkg/apiserver/conversion.
+ * Converts objects to another version of their kind (apiextensions-apiserver,
+ * pkg/apiserver/conversion). It calls the CRD's conversion webhook if there is one, and otherwise
+ * changes only `apiVersion`.
  */
 export class CRConverter {
   readonly #crd: CustomResourceDefinition;
@@ -14,7 +15,7 @@ export class CRConverter {
     this.#webhook = webhook;
   }
 
-  /** @param version one of the definition's, such as `v1` */
+  /** @param version the name of one of the CRD's versions, such as `v1` */
   async convert(
     objects: readonly CustomResource[],
     version: string,
@@ -34,7 +35,10 @@ export class CRConverter {
   }
 }
 
-/** What a webhook has made of an object, with the object's own metadata: only labels and annotations are the webhook's to change. */
+/**
+ * Validates the webhook's result, and restores the original metadata. A webhook may change only the
+ * labels and annotations in it.
+ */
 function checked(
   original: CustomResource,
   converted: CustomResource | undefined,

@@ -2,7 +2,8 @@ import { deepCopy, type JSONSchemaProps } from "@reconcile/api";
 import { isObject, schemaOf } from "./schema";
 
 /**
- * Removes null from fields that may not be null and have no default. After apiextensions-apiserver pkg/apiserver/schema/defaulting/prunenulls.go.
+ * Removes the fields that are null although they are not nullable and have no default
+ * (apiextensions-apiserver, pkg/apiserver/schema/defaulting/prunenulls.go).
  */
 export function dropNulls(value: unknown, schema: JSONSchemaProps | undefined): void {
   if (Array.isArray(value)) value.forEach((item) => dropNulls(item, schema?.items));
@@ -15,7 +16,8 @@ export function dropNulls(value: unknown, schema: JSONSchemaProps | undefined): 
 }
 
 /**
- * Fills in what is missing, or null where null is no value. After pkg/apiserver/schema/defaulting/algorithm.go.
+ * Applies defaults to the fields that are missing, or that are null but not nullable
+ * (pkg/apiserver/schema/defaulting/algorithm.go).
  */
 export function applyDefaults(value: unknown, schema: JSONSchemaProps | undefined): void {
   if (schema === undefined) return;
@@ -34,12 +36,15 @@ export function applyDefaults(value: unknown, schema: JSONSchemaProps | undefine
   }
 }
 
-/** There is a default for it, and nothing that speaks against it. */
+/**
+ * Whether the value needs its default: the schema has one, and the value is missing, or null but
+ * not nullable.
+ */
 function lacks(value: unknown, schema: JSONSchemaProps | undefined): boolean {
   if (!hasDefault(schema)) return false;
   return value === undefined || (value === null && !schema?.nullable);
 }
 
-/** A default of null is none. */
+/** A default of null counts as no default. */
 const hasDefault = (schema: JSONSchemaProps | undefined): boolean =>
   schema?.default !== undefined && schema.default !== null;

@@ -2,9 +2,10 @@ import { fieldChild, fieldKey, type JSONSchemaProps } from "@reconcile/api";
 import { isObject, metaFields, schemaOf } from "./schema";
 
 /**
- * Removes the fields that the schema does not know, at every depth, and returns their paths. Of an object of Kubernetes (`isResourceRoot`, or
- * `x-kubernetes-embedded-resource` in the schema) apiVersion, kind and metadata always stay. After apiextensions-apiserver
- * pkg/apiserver/schema/pruning/algorithm.go.
+ * Removes the fields that are not in the schema, at every depth, and returns their paths
+ * (apiextensions-apiserver, pkg/apiserver/schema/pruning/algorithm.go). A Kubernetes object
+ * (`isResourceRoot`, or `x-kubernetes-embedded-resource` in the schema) always keeps its
+ * apiVersion, kind and metadata.
  */
 export function prune(
   value: unknown,
@@ -23,7 +24,7 @@ export function prune(
     keepsUnknown = schema["x-kubernetes-preserve-unknown-fields"] === true,
   ): void {
     if (Array.isArray(value)) {
-      // A list that keeps unknown fields keeps those of its items.
+      // If a list preserves unknown fields, its items preserve them too.
       value.forEach((item, i) =>
         visit(fieldKey(path, i), item, schema.items, keepsUnknown || undefined),
       );

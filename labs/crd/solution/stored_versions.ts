@@ -5,7 +5,10 @@ import {
   type FieldError,
 } from "@reconcile/api";
 
-/** The versions of which objects may lie in etcd, once a definition with these versions is accepted. */
+/**
+ * Returns the new `status.storedVersions` after the CRD's versions change. It lists every version
+ * in which etcd may hold objects.
+ */
 export function storedVersionsAfter(
   storedVersions: readonly string[],
   versions: readonly CustomResourceDefinitionVersion[],
@@ -17,8 +20,9 @@ export function storedVersionsAfter(
 }
 
 /**
- * Why `status.storedVersions` and `spec.versions` do not go together: of what lies in etcd, every version must still be known. After apiextensions-apiserver
- * pkg/apis/apiextensions/validation, ValidateCustomResourceDefinitionStoredVersions.
+ * Validates `status.storedVersions` against `spec.versions`. Every version that etcd may hold must
+ * still be defined (apiextensions-apiserver, pkg/apis/apiextensions/validation,
+ * ValidateCustomResourceDefinitionStoredVersions).
  */
 export function storedVersionsErrors(
   path: string,

@@ -1,12 +1,18 @@
 import { deepCopy, deepEqual, type CustomResource } from "@reconcile/api";
 
-/** A new object begins with generation 1, and without a status if that has a subresource of its own. After apiextensions-apiserver pkg/registry/customresource/strategy.go. */
+/**
+ * Sets a new object's generation to 1. With the status subresource, it also removes the status
+ * (apiextensions-apiserver, pkg/registry/customresource/strategy.go).
+ */
 export function prepareForCreate(object: CustomResource, hasStatusSubresource: boolean): void {
   if (hasStatusSubresource) delete object.status;
   object.metadata = { ...object.metadata, generation: 1 };
 }
 
-/** Every change outside of metadata is a new generation. With the subresource, the status stays as it was. */
+/**
+ * Increments the generation if anything outside `metadata` has changed. With the status
+ * subresource, it first restores the old status.
+ */
 export function prepareForUpdate(
   object: CustomResource,
   old: CustomResource,
@@ -22,13 +28,16 @@ export function prepareForUpdate(
   };
 }
 
-/** Through the subresource only the status changes, and the generation never does. After status_strategy.go. */
+/**
+ * An update of the status subresource changes only the status, and never the generation
+ * (status_strategy.go).
+ */
 export function prepareForStatusUpdate(object: CustomResource, old: CustomResource): void {
   const sent = { ...object };
   for (const field of Object.keys(object)) delete object[field];
   Object.assign(object, deepCopy(old));
   takeStatus(object, sent);
-  // Which version the client has seen is the storage's business.
+  // Keep the client's resourceVersion, because the storage needs it to detect a conflict.
   const { resourceVersion } = sent.metadata ?? {};
   object.metadata = { ...object.metadata, ...(resourceVersion && { resourceVersion }) };
 }

@@ -9,7 +9,7 @@ import {
 } from "@reconcile/api";
 import { branchesOf, structureKeywords, withoutIntOrString } from "./schema";
 
-/** Where a schema stands, and what is said if it has no type. */
+/** The error message for a missing `type`, by the schema's position. */
 const places = {
   root: "must not be empty at the root",
   field: "must not be empty for specified object fields",
@@ -17,8 +17,10 @@ const places = {
 };
 
 /**
- * Why a schema is not structural. Only a structural one says for every field whether it is known, and so can be pruned and defaulted by. After apiextensions-apiserver
- * pkg/apiserver/schema/validation.go and complete.go; the rules on metadata and embedded resources are in labs/crd/definition.
+ * Returns the reasons why a schema is not structural (apiextensions-apiserver,
+ * pkg/apiserver/schema/validation.go and complete.go). Pruning and defaulting need a structural
+ * schema, because only that says for every field whether it is known. The rules for metadata and
+ * embedded resources are in labs/crd/definition.
  */
 export function structuralErrors(
   path: string,
@@ -51,7 +53,10 @@ export function structuralErrors(
   return found;
 }
 
-/** What stands in allOf, anyOf, oneOf or not may say which values are valid, and nothing else. */
+/**
+ * A schema inside allOf, anyOf, oneOf or not may only restrict values. This reports the keywords in
+ * it that define structure.
+ */
 function branchErrors(path: string, schema: JSONSchemaProps): FieldError[] {
   return [
     ...structureKeywords(schema).map((keyword) =>
@@ -65,7 +70,7 @@ function branchErrors(path: string, schema: JSONSchemaProps): FieldError[] {
   ];
 }
 
-/** Fields and items that a branch names, and the schema around it does not. */
+/** Reports the fields and items that a branch mentions but the enclosing schema does not define. */
 function missingOutside(
   path: string,
   branch: JSONSchemaProps,

@@ -10,8 +10,10 @@ import { combinationErrors, enumError, keywordErrors, typeError, typeOf } from "
 import { isObject, schemaOf } from "./schema";
 
 /**
- * What the schema finds wrong with a value. What an update leaves as it was (`old`) is not looked at: a stricter schema does not lock old objects. After
- * kube-openapi pkg/validation/validate and apiextensions-apiserver pkg/apiserver/validation/ratcheting.go.
+ * Returns the value's validation errors (kube-openapi, pkg/validation/validate). A value that
+ * equals `old` is skipped, so that existing objects can still be updated after the schema becomes
+ * stricter. This is called ratcheting (apiextensions-apiserver,
+ * pkg/apiserver/validation/ratcheting.go).
  */
 export function validateValue(
   path: string,
@@ -57,7 +59,10 @@ function typesOf({ type, ...schema }: JSONSchemaProps): readonly string[] {
   return type === undefined ? [] : [type];
 }
 
-/** The item of the old list that this one comes from: only lists with keys can tell. */
+/**
+ * Finds the previous version of this item in the old list. That is possible only in a list with map
+ * keys.
+ */
 function oldItem(item: unknown, schema: JSONSchemaProps, old: unknown): unknown {
   const keys = schema["x-kubernetes-list-map-keys"];
   if (keys === undefined || !Array.isArray(old) || !isObject(item)) return undefined;

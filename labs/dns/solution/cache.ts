@@ -27,10 +27,12 @@ export class Cache {
     const entry = this.#entries.get(key);
     if (entry) {
       const left = (entry.expiresAt - this.#clock.now()) / 1_000;
-      // With the full TTL, a cache further down would keep the response for a second lifetime.
+      // Return only the remaining TTL. With the full TTL, a downstream cache would keep the
+      // response after it has expired here.
       if (left > 0) return { ...entry.response, ttl: Math.ceil(left) };
       if (-left < this.#options.serveStale) {
-        // The client doesn't wait, because a server that is down would cost it a timeout.
+        // Serve the stale entry and refresh it in the background. If the server is down, waiting
+        // would cost the client a timeout.
         void this.#fetch(key, question);
         return { ...entry.response, ttl: 0 };
       }

@@ -8,7 +8,10 @@ export function candidates(name: string, { search, ndots }: ResolverConfig): str
   return dots >= ndots ? [`${name}.`, ...searched] : [...searched, `${name}.`];
 }
 
-/** Looks a name up. After a timeout, glibc would still try the name as it is; this gives up. */
+/**
+ * Looks up a name. It gives up after a timeout, whereas glibc would still try the name without a
+ * search domain.
+ */
 export async function resolve(
   name: string,
   type: RecordType,
@@ -20,13 +23,16 @@ export async function resolve(
     const response = await ask({ name: candidate, type }, config, send);
     if (!response) return "timeout";
     if (response.answers.length > 0) return response.answers;
-    // This candidate may exist, so the lookup can no longer say that the name does not.
+    // After a SERVFAIL, this candidate may exist, so the lookup can no longer report "not-found".
     if (response.rcode === "SERVFAIL") failure = "server-failure";
   }
   return failure;
 }
 
-/** Asks the servers in turn until one knows. A negative response is final. */
+/**
+ * Queries the servers in turn until one gives a response other than SERVFAIL. A negative response
+ * is final too.
+ */
 async function ask(
   question: Question,
   { nameservers, attempts }: ResolverConfig,

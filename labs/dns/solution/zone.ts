@@ -9,11 +9,11 @@ import { fullyQualified, parseName, type Zone } from "./names";
 export function answer({ name, type }: Question, zone: Zone): DNSResponse {
   const records = recordsAt(name, zone);
   if (records) {
-    // An alias stands for all types of its name.
+    // A CNAME record answers a query of any type.
     const answers = records.filter((one) => one.type === type || one.type === "CNAME");
     return { rcode: "NOERROR", answers, ttl: zone.ttl };
   }
-  // Before the first list, a name that is missing from the caches may well exist.
+  // Until the caches have synced, a name that is missing from them may still exist.
   if (!zone.hasSynced()) return { rcode: "SERVFAIL", answers: [], ttl: 0 };
   return { rcode: "NXDOMAIN", answers: [], ttl: zone.ttl };
 }
@@ -40,7 +40,7 @@ function recordsAt(name: string, zone: Zone): DNSRecord[] | undefined {
 
 /** The addresses of a Service's ready endpoints, or of those that have this hostname. */
 function readyAddresses(service: Service, hostname: string | undefined, zone: Zone): string[] {
-  // An endpoint that moves between slices is in both for a while.
+  // A set removes duplicates, because an endpoint that moves between slices is in both for a while.
   const found = new Set<string>();
   for (const slice of zone.slicesOf(service)) {
     if (slice.addressType !== "IPv4") continue;

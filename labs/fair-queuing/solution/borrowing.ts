@@ -44,15 +44,19 @@ export function limitsOf(
   });
 }
 
-/** A level gets back what it asked for, up to its own seats, before others may borrow any (updateBorrowingLocked). */
+/**
+ * Returns a level's claim on the seats. The level gets the seats that it needed, up to its nominal
+ * limit, before other levels may borrow any (updateBorrowingLocked).
+ */
 export function claimOf({ nominal, min, max }: LevelLimits, demand: SeatDemand): Claim {
   const lower = Math.max(min, Math.min(nominal, demand.peak));
   return { lower, upper: max, target: Math.max(lower, demand.smoothed) };
 }
 
 /**
- * Divides seats in proportion to the targets, within the bounds: every claim gets the same multiple of its target, unless a bound stops it (conc_alloc.go).
- * Undefined if the bounds do not allow this total.
+ * Divides `total` seats in proportion to the targets. Every claim gets the same multiple of its
+ * target, limited to its bounds (conc_alloc.go). Returns undefined if the bounds do not allow this
+ * total.
  */
 export function allocate(total: number, claims: readonly Claim[]): number[] | undefined {
   const seatsAt = (proportion: number) =>
@@ -60,7 +64,8 @@ export function allocate(total: number, claims: readonly Claim[]): number[] | un
       Math.max(lower, Math.min(upper, proportion * positive(target))),
     );
   const sumAt = (proportion: number) => seatsAt(proportion).reduce((sum, seats) => sum + seats, 0);
-  // The sum grows with the proportion, in a straight line from one of these edges to the next.
+  // An edge is a proportion at which a claim reaches one of its bounds. Between two edges, the sum
+  // of the seats grows linearly, so the right proportion can be interpolated.
   const edges = claims
     .flatMap(({ target, lower, upper }) => [lower / positive(target), upper / positive(target)])
     .sort((a, b) => a - b);
@@ -74,7 +79,10 @@ export function allocate(total: number, claims: readonly Claim[]): number[] | un
 
 const rounding = 1e-7;
 
-/** A level that wants nothing still counts for a little, as upstream has it: so the seats that nobody wants go somewhere. */
+/**
+ * Raises a target of 0 to a small positive number, as Kubernetes does, so that spare seats are
+ * assigned even if no level needs them.
+ */
 function positive(target: number): number {
   return Math.max(target, 0.001);
 }

@@ -22,7 +22,10 @@ export function matchesFlowSchema(
   );
 }
 
-/** The schema that decides about a request: of those that match, the one with the lowest precedence; of equal ones, the first by name. */
+/**
+ * Returns the matching FlowSchema with the lowest `matchingPrecedence`. A tie goes to the first by
+ * name.
+ */
 export function classify(
   schemas: readonly FlowSchema[],
   info: RequestInfo,
@@ -34,7 +37,10 @@ export function classify(
     .at(0);
 }
 
-/** What tells this request's flow from the others of its schema (computeFlowDistinguisher). */
+/**
+ * Returns the user name or namespace that separates this request's flow from the schema's other
+ * flows (computeFlowDistinguisher).
+ */
 export function flowDistinguisher({ spec }: FlowSchema, info: RequestInfo, user: UserInfo): string {
   const method = spec?.distinguisherMethod?.type;
   if (method === "ByUser") return user.username ?? "";

@@ -51,7 +51,7 @@ export interface Level {
 export interface Classification {
   readonly schema: FlowSchema;
   readonly level: Level;
-  /** `service-accounts/alice` */
+  /** The schema's name and the flow distinguisher, such as `service-accounts/alice`. */
   readonly flow: string;
 }
 

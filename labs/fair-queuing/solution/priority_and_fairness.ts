@@ -3,12 +3,16 @@ import type { DroppedRequests } from "./dropped_requests";
 import type { FlowController } from "./flow_controller";
 import { isLongRunning } from "./long_running";
 
-/** A quarter of the time that a request has: a client that still waits for its answer gets one. */
+/**
+ * How long a request may wait in a queue, in ms. It is a quarter of the request timeout, so the
+ * client gets a response before it gives up.
+ */
 export const defaultWaitLimit = 15_000;
 
 /**
- * Lets each request in when its priority level has room for it (server/filters/priority-and-fairness.go). Schema and level are named by their UID, since the names
- * that an administrator chose are nobody's business.
+ * Admits each request when its priority level has seats for it
+ * (server/filters/priority-and-fairness.go). The response headers identify the schema and the level
+ * by UID, because the names that an administrator chose may be sensitive.
  */
 export function withPriorityAndFairness(
   flowControl: FlowController,
@@ -17,7 +21,8 @@ export function withPriorityAndFairness(
 ): Filter {
   return (next) => async (request, context) => {
     const { info, user = {} } = context;
-    // A watch needs seats until it has begun; exec and the like never do.
+    // A watch needs seats only until it has started. Other long-running requests, such as exec,
+    // need none.
     if (info === undefined || (isLongRunning(info) && info.verb !== "watch"))
       return next(request, context);
     const classification = flowControl.classify(info, user);
@@ -38,7 +43,9 @@ export function withPriorityAndFairness(
   };
 }
 
-/** Plain text, since a full server has no time to encode an object. */
+/**
+ * The response is plain text, so that an overloaded server spends no time on encoding an object.
+ */
 function tooManyRequests(retryAfter: number): HttpResponse {
   return {
     status: 429,

@@ -8,27 +8,31 @@ import {
 } from "./flow_request";
 import { dealHand } from "./shuffle_sharding";
 
-/** How long a request is expected to take, in ms. What it really took is settled when it has ended. */
+/**
+ * How long a request is expected to take, in ms. When it ends, its queue's `nextDispatchR` is
+ * corrected with the actual time.
+ */
 const estimatedServiceDuration = 3;
 
 interface WaitingRequest extends FlowRequest {
-  /** What R was when the request came. */
+  /** The value of the progress meter R (see `#currentR`) when the request arrived. */
   readonly arrivalR: number;
   readonly dispatch: () => void;
 }
 
-/** A queue, and what its requests use of the server. */
+/** A queue, with its waiting requests and the seats that its other requests hold. */
 interface Queue {
   readonly requestsWaiting: WaitingRequest[];
   requestsExecuting: number;
   seatsInUse: number;
-  /** What R will be when the next request of this queue is due. */
+  /** The value of the progress meter R at which this queue's next request is due. */
   nextDispatchR: number;
 }
 
 /**
- * The seats of one priority level, and the queues in which requests wait for them: fairqueuing/queueset/queueset.go. Left out are metrics, changes of the number
- * of queues, and the winding back of R: a double does not overflow.
+ * The seats of one priority level, and the queues in which requests wait for them
+ * (fairqueuing/queueset/queueset.go). It omits metrics and changes to the number of queues. It also
+ * never winds R back, because a floating-point number does not overflow here.
  */
 export class QueueSet {
   readonly queues: readonly Queue[];
@@ -37,14 +41,17 @@ export class QueueSet {
   concurrencyLimit: number;
   readonly #clock: Clock;
   readonly #config: QueuingConfig;
-  /** Queues with requests that wait or are carried out. */
+  /** The queues that have waiting or executing requests. */
   readonly #active = new Set<Queue>();
   #seatsWaiting = 0;
   #requestsExecuting = 0;
-  /** The progress meter: the seat-milliseconds that a queue has been entitled to since the start, if it was never empty. */
+  /**
+   * The progress meter R: the work, in seat-milliseconds, that a queue would have been entitled to
+   * if it had been active since the start.
+   */
   #currentR = 0;
   #lastTime: number;
-  /** The queue that was served last. After it, its neighbour is looked at first. */
+  /** The index of the queue that was served last. The next search starts after it (round robin). */
   #robin = -1;
   #arrivals = 0;
 
@@ -61,7 +68,10 @@ export class QueueSet {
     }));
   }
 
-  /** Carries a request out as soon as there are seats for it, or rejects it. Whatever `execute` throws is passed on. */
+  /**
+   * Executes a request as soon as there are seats for it, or rejects it. An exception from
+   * `execute` is rethrown.
+   */
   async handle(request: FlowRequest, execute: () => Promise<void>): Promise<Outcome> {
     this.#syncTime();
     const seats = seatsOf(request.work);
@@ -86,7 +96,10 @@ export class QueueSet {
     this.#dispatch();
   }
 
-  /** Of the flow's hand, the queue with the least work waiting. Where the search begins changes, so that no queue is preferred. */
+  /**
+   * Returns the queue in the flow's hand that has the least work waiting. The search's starting
+   * point rotates, so that ties do not always go to the same queue.
+   */
   #shortestQueue(hash: bigint): Queue {
     const hand = dealHand(hash, this.queues.length, this.#config.handSize);
     const first = this.#arrivals++ % hand.length;
@@ -112,7 +125,7 @@ export class QueueSet {
           resolve(true);
         },
       };
-      // An idle queue has saved up nothing, and owes nothing.
+      // A queue that was idle starts at the current R, with no credit or debt from the past.
       if (!this.#active.has(queue)) queue.nextDispatchR = this.#currentR;
       this.#active.add(queue);
       queue.requestsWaiting.push(waiting);
@@ -122,7 +135,10 @@ export class QueueSet {
     });
   }
 
-  /** Gives out seats for as long as the request whose turn it is has enough of them. Nobody overtakes it. */
+  /**
+   * Dispatches requests until the next one does not fit. Smaller requests may not overtake that
+   * one.
+   */
   #dispatch(): void {
     while (this.#seatsWaiting > 0 && this.seatsInUse < this.concurrencyLimit) {
       const index = this.#nextQueue();
@@ -137,7 +153,10 @@ export class QueueSet {
     }
   }
 
-  /** The queue whose first request would be done first if every queue had the same part of the server to itself. */
+  /**
+   * Returns the index of the queue whose first request would finish first if every active queue had
+   * an equal share of the seats.
+   */
   #nextQueue(): number {
     let best = -1;
     let earliest = Infinity;
@@ -171,7 +190,8 @@ export class QueueSet {
         catchUp(queue);
         this.#settle(queue);
       }
-      // The client has its answer, but the work goes on.
+      // The response is ready, but the request keeps its seats during the remaining work, such as
+      // notifying watchers.
       if (work.additionalLatency > 0)
         this.#clock.setTimer(work.additionalLatency, () => {
           this.#syncTime();
@@ -182,7 +202,7 @@ export class QueueSet {
   }
 
   #hasRoomFor(seats: number): boolean {
-    // What asks for more seats than there are is carried out alone.
+    // A request that needs more seats than the limit runs only when no other request is executing.
     if (seats > this.concurrencyLimit) return this.#requestsExecuting === 0;
     return this.seatsInUse + seats <= this.concurrencyLimit;
   }
@@ -212,7 +232,10 @@ export class QueueSet {
       this.#active.delete(queue);
   }
 
-  /** Moves R on: the seats that have been at work since the last time, divided by the queues that wanted them. Comes before every change. */
+  /**
+   * Advances R by the seat-milliseconds since the last call, divided by the number of active
+   * queues. Call it before every change of state.
+   */
   #syncTime(): void {
     const now = this.#clock.now();
     const seats = Math.min(this.seatsInUse + this.#seatsWaiting, this.concurrencyLimit);
@@ -222,13 +245,16 @@ export class QueueSet {
   }
 }
 
-/** A queue that used less than its part cannot save the rest for later: no request is due before it came (boundNextDispatchLocked). */
+/**
+ * Makes sure that no request is due before it arrived, so that a queue cannot save its unused share
+ * for later (boundNextDispatchLocked).
+ */
 function catchUp(queue: Queue): void {
   const [oldest] = queue.requestsWaiting;
   if (oldest !== undefined) queue.nextDispatchR = Math.max(queue.nextDispatchR, oldest.arrivalR);
 }
 
-/** In seat-milliseconds. */
+/** Returns a request's estimated work, in seat-milliseconds. */
 function totalWork({ initialSeats, finalSeats, additionalLatency }: WorkEstimate): number {
   return initialSeats * estimatedServiceDuration + finalSeats * additionalLatency;
 }

@@ -1,6 +1,7 @@
 /**
- * Deals a flow its hand of queues (util/shufflesharding). The hash is read as a number whose digits have ever smaller bases: each digit picks one of the cards
- * that are still in the deck. So every hand is equally likely, and the same hash always gets the same one.
+ * Chooses a flow's queues, like dealing a hand from a deck of cards (util/shufflesharding). Each
+ * step divides the hash by the number of cards left, and the remainder picks one. So every hand is
+ * equally likely, and the same hash always gets the same hand.
  */
 export function dealHand(hash: bigint, queues: number, handSize: number): number[] {
   const deck = Array.from({ length: queues }, (_, queue) => queue);

@@ -20,14 +20,16 @@ export function ownParents(route: HTTPRoute, snapshot: Snapshot, now: string): R
 
 /** Runs one round. It is called after every change, and again after a rejection. */
 export async function sync(snapshot: Snapshot, outputs: Outputs, now: string): Promise<void> {
-  // The proxy comes first. A status must not promise more than it does, nor delay a revocation.
+  // Program the proxy first. A status must not report a route that the proxy lacks, and a failed
+  // status write must not delay a revocation.
   await outputs.program(snapshot.gateways.map((gateway) => compile(gateway, snapshot)));
   const errors: unknown[] = [];
   for (const route of snapshot.routes) {
     const stored = route.status?.parents ?? [];
     const written = stored.filter((one) => one.controllerName === controllerName);
     const wanted = ownParents(route, snapshot, now);
-    // Two controllers that compared whole lists would reorder each other's entries forever.
+    // Compare only this controller's entries. Two controllers that compared whole lists would
+    // reorder each other's entries forever.
     if (deepEqual(written, wanted)) continue;
     const parents = [...stored.filter((one) => !written.includes(one)), ...wanted];
     try {

@@ -13,7 +13,7 @@ export function placeGang(gang: Gang, pods: readonly Pod[], planner: Planner): P
     isComplete = reserved.length >= missing;
     return isComplete ? reserved : [];
   } finally {
-    // A gang that waits holds nothing, so nobody can be waiting for it.
+    // An incomplete gang releases its reservations, so two gangs can never block each other.
     if (!isComplete) for (const pod of reserved) planner.unreserve(pod);
   }
 }

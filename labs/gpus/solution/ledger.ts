@@ -9,7 +9,7 @@ export function takenDevices(claims: readonly ResourceClaim[]): Set<string> {
 
 /** Remembers the scheduler's allocations until its cache shows them. */
 export class Ledger {
-  /** An entry counts until the cache has reached the version `until` of its claim. */
+  /** An entry applies until the cached claim's resourceVersion reaches `until`. */
   readonly #entries = new Map<string, { claim: ResourceClaim; until: number }>();
 
   /** The scheduler has chosen devices. `claim` is a copy of the cached claim, with the allocation. */

@@ -57,7 +57,9 @@ class Plan {
     return true;
   }
 
-  /** Frees room for one pod after another. If some pod finds none, it preempts nothing. */
+  /**
+   * Makes room for the job's pods, one at a time. If any pod finds no room, nothing is preempted.
+   */
   #makeRoom(job: WaitingJob, mayPreempt: (victim: RunningJob) => boolean): number[] | undefined {
     const before = { free: [...this.#free], held: { ...this.held }, victims: this.#victims };
     const preemptions: Action[] = [];
@@ -81,7 +83,10 @@ class Plan {
     return nodes;
   }
 
-  /** The node on which room for a pod costs the least work, and the jobs to preempt there. */
+  /**
+   * Returns the node on which making room for a pod loses the least work, and the jobs to preempt
+   * there.
+   */
   #cheapestRoom(gpus: number, mayPreempt: (victim: RunningJob) => boolean) {
     const loss = (job: RunningJob) => gpusOf(job) * ((this.#now - job.since) % CHECKPOINT);
     const candidates = this.#victims.filter(mayPreempt).sort((a, b) => loss(a) - loss(b));

@@ -8,7 +8,7 @@ interface Choice {
 function satisfiesConstraints(chosen: readonly Choice[], { demand, device }: Choice): boolean {
   return demand.constraints.every((constraint) => {
     const value = attributeOf(device, constraint.matchAttribute);
-    // The earlier choices agree with each other, so one of them speaks for all.
+    // The earlier choices all have the same value, so comparing with one of them is enough.
     const earlier = chosen.find((one) => one.demand.constraints.includes(constraint));
     if (value === undefined) return false;
     return !earlier || attributeOf(earlier.device, constraint.matchAttribute) === value;

@@ -10,7 +10,7 @@ export interface AuditEvent {
   readonly verb: string;
   readonly requestURI: string;
   readonly user: string;
-  /** Whom the user acted as, if it was somebody else. */
+  /** The impersonated user, if the request used impersonation. */
   readonly impersonatedUser?: string;
   readonly code?: number;
   readonly time: number;
@@ -20,7 +20,9 @@ export interface AuditEvent {
 export type AuditSink = (event: AuditEvent) => void;
 
 /**
- * Notes that a request came, and how it ended (endpoints/filters/audit.go). Of a long-running request the beginning of the response is noted: its end may be hours away.
+ * Records an audit event when a request arrives, and another when it ends
+ * (endpoints/filters/audit.go). For a long-running request, it records the start of the response
+ * instead, because the end may be hours away.
  */
 export function withAudit(sink: AuditSink, clock: Clock): Filter {
   return (next) => async (request, context) => {

@@ -3,8 +3,9 @@ import type { Authenticator, Filter } from "@reconcile/api";
 import { errorResponse } from "./responses";
 
 /**
- * Finds out who is asking (endpoints/filters/authentication.go). A request that shows no credentials, or wrong ones, ends here with 401. The credentials go no
- * further: no webhook or aggregated server behind this one shall see them.
+ * Identifies the request's user (endpoints/filters/authentication.go). If authentication fails, the
+ * response is 401. Otherwise the Authorization header is removed, so that no webhook or aggregated
+ * server sees the credentials.
  */
 export function withAuthentication(authenticator: Authenticator): Filter {
   return (next) => async (request, context) => {

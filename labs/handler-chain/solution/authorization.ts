@@ -8,7 +8,10 @@ import type {
 } from "@reconcile/api";
 import { errorResponse } from "./responses";
 
-/** Asks whether the user may do this (endpoints/filters/authorization.go). No opinion is a no. */
+/**
+ * Asks the authorizer whether the user may make this request (endpoints/filters/authorization.go).
+ * Any decision other than Allow, including NoOpinion, gives a 403.
+ */
 export function withAuthorization(authorizer: Authorizer): Filter {
   return (next) => async (request, context) => {
     const attributes = attributesOf(context);
@@ -34,7 +37,9 @@ export function attributesOf({ info, user = {} }: RequestContext): AuthorizerAtt
   };
 }
 
-/** The 403 in upstream's words: handlers/responsewriters/errors.go. */
+/**
+ * Builds the 403 error, with the same message as Kubernetes (handlers/responsewriters/errors.go).
+ */
 export function forbidden(attributes: AuthorizerAttributes, reason = ""): StatusError {
   const { user, verb, resourceRequest, namespace, apiGroup, resource, subresource, name, path } =
     attributes;

@@ -16,10 +16,13 @@ import { withPanicRecovery } from "./panic_recovery";
 import { withRequestInfo } from "./request_info_filter";
 import { withTimeout } from "./timeout";
 
-/** How long a request may take that is not long-running, in ms, unless configured (`RequestTimeout` of pkg/server/config.go). */
+/**
+ * The default timeout, in ms, for requests that are not long-running (`RequestTimeout` in
+ * pkg/server/config.go).
+ */
 export const defaultRequestTimeout = 60_000;
 
-/** What a server's chain is made of. */
+/** The dependencies and settings of the handler chain. */
 export interface ChainConfig {
   readonly clock: Clock;
   readonly log: Log;
@@ -27,7 +30,7 @@ export interface ChainConfig {
   readonly authorizer: Authorizer;
   readonly audit: AuditSink;
   readonly limits?: InFlightLimits;
-  /** `defaultRequestTimeout` unless given. */
+  /** Defaults to `defaultRequestTimeout`. */
   readonly requestTimeout?: number;
 }
 
@@ -53,7 +56,7 @@ export function filtersOf({
   ];
 }
 
-/** The road of a request through all filters to its handler. */
+/** Wraps the handler in all filters, so that each request passes through them in order. */
 export function buildHandlerChain(config: ChainConfig, handler: RequestHandler): RoundTripper {
   const chain = filtersOf(config).reduceRight((next, filter) => filter(next), handler);
   return (request) => chain(request, { audit: {} });

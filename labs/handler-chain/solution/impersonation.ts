@@ -10,8 +10,9 @@ import { forbidden } from "./authorization";
 import { errorResponse } from "./responses";
 
 /**
- * Lets a user act as another one, if the authorizer lets them `impersonate` that user and each of the groups (endpoints/filters/impersonation.go). From
- * here on the request is the other user's.
+ * Lets a user act as another one, if the authorizer allows them to `impersonate` that user and each
+ * of the groups (endpoints/filters/impersonation.go). The inner filters see only the impersonated
+ * user in `context.user`.
  */
 export function withImpersonation(authorizer: Authorizer): Filter {
   return (next) => async (request, context) => {
@@ -33,7 +34,10 @@ export function withImpersonation(authorizer: Authorizer): Filter {
   };
 }
 
-/** What has to be allowed: to impersonate the user, or service account, and each group. */
+/**
+ * Returns the permissions to check: one to impersonate the user or service account, and one for
+ * each group.
+ */
 function impersonated(
   user: UserInfo,
   username: string,
@@ -60,7 +64,10 @@ function impersonated(
   ];
 }
 
-/** Whoever names no groups gets those that every such user has. */
+/**
+ * Builds the impersonated user. If the request names no groups, the user gets the default groups
+ * for its kind of account.
+ */
 function actingAs(username: string, groups: readonly string[]): UserInfo {
   const account = serviceAccount(username);
   const own =

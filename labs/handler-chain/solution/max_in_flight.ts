@@ -9,7 +9,10 @@ export interface InFlightLimits {
 
 export const defaultLimits: InFlightLimits = { readOnly: 400, mutating: 200 };
 
-/** Plain text, as from kube-apiserver: a full server does not spend time on encoding an object. */
+/**
+ * The response is plain text, as in kube-apiserver, so that an overloaded server spends no time on
+ * encoding an object.
+ */
 const refusal: HttpResponse = {
   status: 429,
   headers: { "content-type": "text/plain; charset=utf-8", "retry-after": "1" },
@@ -17,8 +20,9 @@ const refusal: HttpResponse = {
 };
 
 /**
- * Refuses what is too much, at once and with the advice to come back in a second (server/filters/maxinflight.go). Reads and writes are counted apart, so that
- * neither can shut the other out.
+ * Rejects requests over the limit immediately, and tells the client to retry in one second
+ * (server/filters/maxinflight.go). Reads and writes have separate limits, so that neither can
+ * starve the other.
  */
 export function withMaxInFlight({ readOnly, mutating }: InFlightLimits = defaultLimits): Filter {
   let reads = 0;
@@ -28,7 +32,7 @@ export function withMaxInFlight({ readOnly, mutating }: InFlightLimits = default
     if (info === undefined || isLongRunning(info)) return next(request, context);
     const reading = ["get", "list", "watch"].includes(info.verb);
     if (reading ? reads >= readOnly : writes >= mutating) {
-      // Whoever may do everything always gets an answer, from a full server too.
+      // Members of system:masters are served even when the server is at its limit.
       if (user?.groups?.includes("system:masters")) return next(request, context);
       return refusal;
     }

@@ -2,7 +2,10 @@ import { newInternalError } from "@reconcile/api";
 import type { Filter, Log } from "@reconcile/api";
 import { errorResponse } from "./responses";
 
-/** A fault in one request must not end the server: it becomes a 500, and the log says what it was (server/filters/wrap.go). */
+/**
+ * Logs an exception and turns it into a 500 response, so that one request cannot crash the server
+ * (server/filters/wrap.go).
+ */
 export function withPanicRecovery(log: Log): Filter {
   return (next) => async (request, context) => {
     try {

@@ -3,7 +3,10 @@ import { isPathSegment, queryOf } from "./query";
 
 /** Verbs that old clients put into the path: `/api/v1/watch/pods`. */
 const specialVerbs = ["proxy", "watch"];
-/** Below `/namespaces/<name>/` these are sub-resources of the namespace, not resources in it. */
+/**
+ * After `/namespaces/<name>/`, these segments are subresources of the Namespace itself, not
+ * resources inside it.
+ */
 const namespaceSubresources = ["status", "finalize"];
 const verbs: Readonly<Record<string, string>> = {
   POST: "create",
@@ -14,7 +17,10 @@ const verbs: Readonly<Record<string, string>> = {
   DELETE: "delete",
 };
 
-/** What method and path of a request mean: k8s.io/apiserver/pkg/endpoints/request/requestinfo.go. */
+/**
+ * Parses a request's method and path into its verb, resource, namespace and name
+ * (k8s.io/apiserver/pkg/endpoints/request/requestinfo.go).
+ */
 export function requestInfoOf({ method, url }: HttpRequest): RequestInfo {
   const { path, query } = queryOf(url);
   const none: RequestInfo = {
@@ -38,7 +44,8 @@ export function requestInfoOf({ method, url }: HttpRequest): RequestInfo {
   parts = parts.slice(1);
   let apiGroup = "";
   if (apiPrefix === "apis") {
-    // Group, version, resource: with less it is a question about the API itself.
+    // A resource request has a group, a version and a resource. A shorter path is a discovery
+    // request.
     if (parts.length < 3) return { ...none, apiPrefix };
     [apiGroup = "", ...parts] = parts;
   }
@@ -58,11 +65,12 @@ export function requestInfoOf({ method, url }: HttpRequest): RequestInfo {
     if (parts[2] !== undefined && !namespaceSubresources.includes(parts[2])) parts = parts.slice(2);
   }
   const [resource = "", ownName = "", third = ""] = parts;
-  // What a proxy is asked for is the path of somebody else.
+  // With the verb "proxy", the rest of the path belongs to the target, so it is not a subresource.
   const subresource = verb === "proxy" ? "" : third;
   let name = ownName;
   let selectors = { fieldSelector: "", labelSelector: "" };
-  // A verb in the path is no "get", and takes no selectors.
+  // A GET or DELETE without a name applies to a collection. A verb from the path, such as
+  // `/watch/`, skips this step and gets no selectors.
   if (name === "" && (verb === "get" || verb === "delete")) {
     if (verb === "get") verb = isTrue(query.get("watch")) ? "watch" : "list";
     else verb = "deletecollection";
@@ -88,7 +96,10 @@ export function requestInfoOf({ method, url }: HttpRequest): RequestInfo {
   };
 }
 
-/** A list of one: whoever may get an object by name may also list it by a field selector that selects nothing else. */
+/**
+ * Returns the name that a field selector requires, or "". This lets a user whose permission is
+ * limited to one name list or watch that object.
+ */
 function nameSelected(fieldSelector: string): string {
   const terms = fieldSelector.split(",").map((term) => /^([^=!]+)==?([^=]*)$/.exec(term));
   if (terms.some((term) => term === null)) return "";

@@ -20,9 +20,10 @@ import { queryOf } from "./query";
 import { errorResponse, objectResponse, watchResponse } from "./responses";
 
 /**
- * The innermost handler: finds the resource that a request is about, and does what its verb says (endpoints/installer.go and endpoints/handlers). What the storage
- * refuses becomes a response; any other error is the server's own.
- * @param otherwise answers what is no resource, such as /healthz and discovery
+ * The innermost handler. It finds the request's resource, and calls the storage method for its verb
+ * (endpoints/installer.go and endpoints/handlers). A StatusError becomes an error response, and any
+ * other error is rethrown.
+ * @param otherwise handles non-resource requests, such as /healthz and discovery
  */
 export function routeTo(
   resources: readonly ServedResource[],
@@ -46,7 +47,8 @@ function served(resources: readonly ServedResource[], info: RequestInfo): RESTSt
     ({ group, version, resource }) =>
       group === info.apiGroup && version === info.apiVersion && resource === path,
   );
-  // Of a resource in namespaces only lists and watches reach across all of them; one without has no path in any.
+  // A namespaced resource needs a namespace in the path, except in a list or a watch. A
+  // cluster-scoped resource must not have one.
   const acrossAll = ["list", "watch"].includes(info.verb);
   const rightScope = found?.namespaced
     ? info.namespace !== "" || acrossAll
@@ -124,12 +126,12 @@ async function carryOut(
   }
 }
 
-/** A sub-resource such as pods/web/binding is created for the object in its path. */
+/** Sets the object's name from the path, if that has one, as in a POST to pods/web/binding. */
 function named(object: KubernetesObject, name: string): KubernetesObject {
   return name === "" ? object : { ...object, metadata: { ...object.metadata, name } };
 }
 
-/** The options that stand in the query. */
+/** Parses the options in the URL's query string. */
 function optionsOf(url: string): ListOptions & { dryRun?: string[] } {
   const { query, all } = queryOf(url);
   const text = (name: string) => (query.has(name) ? { [name]: query.get(name) } : {});
@@ -171,7 +173,10 @@ function mediaType({ headers }: HttpRequest): string {
   return (headers["content-type"] ?? "application/json").split(";")[0]?.trim() ?? "";
 }
 
-/** The body: an object, or the array that a JSON patch is. Throws UnsupportedMediaType and BadRequest. */
+/**
+ * Parses the body, which must be a JSON object, or an array for a JSON patch. Throws
+ * UnsupportedMediaType or BadRequest.
+ */
 function bodyOf<T>(request: HttpRequest, accepted: readonly string[] = ["application/json"]): T {
   if (!accepted.includes(mediaType(request))) {
     throw newGenericServerResponse({

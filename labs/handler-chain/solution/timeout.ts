@@ -3,7 +3,10 @@ import type { Clock, Filter, HttpResponse } from "@reconcile/api";
 import { isLongRunning } from "./long_running";
 import { errorResponse } from "./responses";
 
-/** Answers 504 when a request takes longer than `ms`; long-running ones may (server/filters/timeout.go). What was begun goes on behind it. */
+/**
+ * Responds with 504 if a request takes longer than `ms` (server/filters/timeout.go). Long-running
+ * requests are exempt. The inner handler is not canceled, so the request may still take effect.
+ */
 export function withTimeout(clock: Clock, ms: number): Filter {
   return (next) => (request, context) => {
     if (context.info && isLongRunning(context.info)) return next(request, context);

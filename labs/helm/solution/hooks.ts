@@ -27,7 +27,8 @@ export function runHooks(kube: Kube, hooks: readonly Hook[], event: string): voi
 function deleteByPolicy(kube: Kube, hooks: readonly Hook[], policy: string): void {
   for (const { object, deletePolicies } of hooks) {
     const policies = deletePolicies.length > 0 ? deletePolicies : ["before-hook-creation"];
-    // Deleting a definition would delete all of its custom resources.
+    // Never delete a CustomResourceDefinition, because that would delete all of its custom
+    // resources.
     if (policies.includes(policy) && object.kind !== "CustomResourceDefinition")
       kube.delete(object);
   }

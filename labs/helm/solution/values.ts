@@ -43,7 +43,7 @@ export function coalesceValues(chart: Chart, values: Values, keepNulls = false):
   for (const subchart of chart.subcharts ?? []) {
     const { name } = subchart;
     const [given, preset, merged = {}] = [values, defaults, result].map((tree) => get(tree, name));
-    // A null has to survive until it meets the subchart's own defaults.
+    // Keep the nulls here, because they still have to remove the subchart's own defaults.
     const section = isMap(given) && isMap(preset) ? coalesceTables(given, preset, true) : merged;
     if (!isMap(section))
       throw new Error(`type mismatch on ${name}: a subchart's values must be a map`);

@@ -101,7 +101,7 @@ export class DeltaFIFO<T> implements Queue<T> {
       if (this.#closed) return undefined;
       await this.#changed.wait();
     }
-    // Stage 12: ask before this key is counted.
+    // Stage 12: call `hasSynced` before this key is subtracted from the count.
     const isInInitialList = !this.hasSynced();
     const key = this.queue.shift() as string;
     const deltas = this.items.get(key) as Delta<T>[];

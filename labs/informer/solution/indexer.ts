@@ -38,7 +38,7 @@ export class Cache<T> implements Indexer<T> {
 
   delete(obj: T | DeletedFinalStateUnknown<T>): void {
     const key = keyOf(this.#keyFunc, obj);
-    // Stage 16: the stored object decides, because `obj` may have other index values.
+    // Stage 16: use the stored object's index values, because those of `obj` may differ.
     const old = this.items.get(key);
     // Stage 16: an unknown key is in no index.
     if (old === undefined) return;

@@ -208,7 +208,8 @@ export class Reflector<T extends KubernetesObject> {
       cancel();
       watch.stop();
     }
-    // Stage 7: reopening such a watch at once could flood the server.
+    // Stage 7: treat a very short, empty watch as an error, because reopening it at once could
+    // flood the server.
     if (events === 0 && clock.now() - start < veryShort && !this.stopping.stopped)
       throw new Error("very short watch: it ended at once, and no event came");
   }

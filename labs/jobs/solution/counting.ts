@@ -15,8 +15,8 @@ export interface CountingApi {
 /** Counts one Job's finished pods (pkg/controller/job, trackJobStatusAndRemoveFinalizers). */
 export class PodCounter {
   /**
-   * The pods whose finalizer this process has removed, although its cache may still show it. A
-   * crash can't hurt, because it loses the stale cache together with this set.
+   * The UIDs of the pods whose finalizer this process has removed, although its cache may still
+   * show the finalizer. Losing this set in a crash is safe, because the stale cache is lost too.
    */
   readonly #released = new Set<string>();
 
@@ -30,7 +30,7 @@ export class PodCounter {
     const unlisted = finished.filter((pod) => !listed.includes(uidOf(pod)));
     if (unlisted.length > 0) job = await api.updateStatus(withListed(job, unlisted));
 
-    // Write 2: let the pods go. From now on, no sync takes them for newly finished.
+    // Write 2: remove the finalizers. After that, no sync treats these pods as newly finished.
     const removals = await Promise.allSettled(
       finished.map(async (pod) => {
         await api.removeFinalizer(pod);
@@ -38,7 +38,8 @@ export class PodCounter {
       }),
     );
 
-    // Write 3: trade each UID for a count. Both are in one object, so the change is atomic.
+    // Write 3: remove each UID from its list, and increment the counter. Both are in the Job's
+    // status, so the change is atomic.
     const held = tracked.map(uidOf).filter((uid) => !this.#released.has(uid));
     if (uncounted(job).some((uid) => !held.includes(uid)))
       await api.updateStatus(withCounted(job, held));

@@ -45,7 +45,8 @@ export async function startRun(
   if (policy === "Replace") for (const job of active) await api.deleteJob(job);
   const others = policy === "Replace" ? [] : active;
 
-  // The name is a lock: every attempt at this run computes the same one, and only one can create it.
+  // The Job's name works as a lock. Every attempt at this run computes the same name, so only one
+  // can create the Job.
   const name = `${nameOf(cronJob)}-${unixMinutes(time)}`;
   const job = await api.createJob(newJob(cronJob, name, time)).catch((error: unknown) => {
     if (!isAlreadyExists(error)) throw error;

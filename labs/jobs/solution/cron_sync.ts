@@ -11,7 +11,7 @@ import {
 } from "./objects";
 import { timeOf, timestamp } from "./timestamp";
 
-/** The controller around the sync: its client, its clock and its work queue. */
+/** The parts of the controller that a sync uses: its client, its clock and its work queue. */
 export interface CronHost extends CronApi {
   now(): number;
   syncAfter(delay: number): void;

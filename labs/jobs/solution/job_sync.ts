@@ -16,7 +16,7 @@ import { FailureBackoff, wantedActive } from "./retries";
 /** The most pods that one sync creates. */
 const burst = 500;
 
-/** The controller around the sync: its client, its clock and its work queue. */
+/** The parts of the controller that a sync uses: its client, its clock and its work queue. */
 export interface JobHost extends CountingApi {
   now(): number;
   /** Creates one pod for each entry, which is a completion index if the Job is Indexed. */
@@ -92,7 +92,9 @@ export class JobSyncer {
 
   async #count(job: Job, pods: readonly Pod[], api: CountingApi): Promise<void> {
     if (!isIndexed(job)) return this.#counter.count(job, pods, api);
-    // An index stays in the status, and recording it twice does no harm. So two writes are enough.
+    // An Indexed Job stores its completed indexes in the status, and recording an index twice is
+    // harmless. So a succeeded pod needs only two writes: record the index, then remove the
+    // finalizer.
     const failed = job.status?.uncountedTerminatedPods?.failed ?? [];
     const isDone = (pod: Pod) =>
       isTracked(pod) && outcomeOf(job, pod) === "succeeded" && !failed.includes(uidOf(pod));

@@ -33,7 +33,8 @@ export async function payWages(
   bank: Bank,
 ): Promise<void> {
   for (const wage of wages) {
-    // The id names the work and not the attempt, so every attempt computes the same one.
+    // The id identifies the payment, not the attempt, so a retry sends the same id and the bank
+    // rejects the duplicate.
     const id = `${env.month}/${wage.account}`;
     try {
       await bank.transfer({ id, ...wage });

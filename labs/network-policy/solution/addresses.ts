@@ -8,7 +8,8 @@ export function addressOwners(pods: readonly Pod[]): Pod[] {
     const address = addressOf(pod);
     const hasEnded = pod.status?.phase === "Succeeded" || pod.status?.phase === "Failed";
     if (address === "" || hasEnded || pod.spec?.hostNetwork) continue;
-    // A terminating pod may still run. If another pod has its address, it has already stopped.
+    // A terminating pod may still be running, so it keeps its address. But if another pod has the
+    // same address, the terminating pod has already stopped.
     if (!owners.has(address) || !isTerminating(pod)) owners.set(address, pod);
   }
   return [...owners.values()];

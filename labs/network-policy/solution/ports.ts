@@ -15,7 +15,10 @@ export function withPorts(
   });
 }
 
-/** A name can be another number on each destination, so each destination gets its own rule. */
+/**
+ * A named port can have a different number on each destination pod, so each of them gets its own
+ * rule.
+ */
 function withNamedPort(rule: Rule, name: string, protocol: string, pods: readonly Pod[]): Rule[] {
   const isIngress = rule.direction === "Ingress";
   const destinations = isIngress ? [blockOf(rule.address)] : rule.peers;

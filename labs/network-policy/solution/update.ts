@@ -1,11 +1,16 @@
 import { keyOf, type Firewall, type Isolation, type RuleSet } from "./firewall";
 
-/** Brings the firewall to the wanted entries. Packets arrive between any two writes. */
+/**
+ * Updates the firewall to the wanted entries. Packets can arrive between any two writes, so the
+ * order of the writes matters.
+ */
 export function update(firewall: Firewall, wanted: RuleSet): void {
-  // Only the firewall knows what an earlier agent or a failed write has left behind.
+  // Read the current entries from the firewall, because an earlier agent or a failed write may have
+  // left some behind.
   const current = firewall.list();
-  // Rules only allow, so the old and the new ones together allow whatever either set allows.
-  // Isolation changes while both are in place. A failed write throws, which skips the later steps.
+  // Add the new rules first, and remove the old ones last. Rules only allow traffic, so in between,
+  // the firewall allows everything that either set allows. Isolation changes during that time. A
+  // failed write throws, which skips the later steps.
   for (const rule of without(wanted.rules, current.rules)) firewall.addRule(rule);
   for (const entry of without(wanted.isolated, current.isolated)) firewall.isolate(entry);
   for (const entry of without(current.isolated, wanted.isolated)) firewall.release(entry);

@@ -1,6 +1,6 @@
 import { keyOf, type Firewall, type Isolation, type RuleSet } from "./firewall";
 
-/** Brings the firewall to the wanted entries. Packets arrive between any two writes. */
+/** Updates the firewall to the wanted entries. Packets can arrive between any two writes. */
 export function update(firewall: Firewall, wanted: RuleSet): void {
   // This first attempt clears the firewall, and fills it again. Run the tests to see the gap.
   const current = firewall.list();

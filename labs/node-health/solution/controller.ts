@@ -17,7 +17,7 @@ export interface ControllerHost {
 
 export type Planner = Pick<EvictionPlanner, "plan">;
 
-/** The conditions that only a kubelet can know. */
+/** The conditions that only the kubelet reports. */
 const kubeletConditions = ["Ready", "MemoryPressure", "DiskPressure", "PIDPressure"];
 const problemKeys = new Set(problemTaints.values());
 
@@ -36,7 +36,8 @@ export class NodeLifecycle {
   async round(): Promise<void> {
     const host = this.#host;
     const nodes = host.nodes();
-    // The plan sees the previous round's conditions, so NoExecute comes a round after Unknown.
+    // The planner sees the previous round's conditions, so a node gets its NoExecute taint at least
+    // one round after it is marked Unknown.
     const evicted = this.#planner.plan(nodes);
     const known = this.#detectors;
     this.#detectors = new Map();
@@ -60,7 +61,10 @@ export class NodeLifecycle {
   }
 }
 
-/** The `lastHeartbeatTime` of a condition stays as it is, because this is not a heartbeat. */
+/**
+ * Returns the node with the kubelet's conditions set to Unknown. Their `lastHeartbeatTime` stays
+ * the same, because this is not a heartbeat.
+ */
 function markedUnknown(node: Node, now: number): Node {
   const unknown = { status: "Unknown", lastTransitionTime: timestamp(now) } as const;
   const conditions = (node.status?.conditions ?? []).map((condition): NodeCondition => {
@@ -76,7 +80,10 @@ function markedUnknown(node: Node, now: number): Node {
   return { ...node, status: { ...node.status, conditions } };
 }
 
-/** The node's new taints, or undefined if it has the right ones. Other people's taints stay. */
+/**
+ * Returns the node's new taints, or undefined if they are already correct. Taints that this
+ * controller does not manage are kept.
+ */
 function changedTaints(node: Node, isEvicted: boolean, now: number): Taint[] | undefined {
   const wanted = noScheduleKeys(node).map((key): Taint => ({ key, effect: "NoSchedule" }));
   if (isEvicted) {

@@ -42,7 +42,10 @@ export function diagnose(
   };
 }
 
-/** When a whole pod is stopped, its containers' exit codes are only a consequence. */
+/**
+ * Explains why the whole pod was stopped. This check comes first, because the containers' exit
+ * codes are then only a consequence.
+ */
 function diagnoseRemoval({ metadata, status }: Pod): Diagnosis | undefined {
   if (status?.reason) {
     const evidence = quote(status);

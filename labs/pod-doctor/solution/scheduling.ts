@@ -3,7 +3,8 @@ import type { Diagnosis } from "./diagnosis";
 import { quote } from "./events";
 import { filterErrors, filterRank, recognize } from "./patterns";
 
-// Newer schedulers only say `taint(s)`, which includes the control plane's.
+// Matches the control plane's taint. Newer schedulers only say `taint(s)` without naming the taint,
+// so that matches too.
 const controlPlaneTaint = /node-role\.kubernetes\.io\/(control-plane|master)|taint\(s\)/;
 
 /**

@@ -11,6 +11,6 @@ function provides({ heading, prose, code }: Section, item: Item): boolean {
   if (cue.heading?.test(heading)) return true;
   const lines = cue.inCode ? [...prose, ...code] : prose;
   if (lines.some((line) => cue.line.test(line))) return true;
-  // Under its own heading, a bare number is enough.
+  // A bare number counts as a version if the section's heading says what it is.
   return item === "version" && lines.some((line) => cue.line.test(`${heading} ${line}`));
 }

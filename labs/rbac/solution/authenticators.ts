@@ -1,6 +1,9 @@
 import type { AuthenticationResult, Authenticator, HttpRequest, UserInfo } from "@reconcile/api";
 
-/** Whoever shows a client certificate is who it says: the common name is the user, the organizations are the groups (authentication/request/x509). */
+/**
+ * Authenticates a request by its client certificate. The common name is the user name, and the
+ * organizations are the groups (authentication/request/x509).
+ */
 export class CertificateAuthenticator implements Authenticator {
   async authenticateRequest({ peer }: HttpRequest): Promise<AuthenticationResult | undefined> {
     if (peer === undefined || peer.commonName === "") return undefined;
@@ -8,7 +11,10 @@ export class CertificateAuthenticator implements Authenticator {
   }
 }
 
-/** Whoever shows a token is who the token belongs to (authentication/request/bearertoken). A token that nobody has is an error, no other kind of credentials is. */
+/**
+ * Authenticates a request by its bearer token (authentication/request/bearertoken). It throws for
+ * an unknown token, and returns undefined if the request has no bearer token.
+ */
 export class BearerTokenAuthenticator implements Authenticator {
   readonly #users: ReadonlyMap<string, UserInfo>;
 
@@ -26,14 +32,20 @@ export class BearerTokenAuthenticator implements Authenticator {
   }
 }
 
-/** Whoever shows nothing is nobody in particular (authentication/request/anonymous). Has to be asked last. */
+/**
+ * Accepts every request as `system:anonymous`, so it must be the last authenticator
+ * (authentication/request/anonymous).
+ */
 export class AnonymousAuthenticator implements Authenticator {
   async authenticateRequest(): Promise<AuthenticationResult> {
     return { user: { username: "system:anonymous", groups: ["system:unauthenticated"] } };
   }
 }
 
-/** Adds the group of everybody who is known (authentication/group/authenticated_group_adder.go). */
+/**
+ * Adds the group `system:authenticated` to every authenticated user
+ * (authentication/group/authenticated_group_adder.go).
+ */
 export class AuthenticatedGroupAdder implements Authenticator {
   readonly #authenticator: Authenticator;
 

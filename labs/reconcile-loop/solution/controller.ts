@@ -19,7 +19,8 @@ export async function sync({ pods, replicaSets }: Api): Promise<void> {
   const plan = reconcile(web.spec?.replicas ?? 1, active.map(nameOf));
 
   for (let i = 0; i < Math.min(plan.create, most); i++) await pods.create(newPod(web));
-  // A plan may name any pods. Delete as many from the end, where those that are not ready are.
+  // The plan may name any pods, so use only their number. Delete that many from the end of the
+  // list, because the pods that are not ready are sorted last.
   const extra = active.toReversed().slice(0, Math.min(plan.delete.length, most));
   for (const pod of extra) await pods.delete(nameOf(pod));
   if (web.status?.replicas !== active.length)
@@ -30,7 +31,7 @@ function undefinedIfGone(error: unknown): undefined {
   if (!isNotFound(error)) throw error;
 }
 
-/** Whatever has happened, the answer is the same: look at what is there. */
+/** Every event gets the same handling: ignore its contents, and sync from the current state. */
 export async function onEvent(api: Api, _event?: WatchEvent<Pod | ReplicaSet>): Promise<void> {
   await sync(api);
 }

@@ -9,7 +9,7 @@ import type {
 } from "@reconcile/api";
 import { RESTClient, type Config } from "./rest_client";
 
-/** No resource of the server is of that kind. */
+/** Thrown if the server has no resource of the requested kind. */
 export class NoKindMatchError extends Error {
   constructor({ group, version, kind }: GroupVersionKind) {
     super(`no matches for kind "${kind}" in version "${groupVersionOf(group, version)}"`);
@@ -17,7 +17,10 @@ export class NoKindMatchError extends Error {
   }
 }
 
-/** What a server serves, asked the way every server answers: one request a group version. See client-go's discovery/discovery_client.go. */
+/**
+ * Discovers the server's groups and resources (client-go's discovery/discovery_client.go). It sends
+ * one request for each group version, which every server supports.
+ */
 export class DiscoveryClient implements DiscoveryInterface {
   readonly #client: RESTClient;
 
@@ -45,7 +48,7 @@ export class DiscoveryClient implements DiscoveryInterface {
   async restMapping(kind: GroupVersionKind): Promise<RESTMapping> {
     const { group, version } = kind;
     const { resources } = await this.serverResourcesForGroupVersion(groupVersionOf(group, version));
-    // Of a sub-resource such as pods/status the kind is the object's as well.
+    // Skip subresources such as pods/status, because they can have the same kind as their parent.
     const found = resources.find(
       (resource) => resource.kind === kind.kind && !resource.name.includes("/"),
     );
@@ -58,7 +61,10 @@ export class DiscoveryClient implements DiscoveryInterface {
     };
   }
 
-  /** A server may have no core group, or hide a list: that is no reason to see nothing at all. */
+  /**
+   * Returns undefined after a 404 or 403, so that discovery still finds the other groups if one
+   * list is missing or forbidden.
+   */
   async #optional<T>(path: string): Promise<T | undefined> {
     try {
       return await this.#client.get().absPath(path).do<T>();

@@ -9,7 +9,10 @@ import type {
 import { RESTClient, type Config } from "./rest_client";
 import { ResourceClient } from "./resource_client";
 
-/** Any resource of any group: client-go's dynamic/simple.go. All of its requests share one rate limiter, whatever the group. */
+/**
+ * A client for any resource of any group (client-go's dynamic/simple.go). All of its requests share
+ * one rate limiter.
+ */
 export class DynamicClient implements DynamicInterface {
   readonly #config: Config;
   #limiter: RequestRateLimiter | undefined;

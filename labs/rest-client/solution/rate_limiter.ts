@@ -1,8 +1,8 @@
 import type { Clock, RequestRateLimiter } from "@reconcile/api";
 
 /**
- * A bucket of at most `burst` tokens that gets `qps` a second, evenly, and is full at the beginning: util/flowcontrol/throttle.go on
- * golang.org/x/time/rate.
+ * A token bucket that holds up to `burst` tokens, starts full, and gains `qps` tokens per second at
+ * an even rate (util/flowcontrol/throttle.go, which uses golang.org/x/time/rate).
  */
 export class TokenBucketRateLimiter implements RequestRateLimiter {
   readonly #clock: Clock;
@@ -32,7 +32,8 @@ export class TokenBucketRateLimiter implements RequestRateLimiter {
 
   async wait(): Promise<void> {
     this.#refill();
-    // A token may be taken before it is there: whoever comes next has to wait for one after it.
+    // The count may become negative. That reserves a future token, so the next caller waits for a
+    // later one.
     this.#tokens -= 1;
     if (this.#tokens < 0) await this.#clock.sleep((-this.#tokens / this.#rate) * 1000);
   }

@@ -4,7 +4,7 @@ import { resultOf } from "./result";
 import { sendWithRetry } from "./retry";
 import { StreamWatcher } from "./stream_watcher";
 
-/** A request that is being put together: client-go's rest/request.go. */
+/** Builds and sends one request (client-go's rest/request.go). */
 export class Request implements RESTRequest {
   readonly #client: RESTClient;
   readonly #verb: string;
@@ -142,7 +142,7 @@ export class Request implements RESTRequest {
     throw new Error(`for request ${this.url()}, got status: ${response.status}`);
   }
 
-  /** What the request is about, for errors that the server does not explain. */
+  /** Describes the request, for building an error if the response has no Status. */
   #about() {
     return {
       verb: this.#verb,
@@ -152,7 +152,7 @@ export class Request implements RESTRequest {
     };
   }
 
-  /** Throws what is wrong with the request, before anything is sent. */
+  /** Throws if the request is invalid, before anything is sent. */
   #check(): void {
     if (this.#error) throw this.#error;
     if (this.#ns !== "") return;
@@ -172,7 +172,10 @@ export class Request implements RESTRequest {
     return this;
   }
 
-  /** A value that becomes one segment of the path must not be able to leave its place. */
+  /**
+   * Calls `set` only if the value is a valid path segment. A value such as ".." or "a/b" would make
+   * the URL refer to something else.
+   */
   #checked(what: string, value: string, set: () => void): this {
     if (value === "." || value === "..")
       return this.#fail(`invalid ${what} "${value}": [may not be '${value}']`);

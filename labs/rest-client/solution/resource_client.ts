@@ -15,14 +15,15 @@ import type {
 } from "@reconcile/api";
 
 /**
- * One resource as requests: what every generated client does (client-go's gentype/type.go).
+ * Turns the operations on one resource into REST requests, as every generated client does
+ * (client-go's gentype/type.go).
  */
 export class ResourceClient<T extends KubernetesObject> implements ResourceInterface<T> {
   readonly #client: RESTInterface;
   readonly #plural: string;
   readonly #ns: string | undefined;
 
-  /** @param namespace undefined for what lives in no namespace; `""`: of all namespaces */
+  /** @param namespace undefined for a cluster-scoped resource, or `""` for all namespaces */
   constructor(client: RESTInterface, resource: string, namespace: string | undefined) {
     this.#client = client;
     this.#plural = resource;
@@ -92,7 +93,10 @@ export class ResourceClient<T extends KubernetesObject> implements ResourceInter
   }
 }
 
-/** An empty name would turn a request for one object into one for all of them; `name("")` refuses it. */
+/**
+ * Returns the object's name, or "". `Request.name` refuses "", because a URL without a name would
+ * refer to the whole collection.
+ */
 function nameOf(object: KubernetesObject): string {
   return object.metadata?.name ?? "";
 }

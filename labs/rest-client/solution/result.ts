@@ -1,21 +1,22 @@
 import { newGenericServerResponse, StatusError } from "@reconcile/api";
 import type { HttpResponse, Status } from "@reconcile/api";
 
-/** What a request was about. */
+/** The verb and the target of a request, for error messages. */
 export interface About {
   readonly verb: string;
   readonly group: string;
-  /** `""` if the path named none. */
+  /** The resource, or `""` if the path has none. */
   readonly resource: string;
   readonly name: string;
 }
 
-/** Longer answers of those who do not speak the API are cut off. */
+/** An error body that is not a Status is truncated to this length. */
 const maxUnstructuredText = 2048;
 
 /**
- * What a response says: the object that came, or a StatusError. A server of the API explains its errors with a Status; of what a proxy in between says,
- * the code is all that can be relied on. See `transformResponse` and `newUnstructuredResponseError` of client-go's rest/request.go.
+ * Returns the object in a response, or throws a StatusError. The API server describes its errors
+ * with a Status. An error from a proxy has no Status, so this builds one from the HTTP status code.
+ * See `transformResponse` and `newUnstructuredResponseError` in client-go's rest/request.go.
  */
 export async function resultOf<T>(
   response: HttpResponse,

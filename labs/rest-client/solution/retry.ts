@@ -2,9 +2,10 @@ import type { HttpRequest, HttpResponse } from "@reconcile/api";
 import type { RESTClient } from "./rest_client";
 
 /**
- * Sends a request, and again if the server asks for it (429 or 5xx with `Retry-After` in seconds), or if the connection failed and the request
- * only reads. The last answer or error is what remains. See client-go's rest/with_retry.go; there a watch is sent again after fewer kinds
- * of connection errors.
+ * Sends a request. It retries after a 429 or 5xx that has `Retry-After` in seconds, and after a
+ * connection error in a GET. When no retries are left, it returns the last response or throws the
+ * last error. See client-go's rest/with_retry.go, which retries a watch after fewer kinds of
+ * connection errors.
  */
 export async function sendWithRetry(
   client: RESTClient,
@@ -21,7 +22,8 @@ export async function sendWithRetry(
       wait = askedToWait(response);
     } catch (failure) {
       error = failure;
-      // A write may have been carried out before the connection failed: only its sender can know whether it may be repeated.
+      // Retry only reads. A write may have taken effect before the connection failed, and only the
+      // caller knows whether it is safe to repeat.
       if (request.method === "GET") wait = 1;
     }
     if (wait === undefined || attempt >= maxRetries) {
@@ -34,7 +36,7 @@ export async function sendWithRetry(
   }
 }
 
-/** Seconds, if the server wants to be asked again. */
+/** Returns the seconds in `Retry-After`, or undefined if the response does not ask for a retry. */
 function askedToWait({ status, headers }: HttpResponse): number | undefined {
   if (status !== 429 && status < 500) return undefined;
   const seconds = headers["retry-after"];

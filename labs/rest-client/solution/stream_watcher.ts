@@ -2,12 +2,12 @@ import { newGenericServerResponse } from "@reconcile/api";
 import type { BodyStream, Watch, WatchEvent } from "@reconcile/api";
 
 /**
- * The events of a watch's body: one JSON object a line, cut into chunks wherever the network liked. See client-go's rest/watch and
- * apimachinery's watch/streamwatcher.go.
+ * Decodes the events in a watch's response body. Each line is one JSON object, and a network chunk
+ * can end anywhere in a line. See client-go's rest/watch and apimachinery's watch/streamwatcher.go.
  */
 export class StreamWatcher<T> implements Watch<T> {
   readonly #body: BodyStream;
-  /** What has come and is not a whole line yet. */
+  /** The text that has been received but not yet returned as a line. */
   #rest = "";
   #ended = false;
 
@@ -21,7 +21,7 @@ export class StreamWatcher<T> implements Watch<T> {
     try {
       return JSON.parse(line) as WatchEvent<T>;
     } catch (error) {
-      // After this nothing can be trusted to begin where an event begins.
+      // End the watch, because after a malformed line it is unclear where the next event begins.
       this.stop();
       const reason = `unable to decode an event from the watch stream: ${error instanceof Error ? error.message : String(error)}`;
       return {
@@ -42,7 +42,10 @@ export class StreamWatcher<T> implements Watch<T> {
     this.#body.close();
   }
 
-  /** The next line that is not empty. A line that the end of the stream cuts off was never said. */
+  /**
+   * Returns the next non-empty line, or undefined when the stream ends. An incomplete last line is
+   * discarded.
+   */
   async #line(): Promise<string | undefined> {
     while (!this.#ended) {
       const end = this.#rest.indexOf("\n");

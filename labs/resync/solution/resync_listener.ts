@@ -1,7 +1,10 @@
 import type { ResourceEventHandler } from "@reconcile/api";
 import { ProcessorListener } from "./processor_listener";
 
-/** Of what length a listener's period becomes in an informer that looks every `check` ms; 0: no resync (`determineResyncPeriod`). */
+/**
+ * Returns a listener's effective resync period in an informer that checks every `check` ms. 0 means
+ * no resync (`determineResyncPeriod`).
+ */
 export function determineResyncPeriod(desired: number, check: number): number {
   if (desired === 0 || check === 0) return 0;
   return Math.max(desired, check);
@@ -10,14 +13,14 @@ export function determineResyncPeriod(desired: number, check: number): number {
 export interface ResyncListenerOptions<T> {
   readonly handler: ResourceEventHandler<T>;
   readonly upstreamHasSynced: () => boolean;
-  /** What was asked for, in ms. */
+  /** The period that the handler requested, in ms. */
   readonly requestedResyncPeriod: number;
-  /** What it is, in ms; 0: never. */
+  /** The effective period, in ms. 0 means no resync. */
   readonly resyncPeriod: number;
   readonly now: number;
 }
 
-/** A listener that knows when it wants to hear of everything again (the resync part of `processorListener`). */
+/** A listener that tracks when its next resync is due (the resync part of `processorListener`). */
 export class ResyncListener<T> extends ProcessorListener<T> {
   readonly requestedResyncPeriod: number;
   #resyncPeriod: number;

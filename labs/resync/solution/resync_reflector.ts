@@ -2,12 +2,15 @@ import type { KubernetesObject } from "@reconcile/api";
 import { Reflector, type ReflectorOptions } from "./reflector";
 
 export interface ResyncReflectorOptions<T extends KubernetesObject> extends ReflectorOptions<T> {
-  /** How often to ask whether a resync is due, in ms; 0: never. */
+  /** How often to check whether a resync is due, in ms. 0 means never. */
   readonly resyncPeriod: number;
   readonly shouldResync: () => boolean;
 }
 
-/** A reflector that has its store resynced while it watches (`watchWithResync` and `startResync` of tools/cache/reflector.go). */
+/**
+ * A reflector that periodically resyncs its store while it watches (`watchWithResync` and
+ * `startResync` in tools/cache/reflector.go).
+ */
 export class ResyncReflector<T extends KubernetesObject> extends Reflector<T> {
   readonly #resyncPeriod: number;
   readonly #shouldResync: () => boolean;
@@ -27,7 +30,7 @@ export class ResyncReflector<T extends KubernetesObject> extends Reflector<T> {
     }
   }
 
-  /** Begins to count; the function that it returns ends that. */
+  /** Starts the resync timer, and returns a function that stops it. */
   #startResync(): () => void {
     if (this.#resyncPeriod === 0) return () => {};
     const { clock, store } = this.options;

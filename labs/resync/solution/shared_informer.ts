@@ -26,7 +26,10 @@ export interface SharedInformerOptions<T extends KubernetesObject> {
   readonly random: Random;
   readonly log?: Pick<Log, "info" | "warn"> | undefined;
   readonly indexers?: Indexers<T>;
-  /** How often handlers want a resync that do not say it, in ms; 0, or absent: this informer does no resyncs at all. */
+  /**
+   * The default resync period for handlers, in ms. If it is 0 or absent, this informer never
+   * resyncs.
+   */
   readonly resyncPeriod?: number;
   /** See `ControllerConfig`. */
   readonly beforePop?: (() => Promise<void>) | undefined;
@@ -81,7 +84,8 @@ export class SharedInformer<T extends KubernetesObject>
       resyncPeriod: determineResyncPeriod(requestedResyncPeriod, this.#resyncCheckPeriod),
     });
     this.processor.addListener(listener);
-    // Before anything else can be distributed, so that it hears of each object once and of later changes after that.
+    // If the informer is already running, send the new handler every stored object now. No event
+    // can come in between, so it gets each object once, followed by the later changes.
     if (this.#controller !== undefined) {
       for (const newObj of this.indexer.list())
         listener.add({ type: "add", newObj, isInInitialList: true });
@@ -142,7 +146,7 @@ export class SharedInformer<T extends KubernetesObject>
   }
 
   onUpdate(oldObj: T, newObj: T): void {
-    // The same version: a resync, or a list that brought nothing new.
+    // An unchanged resourceVersion means a resync, or a relist that found no change.
     const sync = oldObj.metadata?.resourceVersion === newObj.metadata?.resourceVersion;
     this.processor.distribute({ type: "update", oldObj, newObj }, sync);
   }
@@ -151,7 +155,10 @@ export class SharedInformer<T extends KubernetesObject>
     this.processor.distribute({ type: "delete", oldObj }, false);
   }
 
-  /** What a handler that asks for this period is to count as asking for. The shortest of those that come before the start sets the pace. */
+  /**
+   * Returns the period that a handler gets when it requests `desired`. Before the informer starts,
+   * a shorter period also shortens the check period. Afterward, it is raised to the check period.
+   */
   #allowedPeriod(desired: number): number {
     if (desired <= 0) return 0;
     const period = Math.max(desired, minimumResyncPeriod);

@@ -4,7 +4,10 @@ import { determineResyncPeriod, type ResyncListener } from "./resync_listener";
 
 /** All listeners of an informer, and which of them take part in the present resync (`sharedProcessor` of tools/cache/shared_informer.go). */
 export class SharedProcessor<T> {
-  /** Whether each listener gets what has not changed. At first each does. */
+  /**
+   * For each listener, whether it takes part in the current resync. The value is true for a new
+   * listener.
+   */
   protected readonly listeners = new Map<ResyncListener<T>, boolean>();
   readonly #clock: Clock;
   readonly #running = new Set<Promise<void>>();
@@ -16,7 +19,7 @@ export class SharedProcessor<T> {
     this.#clock = clock;
   }
 
-  /** Once `run` was called, the listener begins at once. */
+  /** Adds a listener. If `run` has already been called, the listener starts immediately. */
   addListener(listener: ResyncListener<T>): void {
     this.listeners.set(listener, true);
     if (this.#started) this.#start(listener);
@@ -26,14 +29,20 @@ export class SharedProcessor<T> {
     if (this.listeners.delete(listener)) listener.stop();
   }
 
-  /** @param sync whether the object is the same as before: then only those hear of it who take part in the resync */
+  /**
+   * @param sync true if the object is unchanged. Only the listeners that take part in the current
+   * resync get such a notification.
+   */
   distribute(notification: Notification<T>, sync: boolean): void {
     for (const [listener, syncing] of this.listeners) {
       if (!sync || syncing) listener.add(notification);
     }
   }
 
-  /** Whether somebody wants a resync now. Those who do take part in it, and say when they want the next one. */
+  /**
+   * Whether any listener is due for a resync. Each one that is due takes part in this resync, and
+   * schedules its next one.
+   */
   shouldResync(): boolean {
     const now = this.#clock.now();
     let needed = false;
@@ -55,7 +64,7 @@ export class SharedProcessor<T> {
     }
   }
 
-  /** Runs the listeners, also those that come later, until `stop`. */
+  /** Runs the listeners, including those that are added later, until `stop` is called. */
   async run(): Promise<void> {
     this.#started = true;
     for (const listener of this.listeners.keys()) this.#start(listener);

@@ -15,7 +15,10 @@ export function reconcileNewReplicaSet(
   return resized(newSet, scaleUpTarget(deployment, newSet, [...oldSets, newSet]));
 }
 
-/** Upstream's NewRSNewReplicas. */
+/**
+ * Returns the size that the new ReplicaSet may grow to now, within the surge limit
+ * (NewRSNewReplicas in Kubernetes).
+ */
 export function scaleUpTarget(
   deployment: Deployment,
   newSet: ReplicaSet,
@@ -38,7 +41,10 @@ export function reconcileOldReplicaSets(
   return scaleDownAvailable(deployment, cleaned, sum([...cleaned, newSet], availableOf));
 }
 
-/** Removing a pod that serves nothing costs no availability. */
+/**
+ * Removes up to `budget` unavailable pods from the old ReplicaSets. They serve no traffic, so
+ * availability does not drop.
+ */
 export function cleanupUnhealthyReplicas(
   oldSets: readonly ReplicaSet[],
   budget: number,
@@ -46,7 +52,10 @@ export function cleanupUnhealthyReplicas(
   return shrink(oldSets, budget, (set) => sizeOf(set) - availableOf(set));
 }
 
-/** Upstream's scaleDownOldReplicaSetsForRollingUpdate. */
+/**
+ * Scales down the old ReplicaSets as far as the minimum availability allows
+ * (scaleDownOldReplicaSetsForRollingUpdate in Kubernetes).
+ */
 export function scaleDownAvailable(
   deployment: Deployment,
   oldSets: readonly ReplicaSet[],

@@ -2,8 +2,9 @@ import { DockerError, RpcError, type DockerClient } from "@reconcile/api";
 import { listContainers } from "./containers";
 
 /**
- * A call to Docker whose errors have the CRI's codes. A conflict is a name that is taken; the rare others, such as a start in a sandbox that has ended,
- * get the same code, and the kubelet treats them alike.
+ * Translates a Docker call's errors into CRI codes. A 409 usually means that the name is taken.
+ * Other conflicts, such as starting a container in a stopped sandbox, get the same code, because
+ * the kubelet handles them in the same way.
  */
 export async function translated<T>(call: Promise<T>): Promise<T> {
   try {
@@ -27,7 +28,10 @@ export async function removeContainer(docker: DockerClient, containerId: string)
   await unlessGone(docker.removeContainer(containerId, { force: true }));
 }
 
-/** Docker does not know that the containers belong together: each is stopped, and the one that has the network last. */
+/**
+ * Docker has no concept of a pod, so this stops each container itself. The sandbox container stops
+ * last, because it holds the network.
+ */
 export async function stopPodSandbox(docker: DockerClient, podSandboxId: string): Promise<void> {
   const containers = await listContainers(docker, { podSandboxId });
   await Promise.all(containers.map(({ id }) => stopContainer(docker, id, 0)));
@@ -40,7 +44,10 @@ export async function removePodSandbox(docker: DockerClient, podSandboxId: strin
   await removeContainer(docker, podSandboxId);
 }
 
-/** To stop or remove what is not there is no error in the CRI. Any other failure is one: the kubelet will try again. */
+/**
+ * Ignores a 404, because in the CRI, stopping or removing something that is already gone succeeds.
+ * Other errors are rethrown, so that the kubelet retries.
+ */
 async function unlessGone(call: Promise<void>): Promise<void> {
   try {
     await call;

@@ -2,8 +2,9 @@ import type { ImageService, Pod, RuntimeService } from "@reconcile/api";
 import { containerConfigOf, sandboxConfigOf } from "./pod_config";
 
 /**
- * Runs a pod, in the order of the kubelet (pkg/kubelet/kuberuntime, SyncPod): the sandbox, then for each container its image, the container, its start. Images are
- * pulled as with `IfNotPresent`.
+ * Runs a pod in the same order as the kubelet (pkg/kubelet/kuberuntime, SyncPod). It starts the
+ * sandbox. Then, for each container, it pulls the image if it is missing (`IfNotPresent`), creates
+ * the container, and starts it.
  */
 export async function runPod(
   runtime: RuntimeService,
@@ -22,7 +23,10 @@ export async function runPod(
   return podSandboxId;
 }
 
-/** Ends a pod (killPodWithSyncResult): all containers at the same time, since the grace period is the pod's; then the sandbox. */
+/**
+ * Stops a pod's containers, and then its sandbox (killPodWithSyncResult). The containers stop in
+ * parallel, because they share one grace period.
+ */
 export async function killPod(
   runtime: RuntimeService,
   podSandboxId: string,

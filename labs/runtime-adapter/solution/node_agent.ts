@@ -1,7 +1,7 @@
 import type { DockerClient, Pod, RuntimeService } from "@reconcile/api";
 import { containerNameLabel, podNameLabel, podNamespaceLabel } from "./pod_config";
 
-/** The sockets on a node that an agent can speak to. */
+/** The sockets that an agent on a node can connect to. */
 export interface NodeSockets {
   readonly runtime: RuntimeService;
   readonly docker: DockerClient;
@@ -10,7 +10,10 @@ export interface NodeSockets {
 /** `/var/run` is a link to `/run`. */
 const sockets = ["/var/run/docker.sock", "/run/docker.sock"];
 
-/** The pods that have Docker's socket in one of their volumes, also if that is a directory above it. */
+/**
+ * Returns the pods that have a hostPath volume with Docker's socket, or with a directory that
+ * contains it.
+ */
 export function podsUsingDocker(pods: readonly Pod[]): string[] {
   return pods
     .filter(({ spec }) =>
@@ -24,7 +27,10 @@ function holdsSocket(path: string): boolean {
   return sockets.some((socket) => socket === plain || socket.startsWith(`${plain}/`));
 }
 
-/** Each running container of a pod, whatever the runtime is. */
+/**
+ * Returns `namespace/pod/container` for each running container. It uses only the CRI, so it works
+ * with any runtime.
+ */
 export async function runningContainers({ runtime }: NodeSockets): Promise<string[]> {
   const containers = await runtime.listContainers({ state: "CONTAINER_RUNNING" });
   return containers.map(({ labels }) =>

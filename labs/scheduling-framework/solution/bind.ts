@@ -9,7 +9,10 @@ import type {
 import { blame } from "./blame";
 import { isSkip, isSuccess, newStatus } from "./status";
 
-/** RunPreBindPlugins in framework/runtime/framework.go; one after the other, where upstream may run plugins at the same time that say `allowParallel`. */
+/**
+ * Runs the PreBind plugins one at a time (RunPreBindPlugins in framework/runtime/framework.go).
+ * Kubernetes can run the plugins that return `allowParallel` concurrently.
+ */
 export async function runPreBindPlugins(
   plugins: readonly PreBindPlugin[],
   state: CycleState,
@@ -31,7 +34,10 @@ export async function runPreBindPlugins(
   return undefined;
 }
 
-/** RunBindPlugins: the first that does not skip has the pod. `Skip` if none wants it. */
+/**
+ * Calls the Bind plugins until one does not return Skip (RunBindPlugins). Returns Skip if all of
+ * them do.
+ */
 export async function runBindPlugins(
   plugins: readonly BindPlugin[],
   state: CycleState,
@@ -46,7 +52,7 @@ export async function runBindPlugins(
   return newStatus("Skip");
 }
 
-/** RunPostBindPlugins. */
+/** Tells every PostBind plugin that the pod has been bound (RunPostBindPlugins). */
 export function runPostBindPlugins(
   plugins: readonly PostBindPlugin[],
   state: CycleState,

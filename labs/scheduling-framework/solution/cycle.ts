@@ -19,10 +19,13 @@ import {
 import { FitError } from "./fit_error";
 import { isRejected, isSuccess } from "./status";
 
-/** What both cycles work with. */
+/** The dependencies of the scheduling cycle and the binding cycle. */
 export interface CycleContext extends FailureContext {
   readonly framework: Framework;
-  /** Filters, scores, chooses (ScheduleAlgorithm). Throws a FitError if no node fits. */
+  /**
+   * Filters and scores the nodes, and chooses one (ScheduleAlgorithm). Throws a FitError if no node
+   * fits.
+   */
   readonly algorithm: {
     schedulePod(
       state: CycleState,
@@ -30,7 +33,7 @@ export interface CycleContext extends FailureContext {
       snapshot: SharedLister,
     ): ScheduleResult | Promise<ScheduleResult>;
   };
-  /** Told of every failure, after the pod is back in the queue. */
+  /** Called for every failure, after the pod is back in the queue. */
   readonly report: (
     pod: Pod,
     failure: {
@@ -41,7 +44,7 @@ export interface CycleContext extends FailureContext {
   ) => void;
 }
 
-/** A pod that has got a place, and is yet to be bound to it. */
+/** A pod that has been assigned a node, but is not bound to it yet. */
 export interface Placed {
   readonly state: CycleState;
   /** A copy of the pod with `spec.nodeName` set. */
@@ -49,7 +52,11 @@ export interface Placed {
   readonly nodeName: string;
 }
 
-/** schedulingCycle in pkg/scheduler/schedule_one.go. One pod after the other; undefined if the pod got no place, and it is back in the queue then. Never rejects: whatever is thrown fails this pod, and not the loop. */
+/**
+ * Chooses and reserves a node for one pod (schedulingCycle in pkg/scheduler/schedule_one.go). If
+ * that fails, it requeues the pod and returns undefined. It never rejects, so an exception fails
+ * only this pod and not the scheduler's loop.
+ */
 export async function schedulingCycle(
   context: CycleContext,
   info: QueuedPodInfo,
@@ -89,7 +96,10 @@ export async function schedulingCycle(
   return undefined;
 }
 
-/** bindingCycle in pkg/scheduler/schedule_one.go. Runs while other pods are being scheduled. */
+/**
+ * Waits for the Permit plugins, and binds the pod (bindingCycle in pkg/scheduler/schedule_one.go).
+ * It runs while other pods are being scheduled.
+ */
 export async function bindingCycle(
   context: CycleContext,
   info: QueuedPodInfo,
@@ -101,7 +111,8 @@ export async function bindingCycle(
   try {
     status = await framework.waitOnPermit(assumed);
     if (isSuccess(status)) {
-      // From here on nothing can refuse the pod for reasons that an event would take away.
+      // After Permit, no plugin can reject the pod for a reason that a cluster event could fix, so
+      // the queue can stop recording events for it.
       queue.done(assumed.metadata?.uid ?? "");
       status = await framework.runPreBindPlugins(state, assumed, nodeName);
     }
@@ -117,7 +128,10 @@ export async function bindingCycle(
   framework.runPostBindPlugins(state, assumed, nodeName);
 }
 
-/** The algorithm found nothing. If it was a refusal (and no error), PostFilter may make room. */
+/**
+ * Handles an exception from the algorithm. After a FitError, the PostFilter plugins may make room
+ * for the pod.
+ */
 async function noNodeFits(
   context: CycleContext,
   info: QueuedPodInfo,
@@ -136,7 +150,8 @@ async function noNodeFits(
     postFilterMsg: status.reasons.join(", "),
   });
   handleSchedulingFailure(context, info, error.diagnosis);
-  // Before the next pod is looked at: it must not take the room that was made.
+  // Record the nomination before the next pod is scheduled, so that no other pod takes the room
+  // that was made.
   if (
     nominatingInfo?.nominatingMode === "override" &&
     context.getPod(info.podInfo.pod) !== undefined
@@ -149,7 +164,10 @@ async function noNodeFits(
   });
 }
 
-/** Something broke before the pod had a place: it is tried again, and whatever was nominated for it is void. */
+/**
+ * Handles an error before the pod has a node. It requeues the pod, and reports that its nomination
+ * should be cleared.
+ */
 function failed(context: CycleContext, info: QueuedPodInfo, error: unknown): void {
   handleSchedulingFailure(context, info, undefined);
   context.report(info.podInfo.pod, {
@@ -159,12 +177,15 @@ function failed(context: CycleContext, info: QueuedPodInfo, error: unknown): voi
   });
 }
 
-/** What a plugin throws is an Error status. */
+/** Turns a plugin's exception into an Error status. */
 function errorStatus(error: unknown): PluginStatus {
   return { code: "Error", reasons: [messageOf(error)] };
 }
 
-/** After Reserve everything has to be undone: the plugins first, then the cache. */
+/**
+ * Handles a failure in or after Reserve. It calls Unreserve on the plugins, then removes the
+ * assumed pod from the cache and requeues it.
+ */
 function giveUp(
   context: CycleContext,
   info: QueuedPodInfo,

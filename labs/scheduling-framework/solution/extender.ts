@@ -11,13 +11,16 @@ import {
 } from "@reconcile/api";
 import { newStatus } from "./status";
 
-/** What an extender said of nodes. */
+/** The result of an extender's filter call. */
 export interface ExtenderOutcome {
   readonly feasible: readonly NodeInfo[];
   readonly failed: ReadonlyMap<string, PluginStatus>;
 }
 
-/** The scheduler's side of an extender (pkg/scheduler/extender.go): a policy that is asked over HTTP. */
+/**
+ * The client for an extender, which is an HTTP service that filters and scores nodes
+ * (pkg/scheduler/extender.go).
+ */
 export class HTTPExtender {
   readonly config: ExtenderConfig;
   readonly #roundTrip: RoundTripper;
@@ -27,7 +30,7 @@ export class HTTPExtender {
     this.#roundTrip = roundTrip;
   }
 
-  /** Has it anything to do with this pod? */
+  /** Whether the extender should be called for this pod. */
   isInterested(pod: Pod): boolean {
     const { managedResources } = this.config;
     if (managedResources === undefined) return true;
@@ -35,7 +38,10 @@ export class HTTPExtender {
     return managedResources.some((name) => requests[name] !== undefined);
   }
 
-  /** Which of the nodes may the pod go to? Rejects if the extender cannot be reached or says that something broke. */
+  /**
+   * Asks the extender which of the nodes can run the pod. Rejects if the extender is unreachable or
+   * reports an error.
+   */
   async filter(pod: Pod, nodes: readonly NodeInfo[]): Promise<ExtenderOutcome> {
     if (this.config.filterVerb === undefined) return { feasible: nodes, failed: new Map() };
     const result = await this.#send<ExtenderFilterResult>(this.config.filterVerb, pod, nodes);

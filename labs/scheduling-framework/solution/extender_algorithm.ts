@@ -14,12 +14,13 @@ import { FitError } from "./fit_error";
 import { selectHost } from "./select_host";
 import { isSuccess } from "./status";
 
-/** An extender says 0 to 10 where a plugin says 0 to 100. */
+/** Converts an extender's scores, 0 to 10, to the plugins' range of 0 to 100. */
 const extenderScale = 100 / 10;
 
 /**
- * schedulePod in pkg/scheduler/schedule_one.go as it is with extenders: they are asked after the plugins, filters one after the other, priorities at the
- * same time. What PreFilter and nominations do is left to the algorithm without extenders.
+ * The scheduling algorithm with extenders (schedulePod in pkg/scheduler/schedule_one.go). Extenders
+ * are called after the plugins: their filters one at a time, and their scoring in parallel. This
+ * version does not run PreFilter or try the nominated node first.
  */
 export class ExtenderAlgorithm {
   readonly #framework: PluginsRunner;
@@ -101,7 +102,7 @@ export class ExtenderAlgorithm {
       this.#extenders
         .filter((extender) => extender.isInterested(pod))
         .map(async (extender) => {
-          // Scores are advice: without them the pod is scheduled all the same.
+          // Scores are only advice, so the pod is still scheduled if this call fails.
           const scores = await extender
             .prioritize(pod, nodes)
             .catch(() => new Map<string, number>());

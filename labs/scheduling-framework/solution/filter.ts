@@ -9,7 +9,10 @@ import type {
 import { blame } from "./blame";
 import { isSuccess } from "./status";
 
-/** RunFilterPlugins in framework/runtime/framework.go: the first refusal is the answer. */
+/**
+ * Runs the Filter plugins on one node, and returns the first status that is not a success
+ * (RunFilterPlugins in framework/runtime/framework.go).
+ */
 export function runFilterPlugins(
   plugins: readonly FilterPlugin[],
   state: CycleState,
@@ -24,7 +27,7 @@ export function runFilterPlugins(
   return undefined;
 }
 
-/** What filtering with nominated pods needs of the framework. */
+/** The framework methods that `runFilterPluginsWithNominatedPods` needs. */
 export interface NominatedFilter {
   nominatedPodsForNode(nodeName: string): readonly PodInfo[];
   runFilterPlugins(state: CycleState, pod: Pod, nodeInfo: NodeInfo): PluginStatus | undefined;
@@ -37,8 +40,10 @@ export interface NominatedFilter {
 }
 
 /**
- * RunFilterPluginsWithNominatedPods: the pod has to fit with the nominated pods of the node (they will come: resources, anti-affinity) and without (they
- * are not there yet: affinity). What is added in thought is added to copies.
+ * Checks that the pod fits both with and without the node's nominated pods
+ * (RunFilterPluginsWithNominatedPods). They may arrive, so they count for resources and
+ * anti-affinity. They may also never arrive, so affinity must not depend on them. They are added
+ * only to copies of the state and the node.
  */
 export function runFilterPluginsWithNominatedPods(
   framework: NominatedFilter,
@@ -67,7 +72,10 @@ function comesFirst(nominated: Pod, pod: Pod): boolean {
   );
 }
 
-/** Asked about every node, of which hardly any has nominated pods. */
+/**
+ * Returns the other nominated pods whose priority is at least this pod's. It is called for every
+ * node, and most nodes have none.
+ */
 function comingFirst(nominated: readonly PodInfo[], pod: Pod): readonly PodInfo[] {
   return nominated.length === 0 ? nominated : nominated.filter((info) => comesFirst(info.pod, pod));
 }

@@ -5,7 +5,10 @@ import { PermitWait, type WaitingPodsMap } from "./waiting_pods";
 
 const maxTimeout = 15 * 60_000;
 
-/** RunPermitPlugins in framework/runtime/framework.go: one no is enough; otherwise the pod waits for all who asked for time. */
+/**
+ * Runs the Permit plugins (RunPermitPlugins in framework/runtime/framework.go). One rejection fails
+ * the pod. Otherwise, the pod waits for every plugin that returned Wait.
+ */
 export function runPermitPlugins(
   plugins: readonly PermitPlugin[],
   clock: Clock,
@@ -28,7 +31,10 @@ export function runPermitPlugins(
   );
 }
 
-/** WaitOnPermit: at once if the pod does not wait. Afterwards it is among the waiting ones no more. */
+/**
+ * Waits for the Permit plugins' decision, and removes the pod from `waitingPods` (WaitOnPermit).
+ * Resolves immediately if the pod is not waiting.
+ */
 export async function waitOnPermit(
   waitingPods: WaitingPodsMap,
   pod: Pod,

@@ -8,7 +8,10 @@ import type {
 import { blame } from "./blame";
 import { isRejected, isSuccess, newStatus } from "./status";
 
-/** RunPostFilterPlugins in framework/runtime/framework.go: the first plugin that makes room is the last that is asked. */
+/**
+ * Runs the PostFilter plugins until one makes room for the pod (RunPostFilterPlugins in
+ * framework/runtime/framework.go).
+ */
 export async function runPostFilterPlugins(
   plugins: readonly PostFilterPlugin[],
   state: CycleState,
@@ -25,7 +28,8 @@ export async function runPostFilterPlugins(
     if (status.code === "UnschedulableAndUnresolvable")
       return { status: blame(plugin, "PostFilter", status), ...said };
     if (!isRejected(status)) return { status: blame(plugin, "PostFilter", status) };
-    // What a plugin says of the nomination counts even if it found no room; "noop" says nothing.
+    // A plugin can change the nomination even if it found no room. The mode "noop" leaves it
+    // unchanged.
     if (nominatingInfo?.nominatingMode === "override") nominating = nominatingInfo;
     reasons.push(...status.reasons);
     rejector ??= plugin.name;

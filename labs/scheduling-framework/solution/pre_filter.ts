@@ -10,7 +10,8 @@ import { blame } from "./blame";
 import { isSkip, isSuccess, newStatus } from "./status";
 
 /**
- * RunPreFilterPlugins in framework/runtime/framework.go. The nodes that plugins name are intersected; once none is left, no further plugin is asked.
+ * Runs the PreFilter plugins, and intersects the sets of nodes that they return
+ * (RunPreFilterPlugins in framework/runtime/framework.go). It stops as soon as no node is left.
  */
 export function runPreFilterPlugins(
   plugins: readonly PreFilterPlugin[],
@@ -21,7 +22,8 @@ export function runPreFilterPlugins(
   const skipped = new Set<string>();
   const narrowedBy = new Set<string>();
   let nodeNames: ReadonlySet<string> | undefined;
-  // A set that grows: the plugins that come later may look at it.
+  // Store the set before it is filled, so that each plugin can see which earlier ones returned
+  // Skip.
   state.skipFilterPlugins = skipped;
   for (const plugin of plugins) {
     const { result, status } = plugin.preFilter(state, pod, nodes) ?? {};

@@ -1,7 +1,10 @@
 import type { CycleState, NodeInfo, PluginStatus, Pod, PreScorePlugin } from "@reconcile/api";
 import { isSkip, isSuccess, newStatus } from "./status";
 
-/** RunPreScorePlugins in framework/runtime/framework.go. All nodes passed already, so a refusal is out of place: it is an Error. */
+/**
+ * Runs the PreScore plugins (RunPreScorePlugins in framework/runtime/framework.go). The nodes have
+ * already passed filtering, so even a rejection is treated as an Error.
+ */
 export function runPreScorePlugins(
   plugins: readonly PreScorePlugin[],
   state: CycleState,

@@ -2,7 +2,11 @@ import type { CycleState, PluginStatus, Pod, ReservePlugin } from "@reconcile/ap
 import { blame } from "./blame";
 import { isSuccess } from "./status";
 
-/** RunReservePluginsReserve in framework/runtime/framework.go. Whoever calls it and gets a no has to call {@link runReservePluginsUnreserve}. */
+/**
+ * Runs the Reserve plugins until one fails (RunReservePluginsReserve in
+ * framework/runtime/framework.go). After a failure, the caller must call
+ * {@link runReservePluginsUnreserve}.
+ */
 export function runReservePluginsReserve(
   plugins: readonly ReservePlugin[],
   state: CycleState,
@@ -16,7 +20,10 @@ export function runReservePluginsReserve(
   return undefined;
 }
 
-/** All plugins, the last one first: also those whose Reserve was never called, which is why Unreserve must be idempotent. */
+/**
+ * Calls Unreserve on all plugins, in reverse order. That includes plugins whose Reserve was never
+ * called, so Unreserve must be idempotent.
+ */
 export function runReservePluginsUnreserve(
   plugins: readonly ReservePlugin[],
   state: CycleState,

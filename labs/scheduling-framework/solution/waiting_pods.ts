@@ -1,10 +1,14 @@
 import type { Clock, PluginStatus, Pod, Timer, WaitingPod } from "@reconcile/api";
 import { newStatus } from "./status";
 
-/** A pod that waits for the plugins that asked for time (framework/runtime/waiting_pods_map.go). What they say is kept, even if nobody waits for it yet. */
+/**
+ * A pod that is waiting for the Permit plugins that returned Wait
+ * (framework/runtime/waiting_pods_map.go). Their decision is stored, even if it comes before
+ * `waitOnPermit` is called.
+ */
 export class PermitWait implements WaitingPod {
   readonly pod: Pod;
-  /** The plugins' answer together; undefined is a yes. */
+  /** The plugins' combined decision. It resolves to undefined if all of them allow the pod. */
   readonly answer: Promise<PluginStatus | undefined>;
   readonly #timers = new Map<string, Timer>();
   #resolve: (status: PluginStatus | undefined) => void = () => {};

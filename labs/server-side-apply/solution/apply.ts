@@ -18,7 +18,8 @@ export function apply(type: FieldType, live: Managed, request: ApplyRequest): Ma
   const abandoned = filtered(previous, (path) => !claimed.has(path));
   const object = type.without(type.merge(live.object, config), abandoned);
 
-  // Only another value is a conflict. The same value makes the field shared.
+  // A field conflicts only if the apply changes its value. Applying the same value shares its
+  // ownership.
   const changes = type.compare(live.object, object);
   const conflicts = new Map<string, FieldSet>();
   for (const [name, fields] of others) {
@@ -27,7 +28,8 @@ export function apply(type: FieldType, live: Managed, request: ApplyRequest): Ma
   }
   if (conflicts.size > 0 && !force) throw new ConflictError(conflicts);
 
-  // The others lose fields as in an update, but the applier owns exactly its configuration.
+  // Other managers lose the changed fields, as in an update. The applying manager then owns exactly
+  // the fields in its configuration.
   const owners = new Map(recordUpdate(live.owners, manager, changes));
   if (wanted.size > 0) owners.set(manager, wanted);
   else owners.delete(manager);

@@ -16,7 +16,8 @@ import {
 export async function sync(app: App, api: Api): Promise<void> {
   const wanted = new Set(app.manifests.map(idOf));
   const known = await api.readInventory();
-  // After a crash, an object that is missing from the inventory could never be pruned.
+  // Record the objects before applying them. Otherwise, a crash could leave an object that is not
+  // in the inventory, and it would never be pruned.
   await api.writeInventory([...new Set([...known, ...wanted])]);
   await applyAll(app, api);
   for (const id of known) if (!wanted.has(id)) await prune(id, app, api);
@@ -34,7 +35,10 @@ async function applyAll(app: App, api: Api): Promise<void> {
   if (errors.length > 0) throw errors[0];
 }
 
-/** The inventory only says that the object may be this app's. The live object decides. */
+/**
+ * Deletes an object if its live label still names this app and pruning is not disabled. The
+ * inventory alone is not proof, because it may be outdated.
+ */
 async function prune(id: string, app: App, api: Api): Promise<void> {
   const live = await api.get(id).catch(ignoreNotFound);
   const { labels, annotations, resourceVersion } = live?.metadata ?? {};

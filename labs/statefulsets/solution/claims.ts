@@ -24,7 +24,8 @@ export async function ensureClaims(
       await client.create({ metadata: { name, labels, annotations }, spec: template.spec });
       continue;
     }
-    // A new pod could never start with this claim. A later attempt finds it gone, and creates it.
+    // A new pod could never start with a claim that is being deleted. Once the claim is gone, a
+    // later attempt creates it again.
     if (isTerminating(existing)) throw new Error(`pvc ${name} is being deleted`);
   }
 }

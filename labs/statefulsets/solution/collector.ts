@@ -14,7 +14,7 @@ function isOutOfService({ spec, status }: Node): boolean {
  */
 export class PodCollector {
   readonly #client: CollectorClient;
-  /** The time at which each missing node was first missed, by name. */
+  /** The time at which each node was first found to be missing, by name. */
   #missingSince = new Map<string, number>();
 
   constructor(client: CollectorClient) {
@@ -42,7 +42,8 @@ export class PodCollector {
 
     for (const pod of fenced) await this.#forceDelete(pod);
     for (const [name, since] of this.#missingSince) {
-      // A new node may be missing only from the cache, so the API server has the last word.
+      // A new node may be missing only from the cache, so check with the API server before deleting
+      // its pods.
       if (now - since < quarantine || (await this.#exists(name))) continue;
       for (const pod of orphans.get(name) ?? []) await this.#forceDelete(pod);
     }
@@ -60,7 +61,8 @@ export class PodCollector {
 
   async #forceDelete(pod: Pod): Promise<void> {
     const { namespace = "", uid } = pod.metadata ?? {};
-    // By now, the name may belong to the pod's replacement on a healthy node.
+    // The UID precondition protects the pod's replacement, which may already have the same name on
+    // a healthy node.
     const options = { gracePeriodSeconds: 0, preconditions: { uid } };
     try {
       await this.#client.deletePod(namespace, nameOf(pod), options);

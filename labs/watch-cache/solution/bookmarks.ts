@@ -3,7 +3,7 @@ import type { Clock, Timer } from "@reconcile/api";
 /** The interval between bookmarks, in ms. */
 export const bookmarkFrequency = 60_000;
 
-/** So long before a watch's end it gets a last one, in ms. */
+/** A watch gets its last bookmark this many ms before its deadline. */
 export const beforeDeadline = 2_000;
 
 /** When the next bookmark is due: `nextBookmarkTime` in k8s.io/apiserver/pkg/storage/cacher/cache_watcher.go. */

@@ -2,11 +2,11 @@ import type { Clock, KubernetesObject, Watch, WatchEvent } from "@reconcile/api"
 import type { WatchCacheEvent } from "./watch_cache_event";
 
 export interface CacheWatcherOptions<T extends KubernetesObject> {
-  /** What its reader is to get before anything else. It takes up no room. */
+  /** The events that the client gets first. They do not count against `chanSize`. */
   readonly initial: readonly WatchEvent<T>[];
-  /** The version as of which the reader knows everything then. */
+  /** The version that the client has reached once it has read the initial events. */
   readonly resourceVersion: number;
-  /** So many events may wait for the reader. */
+  /** The maximum number of events that can be buffered for the client. */
   readonly chanSize: number;
   readonly key: string;
   readonly selected: (object: T) => boolean;
@@ -14,12 +14,15 @@ export interface CacheWatcherOptions<T extends KubernetesObject> {
   readonly forget: () => void;
 }
 
-/** One watch, with what its reader has not taken yet: k8s.io/apiserver/pkg/storage/cacher/cache_watcher.go. */
+/**
+ * One watch, and the events that its client has not read yet
+ * (k8s.io/apiserver/pkg/storage/cacher/cache_watcher.go).
+ */
 export class CacheWatcher<T extends KubernetesObject> implements Watch<T> {
   protected readonly input: WatchEvent<T>[] = [];
   readonly #initial: WatchEvent<T>[];
   readonly #options: CacheWatcherOptions<T>;
-  /** The version up to which everything is on its way to the reader. */
+  /** All events up to this version have been buffered for the client, or filtered out. */
   #sent: number;
   #stopped = false;
   #wake: (() => void) | undefined;
@@ -44,7 +47,7 @@ export class CacheWatcher<T extends KubernetesObject> implements Watch<T> {
     return this.#send({ type: "BOOKMARK", object: bookmark });
   }
 
-  /** Waits until there is room, or so many milliseconds. */
+  /** Waits until the buffer has room, or for at most `ms` milliseconds. */
   waitForRoom(clock: Clock, ms: number): Promise<void> {
     return new Promise((resolve) => {
       const done = () => {
@@ -93,7 +96,10 @@ export class CacheWatcher<T extends KubernetesObject> implements Watch<T> {
   }
 }
 
-/** What an event means to a watcher: for one that does not select everything, objects come and go by being changed. */
+/**
+ * Converts a cache event into the event that this watcher should get, if any. With a selector, an
+ * object that starts to match is ADDED, and one that stops matching is DELETED.
+ */
 export function toWatchEvent<T extends KubernetesObject>(
   event: WatchCacheEvent<T>,
   { key, selected }: Pick<CacheWatcherOptions<T>, "key" | "selected">,

@@ -24,23 +24,25 @@ export interface CacherConfig<T extends KubernetesObject> extends Omit<
   WatchCacheConfig<T>,
   "keyFunc"
 > {
-  /** What all keys begin with, such as `/registry/pods/`. */
+  /** The common prefix of all keys, such as `/registry/pods/`. */
   readonly resourcePrefix: string;
   readonly groupResource: GroupResource;
   /** Makes an empty object of the resource's kind, for bookmarks. */
   readonly newFunc?: () => T;
   readonly fieldsOf?: FieldsOf<T>;
   readonly log?: Pick<Log, "warn">;
-  /** So many events may wait for each watcher's reader; 10 unless given. */
+  /** The maximum number of buffered events for each watcher. Defaults to 10. */
   readonly chanSize?: number;
 }
 
-/** How long to wait, in ms, before what has failed is tried again. */
+/** The delay before retrying a failed list or watch, in ms. */
 const retryPeriod = 1_000;
 
 /**
- * Serves lists and watches from memory, and hands everything else to the storage behind it: k8s.io/apiserver/pkg/storage/cacher/cacher.go.
- * Upstream tells a watch that cannot begin by an ERROR event; here it rejects. Left out: indexes, and the requests for progress by which lists of the newest are served from the cache as well.
+ * Serves lists and watches from memory, and passes all other requests to the underlying storage
+ * (k8s.io/apiserver/pkg/storage/cacher/cacher.go). If a watch cannot start, this version rejects,
+ * whereas Kubernetes sends an ERROR event. It omits indexes, and the progress requests that let the
+ * cache serve lists of the latest state.
  */
 export class Cacher<T extends KubernetesObject> implements Storage<T> {
   protected readonly watchCache: WatchCache<T>;
@@ -111,14 +113,15 @@ export class Cacher<T extends KubernetesObject> implements Storage<T> {
     const { clock, fieldsOf = metadataFields, chanSize = 10 } = this.#config;
     const scope = { key: prefix, selected: selectionOf(options, fieldsOf) };
     const requested = versionOf(resourceVersion);
-    // The newest state is not in the cache yet, perhaps.
+    // The cache may not have the latest state yet, so read that from the storage.
     const newest =
       sendInitialEvents && resourceVersion === ""
         ? await this.#storage.getList(prefix, options)
         : undefined;
     await this.#waitUntilFresh(sendInitialEvents ? resourceVersion : "");
 
-    // From here to the end nothing is awaited: no event comes between what the reader gets first and what it gets then.
+    // There is no `await` from here on, so no event can be lost between collecting the initial
+    // events and registering the watcher.
     const current = this.watchCache.resourceVersion;
     const state = sendInitialEvents ?? requested === 0;
     const start = newest
@@ -174,7 +177,10 @@ export class Cacher<T extends KubernetesObject> implements Storage<T> {
     return this.#storage.delete(key, options);
   }
 
-  /** Fills the cache and keeps it up to date. Returns when only a new list can mend it. */
+  /**
+   * Fills the cache and keeps it up to date. Throws if the list fails or the watch's version has
+   * expired, so that `run` lists again.
+   */
   async #listAndWatch(): Promise<void> {
     const { resourcePrefix, clock } = this.#config;
     const list = await this.#storage.getList(resourcePrefix, {});
@@ -196,7 +202,7 @@ export class Cacher<T extends KubernetesObject> implements Storage<T> {
     }
   }
 
-  /** Takes in what a watch brings until it ends. */
+  /** Applies a watch's events to the cache and dispatches them, until the watch ends. */
   async #follow(watch: Watch<T>): Promise<void> {
     for (let event = await watch.next(); event !== undefined; event = await watch.next()) {
       if (event.type === "ERROR") throw new StatusError(event.object);
@@ -230,7 +236,11 @@ export class Cacher<T extends KubernetesObject> implements Storage<T> {
   }
 }
 
-/** What etcd is asked for while the cache is not filled: a page without selectors costs it little (`shouldDelegateListOnNotReadyCache` in cacher/delegator.go, KEP-4568). */
+/**
+ * Whether a list has a limit and no selectors. Such a list is cheap for etcd, so it is passed on
+ * while the cache is not ready (`shouldDelegateListOnNotReadyCache` in cacher/delegator.go,
+ * KEP-4568).
+ */
 function isPageOfAll({ limit = 0, labelSelector = "", fieldSelector = "" }: ListOptions): boolean {
   return limit > 0 && labelSelector === "" && fieldSelector === "";
 }

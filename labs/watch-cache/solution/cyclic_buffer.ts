@@ -1,7 +1,10 @@
 import type { KubernetesObject } from "@reconcile/api";
 import type { WatchCacheEvent } from "./watch_cache_event";
 
-/** So long, in ms, events should be kept: a little longer than it takes from one bookmark to the next. */
+/**
+ * How long events should be kept, in ms. This is a little longer than the interval between
+ * bookmarks.
+ */
 export const eventFreshDuration = 75_000;
 
 export interface CapacityBounds {
@@ -10,8 +13,9 @@ export interface CapacityBounds {
 }
 
 /**
- * The sliding window of the latest events: the cyclic buffer in k8s.io/apiserver/pkg/storage/cacher/watch_cache.go. Positions count on for
- * ever; the event of position `i` is at `i % capacity`. What is in it is `[startIndex, endIndex)`.
+ * A sliding window of the latest events (the cyclic buffer in
+ * k8s.io/apiserver/pkg/storage/cacher/watch_cache.go). Positions only ever increase, and position
+ * `i` is stored at `i % capacity`. The buffer holds the positions in `[startIndex, endIndex)`.
  */
 export class CyclicBuffer<T extends KubernetesObject> {
   protected cache: (WatchCacheEvent<T> | undefined)[];
@@ -63,7 +67,10 @@ export class CyclicBuffer<T extends KubernetesObject> {
     this.cache.fill(undefined);
   }
 
-  /** A full buffer doubles if even its oldest event is fresh, and halves if the latest quarter alone reaches back long enough. */
+  /**
+   * Resizes a full buffer. It doubles if even the oldest event is still fresh, and halves if the
+   * newest quarter alone covers `eventFreshDuration`.
+   */
   #resize(now: number): void {
     const fresh = (index: number) => now - this.#at(index).recordTime < eventFreshDuration;
     if (fresh(this.startIndex)) this.#moveTo(Math.min(this.capacity * 2, this.#upperBoundCapacity));

@@ -5,7 +5,7 @@ import type { WatchCacheEvent } from "./watch_cache_event";
 
 /** Hands every event to every watcher: `dispatchEvent` in k8s.io/apiserver/pkg/storage/cacher/cacher.go. */
 export class Dispatcher<T extends KubernetesObject> {
-  /** Every watcher has been handed everything up to this version. */
+  /** All events up to this version have been dispatched to every watcher. */
   lastProcessedResourceVersion = 0;
   protected readonly watchers = new Set<CacheWatcher<T>>();
   readonly #clock: Clock;
@@ -34,7 +34,10 @@ export class Dispatcher<T extends KubernetesObject> {
     for (const watcher of [...this.watchers]) watcher.close();
   }
 
-  /** Those who have no room get one common grace. Whoever has none afterwards is cut off: it is better served by a new watch. */
+  /**
+   * Waits for the watchers whose buffers are full. They share one time budget. A watcher that is
+   * still full afterward is closed, and its client has to start a new watch.
+   */
   async #waitFor(blocked: readonly CacheWatcher<T>[], event: WatchCacheEvent<T>): Promise<void> {
     const deadline = this.#clock.now() + this.#budget.takeAvailable();
     for (const watcher of blocked) {

@@ -1,8 +1,9 @@
 import type { ListOptions } from "@reconcile/api";
 
 /**
- * Whether a list has to go to the underlying storage: `shouldDelegateList` in k8s.io/apiserver/pkg/storage/cacher/cacher.go, with
- * ConsistentListFromCache off, since that needs an etcd that tells how far a watch has come.
+ * Whether a list must be served by the underlying storage (`shouldDelegateList` in
+ * k8s.io/apiserver/pkg/storage/cacher/cacher.go). This follows Kubernetes with
+ * ConsistentListFromCache turned off, because that feature needs etcd's progress notifications.
  */
 export function shouldDelegateList({
   resourceVersion = "",

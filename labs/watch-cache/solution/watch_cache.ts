@@ -4,21 +4,22 @@ import { CyclicBuffer, type CapacityBounds } from "./cyclic_buffer";
 import { tooLargeResourceVersion, versionOf } from "./etcd3_storage";
 import type { WatchCacheEvent } from "./watch_cache_event";
 
-/** So long, in ms, a request waits for the cache to come to the version that it asks for. */
+/** How long a request waits for the cache to reach the requested version, in ms. */
 export const blockTimeout = 3_000;
 
 export interface WatchCacheConfig<T extends KubernetesObject> extends CapacityBounds {
   readonly clock: Clock;
-  /** Under which key an object is stored. */
+  /** Returns the key under which an object is stored. */
   readonly keyFunc: (object: T) => string;
 }
 
 /**
- * All objects of a resource as of one version, and the latest events that led to it: k8s.io/apiserver/pkg/storage/cacher/watch_cache.go.
- * It is filled from one place, by `replace` and `processEvent`, in the order of versions.
+ * Holds all objects of a resource at one version, and the most recent events
+ * (k8s.io/apiserver/pkg/storage/cacher/watch_cache.go). A single writer fills it in version order,
+ * through `replace` and `processEvent`.
  */
 export class WatchCache<T extends KubernetesObject> {
-  /** The version that the cache has come to. */
+  /** The latest version that the cache has reached. */
   resourceVersion = 0;
   protected readonly buffer: CyclicBuffer<T>;
   protected readonly store = new Map<string, T>();
@@ -92,7 +93,7 @@ export class WatchCache<T extends KubernetesObject> {
     }
   }
 
-  /** Resolves when the version changes, or after so many milliseconds. */
+  /** Resolves when the version changes, or after `ms` milliseconds. */
   #change(ms: number): Promise<void> {
     return new Promise((resolve) => {
       const wake = () => {

@@ -10,13 +10,16 @@ interface DataNode {
   mzxid: number;
   pzxid: number;
   version: number;
-  /** How many children were ever created: the next sequence number. */
+  /** The number of children that were ever created. It is also the next sequence number. */
   created: number;
   readonly ephemeralOwner: number;
   readonly children: Set<string>;
 }
 
-/** The tree of znodes. Follows server/DataTree.java, and PrepRequestProcessor.java for what is refused. */
+/**
+ * The tree of znodes. It follows server/DataTree.java, and its checks follow
+ * PrepRequestProcessor.java.
+ */
 export class DataTree {
   readonly dataWatches = new WatchManager();
   readonly childWatches = new WatchManager();
@@ -79,14 +82,19 @@ export class DataTree {
     return [...node.children];
   }
 
-  /** Deletes the ephemeral znodes of a session that has ended: one change, whatever their number. */
+  /**
+   * Deletes the ephemeral znodes of a session that has ended. All of the deletions share one zxid.
+   */
   killSession(session: number): void {
     const zxid = ++this.#lastZxid;
     for (const [path, { ephemeralOwner }] of [...this.nodes])
       if (ephemeralOwner === session && session !== 0) this.#remove(path, zxid);
   }
 
-  /** Sets a watch that stays. A recursive one hears of each znode below it, so changed lists of children would say nothing new. */
+  /**
+   * Sets a persistent watch. A recursive watch already gets an event for each znode below the path,
+   * so it needs no child watch.
+   */
   addWatch(path: string, watcher: ZooKeeperWatcher, mode: WatcherMode): void {
     this.dataWatches.addWatch(path, watcher, mode);
     if (mode !== "PERSISTENT_RECURSIVE") this.childWatches.addWatch(path, watcher, mode);
@@ -121,7 +129,8 @@ function checkVersion(node: DataNode, version: number, path: string): void {
 
 function statOf({ czxid, mzxid, pzxid, version, created, ephemeralOwner, children }: DataNode) {
   const numChildren = children.size;
-  // Whoever is not there any more was created and deleted.
+  // `cversion` counts the creations and deletions of children. The deletions are
+  // `created - numChildren`.
   const cversion = 2 * created - numChildren;
   return { czxid, mzxid, pzxid, version, cversion, ephemeralOwner, numChildren };
 }

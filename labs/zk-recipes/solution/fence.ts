@@ -1,6 +1,9 @@
 import type { Disk } from "@reconcile/api";
 
-/** Stands before the storage that the lock protects, and turns away clients whose lock has passed to somebody else. */
+/**
+ * Guards the storage that the lock protects. It rejects a token that is lower than one it has seen,
+ * because the lock has then passed to another client.
+ */
 export class Fence {
   readonly #disk: Disk;
 

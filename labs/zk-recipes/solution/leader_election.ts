@@ -46,19 +46,22 @@ export class LeaderElectionSupport {
       try {
         return (await this.#zk.getData(childOf(this.#root, first))).data;
       } catch (error) {
-        // It has gone since the list was read.
+        // NoNode means that the offer was deleted after it was listed, so list again.
         if (codeOf(error) !== "NoNode") throw error;
       }
     }
   }
 
-  /** Without a connection nobody can know whether the session is still alive, so the leader stops in time. */
+  /**
+   * While disconnected, a client cannot know whether its session has expired, so the leader steps
+   * down at once.
+   */
   #connectionChanged(state: KeeperState): void {
     if (state === "SyncConnected") this.#check();
     else this.#become(false);
   }
 
-  /** One function for all watches, so that several on one znode count as one. */
+  /** All watches use this same function, so that repeated watches on one znode fire only once. */
   readonly #check = (): void => {
     this.#determineStatus().catch((error: unknown) => {
       if (codeOf(error) !== "SessionExpired") throw error;

@@ -8,7 +8,10 @@ export function negotiateTimeout(asked: number, tick = tickTime): number {
   return Math.min(Math.max(asked, 2 * tick), 20 * tick);
 }
 
-/** When a session ends that is heard from now, and never again. Servers look once a tick, so it is the first tick after the timeout. */
+/**
+ * Returns the time at which a session expires if its last contact is at `now`. The server checks
+ * once per tick, so this is the first tick after the timeout.
+ */
 export function expiryTime(now: number, timeout: number, tick = tickTime): number {
   return (Math.floor((now + timeout) / tick) + 1) * tick;
 }
@@ -18,7 +21,9 @@ interface Session {
   timer: Timer;
 }
 
-/** Which sessions are alive. Follows server/SessionTrackerImpl.java and ExpiryQueue.java. */
+/**
+ * Tracks which sessions are alive. It follows server/SessionTrackerImpl.java and ExpiryQueue.java.
+ */
 export class SessionTracker {
   readonly #clock: Clock;
   readonly #expire: (session: number) => void;

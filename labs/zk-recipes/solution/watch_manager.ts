@@ -1,12 +1,12 @@
 import type { WatcherMode, ZooKeeperEventType, ZooKeeperWatcher } from "@reconcile/api";
 import { parentOf } from "./path_utils";
 
-/** A table of watches: who wants to hear about which path. Follows server/watch/WatchManager.java. */
+/** Stores the watchers of each path. It follows server/watch/WatchManager.java. */
 export class WatchManager {
-  /** By path, then by watcher. */
+  /** The modes of each watch, keyed by path and then by watcher. */
   readonly #table = new Map<string, Map<ZooKeeperWatcher, Set<WatcherMode>>>();
 
-  /** Returns whether there was no such watch yet. */
+  /** Adds a watch. Returns false if it already existed. */
   addWatch(path: string, watcher: ZooKeeperWatcher, mode: WatcherMode = "STANDARD"): boolean {
     const watchers = this.#table.get(path) ?? new Map<ZooKeeperWatcher, Set<WatcherMode>>();
     const modes = watchers.get(watcher) ?? new Set<WatcherMode>();
@@ -15,13 +15,16 @@ export class WatchManager {
     return isNew;
   }
 
-  /** Without a mode: in any mode. */
+  /** Whether the watcher watches this path in `mode`, or in any mode if `mode` is omitted. */
   containsWatcher(path: string, watcher: ZooKeeperWatcher, mode?: WatcherMode): boolean {
     const modes = this.#table.get(path)?.get(watcher);
     return modes !== undefined && (mode === undefined || modes.has(mode));
   }
 
-  /** Removes a watch; without a mode, those of all modes. Returns whether there was one. */
+  /**
+   * Removes the watch in `mode`, or in all modes if `mode` is omitted. Returns whether there was
+   * one.
+   */
   removeWatch(path: string, watcher: ZooKeeperWatcher, mode?: WatcherMode): boolean {
     const watchers = this.#table.get(path);
     const modes = watchers?.get(watcher);
@@ -38,8 +41,9 @@ export class WatchManager {
   }
 
   /**
-   * Tells everybody who watches `path`, except those in `suppress`, who have heard of this change already. Returns who was watching. Each watcher is told once,
-   * however many watches it has.
+   * Notifies the watchers of `path`, except those in `suppress`, which already know of this change.
+   * Each watcher is notified once, even if it has several watches. Returns all watchers, including
+   * the suppressed ones.
    */
   triggerWatch(
     path: string,
@@ -47,7 +51,8 @@ export class WatchManager {
     suppress?: ReadonlySet<ZooKeeperWatcher>,
   ): ReadonlySet<ZooKeeperWatcher> {
     const watching = new Set(this.#table.get(path)?.keys());
-    // Before anybody is told: a watcher may set its next watch at once.
+    // Remove the one-time watches before notifying anyone, because a watcher may set its next watch
+    // in its callback.
     for (const watcher of watching) this.removeWatch(path, watcher, "STANDARD");
     for (let above = path; above !== "/";) {
       above = parentOf(above);

@@ -2,7 +2,7 @@ import type { ZooKeeper } from "@reconcile/api";
 import { KeeperException, codeOf } from "./keeper_exception";
 import { childOf, nameOf } from "./path_utils";
 
-/** Compares names by the number that ZooKeeper has put behind them. */
+/** Compares names by the sequence number that ZooKeeper has appended to them. */
 export function bySequence(a: string, b: string): number {
   return Number(a.slice(-10)) - Number(b.slice(-10));
 }
@@ -42,7 +42,10 @@ export class WriteLock {
     return stat.czxid;
   }
 
-  /** The znode may exist although its creation has failed: the connection can break before the answer comes. The guid tells it from others. */
+  /**
+   * Creates this client's znode. After a ConnectionLoss, the znode may exist even though no
+   * response arrived, so this looks for its guid before it retries.
+   */
   async #createNode(): Promise<string> {
     for (;;) {
       try {
@@ -57,7 +60,9 @@ export class WriteLock {
     }
   }
 
-  /** The client before this one in the queue. */
+  /**
+   * Returns the name of the znode just before `mine` in the queue, or undefined if `mine` is first.
+   */
   async #nextLower(mine: string): Promise<string | undefined> {
     const names = await this.#zk.getChildren(this.#dir);
     return names
