@@ -166,7 +166,7 @@ export function hiddenCases(lab: Builder): void {
 
   hiddenCase(
     lab,
-    "stop",
+    { stage: "stop", name: "runtime" },
     {
       en: "The runtime runs another pod, and waits as long as it is told to",
       zh: "运行时能运行另一个 Pod，并按指定的时长等待",
@@ -183,7 +183,7 @@ export function hiddenCases(lab: Builder): void {
 
   hiddenCase(
     lab,
-    "runtime",
+    { stage: "runtime", name: "removal" },
     {
       en: "Another pod's container is removed, and its name can be used again",
       zh: "另一个 Pod 的容器删除之后，名称可以再用",

@@ -147,7 +147,7 @@ export function hiddenCases(lab: Builder): void {
 
   hiddenCase(
     lab,
-    "writes",
+    { stage: "writes", name: "updates" },
     {
       en: "The Proxier follows the changes to other Services",
       zh: "Proxier 能跟随其他 Service 的变化",
@@ -177,7 +177,7 @@ export function hiddenCases(lab: Builder): void {
 
   hiddenCase(
     lab,
-    "updates",
+    { stage: "updates", name: "flows" },
     {
       en: "The Proxier deletes the stale UDP flows of another Service",
       zh: "Proxier 能删除另一个 Service 失效的 UDP 连接",

@@ -190,7 +190,7 @@ export function hiddenCases(lab: Builder): void {
 
   hiddenCase(
     lab,
-    "start",
+    { stage: "start", name: "sync" },
     {
       en: "syncPod starts other containers, and replaces one whose image has changed",
       zh: "syncPod 能启动其他容器，并替换镜像已变更的容器",
@@ -217,7 +217,7 @@ export function hiddenCases(lab: Builder): void {
 
   hiddenCase(
     lab,
-    "sync",
+    { stage: "sync", name: "start-errors" },
     {
       en: "syncPod reports the start errors of other containers",
       zh: "syncPod 能报告其他容器的启动错误",
@@ -299,7 +299,7 @@ export function hiddenCases(lab: Builder): void {
 
   hiddenCase(
     lab,
-    "wake",
+    { stage: "wake", name: "loop" },
     { en: "The sync loop restarts and removes other pods", zh: "同步循环能重启和移除其他 Pod" },
     async (t, same) => {
       const { one, kubelet, synced, run } = bareKubelet(t);
@@ -319,7 +319,7 @@ export function hiddenCases(lab: Builder): void {
 
   hiddenCase(
     lab,
-    "loop",
+    { stage: "loop", name: "all-sources" },
     {
       en: "A restarted kubelet removes other pods only when every source has reported",
       zh: "kubelet 重启后，同样要等所有来源都上报才清理其他 Pod",
