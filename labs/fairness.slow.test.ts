@@ -180,6 +180,16 @@ it.each<[string, Edit]>([
     },
   ],
   [
+    "a manifest that leaves maxSurge at its default",
+    {
+      lab: "rolling-update",
+      test: "traffic.every-size",
+      file: "manifest.ts",
+      from: 'maxSurge: "25%", ',
+      to: "",
+    },
+  ],
+  [
     "rounding half of an odd capacity up",
     {
       lab: "watch-cache",

@@ -1,3 +1,5 @@
+import { deepCopy } from "@reconcile/api";
+import { deployments } from "@/labs/world/apiserver/resources/strategies";
 import type { Text } from "@/lib/contract/text";
 import { readAllowance, syncOneUpdate } from "../play/given-controller";
 import { losses, typicalTraffic, type Loss, type Traffic } from "../play/load-balancer";
@@ -149,8 +151,10 @@ export function trafficTests(lab: Builder): void {
     (t) => {
       for (const replicas of [1, 2, 3, 4, 5]) {
         const spec = t.student.manifest.webSpec("v1", replicas);
+        const stored = { spec: deepCopy(spec) };
+        deployments.applyDefaults?.(stored);
         t.expect(
-          { replicas: spec.replicas, unavailable: readAllowance({ spec }).missing },
+          { replicas: spec.replicas, unavailable: readAllowance(stored).missing },
           {
             en: `webSpec should ask for ${replicas} replicas, and let none be unavailable. At 90% load, the remaining pods can't absorb the loss of even one`,
             zh: `webSpec 应要求 ${replicas} 个副本，并且不允许任何 Pod 不可用。负载已达 90%，少一个 Pod，其余的就承受不住`,
