@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { sameCode, stageStart, stubsOf, unwrittenStages } from "./stage-code";
+import { listOutdatedFiles, sameCode, stageStart, stubsOf, unwrittenStages } from "./stage-code";
 import { toStageId } from "./title-ids";
 
 const stub = (name: string) => `throw new Error("not written yet: ${name}");`;
@@ -33,6 +33,15 @@ it("gives a stub the stage of its comment, its class or its file", () => {
     "Queue.addAll queue",
     "addAfter delay",
   ]);
+});
+
+it("warns of another stage's outdated file only while it lacks code that is now given", () => {
+  const earlier = { "queue.ts": `${queue}\n${stub("Queue.len")}` };
+  const draft = { ...lab.starter, ...earlier };
+  expect(listOutdatedFiles(lab, draft, earlier, "delay")).toEqual(["queue.ts"]);
+  expect(listOutdatedFiles(lab, withAdd, earlier, "delay")).toEqual([]);
+  expect(listOutdatedFiles(lab, withAdd, earlier, "queue")).toEqual(["queue.ts"]);
+  expect(listOutdatedFiles(lab, draft, {}, "delay")).toEqual([]);
 });
 
 it("starts a stage at its first function that is still unwritten", () => {

@@ -207,6 +207,28 @@ export function listStageFiles(lab: StagedLab, stage: string): string[] {
   return namesakes.length > 0 ? namesakes : paths;
 }
 
+/**
+ * Of the files that were begun from an `earlier` starter, returns those that matter to a stage. These
+ * are its own files, and any file with a stub in place of code that today's starter gives.
+ */
+export function listOutdatedFiles(
+  lab: StagedLab,
+  files: SourceFiles,
+  earlier: SourceFiles,
+  stage: string,
+): string[] {
+  const own = listStageFiles(lab, stage);
+  return Object.keys(earlier).filter((path) => {
+    if (own.includes(path)) return true;
+    const current = listStubNames(lab.starter[path]);
+    return listStubNames(files[path]).some((name) => !current.includes(name));
+  });
+}
+
+function listStubNames(text = ""): string[] {
+  return text.split("\n").flatMap((line) => stubName.exec(line)?.[1] ?? []);
+}
+
 /** The student's files that a stage works on. If lab.ts names none, it may be any of them. */
 function filesToSearch({ groups, files }: StagedLab, index: number): StagedLab["files"] {
   const own = files.filter(({ readonly }) => !readonly);
