@@ -5,7 +5,7 @@ import type { MissionListing } from "@/lib/contract/mission";
 import type { Locale } from "@/lib/i18n/locales";
 import type { Proof } from "./assemble/proofread";
 import { courseLocale } from "./languages";
-import { removeExerciseSteps } from "./course/tracks";
+import { removeWithheldSteps } from "./course/tracks";
 import { chooseReferencePolicy } from "./reference-policy";
 import type { ContentStore } from "./store/content-store";
 import type {
@@ -69,17 +69,19 @@ export async function getRevision(): Promise<number> {
 }
 
 /** Pages cache data by the course's object, so each course is converted only once. */
-const withoutExercises = new WeakMap<Course, Course>();
+const offeredCourses = new WeakMap<Course, Course>();
 
 /**
  * The course map. In development a lesson that cannot be read is missing from it; its own page says why.
- * "Break it" is nearly a reference solution, so tracks have it only if the site shows those to everybody.
+ * Tracks lose the steps that need a reference solution which the site withholds.
  */
 export async function getCourse(locale: Locale): Promise<Course> {
   const course = await (await store()).course(await courseLocale(locale));
-  if (chooseReferencePolicy(course) === "always") return course;
-  const offered = withoutExercises.get(course) ?? removeExerciseSteps(course);
-  withoutExercises.set(course, offered);
+  const policy = chooseReferencePolicy(course);
+  if (policy === "always") return course;
+  const missions = await getMissions();
+  const offered = offeredCourses.get(course) ?? removeWithheldSteps(course, missions, policy);
+  offeredCourses.set(course, offered);
   return offered;
 }
 

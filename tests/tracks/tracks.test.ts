@@ -1,5 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { inCluster } from "@/app/[locale]/labs/[lab]/in-cluster";
+import { removeWithheldSteps } from "@/lib/content/course/tracks";
+import { openBuilt } from "@/lib/content/store/built";
 import { finishedFiles } from "@/lib/contract/mix";
 import { readManifest } from "@/scripts/shared/built-labs";
 import { course, listLabSteps } from "./steps";
@@ -66,6 +68,27 @@ it("has every mission with a bug in Kubernetes itself on a track", () => {
   const bugHunts = missions.filter(({ needsCode }) => needsCode).map(({ id }) => id);
   expect(bugHunts).not.toEqual([]);
   expect(listOnTracks("mission")).toEqual(expect.arrayContaining(bugHunts));
+});
+
+describe("on a site that withholds references, a track", async () => {
+  const missions = await openBuilt().missions();
+  const bugHunts = missions.filter(({ sourceLabs }) => sourceLabs).map(({ id }) => id);
+
+  it.each([
+    ["never", []],
+    ["after-pass", ["scaling-ignored", "too-many-job-pods"]],
+  ] as const)("keeps only the missions whose source it unlocks: %s", (policy, kept) => {
+    const { tracks } = removeWithheldSteps(course, missions, policy);
+    const ids = tracks.flatMap(({ steps }) => steps.map(({ id }) => id));
+    expect(ids.filter((id) => bugHunts.includes(id))).toEqual(kept);
+    expect(tracks.map(({ ending }) => ending)).toEqual(course.tracks.map(({ ending }) => ending));
+  });
+
+  it("loses a final incident that its students cannot solve", () => {
+    const drain = { ...missions.find(({ id }) => id === "drain")!, sourceLabs: ["kubelet"] };
+    const { tracks } = removeWithheldSteps(course, [drain], "never");
+    expect(tracks.filter(({ ending }) => !ending).map(({ id }) => id)).toEqual(["weekend"]);
+  });
 });
 
 it('has "Break it" on a track, if a track takes the stages of one of its bugs', () => {

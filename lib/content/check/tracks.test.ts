@@ -3,7 +3,7 @@ import { finaleLabs } from "@/lib/contract/finale";
 import type { LabManifest } from "@/lib/contract/lab";
 import { courseFor } from "../course/course";
 import { parseManifest } from "../course/manifest";
-import { removeExerciseSteps } from "../course/tracks";
+import { removeWithheldSteps } from "../course/tracks";
 import { checkTracks } from "./tracks";
 
 const words = { en: "Words", zh: "文字" };
@@ -93,7 +93,7 @@ it("accepts an exercise after the stages of one of its bugs, and counts its minu
   expect(issues).toEqual([]);
   expect(track?.minutes).toBe(37);
   expect(track?.steps[2]).toMatchObject({ href: "/en/labs/store/break-it" });
-  const [without] = removeExerciseSteps({ modules: [], tracks: [track!] }).tracks;
+  const [without] = removeWithheldSteps({ modules: [], tracks: [track!] }, [], "never").tracks;
   expect(without).toMatchObject({ minutes: 17, steps: track!.steps.slice(0, 2) });
 });
 

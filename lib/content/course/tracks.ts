@@ -1,8 +1,10 @@
+import type { ReferencePolicy } from "@/lib/config/references";
 import { breakItMinutes, breakItPath } from "@/lib/contract/break-it";
-import { missionPath } from "@/lib/contract/mission";
+import { missionPath, type MissionListing } from "@/lib/contract/mission";
 import { selectStages, toStageReference } from "@/lib/contract/split-stages";
 import type { StepReference, Track, TrackStep } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
+import { missionsWithoutSource } from "./missions-without-source";
 import type { StepEntry } from "../schema/track";
 import type { Course, CourseLab, CourseLesson, ManifestTrack } from "../model/types";
 import { resolveEnding } from "./endings";
@@ -40,13 +42,28 @@ function toStepReference({ kind, id, stages }: TrackStep): StepReference {
 const sumMinutes = (parts: readonly { readonly minutes: number }[]): number =>
   parts.reduce((sum, { minutes }) => sum + minutes, 0);
 
-/** The course, with no exercise "Break it" on any track. */
-export function removeExerciseSteps(course: Course): Course {
-  const isKept = ({ kind }: StepReference): boolean => kind !== "break-it";
-  const tracks = course.tracks.map((track) => {
-    const steps = track.steps.filter(isKept);
-    const formerSteps = (track.formerSteps ?? []).map((former) => former.filter(isKept));
-    return { ...track, steps, formerSteps, minutes: sumMinutes(steps) };
+/**
+ * For a site that doesn't always show references, removes the tracks' steps that need one: "Break it",
+ * and each mission with a bug in a source that the track's own labs don't unlock.
+ */
+export function removeWithheldSteps(
+  course: Course,
+  missions: readonly MissionListing[],
+  policy: ReferencePolicy,
+): Course {
+  function filterSteps<Step extends StepReference>(steps: readonly Step[]): Step[] {
+    const wholeLabs = steps.flatMap(({ kind, id, stages }) => (kind === "lab" && !stages ? id : []));
+    const locked = missionsWithoutSource(missions, policy, wholeLabs).map(({ id }) => id);
+    return steps.filter(
+      ({ kind, id }) => kind !== "break-it" && !(kind === "mission" && locked.includes(id)),
+    );
+  }
+  const tracks = course.tracks.flatMap(({ ending, ...track }): Track | [] => {
+    const steps = filterSteps(track.steps);
+    if (steps.length === 0) return [];
+    const formerSteps = (track.formerSteps ?? []).map(filterSteps);
+    const keepsEnding = ending && (ending.kind !== "mission" || steps.at(-1)?.id === ending.id);
+    return { ...track, steps, formerSteps, minutes: sumMinutes(steps), ...(keepsEnding && { ending }) };
   });
   return { ...course, tracks };
 }
