@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { inCluster } from "@/app/[locale]/labs/[lab]/in-cluster";
+import { listEndingStages } from "@/app/[locale]/labs/cluster/ending-stages";
 import { removeWithheldSteps } from "@/lib/content/course/tracks";
 import { openBuilt } from "@/lib/content/store/built";
 import { finishedFiles } from "@/lib/contract/mix";
@@ -50,6 +51,15 @@ describe.each(journeys)("$id", ({ steps, stagesByLab }) => {
 
 it("gives every track an ending", () => {
   expect(course.tracks.filter(({ ending }) => !ending).map(({ id }) => id)).toEqual([]);
+});
+
+it("tells the cluster which stages put a student's code into an ending", () => {
+  const stages = listEndingStages(course.tracks);
+  const stagesOn = (track: string) => journeys.find(({ id }) => id === track)!.stagesByLab;
+  expect(stages["leader-lease"]).toEqual(stagesOn("consensus").get("leader-lease"));
+  expect(stages.kubelet).toEqual(stagesOn("node").get("kubelet"));
+  // The first is on its track as a whole, and no ending runs the second.
+  expect([stages.gpus, stages.preemption]).toEqual([undefined, undefined]);
 });
 
 it("teaches the authors of operators the relist and stale caches", () => {

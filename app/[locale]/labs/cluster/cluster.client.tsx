@@ -17,6 +17,7 @@ import { nextStep, type StudyPlan } from "../../_progress/next-step";
 import { linkAfterEnding } from "../../_progress/on-track";
 import { stepLink } from "../../_progress/step-link";
 import { useLearner } from "../../_progress/use-learner";
+import type { TrackStages } from "./ending-stages";
 import { createPartCompiler } from "./part-compiler.client";
 import { loadDraft } from "./passing-files.client";
 import { createServices, type ClusterUrls } from "./services.client";
@@ -30,6 +31,7 @@ interface Props {
   readonly hasLesson: boolean;
   readonly hasMissions: boolean;
   readonly labs: readonly string[];
+  readonly trackStages: TrackStages;
 }
 
 /** Released versions played missions on this page, as `?mission=ID&seed=N`. Returns where such a link leads now. */
@@ -51,9 +53,9 @@ function LabInQuery({ onChange }: { readonly onChange: (lab: string) => void }):
   return null;
 }
 
-export function OwnCluster({ urls, hasLesson, hasMissions, labs, plan, missions }: Props) {
+export function OwnCluster({ urls, hasLesson, hasMissions, labs, plan, missions, trackStages }: Props) {
   const { locale } = plan;
-  const [services] = useState(() => createServices(urls, { runsMixes: true }));
+  const [services] = useState(() => createServices(urls, { runsMixes: true, trackStages }));
   const [compiler] = useState(() => createPartCompiler(urls, locale));
   const [storage] = useState(() => attemptStorage(freeClusterName, openRecords, mostSavedClusters));
   const learner = useLearner();

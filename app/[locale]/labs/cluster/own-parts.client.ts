@@ -14,17 +14,18 @@ import type { OwnedProgress } from "@/lib/progress/client";
 import { currentReader, knownProgress } from "@/lib/progress/client/reader";
 import { loadMix } from "@/lib/progress/client/runs";
 import { fetchStarter, listWritten } from "./draft-files.client";
+import type { TrackStages } from "./ending-stages";
 import { openWorker } from "./open-worker.client";
 import { findFurthestSubmission, loadDraft, passingFiles } from "./passing-files.client";
 import type { ClusterUrls } from "./services.client";
 
 type PartLab = CompiledFor & LabWithMilestone;
 
-interface Options extends Pick<CompiledFor, "rounds"> {
+export interface PartOptions extends Pick<CompiledFor, "rounds"> {
   /** Whether the finished files of a lab that has not been passed count too. */
   readonly runsMixes: boolean;
-  /** By lab, the stages that a track takes. Like a milestone, they let files run without a tested mix. */
-  readonly trackStages?: Readonly<Record<string, readonly string[]>>;
+  /** Like a milestone, these stages let files run without a tested mix. */
+  readonly trackStages?: TrackStages;
 }
 
 /** A student's code for one part. Without `files`, it could not be found. */
@@ -39,7 +40,7 @@ interface FoundCode {
 export async function ownParts(
   urls: ClusterUrls,
   labs: readonly string[],
-  { runsMixes, rounds, trackStages }: Options,
+  { runsMixes, rounds, trackStages }: PartOptions,
 ): Promise<OwnParts> {
   const progress = await knownProgress().catch(() => null);
   const { evidence } = currentReader();

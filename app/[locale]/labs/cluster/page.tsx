@@ -7,6 +7,7 @@ import { mainId } from "@/lib/ui/shell/skip-link";
 import { localizedMetadata, type LocaleProps } from "../../page-locale";
 import { planWithFormerSteps } from "../../_progress/study-plan";
 import { OwnCluster } from "./cluster.client";
+import { listEndingStages } from "./ending-stages";
 import { hasCluster } from "./listing";
 import { clusterUrls } from "./urls.server";
 
@@ -27,6 +28,7 @@ export default async function ClusterPage({ params }: LocaleProps) {
       <OwnCluster
         plan={planWithFormerSteps(course, locale)}
         missions={missionsOf(course).map(({ id }) => id)}
+        trackStages={listEndingStages(course.tracks)}
         urls={await clusterUrls(locale)}
         hasLesson={hasLesson}
         hasMissions={courseHas(course).missions}

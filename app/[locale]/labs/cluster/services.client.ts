@@ -12,7 +12,7 @@ import { noteGrade } from "@/lib/progress/client/note-grade";
 import { pageItems } from "@/lib/progress/client/items/page-items";
 import { labSubmissions } from "@/lib/progress/client/submissions";
 import { openWorker } from "./open-worker.client";
-import { ownParts } from "./own-parts.client";
+import { ownParts, type PartOptions } from "./own-parts.client";
 
 export interface ClusterUrls extends SandboxUrls {
   /** The folder with the cluster's worker and data. */
@@ -33,15 +33,15 @@ async function verify(id: string, files: SourceFiles, report: (news: Verificatio
   if (answer.state === "queued" || answer.state === "running") submissions.watch(answer.id, hear);
 }
 
-/** @param runsMixes false in a mission, because the server replays it with whole labs only */
-export function createServices(urls: ClusterUrls, { runsMixes = false } = {}): ClusterServices {
+/** @param options a mission has no mixes, because the server replays it with whole labs only */
+export function createServices(urls: ClusterUrls, options: PartOptions = { runsMixes: false }): ClusterServices {
   return {
     openSandbox() {
       const worker = openWorker(urls.frame, `${urls.assets}/worker.js`, `${urls.assets}/kit.json`);
       return { ...worker, call: (request) => worker.call(request, budgetFor(request)) };
     },
     items: pageItems,
-    ownParts: (labs) => ownParts(urls, labs, { runsMixes }),
+    ownParts: (labs) => ownParts(urls, labs, options),
     // If the browser cannot store the pass, the account still gets it.
     missionPassed: (id) =>
       void readerProgress()

@@ -10,11 +10,12 @@ import type { Locale } from "@/lib/i18n/locales";
 import { findOfferedLab } from "@/lib/site/labs";
 import { Page } from "@/lib/ui/shell/page";
 import { SummaryButton } from "../../../_tracks/summary-button";
+import { listTrackStages } from "../ending-stages";
 import { hasCluster } from "../listing";
 import { clusterUrls } from "../urls.server";
 import { OwnFinale, type LabOutline } from "./finale.client";
 import styles from "./finale.module.css";
-import { findFinaleTrack, listTrackStages, type FinaleTrack } from "./finale-track";
+import { findFinaleTrack, type FinaleTrack } from "./finale-track";
 
 export const describeFinale = ({ title, summary }: FinaleOutline, locale: Locale): Metadata => ({
   title: title[locale],

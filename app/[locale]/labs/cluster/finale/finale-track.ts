@@ -10,10 +10,3 @@ export async function findFinaleTrack(id: FinaleId, locale: Locale): Promise<Fin
   const { tracks } = await getCourse(locale);
   return tracks.find(({ ending }) => ending?.kind === "finale" && ending.id === id);
 }
-
-/** Returns the ids of the stages of each step that takes a part of a lab. */
-export function listTrackStages(track: FinaleTrack, lab: string): string[][] {
-  return (track?.steps ?? []).flatMap(({ kind, id, stages }) =>
-    kind === "lab" && id === lab && stages ? [stages.map((stage) => stage.id)] : [],
-  );
-}

@@ -5,7 +5,8 @@ import type { Locale } from "@/lib/i18n/locales";
 import { readPublicKit } from "@/lib/site/lab-kit";
 import { findOfferedLab } from "@/lib/site/labs";
 import { writeProjectLab } from "@/lib/student-folder/project-lab";
-import { findFinaleTrack, listTrackStages } from "./finale-track";
+import { listTrackStages } from "../ending-stages";
+import { findFinaleTrack } from "./finale-track";
 
 /** By lab, the folder that `reconcile get` would write, for a finale's download. It is public, like the labs' pages. */
 export async function listFolders(
