@@ -54,6 +54,7 @@ export function TrackView({ plan, track, isFolded = false }: Props) {
         {isChosen && <Button onClick={() => chooseTrack("")}>{text.leave}</Button>}
       </div>
       <div className={styles.steps}>
+        {statuses.includes("new") && <p>{text.finishedEarlier}</p>}
         <TrackProgressBar locale={locale} statuses={statuses} />
         {isFolded ? (
           <details>

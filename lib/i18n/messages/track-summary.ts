@@ -4,7 +4,6 @@ const pluralize = (count: number, noun: string): string => (count === 1 ? noun :
 export const en = {
   title: (track: string) => `Your summary: ${track}`,
   finished: "You have finished this track.",
-  changed: "It has gained steps since the version that you finished.",
   unfinished: "You have not finished this track yet. This is your work so far.",
   notBegun: "You have not done any step of this track yet. Your work will appear here.",
   totals: {
@@ -30,7 +29,6 @@ export const en = {
 export const zh: typeof en = {
   title: (track) => `学习总结：${track}`,
   finished: "这条路线你已经学完了。",
-  changed: "与你学完的版本相比，它又增加了一些步骤。",
   unfinished: "这条路线你还没有学完，下面是目前的成果。",
   notBegun: "你还没有完成这条路线上的任何一步。完成之后，成果会显示在这里。",
   totals: {

@@ -39,6 +39,8 @@ export const en = {
   start: "Start this track",
   continue: (title: string) => `Continue: ${title}`,
   finished: "You have finished this track.",
+  finishedEarlier:
+    "You have done all steps of an earlier version of this track, so it counts as finished. The steps marked “new” go beyond that version.",
   finishedMark: "Finished",
   anotherTrack: "Pick another track",
   toSummary: "Your work on this track, and what to learn next",
@@ -114,6 +116,7 @@ export const zh: typeof en = {
   start: "开始学习这条路线",
   continue: (title) => `继续：${title}`,
   finished: "这条路线你已经学完了。",
+  finishedEarlier: "这条路线旧版本的步骤你都完成了，所以算作已学完。标有“新增”的步骤包含旧版本没有的内容。",
   finishedMark: "已学完",
   anotherTrack: "换一条路线",
   toSummary: "回顾这条路线上的成果，看看接下来学什么",

@@ -3,6 +3,7 @@
 import type { ReactNode } from "react";
 import type { Track } from "@/lib/contract/track";
 import * as messages from "@/lib/i18n/messages/track-summary";
+import * as trackMessages from "@/lib/i18n/messages/tracks";
 import { chooseTrack } from "@/lib/progress/client/chosen-track";
 import { Link } from "@/lib/ui/primitives/link";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
@@ -45,7 +46,7 @@ export function TrackSummary({ plan, track, work, cards }: Props): ReactNode {
             <StatusMark status="passed" wrap>
               {text.finished}
             </StatusMark>{" "}
-            {firstLeft && text.changed}
+            {firstLeft && trackMessages[locale].finishedEarlier}
           </p>
         ) : (
           <p>{hasBegun ? text.unfinished : text.notBegun}</p>
