@@ -1,10 +1,11 @@
 /**
- * The finales: the runs on the cluster with which a track can end. Each has the path of its page,
- * without the language, and its parts. A part lists its labs, and in each the files whose decisions
- * the run shows. The stages of the finale's track finish all of these files.
+ * The finales: the runs on the cluster with which a track can end. Each has a title, the path of its
+ * page without the language, and its parts. A part lists its labs, and in each the files whose
+ * decisions the run shows. The stages of the finale's track finish all of these files.
  */
 export const finales = {
   components: {
+    title: { en: "Five parts, one cluster", zh: "五个组件，一个集群" },
     path: "/labs/cluster/finale",
     parts: {
       admission: { "admission-chain": ["admission_chain.ts", "default_toleration_seconds.ts"] },
@@ -18,6 +19,7 @@ export const finales = {
     },
   },
   operator: {
+    title: { en: "Your operator on the cluster", zh: "在集群里运行你的 Operator" },
     path: "/labs/cluster/finale/operator",
     parts: {
       informer: { informer: ["reflector.ts", "delta_fifo.ts", "process_deltas.ts"] },
@@ -26,6 +28,7 @@ export const finales = {
     },
   },
   node: {
+    title: { en: "One pod on your node", zh: "在你的节点上运行一个 Pod" },
     path: "/labs/cluster/finale/node",
     parts: {
       kubelet: { kubelet: ["restarts.ts", "actions.ts", "sync_pod.ts", "pleg.ts", "kubelet.ts"] },
@@ -45,9 +48,6 @@ export const finaleIds = Object.keys(finales) as readonly FinaleId[];
 export function listFinaleLabs(finale: FinaleId): string[] {
   return Object.values(finales[finale].parts).flatMap(Object.keys);
 }
-
-/** The parts of the five components' finale, which `finale: true` names. */
-export const finaleFiles = finales.components.parts;
 
 /** The labs of the five components' finale. */
 export const finaleLabs: readonly string[] = listFinaleLabs("components");

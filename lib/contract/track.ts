@@ -21,9 +21,9 @@ export interface Track {
 }
 
 /** A final mission is the track's last step. A demonstration or a finale follows the steps. */
-export type TrackEnding = { readonly href: string } & (
+export type TrackEnding = { readonly title: string; readonly href: string } & (
   | { readonly kind: "finale"; readonly id: FinaleId }
-  | { readonly kind: "mission" | "demonstration"; readonly id: string; readonly title: string }
+  | { readonly kind: "mission" | "demonstration"; readonly id: string }
 );
 
 export interface TrackStep {

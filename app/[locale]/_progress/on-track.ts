@@ -35,7 +35,7 @@ const isAt = (parts: readonly Step[], here: Here): boolean =>
 const areDone = (parts: readonly Step[], learner: Learner): boolean =>
   parts.every((part) => isDone(part, learner));
 
-export function linkToSummary({ locale, words }: StudyPlan, track: string): StepLink {
+function linkToSummary({ locale, words }: StudyPlan, track: string): StepLink {
   return { label: words.summary, href: trackSummaryPath(locale, track) };
 }
 

@@ -10,7 +10,6 @@ import type { StepReference, Track, TrackEnding } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/next-step";
 import * as trackMessages from "@/lib/i18n/messages/tracks";
-import { nameEnding } from "@/lib/ui/tracks/ending-name";
 import {
   stepsOf,
   type PlanLesson,
@@ -70,7 +69,7 @@ function getPlans(course: Course, locale: Locale): Record<"plain" | "withFormerS
 
 function planEnding(ending: TrackEnding, locale: Locale): NonNullable<PlanTrack["ending"]> {
   const text = trackMessages[locale];
-  const label = text.toEnding[ending.kind](nameEnding(ending, locale));
+  const label = text.toEnding[ending.kind](ending.title);
   return { label, href: ending.href, ...(ending.kind === "mission" && { isStep: true }) };
 }
 

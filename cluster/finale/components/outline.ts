@@ -73,7 +73,7 @@ const parts: readonly Part[] = [
 
 export const componentsOutline: FinaleOutline = {
   id: "components",
-  title: say("Five parts, one cluster", "五个组件，一个集群"),
+  title: finales.components.title,
   summary: say(
     "Follow one kubectl apply through the five components that you wrote. Then break the cluster, predict what your code will do, and watch it.",
     "跟着一条 kubectl apply 走过你写的五个组件，再亲手制造故障，先猜后看，你的代码会怎样应对。",

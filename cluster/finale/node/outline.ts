@@ -99,7 +99,7 @@ const setting: FinaleOutline["setting"] = {
 
 export const nodeOutline: FinaleOutline = {
   id: "node",
-  title: say("One pod on your node", "在你的节点上运行一个 Pod"),
+  title: finales.node.title,
   summary: say(
     "Watch your code give a pod its container, its IP address and its disk. Then crash the pod, predict what your node will do, and watch it come back.",
     "看你的代码怎样给一个 Pod 准备容器、IP 地址和磁盘。再让它崩溃，先猜后看，你的节点会怎样把它恢复。",

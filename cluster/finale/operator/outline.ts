@@ -21,7 +21,7 @@ const places: Record<string, Place> = {
 
 export const operatorOutline: FinaleOutline = {
   id: "operator",
-  title: say("Your operator on the cluster", "在集群里运行你的 Operator"),
+  title: finales.operator.title,
   summary: say(
     "Apply an EtcdCluster, and watch your operator build it. Then scale it, kill the operator, lose a disk and delete it.",
     "提交一个 EtcdCluster，看你的 Operator 把它搭建起来；再扩缩容、杀掉 Operator、丢一块磁盘，最后删除它。",

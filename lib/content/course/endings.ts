@@ -33,7 +33,8 @@ export function resolveEnding(
       return {
         problem: `the finale needs labs that the course lacks: ${missing.join(", ")}. Add them, or remove \`finale\``,
       };
-    return { ending: { kind: "finale", id: finale, href: `/${locale}${finales[finale].path}` } };
+    const { title, path } = finales[finale];
+    return { ending: { kind: "finale", id: finale, title: title[locale], href: `/${locale}${path}` } };
   }
   const last = steps.at(-1);
   if (last?.kind !== "mission" || last.id !== mission)

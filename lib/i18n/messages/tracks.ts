@@ -59,22 +59,10 @@ export const en = {
     mission: "The track ends with this incident in a live cluster.",
     anyTime: " You can open it at any time: the reference solutions stand in for unfinished parts.",
   },
-  finales: {
-    components: {
-      title: "Five parts, one cluster",
-      summary:
-        "Follow one `kubectl apply` through your five components, then break the cluster and watch them recover.",
-    },
-    operator: {
-      title: "Your operator on the cluster",
-      summary:
-        "Apply an `EtcdCluster` and watch your code build it. Then scale it, kill the operator, lose a disk and delete it.",
-    },
-    node: {
-      title: "One pod on your node",
-      summary:
-        "Watch your code give a pod a container, an IP address and a disk, and bring it back after a crash.",
-    },
+  aboutFinale: {
+    components: "Follow one `kubectl apply` through your five components, then break the cluster and watch them recover.",
+    operator: "Apply an `EtcdCluster` and watch your code build it. Then scale it, kill the operator, lose a disk and delete it.",
+    node: "Watch your code give a pod a container, an IP address and a disk, and bring it back after a crash.",
   },
   done: "done",
   new: "new",
@@ -135,20 +123,10 @@ export const zh: typeof en = {
     mission: "在运行中的集群里解决这起故障，为整条路线收尾。",
     anyTime: "随时都可以打开，没写完的部分由参考实现代替。",
   },
-  finales: {
-    components: {
-      title: "五个组件，一个集群",
-      summary: "跟着一次 `kubectl apply` 走过你写的五个组件，再制造故障，看它们怎样恢复。",
-    },
-    operator: {
-      title: "在集群里运行你的 Operator",
-      summary:
-        "提交一个 `EtcdCluster`，看你的代码把它建起来。然后给它扩容，杀掉 Operator，弄丢一块磁盘，最后删除它。",
-    },
-    node: {
-      title: "在你的节点上运行一个 Pod",
-      summary: "看你的代码给 Pod 配上容器、IP 地址和磁盘，并在它崩溃之后让它恢复。",
-    },
+  aboutFinale: {
+    components: "跟着一次 `kubectl apply` 走过你写的五个组件，再制造故障，看它们怎样恢复。",
+    operator: "提交一个 `EtcdCluster`，看你的代码把它建起来。然后给它扩容，杀掉 Operator，弄丢一块磁盘，最后删除它。",
+    node: "看你的代码给 Pod 配上容器、IP 地址和磁盘，并在它崩溃之后让它恢复。",
   },
   done: "已完成",
   new: "新增",

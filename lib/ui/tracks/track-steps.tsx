@@ -8,7 +8,6 @@ import { Icon } from "../primitives/icon";
 import { Link } from "../primitives/link";
 import { ProgressBar } from "../primitives/progress-bar";
 import { StatusMark } from "../primitives/status-mark";
-import { nameEnding } from "./ending-name";
 import styles from "./tracks.module.css";
 
 const marks = { done: "passed", new: "open", withheld: "planned", skipped: "planned" } as const;
@@ -89,12 +88,12 @@ interface EndingProps {
 export function TrackEndingCard({ locale, ending }: EndingProps): ReactNode {
   const text = messages[locale];
   const about =
-    ending.kind === "finale" ? text.finales[ending.id].summary : text.aboutEnding[ending.kind];
+    ending.kind === "finale" ? text.aboutFinale[ending.id] : text.aboutEnding[ending.kind];
   return (
     <div className={styles.ending}>
       <Icon of={Flag} size={15} /> <span className={styles.kind}>{text.ending}</span>{" "}
       <div>
-        <Link href={ending.href}>{nameEnding(ending, locale)}</Link>
+        <Link href={ending.href}>{ending.title}</Link>
         <p>
           {inlineMarkup(about)}
           {ending.kind !== "mission" && text.aboutEnding.anyTime}
