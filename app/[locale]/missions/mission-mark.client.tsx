@@ -1,10 +1,8 @@
 "use client";
 
 import type { ReactNode } from "react";
-import { useReader } from "@/lib/progress/client/use-reader";
-import { useLoaded } from "@/lib/ui/loading/use-loaded";
+import { usePass } from "../_progress/use-pass";
 
-/** Only a reader with progress loads the rule, which keeps it out of a lesson's script budget. */
 const loadRule = () => import("@/lib/contract/mission");
 
 /** Shows `verified` or `done` if the reader has completed the mission. */
@@ -17,8 +15,6 @@ export function MissionMark({
   verified: ReactNode;
   done: ReactNode;
 }) {
-  const { evidence } = useReader();
-  const rule = useLoaded(loadRule, Object.keys(evidence).length > 0).value;
-  const pass = rule?.findMissionPass(id, evidence);
+  const pass = usePass(loadRule, (rule, evidence) => rule.findMissionPass(id, evidence));
   return pass && { verified, passed: done }[pass];
 }

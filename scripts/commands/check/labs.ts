@@ -44,6 +44,7 @@ import { timerTypes } from "@/lib/contract/language/timers";
 import { isBuiltInLab } from "../../shared/checks/recorded-cost";
 import { vitestFindings } from "./vitest-files";
 import { checkTestTypes, type TestTypeErrors } from "./test-types";
+import { shortenList } from "../../shared/shorten-list";
 
 const buildDir = path.join(root, "build");
 const oneLabPerCore = pLimit(availableParallelism());
@@ -194,7 +195,7 @@ async function check(
     oneLabPerCore(() => grade(lab, manifest, graders, depthOf(id))),
   ]);
   const mistyped = variants(lab, depthOf).flatMap(({ name }) =>
-    shorten(errors.byVariant.get(name), 10).map(
+    shortenList(errors.byVariant.get(name) ?? [], 10).map(
       (error) => `${name.slice(id.length + 1)}: ${error}`,
     ),
   );
@@ -204,7 +205,7 @@ async function check(
   // Released courses were not checked for these.
   const reportTestTypes = isBuiltInLab(id) ? finding : advice;
   const listErrors = (side: keyof TestTypeErrors) =>
-    shorten(errors.byLab.get(id)?.[side], 20).join("\n    ");
+    shortenList(errors.byLab.get(id)?.[side] ?? [], 20).join("\n    ");
   const all = [
     newRule(
       "generated files are up to date",
@@ -232,11 +233,6 @@ async function check(
   ];
   const findings = all.filter(({ isHouseRule }) => !isHouseRule || isBuiltInLab(id));
   return manifest.legacy ? forLegacyLab(findings) : findings;
-}
-
-function shorten(errors: readonly string[] = [], most: number): string[] {
-  const more = errors.length > most ? [`and ${errors.length - most} more`] : [];
-  return [...errors.slice(0, most), ...more];
 }
 
 async function grade(

@@ -11,10 +11,11 @@ import { checkPlan } from "./check";
 import { chooseFolders } from "./folders";
 import { importNotes } from "./import-notes";
 import { importMessages, Refusal } from "./messages";
-import { describeOutline, listFindings, printable, shorten } from "./report";
+import { describeOutline, listFindings, printable } from "./report";
 import { downloadLimits } from "./text/remote-images";
 import type { ToolName } from "./tools/names";
 import { CourseError } from "../../shared/course/course-entry";
+import { shortenList } from "../../shared/shorten-list";
 
 /** The terminal shows this many files of each kind, and this file in the course has all. */
 const shownOfEachKind = 10;
@@ -57,7 +58,7 @@ async function askForConsent(files: readonly string[]): Promise<boolean> {
   if (!process.stdin.isTTY || !process.stdout.isTTY) return false;
   const messages = importMessages[language];
   const all = files.map((file) => printable(path.relative(typedIn, file)));
-  const names = shorten(all, shownOfEachKind, language);
+  const names = shortenList(all, shownOfEachKind, language);
   return confirm(messages.consent(names.map((name) => `  ${name}`).join("\n")));
 }
 

@@ -158,7 +158,6 @@ const en = {
   error: "Error",
   heading: (text: string, findings: number) => `${text} (${findings}):`,
   times: (number: number) => `(${number} times)`,
-  more: (number: number) => `… and ${number} more`,
   fullReport: (file: string) => `The full list is in ${file}.`,
   errors: (number: number) =>
     `The course cannot be served until you fix the ${count(number, "error")} above. They are in files that you wrote in content/.`,
@@ -284,7 +283,6 @@ const zh: typeof en = {
   error: "错误",
   heading: (text, findings) => `${text}（${findings}）：`,
   times: (number) => `（共 ${number} 处）`,
-  more: (number) => `……还有 ${number} 条`,
   fullReport: (file) => `完整的清单见 ${file}。`,
   errors: (number) =>
     `改正上面的 ${number} 处错误之后，课程才能发布。它们位于你在 content/ 里编写的文件中。`,

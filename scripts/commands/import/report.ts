@@ -8,6 +8,7 @@ import type { Findings } from "./findings";
 import type { Imported } from "./import-notes";
 import { importMessages } from "./messages";
 import { foldersUpTo, groupBy, isWithin } from "./source/paths";
+import { shortenList } from "../../shared/shorten-list";
 
 /** A file's name or text must not send commands to the terminal. */
 export const printable = (text: string): string => text.replace(/\p{Cc}/gu, " ");
@@ -71,7 +72,7 @@ export function listFindings(
     ) ?? root;
   const listPages = (pages: Findings["pages"]) => {
     const names = pages.map(({ file }) => nameOf(pagesFolder, file));
-    return printable(shorten(names, limit, language).join(", "));
+    return printable(shortenList(names, limit, language).join(", "));
   };
 
   function describe(all: readonly Finding[], mostLines = limit): string[] {
@@ -182,15 +183,5 @@ function listPlaces(
     const times = same.length > 1 && importMessages[language].times(same.length);
     return printable([place, detail, times].filter(Boolean).join("  "));
   });
-  return shorten(lines, limit, language);
-}
-
-export function shorten(
-  items: readonly string[],
-  limit: number | undefined,
-  language: Locale,
-): string[] {
-  const shown = items.slice(0, limit);
-  const rest = items.length - shown.length;
-  return rest > 0 ? [...shown, importMessages[language].more(rest)] : shown;
+  return shortenList(lines, limit, language);
 }

@@ -1,14 +1,12 @@
 "use client";
 
 import type { ReactNode } from "react";
-import { useReader } from "@/lib/progress/client/use-reader";
-import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import type { MarkedLab } from "../../_progress/lesson-mark.client";
+import { usePass } from "../../_progress/use-pass";
 
-/** Only a reader with progress loads the rule, which keeps it out of a lesson's script budget. */
 const loadRule = () => import("@/lib/contract/stage-status");
 
-/** What the reader has reached in a lab: `verified` by the server, or `passed` in a browser. */
+/** Shows `verified` if the server has passed the reader's lab, or `passed` if a browser has. */
 export function LabState({
   lab,
   verified,
@@ -18,8 +16,6 @@ export function LabState({
   verified: ReactNode;
   passed: ReactNode;
 }) {
-  const { evidence } = useReader();
-  const rule = useLoaded(loadRule, Object.keys(evidence).length > 0).value;
-  const pass = rule?.computeLabStatus(lab, evidence).pass;
+  const pass = usePass(loadRule, (rule, evidence) => rule.computeLabStatus(lab, evidence).pass);
   return pass && { verified, passed }[pass];
 }
