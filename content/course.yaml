@@ -732,7 +732,7 @@ tracks:
     ending: { demonstration: leader-lease }
 
 # A student who finished a released track stays finished. Each track is here in its shortest released version:
-# whoever finished another version has done these steps too.
+# a student who finished another version has done these steps too.
 formerTracks:
   - id: five-components
     steps:

@@ -1,4 +1,4 @@
-/** What a finale's page knows before the run. It is plain data, which the route passes to the browser. */
+/** A finale's texts, parts and chapters. They are plain data, which the route passes to the browser. */
 import type { FinaleId } from "@/lib/contract/finale";
 import type { SceneDefinition } from "@/lib/contract/scene";
 import type { Text } from "@/lib/contract/text";
@@ -10,13 +10,13 @@ export interface Part {
   readonly name: Text;
   /** An English sentence has no article before such a name. */
   readonly isProperName?: boolean;
-  /** What it does in a cluster. */
+  /** Its job in a cluster. */
   readonly role: Text;
   /** By lab, the files whose decisions the finale shows. */
   readonly files: Readonly<Record<string, readonly string[]>>;
   /** Where the picture draws it. */
   readonly places: readonly string[];
-  /** The same component in Go, at the version that the lessons cite. */
+  /** The same component in Go, at the version that the lessons cite, if they cite one. */
   readonly upstream: { readonly name: string; readonly url: string };
 }
 
@@ -45,7 +45,7 @@ export interface FinaleOutline {
   readonly setting: Pick<SceneDefinition, "layout" | "phone" | "places" | "links">;
   readonly parts: readonly Part[];
   readonly chapters: readonly ChapterOutline[];
-  /** What the student can do next on their own machine. Without it, the page offers the free cluster. */
+  /** The student's next commands on their own machine. Without them, the page offers the free cluster. */
   readonly onward?: { readonly title: Text; readonly say: Text; readonly commands: string };
 }
 

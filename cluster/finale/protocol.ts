@@ -69,7 +69,7 @@ export interface Stop extends Pick<StepEvents, "send"> {
   readonly decisions: readonly Decision[];
   /** Commands, each after `$ `, and their output. */
   readonly transcript?: string | undefined;
-  /** What the student's code has logged since the previous stop. */
+  /** The console output of the student's code since the previous stop. */
   readonly console?: ConsoleOutput | undefined;
 }
 
@@ -86,7 +86,7 @@ export interface Victim extends Choice {
   readonly marks?: readonly string[];
 }
 
-/** What the student chooses and predicts before a chapter. */
+/** The choice and the prediction that the student makes before a chapter. */
 export interface Question extends Pick<Stop, "say" | "place" | "places"> {
   /** With only one, there is no choice. */
   readonly victims: readonly Victim[];
@@ -97,7 +97,7 @@ export interface Question extends Pick<Stop, "say" | "place" | "places"> {
 /** By id, the chapters that can be played now. */
 export type Questions = Readonly<Partial<Record<string, Question>>>;
 
-/** What really happened in a run. */
+/** A run's real result, by which a prediction is judged. */
 export interface Outcome {
   /** The id of one of the question's answers. */
   readonly answer: string;

@@ -25,7 +25,7 @@ export interface StopPlan<View> extends Omit<
   "places" | "time" | "transcript" | "console" | "decisions"
 > {
   readonly decisions?: readonly LoggedDecision[];
-  /** What the run needs to draw an earlier moment. By default, the picture shows the cluster's current state. */
+  /** An earlier moment to draw. By default, the picture shows the cluster's current state. */
   readonly view?: View;
   /** These states replace the ones that the run draws. */
   readonly marks?: Stop["places"];

@@ -10,7 +10,7 @@ export interface ChapterScript<Run> {
   play(run: Run, victim: string): Promise<void>;
 }
 
-/** What happens in one finale. */
+/** The code that plays one finale. */
 export interface FinaleScript<Run extends FinaleRun<object> = FinaleRun<object>> {
   createRun(options: RunOptions, own: Replacements): Run;
   /** Plays the first chapter, which begins with `run.boot()`. */

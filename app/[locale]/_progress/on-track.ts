@@ -39,7 +39,7 @@ function linkToSummary({ locale, words }: StudyPlan, track: string): StepLink {
   return { label: words.summary, href: trackSummaryPath(locale, track) };
 }
 
-/** The link to what follows the chosen track's last step: its demonstration or finale, or else its summary. */
+/** The link after the chosen track's last step, to its demonstration or finale, or else to its summary. */
 function linkPastSteps(plan: StudyPlan, learner: Learner): StepLink {
   const ending = chosenTrack(plan, learner)?.ending;
   return ending && !ending.isStep ? ending : linkToSummary(plan, learner.track);

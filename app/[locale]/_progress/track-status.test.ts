@@ -57,7 +57,7 @@ it("counts the minutes of the stages that are left", () => {
   });
 });
 
-it("keeps a track finished for whoever did a former version, and calls the rest new", () => {
+it("keeps a track finished for a student who did a former version, and calls the rest new", () => {
   const status = computeTrackStatus(plan, having("lesson:queue", "lab:queue/one"), "changed");
   expect(status).toMatchObject({ isFinished: true, steps: ["done", "new", "new"] });
 });

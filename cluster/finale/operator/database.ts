@@ -1,4 +1,4 @@
-/** Runs the lab's model of etcd in the live cluster's pods, and keeps a history of what there is to see. */
+/** Runs the lab's model of etcd in the live cluster's pods, and keeps a history of its state. */
 import type { KubernetesObject, PersistentVolumeClaim, Pod } from "@reconcile/api";
 import type { LiveCluster } from "@/cluster/live/live-cluster";
 import { shownPod } from "@/cluster/live/snapshot";
@@ -9,7 +9,7 @@ import { isReady } from "@/labs/operator/solution/manifests";
 import { RpcServer } from "@/labs/world/rpc/rpc";
 import { etcdService, processNames } from "./process";
 
-/** What exists under one member's name. */
+/** The etcd member, the pod and the disk that share one name. */
 export interface MemberState {
   readonly name: string;
   /** This is undefined if etcd has no member of this name. */

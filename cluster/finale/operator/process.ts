@@ -1,4 +1,4 @@
-/** The operator's process: what controller-runtime's manager does around a student's `reconcile`. */
+/** The operator's process. Like controller-runtime's manager, it runs informers and a queue for a student's `reconcile`. */
 import {
   deepCopy,
   getControllerOf,

@@ -4,7 +4,7 @@ import { scrollable } from "@/lib/ui/mdx/scrollable";
 import styles from "./console-output.module.css";
 import { useFinale } from "./context";
 
-/** What the student's code has logged since the previous stop. */
+/** Shows the console output of the student's code since the previous stop. */
 export function ConsolePanel({ output }: { readonly output: ConsoleOutput }): ReactNode {
   const words = useFinale().words.console;
   const { lines, omitted } = output;

@@ -9,7 +9,7 @@ import { useFinale } from "./context";
 import styles from "./question-panel.module.css";
 import panel from "./stop-panel.module.css";
 
-/** What the student has chosen for a question. */
+/** The student's choices for a question. */
 export interface Prediction {
   readonly question: Question;
   readonly victim: string;

@@ -75,7 +75,7 @@ export function LabWorkspace({
   const action = nextAction(plan, learner, { kind: "lab", id: lab.id });
   const trackStep = labOnTrack(plan, learner, lab.id);
   const goals = useGoals(plan, lab, learner.track, reader.assignments?.goals);
-  // No route has a lab that is practice in depth, but whoever has opened it came for its stages.
+  // No route has a lab that is practice in depth, but a student who opens it has come for its stages.
   const isPracticing =
     goals[0].kind === "lab" &&
     stepsOf(plan).some((one) => one.kind === "lab" && one.id === lab.id && !isDone(one, learner));

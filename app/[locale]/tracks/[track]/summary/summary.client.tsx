@@ -27,7 +27,7 @@ interface Props {
   readonly cards: Readonly<Record<string, ReactNode>>;
 }
 
-/** What the reader has built and solved on a track, what is left, and their next track. */
+/** Shows the reader's work on a track, the steps that are left, and their next track. */
 export function TrackSummary({ plan, track, work, cards }: Props): ReactNode {
   const { locale } = plan;
   const text = messages[locale];
