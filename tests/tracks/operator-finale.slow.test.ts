@@ -5,7 +5,15 @@ import { operatorOutline } from "@/cluster/finale/operator/outline";
 import { operatorScript } from "@/cluster/finale/operator/script";
 import type { Chapter } from "@/cluster/finale/protocol";
 import { root } from "@/scripts/shared/built-labs";
-import { decisionsOf, onTrack, openFinale, play, stopsOf, textOf, type Work } from "./play-finale";
+import {
+  decisionsOf,
+  onTrack,
+  openFinale,
+  play,
+  stopsOf,
+  textOf,
+  type Work,
+} from "@/tests/first-track/play-finale";
 
 const files = ["operator.ts", "owned.ts", "members.ts", "status.ts"];
 const read = (folder: string) =>
