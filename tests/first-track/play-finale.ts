@@ -68,12 +68,17 @@ export const textOf = (chapters: Chapter[]) =>
     .map(({ en }) => en)
     .join("\n");
 
-/** Every chapter has reached its end without a broken rule, and each decision links to the student's function, if it is theirs. */
-export function expectComplete(chapters: Chapter[], work: Work) {
+/** Every chapter has reached its end without a broken rule, and each part's stop has a decision. */
+export function expectNoFault(chapters: Chapter[]) {
   expect(chapters.map(({ problem }) => problem)).toEqual(chapters.map(() => undefined));
   expect(decisionsOf(chapters).filter(({ violation }) => violation)).toEqual([]);
   const silent = stopsOf(chapters).filter(({ part, decisions }) => part && decisions.length === 0);
   expect(silent.map(({ title }) => title.en)).toEqual([]);
+}
+
+/** The run has no fault, and each decision links to the student's function, if it is theirs. */
+export function expectComplete(chapters: Chapter[], work: Work) {
+  expectNoFault(chapters);
   for (const { lab, file, call, line } of decisionsOf(chapters)) {
     const text = work[lab]?.[file];
     if (text === undefined) expect(line, `${file} ${call}`).toBeUndefined();

@@ -7,6 +7,7 @@ import type { Chapter } from "@/cluster/finale/protocol";
 import { root } from "@/scripts/shared/built-labs";
 import {
   decisionsOf,
+  expectNoFault,
   onTrack,
   openFinale,
   play,
@@ -34,16 +35,9 @@ function change(file: string, from: string, to: string): Work {
   return { operator: { ...reference, [file]: reference[file]!.replace(from, to) } };
 }
 
-function expectComplete(chapters: Chapter[]) {
-  expect(chapters.map(({ problem }) => problem)).toEqual(chapters.map(() => undefined));
-  expect(decisionsOf(chapters).filter(({ violation }) => violation)).toEqual([]);
-  const silent = stopsOf(chapters).filter(({ part, decisions }) => part && decisions.length === 0);
-  expect(silent.map(({ title }) => title.en)).toEqual([]);
-}
-
 it("builds, scales, repairs and deletes the cluster with the references", async () => {
   const chapters = await run({}, "scale", "kill etcd.memberRemove", "disk db-1", "delete");
-  expectComplete(chapters);
+  expectNoFault(chapters);
   expect(answersOf(chapters)).toEqual(["etcd", "continues", "removes", "backup"]);
   expect(decisionsOf(chapters).filter(({ line }) => line !== undefined)).toEqual([]);
   const [applied, scaled, killed, repaired] = chapters.map((chapter) => textOf([chapter]));
@@ -72,7 +66,7 @@ it("runs the alternative operator on the student's informer and work queue, with
   } as Work;
   const kills = ["kill etcd.memberAddAsLearner", "kill pods.delete", "kill claims.create"];
   const chapters = await run(work, "disk db-0", ...kills, "scale", "delete");
-  expectComplete(chapters);
+  expectNoFault(chapters);
   expect(answersOf(chapters)).toEqual([
     "removes",
     "continues",
@@ -98,7 +92,7 @@ describe("shows what a changed operator does", () => {
       "scale",
       "scale",
     );
-    expectComplete(chapters);
+    expectNoFault(chapters);
     expect(textOf([chapters[2]!])).toMatch(/Removed `db-0`[^]*Removed `db-1`/);
     const { places } = stopsOf(chapters).at(-1)!;
     expect([places["db-0"], places["db-2"]]).toMatchObject([
