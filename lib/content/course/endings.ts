@@ -34,7 +34,9 @@ export function resolveEnding(
         problem: `the finale needs labs that the course lacks: ${missing.join(", ")}. Add them, or remove \`finale\``,
       };
     const { title, path } = finales[finale];
-    return { ending: { kind: "finale", id: finale, title: title[locale], href: `/${locale}${path}` } };
+    return {
+      ending: { kind: "finale", id: finale, title: title[locale], href: `/${locale}${path}` },
+    };
   }
   const last = steps.at(-1);
   if (last?.kind !== "mission" || last.id !== mission)

@@ -52,7 +52,9 @@ export function removeWithheldSteps(
   policy: ReferencePolicy,
 ): Course {
   function filterSteps<Step extends StepReference>(steps: readonly Step[]): Step[] {
-    const wholeLabs = steps.flatMap(({ kind, id, stages }) => (kind === "lab" && !stages ? id : []));
+    const wholeLabs = steps.flatMap(({ kind, id, stages }) =>
+      kind === "lab" && !stages ? id : [],
+    );
     const locked = missionsWithoutSource(missions, policy, wholeLabs).map(({ id }) => id);
     return steps.filter(
       ({ kind, id }) => kind !== "break-it" && !(kind === "mission" && locked.includes(id)),
@@ -63,7 +65,13 @@ export function removeWithheldSteps(
     if (steps.length === 0) return [];
     const formerSteps = (track.formerSteps ?? []).map(filterSteps);
     const keepsEnding = ending && (ending.kind !== "mission" || steps.at(-1)?.id === ending.id);
-    return { ...track, steps, formerSteps, minutes: sumMinutes(steps), ...(keepsEnding && { ending }) };
+    return {
+      ...track,
+      steps,
+      formerSteps,
+      minutes: sumMinutes(steps),
+      ...(keepsEnding && { ending }),
+    };
   });
   return { ...course, tracks };
 }

@@ -60,8 +60,10 @@ export const en = {
     anyTime: " You can open it at any time: the reference solutions stand in for unfinished parts.",
   },
   aboutFinale: {
-    components: "Follow one `kubectl apply` through your five components, then break the cluster and watch them recover.",
-    operator: "Apply an `EtcdCluster` and watch your code build it. Then scale it, kill the operator, lose a disk and delete it.",
+    components:
+      "Follow one `kubectl apply` through your five components, then break the cluster and watch them recover.",
+    operator:
+      "Apply an `EtcdCluster` and watch your code build it. Then scale it, kill the operator, lose a disk and delete it.",
     node: "Watch your code give a pod a container, an IP address and a disk, and bring it back after a crash.",
   },
   done: "done",
@@ -104,7 +106,8 @@ export const zh: typeof en = {
   start: "开始学习这条路线",
   continue: (title) => `继续：${title}`,
   finished: "这条路线你已经学完了。",
-  finishedEarlier: "这条路线旧版本的步骤你都完成了，所以算作已学完。标有“新增”的步骤包含旧版本没有的内容。",
+  finishedEarlier:
+    "这条路线旧版本的步骤你都完成了，所以算作已学完。标有“新增”的步骤包含旧版本没有的内容。",
   finishedMark: "已学完",
   anotherTrack: "换一条路线",
   toSummary: "回顾这条路线上的成果，看看接下来学什么",
@@ -125,7 +128,8 @@ export const zh: typeof en = {
   },
   aboutFinale: {
     components: "跟着一次 `kubectl apply` 走过你写的五个组件，再制造故障，看它们怎样恢复。",
-    operator: "提交一个 `EtcdCluster`，看你的代码把它建起来。然后给它扩容，杀掉 Operator，弄丢一块磁盘，最后删除它。",
+    operator:
+      "提交一个 `EtcdCluster`，看你的代码把它建起来。然后给它扩容，杀掉 Operator，弄丢一块磁盘，最后删除它。",
     node: "看你的代码给 Pod 配上容器、IP 地址和磁盘，并在它崩溃之后让它恢复。",
   },
   done: "已完成",

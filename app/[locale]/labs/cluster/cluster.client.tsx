@@ -53,7 +53,15 @@ function LabInQuery({ onChange }: { readonly onChange: (lab: string) => void }):
   return null;
 }
 
-export function OwnCluster({ urls, hasLesson, hasMissions, labs, plan, missions, trackStages }: Props) {
+export function OwnCluster({
+  urls,
+  hasLesson,
+  hasMissions,
+  labs,
+  plan,
+  missions,
+  trackStages,
+}: Props) {
   const { locale } = plan;
   const [services] = useState(() => createServices(urls, { runsMixes: true, trackStages }));
   const [compiler] = useState(() => createPartCompiler(urls, locale));

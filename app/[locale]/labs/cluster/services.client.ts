@@ -34,7 +34,10 @@ async function verify(id: string, files: SourceFiles, report: (news: Verificatio
 }
 
 /** @param options a mission has no mixes, because the server replays it with whole labs only */
-export function createServices(urls: ClusterUrls, options: PartOptions = { runsMixes: false }): ClusterServices {
+export function createServices(
+  urls: ClusterUrls,
+  options: PartOptions = { runsMixes: false },
+): ClusterServices {
   return {
     openSandbox() {
       const worker = openWorker(urls.frame, `${urls.assets}/worker.js`, `${urls.assets}/kit.json`);
