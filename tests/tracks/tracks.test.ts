@@ -1,4 +1,4 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { inCluster } from "@/app/[locale]/labs/[lab]/in-cluster";
 import { listEndingStages } from "@/app/[locale]/labs/cluster/ending-stages";
 import { removeWithheldSteps } from "@/lib/content/course/tracks";
@@ -6,6 +6,9 @@ import { openBuilt } from "@/lib/content/store/built";
 import { finishedFiles } from "@/lib/contract/mix";
 import { readManifest } from "@/scripts/shared/built-labs";
 import { course, listLabSteps } from "./steps";
+
+// The real function would compile the whole course, as the development server does.
+vi.mock("@/app/[locale]/labs/cluster/listing", () => ({ hasCluster: async () => true }));
 
 const lessons = course.modules.flatMap((module) => module.lessons);
 const journeys = [...course.tracks, { id: "default path", steps: course.path!.start }].map(
