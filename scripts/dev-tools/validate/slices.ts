@@ -36,8 +36,9 @@ export function divide(checks: readonly Check[], listed: Definitions = definitio
     if (entry) return entry.slice;
     throw new Error(`${nameOf(check)} is in no slice. Add it or its folder to tests/slices.json.`);
   };
+  const assigned = checks.map(sliceOf);
   return Object.keys(listed).map((name) => ({
     name,
-    checks: checks.filter((check) => sliceOf(check) === name),
+    checks: checks.filter((_, index) => assigned[index] === name),
   }));
 }
