@@ -11,6 +11,12 @@ export default command("validate", "runs the tests, as npm test (see CONTRIBUTIN
   .helpGroup(groups.contributors)
   .argument("[name...]", "slices and parts. The default is the quick tests")
   .option("--quick", "adds the quick tests")
+  .addOption(
+    new Option(
+      "--changed [commit]",
+      "runs the quick tests, and the slices for the files that differ from the commit. The default is the last one shared with main",
+    ).conflicts(["ci", "all", "only"]),
+  )
   .option("--ci", "runs the quick tests, the core, and one slice")
   .option("--all", "runs every slice")
   .option("--only", "runs only the named slices")

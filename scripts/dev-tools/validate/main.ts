@@ -1,12 +1,14 @@
 /**
- * `npm test [-- --ci | --all] [<slice or part>…]`, as CONTRIBUTING.md describes it. It ends with
+ * `npm test [-- --changed | --ci | --all] [<slice or part>…]`, as CONTRIBUTING.md describes it. It ends with
  * `N passed, N failed`, the sum of all runners, and exits with 1 if anything failed.
  */
 import { mkdirSync, rmSync } from "node:fs";
 import path from "node:path";
 import { stopSignal } from "../../launcher/children.mjs";
 import { root } from "../../launcher/root.mjs";
-import { findChecks } from "./checks";
+import { describeSelections, selectChecks, type Selection } from "./change-rules";
+import { findChanges } from "./changed-files";
+import { findChecks, type Checks } from "./checks";
 import { type Flags, readOptions, UsageError, type Options } from "./options";
 import { partsOf } from "./parts";
 import { currentTurn, planOf, type Plan } from "./plan";
@@ -50,12 +52,22 @@ const isStopped = (signal: AbortSignal): boolean => signal.aborted || stopSignal
 function readArguments(names: readonly string[], flags: Flags): { options: Options; plan: Plan } {
   try {
     const options = readOptions(names, flags);
-    return { options, plan: planOf(options, findChecks(root), currentTurn(root)) };
+    const checks = findChecks(root);
+    const selections = flags.changed === undefined ? [] : announceChanges(flags.changed, checks);
+    return { options, plan: planOf(options, checks, currentTurn(root), selections) };
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     console.error(error.message);
     process.exit(2);
   }
+}
+
+/** Selects the checks for `--changed`, and prints them with their reasons. */
+function announceChanges(commit: string | true, checks: Checks): Selection[] {
+  const changes = findChanges(root, commit === true ? undefined : commit);
+  const selections = selectChecks(changes.files, checks);
+  console.log(`${describeSelections(changes, selections)}\n`);
+  return selections;
 }
 
 async function runSlice({ name, checks }: Slice, signal: AbortSignal): Promise<Result[]> {

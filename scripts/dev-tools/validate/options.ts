@@ -13,7 +13,11 @@ export interface Options {
 
 export class UsageError extends Error {}
 
-export type Flags = Partial<Record<(typeof scopes)[number], boolean>> & { timeLimit?: number };
+export type Flags = Partial<Record<(typeof scopes)[number], boolean>> & {
+  timeLimit?: number;
+  /** A commit, or `true` for the default one. */
+  changed?: string | true;
+};
 
 const scopes = ["quick", "ci", "all", "only"] as const;
 
@@ -33,6 +37,6 @@ export function readOptions(names: readonly string[], flags: Flags): Options {
   const slices = among(sliceNames);
   if (flags.only && slices.length === 0)
     throw new UsageError(`--only needs the name of a slice: ${sliceNames.join(", ")}`);
-  const scope = scopes.findLast((each) => flags[each]);
+  const scope = flags.changed === undefined ? scopes.findLast((each) => flags[each]) : "quick";
   return { scope: scope && `--${scope}`, slices, parts, timeLimit: flags.timeLimit };
 }

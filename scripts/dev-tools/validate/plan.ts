@@ -1,5 +1,6 @@
 /** Selects what a run of `npm test` checks. */
 import { spawnSync } from "node:child_process";
+import type { Selection } from "./change-rules";
 import type { Check, CheckoutChecks } from "./checks";
 import { UsageError, type Options } from "./options";
 import { partNameOf } from "./parts";
@@ -17,13 +18,25 @@ export function currentTurn(root: string): number {
   return Number(git.stdout) || 0;
 }
 
-/** @param turn selects the slice of `--ci`, unless one is named */
-export function planOf(options: Options, checks: CheckoutChecks, turn: number): Plan {
+/**
+ * @param turn selects the slice of `--ci`, unless one is named
+ * @param selections what `--changed` adds
+ */
+export function planOf(
+  options: Options,
+  checks: CheckoutChecks,
+  turn: number,
+  selections: readonly Selection[] = [],
+): Plan {
   const all = [{ name: quick, checks: checks.quick }, ...divide(checks.slow)];
-  const wanted = wantedSlices(options, turn);
+  const wanted = [...wantedSlices(options, turn), ...selections.flatMap(({ slices }) => slices)];
   const left = sliceNames.filter((name) => !wanted.includes(name));
-  const slices =
+  const wholeSlices =
     left.length > 0 ? all.filter(({ name }) => wanted.includes(name)) : withoutQuickChecks(all);
+  const slices = addSingleChecks(
+    wholeSlices,
+    selections.flatMap((selection) => selection.checks),
+  );
   if (options.parts.length > 0) {
     const nameable = [...all, { name: quick, checks: checks.withoutData }];
     return { slices: onlyParts(options, slices, nameable), left: [] };
@@ -47,6 +60,17 @@ function wantedSlices({ scope, slices, parts }: Options, turn: number): readonly
       // A named part runs whole.
       return slices.length > 0 ? slices : parts.length > 0 ? sliceNames : [quick];
   }
+}
+
+/** Adds a slice with the checks that the run lacks. A mission that it plays anyway needs no quick check. */
+function addSingleChecks(slices: readonly Slice[], single: readonly Check[]): Slice[] {
+  const planned = new Set(slices.flatMap(({ checks }) => checks));
+  const deep = single.filter(({ kind }) => kind !== "missions-quick");
+  const checkedFiles = new Set([...planned, ...deep].map(({ file }) => file));
+  const isMissing = (check: Check) =>
+    check.kind === "missions-quick" ? !checkedFiles.has(check.file) : !planned.has(check);
+  const uniqueChecks = new Map(single.map((check) => [`${check.kind} ${check.file}`, check]));
+  return [...slices, ...keep([{ name: "changed", checks: [...uniqueChecks.values()] }], isMissing)];
 }
 
 /** A deep check includes the quick one, which is needless if every deep check runs. */
