@@ -2,13 +2,13 @@ import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { builtInLessons } from "./schema/built-in";
 import { parseLessonText } from "./document/lesson-document";
-import { mainPathOf } from "./document/reading-time";
+import { measureMainPath } from "./document/reading-time";
 
 const lessons = [...builtInLessons.values()].flatMap(({ path }) =>
   (["en", "zh"] as const).map((locale) => {
     const file = `content/${path}/${locale}.mdx`;
     const { tree } = parseLessonText(file, locale, readFileSync(file, "utf8")).text!;
-    return { file, ...mainPathOf(tree) };
+    return { file, ...measureMainPath(tree) };
   }),
 );
 

@@ -1,13 +1,13 @@
 import { projectRoot } from "@/lib/config/root";
 import { getLabTexts } from "@/lib/content";
 import { diskFiles } from "@/lib/content/files/files";
-import { labKit, type LabKit } from "@/lib/content/read/lab-kit";
+import { readLabKit, type LabKit } from "@/lib/content/read/lab-kit";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { Locale } from "@/lib/i18n/locales";
 
 /** A lab for a student's own editor, with no more than its page shows. */
 export async function readPublicKit(lab: LabManifest, locale: Locale): Promise<LabKit> {
-  const kit = await labKit(diskFiles(projectRoot()), lab, locale);
+  const kit = await readLabKit(diskFiles(projectRoot()), lab, locale);
   const texts = await getLabTexts(lab.id, locale);
   // The kit has the texts' sources, which include what the page hides.
   const shown = texts?.ok ? texts.value.markdown : { instructions: "", hints: "" };

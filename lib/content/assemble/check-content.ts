@@ -6,7 +6,7 @@ import { checkGenerators } from "../generators/check";
 import { glossaryFile } from "../schema/glossary";
 import { checkCode } from "../check/code-files";
 import { byPlace, distinctIssues, errorAt, type ContentIssue } from "../issues/issue";
-import { digestOfKnown, type KnownIds } from "../model/known-ids";
+import { digestKnownIds, type KnownIds } from "../model/known-ids";
 import type { PublicFile } from "../model/assets";
 import { readLabTexts } from "../read/lab-texts";
 import { findTextFiles } from "../course/languages";
@@ -58,7 +58,7 @@ export async function checkContent(
   const { search } = overview;
   const built = new Map(overview.built);
   const images = [...overview.images];
-  const labsGiven = JSON.stringify([digestOfKnown(project.known), render.version]);
+  const labsGiven = JSON.stringify([digestKnownIds(project.known), render.version]);
   function add(file: string, page: Page<unknown>): void {
     page.issues.forEach((issue) => issues.add(issue));
     images.push(...page.images);

@@ -4,9 +4,9 @@ import type { ContentFiles } from "../files/files";
 import { readGenerators, type FoundGenerator } from "../generators/read";
 import type { PublicFile } from "../model/assets";
 import { listMissions } from "../read/missions";
-import { projectCourse, projectExamQuestions, type Project } from "../read/project";
-import { searchSource } from "../search/documents";
-import { explainedGlossary } from "../search/explanations";
+import { buildCourse, listExamQuestions, type Project } from "../read/project";
+import { buildSearchSource } from "../search/documents";
+import { buildGlossary } from "../search/explanations";
 import { builtFile } from "../files/built-files";
 import type { ContentIssue } from "../issues/issue";
 import { checkTracks } from "../check/tracks";
@@ -34,19 +34,19 @@ export async function readOverview(
   const built = new Map<string, unknown>([[builtFile.languages, project.languages]]);
   const search = new Map<Locale, SearchSource>();
   for (const locale of project.languages) {
-    const course = await projectCourse(files, project, locale);
+    const course = await buildCourse(files, project, locale);
     built.set(builtFile.course(locale), course);
-    const glossary = explainedGlossary(project, locale);
+    const glossary = buildGlossary(project, locale);
     built.set(builtFile.glossary(locale), glossary);
     if (!isWhole) continue;
     if (locale === project.languages[0]) issues.push(...checkTracks(project.manifest, course));
-    search.set(locale, await searchSource(files, project, course, locale, glossary));
+    search.set(locale, await buildSearchSource(files, project, course, locale, glossary));
   }
   built.set(builtFile.missions, listMissions(project.missions));
   for (const folder of project.missions)
     for (const [part, value] of Object.entries(folder.ok ? folder.value : {}))
       built.set(builtFile.missionPart(folder.place.id, part), value);
-  built.set(builtFile.examQuestions, projectExamQuestions(project));
+  built.set(builtFile.examQuestions, listExamQuestions(project));
   const { found: generators, issues: generatorIssues } = await readGenerators(files, project);
   issues.push(...generatorIssues);
   built.set(

@@ -14,7 +14,7 @@ import { explainRenderError } from "./errors";
 import { evaluateBundle, renderIsland, type RenderedIsland } from "./evaluate";
 import { markUnshown } from "./unshown";
 
-export interface Trial {
+export interface ServerRenderOptions {
   readonly file: string;
   readonly script: BundleOutput;
   readonly css: string;
@@ -24,18 +24,18 @@ export interface Trial {
 }
 
 /** Marks the islands that are left to the browser, and the nodes that search must leave out. */
-export async function tryIslands(
+export async function checkServerRender(
   islands: readonly JsxElement[],
-  trial: Trial,
+  options: ServerRenderOptions,
 ): Promise<ContentIssue[]> {
   const texts: IslandValues[] = [];
-  for (const locale of trial.locales) texts.push(await evaluateBundle(trial.script, locale));
-  const isConcealed = createConcealmentTest(trial.css);
+  for (const locale of options.locales) texts.push(await evaluateBundle(options.script, locale));
+  const isConcealed = createConcealmentTest(options.css);
   const issues: ContentIssue[] = [];
   for (const outermost of islands) {
     const failures = await findFailures(texts, outermost);
     for (const { island, error } of failures)
-      issues.push(await explainRenderError(error, trial.script, placeOf(island, trial.file)));
+      issues.push(await explainRenderError(error, options.script, placeOf(island, options.file)));
     const deferred = texts.length > 0 ? failures.map(({ island }) => island) : [outermost];
     for (const { attributes } of deferred)
       attributes.push({ type: "mdxJsxAttribute", name: "browserOnly", value: null });
@@ -46,7 +46,7 @@ export async function tryIslands(
       continue;
     }
     // A component that was not tried may hide its children. A layout is expected to show its text.
-    for (const island of outermost === trial.layout ? findIslands(outermost) : [outermost])
+    for (const island of outermost === options.layout ? findIslands(outermost) : [outermost])
       markUnshown(island, { html: "", nodes: [] }, isConcealed);
   }
   return issues;

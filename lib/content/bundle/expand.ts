@@ -19,7 +19,7 @@ import {
   type TextElement,
   type TextUse,
 } from "./bundled-text";
-import { createElementNode, createIsland, isData, rebaseNode, type Site } from "./nodes";
+import { createElementNode, createIsland, isData, rebaseNode, type NodePlacement } from "./nodes";
 import type { TextCode } from "./pieces";
 
 interface Scope extends TextUse {
@@ -31,7 +31,7 @@ interface Scope extends TextUse {
 }
 
 /** Where a value is, both in the bundle and in the text. */
-interface ValueSite extends Site, ComputedValue {
+interface ValueSite extends NodePlacement, ComputedValue {
   readonly path: readonly number[];
   /** An island's component may inspect its children, so they must keep their types. */
   readonly isInIsland: boolean;
@@ -69,7 +69,7 @@ export class Expansion {
   }
 
   /** Creates the island of a text's default export. */
-  createLayout(children: readonly Nodes[], site: Site, scope?: Scope): JsxElement {
+  createLayout(children: readonly Nodes[], site: NodePlacement, scope?: Scope): JsxElement {
     const use = scope ?? { text: this.#main, path: [] };
     const piece = use.text.pieces.length;
     return this.#createIsland(children, { ...site, use, piece, access: "" }, [...use.path, piece]);
@@ -77,7 +77,7 @@ export class Expansion {
 
   #createIsland(
     children: readonly Nodes[],
-    site: Site & ComputedValue,
+    site: NodePlacement & ComputedValue,
     path: readonly number[],
   ): JsxElement {
     const island = createIsland(path, children, site);
@@ -221,7 +221,7 @@ export class Expansion {
   }
 
   /** Names an imported image by its path, so that it is shown like one in Markdown. */
-  #nameAssets(props: Props, { origin }: Site): Props {
+  #nameAssets(props: Props, { origin }: NodePlacement): Props {
     const named = { ...props };
     const folder = path.dirname(origin.file);
     for (const name of urlProps) {

@@ -7,7 +7,7 @@ import { isHtmlName, isJsx, type JsxElement, type Place } from "../mdx/elements"
 import { parseMdx } from "../mdx/tree";
 
 /** Where a new node goes. */
-export interface Site {
+export interface NodePlacement {
   readonly origin: Place;
   readonly position: Nodes["position"];
   readonly isInline: boolean;
@@ -29,7 +29,7 @@ export function createElementNode(
   name: string,
   props: Props,
   children: readonly Nodes[],
-  { origin, position, isInline }: Site,
+  { origin, position, isInline }: NodePlacement,
 ): JsxElement {
   const attributes = Object.entries(props).flatMap(([key, value]) => {
     const attribute = { type: "mdxJsxAttribute", name: key };
@@ -51,7 +51,7 @@ export function createElementNode(
 export function createIsland(
   steps: readonly number[],
   children: readonly Nodes[],
-  site: Site,
+  site: NodePlacement,
 ): JsxElement {
   const node = createElementNode("Island", { path: steps.join(".") }, children, site);
   node.data = { origin: site.origin, isIsland: true };

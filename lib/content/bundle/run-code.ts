@@ -25,7 +25,7 @@ import { wrapIslandLines } from "./island-lines";
 import { findCode, type TextCode } from "./pieces";
 import { ReaderCode } from "./reader-code";
 import { planScript } from "./script-plan";
-import { findIslands, tryIslands } from "./check-server-render";
+import { findIslands, checkServerRender } from "./check-server-render";
 import { findSharedFile } from "./shared-components";
 
 declare module "mdast" {
@@ -133,7 +133,7 @@ async function bundleAndExpand(
     script = result.output;
     if (!script) return { ...failure, issues: [...issues, ...result.issues] };
     const trial = { file: text.file, script, css, locales: evaluated ? locales : [], layout };
-    issues.push(...(await tryIslands(layout ? [layout] : findIslands(tree), trial)));
+    issues.push(...(await checkServerRender(layout ? [layout] : findIslands(tree), trial)));
   }
   issues.push(
     ...checkUtilityClasses(layout ? { ...tree, children: [layout] } : tree, text.file, css),

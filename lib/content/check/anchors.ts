@@ -1,5 +1,5 @@
 import type { Link, Root } from "mdast";
-import { oncePer } from "../files/reuse";
+import { memoizePerObject } from "../files/reuse";
 import { unescape } from "node:querystring";
 import { visit } from "unist-util-visit";
 import { builtInLessons } from "../schema/built-in";
@@ -10,7 +10,7 @@ import type { LessonFolder } from "../model/lesson-folder";
 import { glossaryFile, type Glossary } from "../schema/glossary";
 import { quizSection, topSection } from "../document/outline";
 
-const linksIn = oncePer((tree: Root): Link[] => {
+const linksIn = memoizePerObject((tree: Root): Link[] => {
   const links: Link[] = [];
   visit(tree, "link", (node) => void links.push(node));
   return links;

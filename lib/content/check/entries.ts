@@ -28,7 +28,7 @@ export function checkEntry(entry: ManifestLesson, known: KnownIds, line: number)
 }
 
 /** The error for a lesson that has no files at all, and the id of a built-in lab or nearly that of a built-in lesson. */
-export function misspelledLesson(
+export function checkLessonSpelling(
   { id, path }: ManifestLesson,
   contentFiles: readonly string[],
   line: number,
@@ -44,7 +44,7 @@ export function misspelledLesson(
 }
 
 /** Students find a lab only through the lesson that lists it. The first release allowed labs without one. */
-export function unnamedLabs(
+export function checkUnlistedLabs(
   files: ContentFiles,
   entries: readonly ManifestLesson[],
   known: KnownIds,

@@ -1,7 +1,7 @@
 import type { Root } from "mdast";
 import { visit } from "unist-util-visit";
 import { warningAt, type ContentIssue } from "../issues/issue";
-import { shortened } from "../issues/shorten";
+import { shortenText } from "../issues/shorten";
 import { lineOf, propertyOf } from "../mdx/elements";
 import { checkNotTypeset } from "./not-typeset";
 import { typesetFormulas } from "../formulas/typeset";
@@ -53,5 +53,5 @@ const shownProperties = ["title", "caption", "label"];
 const unclosed = /(?<!\\)(?:\$\$|\\begin\{[^{}]*\})/;
 
 function oneLine(text: string): string {
-  return shortened(text.replace(/\s+/g, " "));
+  return shortenText(text.replace(/\s+/g, " "));
 }

@@ -13,7 +13,7 @@ import { checkContent } from "../assemble/check-content";
 // The cases are checked as the built-in course is. strictness.test.ts has the rules for other courses.
 vi.mock("./strictness", async (original) => ({
   ...(await original<object>()),
-  strictFiles: async () => () => true,
+  findStrictFiles: async () => () => true,
 }));
 
 const cases = [...fileCases, ...textCases, ...courseCases];

@@ -1,13 +1,13 @@
 import { expect, it } from "vitest";
 import { missionSchema } from "../schema/mission";
-import { diagnosisProblems } from "./mission-diagnosis";
+import { findDiagnosisProblems } from "./mission-diagnosis";
 
 const a = { id: "a", label: "The selector is wrong", evidence: "app=old" };
 const b = { id: "b", label: "The port is wrong", evidence: ["Port: 81", "port: 81"] };
 const decoys = ["The pods are not ready", "The node is down"];
 
 const problems = (fields: object): string[] =>
-  diagnosisProblems(missionSchema.parse({ title: "Down", minutes: 5, ...fields })).map(
+  findDiagnosisProblems(missionSchema.parse({ title: "Down", minutes: 5, ...fields })).map(
     ([path, message]) => `${path.join(".")}: ${message}`,
   );
 

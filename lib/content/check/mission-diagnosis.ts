@@ -5,7 +5,11 @@ import type { MissionFile } from "../schema/mission";
 type Problem = readonly [path: readonly PropertyKey[], message: string];
 
 /** Checks that a mission's labels, evidence and decoys make a fair choice. */
-export function diagnosisProblems({ causes, causesAtOnce, decoys = [] }: MissionFile): Problem[] {
+export function findDiagnosisProblems({
+  causes,
+  causesAtOnce,
+  decoys = [],
+}: MissionFile): Problem[] {
   if (decoys.length === 0 && !causes.some(({ label, evidence }) => label ?? evidence)) return [];
   if (causes.length <= causesAtOnce)
     return [[["causes"], "a diagnosis needs more causes than a seed picks"]];

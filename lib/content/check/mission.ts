@@ -5,7 +5,7 @@ import { placeholder } from "@/lib/contract/mission-variant";
 import { longestMission, longestReplay } from "@/lib/contract/recording";
 import type { MissionFile } from "../schema/mission";
 import { errorAt, warningAt, type ContentIssue } from "../issues/issue";
-import { diagnosisProblems } from "./mission-diagnosis";
+import { findDiagnosisProblems } from "./mission-diagnosis";
 
 type Path = readonly PropertyKey[];
 
@@ -169,7 +169,7 @@ export function checkMission(
       [])
       refuse(["review", "allow", i, "causes"], `there is no cause "${unknown}"`);
   for (const [path, message] of preventionProblems(mission)) refuse(path, message);
-  for (const [path, message] of diagnosisProblems(mission)) refuse(path, message);
+  for (const [path, message] of findDiagnosisProblems(mission)) refuse(path, message);
   const bugs = [mission, ...causes].filter(({ bug }) => bug !== undefined);
   if (bugs.length > 0 && kind === "try-it")
     refuse(["bug"], "a try-it cannot have a `bug`, because it has no code editor");

@@ -1,6 +1,6 @@
 /** Formulas in short texts that are not Markdown: YAML fields, and components' properties. */
 import { distinctIssues, warningAt, type ContentIssue } from "../issues/issue";
-import { shortened } from "../issues/shorten";
+import { shortenText } from "../issues/shorten";
 import { formulaAt, type FormulaSpan } from "../formulas/delimiters";
 import { plainFormula } from "../formulas/plain-text";
 
@@ -20,7 +20,7 @@ export function checkNotTypeset(text: string, file: string, line: () => number):
   if (!formula) return [];
   const { start, end, delimiter } = formula;
   const plain = plainFormula(text.slice(start + delimiter, end - delimiter));
-  const message = `"${shortened(text.slice(start, end))}" is shown as source, because formulas are not typeset here. Write it as plain text, such as "${shortened(plain)}"`;
+  const message = `"${shortenText(text.slice(start, end))}" is shown as source, because formulas are not typeset here. Write it as plain text, such as "${shortenText(plain)}"`;
   return [warningAt("formula-invalid", file, line(), message)];
 }
 

@@ -10,7 +10,7 @@ export function placeholderTitle(id: string): Text {
 }
 
 /** Lines, from 1, that still have the mark. */
-export function unwrittenLines(text: string): number[] {
+export function findPlaceholderLines(text: string): number[] {
   return text
     .split("\n")
     .flatMap((line, i) =>
@@ -19,8 +19,8 @@ export function unwrittenLines(text: string): number[] {
 }
 
 /** One warning per file, because a new lesson has about twenty placeholders. */
-export function checkWritten(file: string, text: string): ContentIssue[] {
-  const lines = unwrittenLines(text);
+export function checkPlaceholders(file: string, text: string): ContentIssue[] {
+  const lines = findPlaceholderLines(text);
   const mark = text.includes(toWrite.en) ? toWrite.en : toWrite.zh;
   return lines
     .slice(0, 1)

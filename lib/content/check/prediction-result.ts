@@ -1,21 +1,24 @@
 import { numberIn, plainAnswer, valuesIn } from "@/lib/contract/prediction";
-import type { Claim } from "../document/predictions";
+import type { PredictionClaim } from "../document/predictions";
 
 /** Says why an output does not prove the answer. Undefined if it does. */
-export function disproof(claim: Claim, output: string): string | undefined {
-  const result = picked(output.trim(), claim.pick).trim();
-  const problem = problemIn(claim, result);
+export function explainWrongAnswer(claim: PredictionClaim, output: string): string | undefined {
+  const result = applyPick(output.trim(), claim.pick).trim();
+  const problem = findMismatch(claim, result);
   const looked = claim.pick === undefined ? "The result" : `After pick="${claim.pick}", the result`;
   return problem && `${problem}. ${looked} is${result ? `:\n${result}` : " empty"}`;
 }
 
-function picked(output: string, pick: string | undefined): string {
+function applyPick(output: string, pick: string | undefined): string {
   if (pick === undefined) return output;
   if (pick === "last") return output.split("\n").at(-1) ?? "";
   return [...output.matchAll(new RegExp(pick, "gm"))].map(([all, one]) => one ?? all).join("\n");
 }
 
-function problemIn({ kind, answer, values }: Claim, result: string): string | undefined {
+function findMismatch(
+  { kind, answer, values }: PredictionClaim,
+  result: string,
+): string | undefined {
   const unless = (isSame: boolean, given: string) =>
     isSame ? undefined : `the run gives ${given}, but the answer is "${answer}"`;
   if (kind === "text") return unless(plainAnswer(result) === plainAnswer(answer), "another text");
@@ -25,7 +28,7 @@ function problemIn({ kind, answer, values }: Claim, result: string): string | un
       return `the result must have one number, and has ${numbers.length}. Narrow it with \`pick\``;
     return unless(numberIn(numbers[0]) === Number(answer), numbers[0]);
   }
-  const mentioned = values.includes(result) ? [result] : mentionedIn(result, values);
+  const mentioned = values.includes(result) ? [result] : findMentionedValues(result, values);
   const given = mentioned.length > 0 ? `"${mentioned.join(", ")}"` : "none of the values";
   if (kind === "order") return unless(String(mentioned) === String(valuesIn(answer)), given);
   if (mentioned.length > 1)
@@ -34,7 +37,7 @@ function problemIn({ kind, answer, values }: Claim, result: string): string | un
 }
 
 /** The values that occur as whole words, in the order of their first occurrence. Where two overlap, the longer one counts. */
-function mentionedIn(result: string, values: readonly string[]): string[] {
+function findMentionedValues(result: string, values: readonly string[]): string[] {
   const patterns = values
     .toSorted((a, b) => b.length - a.length)
     .map((value) => value.replace(/[$()*+.?[\\\]^{|}]/g, "\\$&"));

@@ -4,8 +4,8 @@ import { parseMdxText } from "../document/lesson-document";
 import { predictionScripts } from "../document/replayed-commands";
 import { checkComponent } from "./component";
 import type { KnownIds } from "../model/known-ids";
-import { disproof } from "./prediction-result";
-import type { Claim } from "../document/predictions";
+import { explainWrongAnswer } from "./prediction-result";
+import type { PredictionClaim } from "../document/predictions";
 import { checkPredictions, comparePredictions } from "./predictions";
 
 const choices = '<Choice value="a">Why a.</Choice>\n<Choice value="b" />';
@@ -76,20 +76,20 @@ test.each([
 });
 
 describe("an output", () => {
-  const choice = (answer: string, ...others: string[]): Claim => ({
+  const choice = (answer: string, ...others: string[]): PredictionClaim => ({
     kind: "choice",
     answer,
     values: [answer, ...others],
   });
-  const number = (answer: string, pick?: string): Claim => ({
+  const number = (answer: string, pick?: string): PredictionClaim => ({
     kind: "number",
     answer,
     pick,
     values: [],
   });
-  const order: Claim = { kind: "order", answer: "b, a", values: ["a", "b"] };
+  const order: PredictionClaim = { kind: "order", answer: "b, a", values: ["a", "b"] };
 
-  test.each<[Claim, string, boolean]>([
+  test.each<[PredictionClaim, string, boolean]>([
     [choice("Ready", "NotReady"), "n1 Ready", true],
     [choice("Ready", "NotReady"), "n1 NotReady", false],
     [choice("Ready", "NotReady"), "n1 Ready\nn2 NotReady", false],
@@ -107,6 +107,6 @@ describe("an output", () => {
     [{ kind: "text", answer: "pending", values: [] }, "Pending\n", true],
     [{ kind: "text", answer: "pending", values: [] }, "not Pending", false],
   ])("for %j, %j is a proof: %s", (claim, output, proves) => {
-    expect(disproof(claim, output) === undefined).toBe(proves);
+    expect(explainWrongAnswer(claim, output) === undefined).toBe(proves);
   });
 });

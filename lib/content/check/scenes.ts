@@ -3,7 +3,7 @@ import { errorAt, type ContentIssue } from "../issues/issue";
 import type { ContentFiles } from "../files/files";
 import { reuseSaved } from "../files/reuse";
 import { projectRoot } from "../files/root";
-import { labScene, sceneFile, sceneNames } from "../scenes/lab-scene";
+import { loadLabScene, sceneFile, sceneNames } from "../scenes/lab-scene";
 import { scriptOf } from "../scenes/script";
 
 /** Runs every scene of these labs with all its options, whether a text shows it or not. */
@@ -22,7 +22,7 @@ export async function checkScenes(
 
 async function checkScene(files: ContentFiles, name: string): Promise<{ issues: ContentIssue[] }> {
   try {
-    await scriptOf(await labScene(name, projectRoot(), files));
+    await scriptOf(await loadLabScene(name, projectRoot(), files));
     return { issues: [] };
   } catch (error) {
     return { issues: [errorAt("scene-failed", sceneFile(name), 1, messageOf(error))] };

@@ -19,7 +19,7 @@ const builtInFolders = [
  * In a checkout, the files of the built-in lessons and labs are strict. In a course's workspace no
  * file is: the built-in ones have passed already, and those that replace them are the author's own.
  */
-export async function strictFiles(files: ContentFiles, isRemix: boolean): Promise<IsStrict> {
+export async function findStrictFiles(files: ContentFiles, isRemix: boolean): Promise<IsStrict> {
   if (isRemix || (await files.read(ownFilesRecord)) !== null) return () => false;
   return (file) => builtInFolders.some((folder) => file.startsWith(folder));
 }
@@ -41,7 +41,10 @@ const strictErrors = new Set<IssueCode>([
 ]);
 
 /** The issues at the levels that their files' rules give them. */
-export function underRules(issues: readonly ContentIssue[], isStrict?: IsStrict): ContentIssue[] {
+export function applyStrictRules(
+  issues: readonly ContentIssue[],
+  isStrict?: IsStrict,
+): ContentIssue[] {
   const errors = issues.filter(({ level }) => level === "error");
   return issues.flatMap((issue): ContentIssue[] => {
     const { level, code, file, line } = issue;

@@ -13,10 +13,10 @@ import { checkExercises } from "./exercises";
 import { checkBareAddress, checkIslandUrls, checkLink, checkUnparsedLinks } from "./link";
 import { checkLiteral } from "./literal";
 import { checkPredictions } from "./predictions";
-import { sceneWarnings } from "../scenes/in-text";
+import { findSceneWarnings } from "../scenes/in-text";
 
 /**
- * Runs all checks that do not need the text to be compiled. `underRules` gives the issues their final levels.
+ * Runs all checks that do not need the text to be compiled. `applyStrictRules` gives the issues their final levels.
  * @param attached the URLs that name attachments, which have been checked already
  */
 export function checkText(
@@ -34,7 +34,7 @@ export function checkText(
     issues.push(...found.map((issue) => ({ ...issue, ...node.data?.origin })));
   });
   if (known.isStrict?.(document.file)) issues.push(...checkHouseStyle(document, locale));
-  issues.push(...sceneWarnings(document.tree, document.file));
+  issues.push(...findSceneWarnings(document.tree, document.file));
   return [...issues, ...checkPredictions(document), ...checkExercises(document)];
 }
 

@@ -7,7 +7,7 @@ import type { TranslationState } from "../model/types";
  * Maps the id of each heading of a translation to that of its counterpart in the source. Generated ids
  * differ between languages, so such headings are paired by position if both texts have equally many.
  */
-export function counterpartsOf(
+export function pairHeadings(
   source: LessonDocument,
   translation: LessonDocument,
 ): Map<string, string> {
@@ -55,7 +55,7 @@ export function compareTranslation(
 ): { state: TranslationState; issues: readonly ContentIssue[] } {
   const issues: ContentIssue[] = comparePredictions(source, translation);
   const { file, frontMatter } = translation;
-  const counterparts = counterpartsOf(source, translation);
+  const counterparts = pairHeadings(source, translation);
   const [theirs, ours] = [source.outline.headings, translation.outline.headings];
   const stamped = frontMatter.translated !== undefined;
   // Stamps are optional for a lesson that does not say when it was last checked.

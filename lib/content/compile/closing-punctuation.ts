@@ -7,7 +7,7 @@ const closing = /^[，。、；：？！）》」』”’,.;:?!)]+/u;
  * Remark plugin: gives a <Term> or a <Formula> the punctuation after it. Browsers may break a line
  * after either, whatever follows, and the next line would then begin with a full stop.
  */
-export function closingPunctuation() {
+export function attachClosingPunctuation() {
   return (tree: Root): void => {
     visit(tree, "mdxJsxTextElement", (node, index, parent) => {
       const next = parent?.children[(index ?? 0) + 1];

@@ -10,15 +10,15 @@ import { placeFormulas } from "../formulas/place";
 import { placeDiagrams } from "../mermaid/place";
 import { placeAttachments } from "../mdx/attachments";
 import type { TextAttachments, TextImages, TextLinks } from "../model/assets";
-import { closingPunctuation } from "./closing-punctuation";
+import { attachClosingPunctuation } from "./closing-punctuation";
 import { codeBlocks, codeLanguagesIn, normalizeCode } from "./code-blocks";
 import { setQuotes } from "./set-quotes";
 import { arrangeExercises } from "../mdx/exercise-parts";
-import { headingIds } from "../mdx/heading-ids";
+import { placeHeadingIds } from "../mdx/heading-ids";
 import { highlighterFor } from "./highlighter";
 import { placeImages } from "../mdx/image";
 import { joinChinese } from "./join-chinese";
-import { lessonLayout } from "./lesson-layout";
+import { layOutLesson } from "./lesson-layout";
 import { placeLinks } from "../mdx/links";
 import { arrangePredictions } from "../mdx/prediction-parts";
 import { gfmOptions, parseMdx } from "../mdx/tree";
@@ -30,7 +30,7 @@ import { placeTours, toursOf } from "../tours/in-text";
 import type { FinishedTour } from "../tours/load";
 import { dependOnTours } from "../tours/recorded";
 import type { CompiledMdx } from "../model/types";
-import { untranslatedKeys } from "./untranslated-keys";
+import { markKeysUntranslatable } from "./untranslated-keys";
 
 const cache = new Map<string, Promise<CompiledMdx>>();
 const cacheLimit = 400;
@@ -119,18 +119,18 @@ async function pluginsFor(
       () => placeAttachments(attachments),
       [placeLinks, links],
       [placeImages, images],
-      ...(lesson ? [lessonLayout] : []),
+      ...(lesson ? [layOutLesson] : []),
       normalizeCode,
       () => placeScenes(scenes),
       () => placeTours(tours),
-      headingIds,
+      placeHeadingIds,
       arrangePredictions,
       arrangeExercises,
       protectVerbatimText,
       joinChinese,
       setQuotes,
-      closingPunctuation,
-      untranslatedKeys,
+      attachClosingPunctuation,
+      markKeysUntranslatable,
     ],
     rehypePlugins: [
       [rehypeShiki, shiki, { ...codeBlocks, ...(isAuthoring() && { cache: highlighted }) }],

@@ -153,13 +153,13 @@ function adaptTracks(
     // Its former versions count too, so that an upgrade takes no track away from a course.
     const isOffered =
       lines !== undefined ||
-      [all, ...track.formerSteps].some((version) => keepsPromise(version, isLeftOut));
+      [all, ...track.formerSteps].some((version) => keepsEnoughSteps(version, isLeftOut));
     return isOffered && steps.length > 0 ? { ...track, steps, adapted: true } : [];
   });
 }
 
 /** A built-in track needs most of its steps, and its last lab, which is the goal that it describes. */
-function keepsPromise(steps: readonly StepEntry[], isLeftOut: LeftOut["isLeftOut"]): boolean {
+function keepsEnoughSteps(steps: readonly StepEntry[], isLeftOut: LeftOut["isLeftOut"]): boolean {
   const kept = steps.filter((step) => !isLeftOut(step));
   const goal = steps.findLast(({ lab }) => lab);
   return kept.length >= steps.length * leastShareOfTrack && (!goal || kept.includes(goal));

@@ -1,11 +1,11 @@
 import { parseTyped } from "@/lib/yaml/document";
 import type { ContentFiles } from "../files/files";
-import { unlessSame } from "../files/reuse";
+import { memoizeLast } from "../files/reuse";
 import { dialects, type Dialect } from "../schema/dialects";
 import { manifestFile } from "./manifest";
 
 /** The dialect in the text of a course.yaml, whatever errors its other fields have. */
-export const dialectIn = unlessSame((manifest): Dialect | undefined => {
+export const dialectIn = memoizeLast((manifest): Dialect | undefined => {
   const declared = String(parseTyped(manifest).document.get("markdown"));
   return dialects.find((dialect) => dialect === declared);
 });

@@ -3,7 +3,7 @@ import { isLocale, locales, type Languages, type Locale } from "@/lib/i18n/local
 import { parseTyped } from "@/lib/yaml/document";
 import { errorAt, warningAt, type ContentIssue } from "../issues/issue";
 import type { ContentFiles } from "../files/files";
-import { unlessSame } from "../files/reuse";
+import { memoizeLast } from "../files/reuse";
 import { manifestFile } from "./manifest";
 import { readmeNames, removeReadmeTitle, textFileNames } from "../files/text-file";
 
@@ -16,7 +16,7 @@ export function languagesIn(manifest: string): Languages {
 }
 
 /** Every lesson, lab and mission asks for the languages, and parsing YAML is slow. */
-const latestLanguagesIn = unlessSame(languagesIn);
+const latestLanguagesIn = memoizeLast(languagesIn);
 
 export async function readLanguages(files: ContentFiles): Promise<Languages> {
   return latestLanguagesIn((await files.read(manifestFile)) ?? "");

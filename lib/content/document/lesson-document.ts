@@ -9,7 +9,7 @@ import { readFrontMatter, type ReadFrontMatter } from "../markdown/front-matter"
 import { frontMatterSection, hashText, outlineOf, reservedSections, topSection } from "./outline";
 import type { Outline, MdxDocument, LessonDocument } from "../model/document";
 import { withoutControls } from "./pasted-output";
-import { mainPathOf } from "./reading-time";
+import { measureMainPath } from "./reading-time";
 import type { FrontMatter } from "../schema/lesson";
 import { takeTitle } from "./title";
 import { hasCodeOrHtml, runCode, type ImportedFiles } from "../bundle/run-code";
@@ -189,7 +189,7 @@ function toLesson(file: string, locale: Locale, { front, document, issues }: Par
       ...text,
       locale,
       frontMatter,
-      minutes: frontMatter.minutes ?? mainPathOf(tree).minutes,
+      minutes: frontMatter.minutes ?? measureMainPath(tree).minutes,
       sourceLine: front.lineOf(["source"]),
       stamps: stampsOf(frontMatter, outline),
     },

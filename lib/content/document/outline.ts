@@ -5,7 +5,7 @@ import { curlyQuotes } from "../schema/curly-quotes";
 import { warningAt, type ContentIssue } from "../issues/issue";
 import { isElement, lineOf, propertyOf } from "../mdx/elements";
 import { idOfHeading, writtenId } from "../mdx/heading-ids";
-import { shownLevels } from "../mdx/heading-levels";
+import { mapHeadingLevels } from "../mdx/heading-levels";
 import { headingText } from "../mdx/tree";
 import type { OutlineHeading, Outline } from "../model/document";
 
@@ -34,7 +34,7 @@ export function outlineOf(
   const headings: OutlineHeading[] = [];
   const anchors = new Map(aliases);
   const seen = new Set(reservedSections);
-  const levels = shownLevels(tree);
+  const levels = mapHeadingLevels(tree);
 
   // The contents list must not give away an answer that is folded.
   const inAnswers = new Set<Nodes>();

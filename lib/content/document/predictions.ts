@@ -53,7 +53,7 @@ export function predictionsIn(tree: Root): Prediction[] {
 }
 
 /** What a prediction says about its run's output. */
-export interface Claim extends Pick<Expected, "kind" | "answer"> {
+export interface PredictionClaim extends Pick<Expected, "kind" | "answer"> {
   readonly pick?: string | undefined;
   readonly values: readonly string[];
 }

@@ -38,7 +38,7 @@ const readingRates: Rates = {
 /** The minutes that one of each takes to do, besides its reading. */
 const doingRates: Rates = { scenes: 2, tryIts: 2, predictions: 1, exercises: 1, exerciseLines: 1 };
 
-export function mainPathOf(tree: Root): MainPath {
+export function measureMainPath(tree: Root): MainPath {
   const counts = {
     codeLines: 0,
     figures: 0,

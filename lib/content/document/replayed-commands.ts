@@ -1,7 +1,7 @@
 import type { Code, Nodes } from "mdast";
 import { visit } from "unist-util-visit";
 import { commandsIn } from "@/lib/contract/command-splitter/commands";
-import { type Claim, predictionsIn, type Prediction } from "./predictions";
+import { type PredictionClaim, predictionsIn, type Prediction } from "./predictions";
 import { isElement, lineOf, propertyOf } from "../mdx/elements";
 import { parseTranscript } from "../mdx/transcript";
 import { parseCodeMeta, type ReplayTarget } from "../schema/code";
@@ -16,7 +16,7 @@ export interface ReplayedCommand {
   /** The blocks above the command whose title is a file name. */
   readonly files: Readonly<Record<string, string>>;
   /** The prediction that this command's output has to prove. */
-  readonly proves?: Claim & { readonly id: string };
+  readonly proves?: PredictionClaim & { readonly id: string };
 }
 
 /** Commands that need a cluster of their own. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { decodeText, plainSpaces } from "./decode";
+import { decodeText, normalizeSpaces } from "./decode";
 import { memoryFiles } from "./files";
 import { stampedProject } from "../testing/stamped";
 import { checkContent } from "../assemble/check-content";
@@ -34,7 +34,7 @@ test("what is no UTF-8 is marked, not guessed", () => {
 });
 
 test("no-break spaces between words stay, those of markup and code go", () => {
-  expect(plainSpaces("#\u00a0A\u00a0b\n-\u00a0c\u00a0d\n```ts\na\u00a0b\n```\ne\u00a0f")).toBe(
+  expect(normalizeSpaces("#\u00a0A\u00a0b\n-\u00a0c\u00a0d\n```ts\na\u00a0b\n```\ne\u00a0f")).toBe(
     "# A\u00a0b\n- c\u00a0d\n```ts\na b\n```\ne\u00a0f",
   );
 });

@@ -41,7 +41,7 @@ export function checkEncoding(file: string, text: string): ContentIssue | null {
  * Markdown and YAML recognize only plain spaces and tabs. Replaces no-break spaces where they are syntax (indentation,
  * after a heading's # or a list marker, in code), and keeps those between words.
  */
-export function plainSpaces(text: string): string {
+export function normalizeSpaces(text: string): string {
   if (!text.includes("\u00a0")) return text;
   let fence: string | null = null;
   return text

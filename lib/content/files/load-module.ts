@@ -78,12 +78,12 @@ export async function bundleModule(root: string, file: string): Promise<Bundle> 
     );
     return { code: outputFiles[0]?.text ?? "", inputs };
   } catch (error) {
-    throw firstProblem(error);
+    throw shortenBuildError(error);
   }
 }
 
 /** Shortens an error of esbuild to the file, line and text of its first problem. */
-export function firstProblem(error: unknown): unknown {
+export function shortenBuildError(error: unknown): unknown {
   const [first] = (error as BuildFailure).errors ?? [];
   if (!first) return error;
   const place = first.location ? `${first.location.file}:${first.location.line}: ` : "";

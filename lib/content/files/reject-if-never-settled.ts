@@ -2,7 +2,7 @@
  * Node would exit without a message if an author's function awaited a promise that never settles.
  * @param name the function, for the error message
  */
-export function unlessStuck<T>(name: string, running: T | Promise<T>): Promise<T> {
+export function rejectIfNeverSettled<T>(name: string, running: T | Promise<T>): Promise<T> {
   return new Promise((resolve, reject) => {
     const stuck = () =>
       reject(

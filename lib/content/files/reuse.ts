@@ -60,7 +60,7 @@ export async function dependOn(
 }
 
 /** Makes a function run once for each object. An unchanged text keeps its objects across edits. */
-export function oncePer<K extends object, T>(compute: (key: K) => T): (key: K) => T {
+export function memoizePerObject<K extends object, T>(compute: (key: K) => T): (key: K) => T {
   const results = new WeakMap<K, T>();
   return (key) => {
     if (!results.has(key)) results.set(key, compute(key));
@@ -69,7 +69,7 @@ export function oncePer<K extends object, T>(compute: (key: K) => T): (key: K) =
 }
 
 /** Makes a function run only when its text differs from that of the previous call. */
-export function unlessSame<T>(compute: (text: string) => T): (text: string) => T {
+export function memoizeLast<T>(compute: (text: string) => T): (text: string) => T {
   let latest: { text: string; result: T } | undefined;
   return (text) => {
     if (latest?.text !== text) latest = { text, result: compute(text) };

@@ -5,7 +5,7 @@ import type { Generated } from "@/lib/contract/generated-question";
 import { builtInLessons, builtInModules } from "../schema/built-in";
 import { diskFiles } from "../files/files";
 import { projectRoot } from "../files/root";
-import { questionProblem, textsOf } from "./check";
+import { findQuestionProblem, textsOf } from "./check";
 import { compileGenerator } from "./compile";
 import { generatorFiles } from "../course/generator-files";
 
@@ -69,7 +69,7 @@ describe("on 200 seeds @slow", () => {
       expect(await again.generator.generate(seed)).toEqual(all[seed - 1]);
 
     for (const generated of all) {
-      expect(questionProblem(generated, ["en", "zh"])).toBeUndefined();
+      expect(findQuestionProblem(generated, ["en", "zh"])).toBeUndefined();
       const { question, solution } = generated;
       expect(question.options.length).toBeGreaterThanOrEqual(4);
       const sentences = [question.prompt, ...Object.values(solution.reasons)];

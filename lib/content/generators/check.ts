@@ -3,7 +3,7 @@ import { messageOf } from "@/lib/contract/message-of";
 import type { Text } from "@/lib/contract/text";
 import type { Languages } from "@/lib/i18n/locales";
 import { errorAt, warningAt, type ContentIssue } from "../issues/issue";
-import { unlessStuck } from "../files/reject-if-never-settled";
+import { rejectIfNeverSettled } from "../files/reject-if-never-settled";
 import { checkNotTypeset } from "../check/not-typeset";
 import type { FoundGenerator } from "./read";
 
@@ -40,12 +40,12 @@ async function generatorProblem(
 ): Promise<string | undefined> {
   const questions = new Set<string>();
   for (const seed of seeds) {
-    const generate = () => unlessStuck("draw()", generator.generate(seed));
+    const generate = () => rejectIfNeverSettled("draw()", generator.generate(seed));
     try {
       const first = await generate();
       const problem =
         JSON.stringify(first) === JSON.stringify(await generate())
-          ? questionProblem(first, languages)
+          ? findQuestionProblem(first, languages)
           : "two runs made different questions. Use only `random`, and keep no state between calls";
       if (problem) return `with the seed ${seed}, ${problem}`;
       questions.add(JSON.stringify(first.question.given) + JSON.stringify(first.question.prompt));
@@ -57,7 +57,10 @@ async function generatorProblem(
 }
 
 /** The defect that keeps a student from answering this question, if it has one. */
-export function questionProblem(generated: Generated, languages: Languages): string | undefined {
+export function findQuestionProblem(
+  generated: Generated,
+  languages: Languages,
+): string | undefined {
   const { given, prompt, options } = generated.question;
   if (options.length < 2) return "the question has fewer than two distinct options";
   for (const part of given)

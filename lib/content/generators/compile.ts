@@ -3,7 +3,7 @@ import { bundle } from "@/lib/config/bundle.mjs";
 import type { QuestionGenerator } from "@/lib/contract/generated-question";
 import { builtInLabs } from "../schema/built-in";
 import { diskFiles, type ContentFiles } from "../files/files";
-import { firstProblem } from "../files/load-module";
+import { shortenBuildError } from "../files/load-module";
 import { dependOn, reuseSaved } from "../files/reuse";
 import type { CourseGenerator } from "../model/types";
 
@@ -49,7 +49,7 @@ async function bundleGenerator(files: ContentFiles, root: string, file: string) 
     charset: "utf8",
     logLevel: "silent",
   }).catch((error: unknown) => {
-    throw firstProblem(error);
+    throw shortenBuildError(error);
   });
   const inputs = Object.keys(metafile.inputs);
   await dependOn(files, inputs);

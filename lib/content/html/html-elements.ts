@@ -10,7 +10,7 @@ import {
   placeOf,
   propertyOf,
   readProps,
-  separate,
+  separateChildren,
   type JsxElement,
 } from "../mdx/elements";
 
@@ -68,7 +68,7 @@ function replaceElement(node: JsxElement, warn: (message: string) => void): Node
   if (name === "details" && !props.open) node.data = { ...node.data, isAnswer: true };
   if (!/^(?:iframe|video|audio|embed|object)$/.test(name ?? "")) return [node];
 
-  const source = separate(node, "source").find((child) => isElement(child, "source"));
+  const source = separateChildren(node, "source").find((child) => isElement(child, "source"));
   const url = src ?? props.data ?? (source && propertyOf(source, "src"));
   if (typeof url !== "string") return [node];
   const isRemote = /^(?:https?:)?\/\//i.test(url);
@@ -83,7 +83,7 @@ function replaceElement(node: JsxElement, warn: (message: string) => void): Node
 
 /** `<pre><code className="language-go">` is a code block whose text an expression can give. */
 function toListing(pre: JsxElement): Code | undefined {
-  const [code, ...others] = separate(pre, "code").filter((child) => !isBlank(child));
+  const [code, ...others] = separateChildren(pre, "code").filter((child) => !isBlank(child));
   if (!code || others.length > 0 || !isElement(code, "code")) return undefined;
   const lang = /\blanguage-(\S+)/.exec(propertyOf(code, "className") ?? "")?.[1];
   if (!lang || !code.children.every(({ data }) => data?.isVerbatim)) return undefined;

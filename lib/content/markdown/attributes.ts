@@ -1,6 +1,6 @@
 /** Attribute lists, such as `{#id}`, `{ width="40" }` and `{: .solution}`. */
 import { toString } from "mdast-util-to-string";
-import { argumentsOf, hides, meaningOf, withOptions } from "./containers";
+import { argumentsOf, hidesContent, meaningOf, withOptions } from "./containers";
 import type { Builder } from "./rules";
 import { setSize } from "./links";
 import { anchor, childrenOf, idComment, text, type Item, type Mark } from "./nodes";
@@ -26,11 +26,11 @@ export function inlineAttributes(
     classes.length === 0 &&
     (previous?.type === "image" || (endsHeading && !!id && !mark.groups.colon));
   if (!isOwn && !builder.reading.has("attributes")) {
-    if (isAttached || hides(meaningOf(classes)))
+    if (isAttached || hidesContent(meaningOf(classes)))
       builder.reading.applies("attributes", mark, mark.value);
     return [text(mark.value, mark)];
   }
-  if (hides(meaningOf(classes))) {
+  if (hidesContent(meaningOf(classes))) {
     if (isAttached) return builder.build({ ...mark, names: classes }, before.splice(-1));
     builder.reading.refuse(
       mark,
@@ -62,7 +62,7 @@ export function blockAttributes(mark: Mark, block: Item | undefined, builder: Bu
   const container = withOptions({ ...mark, names: classes }, named);
   const meaning = meaningOf(container.names);
   if (!block || block.type === "heading") {
-    if (hides(meaning))
+    if (hidesContent(meaning))
       builder.reading.refuse(
         mark,
         `it is unclear which text ${quoted(mark.value)} hides. Put that text between <details> and </details>`,

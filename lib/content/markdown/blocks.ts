@@ -1,7 +1,13 @@
 /** Reads a parsed tree from top to bottom, and puts what stands between two marks into a container. */
 import type { Code, Root } from "mdast";
 import { blockAttributes, inlineAttributes } from "./attributes";
-import { argumentsOf, buildContainer, containerMeaning, hides, isCallout } from "./containers";
+import {
+  argumentsOf,
+  buildContainer,
+  containerMeaning,
+  hidesContent,
+  isCallout,
+} from "./containers";
 import { withHeadingAsTitle, type Container } from "./containers";
 import { rules, type Builder, type Rule } from "./rules";
 import { readFence } from "./fences";
@@ -9,7 +15,7 @@ import { readHtml } from "./html";
 import { blockTags, isBlock } from "./layout";
 import { childrenOf, filler, gap, isAdjacent, isBlank, text, withChildren } from "./nodes";
 import type { Closing, Item, Mark, Opening, Placed } from "./nodes";
-import { isProduct, withProducts } from "./multiplication-signs";
+import { isMultiplication, restoreMultiplicationSigns } from "./multiplication-signs";
 import { readHint, readQuote } from "./quotes";
 import { lineOf, quoted, type Reading } from "./reading";
 import { noteReference } from "./references";
@@ -58,7 +64,7 @@ class BlockReader implements Builder {
       const isSummary = key === "</summary";
       // As on GitHub, a <details> that is in no list or quote may run to the end of the file.
       const endsFile = key === "</details" && this.#depth === 1;
-      if (!closing && !endsFile && (isSummary || hides(containerMeaning(container))))
+      if (!closing && !endsFile && (isSummary || hidesContent(containerMeaning(container))))
         this.reading.refuse(container, message);
       else if (!closing) this.reading.warn(container, message);
       else if (key.startsWith(":") && isCallout(containerMeaning(container)))
@@ -87,7 +93,7 @@ class BlockReader implements Builder {
       value: container.value,
       position: container.position,
       mayIndent,
-      mayShareEnd: key.startsWith(":") && !hides(containerMeaning(container)),
+      mayShareEnd: key.startsWith(":") && !hidesContent(containerMeaning(container)),
       build,
     };
   }
@@ -153,7 +159,7 @@ class BlockReader implements Builder {
         // The tags in these lines can open and close elements around other blocks.
         const end = withChildren({ ...lineEnd, position: node.position }, []);
         if (!isMark(above, "lineEnd") || !isAdjacent(above, node)) add(gap);
-        next([...withProducts(childrenOf(node), this.reading), end]);
+        next([...restoreMultiplicationSigns(childrenOf(node), this.reading), end]);
       } else if (isMark(node, "lineEnd")) {
         const below = queue.at(-1);
         const continues =
@@ -189,7 +195,7 @@ class BlockReader implements Builder {
       return node.value.includes(filler) && !node.value.trim() ? [] : readFence(node, this);
     if (node.type === "link" || node.type === "image" || node.type === "definition")
       noteReference(node, this.reading);
-    if (isProduct(node, this.reading))
+    if (isMultiplication(node, this.reading))
       this.reading.warn(
         node,
         "two asterisks in this line are read as emphasis, and are not shown. If they are operators, write \\* or put spaces around them",
@@ -230,7 +236,7 @@ class BlockReader implements Builder {
       );
       return [gap, text(mark.value, mark), gap];
     }
-    if (content.length === 0 && hides(containerMeaning(container))) {
+    if (content.length === 0 && hidesContent(containerMeaning(container))) {
       this.reading.refuse(
         mark,
         `it is unclear which text ${quoted(mark.value)} hides. Indent that text by four spaces`,
@@ -267,7 +273,10 @@ class BlockReader implements Builder {
 const lineEnd = { type: "mark", rule: "lineEnd", value: "", groups: {} } as const;
 
 function isContainerTag(name: string): boolean {
-  return blockTags.has(name.toLowerCase()) || hides(containerMeaning({ value: "", names: [name] }));
+  return (
+    blockTags.has(name.toLowerCase()) ||
+    hidesContent(containerMeaning({ value: "", names: [name] }))
+  );
 }
 
 /** A fence closes the innermost one of its length, or else the innermost one of its kind. */

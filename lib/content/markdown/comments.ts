@@ -2,7 +2,7 @@
 import type { Root } from "mdast";
 import type { Extension } from "../schema/dialects";
 import { childrenOf, filler, type Item } from "./nodes";
-import { isDoubtful, isProse } from "./percent-signs";
+import { isAmbiguousComment, isProse } from "./percent-signs";
 import { quoted, type Reading } from "./reading";
 
 interface CommentSyntax {
@@ -176,7 +176,7 @@ function findComments(text: string, firstLine: number, tree: Root, reading: Read
         line,
         `${quoted(match[0].replace("<!", "<!--"))} starts a private comment that never ends. Add ${syntax.end} after the comment. If this is not a comment, wrap it in backticks`,
       );
-    else if (syntax === obsidian && (reading.isMdx || isDoubtful(text, start, end)))
+    else if (syntax === obsidian && (reading.isMdx || isAmbiguousComment(text, start, end)))
       reading.warn(
         line,
         `the text from %% to the %% in line ${line + newlines(text.slice(start, end))} is a private comment, and is hidden. If it is not a comment, write \\%\\%`,

@@ -14,13 +14,13 @@ import {
 } from "./nodes";
 import { lineOf, quoted, type Reading } from "./reading";
 
-export type Meaning =
+export type ContainerMeaning =
   "private" | "fold" | "open fold" | "tab" | "group" | "note" | "tip" | "warning";
 
 const privateWords = "private|secret|speakers?|instructors?|teachers?|encrypt(?:ed|or)?";
 
 /** Each pattern matches whole names only. The first that matches one of a block's names decides. */
-const meanings: readonly (readonly [Meaning, RegExp])[] = [
+const meanings: readonly (readonly [ContainerMeaning, RegExp])[] = [
   [
     "private",
     new RegExp(
@@ -45,7 +45,7 @@ const meanings: readonly (readonly [Meaning, RegExp])[] = [
   ],
 ];
 
-export function meaningOf(names: readonly string[]): Meaning | undefined {
+export function meaningOf(names: readonly string[]): ContainerMeaning | undefined {
   const plain = names.map((name) => name.toLowerCase().replace(/^(?:callout|alert|ad)-/, ""));
   const isNamed = ([meaning, pattern]: (typeof meanings)[number]): boolean =>
     plain.some((name) => pattern.test(name) || (meaning === "fold" && isAnswerTitle(name)));
@@ -70,10 +70,12 @@ export function warnIfHidingName({ names, title, ...at }: Container, reading: Re
     );
 }
 
-export const hides = (meaning: Meaning | undefined): boolean =>
+export const hidesContent = (meaning: ContainerMeaning | undefined): boolean =>
   meaning === "private" || meaning === "fold";
 
-export const isCallout = (meaning: Meaning | undefined): meaning is "note" | "tip" | "warning" =>
+export const isCallout = (
+  meaning: ContainerMeaning | undefined,
+): meaning is "note" | "tip" | "warning" =>
   meaning === "note" || meaning === "tip" || meaning === "warning";
 
 export interface Container extends Placed {
@@ -163,7 +165,7 @@ export function containerMeaning({
   isFolded,
   isCallout,
   title,
-}: Container): Meaning | undefined {
+}: Container): ContainerMeaning | undefined {
   const meaning = meaningOf(isCallout ? names.filter((name) => name !== "notes") : names);
   if (meaning === "private") return meaning;
   const isAnswer = typeof title === "string" && isAnswerTitle(title);
@@ -184,7 +186,7 @@ export function buildContainer(
 ): Item[] {
   const meaning = containerMeaning(container);
   const { value, names } = container;
-  if (hides(meaning)) reading.hidesText = true;
+  if (hidesContent(meaning)) reading.hidesText = true;
   else if (meaning && meaning !== "open fold") warnIfHidingName(container, reading);
   if (meaning === "private") {
     reading.forgetFrom(container);

@@ -1,7 +1,7 @@
 import { childrenOf, element, linesOf, text, type Item } from "./nodes";
 
 /** Replaces the paragraphs among some blocks in which a term is followed by `: definition`. */
-export function definitionLists(blocks: readonly Item[]): Item[] {
+export function readDefinitionLists(blocks: readonly Item[]): Item[] {
   const result: Item[] = [];
   const lists = new Set<Item | undefined>();
   for (const block of blocks) {

@@ -4,7 +4,7 @@ import { withoutMagicComments, withoutNotations } from "./code-comments";
 import {
   argumentsOf,
   containerMeaning,
-  hides,
+  hidesContent,
   meaningOf,
   optionsOf,
   withOptions,
@@ -64,7 +64,7 @@ export function readFence(code: Code, builder: Builder): Item[] {
       { ...at, names, title, isCallout: name.startsWith("ad-") },
       named,
     );
-    return reading.isMdx && !hides(containerMeaning(container))
+    return reading.isMdx && !hidesContent(containerMeaning(container))
       ? [code]
       : builder.build(container, markdown());
   }
@@ -105,7 +105,7 @@ export function readFence(code: Code, builder: Builder): Item[] {
   named.delete("collapse");
   named.delete("label");
   const cell = withOptions({ ...at, names: isLeftOut ? ["hidden"] : [] }, named);
-  return hides(containerMeaning(cell)) ? builder.build(cell, [block]) : [block];
+  return hidesContent(containerMeaning(cell)) ? builder.build(cell, [block]) : [block];
 }
 
 function readCode(code: Code, info: string, builder: Builder): Item[] {

@@ -3,7 +3,7 @@ import type { Image, Root } from "mdast";
 import { SKIP, visit } from "unist-util-visit";
 import { isElement } from "../mdx/elements";
 import { expandShorthand } from "../mdx/shorthand";
-import { definitionLists } from "./definition-lists";
+import { readDefinitionLists } from "./definition-lists";
 import type { Dialect, Extension } from "../schema/dialects";
 import { withEmoji } from "./emoji";
 import { layOut } from "./layout";
@@ -36,7 +36,7 @@ export const lineBreaksComment = "<!-- breaks: true -->";
 export const darkOnly = /#(?:gh-dark-mode-only|only-dark)$/;
 export const lightOnly = /#(?:gh-light-mode-only|only-light)$/;
 
-export function finish(read: Root, reading: Reading): Root {
+export function finishTree(read: Root, reading: Reading): Root {
   expandShorthand()(read);
   const tree = layOut(read)[0] as Root;
   const footnotes = new Set<string>();
@@ -83,7 +83,7 @@ export function finish(read: Root, reading: Reading): Root {
       return child.children;
     });
     (node.children as Item[]) = has("definition-lists")
-      ? definitionLists(joinTexts(kept))
+      ? readDefinitionLists(joinTexts(kept))
       : joinTexts(kept);
     if (keepsLines) (node.children as Item[]) = withLineBreaks(childrenOf(node));
     if (!reading.isMdx) continueNumbering(childrenOf(node));

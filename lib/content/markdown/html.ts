@@ -3,7 +3,7 @@
  * tags as a browser does. Only the attributes that are named here are kept.
  */
 import { parseFragment, type DefaultTreeAdapterTypes as Dom } from "parse5";
-import { hides, meaningOf, warnIfHidingName } from "./containers";
+import { hidesContent, meaningOf, warnIfHidingName } from "./containers";
 import type { Builder } from "./rules";
 import { blockTags, isBlock } from "./layout";
 import { imageOf, linkOf } from "./links";
@@ -74,7 +74,7 @@ function hidingClasses(
   { reading }: Builder,
 ): string[] | undefined {
   const names = classes.split(/\s+/);
-  if (hides(meaningOf(names)))
+  if (hidesContent(meaningOf(names)))
     return reading.applies("classes", tag, tag.value) ? names : undefined;
   warnIfHidingName({ ...tag, names }, reading);
   return undefined;

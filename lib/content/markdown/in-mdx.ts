@@ -9,7 +9,7 @@ import { readBlocks } from "./blocks";
 import { parseWithoutComments } from "./comments";
 import type { Dialect } from "../schema/dialects";
 import { hiddenFlag } from "./fences";
-import { finish } from "./finish";
+import { finishTree } from "./finish";
 import { reportLeftovers } from "./leftovers";
 import { remarkMarks } from "./marks";
 import { childrenOf, withChildren, type Item } from "./nodes";
@@ -42,7 +42,7 @@ export function readOtherToolsInMdx(
   let result = tree;
   try {
     const read = line === undefined ? tree : readBlocks(reading.root(), reading);
-    if (reading.hidesText || reading.hasCallout) result = finish(read, reading);
+    if (reading.hidesText || reading.hasCallout) result = finishTree(read, reading);
     else reading.issues = reading.issues.filter(({ code }) => code === "hidden-text");
   } catch {
     const message =

@@ -3,7 +3,7 @@ import { childrenOf, text, type Item } from "./nodes";
 import type { Reading } from "./reading";
 
 /** Whether a node is emphasis whose two delimiters both stand between operands. */
-export function isProduct({ type, position }: Item, { source, isMdx }: Reading): boolean {
+export function isMultiplication({ type, position }: Item, { source, isMdx }: Reading): boolean {
   if (isMdx || (type !== "emphasis" && type !== "strong")) return false;
   const [start = 0, end = 0] = [position?.start.offset, position?.end.offset];
   const written = source.slice(Math.max(0, start - 1), end + 1);
@@ -16,10 +16,14 @@ export function isProduct({ type, position }: Item, { source, isMdx }: Reading):
 }
 
 /** Puts the asterisks back. GitHub keeps them in a block of HTML. */
-export function withProducts(nodes: readonly Item[], reading: Reading): Item[] {
+export function restoreMultiplicationSigns(nodes: readonly Item[], reading: Reading): Item[] {
   return nodes.flatMap((node) => {
-    if (!isProduct(node, reading)) return [node];
+    if (!isMultiplication(node, reading)) return [node];
     const sign = node.type === "strong" ? "**" : "*";
-    return [text(sign, node), ...withProducts(childrenOf(node), reading), text(sign, node)];
+    return [
+      text(sign, node),
+      ...restoreMultiplicationSigns(childrenOf(node), reading),
+      text(sign, node),
+    ];
   });
 }

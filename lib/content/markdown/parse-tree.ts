@@ -1,6 +1,6 @@
 import type { Root } from "mdast";
 import type { ContentIssue } from "../issues/issue";
-import { plainSpaces } from "../files/decode";
+import { normalizeSpaces } from "../files/decode";
 import type { Dialect } from "../schema/dialects";
 import { endAutolinks } from "../mdx/autolinks";
 import { readOtherToolsInMdx } from "./in-mdx";
@@ -24,7 +24,7 @@ export interface ParsedTree {
 
 /** Parses Markdown or MDX, as the file's name says. It runs no code. */
 export function parseTree(file: string, source: string, dialect?: Dialect): Parsed<ParsedTree> {
-  const written = plainSpaces(source);
+  const written = normalizeSpaces(source);
   if (isMarkdownFile(file)) {
     const { tree, issues } = parseMarkdown(file, written, dialect);
     return { document: { body: written, tree, written }, issues };

@@ -20,7 +20,7 @@ import { readFrontMatter } from "./front-matter";
 import { deepestNesting, readBlocks } from "./blocks";
 import { parseWithoutComments } from "./comments";
 import type { Dialect } from "../schema/dialects";
-import { finish } from "./finish";
+import { finishTree } from "./finish";
 import { reportLeftovers } from "./leftovers";
 import { remarkMarks } from "./marks";
 import { Reading, type Parser } from "./reading";
@@ -63,7 +63,7 @@ function read(file: string, body: string, dialect?: Dialect): { tree: Root; read
   const reading = new Reading(file, body, "md", dialect, parserFor);
   const deep = tooDeep.exec(body);
   try {
-    if (!deep) return { tree: finish(readBlocks(reading.root(), reading), reading), reading };
+    if (!deep) return { tree: finishTree(readBlocks(reading.root(), reading), reading), reading };
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
   }

@@ -55,7 +55,7 @@ function enclosesWords(text: string, first: number, second: number): boolean {
 }
 
 /** Whether the two `%%` of a comment may be unrelated, so that the author should be told. */
-export function isDoubtful(text: string, start: number, end: number): boolean {
+export function isAmbiguousComment(text: string, start: number, end: number): boolean {
   const startsLine = /^[\s>]*$/.test(text.slice(text.lastIndexOf("\n", start) + 1, start));
   const spansLines = !startsLine && text.slice(start, end).includes("\n");
   return spansLines || [start, end - 2].some((offset) => looksLikeProse(text, offset));

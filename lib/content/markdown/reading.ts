@@ -1,7 +1,7 @@
 import type { Root } from "mdast";
 import { visit } from "unist-util-visit";
 import { errorAt, warningAt, type ContentIssue } from "../issues/issue";
-import { shortened } from "../issues/shorten";
+import { shortenText } from "../issues/shorten";
 import { dialects, hasExtension, type Dialect, type Extension } from "../schema/dialects";
 import type { Item, Placed } from "./nodes";
 import type { Reference } from "./references";
@@ -147,5 +147,5 @@ export function lineOf(at: Placed | number): number {
 
 /** The start of a construct in quotation marks, for a message. */
 export function quoted(written: string): string {
-  return `"${shortened(written.trim())}"`;
+  return `"${shortenText(written.trim())}"`;
 }

@@ -1,6 +1,6 @@
 /** The shortcodes and template tags of Hugo, Jekyll, Hexo, GitBook and HackMD. */
 import { imageFile } from "../mdx/image";
-import { argumentsOf, hides, meaningOf, parseTitle, withOptions } from "./containers";
+import { argumentsOf, hidesContent, meaningOf, parseTitle, withOptions } from "./containers";
 import type { Builder } from "./rules";
 import type { Extension } from "../schema/dialects";
 import { embedOf, imageOf, isRelative } from "./links";
@@ -97,7 +97,7 @@ export function readShortcode(mark: Mark, builder: Builder): Item[] {
     const label = title && reading.dialect && !meaningOf(names) ? `${name} ${title}` : title;
     return [builder.open(key, closing, withOptions({ ...mark, names, title: label }, named))];
   }
-  if (hides(meaningOf([name])) && !/^(?:if|unless|only|capture)$/.test(name)) {
+  if (hidesContent(meaningOf([name])) && !/^(?:if|unless|only|capture)$/.test(name)) {
     reading.refuse(
       lineOf(mark),
       `"${name}" hides text, but has no closing tag. Put that text between <details> and </details>, or between <!-- and -->`,

@@ -3,9 +3,9 @@ import { createProcessor } from "@mdx-js/mdx";
 import type { Root } from "mdast";
 import { errorAt } from "../issues/issue";
 import type { JsxElement } from "../mdx/elements";
-import { syntaxIssue, unclosed } from "../mdx/syntax";
+import { toSyntaxIssue, describeUnclosedTag } from "../mdx/syntax";
 import { componentDocs } from "../schema/components";
-import { argumentsOf, hides, meaningOf, withOptions } from "./containers";
+import { argumentsOf, hidesContent, meaningOf, withOptions } from "./containers";
 import type { Builder } from "./rules";
 import { preformatted } from "./html";
 import { blockTags } from "./layout";
@@ -76,7 +76,7 @@ export function readTag(tag: Placed & { value: string }, builder: Builder): Item
   if (
     /^(?:details|summary)$/.test(lower) ||
     (isForeign &&
-      (name === lower ? hides(meaning) : meaning && lower !== "div" && lower !== "center"))
+      (name === lower ? hidesContent(meaning) : meaning && lower !== "div" && lower !== "center"))
   ) {
     if (isEnd) return closing(`</${lower}`);
     const { named, words } = argumentsOf(value.slice(name.length + 1, -1));
@@ -93,7 +93,7 @@ export function readTag(tag: Placed & { value: string }, builder: Builder): Item
       );
     return [{ type: "html", value, position }];
   }
-  if (!isEnd && hides(meaning)) {
+  if (!isEnd && hidesContent(meaning)) {
     reading.refuse(
       tag,
       `<${name}> hides text, but has no closing tag. Put that text between <details> and </details>`,
@@ -148,12 +148,12 @@ function component(tag: Placed & { value: string }, name: string, reading: Readi
   try {
     ({ attributes } = (mdx.parse(written) as Root).children[0] as JsxElement);
   } catch (error) {
-    report(syntaxIssue(reading.file, written, error).message);
+    report(toSyntaxIssue(reading.file, written, error).message);
   }
   const lastLine = reading.lineText(tag.position?.end.line ?? 1).trimEnd();
   const endsLine = lastLine.endsWith(tag.value.split("\n").at(-1) ?? "");
   const build = (children: Item[], end: Placed | undefined): Item[] => {
-    if (!end) report(unclosed(name));
+    if (!end) report(describeUnclosedTag(name));
     const isInline = inlineComponents.test(name) && !endsLine;
     const type = isInline ? "mdxJsxTextElement" : "mdxJsxFlowElement";
     const position = tag.position && { ...tag.position, end: (end?.position ?? tag.position).end };

@@ -79,7 +79,7 @@ export function isExpression({ type, value }: JsxElement["attributes"][number]):
 export const lineOf = (node: Nodes): number => node.position?.start.line ?? 1;
 
 /** An element's children, with the named components taken out of paragraphs. Those that each take one line are parsed as part of one. */
-export function separate(element: JsxElement, ...names: readonly string[]): RootContent[] {
+export function separateChildren(element: JsxElement, ...names: readonly string[]): RootContent[] {
   const isNamed = (node: Nodes): boolean => isElement(node, ...names);
   return (element.children as RootContent[]).flatMap((node): RootContent[] => {
     if (node.type !== "paragraph" || !node.children.some(isNamed)) return [node];
@@ -90,7 +90,7 @@ export function separate(element: JsxElement, ...names: readonly string[]): Root
 }
 
 /** A `<div data-part>`, by which a component finds that part among its children. */
-export function part(name: string, children: readonly RootContent[]): Nodes {
+export function createPart(name: string, children: readonly RootContent[]): Nodes {
   const attributes = [{ type: "mdxJsxAttribute", name: "data-part", value: name }];
   return { type: "mdxJsxFlowElement", name: "div", attributes, children } as Nodes;
 }

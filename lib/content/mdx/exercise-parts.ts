@@ -2,7 +2,7 @@ import type { Code, Nodes, Root, RootContent } from "mdast";
 import { visit } from "unist-util-visit";
 import type { MistakePattern } from "@/lib/contract/exercise";
 import { parseCodeMeta } from "../schema/code";
-import { isElement, part, propertyOf, separate, type JsxElement } from "./elements";
+import { isElement, createPart, propertyOf, separateChildren, type JsxElement } from "./elements";
 
 /** The titles of an exercise's three code blocks. */
 export const exerciseBlocks = ["starter", "checks", "answer"] as const;
@@ -24,7 +24,7 @@ export function exercisesIn(tree: Root): ExerciseParts[] {
 }
 
 export function exerciseParts(element: JsxElement): ExerciseParts {
-  const children = separate(element, "Mistake");
+  const children = separateChildren(element, "Mistake");
   const [starter, checks, answer] = exerciseBlocks.map((title) =>
     children.find(
       (node): node is Code =>
@@ -56,8 +56,8 @@ export function arrangeExercises() {
       for (const name of exerciseBlocks)
         element.attributes.push({ type: "mdxJsxAttribute", name, value: parts[name]?.value ?? "" });
       (element.children as Nodes[]) = [
-        part("task", task),
-        part("answer", answer ? [{ ...answer, meta: null }] : []),
+        createPart("task", task),
+        createPart("answer", answer ? [{ ...answer, meta: null }] : []),
         ...mistakes.map((one) => ({ ...one.element, type: "mdxJsxFlowElement" }) as Nodes),
       ];
     }

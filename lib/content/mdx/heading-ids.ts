@@ -60,7 +60,7 @@ export function writtenId(node: Nodes): string | undefined {
 }
 
 /** Remark plugin: moves the id that stands at a heading's end (see tree.ts) into its attributes. */
-export function headingIds() {
+export function placeHeadingIds() {
   return (tree: Root): void => {
     visit(tree, "heading", (node) => {
       const [id, { index }] = [idOfHeading(node), headingId(node)];

@@ -6,7 +6,7 @@ import { isElement } from "./elements";
  * The page's title is its only first-level heading. This maps the levels that a text uses, in their
  * order, to 2, 3 and so on, so that none is skipped. A tour's steps are always at level 2.
  */
-export function shownLevels(tree: Root): Map<Heading, Heading["depth"]> {
+export function mapHeadingLevels(tree: Root): Map<Heading, Heading["depth"]> {
   const headings: Heading[] = [];
   visit(tree, (node) => {
     if (node.type === "heading") headings.push(node);

@@ -1,6 +1,6 @@
 import type { Code, Nodes, Root, RootContent } from "mdast";
 import { visit } from "unist-util-visit";
-import { isElement, part, propertyOf, separate, type JsxElement } from "./elements";
+import { isElement, createPart, propertyOf, separateChildren, type JsxElement } from "./elements";
 import { parseTranscript } from "./transcript";
 
 /** What an author wrote inside `<Predict>`. */
@@ -16,7 +16,7 @@ export interface PredictionParts {
 const isAnswer = (node: Nodes) => isElement(node, "Choice", "Reply");
 
 export function partsOf(predict: JsxElement): PredictionParts {
-  const children = separate(predict, "Choice", "Reply");
+  const children = separateChildren(predict, "Choice", "Reply");
   const blocks = children.filter((node) => !isAnswer(node));
   const language = propertyOf(predict, "run") === undefined ? "console" : "text";
   const at = blocks.findLastIndex((node) => node.type === "code" && node.lang === language);
@@ -38,11 +38,11 @@ export function arrangePredictions() {
       const steps = result?.lang === "console" ? parseTranscript(result.value) : [];
       const value = steps.map(({ command }) => command).join("\n");
       (element.children as Nodes[]) = [
-        part("question", question),
-        part("commands", value ? [{ type: "code", lang: "bash", value }] : []),
+        createPart("question", question),
+        createPart("commands", value ? [{ type: "code", lang: "bash", value }] : []),
         ...[...choices, ...replies].map((one) => ({ ...one, type: "mdxJsxFlowElement" }) as Nodes),
-        part("result", result ? [result] : []),
-        part("explanation", explanation),
+        createPart("result", result ? [result] : []),
+        createPart("explanation", explanation),
       ];
     });
   };

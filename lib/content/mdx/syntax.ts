@@ -1,6 +1,6 @@
 import type { Root } from "mdast";
 import { errorAt, type ContentIssue } from "../issues/issue";
-import { shortened } from "../issues/shorten";
+import { shortenText } from "../issues/shorten";
 import { SceneError } from "../issues/scene-error";
 import { componentDocs } from "../schema/components";
 
@@ -52,14 +52,14 @@ export function parseForgivingly(
 }
 
 /** Converts a compiler error to an issue at its line. */
-export function syntaxIssue(file: string, body: string, error: unknown): ContentIssue {
+export function toSyntaxIssue(file: string, body: string, error: unknown): ContentIssue {
   if (error instanceof SceneError) return errorAt("scene-failed", file, error.line, error.message);
   return explain(file, body, error as ParserMessage).issue;
 }
 
 /** The message for a brace that MDX parses as an expression. */
 export function braceMessage(code: string): string {
-  return `"${shortened(code)}" is parsed as a JavaScript expression. Write \\{ for a literal brace, or wrap the text in backticks`;
+  return `"${shortenText(code)}" is parsed as a JavaScript expression. Write \\{ for a literal brace, or wrap the text in backticks`;
 }
 
 function explain(file: string, text: string, thrown: ParserMessage): Fault {
@@ -78,7 +78,7 @@ function explain(file: string, text: string, thrown: ParserMessage): Fault {
   const opened = /`<([^`>]*)>` \((\d+):(\d+)/.exec(reason);
   if (opened) {
     const [, name = "", line, column] = opened;
-    return fault(offsetOf(text, Number(line), Number(column)), unclosed(name));
+    return fault(offsetOf(text, Number(line), Number(column)), describeUnclosedTag(name));
   }
   if (thrown.source?.endsWith("mdx-jsx") && offset !== undefined) {
     const at = text.lastIndexOf("<", offset);
@@ -100,7 +100,7 @@ function explainDefinitions(
   return /^(?:import|export)\s/.test(text.slice(start)) ? { issue, at: start } : { issue };
 }
 
-export function unclosed(name: string): string {
+export function describeUnclosedTag(name: string): string {
   if (/^(br|hr|wbr|img|input|source)$/.test(name)) return `write <${name}/> instead of <${name}>`;
   if (/^(kbd|sup|sub|abbr|ruby|rt)$/.test(name))
     return `<${name}> is not closed. Add </${name}> after its text`;
@@ -117,10 +117,10 @@ function badTag(written: string, reason: string): string {
     /^Unexpected .* (?:before|in|after) (?:local )?attribute/.test(reason) &&
     /^<[A-Za-z]/.test(written)
   )
-    return `invalid property in "${shortened(written)}". Write each as name="text", with straight quotes`;
+    return `invalid property in "${shortenText(written)}". Write each as name="text", with straight quotes`;
   return written.startsWith("</")
-    ? `"${shortened(written)}" has no matching opening tag`
-    : `"${shortened(written)}" is parsed as a tag. Write \\< for a literal <, or wrap the text in backticks`;
+    ? `"${shortenText(written)}" has no matching opening tag`
+    : `"${shortenText(written)}" is parsed as a tag. Write \\< for a literal <, or wrap the text in backticks`;
 }
 
 /** The outermost brace that is open at an offset: within its paragraph, else anywhere above. */

@@ -1,7 +1,7 @@
 import { LRUCache } from "lru-cache";
 import type { InitializeConfig, MermaidError, Warning } from "mermaid";
 import { withoutComments } from "./block";
-import { needsWhitePaper } from "./own-colors";
+import { needsLightBackground } from "./own-colors";
 
 export interface Drawing {
   /** SVG for the light theme. Every id in it starts with {@link idPlaceholder}. */
@@ -21,7 +21,7 @@ export interface DiagramProblem {
   readonly message: string;
 }
 
-export interface Drawn {
+export interface DiagramResult {
   /** Absent if the source is invalid. */
   readonly drawing?: Drawing;
   readonly problems: readonly DiagramProblem[];
@@ -30,10 +30,10 @@ export interface Drawn {
 export const idPlaceholder = "mermaid-placeholder-id";
 
 /** The check and the compiler ask for the same diagrams, and the preview does after each edit. */
-const cache = new LRUCache<string, Promise<Drawn>>({ max: 500 });
+const cache = new LRUCache<string, Promise<DiagramResult>>({ max: 500 });
 
 /** Draws a Mermaid diagram. Mermaid is loaded on the first call. */
-export function drawDiagram(source: string): Promise<Drawn> {
+export function drawDiagram(source: string): Promise<DiagramResult> {
   const drawn = cache.get(source) ?? draw(source);
   cache.set(source, drawn);
   drawn.catch(() => cache.delete(source));
@@ -48,7 +48,7 @@ const config: InitializeConfig = {
   themeVariables: { xyChart: { plotColorPalette: "#6a6fdc, #e8590c, #0c9b8c, #c2419a, #b08800" } },
 };
 
-async function draw(source: string): Promise<Drawn> {
+async function draw(source: string): Promise<DiagramResult> {
   const { default: mermaid } = await import("mermaid");
   try {
     const { config: own, diagramType } = await mermaid.parse(source);
@@ -61,7 +61,7 @@ async function draw(source: string): Promise<Drawn> {
     const light = await render(hasPalette ? {} : { secure: ["theme"] });
     const isDark = hasPalette && /dark/.test(own.theme ?? "");
     const colors =
-      hasPalette || needsWhitePaper(source)
+      hasPalette || needsLightBackground(source)
         ? ({ paper: isDark ? "dark" : "light" } as const)
         : { dark: selfContained((await render({ theme: "dark", secure: ["theme"] })).svg) };
     const svg = selfContained(light.svg);

@@ -2,7 +2,7 @@
  * Whether a diagram has colors that its author chose for a white page, and that would make it
  * unreadable on a dark one. A node's fill is no such color: Mermaid picks a label color to suit it.
  */
-export function needsWhitePaper(source: string): boolean {
+export function needsLightBackground(source: string): boolean {
   const lines = source.split(/\n|;(?=\s)/).map((line) => line.trim());
   const groups = lines.flatMap(
     (line) =>

@@ -20,7 +20,7 @@ export interface KnownIds {
 }
 
 /** A text that differs whenever the ids do. */
-export function digestOfKnown(known: KnownIds): string {
+export function digestKnownIds(known: KnownIds): string {
   const text = JSON.stringify(known, (_key, value: unknown) =>
     value instanceof Set || value instanceof Map ? [...value] : value,
   );

@@ -5,8 +5,8 @@ import { richComponents, type RichText } from "@/lib/contract/rich-text";
 import { hasErrors, warningAt, type ContentIssue } from "../issues/issue";
 import { leadsToLeftOut, type KnownIds } from "../model/known-ids";
 import { resolveLinks } from "../check/link";
-import { shortened } from "../issues/shorten";
-import { underRules } from "../check/strictness";
+import { shortenText } from "../issues/shorten";
+import { applyStrictRules } from "../check/strictness";
 import { checkText } from "../check/text";
 import type { ContentFiles } from "../files/files";
 import { checkFormulas } from "../check/formulas";
@@ -44,7 +44,7 @@ export async function compileQuestionText(
   const document = { file, body, tree, outline: outlineOf(tree, body, file) };
   const ofText = checkText(document, { ...known, isStrict: undefined }, locale);
   const ofFormulas = await checkFormulas(file, body, tree);
-  const issues = underRules([...syntax, ...ofImages, ...ofText, ...ofFormulas], undefined);
+  const issues = applyStrictRules([...syntax, ...ofImages, ...ofText, ...ofFormulas], undefined);
   if (hasErrors(issues)) return { images: {}, named, issues };
 
   const links = { ...resolveLinks(document, known) };
@@ -91,7 +91,7 @@ function summarize(node: Nodes): string {
   if (node.type === "text") return node.value;
   if (node.type === "image") return `[${node.alt || "…"}]`;
   if (node.type === "inlineCode") return `\`${node.value}\``;
-  if (node.type === "code") return `\`${shortened(node.value.replace(/[\s`]+/g, " "))}\``;
+  if (node.type === "code") return `\`${shortenText(node.value.replace(/[\s`]+/g, " "))}\``;
   if (!("children" in node)) return " ";
   const separator = node.children.some(isBlock) ? " " : "";
   return node.children.map(summarize).join(separator);

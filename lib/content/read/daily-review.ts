@@ -2,7 +2,7 @@
 import type { Image, Nodes, Root, RootContent } from "mdast";
 import { storedPredictionId } from "@/lib/contract/prediction";
 import type { Markup } from "@/lib/contract/mission";
-import { oncePer } from "../files/reuse";
+import { memoizePerObject } from "../files/reuse";
 import type { Formula } from "../formulas/syntax";
 import { typesetFormulas, type Typesetting } from "../formulas/typeset";
 import { curlyQuotesAroundCode } from "../schema/curly-quotes";
@@ -27,7 +27,7 @@ type Formulas = ReadonlyMap<Formula, Typesetting>;
 /** A prediction builds on the text before it, so it comes back only if a `recap` replaces that text. */
 const hasRecap = ({ element }: Prediction): boolean => propertyOf(element, "recap") !== undefined;
 
-const predictionsWithRecap = oncePer((tree: Root) => predictionsIn(tree).filter(hasRecap));
+const predictionsWithRecap = memoizePerObject((tree: Root) => predictionsIn(tree).filter(hasRecap));
 
 /** The id of the last heading above a prediction. */
 function sectionOf({ line }: Prediction, { outline }: MdxDocument): string | undefined {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { figureNames, figuresFile } from "./figures";
+import { readFigureNames, figuresFile } from "./figures";
 import { memoryFiles } from "../files/files";
 
 test("figures are found on one line and on several, and a lens alone is none", async () => {
@@ -16,7 +16,7 @@ test("figures are found on one line and on several, and a lens alone is none", a
   },
 };
 `;
-  expect([...(await figureNames(memoryFiles({ [figuresFile]: source })))]).toEqual([
+  expect([...(await readFigureNames(memoryFiles({ [figuresFile]: source })))]).toEqual([
     "access-control",
     "informer",
     "resync",
@@ -29,6 +29,6 @@ test("figures in the first release's list are found too", async () => {
   counter: () => import("./counter.client"),
 };
 `;
-  const names = await figureNames(memoryFiles({ "app/figures/index.ts": source }));
+  const names = await readFigureNames(memoryFiles({ "app/figures/index.ts": source }));
   expect([...names]).toEqual(["my-cache", "counter"]);
 });

@@ -5,7 +5,7 @@ export const figuresFile = "labs/views.ts";
 const legacyFile = "app/figures/index.ts";
 
 /** Names that the figures' registry lists; read as text, because pages may import content and not the other way round. */
-export async function figureNames(files: ContentFiles): Promise<ReadonlySet<string>> {
+export async function readFigureNames(files: ContentFiles): Promise<ReadonlySet<string>> {
   const namesIn = async (file: string, entry: RegExp) =>
     [...((await files.read(file)) ?? "").matchAll(entry)].map((match) => match[1] ?? "");
   return new Set([

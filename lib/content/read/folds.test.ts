@@ -4,7 +4,7 @@ import { memoryFiles } from "../files/files";
 import { plainSections } from "../search/sections";
 import { goodProject } from "../testing/good-project";
 import { parseMdxText } from "../document/lesson-document";
-import { mainPathOf } from "../document/reading-time";
+import { measureMainPath } from "../document/reading-time";
 
 const words = (count: number) => "word ".repeat(count);
 const text = `## Main {#main}
@@ -35,8 +35,11 @@ test("a fold is a section for search, and the text after it belongs to the secti
 
 test("the main path leaves out what is folded, and counts Chinese by characters", () => {
   const hidden = `<Changed since="1">\n\n${words(9)}\n\n</Changed>\n\n<Figure name="f">\n\n${words(9)}\n\n</Figure>`;
-  expect(mainPathOf(treeOf(`${text}\n${hidden}`))).toMatchObject({ words: 514, figures: 1 });
-  expect(mainPathOf(treeOf(`${"调和".repeat(600)} Pod。`))).toMatchObject({ words: 1, minutes: 4 });
+  expect(measureMainPath(treeOf(`${text}\n${hidden}`))).toMatchObject({ words: 514, figures: 1 });
+  expect(measureMainPath(treeOf(`${"调和".repeat(600)} Pod。`))).toMatchObject({
+    words: 1,
+    minutes: 4,
+  });
 });
 
 test("a lesson's time includes its scenes, predictions and exercises", () => {
@@ -47,7 +50,7 @@ test("a lesson's time includes its scenes, predictions and exercises", () => {
     fence("answer", "function sum(a, b) {\n  const c = a + b;\n\n  return c;\n}"),
     "</Exercise>",
   ].join("\n\n");
-  const timeWith = (more: string) => mainPathOf(treeOf(`${words(1_700)}\n\n${more}`));
+  const timeWith = (more: string) => measureMainPath(treeOf(`${words(1_700)}\n\n${more}`));
   expect(timeWith("")).toMatchObject({ readingMinutes: 10, minutes: 10 });
   expect(timeWith('<Scene name="a" />\n\n<Scene name="b" />').minutes).toBe(15);
   expect(timeWith('<Predict id="p" />').minutes).toBe(11);

@@ -22,7 +22,7 @@ export interface LabKit {
   readonly testSources?: Pick<TestSources, "files" | "declarations">;
 }
 
-export async function labKit(
+export async function readLabKit(
   files: ContentFiles,
   lab: LabManifest,
   locale: Locale,

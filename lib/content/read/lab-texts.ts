@@ -1,10 +1,10 @@
 import type { Locale } from "@/lib/i18n/locales";
 import { resolveLinks } from "../check/link";
-import { underRules } from "../check/strictness";
+import { applyStrictRules } from "../check/strictness";
 import { checkText } from "../check/text";
 import { checkTypesetting } from "../check/typesetting";
 import { compileMdx } from "../compile/compile";
-import { plainSpaces } from "../files/decode";
+import { normalizeSpaces } from "../files/decode";
 import type { ContentFiles } from "../files/files";
 import { footnoteLabels } from "../compile/footnotes";
 import { errorAt, hasErrors, type ContentIssue } from "../issues/issue";
@@ -15,7 +15,7 @@ import { renumberStages } from "./former-numbers";
 import { findMainFile, readBuiltLab } from "../course/labs";
 import { readTextFiles } from "../course/languages";
 import { parseMdxText, readMdxText } from "../document/lesson-document";
-import { syntaxIssue } from "../mdx/syntax";
+import { toSyntaxIssue } from "../mdx/syntax";
 import type { CompiledMdx, HintHeading, LabTexts, Loaded } from "../model/types";
 import { findDefinitions } from "../mdx/javascript";
 import type { PublicFile } from "../model/assets";
@@ -41,12 +41,12 @@ export async function readLabTexts(
     body: string,
   ): Promise<{ text: CompiledMdx; markdown: string } | null> => {
     const parsed = await readMdxText(files, file, body);
-    issues.push(...underRules(parsed.issues, known.isStrict));
+    issues.push(...applyStrictRules(parsed.issues, known.isStrict));
     if (!parsed.document) return null;
     const { images, issues: unseen } = await readImages(files, file, parsed.document.tree);
     const found = [...unseen, ...checkText(parsed.document, known, language)];
     shown.push(...Object.values(images), ...parsed.published);
-    issues.push(...underRules(found, known.isStrict));
+    issues.push(...applyStrictRules(found, known.isStrict));
     issues.push(...(await checkTypesetting(parsed.document)));
     if (hasErrors(issues)) return null;
     try {
@@ -61,7 +61,7 @@ export async function readLabTexts(
       const text = language === locale ? compiled : { ...compiled, original: language };
       return { text, markdown: writeMarkdown(parsed.document.tree) };
     } catch (error) {
-      issues.push(syntaxIssue(file, parsed.document.body, error));
+      issues.push(toSyntaxIssue(file, parsed.document.body, error));
       return null;
     }
   };
@@ -80,7 +80,7 @@ export async function readLabTexts(
     if (!found) return { file: `${folder}/${locale}.mdx`, language: locale, text: "" };
     if (found.source.trim() === "")
       issues.push(errorAt("file-missing", found.file, 1, "the file is empty, or has only a title"));
-    const source = plainSpaces(found.source);
+    const source = normalizeSpaces(found.source);
     const text = manifest ? renumberStages(source, manifest) : source;
     return { file: found.file, language: found.locale, text };
   };

@@ -7,7 +7,7 @@ import type { TextAttachments, TextImages, PublicFile, TextLinks } from "../mode
 import { readImages } from "../mdx/image";
 import { checkLessonFile } from "../check/house-style";
 import { resolveLinks } from "../check/link";
-import { underRules } from "../check/strictness";
+import { applyStrictRules } from "../check/strictness";
 import type { KnownIds } from "../model/known-ids";
 import { readTextFiles } from "../course/languages";
 import { readLessonText, type ParsedLesson } from "../document/lesson-document";
@@ -17,7 +17,7 @@ import { checkSavedEncoding } from "../document/pasted-output";
 import { predictionsIn } from "../document/predictions";
 import { examQuestionsOf, parseQuiz, publicQuiz } from "./quiz";
 import { compileQuiz } from "../questions/compile-quiz";
-import { checkWritten } from "../check/placeholders";
+import { checkPlaceholders } from "../check/placeholders";
 import { compareTranslation } from "../check/translation";
 import { checkTranslated } from "../check/untranslated";
 import type { ManifestLesson, TranslationState } from "../model/types";
@@ -49,7 +49,7 @@ export async function readLessonFolder(
     const parsed: ParsedLesson & Partial<ImportedFiles> = garbled
       ? { issues: [garbled] }
       : await readLessonText(files, file, locale, source);
-    const found = [...parsed.issues, ...checkWritten(file, source)];
+    const found = [...parsed.issues, ...checkPlaceholders(file, source)];
     if (known.isStrict?.(file)) found.push(...checkLessonFile(file, source));
     if (parsed.document) documents[locale] = parsed.document;
     imported.push(...(parsed.inputs ?? []));
@@ -64,7 +64,7 @@ export async function readLessonFolder(
       found.push(...shown.issues, ...linked.issues);
       found.push(...checkText(parsed.text, known, locale, linked.named));
     }
-    issues.push(...underRules(found, known.isStrict));
+    issues.push(...applyStrictRules(found, known.isStrict));
   }
 
   const quizFile = `content/${entry.path}/quiz.yaml`;
@@ -77,7 +77,7 @@ export async function readLessonFolder(
   const [original] = Object.values(documents);
   const predictions = original && predictionsIn(original.tree).map(({ id }) => id);
   const quiz = quizText === null ? undefined : parseQuiz(quizText, quizFile, sections, predictions);
-  issues.push(...(quiz?.issues ?? []), ...checkWritten(quizFile, quizText ?? ""));
+  issues.push(...(quiz?.issues ?? []), ...checkPlaceholders(quizFile, quizText ?? ""));
   issues.push(...(await checkTranslated(files, quizFile, quiz?.value)));
   const compiled =
     quiz?.value &&
@@ -97,8 +97,8 @@ export async function readLessonFolder(
   namedFiles.push(...(compiled?.namedFiles ?? []));
 
   const differences: ContentIssue[] = [];
-  const translations = holdTogether(documents, differences);
-  issues.push(...underRules(differences, known.isStrict));
+  const translations = compareTranslations(documents, differences);
+  issues.push(...applyStrictRules(differences, known.isStrict));
   if (original)
     for (const locale of texts.untranslated) {
       documents[locale] = original;
@@ -138,7 +138,7 @@ export function publicFilesOf(
 }
 
 /** Compares each translation with its source; adds to the issues. */
-function holdTogether(
+function compareTranslations(
   documents: Partial<Record<Locale, LessonDocument>>,
   issues: ContentIssue[],
 ): Partial<Record<Locale, TranslationState>> {

@@ -7,7 +7,7 @@ import { checkTypesetting } from "../check/typesetting";
 import type { LessonFolder } from "../model/lesson-folder";
 import { quizFor } from "./quiz";
 import { dailyReviewMaterialOf } from "./daily-review";
-import { syntaxIssue } from "../mdx/syntax";
+import { toSyntaxIssue } from "../mdx/syntax";
 import type { Lesson, Loaded } from "../model/types";
 
 /**
@@ -73,7 +73,7 @@ export async function assembleLesson(
       ok: false,
       issues: hasErrors(own)
         ? folder.issues
-        : [...folder.issues, syntaxIssue(document.file, document.body, error)],
+        : [...folder.issues, toSyntaxIssue(document.file, document.body, error)],
     };
   }
 }

@@ -8,7 +8,7 @@ import { errorAt, hasErrors, type ContentIssue } from "../issues/issue";
 import { leadsToLeftOut, type KnownIds } from "../model/known-ids";
 import { parametersOf, unknownParameters } from "../check/mission";
 import { resolveLinks } from "../check/link";
-import { underRules } from "../check/strictness";
+import { applyStrictRules } from "../check/strictness";
 import { checkText } from "../check/text";
 import { checkFormulas } from "../check/formulas";
 import { typesetFormulas } from "../formulas/typeset";
@@ -55,7 +55,10 @@ export async function readMissionText(
   const { document, inputs, published } = code;
   const syntax = [...parsed.issues, ...code.issues];
   if (hasErrors(code.issues)) return { issues: syntax, inputs };
-  const issues = underRules([...syntax, ...checkText(document, known, locale)], known.isStrict);
+  const issues = applyStrictRules(
+    [...syntax, ...checkText(document, known, locale)],
+    known.isStrict,
+  );
   const links = resolveLinks(document, known);
   const tree: Root = structuredClone(document.tree);
   joinChinese()(tree);

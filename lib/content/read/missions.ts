@@ -11,9 +11,9 @@ import {
 import type { PossibleCause } from "@/lib/contract/mission-diagnosis";
 import { locales, type Locale } from "@/lib/i18n/locales";
 import { errorAt, hasErrors, warningAt } from "../issues/issue";
-import { digestOfKnown, type KnownIds } from "../model/known-ids";
+import { digestKnownIds, type KnownIds } from "../model/known-ids";
 import { checkMission } from "../check/mission";
-import { checkWritten } from "../check/placeholders";
+import { checkPlaceholders } from "../check/placeholders";
 import { checkTranslated } from "../check/untranslated";
 import type { ContentFiles } from "../files/files";
 import { reuseSaved } from "../files/reuse";
@@ -92,7 +92,7 @@ export async function readMissions(
   known: KnownIds,
   isWanted: (place: MissionPlace) => boolean,
 ): Promise<MissionFolder[]> {
-  const knownDigest = digestOfKnown(known);
+  const knownDigest = digestKnownIds(known);
   const folders = await Promise.all(
     places.filter(isWanted).map(async (place): Promise<MissionFolder> => {
       const folder = await reuseSaved(
@@ -153,7 +153,11 @@ async function readMission(
     files: [file, ...textLocales.flatMap((one) => textFileNames(folder, one))],
   };
   if (!written) return { ...found, ok: false, issues: ofYaml };
-  const issues = [...ofYaml, ...checkMission(written, file, lineOf), ...checkWritten(file, source)];
+  const issues = [
+    ...ofYaml,
+    ...checkMission(written, file, lineOf),
+    ...checkPlaceholders(file, source),
+  ];
   for (const { index } of source.matchAll(/\bfrom: *0\d/g)) {
     const message =
       "a range gives numbers without leading zeros. To keep them, list the values: [08, 09, 10]";
@@ -185,7 +189,7 @@ async function readMission(
       const read = await readMissionText(files, each, written, known);
       found.files.push(...(read.inputs ?? []));
       bundled.push(...(read.published ?? []));
-      issues.push(...read.issues, ...checkWritten(each.file, each.source));
+      issues.push(...read.issues, ...checkPlaceholders(each.file, each.source));
       texts[each.locale] = read.text;
     }
     const original = textFiles.written[0]?.locale;

@@ -1,25 +1,25 @@
 import { languageTag, locales, type Languages, type Locale } from "@/lib/i18n/locales";
 import { builtInLabs } from "../schema/built-in";
 import { checkAnchors, checkExplanations } from "../check/anchors";
-import { checkEntry, misspelledLesson, unnamedLabs } from "../check/entries";
+import { checkEntry, checkLessonSpelling, checkUnlistedLabs } from "../check/entries";
 import { checkMissionSources } from "../check/mission-sources";
 import { checkSharedComponents } from "../check/shared-components";
-import { checkWritten } from "../check/placeholders";
+import { checkPlaceholders } from "../check/placeholders";
 import { checkTranslated } from "../check/untranslated";
 import { combinedFile } from "../course/combined";
 import { courseFor, type LessonCard } from "../course/course";
 import { readCourseImages, type CourseImages } from "./course-images";
 import { isOfLeftOutLesson, readCourseList } from "../course/course-list";
 import { dailyReviewQuestionsOf } from "./daily-review";
-import { figureNames } from "./figures";
+import { readFigureNames } from "./figures";
 import type { ContentFiles } from "../files/files";
 import { reuse, reuseSaved } from "../files/reuse";
 import { generatorFiles } from "../course/generator-files";
 import { parseGlossary, type ParsedGlossary } from "./glossary";
 import { glossaryFile, type Glossary } from "../schema/glossary";
 import { errorAt, warningAt, type ContentIssue } from "../issues/issue";
-import { digestOfKnown, type KnownIds } from "../model/known-ids";
-import { strictFiles, underRules } from "../check/strictness";
+import { digestKnownIds, type KnownIds } from "../model/known-ids";
+import { findStrictFiles, applyStrictRules } from "../check/strictness";
 import { isTextFile, textFileNames, localeOfText } from "../files/text-file";
 import { importedFolder } from "./imported";
 import { listLabs, readLabWithExercise, withLegacyLabs } from "../course/labs";
@@ -72,7 +72,7 @@ export async function readProject(
   const glossary = await readGlossary(files);
   issues.push(
     ...(glossary?.issues ?? []),
-    ...checkWritten(manifestFile, parsed.source),
+    ...checkPlaceholders(manifestFile, parsed.source),
     ...(await checkTranslated(files, manifestFile, parsed.value, parsed.source)),
     ...(await checkTranslated(files, glossaryFile, glossary?.value)),
     ...(await reuseSaved(files, "shared components", readSharedIssues)).issues,
@@ -87,14 +87,14 @@ export async function readProject(
     labs: new Set([...labs].filter((lab) => listedLabs.includes(lab) || !builtInLabs.has(lab))),
     missions: new Set(places.map(({ id }) => id)),
     terms: glossary?.ids ?? new Set(),
-    figures: await figureNames(files),
+    figures: await readFigureNames(files),
     inherited,
     lessonFolders: new Map(entries.map(({ id, path }) => [`content/${path}`, id])),
-    isStrict: await strictFiles(files, inherited.size > 0),
+    isStrict: await findStrictFiles(files, inherited.size > 0),
   };
   const contentFiles = await files.list("content");
   const part = partOf(entries, only);
-  const knownDigest = digestOfKnown(known);
+  const knownDigest = digestKnownIds(known);
   const givenOf = (entry: ManifestLesson) => JSON.stringify([entry, knownDigest, lineOf(entry.id)]);
   const readLesson = (entry: ManifestLesson, through = files) =>
     reuseSaved(
@@ -117,7 +117,7 @@ export async function readProject(
     issues.push(...checkEntry(entry, known, lineOf(entry.id)));
     if (entry.planned || !part(`content/${entry.path}/`)) continue;
     const read = await readLesson(entry);
-    const typo = misspelledLesson(entry, contentFiles, lineOf(entry.id));
+    const typo = checkLessonSpelling(entry, contentFiles, lineOf(entry.id));
     const folder = typo ? { ...read, issues: [typo] } : withOwnIssues(read, inherited);
     lessons.set(entry.id, folder);
     issues.push(...folder.issues);
@@ -137,16 +137,18 @@ export async function readProject(
       targets.set(entry.id, await readLesson(entry));
   // If a replaced lesson drops a heading, built-in links to it lead to the top of the lesson.
   issues.push(
-    ...underRules(checkAnchors(targets), known.isStrict).filter(({ file }) => !inherited.has(file)),
+    ...applyStrictRules(checkAnchors(targets), known.isStrict).filter(
+      ({ file }) => !inherited.has(file),
+    ),
   );
   if (parsed.value && glossary && only.length === 0)
     issues.push(...checkExplanations(glossary.value, glossary.lines, lessons));
   if (parsed.value) {
     const named = [combinedFile, ...Object.values(images).map(({ file }) => file)];
-    const stray = await strayFiles(files, entries, lessons, missions, languages);
+    const stray = await checkUnusedFiles(files, entries, lessons, missions, languages);
     issues.push(
-      ...(await unnamedLabs(files, entries, known)),
-      ...underRules(stray, known.isStrict).filter(
+      ...(await checkUnlistedLabs(files, entries, known)),
+      ...applyStrictRules(stray, known.isStrict).filter(
         ({ file }) => !named.includes(file) && !isOfLeftOutLesson(file, known.lessons),
       ),
     );
@@ -166,7 +168,7 @@ export async function readProject(
 }
 
 /** The course map in one language, with data from the built lab manifests. */
-export async function projectCourse(
+export async function buildCourse(
   files: ContentFiles,
   project: Project,
   locale: Locale,
@@ -231,7 +233,7 @@ const systemFile = /\/(?:\.[^/]+|[^/]+~|#[^/]+#|Thumbs\.db|desktop\.ini)$/i;
 const importableFile = /\/_[^/]+\.mdx$|\.(?:[jt]sx|css)$|[/.](?:d|types)\.ts$/;
 
 /** Reports texts and images that nothing uses. They are leftovers, or point to a mistake in course.yaml. */
-async function strayFiles(
+async function checkUnusedFiles(
   files: ContentFiles,
   entries: readonly ManifestLesson[],
   lessons: ReadonlyMap<string, LessonFolder>,
@@ -286,5 +288,5 @@ async function strayFiles(
     );
 }
 
-export const projectExamQuestions = ({ lessons }: Project): LessonFolder["examQuestions"] =>
+export const listExamQuestions = ({ lessons }: Project): LessonFolder["examQuestions"] =>
   [...lessons.values()].flatMap(({ examQuestions }) => examQuestions);

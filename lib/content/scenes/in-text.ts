@@ -5,10 +5,10 @@ import { messageOf } from "@/lib/contract/message-of";
 import type { ContentIssue } from "../issues/issue";
 import type { ContentFiles } from "../files/files";
 import { projectRoot } from "../files/root";
-import { labScene } from "./lab-scene";
+import { loadLabScene } from "./lab-scene";
 import { SceneError, SceneFieldError } from "../issues/scene-error";
 import { scriptOf, type SceneSource } from "./script";
-import { parseScene, writtenScene } from "./written-scene";
+import { parseScene, readWrittenScene } from "./written-scene";
 
 type Element = Extract<Nodes, { type: "mdxJsxFlowElement" | "mdxJsxTextElement" }>;
 
@@ -49,7 +49,7 @@ export async function scenesOf(tree: Root, files?: ContentFiles): Promise<TextSc
 }
 
 /** The warnings about the YAML of a text's scenes. Their errors are found when they run. */
-export function sceneWarnings(tree: Root, file: string): ContentIssue[] {
+export function findSceneWarnings(tree: Root, file: string): ContentIssue[] {
   return sceneElements(tree)
     .flatMap((element) => yamlIn(element) ?? [])
     .flatMap((yaml) => parseScene(yaml, file).issues)
@@ -75,8 +75,8 @@ async function sourceOf(
   const yaml = yamlIn(element);
   if (element.type === "mdxJsxTextElement")
     throw new Error("put it on a line of its own, with blank lines around it");
-  if (name !== undefined && !yaml) return labScene(name, projectRoot(), files);
-  if (name === undefined && yaml) return writtenScene(yaml);
+  if (name !== undefined && !yaml) return loadLabScene(name, projectRoot(), files);
+  if (name === undefined && yaml) return readWrittenScene(yaml);
   throw new Error('it needs either name="<lab>/<scene>" or a yaml block with its steps');
 }
 

@@ -7,9 +7,9 @@ import { dotted, fieldMessage, inMatchingForm } from "@/lib/yaml/field-messages"
 import type { ContentFiles } from "../files/files";
 import { loadModule } from "../files/load-module";
 import { projectRoot } from "../files/root";
-import { unlessStuck } from "../files/reject-if-never-settled";
-import { settingSchema, stepSchema, type Step } from "../schema/scene";
-import { describeChoices, type Chosen, type SceneSource } from "./script";
+import { rejectIfNeverSettled } from "../files/reject-if-never-settled";
+import { settingSchema, stepSchema, type SceneStep } from "../schema/scene";
+import { describeChoices, type SceneChoices, type SceneSource } from "./script";
 
 export interface LabScene extends SceneSource {
   /** What `run` returned, for each combination of options that has run. */
@@ -35,7 +35,7 @@ const loaded = new WeakMap<object, LabScene>();
  * Loads a scene. Each combination of its options runs only once, until one of its source files changes.
  * @param files the files of a computation that depends on the scene
  */
-export async function labScene(
+export async function loadLabScene(
   name: string,
   root: string = projectRoot(),
   files?: ContentFiles,
@@ -52,14 +52,14 @@ export async function labScene(
 }
 
 function sourceOf({ run, outcome: _outcome, ...setting }: Scene): LabScene {
-  const runs = new Map<string, Promise<Step[]>>();
+  const runs = new Map<string, Promise<SceneStep[]>>();
   const outcomes = new Map<string, unknown>();
-  const record = async (chosen: Chosen, key: string) => {
-    const steps: Step[] = [];
+  const record = async (chosen: SceneChoices, key: string) => {
+    const steps: SceneStep[] = [];
     const show: Stage["show"] = (say, places, events) => {
       steps.push(parsed(stepSchema, { say, places, ...events }, `step ${steps.length + 1}: `));
     };
-    outcomes.set(key, await unlessStuck("run()", run({ show, drain }, chosen)));
+    outcomes.set(key, await rejectIfNeverSettled("run()", run({ show, drain }, chosen)));
     return steps;
   };
   return {

@@ -9,8 +9,8 @@ import { projectPath } from "../files/root";
 import { compileMdx } from "../compile/compile";
 import { renderMdx } from "../compile/render";
 import { parseMdx } from "../mdx/tree";
-import { scenesOf, sceneWarnings } from "./in-text";
-import { labScene } from "./lab-scene";
+import { scenesOf, findSceneWarnings } from "./in-text";
+import { loadLabScene } from "./lab-scene";
 import { scriptOf } from "./script";
 
 const scriptOfText = async (text: string, language: "en" | "zh" = "en") =>
@@ -74,7 +74,7 @@ steps:
 
   test("a caption that a # may have cut short gets a warning", () => {
     const tree = parseMdx(small.replace("say: New", "say: Node # 2 joins"));
-    expect(sceneWarnings(tree, "en.mdx")).toMatchObject([{ code: "yaml-syntax", line: 10 }]);
+    expect(findSceneWarnings(tree, "en.mdx")).toMatchObject([{ code: "yaml-syntax", line: 10 }]);
   });
 
   test.each([
@@ -122,7 +122,7 @@ describe("a lab's scene", () => {
     const lastCaptions = async (body: string, modified: number) => {
       writeFileSync(path.join(lab, "solution.ts"), `export function next(n) { ${body} }`);
       utimesSync(path.join(lab, "solution.ts"), modified, modified);
-      const { runs } = await scriptOf(await labScene("count/up", root));
+      const { runs } = await scriptOf(await loadLabScene("count/up", root));
       return runs.map(({ frames }) => frames[1]?.say.en);
     };
     expect(await lastCaptions("return n + 1", 1)).toEqual(["Then 2", "Then 3"]);

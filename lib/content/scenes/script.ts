@@ -3,16 +3,16 @@ import type { OptionValue } from "@/lib/contract/scene";
 import type { Frame, SceneScript, ScriptItem, ScriptState } from "@/lib/contract/scene-script";
 import type { Text } from "@/lib/contract/text";
 import { messageOf } from "@/lib/contract/message-of";
-import { sceneLimits, type Setting, type Step } from "../schema/scene";
+import { sceneLimits, type SceneSetting, type SceneStep } from "../schema/scene";
 import { checkGrid, gridForPhone } from "./grid";
 import { SceneFieldError } from "../issues/scene-error";
 
-export type Chosen = Readonly<Record<string, OptionValue>>;
+export type SceneChoices = Readonly<Record<string, OptionValue>>;
 
 /** A scene from a lab's file or from a lesson's YAML. */
 export interface SceneSource {
-  readonly setting: Setting;
-  readonly steps: (chosen: Chosen) => Promise<readonly Step[]>;
+  readonly setting: SceneSetting;
+  readonly steps: (chosen: SceneChoices) => Promise<readonly SceneStep[]>;
   /** The controls' names in their written order, which an object does not keep for numbers. */
   readonly controlOrder?: readonly string[];
   /** The line of a field, in the text that contains the scene. */
@@ -48,7 +48,7 @@ export async function scriptOf(
   const runs = [];
   for (const chosen of combinations) {
     const values = free.map(([name, { options }], at) => [name, options[chosen[at]!]!.value]);
-    const choices: Chosen = { ...fixed, ...Object.fromEntries(values) };
+    const choices: SceneChoices = { ...fixed, ...Object.fromEntries(values) };
     try {
       runs.push({ chosen, frames: framesOf(await steps(choices), ids) });
     } catch (error) {
@@ -70,14 +70,18 @@ export async function scriptOf(
   };
 }
 
-export function describeChoices(chosen: Chosen): string {
+export function describeChoices(chosen: SceneChoices): string {
   return Object.entries(chosen)
     .map(([name, value]) => `${name}=${value}`)
     .join(", ");
 }
 
 /** The value of a control's option that is written as this text. */
-export function optionNamed({ controls }: Setting, name: string, written: string): OptionValue {
+export function optionNamed(
+  { controls }: SceneSetting,
+  name: string,
+  written: string,
+): OptionValue {
   const options = Object.hasOwn(controls, name) ? controls[name]?.options : undefined;
   if (!options)
     throw new Error(
@@ -98,7 +102,7 @@ function isSameValue(a: string, b: string): boolean {
   return a !== "" && b !== "" && Number(a) === Number(b);
 }
 
-function fixedOptions(setting: Setting, set: string): Chosen {
+function fixedOptions(setting: SceneSetting, set: string): SceneChoices {
   const pairs = set.split(",").filter((pair) => pair.trim() !== "");
   return Object.fromEntries(
     pairs.map((pair) => {
@@ -108,7 +112,7 @@ function fixedOptions(setting: Setting, set: string): Chosen {
   );
 }
 
-export function framesOf(steps: readonly Step[], ids: readonly string[]): Frame<Text>[] {
+export function framesOf(steps: readonly SceneStep[], ids: readonly string[]): Frame<Text>[] {
   if (steps.length < 2 || steps.length > sceneLimits.steps)
     throw new Error(`a scene needs 2 to ${sceneLimits.steps} steps, and this has ${steps.length}`);
   let places: Readonly<Record<string, ScriptState<Text>>> = {};
@@ -122,7 +126,7 @@ export function framesOf(steps: readonly Step[], ids: readonly string[]): Frame<
 }
 
 /** Items with the same id in one place are told apart by their order. */
-function withIds(items: Step["places"][string]["items"]): ScriptItem<Text>[] {
+function withIds(items: SceneStep["places"][string]["items"]): ScriptItem<Text>[] {
   const seen = new Map<string, number>();
   return items.map((item) => {
     const id = item.id ?? item.label.en;
@@ -133,7 +137,7 @@ function withIds(items: Step["places"][string]["items"]): ScriptItem<Text>[] {
 }
 
 /** @throws SceneFieldError if the step names an unknown place, or sends a message to its sender */
-export function checkStep(step: Step, index: number, ids: readonly string[]): void {
+export function checkStep(step: SceneStep, index: number, ids: readonly string[]): void {
   const path = ["steps", index];
   for (const [id, { items }] of Object.entries(step.places))
     for (const named of [id, ...items.flatMap(({ from }) => from ?? [])])

@@ -6,7 +6,7 @@ import { parseYaml, type ParsedYaml } from "../files/yaml";
 import { lineOf } from "../mdx/elements";
 import { writtenSceneSchema } from "../schema/scene";
 import { SceneError, sceneField, SceneFieldError } from "../issues/scene-error";
-import { checkStep, optionNamed, type Chosen, type SceneSource } from "./script";
+import { checkStep, optionNamed, type SceneChoices, type SceneSource } from "./script";
 
 export function parseScene(yaml: Code, file = ""): ParsedYaml<z.output<typeof writtenSceneSchema>> {
   const place = { file, firstLine: lineOf(yaml) + 1 };
@@ -14,7 +14,7 @@ export function parseScene(yaml: Code, file = ""): ParsedYaml<z.output<typeof wr
 }
 
 /** @throws SceneError */
-export function writtenScene(yaml: Code): SceneSource {
+export function readWrittenScene(yaml: Code): SceneSource {
   const parsed = parseScene(yaml);
   if (!parsed.value) {
     const errors = parsed.issues.filter(({ level }) => level === "error");
@@ -23,7 +23,7 @@ export function writtenScene(yaml: Code): SceneSource {
     throw new SceneError(`<Scene>: ${error?.message}`, error?.line ?? lineOf(yaml));
   }
   const { steps, ...setting } = parsed.value;
-  const isShown = (index: number, chosen: Chosen) =>
+  const isShown = (index: number, chosen: SceneChoices) =>
     Object.entries(steps[index]!.when).every(([name, option]) => {
       try {
         return chosen[name] === optionNamed(setting, name, String(option));

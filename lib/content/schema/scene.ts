@@ -101,5 +101,5 @@ export const writtenSceneSchema = settingSchema.extend({
   steps: z.array(stepSchema.extend({ when: z.record(z.string(), optionValue).default({}) })),
 });
 
-export type Setting = z.output<typeof settingSchema>;
-export type Step = z.output<typeof stepSchema>;
+export type SceneSetting = z.output<typeof settingSchema>;
+export type SceneStep = z.output<typeof stepSchema>;

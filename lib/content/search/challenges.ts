@@ -8,7 +8,7 @@ import { labsOf, missionsOf, readyLessons } from "../course/course";
 import type { Course } from "../model/types";
 
 /** "Break it", the practice exam and open problems. Their names in either language find them. */
-export async function challengeDocuments(
+export async function listChallengeDocuments(
   files: ContentFiles,
   course: Course,
   locale: Locale,

@@ -7,9 +7,9 @@ import { findTextFiles } from "../course/languages";
 import { readMdxText } from "../document/lesson-document";
 import type { Project } from "../read/project";
 import type { Course, CourseLab, CourseLesson, GlossaryEntry } from "../model/types";
-import { challengeDocuments } from "./challenges";
-import { bareTerm, explainedGlossary } from "./explanations";
-import { missionDocuments } from "./missions";
+import { listChallengeDocuments } from "./challenges";
+import { removeTermNote, buildGlossary } from "./explanations";
+import { listMissionDocuments } from "./missions";
 import { plainSections, sectionsOfLesson } from "./sections";
 import { chineseIn, spellingsFor } from "./spellings";
 
@@ -23,12 +23,12 @@ const weights = {
 };
 
 /** The texts to index in one language. Only public text is included: no hints, solutions, debriefs or tests. */
-export async function searchSource(
+export async function buildSearchSource(
   files: ContentFiles,
   project: Project,
   course: Course,
   locale: Locale,
-  glossary: readonly GlossaryEntry[] = explainedGlossary(project, locale),
+  glossary: readonly GlossaryEntry[] = buildGlossary(project, locale),
 ): Promise<SearchSource> {
   const other = project.languages.find((each) => each !== locale);
   const lessons = readyLessons(course);
@@ -37,8 +37,8 @@ export async function searchSource(
   const documents: SearchDocument[] = [
     ...lessonSections(project, lessons, glossary, locale, other),
     ...(await Promise.all(stages)).flat(),
-    ...missionDocuments(project, lessons, locale, other),
-    ...(await challengeDocuments(files, course, locale)),
+    ...listMissionDocuments(project, lessons, locale, other),
+    ...(await listChallengeDocuments(files, course, locale)),
     ...glossary
       .filter(({ explainedIn }) => explainedIn)
       .map(({ id, term, definition }) => ({
@@ -54,9 +54,9 @@ export async function searchSource(
   const translations = [...terms.values()]
     .flatMap((term) =>
       [
-        bareTerm(term[other ?? locale]),
+        removeTermNote(term[other ?? locale]),
         ...(project.languages.includes("zh") ? aliasOf(term.zh) : []),
-      ].map((from) => [from, bareTerm(term[locale])] as const),
+      ].map((from) => [from, removeTermNote(term[locale])] as const),
     )
     .filter(([from, to]) => from.toLowerCase() !== to.toLowerCase());
   const chinese = chineseIn(JSON.stringify([documents, translations]));

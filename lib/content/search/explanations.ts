@@ -7,7 +7,7 @@ import { sectionsOfLesson, type PlainSection } from "./sections";
 type Term = Glossary["terms"][number];
 
 /** The glossary in one language, with the section that explains each term. */
-export function explainedGlossary(project: Project, locale: Locale): GlossaryEntry[] {
+export function buildGlossary(project: Project, locale: Locale): GlossaryEntry[] {
   const lessons = [...project.lessons].flatMap(([id, { documents }]) => {
     const document = documents[locale];
     return document
@@ -41,7 +41,7 @@ export function explainedGlossary(project: Project, locale: Locale): GlossaryEnt
 }
 
 /** A term without its note in parentheses: "tombstone" for "tombstone (etcd)". */
-export function bareTerm(term: Term["term"][Locale]): string {
+export function removeTermNote(term: Term["term"][Locale]): string {
   return term.replace(/\s*[(（].*/, "");
 }
 
@@ -49,7 +49,7 @@ function mostMentions<Lesson extends { sections: readonly PlainSection[] }>(
   lessons: readonly Lesson[],
   term: string,
 ): Lesson | undefined {
-  const word = bareTerm(term).toLowerCase();
+  const word = removeTermNote(term).toLowerCase();
   const mentions = ({ sections }: Lesson) =>
     sections.reduce((sum, { text }) => sum + text.toLowerCase().split(word).length - 1, 0);
   const counts = lessons.map(mentions);

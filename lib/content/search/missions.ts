@@ -19,7 +19,7 @@ function plainText(markup: Markup): string {
 }
 
 /** Missions are found by their symptoms: the title, the summary and the story. Their lesson, hints and debrief would give the cause away. */
-export function missionDocuments(
+export function listMissionDocuments(
   project: Project,
   lessons: readonly CourseLesson[],
   locale: Locale,

@@ -1,6 +1,6 @@
 import type { Code, Nodes, Root } from "mdast";
 import { removeChineseWraps } from "@/lib/i18n/line-wraps";
-import { oncePer } from "../files/reuse";
+import { memoizePerObject } from "../files/reuse";
 import { plainFormula } from "../formulas/plain-text";
 import { isFormula } from "../formulas/syntax";
 import { isMermaid } from "../mermaid/block";
@@ -77,7 +77,7 @@ export function plainSections(tree: Root, depth = 6): PlainSection[] {
 }
 
 /** The glossary and the index both need a lesson's sections. */
-export const sectionsOfLesson = oncePer((tree: Root) => plainSections(tree));
+export const sectionsOfLesson = memoizePerObject((tree: Root) => plainSections(tree));
 
 function isTranscript(node: Nodes): node is Code & { lang: "console" } {
   return node.type === "code" && node.lang === "console";

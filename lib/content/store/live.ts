@@ -4,14 +4,14 @@ import { reuse } from "../files/reuse";
 import { reusingFiles } from "../files/reusing-files";
 import type { SavedResults } from "../files/saved-results";
 import { watchedContent, type WatchedContent } from "../files/watch";
-import { searchSource } from "../search/documents";
-import { explainedGlossary } from "../search/explanations";
+import { buildSearchSource } from "../search/documents";
+import { buildGlossary } from "../search/explanations";
 import { readGenerators, type Generators } from "../generators/read";
 import { readLabTexts } from "../read/lab-texts";
 import { assembleLesson } from "../read/lesson";
 import { publicFilesOf } from "../read/lesson-folder";
 import { listMissions } from "../read/missions";
-import { projectCourse, projectExamQuestions, readProject, type Project } from "../read/project";
+import { buildCourse, listExamQuestions, readProject, type Project } from "../read/project";
 import type { ContentIssue } from "../issues/issue";
 import { findFurtherIssues } from "../assemble/further-issues";
 import { proofread } from "../assemble/proofread";
@@ -46,7 +46,7 @@ export function openLive(files: ContentFiles): ContentStore {
   return {
     async course(locale) {
       await publishImages(files, Object.values((await project()).images));
-      return derived(`course ${locale}`, (files, current) => projectCourse(files, current, locale));
+      return derived(`course ${locale}`, (files, current) => buildCourse(files, current, locale));
     },
     async lesson(id, locale) {
       const current = await project();
@@ -75,14 +75,14 @@ export function openLive(files: ContentFiles): ContentStore {
     generators: async () => (await generators()).map(({ entry }) => entry),
     generatorScript: async (id) =>
       (await generators()).find(({ entry }) => entry.id === id)?.script ?? null,
-    examQuestions: async () => projectExamQuestions(await project()),
+    examQuestions: async () => listExamQuestions(await project()),
     glossary: (locale) =>
-      derived(`glossary ${locale}`, (_files, current) => explainedGlossary(current, locale)),
+      derived(`glossary ${locale}`, (_files, current) => buildGlossary(current, locale)),
     searchFolder: (locale) => Promise.resolve(`/api/dev/search/${locale}/`),
     async searchFile(locale, name) {
       const index = await derived(`search ${locale}`, async (files, current) => {
-        const course = await projectCourse(files, current, locale);
-        return searchFiles(await searchSource(files, current, course, locale));
+        const course = await buildCourse(files, current, locale);
+        return searchFiles(await buildSearchSource(files, current, course, locale));
       });
       return new Map(Object.entries(index)).get(name);
     },

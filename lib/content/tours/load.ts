@@ -10,8 +10,8 @@ import type {
 } from "@/lib/contract/tour";
 import { parsed } from "../scenes/lab-scene";
 import { framesOf, scriptOf } from "../scenes/script";
-import { settingSchema, stepSchema, type Step } from "../schema/scene";
-import { recordedTour } from "./recorded";
+import { settingSchema, stepSchema, type SceneStep } from "../schema/scene";
+import { loadRecordedTour } from "./recorded";
 
 export interface FinishedTour {
   readonly script: TourScript<Text>;
@@ -24,7 +24,7 @@ export interface FinishedTour {
 }
 
 export async function loadTour(name: string): Promise<FinishedTour> {
-  return finishTour(await recordedTour(name));
+  return finishTour(await loadRecordedTour(name));
 }
 
 /** @throws if the run is not a valid scene, or a broken run does not stop at the step that it breaks */
@@ -62,7 +62,7 @@ function checkFailure({ id, failure }: TourStep): void {
   throw new Error(`the run that breaks the step "${id}" ${outcome} instead`);
 }
 
-function stepOf({ say, places, send, time }: TourMoment, id: string): Step {
+function stepOf({ say, places, send, time }: TourMoment, id: string): SceneStep {
   return parsed(stepSchema, { say, places, send, time }, `step "${id}": `);
 }
 

@@ -2,7 +2,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { recordedTour } from "./recorded";
+import { loadRecordedTour } from "./recorded";
 
 let home: string;
 const root = () => path.join(home, "platform");
@@ -32,8 +32,11 @@ beforeEach(() => {
 afterEach(() => rmSync(home, { recursive: true }));
 
 it("runs a tour once, for callers at the same time and later ones", async () => {
-  const together = await Promise.all([recordedTour("job", root()), recordedTour("job", root())]);
-  const later = await recordedTour("job", root());
+  const together = await Promise.all([
+    loadRecordedTour("job", root()),
+    loadRecordedTour("job", root()),
+  ]);
+  const later = await loadRecordedTour("job", root());
   expect([...together, later]).toEqual(Array(3).fill({ steps: [{ id: "first" }] }));
   expect(runs()).toBe(1);
 });
@@ -43,26 +46,26 @@ it.each([
   ["the terminal", "build/cluster/worker.js", "second"],
   ["a file of the tour", "cluster/tours/job/steps.ts", ""],
 ])("runs it again after a change to %s", async (_, file, text) => {
-  await recordedTour("job", root());
+  await loadRecordedTour("job", root());
   write(file, text);
-  await recordedTour("job", root());
+  await loadRecordedTour("job", root());
   expect(runs()).toBe(2);
 });
 
 it("does not run it in a course's copy of the build, which may have more bugs and has no tests", async () => {
   write("cluster/tours/job.test.ts", "");
-  await recordedTour("job", root());
+  await loadRecordedTour("job", root());
   rmSync(path.join(root(), "cluster/tours/job.test.ts"));
   writeKit({ table: "first", bugs: { "queue/lost": [] }, version: "other" });
   cpSync(root(), path.join(home, "course"), { recursive: true });
-  expect(await recordedTour("job", path.join(home, "course"))).toEqual({
+  expect(await loadRecordedTour("job", path.join(home, "course"))).toEqual({
     steps: [{ id: "first" }],
   });
   expect(runs()).toBe(1);
 });
 
 it("says which file is missing", async () => {
-  await expect(recordedTour("jbo", root())).rejects.toThrow("no file cluster/tours/jbo.ts");
+  await expect(loadRecordedTour("jbo", root())).rejects.toThrow("no file cluster/tours/jbo.ts");
   rmSync(path.join(root(), "build"), { recursive: true });
-  await expect(recordedTour("job", root())).rejects.toThrow("the cluster is not built");
+  await expect(loadRecordedTour("job", root())).rejects.toThrow("the cluster is not built");
 });

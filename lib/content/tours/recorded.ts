@@ -23,7 +23,10 @@ interface Cached {
 /** Both languages of a lesson ask at once, and share one run. */
 const underWay = new Map<string, Promise<RecordedTour>>();
 
-export function recordedTour(name: string, root: string = projectRoot()): Promise<RecordedTour> {
+export function loadRecordedTour(
+  name: string,
+  root: string = projectRoot(),
+): Promise<RecordedTour> {
   const key = `${root} ${name}`;
   const result = underWay.get(key) ?? cachedOrRun(name, root).finally(() => underWay.delete(key));
   underWay.set(key, result);

@@ -5,7 +5,7 @@ import { allStages } from "@/lib/contract/open-problem";
 import { stageName } from "@/lib/contract/stages";
 import type { Text } from "@/lib/contract/text";
 import { decodeText } from "@/lib/content/files/decode";
-import { unwrittenLines } from "@/lib/content/check/placeholders";
+import { findPlaceholderLines } from "@/lib/content/check/placeholders";
 import { readmeNames, textFileNames } from "@/lib/content/files/text-file";
 import { locales, type Languages, type Locale } from "@/lib/i18n/locales";
 import { advice, finding, houseRule, type Finding } from "../../shared/checks/finding";
@@ -181,7 +181,7 @@ function unwritten(folder: string): string[] {
     .filter((file) => /\.(ts|mdx|patch)$|\b(en|zh)\.md$/.test(file))
     .sort();
   return files.flatMap((file) =>
-    unwrittenLines(decodeText(readFileSync(path.join(folder, file)))).map(
+    findPlaceholderLines(decodeText(readFileSync(path.join(folder, file)))).map(
       (line) => `${file}:${line}`,
     ),
   );

@@ -1,7 +1,7 @@
 import { parseAllDocuments } from "yaml";
 import type * as z from "zod";
 import type { Event, Pod } from "@/labs/api";
-import { decodeText, plainSpaces } from "@/lib/content/files/decode";
+import { decodeText, normalizeSpaces } from "@/lib/content/files/decode";
 import type { Text } from "@/lib/contract/text";
 import { eventSchema, podSchema } from "./schema";
 import { words } from "./messages";
@@ -24,7 +24,7 @@ export class Input {
   readonly skippedKinds = new Set<string>();
 
   read(file: string, bytes: Uint8Array): void {
-    const documents = parse(file, plainSpaces(decodeText(bytes))).filter(
+    const documents = parse(file, normalizeSpaces(decodeText(bytes))).filter(
       (one) => one !== undefined,
     );
     if (documents.length === 0) throw new InputError(words.empty(file));

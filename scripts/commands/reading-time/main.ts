@@ -4,7 +4,7 @@ import { projectRoot } from "@/lib/content/files/root";
 import { readCourseList } from "@/lib/content/course/course-list";
 import { readLanguages } from "@/lib/content/course/languages";
 import { readLessonText } from "@/lib/content/document/lesson-document";
-import { mainPathOf } from "@/lib/content/document/reading-time";
+import { measureMainPath } from "@/lib/content/document/reading-time";
 import { textFileNames } from "@/lib/content/files/text-file";
 import { formatIssues } from "@/lib/content/issues/issue";
 
@@ -39,7 +39,7 @@ export default async function main(named: readonly string[]): Promise<void> {
         process.exitCode = 1;
         continue;
       }
-      const main = mainPathOf(parsed.text.tree);
+      const main = measureMainPath(parsed.text.tree);
       const stated = parsed.document?.frontMatter.minutes;
       const sizes = [
         `${main.minutes} min${stated ? ` (the page shows ${stated}, from the front matter)` : ""}`,

@@ -1,7 +1,7 @@
 import { localeOfText } from "@/lib/content/files/text-file";
 import { diskFiles } from "@/lib/content/files/files";
 import { projectPath, projectRoot } from "@/lib/content/files/root";
-import { labScene, sceneNames } from "@/lib/content/scenes/lab-scene";
+import { loadLabScene, sceneNames } from "@/lib/content/scenes/lab-scene";
 import { scriptOf } from "@/lib/content/scenes/script";
 import { messageOf } from "@/lib/contract/message-of";
 import { scriptIn } from "@/lib/contract/scene-script";
@@ -31,7 +31,7 @@ export default async function main(
 }
 
 async function addLabScene(name: string): Promise<void> {
-  const scene = await labScene(name);
+  const scene = await loadLabScene(name);
   add(name, JSON.stringify(await scriptOf(scene)));
   for (const [choices, outcome] of scene.outcomes)
     if (outcome !== undefined)

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { figureNames } from "@/lib/content/read/figures";
+import { readFigureNames } from "@/lib/content/read/figures";
 import { memoryFiles } from "@/lib/content/files/files";
 import { parseManifest } from "@/lib/content/course/manifest";
 import { combine } from "./combine";
@@ -56,7 +56,7 @@ it("adds the course's figures to the platform's", async () => {
     "labs/views.ts",
     'export const views = {\n  ledger: { figure: () => import("./x") },\n};\n',
   );
-  const names = await figureNames(memoryFiles(Object.fromEntries(site)));
+  const names = await readFigureNames(memoryFiles(Object.fromEntries(site)));
   expect([...names]).toEqual(expect.arrayContaining(["ledger", "workqueue"]));
 });
 

@@ -1,5 +1,5 @@
 import { stringify } from "yaml";
-import { unlessSame } from "@/lib/content/files/reuse";
+import { memoizeLast } from "@/lib/content/files/reuse";
 import { combinedFile, type Combined } from "@/lib/content/course/combined";
 import { figuresFile } from "@/lib/content/read/figures";
 import { glossaryFile } from "@/lib/content/schema/glossary";
@@ -20,7 +20,7 @@ const viewList = /(export const views\b[^=]*= \{)([^]*?)\};\r?$/m;
 /** Both sides may have these lists. Other files of the course may only replace built-in texts. */
 const lists = [manifestFile, glossaryFile, figuresFile, roomFile];
 /** The preview combines the course after every edit, and writing YAML is slow. */
-const yamlOfJson = unlessSame((json) => stringify(JSON.parse(json)));
+const yamlOfJson = memoizeLast((json) => stringify(JSON.parse(json)));
 
 /**
  * The platform's files with an instructor's course among them.

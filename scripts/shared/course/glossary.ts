@@ -1,7 +1,7 @@
 import { isSeq, stringify } from "yaml";
 import { formatIssue, hasErrors } from "@/lib/content/issues/issue";
-import { plainSpaces } from "@/lib/content/files/decode";
-import { unlessSame } from "@/lib/content/files/reuse";
+import { normalizeSpaces } from "@/lib/content/files/decode";
+import { memoizeLast } from "@/lib/content/files/reuse";
 import { parseYaml } from "@/lib/content/files/yaml";
 import { parseGlossary } from "@/lib/content/read/glossary";
 import { glossaryFile, type Glossary, glossarySchema } from "@/lib/content/schema/glossary";
@@ -12,8 +12,8 @@ const termsIn = (text: string) =>
   (parseYaml(glossarySchema, text, { file: glossaryFile }).written as Glossary | null)?.terms ?? [];
 
 /** The preview combines the glossaries after every edit, and reading and writing YAML is slow. */
-const builtInTermsIn = unlessSame(termsIn);
-const yamlOfJson = unlessSame((json) => stringify(JSON.parse(json)));
+const builtInTermsIn = memoizeLast(termsIn);
+const yamlOfJson = memoizeLast((json) => stringify(JSON.parse(json)));
 const yamlOf = (value: object) => yamlOfJson(JSON.stringify(value));
 
 /**
@@ -33,7 +33,7 @@ export function combineGlossaries(
       explainedIn && hasSection(explainedIn) ? { ...term, explainedIn } : term,
     );
   if (own === undefined) return yamlOf({ terms: added });
-  const text = plainSpaces(own);
+  const text = normalizeSpaces(own);
   const list = editableYaml(text).get("terms");
   if (!isSeq(list) || list.flow || !list.range || !parsed?.ids.size) {
     if (parsed && hasErrors(parsed.issues))

@@ -1,14 +1,14 @@
 import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
 import { decodeText } from "@/lib/content/files/decode";
-import { oncePer } from "@/lib/content/files/reuse";
+import { memoizePerObject } from "@/lib/content/files/reuse";
 import { readBytes, readText, writeWhole } from "@/lib/files";
 import { sourceFiles } from "../../build-tools/project-files";
 
 /** The content of a folder, by paths with forward slashes. */
 export type Tree = Map<string, Buffer>;
 
-const textOf = oncePer((bytes: Buffer) => decodeText(bytes));
+const textOf = memoizePerObject((bytes: Buffer) => decodeText(bytes));
 
 /** A file's text, which is empty if the tree has no such file. */
 export const textIn = (tree: Tree, file: string): string => textOf(tree.get(file) ?? Buffer.of());

@@ -4,7 +4,7 @@ import { memoryFiles } from "@/lib/content/files/files";
 import { readCourseList } from "@/lib/content/course/course-list";
 import { readLabTexts } from "@/lib/content/read/lab-texts";
 import { parseManifest } from "@/lib/content/course/manifest";
-import { explainedGlossary } from "@/lib/content/search/explanations";
+import { buildGlossary } from "@/lib/content/search/explanations";
 import { combine } from "./combine";
 import { readTree, textIn, type Tree } from "./mirror";
 import { platform, readSite, treeOf } from "./testing";
@@ -58,7 +58,7 @@ ${ownModule}      - { id: durability, labs: [bank-account, mvcc-store], assumes:
 
     const linked = [
       ...JSON.stringify(project.missions).matchAll(/"href":"lesson:([a-z-]+)/g),
-      ...JSON.stringify(explainedGlossary(project, "en")).matchAll(/\/learn\/([a-z-]+)/g),
+      ...JSON.stringify(buildGlossary(project, "en")).matchAll(/\/learn\/([a-z-]+)/g),
     ];
     expect(new Set(linked.map(([, id]) => id)).size).toBeGreaterThan(3);
     expect(linked.map(([, id = ""]) => id).filter((id) => !project.lessons.has(id))).toEqual([]);

@@ -5,7 +5,7 @@ import {
   builtInModules as builtInIds,
 } from "@/lib/content/schema/built-in";
 import { decodeText } from "@/lib/content/files/decode";
-import { oncePer } from "@/lib/content/files/reuse";
+import { memoizePerObject } from "@/lib/content/files/reuse";
 import { parseYaml } from "@/lib/content/files/yaml";
 import type { Combined } from "@/lib/content/course/combined";
 import { manifestFile, parseManifest } from "@/lib/content/course/manifest";
@@ -61,7 +61,7 @@ export interface Remix extends Pick<Combined, "lessonLines" | "trackLines"> {
   readonly lessons: readonly UsedLesson[];
 }
 
-const parse = oncePer((bytes: Buffer) =>
+const parse = memoizePerObject((bytes: Buffer) =>
   parseYaml(courseSchema, decodeText(bytes), { file: manifestFile }),
 );
 const parsedIn = (tree: Tree) => parse(tree.get(manifestFile) ?? Buffer.of());

@@ -3,7 +3,7 @@ import { builtInLabs } from "@/lib/content/schema/built-in";
 import { formatIssue } from "@/lib/content/issues/issue";
 import { checkTracks } from "@/lib/content/check/tracks";
 import { memoryFiles } from "@/lib/content/files/files";
-import { projectCourse, readProject } from "@/lib/content/read/project";
+import { buildCourse, readProject } from "@/lib/content/read/project";
 import { readTree, type Tree } from "./mirror";
 
 const labParts = ["lab.ts", "instructions", "hints", "mutants"];
@@ -24,7 +24,7 @@ export function treeOf(files: Readonly<Record<string, string>>, base: Tree = new
 export async function readSite(site: Tree) {
   const files = memoryFiles(Object.fromEntries(site));
   const project = await readProject(files);
-  const course = await projectCourse(files, project, "en");
+  const course = await buildCourse(files, project, "en");
   const tracks = project.manifest.tracks.map((track) => ({
     ...track,
     steps: track.steps.filter((step) => !step.lab && !step["break-it"]),

@@ -4,7 +4,7 @@ import type { Root, RootContent } from "mdast";
 import { toString } from "mdast-util-to-string";
 import { splitHints } from "@/lib/content/read/lab-texts";
 import { parseMdxText } from "@/lib/content/document/lesson-document";
-import { mainPathOf } from "@/lib/content/document/reading-time";
+import { measureMainPath } from "@/lib/content/document/reading-time";
 import type { LabManifest } from "@/lib/contract/lab";
 import { allStages } from "@/lib/contract/open-problem";
 import { stageName } from "@/lib/contract/stages";
@@ -73,5 +73,5 @@ function readingMinutes(lab: SizedLab, folder: string, locale: Locale): number[]
     sections[current]!.push(node);
   }
   const trees = sections.map((children): Root => ({ type: "root", children }));
-  return trees.map((tree) => mainPathOf(tree).readingMinutes);
+  return trees.map((tree) => measureMainPath(tree).readingMinutes);
 }

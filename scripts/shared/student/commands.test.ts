@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { beforeEach, expect, it, vi } from "vitest";
 import { memoryFiles } from "@/lib/content/files/files";
-import { labKit, type LabKit } from "@/lib/content/read/lab-kit";
+import { readLabKit, type LabKit } from "@/lib/content/read/lab-kit";
 import type { LabManifest } from "@/lib/contract/lab";
 import { goalsFile } from "@/lib/student-folder/lab-files";
 import { submit } from "./commands";
@@ -37,7 +37,7 @@ function createKit(testFile: string): Promise<LabKit> {
       declarations: { "sum.adds": { path: testFile, line: 2 } },
     }),
   });
-  return labKit(files, manifest, "en");
+  return readLabKit(files, manifest, "en");
 }
 
 const kit = await createKit("sum.test.ts");

@@ -3,7 +3,7 @@ import path from "node:path";
 import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
 import { diskFiles } from "@/lib/content/files/files";
-import { labKit, type LabKit } from "@/lib/content/read/lab-kit";
+import { readLabKit, type LabKit } from "@/lib/content/read/lab-kit";
 import { readLanguages } from "@/lib/content/course/languages";
 import type { EvidenceByLab } from "@/lib/contract/evidence";
 import type { LabManifest } from "@/lib/contract/lab";
@@ -56,7 +56,7 @@ export async function get(terminal: Terminal, lab: string, folder: string): Prom
   const files = diskFiles(root);
   const kit = account
     ? await ask<LabKit>(account, `/api/labs/${id}?lang=${lang}`)
-    : await labKit(files, await localLab(lab), localeAmong(await readLanguages(files), lang));
+    : await readLabKit(files, await localLab(lab), localeAmong(await readLanguages(files), lang));
   const saved = account && (await ask<{ draft: DraftText | null }>(account, `/api/drafts/${id}`));
   const kept = writeLab(
     folder,

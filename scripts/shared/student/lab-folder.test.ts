@@ -3,13 +3,13 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { beforeEach, expect, it } from "vitest";
 import { diskFiles } from "@/lib/content/files/files";
-import { labKit } from "@/lib/content/read/lab-kit";
+import { readLabKit } from "@/lib/content/read/lab-kit";
 import type { LabManifest } from "@/lib/contract/lab";
 import { ensureLabsBuilt, builtApiTypes, readManifest, root } from "../built-labs";
 import { codeIn, labIn, writeLab } from "./lab-folder";
 
 await Promise.all([ensureLabsBuilt(), builtApiTypes()]);
-const kit = await labKit(diskFiles(root), readManifest("workqueue") as LabManifest, "zh");
+const kit = await readLabKit(diskFiles(root), readManifest("workqueue") as LabManifest, "zh");
 const changed = (change: Partial<LabManifest>) => ({
   ...kit,
   manifest: { ...kit.manifest, ...change },

@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, afterEach, beforeEach, expect, it, vi } from "vitest";
 import { diskFiles } from "@/lib/content/files/files";
-import { labKit } from "@/lib/content/read/lab-kit";
+import { readLabKit } from "@/lib/content/read/lab-kit";
 import type { LabManifest } from "@/lib/contract/lab";
 import { buildCluster, ensureLabsBuilt, builtApiTypes, readManifest, root } from "../built-labs";
 import { labSources } from "@/lib/lab-folder/sources";
@@ -32,7 +32,7 @@ for (const id of ids) {
     { id: `${id}-1`, verdict: "passed" },
   ];
   for (const lang of ["en", "zh"] as const)
-    answers.set(`/api/labs/${id}?lang=${lang}`, await labKit(diskFiles(root), lab, lang));
+    answers.set(`/api/labs/${id}?lang=${lang}`, await readLabKit(diskFiles(root), lab, lang));
   answers.set(`/api/submissions?lab=${id}`, { submissions });
   answers.set(`/api/submissions/${id}-1`, { submission: { files: { "queue.ts": "// first" } } });
   answers.set(`/api/submissions/${id}-2`, { submission: { files, report: { tests: lab.tests } } });

@@ -6,7 +6,7 @@ import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, expect, it, onTestFinished } from "vitest";
 import { diskFiles } from "@/lib/content/files/files";
-import { labKit } from "@/lib/content/read/lab-kit";
+import { readLabKit } from "@/lib/content/read/lab-kit";
 import type { LabManifest } from "@/lib/contract/lab";
 import { listPassingStages } from "@/lib/contract/report-stages";
 import { writeWhole } from "@/lib/files";
@@ -21,7 +21,7 @@ import { selectTests } from "./selection";
 
 await Promise.all([ensureLabsBuilt(), builtApiTypes()]);
 const lab = readManifest("workqueue") as LabManifest;
-const kit = await labKit(diskFiles(root), lab, "en");
+const kit = await readLabKit(diskFiles(root), lab, "en");
 const { solution } = labSources(path.join(root, "labs", lab.id), lab);
 const folder = mkdtempSync(path.join(tmpdir(), "reconcile lab "));
 afterAll(() => rmSync(folder, { recursive: true }));

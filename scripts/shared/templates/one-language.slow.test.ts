@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { checkContent } from "@/lib/content/assemble/check-content";
 import { formatIssue } from "@/lib/content/issues/issue";
 import { diskFiles } from "@/lib/content/files/files";
-import { labKit } from "@/lib/content/read/lab-kit";
+import { readLabKit } from "@/lib/content/read/lab-kit";
 import type { LabManifest } from "@/lib/contract/lab";
 import { loadQuickJs } from "@/lib/grader/engine/quickjs";
 import { commentTexts } from "@/lib/grader/publish/comments";
@@ -97,5 +97,5 @@ it("builds, checks and grades a lab whose texts are plain strings", async () => 
     ...course,
     read: async (file: string) => (file.endsWith(".d.ts") ? "" : course.read(file)),
   };
-  expect((await labKit(withTypes, manifest, "en")).instructions).toContain("## 阶段 1 ·");
+  expect((await readLabKit(withTypes, manifest, "en")).instructions).toContain("## 阶段 1 ·");
 });

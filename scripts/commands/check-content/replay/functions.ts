@@ -1,7 +1,7 @@
 import path from "node:path";
 import { Worker } from "node:worker_threads";
 import { errorAt, type ContentIssue } from "@/lib/content/issues/issue";
-import { disproof } from "@/lib/content/check/prediction-result";
+import { explainWrongAnswer } from "@/lib/content/check/prediction-result";
 import { bundleModule } from "@/lib/content/files/load-module";
 import { lineOf } from "@/lib/content/mdx/elements";
 import { predictionsFile, type Prediction } from "@/lib/content/document/predictions";
@@ -46,7 +46,7 @@ export class FunctionProofs {
       const message = `${run}() returns something else. Correct the function or this block:\n${output}`;
       issues.push(errorAt("output-differs", file, lineOf(result), message));
     }
-    const problem = disproof(claim, output);
+    const problem = explainWrongAnswer(claim, output);
     if (problem)
       issues.push(errorAt("prediction-unproven", file, line, `<Predict> "${id}": ${problem}`));
     before.remember(key, issues.length === 0 ? 1 : undefined);

@@ -1,5 +1,5 @@
 import { errorAt, type ContentIssue } from "@/lib/content/issues/issue";
-import { disproof } from "@/lib/content/check/prediction-result";
+import { explainWrongAnswer } from "@/lib/content/check/prediction-result";
 import type { ReplayedCommand } from "@/lib/content/document/replayed-commands";
 import { matchesOutput } from "./output";
 
@@ -51,7 +51,7 @@ export async function replay(
       }
       actual = error.output;
     }
-    const problem = proves && disproof(proves, actual);
+    const problem = proves && explainWrongAnswer(proves, actual);
     if (problem)
       issues.push(
         errorAt("prediction-unproven", file, step.line, `<Predict> "${proves.id}": ${problem}`),

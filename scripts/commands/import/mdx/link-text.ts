@@ -13,7 +13,7 @@ import {
   type JsxElement,
 } from "@/lib/content/mdx/elements";
 import { componentDocs, type ComponentName } from "@/lib/content/schema/components";
-import { shortened } from "@/lib/content/issues/shorten";
+import { shortenText } from "@/lib/content/issues/shorten";
 import { applyEdits, lineAt, removal, spanOf, type Edit, type Span } from "./edits";
 import {
   Linking,
@@ -87,7 +87,7 @@ function withoutRemainingCode(linked: LinkedText): LinkedText {
   const lines = linked.body.split("\n");
   const { start = { line: 1 }, end = { line: lines.length } } = node.position ?? {};
   const removed = lines.splice(start.line - 1, end.line - start.line + 1 || lines.length);
-  const problem = { ...noConsent, detail: shortened(removed.join(" ").trim()), line: start.line };
+  const problem = { ...noConsent, detail: shortenText(removed.join(" ").trim()), line: start.line };
   const body = removed.length > 0 ? lines.join("\n") : "";
   return withoutRemainingCode({ ...linked, body, problems: [...linked.problems, problem] });
 }
@@ -219,7 +219,7 @@ class TextLinking {
       const written = this.#source.slice(start, end);
       const problem = problems[at];
       if (problem && mayHide(attribute, written))
-        return { kind: problem.kind, detail: shortened(written.replace(/\s+/g, " ")) };
+        return { kind: problem.kind, detail: shortenText(written.replace(/\s+/g, " ")) };
     }
     const losesStyle = !this.#loader.keepsCode && this.#isHiddenByStyle(node);
     return losesStyle ? { ...noConsent, detail: "<style>" } : undefined;
@@ -281,7 +281,7 @@ class TextLinking {
   }
 
   #report({ start }: Span, written: string, { kind, detail }: Problem): void {
-    const subject = shortened(written.split("\n")[0]!);
+    const subject = shortenText(written.split("\n")[0]!);
     const line = lineAt(this.#source, start);
     this.#problems.push({ kind, line, detail: detail ? `${subject} ← ${detail}` : subject });
   }

@@ -1,7 +1,7 @@
 /** Finds the elements that readers would see only because the import removes what hides them. */
 import type { Root } from "mdast";
 import { visit } from "unist-util-visit";
-import { hides, meaningOf } from "@/lib/content/markdown/containers";
+import { hidesContent, meaningOf } from "@/lib/content/markdown/containers";
 import { createConcealmentTest } from "@/lib/content/html/concealment";
 import { isElement, propertyOf, type JsxElement } from "@/lib/content/mdx/elements";
 import { expressionOf, literalOf, type Expression } from "@/lib/content/mdx/literals";
@@ -23,7 +23,7 @@ export function mayHide(attribute: Attribute, written: string): boolean {
   if (attribute.name === "style" && expression) return mayStyleHide(expression);
   if (!expression || !/^class(?:Name)?$/.test(attribute.name)) return false;
   const words = listWords(written);
-  return words.some((word) => /^(?:hide|invisible)$/.test(word)) || hides(meaningOf(words));
+  return words.some((word) => /^(?:hide|invisible)$/.test(word)) || hidesContent(meaningOf(words));
 }
 
 function mayStyleHide(style: Expression): boolean {

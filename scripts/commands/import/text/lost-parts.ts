@@ -1,5 +1,5 @@
 /** Finds the styles, embeds and options that a lesson's text and components still name, but that don't work in a course. */
-import { hides, isCallout, meaningOf } from "@/lib/content/markdown/containers";
+import { hidesContent, isCallout, meaningOf } from "@/lib/content/markdown/containers";
 import type { Unconverted } from "../findings";
 import { lineAt } from "../mdx/edits";
 import type { Module } from "../mdx/linking";
@@ -65,7 +65,7 @@ const styleAttribute = /(?<=<(?!img|iframe|video)[a-z]\w*\s(?:[^<>]*\s)?)style=[
 function findLostStyles({ file, format, text }: Source, styles: string): Unconverted[] {
   const hasEffect = (name: string) => {
     const meaning = meaningOf([name]);
-    if (format === "md") return hides(meaning) || isCallout(meaning);
+    if (format === "md") return hidesContent(meaning) || isCallout(meaning);
     return name.startsWith("language-") || styles.replaceAll("\\", "").includes(`.${name}`);
   };
   const lost = [...text.matchAll(classAttribute)]

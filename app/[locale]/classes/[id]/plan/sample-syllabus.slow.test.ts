@@ -9,7 +9,7 @@ import { missionsOf, readyLessons } from "@/lib/content";
 import { diskFiles } from "@/lib/content/files/files";
 import { projectPath, projectRoot } from "@/lib/content/files/root";
 import { listMissions } from "@/lib/content/read/missions";
-import { projectCourse, readProject } from "@/lib/content/read/project";
+import { buildCourse, readProject } from "@/lib/content/read/project";
 import { labsWithBreakIt } from "@/lib/site/break-it";
 import { onSqlite } from "@/tests/helpers/databases";
 import { assignableItems } from "./choices";
@@ -21,7 +21,7 @@ import { termOf } from "./testing";
 
 const files = diskFiles(projectRoot());
 const project = await readProject(files);
-const course = await projectCourse(files, project, "en");
+const course = await buildCourse(files, project, "en");
 const manifests = await labsWithBreakIt();
 const text = (en: string) => ({ en, zh: en });
 const catalog = createCatalog(
