@@ -1,4 +1,4 @@
-/** The content of the course. Asked for a language that the course lacks, these functions answer in its own. */
+/** Pages get the course's content here. If the course lacks a language, these functions use its first one. */
 import { cache } from "react";
 import { processState } from "@/lib/config/process-state";
 import type { MissionListing } from "@/lib/contract/mission";
@@ -43,7 +43,7 @@ export type * from "./model/types";
 let opened = processState.preview?.store;
 
 /**
- * In production what scripts/build-tools/content.ts wrote, in development the files themselves. The branch is decided while
+ * Opens the built content in production, and the source files in development. The branch is decided while
  * bundling, so that the production server carries no compiler.
  */
 function open(): Promise<ContentStore> {

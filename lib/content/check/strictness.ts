@@ -40,7 +40,7 @@ const strictErrors = new Set<IssueCode>([
   "yaml-syntax",
 ]);
 
-/** The issues at the levels that their files' rules give them. */
+/** Turns the warnings in `strictErrors` into errors, if their files are strict. */
 export function applyStrictRules(
   issues: readonly ContentIssue[],
   isStrict?: IsStrict,

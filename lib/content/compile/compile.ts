@@ -143,7 +143,7 @@ async function pluginsFor(
   };
 }
 
-/** Remark plugin: stands in for the parser. The other plugins change the tree, so they get a copy. */
+/** Remark plugin: replaces the parser with a tree that is already parsed. The other plugins change the tree, so they get a copy. */
 function parsedAs(tree: Root) {
   return function (this: { parser?: unknown }): void {
     this.parser = () => structuredClone(tree);

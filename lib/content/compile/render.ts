@@ -4,7 +4,7 @@ import { isAuthoring } from "../files/authoring";
 import type { CompiledMdx } from "../model/types";
 import { textOf, withBlockKeys } from "./block-keys";
 
-// The components' props differ; the checker has held every use against its schema.
+// Each component has other props. The content check has validated every use against its schema.
 export type MdxComponentMap = Readonly<Record<string, ComponentType<never>>>;
 
 /**

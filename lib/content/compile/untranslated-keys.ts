@@ -1,7 +1,7 @@
 import type { Root } from "mdast";
 import { visit } from "unist-util-visit";
 
-/** Remark plugin: keeps a browser's translator away from the names of keys, as from code. */
+/** Remark plugin: tells a browser not to translate the names of keys in `<kbd>`. */
 export function markKeysUntranslatable() {
   return (tree: Root): void => {
     visit(tree, "mdxJsxTextElement", (node) => {

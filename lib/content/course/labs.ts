@@ -5,7 +5,7 @@ import { reuse } from "../files/reuse";
 import type { CourseManifest } from "../model/types";
 import { findLabIds } from "@/lib/contract/lab-layout";
 
-/** What the lab build wrote of a lab, null when it was not built (or has no such id). */
+/** Reads a lab's built manifest. Returns null if the lab does not exist, or is not built. */
 export function readBuiltLab(files: ContentFiles, id: string): Promise<LabManifest | null> {
   return reuse(files, `lab ${id}`, async (files) => {
     const text = await files.read(`build/labs/${id}/manifest.json`);

@@ -109,7 +109,7 @@ export function byPlace(a: ContentIssue, b: ContentIssue): number {
   return a.file.localeCompare(b.file) || a.line - b.line;
 }
 
-/** Each issue once. A text that is not translated is read for both languages. */
+/** Removes duplicates. They arise because an untranslated text is read for both languages. */
 export function distinctIssues(issues: Iterable<ContentIssue>): ContentIssue[] {
   return [...new Map([...issues].map((issue) => [formatIssue(issue), issue])).values()];
 }
@@ -122,12 +122,12 @@ const unshown = new Set<IssueCode>([
   "component-props",
 ]);
 
-/** With such an issue a text would be an error page; with any other it can be looked at while it is written. */
+/** Whether the issue keeps a text from rendering. With any other issue, the preview still shows the text. */
 export function cannotBeShown({ code }: ContentIssue): boolean {
   return unshown.has(code);
 }
 
-/** One line a terminal can link: `content/a/en.mdx:12 error heading-id …`. */
+/** Formats an issue as one line that a terminal can link: `content/a/en.mdx:12 error heading-id …`. */
 export function formatIssue(issue: ContentIssue): string {
   return `${issue.file}:${issue.line} ${issue.level} ${issue.code} ${issue.message}`;
 }

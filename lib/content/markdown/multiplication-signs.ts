@@ -2,7 +2,7 @@
 import { childrenOf, text, type Item } from "./nodes";
 import type { Reading } from "./reading";
 
-/** Whether a node is emphasis whose two delimiters both stand between operands. */
+/** Whether a node is emphasis whose two delimiters are both between operands. */
 export function isMultiplication({ type, position }: Item, { source, isMdx }: Reading): boolean {
   if (isMdx || (type !== "emphasis" && type !== "strong")) return false;
   const [start = 0, end = 0] = [position?.start.offset, position?.end.offset];

@@ -59,7 +59,7 @@ export function writtenId(node: Nodes): string | undefined {
     : undefined;
 }
 
-/** Remark plugin: moves the id that stands at a heading's end (see tree.ts) into its attributes. */
+/** Remark plugin: moves the id at a heading's end (see tree.ts) into its attributes. */
 export function placeHeadingIds() {
   return (tree: Root): void => {
     visit(tree, "heading", (node) => {

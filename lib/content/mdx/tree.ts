@@ -25,7 +25,7 @@ export function markHeadingIds(body: string): string {
     .join("\n");
 }
 
-/** A single tilde is no mark: in Chinese it stands between numbers (5~10 分钟，20~30 个). */
+/** A single tilde does not strike text out, because Chinese uses it for ranges (5~10 分钟，20~30 个). */
 export const gfmOptions = { singleTilde: false };
 
 /** A new parser, to which more syntax can be added. */

@@ -6,7 +6,7 @@ export interface PublicFile {
   readonly file: string;
   /** The URL path. It changes with the content, so browsers can cache it. */
   readonly address: string;
-  /** Is published in place of the file's own content. */
+  /** If this is set, it is published in place of the file's own content. */
   readonly content?: Uint8Array;
 }
 
@@ -21,5 +21,5 @@ export type TextImages = Readonly<Record<string, TextImage>>;
 /** A text's attachments, by the URL written in the text. */
 export type TextAttachments = Readonly<Record<string, PublicFile>>;
 
-/** By the URL that a text has: the URL that the page uses, or null for a link that is shown as text. */
+/** Maps each URL in a text to the URL that the page uses, or to null if the link is shown as text. */
 export type TextLinks = Readonly<Record<string, string | null>>;

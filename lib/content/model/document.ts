@@ -45,6 +45,6 @@ export interface LessonDocument extends MdxDocument {
   readonly minutes: number;
   /** The line of the front matter's field `source`. */
   readonly sourceLine: number;
-  /** Section id → hash: what a translation of this text stores. */
+  /** The hash of each section, by id. A translation stores these to detect later changes. */
   readonly stamps: Readonly<Record<string, string>>;
 }

@@ -19,7 +19,7 @@ export interface KnownIds {
   readonly isStrict?: IsStrict;
 }
 
-/** A text that differs whenever the ids do. */
+/** Returns a hash of the ids, for the keys of cached results. */
 export function digestKnownIds(known: KnownIds): string {
   const text = JSON.stringify(known, (_key, value: unknown) =>
     value instanceof Set || value instanceof Map ? [...value] : value,

@@ -12,7 +12,7 @@ import type { ContentIssue } from "../issues/issue";
 import type { EndingEntry, StepEntry } from "../schema/track";
 import type { TextBundle } from "@/lib/contract/text-bundle";
 
-/** What pages know of the course, in one language. Plain data: it may be handed to a client component. */
+/** The course in one language. It is plain data, so a page may pass it to a client component. */
 export interface Course {
   /** Absent if the course has no name of its own. */
   readonly name?: string;
@@ -52,12 +52,12 @@ export interface CourseLesson {
   readonly title: string;
   /** Set if the lesson is not translated yet: the language tag of its title and summary. */
   readonly lang?: string;
-  /** For where the title is too long, such as the map. */
+  /** A short title for narrow places, such as the course map. */
   readonly short?: string;
   /** A planned lesson has a title and nothing else: it is shown on the map, and no page leads to it. */
   readonly status: "ready" | "planned";
   readonly summary: string;
-  /** Honest reading minutes; 0 while it is planned. */
+  /** The reading time. It is 0 for a planned lesson. */
   readonly minutes: number;
   /** The number of questions that its quiz asks a new reader. */
   readonly questions: number;
@@ -101,9 +101,9 @@ export interface CourseLab {
   readonly title: string;
   readonly summary: string;
   readonly minutes: number;
-  /** Of a lab with a milestone: the minutes to it, and after it. */
+  /** If the lab has a milestone, these are the minutes before and after it. */
   readonly split?: { readonly first: number; readonly rest: number };
-  /** Of a lab with a milestone: the ids of the stages up to it. */
+  /** If the lab has a milestone, these are the ids of the stages up to it. */
   readonly basics?: readonly string[];
   /** Its optional last stage, which gives a score. */
   readonly openProblem?: { readonly id: string; readonly title: string };
@@ -225,7 +225,7 @@ export interface Lesson extends CompiledMdx {
   readonly translation: TranslationState;
 }
 
-/** How a text stands to the one it was translated from. */
+/** Says which sections of a translation are outdated or missing. */
 export interface TranslationState {
   /** The language that was written first. */
   readonly source: Locale;
@@ -237,7 +237,7 @@ export interface TranslationState {
   readonly missing: readonly Heading[];
 }
 
-/** A page's answer: content, or (in development only) what is wrong with it. */
+/** The result of loading content. Only in development can it be errors without a value. */
 export type Loaded<T> =
   | { readonly ok: true; readonly value: T; readonly issues: readonly ContentIssue[] }
   | { readonly ok: false; readonly issues: readonly ContentIssue[] };
@@ -256,7 +256,7 @@ export interface HintHeading {
   readonly isAdded?: true;
 }
 
-/** The texts that stand beside a lab's editor, in one language. */
+/** A lab's instructions and hints, in one language. */
 export interface LabTexts {
   readonly instructions: CompiledMdx | null;
   readonly hints: readonly (CompiledMdx & HintHeading)[];
@@ -266,7 +266,7 @@ export interface LabTexts {
 
 export type { MissionParts } from "@/lib/contract/mission";
 
-/** What the course's manifest says, in both languages. */
+/** The parsed course.yaml, with its texts in both languages. */
 export interface CourseManifest {
   readonly name?: Text;
   /** These two are files below content/. */

@@ -1,4 +1,4 @@
-/** Takes from a lesson what a review needs to ask its questions elsewhere. */
+/** Extracts a lesson's questions, so that the daily review can ask them outside the lesson. */
 import type { Image, Nodes, Root, RootContent } from "mdast";
 import { storedPredictionId } from "@/lib/contract/prediction";
 import type { Markup } from "@/lib/contract/mission";

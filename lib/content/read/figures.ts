@@ -4,7 +4,7 @@ export const figuresFile = "labs/views.ts";
 /** The first release's list. */
 const legacyFile = "app/figures/index.ts";
 
-/** Names that the figures' registry lists; read as text, because pages may import content and not the other way round. */
+/** Reads the figures' names from the source text of their list, because lib/content may not import labs. */
 export async function readFigureNames(files: ContentFiles): Promise<ReadonlySet<string>> {
   const namesIn = async (file: string, entry: RegExp) =>
     [...((await files.read(file)) ?? "").matchAll(entry)].map((match) => match[1] ?? "");

@@ -137,7 +137,7 @@ export function publicFilesOf(
   ];
 }
 
-/** Compares each translation with its source; adds to the issues. */
+/** Compares each translation with its source, and appends the differences to `issues`. */
 function compareTranslations(
   documents: Partial<Record<Locale, LessonDocument>>,
   issues: ContentIssue[],

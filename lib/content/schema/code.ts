@@ -32,7 +32,7 @@ export const codeAliases = new Map(
   ),
 );
 
-/** A language by any of its names, in any letter case; what is none stays as it is. */
+/** Returns a language's standard name for an alias in any letter case. An unknown name is returned unchanged. */
 export function codeLanguageOf(written: string): string {
   const name = written.toLowerCase();
   return codeAliases.get(name) ?? (isCodeLanguage(name) ? name : written);

@@ -9,7 +9,7 @@ export interface QuoteContext {
   readonly open: Set<string>;
 }
 
-/** Typewriter quotes and apostrophes as a typesetter would set them. Works on one run of text; code must not be in it. */
+/** Replaces straight quotes and apostrophes with curly ones. The text must not contain code. */
 export function curlyQuotes(
   text: string,
   context: QuoteContext = { last: " ", open: new Set() },
@@ -31,7 +31,7 @@ export function curlyQuotes(
   return set;
 }
 
-/** For the short texts of YAML: all but `code` between backticks. */
+/** Curls the quotes of a short text from YAML, except in `code` between backticks. */
 export function curlyQuotesAroundCode(text: string): string {
   const context: QuoteContext = { last: " ", open: new Set() };
   return text

@@ -13,13 +13,14 @@ import type {
   MissionParts,
 } from "../model/types";
 
-/** Content as scripts/build-tools/content.ts left it: checked, compiled, read once and kept. */
+/** Serves the content that scripts/build-tools/content.ts has compiled. Each file is read once. */
 export function openBuilt(): ContentStore {
   const kept = new Map<string, Promise<unknown>>();
   const read = <T>(file: string): Promise<T | null> => {
     const known = kept.get(file) ?? readBuilt(file);
     kept.set(file, known);
-    // A failed read is tried again by the next who asks; and what is not there is not remembered, or made-up ids would fill the memory.
+    // A failed read is not cached, so the next request tries again. Nor is a missing file,
+    // because requests for made-up ids would fill the memory.
     known.then(
       (value) => value ?? kept.delete(file),
       () => kept.delete(file),

@@ -12,7 +12,7 @@ import type {
   MissionParts,
 } from "../model/types";
 
-/** Where pages get content from; two implementations, and a page never learns which it has. */
+/** The source of pages' content. built.ts implements it for production, and live.ts for development. */
 export interface ContentStore {
   course(locale: Locale): Promise<Course>;
   lesson(id: string, locale: Locale): Promise<Loaded<Lesson> | null>;
