@@ -47,7 +47,5 @@ it("has no link to a missing file or heading", () => {
 it("lists every page in the index", () => {
   const index = "docs/README.md";
   const listed = [index, ...readLinks(index).map(({ file }) => file)];
-  // Only the few hosts who need this page reach it, from the guide on upgrading.
-  const unlisted = ["docs/upgrading-from-0.md"];
-  expect(pagesIn("docs").filter((page) => !listed.includes(page))).toEqual(unlisted);
+  expect(pagesIn("docs").filter((page) => !listed.includes(page))).toEqual([]);
 });
