@@ -21,7 +21,7 @@ import { answer, examContent, examOf, sit } from "@/lib/classes/testing/exams";
 import { queueFinalReplays } from "@/lib/classes/work/final-replays";
 import { enroll, newClass } from "@/lib/classes/testing";
 import { thisMachine } from "@/lib/config/machine";
-import { judgedBy, missionLab } from "@/lib/contract/mission";
+import { applyGradingRules, missionLab } from "@/lib/contract/mission";
 import type { Diagnosis } from "@/lib/contract/mission-diagnosis";
 import { answerFor, variantOf } from "@/lib/contract/mission-variant";
 import { recordingFile } from "@/lib/contract/recording";
@@ -38,7 +38,7 @@ import { saveExamAttempt } from "@/lib/site/assigned-missions";
 import type { Gradable } from "@/lib/site/gradable/gradable";
 import { gradableMission } from "@/lib/site/gradable/mission";
 import { buildCluster, ensureLabsBuilt } from "@/scripts/shared/built-labs";
-import { builtKit } from "@/scripts/shared/cluster/built";
+import { readClusterBundle } from "@/scripts/shared/cluster/built";
 import type { Playable } from "@/scripts/shared/missions/load";
 import { playable } from "@/scripts/shared/missions/testing";
 import { root } from "@/scripts/launcher/root.mjs";
@@ -54,7 +54,7 @@ const ways = Object.keys(pointsWith) as Way[];
 
 await ensureLabsBuilt();
 await buildCluster();
-const kit = builtKit();
+const kit = readClusterBundle();
 const playables = new Map<string, Playable>();
 const gradables = new Map<string, Gradable>();
 for (const id of missionIds) {
@@ -77,7 +77,7 @@ function diagnosisOf({ mission, evidence }: Attempt, way: Way): Diagnosis {
 
 async function solve(student: Scope, task: TaskKey, loaded: Playable, way: Way): Promise<void> {
   const { seed, judging } = await startTask(student, task);
-  const mission = judgedBy(loaded.mission, judging);
+  const mission = applyGradingRules(loaded.mission, judging);
   const variant = variantOf(mission, seed);
   const opening = { seed, locale: "en", lineup: { own: [], mistakes: [] } } as const;
   const played = new RecordedSession({ kit, drain, mission }, opening, {});

@@ -11,7 +11,7 @@ import { longestReplay, type Recording } from "@/lib/contract/recording";
 import { createGraderPool } from "@/lib/grader/server/pool";
 import { gradableMission } from "@/lib/site/gradable/mission";
 import { buildCluster, ensureLabsBuilt } from "@/scripts/shared/built-labs";
-import { builtKit } from "@/scripts/shared/cluster/built";
+import { readClusterBundle } from "@/scripts/shared/cluster/built";
 import { loadMissions } from "@/scripts/shared/missions/load";
 import { withSuite } from "@/tests/helpers/changed-suite";
 import { printTable } from "./table";
@@ -35,7 +35,7 @@ for (const loaded of await loadMissions((id) => named?.includes(id) ?? true)) {
     seed,
     locale: "en",
     lineup: { own: [], mistakes: [] },
-    kitVersion: builtKit().version,
+    kitVersion: readClusterBundle().version,
     missionVersion: mission.version,
     inputs: [{ type: "run", lines: solution, isFast: false, at: end - 90_000 }],
     end,

@@ -12,7 +12,7 @@ import { createGraderPool } from "@/lib/grader/server/pool";
 import { drain } from "@/lib/sim/testing/drain";
 import { gradableMission } from "@/lib/site/gradable/mission";
 import { buildCluster, ensureLabsBuilt } from "@/scripts/shared/built-labs";
-import { builtKit } from "@/scripts/shared/cluster/built";
+import { readClusterBundle } from "@/scripts/shared/cluster/built";
 import { loadMissions } from "@/scripts/shared/missions/load";
 import { withSuite } from "@/tests/helpers/changed-suite";
 import { printTable } from "./table";
@@ -21,7 +21,7 @@ const named = process.env.MISSIONS?.split(",");
 const seed = 1;
 await ensureLabsBuilt();
 await buildCluster();
-const kit = builtKit();
+const kit = readClusterBundle();
 const pool = createGraderPool({ size: thisMachine().cores });
 const inQuickJs = withSuite(pool, { input: { kind: "parts", parts: {} } });
 

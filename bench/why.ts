@@ -2,7 +2,7 @@
  * `npm run bench -- why`: how often `why` reaches the cause of a breakage.
  * It plays each breakage of why/breakages.yaml on a new cluster. `ANSWERS=1` also prints the answers.
  */
-import { builtKit } from "@/scripts/shared/cluster/built";
+import { readClusterBundle } from "@/scripts/shared/cluster/built";
 import { playBreakage, readBreakages, type Answer, type Breakage } from "@/tests/helpers/breakages";
 import { printTable } from "./table";
 
@@ -16,9 +16,9 @@ function outcomeOf(answer: Answer, { halfway }: Breakage): keyof typeof totals {
   return answer.isSilent || !answer.isComplete ? "cannot tell" : "misleads";
 }
 
-const kit = builtKit();
+const bundle = readClusterBundle();
 for (const breakage of readBreakages("bench/why/breakages.yaml"))
-  for (const answer of await playBreakage(kit, breakage)) {
+  for (const answer of await playBreakage(bundle, breakage)) {
     const outcome = outcomeOf(answer, breakage);
     totals[outcome]++;
     console.log(`${outcome.padEnd(17)}  ${breakage.name}`);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { messageWord } from "@/lib/ui/trace-viewer/words/tell";
+import { messageWord } from "@/lib/ui/trace-viewer/words/describe-event";
 import { lensOf } from "./views";
 
 test("a lab without a lens has labels for HTTP, and the viewer's own for other messages", async () => {

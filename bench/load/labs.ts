@@ -1,6 +1,6 @@
 import path from "node:path";
 import type { SourceFiles } from "@/lib/contract/report";
-import { mutated } from "@/lib/grader/mutant";
+import { applyMutant } from "@/lib/grader/mutant";
 import { labIds, readLab } from "@/lib/lab-folder/sources";
 
 /** The code that simulated students submit for a lab. */
@@ -21,7 +21,7 @@ export async function labCode(id: string): Promise<LabCode> {
     id,
     editable: definition.files.filter((file) => !file.readonly).map((file) => file.path),
     solution,
-    mistakes: mutants.map((mutant) => mutated(solution, mutant)),
+    mistakes: mutants.map((mutant) => applyMutant(solution, mutant)),
   };
 }
 

@@ -1,4 +1,4 @@
-import type { Kit } from "@/cluster/live/linker/kit";
+import type { ClusterBundle } from "@/cluster/live/linker/cluster-bundle";
 import { raftIds, type Module } from "@/cluster/live/linker/link";
 import { moduleId } from "@/cluster/live/linker/module-id";
 import type { ProbeContext, Probes } from "@/cluster/session/demonstration/probe";
@@ -23,14 +23,14 @@ interface Context extends Omit<ProbeContext, "report" | "loadFile"> {
 export class DecisionLog {
   readonly entries: LoggedDecision[] = [];
   /** A copy of the kit with a probe on each part's files. The probes watch both the student's code and the reference. */
-  readonly kit: Kit;
+  readonly kit: ClusterBundle;
   readonly #supervisor: Supervisor;
   readonly #context: Context;
 
-  constructor(kit: Kit, supervisor: Supervisor, context: Context) {
+  constructor(bundle: ClusterBundle, supervisor: Supervisor, context: Context) {
     this.#supervisor = supervisor;
     this.#context = context;
-    const table = { ...kit.table };
+    const table = { ...bundle.table };
     for (const name of Object.keys(context.probes)) {
       const [lab = "", file = ""] = name.split("/");
       const part = partOf(context.outline, lab);
@@ -38,7 +38,7 @@ export class DecisionLog {
       const id = moduleId(lab, toModuleId(file));
       table[id] = { ...table[id]!, onLoad: this.#attachProbe(part, lab, file) };
     }
-    this.kit = { ...kit, table };
+    this.kit = { ...bundle, table };
   }
 
   #attachProbe(part: Part, lab: string, file: string): NonNullable<Module["onLoad"]> {

@@ -4,7 +4,7 @@ import type { Replacements } from "@/cluster/live/linker/link";
 import { say } from "@/cluster/tools/why/words";
 import { firstChapter, labsOf, partOf } from "./outline";
 import type { Chapter, ChapterChoice, Problem, Questions } from "./protocol";
-import { Missed, type FinaleRun, type RunOptions } from "./run";
+import { MissedEventError, type FinaleRun, type RunOptions } from "./run";
 import type { FinaleScript } from "./script";
 
 const crashed = say("The cluster crashed", "集群崩溃了");
@@ -50,7 +50,7 @@ export class Finale {
       await this.#playOn(run, choice);
       return { ...run.endChapter(), questions: this.#ask() };
     } catch (error) {
-      const isMissed = error instanceof Missed;
+      const isMissed = error instanceof MissedEventError;
       if (!isMissed) run.supervisor.noteError(error);
       const problem =
         run.supervisor.problem ??

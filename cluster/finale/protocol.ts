@@ -98,7 +98,7 @@ export interface Question extends Pick<Stop, "say" | "place" | "places"> {
 export type Questions = Readonly<Partial<Record<string, Question>>>;
 
 /** A run's real result, by which a prediction is judged. */
-export interface Outcome {
+export interface FinaleResult {
   /** The id of one of the question's answers. */
   readonly answer: string;
   readonly reason: Text;
@@ -119,7 +119,7 @@ export interface Chapter {
   readonly stops: readonly Stop[];
   readonly problem?: Problem | undefined;
   /** Each chapter but the first has one, unless the run ended too early. */
-  readonly outcome?: Outcome | undefined;
+  readonly outcome?: FinaleResult | undefined;
   /** The questions for the cluster as this chapter leaves it. After a problem, there are none. */
   readonly questions?: Questions | undefined;
 }

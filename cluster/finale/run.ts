@@ -1,7 +1,7 @@
 import { StatusError } from "@reconcile/api";
 import type { Text } from "@/lib/contract/text";
 import { Simulation } from "@/lib/sim";
-import type { Kit } from "@/cluster/live/linker/kit";
+import type { ClusterBundle } from "@/cluster/live/linker/cluster-bundle";
 import type { Replacements } from "@/cluster/live/linker/link";
 import type { LiveCluster } from "@/cluster/live/live-cluster";
 import type { Probes } from "@/cluster/session/demonstration/probe";
@@ -10,12 +10,12 @@ import { Session, type SessionOptions } from "@/cluster/session/session";
 import { ConsoleLog } from "./console-log";
 import { DecisionLog, type LoggedDecision } from "./decision-log";
 import type { FinaleOutline } from "./outline";
-import type { Chapter, Outcome, Stop } from "./protocol";
+import type { Chapter, FinaleResult, Stop } from "./protocol";
 import { selectDecisions } from "./select-decisions";
 import { Supervisor } from "./supervisor";
 
 export interface RunOptions {
-  readonly kit: Kit;
+  readonly kit: ClusterBundle;
   readonly drain: () => Promise<void>;
 }
 
@@ -35,7 +35,7 @@ export interface StopPlan<View> extends Omit<
 }
 
 /** A chapter throws this when an event that it expects does not happen. */
-export class Missed extends Error {
+export class MissedEventError extends Error {
   readonly title: Text;
 
   constructor(title: Text) {
@@ -67,7 +67,7 @@ export abstract class FinaleRun<View> {
   protected readonly probes: Probes = probes;
   readonly #options: RunOptions;
   readonly #console = new ConsoleLog();
-  #outcome: Outcome | undefined;
+  #outcome: FinaleResult | undefined;
   #stops: ReachedStop[] = [];
   /** How many of the log's decisions earlier chapters have covered. */
   #covered = 0;
@@ -175,7 +175,7 @@ export abstract class FinaleRun<View> {
   }
 
   /** Records what has happened, unless an error of the student's code has cut the wait for it short. */
-  settle(outcome: Outcome): void {
+  settle(outcome: FinaleResult): void {
     if (!this.supervisor.problem) this.#outcome = outcome;
   }
 
@@ -207,7 +207,7 @@ export abstract class FinaleRun<View> {
 
   /** Ends the chapter if the event that the next stop describes has not happened, or the student's code has failed. */
   check(hasHappened: unknown, missed: Text): void {
-    if (!hasHappened || this.supervisor.problem) throw new Missed(missed);
+    if (!hasHappened || this.supervisor.problem) throw new MissedEventError(missed);
   }
 
   /** The decisions of a part in a span of time, by default since the latest stop. */

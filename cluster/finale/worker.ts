@@ -1,7 +1,7 @@
 /** The finale's worker in the browser's sandbox, where the student's parts run. */
 import { replaceBuiltins } from "@/lib/grader/harness/builtins";
 import { ConsoleState, formatLine, installConsole } from "@/lib/grader/harness/console";
-import type { Kit } from "@/cluster/live/linker/kit";
+import type { ClusterBundle } from "@/cluster/live/linker/cluster-bundle";
 import { drain } from "@/cluster/session/worker/drain";
 import { Finale } from "./finale";
 import type { Chapter, FinaleRequest } from "./protocol";
@@ -9,7 +9,7 @@ import { scripts } from "./scripts";
 
 type Message = { type: "setup"; setup: string } | { type: "call"; data: FinaleRequest };
 
-let kit: Kit;
+let kit: ClusterBundle;
 let finale: Finale | undefined;
 
 replaceBuiltins(globalThis);
@@ -33,7 +33,7 @@ async function play({ finale: id, own = {}, ...choice }: FinaleRequest): Promise
 
 self.addEventListener("message", ({ data }: MessageEvent<Message>) => {
   if (data.type === "setup") {
-    kit = JSON.parse(data.setup) as Kit;
+    kit = JSON.parse(data.setup) as ClusterBundle;
     return postMessage({ type: "ready" });
   }
   play(data.data)

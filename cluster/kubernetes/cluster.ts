@@ -19,7 +19,7 @@ import { AnyImageRegistry } from "./node/registry";
 import { RpcServer } from "@/labs/world/rpc/rpc";
 import { StorageNode } from "@/labs/world/storage/storage-node";
 import { Cloud, cloudProcess, cloudService } from "./network/cloud";
-import type { Candidacy } from "@/cluster/basics/client/election";
+import type { ElectionSettings } from "@/cluster/basics/client/election";
 import {
   everyAddon,
   type Addon,
@@ -189,7 +189,7 @@ export class Cluster {
       this.#spawn(
         `controller-manager${number}`,
         (cap) =>
-          new this.#programs.ControllerManagerProcess(cap, this.parts, this.#candidacy(cap), {
+          new this.#programs.ControllerManagerProcess(cap, this.parts, this.#election(cap), {
             isInteractive: this.#interactive !== undefined,
             scalesPods,
             statsOf: this.statsOf,
@@ -198,14 +198,14 @@ export class Cluster {
       );
       this.#spawn(
         `scheduler${number}`,
-        (cap) => this.parts.scheduler(cap, this.parts, this.#candidacy(cap)),
+        (cap) => this.parts.scheduler(cap, this.parts, this.#election(cap)),
         (scheduler) => scheduler.show(),
       );
     }
   }
 
   /** What a component needs to elect a leader with its standby, if it has one. */
-  #candidacy({ name }: Capabilities): Candidacy | undefined {
+  #election({ name }: Capabilities): ElectionSettings | undefined {
     if (!this.#addons.includes("standby")) return undefined;
     return {
       lease: `kube-${name.replace(/-2$/, "")}`,

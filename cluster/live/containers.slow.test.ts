@@ -1,9 +1,9 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/shared/cluster/built";
+import { readClusterBundle } from "@/scripts/shared/cluster/built";
 import { Session } from "@/cluster/session/session";
 
-const session = new Session({ kit: builtKit(), drain, nodes: 2 });
+const session = new Session({ kit: readClusterBundle(), drain, nodes: 2 });
 
 /** The commands' output, without the commands themselves. */
 const run = async (...lines: string[]) =>

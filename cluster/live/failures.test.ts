@@ -1,10 +1,10 @@
 /** Tests the responses that a client gets when the API server restarts, is slow, or can't call a webhook. */
 import { expect, it } from "vitest";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/shared/cluster/built";
+import { readClusterBundle } from "@/scripts/shared/cluster/built";
 import { Session } from "@/cluster/session/session";
 
-const session = new Session({ kit: builtKit(), drain, nodes: 1, addons: [] });
+const session = new Session({ kit: readClusterBundle(), drain, nodes: 1, addons: [] });
 const { sim, roundTrip } = session.live;
 const run = (...lines: string[]) => session.play(lines);
 

@@ -5,7 +5,7 @@ import { defaultClassAnnotation } from "@/cluster/kubernetes/apiserver/admission
 import type { NodeGroupSpec } from "@/cluster/kubernetes/controllers/cluster-autoscaler/node-groups";
 import { admin, Cluster, newNode, type Programs } from "@/cluster/kubernetes/cluster";
 import { ClusterNetwork } from "@/cluster/kubernetes/network/cluster-network";
-import type { Kit } from "./linker/kit";
+import type { ClusterBundle } from "./linker/cluster-bundle";
 import type * as Sh from "@/cluster/shell";
 import { link, linkLibrary, linkRaft, shellId, type Replacements } from "./linker/link";
 import { persist } from "@/cluster/basics/client/persist";
@@ -25,7 +25,7 @@ import { Stored } from "./stored";
 
 /** Unless it says otherwise, a cluster has three nodes, all add-ons but `coredns`, and a default StorageClass. */
 export interface LiveOptions extends Partial<ClusterShape> {
-  readonly kit: Kit;
+  readonly kit: ClusterBundle;
   readonly drain?: () => Promise<void>;
   /** In place of `drain`, for the grader's harness, which makes the simulations of a test itself. */
   readonly newSimulation?: (options: SimulationOptions) => Simulation;
@@ -96,11 +96,11 @@ export class LiveCluster {
   });
   /** Sends a request as the cluster's admin. It is answered as virtual time passes. */
   readonly roundTrip: (request: HttpRequest, origin?: Origin) => Promise<HttpResponse>;
-  /** The kit's copy of the shell, on which the terminal runs. */
+  /** The cluster bundle's copy of the shell, on which the terminal runs. */
   readonly shellModule: typeof Sh;
   /** The bytes of lists that the API server encodes in a second, if that is limited. */
   readonly listRate: number | undefined;
-  readonly #kit: Kit;
+  readonly #bundle: ClusterBundle;
   readonly #podApiClient: PodApiClient;
   readonly #nodes: number;
   readonly #hasRaft: boolean;
@@ -126,7 +126,7 @@ export class LiveCluster {
     causes,
     tracesMessages = true,
   }: LiveOptions) {
-    this.#kit = kit;
+    this.#bundle = kit;
     this.listRate = listRate;
     this.shellModule = linkLibrary(kit.table, shellId) as typeof Sh;
     this.#nodes = nodes;
@@ -203,7 +203,7 @@ export class LiveCluster {
     );
     if (changed.length === 0) return [];
     // The members link their Raft when they restart, which is too late to refuse it.
-    linkRaft(this.#kit.table, replacements);
+    linkRaft(this.#bundle.table, replacements);
     cluster.use(this.#link(replacements));
     this.#replacements = replacements;
     const homes = new Set(changed.flatMap(({ runsIn }) => runsIn));
@@ -218,7 +218,7 @@ export class LiveCluster {
   }
 
   #link(replacements: Replacements): Programs {
-    const programs = link(this.#kit.table, replacements);
+    const programs = link(this.#bundle.table, replacements);
     const { parts } = programs;
     const fitted: Programs["parts"] = {
       ...parts,

@@ -2,12 +2,12 @@ import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { compile } from "@/lib/grader/compile";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit, builtLabs } from "@/scripts/shared/cluster/built";
+import { readClusterBundle, builtLabs } from "@/scripts/shared/cluster/built";
 import { mistakes } from "./mistakes";
 import { Session } from "@/cluster/session/session";
 import { snapshotOf } from "./snapshot";
 
-const kit = builtKit();
+const kit = readClusterBundle();
 
 /** The election lab's second solution, which shares no field with the reference. */
 function alternativeElection() {

@@ -1,12 +1,12 @@
 /** Tests the node features that are used by the tasks in Kubernetes' documentation. */
 import { expect, it } from "vitest";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/shared/cluster/built";
+import { readClusterBundle } from "@/scripts/shared/cluster/built";
 import { playable } from "@/scripts/shared/missions/testing";
 import { variantOf } from "@/lib/contract/mission-variant";
 import { Session } from "@/cluster/session/session";
 
-const kit = builtKit();
+const kit = readClusterBundle();
 const session = new Session({ kit, drain, nodes: 1, addons: [] });
 
 /** The commands' output, without the commands themselves. */

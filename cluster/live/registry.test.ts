@@ -4,11 +4,11 @@ import type { Lease, Pod } from "@reconcile/api";
 import { Session } from "@/cluster/session/session";
 import { servedKinds } from "@/cluster/kubernetes/apiserver/registry/kinds";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/shared/cluster/built";
+import { readClusterBundle } from "@/scripts/shared/cluster/built";
 
 let session: Session;
 beforeAll(async () => {
-  session = new Session({ kit: builtKit(), drain, nodes: 1 });
+  session = new Session({ kit: readClusterBundle(), drain, nodes: 1 });
   await session.tick(0);
 });
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/shared/cluster/built";
+import { readClusterBundle } from "@/scripts/shared/cluster/built";
 import { moduleId } from "./linker/module-id";
 import { Session, type SessionOptions } from "@/cluster/session/session";
 
-const kit = builtKit();
+const kit = readClusterBundle();
 
 /** A cluster of one node with 1Gi. */
 function start(options: Partial<SessionOptions> = {}) {

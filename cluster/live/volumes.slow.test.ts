@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
 import { Session } from "@/cluster/session/session";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/shared/cluster/built";
+import { readClusterBundle } from "@/scripts/shared/cluster/built";
 
-const session = new Session({ kit: builtKit(), drain, nodes: 2, addons: [] });
+const session = new Session({ kit: readClusterBundle(), drain, nodes: 2, addons: [] });
 
 /** The commands' output, without the commands themselves. */
 const run = async (...lines: string[]) =>

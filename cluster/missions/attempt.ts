@@ -7,7 +7,7 @@ import type { Variant } from "@/lib/contract/mission-variant";
 import type { Text } from "@/lib/contract/text";
 import type { Resource } from "@/cluster/tools/kubectl/api";
 import { duration } from "@/cluster/basics/duration";
-import type { Kit } from "@/cluster/live/linker/kit";
+import type { ClusterBundle } from "@/cluster/live/linker/cluster-bundle";
 import type { LiveCluster } from "../live/live-cluster";
 import { EvidenceLog } from "./evidence";
 import { Explainer } from "./explanation";
@@ -38,7 +38,7 @@ export interface Grade {
 }
 
 interface Stage {
-  readonly kit: Kit;
+  readonly kit: ClusterBundle;
   readonly live: LiveCluster;
   /** The built-in types, as discovery lists them. */
   readonly resources: readonly Resource[];

@@ -1,19 +1,19 @@
 import { beforeAll, describe, expect, it } from "vitest";
-import { judgedBy } from "@/lib/contract/mission";
-import { examJudging, type Diagnosis } from "@/lib/contract/mission-diagnosis";
+import { applyGradingRules } from "@/lib/contract/mission";
+import { getExamGradingRules, type Diagnosis } from "@/lib/contract/mission-diagnosis";
 import { scoreMission } from "@/lib/contract/mission-score";
 import { answerFor, variantOf, type Variant } from "@/lib/contract/mission-variant";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/shared/cluster/built";
+import { readClusterBundle } from "@/scripts/shared/cluster/built";
 import { findDiagnosis } from "@/scripts/shared/missions/prove-diagnosis";
 import { coveringVariants, variantWith } from "@/scripts/shared/missions/seeds";
 import { playable } from "@/scripts/shared/missions/testing";
 import { Player } from "@/cluster/session/player";
 import { resultOf } from "./result";
 
-const options = { kit: builtKit(), drain };
+const options = { kit: readClusterBundle(), drain };
 const { mission: practice, answer } = await playable("connection-refused");
-const mission = judgedBy(practice, examJudging(practice));
+const mission = applyGradingRules(practice, getExamGradingRules(practice));
 
 /** These two work on every variant, whatever its names and its cause. */
 const look = "kubectl describe services";

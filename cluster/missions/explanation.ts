@@ -10,7 +10,7 @@ import type { TrafficResult } from "./visitors";
 const limits = { names: 4, characters: 200 };
 
 /** Formats a command or its output as inline code. */
-export function quoted(text: string): string {
+export function formatInlineCode(text: string): string {
   const line = text.trim().replace(/\s+/g, " ").replaceAll("`", "'");
   return `\`${line.length > limits.characters ? `${line.slice(0, limits.characters)}…` : line}\``;
 }
@@ -22,7 +22,7 @@ const namesOf = (values: readonly unknown[]): string[] =>
 
 /** Ends a sentence with the first names, and with an ellipsis if there are more. */
 function listed(names: readonly string[]): Text {
-  const shown = names.slice(0, limits.names).map(quoted);
+  const shown = names.slice(0, limits.names).map(formatInlineCode);
   const [en, zh] = names.length > shown.length ? ["…", "…"] : [".", "。"];
   return { en: (shown.join(", ") || "none") + en, zh: (shown.join("、") || "没有") + zh };
 }
@@ -117,9 +117,11 @@ export class Explainer {
     const [traffic, result] = [this.#traffic[name], this.#results[name]];
     if (!traffic || !result) return [];
     const { command, url = "", from } = traffic;
-    const what = quoted(command ?? url);
-    const got = quoted(lastLine(result.last) || "-");
-    const [en, zh] = from ? [` from ${quoted(from)}`, `从 ${quoted(from)} `] : ["", ""];
+    const what = formatInlineCode(command ?? url);
+    const got = formatInlineCode(lastLine(result.last) || "-");
+    const [en, zh] = from
+      ? [` from ${formatInlineCode(from)}`, `从 ${formatInlineCode(from)} `]
+      : ["", ""];
     return [
       command
         ? { en: `${what} last printed ${got}.`, zh: `${what} 最近一次的输出是 ${got}。` }
@@ -134,10 +136,13 @@ export class Explainer {
 function noneFound(type: string, namespace: string): Text {
   const [en, zh] = ["", "*"].includes(namespace)
     ? ["", ""]
-    : [` in the namespace ${quoted(namespace)}`, `命名空间 ${quoted(namespace)} 里`];
+    : [
+        ` in the namespace ${formatInlineCode(namespace)}`,
+        `命名空间 ${formatInlineCode(namespace)} 里`,
+      ];
   return {
-    en: `No object of the type ${quoted(type)} was found${en}.`,
-    zh: `${zh}没有找到 ${quoted(type)} 类型的对象。`,
+    en: `No object of the type ${formatInlineCode(type)} was found${en}.`,
+    zh: `${zh}没有找到 ${formatInlineCode(type)} 类型的对象。`,
   };
 }
 
@@ -150,7 +155,12 @@ function subjectOf({ name, args, result }: FunctionCall): (string | Text)[] {
       if (objectOf(result)) return namesOf([result]);
       const object = `${first}/${second}`;
       if (result) return [object];
-      return [{ en: `${quoted(object)} does not exist.`, zh: `${quoted(object)} 不存在。` }];
+      return [
+        {
+          en: `${formatInlineCode(object)} does not exist.`,
+          zh: `${formatInlineCode(object)} 不存在。`,
+        },
+      ];
     }
     case "pods":
     case "readyPods":
@@ -162,8 +172,8 @@ function subjectOf({ name, args, result }: FunctionCall): (string | Text)[] {
       const list = listed(names);
       return [
         {
-          en: `${en} with ${quoted(first)}: ${list.en}`,
-          zh: `匹配 ${quoted(first)} 的${zh} Pod：${list.zh}`,
+          en: `${en} with ${formatInlineCode(first)}: ${list.en}`,
+          zh: `匹配 ${formatInlineCode(first)} 的${zh} Pod：${list.zh}`,
         },
       ];
     }

@@ -6,7 +6,7 @@ import { toCel } from "@/cluster/kubernetes/apiserver/cel/values";
 import type * as Linear from "@/cluster/kubernetes/apiserver/linear-regexp";
 import { messageOf } from "@/lib/contract/message-of";
 import { missionFunctions, missionVariables } from "@/lib/contract/mission";
-import type { Kit } from "@/cluster/live/linker/kit";
+import type { ClusterBundle } from "@/cluster/live/linker/cluster-bundle";
 import { linearRegExpId, linkLibrary } from "@/cluster/live/linker/link";
 import type { ActiveFault, Faults } from "../live/faults";
 import type { StatsSource } from "@/cluster/kubernetes/node/kernel/kernel";
@@ -132,7 +132,7 @@ const adapted = (source: string): string =>
 export class Expressions {
   /** Why each expression could not be evaluated the last time, if so. */
   readonly errors = new Map<string, string>();
-  readonly #kit: Kit;
+  readonly #bundle: ClusterBundle;
   readonly #evidence: Evidence;
   readonly #programs = new Map<string, Cel.ParseResult>();
   readonly #patterns = new Map<string, Pick<RegExp, "test">>();
@@ -140,8 +140,8 @@ export class Expressions {
   #environment: Cel.Environment | undefined;
   #calls: FunctionCall[] | undefined;
 
-  constructor(kit: Kit, evidence: Evidence) {
-    this.#kit = kit;
+  constructor(bundle: ClusterBundle, evidence: Evidence) {
+    this.#bundle = bundle;
     this.#evidence = evidence;
   }
 
@@ -190,7 +190,7 @@ export class Expressions {
   }
 
   get #cel(): typeof Cel {
-    return linkLibrary(this.#kit.table, "@marcbachmann/cel-js") as typeof Cel;
+    return linkLibrary(this.#bundle.table, "@marcbachmann/cel-js") as typeof Cel;
   }
 
   #newEnvironment(): Cel.Environment {
@@ -218,7 +218,7 @@ export class Expressions {
   #patternOf(source: string): Pick<RegExp, "test"> {
     let pattern = this.#patterns.get(source);
     if (pattern) return pattern;
-    this.#linear ??= linkLibrary(this.#kit.table, linearRegExpId) as typeof Linear;
+    this.#linear ??= linkLibrary(this.#bundle.table, linearRegExpId) as typeof Linear;
     try {
       pattern = new this.#linear.LinearRegExp(source);
     } catch {

@@ -7,25 +7,25 @@
  * these again.
  */
 import { describe, expect, it } from "vitest";
-import { judgedBy, labOfBug, revisionName } from "@/lib/contract/mission";
-import { examJudging } from "@/lib/contract/mission-diagnosis";
+import { applyGradingRules, labOfBug, revisionName } from "@/lib/contract/mission";
+import { getExamGradingRules } from "@/lib/contract/mission-diagnosis";
 import { variantOf } from "@/lib/contract/mission-variant";
 import type { Recording } from "@/lib/contract/recording";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/shared/cluster/built";
+import { readClusterBundle } from "@/scripts/shared/cluster/built";
 import { playable } from "@/scripts/shared/missions/testing";
 import type { Replacements } from "@/cluster/live/linker/link";
 import { moduleId } from "@/cluster/live/linker/module-id";
 import { replay } from "@/cluster/session/recording";
-import eighth from "./recordings/eighth-release.json";
-import fifth from "./recordings/fifth-release.json";
-import fourth from "./recordings/fourth-release.json";
-import second from "./recordings/second-release.json";
-import seventh from "./recordings/seventh-release.json";
-import sixth from "./recordings/sixth-release.json";
-import third from "./recordings/third-release.json";
+import eighth from "./recordings/v1.3.json";
+import fifth from "./recordings/v1.0.json";
+import fourth from "./recordings/v0.4.json";
+import second from "./recordings/v0.2.json";
+import seventh from "./recordings/v1.2.json";
+import sixth from "./recordings/v1.1.json";
+import third from "./recordings/v0.3.json";
 
-const kit = builtKit();
+const kit = readClusterBundle();
 
 /** A first revision of each faulty part, in which the reference's files replace the faulty ones. */
 function fixes(bugs: readonly string[]): Replacements {
@@ -50,7 +50,9 @@ describe.each([
     const recording = json as Recording;
     const { mission: practice } = await playable(id);
     const hasDiagnosis = recording.inputs.some(({ type }) => type === "diagnose");
-    const mission = hasDiagnosis ? judgedBy(practice, examJudging(practice)) : practice;
+    const mission = hasDiagnosis
+      ? applyGradingRules(practice, getExamGradingRules(practice))
+      : practice;
     const own = fixes(variantOf(mission, recording.seed).bugs);
     const { attempt } = await replay({ kit, drain, mission }, recording, own);
     expect(attempt?.grade.verdict).toBe("passed");

@@ -17,7 +17,7 @@ export interface TrafficResult {
   last: string;
 }
 
-interface Outcome {
+interface VisitResult {
   readonly name: string;
   readonly isOk: boolean;
   readonly isInReview?: boolean;
@@ -37,7 +37,7 @@ const writePeriod = 10_000;
 export class Visitors {
   readonly results: Record<string, TrafficResult> = {};
   /** Each try of all traffic, oldest first. */
-  readonly outcomes: Outcome[] = [];
+  readonly outcomes: VisitResult[] = [];
   readonly #around: Surroundings;
   readonly #acknowledged: string[] = [];
   #isInReview = false;

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { Mission } from "@/lib/contract/mission";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/shared/cluster/built";
+import { readClusterBundle } from "@/scripts/shared/cluster/built";
 import { RecordedSession } from "./recording";
 import { measuredTraffic } from "@/cluster/missions/measured-traffic";
 import { IncidentMonitor } from "./incident";
@@ -31,7 +31,7 @@ const mission: Mission = {
 
 it("a playback in steps ends in the same cluster, and fills the graph on its way", async () => {
   const opening = { seed: 1, locale: "en", lineup: { own: [], mistakes: [] } } as const;
-  const open = () => new RecordedSession({ kit: builtKit(), drain, mission }, opening, {});
+  const open = () => new RecordedSession({ kit: readClusterBundle(), drain, mission }, opening, {});
   const played = open();
   await played.apply({ type: "save", files: { "note.txt": "mine" } });
   await played.session.tick(10_300);

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { execEvents, execMediaType } from "@/cluster/basics/protocols/exec-protocol";
 import { variantOf } from "@/lib/contract/mission-variant";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/shared/cluster/built";
+import { readClusterBundle } from "@/scripts/shared/cluster/built";
 import { playable } from "@/scripts/shared/missions/testing";
 import { ClientClock } from "./client-clock";
 import { Player } from "./player";
@@ -25,7 +25,7 @@ const cordon = (unschedulable: boolean) =>
   write("PATCH", "/api/v1/nodes/n1", { spec: { unschedulable } });
 
 async function start() {
-  const player = await Player.start({ kit: builtKit(), drain }, variant);
+  const player = await Player.start({ kit: readClusterBundle(), drain }, variant);
   const { sim } = player.session.live;
   const pass = (ms: number) => sim.run({ until: sim.now + ms });
   const clock = new ClientClock(

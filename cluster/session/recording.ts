@@ -3,9 +3,9 @@ import { variantOf } from "@/lib/contract/mission-variant";
 import {
   getBehaviorVersion,
   type Input,
-  type Lineup,
+  type ComponentOverrides,
   longestReplay,
-  type Opening,
+  type RunSetup,
   type Recording,
 } from "@/lib/contract/recording";
 import type { Replacements } from "@/cluster/live/linker/link";
@@ -24,15 +24,15 @@ export type Stage = Pick<
 /** A session that notes each input with its virtual time. */
 export class RecordedSession {
   readonly session: Session;
-  /** The student's compiled parts. A lineup picks from them. */
+  /** The student's compiled parts. The overrides pick from them. */
   own: Replacements;
   readonly #stage: Stage;
-  readonly #opening: Opening;
+  readonly #opening: RunSetup;
   readonly #inputs: Recording["inputs"][number][] = [];
   #hadQueuedLines = false;
   #fileReads = 0;
 
-  constructor(stage: Stage, opening: Opening | Recording, own: Replacements) {
+  constructor(stage: Stage, opening: RunSetup | Recording, own: Replacements) {
     const { seed, locale, lineup } = opening;
     const behaviorVersion = getBehaviorVersion(opening);
     this.own = own;
@@ -126,7 +126,7 @@ export class RecordedSession {
     this.#hadQueuedLines = this.session.hasQueuedLines;
   }
 
-  #replacementsOf({ own, mistakes }: Lineup): Replacements {
+  #replacementsOf({ own, mistakes }: ComponentOverrides): Replacements {
     const { mission } = this.#stage;
     // There, the student's solution of a lab would replace the bug before they have found it.
     if (mission && hasBug(mission))

@@ -1,6 +1,6 @@
 import { hasBug, type Mission } from "@/lib/contract/mission";
 import { suite, type TestContext } from "@/lib/grader/harness/api";
-import type { Kit } from "@/cluster/live/linker/kit";
+import type { ClusterBundle } from "@/cluster/live/linker/cluster-bundle";
 import type { Module, Replacements } from "@/cluster/live/linker/link";
 import { replay } from "./recording";
 import { resultOf } from "@/cluster/missions/result";
@@ -28,7 +28,7 @@ function partsOf(submitted: Submitted): Replacements {
   return parts;
 }
 
-async function verify(t: TestContext<Submitted>, kit: Kit): Promise<void> {
+async function verify(t: TestContext<Submitted>, kit: ClusterBundle): Promise<void> {
   const recording = JSON.parse(t.student[recordingFile].text) as Recording;
   if (isTooLong(recording))
     t.fail({
@@ -66,9 +66,9 @@ async function verify(t: TestContext<Submitted>, kit: Kit): Promise<void> {
 }
 
 /** Its one test runs in the server's sandbox, and judges the replay as the page judged the original. */
-export const replaySuite = (kit: Kit) =>
+export const replaySuite = (bundle: ClusterBundle) =>
   suite<Submitted>(({ group, test }) =>
     group(replayTest.id, replayTest.title, () => {
-      test(replayTest.id, replayTest.title, (t) => verify(t, kit));
+      test(replayTest.id, replayTest.title, (t) => verify(t, bundle));
     }),
   );

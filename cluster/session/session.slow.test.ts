@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/shared/cluster/built";
+import { readClusterBundle } from "@/scripts/shared/cluster/built";
 import { mistakes } from "@/cluster/live/mistakes";
 import { Session, type SessionOptions } from "./session";
 import { swappableParts } from "@/cluster/live/swappable-parts";
 
-const kit = builtKit();
+const kit = readClusterBundle();
 const start = (options: Partial<SessionOptions> = {}) => new Session({ kit, drain, ...options });
 
 describe("switching a part", () => {

@@ -1,9 +1,9 @@
 import { messageOf } from "@/lib/contract/message-of";
 import { fixCommand } from "@/lib/contract/mission";
 import type { Variant } from "@/lib/contract/mission-variant";
-import type { Lineup } from "@/lib/contract/recording";
+import type { ComponentOverrides } from "@/lib/contract/recording";
 import type { Text } from "@/lib/contract/text";
-import type { Kit } from "@/cluster/live/linker/kit";
+import type { ClusterBundle } from "@/cluster/live/linker/cluster-bundle";
 import type { Replacements } from "@/cluster/live/linker/link";
 import { Attempt } from "@/cluster/missions/attempt";
 import { bugsIn } from "@/cluster/missions/bugs";
@@ -12,7 +12,7 @@ import { setUp } from "@/cluster/missions/setup";
 import { startingFiles } from "@/cluster/missions/starting-files";
 import { Keyboard } from "@/cluster/tools/kubectl/keyboard";
 import { Shell, type ShellOptions } from "@/cluster/tools/terminal/shell";
-import { Inquiry } from "@/cluster/tools/why/inquiry";
+import { WhyService } from "@/cluster/tools/why/why-service";
 import { whyTool } from "@/cluster/tools/why/command";
 import { addonTool, enableCoreDNS } from "@/cluster/tools/terminal/addons";
 import { LiveCluster, type LiveOptions } from "@/cluster/live/live-cluster";
@@ -62,7 +62,7 @@ export class Session {
   readonly live: LiveCluster;
   readonly shell: Shell;
   /** Answers `why`, if the mission's policy allows it. */
-  readonly why: Inquiry;
+  readonly why: WhyService;
   attempt: Attempt | undefined;
   /** In a mission, it is "withheld" until the page says otherwise. */
   disclosure: Disclosure;
@@ -100,7 +100,7 @@ export class Session {
       ...(mission && { defaultStorageClass: false, ...mission.cluster, seed: mission.seed }),
     });
     const files = new Map(Object.entries(startingFiles(mission)));
-    this.why = new Inquiry(this.live, options.kit, {
+    this.why = new WhyService(this.live, options.kit, {
       disclosure: () => this.disclosure,
       resources: () => this.shell.kubectl.resources,
     });
@@ -181,8 +181,11 @@ export class Session {
     this.#skipTo = Math.max(this.#skipTo, this.live.sim.now) + ms;
   }
 
-  /** @param failedTests see {@link Lineup.failedTests} */
-  switchParts(replacements: Replacements, failedTests: Lineup["failedTests"] = {}): void {
+  /** @param failedTests see {@link ComponentOverrides.failedTests} */
+  switchParts(
+    replacements: Replacements,
+    failedTests: ComponentOverrides["failedTests"] = {},
+  ): void {
     this.attempt?.reviewer?.noteDeployment(failedTests);
     this.attempt?.evidence?.noteDeployment();
     try {
@@ -223,7 +226,7 @@ export class Session {
   }
 
   async #boot(
-    kit: Kit,
+    kit: ClusterBundle,
     mission: Variant | undefined,
     addons: LiveOptions["addons"],
   ): Promise<void> {

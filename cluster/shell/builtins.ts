@@ -2,7 +2,7 @@
 import { separatorPattern, separatorsOf } from "./expansion";
 import { inputOf } from "./input";
 import { Jump } from "./jump";
-import { formatted } from "./printf";
+import { applyFormat } from "./printf";
 import { CommandError, linesOf, NotSimulated, numberOf, parseOptions, type Call } from "./process";
 import { contentOf } from "./redirection";
 import { fewEnough, type ShellState } from "./state";
@@ -216,7 +216,7 @@ export const builtinCommands: ReadonlyMap<string, Builtin> = new Map(
       const target = args[0] === "-v" ? checked(args[1] ?? "") : undefined;
       const [format, ...values] = args.slice(target ? 2 : args[0] === "--" ? 1 : 0);
       if (format === undefined) throw new CommandError("usage: printf FORMAT [ARGUMENT]...", 2);
-      const text = formatted(format, values, spend);
+      const text = applyFormat(format, values, spend);
       if (target) state.set(target, text);
       else stdout(text);
     },

@@ -1,9 +1,9 @@
-/** The shell's exports for the page's terminal. The terminal gets this module from the kit, so the shell is downloaded only once. */
+/** The shell's exports for the page's terminal. The terminal gets this module from the cluster bundle, so the shell is downloaded only once. */
 export { unifiedDiff } from "@/cluster/basics/printers/text-diff";
 export { unquotedPartOf } from "./parser";
 export { FileSystem } from "./file-system";
 export { jobCommands, JobTable } from "./jobs";
-export { terminalPace } from "./pace";
+export { terminalPace } from "./computation-timer";
 export {
   BrokenPipe,
   CommandError,

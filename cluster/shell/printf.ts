@@ -86,7 +86,7 @@ export function format(template: string, values: Arguments): string {
 }
 
 /** The shell's `printf`, which repeats its format until all arguments are used. */
-export function formatted(
+export function applyFormat(
   template: string,
   args: readonly string[],
   spend: (units: number) => void,

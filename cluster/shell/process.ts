@@ -4,14 +4,14 @@ import type { Consumer, Usage } from "@/cluster/basics/usage";
 import type { Text } from "@/lib/contract/text";
 import type { FileSystem } from "./file-system";
 import type { JobTable } from "./jobs";
-import type { Pace } from "./pace";
+import type { ComputationTimer } from "./computation-timer";
 
 /** How the page's terminal differs from a container. */
 export interface Terminal {
   readonly locale: keyof Text;
   /** They come before the shell's own commands of the same name. */
   readonly commands: ReadonlyMap<string, Command>;
-  readonly pace: Pace;
+  readonly pace: ComputationTimer;
   /** Called when a command starts. */
   onCommand(): void;
   /** Called before a shell on this terminal reads a line of commands. */

@@ -20,7 +20,7 @@ const maxSource = 2_000;
 export const escapePattern = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
 
 /** Translates POSIX syntax with GNU's extensions to RE2's. */
-export function translated(source: string, dialect: Dialect): string {
+export function translateRegExp(source: string, dialect: Dialect): string {
   if (dialect === "perl") return source;
   const isBasic = dialect === "basic";
   const tokens =
@@ -81,7 +81,7 @@ export class Pattern {
     this.#spend = spend;
     if (source.length > maxSource)
       throw new CommandError(`a pattern may have ${maxSource} characters`, 2);
-    const expression = translated(source, dialect);
+    const expression = translateRegExp(source, dialect);
     if (!flags && escapePattern(expression) === expression) {
       this.#literal = expression;
       return;

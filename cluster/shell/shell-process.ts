@@ -1,7 +1,7 @@
 import { absolutePath } from "./file-system";
 import { FatalError } from "./expansion";
 import { Jump } from "./jump";
-import type { Pace } from "./pace";
+import type { ComputationTimer } from "./computation-timer";
 import { ShellSyntaxError } from "./parser";
 import {
   BrokenPipe,
@@ -20,7 +20,7 @@ export interface ProcessOptions {
   readonly host: Host;
   readonly state: ShellState;
   readonly signals: Signals;
-  readonly pace: Pace;
+  readonly pace: ComputationTimer;
   /** Counts the commands in all pipelines of this process and its relatives. */
   readonly stages: { running: number };
   /** How many processes are above this one. */

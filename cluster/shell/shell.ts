@@ -1,6 +1,6 @@
 import { absolutePath } from "./file-system";
 import { Interpreter } from "./interpreter";
-import { containerPace } from "./pace";
+import { containerPace } from "./computation-timer";
 import { Interrupted, type Host, type Signals, type Streams } from "./process";
 import { ShellState } from "./state";
 

@@ -2,11 +2,11 @@
 /** A pattern that makes a backtracking engine take exponential time must cost work in proportion to the text. */
 import { expect, it } from "vitest";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/shared/cluster/built";
+import { readClusterBundle } from "@/scripts/shared/cluster/built";
 import { Session } from "@/cluster/session/session";
 import { Expressions, type Evidence } from "../missions/expressions";
 
-const kit = builtKit();
+const kit = readClusterBundle();
 const session = new Session({ kit, drain, nodes: 0, addons: [] });
 const pattern = "^(a+)+$";
 

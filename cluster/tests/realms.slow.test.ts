@@ -6,22 +6,22 @@ import path from "node:path";
 import vm from "node:vm";
 import { build } from "esbuild";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
-import type { Kit } from "@/cluster/live/linker/kit";
+import type { ClusterBundle } from "@/cluster/live/linker/cluster-bundle";
 import { Session } from "@/cluster/session/session";
 import { variantOf } from "@/lib/contract/mission-variant";
 import { drain } from "@/lib/sim/testing/drain";
-import { withoutOwnPrograms } from "@/scripts/build-tools/cluster/kit";
+import { withoutOwnPrograms } from "@/scripts/build-tools/cluster/cluster-bundle";
 import { root } from "@/scripts/launcher/root.mjs";
-import { builtKit } from "@/scripts/shared/cluster/built";
+import { readClusterBundle } from "@/scripts/shared/cluster/built";
 import { playable } from "@/scripts/shared/missions/testing";
 import shellCases from "@/tests/shell/cases.json";
 
 interface Realm {
   readonly Session: typeof Session;
-  readonly kit: Kit;
+  readonly kit: ClusterBundle;
 }
 
-const node: Realm = { Session, kit: builtKit() };
+const node: Realm = { Session, kit: readClusterBundle() };
 let sandbox: Realm;
 
 beforeAll(async () => {
@@ -39,7 +39,7 @@ beforeAll(async () => {
   });
   const context = vm.createContext(vm.constants.DONT_CONTEXTIFY);
   const inSandbox = <T>(code: string) => vm.runInContext(`"use strict";${code}`, context) as T;
-  const kit = inSandbox<JSON>("JSON").parse(JSON.stringify(node.kit)) as Kit;
+  const kit = inSandbox<JSON>("JSON").parse(JSON.stringify(node.kit)) as ClusterBundle;
   for (const module of Object.values(kit.table))
     Object.assign(module, { code: inSandbox(`(${String(module.code)})`) });
   const bundled = inSandbox<Pick<Realm, "Session">>(`(() => {

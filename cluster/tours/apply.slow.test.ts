@@ -1,10 +1,10 @@
 /** The content check proves what the lesson prints. These tests prove what it says beyond that. */
 import { expect, it } from "vitest";
-import { builtKit } from "@/scripts/shared/cluster/built";
+import { readClusterBundle } from "@/scripts/shared/cluster/built";
 import { ApplyRun } from "./apply/run";
 
 const runWithout = (process: string) =>
-  ApplyRun.of(builtKit(), { before: [`fault stop ${process}`], look: [] });
+  ApplyRun.of(readClusterBundle(), { before: [`fault stop ${process}`], look: [] });
 
 it("continues the chain when the controller manager is back", async () => {
   const run = await runWithout("controller-manager");

@@ -5,7 +5,7 @@ import { fill } from "@/lib/i18n/fill";
 import type { Locale } from "@/lib/i18n/locales";
 import * as admin from "@/lib/i18n/messages/admin";
 import { type Actor, commandLine, schedule } from "./actor";
-import { type Paged, paged, rowsOfPage } from "./paging";
+import { type Paged, toPage, rowsOfPage } from "./paging";
 
 export interface AuditLine {
   /** Ms since the epoch. */
@@ -39,7 +39,7 @@ export async function readAuditLog(
     ...users.map(({ id, email }) => [id, email] as const),
   ]);
   const nameOf = (id: string) => names.get(id) ?? fill(text.deleted, { id: id.slice(-6) });
-  return paged(
+  return toPage(
     entries.map((entry) => ({
       at: entry.at.getTime(),
       actor: nameOf(entry.actor),

@@ -10,6 +10,6 @@ export function rowsOfPage(page: number): { skip: number; take: number } {
   return { skip: (page - 1) * pageSize, take: pageSize + 1 };
 }
 
-export function paged<Item>(rows: readonly Item[]): Paged<Item> {
+export function toPage<Item>(rows: readonly Item[]): Paged<Item> {
   return { items: rows.slice(0, pageSize), more: rows.length > pageSize };
 }

@@ -8,7 +8,7 @@ import { requireRole, type Role, type UserRow, type Viewer, viewerOf } from "@/l
 import { type Database, isUniqueViolation, type Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import type { Actor } from "./actor";
-import { type Paged, paged, rowsOfPage } from "./paging";
+import { type Paged, toPage, rowsOfPage } from "./paging";
 
 export const roles = ["student", "instructor", "admin"] as const satisfies readonly Role[];
 
@@ -44,7 +44,7 @@ export async function findUsers(
     where: { id: { in: found.map(({ id }) => id) } },
     orderBy: { email: "asc" },
   });
-  return paged(users.map(managed));
+  return toPage(users.map(managed));
 }
 
 /** `who` is an id or an e-mail address, here and below. Throws `no-such-account`. */

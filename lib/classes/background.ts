@@ -4,13 +4,13 @@ import { recordPublished } from "./course/published";
 import { recordArrivedGrades } from "./history/record";
 import { sendDueGrades } from "./lti/grades";
 import type { ClassSite } from "./model/access";
-import { refreshStaleTranscripts } from "./scoring/transcripts";
+import { refreshStaleGradeCaches } from "./scoring/grade-cache";
 
 const intervalMs = 15_000;
 
 /**
  * Runs until `signal` aborts, and any number of processes may run it at once. It first records
- * which content the course has. Then it regularly refreshes students' stored results (transcripts),
+ * which content the course has. Then it regularly refreshes students' stored results (grade caches),
  * adds new grades to the classes' histories, sends grades to learning management systems, and
  * queues unfinished attempts at missions for grading.
  * @param isPublished false if this server shows a preview of the course. Students do not have that
@@ -32,7 +32,7 @@ export async function keepClassesCurrent(
     }
     try {
       await sleep(intervalMs, undefined, { signal, ref: false });
-      await refreshStaleTranscripts(await site(), signal);
+      await refreshStaleGradeCaches(await site(), signal);
       await recordArrivedGrades(await site());
       await sendDueGrades(await site(), Date.now(), signal);
       await replayUnfinished(signal);

@@ -1,12 +1,12 @@
 /** The requests and responses between the page of an assigned mission and the server. Times are ms since the epoch, on the server's clock. */
-import type { Judging } from "./mission";
+import type { GradingRules } from "./mission";
 import type { SourceFiles } from "./report";
 
 /** `unverified`: the server's replay failed through the site's fault, and says nothing about the student. */
 export type RunState = "unfinished" | "verifying" | "passed" | "failed" | "unverified";
 
 /** Where a student stands with an assigned mission. */
-export interface Standing {
+export interface AssignedMissionStatus {
   readonly now: number;
   readonly opensAt: number | null;
   /** Only in an exam. It includes the student's extra time. */
@@ -35,7 +35,7 @@ export interface SavedRun<Recording> {
 export interface Start<Recording> {
   readonly seed: number;
   /** The rules under which the seed was drawn. */
-  readonly judging: Judging | null;
+  readonly judging: GradingRules | null;
   /** The newest attempt. */
   readonly run?: SavedRun<Recording> | undefined;
   /** The attempt that the page asked for, if it is another one. */

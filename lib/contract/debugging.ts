@@ -43,7 +43,7 @@ export interface RetraceOptions {
 }
 
 /** The services behind the workspace's debugging tools. A call rejects if its data cannot be fetched. */
-export interface Debugging {
+export interface DebuggingServices {
   /** Repeats a failed test to find its call stack in the lab's bundle. Empty if that is unknown. */
   locate(files: SourceFiles, test: string, seed: number): Promise<BundlePosition[]>;
   /** Repeats a visible test for its trace, and for the student's lines that caused the events. */

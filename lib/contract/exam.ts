@@ -88,7 +88,7 @@ export type PaperTask = {
 );
 
 /** A student's own tasks. They get them when they start. */
-export interface Paper {
+export interface ExamPaper {
   readonly standing: ExamStanding;
   readonly tasks: readonly PaperTask[];
 }

@@ -8,7 +8,7 @@
  * - On the server, `await offeredGenerators()` from `@/lib/site/generators` returns the course's
  *   {@link GeneratorListing}s, in the course's order. Call it while the page renders, because that
  *   is how the static export finds the scripts. The list may be empty.
- * - In the browser, `<GeneratedQuestion>` from `@/lib/ui/generated/generated-question` takes
+ * - In the browser, `<GeneratedQuestion>` from `@/lib/ui/question-generators/generated-question` takes
  *   {@link GeneratedQuestionProps}. It loads the generator, asks the question, and then shows the
  *   explanation. It stores nothing, and has no button to continue.
  */

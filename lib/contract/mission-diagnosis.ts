@@ -1,6 +1,6 @@
 /** The diagnosis of an incident: the causes that a student chooses from, and their choice. */
 import { randomFrom, stream } from "../sim/random/streams";
-import type { Judging, Mission } from "./mission";
+import type { GradingRules, Mission } from "./mission";
 import type { Text } from "./text";
 
 /** One of the mission's causes, or a decoy. */
@@ -50,7 +50,13 @@ export const fewestChoices = 4;
 export const longestEvidence = 600;
 
 /** The rules of an exam's task. They ask for a diagnosis if the mission has labels for its causes. */
-export function examJudging({ traffic, goals, rules, review, possibleCauses }: Mission): Judging {
+export function getExamGradingRules({
+  traffic,
+  goals,
+  rules,
+  review,
+  possibleCauses,
+}: Mission): GradingRules {
   const diagnosis = possibleCauses && { possibleCauses, asksDiagnosis: true };
   return { traffic, goals, rules, review, ...diagnosis };
 }

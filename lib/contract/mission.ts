@@ -167,16 +167,16 @@ export interface Mission extends MissionListing, Situation {
 }
 
 /** The fields that decide whether an attempt is complete. An assigned seed keeps those that it was drawn under. */
-export type Judging = Pick<
+export type GradingRules = Pick<
   Mission,
   "traffic" | "goals" | "rules" | "review" | "possibleCauses" | "asksDiagnosis"
 >;
 
 /** @param judging null for a seed that was drawn before missions had reviews */
-export const judgedBy = (mission: Mission, judging: Judging | null): Mission => ({
+export const applyGradingRules = (mission: Mission, rules: GradingRules | null): Mission => ({
   ...mission,
   review: undefined,
-  ...judging,
+  ...rules,
 });
 
 export interface MissionHint {

@@ -3,7 +3,7 @@ import type { Diagnosis } from "./mission-diagnosis";
 import type { Text } from "./text";
 
 /** The labs whose part is not the reference. In a mission with a bug, `own` names revisions instead. */
-export interface Lineup {
+export interface ComponentOverrides {
   readonly own: readonly string[];
   readonly mistakes: readonly string[];
   /** For each revision in `own` that fails its lab's visible tests, the title of one of them. The server runs the tests again. */
@@ -25,21 +25,21 @@ export type Input =
   | { readonly type: "save"; readonly files: Readonly<Record<string, string>> }
   /** Closes the editor of `kubectl edit`, which without a text cancels it. */
   | { readonly type: "edit"; readonly text?: string }
-  | { readonly type: "switch"; readonly lineup: Lineup }
+  | { readonly type: "switch"; readonly lineup: ComponentOverrides }
   /** Names the cause. It replaces an earlier diagnosis, and has no effect on the cluster. */
   | ({ readonly type: "diagnose" } & Diagnosis);
 
-export interface Opening {
+export interface RunSetup {
   readonly seed: number;
   readonly locale: keyof Text;
-  readonly lineup: Lineup;
+  readonly lineup: ComponentOverrides;
   /** A run keeps the behavior that it began with. Recordings up to release 1.1 have none. */
   readonly behaviorVersion?: number | undefined;
 }
 
 /** With the student's files, this is all it takes to run a mission again. Times are virtual ms. */
-export interface Recording extends Opening {
-  /** The version of the kit that it was recorded on. Early recordings have none. */
+export interface Recording extends RunSetup {
+  /** The version of the cluster bundle that it was recorded on. Early recordings have none. */
   readonly kitVersion?: string;
   /** The version of the mission. Early recordings have none. */
   readonly missionVersion?: string | undefined;
@@ -51,7 +51,7 @@ export interface Recording extends Opening {
 const latestBehaviorVersion = 2;
 
 /** Returns the version of the cluster's behavior for a new run, or for a recorded one. */
-export function getBehaviorVersion(run: Opening | Recording): number {
+export function getBehaviorVersion(run: RunSetup | Recording): number {
   const isRecorded = "inputs" in run;
   return run.behaviorVersion ?? (isRecorded ? 1 : latestBehaviorVersion);
 }

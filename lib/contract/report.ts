@@ -1,6 +1,6 @@
 import type { Trace } from "@/lib/sim/trace";
 import type { ReportedSchedule } from "./fault-list";
-import type { FoundHabit, Habit } from "./habit";
+import type { FoundLanguageHint, LanguageHint } from "./language-hint";
 import type { MissingAwait } from "./missing-await";
 import type { Score } from "./score";
 import type { Text } from "./text";
@@ -31,7 +31,7 @@ export interface Stop {
   /** The test that was running, if any. */
   readonly test?: string;
   /** Python or Go in the code that may be the reason. */
-  readonly habits?: readonly Habit[];
+  readonly habits?: readonly LanguageHint[];
 }
 
 /** A place in the student's own sources; line and column count from 1. */
@@ -58,7 +58,7 @@ export interface Failure {
   /** The lines whose promises nothing waited for in this test. They may be the reason. */
   readonly missingAwaits?: readonly MissingAwait[];
   /** Python or Go in the code that may be the reason. */
-  readonly habits?: readonly Habit[];
+  readonly habits?: readonly LanguageHint[];
 }
 
 export interface LogLine {
@@ -130,10 +130,10 @@ export interface Report {
 }
 
 /** The compiler's findings, before the files run. */
-export interface Checked {
+export interface CompilerFindings {
   /** The compile errors, at most one for each file. */
   readonly problems: readonly Stop[];
-  readonly habits: readonly FoundHabit[];
+  readonly habits: readonly FoundLanguageHint[];
 }
 
 /** A student's files: path within the lab (such as "queue.ts") to source text. */

@@ -16,7 +16,7 @@ it.each([
   ["more imports and other code", true, "export function check() {}\n"],
 ])("a starter with %s counts as changed: %s", (_, isChanged, earlier) => {
   const draft = { files: { "a.ts": "mine" }, starter: { "a.ts": earlier } };
-  const prints = { currentPrints: [fingerprint(imports + chinese)] };
-  const changes = starterChanges(draft, { "a.ts": imports + code }, new Set(), prints);
+  const hashes = { currentHashes: [fingerprint(imports + chinese)] };
+  const changes = starterChanges(draft, { "a.ts": imports + code }, new Set(), hashes);
   expect(changes.earlier).toEqual(isChanged ? draft.starter : {});
 });

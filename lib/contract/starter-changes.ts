@@ -5,9 +5,9 @@ import { sameCode } from "./stage-code";
 import type { DraftText } from "./work";
 
 /** Fingerprints of the editable starter files in every language: of all releases, and of today. */
-export interface StarterPrints {
-  readonly starterPrints?: readonly string[] | undefined;
-  readonly currentPrints?: readonly string[] | undefined;
+export interface StarterHashes {
+  readonly starterHashes?: readonly string[] | undefined;
+  readonly currentHashes?: readonly string[] | undefined;
 }
 
 export interface StarterChanges {
@@ -20,11 +20,11 @@ export interface StarterChanges {
 /** The files that are not simply a starter's text. All others follow today's starter. */
 export function editedFiles(
   { files, starter }: DraftText,
-  { starterPrints = [] }: StarterPrints = {},
+  { starterHashes = [] }: StarterHashes = {},
 ): SourceFiles {
   return filterFiles(
     files,
-    (path, text) => text !== starter?.[path] && !starterPrints.includes(fingerprint(text)),
+    (path, text) => text !== starter?.[path] && !starterHashes.includes(fingerprint(text)),
   );
 }
 
@@ -33,9 +33,9 @@ export function starterChanges(
   draft: DraftText,
   today: SourceFiles,
   readonly: ReadonlySet<string>,
-  prints: StarterPrints,
+  hashes: StarterHashes,
 ): StarterChanges {
-  const edited = filterFiles(editedFiles(draft, prints), (path, text) => text !== today[path]);
+  const edited = filterFiles(editedFiles(draft, hashes), (path, text) => text !== today[path]);
   const isEditable = (path: string): boolean => path in today && !readonly.has(path);
   const wasEditable = (path: string): boolean =>
     draft.starter ? path in draft.starter : !readonly.has(path);
@@ -44,7 +44,7 @@ export function starterChanges(
     earlier: filterFiles(
       draft.starter ?? {},
       (path, text) =>
-        isEditable(path) && path in edited && !isCurrentStarter(text, today[path] ?? "", prints),
+        isEditable(path) && path in edited && !isCurrentStarter(text, today[path] ?? "", hashes),
     ),
   };
 }
@@ -53,11 +53,11 @@ export function starterChanges(
 function isCurrentStarter(
   earlier: string,
   today: string,
-  { currentPrints = [] }: StarterPrints,
+  { currentHashes = [] }: StarterHashes,
 ): boolean {
   const versions = [earlier, addNewImports(earlier, today)];
   return versions.some(
-    (text) => sameCode(text, today) || currentPrints.includes(fingerprint(text)),
+    (text) => sameCode(text, today) || currentHashes.includes(fingerprint(text)),
   );
 }
 

@@ -4,13 +4,13 @@ import type { Text } from "./text";
 export type BundlePosition = readonly [line: number, column: number];
 
 /** A range of a file's text to leave out. The end is exclusive. */
-export type Cut = readonly [start: number, end: number];
+export type OmittedRange = readonly [start: number, end: number];
 
 export interface TestFile {
   readonly path: string;
   readonly text: string;
   /** The ranges that are hidden from a reader of each language, ordered by start. Cuts may overlap. */
-  readonly cuts: Readonly<Record<keyof Text, readonly Cut[]>>;
+  readonly cuts: Readonly<Record<keyof Text, readonly OmittedRange[]>>;
 }
 
 /** The source of a lab's visible tests. The build publishes it next to their bundle. */

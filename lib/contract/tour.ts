@@ -33,8 +33,8 @@ export interface TourStep extends TourMoment {
 export interface Tour extends Omit<SceneDefinition, "controls" | "run"> {
   /** The files that the run uses. A code block of the text with such a title must have the same content. */
   readonly files?: Readonly<Record<string, string>>;
-  /** It runs at build time. It gets the cluster's built `Kit`. */
-  readonly run: (kit: unknown) => Promise<readonly TourStep[]>;
+  /** It runs at build time. It gets the built `ClusterBundle`. */
+  readonly run: (bundle: unknown) => Promise<readonly TourStep[]>;
 }
 
 /** A tour with the result of its run, as plain data. */

@@ -85,12 +85,12 @@ export async function decode(
         : cutOff();
     throw new BackupError("This is not a backup of Reconcile. `npm run backup` makes one.");
   }
-  if (parsed.data.version > formatVersion) throw newer(parsed.data);
+  if (parsed.data.version > formatVersion) throw createTooNewError(parsed.data);
   hash.update(first.value);
   return { header: parsed.data, contents: contentsOf(lines, hash) };
 }
 
-export function newer({ product, made }: Header): BackupError {
+export function createTooNewError({ product, made }: Header): BackupError {
   return new BackupError(
     `This backup was made by a newer version of Reconcile (${product}, on ${made.slice(0, 10)}). Update Reconcile, then restore it.`,
   );

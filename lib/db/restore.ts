@@ -14,7 +14,7 @@ import {
 } from "node:fs";
 import path from "node:path";
 import { type DatabaseTarget, sqliteFile } from "./adapter";
-import { BackupError, decode, type Header, newer, type TableLine } from "./backup-file";
+import { BackupError, decode, type Header, createTooNewError, type TableLine } from "./backup-file";
 import { TableChecksum } from "./checksum";
 import { whileUnused } from "./lock";
 import { scriptsOf, tableNames } from "./migrations";
@@ -53,7 +53,7 @@ export async function restore(
     const known = new Set(
       providers.flatMap((provider) => scriptsOf(root, provider).map(({ name }) => name)),
     );
-    if (header.migrations.some((name) => !known.has(name))) throw newer(header);
+    if (header.migrations.some((name) => !known.has(name))) throw createTooNewError(header);
     const id = new Date().toISOString().replace(/\D/g, "").slice(0, 17);
     const pending: Pending = { id, secrets: header.secrets };
     let tables: Checksums = new Map();

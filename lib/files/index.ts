@@ -10,7 +10,7 @@ export function digest(...parts: readonly (string | Uint8Array)[]): string {
 }
 
 /** Writes a file atomically, because a server may be reading it. */
-export function writeWhole(file: string, content: string | Uint8Array): void {
+export function writeFileAtomic(file: string, content: string | Uint8Array): void {
   mkdirSync(path.dirname(file), { recursive: true });
   const temporary = `${file}.new-${process.pid}`;
   writeFileSync(temporary, content);

@@ -1,10 +1,10 @@
 import type { GuestEvent } from "./harness/protocol";
-import type { Habit } from "../contract/habit";
+import type { LanguageHint } from "../contract/language-hint";
 import type { LabManifest } from "../contract/lab";
 import { runsOpenProblem, testOf } from "../contract/open-problem";
 import type { Report, SourceFiles, Stop, TestReport, Verdict } from "../contract/report";
 import { isLimitStop } from "../contract/report-stops";
-import { explainStop, explainTest } from "./habits/explain";
+import { explainStop, explainTest } from "./language-hints/explain";
 import { place, placeEventLines, placeFailure, type Sources } from "./place";
 import { readEvents } from "./read-events";
 
@@ -39,7 +39,7 @@ interface RunEnd {
   readonly compileStop?: Stop | undefined;
   readonly fuel: number;
   readonly realMs: number;
-  readonly habits?: readonly Habit[];
+  readonly habits?: readonly LanguageHint[];
 }
 
 /**
@@ -93,7 +93,7 @@ export class ReportBuilder {
   /**
    * @param end.stop why the sandbox ended the run, if it did
    * @param end.compileStop the error of a file that was left out of the run
-   * @param end.habits the habits that the compiler found, to show beside failures
+   * @param end.habits the language hints that the compiler found, to show beside failures
    */
   finish(end: RunEnd): Report {
     const { habits = [] } = end;

@@ -69,7 +69,7 @@ export function mistakeText({ mistake, mistakeZh }: Pick<Mutant, "mistake" | "mi
 }
 
 /** Returns the reference with the mutant's files swapped in. */
-export function mutated(solution: SourceFiles, mutant: Pick<Mutant, "files">): SourceFiles {
+export function applyMutant(solution: SourceFiles, mutant: Pick<Mutant, "files">): SourceFiles {
   return { ...solution, ...mutant.files };
 }
 

@@ -10,7 +10,7 @@ interface Said {
 
 /** Why a run stopped, in the reader's language: the grader's explanation, or else what the compiler or the engine said. */
 export function stopMessage({ explanation, message = "", habits }: Said, locale: Locale): string {
-  // Advice on a habit is plain text already, and its backticks belong to the code that it quotes.
+  // A language hint is plain text already, and its backticks belong to the code that it quotes.
   if (explanation && habits?.[0]?.isCause) return explanation[locale];
   // Explanations mark code with backticks, but are shown as plain text.
   const code = locale === "zh" ? / ?`([^`]+)` ?/g : /`([^`]+)`/g;

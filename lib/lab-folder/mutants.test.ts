@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { createPatch } from "diff";
 import { describe, expect, it } from "vitest";
-import { mistakeText, mutated, parseMutant } from "@/lib/grader/mutant";
+import { mistakeText, applyMutant, parseMutant } from "@/lib/grader/mutant";
 import { readMutants } from "./mutants";
 
 const written = {
@@ -38,7 +38,7 @@ describe("a mutant's patch", () => {
       killedBy: "queue.fifo",
       mistake: "Items come out --- in any order.",
     });
-    expect(mutated({ ...written, "given.ts": "as it is" }, mutant)).toEqual({
+    expect(applyMutant({ ...written, "given.ts": "as it is" }, mutant)).toEqual({
       "queue.ts": "one\n2\nthree\nfour\nfive\nsix\nseven\neight\nnine\n10\n",
       "heap.ts": "pop\n",
       "given.ts": "as it is",

@@ -5,7 +5,7 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { writeWhole } from "@/lib/files";
+import { writeFileAtomic } from "@/lib/files";
 import { withCourseFiles } from "./course-files";
 
 async function startSite({ isPrivate = false } = {}) {
@@ -25,7 +25,7 @@ async function startSite({ isPrivate = false } = {}) {
   await once(server.listen(0, "127.0.0.1"), "listening");
   const { port } = server.address() as AddressInfo;
   return {
-    write: (file: string, text: string) => writeWhole(path.join(root, file), text),
+    write: (file: string, text: string) => writeFileAtomic(path.join(root, file), text),
     get: (file: string) => fetch(`http://127.0.0.1:${port}${file}`),
   };
 }

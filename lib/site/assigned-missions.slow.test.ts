@@ -14,7 +14,7 @@ import { claimSubmission } from "@/lib/progress/claim";
 import { startGradingQueue } from "@/lib/progress/queue";
 import { gradeKey } from "@/lib/progress/testing";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/shared/cluster/built";
+import { readClusterBundle } from "@/scripts/shared/cluster/built";
 import { onSqlite } from "@/tests/helpers/databases";
 import { createTrustedPool } from "@/tests/helpers/trusted-pool";
 import { replayUnfinished, saveAttempt } from "./assigned-missions";
@@ -35,7 +35,7 @@ const mission: Mission = {
 
 vi.mock("@/lib/content", () => ({ getMissionPart: async () => ({ ok: true, value: mission }) }));
 
-const kit = builtKit();
+const kit = readClusterBundle();
 const databases = onSqlite();
 const pool = createTrustedPool();
 afterAll(() => pool.close());

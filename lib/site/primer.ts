@@ -1,5 +1,5 @@
 import { getCourse, lessonsById } from "@/lib/content";
-import { primerLesson } from "@/lib/contract/habit";
+import { primerLesson } from "@/lib/contract/language-hint";
 import type { Locale } from "@/lib/i18n/locales";
 
 /** The page of the TypeScript primer. Undefined if this course does not have that lesson. */

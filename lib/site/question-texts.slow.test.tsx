@@ -12,7 +12,7 @@ import { stampedProject } from "@/lib/content/testing/stamped";
 import type { ExamQuestion, Lesson } from "@/lib/content/model/types";
 import type { Generated, Question } from "@/lib/contract/generated-question";
 import { generator } from "@/lib/contract/generator";
-import { renderQuestionText } from "@/lib/ui/generated/markup";
+import { renderQuestionText } from "@/lib/ui/question-generators/markup";
 import { renderText } from "@/lib/ui/quiz/rich-text";
 
 const folder = "content/basics/loop";

@@ -26,7 +26,7 @@ export interface SyntaxFault {
 }
 
 /** Valid YAML that probably does not mean what its author typed. */
-export interface Doubt extends SyntaxFault {
+export interface YamlWarning extends SyntaxFault {
   readonly node?: Node;
   /** Whether a strict reader refuses it. A new kind must not be, or existing courses would fail. */
   readonly isStrictError: boolean;
@@ -36,7 +36,7 @@ export interface TypedYaml {
   readonly document: Document;
   /** If there are any, the document is incomplete. */
   readonly errors: readonly SyntaxFault[];
-  readonly doubts: readonly Doubt[];
+  readonly doubts: readonly YamlWarning[];
   readonly lineOf: (node: unknown) => number;
 }
 
@@ -65,7 +65,7 @@ export function parseTyped(source: string): TypedYaml {
   );
   if (errors.length > 0) return { document, errors, doubts: [], lineOf };
 
-  const doubts: Doubt[] = explain(document.warnings).map((one) => ({
+  const doubts: YamlWarning[] = explain(document.warnings).map((one) => ({
     ...one,
     isStrictError: true,
   }));
@@ -175,7 +175,7 @@ function openQuote(source: string, before: number): number {
   return [...source.slice(0, before).matchAll(/[:-] +["']/g)].at(-1)?.index ?? before;
 }
 
-function doubtAbout(node: Node, text: string): Omit<Doubt, "line"> | undefined {
+function doubtAbout(node: Node, text: string): Omit<YamlWarning, "line"> | undefined {
   if (isAlias(node) || node.anchor !== undefined) return { fault: "anchor", isStrictError: true };
   if (node.tag === "!") return { fault: "tag", isStrictError: false };
   if (!isScalar(node) || node.type !== "PLAIN") return undefined;

@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { globalTypes } from "@/lib/grader/compile/global-types";
 import { inChinese } from "@/lib/grader/publish/comments";
-import { digest, writeWhole } from "@/lib/files";
+import { digest, writeFileAtomic } from "@/lib/files";
 import { allTranslations } from "@/lib/grader/publish/translations";
 import { flattenDeclarations } from "./api-types/flatten";
 import { root } from "../launcher/root.mjs";
@@ -30,10 +30,10 @@ export function buildApiTypes({ keepOld = false } = {}): string {
   const path = join(root, "build/api/reconcile-api.d.ts");
   const published = join(root, "public/_reconcile/api");
   const versions = { en: digest(texts.en), zh: digest(texts.zh) };
-  writeWhole(path, text);
+  writeFileAtomic(path, text);
   for (const language of ["en", "zh"] as const)
-    writeWhole(join(published, `${versions[language]}.txt`), texts[language]);
-  writeWhole(join(root, "build/api/index.json"), JSON.stringify(versions));
+    writeFileAtomic(join(published, `${versions[language]}.txt`), texts[language]);
+  writeFileAtomic(join(root, "build/api/index.json"), JSON.stringify(versions));
   for (const name of existsSync(published) && !keepOld ? readdirSync(published) : []) {
     if (!Object.values(versions).some((version) => name === `${version}.txt`))
       rmSync(join(published, name));

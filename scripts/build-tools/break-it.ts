@@ -7,7 +7,7 @@ import type { LabManifest } from "@/lib/contract/lab";
 import { engineName } from "@/lib/grader/engine/name";
 import { bundleLab } from "@/lib/grader/publish/bundle-lab";
 import { describeBundle } from "@/lib/grader/publish/describe-bundle";
-import { digest, writeWhole } from "@/lib/files";
+import { digest, writeFileAtomic } from "@/lib/files";
 import { compilerDigest } from "@/lib/grader/publish/tool-digests";
 import { fuelLimit } from "@/lib/grader/publish/fuel-limit";
 import { Inputs, publisherDigest } from "@/lib/grader/publish/inputs";
@@ -47,8 +47,8 @@ export async function writeBreakIt(root: string, id: string): Promise<void> {
   const graded = JSON.stringify([content.starter, content.bugs.map(({ files }) => files)]);
   const version = digest(bundle.code, compilerDigest(root), engineName, graded);
   const exercise: BreakIt = { ...content, version, groups, tests, api };
-  writeWhole(built(breakItFiles.bundle), bundle.code);
-  writeWhole(built(breakItFiles.manifest), JSON.stringify(exercise));
+  writeFileAtomic(built(breakItFiles.bundle), bundle.code);
+  writeFileAtomic(built(breakItFiles.manifest), JSON.stringify(exercise));
   inputs.remember(bundle.inputs.filter((file) => !file.includes(entry)));
 }
 

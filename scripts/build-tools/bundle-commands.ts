@@ -1,6 +1,6 @@
 import type { BuildOptions } from "esbuild";
 import { bundle } from "@/lib/config/bundle.mjs";
-import { writeWhole } from "@/lib/files";
+import { writeFileAtomic } from "@/lib/files";
 
 /** Bundles programs for Node with the packages that they import, each to `<outdir>/<name>.mjs`. */
 export async function bundleCommands(options: BuildOptions): Promise<void> {
@@ -20,5 +20,5 @@ export async function bundleCommands(options: BuildOptions): Promise<void> {
     write: false,
   });
   // A running site may share these files as hard links, so they are replaced and not overwritten.
-  for (const file of outputFiles) writeWhole(file.path, file.contents);
+  for (const file of outputFiles) writeFileAtomic(file.path, file.contents);
 }

@@ -3,10 +3,10 @@ import path from "node:path";
 import * as api from "@reconcile/api";
 import { bundle } from "@/lib/config/bundle.mjs";
 import { linkedLabs } from "@/cluster/live/swappable-parts";
-import type { LabWithMilestone } from "@/lib/contract/mix";
+import type { LabWithMilestone } from "@/lib/contract/partial-solution";
 import type { CompiledFor } from "@/lib/grader/compile";
 import { labIds, readLab, type LabSources } from "@/lib/lab-folder/sources";
-import { buildKit, withoutOwnPrograms } from "./cluster/kit";
+import { buildClusterBundle, withoutOwnPrograms } from "./cluster/cluster-bundle";
 import { root } from "../launcher/root.mjs";
 import { publishCluster } from "./publish-cluster";
 
@@ -51,7 +51,7 @@ const labs = await Promise.all(
   linkedLabs.filter((lab) => present.includes(lab)).map((lab) => readLab(root, lab)),
 );
 await publishCluster(root, {
-  contents: await buildKit(root, labs),
+  contents: await buildClusterBundle(root, labs),
   labs: JSON.stringify(Object.fromEntries(labs.map(forCompiler))),
   parts: labs,
   worker: await bundleWorker("cluster/session/worker/worker.ts"),

@@ -5,7 +5,7 @@ import type { SourceFiles } from "@/lib/contract/report";
 import { comparisonFile, type ComparisonMaterial, type TradeOffs } from "@/lib/contract/solutions";
 import { toText } from "@/lib/contract/text";
 import { inChinese } from "@/lib/grader/publish/comments";
-import { readText, writeWhole } from "@/lib/files";
+import { readText, writeFileAtomic } from "@/lib/files";
 import { Inputs, publisherDigest } from "@/lib/grader/publish/inputs";
 import { allTranslations } from "@/lib/grader/publish/translations";
 import type { Locale } from "@/lib/i18n/locales";
@@ -46,7 +46,7 @@ export function writeComparisons(root: string, ids: readonly string[]): void {
         ...(tradeOffs && { tradeOffs: inLanguage(tradeOffs, "zh") }),
       },
     };
-    writeWhole(path.join(target, comparisonFile), JSON.stringify(material));
+    writeFileAtomic(path.join(target, comparisonFile), JSON.stringify(material));
     inputs.remember([]);
   }
 }

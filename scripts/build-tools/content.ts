@@ -7,7 +7,7 @@ import { reportInputs } from "@/lib/config/bundle.mjs";
 import { isInCourse } from "@/lib/content/bundle/imports";
 import { projectRoot } from "@/lib/content/files/root";
 import { builtFolder } from "@/lib/content/files/built-files";
-import { writeWhole } from "@/lib/files";
+import { writeFileAtomic } from "@/lib/files";
 import { wholeContent } from "./check-all-content";
 import { openContent } from "./saved-content";
 import { exitOnErrors, replaceContent } from "./write-content";
@@ -25,5 +25,5 @@ const platformCode = cache.fileNames.filter((file) => !isInCourse(file));
 reportInputs(root, platformCode);
 // check-content need not repeat a check that has trusted no earlier one.
 const check = { issues, files, isWhole: !results.hasReusedCheck };
-writeWhole(path.join(target, "build", "content-check.json"), JSON.stringify(check));
+writeFileAtomic(path.join(target, "build", "content-check.json"), JSON.stringify(check));
 console.log(`${built.size} files in ${builtFolder}`);

@@ -1,7 +1,7 @@
 /** Gives a course the platform's finished cluster, and adds the bugs that only the course's missions name. */
 import { readFileSync, rmSync } from "node:fs";
 import path from "node:path";
-import type { Kit } from "@/cluster/live/linker/kit";
+import type { ClusterBundle } from "@/cluster/live/linker/cluster-bundle";
 import type { LabManifest } from "@/lib/contract/lab";
 import { copyTree } from "./copy-tree";
 import { missionBugs } from "./cluster/mission-bugs";
@@ -14,12 +14,12 @@ rmSync(path.join(root, "public/_reconcile/cluster"), { recursive: true, force: t
 for (const name of ["build/cluster", "build/grader/replay.js", "build/grader/replay.counted.js"])
   copyTree(path.join(platform, name), path.join(root, name));
 
-const { version: _version, ...contents } = JSON.parse(read("cluster/kit.json")) as Kit;
+const { version: _version, ...contents } = JSON.parse(read("cluster/kit.json")) as ClusterBundle;
 const added = [...missionBugs(root)].filter(([bug]) => !(bug in contents.bugs));
 if (added.length > 0) {
   // These load the compilers, which most courses do not need here.
   const { labSources } = await import("@/lib/lab-folder/sources");
-  const { compileBugs } = await import("./cluster/kit");
+  const { compileBugs } = await import("./cluster/cluster-bundle");
   const { publishCluster } = await import("./publish-cluster");
   const labs = read("cluster/labs.json");
   const parts = Object.keys(JSON.parse(labs) as object).map((id) =>

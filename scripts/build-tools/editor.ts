@@ -1,7 +1,7 @@
 /** Publishes Monaco under its version, so that browsers can cache it indefinitely. */
 import { readdirSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
-import { writeWhole } from "@/lib/files";
+import { writeFileAtomic } from "@/lib/files";
 import { copyTree } from "./copy-tree";
 import { root } from "../launcher/root.mjs";
 import { keepOnly } from "./publish-labs";
@@ -26,7 +26,7 @@ const messages = read("typescript/lib/zh-cn/diagnosticMessages.generated.json")
   .trim()
   .replaceAll("自变量", "参数");
 // Monaco's TypeScript worker loads this script as its `customWorkerPath`.
-writeWhole(
+writeFileAtomic(
   path.join(vs, "typescript-zh.js"),
   `self.customTSWorkerFactory = (Worker) => class extends Worker {
   getLocalizedDiagnosticMessages() { return ${messages}; }

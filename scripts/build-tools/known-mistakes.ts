@@ -1,7 +1,7 @@
 import { fingerprint, type KnownMistake } from "@/lib/contract/known-mistakes";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { SourceFiles } from "@/lib/contract/report";
-import { mistakeText, mutated } from "@/lib/grader/mutant";
+import { mistakeText, applyMutant } from "@/lib/grader/mutant";
 import { TrustedGrader } from "@/lib/grader/trusted/grader";
 import type { LabSources } from "@/lib/lab-folder/sources";
 
@@ -33,7 +33,7 @@ export async function knownMistakes(
       // Code that is not written yet is not a mistake.
       const unwritten = mutants.length > 0 ? await howItFails(lab.starter, test) : undefined;
       for (const mutant of mutants) {
-        const found = await howItFails(mutated(lab.solution, mutant), test);
+        const found = await howItFails(applyMutant(lab.solution, mutant), test);
         if (found === undefined) continue;
         caught.push(mutant.name);
         if (found !== unwritten)

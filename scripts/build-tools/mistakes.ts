@@ -7,7 +7,7 @@ import path from "node:path";
 import pLimit from "p-limit";
 import type { LabManifest } from "@/lib/contract/lab";
 import { labFiles } from "@/lib/grader/browser/lab-files";
-import { readText, writeWhole } from "@/lib/files";
+import { readText, writeFileAtomic } from "@/lib/files";
 import { labIds, labSources } from "@/lib/lab-folder/sources";
 import { mutantRuns } from "./mutant-runs";
 import { isOwnLab, root } from "./project";
@@ -22,7 +22,7 @@ async function publish(id: string): Promise<void> {
   const known = JSON.stringify((await mutantRuns(lab, manifest, buildDir)).known);
   const name = labFiles.mistakes(manifest.version);
   const target = path.join(root, "public", "_reconcile", "labs", id, name);
-  if (readText(target) !== known) writeWhole(target, known);
+  if (readText(target) !== known) writeFileAtomic(target, known);
 }
 
 const named = process.argv.slice(2);

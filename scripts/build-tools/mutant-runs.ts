@@ -1,6 +1,6 @@
 import path from "node:path";
 import type { LabManifest } from "@/lib/contract/lab";
-import { digest, readText, writeWhole } from "@/lib/files";
+import { digest, readText, writeFileAtomic } from "@/lib/files";
 import type { LabSources } from "@/lib/lab-folder/sources";
 import { knownMistakes, type MutantRuns } from "./known-mistakes";
 
@@ -24,6 +24,6 @@ export async function mutantRuns(
   const cached = JSON.parse(readText(file) ?? "{}") as MutantRuns & { inputs?: string };
   if (cached.inputs === inputs) return cached;
   const runs = await knownMistakes(lab, manifest, buildDir);
-  if (mayWrite) writeWhole(file, JSON.stringify({ inputs, ...runs }));
+  if (mayWrite) writeFileAtomic(file, JSON.stringify({ inputs, ...runs }));
   return runs;
 }

@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from "node
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { writeWhole } from "@/lib/files";
+import { writeFileAtomic } from "@/lib/files";
 import { isOutput, outputFolders, sourceFiles } from "./project-files";
 
 test.runIf(existsSync(".git"))("no file in the repository counts as output", () => {
@@ -22,7 +22,7 @@ test("the list of sources follows links, skips broken ones, and can leave out hi
   const root = mkdtempSync(path.join(tmpdir(), "sources-"));
   onTestFinished(() => rmSync(root, { recursive: true }));
   for (const file of ["content/b.md", "content/.b.md.swp", "shared/a.md"])
-    writeWhole(path.join(root, file), "");
+    writeFileAtomic(path.join(root, file), "");
   for (const name of ["shared", "gone"])
     symlinkSync(path.join(root, name), path.join(root, "content", name), "junction");
   const visible = ["content/b.md", "content/shared/a.md"];

@@ -1,10 +1,10 @@
 import { readFileSync, rmSync } from "node:fs";
 import path from "node:path";
-import type { Kit } from "@/cluster/live/linker/kit";
+import type { ClusterBundle } from "@/cluster/live/linker/cluster-bundle";
 import { publishedPath, referenceOf } from "@/cluster/tools/why/source-files";
 import { engineName } from "@/lib/grader/engine/name";
 import { headOf } from "@/lib/grader/mutant";
-import { digest, writeWhole } from "@/lib/files";
+import { digest, writeFileAtomic } from "@/lib/files";
 import { compilerDigest } from "@/lib/grader/publish/tool-digests";
 import type { LabSources } from "@/lib/lab-folder/sources";
 import { root as platform } from "../launcher/root.mjs";
@@ -13,7 +13,7 @@ import { mutantPatchPath } from "./cluster/mission-bugs";
 import { bundleReplay } from "./cluster/replay";
 
 interface BuiltCluster {
-  readonly contents: Omit<Kit, "version">;
+  readonly contents: Omit<ClusterBundle, "version">;
   /** The text of labs.json, which tells the compiler about each lab that has a part in the cluster. */
   readonly labs: string;
   /** The sources of those labs. */
@@ -24,7 +24,7 @@ interface BuiltCluster {
 }
 
 /** The files whose lines `why` can name. A reference is left out, because the site's policy decides who reads it. */
-function writersSources({ table }: Kit): Record<string, string> {
+function writersSources({ table }: ClusterBundle): Record<string, string> {
   const files = Object.keys(table)
     .filter((id) => table[id]!.lines)
     .map((id) => `${id}.ts`)
@@ -46,21 +46,21 @@ export async function publishCluster(
   root: string,
   { contents, labs, parts, worker, finale }: BuiltCluster,
 ): Promise<void> {
-  const kit = { ...contents, version: digest(JSON.stringify(contents), worker) };
+  const bundle = { ...contents, version: digest(JSON.stringify(contents), worker) };
   const data = {
-    "kit.json": JSON.stringify(kit),
+    "kit.json": JSON.stringify(bundle),
     "labs.json": labs,
     "worker.js": worker,
     "finale.js": finale,
   };
   // The source editor applies a bug to the reference. The patch's header would explain the mistake.
-  const patches = Object.keys(kit.bugs).map((bug) => {
+  const patches = Object.keys(bundle.bugs).map((bug) => {
     const text = readFileSync(path.join(root, mutantPatchPath(bug)), "utf8");
     return [bug, text.slice(headOf(text).length)];
   });
   const served = {
     ...data,
-    ...writersSources(kit),
+    ...writersSources(bundle),
     ...Object.fromEntries(parts.map(starterFile)),
     "bugs.json": JSON.stringify(Object.fromEntries(patches)),
   };
@@ -69,15 +69,15 @@ export async function publishCluster(
   const published = path.join(root, "public/_reconcile/cluster");
   rmSync(published, { recursive: true, force: true });
   for (const [name, text] of Object.entries(served))
-    writeWhole(path.join(published, version, name), text);
-  for (const [name, text] of Object.entries({ ...data, version, "kit-version": kit.version }))
-    writeWhole(path.join(root, "build/cluster", name), text);
+    writeFileAtomic(path.join(published, version, name), text);
+  for (const [name, text] of Object.entries({ ...data, version, "kit-version": bundle.version }))
+    writeFileAtomic(path.join(root, "build/cluster", name), text);
 
   // Beside the grader's process, which can't read build/cluster.
-  const replay = await bundleReplay(root, kit);
-  writeWhole(path.join(root, "build/grader/replay.js"), replay);
-  writeWhole(path.join(root, "build/grader/replay.counted.js"), countedBundle(replay));
-  writeWhole(
+  const replay = await bundleReplay(root, bundle);
+  writeFileAtomic(path.join(root, "build/grader/replay.js"), replay);
+  writeFileAtomic(path.join(root, "build/grader/replay.counted.js"), countedBundle(replay));
+  writeFileAtomic(
     path.join(root, "build/cluster/replay-version"),
     digest(replay, labs, compilerDigest(root), engineName),
   );

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
 import type { LabManifest } from "@/lib/contract/lab";
 import { labFiles, type TestList } from "@/lib/grader/browser/lab-files";
-import { writeWhole } from "@/lib/files";
+import { writeFileAtomic } from "@/lib/files";
 
 /**
  * Copies the parts of built labs that browsers may see to public/, and nothing else.
@@ -31,12 +31,12 @@ export function publishLabs(
       }),
     };
     for (const [name, source] of Object.entries(copies))
-      writeWhole(path.join(published, id, name), readFileSync(path.join(built, id, source)));
+      writeFileAtomic(path.join(published, id, name), readFileSync(path.join(built, id, source)));
     const list: TestList = {
       tests: tests.filter(({ hidden }) => !hidden),
       fuel: { limit: fuel.limit },
     };
-    writeWhole(path.join(published, id, labFiles.testList(version)), JSON.stringify(list));
+    writeFileAtomic(path.join(published, id, labFiles.testList(version)), JSON.stringify(list));
     const others = [labFiles.testList(version), labFiles.mistakes(version)];
     if (!keepOld) keepOnly(path.join(published, id), [...Object.keys(copies), ...others]);
   }

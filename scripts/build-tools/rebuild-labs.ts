@@ -4,7 +4,7 @@
  */
 import path from "node:path";
 import { labsRebuiltFile } from "@/lib/content/files/watch";
-import { writeWhole } from "@/lib/files";
+import { writeFileAtomic } from "@/lib/files";
 import { LabError } from "@/lib/grader/publish/publish-lab";
 import { buildApiTypes } from "./api-types";
 import { buildLabs } from "./labs";
@@ -18,7 +18,7 @@ process.once("message", () => {
     .then(async () => {
       // First what the open page is waiting for.
       await buildSandbox({ keepOld: true });
-      writeWhole(path.join(root, labsRebuiltFile), new Date().toISOString());
+      writeFileAtomic(path.join(root, labsRebuiltFile), new Date().toISOString());
       buildApiTypes({ keepOld: true });
     })
     .catch((error: unknown) => {

@@ -1,6 +1,6 @@
 import { existsSync, rmSync, statSync } from "node:fs";
 import path from "node:path";
-import { digest, readText, writeWhole } from "@/lib/files";
+import { digest, readText, writeFileAtomic } from "@/lib/files";
 import { isOutput } from "./project-files";
 import { sourceDigests } from "./source-digests";
 
@@ -129,7 +129,10 @@ function writeRecord(
   // A file that was saved meanwhile may be newer than what the bundler read, so the step stays due.
   const times = bundled.map((file) => Math.floor(statSync(path.join(root, file)).mtimeMs));
   const wasSaved = times.some((time) => time > started && time <= Date.now());
-  writeWhole(recordOf(root, step.name), [wasSaved ? "unfinished" : all, ...bundled].join("\n"));
+  writeFileAtomic(
+    recordOf(root, step.name),
+    [wasSaved ? "unfinished" : all, ...bundled].join("\n"),
+  );
 }
 
 function recordOf(root: string, step: string): string {

@@ -8,7 +8,7 @@ import { bundle } from "@/lib/config/bundle.mjs";
 import type { SandboxIndex } from "@/lib/grader/browser/assets.server";
 import { sandboxPage } from "@/lib/grader/browser/frame/page";
 import { bundleExercises } from "@/lib/grader/publish/exercises";
-import { digest, writeWhole } from "@/lib/files";
+import { digest, writeFileAtomic } from "@/lib/files";
 import { root } from "../launcher/root.mjs";
 import { keepOnly, publishLabs } from "./publish-labs";
 
@@ -22,12 +22,12 @@ export async function buildSandbox({ keepOld = false } = {}): Promise<void> {
   const version = digest(html, policy, compiler, runner, JSON.stringify(exercises.lab));
 
   const published = path.join(root, "public", "_reconcile", "sandbox");
-  writeWhole(path.join(published, version, "compiler.js"), compiler);
-  writeWhole(path.join(published, version, "runner.js"), runner);
-  writeWhole(path.join(published, version, "exercises.js"), exercises.code);
-  writeWhole(path.join(published, version, "exercises.json"), JSON.stringify(exercises.lab));
+  writeFileAtomic(path.join(published, version, "compiler.js"), compiler);
+  writeFileAtomic(path.join(published, version, "runner.js"), runner);
+  writeFileAtomic(path.join(published, version, "exercises.js"), exercises.code);
+  writeFileAtomic(path.join(published, version, "exercises.json"), JSON.stringify(exercises.lab));
   const index: SandboxIndex = { version, html, policy };
-  writeWhole(path.join(root, "build", "sandbox", "index.json"), JSON.stringify(index));
+  writeFileAtomic(path.join(root, "build", "sandbox", "index.json"), JSON.stringify(index));
   if (!keepOld) keepOnly(published, [version]);
   publishLabs(root, { keepOld });
 }

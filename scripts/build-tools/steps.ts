@@ -19,7 +19,7 @@ export const steps: readonly Step[] = [
     after: [],
     reads: [...project, "prisma"],
     makes: ["lib/db/generated/sqlite", "lib/db/generated/postgresql"],
-    run: bundled("prisma.ts"),
+    run: createScriptRunner("prisma.ts"),
   },
   labsStep(),
   {
@@ -40,7 +40,7 @@ export const steps: readonly Step[] = [
     ],
     without: notInBundles,
     makes: [".next/BUILD_ID", ".next/standalone/server.js"],
-    run: bundled("site.ts"),
+    run: createScriptRunner("site.ts"),
   },
   {
     name: "web",
@@ -48,7 +48,7 @@ export const steps: readonly Step[] = [
     after: ["site"],
     reads: ["public"],
     makes: [".next/standalone/serve.mjs", ".next/standalone/public"],
-    run: bundled("web.ts"),
+    run: createScriptRunner("web.ts"),
   },
   {
     name: "types",
@@ -56,7 +56,7 @@ export const steps: readonly Step[] = [
     after: [],
     reads: [...project, "labs/api", "lib/sim"],
     makes: ["build/api/index.json", "public/_reconcile/api"],
-    run: bundled("api-types.ts"),
+    run: createScriptRunner("api-types.ts"),
   },
   {
     name: "sandbox",
@@ -64,7 +64,7 @@ export const steps: readonly Step[] = [
     after: ["labs"],
     reads: [],
     makes: ["build/sandbox/index.json", "public/_reconcile/labs", "public/_reconcile/sandbox"],
-    run: bundled("sandbox.ts"),
+    run: createScriptRunner("sandbox.ts"),
   },
   {
     name: "cluster",
@@ -86,7 +86,7 @@ export const steps: readonly Step[] = [
       "build/grader/replay.counted.js",
       "public/_reconcile/cluster",
     ],
-    run: bundled("cluster.ts"),
+    run: createScriptRunner("cluster.ts"),
   },
   {
     name: "lessons",
@@ -96,9 +96,12 @@ export const steps: readonly Step[] = [
     reads: ["content", "labs", "cluster/tours"],
     without: /\.patch$/,
     makes: ["build/content", "build/content-check.json", "public/_reconcile/search"],
-    run: bundled("content.ts"),
+    run: createScriptRunner("content.ts"),
     canWait: true,
-    firstPart: { title: "course map, missions and search", run: bundled("content-overview.ts") },
+    firstPart: {
+      title: "course map, missions and search",
+      run: createScriptRunner("content-overview.ts"),
+    },
   },
   {
     name: "mistakes",
@@ -108,7 +111,7 @@ export const steps: readonly Step[] = [
     without: /\.mdx?$/,
     makes: ["build/mistakes", "public/_reconcile/labs"],
     canWait: true,
-    run: bundled("mistakes.ts"),
+    run: createScriptRunner("mistakes.ts"),
   },
   {
     name: "editor",
@@ -116,7 +119,7 @@ export const steps: readonly Step[] = [
     after: [],
     reads: project,
     makes: ["public/_reconcile/monaco"],
-    run: bundled("editor.ts"),
+    run: createScriptRunner("editor.ts"),
   },
   {
     name: "formulas",
@@ -124,7 +127,7 @@ export const steps: readonly Step[] = [
     after: [],
     reads: project,
     makes: ["public/_reconcile/formulas"],
-    run: bundled("formula-styles.ts"),
+    run: createScriptRunner("formula-styles.ts"),
   },
   {
     name: "roster",
@@ -132,7 +135,7 @@ export const steps: readonly Step[] = [
     after: [],
     reads: project,
     makes: ["build/roster/reader.mjs"],
-    run: bundled("roster-reader.ts"),
+    run: createScriptRunner("roster-reader.ts"),
   },
   {
     name: "highlighter",
@@ -140,7 +143,7 @@ export const steps: readonly Step[] = [
     after: [],
     reads: project,
     makes: ["build/grader/highlighter.mjs"],
-    run: bundled("highlighter.ts"),
+    run: createScriptRunner("highlighter.ts"),
   },
   {
     name: "tools",
@@ -148,7 +151,7 @@ export const steps: readonly Step[] = [
     after: [],
     reads: [...project, compiler],
     makes: ["build/tools/digests.json"],
-    run: bundled("tools.ts"),
+    run: createScriptRunner("tools.ts"),
     canWait: true,
   },
   {
@@ -157,7 +160,7 @@ export const steps: readonly Step[] = [
     after: ["labs"],
     reads: [...project, "scripts/launcher", "scripts/reconcile.mjs"],
     makes: [studentPackagePath],
-    run: bundled("student-package.ts"),
+    run: createScriptRunner("student-package.ts"),
     canWait: true,
   },
   {
@@ -167,7 +170,7 @@ export const steps: readonly Step[] = [
     // The list of licenses follows from the imports in all sources. The step "site" reads the others.
     reads: ["scripts"],
     makes: [".next/standalone/admin.mjs"],
-    run: bundled("server-programs.ts"),
+    run: createScriptRunner("server-programs.ts"),
     canWait: true,
   },
   {
@@ -179,7 +182,7 @@ export const steps: readonly Step[] = [
     ],
     reads: [],
     makes: [".next/standalone/public/_reconcile"],
-    run: bundled("server.ts"),
+    run: createScriptRunner("server.ts"),
     canWait: true,
   },
 ];
@@ -198,7 +201,7 @@ export function labsStep(only: readonly string[] = []): Step {
     reads: [...project, compiler, "labs", ...named],
     without: notInBundles,
     makes: ["build/labs", "build/grader/child.mjs"],
-    run: bundled("labs-step.ts", ...only),
+    run: createScriptRunner("labs-step.ts", ...only),
   };
 }
 
@@ -212,7 +215,7 @@ export function stepsFor(names: readonly string[], all = steps): Step[] {
 }
 
 /** Returns a function that bundles one of the build's scripts and runs it. */
-export function bundled(file: string, ...args: string[]): Step["run"] {
+export function createScriptRunner(file: string, ...args: string[]): Step["run"] {
   const script = (name: string) => path.join(root, "scripts", "build-tools", name);
   return () => runCompiler([script("run-bundled.mjs"), script(file), ...args], root);
 }

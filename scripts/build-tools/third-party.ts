@@ -4,7 +4,7 @@
  */
 import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { writeWhole } from "@/lib/files";
+import { writeFileAtomic } from "@/lib/files";
 import { licenseSection } from "./licenses";
 import { sourceFiles } from "./project-files";
 
@@ -101,8 +101,8 @@ export function writeThirdPartyFiles(root: string, target: string): void {
     ...(license && { licenses: [{ expression: license }] }),
   }));
   const bom = { bomFormat: "CycloneDX", specVersion: "1.5", version: 1, components };
-  writeWhole(path.join(target, "sbom.cdx.json"), `${JSON.stringify(bom, null, 2)}\n`);
-  writeWhole(
+  writeFileAtomic(path.join(target, "sbom.cdx.json"), `${JSON.stringify(bom, null, 2)}\n`);
+  writeFileAtomic(
     path.join(target, "THIRD-PARTY-LICENSES.txt"),
     packages.map((each) => licenseSection(root, each)).join(`\n${"=".repeat(80)}\n\n`),
   );

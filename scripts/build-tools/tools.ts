@@ -5,7 +5,7 @@
 import { rmSync } from "node:fs";
 import path from "node:path";
 import type { Plugin } from "esbuild";
-import { writeWhole } from "@/lib/files";
+import { writeFileAtomic } from "@/lib/files";
 import { compilerDigest } from "@/lib/grader/publish/tool-digests";
 import { publisherDigest } from "@/lib/grader/publish/inputs";
 import { root } from "../launcher/root.mjs";
@@ -50,8 +50,8 @@ await bundleCommands({
   external: ["esbuild"],
   plugins: [launcherStays],
 });
-writeWhole(toolFile(rendererFile), await bundleRenderer());
-writeWhole(
+writeFileAtomic(toolFile(rendererFile), await bundleRenderer());
+writeFileAtomic(
   toolFile("digests.json"),
   JSON.stringify({
     compiler: compilerDigest(root),

@@ -11,7 +11,7 @@ import { publishImages } from "@/lib/content/mdx/publish-images";
 import { readLanguages } from "@/lib/content/course/languages";
 import { publishSearch, searchFolder } from "@/lib/content/search/publish";
 import { builtFile, builtFolder } from "@/lib/content/files/built-files";
-import { readBytes, writeWhole } from "@/lib/files";
+import { readBytes, writeFileAtomic } from "@/lib/files";
 import { keepOnly } from "./publish-labs";
 import { textCompilerDigest } from "./source-digests";
 import { bundlesFolder } from "@/lib/contract/text-bundle";
@@ -32,7 +32,7 @@ export async function addContent(
   for (const [file, value] of built) {
     const json = Buffer.from(JSON.stringify(value));
     const present = readBytes(path.join(target, file));
-    if (!present || !json.equals(present)) writeWhole(path.join(target, file), json);
+    if (!present || !json.equals(present)) writeFileAtomic(path.join(target, file), json);
   }
 }
 

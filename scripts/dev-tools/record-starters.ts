@@ -7,9 +7,9 @@
 import { writeFileSync } from "node:fs";
 import { allLabs } from "@/lib/site/labs";
 import released from "@/lib/site/released-starters.json" with { type: "json" };
-import { starterPrints } from "@/lib/site/starter-prints";
+import { starterHashes } from "@/lib/site/starter-hashes";
 
-const built = (await allLabs()).map((lab) => [lab.id, starterPrints(lab).join(" ")]);
+const built = (await allLabs()).map((lab) => [lab.id, starterHashes(lab).join(" ")]);
 writeFileSync(
   new URL("../../lib/site/released-starters.json", import.meta.url),
   `${JSON.stringify({ ...released, ...Object.fromEntries(built) }, null, 2)}\n`,

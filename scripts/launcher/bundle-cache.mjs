@@ -37,7 +37,7 @@ export async function ensureBundled(file) {
   const folder = makeWritableFolder(cache);
   const started = Date.now();
   const { outputFiles, metafile } = await bundleSource(file, folder);
-  for (const output of outputFiles) writeAtomically(output.path, output.contents);
+  for (const output of outputFiles) writeCacheFile(output.path, output.contents);
   const outputs = outputFiles.map((output) => output.path);
   const entry = outputs.find((output) => /entry-\w+\.mjs$/.test(output));
   // esbuild appends an import's attributes to the path.
@@ -46,7 +46,7 @@ export async function ensureBundled(file) {
   // esbuild may have read the older text of a source that was saved meanwhile.
   if (inputs.some((name) => wasSavedSince(name, started))) bundle.stamp = "outdated";
   removeExpiredFiles(folder, cached?.outputs ?? []);
-  writeAtomically(path.join(folder, "bundle.json"), JSON.stringify(bundle));
+  writeCacheFile(path.join(folder, "bundle.json"), JSON.stringify(bundle));
   return bundle;
 }
 
@@ -86,7 +86,8 @@ function makeWritableFolder(preferred) {
   }
 }
 
-function writeAtomically(file, content) {
+/** The launcher cannot import `writeFileAtomic`, because it runs before any TypeScript is compiled. */
+function writeCacheFile(file, content) {
   const temporary = `${file}.${randomUUID()}`;
   fs.writeFileSync(temporary, content);
   try {

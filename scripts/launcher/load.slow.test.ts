@@ -4,13 +4,13 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { promisify } from "node:util";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { writeWhole } from "@/lib/files";
+import { writeFileAtomic } from "@/lib/files";
 import { copyLauncher, markInstalled } from "@/tests/helpers/launcher";
 import { root } from "./root.mjs";
 
 let checkout: string;
 const locate = (name: string): string => path.join(checkout, name);
-const writeCommand = (code: string): void => writeWhole(locate("scripts/cli/greet.ts"), code);
+const writeCommand = (code: string): void => writeFileAtomic(locate("scripts/cli/greet.ts"), code);
 
 beforeEach(() => {
   checkout = fs.mkdtempSync(path.join(tmpdir(), "reconcile load "));
@@ -19,8 +19,8 @@ beforeEach(() => {
   const esbuild = "node_modules/esbuild";
   fs.symlinkSync(path.join(root, esbuild), locate(esbuild), "junction");
   fs.mkdirSync(locate("tmp"));
-  writeWhole(locate("scripts/build.ts"), "");
-  writeWhole(
+  writeFileAtomic(locate("scripts/build.ts"), "");
+  writeFileAtomic(
     locate("scripts/cli/main.ts"),
     `import { text } from "node:stream/consumers";
     console.error("waiting");
@@ -93,7 +93,7 @@ test("a stack trace names the line in the source", async () => {
 
 test("a command runs if the cache cannot be written, and leaves no files behind", async () => {
   // Permissions would not stop the root user.
-  writeWhole(locate("node_modules/.cache"), "");
+  writeFileAtomic(locate("node_modules/.cache"), "");
   expect(await runCommand()).toBe("one");
   expect(fs.readdirSync(locate("tmp"))).toEqual([]);
 });

@@ -6,7 +6,7 @@ import path from "node:path";
 import { promisify } from "node:util";
 import { expect } from "@playwright/test";
 import { stringify } from "yaml";
-import { writeWhole } from "@/lib/files";
+import { writeFileAtomic } from "@/lib/files";
 import { freePort } from "@/scripts/shared/free-port";
 import { root } from "@/scripts/launcher/root.mjs";
 import { exportCourse } from "../e2e/helpers/exported-course";
@@ -109,7 +109,7 @@ export class Sites {
 
 /** Runs `reconcile build` on a course that has only this course.yaml. Resolves to the built site. */
 async function buildCourse(folder: string, manifest: string): Promise<string> {
-  writeWhole(path.join(folder, "content", "course.yaml"), manifest);
+  writeFileAtomic(path.join(folder, "content", "course.yaml"), manifest);
   const launcher = path.join(root, "scripts", "reconcile.mjs");
   await promisify(execFile)(process.execPath, [launcher, "build"], { cwd: folder });
   return path.join(folder, ".reconcile", "site");

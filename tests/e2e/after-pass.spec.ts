@@ -2,7 +2,7 @@ import { expect, test, type Page } from "@playwright/test";
 import { consoleWords } from "@/cluster/ui/common/words";
 import { demonstrationWords } from "@/cluster/ui/demonstration/words";
 import { freeClusterWords } from "@/cluster/ui/free-cluster/words";
-import type { Mix } from "@/lib/contract/mix";
+import type { PartialSolution } from "@/lib/contract/partial-solution";
 import { messages } from "@/lib/i18n/messages";
 import { Problem } from "@/lib/i18n/problem";
 import { runsDatabaseName } from "@/lib/progress/client/database-name";
@@ -24,7 +24,7 @@ async function pass(page: Page, lab: string, edit?: (text: string) => string): P
 }
 
 /** The lab's page tests and stores a guest's mix in the background, after a run. */
-function readMix(page: Page, lab: string): Promise<Mix> {
+function readPartialSolution(page: Page, lab: string): Promise<PartialSolution> {
   return page.evaluate(
     async ({ name, key }) => {
       const finish = <T>(request: IDBRequest<T>): Promise<T> =>
@@ -33,7 +33,7 @@ function readMix(page: Page, lab: string): Promise<Mix> {
         );
       const database = await finish(indexedDB.open(name));
       const runs = database.transaction("runs").objectStore("runs");
-      return ((await finish(runs.get(key))) as { mix: Mix }).mix;
+      return ((await finish(runs.get(key))) as { mix: PartialSolution }).mix;
     },
     { name: runsDatabaseName(null), key: lab },
   );
@@ -198,7 +198,7 @@ test("a finished stage runs in the cluster, beside the reference's other files",
     await page.goto("/en/labs/handler-chain");
     await runWith(reference);
     await expect
-      .poll(async () => (await readMix(page, "handler-chain")).files["request_info.ts"])
+      .poll(async () => (await readPartialSolution(page, "handler-chain")).files["request_info.ts"])
       .toBe(reference);
     await page.goto("/en/labs/cluster");
     await expect(page.getByText(freeClusterWords.en.olderCode("Handler chain"))).toBeVisible();

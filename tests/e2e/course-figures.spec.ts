@@ -2,7 +2,7 @@ import { appendFileSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, test } from "@playwright/test";
-import { writeWhole } from "@/lib/files";
+import { writeFileAtomic } from "@/lib/files";
 import { freePort } from "@/scripts/shared/free-port";
 import { startCommand, stopCommands } from "./helpers/command";
 import { button } from "./helpers/controls";
@@ -45,8 +45,8 @@ test("a checkout builds a course with a figure of its own, and a reader uses it"
     0,
     "course",
   );
-  writeWhole(path.join(course, "labs/views.ts"), views);
-  writeWhole(path.join(course, "labs/bank-account/view/figure.client.tsx"), figure);
+  writeFileAtomic(path.join(course, "labs/views.ts"), views);
+  writeFileAtomic(path.join(course, "labs/bank-account/view/figure.client.tsx"), figure);
   appendFileSync(
     path.join(course, "content/storage/durability/en.mdx"),
     '\n<Figure name="balance" caption="An account">\n\nEach deposit raises the balance.\n\n</Figure>\n',

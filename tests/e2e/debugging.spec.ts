@@ -4,7 +4,7 @@ import workqueue from "@/labs/workqueue/lab";
 import type { SourceFiles } from "@/lib/contract/report";
 import { messages } from "@/lib/i18n/messages";
 import { traceMessages } from "@/lib/i18n/messages/trace";
-import { mistakeText, mutated } from "@/lib/grader/mutant";
+import { mistakeText, applyMutant } from "@/lib/grader/mutant";
 import { labSources } from "@/lib/lab-folder/sources";
 import { expectAccessible } from "./helpers/axe";
 import { button } from "./helpers/controls";
@@ -31,7 +31,7 @@ test("a student reads a failed test, takes a hint, and reruns part of the lab wi
   page.on("request", (request) => fetched.push(request.url()));
   await preferPlainEditor(page);
   await page.goto("/zh/labs/workqueue");
-  await write(mutated(solution, mutant));
+  await write(applyMutant(solution, mutant));
   expect(fetched.filter((url) => /\.(tests|mistakes)\.json/.test(url))).toEqual([]);
   await button(page, run.run).click();
 

@@ -1,6 +1,6 @@
 import { expect, type Page } from "@playwright/test";
 import { examWords } from "@/cluster/ui/exam/words";
-import type { Paper } from "@/lib/contract/exam";
+import type { ExamPaper } from "@/lib/contract/exam";
 import { en as words } from "@/lib/i18n/messages/class-exams";
 import { en as forms } from "@/lib/i18n/messages/class-forms";
 import { en as missions } from "@/lib/i18n/messages/class-missions";
@@ -122,7 +122,7 @@ test("a closed exam opens on its worst question, whose key the instructor correc
   for (const name of ["Ada", "B", "C", "D", "E", "F", "G", "H"]) {
     const client = name === "Ada" ? student.request : other;
     await classroom.enroll(client, name);
-    const { standing, tasks } = await post<Paper>(client, `/api${path}`, {});
+    const { standing, tasks } = await post<ExamPaper>(client, `/api${path}`, {});
     const answers = tasks.flatMap((task) => {
       const options = task.kind === "question" ? task.question.options : [];
       const chosen = options.filter(({ text }) => name === "Ada" && disputed.test(text.en));

@@ -3,7 +3,7 @@ import { assignedWords } from "@/cluster/ui/assigned/words";
 import { consoleWords } from "@/cluster/ui/common/words";
 import { diagnosisWords } from "@/cluster/ui/mission-page/diagnosis/words";
 import { examWords } from "@/cluster/ui/exam/words";
-import type { ExamResults, Paper } from "@/lib/contract/exam";
+import type { ExamResults, ExamPaper } from "@/lib/contract/exam";
 import type { PossibleCause } from "@/lib/contract/mission-diagnosis";
 import { variantOf } from "@/lib/contract/mission-variant";
 import { en as words } from "@/lib/i18n/messages/class-exams";
@@ -30,7 +30,7 @@ test.use({ viewport: laptop });
 async function solveFirstTask(student: Page, api: string): Promise<PossibleCause> {
   await runCommand(student, "kubectl describe services", "Events:");
 
-  const [task] = (await post<Paper>(student.request, api, {})).tasks;
+  const [task] = (await post<ExamPaper>(student.request, api, {})).tasks;
   if (task?.kind !== "mission") throw new Error("The first task is not a mission.");
   const { seed } = await post<{ seed: number }>(student.request, `${api}/tasks/${task.id}`, {});
   const { causes, values, possibleCauses } = variantOf(task.mission, seed);
@@ -274,7 +274,7 @@ test("an instructor sets up an exam, supervises it, reads the results and drops 
     await openDialog(teacher, `${words.makeUp.title} · Linus`);
     await expect(teacher.getByLabel(setup.closes)).toHaveValue(closes);
     await teacher.keyboard.press("Escape");
-    const paper = await post<Paper>(absentee, api, { roomCode });
+    const paper = await post<ExamPaper>(absentee, api, { roomCode });
     expect(paper.standing).toMatchObject({ kind: "make-up", taskCount: 3, points: 60 });
     await expect(linus).toContainText(students.attendance.working);
   });

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { expect, test } from "@playwright/test";
 import { strFromU8, unzipSync } from "fflate";
 import { finaleWords } from "@/cluster/ui/finale/words";
-import { writeWhole } from "@/lib/files";
+import { writeFileAtomic } from "@/lib/files";
 import { messages } from "@/lib/i18n/messages";
 import { writeWork } from "@/lib/progress/client/work-file/format";
 import { centralLabs } from "@/tests/first-track/track";
@@ -128,7 +128,8 @@ test("a student runs kubectl apply on their five parts, breaks the cluster, and 
 
     const folder = mkdtempSync(join(tmpdir(), "reconcile-finale-"));
     try {
-      for (const [path, bytes] of Object.entries(archive)) writeWhole(join(folder, path), bytes);
+      for (const [path, bytes] of Object.entries(archive))
+        writeFileAtomic(join(folder, path), bytes);
       const options = { cwd: folder, encoding: "utf8", shell: true } as const;
       execSync("npm install --offline --no-audit", { cwd: folder });
       // This lab has unwritten stages after the track's, and the exit code is about all of them.

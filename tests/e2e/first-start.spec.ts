@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, test } from "@playwright/test";
 import { builtFile } from "@/lib/content/files/built-files";
-import { writeWhole } from "@/lib/files";
+import { writeFileAtomic } from "@/lib/files";
 import { messages } from "@/lib/i18n/messages";
 import { linkTree } from "@/scripts/shared/site/link-files";
 import { freePort } from "@/scripts/shared/free-port";
@@ -49,7 +49,7 @@ function unfinishedCheckout(): string {
   for (const name of ["build/content", ".next/standalone/public", `${labFolder}/${hintsFile()}`])
     rmSync(path.join(checkout, name), { recursive: true });
   for (const name of ["content.ts", "mistakes.ts"])
-    writeWhole(path.join(checkout, "scripts", "build-tools", name), stuckStep);
+    writeFileAtomic(path.join(checkout, "scripts", "build-tools", name), stuckStep);
   return checkout;
 }
 
@@ -134,7 +134,7 @@ test("a student reads, searches and passes a lab while the first start is still 
     });
 
     await test.step("a failure reaches the host with its cause, and lessons still open", async () => {
-      writeWhole(path.join(checkout, "fail"), "");
+      writeFileAtomic(path.join(checkout, "fail"), "");
       await expect.poll(() => output).toMatch(/no space left[^]*✗ The rest of the build failed/);
       await page.goto("/zh/learn/zookeeper");
       await expect(page.getByRole("heading", { level: 1 })).toContainText("ZooKeeper");

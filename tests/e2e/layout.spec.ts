@@ -2,7 +2,7 @@ import path from "node:path";
 import { expect, type Locator, type Page, test } from "@playwright/test";
 import lab from "@/labs/informer/lab";
 import { explainUnavailable } from "@/lib/contract/language/unavailable";
-import { mutated } from "@/lib/grader/mutant";
+import { applyMutant } from "@/lib/grader/mutant";
 import { messages } from "@/lib/i18n/messages";
 import { traceMessages } from "@/lib/i18n/messages/trace";
 import { en as values } from "@/lib/i18n/messages/values";
@@ -15,7 +15,7 @@ const { solution, mutants } = labSources(
   path.join(import.meta.dirname, "..", "..", "labs", "informer"),
   lab,
 );
-const wrong = mutated(
+const wrong = applyMutant(
   solution,
   mutants.find(({ name }) => name === "version-of-the-list")!,
 );

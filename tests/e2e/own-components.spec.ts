@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, test, type Locator, type Page } from "@playwright/test";
 import send from "send";
-import { writeWhole } from "@/lib/files";
+import { writeFileAtomic } from "@/lib/files";
 import { freePort } from "@/scripts/shared/free-port";
 import { hiddenPlaces } from "./helpers/hidden-places";
 import { startCommand, stopCommands } from "./helpers/command";
@@ -99,7 +99,7 @@ export const useMDXComponents = (): MDXComponents => ({ Chart });
 `;
 
 let course: string;
-const write = (file: string, content: string) => writeWhole(path.join(course, file), content);
+const write = (file: string, content: string) => writeFileAtomic(path.join(course, file), content);
 const edit = (file: string, from: string | RegExp, to: string) =>
   write(file, readFileSync(path.join(course, file), "utf8").replace(from, to));
 

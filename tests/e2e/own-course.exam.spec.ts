@@ -4,7 +4,7 @@ import path from "node:path";
 import { expect, test } from "@playwright/test";
 import { stringify } from "yaml";
 import { examWords } from "@/cluster/ui/exam/words";
-import type { Paper } from "@/lib/contract/exam";
+import type { ExamPaper } from "@/lib/contract/exam";
 import { en as words } from "@/lib/i18n/messages/class-exams";
 import { en as t } from "@/lib/i18n/messages/classes";
 import { en as changes } from "@/lib/i18n/messages/course-changes";
@@ -99,7 +99,7 @@ test("an instructor asks 100 questions, repairs a key, and releases the solution
     await student.goto(examUrl);
     await expect(student.getByText(sitting.anyOrder)).toBeVisible();
     await expect(student.getByRole("main")).not.toContainText("cluster");
-    const { tasks } = await post<Paper>(student.request, examUrl.replace("/en/", "/api/"), {});
+    const { tasks } = await post<ExamPaper>(student.request, examUrl.replace("/en/", "/api/"), {});
     const { number } = tasks.find((task) => task.kind === "question" && task.question.several)!;
     await student.goto(examUrl);
     await button(student, sitting.allTasks(0, 100)).tap();

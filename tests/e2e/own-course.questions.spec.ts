@@ -4,7 +4,7 @@ import path from "node:path";
 import { expect, test, type Page } from "@playwright/test";
 import { stringify } from "yaml";
 import { examWords } from "@/cluster/ui/exam/words";
-import { writeWhole } from "@/lib/files";
+import { writeFileAtomic } from "@/lib/files";
 import { messages } from "@/lib/i18n/messages";
 import { freePort } from "@/scripts/shared/free-port";
 import { serveFiles } from "../helpers/file-server";
@@ -43,7 +43,7 @@ let course: string;
 test.beforeAll(() => {
   course = mkdtempSync(path.join(tmpdir(), "reconcile questions "));
   const write = (file: string, text: string) =>
-    writeWhole(path.join(course, "content", file), text);
+    writeFileAtomic(path.join(course, "content", file), text);
   write("course.yaml", "modules:\n  - { id: time, title: Time, lessons: [{ id: clocks }] }\n");
   write("time/clocks/en.md", "# Clocks\n\nTwo clocks never agree.\n");
   const questions = ["quiz", "exam"].map(writeQuestion);

@@ -9,7 +9,7 @@ import {
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, test } from "@playwright/test";
-import { writeWhole } from "@/lib/files";
+import { writeFileAtomic } from "@/lib/files";
 import { messages } from "@/lib/i18n/messages";
 import { en as forms } from "@/lib/i18n/messages/class-forms";
 import * as marking from "@/lib/i18n/messages/class-marking";
@@ -395,7 +395,7 @@ test("a folder of notes becomes a course, and a student reads it", async ({ page
     "附件/就绪 队列.svg": '<svg xmlns="http://www.w3.org/2000/svg" width="80" height="40"/>',
   };
   for (const [file, text] of Object.entries(notes))
-    writeWhole(path.join(home, "操作系统", file), text);
+    writeFileAtomic(path.join(home, "操作系统", file), text);
   const report = await reconcile(".", ["import", "操作系统", "imported"]).ends(
     0,
     "1 个单元，共 2 课",

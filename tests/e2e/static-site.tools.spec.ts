@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, test } from "@playwright/test";
 import { consoleWords } from "@/cluster/ui/common/words";
-import { writeWhole } from "@/lib/files";
+import { writeFileAtomic } from "@/lib/files";
 import { serveFiles } from "../helpers/file-server";
 import { startCommand, stopCommands } from "./helpers/command";
 import { button } from "./helpers/controls";
@@ -52,7 +52,7 @@ test("an export gains each tool when the course starts to use it", async ({ page
   const course = path.join(home, "course");
   const out = path.join(course, "out");
   const lesson = path.join(course, "content/time/clocks/en.mdx");
-  const write = (file: string, text: string) => writeWhole(path.join(course, file), text);
+  const write = (file: string, text: string) => writeFileAtomic(path.join(course, file), text);
   const reconcile = (...args: string[]) =>
     startCommand(path.resolve("scripts/reconcile.mjs"), args, course, { COURSE_DIR: course });
   const files = await serveFiles(out, ["/notes/"]);
@@ -70,7 +70,7 @@ test("an export gains each tool when the course starts to use it", async ({ page
       "content/course.yaml",
       "languages: [en]\nmodules:\n  - { id: time, title: Time, lessons: [{ id: clocks }] }\n",
     );
-    writeWhole(
+    writeFileAtomic(
       lesson,
       "---\ntitle: Clocks\nsummary: Why clocks differ.\nminutes: 1\n---\n\nTwo clocks never agree for long.\n",
     );

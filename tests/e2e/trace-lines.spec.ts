@@ -1,7 +1,7 @@
 import path from "node:path";
 import { expect, test, type Locator, type Page } from "@playwright/test";
 import lab from "@/labs/informer/lab";
-import { mutated } from "@/lib/grader/mutant";
+import { applyMutant } from "@/lib/grader/mutant";
 import { messages } from "@/lib/i18n/messages";
 import { traceMessages } from "@/lib/i18n/messages/trace";
 import { labSources } from "@/lib/lab-folder/sources";
@@ -13,7 +13,7 @@ const { solution, mutants } = labSources(
   path.join(import.meta.dirname, "..", "..", "labs", "informer"),
   lab,
 );
-const wrong = mutated(
+const wrong = applyMutant(
   solution,
   mutants.find(({ name }) => name === "version-of-the-list")!,
 );

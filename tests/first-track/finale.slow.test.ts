@@ -3,7 +3,7 @@ import path from "node:path";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { componentsOutline } from "@/cluster/finale/components/outline";
 import type { Chapter } from "@/cluster/finale/protocol";
-import { finishedFiles } from "@/lib/contract/mix";
+import { finishedFiles } from "@/lib/contract/partial-solution";
 import { root } from "@/scripts/shared/built-labs";
 import {
   change,

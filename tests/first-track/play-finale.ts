@@ -10,13 +10,13 @@ import { compile } from "@/lib/grader/compile";
 import { labSources } from "@/lib/lab-folder/sources";
 import { drain } from "@/lib/sim/testing/drain";
 import { readManifest, root } from "@/scripts/shared/built-labs";
-import { builtKit, builtLabs } from "@/scripts/shared/cluster/built";
+import { readClusterBundle, builtLabs } from "@/scripts/shared/cluster/built";
 import { centralLabs, finishedOnTrack } from "./track";
 
 /** By lab, the files that are the student's. */
 export type Work = Record<string, SourceFiles>;
 
-const kit = builtKit();
+const kit = readClusterBundle();
 const labs = builtLabs();
 export const onTrack: Work = Object.fromEntries(
   centralLabs.map((lab) => [lab.id, finishedOnTrack(lab)]),
@@ -26,7 +26,7 @@ export const onTrack: Work = Object.fromEntries(
 function compileWork(work: Work) {
   const compiled = Object.entries(work).map(([id, own]) => {
     const sources = labSources(path.join(root, "labs", id), readManifest(id)!);
-    const lab = { ...labs[id]!, rounds: 0, skipsHabits: true };
+    const lab = { ...labs[id]!, rounds: 0, skipsLanguageHints: true };
     const editable = lab.files.filter(({ readonly }) => !readonly).map((file) => file.path);
     const files = editable.map((file) => [file, own[file] ?? sources.solution[file]]);
     const result = compile(Object.fromEntries(files), lab);

@@ -2,7 +2,7 @@
 import path from "node:path";
 import { finaleLabs } from "@/lib/contract/finale";
 import type { LabManifest } from "@/lib/contract/lab";
-import { finishedFiles } from "@/lib/contract/mix";
+import { finishedFiles } from "@/lib/contract/partial-solution";
 import type { SourceFiles } from "@/lib/contract/report";
 import { labSources, type LabSources } from "@/lib/lab-folder/sources";
 import { readManifest, root } from "@/scripts/shared/built-labs";

@@ -6,10 +6,10 @@ import { Session } from "@/cluster/session/session";
 import { requestFor } from "@/cluster/shell/network-commands";
 import type { HTTPRoute } from "@/labs/gateway-api/solution/api";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/shared/cluster/built";
+import { readClusterBundle } from "@/scripts/shared/cluster/built";
 
 export const group = "gateway.networking.k8s.io";
-export const session = new Session({ kit: builtKit(), drain, nodes: 1, addons: [] });
+export const session = new Session({ kit: readClusterBundle(), drain, nodes: 1, addons: [] });
 
 /** The commands' output, without the commands themselves. */
 export const run = async (...lines: string[]): Promise<string> =>

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { parse } from "yaml";
-import type { Kit } from "@/cluster/live/linker/kit";
+import type { ClusterBundle } from "@/cluster/live/linker/cluster-bundle";
 import { Session } from "@/cluster/session/session";
 import { drain } from "@/lib/sim/testing/drain";
 
@@ -32,7 +32,7 @@ export interface Answer {
 export const readBreakages = (file: string): Breakage[] => parse(readFileSync(file, "utf8"));
 
 /** Breaks a new cluster, and returns the answer of `why` to each of the breakage's questions. */
-export async function playBreakage(kit: Kit, breakage: Breakage): Promise<Answer[]> {
+export async function playBreakage(kit: ClusterBundle, breakage: Breakage): Promise<Answer[]> {
   const { run, ask, names, never = [] } = breakage;
   const session = new Session({ kit, drain });
   const setup = await session.play(run);

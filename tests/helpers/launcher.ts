@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, symlinkSync } from "node:fs";
 import path from "node:path";
-import { writeWhole } from "@/lib/files";
+import { writeFileAtomic } from "@/lib/files";
 import { root } from "@/scripts/launcher/root.mjs";
 import { readTree, writeTree } from "@/scripts/shared/course/mirror";
 import { linkTree } from "@/scripts/shared/site/link-files";
@@ -27,7 +27,7 @@ export function copyCommandLine(target: string): void {
 /** Gives `target` an empty lock file, so that its launcher has nothing to install. */
 export function markInstalled(target: string): void {
   for (const file of ["package-lock.json", "node_modules/.package-lock.json"])
-    writeWhole(path.join(target, file), JSON.stringify({ packages: {} }));
+    writeFileAtomic(path.join(target, file), JSON.stringify({ packages: {} }));
 }
 
 /** Makes `target` an installed checkout with the real commands, in which `standIns` replace some files. */
@@ -38,7 +38,8 @@ export function fakeCheckout(target: string, standIns: Readonly<Record<string, s
   writeTree(target, readTree(root, ["scripts", ...configuration]));
   markInstalled(target);
   mkdirSync(path.join(target, "node_modules", ".cache"));
-  for (const [file, text] of Object.entries(standIns)) writeWhole(path.join(target, file), text);
+  for (const [file, text] of Object.entries(standIns))
+    writeFileAtomic(path.join(target, file), text);
   for (const name of ["cluster", "labs", "lib"]) link(name);
   for (const name of readdirSync(path.join(root, "node_modules")))
     if (!existsSync(path.join(target, "node_modules", name))) link(`node_modules/${name}`);

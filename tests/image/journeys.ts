@@ -11,7 +11,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import path from "node:path";
-import { writeWhole } from "@/lib/files";
+import { writeFileAtomic } from "@/lib/files";
 import { root } from "@/scripts/launcher/root.mjs";
 import { startPostgres } from "../helpers/postgres";
 import { notes, simulatedLab } from "./course-files";
@@ -80,7 +80,8 @@ async function newCourse(): Promise<void> {
 }
 
 function writeFiles(directory: string, files: Record<string, string>): void {
-  for (const [name, text] of Object.entries(files)) writeWhole(path.join(directory, name), text);
+  for (const [name, text] of Object.entries(files))
+    writeFileAtomic(path.join(directory, name), text);
 }
 
 async function importNotes(): Promise<void> {

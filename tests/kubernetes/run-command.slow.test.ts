@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import type { KubernetesObject, Lease, Pod } from "@reconcile/api";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { writeWhole } from "@/lib/files";
+import { writeFileAtomic } from "@/lib/files";
 import { buildCluster } from "@/scripts/shared/built-labs";
 import { root } from "@/scripts/launcher/root.mjs";
 import { program } from "@/scripts/shared/find-program";
@@ -203,7 +203,7 @@ describe.skipIf(missing)(`reconcile run${missing ? `: skipped, ${missing}` : ""}
 
   it("elects one leader among two copies and Go's client", async () => {
     await writeLab(folder, "leader-lease", "alternative");
-    writeWhole(passMarker("leader-lease"), "");
+    writeFileAtomic(passMarker("leader-lease"), "");
     const kubeconfig = await limitedUser("leader-election");
     const candidate = () => run("leader-election", "--kubeconfig", kubeconfig);
     const holder = () => get<Lease>("lease/leader-election")?.spec?.holderIdentity;
@@ -270,7 +270,7 @@ describe.skipIf(missing)(`reconcile run${missing ? `: skipped, ${missing}` : ""}
     await controller.prints("* repaired");
     edit(main, "export { crd }", 'import "./helper";\nexport { crd }');
     await controller.prints("Cannot find module './helper'");
-    writeWhole(path.join(folder, "helper.ts"), "");
+    writeFileAtomic(path.join(folder, "helper.ts"), "");
     await controller.prints("helper.ts changed. Restarting.");
     await controller.kill("SIGINT");
 

@@ -5,7 +5,7 @@ import type { RoundTripper } from "@reconcile/api";
 import { Session } from "@/cluster/session/session";
 import { Shell } from "@/cluster/tools/terminal/shell";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/shared/cluster/built";
+import { readClusterBundle } from "@/scripts/shared/cluster/built";
 import { openLocalPort } from "@/cluster/local-port/server";
 import type { Player } from "./player";
 import { realClients } from "./real-clients";
@@ -15,7 +15,7 @@ const patience = 120_000;
 
 /** Our cluster, without nodes or a default StorageClass like the real one. Virtual time passes only while somebody waits for something. */
 async function boot() {
-  const kit = builtKit();
+  const kit = readClusterBundle();
   const session = new Session({ kit, drain, nodes: 0, defaultStorageClass: false });
   await session.tick(0);
   // The real cluster has no cloud provider. Ours would delete the nodes that a case creates, within five seconds.

@@ -7,7 +7,7 @@ import { expect, it, onTestFinished } from "vitest";
 import { holdDatabase } from "@/lib/db/lock";
 import { appliedMigrations } from "@/lib/db/migrations";
 import { openSession } from "@/lib/db/session";
-import { writeWhole } from "@/lib/files";
+import { writeFileAtomic } from "@/lib/files";
 import { onEachDatabase, root } from "../helpers/databases";
 
 const next = "29990101000000_next";
@@ -21,7 +21,7 @@ onEachDatabase("admin on the database of an earlier version", (databases, provid
     for (const name of ["prisma", "package.json"])
       cpSync(path.join(root, name), path.join(pulled, name), { recursive: true });
     symlinkSync(path.join(root, "node_modules"), path.join(pulled, "node_modules"), "junction");
-    writeWhole(
+    writeFileAtomic(
       path.join(pulled, "prisma/migrations", provider, next, "migration.sql"),
       'ALTER TABLE "User" ADD COLUMN "later" TEXT;',
     );

@@ -8,7 +8,7 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { writeWhole } from "@/lib/files";
+import { writeFileAtomic } from "@/lib/files";
 import * as terminal from "@/lib/i18n/messages/terminal";
 import { copyLauncher } from "@/tests/helpers/launcher";
 
@@ -16,8 +16,8 @@ import { copyLauncher } from "@/tests/helpers/launcher";
 async function registryWith(name: string, code: string, archivePath = "/archive.tgz") {
   const folder = mkdtempSync(path.join(tmpdir(), "reconcile install "));
   const manifest = { name, version: "1.0.0", bin: { [name]: "index.js" } };
-  writeWhole(path.join(folder, "package/package.json"), JSON.stringify(manifest));
-  writeWhole(path.join(folder, "package/index.js"), `#!/usr/bin/env node\n${code}`);
+  writeFileAtomic(path.join(folder, "package/package.json"), JSON.stringify(manifest));
+  writeFileAtomic(path.join(folder, "package/index.js"), `#!/usr/bin/env node\n${code}`);
   const archive = execFileSync("tar", ["-czf", "-", "package"], { cwd: folder });
   const integrity = `sha512-${createHash("sha512").update(archive).digest("base64")}`;
 
@@ -41,7 +41,7 @@ async function registryWith(name: string, code: string, archivePath = "/archive.
 
   const project = path.join(folder, "project");
   const write = (file: string, value: unknown) =>
-    writeWhole(path.join(project, file), JSON.stringify(value));
+    writeFileAtomic(path.join(project, file), JSON.stringify(value));
   write("package.json", {});
   const env = {
     ...Object.fromEntries(Object.entries(process.env).filter(([each]) => !/^npm_/i.test(each))),
@@ -74,8 +74,8 @@ async function freshClone(archivePath?: string) {
     lockfileVersion: 3,
     packages: { "": own, "node_modules/esbuild": { version: "1.0.0", integrity, dev: true } },
   });
-  writeWhole(path.join(project, ".npmrc"), "omit=dev\naudit=false\n");
-  writeWhole(path.join(project, "scripts/build.ts"), "");
+  writeFileAtomic(path.join(project, ".npmrc"), "omit=dev\naudit=false\n");
+  writeFileAtomic(path.join(project, "scripts/build.ts"), "");
   return { project, integrity, write, ...rest };
 }
 
@@ -163,7 +163,7 @@ test("the command that students are told runs the installed package, and never t
   });
 
   await run("npm install --no-audit reconcile");
-  writeWhole(path.join(project, "workqueue", "queue.ts"), "");
+  writeFileAtomic(path.join(project, "workqueue", "queue.ts"), "");
   expect(existsSync(path.join(project, "node_modules", "reconcile"))).toBe(true);
   expect(await run(command, path.join(project, "workqueue"))).toEqual({
     ok: true,

@@ -28,7 +28,7 @@ const { pods, events } = new Snapshot().add("web-1", podWith([pullBackOff()]), [
 writeFileSync(path.join(home, "pods.json"), JSON.stringify({ kind: "PodList", items: pods }));
 writeFileSync(path.join(home, "events.json"), JSON.stringify({ kind: "EventList", items: events }));
 writeFileSync(path.join(home, "note.md"), "# Ledgers\n\nA ledger is a list of entries.\n");
-cpSync(path.join(root, "tests/ops/fourth-release/sqlite.backup"), path.join(home, "old.backup"));
+cpSync(path.join(root, "tests/ops/v0.4/sqlite.backup"), path.join(home, "old.backup"));
 cpSync(path.join(root, "labs/workqueue/solution"), path.join(home, "solution"), {
   recursive: true,
 });

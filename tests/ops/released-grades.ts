@@ -3,7 +3,7 @@ import { expect } from "vitest";
 import type { Report, SourceFiles } from "@/lib/contract/report";
 import type { GraderPool } from "@/lib/grader/server/pool";
 import { gradableLab } from "@/lib/site/gradable/lab";
-import type { RecutLab } from "./seventh-release/labs";
+import type { RecutLab } from "./v1.2/labs";
 
 export function grade(
   pool: GraderPool,

@@ -10,7 +10,7 @@ import { readProject } from "@/lib/content/read/project";
 import { openBuilt } from "@/lib/content/store/built";
 import { combine } from "@/scripts/shared/course/combine";
 import { platform, treeOf } from "@/scripts/shared/course/testing";
-import type { ReleasedCourse } from "./seventh-release/labs";
+import type { ReleasedCourse } from "./v1.2/labs";
 
 export async function remixCourse(released: ReleasedCourse) {
   const course = await openBuilt().course("en");

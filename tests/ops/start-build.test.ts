@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { writeWhole } from "@/lib/files";
+import { writeFileAtomic } from "@/lib/files";
 import { freePort } from "@/scripts/shared/free-port";
 import { fakeCheckout } from "@/tests/helpers/launcher";
 
@@ -38,7 +38,7 @@ async function startedSite(env: Record<string, string> = {}) {
     "scripts/build-tools/build-or-exit.ts": "export function buildOrExit() {}",
     ".next/standalone/serve.mjs": server,
   });
-  const write = (file: string, text: string) => writeWhole(path.join(checkout, file), text);
+  const write = (file: string, text: string) => writeFileAtomic(path.join(checkout, file), text);
 
   const PORT = String(await freePort());
   const run = (...args: string[]) => {

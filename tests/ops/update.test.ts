@@ -15,7 +15,7 @@ import {
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { readText, writeWhole } from "@/lib/files";
+import { readText, writeFileAtomic } from "@/lib/files";
 import { root } from "@/scripts/launcher/root.mjs";
 import { freePort } from "@/scripts/shared/free-port";
 import { otherReleases } from "@/scripts/shared/site/releases";
@@ -39,16 +39,16 @@ export const stepsFor = () => steps;`;
 
 /** It writes the lesson first, and then fails or hangs if the lesson says so. */
 const lessonsStep = `
-import { readText, writeWhole } from "@/lib/files";
+import { readText, writeFileAtomic } from "@/lib/files";
 const [target = "."] = process.argv.slice(2);
 const text = readText("content/lesson");
 for (const file of ["build/content/lesson", "build/content-check.json", "public/_reconcile/search/" + text + "/index"])
-  writeWhole(target + "/" + file, text);
+  writeFileAtomic(target + "/" + file, text);
 // This stands for another command that builds a lab in the checkout meanwhile.
-if (text === "third text") writeWhole("public/_reconcile/labs/new.js", "");
+if (text === "third text") writeFileAtomic("public/_reconcile/labs/new.js", "");
 if (text === "faulty") throw new Error("the lesson is faulty");
 if (text === "endless") {
-  writeWhole("is-building", "");
+  writeFileAtomic("is-building", "");
   setInterval(() => {}, 1000);
 }`;
 
@@ -64,7 +64,7 @@ process.send("ready", listen);`;
 
 test("a checkout publishes one edit after another, and builds its code only if that changed", async () => {
   const checkout = mkdtempSync(path.join(tmpdir(), "reconcile update "));
-  const write = (file: string, text: string) => writeWhole(path.join(checkout, file), text);
+  const write = (file: string, text: string) => writeFileAtomic(path.join(checkout, file), text);
   fakeCheckout(checkout, {
     "scripts/build-tools/steps.ts": steps,
     "scripts/build-tools/content.ts": lessonsStep,

@@ -1,7 +1,7 @@
 /** Proves that each lab step can be done without the lab's other stages. `LAB=cni STAGES=bridge,routes` tries other stages. */
 import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { finishedFiles } from "@/lib/contract/mix";
+import { finishedFiles } from "@/lib/contract/partial-solution";
 import { TrustedGrader } from "@/lib/grader/trusted/grader";
 import { labSources } from "@/lib/lab-folder/sources";
 import { readManifest, root } from "@/scripts/shared/built-labs";

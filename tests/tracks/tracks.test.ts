@@ -3,7 +3,7 @@ import { inCluster } from "@/app/[locale]/labs/[lab]/in-cluster";
 import { listEndingStages } from "@/app/[locale]/labs/cluster/ending-stages";
 import { removeWithheldSteps } from "@/lib/content/course/tracks";
 import { openBuilt } from "@/lib/content/store/built";
-import { finishedFiles } from "@/lib/contract/mix";
+import { finishedFiles } from "@/lib/contract/partial-solution";
 import { readManifest } from "@/scripts/shared/built-labs";
 import { course, listLabSteps } from "./steps";
 

@@ -1,7 +1,7 @@
 "use client";
 
 import { call } from "@/lib/progress/client/http";
-import type { Outcome } from "@/lib/ui/account/use-form";
+import type { FormResult } from "@/lib/ui/account/use-form";
 import { isProblemCode } from "./sign-in.client";
 
 /** Sends a change to the account's routes. Hashing a password can take a while where many sign up at once. */
@@ -10,7 +10,7 @@ export async function send<Value>(
   path: string,
   body: object,
   onAnswer?: (body: Value) => void,
-): Promise<Outcome> {
+): Promise<FormResult> {
   const answer = await call<Value>(fetch, method, path, body, { patienceMs: 120_000 });
   if (answer.kind === "ok") {
     onAnswer?.(answer.value);

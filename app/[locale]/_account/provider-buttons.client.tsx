@@ -4,8 +4,8 @@ import { useEffect, useState } from "react";
 import { onPageRestored } from "@/lib/browser/page-restored";
 import type { Locale } from "@/lib/i18n/locales";
 import styles from "@/lib/ui/account/account.module.css";
-import type { FormState, Outcome } from "@/lib/ui/account/use-form";
-import { refusal } from "@/lib/ui/account/messages";
+import type { FormState, FormResult } from "@/lib/ui/account/use-form";
+import { describeRefusal } from "@/lib/ui/account/messages";
 import { Button } from "@/lib/ui/primitives/button";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { signInWith } from "./sign-in.client";
@@ -16,7 +16,7 @@ interface Props {
   /** Where to come back to. */
   next: string;
   /** To be done first, such as asking that the sign-in be connected to this account. */
-  before?: () => Promise<Outcome>;
+  before?: () => Promise<FormResult>;
 }
 
 export function ProviderButtons({ locale, providers, next, before }: Props) {
@@ -29,7 +29,7 @@ export function ProviderButtons({ locale, providers, next, before }: Props) {
     // Otherwise the button stays busy until the provider's page is there.
     if (!outcome.ok) setState({ kind: "refused", problem: outcome.problem });
   };
-  const problem = refusal(state, locale);
+  const problem = describeRefusal(state, locale);
   return (
     <div className={styles.providers}>
       {problem && (

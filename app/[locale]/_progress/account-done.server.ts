@@ -7,7 +7,7 @@ import type { Locale } from "@/lib/i18n/locales";
 import { getProgress } from "@/lib/progress";
 import {
   countAnswers,
-  type Done,
+  type LearnerProgress,
   type ProgressLesson,
   type ProgressModule,
 } from "@/lib/ui/progress/done";
@@ -59,7 +59,7 @@ function progressLesson(
 }
 
 /** What the account knows of what has been done. */
-export async function accountDone(viewer: Viewer): Promise<Done> {
+export async function accountDone(viewer: Viewer): Promise<LearnerProgress> {
   const { lessons, quizAnswers, evidence } = await getProgress(database(), viewer);
   return {
     read: lessons.map((entry) => entry.lesson),

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { Course, CourseLesson } from "@/lib/content";
 import { passesOf } from "@/lib/contract/testing";
 import { stepKey } from "@/lib/contract/track";
-import { after, nextStep, type Learner } from "./next-step";
+import { withCompleted, nextStep, type Learner } from "./next-step";
 import { stepLink } from "./step-link";
 import { studyPlan } from "./study-plan";
 import { finish, follow, newLearner } from "./testing";
@@ -142,7 +142,7 @@ describe("the next step", () => {
     const atWork = having("lesson:loop", { lab: "store", editedAt: 1.5 });
     expect(nextStep(plan, atWork)?.key).toBe("lab:store/1");
     expect(nextStep(plan, finish(atWork, "lab:loop/1"))?.key).toBe("lesson:basics");
-    expect(nextStep(plan, after(atWork, "lesson", "raft"))?.key).toBe("lab:raft/1");
+    expect(nextStep(plan, withCompleted(atWork, "lesson", "raft"))?.key).toBe("lab:raft/1");
   });
 
   it("counts a passed lab's stages as done, and comes back last to its unmarked lesson", () => {

@@ -182,7 +182,7 @@ function nextAmong(
 }
 
 /** The learner as they will be after the lesson or mission on this page. */
-export function after(learner: Learner, kind: "lesson" | "mission", id: string): Learner {
+export function withCompleted(learner: Learner, kind: "lesson" | "mission", id: string): Learner {
   if (isStepDone({ kind, id }, learner)) return learner;
   return {
     ...learner,

@@ -9,10 +9,10 @@ import { Page } from "@/lib/ui/shell/page";
 import styles from "./_parts/classes.module.css";
 import { Input, TimeZoneChoice } from "./_parts/fields.client";
 import { ActionDialog, ActionForm } from "./_parts/forms.client";
-import { openSignedIn, type PageProps, titled } from "./_parts/open-page";
+import { openSignedIn, type PageProps, createTitleMetadata } from "./_parts/open-page";
 import { CodeForm } from "./join/code-form";
 
-export const generateMetadata = titled((t) => t.title);
+export const generateMetadata = createTitleMetadata((t) => t.title);
 
 export default async function ClassesPage(props: PageProps) {
   const { t, locale, viewer } = await openSignedIn(props);

@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import { courseFor, type LessonCard } from "@/lib/content/course/course";
 import { parseManifest } from "@/lib/content/course/manifest";
 import { Contents } from "@/lib/ui/course/contents";
-import { atlasModules, contentsModules } from "./course-view";
+import { listMapModules, contentsModules } from "./course-view";
 
 const { value: manifest } = parseManifest(`modules:
   - id: state
@@ -26,7 +26,7 @@ const courseWith = (card: LessonCard) =>
 
 it("names a lesson on the map by its short name, or else by its title", () => {
   const course = courseWith({ title: "完整的标题", summary: "", minutes: 10 });
-  expect(atlasModules(course, "zh")[0]?.parts.map(({ label }) => label)).toEqual([
+  expect(listMapModules(course, "zh")[0]?.parts.map(({ label }) => label)).toEqual([
     "选举",
     "日志",
     "完整的标题",
@@ -35,7 +35,7 @@ it("names a lesson on the map by its short name, or else by its title", () => {
 
 it("marks an untranslated title with its language, but not a translated short name", () => {
   const course = courseWith({ title: "The whole title", summary: "", minutes: 10, lang: "en" });
-  expect(atlasModules(course, "zh")[0]?.parts.map(({ lang }) => lang)).toEqual([
+  expect(listMapModules(course, "zh")[0]?.parts.map(({ lang }) => lang)).toEqual([
     undefined,
     undefined,
     "en",

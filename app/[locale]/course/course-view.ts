@@ -3,11 +3,11 @@ import { fill } from "@/lib/i18n/fill";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/course";
 import * as trackMessages from "@/lib/i18n/messages/tracks";
-import type { AtlasModule } from "@/lib/ui/atlas/region";
+import type { CourseMapModule } from "@/lib/ui/course-map/region";
 import type { ContentsModule } from "@/lib/ui/course/contents";
 
 /** The course as the map shows it. A lesson that has no short name yet goes by its title. */
-export function atlasModules(course: Course, locale: Locale): AtlasModule[] {
+export function listMapModules(course: Course, locale: Locale): CourseMapModule[] {
   return course.modules.map(({ id, number, title, lessons }) => ({
     id,
     number,

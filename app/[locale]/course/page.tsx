@@ -5,7 +5,7 @@ import type { Locale } from "@/lib/i18n/locales";
 import * as challengeMessages from "@/lib/i18n/messages/challenges";
 import * as messages from "@/lib/i18n/messages/course";
 import * as trackMessages from "@/lib/i18n/messages/tracks";
-import { Atlas, showsMachine } from "@/lib/ui/atlas/atlas";
+import { CourseMap, showsMachine } from "@/lib/ui/course-map/course-map";
 import { Contents } from "@/lib/ui/course/contents";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { Page } from "@/lib/ui/shell/page";
@@ -16,7 +16,7 @@ import { challengesOf } from "../_challenges/challenges";
 import { lessonMarks } from "../_progress/lesson-marks";
 import { planWithFormerSteps } from "../_progress/study-plan";
 import { TrackList } from "../_tracks/track-list";
-import { atlasModules, contentsModules } from "./course-view";
+import { listMapModules, contentsModules } from "./course-view";
 import styles from "./course.module.css";
 
 export const generateMetadata = localizedMetadata((locale) => {
@@ -48,8 +48,8 @@ export default async function CoursePage({ params }: LocaleProps) {
       </div>
       <section className={styles.section} aria-labelledby="map">
         <MapHead locale={locale} course={course} />
-        <Atlas
-          modules={atlasModules(course, locale)}
+        <CourseMap
+          modules={listMapModules(course, locale)}
           text={text.map}
           markOf={lessonMarks(course, locale, true)}
         />

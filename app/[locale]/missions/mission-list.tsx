@@ -3,7 +3,7 @@ import type { CourseMission } from "@/lib/content";
 import { missionPath } from "@/lib/contract/mission";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/missions";
-import { Glyph } from "@/lib/ui/atlas/glyphs/glyph";
+import { Glyph } from "@/lib/ui/course-map/glyphs/glyph";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { Link } from "@/lib/ui/primitives/link";

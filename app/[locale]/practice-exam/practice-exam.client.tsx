@@ -17,7 +17,7 @@ import * as missionMessages from "@/lib/i18n/messages/missions";
 import { pageItems } from "@/lib/progress/client/items/page-items";
 import { currentReader } from "@/lib/progress/client/reader";
 import { useReader } from "@/lib/progress/client/use-reader";
-import { loadGenerator } from "@/lib/ui/generated/load-generator";
+import { loadGenerator } from "@/lib/ui/question-generators/load-generator";
 import { Link } from "@/lib/ui/primitives/link";
 import { createServices } from "../labs/cluster/services.client";
 import type { ClusterSetup } from "../labs/cluster/setup.server";

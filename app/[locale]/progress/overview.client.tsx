@@ -6,7 +6,7 @@ import { computeLabStatus } from "@/lib/contract/stage-status";
 import type { CourseHas } from "@/lib/i18n/course-has";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/progress";
-import { showsMachine } from "@/lib/ui/atlas/atlas";
+import { showsMachine } from "@/lib/ui/course-map/course-map";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { Notice } from "@/lib/ui/primitives/notice";
@@ -15,7 +15,7 @@ import {
   countDone,
   courseIds,
   labsIn,
-  type Done,
+  type LearnerProgress,
   type ProgressModule,
 } from "@/lib/ui/progress/done";
 import { Overview } from "@/lib/ui/progress/overview";
@@ -35,7 +35,7 @@ interface Props {
   has: CourseHas;
   modules: readonly ProgressModule[];
   /** What the account knows; null for a guest. */
-  account: Done | null;
+  account: LearnerProgress | null;
   /** The labs whose code can run in the cluster. */
   clusterParts: readonly string[];
   plan: StudyPlan;

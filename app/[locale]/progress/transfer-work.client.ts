@@ -17,13 +17,16 @@ import { download } from "@/lib/ui/workspace/download";
 /** The course's labs: their titles by id. */
 export type LabTitles = Readonly<Record<string, string>>;
 
-export interface Outcome {
+export interface TransferNotice {
   readonly tone: "ok" | "warn" | "fail";
   readonly lines: readonly string[];
 }
 
 /** Downloads all of the reader's work. Resolves to an outcome only if that fails, or if something is left out. */
-export async function saveWork(labs: LabTitles, locale: Locale): Promise<Outcome | undefined> {
+export async function saveWork(
+  labs: LabTitles,
+  locale: Locale,
+): Promise<TransferNotice | undefined> {
   try {
     const work = await collectWork(await readerProgress(), Object.keys(labs));
     download(`reconcile-work-${new Date().toISOString().slice(0, 10)}.json`, writeWork(work));
@@ -36,7 +39,11 @@ export async function saveWork(labs: LabTitles, locale: Locale): Promise<Outcome
   }
 }
 
-export async function loadWork(file: Blob, labs: LabTitles, locale: Locale): Promise<Outcome> {
+export async function loadWork(
+  file: Blob,
+  labs: LabTitles,
+  locale: Locale,
+): Promise<TransferNotice> {
   const text = messages[locale];
   const titles = (ids: readonly string[]) => listOf(ids, locale, labs);
   try {
@@ -74,7 +81,7 @@ function listOf(names: readonly string[], locale: Locale, titles: LabTitles = {}
   );
 }
 
-function failure(error: unknown, locale: Locale): Outcome {
+function failure(error: unknown, locale: Locale): TransferNotice {
   const { problem, where } =
     error instanceof WorkError
       ? error

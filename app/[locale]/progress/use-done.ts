@@ -3,18 +3,21 @@ import { groupEvidence } from "@/lib/contract/evidence";
 import { readerProgress } from "@/lib/progress/client/reader";
 import { useReader } from "@/lib/progress/client/use-reader";
 import { useRestoreCount } from "@/lib/ui/loading/use-restore-count";
-import { countAnswers, type Done, type ProgressModule } from "@/lib/ui/progress/done";
+import { countAnswers, type LearnerProgress, type ProgressModule } from "@/lib/ui/progress/done";
 
-type Here = Omit<Done, "evidence"> & { readonly kept: boolean };
+type Here = Omit<LearnerProgress, "evidence"> & { readonly kept: boolean };
 
 interface Known {
-  readonly done: Done;
+  readonly done: LearnerProgress;
   /** Whether the browser refuses to store anything. */
   readonly isMemoryOnly: boolean;
 }
 
 /** The account's progress (null for a guest), merged with this browser's. */
-export function useDone(modules: readonly ProgressModule[], account: Done | null): Known {
+export function useDone(
+  modules: readonly ProgressModule[],
+  account: LearnerProgress | null,
+): Known {
   const { lessons: read, evidence } = useReader();
   const [here, setHere] = useState<Here | null>(null);
   const restoreCount = useRestoreCount();
@@ -48,7 +51,7 @@ async function doneHere(lessons: readonly string[]): Promise<Here> {
   };
 }
 
-function together(account: Done | null, here: Done): Done {
+function together(account: LearnerProgress | null, here: LearnerProgress): LearnerProgress {
   return {
     read: [...(account?.read ?? []), ...here.read],
     // The browser has the account's answers too, and newer ones.

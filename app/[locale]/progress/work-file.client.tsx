@@ -25,7 +25,7 @@ export function WorkFile({ locale, has, labs, children }: Props) {
   const text = messages[locale];
   const input = useRef<HTMLInputElement>(null);
   const [busy, setBusy] = useState<"save" | "load">();
-  const [outcome, setOutcome] = useState<Transfer.Outcome>();
+  const [outcome, setOutcome] = useState<Transfer.TransferNotice>();
   const [loads, setLoads] = useState(0);
 
   async function transfer(file?: File): Promise<void> {

@@ -2,7 +2,7 @@ import { type ReactNode, useEffect, useState } from "react";
 import type { GeneratorListing } from "@/lib/contract/generated-question";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/daily-review";
-import type { Today } from "@/lib/progress/client/daily-review/daily-review";
+import type { DailySession } from "@/lib/progress/client/daily-review/daily-review";
 import { Link } from "@/lib/ui/primitives/link";
 import { type LoadedItem, loadItem } from "./lesson-questions";
 import styles from "./daily-review.module.css";
@@ -10,7 +10,7 @@ import { Step } from "./step";
 
 interface Props {
   readonly locale: Locale;
-  readonly today: Today;
+  readonly today: DailySession;
   readonly generators: readonly GeneratorListing[];
   readonly takesFocus: boolean;
   /** The button to the learner's next step. */

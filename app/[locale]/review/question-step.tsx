@@ -4,7 +4,7 @@ import type { GeneratorListing } from "@/lib/contract/generated-question";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/daily-review";
 import type { DailyReviewItem } from "@/lib/progress/client/daily-review/schedule";
-import { GeneratedQuestion } from "@/lib/ui/generated/generated-question";
+import { GeneratedQuestion } from "@/lib/ui/question-generators/generated-question";
 import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import { Button } from "@/lib/ui/primitives/button";
 import { Icon } from "@/lib/ui/primitives/icon";

@@ -7,12 +7,12 @@ import { languageTag, type Locale } from "@/lib/i18n/locales";
 import * as lessonMessages from "@/lib/i18n/messages/lesson";
 import * as messages from "@/lib/i18n/messages/daily-review";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
-import { scrollable } from "@/lib/ui/mdx/scrollable";
+import { getScrollBoxProps } from "@/lib/ui/mdx/scrollable";
 import { Prediction } from "@/lib/ui/predict/prediction";
 import { Question } from "@/lib/ui/quiz/question";
 import { renderText } from "@/lib/ui/quiz/rich-text";
 import styles from "./daily-review.module.css";
-import { shuffled, shuffledChoices } from "./shuffle";
+import { shuffleOptions, shuffledChoices } from "./shuffle";
 
 interface Asking {
   readonly locale: Locale;
@@ -26,7 +26,7 @@ export function QuizQuestionAgain(props: Asking & { readonly question: QuizQuest
   const [answered, setAnswered] = useState<ReadonlySet<string> | null>(null);
   const lang = question.original && languageTag[question.original];
   const markup = (text: string | RichText) => <span lang={lang}>{renderText(text, locale)}</span>;
-  const options = question.keepsOrder ? question.options : shuffled(question.options, seed);
+  const options = question.keepsOrder ? question.options : shuffleOptions(question.options, seed);
   return (
     <Question
       question={{
@@ -84,7 +84,7 @@ export function PredictionAgain(
           <>
             <figure className={styles.output}>
               <figcaption>{caption}</figcaption>
-              <pre {...scrollable(caption)} translate="no">
+              <pre {...getScrollBoxProps(caption)} translate="no">
                 {prediction.output}
               </pre>
             </figure>

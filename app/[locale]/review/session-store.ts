@@ -1,11 +1,11 @@
 import { storageName } from "@/lib/browser/site-url";
 import { Store } from "@/lib/browser/store";
-import type { DailyReview, Today } from "@/lib/progress/client/daily-review/daily-review";
+import type { DailyReview, DailySession } from "@/lib/progress/client/daily-review/daily-review";
 import type { DailyReviewItem } from "@/lib/progress/client/daily-review/schedule";
 
 export interface SessionState {
   /** The session as it was when the item on screen appeared. That item is the first of `left`. */
-  readonly today?: Today;
+  readonly today?: DailySession;
   readonly isAnswered?: boolean;
   /** The learner has pressed a button since the page opened, so a new item takes the focus. */
   readonly hasMoved?: boolean;

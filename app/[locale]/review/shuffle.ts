@@ -2,7 +2,7 @@ import { valuesIn } from "@/lib/contract/prediction";
 import type { DailyReviewPrediction } from "@/lib/content/model/types";
 import { stream } from "@/lib/sim/random/streams";
 
-export function shuffled<T>(options: readonly T[], seed: number): T[] {
+export function shuffleOptions<T>(options: readonly T[], seed: number): T[] {
   const random = stream(seed, "options");
   return options
     .map((option) => ({ option, rank: random.next() }))
@@ -17,7 +17,7 @@ export function shuffledChoices(
 ): DailyReviewPrediction["choices"] {
   const { kind, answer, choices, keepsOrder } = prediction;
   if (keepsOrder || choices.every(({ label }) => /^\d+$/.test(label))) return choices;
-  const order = shuffled(choices, seed);
+  const order = shuffleOptions(choices, seed);
   const isSorted = String(order.map(({ value }) => value)) === String(valuesIn(answer));
   return kind === "order" && isSorted ? choices : order;
 }

@@ -2,7 +2,7 @@
 
 import type { Locale } from "@/lib/i18n/locales";
 import { SignUpForm } from "@/lib/ui/account/sign-up-form";
-import type { Outcome } from "@/lib/ui/account/use-form";
+import type { FormResult } from "@/lib/ui/account/use-form";
 import { send } from "../_account/api.client";
 import { confirmSession } from "../_account/sign-in.client";
 import { useWayBack } from "../_account/use-way-back.client";
@@ -15,7 +15,7 @@ export function SignUp({ locale, next }: { locale: Locale; next: string }) {
       submit={async (account) => {
         const created = await send("POST", "/api/account", { ...account, locale });
         if (!created.ok) return created;
-        const signedIn = await confirmSession().catch((): Outcome => ({ ok: true }));
+        const signedIn = await confirmSession().catch((): FormResult => ({ ok: true }));
         // The account is there in any case; the sign-in page says what keeps its owner out.
         if (signedIn.ok) goBack();
         else

@@ -10,8 +10,8 @@ export interface ElectionParts {
   readonly leaderElector: (config: LeaderElectionConfig) => Pick<LeaderElector, "run">;
 }
 
-/** How a component of which several run takes part in the election of the one that works. */
-export interface Candidacy {
+/** The settings with which one replica of a component takes part in leader election. */
+export interface ElectionSettings {
   /** The Lease object that they compete for. */
   readonly lease: string;
   /** Ends the process, which is then started anew. */
@@ -26,7 +26,7 @@ interface Component {
   readonly client: ClusterClient;
   readonly parts: ElectionParts;
   /** Absent where it is the only one of its kind. */
-  readonly candidacy: Candidacy | undefined;
+  readonly election: ElectionSettings | undefined;
 }
 
 /**
@@ -34,10 +34,10 @@ interface Component {
  * does in the background may go on beside the new leader.
  */
 export async function workAsLeader(
-  { capabilities, client, parts, candidacy }: Component,
+  { capabilities, client, parts, election }: Component,
   work: () => Promise<void>,
 ): Promise<void> {
-  if (!candidacy) return work();
+  if (!election) return work();
   const { clock, random, log, name } = capabilities;
   const elector = parts.leaderElector({
     ...defaultTimes,
@@ -46,21 +46,21 @@ export async function workAsLeader(
     log,
     lock: new LeaseLock({
       client: client.resource<Lease>("coordination.k8s.io", "v1", "leases", "kube-system"),
-      name: candidacy.lease,
+      name: election.lease,
       // Another life of the same process is another candidate.
       identity: `${name}_${newUid(random)}`,
     }),
     callbacks: {
       onStartedLeading() {
-        log.info(`successfully acquired lease kube-system/${candidacy.lease}`);
+        log.info(`successfully acquired lease kube-system/${election.lease}`);
         return work();
       },
       onStoppedLeading() {
         log.warn(leaseLost);
-        candidacy.exit();
+        election.exit();
       },
     },
   });
-  log.info(`attempting to acquire leader lease kube-system/${candidacy.lease}...`);
+  log.info(`attempting to acquire leader lease kube-system/${election.lease}...`);
   await elector.run();
 }

@@ -9,7 +9,7 @@ import { applyCommand, fillFirstNode } from "@/cluster/tours/apply/files";
 import type { StepId } from "@/cluster/tours/apply/run";
 import type { PlaceId } from "@/cluster/tours/apply/setting";
 import type { Decision } from "../protocol";
-import { Missed } from "../run";
+import { MissedEventError } from "../run";
 import type { ComponentsRun } from "./run";
 
 /** n1 is nearly full and n3 has a soft taint, so the scheduler has to filter and to score. */
@@ -36,7 +36,7 @@ export async function apply(run: ComponentsRun): Promise<void> {
     const moment = moments[step];
     if (moment) return moment;
     run.print(applied);
-    throw new Missed(missed);
+    throw new MissedEventError(missed);
   }
   const stored = reached("etcd", say("The Deployment was not stored", "Deployment 没有写入 etcd"));
   showWrite(run, stored);

@@ -16,7 +16,7 @@ import { paths } from "@/labs/world/etcd/protocol";
 import { HttpServer } from "@/labs/world/http/server";
 import { RaftNode, type NodeStatus, type RaftPrograms } from "./raft-node";
 import { ReadIndex, type ReadIndexMessage } from "./read-index";
-import { operationOf, outcomeOf, StoreMachine, type Outcome } from "./store-machine";
+import { operationOf, outcomeOf, StoreMachine, type ApplyResult } from "./store-machine";
 
 /** The election timeout is etcd's. Heartbeats are five times rarer, so that an idle cluster is cheap to simulate, and snapshots ten times more frequent. */
 export const defaultReplication: Omit<ReplicationConfig, "servers"> = {
@@ -44,7 +44,7 @@ export class EtcdMember implements AsyncComponent {
   readonly #http: HttpServer;
   readonly #onProgress: MemberOptions["onProgress"];
   /** Writes that are in the log and not yet applied. */
-  readonly #writes = new Set<(outcome: Outcome) => void>();
+  readonly #writes = new Set<(outcome: ApplyResult) => void>();
 
   constructor(
     capabilities: Capabilities,
@@ -106,17 +106,19 @@ export class EtcdMember implements AsyncComponent {
     return responseOf(outcomeOf(() => this.#machine.store.range(request as RangeRequest)));
   }
 
-  #write(url: string, body: string): Promise<Outcome> {
+  #write(url: string, body: string): Promise<ApplyResult> {
     return new Promise((resolve) => {
-      const finish = (outcome: Outcome) => {
+      const finish = (outcome: ApplyResult) => {
         this.#writes.delete(finish);
         resolve(outcome);
       };
       this.#writes.add(finish);
-      this.#node.propose(operationOf(url, body), (result) => finish(JSON.parse(result) as Outcome));
+      this.#node.propose(operationOf(url, body), (result) =>
+        finish(JSON.parse(result) as ApplyResult),
+      );
     });
   }
 }
 
-const responseOf = (outcome: Outcome): HttpResponse =>
+const responseOf = (outcome: ApplyResult): HttpResponse =>
   "error" in outcome ? answer(400, outcome.error) : answer(200, outcome.response);

@@ -14,7 +14,7 @@ import type {
 import { paths } from "@/labs/world/etcd/protocol";
 
 /** The response to a request, or the error that the store threw instead. */
-export type Outcome =
+export type ApplyResult =
   | { readonly response: unknown }
   | { readonly error: { readonly name: string; readonly message: string } };
 
@@ -30,7 +30,7 @@ export const operationOf = (path: string, body: string): KeyValueOperation => ({
   value: body,
 });
 
-export function outcomeOf(request: () => unknown): Outcome {
+export function outcomeOf(request: () => unknown): ApplyResult {
   try {
     return { response: request() };
   } catch (error) {
@@ -55,7 +55,7 @@ export class StoreMachine implements StateMachine {
     this.store = newStore();
   }
 
-  /** Returns an {@link Outcome} as JSON text, because the log answers its clients with strings. */
+  /** Returns an {@link ApplyResult} as JSON text, because the log answers its clients with strings. */
   apply({ command }: Entry): string {
     const operation = (command as KeyValueCommand | null)?.operation;
     if (operation?.op !== "put") return "";

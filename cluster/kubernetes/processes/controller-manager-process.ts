@@ -2,7 +2,7 @@ import type { Capabilities, Json } from "@reconcile/api";
 import { HorizontalController } from "../controllers/hpa/horizontal-controller";
 import type { StatsSource } from "../node/kernel/kernel";
 import type { AutoscalingParts } from "./autoscaling-parts";
-import type { Candidacy } from "@/cluster/basics/client/election";
+import type { ElectionSettings } from "@/cluster/basics/client/election";
 import type { ClientParts, ControllerParts } from "./parts";
 import { ElectedProcess } from "./elected-process";
 import { AttachDetachController } from "../storage/attach-detach-controller";
@@ -60,10 +60,10 @@ export class ControllerManagerProcess extends ElectedProcess {
   constructor(
     capabilities: Capabilities,
     parts: ClientParts & ControllerParts & AutoscalingParts,
-    candidacy?: Candidacy,
+    election?: ElectionSettings,
     { isInteractive = false, scalesPods = false, statsOf = noStats } = {},
   ) {
-    super("system:kube-controller-manager", capabilities, parts, candidacy);
+    super("system:kube-controller-manager", capabilities, parts, election);
     const { clock, log } = capabilities;
     const context = { clock, log, parts, informers: this.informers };
     this.#controllers = [

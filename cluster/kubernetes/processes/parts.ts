@@ -55,7 +55,7 @@ import type {
   Storage,
 } from "@reconcile/api";
 import { autoscalingParts, type AutoscalingParts } from "./autoscaling-parts";
-import type { Candidacy } from "@/cluster/basics/client/election";
+import type { ElectionSettings } from "@/cluster/basics/client/election";
 import { dnsParts, type DNSParts } from "../dns/parts";
 import { controllerTools } from "./controller-tools";
 import { SchedulerProcess } from "./scheduler-process";
@@ -138,7 +138,7 @@ export interface ClusterParts
   readonly scheduler: (
     capabilities: Capabilities,
     parts: ClientParts,
-    candidacy?: Candidacy,
+    election?: ElectionSettings,
   ) => SchedulerPart;
 }
 
@@ -152,8 +152,7 @@ const privileged: Authorizer = {
 /** A cluster of the labs' references. */
 export const referenceParts: ClusterParts = {
   etcd: (config) => new LeaseStore(config),
-  scheduler: (capabilities, parts, candidacy) =>
-    new SchedulerProcess(capabilities, parts, candidacy),
+  scheduler: (capabilities, parts, election) => new SchedulerProcess(capabilities, parts, election),
   buildHandlerChain,
   routeTo,
   authenticator: newAuthenticator({ tokens: new Map(), anonymous: false }),

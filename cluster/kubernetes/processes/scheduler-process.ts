@@ -1,5 +1,5 @@
 import type { Capabilities, Json } from "@reconcile/api";
-import type { Candidacy } from "@/cluster/basics/client/election";
+import type { ElectionSettings } from "@/cluster/basics/client/election";
 import type { ClientParts } from "@/cluster/basics/client/parts";
 import { DynamicResources } from "../scheduler/plugins/dynamic-resources";
 import { ElectedProcess } from "./elected-process";
@@ -11,8 +11,8 @@ const schedulerName = "default-scheduler";
 export class SchedulerProcess extends ElectedProcess {
   readonly #scheduler: KubeScheduler;
 
-  constructor(capabilities: Capabilities, parts: ClientParts, candidacy?: Candidacy) {
-    super("system:kube-scheduler", capabilities, parts, candidacy);
+  constructor(capabilities: Capabilities, parts: ClientParts, election?: ElectionSettings) {
+    super("system:kube-scheduler", capabilities, parts, election);
     const { clock, random, log } = capabilities;
     this.#scheduler = new KubeScheduler({
       clock,

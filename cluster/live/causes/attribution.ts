@@ -27,10 +27,10 @@ export const versionsIn = (ledger: Ledger, body: string): Version[] =>
 /** @param body of its successful response */
 export function versionsStoredBy(ledger: Ledger, request: Request, body: string): Version[] {
   const { method, target, revision } = request;
-  const isOfTarget = ({ of }: Version) =>
-    of.resource === target.resource &&
-    of.namespace === target.namespace &&
-    (target.name === "" || of.name === target.name);
+  const isOfTarget = ({ tracked }: Version) =>
+    tracked.resource === target.resource &&
+    tracked.namespace === target.namespace &&
+    (target.name === "" || tracked.name === target.name);
   const isNew = (version: Version) => version.revision > revision;
   const recent = (): Version[] => {
     if (target.name) return ledger.find(target)?.versions.filter(isNew) ?? [];

@@ -169,7 +169,7 @@ export class CauseRecorder {
     const claim = ({ metadata }: KubernetesObject) => {
       const version = ledger.version(metadata?.resourceVersion);
       if (!version || version.revision <= moment.revision) return;
-      const { resource, namespace, name } = version.of;
+      const { resource, namespace, name } = version.tracked;
       const target = { resource, namespace, name, subresource: "" };
       version.requests.push({ ...moment, process: "apiserver", method: "PUT", target });
     };
@@ -262,7 +262,7 @@ export class CauseRecorder {
       if (!isOk || !isSameRun || recovers) this.#remember(key, exchange);
       return;
     }
-    const subject = this.ledger.version(task?.subject)?.of;
+    const subject = this.ledger.version(task?.subject)?.tracked;
     if (!subject && isOk) this.refusals.delete(`${process} ${target.resource}`);
     else if (!subject) this.refusals.set(`${process} ${target.resource}`, exchange);
     // A conflict only makes a controller try again.

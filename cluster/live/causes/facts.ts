@@ -91,7 +91,7 @@ export const hasFailed = ({ reply }: RequestOutcome): boolean =>
 export const isSlow = ({ reply }: RequestOutcome): boolean => !reply.failure && !!reply.delay;
 
 export interface Version extends Moment {
-  readonly of: Tracked;
+  readonly tracked: TrackedObject;
   /** The stored JSON. Undefined for the object's removal. */
   readonly text: string | undefined;
   /** The revision of the version before it, or 0 for the first. */
@@ -116,7 +116,7 @@ export interface Decision extends Moment, Omit<SchedulingAttempt, "pod"> {
 }
 
 /** One object, from its creation to its removal. Another one may have its name later. */
-export interface Tracked extends Omit<ApiTarget, "subresource"> {
+export interface TrackedObject extends Omit<ApiTarget, "subresource"> {
   readonly kind: string;
   readonly uid: string;
   /** Oldest first, and never empty. */

@@ -1,5 +1,5 @@
 import type { KubernetesObject } from "@reconcile/api";
-import type { ApiTarget, Tracked, Version } from "./facts";
+import type { ApiTarget, TrackedObject, Version } from "./facts";
 
 export interface LedgerLimits {
   readonly versions: number;
@@ -14,20 +14,20 @@ type Named = Omit<ApiTarget, "subresource">;
 const pathOf = ({ resource, namespace, name }: Named): string =>
   `${resource}/${namespace && `${namespace}/`}${name}`;
 
-export const latestOf = ({ versions }: Tracked): Version => versions.at(-1)!;
+export const latestOf = ({ versions }: TrackedObject): Version => versions.at(-1)!;
 
-export const exists = (object: Tracked): boolean => latestOf(object).text !== undefined;
+export const exists = (object: TrackedObject): boolean => latestOf(object).text !== undefined;
 
 /** The object's version at a revision. Undefined before its creation, and where versions have been dropped. */
-export function versionAt({ versions }: Tracked, revision: number): Version | undefined {
+export function versionAt({ versions }: TrackedObject, revision: number): Version | undefined {
   const index = versions.findLastIndex((one) => one.revision <= revision);
   const next = versions[index + 1];
   return next && next.follows !== versions[index]?.revision ? undefined : versions[index];
 }
 
 /** Undefined for a creation, and if that version has been dropped. */
-export const previousOf = ({ of, follows }: Version): Version | undefined =>
-  of.versions.findLast(({ revision }) => revision === follows);
+export const previousOf = ({ tracked, follows }: Version): Version | undefined =>
+  tracked.versions.findLast(({ revision }) => revision === follows);
 
 const holderOf = (lease: string | undefined) => /"holderIdentity":"[^"]*"/.exec(lease ?? "")?.[0];
 
@@ -40,8 +40,8 @@ export class Ledger {
   readonly #limits: LedgerLimits;
   readonly #byRevision = new Map<number, Version>();
   /** Of the objects that have had a path, the latest. */
-  readonly #byPath = new Map<string, Tracked>();
-  readonly #byUid = new Map<string, Tracked>();
+  readonly #byPath = new Map<string, TrackedObject>();
+  readonly #byUid = new Map<string, TrackedObject>();
   /** The versions that may be dropped, in the order in which they were replaced. */
   readonly #replaced = new Set<Version>();
   #characters = 0;
@@ -64,13 +64,20 @@ export class Ledger {
       known?.kind === "Lease" &&
       text !== undefined &&
       holderOf(previous.text) === holderOf(text);
-    const of = previous?.of ?? (text === undefined ? undefined : this.#track(path, text));
-    if (!of || isRenewal) return;
-    const version = { of, revision, time, text, follows: previous?.revision ?? 0, requests: [] };
-    of.versions.push(version);
+    const tracked = previous?.tracked ?? (text === undefined ? undefined : this.#track(path, text));
+    if (!tracked || isRenewal) return;
+    const version = {
+      tracked,
+      revision,
+      time,
+      text,
+      follows: previous?.revision ?? 0,
+      requests: [],
+    };
+    tracked.versions.push(version);
     this.#byRevision.set(revision, version);
     if (previous && previous.follows !== 0) this.#retire(previous);
-    if (text === undefined) for (const one of [of.versions[0]!, version]) this.#retire(one);
+    if (text === undefined) for (const one of [tracked.versions[0]!, version]) this.#retire(one);
     for (const oldest of this.#replaced) {
       const { versions, characters } = this.#limits;
       if (this.#replaced.size <= versions && this.#characters <= characters) break;
@@ -83,20 +90,20 @@ export class Ledger {
   }
 
   /** The object that has this name, or had it last. */
-  find(named: Named): Tracked | undefined {
+  find(named: Named): TrackedObject | undefined {
     return this.#byPath.get(pathOf(named));
   }
 
-  withUid(uid: string | undefined): Tracked | undefined {
+  withUid(uid: string | undefined): TrackedObject | undefined {
     return this.#byUid.get(uid ?? "");
   }
 
   /** It includes removed objects. */
-  all(): Tracked[] {
+  all(): TrackedObject[] {
     return [...this.#byUid.values()];
   }
 
-  #track(path: string, text: string): Tracked {
+  #track(path: string, text: string): TrackedObject {
     const { kind = "", metadata = {} } = JSON.parse(text) as KubernetesObject;
     const { name = "", namespace = "", uid = path } = metadata;
     const resource = path.split("/").slice(0, namespace ? -2 : -1);
@@ -112,14 +119,15 @@ export class Ledger {
   }
 
   #drop(version: Version): void {
-    const { of } = version;
-    const next = of.versions[of.versions.indexOf(version) + 1] ?? version;
+    const { tracked } = version;
+    const next = tracked.versions[tracked.versions.indexOf(version) + 1] ?? version;
     this.horizon = Math.max(this.horizon, next.revision);
     this.#replaced.delete(version);
     this.#byRevision.delete(version.revision);
     this.#characters -= version.text?.length ?? 0;
-    if (of.versions.length > 1) return void of.versions.splice(of.versions.indexOf(version), 1);
-    this.#byUid.delete(of.uid);
-    if (this.find(of) === of) this.#byPath.delete(pathOf(of));
+    if (tracked.versions.length > 1)
+      return void tracked.versions.splice(tracked.versions.indexOf(version), 1);
+    this.#byUid.delete(tracked.uid);
+    if (this.find(tracked) === tracked) this.#byPath.delete(pathOf(tracked));
   }
 }

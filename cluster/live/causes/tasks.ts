@@ -69,7 +69,7 @@ export class Tasks {
     const key = target.namespace ? `${target.namespace}/${target.name}` : target.name;
     return this.#lifeOf(clock)
       .caches.map((cache) => Number(cache(key)?.metadata?.resourceVersion))
-      .find((revision) => this.#ledger.version(revision)?.of.resource === target.resource);
+      .find((revision) => this.#ledger.version(revision)?.tracked.resource === target.resource);
   }
 
   /** The tasks that could be sending a request now. */
@@ -83,14 +83,14 @@ export class Tasks {
     if (candidates.length <= 1) return candidates[0];
     const ledger = this.#ledger;
     const written = ledger.find(target);
-    const subjectOf = (task: Task) => ledger.version(task.subject)?.of;
+    const subjectOf = (task: Task) => ledger.version(task.subject)?.tracked;
     const tests = [
       (task: Task) => written !== undefined && subjectOf(task) === written,
       (task: Task) => body.includes(subjectOf(task)?.uid ?? "\0"),
       (task: Task) => written?.versions.at(-1)?.text?.includes(subjectOf(task)?.uid ?? "\0"),
       (task: Task) =>
         subjectOf(task)?.kind === "Namespace" && subjectOf(task)?.name === target.namespace,
-      (task: Task) => written && task.reads.some((one) => ledger.version(one)?.of === written),
+      (task: Task) => written && task.reads.some((one) => ledger.version(one)?.tracked === written),
     ];
     const found = tests.map((test) => candidates.filter(test)).find(({ length }) => length > 0);
     return found?.length === 1 ? found[0] : undefined;

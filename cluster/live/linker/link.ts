@@ -100,7 +100,7 @@ export function linkRaft(table: ModuleTable, replacements: Replacements): RaftPr
 export const linkModule = (table: ModuleTable, replacements: Replacements, id: string): object =>
   evaluate(table, replacements, id);
 
-/** The kit's copy of an npm package, which behaves the same in Node, a browser and the server's sandbox. */
+/** The cluster bundle's copy of an npm package, which behaves the same in Node, a browser and the server's sandbox. */
 export const linkLibrary = (table: ModuleTable, name: string): object => evaluate(table, {}, name);
 
 /** `student/<lab>/<file>.ts` has its source's line numbers. `module/<id>` and `mutant/<id>` need {@link Module.lines}. */

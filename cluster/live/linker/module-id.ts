@@ -1,2 +1,2 @@
-/** The id of a reference's file in the kit. @param file its name without the extension */
+/** The id of a reference's file in the cluster bundle. @param file its name without the extension */
 export const moduleId = (lab: string, file: string): string => `labs/${lab}/solution/${file}`;

@@ -1,11 +1,16 @@
 import { describe, expect, it } from "vitest";
 import type { List, Pod } from "@reconcile/api";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/shared/cluster/built";
+import { readClusterBundle } from "@/scripts/shared/cluster/built";
 import { Session } from "@/cluster/session/session";
 
 describe("the control plane's mirror pods", () => {
-  const session = new Session({ kit: builtKit(), drain, nodes: 1, addons: ["raft", "standby"] });
+  const session = new Session({
+    kit: readClusterBundle(),
+    drain,
+    nodes: 1,
+    addons: ["raft", "standby"],
+  });
   const run = async (line: string) => (await session.play([line])).replace(/^\$ .*\n/, "");
   const k = (args: string) => run(`kubectl -n kube-system ${args}`);
 

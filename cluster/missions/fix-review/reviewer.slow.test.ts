@@ -3,7 +3,7 @@ import type { Mission } from "@/lib/contract/mission";
 import { variantOf } from "@/lib/contract/mission-variant";
 import { isTooLong, longestReplay } from "@/lib/contract/recording";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/shared/cluster/built";
+import { readClusterBundle } from "@/scripts/shared/cluster/built";
 import { playable } from "@/scripts/shared/missions/testing";
 import { Player } from "@/cluster/session/player";
 import { RecordedSession, replay } from "@/cluster/session/recording";
@@ -29,7 +29,7 @@ function missionWith(fields: Partial<Mission>): Mission {
 }
 
 const start = (fields: Partial<Mission> = {}) =>
-  Player.start({ kit: builtKit(), drain }, variantOf(missionWith(fields), 1));
+  Player.start({ kit: readClusterBundle(), drain }, variantOf(missionWith(fields), 1));
 
 const relabel = "kubectl label pods --all team=a";
 const repair = `kubectl patch service web -p '{"spec":{"selector":{"team":null,"app":"web"}}}'`;
@@ -126,7 +126,7 @@ it("objects while a repairable rule is broken, and then accepts the fix", async 
   expect(await play(player, "kubectl delete configmap late")).toBe("passed");
 });
 
-it("lets no command repair what tomorrow breaks", async () => {
+it("lets no command repair what a durability check breaks", async () => {
   const player = await start();
   const again = Array.from(
     { length: 8 },
@@ -223,7 +223,12 @@ it("accepts any fix in a mission without a review", async () => {
 
 it("does not count a review against the longest replay", async () => {
   const limit = longestReplay * 60_000;
-  const stage = { kit: builtKit(), drain, mission: missionWith({}), startAt: limit - 20_000 };
+  const stage = {
+    kit: readClusterBundle(),
+    drain,
+    mission: missionWith({}),
+    startAt: limit - 20_000,
+  };
   const played = new RecordedSession(
     stage,
     { seed: 1, locale: "en", lineup: { own: [], mistakes: [] } },
@@ -260,7 +265,7 @@ it("reviews a fix again only after a change", async () => {
 });
 
 it("verifies an older recording in which a read started the review that passed", async () => {
-  const stage = { kit: builtKit(), drain, mission: missionWith(passesSecondReview) };
+  const stage = { kit: readClusterBundle(), drain, mission: missionWith(passesSecondReview) };
   const opening = { seed: 1, locale: "en", lineup: { own: [], mistakes: [] } } as const;
   const inputs = [
     { type: "run", lines: [repair], isFast: false, at: 15_000 },

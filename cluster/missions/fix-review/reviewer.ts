@@ -18,10 +18,10 @@ import type { Expressions } from "../expressions";
 import { measuredTraffic } from "../measured-traffic";
 import type { HiddenCommands } from "../setup";
 import type { Visitors } from "../visitors";
-import { Conduct } from "./conduct";
+import { CommandLog } from "./command-log";
 import { type ClusterState, type Harm, harmSince, isStepOfRepair } from "./harm";
 import { StudentCommand } from "./student-command";
-import { tomorrow } from "./tomorrow";
+import { listDurabilityChecks } from "./durability-checks";
 import { fixReviewWords } from "./words";
 
 /** The student's terminal, as the review needs it. */
@@ -51,7 +51,7 @@ export interface FixReviewStage {
   reopenGoals(): void;
   /** The first goal that does not hold. */
   openGoal(): Goal | undefined;
-  /** Called when tomorrow's steps have ended, with any result. */
+  /** Called when the durability checks have ended, with any result. */
   onEnd(): void;
 }
 
@@ -65,7 +65,7 @@ export class FixReviewer {
   readonly #mission: Variant;
   readonly #review: FixReview;
   readonly #stage: FixReviewStage;
-  readonly #conduct: Conduct;
+  readonly #commandLog: CommandLog;
   readonly #findHarm: (now: ClusterState) => Harm[];
   /** Checks with `always` that were false at some time. */
   readonly #broken = new Set<FixReviewCheck>();
@@ -92,7 +92,7 @@ export class FixReviewer {
     const measured = measuredTraffic(mission).names.map(
       (name) => [name, stage.visitors.results[name]!] as const,
     );
-    this.#conduct = new Conduct(new Map(measured), review.expectedFailures ?? []);
+    this.#commandLog = new CommandLog(new Map(measured), review.expectedFailures ?? []);
     const allow = review.allow.filter(
       ({ causes }) => causes?.some((id) => mission.causes.includes(id)) ?? true,
     );
@@ -107,7 +107,7 @@ export class FixReviewer {
   noteCommand(line: string, elapsed: () => number): CommandObserver {
     const command = new StudentCommand(line, this.#stage.live.sim.now);
     this.#commands = [...this.#commands.filter(({ isRunning }) => isRunning), command];
-    this.#conduct.noteCommand();
+    this.#commandLog.noteCommand();
     this.#mayReviewAgain ||= this.#stage.live.cluster.isBehaviorVersion1;
     let hasUnexaminedChange = false;
     const noteHarms = () => {
@@ -118,7 +118,7 @@ export class FixReviewer {
       onChange: () => {
         command.noteChange();
         this.#changeCount++;
-        this.#conduct.noteChange(command, elapsed());
+        this.#commandLog.noteChange(command, elapsed());
         // A new line waits for the review, but a button's command and one that is already running do not.
         this.#isDisturbed ||= this.isRunning;
         hasUnexaminedChange = this.#mayReviewAgain = true;
@@ -142,7 +142,7 @@ export class FixReviewer {
 
   /** Called at each check of the goals, except while the review runs. */
   update(isFixed: boolean, elapsed: number): void {
-    this.#conduct.noteTraffic(elapsed);
+    this.#commandLog.noteTraffic(elapsed);
     this.#watchChecks();
     this.#fixedAt = isFixed ? (this.#fixedAt ?? elapsed - this.#reviewTime) : undefined;
     if (!isFixed && !this.status) return;
@@ -192,7 +192,7 @@ export class FixReviewer {
   #noteHarms(): void {
     const harms = this.#findHarm(this.#state());
     const steps = harms.filter(isStepOfRepair).map(({ text }) => text.en);
-    this.#conduct.noteHarms(
+    this.#commandLog.noteHarms(
       this.#harms(harms).map(({ text }) => ({ text, isStep: steps.includes(text.en) })),
     );
   }
@@ -256,12 +256,12 @@ export class FixReviewer {
     const restoreFailures = visitors.saveFailures();
     this.#mayReviewAgain = this.#isDisturbed = false;
     this.#show({ state: "running", objections: [], steps: [] });
-    const conduct = this.#conduct.summary(new Set(this.#answered.keys()));
+    const conduct = this.#commandLog.summary(new Set(this.#answered.keys()));
     terminal.print(fixReviewWords.begins);
-    const relapse = await this.#playTomorrow();
+    const relapse = await this.#runDurabilityChecks();
     this.#reviewTime += sim.now - startedAt;
     restoreFailures();
-    this.#conduct.forgetTraffic();
+    this.#commandLog.forgetTraffic();
     for (const check of this.#review.checks) this.#excused.add(check);
     this.#relapse = this.#isDisturbed ? undefined : relapse;
     if (this.#relapse) this.#answered.set(this.#relapse.text.en, this.#relapse.text);
@@ -281,13 +281,13 @@ export class FixReviewer {
   }
 
   /** Resolves to what went wrong, if anything. */
-  async #playTomorrow(): Promise<Objection | undefined> {
+  async #runDurabilityChecks(): Promise<Objection | undefined> {
     const stage = this.#stage;
     const begin = (text: Text) => {
       this.#show({ state: "running", steps: [...this.status!.steps, text] });
       stage.terminal.print(fixReviewWords.step(text));
     };
-    for (const step of tomorrow(this.#review, this.#mission.bugs, stage)) {
+    for (const step of listDurabilityChecks(this.#review, this.#mission.bugs, stage)) {
       begin(step.text);
       const error = await step.run();
       if (error !== undefined) return { text: fixReviewWords.stepFailed(step.text, error) };

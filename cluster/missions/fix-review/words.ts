@@ -1,6 +1,6 @@
 import type { Objection } from "@/lib/contract/fix-review";
 import type { Text } from "@/lib/contract/text";
-import { quoted } from "../explanation";
+import { formatInlineCode } from "../explanation";
 
 export const fixReviewWords = {
   begins: {
@@ -22,16 +22,16 @@ export const fixReviewWords = {
     zh: `需要恢复到符合这条规则的状态：${zh}。`,
   }),
   commandFailed: (line: string, output: string): Text => ({
-    en: `${quoted(line)} failed${output && ` with ${quoted(output)}`}.`,
-    zh: `${quoted(line)} 执行失败${output && `，输出为 ${quoted(output)}`}。`,
+    en: `${formatInlineCode(line)} failed${output && ` with ${formatInlineCode(output)}`}.`,
+    zh: `${formatInlineCode(line)} 执行失败${output && `，输出为 ${formatInlineCode(output)}`}。`,
   }),
   commandSucceeded: (line: string): Text => ({
-    en: `${quoted(line)} succeeded, and should have failed.`,
-    zh: `${quoted(line)} 本应失败，却执行成功了。`,
+    en: `${formatInlineCode(line)} succeeded, and should have failed.`,
+    zh: `${formatInlineCode(line)} 本应失败，却执行成功了。`,
   }),
   commandHung: (line: string): Text => ({
-    en: `${quoted(line)} did not end in time.`,
-    zh: `${quoted(line)} 没能按时结束。`,
+    en: `${formatInlineCode(line)} did not end in time.`,
+    zh: `${formatInlineCode(line)} 没能按时结束。`,
   }),
   backgroundJob: {
     en: "A background job is changing the cluster, and a fix has to last without it. Find it with `jobs`, and end it with `kill`.",

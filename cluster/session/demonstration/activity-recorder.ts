@@ -1,4 +1,4 @@
-import type { Kit } from "@/cluster/live/linker/kit";
+import type { ClusterBundle } from "@/cluster/live/linker/cluster-bundle";
 import { raftIds, type Module } from "@/cluster/live/linker/link";
 import { moduleId } from "@/cluster/live/linker/module-id";
 import type { LiveCluster } from "@/cluster/live/live-cluster";
@@ -43,11 +43,11 @@ export class ActivityRecorder {
     this.#objects = probe.objects.map((source) => new ObjectTracker(source));
   }
 
-  /** Returns a kit in which the file reports to this recorder, also if it is the reference. */
-  instrument(kit: Kit): Kit {
+  /** Returns a cluster bundle in which the file reports to this recorder, also if it is the reference. */
+  instrument(bundle: ClusterBundle): ClusterBundle {
     const id = moduleId(this.#lab, this.#module);
-    const reference = kit.table[id];
-    if (!reference) return kit;
+    const reference = bundle.table[id];
+    if (!reference) return bundle;
     const onLoad: Module["onLoad"] = (exports, replacement, load, entry) => {
       // The Raft log has its own copy of the reference's election, which must not count.
       if (entry === raftIds.log && this.#lab !== "raft-log") return;
@@ -59,10 +59,10 @@ export class ActivityRecorder {
         loadFile: (name) => load(moduleId(this.#lab, name)),
       });
     };
-    return { ...kit, table: { ...kit.table, [id]: { ...reference, onLoad } } };
+    return { ...bundle, table: { ...bundle.table, [id]: { ...reference, onLoad } } };
   }
 
-  /** @param session a new session on the instrumented kit */
+  /** @param session a new session on the instrumented cluster bundle */
   follow(session: Session): void {
     this.#live = session.live;
     this.#code = this.#findRunningCode();

@@ -2,7 +2,7 @@ import { deflateSync, strToU8 } from "fflate";
 import { describe, expect, it } from "vitest";
 import type { Recording } from "@/lib/contract/recording";
 import { decodeLink, encodeLink, linkLimits, replaysAsShared, sharedRunOf } from "./link";
-import { noPast, type Moment, type Past } from "./past";
+import { noPast, type Moment, type TimelineHistory } from "./history";
 
 const recording: Recording = {
   seed: 7,
@@ -21,7 +21,7 @@ const recording: Recording = {
   ],
   end: 0,
 };
-const pastWith = (text: string, change: Partial<Recording> = {}): Past => ({
+const pastWith = (text: string, change: Partial<Recording> = {}): TimelineHistory => ({
   ...noPast,
   recording: { ...recording, ...change },
   output: [{ kind: "text", text }],

@@ -1,10 +1,10 @@
 /** A run in the fragment of a URL, which no server sees. A link is untrusted input. */
 import { deflateSync, inflateSync, strFromU8, strToU8 } from "fflate";
 import * as z from "zod/mini";
-import type { Lineup, Recording } from "@/lib/contract/recording";
+import type { ComponentOverrides, Recording } from "@/lib/contract/recording";
 import { linkPrefix } from "@/lib/contract/run-link";
 import { swappableParts } from "@/cluster/live/swappable-parts";
-import { outputAt, recordingUntil, type Moment, type Past } from "./past";
+import { outputAt, recordingUntil, type Moment, type TimelineHistory } from "./history";
 
 export interface SharedRun {
   /** The id of its mission. */
@@ -66,7 +66,7 @@ const schema: z.ZodMiniType<SharedRun> = z.object({
 });
 
 /** Sums up the terminal's output, the pods and the goals at the end of a run, with FNV-1a. */
-function digestOf(past: Past, printed: number): number {
+function digestOf(past: TimelineHistory, printed: number): number {
   const { pods, grade } = past.moments.at(-1) ?? {};
   const output = outputAt(past, { printed }).map(({ text }) => text);
   let hash = 0x811c9dc5;
@@ -80,7 +80,7 @@ function digestOf(past: Past, printed: number): number {
 /** Whether a replay of a link has ended as it did for its author. Only other code can change that. */
 export function replaysAsShared(
   { recording, hadOwnCode, ending }: SharedRun,
-  replay: Past,
+  replay: TimelineHistory,
 ): boolean {
   const { kitVersion, missionVersion } = replay.recording ?? {};
   const isSameCode =
@@ -92,14 +92,14 @@ export function replaysAsShared(
 
 /** Returns undefined while the cluster boots. */
 export function sharedRunOf(
-  past: Past,
+  past: TimelineHistory,
   bootConfig: Pick<SharedRun, "mission" | "nodes">,
   moment?: Moment,
 ): SharedRun | undefined {
   const recording = recordingUntil(past);
   if (!recording) return undefined;
   let hadOwnCode = false;
-  function withoutCode({ own, mistakes }: Lineup): Lineup {
+  function withoutCode({ own, mistakes }: ComponentOverrides): ComponentOverrides {
     hadOwnCode ||= own.length > 0;
     return { own: [], mistakes };
   }

@@ -3,7 +3,7 @@ import { isChange } from "@/lib/contract/fix-review";
 import type { Recording } from "@/lib/contract/recording";
 import type { ActiveFault } from "@/cluster/live/faults";
 import type { Sample } from "../incident-data";
-import type { Moment, Past } from "./past";
+import type { Moment, TimelineHistory } from "./history";
 
 export interface CommandMark {
   readonly at: number;
@@ -16,7 +16,7 @@ export interface CommandMark {
   readonly before: Moment | undefined;
 }
 
-export function commandMarks({ recording, moments }: Past): CommandMark[] {
+export function commandMarks({ recording, moments }: TimelineHistory): CommandMark[] {
   const lastWith = new Map(moments.map((moment) => [moment.inputs, moment]));
   return (recording?.inputs ?? []).flatMap((one, input): CommandMark[] => {
     const place = { at: one.at, input, before: lastWith.get(input) };
@@ -31,7 +31,7 @@ export interface FaultSpan extends ActiveFault {
   readonly to: number;
 }
 
-export function faultSpans({ moments }: Past): FaultSpan[] {
+export function faultSpans({ moments }: TimelineHistory): FaultSpan[] {
   const spans: (ActiveFault & { from: number; to: number })[] = [];
   let open = new Map<string, (typeof spans)[number]>();
   for (const { at, snapshot } of moments) {
@@ -58,7 +58,7 @@ export interface Axis {
 /** The shortest axis has room for a minute, in columns of two seconds. */
 const smallest = { columns: 30, columnLength: 2_000 };
 
-export function axisOf(pasts: readonly Past[], mostColumns = 90): Axis {
+export function axisOf(pasts: readonly TimelineHistory[], mostColumns = 90): Axis {
   const times = pasts
     .flatMap(({ moments }) => [moments[0]?.at ?? [], moments.at(-1)?.at ?? []])
     .flat();
@@ -71,7 +71,10 @@ export function axisOf(pasts: readonly Past[], mostColumns = 90): Axis {
 }
 
 /** For each column that the run has reached: the traffic in it, or else the pods at their worst. */
-export function healthColumns({ moments }: Past, { start, length, columns }: Axis): Sample[] {
+export function healthColumns(
+  { moments }: TimelineHistory,
+  { start, length, columns }: Axis,
+): Sample[] {
   const samples: Sample[] = [];
   let counted: Sample = { good: 0, bad: 0 };
   let held: Sample = { good: 0, bad: 0 };

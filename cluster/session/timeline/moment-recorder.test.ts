@@ -1,13 +1,13 @@
 import { expect, it } from "vitest";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/shared/cluster/built";
+import { readClusterBundle } from "@/scripts/shared/cluster/built";
 import { Playback } from "../worker/playback";
 import { RecordedSession } from "../recording";
 import { commandMarks } from "./marks";
 import { MomentRecorder } from "./moment-recorder";
-import { extended, noPast, outputAt, recordingUntil } from "./past";
+import { extendHistory, noPast, outputAt, recordingUntil } from "./history";
 
-const stage = { kit: builtKit(), drain, nodes: 1 };
+const stage = { kit: readClusterBundle(), drain, nodes: 1 };
 const opening = { seed: 5, locale: "en", lineup: { own: [], mistakes: [] } } as const;
 
 it("notes the moment before a command, which a replay without a timeline reaches exactly", async () => {
@@ -24,7 +24,7 @@ it("notes the moment before a command, which a replay without a timeline reaches
     await live.apply({ type: "run", lines: [line], isFast: true });
     await session.tick(1_000, observe);
   }
-  const past = extended(noPast, recorder.takeNews());
+  const past = extendHistory(noPast, recorder.takeNews());
   const moment = commandMarks(past)[1]!.before!;
   expect([moment.pods, past.moments.at(-1)?.pods]).toEqual([
     { good: 1, bad: 0 },

@@ -5,7 +5,7 @@ import { measuredTraffic } from "@/cluster/missions/measured-traffic";
 import type { Output, Session } from "../session";
 import { shownPod, snapshotOf } from "@/cluster/live/snapshot";
 import type { RecordedSession } from "../recording";
-import type { Moment, News } from "./past";
+import type { Moment, TimelineUpdate } from "./history";
 
 /** In virtual ms. */
 const shortestPeriod = 1_000;
@@ -72,7 +72,7 @@ export class MomentRecorder {
   }
 
   /** Takes the place of the session's `takeOutput`. */
-  takeNews(): News {
+  takeNews(): TimelineUpdate {
     this.#collectOutput();
     const { recording } = this.#recorded;
     const last = recording.inputs.at(-1);

@@ -3,14 +3,14 @@ import type { CommandOutput } from "@/lib/contract/mission-diagnosis";
 import type { MissionResult } from "@/lib/contract/mission-score";
 import type { Text } from "@/lib/contract/text";
 import type { Trace } from "@/lib/sim";
-import type { Draft } from "@/cluster/tools/kubectl/command";
+import type { EditorText } from "@/cluster/tools/kubectl/command";
 import type { Replacements } from "@/cluster/live/linker/link";
 import type { Grade } from "@/cluster/missions/attempt";
 import type { Disclosure } from "@/cluster/tools/why/disclosure";
-import type { Input, Lineup, Recording } from "@/lib/contract/recording";
-import type { News } from "../timeline/past";
+import type { Input, ComponentOverrides, Recording } from "@/lib/contract/recording";
+import type { TimelineUpdate } from "../timeline/history";
 import type { Question, WhyResult } from "@/cluster/tools/why/explanation";
-import type { Inquiry } from "@/cluster/tools/why/inquiry";
+import type { WhyService } from "@/cluster/tools/why/why-service";
 import type { Activity, ObservedFile } from "../demonstration/activity";
 import type { Incident } from "../incident-data";
 import type { Effect } from "./effects";
@@ -31,7 +31,7 @@ export type Request =
   | {
       readonly type: "boot";
       readonly bootConfig: BootConfig;
-      readonly lineup: Lineup;
+      readonly lineup: ComponentOverrides;
       readonly own: Replacements;
       readonly locale: keyof Text;
       /** The version of the recording that will be repeated. A new run has none. */
@@ -75,7 +75,7 @@ export interface Status {
   readonly isBooting: boolean;
   readonly isBusy: boolean;
   readonly isUrgent: boolean;
-  readonly draft: Draft | undefined;
+  readonly draft: EditorText | undefined;
   /** While a program in a container waits for a line. */
   readonly prompt?: string | undefined;
 }
@@ -92,7 +92,7 @@ export interface Answer {
   /** The recording so far, after an input and every few virtual seconds. */
   readonly progress?: Recording;
   /** For the timeline. Its output is the tick's. */
-  readonly news?: Omit<News, "output">;
+  readonly news?: Omit<TimelineUpdate, "output">;
   readonly effects?: readonly Effect[];
   /** In answer to `resume` and `effects`: the version of the cluster. */
   readonly kitVersion?: string;
@@ -103,7 +103,7 @@ export interface Answer {
   readonly result?: MissionResult | undefined;
   readonly why?: WhyResult;
   /** With a tick: the question that `why` has just been asked in the terminal, and its result. */
-  readonly asked?: Inquiry["asked"];
+  readonly asked?: WhyService["asked"];
   /** The simulation can't go on. */
   readonly error?: string;
 }

@@ -1,7 +1,7 @@
 /** The cluster's worker in the browser's sandbox. This is the only place on the page where a student's parts run. */
 import { replaceBuiltins } from "@/lib/grader/harness/builtins";
 import { ConsoleState, formatLine, installConsole } from "@/lib/grader/harness/console";
-import type { Kit } from "@/cluster/live/linker/kit";
+import type { ClusterBundle } from "@/cluster/live/linker/cluster-bundle";
 import { hidesFaults, revealsCause, symptomsOf } from "@/cluster/missions/symptoms";
 import type { Answer, Request } from "./protocol";
 import { RecordedSession, replay } from "../recording";
@@ -21,7 +21,7 @@ const slice = 120;
 /** In virtual ms. */
 const progressPeriod = 5_000;
 
-let kit: Kit;
+let kit: ClusterBundle;
 let recorded: RecordedSession;
 let session: Session;
 let hasSentRecording = false;
@@ -224,7 +224,7 @@ self.addEventListener(
     data,
   }: MessageEvent<{ type: "setup"; setup: string } | { type: "call"; data: Request }>) => {
     if (data.type === "setup") {
-      kit = JSON.parse(data.setup) as Kit;
+      kit = JSON.parse(data.setup) as ClusterBundle;
       return postMessage({ type: "ready" });
     }
     const result = await answer(data.data).catch((error: unknown) => ({ error: String(error) }));

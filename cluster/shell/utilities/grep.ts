@@ -1,6 +1,6 @@
 import { allLines, eachLine } from "../input";
 import { CommandError, NotSimulated, numberOf, parseOptions, type Call } from "../process";
-import { escapePattern, Pattern, translated } from "../regexp";
+import { escapePattern, Pattern, translateRegExp } from "../regexp";
 
 const spec = [
   "E|extended-regexp F|fixed-strings P|perl-regexp G e|regexp= f|file= i|ignore-case v|invert-match w|word-regexp x|line-regexp",
@@ -34,7 +34,7 @@ export async function grep(call: Call): Promise<number> {
   ];
   const dialect = options.has("P") ? "perl" : options.has("E") ? "extended" : "basic";
   const any = sources
-    .map((one) => (options.has("F") ? escapePattern(one) : translated(one, dialect)))
+    .map((one) => (options.has("F") ? escapePattern(one) : translateRegExp(one, dialect)))
     .join("|");
   const source = options.has("x")
     ? `^(?:${any})$`

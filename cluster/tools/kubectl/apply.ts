@@ -4,7 +4,7 @@ import { withFlags, type Commands, type Invocation } from "./command";
 import { whenDoing } from "./errors";
 import { printObject, toJson } from "./output";
 import { forEachManifest, type Target } from "./targets";
-import { current } from "./waiting";
+import { getCurrentObject } from "./waiting";
 import {
   create,
   dryRunOf,
@@ -58,7 +58,7 @@ async function applyOnClient(
   });
   const { resource, name, source } = target;
   const object = annotate(target.object);
-  const live = await current(call, target).catch(
+  const live = await getCurrentObject(call, target).catch(
     whenDoing(
       `retrieving current configuration of:\n${identityOf(target)}\nfrom server for:`,
       source,

@@ -2,7 +2,7 @@ import type { PolicyRule, UserInfo } from "@reconcile/api";
 import { isNamed } from "./api";
 import type { Commands, Invocation } from "./command";
 import { ExitError } from "./errors";
-import { aligned } from "./output";
+import { alignColumns } from "./output";
 
 async function review<T>(
   { api }: Invocation,
@@ -25,7 +25,7 @@ async function listRules(call: Invocation): Promise<void> {
     { namespace: call.namespace },
   );
   const rules = [...(resourceRules ?? []), ...(nonResourceRules ?? [])];
-  call.print(aligned([ruleHeader, ...ruleRows(rules)]));
+  call.print(alignColumns([ruleHeader, ...ruleRows(rules)]));
 }
 
 export const ruleHeader = ["Resources", "Non-Resource URLs", "Resource Names", "Verbs"];
@@ -117,7 +117,7 @@ export const authCommands: Commands = {
         "SelfSubjectReview",
       );
       call.print(
-        aligned([
+        alignColumns([
           ["ATTRIBUTE", "VALUE"],
           ["Username", userInfo.username ?? ""],
           ["Groups", bracketed(userInfo.groups)],

@@ -2,10 +2,10 @@ import type { KubernetesObject } from "@reconcile/api";
 import { pairsOf } from "@/cluster/basics/printers/format";
 import { parseYaml } from "@/cluster/basics/serializer/yaml";
 import {
-  choice,
+  parseChoiceFlag,
   integer,
   keyValues,
-  required,
+  requireFlag,
   withFlags,
   type Command,
   type Commands,
@@ -17,7 +17,7 @@ import { readFile } from "./manifests";
 import { toJson } from "./output";
 import { sendRaw } from "./raw";
 import { forEachManifest, selecting, targets, type Target } from "./targets";
-import { current, poll } from "./waiting";
+import { getCurrentObject, poll } from "./waiting";
 import {
   create,
   dryRunOf,
@@ -94,8 +94,8 @@ function metadataCommand(field: "labels" | "annotations", summary: Command["summ
 
 async function patchAll(call: Invocation): Promise<void> {
   const file = call.flag("patch-file");
-  const body = parseYaml(file ? readFile(call, file) : required(call, "patch"));
-  const type = choice(call, "type", patchTypes);
+  const body = parseYaml(file ? readFile(call, file) : requireFlag(call, "patch"));
+  const type = parseChoiceFlag(call, "type", patchTypes);
   await forEach(await targets(call), async (target) => {
     const result = await patch(call, target, body, type);
     const isSame = toJson(result.object) === toJson(target.object);
@@ -123,7 +123,10 @@ async function forceReplace(call: Invocation): Promise<void> {
   // Unlike that of `kubectl delete`, this --force does not skip the grace period.
   await deleteAll(withFlags(call, { force: undefined, wait: "false", "ignore-not-found": "true" }));
   await forEachManifest(call, (target) =>
-    poll(call, async () => !(await current(call, target)), { period: 1_000, timeout: "5m" }),
+    poll(call, async () => !(await getCurrentObject(call, target)), {
+      period: 1_000,
+      timeout: "5m",
+    }),
   );
   await forEachManifest(call, async (target) => {
     const { resourceVersion: _, ...metadata } = target.object.metadata ?? {};
@@ -144,7 +147,7 @@ function replaceAll(call: Invocation): Promise<void> {
 }
 
 async function scale(call: Invocation): Promise<void> {
-  const replicas = integer(required(call, "replicas"));
+  const replicas = integer(requireFlag(call, "replicas"));
   if (replicas < 0)
     throw new Error(
       "The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0",

@@ -5,7 +5,7 @@ import type { Api } from "./api";
 import type { Keyboard } from "./keyboard";
 
 /** A text that `kubectl edit` shows in the page's editor. */
-export interface Draft {
+export interface EditorText {
   readonly name: string;
   readonly text: string;
   /** Why the last attempt to save it failed. */
@@ -40,7 +40,7 @@ export interface Environment {
   /** The output of the previous command in a pipeline. */
   readonly stdin: string | undefined;
   /** Resolves to the saved text, or to undefined if the person cancels. Only the page has an editor. */
-  readonly openEditor: ((draft: Draft) => Promise<string | undefined>) | undefined;
+  readonly openEditor: ((draft: EditorText) => Promise<string | undefined>) | undefined;
   /** Undefined unless standard input is the terminal, and a person can type there. */
   readonly keyboard: Keyboard | undefined;
   readonly random: Random;
@@ -52,7 +52,7 @@ export interface Environment {
   readonly onPrinted?: ((printed: Printed) => void) | undefined;
   /** Counts computation as the shell's commands do. It throws when the command has done too much. */
   readonly spend: (units: number) => void;
-  /** The kit's copy, whose library is compiled to run without a clock. */
+  /** The cluster bundle's copy, whose library is compiled to run without a clock. */
   readonly unifiedDiff: (first: string, second: string) => string;
   write(text: string): void;
   /** Prints a line to standard error, which pipes and `>` leave on the screen. */
@@ -112,14 +112,14 @@ export interface Command {
 /** By name, which may be several words: `rollout undo`. */
 export type Commands = Readonly<Record<string, Command>>;
 
-export function required({ flag }: Invocation, name: string): string {
+export function requireFlag({ flag }: Invocation, name: string): string {
   const value = flag(name);
   if (value === undefined) throw new Error(`required flag(s) "${name}" not set`);
   return value;
 }
 
 /** The meaning of a flag's value. The first choice is the default. */
-export function choice(
+export function parseChoiceFlag(
   { flag }: Invocation,
   name: string,
   choices: ReadonlyMap<string, string>,

@@ -1,6 +1,6 @@
 import type { Commands, Invocation } from "./command";
 import { ExplainedError } from "@/cluster/basics/explained-error";
-import { aligned, printObject } from "./output";
+import { alignColumns, printObject } from "./output";
 
 /** The one context of the terminal's kubeconfig, and its cluster and user. */
 const name = "reconcile";
@@ -27,7 +27,7 @@ export const configCommands: Commands = {
     flags: "",
     run: ({ print, kubeconfig }) =>
       print(
-        aligned([
+        alignColumns([
           ["CURRENT", "NAME", "CLUSTER", "AUTHINFO", "NAMESPACE"],
           ["*", name, name, name, kubeconfig.namespace],
         ]),

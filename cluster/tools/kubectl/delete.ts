@@ -1,6 +1,6 @@
 import { isNotFound, type KubernetesObject, type Status } from "@reconcile/api";
 import { pathOf, qualifiedKind } from "./api";
-import { choice, integer, type Commands, type Invocation } from "./command";
+import { parseChoiceFlag, integer, type Commands, type Invocation } from "./command";
 import { forEach, whenDoing } from "./errors";
 import { sendRaw } from "./raw";
 import { namedReferences, selecting, targetOf, type Reference, type Target } from "./targets";
@@ -23,7 +23,7 @@ function optionsOf(call: Invocation): object {
       "Warning: Immediate deletion does not wait for confirmation that the running resource has been terminated. The resource may continue to run on the cluster indefinitely.",
     );
   return {
-    propagationPolicy: choice(call, "cascade", cascades),
+    propagationPolicy: parseChoiceFlag(call, "cascade", cascades),
     ...(grace >= 0 && { gracePeriodSeconds: isForced ? grace : Math.max(1, grace) }),
     ...(dryRunOf(call) === "server" && { dryRun: ["All"] }),
   };

@@ -6,7 +6,7 @@ import { errorText, ExitError } from "./errors";
 import { visiblePart } from "./output";
 import { toYaml } from "@/cluster/basics/serializer/to-yaml";
 import { forEachManifest, type Target } from "./targets";
-import { current } from "./waiting";
+import { getCurrentObject } from "./waiting";
 
 /** The text that is compared. A Secret only shows whether each value differs from `other`'s. */
 function comparedText(
@@ -45,7 +45,7 @@ async function liveAndMerged(
   target: Target,
 ): Promise<[KubernetesObject | undefined, KubernetesObject]> {
   for (let attempt = 1; ; attempt++) {
-    const live = await current(call, target);
+    const live = await getCurrentObject(call, target);
     const [{ object }] = await apply(call, target, unannotated);
     const isSame = !live || live.metadata?.resourceVersion === object.metadata?.resourceVersion;
     if (isSame || attempt === maxAttempts) return [live, object];

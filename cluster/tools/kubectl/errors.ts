@@ -46,7 +46,7 @@ export const whenDoing = (action: string, source: string | undefined) => (error:
 };
 
 /** A handler for `catch` that turns a refusal into a plain error with a prefix. */
-export const prefixed = (prefix: string) => (error: unknown) => {
+export const rethrowWithPrefix = (prefix: string) => (error: unknown) => {
   throw error instanceof StatusError ? new Error(prefix + error.message) : error;
 };
 

@@ -14,11 +14,11 @@ import type { Event } from "@/cluster/kubernetes/apiserver/registry/core/event";
 import { apiVersionOf, pathOf, qualifiedKind, type Resource } from "./api";
 import { withFlags, type Commands, type Invocation } from "./command";
 import { forEach } from "./errors";
-import { aligned, printing, printObject, warnNothingFound } from "./output";
+import { alignColumns, printing, printObject, warnNothingFound } from "./output";
 import {
   fetchAll,
   pathFor,
-  references,
+  readReferences,
   selectorsOf,
   targetOf,
   type Reference,
@@ -132,7 +132,7 @@ function tablePrinter(
           [...keys.map((key) => key.replace(/^.*\//, "").toUpperCase()), "LABELS"],
         ),
       );
-    call.print(aligned(lines, 3, widths));
+    call.print(alignColumns(lines, 3, widths));
   };
 }
 
@@ -179,7 +179,7 @@ function printObjects(call: Invocation, found: readonly Target[], isSingle: bool
     columns.map(([, path = ""]) => joined(select(item, path.replace(/[{}]/g, "")).map(goText))),
   );
   call.print(
-    aligned(call.has("no-headers") ? rows : [columns.map(([name = ""]) => name), ...rows]),
+    alignColumns(call.has("no-headers") ? rows : [columns.map(([name = ""]) => name), ...rows]),
   );
 }
 
@@ -217,7 +217,7 @@ async function get(call: Invocation, cellsOf: CellsOf = ({ cells }) => cells): P
     for await (const line of call.api.lines(raw)) call.print(line);
     return;
   }
-  const wanted = await references(call);
+  const wanted = await readReferences(call);
   const only = wanted.length === 1 ? wanted[0] : undefined;
   if (call.has("watch") || call.has("watch-only")) {
     if (!only) throw new Error("you may only specify a single resource type");
@@ -248,7 +248,7 @@ export const getCommands: Commands = {
     usage: "[--for TYPE/NAME] [--types Warning]",
     flags: "for= types= watch|w all-namespaces|A output|o=",
     async run(call) {
-      const [about] = call.has("for") ? await references(call, call.flags("for")) : [];
+      const [about] = call.has("for") ? await readReferences(call, call.flags("for")) : [];
       const types = call.flag("types")?.split(",") ?? [];
       const fields = [
         about && `involvedObject.kind=${about.resource.kind}`,

@@ -9,10 +9,10 @@ import {
 } from "@/cluster/kubernetes/apiserver/openapi/schema";
 import { render, select } from "@/cluster/basics/printers/jsonpath";
 import { apiVersionOf, pathOf, qualifiedKind } from "./api";
-import { required, type Commands, type Invocation } from "./command";
-import { aligned } from "./output";
+import { requireFlag, type Commands, type Invocation } from "./command";
+import { alignColumns } from "./output";
 import { namedReferences, selecting } from "./targets";
-import { current, poll } from "./waiting";
+import { getCurrentObject, poll } from "./waiting";
 
 function typeOf(schema: Schema): string {
   if (schema.items) return `[]${typeOf(schema.items)}`;
@@ -83,12 +83,13 @@ export const inspectCommands: Commands = {
     usage: "TYPE NAME --for=condition=Ready|create|delete|jsonpath={…}=VALUE",
     flags: `for= timeout= all-namespaces|A ${selecting}`,
     async run(call) {
-      const holds = conditionOf(required(call, "for"));
+      const holds = conditionOf(requireFlag(call, "for"));
       for (const { resource, namespace, name } of await namedReferences(call)) {
         const path = pathOf(resource, namespace, name);
-        if (!["create", "delete"].includes(required(call, "for"))) await call.api.send("GET", path);
+        if (!["create", "delete"].includes(requireFlag(call, "for")))
+          await call.api.send("GET", path);
         const options = { timeout: "30s", subject: `${resource.name}/${name}` };
-        await poll(call, async () => holds(await current(call, { path })), options);
+        await poll(call, async () => holds(await getCurrentObject(call, { path })), options);
         call.print(`${qualifiedKind(resource)}/${name} condition met`);
       }
     },
@@ -127,7 +128,7 @@ export const inspectCommands: Commands = {
           "VERBS",
           "CATEGORIES",
         ]);
-      print(aligned(has("output") ? rows : rows.map((row) => row.slice(0, 5))));
+      print(alignColumns(has("output") ? rows : rows.map((row) => row.slice(0, 5))));
     },
   },
   "api-versions": {

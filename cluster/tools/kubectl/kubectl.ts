@@ -19,7 +19,7 @@ import { getCommands } from "./get";
 import { inspectCommands } from "./inspect";
 import { logsCommands } from "./logs";
 import { nodeCommands } from "./nodes";
-import { aligned } from "./output";
+import { alignColumns } from "./output";
 import { portForwardCommands } from "./port-forward";
 import { rolloutCommands } from "./rollout";
 import { runCommands } from "./run";
@@ -118,7 +118,7 @@ export class Kubectl {
     const { locale, write } = environment;
     const print = (line: string) => write(`${line}\n`);
     const list = (some: readonly string[]) =>
-      print(aligned(some.map((one) => [`kubectl ${one}`, commands[one]!.summary[locale]])));
+      print(alignColumns(some.map((one) => [`kubectl ${one}`, commands[one]!.summary[locale]])));
     const global = parseFlags(argv, globalFlags);
     const words = global.args.slice(global.args[0] === "help" ? 1 : 0);
     if (words.length === 0) return list(names);

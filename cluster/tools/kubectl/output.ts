@@ -9,7 +9,7 @@ import { readFile } from "./manifests";
 export const printing = "output|o= template= show-managed-fields";
 
 /** Lines up cells. Pass the same `widths` again, and later rows line up with earlier ones. */
-export function aligned(
+export function alignColumns(
   rows: readonly (readonly string[])[],
   gap = 3,
   widths: number[] = [],

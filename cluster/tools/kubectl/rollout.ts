@@ -9,7 +9,7 @@ import { integer, type Command, type Commands, type Invocation } from "./command
 import { formatFields } from "./describe/fields";
 import { templateFields } from "./describe/pods";
 import { forEach } from "./errors";
-import { aligned } from "./output";
+import { alignColumns } from "./output";
 import { rolloutProgress } from "./rollout-status";
 import { targets, type Target } from "./targets";
 import { poll } from "./waiting";
@@ -73,7 +73,7 @@ const history: Action = async (call, target) => {
       `${target.label} with revision #${number}\n${formatFields(templateFields(revision(all, number).template))}`,
     );
   const rows = all.map((one) => [String(one.number), one.cause ?? none]);
-  call.print(`${target.label}\n${aligned([["REVISION", "CHANGE-CAUSE"], ...rows], 2)}`);
+  call.print(`${target.label}\n${alignColumns([["REVISION", "CHANGE-CAUSE"], ...rows], 2)}`);
 };
 
 const undo: Action = async (call, target) => {

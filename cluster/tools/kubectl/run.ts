@@ -1,7 +1,7 @@
 import type { Pod } from "@reconcile/api";
 import { attaching, attachWhenStarted, wantsAttach, waitForPod } from "./attach";
 import { keyValues, type Commands, type Invocation } from "./command";
-import { onlyName, overridden } from "./create/generator";
+import { onlyName, applyOverrides } from "./create/generator";
 import { container } from "./create/workloads";
 import { ExitError } from "./errors";
 import { manifestTarget, type Target } from "./targets";
@@ -52,7 +52,7 @@ async function attendTo(call: Invocation, target: Target<Pod>): Promise<void> {
 }
 
 async function run(call: Invocation): Promise<void> {
-  const pod = overridden(call, podFrom(call, onlyName(call)));
+  const pod = applyOverrides(call, podFrom(call, onlyName(call)));
   const attaches = wantsAttach(call);
   if (call.has("rm") && !attaches)
     throw new Error("--rm should only be used for attached containers");

@@ -2,7 +2,7 @@ import type { Container, EnvVar, KubernetesObject, PodSpec } from "@reconcile/ap
 import { select } from "@/cluster/basics/printers/jsonpath";
 import { parseChanges, splitChanges } from "./change";
 import { keyValues, withFlags, type Commands, type Invocation } from "./command";
-import { forEach, prefixed } from "./errors";
+import { forEach, rethrowWithPrefix } from "./errors";
 import { selecting, targets, type Target } from "./targets";
 import { copyOf, patchTo, report, writing } from "./writes";
 
@@ -38,7 +38,7 @@ async function changePodSpecs(
     const edited = copyOf(target.object);
     change(podSpecOf(edited));
     const result = await patchTo(call, target, edited).catch(
-      prefixed(
+      rethrowWithPrefix(
         `failed to patch ${what.replace("resource requirements", "resources")} update to pod template: `,
       ),
     );

@@ -75,7 +75,7 @@ export const forEachManifest = (call: Invocation, action: (target: Target) => Pr
   );
 
 /** Reads `pods`, `pods,svc`, `all`, `pod a b`, `pod/a svc/b` or `-f file`. */
-export async function references(call: Invocation, args = call.args): Promise<Reference[]> {
+export async function readReferences(call: Invocation, args = call.args): Promise<Reference[]> {
   const { api, namespace } = call;
   if (call.has("filename"))
     return Promise.all(
@@ -147,7 +147,7 @@ async function select<T>(
   args: readonly string[],
   load: (wanted: Reference[]) => Promise<T[]>,
 ): Promise<T[]> {
-  const wanted = await references(call, args);
+  const wanted = await readReferences(call, args);
   if (wanted.some(({ name }) => !name) && !["all", "selector", "field-selector"].some(call.has))
     throw new Error("resource(s) were provided, but no name was specified");
   const found = await load(wanted);

@@ -1,7 +1,7 @@
 import { parseQuantity, type KubernetesObject, type Node, type ResourceList } from "@reconcile/api";
 import { pathOf } from "./api";
 import type { Commands, Invocation } from "./command";
-import { aligned, warnNothingFound } from "./output";
+import { alignColumns, warnNothingFound } from "./output";
 
 interface Metrics extends KubernetesObject {
   readonly usage?: ResourceList;
@@ -46,7 +46,7 @@ function printRows(
   if (by === "cpu" || by === "memory") rows.sort((a, b) => b.usage[by] - a.usage[by]);
   else if (by !== undefined) throw new Error("--sort-by accepts only cpu or memory");
   const lines = rows.map(({ cells }) => cells);
-  call.print(aligned(call.has("no-headers") ? lines : [header, ...lines]));
+  call.print(alignColumns(call.has("no-headers") ? lines : [header, ...lines]));
 }
 
 async function topPods(call: Invocation): Promise<void> {

@@ -18,7 +18,7 @@ export async function poll(
 }
 
 /** The object as it is now, if it exists. */
-export async function current(
+export async function getCurrentObject(
   { api }: Invocation,
   { path }: Pick<Target, "path">,
 ): Promise<KubernetesObject | undefined> {
@@ -33,5 +33,6 @@ export async function current(
 export const untilGone = (call: Invocation, target: Target) =>
   poll(
     call,
-    async () => (await current(call, target))?.metadata?.uid !== target.object.metadata?.uid,
+    async () =>
+      (await getCurrentObject(call, target))?.metadata?.uid !== target.object.metadata?.uid,
   );

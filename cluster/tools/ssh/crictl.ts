@@ -7,8 +7,8 @@ import { containerIdOf } from "@/cluster/live/machines/mirror-pods";
 import { containerLogs } from "@/cluster/kubernetes/node/kubelet/containers";
 import { logResponse } from "@/cluster/kubernetes/node/kubelet/log-response";
 import type { Call } from "@/cluster/shell/process";
-import { aligned } from "../kubectl/output";
-import { ago, printLines, type MachineCommand, type Remote } from "./machine-command";
+import { alignColumns } from "../kubectl/output";
+import { formatTimeAgo, printLines, type MachineCommand, type Remote } from "./machine-command";
 
 interface Container {
   readonly id: string;
@@ -105,11 +105,11 @@ async function ps(call: Call, remote: Remote): Promise<void> {
       found.map(({ id }) => id),
     );
   const rows = found.map((one) => [
-    ...[one.id.slice(0, 13), one.image.replace(/^.*\//, ""), ago(remote, one.createdAt)],
+    ...[one.id.slice(0, 13), one.image.replace(/^.*\//, ""), formatTimeAgo(remote, one.createdAt)],
     ...[one.state, one.name, String(one.attempt), one.pod, one.namespace],
   ]);
   const header = ["CONTAINER", "IMAGE", "CREATED", "STATE", "NAME", "ATTEMPT", "POD", "NAMESPACE"];
-  printLines(call, [aligned([header, ...rows])]);
+  printLines(call, [alignColumns([header, ...rows])]);
 }
 
 async function logs(call: Call, remote: Remote): Promise<void> {

@@ -21,7 +21,7 @@ export const printLines = ({ stdout }: Call, lines: readonly string[]): void =>
   stdout(lines.map((line) => `${line}\n`).join(""));
 
 /** How long ago a virtual time was, such as `5 minutes ago`. */
-export function ago({ live }: Remote, time: number): string {
+export function formatTimeAgo({ live }: Remote, time: number): string {
   const seconds = Math.floor((live.sim.now - time) / 1_000);
   const [count, unit] = seconds < 120 ? [seconds, "second"] : [Math.floor(seconds / 60), "minute"];
   return `${count} ${unit}${count === 1 ? "" : "s"} ago`;

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { isChange } from "@/lib/contract/fix-review";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/shared/cluster/built";
+import { readClusterBundle } from "@/scripts/shared/cluster/built";
 import { Session } from "@/cluster/session/session";
 
 describe("ssh", () => {
-  const session = new Session({ kit: builtKit(), drain, nodes: 1, addons: ["raft"] });
+  const session = new Session({ kit: readClusterBundle(), drain, nodes: 1, addons: ["raft"] });
   const run = async (line: string) => (await session.play([line])).replace(/^\$ .*\n/, "");
   const faults = () => session.live.faults.active.map(({ kind, target }) => `${kind} ${target}`);
   const isRunning = (name: string) => session.live.cluster.process(name).running;

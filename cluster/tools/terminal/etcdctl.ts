@@ -2,7 +2,7 @@ import type { Cluster } from "@/cluster/kubernetes/cluster";
 import { etcdLeader, memberStatus } from "@/cluster/live/live-etcd";
 import { ExplainedError } from "@/cluster/basics/explained-error";
 import { ExitError } from "../kubectl/errors";
-import { aligned } from "../kubectl/output";
+import { alignColumns } from "../kubectl/output";
 import type { Tool } from "../tool";
 
 type Subcommand = (cluster: Cluster, print: (line: string) => void) => void;
@@ -17,7 +17,7 @@ const endpointStatus: Subcommand = (cluster, print) => {
     const error = leaderId === null ? "etcdserver: no leader" : "";
     return [name, role === "leader", currentTerm, commitIndex, lastIndex, error].map(String);
   });
-  print(aligned([header, ...rows]));
+  print(alignColumns([header, ...rows]));
 };
 
 /** The members that could serve a linearizable read: those that follow the leader, if they are a majority. */
@@ -43,7 +43,7 @@ const endpointHealth: Subcommand = (cluster, print) => {
 /** As in etcd, "started" says that a member has joined, and not that it is running. */
 const memberList: Subcommand = ({ etcdMembers }, print) =>
   print(
-    aligned([
+    alignColumns([
       ["STATUS", "NAME", "IS LEARNER"],
       ...etcdMembers.map((name) => ["started", name, "false"]),
     ]),

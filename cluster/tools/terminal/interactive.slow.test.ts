@@ -2,11 +2,11 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import { endOfInput, type Input } from "@/lib/contract/recording";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/shared/cluster/built";
+import { readClusterBundle } from "@/scripts/shared/cluster/built";
 import type { Output } from "@/cluster/session/session";
 import { RecordedSession } from "@/cluster/session/recording";
 
-const stage = { kit: builtKit(), drain, nodes: 1, addons: [] };
+const stage = { kit: readClusterBundle(), drain, nodes: 1, addons: [] };
 const opening = { seed: 1, locale: "en", lineup: { own: [], mistakes: [] } } as const;
 const recorded = new RecordedSession(stage, opening, {});
 const { session } = recorded;

@@ -3,7 +3,7 @@ import type { Text } from "@/lib/contract/text";
 import type { LiveCluster } from "@/cluster/live/live-cluster";
 import type { Origin } from "@/cluster/live/causes/facts";
 import type { Call } from "@/cluster/shell/process";
-import type { Draft, Environment } from "../kubectl/command";
+import type { EditorText, Environment } from "../kubectl/command";
 import type { Keyboard } from "../kubectl/keyboard";
 import type { ForwardedPorts } from "./forwarded-ports";
 import { observeWrite } from "./observe-write";
@@ -39,7 +39,7 @@ class ShellFiles extends Map<string, string> {
 export class Job {
   /** Requests and skips under way. */
   urgent = 0;
-  editor: { readonly draft: Draft; close(saved: string | undefined): void } | undefined;
+  editor: { readonly draft: EditorText; close(saved: string | undefined): void } | undefined;
   /** Why its output could not be written. It still finishes its changes, but stops watching. */
   writeFailure: Error | undefined;
   #isOver = false;
@@ -96,7 +96,7 @@ export class Job {
       observeWrite(request, response, noteChange);
       return response;
     };
-    const openEditor = (draft: Draft) =>
+    const openEditor = (draft: EditorText) =>
       new Promise<string | undefined>((resolve) => {
         const close = (saved: string | undefined) => {
           this.editor = undefined;

@@ -1,11 +1,11 @@
 /** Tests the shell, the editor and commands that need nodes, which tests/kubernetes cannot cover. */
 import { beforeAll, describe, expect, it } from "vitest";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/shared/cluster/built";
+import { readClusterBundle } from "@/scripts/shared/cluster/built";
 import { RecordedSession, replay } from "@/cluster/session/recording";
 import type { Input } from "@/lib/contract/recording";
 
-const stage = { kit: builtKit(), drain, nodes: 1 };
+const stage = { kit: readClusterBundle(), drain, nodes: 1 };
 const lineup = { own: [], mistakes: [] };
 const recorded = new RecordedSession(stage, { seed: 1, locale: "en", lineup }, {});
 const { session } = recorded;

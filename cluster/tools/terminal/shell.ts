@@ -5,11 +5,11 @@ import type { Actor, Origin } from "@/cluster/live/causes/facts";
 import { commandLine } from "../why/words";
 import type * as Sh from "@/cluster/shell";
 import type { Call, Command, Host, Terminal } from "@/cluster/shell/process";
-import type { Draft, Environment } from "../kubectl/command";
+import type { EditorText, Environment } from "../kubectl/command";
 import { errorText, ExitError } from "../kubectl/errors";
 import type { Keyboard } from "../kubectl/keyboard";
 import { Kubectl } from "../kubectl/kubectl";
-import { aligned } from "../kubectl/output";
+import { alignColumns } from "../kubectl/output";
 import { onMachinesOnly } from "../ssh/ssh";
 import { missingEditors } from "./editors";
 import { withHistory } from "./history";
@@ -159,7 +159,7 @@ export class Shell {
   }
 
   /** The text that `kubectl edit` is waiting on. */
-  get draft(): Draft | undefined {
+  get draft(): EditorText | undefined {
     return this.#editor?.draft;
   }
 
@@ -309,7 +309,7 @@ export class Shell {
     const others = [...this.#sh.commandNames, ...this.#sh.jobCommands.keys()]
       .sort()
       .filter((name) => !this.#commands.has(name));
-    return `${aligned([["kubectl help", kubectl[this.#locale]], ...rows])}\n\n${more[this.#locale]} ${others.join(" ")}\n`;
+    return `${alignColumns([["kubectl help", kubectl[this.#locale]], ...rows])}\n\n${more[this.#locale]} ${others.join(" ")}\n`;
   }
 
   /** The words that the last word of a line could become. */

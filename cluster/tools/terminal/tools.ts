@@ -2,7 +2,7 @@ import { podNameLabel } from "@/labs/kubelet/solution/pod_config";
 import { integer } from "../kubectl/command";
 import { ExplainedError } from "@/cluster/basics/explained-error";
 import { duration } from "@/cluster/basics/duration";
-import { aligned } from "../kubectl/output";
+import { alignColumns } from "../kubectl/output";
 import { faultKinds } from "@/cluster/live/faults";
 import { floodWorkers } from "@/cluster/live/flood";
 import type { LiveCluster } from "@/cluster/live/live-cluster";
@@ -149,7 +149,7 @@ export const tools: Readonly<Record<string, Tool>> = {
           .get(node)!
           .runtime.listContainers({ state: "CONTAINER_RUNNING" }))
           rows.push([node, metadata.name, String(metadata.attempt), labels[podNameLabel] ?? ""]);
-      print(aligned(rows));
+      print(alignColumns(rows));
     },
   },
   etcdctl,

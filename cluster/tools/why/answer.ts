@@ -1,5 +1,5 @@
 import type { Text } from "@/lib/contract/text";
-import type { Kit } from "@/cluster/live/linker/kit";
+import type { ClusterBundle } from "@/cluster/live/linker/cluster-bundle";
 import type { LiveCluster } from "@/cluster/live/live-cluster";
 import { isNamed, type Resource } from "../kubectl/api";
 import { urlOf } from "./diagnose/visits";
@@ -7,15 +7,15 @@ import { explainField, explainObject, explainRequest, historyOf } from "./explai
 import type { Question, WhyResult } from "./explanation";
 import { parsePath } from "./fields";
 import type { CauseRecorder } from "@/cluster/live/causes/cause-recorder";
-import { hasFailed, isSlow, type Tracked } from "@/cluster/live/causes/facts";
+import { hasFailed, isSlow, type TrackedObject } from "@/cluster/live/causes/facts";
 import { exists } from "@/cluster/live/causes/ledger";
-import { Story } from "./story";
-import { closestFirst, listed, questionLine, say } from "./words";
+import { ExplanationBuilder } from "./explanation-builder";
+import { closestFirst, formatNames, questionLine, say } from "./words";
 
 export interface Sources {
   readonly live: LiveCluster;
   readonly causes: CauseRecorder;
-  readonly kit: Kit;
+  readonly bundle: ClusterBundle;
   /** What kubectl's discovery has found. Asking the API server would change the run. */
   readonly resources: readonly Resource[];
 }
@@ -24,9 +24,9 @@ const unanswerable = (text: Text): WhyResult => ({ refusal: "unanswerable", text
 
 /** The recorded objects of a type. A custom resource may be newer than kubectl's discovery, so its kind and its plural count too. */
 export function objectsOfType(
-  { causes, resources }: Omit<Sources, "live" | "kit">,
+  { causes, resources }: Omit<Sources, "live" | "bundle">,
   type: string,
-): Tracked[] {
+): TrackedObject[] {
   const known = resources.find((one) => isNamed(one, type));
   const path = known && [known.group, known.name].filter(Boolean).join("/");
   const word = type.toLowerCase().split(".")[0];
@@ -38,8 +38,8 @@ export function objectsOfType(
 }
 
 function answerAboutRequest(sources: Sources, text: string): WhyResult {
-  const { live, causes, kit } = sources;
-  const story = new Story(live, causes, kit, "default");
+  const { live, causes, bundle } = sources;
+  const builder = new ExplanationBuilder(live, causes, bundle, "default");
   const requests = [...causes.requests.values()].map(
     (one) => ("reply" in one && one.lastFailure) || one,
   );
@@ -71,7 +71,7 @@ function answerAboutRequest(sources: Sources, text: string): WhyResult {
       // The command that made a pod send a request has the same words as that request.
       (text ? (matching.findLast(({ actor }) => actor === "pod") ?? matching.at(-1)) : undefined));
   const question = questionLine({ about: "request", text });
-  if (found) return { explanation: explainRequest(story, question, found.request) };
+  if (found) return { explanation: explainRequest(builder, question, found.request) };
   return unanswerable(
     text
       ? say(`No recent command or URL contains "${text}".`, `最近的命令和 URL 里都没有“${text}”。`)
@@ -81,12 +81,12 @@ function answerAboutRequest(sources: Sources, text: string): WhyResult {
 
 /** @param recorded the objects of the question's type, in all namespaces */
 function noRecord(
-  story: Story,
+  builder: ExplanationBuilder,
   { type, name, namespace }: Extract<Question, { about: "object" }>,
-  recorded: readonly Tracked[],
+  recorded: readonly TrackedObject[],
 ): Text {
-  const elsewhere = listed(
-    recorded.filter((one) => one.name === name).map((one) => story.label(one)),
+  const elsewhere = formatNames(
+    recorded.filter((one) => one.name === name).map((one) => builder.label(one)),
   );
   if (elsewhere)
     return say(
@@ -95,8 +95,8 @@ function noRecord(
     );
   const containing = recorded.filter((one) => one.name.includes(name));
   const here = recorded.filter((one) => exists(one) && (one.namespace || namespace) === namespace);
-  const labels = (containing.length > 0 ? containing : here).map((one) => story.label(one));
-  const names = listed(closestFirst(name, labels));
+  const labels = (containing.length > 0 ? containing : here).map((one) => builder.label(one));
+  const names = formatNames(closestFirst(name, labels));
   return say(
     `There is no record of ${type}/${name}. It never existed, or was deleted so long ago that its history has been dropped.${names && ` There are records of: ${names}`}`,
     `没有 ${type}/${name} 的记录：它从未存在过，或者删除得太早，历史已被丢弃。${names && `有记录的是：${names}`}`,
@@ -106,16 +106,16 @@ function noRecord(
 export function answer(sources: Sources, question: Question): WhyResult {
   if (question.about === "request") return answerAboutRequest(sources, question.text);
   const { type, name, namespace, field, isHistory } = question;
-  const story = new Story(sources.live, sources.causes, sources.kit, namespace);
+  const builder = new ExplanationBuilder(sources.live, sources.causes, sources.bundle, namespace);
   const ofType = objectsOfType(sources, type);
-  const isHere = (one: Tracked) => !one.namespace || one.namespace === namespace;
-  const of = ofType.findLast((one) => one.name === name && isHere(one));
-  if (!of) return unanswerable(noRecord(story, question, ofType));
+  const isHere = (one: TrackedObject) => !one.namespace || one.namespace === namespace;
+  const tracked = ofType.findLast((one) => one.name === name && isHere(one));
+  if (!tracked) return unanswerable(noRecord(builder, question, ofType));
   const line = questionLine(question);
-  if (isHistory) return { explanation: historyOf(story, line, of) };
-  if (field === undefined) return { explanation: explainObject(story, line, of) };
+  if (isHistory) return { explanation: historyOf(builder, line, tracked) };
+  if (field === undefined) return { explanation: explainObject(builder, line, tracked) };
   const path = parsePath(field);
-  if (path) return { explanation: explainField(story, line, of, path) };
+  if (path) return { explanation: explainField(builder, line, tracked, path) };
   return unanswerable(
     say(
       `"${field}" is not a field. Write it like .spec.replicas or .spec.containers[0].image`,

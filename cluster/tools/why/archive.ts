@@ -1,17 +1,17 @@
 import { deepEqual, getControllerOf, type KubernetesObject } from "@reconcile/api";
 import type { ObjectRef } from "./explanation";
 import { parsePath, valueAt, type Path } from "./fields";
-import type { Request, Tracked, Version } from "@/cluster/live/causes/facts";
+import type { Request, TrackedObject, Version } from "@/cluster/live/causes/facts";
 import { previousOf, versionAt, type Ledger } from "@/cluster/live/causes/ledger";
 
 /** A version of an object, with its content. */
-export interface Item<T = KubernetesObject> {
-  readonly of: Tracked;
+export interface ObjectSnapshot<T = KubernetesObject> {
+  readonly tracked: TrackedObject;
   readonly version: Version;
   readonly object: T;
 }
 
-export const refOf = ({ kind, namespace, name }: Tracked): ObjectRef => ({
+export const refOf = ({ kind, namespace, name }: TrackedObject): ObjectRef => ({
   kind,
   name,
   ...(namespace && { namespace }),
@@ -41,32 +41,43 @@ export class Archive {
   }
 
   /** Undefined for a removal. */
-  item<T = KubernetesObject>(version: Version | undefined): Item<T> | undefined {
+  item<T = KubernetesObject>(version: Version | undefined): ObjectSnapshot<T> | undefined {
     if (version?.text === undefined) return undefined;
     if (!this.#parsed.has(version)) this.#parsed.set(version, JSON.parse(version.text));
-    return { of: version.of, version, object: this.#parsed.get(version) as T };
+    return { tracked: version.tracked, version, object: this.#parsed.get(version) as T };
   }
 
-  read<T = KubernetesObject>(revision: number | string | undefined): Item<T> | undefined {
+  read<T = KubernetesObject>(revision: number | string | undefined): ObjectSnapshot<T> | undefined {
     return this.item(this.ledger.version(revision));
   }
 
   /** @param revision the present, unless given */
-  at<T = KubernetesObject>(of: Tracked | undefined, revision = this.revision): Item<T> | undefined {
-    return of && this.item(versionAt(of, revision));
+  at<T = KubernetesObject>(
+    tracked: TrackedObject | undefined,
+    revision = this.revision,
+  ): ObjectSnapshot<T> | undefined {
+    return tracked && this.item(versionAt(tracked, revision));
   }
 
   /** The last version that had content, even if the object has been removed. */
-  last<T = KubernetesObject>(of: Tracked | undefined): Item<T> | undefined {
-    return this.item(of?.versions.findLast(({ text }) => text !== undefined));
+  last<T = KubernetesObject>(tracked: TrackedObject | undefined): ObjectSnapshot<T> | undefined {
+    return this.item(tracked?.versions.findLast(({ text }) => text !== undefined));
   }
 
-  get<T = KubernetesObject>(resource: string, namespace: string, name = ""): Item<T> | undefined {
+  get<T = KubernetesObject>(
+    resource: string,
+    namespace: string,
+    name = "",
+  ): ObjectSnapshot<T> | undefined {
     return this.list<T>(resource, namespace, name)[0];
   }
 
   /** The objects that exist. @param namespace all, unless given */
-  list<T = KubernetesObject>(resource: string, namespace?: string, name?: string): Item<T>[] {
+  list<T = KubernetesObject>(
+    resource: string,
+    namespace?: string,
+    name?: string,
+  ): ObjectSnapshot<T>[] {
     return this.ledger
       .all()
       .filter((one) => one.resource === resource && (namespace ?? one.namespace) === one.namespace)
@@ -75,20 +86,21 @@ export class Archive {
   }
 
   /** The existing objects whose JSON contains a text. */
-  mentioning(text: string): Item[] {
+  mentioning(text: string): ObjectSnapshot[] {
     const versions = this.ledger.all().map((one) => versionAt(one, this.revision));
     return versions.flatMap((one) => (one?.text?.includes(text) ? this.item(one)! : []));
   }
 
   /** The existing objects that it controls. */
-  ownedBy<T = KubernetesObject>({ uid }: Tracked, resource: string): Item<T>[] {
+  ownedBy<T = KubernetesObject>({ uid }: TrackedObject, resource: string): ObjectSnapshot<T>[] {
     return this.mentioning(uid).filter(
-      ({ of, object }) => of.resource === resource && getControllerOf(object)?.uid === uid,
-    ) as Item<T>[];
+      ({ tracked, object }) =>
+        tracked.resource === resource && getControllerOf(object)?.uid === uid,
+    ) as ObjectSnapshot<T>[];
   }
 
   /** Its controller's controller, and so on. */
-  topOwner(item: Item): Item {
+  topOwner(item: ObjectSnapshot): ObjectSnapshot {
     let top = item;
     for (let depth = 0; depth < 5; depth++)
       top = this.at(this.ledger.withUid(getControllerOf(top.object)?.uid)) ?? top;
@@ -102,7 +114,7 @@ export class Archive {
   /** The version that gave a field the value that it has in `version`. Undefined if that may be one that was dropped. */
   setter(version: Version, field: string | Path): Version | undefined {
     const value = this.value(version, field);
-    const { versions } = version.of;
+    const { versions } = version.tracked;
     for (let i = versions.indexOf(version); i >= 0; i--) {
       const [one, before] = [versions[i]!, versions[i - 1]];
       if (one.follows === 0) return one;

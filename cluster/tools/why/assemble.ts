@@ -1,52 +1,52 @@
-/** Turns the drafts that a story has collected into numbered steps with a summary. */
+/** Turns the pending steps that a builder has collected into numbered steps with a summary. */
 import type { Text } from "@/lib/contract/text";
-import type { Request, Tracked } from "@/cluster/live/causes/facts";
-import type { Kit } from "@/cluster/live/linker/kit";
+import type { Request, TrackedObject } from "@/cluster/live/causes/facts";
+import type { ClusterBundle } from "@/cluster/live/linker/cluster-bundle";
 import { refOf } from "./archive";
 import { lessonOn } from "./components";
-import type { Explanation, Root, Seen, SourceLine, Step } from "./explanation";
-import { candidates, rootSentence } from "./root-sentences";
+import type { Explanation, Root, ObservedVersion, SourceLine, Step } from "./explanation";
+import { describeCandidates, rootSentence } from "./root-sentences";
 import { sourceOf } from "./source-lines";
-import type { Causes, Draft, Story } from "./story";
+import type { Causes, PendingStep, ExplanationBuilder } from "./explanation-builder";
 import { groupedBy } from "./words";
 import { bindingDecision, choiceOf, describeWrite, seenBy } from "./write-words";
 
-/** The arguments of `Story.finish`. */
+/** The arguments of `ExplanationBuilder.finish`. */
 interface Conclusion {
   readonly question: string;
-  readonly of: Tracked | undefined;
+  readonly tracked: TrackedObject | undefined;
   readonly headline: Text;
   readonly answers: Causes;
-  readonly stated: Draft | undefined;
+  readonly stated: PendingStep | undefined;
 }
 
 export function assemble(
-  story: Story,
-  kit: Kit,
-  drafts: Iterable<Draft>,
-  { question, of, headline, answers, stated }: Conclusion,
+  builder: ExplanationBuilder,
+  bundle: ClusterBundle,
+  pendingSteps: Iterable<PendingStep>,
+  { question, tracked, headline, answers, stated }: Conclusion,
 ): Explanation {
-  const ordered = withCauses([...drafts].sort((a, b) => a.time - b.time));
-  const numberOf = (draft: Draft) => ordered.indexOf(draft) + 1;
+  const ordered = withCauses([...pendingSteps].sort((a, b) => a.time - b.time));
+  const numberOf = (step: PendingStep) => ordered.indexOf(step) + 1;
   const given = answers.filter((one) => !!one);
   const relevant = withCauses(given).sort((a, b) => numberOf(a) - numberOf(b));
   const certain = new Set(withCauses(given, ({ kind }) => kind !== "unknown"));
   const starts = relevant.filter(({ kind, command }) => command && kind !== "action");
-  const roots = starts.flatMap((draft): Root[] =>
-    (draft.fields.size > 0 ? [...draft.fields] : [undefined]).map((field) => ({
-      step: numberOf(draft),
-      object: draft.of && refOf(draft.of),
+  const roots = starts.flatMap((step): Root[] =>
+    (step.fields.size > 0 ? [...step.fields] : [undefined]).map((field) => ({
+      step: numberOf(step),
+      object: step.tracked && refOf(step.tracked),
       field,
-      command: draft.command,
-      isCertain: certain.has(draft) && (field === undefined || draft.certainFields.has(field)),
+      command: step.command,
+      isCertain: certain.has(step) && (field === undefined || step.certainFields.has(field)),
     })),
   );
-  const blamed = starts.filter((draft) =>
-    roots.some(({ step, isCertain }) => isCertain && step === numberOf(draft)),
+  const blamed = starts.filter((pending) =>
+    roots.some(({ step, isCertain }) => isCertain && step === numberOf(pending)),
   );
-  const sameness = ({ command, of, certainFields }: Draft) =>
-    `${command} ${of?.uid} ${[...certainFields].join()}`;
-  const isDeepest = ({ kind, causes }: Draft) =>
+  const sameness = ({ command, tracked, certainFields }: PendingStep) =>
+    `${command} ${tracked?.uid} ${[...certainFields].join()}`;
+  const isDeepest = ({ kind, causes }: PendingStep) =>
     kind === "finding" && withCauses([...causes]).every((one) => one.kind !== "finding");
   const reasons = relevant.filter((one) => one.kind === "unknown" || isDeepest(one));
   // Where the chain is long, the headline's own causes bridge the gap to its beginning.
@@ -60,7 +60,7 @@ export function assemble(
     ({ kind, causes }) => kind === "finding" && [...causes].some((one) => one.kind === "unknown"),
   );
   const bridge = [...next.slice(0, 3), ...unexplained.slice(0, 2)];
-  const steps = ordered.map((draft) => stepOf(story, kit, draft, numberOf));
+  const steps = ordered.map((step) => stepOf(builder, bundle, step, numberOf));
   const texts = [
     headline,
     ...(stated ? [steps[numberOf(stated) - 1]!.text] : []),
@@ -68,16 +68,16 @@ export function assemble(
   ];
   return {
     question,
-    time: story.moment.time,
-    object: of && refOf(of),
+    time: builder.moment.time,
+    object: tracked && refOf(tracked),
     summary: [
       ...new Map(texts.map((text) => [text.en, text])).values(),
       ...[...groupedBy(blamed, sameness).values()]
         .map((group) => group.at(-1)!)
         .slice(-5)
-        .map((draft, i) => rootSentence(story, draft, numberOf(draft), i > 0)),
-      ...candidates(
-        story,
+        .map((step, i) => rootSentence(builder, step, numberOf(step), i > 0)),
+      ...describeCandidates(
+        builder,
         roots.filter(({ isCertain }) => !isCertain),
       ),
     ],
@@ -85,57 +85,65 @@ export function assemble(
     roots,
     isComplete: ordered.every(({ kind }) => kind !== "unknown"),
     isSilent:
-      (!of || relevant.some(({ kind }) => kind === "unknown")) &&
+      (!tracked || relevant.some(({ kind }) => kind === "unknown")) &&
       relevant.every(
         (one) => one.kind === "unknown" || (given.includes(one) && one.kind !== "write"),
       ),
   };
 }
 
-function stepOf(story: Story, kit: Kit, draft: Draft, numberOf: (draft: Draft) => number): Step {
-  const { kind, time, component, of, version, request, command, reason } = draft;
-  const decision = draft.decision ?? (request && of && bindingDecision(request, of));
-  const written = version && describeWrite(story, draft, version);
-  const topic = draft.topic ?? written?.topic ?? component?.topic;
-  const seen: Seen[] = request ? seenBy(story, request, version) : [];
+function stepOf(
+  builder: ExplanationBuilder,
+  bundle: ClusterBundle,
+  step: PendingStep,
+  numberOf: (step: PendingStep) => number,
+): Step {
+  const { kind, time, component, tracked, version, request, command, reason } = step;
+  const decision = step.decision ?? (request && tracked && bindingDecision(request, tracked));
+  const written = version && describeWrite(builder, step, version);
+  const topic = step.topic ?? written?.topic ?? component?.topic;
+  const seen: ObservedVersion[] = request ? seenBy(builder, request, version) : [];
   return {
-    number: numberOf(draft),
+    number: numberOf(step),
     time,
     kind,
     ...(component && {
       component: { id: component.id, name: component.name, process: component.process },
     }),
-    object: of && refOf(of),
-    text: written?.text ?? draft.text!,
-    details: [...(written?.details ?? []), ...draft.details],
+    object: tracked && refOf(tracked),
+    text: written?.text ?? step.text!,
+    details: [...(written?.details ?? []), ...step.details],
     command,
     ...(reason && { reason }),
     ...(decision && { choice: choiceOf(decision) }),
     seen,
     ...(written && { wrote: written.wrote }),
-    causes: [...draft.causes].map(numberOf).sort((a, b) => a - b),
+    causes: [...step.causes].map(numberOf).sort((a, b) => a - b),
     lesson: topic && lessonOn(topic),
-    source: sourceLineOf(kit, request),
+    source: sourceLineOf(bundle, request),
   };
 }
 
-function sourceLineOf(kit: Kit, request: Request | undefined): SourceLine | undefined {
+function sourceLineOf(bundle: ClusterBundle, request: Request | undefined): SourceLine | undefined {
   const { stack, replacements = {} } = request ?? {};
-  return stack ? sourceOf(stack, kit.table, replacements) : undefined;
+  return stack ? sourceOf(stack, bundle.table, replacements) : undefined;
 }
 
 /**
- * The drafts and all their causes, each after its own causes.
- * @param isFollowed whether a draft's causes count
+ * The steps and all their causes, each after its own causes.
+ * @param isFollowed whether a step's causes count
  */
-function withCauses(drafts: readonly Draft[], isFollowed = (_draft: Draft) => true): Draft[] {
-  const [visited, ordered] = [new Set<Draft>(), [] as Draft[]];
-  const visit = (draft: Draft): void => {
-    if (visited.has(draft)) return;
-    visited.add(draft);
-    if (isFollowed(draft)) for (const cause of draft.causes) visit(cause);
-    ordered.push(draft);
+function withCauses(
+  pendingSteps: readonly PendingStep[],
+  isFollowed = (_draft: PendingStep) => true,
+): PendingStep[] {
+  const [visited, ordered] = [new Set<PendingStep>(), [] as PendingStep[]];
+  const visit = (step: PendingStep): void => {
+    if (visited.has(step)) return;
+    visited.add(step);
+    if (isFollowed(step)) for (const cause of step.causes) visit(cause);
+    ordered.push(step);
   };
-  drafts.forEach(visit);
+  pendingSteps.forEach(visit);
   return ordered;
 }

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { builtKit } from "@/scripts/shared/cluster/built";
+import { readClusterBundle } from "@/scripts/shared/cluster/built";
 import { playBreakage, readBreakages } from "@/tests/helpers/breakages";
 
-const kit = builtKit();
+const kit = readClusterBundle();
 const breakages = ["cluster/tools/why/breakages.yaml", "bench/why/breakages.yaml"].flatMap(
   readBreakages,
 );

@@ -2,7 +2,7 @@ import { ExplainedError } from "@/cluster/basics/explained-error";
 import { parseFlags } from "../kubectl/flags";
 import type { Tool } from "../tool";
 import { formatExplanation } from "./format";
-import type { Inquiry } from "./inquiry";
+import type { WhyService } from "./why-service";
 import { flags, questionIn } from "./question";
 import { say } from "./words";
 
@@ -34,7 +34,7 @@ const usage = (locale: "en" | "zh") =>
  * @param toScreen set in a mission. There the answer bypasses pipes and goals, and the exit code is always 0, so that
  *   a run goes the same way whether `why` is open or not, and the server's replay needs no answer
  */
-export const whyTool = (inquiry: Inquiry, toScreen?: (text: string) => void): Tool => ({
+export const whyTool = (inquiry: WhyService, toScreen?: (text: string) => void): Tool => ({
   help,
   complete: (before, _live, word) => {
     const namespace = parseFlags(before, flags).values.get("namespace")?.at(-1) ?? "default";

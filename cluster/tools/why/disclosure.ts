@@ -7,7 +7,7 @@ export type Disclosure = "open" | "ask" | "withheld";
 /** How the site responded to a request for the mission's answer. Its policy may leave out the commands and keep the debrief. */
 export type AnswerAccess = "unasked" | "given" | "debrief-only" | "refused";
 
-export interface Circumstances {
+export interface DisclosureContext {
   readonly mission?: Pick<Mission, "kind"> | undefined;
   readonly isPassed?: boolean;
   readonly isExam?: boolean | undefined;
@@ -17,7 +17,7 @@ export interface Circumstances {
   readonly answer?: AnswerAccess;
 }
 
-export function disclosureOf(circumstances: Circumstances): Disclosure {
+export function disclosureOf(circumstances: DisclosureContext): Disclosure {
   const { mission, isPassed, isExam, isInstructor, answer = "refused" } = circumstances;
   if (mission?.kind !== "mission" || isInstructor) return "open";
   if (isExam || answer === "refused") return "withheld";

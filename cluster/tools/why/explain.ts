@@ -2,85 +2,87 @@
 import { getControllerOf, type CronJob, type Pod } from "@reconcile/api";
 import type { Text } from "@/lib/contract/text";
 import { isReady } from "@/cluster/basics/objects/pod-state";
-import type { Item } from "./archive";
-import { deletionTrouble } from "./diagnose/deletion";
-import { gatewayTrouble, routeTrouble } from "./diagnose/gateways";
-import { ingressTrouble } from "./diagnose/ingresses";
-import { comingRuns, cronJobTrouble, jobTrouble } from "./diagnose/jobs";
-import { nodeOwnTrouble } from "./diagnose/nodes";
-import { podTrouble } from "./diagnose/pods";
+import type { ObjectSnapshot } from "./archive";
+import { diagnoseDeletion } from "./diagnose/deletion";
+import { diagnoseGateway, diagnoseRoute } from "./diagnose/gateways";
+import { diagnoseIngress } from "./diagnose/ingresses";
+import { comingRuns, diagnoseCronJob, diagnoseJob } from "./diagnose/jobs";
+import { diagnoseNodeItself } from "./diagnose/nodes";
+import { diagnosePod } from "./diagnose/pods";
 import { explainExchange } from "./diagnose/requests";
-import { serviceTrouble } from "./diagnose/services";
-import { explainVariable, pruning } from "./diagnose/settings";
-import { claimTrouble } from "./diagnose/storage";
+import { diagnoseService } from "./diagnose/services";
+import { explainVariable, explainPrunedField } from "./diagnose/settings";
+import { diagnoseClaim } from "./diagnose/storage";
 import { symptomOf } from "./diagnose/symptoms";
 import { explainVisit } from "./diagnose/visits";
-import { statefulSetTrouble } from "./diagnose/stateful-sets";
+import { diagnoseStatefulSet } from "./diagnose/stateful-sets";
 import {
-  autoscalerTrouble,
-  budgetTrouble,
-  deploymentTrouble,
-  workloadTrouble,
+  diagnoseAutoscaler,
+  diagnoseBudget,
+  diagnoseDeployment,
+  diagnoseWorkload,
 } from "./diagnose/workloads";
 import type { Explanation } from "./explanation";
 import { keyOf, type Path } from "./fields";
-import type { Exchange, Tracked, Visit } from "@/cluster/live/causes/facts";
+import type { Exchange, TrackedObject, Visit } from "@/cluster/live/causes/facts";
 import { exists, latestOf, previousOf } from "@/cluster/live/causes/ledger";
-import type { Causes, Draft, Story } from "./story";
-import { counted, say, sentences, shown, timeText } from "./words";
+import type { Causes, PendingStep, ExplanationBuilder } from "./explanation-builder";
+import { formatCount, say, joinSentences, formatValue, timeText } from "./words";
 
 /** A field that keeps changing is shown with this many of its changes. */
 const shownChanges = 3;
 
 /** What keeps an object of each kind from doing its job. Each returns undefined if nothing does. */
-const diagnoses: Readonly<Record<string, (story: Story, item: never) => Draft | undefined>> = {
-  pods: podTrouble,
-  services: serviceTrouble,
-  persistentvolumeclaims: claimTrouble,
-  nodes: nodeOwnTrouble,
-  "apps/deployments": deploymentTrouble,
-  "apps/replicasets": workloadTrouble,
-  "apps/statefulsets": statefulSetTrouble,
-  "apps/daemonsets": workloadTrouble,
-  "gateway.networking.k8s.io/gateways": gatewayTrouble,
-  "gateway.networking.k8s.io/httproutes": routeTrouble,
-  "networking.k8s.io/ingresses": ingressTrouble,
-  "batch/jobs": jobTrouble,
-  "batch/cronjobs": cronJobTrouble,
-  replicationcontrollers: workloadTrouble,
-  "autoscaling/horizontalpodautoscalers": autoscalerTrouble,
-  "policy/poddisruptionbudgets": budgetTrouble,
+const diagnoses: Readonly<
+  Record<string, (builder: ExplanationBuilder, item: never) => PendingStep | undefined>
+> = {
+  pods: diagnosePod,
+  services: diagnoseService,
+  persistentvolumeclaims: diagnoseClaim,
+  nodes: diagnoseNodeItself,
+  "apps/deployments": diagnoseDeployment,
+  "apps/replicasets": diagnoseWorkload,
+  "apps/statefulsets": diagnoseStatefulSet,
+  "apps/daemonsets": diagnoseWorkload,
+  "gateway.networking.k8s.io/gateways": diagnoseGateway,
+  "gateway.networking.k8s.io/httproutes": diagnoseRoute,
+  "networking.k8s.io/ingresses": diagnoseIngress,
+  "batch/jobs": diagnoseJob,
+  "batch/cronjobs": diagnoseCronJob,
+  replicationcontrollers: diagnoseWorkload,
+  "autoscaling/horizontalpodautoscalers": diagnoseAutoscaler,
+  "policy/poddisruptionbudgets": diagnoseBudget,
 };
 
 /** The scheduler's choice, and the kubelet's steps. */
-function startOf(story: Story, pod: Item<Pod>): Causes {
-  const { of, version, object } = pod;
+function startOf(builder: ExplanationBuilder, pod: ObjectSnapshot<Pod>): Causes {
+  const { tracked, version, object } = pod;
   const node = object.spec?.nodeName;
   if (!node) return [];
-  let last = story.write(story.setter(version, ".spec.nodeName"), of);
-  for (const note of of.notes ?? [])
+  let last = builder.write(builder.setter(version, ".spec.nodeName"), tracked);
+  for (const note of tracked.notes ?? [])
     if (note.component === "kubelet" && /^(Pulling|Pulled)$/.test(note.reason))
-      last = story.note(of, note, node, { because: [last], topic: "pull" });
-  const ready = of.versions.find(
-    (one) => story.value(one, ".status.conditions[Ready].status") === "True",
+      last = builder.note(tracked, note, node, { because: [last], topic: "pull" });
+  const ready = tracked.versions.find(
+    (one) => builder.value(one, ".status.conditions[Ready].status") === "True",
   );
-  const running = of.versions.find((one) => story.value(one, ".status.phase") === "Running");
+  const running = tracked.versions.find((one) => builder.value(one, ".status.phase") === "Running");
   for (const one of new Set([running, ready]))
-    if (one) last = story.link(story.write(one, of), [last]);
+    if (one) last = builder.link(builder.write(one, tracked), [last]);
   return [last];
 }
 
 /** An object that was left behind when its owner was deleted. */
-function orphaning(story: Story, item: Item): Draft | undefined {
-  let top: Item | undefined = story.topOwner(item);
+function orphaning(builder: ExplanationBuilder, item: ObjectSnapshot): PendingStep | undefined {
+  let top: ObjectSnapshot | undefined = builder.topOwner(item);
   if (getControllerOf(top.object)) top = undefined;
-  const setter = top && story.setter(top.version, ".metadata.ownerReferences");
-  return setter && setter.follows !== 0 ? story.write(setter, setter.of) : undefined;
+  const setter = top && builder.setter(top.version, ".metadata.ownerReferences");
+  return setter && setter.follows !== 0 ? builder.write(setter, setter.tracked) : undefined;
 }
 
 /** Describes a pod in which no problem was found. */
-function stateOf(story: Story, { of, object }: Item<Pod>): Text {
-  const [label, node] = [story.label(of), object.spec?.nodeName];
+function stateOf(builder: ExplanationBuilder, { tracked, object }: ObjectSnapshot<Pod>): Text {
+  const [label, node] = [builder.label(tracked), object.spec?.nodeName];
   return isReady(object)
     ? say(
         `${label} is running on ${node}, and is ready. why cannot tell whether its program does its work, or whether clients reach it.`,
@@ -90,8 +92,8 @@ function stateOf(story: Story, { of, object }: Item<Pod>): Text {
 }
 
 /** A pod may look healthy only because the cluster has ignored a part of it, such as a mistyped command. */
-function notSimulated(story: Story, item: Item): Text[] {
-  const { notes = [] } = (podOf(story, item) ?? item).of;
+function notSimulated(builder: ExplanationBuilder, item: ObjectSnapshot): Text[] {
+  const { notes = [] } = (podOf(builder, item) ?? item).tracked;
   return notes
     .filter(({ reason }) => reason === "NotSimulated")
     .map(({ message }) =>
@@ -99,41 +101,45 @@ function notSimulated(story: Story, item: Item): Text[] {
     );
 }
 
-export function explainObject(story: Story, question: string, of: Tracked): Explanation {
-  const label = story.label(of);
-  const creation = story.creation(of);
-  const item = story.at(of);
+export function explainObject(
+  builder: ExplanationBuilder,
+  question: string,
+  tracked: TrackedObject,
+): Explanation {
+  const label = builder.label(tracked);
+  const creation = builder.creation(tracked);
+  const item = builder.at(tracked);
   if (!item) {
-    const removal = story.write(latestOf(of), of);
-    const time = timeText(latestOf(of).time);
+    const removal = builder.write(latestOf(tracked), tracked);
+    const time = timeText(latestOf(tracked).time);
     const headline = say(
       `${label} no longer exists. It was deleted at ${time}.`,
       `${label} 已经不存在，它在 ${time} 被删除。`,
     );
-    const pod = of.resource === "pods" && story.last(of);
+    const pod = tracked.resource === "pods" && builder.last(tracked);
     const bare = say(
       "It had no controller in its `ownerReferences`, so no workload replaces it.",
       "它的 `ownerReferences` 里没有控制器，所以不会有工作负载重新创建它。",
     );
-    const text = pod && !getControllerOf(pod.object) ? sentences(headline, bare) : headline;
-    return story.finish(question, of, text, [removal, story.deletion(of)]);
+    const text = pod && !getControllerOf(pod.object) ? joinSentences(headline, bare) : headline;
+    return builder.finish(question, tracked, text, [removal, builder.deletion(tracked)]);
   }
-  const isPod = of.resource === "pods";
+  const isPod = tracked.resource === "pods";
   const intent = item.version.text!.includes('"spec":')
-    ? story.setter(item.version, ".spec")
+    ? builder.setter(item.version, ".spec")
     : item.version;
   const life = [
     creation,
-    orphaning(story, item),
-    ...(isPod ? startOf(story, item as Item<Pod>) : [story.write(intent, of)]),
+    orphaning(builder, item),
+    ...(isPod ? startOf(builder, item as ObjectSnapshot<Pod>) : [builder.write(intent, tracked)]),
   ];
-  const diagnose = diagnoses[of.resource];
-  const trouble =
-    deletionTrouble(story, item) ??
-    (diagnose && (diagnose(story, item as never) ?? symptomOf(story, item)));
-  if (trouble) return story.finish(question, of, trouble.text!, [trouble]);
+  const diagnose = diagnoses[tracked.resource];
+  const problem =
+    diagnoseDeletion(builder, item) ??
+    (diagnose && (diagnose(builder, item as never) ?? symptomOf(builder, item)));
+  if (problem) return builder.finish(question, tracked, problem.text!, [problem]);
   const state = isPod
-    ? stateOf(story, item as Item<Pod>)
+    ? stateOf(builder, item as ObjectSnapshot<Pod>)
     : diagnose
       ? say(
           `why found nothing that holds up ${label}. It cannot tell whether its settings are the ones you want, or whether programs do their work. The steps only show its history.`,
@@ -144,73 +150,91 @@ export function explainObject(story: Story, question: string, of: Tracked): Expl
           `why 不检查这类对象，所以无法判断 ${label} 有没有问题。这些步骤只是它的来历。`,
         );
   const schedule =
-    of.resource === "batch/cronjobs" ? [comingRuns(story, item as Item<CronJob>)] : [];
-  const headline = sentences(state, ...schedule, ...notSimulated(story, item));
-  const history = story.finish(question, of, headline, life);
+    tracked.resource === "batch/cronjobs"
+      ? [comingRuns(builder, item as ObjectSnapshot<CronJob>)]
+      : [];
+  const headline = joinSentences(state, ...schedule, ...notSimulated(builder, item));
+  const history = builder.finish(question, tracked, headline, life);
   if (isPod || !diagnose) return history;
   // The commands in the history of a workload would read like causes of a problem.
   return { ...history, summary: [headline], roots: [], isSilent: true };
 }
 
 /** A pod, or the newest pod of a workload. */
-function podOf(story: Story, item: Item): Item<Pod> | undefined {
-  return story
-    .list<Pod>("pods", item.of.namespace)
-    .findLast((pod) => pod.of === item.of || story.topOwner(pod).of === item.of);
+function podOf(builder: ExplanationBuilder, item: ObjectSnapshot): ObjectSnapshot<Pod> | undefined {
+  return builder
+    .list<Pod>("pods", item.tracked.namespace)
+    .findLast(
+      (pod) => pod.tracked === item.tracked || builder.topOwner(pod).tracked === item.tracked,
+    );
 }
 
-export function explainField(story: Story, question: string, of: Tracked, path: Path): Explanation {
-  const item = story.last(of);
-  if (!item) return explainObject(story, question, of);
-  const pod = path.length === 2 && path[0] === ".env" && podOf(story, item);
-  const variable = pod ? explainVariable(story, pod, keyOf(path[1]!)) : [];
-  if (variable[0]) return story.finish(question, of, variable[0].text!, variable);
-  const [label, field, value] = [story.label(of), path.join(""), story.value(item.version, path)];
-  const writes = [story.field(item, path)];
+export function explainField(
+  builder: ExplanationBuilder,
+  question: string,
+  tracked: TrackedObject,
+  path: Path,
+): Explanation {
+  const item = builder.last(tracked);
+  if (!item) return explainObject(builder, question, tracked);
+  const pod = path.length === 2 && path[0] === ".env" && podOf(builder, item);
+  const variable = pod ? explainVariable(builder, pod, keyOf(path[1]!)) : [];
+  if (variable[0]) return builder.finish(question, tracked, variable[0].text!, variable);
+  const [label, field, value] = [
+    builder.label(tracked),
+    path.join(""),
+    builder.value(item.version, path),
+  ];
+  const writes = [builder.field(item, path)];
   for (let version = writes[0]!.version; version && writes.length < shownChanges;) {
     const before = previousOf(version);
-    version = before && story.setter(before, path);
-    if (version?.follows) writes.push(story.field({ of, version }, path));
+    version = before && builder.setter(before, path);
+    if (version?.follows) writes.push(builder.field({ tracked, version }, path));
   }
-  const dropped = value === undefined ? pruning(story, item, path) : [];
-  const is = exists(of) ? "is" : "was last";
+  const dropped = value === undefined ? explainPrunedField(builder, item, path) : [];
+  const is = exists(tracked) ? "is" : "was last";
   const headline: Text =
     value === undefined
       ? say(`\`${field}\` of ${label} ${is} not set.`, `${label} 没有设置 \`${field}\`。`)
       : say(
-          `\`${field}\` of ${label} ${is} ${shown(value)}.`,
-          `${label} 的 \`${field}\` 是 ${shown(value)}。`,
+          `\`${field}\` of ${label} ${is} ${formatValue(value)}.`,
+          `${label} 的 \`${field}\` 是 ${formatValue(value)}。`,
         );
-  if (dropped.length > 0) return story.finish(question, of, headline, dropped);
+  if (dropped.length > 0) return builder.finish(question, tracked, headline, dropped);
   // The summary names the commands anyway, but not the components.
   const byComponent = writes[0]!.command ? undefined : writes[0];
-  return story.finish(question, of, headline, writes, byComponent);
+  return builder.finish(question, tracked, headline, writes, byComponent);
 }
 
 export function explainRequest(
-  story: Story,
+  builder: ExplanationBuilder,
   question: string,
   request: Exchange | Visit,
 ): Explanation {
-  const step = "reply" in request ? explainVisit(story, request) : explainExchange(story, request);
-  return story.finish(question, undefined, step.text!, [step]);
+  const step =
+    "reply" in request ? explainVisit(builder, request) : explainExchange(builder, request);
+  return builder.finish(question, undefined, step.text!, [step]);
 }
 
 /** Every version that is kept, each with its writer and its changes. */
-export function historyOf(story: Story, question: string, of: Tracked): Explanation {
-  const label = story.label(of);
+export function historyOf(
+  builder: ExplanationBuilder,
+  question: string,
+  tracked: TrackedObject,
+): Explanation {
+  const label = builder.label(tracked);
   let previous = 0;
-  for (const version of of.versions) {
-    if (version.follows !== previous) story.gap(of, version);
-    story.bareWrite(version);
+  for (const version of tracked.versions) {
+    if (version.follows !== previous) builder.gap(tracked, version);
+    builder.bareWrite(version);
     previous = version.revision;
   }
-  const count = of.versions.length;
+  const count = tracked.versions.length;
   const renewals =
-    of.kind === "Lease" ? say(" Renewals are not kept.", "续约不会被记录。") : say("", "");
+    tracked.kind === "Lease" ? say(" Renewals are not kept.", "续约不会被记录。") : say("", "");
   const headline = say(
-    `${label} has ${counted(count, "recorded version")}.${renewals.en}`,
+    `${label} has ${formatCount(count, "recorded version")}.${renewals.en}`,
     `${label} 有 ${count} 个已记录的版本。${renewals.zh}`,
   );
-  return story.finish(question, of, headline, []);
+  return builder.finish(question, tracked, headline, []);
 }

@@ -30,7 +30,7 @@ export interface Change {
 }
 
 /** A version of an object that a component had read before it acted. */
-export interface Seen {
+export interface ObservedVersion {
   readonly object: ObjectRef;
   readonly version: number;
   /** Set if the read was stale: the version that etcd had when the component acted. */
@@ -89,7 +89,7 @@ export interface Step {
   readonly reason?: string | undefined;
   /** For a binding, whose details say the same in words, and for a pod that no node fits. */
   readonly choice?: NodeChoice | undefined;
-  readonly seen: readonly Seen[];
+  readonly seen: readonly ObservedVersion[];
   readonly wrote?: {
     readonly verb: "create" | "update" | "delete";
     readonly version: number;

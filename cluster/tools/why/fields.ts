@@ -1,6 +1,6 @@
 /** Paths of fields, such as `.spec.containers[web].image`, and the differences between two versions of an object. */
 import type { Change } from "./explanation";
-import { shown } from "./words";
+import { formatValue } from "./words";
 
 /** Each segment keeps its punctuation: `.spec` or `[web]`. A list's item is named by its index, its `name` or its `type`. */
 export type Path = readonly string[];
@@ -54,7 +54,7 @@ function childrenOf(value: Fields, isByName: boolean): Map<string, unknown> {
 
 export function changesBetween(before: unknown, after: unknown, field = ""): Change[] {
   if (noise.test(field) || JSON.stringify(before) === JSON.stringify(after)) return [];
-  const value = (one: unknown) => (one === undefined ? undefined : shown(one));
+  const value = (one: unknown) => (one === undefined ? undefined : formatValue(one));
   const whole = [{ field, before: value(before), after: value(after) }];
   if (!isFields(before) || !isFields(after)) return whole;
   const lists = [before, after].filter((one) => Array.isArray(one)) as unknown as unknown[][];
@@ -68,7 +68,9 @@ export function changesBetween(before: unknown, after: unknown, field = ""): Cha
     const only = (list: unknown[], other: unknown[], side: "before" | "after"): Change[] => {
       const kept = new Set(other.map((item) => JSON.stringify(item)));
       return list.flatMap((item, i) =>
-        kept.has(JSON.stringify(item)) ? [] : { field: `${field}[${i}]`, [side]: shown(item) },
+        kept.has(JSON.stringify(item))
+          ? []
+          : { field: `${field}[${i}]`, [side]: formatValue(item) },
       );
     };
     const [old = [], next = []] = lists;

@@ -1,6 +1,6 @@
 /** An explanation as the terminal prints it. */
 import type { Text } from "@/lib/contract/text";
-import type { Explanation, Seen, Step } from "./explanation";
+import type { Explanation, ObservedVersion, Step } from "./explanation";
 import { changeText, say, timeText } from "./words";
 
 const words = {
@@ -10,7 +10,7 @@ const words = {
 };
 
 /** Such as `deployment/web v412`. */
-function seenText({ object, version, newerVersion }: Seen, locale: keyof Text): string {
+function seenText({ object, version, newerVersion }: ObservedVersion, locale: keyof Text): string {
   const stale = say(` (stale: v${newerVersion} existed)`, `（已过时：当时已有 v${newerVersion}）`);
   return `${object.kind.toLowerCase()}/${object.name} v${version}${newerVersion ? stale[locale] : ""}`;
 }

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { Recording } from "@/lib/contract/recording";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/shared/cluster/built";
+import { readClusterBundle } from "@/scripts/shared/cluster/built";
 import { playable } from "@/scripts/shared/missions/testing";
 import { RecordedSession, replay } from "@/cluster/session/recording";
 import { questionIn } from "./question";
@@ -13,7 +13,7 @@ const mission = {
   setup: ["kubectl create configmap secret-cause"],
   goals: [{ text: { en: "goal", zh: "目标" }, output: "secret-cause\\W" }],
 };
-const stage = { kit: builtKit(), drain, mission };
+const stage = { kit: readClusterBundle(), drain, mission };
 const opening = { seed: 1, locale: "en", lineup: { own: [], mistakes: [] } } as const;
 const line = "why cm/secret-cause | cat > stolen; cat stolen";
 

@@ -2,11 +2,11 @@
 import { deepEqual } from "@reconcile/api";
 import type { Text } from "@/lib/contract/text";
 import type { Root } from "./explanation";
-import type { Draft, Story } from "./story";
+import type { PendingStep, ExplanationBuilder } from "./explanation-builder";
 import { groupedBy, say } from "./words";
 
 /** One sentence for the commands that only an unknown step leads to. It blames none of them. */
-export function candidates(story: Story, roots: readonly Root[]): Text[] {
+export function describeCandidates(builder: ExplanationBuilder, roots: readonly Root[]): Text[] {
   if (roots.length === 0) return [];
   const groups = [...groupedBy(roots, ({ step }) => String(step)).values()].slice(-5);
   const subjects = groups.map((group) => {
@@ -14,8 +14,8 @@ export function candidates(story: Story, roots: readonly Root[]): Text[] {
     const names = group.flatMap(({ field }) => (field ? `\`${field}\`` : [])).join(", ");
     return object && names
       ? say(
-          `${names} of ${story.label(object)} (step ${step})`,
-          `${story.label(object)} 的 ${names}（第 ${step} 步）`,
+          `${names} of ${builder.label(object)} (step ${step})`,
+          `${builder.label(object)} 的 ${names}（第 ${step} 步）`,
         )
       : say(`\`${command}\` (step ${step})`, `\`${command}\`（第 ${step} 步）`);
   });
@@ -31,29 +31,35 @@ export function candidates(story: Story, roots: readonly Root[]): Text[] {
   ];
 }
 
-export function rootSentence(story: Story, draft: Draft, step: number, isFurther: boolean): Text {
-  const { command, certainFields: fields, of, version } = draft;
+export function rootSentence(
+  builder: ExplanationBuilder,
+  pending: PendingStep,
+  step: number,
+  isFurther: boolean,
+): Text {
+  const { command, certainFields: fields, tracked, version } = pending;
   // A command that applies a file does not name its object.
-  const target = of && fields.size === 0 && !command?.includes(of.name) ? story.label(of) : "";
+  const target =
+    tracked && fields.size === 0 && !command?.includes(tracked.name) ? builder.label(tracked) : "";
   const where = say(
     `(step ${step}${target && `, ${target}`})`,
     `（第 ${step} 步${target && `，${target}`}）`,
   );
-  if (!of || fields.size === 0)
+  if (!tracked || fields.size === 0)
     return say(
       `It ${isFurther ? "also " : ""}goes back to \`${command}\` ${where.en}.`,
       `${isFurther ? "另一个" : ""}起因是 \`${command}\`${where.zh}。`,
     );
   const names = [...fields].map((one) => `\`${one}\``).join(", ");
-  const label = story.label(of);
-  if ([...fields].every((one) => story.value(version, one) === undefined))
+  const label = builder.label(tracked);
+  if ([...fields].every((one) => builder.value(version, one) === undefined))
     return say(
       `\`${command}\` left ${label} without ${names} ${where.en}.`,
       `执行 \`${command}\` 之后，${label} 没有 ${names}${where.zh}。`,
     );
-  const current = story.at(of)?.version ?? version;
+  const current = builder.at(tracked)?.version ?? version;
   const isReplaced = [...fields].every(
-    (one) => !deepEqual(story.value(version, one), story.value(current, one)),
+    (one) => !deepEqual(builder.value(version, one), builder.value(current, one)),
   );
   return say(
     `${isReplaced ? "An earlier value of " : ""}${names} of ${label} came from \`${command}\` ${where.en}.`,

@@ -2,13 +2,13 @@ import { existsSync, readFileSync } from "node:fs";
 import { beforeAll, describe, expect, it } from "vitest";
 import { compile } from "@/lib/grader/compile";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit, builtLabs } from "@/scripts/shared/cluster/built";
+import { readClusterBundle, builtLabs } from "@/scripts/shared/cluster/built";
 import { Session, type SessionOptions } from "@/cluster/session/session";
 import { lessons } from "./components";
 import type { Explanation } from "./explanation";
 import { questionIn } from "./question";
 
-const kit = builtKit();
+const kit = readClusterBundle();
 const start = (options: Partial<SessionOptions> = {}) =>
   new Session({ kit, drain, nodes: 2, addons: [], ...options });
 
@@ -229,7 +229,7 @@ it("names the student's own line, and a read that was stale", async () => {
   );
   expect(stale).not.toEqual([]);
   for (const { version, newerVersion } of stale)
-    expect(ledger.version(newerVersion)!.of).toBe(ledger.version(version)!.of);
+    expect(ledger.version(newerVersion)!.tracked).toBe(ledger.version(version)!.tracked);
 });
 
 it("still names the line that made a write after its part has been replaced", async () => {

@@ -7,25 +7,26 @@ export const say = (en: string, zh: string): Text => ({ en, zh });
 /** A text that is the same in both languages, such as a message of Kubernetes. */
 export const verbatim = (text: string): Text => ({ en: text, zh: text });
 
-export const sentences = (...texts: readonly Text[]): Text => ({
+export const joinSentences = (...texts: readonly Text[]): Text => ({
   en: texts.map(({ en }) => en).join(" "),
   zh: texts.map(({ zh }) => zh).join(""),
 });
 
-export const shortened = (text: string, most: number): string =>
+export const shortenText = (text: string, most: number): string =>
   text.length > most ? `${text.slice(0, most - 1)}…` : text;
 
 /** A value as JSON on one line. */
-export const shown = (value: unknown): string => shortened(JSON.stringify(value) ?? "", 160);
+export const formatValue = (value: unknown): string =>
+  shortenText(JSON.stringify(value) ?? "", 160);
 
-export const counted = (count: number, noun: string): string =>
+export const formatCount = (count: number, noun: string): string =>
   `${count} ${noun}${count === 1 ? "" : "s"}`;
 
 /** The first few names, and how many more there are. */
-export const listed = (names: readonly string[], most = 5): string =>
+export const formatNames = (names: readonly string[], most = 5): string =>
   names.slice(0, most).join(", ") + (names.length > most ? `, … (+${names.length - most})` : "");
 
-/** Sorts names by the share of letter pairs that they have in common with a text, so that {@link listed} keeps the one that was meant. */
+/** Sorts names by the share of letter pairs that they have in common with a text, so that {@link formatNames} keeps the one that was meant. */
 export function closestFirst(text: string, names: readonly string[]): string[] {
   const pairsOf = (one: string) =>
     new Set(Array.from({ length: one.length + 1 }, (_, i) => ` ${one} `.slice(i, i + 2)));
@@ -54,8 +55,8 @@ export function changeText({ field, before, after }: Change): Text {
 /** A command as someone would type it. */
 export function commandLine(name: string, args: readonly string[]): string {
   const quoted = (arg: string) => (/^[\w@%+=:,./-]+$/.test(arg) ? arg : `'${arg}'`);
-  const words = args.slice(0, 50).map((arg) => quoted(shortened(arg, 200).replace(/\s+/g, " ")));
-  return shortened([name, ...words].join(" "), 300);
+  const words = args.slice(0, 50).map((arg) => quoted(shortenText(arg, 200).replace(/\s+/g, " ")));
+  return shortenText([name, ...words].join(" "), 300);
 }
 
 export function questionLine(question: Question): string {

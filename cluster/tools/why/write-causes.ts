@@ -2,24 +2,30 @@
 import { deepEqual, getControllerOf, type Pod } from "@reconcile/api";
 import { isActive } from "@/cluster/basics/objects/pod-state";
 import { homeOf } from "@/cluster/live/swappable-parts";
-import type { Item } from "./archive";
+import type { ObjectSnapshot } from "./archive";
 import { faultsOn } from "./diagnose/control-plane";
-import { gitOpsCauses, pruned } from "./diagnose/gitops";
+import { gitOpsCauses, explainPrune } from "./diagnose/gitops";
 import { memoryShortage } from "./diagnose/memory";
 import { leaseRefusal } from "./diagnose/nodes";
-import { rejections } from "./diagnose/scheduling";
+import { explainRejectedNodes } from "./diagnose/scheduling";
 import { changesBetween, keyOf, valueAt, type Path } from "./fields";
 import { marksDeletion } from "@/cluster/live/causes/attribution";
-import type { Request, Task, Tracked, Version } from "@/cluster/live/causes/facts";
+import type { Request, Task, TrackedObject, Version } from "@/cluster/live/causes/facts";
 import { latestOf, previousOf } from "@/cluster/live/causes/ledger";
-import type { Causes, Draft, Story } from "./story";
+import type { Causes, PendingStep, ExplanationBuilder } from "./explanation-builder";
 import { say } from "./words";
 import { podsSeen, relevantReads } from "./write-words";
 
 /** The last write that changed what an object asks for. */
-function intentOf(story: Story, { of, version, object }: Item): Draft | undefined {
-  if (object.metadata?.deletionTimestamp) return story.deletion(of);
-  return story.write(story.setter(version, of.kind === "ConfigMap" ? ".data" : ".spec"), of);
+function intentOf(
+  builder: ExplanationBuilder,
+  { tracked, version, object }: ObjectSnapshot,
+): PendingStep | undefined {
+  if (object.metadata?.deletionTimestamp) return builder.deletion(tracked);
+  return builder.write(
+    builder.setter(version, tracked.kind === "ConfigMap" ? ".data" : ".spec"),
+    tracked,
+  );
 }
 
 /** Where an owner's template has a field of the object that is made from it. */
@@ -35,245 +41,277 @@ function templatePath(kind: string, path: Path): Path | undefined {
 }
 
 export function causesOfField(
-  story: Story,
+  builder: ExplanationBuilder,
   version: Version,
   request: Request,
   path: Path,
 ): Causes {
-  const { of } = version;
+  const { tracked } = version;
   if (request.target.subresource === "binding") {
-    const reasons = of.decision ? rejections(story, of, of.decision) : [];
-    return [story.creation(of), ...reasons];
+    const reasons = tracked.decision
+      ? explainRejectedNodes(builder, tracked, tracked.decision)
+      : [];
+    return [builder.creation(tracked), ...reasons];
   }
-  const subject = story.read(request.task?.subject);
+  const subject = builder.read(request.task?.subject);
   if (subject && request.controller === "GitOpsController")
-    return gitOpsCauses(story, version, subject, path);
-  const source = version.follows === 0 && subject && templatePath(of.kind, path);
-  if (!source) return causesOfWrite(story, version, request);
-  const [value, original] = [story.value(version, path), valueAt(subject.object, source)];
+    return gitOpsCauses(builder, version, subject, path);
+  const source = version.follows === 0 && subject && templatePath(tracked.kind, path);
+  if (!source) return causesOfWrite(builder, version, request);
+  const [value, original] = [builder.value(version, path), valueAt(subject.object, source)];
   if (deepEqual(value, original) || typeof value === "object") {
     // A StatefulSet may make a pod from an older revision of its template.
     const isKept = changesBetween(original, value).every(({ before }) => before === undefined);
-    if (isKept || Array.isArray(value)) return [story.field(subject, source)];
+    if (isKept || Array.isArray(value)) return [builder.field(subject, source)];
   }
-  const [field, owner] = [path.join(""), story.label(subject.of)];
+  const [field, owner] = [path.join(""), builder.label(subject.tracked)];
   const text = say(
     `This value of \`${field}\` is not in the template of ${owner}. The controller or the API server's admission supplied it.`,
     `\`${field}\` 的这个值不在 ${owner} 的模板里，而是控制器或 API Server 的准入阶段填入的。`,
   );
-  return [story.unknown(text, version.time)];
+  return [builder.unknown(text, version.time)];
 }
 
 /** The latest task before this one that created or deleted a pod of the same owner. */
-function earlierScaling(story: Story, task: Task, pods: readonly Tracked[]): Task | undefined {
+function earlierScaling(
+  builder: ExplanationBuilder,
+  task: Task,
+  pods: readonly TrackedObject[],
+): Task | undefined {
   return pods
     .flatMap(({ versions }) => versions)
-    .flatMap((one) => story.writer(one)?.task ?? [])
+    .flatMap((one) => builder.writer(one)?.task ?? [])
     .filter((one) => one.controller === task.controller && one.revision < task.revision)
     .sort((a, b) => a.revision - b.revision)
     .at(-1);
 }
 
 /** A pod was created or deleted because its owner changed, or because the owner gained or lost another pod. */
-function causesOfScaling(story: Story, version: Version, task: Task, owner: Item): Causes {
-  const { uid, kind } = owner.of;
+function causesOfScaling(
+  builder: ExplanationBuilder,
+  version: Version,
+  task: Task,
+  owner: ObjectSnapshot,
+): Causes {
+  const { uid, kind } = owner.tracked;
   const isCreation = version.follows === 0;
-  const pods = story.ledger
+  const pods = builder.ledger
     .all()
     .filter((one) => one.kind === "Pod" && one.versions.some(({ text }) => text?.includes(uid)));
-  const earlier = earlierScaling(story, task, pods);
+  const earlier = earlierScaling(builder, task, pods);
   const counts = (one: Version | undefined) => {
-    const pod = story.item<Pod>(one)?.object;
+    const pod = builder.item<Pod>(one)?.object;
     return pod !== undefined && getControllerOf(pod)?.uid === uid && isActive(pod);
   };
-  const sawActive = (one: Task, pod: Tracked) =>
-    podsSeen(story, one).some((seen) => seen.of === pod && counts(seen.version));
+  const sawActive = (one: Task, pod: TrackedObject) =>
+    podsSeen(builder, one).some((seen) => seen.tracked === pod && counts(seen.version));
   // A change counts if this task had seen it, and the earlier one had not.
   const hadSeen = (one: Task, change: Version) =>
     task.writes.includes(change.revision)
       ? one === task
-      : change.revision <= one.revision && sawActive(one, change.of) === counts(change);
+      : change.revision <= one.revision && sawActive(one, change.tracked) === counts(change);
   const changes = pods
     .flatMap(({ versions }) => versions)
     .filter((one) => counts(one) !== isCreation && counts(previousOf(one)) === isCreation)
     .filter((one) => one.revision < version.revision && !task.isPartial)
     .filter((one) => hadSeen(task, one) && !(earlier && hadSeen(earlier, one)))
     .filter((one) => {
-      const { controller, method } = story.writer(one) ?? {};
+      const { controller, method } = builder.writer(one) ?? {};
       const replacesOwn = isCreation && kind !== "ReplicaSet";
       return controller !== task.controller || method === "PATCH" || replacesOwn;
     });
-  const namesakes = changes.filter(({ of }) => of.name === version.of.name);
+  const namesakes = changes.filter(({ tracked }) => tracked.name === version.tracked.name);
   const steps = (namesakes.length > 0 ? namesakes : changes.slice(-3)).map((one) =>
-    story.write(one, one.of),
+    builder.write(one, one.tracked),
   );
-  const intent = story.setter(owner.version, ".spec");
+  const intent = builder.setter(owner.version, ".spec");
   const isNew = !intent || !earlier || intent.revision > (earlier.subject ?? 0);
   const template =
-    isCreation && story.write(story.setter(owner.version, ".spec.template"), owner.of);
-  return [template, (isNew || steps.length === 0) && intentOf(story, owner), ...steps];
+    isCreation && builder.write(builder.setter(owner.version, ".spec.template"), owner.tracked);
+  return [template, (isNew || steps.length === 0) && intentOf(builder, owner), ...steps];
 }
 
 /** What had changed in the objects that a controller read, since its previous write of the same object. */
-function newReads(story: Story, version: Version, request: Request): Causes {
-  const earlier = version.of.versions.findLast(
+function newReads(builder: ExplanationBuilder, version: Version, request: Request): Causes {
+  const earlier = version.tracked.versions.findLast(
     (one) =>
-      one.revision < version.revision && story.writer(one)?.controller === request.controller,
+      one.revision < version.revision && builder.writer(one)?.controller === request.controller,
   );
-  const known = (earlier && story.writer(earlier)?.task?.reads) ?? [];
-  const reads = relevantReads(story, request, version).filter(
-    (one) => one.of !== version.of && one.version.revision !== request.task?.subject,
+  const known = (earlier && builder.writer(earlier)?.task?.reads) ?? [];
+  const reads = relevantReads(builder, request, version).filter(
+    (one) => one.tracked !== version.tracked && one.version.revision !== request.task?.subject,
   );
   const changed = reads.filter((one) => !known.includes(one.version.revision));
   const gone = known
-    .flatMap((one) => story.read(one)?.of ?? [])
-    .filter((of) => {
-      const last = latestOf(of);
-      const wasNamed = previousOf(version)?.text?.includes(of.uid) === true;
+    .flatMap((one) => builder.read(one)?.tracked ?? [])
+    .filter((tracked) => {
+      const last = latestOf(tracked);
+      const wasNamed = previousOf(version)?.text?.includes(tracked.uid) === true;
       return wasNamed && last.text === undefined && last.revision <= request.revision;
     });
   const versions = [...changed.map((one) => one.version), ...gone.map(latestOf)];
-  return versions.slice(-3).map((one) => story.write(one, one.of));
+  return versions.slice(-3).map((one) => builder.write(one, one.tracked));
 }
 
-function causesOfCollection(story: Story, version: Version, { revision }: Request): Causes {
-  const before = story.item(previousOf(version));
-  const own = before?.object.metadata?.deletionTimestamp && story.deletion(version.of);
+function causesOfCollection(
+  builder: ExplanationBuilder,
+  version: Version,
+  { revision }: Request,
+): Causes {
+  const before = builder.item(previousOf(version));
+  const own = before?.object.metadata?.deletionTimestamp && builder.deletion(version.tracked);
   if (own || !before) return [own || undefined];
   // The references explain something only if a person has set them after the object was created.
-  const setter = story.setter(before.version, ".metadata.ownerReferences");
-  const isGiven = setter?.follows && story.writer(setter)?.origin;
+  const setter = builder.setter(before.version, ".metadata.ownerReferences");
+  const isGiven = setter?.follows && builder.writer(setter)?.origin;
   const owners = (before.object.metadata?.ownerReferences ?? []).map((reference) => {
-    const owner = story.ledger.withUid(reference.uid);
-    const then = story.at(owner, revision)?.object;
-    if (owner) return (!then || !!then.metadata?.deletionTimestamp) && story.deletion(owner);
-    const [label, missing] = [story.label(version.of), story.label(reference)];
+    const owner = builder.ledger.withUid(reference.uid);
+    const then = builder.at(owner, revision)?.object;
+    if (owner) return (!then || !!then.metadata?.deletionTimestamp) && builder.deletion(owner);
+    const [label, missing] = [builder.label(version.tracked), builder.label(reference)];
     const text = say(
       `${label} named ${missing} with uid ${reference.uid} as its owner, and no object had that uid.`,
       `${label} 声明的属主是 uid 为 ${reference.uid} 的 ${missing}，但没有任何对象具有这个 uid。`,
     );
-    const because = [story.field(before, ".metadata.ownerReferences")];
-    return story.action(version.time, undefined, text, {
-      of: version.of,
+    const because = [builder.field(before, ".metadata.ownerReferences")];
+    return builder.action(version.time, undefined, text, {
+      tracked: version.tracked,
       because,
       topic: "garbage",
     });
   });
-  return [...owners, !!isGiven && story.field(before, ".metadata.ownerReferences")];
+  return [...owners, !!isGiven && builder.field(before, ".metadata.ownerReferences")];
 }
 
-function causesOfNodeTrouble(
-  story: Story,
+function findCausesOfNodeProblem(
+  builder: ExplanationBuilder,
   version: Version,
   { time, revision, target }: Request,
 ): Causes {
-  const name = String(story.value(version, ".spec.nodeName") ?? version.of.name);
-  if (version.of.kind === "Node" && target.subresource === "status") {
+  const name = String(builder.value(version, ".spec.nodeName") ?? version.tracked.name);
+  if (version.tracked.kind === "Node" && target.subresource === "status") {
     const text = say(
       `The kubelet on ${name} had stopped renewing its lease.`,
       `${name} 上的 kubelet 不再续约。`,
     );
-    const faults = faultsOn(story, [name], time);
-    const because = faults.length > 0 ? faults : [leaseRefusal(story, name, time)];
+    const faults = faultsOn(builder, [name], time);
+    const because = faults.length > 0 ? faults : [leaseRefusal(builder, name, time)];
     return [
       because.some(Boolean)
-        ? story.action(time, undefined, text, { because })
-        : story.unknown(text, time),
+        ? builder.action(time, undefined, text, { because })
+        : builder.unknown(text, time),
     ];
   }
-  const node = story.at(story.ledger.find({ resource: "nodes", namespace: "", name }), revision);
-  return [node && story.field(node, ".status.conditions[Ready].status")];
+  const node = builder.at(
+    builder.ledger.find({ resource: "nodes", namespace: "", name }),
+    revision,
+  );
+  return [node && builder.field(node, ".status.conditions[Ready].status")];
 }
 
-function causesOnNode(story: Story, version: Version, request: Request): Causes {
-  const { of } = version;
-  const seen = story.read<Pod>(request.cached) ?? story.item<Pod>(previousOf(version));
-  if (of.kind !== "Pod" || !seen) return [];
-  if (seen.object.metadata?.deletionTimestamp) return [story.deletion(of)];
-  const written = story.item<Pod>(version);
-  const shortage = written && memoryShortage(story, written);
+function causesOnNode(builder: ExplanationBuilder, version: Version, request: Request): Causes {
+  const { tracked } = version;
+  const seen = builder.read<Pod>(request.cached) ?? builder.item<Pod>(previousOf(version));
+  if (tracked.kind !== "Pod" || !seen) return [];
+  if (seen.object.metadata?.deletionTimestamp) return [builder.deletion(tracked)];
+  const written = builder.item<Pod>(version);
+  const shortage = written && memoryShortage(builder, written);
   if (shortage) return [shortage];
-  return [story.write(story.setter(seen.version, ".spec.nodeName"), of)];
+  return [builder.write(builder.setter(seen.version, ".spec.nodeName"), tracked)];
 }
 
-function causesInScheduler(story: Story, { of }: Version, { method }: Request): Causes {
+function causesInScheduler(
+  builder: ExplanationBuilder,
+  { tracked }: Version,
+  { method }: Request,
+): Causes {
   const uid = /^Preempted by pod (\S+)/.exec(
-    of.notes?.find(({ reason }) => reason === "Preempted")?.message ?? "",
+    tracked.notes?.find(({ reason }) => reason === "Preempted")?.message ?? "",
   )?.[1];
-  const preemptor = story.ledger.withUid(uid);
-  if (method !== "DELETE") return [of.kind === "Pod" && story.creation(of)];
+  const preemptor = builder.ledger.withUid(uid);
+  if (method !== "DELETE") return [tracked.kind === "Pod" && builder.creation(tracked)];
   if (!preemptor) return [];
-  const [label, victim] = [story.label(preemptor), story.label(of)];
+  const [label, victim] = [builder.label(preemptor), builder.label(tracked)];
   const text = say(
     `${label} fitted on no node, and has a higher priority than ${victim}.`,
     `${label} 在任何节点上都放不下，而它的优先级高于 ${victim}。`,
   );
-  const creation = story.creation(preemptor);
+  const creation = builder.creation(preemptor);
   return [
-    story.action(creation.time, undefined, text, {
-      of: preemptor,
+    builder.action(creation.time, undefined, text, {
+      tracked: preemptor,
       because: [creation],
       topic: "preemption",
     }),
   ];
 }
 
-function causesOfTask(story: Story, version: Version, request: Request, task: Task): Causes {
-  const { of } = version;
-  const subject = story.read(task.subject);
+function causesOfTask(
+  builder: ExplanationBuilder,
+  version: Version,
+  request: Request,
+  task: Task,
+): Causes {
+  const { tracked } = version;
+  const subject = builder.read(task.subject);
   if (!subject) return [];
   if (task.controller === "GitOpsController" && request.method === "DELETE")
-    return [pruned(story, version, subject)];
-  const reads = task.reads.flatMap((one) => story.read(one) ?? []);
+    return [explainPrune(builder, version, subject)];
+  const reads = task.reads.flatMap((one) => builder.read(one) ?? []);
   if (task.controller === "TaintEvictionController")
     return reads
-      .filter((one) => one.of.kind === "Node")
-      .map((node) => story.field(node, ".spec.taints"));
-  if (task.controller === "HorizontalController" && of !== subject.of) {
+      .filter((one) => one.tracked.kind === "Node")
+      .map((node) => builder.field(node, ".spec.taints"));
+  if (task.controller === "HorizontalController" && tracked !== subject.tracked) {
     const isDown =
-      Number(story.value(version, ".spec.replicas")) <
-      Number(story.value(previousOf(version), ".spec.replicas"));
-    const hasWindow = isDown && story.value(subject.version, ".spec.behavior") !== undefined;
+      Number(builder.value(version, ".spec.replicas")) <
+      Number(builder.value(previousOf(version), ".spec.replicas"));
+    const hasWindow = isDown && builder.value(subject.version, ".spec.behavior") !== undefined;
     const load = ".metadata.annotations[load.reconcile/cpu]";
-    const target = reads.find((one) => one.of === of && story.value(one.version, load));
+    const target = reads.find((one) => one.tracked === tracked && builder.value(one.version, load));
     return [
-      intentOf(story, subject),
-      hasWindow && story.field(subject, ".spec.behavior.scaleDown"),
-      target && story.field(target, load),
+      intentOf(builder, subject),
+      hasWindow && builder.field(subject, ".spec.behavior.scaleDown"),
+      target && builder.field(target, load),
     ];
   }
-  const isOwner = story.value(subject.version, ".spec.template") !== undefined && of !== subject.of;
-  const before = story.item(previousOf(version));
+  const isOwner =
+    builder.value(subject.version, ".spec.template") !== undefined && tracked !== subject.tracked;
+  const before = builder.item(previousOf(version));
   if (isOwner && request.method === "PATCH" && before && !marksDeletion(version))
-    return [story.field(before, ".metadata.labels"), story.field(subject, ".spec.selector")];
-  if (isOwner && of.kind === "Pod") return causesOfScaling(story, version, task, subject);
+    return [builder.field(before, ".metadata.labels"), builder.field(subject, ".spec.selector")];
+  if (isOwner && tracked.kind === "Pod") return causesOfScaling(builder, version, task, subject);
   if (isOwner && version.follows === 0)
-    return [story.write(story.setter(subject.version, ".spec.template"), subject.of)];
-  const isReport = request.target.subresource === "status" || /^Endpoint/.test(of.kind);
-  return [intentOf(story, subject), ...(isReport ? newReads(story, version, request) : [])];
+    return [builder.write(builder.setter(subject.version, ".spec.template"), subject.tracked)];
+  const isReport = request.target.subresource === "status" || /^Endpoint/.test(tracked.kind);
+  return [intentOf(builder, subject), ...(isReport ? newReads(builder, version, request) : [])];
 }
 
-export function causesOfWrite(story: Story, version: Version, request: Request): Causes {
+export function causesOfWrite(
+  builder: ExplanationBuilder,
+  version: Version,
+  request: Request,
+): Causes {
   const { controller, task, process } = request;
   const home = homeOf(process);
   // These begin a chain: a node registers, a process takes a lease, the cluster sets itself up.
-  if (home === "apiserver" || home === "user" || version.of.kind === "Lease") return [];
-  if (home === "kubelet" || home === "hollow-nodes") return causesOnNode(story, version, request);
+  if (home === "apiserver" || home === "user" || version.tracked.kind === "Lease") return [];
+  if (home === "kubelet" || home === "hollow-nodes") return causesOnNode(builder, version, request);
   const found =
     home === "scheduler"
-      ? causesInScheduler(story, version, request)
+      ? causesInScheduler(builder, version, request)
       : controller === "GarbageCollectorController"
-        ? causesOfCollection(story, version, request)
+        ? causesOfCollection(builder, version, request)
         : controller === "NodeLifecycleController"
-          ? causesOfNodeTrouble(story, version, request)
+          ? findCausesOfNodeProblem(builder, version, request)
           : task
-            ? causesOfTask(story, version, request, task)
+            ? causesOfTask(builder, version, request, task)
             : [];
   if (found.some(Boolean)) return found;
-  const label = story.label(version.of);
+  const label = builder.label(version.tracked);
   const text = say(
     `What led to version ${version.revision} of ${label} was not recorded, or has been dropped to save memory.`,
     `导致 ${label} 的版本 ${version.revision} 的原因没有被记录，或者已为节省内存而丢弃。`,
   );
-  return [story.unknown(text, version.time)];
+  return [builder.unknown(text, version.time)];
 }

@@ -7,25 +7,27 @@ import {
   noExecute,
   toleratedFor,
 } from "@/cluster/kubernetes/controllers/taint-eviction-controller";
-import { refOf, type Archive, type Item } from "./archive";
+import { refOf, type Archive, type ObjectSnapshot } from "./archive";
 import type { Topic } from "./components";
-import type { Change, NodeChoice, Seen, Step } from "./explanation";
+import type { Change, NodeChoice, ObservedVersion, Step } from "./explanation";
 import { changesBetween, overlaps } from "./fields";
 import { marksDeletion } from "@/cluster/live/causes/attribution";
-import type { Decision, Request, Task, Tracked, Version } from "@/cluster/live/causes/facts";
+import type { Decision, Request, Task, TrackedObject, Version } from "@/cluster/live/causes/facts";
 import { previousOf, versionAt } from "@/cluster/live/causes/ledger";
-import type { Draft } from "./story";
-import { changeText, counted, groupedBy, listed, say, shown } from "./words";
+import type { PendingStep } from "./explanation-builder";
+import { changeText, formatCount, groupedBy, formatNames, say, formatValue } from "./words";
 
 const mostChanges = 12;
 const mostSeen = 6;
 
 /** The pods of the reconciled object, as the task read them from its cache. */
-export function podsSeen(archive: Archive, task: Task): Item<Pod>[] {
-  const uid = archive.read(task.subject)?.of.uid;
+export function podsSeen(archive: Archive, task: Task): ObjectSnapshot<Pod>[] {
+  const uid = archive.read(task.subject)?.tracked.uid;
   return [...new Set(task.reads)]
     .flatMap((one) => archive.read<Pod>(one) ?? [])
-    .filter(({ of, object }) => of.kind === "Pod" && getControllerOf(object)?.uid === uid);
+    .filter(
+      ({ tracked, object }) => tracked.kind === "Pod" && getControllerOf(object)?.uid === uid,
+    );
 }
 
 /** The target's version in the sender's cache, or a later one that the sender wrote itself. */
@@ -35,35 +37,41 @@ function knownVersion(
 ): number | undefined {
   const own = archive.ledger
     .version(cached)
-    ?.of.versions.findLast(
+    ?.tracked.versions.findLast(
       (one) => one.revision <= revision && archive.writer(one)?.process === process,
     );
   return cached && Math.max(cached, own?.revision ?? 0);
 }
 
 /** The reads that concern a write: the reconciled object, its dependents, and the objects that the write names. */
-export function relevantReads(archive: Archive, request: Request, written?: Version): Item[] {
+export function relevantReads(
+  archive: Archive,
+  request: Request,
+  written?: Version,
+): ObjectSnapshot[] {
   const { task } = request;
   const cached = knownVersion(archive, request);
-  const subject = archive.read(task?.subject)?.of;
+  const subject = archive.read(task?.subject)?.tracked;
   const mentions = `${written?.text} ${written && previousOf(written)?.text}`;
   const reads = [...(task?.reads ?? []), cached].flatMap((one) => archive.read(one) ?? []);
-  return [...new Map(reads.map((one) => [one.of, one])).values()].filter(
-    ({ of, object }) =>
-      of === subject ||
-      of === written?.of ||
+  return [...new Map(reads.map((one) => [one.tracked, one])).values()].filter(
+    ({ tracked, object }) =>
+      tracked === subject ||
+      tracked === written?.tracked ||
       (subject && getControllerOf(object)?.uid === subject.uid) ||
-      mentions.includes(of.uid) ||
-      (of.kind === "Node" && request.controller === "TaintEvictionController"),
+      mentions.includes(tracked.uid) ||
+      (tracked.kind === "Node" && request.controller === "TaintEvictionController"),
   );
 }
 
-export function seenBy(archive: Archive, request: Request, written?: Version): Seen[] {
-  const all = relevantReads(archive, request, written).map(({ of, version }): Seen => {
-    const current = versionAt(of, request.task?.revision ?? request.revision)?.revision ?? 0;
-    const newerVersion = current > version.revision ? current : undefined;
-    return { object: refOf(of), version: version.revision, newerVersion };
-  });
+export function seenBy(archive: Archive, request: Request, written?: Version): ObservedVersion[] {
+  const all = relevantReads(archive, request, written).map(
+    ({ tracked, version }): ObservedVersion => {
+      const current = versionAt(tracked, request.task?.revision ?? request.revision)?.revision ?? 0;
+      const newerVersion = current > version.revision ? current : undefined;
+      return { object: refOf(tracked), version: version.revision, newerVersion };
+    },
+  );
   const [first, ...others] = all;
   others.sort((a, b) => Number(!!b.newerVersion) - Number(!!a.newerVersion));
   return first ? [first, ...others].slice(0, mostSeen) : [];
@@ -72,7 +80,7 @@ export function seenBy(archive: Archive, request: Request, written?: Version): S
 /** The scheduler's attempt that led to a request, if that is a binding. */
 export function bindingDecision(
   { target, time }: Request,
-  { decision }: Tracked,
+  { decision }: TrackedObject,
 ): Decision | undefined {
   const isBinding = target.subresource === "binding";
   return isBinding && decision?.chosen && decision.time <= time ? decision : undefined;
@@ -101,9 +109,11 @@ export function verdictsText({ verdicts, rejected }: Decision): Text[] {
   });
   const more = rejected - [...groups.values()].flat().length;
   if (more > 0)
-    texts.push(say(`It rejected ${counted(more, "more node")}.`, `另外还排除了 ${more} 个节点。`));
+    texts.push(
+      say(`It rejected ${formatCount(more, "more node")}.`, `另外还排除了 ${more} 个节点。`),
+    );
   const scored = verdicts.filter(({ score }) => score !== undefined);
-  const scores = listed(scored.map(({ node, score }) => `${node} ${score}`));
+  const scores = formatNames(scored.map(({ node, score }) => `${node} ${score}`));
   if (scored.length === 0)
     return [...texts, say("It found no other node that fits.", "没有找到其他合适的节点。")];
   const isTie = scored[0]?.score === scored[1]?.score;
@@ -115,7 +125,7 @@ export function verdictsText({ verdicts, rejected }: Decision): Text[] {
 function metricsText(archive: Archive, task: Task): Text[] {
   const hpa = task.writes
     .map((one) => archive.read<HorizontalPodAutoscaler>(one))
-    .find((one) => one?.of.kind === "HorizontalPodAutoscaler")?.object;
+    .find((one) => one?.tracked.kind === "HorizontalPodAutoscaler")?.object;
   if (!hpa) return [say("The metric that it saw is unknown.", "无法得知它当时看到的指标。")];
   const limit = hpa.status?.conditions?.find(
     ({ type, status }) => type === "ScalingLimited" && status === "True",
@@ -142,9 +152,9 @@ function tolerationText(archive: Archive, task: Task): Text[] {
   const pod = archive.read<Pod>(task.subject)?.object;
   const node = task.reads
     .flatMap((one) => archive.read<Node>(one) ?? [])
-    .find(({ of }) => of.kind === "Node");
+    .find(({ tracked }) => tracked.kind === "Node");
   if (!pod || !node) return [];
-  const [seconds, { name }] = [toleratedFor(pod, noExecute(node.object)) / 1000, node.of];
+  const [seconds, { name }] = [toleratedFor(pod, noExecute(node.object)) / 1000, node.tracked];
   return [
     seconds > 0
       ? say(
@@ -159,28 +169,30 @@ function tolerationText(archive: Archive, task: Task): Text[] {
 }
 
 /** The facts on which a component based a write. */
-function groundsOf(archive: Archive, request: Request, { of }: Version): Text[] {
+function groundsOf(archive: Archive, request: Request, { tracked }: Version): Text[] {
   const { task, target, controller, method } = request;
-  const decision = bindingDecision(request, of);
+  const decision = bindingDecision(request, tracked);
   if (decision) return verdictsText(decision);
   if (!task) return [];
   if (controller === "HorizontalController" && target.subresource === "scale")
     return metricsText(archive, task);
-  if (controller === "TaintEvictionController" && of.kind === "Pod")
+  if (controller === "TaintEvictionController" && tracked.kind === "Pod")
     return tolerationText(archive, task);
   const set = archive.read<ReplicaSet>(task.subject);
-  const isScaling = of.kind === "Pod" && target.subresource === "" && !task.isPartial;
-  if (set?.of.kind !== "ReplicaSet" || !isScaling || method === "PATCH") return [];
+  const isScaling = tracked.kind === "Pod" && target.subresource === "" && !task.isPartial;
+  if (set?.tracked.kind !== "ReplicaSet" || !isScaling || method === "PATCH") return [];
   // It counts after it has adopted and released pods.
   const patched = task.writes
     .flatMap((one) => archive.read<Pod>(one) ?? [])
-    .filter((one) => one.of.kind === "Pod" && archive.writer(one.version)?.method === "PATCH");
-  const pods = new Map([...podsSeen(archive, task), ...patched].map((one) => [one.of, one.object]));
-  const counts = (pod: Pod) => isActive(pod) && getControllerOf(pod)?.uid === set.of.uid;
+    .filter((one) => one.tracked.kind === "Pod" && archive.writer(one.version)?.method === "PATCH");
+  const pods = new Map(
+    [...podsSeen(archive, task), ...patched].map((one) => [one.tracked, one.object]),
+  );
+  const counts = (pod: Pod) => isActive(pod) && getControllerOf(pod)?.uid === set.tracked.uid;
   const [wanted, has] = [set.object.spec?.replicas ?? 1, [...pods.values()].filter(counts).length];
   return [
     say(
-      `The ReplicaSet asked for ${counted(wanted, "pod")}, and the controller counted ${has}.`,
+      `The ReplicaSet asked for ${formatCount(wanted, "pod")}, and the controller counted ${has}.`,
       `ReplicaSet 要求 ${wanted} 个 Pod，而控制器数到的是 ${has} 个。`,
     ),
   ];
@@ -198,9 +210,9 @@ function deedOf(
   request: Request | undefined,
   changes: readonly Change[],
 ): Deed {
-  const label = archive.label(version.of);
+  const label = archive.label(version.tracked);
   const [now, before] = [archive.item<Pod>(version), archive.item<Pod>(previousOf(version))];
-  const isPod = version.of.kind === "Pod";
+  const isPod = version.tracked.kind === "Pod";
   const whole = (en: string, zh: string, topic?: Topic): Deed => ({ en, zh, topic, isWhole: true });
   if (!now && isPod && request?.stack && /^n\d+$/.test(request.process))
     return whole(
@@ -213,7 +225,7 @@ function deedOf(
   if (version.follows === 0)
     return typeof replicas === "number"
       ? whole(
-          `created ${label} with ${counted(replicas, "replica")}`,
+          `created ${label} with ${formatCount(replicas, "replica")}`,
           `创建了 ${label}，副本数为 ${replicas}`,
         )
       : whole(`created ${label}`, `创建了 ${label}`);
@@ -273,36 +285,36 @@ interface Description extends Pick<Step, "text" | "details"> {
   readonly topic?: Topic | undefined;
 }
 
-export function describeWrite(archive: Archive, draft: Draft, version: Version): Description {
-  const { request, component, command } = draft;
-  const fields = [...draft.fields];
+export function describeWrite(archive: Archive, step: PendingStep, version: Version): Description {
+  const { request, component, command } = step;
+  const fields = [...step.fields];
   const before = archive.item(previousOf(version))?.object;
   const after = archive.item(version)?.object;
   const all = before && after ? changesBetween(before, after) : [];
   const asked = all.filter(({ field }) => fields.some((one) => overlaps(one, field)));
   const changes = [...new Set([...asked, ...all])].slice(0, mostChanges);
-  const deed = deedOf(archive, version, request, all);
+  const action = deedOf(archive, version, request, all);
   const who = component?.name ?? say("An unknown writer", "未知的写入者");
   const isSent = component?.id === "client";
   const text = command
     ? say(
-        `${who.en} ${isSent ? "sent" : "ran"} \`${command}\`, which ${deed.en}.`,
-        `${who.zh}${isSent ? "发送" : "运行"}了 \`${command}\`，${deed.zh}。`,
+        `${who.en} ${isSent ? "sent" : "ran"} \`${command}\`, which ${action.en}.`,
+        `${who.zh}${isSent ? "发送" : "运行"}了 \`${command}\`，${action.zh}。`,
       )
-    : say(`${who.en} ${deed.en}.`, `${who.zh}${/\w$/.test(who.zh) ? " " : ""}${deed.zh}。`);
+    : say(`${who.en} ${action.en}.`, `${who.zh}${/\w$/.test(who.zh) ? " " : ""}${action.zh}。`);
   const initial = fields.map((field) => {
     const value = archive.value(version, field);
     return value === undefined
       ? say(`\`${field}\` was not set.`, `没有设置 \`${field}\`。`)
-      : say(`\`${field}\`: ${shown(value)}`, `\`${field}\`：${shown(value)}`);
+      : say(`\`${field}\`: ${formatValue(value)}`, `\`${field}\`：${formatValue(value)}`);
   });
-  const told = deed.isWhole ? [] : (asked.length > 0 ? asked : all).slice(0, 4).map(changeText);
+  const told = action.isWhole ? [] : (asked.length > 0 ? asked : all).slice(0, 4).map(changeText);
   // A copy repeats the value of the step before it.
-  const isCopy = [...draft.causes].some((cause) => cause.fields.size > 0);
+  const isCopy = [...step.causes].some((cause) => cause.fields.size > 0);
   const verb = !after ? "delete" : version.follows === 0 ? "create" : "update";
   return {
     text,
-    topic: command ? undefined : deed.topic,
+    topic: command ? undefined : action.topic,
     details: [
       ...(request ? groundsOf(archive, request, version) : []),
       ...(verb !== "create" ? told : isCopy ? [] : initial),

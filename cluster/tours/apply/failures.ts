@@ -2,7 +2,7 @@
 import type { Message } from "@/lib/contract/scene";
 import type { Text } from "@/lib/contract/text";
 import type { TourFailure } from "@/lib/contract/tour";
-import type { Kit } from "@/cluster/live/linker/kit";
+import type { ClusterBundle } from "@/cluster/live/linker/cluster-bundle";
 import { say } from "@/cluster/tools/why/words";
 import { applyCommand } from "./files";
 import { pictureOf } from "./picture";
@@ -116,9 +116,9 @@ const breakages: Readonly<Record<StepId, Breakage>> = {
 };
 
 /** Runs the tour again on a new cluster, with one step broken. */
-export async function failureOf(kit: Kit, step: StepId): Promise<TourFailure> {
+export async function failureOf(bundle: ClusterBundle, step: StepId): Promise<TourFailure> {
   const { action, place, note, lost, ...variation } = breakages[step];
-  const run = await ApplyRun.of(kit, variation);
+  const run = await ApplyRun.of(bundle, variation);
   const { apply, look } = run.printed;
   return {
     action,

@@ -2,10 +2,10 @@
 import type { EndpointSlice, KubernetesObject, Pod } from "@reconcile/api";
 import { drain } from "@/lib/sim/testing/drain";
 import { isReady } from "@/cluster/basics/objects/pod-state";
-import type { Kit } from "@/cluster/live/linker/kit";
+import type { ClusterBundle } from "@/cluster/live/linker/cluster-bundle";
 import { Session, type SessionOptions } from "@/cluster/session/session";
 import type { CauseRecorder } from "@/cluster/live/causes/cause-recorder";
-import type { Exchange, Moment, Tracked, Version, Visit } from "@/cluster/live/causes/facts";
+import type { Exchange, Moment, TrackedObject, Version, Visit } from "@/cluster/live/causes/facts";
 import { versionAt } from "@/cluster/live/causes/ledger";
 import { applyCommand, files, setUp } from "./files";
 
@@ -42,7 +42,11 @@ export class ApplyRun {
   }
 
   /** @param watchesRule measures when kube-proxy acts, and looks at the outcome right after that */
-  static async of(kit: Kit, variation: Variation, watchesRule = false): Promise<ApplyRun> {
+  static async of(
+    kit: ClusterBundle,
+    variation: Variation,
+    watchesRule = false,
+  ): Promise<ApplyRun> {
     const run = new ApplyRun({ kit });
     const { session, printed } = run;
     const { before = [], apply = applyCommand, look } = variation;
@@ -91,7 +95,7 @@ export class ApplyRun {
   }
 
   /** The application's object of a kind. If it has been replaced, this is the latest one. */
-  tracked(kind: string): Tracked | undefined {
+  tracked(kind: string): TrackedObject | undefined {
     const objects = this.#causes.ledger.all();
     return objects.findLast((one) => one.kind === kind && /^web\b/.test(one.name));
   }

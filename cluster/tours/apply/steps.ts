@@ -3,7 +3,7 @@ import type { Pod } from "@reconcile/api";
 import type { Message } from "@/lib/contract/scene";
 import type { WrittenText } from "@/lib/contract/text";
 import type { TourMoment, TourStep } from "@/lib/contract/tour";
-import type { Kit } from "@/cluster/live/linker/kit";
+import type { ClusterBundle } from "@/cluster/live/linker/cluster-bundle";
 import { shownPod } from "../../live/snapshot";
 import type { Moment } from "@/cluster/live/causes/facts";
 import { say } from "@/cluster/tools/why/words";
@@ -29,9 +29,9 @@ const reacts = (place: PlaceId, verb: string) => [
 ];
 
 /** @throws if the run no longer goes as the lesson describes */
-export async function normalSteps(kit: Kit): Promise<TourStep[]> {
+export async function normalSteps(bundle: ClusterBundle): Promise<TourStep[]> {
   const variation = { apply: `${applyCommand} -v=6`, look: ["curl web"] };
-  const run = await ApplyRun.of(kit, variation, true);
+  const run = await ApplyRun.of(bundle, variation, true);
   if (run.stopsAt) throw new Error(`the normal run has no step "${run.stopsAt}"`);
   const moments = run.moments() as Record<StepId, Moment>;
   const early = stepIds.find(

@@ -55,7 +55,7 @@ export function AssignedConsole(props: Props) {
   const { linked, store, state, attempt, panel, isIdle, isUsedUp, skips } = assigned;
   const saveProblems = <SaveProblems saveState={saveState} locale={locale} isOver={false} />;
   const title = mission.title[locale];
-  const list = <AttemptList keeper={autosave} open={attempt.open} locale={locale} isAssigned />;
+  const list = <AttemptList repository={autosave} open={attempt.open} locale={locale} isAssigned />;
 
   if (attempt.stop) return <Stopped {...{ attempt, title, locale }}>{list}</Stopped>;
   if (!state.variant)

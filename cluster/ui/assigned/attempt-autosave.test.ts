@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import type { Recording } from "@/lib/contract/recording";
-import type { Run } from "../store/keeper";
+import type { Run } from "../store/attempt-repository";
 import type { TabMemory } from "../attempts/tab-memory";
 import { AttemptAutosave } from "./attempt-autosave";
 import type { AssignmentServer, Reply } from "./services";

@@ -1,20 +1,20 @@
 import type { Saver } from "@/lib/browser/savers";
 import { Store } from "@/lib/browser/store";
-import type { Standing } from "@/lib/contract/assigned-mission";
+import type { AssignedMissionStatus } from "@/lib/contract/assigned-mission";
 import type {
   AttemptChoice,
-  AttemptKeeper,
+  AttemptRepository,
   ListedAttempt,
   OpenedAttempt,
   Run,
   Work,
-} from "../store/keeper";
+} from "../store/attempt-repository";
 import { isAhead, sameInputs } from "../store/recordings";
 import { tabMemory, type TabMemory } from "../attempts/tab-memory";
 import type { AssignmentServer, Refusal, Reply } from "./services";
 
 export interface SaveState {
-  readonly standing?: Standing;
+  readonly standing?: AssignedMissionStatus;
   /** The attempt that is being played. */
   readonly run?: Run | undefined;
   /** Whether the browser has work that the server doesn't. */
@@ -34,7 +34,7 @@ const newKey = (): string => crypto.getRandomValues(new Uint32Array(3)).join("-"
  * Saves a student's attempts at an assigned mission. Each change is written to the browser's
  * storage at once, and stays there until the server has confirmed it.
  */
-export class AttemptAutosave extends Store<SaveState> implements AttemptKeeper, Saver {
+export class AttemptAutosave extends Store<SaveState> implements AttemptRepository, Saver {
   /** Names the student and the assignment. */
   readonly owner: string;
   readonly #server: AssignmentServer;
@@ -200,7 +200,7 @@ export class AttemptAutosave extends Store<SaveState> implements AttemptKeeper, 
     return fork;
   }
 
-  #takeStanding(reply: Reply<Standing>): boolean {
+  #takeStanding(reply: Reply<AssignedMissionStatus>): boolean {
     const standing = this.#valueOf(reply);
     if (!standing) return false;
     this.#clockOffset = standing.now - performance.now();

@@ -1,4 +1,4 @@
-import type { Standing } from "@/lib/contract/assigned-mission";
+import type { AssignedMissionStatus } from "@/lib/contract/assigned-mission";
 import type { Locale } from "@/lib/i18n/locales";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { StatusMark, type Status } from "@/lib/ui/primitives/status-mark";
@@ -10,7 +10,7 @@ interface Props {
   readonly locale: Locale;
 }
 
-const marks: Record<Standing["outcome"], Status> = {
+const marks: Record<AssignedMissionStatus["outcome"], Status> = {
   unfinished: "open",
   verifying: "running",
   passed: "verified",
@@ -18,7 +18,10 @@ const marks: Record<Standing["outcome"], Status> = {
   offline: "warning",
 };
 
-export function Outcome({ outcome, locale }: Pick<Standing, "outcome"> & Pick<Props, "locale">) {
+export function Outcome({
+  outcome,
+  locale,
+}: Pick<AssignedMissionStatus, "outcome"> & Pick<Props, "locale">) {
   return <StatusMark status={marks[outcome]}>{assignedWords[locale].outcomes[outcome]}</StatusMark>;
 }
 

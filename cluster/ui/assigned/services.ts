@@ -1,6 +1,6 @@
-import type { Standing, Start } from "@/lib/contract/assigned-mission";
+import type { AssignedMissionStatus, Start } from "@/lib/contract/assigned-mission";
 import type { Recording } from "@/lib/contract/recording";
-import type { Run } from "../store/keeper";
+import type { Run } from "../store/attempt-repository";
 
 export interface Refusal {
   readonly code: string;
@@ -13,8 +13,8 @@ export type Reply<T> = { readonly value: T } | Refusal | "offline";
 
 /** The server's side of one assigned mission. These never reject. */
 export interface AssignmentServer {
-  standing(): Promise<Reply<Standing>>;
+  standing(): Promise<Reply<AssignedMissionStatus>>;
   /** @param key of an attempt to fetch beside the newest */
   start(key?: string): Promise<Reply<Start<Recording>>>;
-  save(run: Run): Promise<Reply<Standing>>;
+  save(run: Run): Promise<Reply<AssignedMissionStatus>>;
 }

@@ -44,14 +44,14 @@ export function useAssignedAttempt(options: Options) {
       hasTimeline: !isExam,
     };
     return new ConsoleStore(
-      { ...services, ...policy, ownParts, keeper: autosave, isAssigned: true },
+      { ...services, ...policy, ownParts, repository: autosave, isAssigned: true },
       locale,
     );
   });
   const state = useSyncExternalStore(store.subscribe, store.state, store.state);
   const loadMission = useCallback(async () => mission, [mission]);
   const scope = autosave.owner;
-  const attempt = useAttempt({ store, state, keeper: autosave, source, scope, loadMission });
+  const attempt = useAttempt({ store, state, repository: autosave, source, scope, loadMission });
   const panel = useRuns({ store, state, locale }, services);
   const lastInput = saveState.run?.playedAt;
   const isIdle = useIdlePause(store, lastInput, state.isPaused, idleTime, isAway(panel.view));

@@ -13,19 +13,19 @@ import { Time } from "@/lib/ui/primitives/time";
 import { download } from "@/lib/ui/workspace/download";
 import { consoleWords } from "../common/words";
 import styles from "./attempts.module.css";
-import type { AttemptKeeper, ListedAttempt, Work } from "../store/keeper";
+import type { AttemptRepository, ListedAttempt, Work } from "../store/attempt-repository";
 import { commandsOf } from "../store/recordings";
 import type { AttemptControl } from "./use-attempt";
 import { attemptWords } from "./words";
 
 interface Props extends Pick<AttemptControl, "open"> {
-  readonly keeper: Pick<AttemptKeeper, "list">;
+  readonly repository: Pick<AttemptRepository, "list">;
   readonly locale: Locale;
   readonly isAssigned?: boolean;
 }
 
 /** A button that lists the student's attempts at a mission, and opens one of them. */
-export function AttemptList({ keeper, open, locale, isAssigned }: Props) {
+export function AttemptList({ repository, open, locale, isAssigned }: Props) {
   const words = attemptWords[locale].list;
   const [isOpen, setOpen] = useState(false);
   const [attempts, setAttempts] = useState<readonly ListedAttempt[] | "failed">();
@@ -34,7 +34,7 @@ export function AttemptList({ keeper, open, locale, isAssigned }: Props) {
     setOpen(opens);
     if (!opens) return;
     setAttempts(undefined);
-    keeper.list().then(setAttempts, () => setAttempts("failed"));
+    repository.list().then(setAttempts, () => setAttempts("failed"));
   }
 
   return (

@@ -1,6 +1,6 @@
 import { labOfRevision } from "@/lib/contract/mission";
 import type { SourceFiles } from "@/lib/contract/report";
-import { unpackMix } from "../store/mix-files";
+import { unpackPartialSolution } from "../store/partial-solution-files";
 import type { Compiled } from "../store/services";
 import type { SourceServices } from "../source/services";
 
@@ -16,7 +16,7 @@ export async function compileParts(
   }
   const own = await Promise.all(
     [...files].map(async ([name, texts]) => {
-      const result = await source.compile(labOfRevision(name), unpackMix(texts));
+      const result = await source.compile(labOfRevision(name), unpackPartialSolution(texts));
       if (!("modules" in result)) throw new Error(`${name}: ${result.message}`);
       const modules = result.modules.filter(({ id }) => `${id}.ts` in texts);
       return [name, modules] as const;

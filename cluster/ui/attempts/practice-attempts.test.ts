@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { Recording } from "@/lib/contract/recording";
 import type { AttemptStorage, SavedAttempt } from "@/lib/contract/saved-attempt";
-import type { Work } from "../store/keeper";
+import type { Work } from "../store/attempt-repository";
 import { PracticeAttempts } from "./practice-attempts";
 import { commandsOf, isAhead } from "../store/recordings";
 
@@ -40,9 +40,9 @@ function openBrowser() {
     const memory = { read: () => key, write: (next: string) => void (key = next) };
     /** Loads the page in this tab. */
     return async (query: { seed?: number } = { seed: 7 }) => {
-      const keeper = new PracticeAttempts("outage", storage, memory, () => query.seed);
-      const { run, seed } = await keeper.open("own");
-      return { keeper, seed, commands: run && commandsOf(run.recording) };
+      const repository = new PracticeAttempts("outage", storage, memory, () => query.seed);
+      const { run, seed } = await repository.open("own");
+      return { repository, seed, commands: run && commandsOf(run.recording) };
     };
   }
   const all = () => [...saved.values()].map(({ recording }) => commandsOf(recording).join(" "));
@@ -52,12 +52,12 @@ function openBrowser() {
 describe("a practice attempt", () => {
   it("is saved from its first input or hint, and continues in any tab", async () => {
     const { openTab, all } = openBrowser();
-    const { keeper } = await openTab()();
-    await keeper.record(work([]));
+    const { repository } = await openTab()();
+    await repository.record(work([]));
     expect(all()).toEqual([]);
-    await keeper.record({ ...work([]), notes: { hints: 1, drafts: {} } });
+    await repository.record({ ...work([]), notes: { hints: 1, drafts: {} } });
     expect(all()).toEqual([""]);
-    await keeper.record(work(["a"]));
+    await repository.record(work(["a"]));
     expect(await openTab()({})).toMatchObject({ seed: 7, commands: ["a"] });
     expect(await openTab()({ seed: 8 })).toMatchObject({ seed: 8, commands: undefined });
   });
@@ -66,12 +66,12 @@ describe("a practice attempt", () => {
     const { openTab } = openBrowser();
     const load = openTab();
     const first = await load();
-    void first.keeper.record(work(["a"]));
-    first.keeper.startOver();
-    const [earlier] = await first.keeper.list();
-    const { keeper, commands } = await load();
+    void first.repository.record(work(["a"]));
+    first.repository.startOver();
+    const [earlier] = await first.repository.list();
+    const { repository, commands } = await load();
     expect(commands).toBeUndefined();
-    await keeper.open({ key: earlier!.key });
+    await repository.open({ key: earlier!.key });
     expect((await load()).commands).toEqual(["a"]);
   });
 
@@ -79,12 +79,12 @@ describe("a practice attempt", () => {
     const { openTab, all } = openBrowser();
     const [one, two] = [openTab(), openTab()];
     const first = await one();
-    await first.keeper.record(work(["a"]));
+    await first.repository.record(work(["a"]));
     const second = await two();
-    await first.keeper.record(work(["a", "fix"]));
-    await second.keeper.record(work(["a"], { end: 99 }));
+    await first.repository.record(work(["a", "fix"]));
+    await second.repository.record(work(["a"], { end: 99 }));
     expect(all()).toEqual(["a fix"]);
-    await second.keeper.record(work(["a", "look"]));
+    await second.repository.record(work(["a", "look"]));
     expect(all()).toEqual(["a fix", "a look"]);
     expect((await one()).commands).toEqual(["a", "fix"]);
     expect((await two()).commands).toEqual(["a", "look"]);
@@ -92,11 +92,11 @@ describe("a practice attempt", () => {
 
   it("stays as it was when another version continues it", async () => {
     const { openTab, all, saved } = openBrowser();
-    await (await openTab()()).keeper.record(work(["a"]));
+    await (await openTab()()).repository.record(work(["a"]));
     const [original] = saved.values();
-    const { keeper } = await openTab()();
-    await keeper.record(work(["a"], { kitVersion: "2" }));
-    await keeper.record(work(["a", "b"], { kitVersion: "2" }));
+    const { repository } = await openTab()();
+    await repository.record(work(["a"], { kitVersion: "2" }));
+    await repository.record(work(["a", "b"], { kitVersion: "2" }));
     expect(all()).toEqual(["a", "a b"]);
     expect(saved.get(original!.key)).toBe(original);
   });
@@ -104,20 +104,20 @@ describe("a practice attempt", () => {
   it("is shown after its completion only by a link with its seed", async () => {
     const { openTab } = openBrowser();
     const load = openTab();
-    await (await load()).keeper.record({ ...work(["fix"]), isFinished: true });
+    await (await load()).repository.record({ ...work(["fix"]), isFinished: true });
     expect((await load()).commands).toEqual(["fix"]);
     expect((await load({})).commands).toBeUndefined();
   });
 
   it("reports a full storage until a write succeeds", async () => {
     const { openTab, all, disk } = openBrowser();
-    const { keeper } = await openTab()();
+    const { repository } = await openTab()();
     disk.isFull = true;
-    await keeper.record(work(["a"]));
-    expect(keeper.isUnsaved()).toBe(true);
+    await repository.record(work(["a"]));
+    expect(repository.isUnsaved()).toBe(true);
     disk.isFull = false;
-    await keeper.record(work(["a"]));
-    expect([keeper.isUnsaved(), all()]).toEqual([false, ["a"]]);
+    await repository.record(work(["a"]));
+    expect([repository.isUnsaved(), all()]).toEqual([false, ["a"]]);
   });
 });
 

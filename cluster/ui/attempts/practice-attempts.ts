@@ -5,11 +5,11 @@ import type { AttemptStorage, SavedAttempt } from "@/lib/contract/saved-attempt"
 import { noNotes } from "../store/state";
 import type {
   AttemptChoice,
-  AttemptKeeper,
+  AttemptRepository,
   ListedAttempt,
   OpenedAttempt,
   Work,
-} from "../store/keeper";
+} from "../store/attempt-repository";
 import { hasInput, sameInputs } from "../store/recordings";
 import type { TabMemory } from "./tab-memory";
 
@@ -48,7 +48,7 @@ function wouldLose(now: SavedAttempt, known: SavedAttempt | undefined, next: Wor
  * Saves practice attempts in the browser. It never overwrites an attempt that another tab has
  * changed, or that another version recorded: this tab's work continues in a copy.
  */
-export class PracticeAttempts extends Store<boolean> implements AttemptKeeper, Saver {
+export class PracticeAttempts extends Store<boolean> implements AttemptRepository, Saver {
   readonly #mission: string;
   readonly #storage: AttemptStorage;
   readonly #tab: TabMemory;

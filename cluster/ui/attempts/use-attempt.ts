@@ -1,15 +1,15 @@
 import { useEffect, useRef, useState } from "react";
 import { storageName } from "@/lib/browser/site-url";
-import { judgedBy, type Mission } from "@/lib/contract/mission";
+import { applyGradingRules, type Mission } from "@/lib/contract/mission";
 import type { Recording } from "@/lib/contract/recording";
 import type { PanelProps } from "../store/store";
 import type { SourceServices } from "../source/services";
 import { compileParts } from "./compile-parts";
-import type { AttemptChoice, AttemptKeeper } from "../store/keeper";
+import type { AttemptChoice, AttemptRepository } from "../store/attempt-repository";
 import { isAhead } from "../store/recordings";
 
 interface Options extends Omit<PanelProps, "locale"> {
-  readonly keeper: AttemptKeeper;
+  readonly repository: AttemptRepository;
   readonly source: SourceServices;
   /** Names the mission or the assignment among the browser's tabs. */
   readonly scope: string;
@@ -31,7 +31,7 @@ const retryPeriod = 3_000;
 
 /** Boots a mission where the student left it. If another tab continues the attempt, this one stops. */
 export function useAttempt(options: Options): AttemptControl {
-  const { store, keeper, source, loadMission } = options;
+  const { store, repository, source, loadMission } = options;
   const [stop, setStop] = useState<Stop>();
   const [openings, setOpenings] = useState(0);
   const choice = useRef<AttemptChoice>("own");
@@ -48,7 +48,7 @@ export function useAttempt(options: Options): AttemptControl {
       reason = "no-attempt";
       // An author who has edited the mission wants to see its beginning.
       const { version = mission.version } = store.state().bootConfig.mission ?? {};
-      const opened = await keeper.open(version === mission.version ? choice.current : "fresh");
+      const opened = await repository.open(version === mission.version ? choice.current : "fresh");
       if (!isCurrent) return;
       if (!opened) {
         const timer = setTimeout(tryToBegin, retryPeriod);
@@ -56,7 +56,7 @@ export function useAttempt(options: Options): AttemptControl {
         return;
       }
       const { seed, judging, run } = opened;
-      const judged = judging === undefined ? mission : judgedBy(mission, judging);
+      const judged = judging === undefined ? mission : applyGradingRules(mission, judging);
       const resumed = run && { ...run, ...(await compileParts(run.sources, source)) };
       if (!isCurrent) return;
       choice.current = "own";
@@ -69,7 +69,7 @@ export function useAttempt(options: Options): AttemptControl {
       isCurrent = false;
       end();
     };
-  }, [store, keeper, source, loadMission, openings, isStopped]);
+  }, [store, repository, source, loadMission, openings, isStopped]);
 
   useOtherTabs(options, setStop);
 

@@ -6,7 +6,7 @@ import { Formula } from "@/lib/ui/mdx/formula";
 import { Code } from "@/lib/ui/primitives/code";
 import { Link } from "@/lib/ui/primitives/link";
 import { siteUrl } from "@/lib/browser/site-url";
-import type { Blueprint } from "@/lib/ui/island/blueprint";
+import type { ElementDescription } from "@/lib/ui/island/blueprint";
 import { Island } from "@/lib/ui/island/island";
 
 /** A mission's story, hint or debrief. Its parameters must be filled in already. */
@@ -54,7 +54,7 @@ export function missionMarkup(markup: Markup, locale: Locale): ReactNode[] {
   });
 }
 
-function toBlueprint(node: Markup[number], locale: Locale): Blueprint {
+function toBlueprint(node: Markup[number], locale: Locale): ElementDescription {
   if (typeof node === "string" || !node.island)
     return { rendered: missionMarkup([node], locale)[0] };
   return { ...node.island, children: node.children.map((child) => toBlueprint(child, locale)) };

@@ -8,7 +8,7 @@ import { timelineWords } from "../timeline/words";
 import { clockText } from "@/cluster/session/timeline/clock-text";
 import styles from "../common/console.module.css";
 import { FileText } from "./file-text";
-import { restored } from "../store/terminal-files";
+import { restoreManifest } from "../store/terminal-files";
 import { consoleWords } from "../common/words";
 
 export function FilesPanel({ runs, view, store, state, locale }: RunsProps) {
@@ -60,7 +60,7 @@ export function FilesPanel({ runs, view, store, state, locale }: RunsProps) {
           <Button
             size="small"
             kind="quiet"
-            onClick={() => runs.saveFiles(restored(name, files, shipped))}
+            onClick={() => runs.saveFiles(restoreManifest(name, files, shipped))}
           >
             {words.restore}
           </Button>

@@ -2,7 +2,7 @@ import { useEffect, useRef } from "react";
 import { Button } from "@/lib/ui/primitives/button";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { commandOf, useIsMac } from "@/lib/ui/workspace/use-keyboard";
-import type { Draft } from "@/cluster/tools/kubectl/command";
+import type { EditorText } from "@/cluster/tools/kubectl/command";
 import styles from "../common/console.module.css";
 import { FileText } from "./file-text";
 import { useKeptText } from "./use-kept-text";
@@ -14,7 +14,7 @@ export function ObjectEditor({
   store,
   locale,
   draft,
-}: Omit<PanelProps, "state"> & { readonly draft: Draft }) {
+}: Omit<PanelProps, "state"> & { readonly draft: EditorText }) {
   const words = consoleWords[locale].editor;
   const [text, setText] = useKeptText(store, "edit", draft.text);
   const section = useRef<HTMLElement>(null);

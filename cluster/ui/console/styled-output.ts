@@ -8,5 +8,5 @@ const prefixes = {
 };
 
 /** A text with the terminal's color codes. A command's later lines get bash's continuation prompt. */
-export const styled = (kind: keyof typeof prefixes, text: string): string =>
+export const styleOutput = (kind: keyof typeof prefixes, text: string): string =>
   `${prefixes[kind]}${kind === "command" ? text.replace(/\n(?!$)/g, "\n> ") : text}\x1b[0m`;

@@ -18,7 +18,7 @@ import { ObjectEditor } from "./object-editor";
 import { PausedNote } from "./paused-note";
 import type { Screen } from "./screen";
 import type { PanelProps } from "../store/store";
-import { styled } from "./styled-output";
+import { styleOutput } from "./styled-output";
 import styles from "./terminal.module.css";
 import { useCommandLine } from "./use-command-line";
 import { consoleWords } from "../common/words";
@@ -92,8 +92,8 @@ export function Terminal(props: Props) {
       size.observe(scroller);
       const showTables = () =>
         element.style.setProperty("--table-columns", `${narrow.tableColumns}`);
-      const print = (kind: Parameters<typeof styled>[0], output: string): void => {
-        const text = styled(kind, output);
+      const print = (kind: Parameters<typeof styleOutput>[0], output: string): void => {
+        const text = styleOutput(kind, output);
         if (kind === "command") command = output;
         const isProse = kind !== "command" && onlyWhy.test(command);
         // Buttons run commands too.

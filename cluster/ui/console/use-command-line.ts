@@ -9,7 +9,7 @@ import { useIsMac } from "@/lib/ui/workspace/use-keyboard";
 import { completeLine, editLine, type Line } from "./line-editing";
 import type { ConsoleStore } from "../store/store";
 import type { Screen } from "./screen";
-import { styled } from "./styled-output";
+import { styleOutput } from "./styled-output";
 import { useKeptText } from "./use-kept-text";
 
 /** Keys that keep their meaning while the output has the focus. */
@@ -78,7 +78,7 @@ export function useCommandLine(store: ConsoleStore, screen: RefObject<Screen | u
     const { text, cursor } = completeLine(line, candidates);
     if (text !== line.text) write(text, cursor);
     else if (candidates.length > 0)
-      screen.current?.terminal.writeln(styled("remark", candidates.slice(0, 60).join("  ")));
+      screen.current?.terminal.writeln(styleOutput("remark", candidates.slice(0, 60).join("  ")));
   }
 
   function selection(): string {

@@ -5,7 +5,7 @@ import type { StepLink } from "@/lib/contract/track";
 import { Button } from "@/lib/ui/primitives/button";
 import { ClusterConsole, type ClusterPageProps } from "../console/console";
 import type { Showcase } from "../showcase/showcase";
-import { listOwnFiles } from "../store/mix-files";
+import { listOwnFiles } from "../store/partial-solution-files";
 import { defaultCluster } from "../store/state";
 import { ConsoleStore } from "../store/store";
 import { useRuns } from "../timeline/use-runs";

@@ -4,7 +4,7 @@ import { Icon } from "@/lib/ui/primitives/icon";
 import { consoleWords } from "../common/words";
 import { sourceIcons } from "../console/drawing";
 import { describeOwnFiles } from "../showcase/own-files";
-import { listOwnFiles } from "../store/mix-files";
+import { listOwnFiles } from "../store/partial-solution-files";
 import type { Source } from "../store/part-choice";
 import type { ConsoleState } from "../store/state";
 import type { PanelProps } from "../store/store";

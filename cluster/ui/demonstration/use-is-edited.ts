@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react";
 import type { SourceFiles } from "@/lib/contract/report";
-import { listOwnFiles } from "../store/mix-files";
+import { listOwnFiles } from "../store/partial-solution-files";
 
 /** Whether the lab's draft differs from the files that run. The lab may be open in another tab. */
 export function useIsEdited(

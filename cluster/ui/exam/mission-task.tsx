@@ -63,7 +63,7 @@ export function MissionTask(props: Props) {
     return () => store.setPace({ isPaused });
   }, [store, isShown]);
   const whatCounts = state.variant?.asksDiagnosis ? words.attempts : words.bestAttempt;
-  const list = <AttemptList keeper={autosave} open={attempt.open} locale={locale} isAssigned />;
+  const list = <AttemptList repository={autosave} open={attempt.open} locale={locale} isAssigned />;
 
   function view() {
     if (attempt.stop) return <Stopped {...{ attempt, title, locale }}>{list}</Stopped>;

@@ -1,8 +1,8 @@
-import type { Standing, Start } from "@/lib/contract/assigned-mission";
+import type { AssignedMissionStatus, Start } from "@/lib/contract/assigned-mission";
 import type { Recording } from "@/lib/contract/recording";
 import { AttemptAutosave } from "../assigned/attempt-autosave";
 import type { AssignmentServer, Reply } from "../assigned/services";
-import type { Run } from "../store/keeper";
+import type { Run } from "../store/attempt-repository";
 import { hasInput } from "../store/recordings";
 import { valueIn } from "./services";
 
@@ -98,7 +98,7 @@ export class MissionWork {
     return reply;
   }
 
-  async #save(run: Run): Promise<Reply<Standing>> {
+  async #save(run: Run): Promise<Reply<AssignedMissionStatus>> {
     const reply = await this.#server.save(run);
     if (!valueIn(reply)) return reply;
     this.#saved = later(this.#saved, run);

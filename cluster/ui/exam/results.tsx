@@ -5,7 +5,7 @@ import { scoreOfTasks } from "@/lib/contract/exam-tasks";
 import { missionPath, type MarkupText } from "@/lib/contract/mission";
 import { answerFor, variantOf } from "@/lib/contract/mission-variant";
 import type { Locale } from "@/lib/i18n/locales";
-import { AnsweredQuestion } from "@/lib/ui/generated/answered-question";
+import { AnsweredQuestion } from "@/lib/ui/question-generators/answered-question";
 import { PartFailure } from "@/lib/ui/loading/part-failure";
 import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";

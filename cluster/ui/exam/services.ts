@@ -1,4 +1,4 @@
-import type { ExamResults, ExamStanding, Paper, SavedAnswer } from "@/lib/contract/exam";
+import type { ExamResults, ExamStanding, ExamPaper, SavedAnswer } from "@/lib/contract/exam";
 import type { AssignmentServer, Refusal, Reply } from "../assigned/services";
 
 export interface ExamWork {
@@ -12,7 +12,7 @@ export interface ExamWork {
 export interface ExamServer {
   standing(): Promise<Reply<ExamStanding>>;
   /** Starts the sitting. Once it has started, this returns the same paper, and needs no code. */
-  start(roomCode?: string): Promise<Reply<Paper>>;
+  start(roomCode?: string): Promise<Reply<ExamPaper>>;
   save(work: ExamWork): Promise<Reply<ExamStanding>>;
   /** Deletes a trial or practice sitting, so that another can start. */
   discard(): Promise<Reply<ExamStanding>>;

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { informerPart, workqueuePart } from "@/cluster/finale/components/outline";
-import { packMix } from "../store/mix-files";
+import { packPartialSolution } from "../store/partial-solution-files";
 import { findGap } from "./authorship";
 
 const files = { "queue.ts": "", "rate_limiters.ts": "" };
@@ -14,7 +14,7 @@ it.each([
 ] as const)("explains the files %j of a %s (edited: %s) with %s", (own, origin, isEdited, gap) => {
   const running = {
     own: { workqueue: [] },
-    files: { workqueue: packMix({ own, files }) },
+    files: { workqueue: packPartialSolution({ own, files }) },
     origins: { workqueue: origin },
     unavailable: [],
   };

@@ -1,7 +1,7 @@
 /** Whose code each part of the finale is. */
 import { labsOf, type Part } from "@/cluster/finale/outline";
 import type { Decision } from "@/cluster/finale/protocol";
-import { listOwnFiles } from "../store/mix-files";
+import { listOwnFiles } from "../store/partial-solution-files";
 import type { Compiled, OwnParts } from "../store/services";
 
 export type Author = "mine" | "partly" | "reference";

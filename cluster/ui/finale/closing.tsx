@@ -11,7 +11,7 @@ import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { Transcript } from "@/lib/ui/tour/record";
 import { download } from "@/lib/ui/workspace/download";
-import { listOwnFiles } from "../store/mix-files";
+import { listOwnFiles } from "../store/partial-solution-files";
 import { authorOfPart, ownSources } from "./authorship";
 import styles from "./closing.module.css";
 import { useFinale } from "./context";

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import type { ConsoleOutput } from "@/cluster/finale/protocol";
-import { scrollable } from "@/lib/ui/mdx/scrollable";
+import { getScrollBoxProps } from "@/lib/ui/mdx/scrollable";
 import styles from "./console-output.module.css";
 import { useFinale } from "./context";
 
@@ -12,7 +12,7 @@ export function ConsolePanel({ output }: { readonly output: ConsoleOutput }): Re
     // A screen reader announces each stop, but should not read out a whole log.
     <details className={styles.console} aria-live="off" open>
       <summary>{words.title}</summary>
-      <div {...scrollable(words.title)}>
+      <div {...getScrollBoxProps(words.title)}>
         {omitted > 0 && <p>{words.omitted(omitted)}</p>}
         <ol translate="no">
           {lines.map(({ text, at, process, count }, index) => {

@@ -1,6 +1,6 @@
 import { useId, type ReactNode, type Ref } from "react";
 import type { ChapterOutline } from "@/cluster/finale/outline";
-import type { Choice, Outcome, Question } from "@/cluster/finale/protocol";
+import type { Choice, FinaleResult, Question } from "@/cluster/finale/protocol";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import predict from "@/lib/ui/predict/prediction.module.css";
 import { Button } from "@/lib/ui/primitives/button";
@@ -88,7 +88,7 @@ function Choices({ kind, legend, choices, chosen, onChoose }: ChoicesProps): Rea
 interface VerdictProps {
   readonly chapter: ChapterOutline;
   readonly prediction: Prediction;
-  readonly outcome: Outcome | undefined;
+  readonly outcome: FinaleResult | undefined;
   /** This is undefined if the cluster can't go on. */
   readonly onRepeat: (() => void) | undefined;
 }

@@ -35,14 +35,19 @@ export function FreeCluster({
   ...page
 }: Props): ReactNode {
   const { locale, services } = page;
-  const [keeper] = useState(() => new SavedClusters(storage, tabMemory(freeClusterName)));
+  const [repository] = useState(() => new SavedClusters(storage, tabMemory(freeClusterName)));
   const [store] = useState(
-    () => new ConsoleStore({ ...services, keeper, hasTimeline: true, isFreeCluster: true }, locale),
+    () =>
+      new ConsoleStore({ ...services, repository, hasTimeline: true, isFreeCluster: true }, locale),
   );
   const state = useSyncExternalStore(store.subscribe, store.state, store.state);
-  const isUnsaved = useSyncExternalStore(keeper.subscribe, keeper.isUnsaved, keeper.isUnsaved);
-  useEffect(() => registerSaver(keeper), [keeper]);
-  const { obstacle, choose } = useSavedCluster(store, keeper, compiler, mayStart);
+  const isUnsaved = useSyncExternalStore(
+    repository.subscribe,
+    repository.isUnsaved,
+    repository.isUnsaved,
+  );
+  useEffect(() => registerSaver(repository), [repository]);
+  const { obstacle, choose } = useSavedCluster(store, repository, compiler, mayStart);
   const panel = useRuns(
     { store, state, locale },
     { ...services, compile: (sources) => compileParts(sources, compiler) },

@@ -8,11 +8,11 @@ import { Dismissible } from "../attempts/notices";
 import { consoleWords } from "../common/words";
 import { defaultCluster } from "../store/state";
 import type { PanelProps } from "../store/store";
-import type { Obstacle, SavedClusterControl } from "./use-saved-cluster";
+import type { ResumeProblem, SavedClusterControl } from "./use-saved-cluster";
 import { freeClusterWords } from "./words";
 
 interface QuestionProps extends SavedClusterControl {
-  readonly obstacle: Obstacle;
+  readonly obstacle: ResumeProblem;
   readonly locale: Locale;
 }
 

@@ -1,7 +1,7 @@
 import type { AttemptStorage } from "@/lib/contract/saved-attempt";
 import { PracticeAttempts } from "../attempts/practice-attempts";
 import type { TabMemory } from "../attempts/tab-memory";
-import type { AttemptChoice, OpenedAttempt, Work } from "../store/keeper";
+import type { AttemptChoice, OpenedAttempt, Work } from "../store/attempt-repository";
 import { defaultCluster } from "../store/state";
 
 /** The free cluster's name among the saved attempts. No mission's id has a colon. */

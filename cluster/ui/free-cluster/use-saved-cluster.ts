@@ -7,31 +7,33 @@ import type { ConsoleStore } from "../store/store";
 import { isSlowToResume, type SavedClusters } from "./saved-clusters";
 
 /** The reason why the student has to choose between the saved cluster and a fresh one. */
-export type Obstacle =
+export type ResumeProblem =
   | { readonly kind: "slow"; readonly minutes: number; readonly nodes: number }
   | { readonly kind: "failed"; readonly message: string };
 
 type Choice = "resume" | "fresh";
 
 export interface SavedClusterControl {
-  readonly obstacle: Obstacle | undefined;
+  readonly obstacle: ResumeProblem | undefined;
   readonly choose: (choice: Choice) => void;
 }
 
 /** Starts the free cluster where the student left it. */
 export function useSavedCluster(
   store: ConsoleStore,
-  keeper: SavedClusters,
+  repository: SavedClusters,
   compiler: Pick<SourceServices, "compile">,
   mayStart: boolean,
 ): SavedClusterControl {
-  const [{ obstacle, choice }, setState] = useState<{ obstacle?: Obstacle; choice?: Choice }>({});
+  const [{ obstacle, choice }, setState] = useState<{ obstacle?: ResumeProblem; choice?: Choice }>(
+    {},
+  );
   useEffect(() => {
     if (!mayStart || obstacle) return;
     let isCurrent = true;
     let stop = (): void => {};
-    async function begin(): Promise<Obstacle | undefined> {
-      const run = choice === "fresh" ? undefined : (await keeper.open("own")).run;
+    async function begin(): Promise<ResumeProblem | undefined> {
+      const run = choice === "fresh" ? undefined : (await repository.open("own")).run;
       const nodes = run?.notes?.nodes ?? defaultCluster.nodes;
       if (run && !choice && isSlowToResume(run))
         return { kind: "slow", minutes: Math.ceil(run.recording.end / 60_000), nodes };
@@ -40,12 +42,12 @@ export function useSavedCluster(
       return undefined;
     }
     void begin()
-      .catch((error: unknown): Obstacle => ({ kind: "failed", message: messageOf(error) }))
+      .catch((error: unknown): ResumeProblem => ({ kind: "failed", message: messageOf(error) }))
       .then((found) => found && isCurrent && setState({ obstacle: found }));
     return () => {
       isCurrent = false;
       stop();
     };
-  }, [store, keeper, compiler, mayStart, obstacle, choice]);
+  }, [store, repository, compiler, mayStart, obstacle, choice]);
   return { obstacle, choose: (next) => setState({ choice: next }) };
 }

@@ -93,19 +93,23 @@ export function MissionConsole(props: Props) {
   const words = consoleWords[locale];
   const name = unnamed?.attempts ?? mission.id;
   const scope = `practice/${name}`;
-  const [keeper] = useState(
+  const [repository] = useState(
     () =>
       new PracticeAttempts(name, storage, tabMemory(scope), () => unnamed?.seed ?? linkedSeed()),
   );
   const [store] = useState(() => {
     const loadAnswer = () => fetchMissionPart(mission, "answer");
-    return new ConsoleStore({ ...services, keeper, loadAnswer, hasTimeline: true }, locale);
+    return new ConsoleStore({ ...services, repository, loadAnswer, hasTimeline: true }, locale);
   });
   const state = useSyncExternalStore(store.subscribe, store.state, store.state);
-  const isUnsaved = useSyncExternalStore(keeper.subscribe, keeper.isUnsaved, keeper.isUnsaved);
-  useEffect(() => registerSaver(keeper), [keeper]);
+  const isUnsaved = useSyncExternalStore(
+    repository.subscribe,
+    repository.isUnsaved,
+    repository.isUnsaved,
+  );
+  useEffect(() => registerSaver(repository), [repository]);
   const loadMission = useCallback(() => fetchMissionPart(mission, "mission"), [mission]);
-  const attempt = useAttempt({ store, state, keeper, source, scope, loadMission });
+  const attempt = useAttempt({ store, state, repository, source, scope, loadMission });
   const { variant, bootConfig, status, visit } = state;
 
   const seed = unnamed ? undefined : variant?.seed;
@@ -126,7 +130,9 @@ export function MissionConsole(props: Props) {
     state,
   );
   const title = unnamed && !isSolved ? unnamed.title : mission.title[locale];
-  const list = !unnamed && <AttemptList keeper={keeper} open={attempt.open} locale={locale} />;
+  const list = !unnamed && (
+    <AttemptList repository={repository} open={attempt.open} locale={locale} />
+  );
   if (attempt.stop) return <Stopped {...{ attempt, title, locale }}>{list}</Stopped>;
   const isBugHunt = bootConfig.mission !== undefined && hasBug(bootConfig.mission);
   return (

@@ -2,13 +2,13 @@ import { useEffect, useState, useSyncExternalStore, type ReactNode } from "react
 import { hasBug } from "@/lib/contract/mission";
 import type { Locale } from "@/lib/i18n/locales";
 import type { BootConfig } from "@/cluster/session/worker/protocol";
-import { momentAt, type Moment, type Past } from "@/cluster/session/timeline/past";
+import { momentAt, type Moment, type TimelineHistory } from "@/cluster/session/timeline/history";
 import { ClusterPanel } from "../console/cluster-panel";
 import { FilesPanel } from "../console/files-panel";
 import { ConsoleLayout } from "../console/layout";
 import { MissionPanel } from "../mission-page/mission-panel";
 import { MissionStatus } from "../mission-page/mission-status";
-import type { ClusterServices, Resumed } from "../store/services";
+import type { ClusterServices, ResumedAttempt } from "../store/services";
 import { ConsoleStore } from "../store/store";
 import { Toolbar } from "../console/toolbar";
 import type { LinkedMission } from "../common/mission-data";
@@ -19,7 +19,7 @@ import { copyServices, hasCaughtUp, startCopy } from "../timeline/run-copy";
 import { Timeline } from "../timeline/timeline";
 import { useRuns } from "../timeline/use-runs";
 
-export interface ForeignRun extends Omit<Resumed, "isFinished" | "moment"> {
+export interface ForeignRun extends Omit<ResumedAttempt, "isFinished" | "moment"> {
   readonly bootConfig: BootConfig;
   /** Without one, it opens at its end. */
   readonly moment?: Pick<Moment, "at" | "inputs"> | undefined;
@@ -37,7 +37,7 @@ interface Props {
   /** The ids of the course's labs. */
   readonly labs?: readonly string[];
   /** @param replayed the run at the end of its replay, once that is reached */
-  readonly notice?: (replayed: Past | undefined) => ReactNode;
+  readonly notice?: (replayed: TimelineHistory | undefined) => ReactNode;
 }
 
 /** Somebody else's run, to rewind and branch. Nothing in it is saved, submitted or counted. */
@@ -47,7 +47,7 @@ export function ReplayedRun(props: Props): ReactNode {
   const state = useSyncExternalStore(store.subscribe, store.state, store.state);
   const panel = useRuns({ store, state, locale }, { openSandbox });
   const { runs } = panel;
-  const [replayed, setReplayed] = useState<Past>();
+  const [replayed, setReplayed] = useState<TimelineHistory>();
 
   useEffect(() => {
     const { bootConfig, moment, ...resumed } = run;

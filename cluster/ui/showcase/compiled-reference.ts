@@ -1,7 +1,7 @@
-import type { Kit } from "@/cluster/live/linker/kit";
+import type { ClusterBundle } from "@/cluster/live/linker/cluster-bundle";
 import { moduleId } from "@/cluster/live/linker/module-id";
 
-export type { Kit };
+export type { ClusterBundle };
 
 /**
  * A file of a lab's reference, as the cluster runs it. The tests of a mix use this code, so no
@@ -9,7 +9,7 @@ export type { Kit };
  * @param file its name without the extension
  */
 export function compiledReference(
-  { table }: Kit,
+  { table }: ClusterBundle,
   lab: string,
   file: string,
 ): { readonly code: string; readonly specifiers: readonly string[] } {

@@ -1,7 +1,7 @@
 import type { SourceFiles } from "@/lib/contract/report";
 import type { Locale } from "@/lib/i18n/locales";
 import { consoleWords } from "../common/words";
-import { listOwnFiles } from "../store/mix-files";
+import { listOwnFiles } from "../store/partial-solution-files";
 
 /** Says which files are the student's, in a part that runs their code. Backticks mark code. */
 export function describeOwnFiles(files: SourceFiles, locale: Locale): string {

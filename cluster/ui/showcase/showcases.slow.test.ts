@@ -1,19 +1,19 @@
 import { describe, expect, it } from "vitest";
 import { drain } from "@/lib/sim/testing/drain";
 import { readLab } from "@/lib/lab-folder/sources";
-import { compileBugs, compileChangedFiles } from "@/scripts/build-tools/cluster/kit";
+import { compileBugs, compileChangedFiles } from "@/scripts/build-tools/cluster/cluster-bundle";
 import { root } from "@/scripts/shared/built-labs";
-import { builtKit } from "@/scripts/shared/cluster/built";
+import { readClusterBundle } from "@/scripts/shared/cluster/built";
 import type { Replacements } from "@/cluster/live/linker/link";
 import { ActivityRecorder } from "@/cluster/session/demonstration/activity-recorder";
 import { Session } from "@/cluster/session/session";
 import { centralLabs } from "@/tests/first-track/track";
-import { finishedFiles } from "@/lib/contract/mix";
+import { finishedFiles } from "@/lib/contract/partial-solution";
 import { mistakes } from "../../live/mistakes";
 import { NarrowOutput } from "../common/narrow-output";
 import { centralShowcases, showcases } from "./showcases";
 
-const kit = builtKit();
+const kit = readClusterBundle();
 
 /** By lab, the output that a demonstration's `outcome` promises. The lab's famous mistake breaks its file. */
 const promised: Readonly<Record<string, RegExp>> = {

@@ -1,11 +1,11 @@
 import { Editor } from "@monaco-editor/react";
 import type { editor as monacoEditor } from "monaco-editor";
 import { type ReactNode, useLayoutEffect, useMemo, useState } from "react";
-import { causeOf, type Habit } from "@/lib/contract/habit";
+import { causeOf, type LanguageHint } from "@/lib/contract/language-hint";
 import { sameFiles, type SourceFiles } from "@/lib/contract/report";
 import type { WorkItems } from "@/lib/contract/work-items";
-import * as habitWords from "@/lib/i18n/messages/habits";
-import { HabitList } from "@/lib/ui/habits/habit-list";
+import * as languageHintWords from "@/lib/i18n/messages/language-hints";
+import { LanguageHintList } from "@/lib/ui/language-hints/language-hint-list";
 import { Button } from "@/lib/ui/primitives/button";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { useFiles } from "@/lib/ui/workspace/context";
@@ -49,7 +49,7 @@ export function PartEditor({ part, source, store, state, locale }: Props) {
   const [path, setPath] = useState(Object.keys(original)[0] ?? "");
   const [isCompiling, setCompiling] = useState(false);
   const [problem, setProblem] = useState<CompileProblem>();
-  const [habits, setHabits] = useState<readonly Habit[]>([]);
+  const [habits, setHints] = useState<readonly LanguageHint[]>([]);
   const advice = { habits, locale, primer: source.editor.primer };
   const deployed = store.deployedFiles(lab);
   const isCurrent = sameFiles(edited, deployed ?? original);
@@ -64,7 +64,7 @@ export function PartEditor({ part, source, store, state, locale }: Props) {
     ]).catch((): [CompileProblem] => [{ message: words.failed }]);
     setCompiling(false);
     setProblem("modules" in result ? undefined : result);
-    setHabits(result.habits ?? []);
+    setHints(result.habits ?? []);
     if ("modules" in result) store.deploy(lab, edited, result.modules, failedTest);
     else if (result.at && result.at.file in all) setPath(result.at.file);
   }
@@ -120,12 +120,12 @@ export function PartEditor({ part, source, store, state, locale }: Props) {
               {problem.message}
             </p>
           )}
-          <HabitList {...advice} />
+          <LanguageHintList {...advice} />
         </Notice>
       )}
       {!problem && habits.length > 0 && (
         <Notice tone="warn" role="alert">
-          <HabitList {...advice} lead={habitWords[locale].deployed} />
+          <LanguageHintList {...advice} lead={languageHintWords[locale].deployed} />
         </Notice>
       )}
       {items && scope ? (

@@ -1,4 +1,4 @@
-import type { Habit } from "@/lib/contract/habit";
+import type { LanguageHint } from "@/lib/contract/language-hint";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { Text } from "@/lib/contract/text";
 import type { EditorSetup } from "@/lib/ui/workspace/types";
@@ -13,7 +13,7 @@ export interface PartSource {
 export interface CompileProblem {
   readonly message: string;
   readonly at?: { readonly file: string; readonly line: number } | undefined;
-  readonly habits?: readonly Habit[] | undefined;
+  readonly habits?: readonly LanguageHint[] | undefined;
 }
 
 /** The page's services for editing the cluster's parts. Their promises reject if the network or the sandbox fails. */
@@ -29,7 +29,7 @@ export interface SourceServices {
   compile(
     lab: string,
     files: SourceFiles,
-  ): Promise<{ modules: Replacements[string]; habits?: readonly Habit[] } | CompileProblem>;
+  ): Promise<{ modules: Replacements[string]; habits?: readonly LanguageHint[] } | CompileProblem>;
   /** Runs the lab's visible tests, and resolves to the title of the first that fails. */
   test(lab: string, files: SourceFiles): Promise<Text | undefined>;
 }

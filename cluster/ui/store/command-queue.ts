@@ -1,7 +1,7 @@
 import { isWatch, readingTime } from "@/lib/contract/mission";
 import type { Status } from "@/cluster/session/worker/protocol";
 
-export type Turn =
+export type QueuedInput =
   | { readonly type: "run"; readonly line: string }
   | { readonly type: "skip"; readonly ms: number }
   | { readonly type: "interrupt" };
@@ -24,7 +24,7 @@ export class CommandQueue {
   }
 
   /** Returns the action to take after a tick. @param running the last command that the shell started */
-  next({ isBusy, isUrgent, snapshot: { now } }: Status, running: string): Turn | undefined {
+  next({ isBusy, isUrgent, snapshot: { now } }: Status, running: string): QueuedInput | undefined {
     const [line] = this.#lines;
     if (line === undefined || isUrgent || (isBusy && !isWatch(running))) return undefined;
     if (now < this.#dueAt) return { type: "skip", ms: this.#dueAt - now };

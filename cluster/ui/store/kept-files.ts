@@ -5,7 +5,7 @@ import { manifests } from "@/cluster/tools/terminal/manifests";
 export type Files = Readonly<Record<string, string>>;
 
 /** The files that last only as long as the page, and why. */
-export interface Unsaved {
+export interface UnsavedFiles {
   readonly reason: StorageProblem;
   readonly names: readonly string[];
 }
@@ -13,7 +13,7 @@ export interface Unsaved {
 export const changedFrom = (before: Files, files: Files): Files =>
   Object.fromEntries(Object.entries(files).filter(([name, text]) => before[name] !== text));
 
-export const without = (files: Files, names: readonly string[]): Files =>
+export const omitFiles = (files: Files, names: readonly string[]): Files =>
   Object.fromEntries(Object.entries(files).filter(([name]) => !names.includes(name)));
 
 /** The shipped files, with those that the student has written or changed. */
@@ -32,7 +32,7 @@ export function keepFiles(
   items.set(Object.fromEntries(changes));
 }
 
-export function unsavedFiles(items: WorkItems): Unsaved | undefined {
+export function unsavedFiles(items: WorkItems): UnsavedFiles | undefined {
   const problems = itemsUnder(itemPrefix.file, items.state().problems);
   const [reason] = Object.values(problems);
   return reason && { reason, names: Object.keys(problems) };

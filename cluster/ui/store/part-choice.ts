@@ -1,6 +1,6 @@
 /** Which code each part of the cluster runs. */
 import { labOfRevision, revisionName } from "@/lib/contract/mission";
-import type { Lineup, Recording } from "@/lib/contract/recording";
+import type { ComponentOverrides, Recording } from "@/lib/contract/recording";
 import { sameFiles, type SourceFiles } from "@/lib/contract/report";
 import { swappableParts } from "@/cluster/live/swappable-parts";
 import type { Compiled } from "./services";
@@ -11,15 +11,15 @@ export interface PartChoice {
   readonly sources: Readonly<Record<string, Source>>;
   /** In a mission with a bug: the revision that the student has deployed, by lab. */
   readonly deployed: Readonly<Record<string, string>>;
-  readonly failedTests?: Lineup["failedTests"];
+  readonly failedTests?: ComponentOverrides["failedTests"];
 }
 
 /** In a mission with a bug, only the revisions that the student deploys replace the references. */
-export function lineupOf(
+export function getComponentOverrides(
   { sources, deployed, failedTests = {} }: PartChoice,
   { own }: Compiled,
   hasBug: boolean,
-): Lineup {
+): ComponentOverrides {
   if (hasBug) {
     const revisions = Object.values(deployed);
     const failed = Object.entries(failedTests).filter(([name]) => revisions.includes(name));

@@ -6,7 +6,7 @@ import type { Submissions } from "@/lib/contract/work";
 import type { WorkItems } from "@/lib/contract/work-items";
 import type { Replacements } from "@/cluster/live/linker/link";
 import type { Answer, Request } from "@/cluster/session/worker/protocol";
-import type { AttemptKeeper } from "./keeper";
+import type { AttemptRepository } from "./attempt-repository";
 import type { DisclosureServices } from "./gate";
 
 export interface Sandbox {
@@ -38,7 +38,7 @@ export interface OwnParts extends Compiled {
 }
 
 /** An attempt to continue, with the parts that it has run. */
-export interface Resumed extends Compiled {
+export interface ResumedAttempt extends Compiled {
   readonly recording: Recording;
   readonly isFinished: boolean;
   readonly notes?: AttemptNotes | undefined;
@@ -65,10 +65,10 @@ export interface ClusterServices extends DisclosureServices {
   /** Holds the student's files in the terminal, and their unsent edits. Without it, nothing is kept. */
   readonly items?: WorkItems;
   /** Gets a mission's recording as it grows. */
-  readonly keeper?: Pick<AttemptKeeper, "record" | "startOver">;
-  /** An assigned mission starts with the shipped files, and its keeper takes the place of `verify`. */
+  readonly repository?: Pick<AttemptRepository, "record" | "startOver">;
+  /** An assigned mission starts with the shipped files, and its repository takes the place of `verify`. */
   readonly isAssigned?: boolean;
-  /** The keeper saves a cluster without a mission, whose files all tabs share. */
+  /** The repository saves a cluster without a mission, whose files all tabs share. */
   readonly isFreeCluster?: boolean;
   /** The page replaces its terminal, so a new one gets the earlier output too. */
   readonly repeatsOutput?: boolean;

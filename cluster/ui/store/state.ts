@@ -3,11 +3,11 @@ import type { Recording } from "@/lib/contract/recording";
 import type { AttemptNotes } from "@/lib/contract/saved-attempt";
 import type { BootConfig, Status } from "@/cluster/session/worker/protocol";
 import { manifests } from "@/cluster/tools/terminal/manifests";
-import { noPast, type Moment, type Past } from "@/cluster/session/timeline/past";
+import { noPast, type Moment, type TimelineHistory } from "@/cluster/session/timeline/history";
 import type { DisclosureState } from "./gate";
 import type { Answered } from "./trail";
 import type { Failure } from "./connection";
-import type { Files, Unsaved } from "./kept-files";
+import type { Files, UnsavedFiles } from "./kept-files";
 import type { PartChoice } from "./part-choice";
 import type { OwnParts, Verification } from "./services";
 
@@ -30,12 +30,12 @@ export interface ConsoleState extends PartChoice {
   readonly isBranch?: boolean;
   /** Grows each time that the cluster starts from the beginning. */
   readonly boots: number;
-  readonly past: Past;
+  readonly past: TimelineHistory;
   /** Set while the panels draw an earlier moment of the run. */
   readonly moment?: Moment | undefined;
   /** The attempt as far as the sandbox has reported it. */
   readonly recording?: Recording | undefined;
-  /** Grows each time that the keeper has received other inputs. */
+  /** Grows each time that the repository has received other inputs. */
   readonly changes: number;
   /** They outlast "Start over". */
   readonly notes: AttemptNotes;
@@ -50,7 +50,7 @@ export interface ConsoleState extends PartChoice {
   readonly files: Files;
   /** Until then, `files` are the shipped ones. */
   readonly hasReadFiles: boolean;
-  readonly unsaved?: Unsaved | undefined;
+  readonly unsaved?: UnsavedFiles | undefined;
 }
 
 export const noNotes: AttemptNotes = { hints: 0, drafts: {} };

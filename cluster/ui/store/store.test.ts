@@ -3,9 +3,9 @@ import type { Answer, Status } from "@/cluster/session/worker/protocol";
 import { manifests } from "@/cluster/tools/terminal/manifests";
 import { StoredItems } from "@/lib/progress/client/items/stored-items";
 import { inMemory } from "@/lib/progress/client/storage";
-import type { ClusterServices, Resumed } from "./services";
+import type { ClusterServices, ResumedAttempt } from "./services";
 import { ConsoleStore } from "./store";
-import { restored } from "./terminal-files";
+import { restoreManifest } from "./terminal-files";
 
 const bootConfig = { seed: 1, nodes: 3 };
 let items: StoredItems;
@@ -22,7 +22,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-function open(services: Partial<ClusterServices> = {}, resumed?: Resumed) {
+function open(services: Partial<ClusterServices> = {}, resumed?: ResumedAttempt) {
   const inSandbox: Record<string, string> = {};
   let answerTick = (_: Answer) => {};
   const store = new ConsoleStore(
@@ -93,7 +93,8 @@ describe("another tab's file", () => {
 
 it("keeps a copy of each text that a restore replaces", () => {
   const { store } = open();
-  const restore = () => store.saveFiles(restored("guestbook.yaml", store.state().files, manifests));
+  const restore = () =>
+    store.saveFiles(restoreManifest("guestbook.yaml", store.state().files, manifests));
   for (const text of ["first", "second"]) {
     store.saveFiles({ "guestbook.yaml": text });
     restore();

@@ -5,7 +5,7 @@ import { variantOf } from "@/lib/contract/mission-variant";
 import {
   getBehaviorVersion,
   isTooLong,
-  type Lineup,
+  type ComponentOverrides,
   type Recording,
 } from "@/lib/contract/recording";
 import type { SourceFiles } from "@/lib/contract/report";
@@ -18,7 +18,7 @@ import type { Replacements } from "@/cluster/live/linker/link";
 import type { Answer, Request, BootConfig } from "@/cluster/session/worker/protocol";
 import { swappableParts } from "@/cluster/live/swappable-parts";
 import { sourcesOf, submissionOf } from "@/cluster/missions/submission";
-import { extended, noPast } from "@/cluster/session/timeline/past";
+import { extendHistory, noPast } from "@/cluster/session/timeline/history";
 import type { Question, WhyResult } from "@/cluster/tools/why/explanation";
 import { questionLine } from "@/cluster/tools/why/words";
 import { commandsOf, sameInputs } from "./recordings";
@@ -27,19 +27,25 @@ import { WhyTrail } from "./trail";
 import { CommandQueue } from "./command-queue";
 import { Connection, type Tick } from "./connection";
 import { changedFrom, type Files } from "./kept-files";
-import { listOwnFiles } from "./mix-files";
-import { choiceAtEnd, lineupOf, preferOwn, revisionOf, type PartChoice } from "./part-choice";
-import type { ClusterServices, Compiled, OwnParts, Resumed, Sandbox } from "./services";
+import { listOwnFiles } from "./partial-solution-files";
+import {
+  choiceAtEnd,
+  getComponentOverrides,
+  preferOwn,
+  revisionOf,
+  type PartChoice,
+} from "./part-choice";
+import type { ClusterServices, Compiled, OwnParts, ResumedAttempt, Sandbox } from "./services";
 import { initialState, noNotes, type ConsoleState } from "./state";
 import { TerminalFiles } from "./terminal-files";
-import { Transcript } from "./transcript";
+import { OutputBuffer } from "./output-buffer";
 
 /** The page's side of the cluster: it passes the student's inputs to the sandbox, and holds the state that the panels draw. */
 export class ConsoleStore extends Store<ConsoleState> {
   /** The commands that the student has run, oldest first. */
   readonly history: string[] = [];
   readonly queue = new CommandQueue();
-  readonly transcript: Transcript;
+  readonly transcript: OutputBuffer;
   /** Guards the tools that would give an incident away. */
   readonly gate: DisclosureGate;
   /** The pages of the picture of `why`. */
@@ -55,7 +61,7 @@ export class ConsoleStore extends Store<ConsoleState> {
   #hasAskedForParts = false;
   /** The texts that this attempt has deployed, or was resumed with. */
   #revisions: Compiled = { own: {}, files: {} };
-  #resumed: Resumed | undefined;
+  #resumed: ResumedAttempt | undefined;
   /** The parts that the student has switched on this page. */
   #chosen: PartChoice["sources"] = {};
   /** Set when the mission has been completed. */
@@ -73,7 +79,7 @@ export class ConsoleStore extends Store<ConsoleState> {
     this.#services = services;
     this.#locale = locale;
     this.#files = new TerminalFiles(services.isAssigned ? undefined : services.items);
-    this.transcript = new Transcript(services.isExam || services.repeatsOutput);
+    this.transcript = new OutputBuffer(services.isExam || services.repeatsOutput);
     this.gate = new DisclosureGate(services, locale, (access) => {
       const { disclosure } = access;
       if (disclosure !== this.state().access.disclosure)
@@ -93,7 +99,7 @@ export class ConsoleStore extends Store<ConsoleState> {
   readonly openSandbox = (): Sandbox => this.#services.openSandbox();
 
   /** Boots the references right away, and switches to the student's parts once they are compiled. Returns a function that stops it. */
-  start(bootConfig: BootConfig, resumed?: Resumed): () => void {
+  start(bootConfig: BootConfig, resumed?: ResumedAttempt): () => void {
     // A new run may start with the student's files, so it waits for them.
     const { boots } = this.state();
     const unwatch = this.#files.watch(() =>
@@ -113,12 +119,12 @@ export class ConsoleStore extends Store<ConsoleState> {
   }
 
   /** Starts over with an empty cluster. @param script commands to play once it is up */
-  boot(bootConfig: BootConfig, script: readonly string[] = [], resumed?: Resumed): void {
-    const { keeper, hasTimeline, isFreeCluster, isCopy = false } = this.#services;
+  boot(bootConfig: BootConfig, script: readonly string[] = [], resumed?: ResumedAttempt): void {
+    const { repository, hasTimeline, isFreeCluster, isCopy = false } = this.#services;
     const hasScript = script.length > 0;
     // The free cluster records a script like typed commands, so that it can be resumed.
     const isReplay = hasScript && !isFreeCluster;
-    if (!resumed && !isReplay) keeper?.startOver();
+    if (!resumed && !isReplay) repository?.startOver();
     this.#connection?.close();
     const variant = bootConfig.mission && variantOf(bootConfig.mission, bootConfig.seed);
     const isSameVariant =
@@ -159,8 +165,9 @@ export class ConsoleStore extends Store<ConsoleState> {
     });
     this.trail.close();
     this.transcript.begin(Boolean(resumed));
-    const { lineup = this.#lineup(), locale = this.#locale } = resumed?.recording ?? {};
-    const reportsProgress = keeper !== undefined && !isReplay;
+    const { lineup = this.#getComponentOverrides(), locale = this.#locale } =
+      resumed?.recording ?? {};
+    const reportsProgress = repository !== undefined && !isReplay;
     const { own } = this.compiled;
     void connection.call({
       type: "boot",
@@ -191,7 +198,8 @@ export class ConsoleStore extends Store<ConsoleState> {
   choose(sources: PartChoice["sources"]): void {
     this.#chosen = { ...this.#chosen, ...sources };
     this.#set({ sources: { ...this.state().sources, ...sources } });
-    if (this.#connection?.isOpen) this.send({ type: "switch", lineup: this.#lineup() });
+    if (this.#connection?.isOpen)
+      this.send({ type: "switch", lineup: this.#getComponentOverrides() });
     else this.boot(this.state().bootConfig);
   }
 
@@ -301,7 +309,7 @@ export class ConsoleStore extends Store<ConsoleState> {
     return (await this.#call({ type: "trace" })).trace;
   }
 
-  #resume({ recording, moment }: Resumed): void {
+  #resume({ recording, moment }: ResumedAttempt): void {
     this.history.length = 0;
     this.#remember(commandsOf(recording));
     void this.#call({ type: "resume", recording, moment }).then(({ kitVersion }) => {
@@ -348,7 +356,7 @@ export class ConsoleStore extends Store<ConsoleState> {
     if (connection !== this.#connection) return;
     this.transcript.add(output);
     if (news && this.#services.hasTimeline) {
-      const past = extended(this.state().past, { ...news, output });
+      const past = extendHistory(this.state().past, { ...news, output });
       if (past !== this.state().past) this.#set({ past });
     }
     this.#running = output.findLast(({ kind }) => kind === "command")?.text ?? this.#running;
@@ -402,7 +410,7 @@ export class ConsoleStore extends Store<ConsoleState> {
     const sources = sourcesOf(recording, this.compiled.files);
     const size = this.#services.isFreeCluster && { nodes: this.state().bootConfig.nodes };
     const work = { recording, sources, isFinished, notes: { ...notes, ...size } };
-    const saving = this.#services.keeper?.record(work);
+    const saving = this.#services.repository?.record(work);
     this.#set({ recording });
     if (before && sameInputs(before, recording) && !isFinished) return;
     await saving;
@@ -431,8 +439,8 @@ export class ConsoleStore extends Store<ConsoleState> {
     };
   }
 
-  #lineup(): Lineup {
-    return lineupOf(this.state(), this.compiled, isBugHunt(this.state().bootConfig));
+  #getComponentOverrides(): ComponentOverrides {
+    return getComponentOverrides(this.state(), this.compiled, isBugHunt(this.state().bootConfig));
   }
 
   #set(change: Partial<ConsoleState>): void {

@@ -6,13 +6,13 @@ import {
   keepFiles,
   keptFiles,
   unsavedFiles,
-  without,
+  omitFiles,
   type Files,
-  type Unsaved,
+  type UnsavedFiles,
 } from "./kept-files";
 
 /** The changes that bring back a shipped manifest, and keep the edited text beside it. */
-export function restored(name: string, files: Files, shipped: Files): Files {
+export function restoreManifest(name: string, files: Files, shipped: Files): Files {
   const [original, text] = [shipped[name], files[name]];
   if (original === undefined || text === undefined || text === original) return {};
   return { [name]: original, [freeBackupName(name, files)]: text };
@@ -44,7 +44,7 @@ export class TerminalFiles {
     return this.#shipped;
   }
 
-  get unsaved(): Unsaved | undefined {
+  get unsaved(): UnsavedFiles | undefined {
     return this.#shared && unsavedFiles(this.#shared);
   }
 
@@ -71,7 +71,7 @@ export class TerminalFiles {
   }
 
   noteReplayed(written: Files = {}, removed: readonly string[] = []): void {
-    this.#replayed = without({ ...this.#replayed, ...written }, removed);
+    this.#replayed = omitFiles({ ...this.#replayed, ...written }, removed);
   }
 
   /** Returns the files that have changed since the replayed run, which the sandbox now needs. */
@@ -85,11 +85,11 @@ export class TerminalFiles {
   }
 
   read(): Files {
-    return this.#shared ? without(keptFiles(this.#shared), this.#removed) : this.#ofAttempt;
+    return this.#shared ? omitFiles(keptFiles(this.#shared), this.#removed) : this.#ofAttempt;
   }
 
   remove(names: readonly string[]): void {
-    if (!this.#shared) return void (this.#ofAttempt = without(this.#ofAttempt, names));
+    if (!this.#shared) return void (this.#ofAttempt = omitFiles(this.#ofAttempt, names));
     this.#write(this.#shared, Object.fromEntries(names.map((name) => [name, null])));
     this.#removed.push(...names.filter((name) => Object.hasOwn(this.#shipped, name)));
   }

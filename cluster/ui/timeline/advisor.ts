@@ -3,10 +3,10 @@ import {
   endOfMission,
   experimentsOn,
   isBetter,
-  outcomeAt,
+  summarizeRunAt,
   type Experiment,
-} from "@/cluster/session/timeline/outcome";
-import type { Past } from "@/cluster/session/timeline/past";
+} from "@/cluster/session/timeline/run-summary";
+import type { TimelineHistory } from "@/cluster/session/timeline/history";
 import type { RunCopy } from "./run-copy";
 
 export type Advice = "searching" | "none" | Experiment;
@@ -18,7 +18,7 @@ export class Advisor {
   #isClosed = false;
 
   /** @param past of a mission that has ended */
-  constructor(past: Past, copy: (recording: Recording) => RunCopy, onDone: () => void) {
+  constructor(past: TimelineHistory, copy: (recording: Recording) => RunCopy, onDone: () => void) {
     void this.#search(past, copy).then((advice) => {
       this.advice = advice;
       if (!this.#isClosed) onDone();
@@ -37,13 +37,13 @@ export class Advisor {
     this.takeCopy()?.close();
   }
 
-  async #search(past: Past, open: (recording: Recording) => RunCopy): Promise<Advice> {
-    const own = outcomeAt(endOfMission(past)!);
+  async #search(past: TimelineHistory, open: (recording: Recording) => RunCopy): Promise<Advice> {
+    const own = summarizeRunAt(endOfMission(past)!);
     for (const experiment of experimentsOn(past)) {
       if (this.#isClosed) break;
       const copy = (this.#copy = open(experiment.recording));
       const last = (await copy.caughtUp) && copy.state().past.moments.at(-1);
-      if (last && isBetter(outcomeAt(last), own)) return experiment;
+      if (last && isBetter(summarizeRunAt(last), own)) return experiment;
       this.takeCopy()?.close();
     }
     return "none";

@@ -2,7 +2,7 @@ import type { Recording } from "@/lib/contract/recording";
 import { mostBranches, type SavedBranch } from "@/lib/contract/saved-attempt";
 import type { SourceFiles } from "@/lib/contract/report";
 import { sourcesOf } from "../../missions/submission";
-import { recordingUntil } from "@/cluster/session/timeline/past";
+import { recordingUntil } from "@/cluster/session/timeline/history";
 import type { Compiled } from "../store/services";
 import type { ConsoleStore } from "../store/store";
 import { hasCaughtUp, type RunCopy } from "./run-copy";

@@ -13,8 +13,8 @@ import {
   type Axis,
   type CommandMark,
 } from "@/cluster/session/timeline/marks";
-import { outcomeAt } from "@/cluster/session/timeline/outcome";
-import { momentAt, type Moment, type Past } from "@/cluster/session/timeline/past";
+import { summarizeRunAt } from "@/cluster/session/timeline/run-summary";
+import { momentAt, type Moment, type TimelineHistory } from "@/cluster/session/timeline/history";
 import { clockText } from "@/cluster/session/timeline/clock-text";
 import shared from "../common/console.module.css";
 import { podIcons } from "../common/pod-icons";
@@ -22,7 +22,7 @@ import type { ConsoleStore } from "../store/store";
 import { consoleWords } from "../common/words";
 import type { Branch } from "./branches";
 import styles from "./comparison.module.css";
-import { nameOf, spoken } from "./describe";
+import { nameOf, describeForScreenReader } from "./describe";
 import { hasCaughtUp } from "./run-copy";
 import { Track } from "./track";
 import type { RunsProps } from "./use-runs";
@@ -43,7 +43,11 @@ export function Comparison({ runs, view: { compared, branches }, locale }: RunsP
       forkOf(own.recording, compared.saved.recording, compared.saved.from)) ??
     0;
 
-  function side(branch: Branch | undefined, store: ConsoleStore, opposite: Past): ReactNode {
+  function side(
+    branch: Branch | undefined,
+    store: ConsoleStore,
+    opposite: TimelineHistory,
+  ): ReactNode {
     const { past } = store.state();
     const end = past.moments.at(-1);
     const isOwn = cursor?.moment !== undefined && past.moments.includes(cursor.moment);
@@ -122,7 +126,7 @@ export function Comparison({ runs, view: { compared, branches }, locale }: RunsP
 interface SideProps {
   readonly name: string;
   readonly store: ConsoleStore;
-  readonly opposite: Past;
+  readonly opposite: TimelineHistory;
   readonly axis: Axis;
   readonly fork: number;
   readonly locale: Locale;
@@ -180,7 +184,7 @@ function Side({
         showsFaults
         slider={{
           label: `${name}: ${words.slider}`,
-          text: moment ? spoken(past, moment, locale) : "",
+          text: moment ? describeForScreenReader(past, moment, locale) : "",
         }}
       />
       <dl className={styles.figures}>
@@ -221,7 +225,7 @@ function figuresAt(
 ): [label: string, value: string][] {
   const words = timelineWords[locale].compare;
   const { traffic, pods, grade } = moment;
-  const { failures, recoveredAfter, objections } = outcomeAt(moment);
+  const { failures, recoveredAfter, objections } = summarizeRunAt(moment);
   const figures: ([string, string] | false | undefined)[] = [
     traffic && [words.failures[traffic.measure], String(failures)],
     [words.readyPods, `${pods.good}/${pods.good + pods.bad}`],

@@ -6,7 +6,7 @@ import { missionPath } from "@/lib/contract/mission";
 import { Button } from "@/lib/ui/primitives/button";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { encodeLink, linkLimits, sharedRunOf } from "@/cluster/session/timeline/link";
-import { recordingUntil } from "@/cluster/session/timeline/past";
+import { recordingUntil } from "@/cluster/session/timeline/history";
 import shared from "../common/console.module.css";
 import type { PanelProps } from "../store/store";
 import styles from "./timeline.module.css";

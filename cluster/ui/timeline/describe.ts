@@ -1,7 +1,7 @@
 import type { Locale } from "@/lib/i18n/locales";
 import type { ActiveFault } from "../../live/faults";
 import { commandMarks } from "@/cluster/session/timeline/marks";
-import type { Moment, Past } from "@/cluster/session/timeline/past";
+import type { Moment, TimelineHistory } from "@/cluster/session/timeline/history";
 import { clockText } from "@/cluster/session/timeline/clock-text";
 import { consoleWords } from "../common/words";
 import type { Branch } from "./branches";
@@ -14,7 +14,7 @@ export const nameOf = (branch: Branch | undefined, locale: Locale): string =>
 
 /** The command that comes right after a moment, or else the last one before it. */
 export function commandNear(
-  past: Past,
+  past: TimelineHistory,
   moment: Moment,
   locale: Locale,
 ): { relation: string; text: string } | undefined {
@@ -30,7 +30,11 @@ export const faultText = ({ kind, target }: ActiveFault, locale: Locale): string
   `${target} ${consoleWords[locale].faults.states[kind]}`;
 
 /** Everything that the track draws at a moment, for a screen reader. */
-export function spoken(past: Past, moment: Moment, locale: Locale): string {
+export function describeForScreenReader(
+  past: TimelineHistory,
+  moment: Moment,
+  locale: Locale,
+): string {
   const words = timelineWords[locale];
   const { at, traffic, pods, snapshot } = moment;
   const command = commandNear(past, moment, locale);

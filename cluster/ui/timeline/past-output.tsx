@@ -3,7 +3,7 @@ import { useLayoutEffect, useRef, type ReactNode } from "react";
 import type { Locale } from "@/lib/i18n/locales";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { Scrollable } from "@/lib/ui/primitives/scrollable";
-import { outputAt, type Moment, type Past } from "@/cluster/session/timeline/past";
+import { outputAt, type Moment, type TimelineHistory } from "@/cluster/session/timeline/history";
 import { clockText } from "@/cluster/session/timeline/clock-text";
 import { controlSequence, isTableRow } from "../common/narrow-output";
 import styles from "./past-output.module.css";
@@ -14,7 +14,7 @@ const mostCharacters = 20_000;
 const linesOf = (text: string): string[] => text.replace(controlSequence, "").split(/^/m);
 
 interface Props {
-  readonly past: Past;
+  readonly past: TimelineHistory;
   readonly moment: Moment;
   readonly locale: Locale;
 }

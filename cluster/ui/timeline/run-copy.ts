@@ -3,7 +3,7 @@ import type { AttemptNotes } from "@/lib/contract/saved-attempt";
 import type { Locale } from "@/lib/i18n/locales";
 import type { Request, BootConfig } from "@/cluster/session/worker/protocol";
 import type { PartChoice } from "../store/part-choice";
-import type { ClusterServices, Compiled, OwnParts, Resumed } from "../store/services";
+import type { ClusterServices, Compiled, OwnParts, ResumedAttempt } from "../store/services";
 import { ConsoleStore } from "../store/store";
 import { heldAfterReplay } from "./held-sandbox";
 
@@ -35,7 +35,7 @@ export const hasCaughtUp = (store: ConsoleStore): boolean =>
 export function startCopy(
   store: ConsoleStore,
   bootConfig: BootConfig,
-  resumed: Omit<Resumed, "isFinished">,
+  resumed: Omit<ResumedAttempt, "isFinished">,
 ): () => void {
   store.setPace({ isPaused: true });
   const stop = store.start(bootConfig, { ...resumed, isFinished: false });
@@ -97,7 +97,11 @@ export class RunCopy extends ConsoleStore {
   }
 
   /** A branch is only ever resumed. It can't start over. */
-  override boot(bootConfig: BootConfig, script?: readonly string[], resumed?: Resumed): void {
+  override boot(
+    bootConfig: BootConfig,
+    script?: readonly string[],
+    resumed?: ResumedAttempt,
+  ): void {
     if (resumed) super.boot(bootConfig, script, resumed);
   }
 

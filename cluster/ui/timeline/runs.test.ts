@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { Mission } from "@/lib/contract/mission";
 import type { Recording } from "@/lib/contract/recording";
 import type { Answer, Status } from "@/cluster/session/worker/protocol";
-import type { Moment } from "@/cluster/session/timeline/past";
+import type { Moment } from "@/cluster/session/timeline/history";
 import type { Sandbox } from "../store/services";
 import { initialState, type ConsoleState } from "../store/state";
 import { ConsoleStore } from "../store/store";

@@ -4,11 +4,11 @@ import { Button } from "@/lib/ui/primitives/button";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import { axisOf } from "@/cluster/session/timeline/marks";
-import type { Moment } from "@/cluster/session/timeline/past";
+import type { Moment } from "@/cluster/session/timeline/history";
 import { clockText } from "@/cluster/session/timeline/clock-text";
 import { Comparison } from "./comparison";
 import { CopyLink } from "./copy-link";
-import { commandNear, faultText, nameOf, spoken } from "./describe";
+import { commandNear, faultText, nameOf, describeForScreenReader } from "./describe";
 import styles from "./timeline.module.css";
 import { besideCommand, Track } from "./track";
 import type { RunsProps } from "./use-runs";
@@ -53,7 +53,7 @@ export function Timeline({
           showsFaults={showsFaults}
           slider={{
             label: words.slider,
-            text: moment ? spoken(past, moment, locale) : words.now,
+            text: moment ? describeForScreenReader(past, moment, locale) : words.now,
             describedBy: keysId,
           }}
           onSelect={(one) => {

@@ -6,13 +6,13 @@ import {
   healthColumns,
   type Axis,
 } from "@/cluster/session/timeline/marks";
-import { momentAt, type Moment, type Past } from "@/cluster/session/timeline/past";
+import { momentAt, type Moment, type TimelineHistory } from "@/cluster/session/timeline/history";
 import { clockText } from "@/cluster/session/timeline/clock-text";
 import { faultText } from "./describe";
 import styles from "./track.module.css";
 
 interface Props {
-  readonly past: Past;
+  readonly past: TimelineHistory;
   readonly axis: Axis;
   readonly locale: Locale;
   /** Undefined in the present. */
@@ -33,7 +33,7 @@ const sliderSteps = 1_000;
 
 /** The moment just before the next command in a direction. Undefined if there is none. */
 export function besideCommand(
-  past: Past,
+  past: TimelineHistory,
   moment: Moment | undefined,
   direction: 1 | -1,
 ): Moment | undefined {

@@ -1,6 +1,6 @@
 import { useEffect, useState, useSyncExternalStore } from "react";
 import type { Status } from "@/cluster/session/worker/protocol";
-import type { Moment } from "@/cluster/session/timeline/past";
+import type { Moment } from "@/cluster/session/timeline/history";
 import type { PanelProps } from "../store/store";
 import { Runs, type RunServices, type RunsState } from "./runs";
 

@@ -1,13 +1,13 @@
 import { existsSync, readFileSync } from "node:fs";
 import { beforeAll, expect, it } from "vitest";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/shared/cluster/built";
+import { readClusterBundle } from "@/scripts/shared/cluster/built";
 import { Session } from "@/cluster/session/session";
 import { questionIn } from "@/cluster/tools/why/question";
 import { publishedPath } from "@/cluster/tools/why/source-files";
 import { delayText, outcomeOf, toneOf } from "./captions";
 
-const session = new Session({ kit: builtKit(), drain, nodes: 2, addons: ["standby"] });
+const session = new Session({ kit: readClusterBundle(), drain, nodes: 2, addons: ["standby"] });
 beforeAll(() =>
   session.play([
     "kubectl taint node n2 team=other:NoSchedule",

@@ -21,7 +21,7 @@ export type SourceText = { readonly text: string } | { readonly refusal: string 
  * - `mistake`: the site does not serve a famous mistake's source
  * - `missing`: there is no such file
  */
-export type Located =
+export type LocatedSource =
   | { readonly kind: "own"; readonly text: string }
   | { readonly kind: "published" | "reference"; load(site: WhySite): Promise<SourceText> }
   | { readonly kind: "mistake" | "missing" };
@@ -29,7 +29,10 @@ export type Located =
 /** A step comes from the sandbox, where a student's code can make one up. Its file must not lead to another URL. */
 const plainPath = /^(cluster|labs|lib)(\/[\w-]+(\.[\w-]+)*)+$/;
 
-export function locate({ file, isOwn, revision, isMutant }: SourceLine, code: RunCode): Located {
+export function locate(
+  { file, isOwn, revision, isMutant }: SourceLine,
+  code: RunCode,
+): LocatedSource {
   if (!plainPath.test(file)) return { kind: "missing" };
   const reference = referenceOf(file);
   if (!reference)

@@ -1,7 +1,7 @@
 import { memo, useCallback, useLayoutEffect, useRef, useState, type ReactNode } from "react";
 import type { Locale } from "@/lib/i18n/locales";
 import { useLoaded } from "@/lib/ui/loading/use-loaded";
-import { tintLines } from "@/lib/ui/primitives/tint";
+import { highlightLines } from "@/lib/ui/primitives/highlight";
 import { Button } from "@/lib/ui/primitives/button";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { Scrollable } from "@/lib/ui/primitives/scrollable";
@@ -98,7 +98,7 @@ export const Listing = memo(function Listing({
       </figcaption>
       <Scrollable ref={box} label={words.of(file, line)} className={styles.box}>
         <pre translate="no">
-          {tintLines(text).map((pieces, i) => {
+          {highlightLines(text).map((pieces, i) => {
             if (isExcerpt && i + 1 < line) return null;
             const Line = i + 1 === line ? "mark" : "span";
             return (

@@ -1,6 +1,6 @@
 import { punctuation } from "@/lib/i18n/punctuation";
 import { classNames } from "@/lib/ui/primitives/class-names";
-import { scrollable } from "@/lib/ui/mdx/scrollable";
+import { getScrollBoxProps } from "@/lib/ui/mdx/scrollable";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import type { PictureProps } from "@/lib/ui/trace-viewer/lens";
 import { strings as roleStrings } from "../../raft-election/view/words";
@@ -31,7 +31,7 @@ export function Picture({ moment, before, locale }: PictureProps) {
   const indices = Array.from({ length: last - from + 1 }, (_, i) => from + i);
   return (
     <div className={styles.picture}>
-      <div className={styles.scroll} {...scrollable(words.caption)}>
+      <div className={styles.scroll} {...getScrollBoxProps(words.caption)}>
         <table className={styles.logs}>
           <caption className={styles.caption}>{words.caption}</caption>
           <thead>

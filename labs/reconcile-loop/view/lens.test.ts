@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { Json } from "@/lib/sim";
 import { traceOf } from "@/lib/ui/trace-viewer/model/testing";
 import { modelOf } from "@/lib/ui/trace-viewer/model/trace-model";
-import { tell } from "@/lib/ui/trace-viewer/words/tell";
+import { describeEvent } from "@/lib/ui/trace-viewer/words/describe-event";
 import lens from "./lens";
 
 const cluster = (count: number): Json => ({
@@ -29,7 +29,8 @@ it("opens a run with a repeated event at the call that made one pod too many, an
       [6, "controller", "state", -1, after(3, [])],
     ],
   );
-  const say = (index: number, locale: "en" | "zh") => tell(modelOf(trace), index, locale, lens);
+  const say = (index: number, locale: "en" | "zh") =>
+    describeEvent(modelOf(trace), index, locale, lens);
   expect(lens.focus?.(trace)).toBe(4);
   expect(say(3, "en")).toBe("web has 4 pods and should have 3");
   expect(say(4, "en")).toBe(
@@ -71,14 +72,14 @@ it("shows the call that is still running when a run ends", () => {
       [2, "controller", "state", -1, { "now handling": event, "waiting for onEvent": [event] }],
     ],
   );
-  expect(tell(modelOf(trace), 0, "en", lens)).toBe(`Your controller is handling ${event}`);
+  expect(describeEvent(modelOf(trace), 0, "en", lens)).toBe(`Your controller is handling ${event}`);
   expect(lens.spans?.(trace, "en")).toMatchObject([{ from: 1, to: Infinity, label: event }]);
 });
 
 it("tells a broken rule as what the controller did", () => {
   const detail = { invariant: "pods that are not ready go first", message: "DELETE web-d" };
   const trace = traceOf(["controller"], [[1, "controller", "violation", -1, detail]]);
-  expect(tell(modelOf(trace), 0, "en", lens)).toBe(
+  expect(describeEvent(modelOf(trace), 0, "en", lens)).toBe(
     "The invariant “pods that are not ready go first” is violated: your controller deleted web-d",
   );
 });

@@ -5,7 +5,7 @@ import type { ProcessHandle, Simulation } from "@/lib/sim";
 import { appLabel, idOf, pruneAnnotation, type App } from "../starter/gitops";
 import type { Manifest } from "./objects";
 import { conflictsIn, type Store } from "./store";
-import { SyncProcess, type Outcome, type Request, type Sync } from "./sync-process";
+import { SyncProcess, type SyncOutcome, type Request, type Sync } from "./sync-process";
 
 /** With `lost-response` and `crash`, the request takes effect first. */
 export type Fault = "refused" | "no-namespace" | "lost-response" | "crash";
@@ -44,7 +44,7 @@ export class Rig {
   }
 
   /** Runs one sync to its end. A controller that has crashed is started again afterward. */
-  async sync(manifests: readonly Manifest[], name = appName): Promise<Outcome | "crashed"> {
+  async sync(manifests: readonly Manifest[], name = appName): Promise<SyncOutcome | "crashed"> {
     this.requests = [];
     this.#wanted = new Map(manifests.map((manifest) => [idOf(manifest), false]));
     this.#name = name;

@@ -21,7 +21,8 @@ export interface Response {
 export type Sync = (app: App, api: Api) => Promise<void>;
 
 /** The end of a sync. With `early`, it resolved while requests were still under way. */
-export type Outcome = "resolved" | "rejected" | "no-error" | "early" | "modified" | "unfinished";
+export type SyncOutcome =
+  "resolved" | "rejected" | "no-error" | "early" | "modified" | "unfinished";
 
 /** Whether an error is a mistake in the code, which ends the test. */
 const isBug = (error: unknown): boolean =>
@@ -31,7 +32,7 @@ const isBug = (error: unknown): boolean =>
 
 /** The GitOps controller as a process. It syncs each revision that the repository sends it. */
 export class SyncProcess {
-  outcome: Outcome = "unfinished";
+  outcome: SyncOutcome = "unfinished";
   readonly #cap: Capabilities;
   readonly #sync: Sync;
   readonly #waiting = new Map<number, (response: Response) => void>();

@@ -8,7 +8,13 @@ import { Problem } from "@/lib/i18n/problem";
 import { requireEditable, type Scope } from "../model/access";
 import { getAssignment } from "../model/assignments";
 import { findItem } from "../model/catalog";
-import { describeOutline, type Given, givenOf, readGiven, serializeGiven } from "../model/given";
+import {
+  describeOutline,
+  type AssignedVersion,
+  givenOf,
+  readGiven,
+  serializeGiven,
+} from "../model/given";
 import { loadGradebookWith } from "../scoring/gradebook";
 import { listAffectedScores, refuseChanges } from "../scoring/side-effects";
 
@@ -47,7 +53,10 @@ export async function keepStages(scope: Scope, input: { assignmentId: string }):
   const item = findItem(scope.catalog, itemId);
   const { given } = await scope.db.assignment.findUniqueOrThrow({ where: { id } });
   if (!item || !given) throw new Problem("not-found");
-  const kept: Given = { ...readGiven(given), declinedOutline: describeOutline(givenOf(item)) };
+  const kept: AssignedVersion = {
+    ...readGiven(given),
+    declinedOutline: describeOutline(givenOf(item)),
+  };
   // Another instructor may have adopted the lab in the meantime.
   const where = { id, given };
   await scope.db.assignment.updateMany({ where, data: { given: JSON.stringify(kept) } });

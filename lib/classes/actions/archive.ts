@@ -6,7 +6,7 @@ import * as z from "zod";
 import { createNamer } from "../basics/namesakes";
 import { type ClassSite, type Member, requireInstructor, type Scope } from "../model/access";
 import type { Assignment } from "../model/assignments";
-import { clockOfSitting, phaseOf, withSittingTerms } from "../model/exam-clock";
+import { computeSittingClock, phaseOf, withSittingTerms } from "../model/exam-clock";
 import { isExam, labIdOf } from "../model/kinds";
 import { storeResults } from "../scoring/archived-results";
 import { type Gradebook, loadGradebook, workOf } from "../scoring/gradebook";
@@ -59,7 +59,7 @@ async function loadOpenSittings({ db }: ClassSite, book: Gradebook): Promise<Set
     include: withSittingTerms,
   });
   const open = sittings.filter((sitting) => {
-    const phase = phaseOf(clockOfSitting(sitting), book.now);
+    const phase = phaseOf(computeSittingClock(sitting), book.now);
     return phase !== "ended" && phase !== "missed";
   });
   return new Set(open.map(({ memberId, assignmentId }) => `${memberId} ${assignmentId}`));

@@ -16,7 +16,7 @@ import { serializeGiven } from "../model/given";
 import { maxItemLength } from "../model/item";
 import { examIdOf, isExam } from "../model/kinds";
 import { type FormValues, type TermsInput, termsSchema } from "../model/terms-form";
-import { findSourceConflicts, type Planned } from "../secrecy/source-conflicts";
+import { findSourceConflicts, type PlannedAssignment } from "../secrecy/source-conflicts";
 import { getDefaultTerms, resolveTerms } from "./resolve-terms";
 import { asksForExam, syncMissionExam } from "./single-mission";
 
@@ -42,7 +42,7 @@ interface WithWarnings {
 }
 
 /** Describes an assignment that is about to be stored, for the check that gives those warnings. */
-function toPlanned(assignment: Omit<Planned, "isExam"> & FormValues): Planned {
+function toPlanned(assignment: Omit<PlannedAssignment, "isExam"> & FormValues): PlannedAssignment {
   return { ...assignment, isExam: asksForExam(assignment) };
 }
 
@@ -52,7 +52,7 @@ function toPlanned(assignment: Omit<Planned, "isExam"> & FormValues): Planned {
  */
 async function checkReferences(
   scope: Scope,
-  planned: readonly Planned[],
+  planned: readonly PlannedAssignment[],
   timeZone: string,
 ): Promise<readonly Text[]> {
   const { warnings, refusal } = await findSourceConflicts(scope, planned, timeZone);

@@ -173,11 +173,11 @@ onEachDatabase("a class", (databases) => {
     const submissionId = await attempt(forger, "2020-01-01", { "one.a": "" });
     await getGradebook(teacher);
     const grade = await db.grade.findUniqueOrThrow({ where: { submissionId: passed } });
-    const transcript = await db.transcript.findUniqueOrThrow({
+    const cache = await db.transcript.findUniqueOrThrow({
       where: { userId: honest.viewer.id },
     });
     await db.grade.update({ where: { submissionId }, data: { ...grade, submissionId } });
-    await db.transcript.update({ where: { userId }, data: { ...transcript, userId } });
+    await db.transcript.update({ where: { userId }, data: { ...cache, userId } });
     await db.stageProgress.create({
       data: { userId, lab: "queue", stage: "one", doneAt: new Date() },
     });

@@ -14,7 +14,7 @@ import type { Generated } from "@/lib/contract/generated-question";
 import type { Text } from "@/lib/contract/text";
 import type { Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
-import { batches } from "../basics/batches";
+import { splitIntoBatches } from "../basics/batches";
 import { keepPublicQuestion, keepQuestion, recordDifferences } from "../course/changed-questions";
 import { addExamEntry, type ExamChangeKind } from "../history/exam-entries";
 import { requireEditable, type Scope } from "../model/access";
@@ -173,7 +173,7 @@ async function storeKeys(
   for (const [correctedSolution, alike] of drawsByKey) {
     const data = { correctedSolution, comparedWith: version };
     const ids = alike.map(([id]) => id);
-    for (const batch of batches(ids, 250))
+    for (const batch of splitIntoBatches(ids, 250))
       await tx.draw.updateMany({ where: { id: { in: batch } }, data });
   }
 }

@@ -2,7 +2,7 @@
 import * as z from "zod";
 import type { Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
-import { batches } from "../basics/batches";
+import { splitIntoBatches } from "../basics/batches";
 import { addDays, parseLocalTime } from "../basics/time";
 import { listedStudents, requireEditable, requireStudent, type Scope } from "../model/access";
 import { getAssignment, loadAssignments } from "../model/assignments";
@@ -73,7 +73,7 @@ export async function extendMany(
     // Locks the class, so that a double click cannot insert the same extension twice.
     await tx.class.update({ where: { id: classId }, data: { timeZone } });
     for (const { assignmentId, memberIds, until } of changes)
-      for (const batch of batches(memberIds, 250))
+      for (const batch of splitIntoBatches(memberIds, 250))
         await storeExtensions(tx, assignmentId, batch, until);
   });
   return { skippedExams };

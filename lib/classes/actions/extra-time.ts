@@ -6,7 +6,7 @@ import { isPastDue, minuteMs } from "../basics/time";
 import { addExamEntry } from "../history/exam-entries";
 import { requireActive, requireStaff, requireStudent, type Scope } from "../model/access";
 import { type Assignment, getAssignment } from "../model/assignments";
-import { classifySittings, clockOf, examTermsOf } from "../model/exam-clock";
+import { classifySittings, computeExamClock, getExamTiming } from "../model/exam-clock";
 import { isExam } from "../model/kinds";
 import { sittingKeySchema } from "./sittings";
 
@@ -32,7 +32,7 @@ export async function giveExtraTime(
     if (minutes === 0) await tx.extension.deleteMany({ where: key });
     else await tx.extension.upsert({ where, create: { ...key, dueAt }, update: { dueAt } });
     if (!isExam(assignment)) return;
-    const { extraMinutes } = clockOf(examTermsOf(assignment, undefined), before);
+    const { extraMinutes } = computeExamClock(getExamTiming(assignment, undefined), before);
     await addExamEntry(tx, scope, {
       examId: assignment.exam,
       kind: "extra-time",
@@ -56,7 +56,7 @@ async function requireTimeLeft(
 ): Promise<void> {
   if (!isExam(assignment)) throw new Problem("forbidden");
   const exam = await tx.exam.findUnique({ where: { id: assignment.exam } });
-  const terms = examTermsOf(assignment, exam);
+  const terms = getExamTiming(assignment, exam);
   const sittings = await tx.examSitting.findMany({
     where: { assignmentId: assignment.id, memberId },
     orderBy: { round: "asc" },
@@ -64,7 +64,7 @@ async function requireTimeLeft(
   const now = Date.now();
   for (const extension of extensions) {
     const { counted } = classifySittings(terms, extension, sittings, now);
-    const { dueAt } = clockOf(terms, extension, counted);
+    const { dueAt } = computeExamClock(terms, extension, counted);
     if (isPastDue(now, dueAt)) throw new Problem("extra-time-over");
   }
 }

@@ -6,7 +6,7 @@ import { createHash } from "node:crypto";
 import * as z from "zod";
 import type { Database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
-import { batches } from "../basics/batches";
+import { splitIntoBatches } from "../basics/batches";
 import { createNamer } from "../basics/namesakes";
 import { type Criterion, maxCriteria } from "../basics/rubric";
 import { requireActive, requireMember, type Scope } from "../model/access";
@@ -126,7 +126,7 @@ export async function importMarks(
     });
     const origin = { assignmentId: column.id, authorId: scope.viewer.id };
     const entries = changed.map((entry) => ({ ...entry, ...origin }));
-    for (const data of batches(entries, 100)) await tx.adjustment.createMany({ data });
+    for (const data of splitIntoBatches(entries, 100)) await tx.adjustment.createMany({ data });
     return { count: changed.length };
   });
 }

@@ -5,7 +5,7 @@ import type { Database } from "@/lib/db";
 import { exportAccount } from "@/lib/progress/export";
 import { onEachDatabase } from "@/tests/helpers/databases";
 import type { Scope } from "../model/access";
-import { uncategorized } from "../model/categories";
+import { listUncategorized } from "../model/categories";
 import { getAgenda } from "../reports/agenda";
 import { csvWriters } from "../reports/csv";
 import { selectRows } from "../reports/filter";
@@ -267,7 +267,7 @@ onEachDatabase("weights", (databases) => {
       manual: { rubric, assistantsMayMark: true },
     });
     expect(categories.map(({ assignmentIds }) => assignmentIds.size)).toEqual([0, 1, 0]);
-    expect(uncategorized(categories, assignments)).toMatchObject([{ item: "mission:outage" }]);
+    expect(listUncategorized(categories, assignments)).toMatchObject([{ item: "mission:outage" }]);
   });
 
   it("add up to 100, and put each kind of work into one category", async () => {

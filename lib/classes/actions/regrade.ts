@@ -63,7 +63,7 @@ function queueRerun(
     });
     if (!original?.grade) return;
     const { userId, seed } = original;
-    // Marks the student's stored summary of results (the transcript) for recomputation. The update
+    // Marks the student's stored summary of results (the grade cache) for recomputation. The update
     // also locks that row, so two instructors cannot queue the same code at once.
     await tx.transcript.updateMany({
       where: { userId },

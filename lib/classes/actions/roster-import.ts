@@ -2,7 +2,7 @@
 import { setImmediate, setTimeout } from "node:timers/promises";
 import * as z from "zod";
 import { Problem } from "@/lib/i18n/problem";
-import { batches } from "../basics/batches";
+import { splitIntoBatches } from "../basics/batches";
 import { newInviteCode } from "../basics/codes";
 import { addEntries, addEntry, checkReason, type NewEntry } from "../history/entries";
 import { recordScores } from "../history/record";
@@ -68,7 +68,7 @@ export async function importRoster(
   const changes = rows.filter(({ change }) => change === "add" || change === "update");
   let busyMs = 0;
   let moved = 0;
-  for (const batch of batches(changes, importBatchSize)) {
+  for (const batch of splitIntoBatches(changes, importBatchSize)) {
     // Pauses for as long as the last batch took, so that other requests get half of the time.
     if (busyMs > 0) await setTimeout(busyMs);
     const started = performance.now();

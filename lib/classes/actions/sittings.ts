@@ -4,7 +4,7 @@
  */
 import * as z from "zod";
 import { Problem } from "@/lib/i18n/problem";
-import { batches } from "../basics/batches";
+import { splitIntoBatches } from "../basics/batches";
 import { parseScore } from "../basics/rubric";
 import { reasonSchema } from "../history/entries";
 import { addExamEntry, formatTimes } from "../history/exam-entries";
@@ -97,7 +97,7 @@ export async function acceptAllLateWork(
   await requireExam(scope.db, classId, examId);
   const data = { acceptedUntil: new Date() };
   await scope.db.$transaction(async (tx) => {
-    for (const batch of batches(memberIds, 250)) {
+    for (const batch of splitIntoBatches(memberIds, 250)) {
       const where = { ...startedByStudents(examId), memberId: { in: batch } };
       const accepted = await tx.examSitting.updateManyAndReturn({ where, data });
       const students = [...new Set(accepted.map(({ memberId }) => memberId))];

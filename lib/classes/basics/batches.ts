@@ -1,5 +1,5 @@
 /** Splits a list, to bound a query's parameters and the memory that its result takes. */
-export function batches<T>(list: readonly T[], size: number): T[][] {
+export function splitIntoBatches<T>(list: readonly T[], size: number): T[][] {
   return Array.from({ length: Math.ceil(list.length / size) }, (_, index) =>
     list.slice(index * size, (index + 1) * size),
   );

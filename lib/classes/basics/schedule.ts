@@ -14,7 +14,7 @@ export function nextWeekday(date: string, weekday: number): string {
   return addToDate(date, (weekday - new Date(`${date}T00:00Z`).getUTCDay() + 7) % 7);
 }
 
-export interface Rhythm {
+export interface SemesterPlan {
   /** The first day of the term. */
   readonly start: string;
   readonly weeks: number;
@@ -31,7 +31,7 @@ export interface Period {
   readonly due: string;
 }
 
-export function periodsOf({ start, weeks, every, weekday }: Rhythm): Period[] {
+export function periodsOf({ start, weeks, every, weekday }: SemesterPlan): Period[] {
   return Array.from({ length: Math.ceil(weeks / every) }, (_, index) => {
     const firstWeek = index * every + 1;
     const lastWeek = Math.min(weeks, firstWeek + every - 1);

@@ -9,7 +9,7 @@ import { setImmediate as yieldToRequests } from "node:timers/promises";
 import { group } from "d3-array";
 import type { Generated } from "@/lib/contract/generated-question";
 import type { Queryable } from "@/lib/db";
-import { batches } from "../basics/batches";
+import { splitIntoBatches } from "../basics/batches";
 import { type ClassSite, listedStudents } from "../model/access";
 import { type Difference, differences, findDifference, findKey } from "../model/compare-questions";
 import { type DrawnQuestion, generateToday, parseDrawnQuestion } from "../model/drawn-questions";
@@ -128,7 +128,7 @@ export async function recordDifferences(context: Context, exam: Exam): Promise<v
     // this version and a newer result, which must not be overwritten.
     const outdated = notComparedWith(comparedWith);
     for (const [difference, alike] of group(draws, (draw) => draw.difference))
-      for (const batch of batches(alike, 250))
+      for (const batch of splitIntoBatches(alike, 250))
         await context.db.draw.updateMany({
           where: { id: { in: batch.map(({ id }) => id) }, ...outdated },
           data: { comparedWith, difference },

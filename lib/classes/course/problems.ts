@@ -18,7 +18,7 @@ import { type Assignment, assignmentsOfExam, loadAssignments } from "../model/as
 import { appliesTo } from "../model/audience";
 import { findItem, findLabOf } from "../model/catalog";
 import { findTickedKey, loadExams } from "../model/exam";
-import { describeOutline, findGivenStage, type Given, givenOf } from "../model/given";
+import { describeOutline, findGivenStage, type AssignedVersion, givenOf } from "../model/given";
 import { labItem, missionItem } from "../model/item";
 import { examIdOf } from "../model/kinds";
 import { findPrompt, nameQuestion } from "../model/question-names";
@@ -141,7 +141,7 @@ const without = (all: readonly string[], others: readonly string[]): string[] =>
 /** The stages that the lab has gained and lost since it was assigned. */
 function compareStages(
   assignment: Assignment,
-  today: Given,
+  today: AssignedVersion,
 ): Record<"added" | "removed", string[]> {
   // The lab's other stages do not concern an assignment of one stage.
   if (assignment.kind === "stage") return { added: [], removed: [] };

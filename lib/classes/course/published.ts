@@ -8,7 +8,7 @@ import { installedItem } from "../model/catalog";
 import { type Absence, givenBeforeUpgrade } from "../model/given";
 import { isExam } from "../model/kinds";
 import { storeEarlierArchives } from "../scoring/archived-results";
-import { markOutdatedTranscripts } from "../scoring/transcripts";
+import { markOutdatedGradeCaches } from "../scoring/grade-cache";
 import { completeEarlierExams } from "../secrecy/exam-solutions";
 import { recordQuestions } from "./changed-questions";
 import { completeEarlierDrafts } from "./earlier-drafts";
@@ -20,7 +20,7 @@ import { storeVersions } from "./versions";
  * processes at once.
  */
 export async function recordPublished(site: ClassSite): Promise<void> {
-  await markOutdatedTranscripts(site);
+  await markOutdatedGradeCaches(site);
   await completeEarlierAssignments(site);
   await completeEarlierExams(site.db);
   await storeVersions(site);

@@ -6,15 +6,21 @@
  */
 import { group } from "d3-array";
 import type { Queryable } from "@/lib/db";
-import { batches } from "../basics/batches";
+import { splitIntoBatches } from "../basics/batches";
 import type { ClassSite } from "../model/access";
 import { loadAssignments } from "../model/assignments";
 import { labIdOf } from "../model/kinds";
 import { type ChangeKind, newestFirst } from "./entries";
-import { compareScores, loadScores, type Reach, selectStudents, storeDifferences } from "./scores";
+import {
+  compareScores,
+  loadScores,
+  type AffectedScores,
+  selectStudents,
+  storeDifferences,
+} from "./scores";
 
 /** A query filter for the awaited grades that have arrived, by default in all classes. */
-export function selectArrivedGrades(reach?: Reach) {
+export function selectArrivedGrades(reach?: AffectedScores) {
   const isForSomeStudents = reach?.memberIds !== undefined;
   const sender = isForSomeStudents
     ? { user: { memberships: { some: selectStudents(reach) } } }
@@ -25,7 +31,7 @@ export function selectArrivedGrades(reach?: Reach) {
 /** Records the effect of the grades that have arrived. The caller has locked the class. */
 export async function storeArrivedGrades(
   site: ClassSite,
-  reach: Reach,
+  reach: AffectedScores,
   now: number,
 ): Promise<void> {
   const { db } = site;
@@ -62,7 +68,7 @@ export async function storeArrivedGrades(
     await storeDifferences(db, differences, () => entryId);
   }
   const ids = arrived.map(({ id }) => id);
-  for (const batch of batches(ids, 250))
+  for (const batch of splitIntoBatches(ids, 250))
     await db.awaitedGrade.deleteMany({ where: { id: { in: batch } } });
 }
 

@@ -9,7 +9,7 @@ import { visibleText } from "@/lib/i18n/names";
 import type { en } from "@/lib/i18n/messages/class-history";
 import * as messages from "@/lib/i18n/messages/course-changes";
 import { Problem } from "@/lib/i18n/problem";
-import { batches } from "../basics/batches";
+import { splitIntoBatches } from "../basics/batches";
 import type { Assignment } from "../model/assignments";
 
 export type ChangeKind = keyof typeof en.kinds;
@@ -73,7 +73,7 @@ export async function addEntries(
   entries: readonly NewEntry[],
 ): Promise<void> {
   const rows = entries.map((entry) => toRow(origin, entry));
-  for (const data of batches(rows, 100)) await db.classChange.createMany({ data });
+  for (const data of splitIntoBatches(rows, 100)) await db.classChange.createMany({ data });
 }
 
 export const reasonSchema = z.object({ reason: z.string().overwrite(visibleText).default("") });

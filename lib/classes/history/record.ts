@@ -9,23 +9,23 @@ import { group } from "d3-array";
 import type { Queryable } from "@/lib/db";
 import { runInSnapshot } from "@/lib/db/snapshot";
 import { Problem } from "@/lib/i18n/problem";
-import { batches } from "../basics/batches";
+import { splitIntoBatches } from "../basics/batches";
 import type { ClassSite } from "../model/access";
 import type { Gradebook } from "../scoring/gradebook";
-import { refreshStudentTranscripts } from "../scoring/transcripts";
+import { refreshStudentGradeCaches } from "../scoring/grade-cache";
 import { selectArrivedGrades, storeArrivedGrades } from "./awaited-grades";
 import { prepareMergeComparison } from "./merged-scores";
 import {
   compareScores,
   compareTotals,
   loadScores,
-  type Reach,
+  type AffectedScores,
   type ScoreDifference,
   selectStudents,
   storeDifferences,
 } from "./scores";
 
-interface Options extends Reach {
+interface Options extends AffectedScores {
   /** The exam that the change will lock. */
   readonly examId?: string | undefined;
   /** Set if the change merges the only seat of `memberIds` into this one. */
@@ -45,7 +45,7 @@ async function lockHistory<Context extends ClassSite, Output>(
 ): Promise<Output> {
   const { classId: id, examId } = options;
   // Verifying new grades is slow, and SQLite runs no other query during a transaction.
-  await refreshStudentTranscripts(site, selectStudents(options));
+  await refreshStudentGradeCaches(site, selectStudents(options));
   return runInSnapshot(site.db, async (db) => {
     // Writing the class's row, without changing it, takes the lock.
     const { count } = await db.class.updateMany({ where: { id }, data: { id } });
@@ -142,7 +142,7 @@ function findUnexplainedTotals(
 /** Attaches the overrides, excuses and marks that a change has added to its entries. */
 async function linkAdjustments(
   db: Queryable,
-  reach: Reach,
+  reach: AffectedScores,
   since: number,
   findEntry: (memberId: string) => string,
 ): Promise<void> {
@@ -152,13 +152,13 @@ async function linkAdjustments(
   });
   for (const [changeId, adjustments] of group(added, ({ memberId }) => findEntry(memberId))) {
     const ids = adjustments.map(({ id }) => id);
-    for (const batch of batches(ids, 250))
+    for (const batch of splitIntoBatches(ids, 250))
       await db.adjustment.updateMany({ where: { id: { in: batch } }, data: { changeId } });
   }
 }
 
 /** Records the effect of finished re-grades and replays, by default in all classes. */
-export async function recordArrivedGrades(site: ClassSite, reach?: Reach): Promise<void> {
+export async function recordArrivedGrades(site: ClassSite, reach?: AffectedScores): Promise<void> {
   const arrived = await site.db.awaitedGrade.findMany({
     where: selectArrivedGrades(reach),
     select: { change: { select: { classId: true } } },

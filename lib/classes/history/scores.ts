@@ -5,14 +5,14 @@
 import type { Text } from "@/lib/contract/text";
 import type { Queryable } from "@/lib/db";
 import * as messages from "@/lib/i18n/messages/class-history";
-import { batches } from "../basics/batches";
+import { splitIntoBatches } from "../basics/batches";
 import { type ClassSite, listedStudents } from "../model/access";
 import { loadAssignments } from "../model/assignments";
 import { type Gradebook, loadGradebookAt, workOf } from "../scoring/gradebook";
 import type { Result } from "../scoring/result";
 
 /** The scores that a change can affect. A missing list stands for all students or all items. */
-export interface Reach {
+export interface AffectedScores {
   readonly classId: string;
   readonly memberIds?: readonly string[] | undefined;
   readonly items?: readonly string[] | undefined;
@@ -29,13 +29,17 @@ export interface ScoreDifference {
 const maxIdsInQuery = 500;
 
 /** A query filter for the students. A list that is too long for one query selects everybody. */
-export function selectStudents({ classId, memberIds }: Reach) {
+export function selectStudents({ classId, memberIds }: AffectedScores) {
   const fitsInQuery = memberIds !== undefined && memberIds.length <= maxIdsInQuery;
   const id = fitsInQuery ? { in: [...memberIds] } : undefined;
   return { classId, ...listedStudents, id };
 }
 
-export async function loadScores(site: ClassSite, reach: Reach, now: number): Promise<Gradebook> {
+export async function loadScores(
+  site: ClassSite,
+  reach: AffectedScores,
+  now: number,
+): Promise<Gradebook> {
   const { db } = site;
   const classRow = await db.class.findUniqueOrThrow({ where: { id: reach.classId } });
   const all = await loadAssignments(site, classRow.id);
@@ -107,5 +111,5 @@ export async function storeDifferences(
     title: JSON.stringify(difference.title),
     changeId: findEntry(difference.memberId),
   }));
-  for (const data of batches(rows, 100)) await db.scoreChange.createMany({ data });
+  for (const data of splitIntoBatches(rows, 100)) await db.scoreChange.createMany({ data });
 }

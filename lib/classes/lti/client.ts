@@ -86,7 +86,7 @@ const backdateSeconds = 60;
  * the future, so the times are set back a little.
  * @param clockAhead how many seconds the LMS's clock is ahead of ours
  */
-export function validity(clockAhead: number): { iat: number; nbf: number; exp: number } {
+export function createTimeClaims(clockAhead: number): { iat: number; nbf: number; exp: number } {
   const now = Math.floor(Date.now() / 1000) + clockAhead;
   return { iat: now - backdateSeconds, nbf: now - backdateSeconds, exp: now + 5 * 60 };
 }
@@ -99,7 +99,7 @@ async function authorize(site: ClassSite, platform: Platform, scope: string) {
       {
         // Most platforms expect their token URL as the audience, not their issuer.
         [oidc.modifyAssertion]: (_header, payload) => {
-          Object.assign(payload, validity(clockAhead), {
+          Object.assign(payload, createTimeClaims(clockAhead), {
             aud: platform.audience ?? platform.tokenUrl,
           });
         },

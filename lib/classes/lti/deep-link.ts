@@ -6,11 +6,17 @@ import { SignJWT } from "jose";
 import type { Text } from "@/lib/contract/text";
 import { Problem } from "@/lib/i18n/problem";
 import type { ClassSite } from "../model/access";
-import { assignable, describeItem, findItem, type Item, overlapsCombined } from "../model/catalog";
+import {
+  listAssignableItems,
+  describeItem,
+  findItem,
+  type Item,
+  overlapsCombined,
+} from "../model/catalog";
 import { readGiven } from "../model/given";
 import { parseLabPart } from "../model/item";
 import { type Launch, spec } from "./claims";
-import { validity } from "./client";
+import { createTimeClaims } from "./client";
 import { ensureAssigned, findCourse } from "./courses";
 import { toolKey } from "./keys";
 import { launchUrl } from "./launch";
@@ -55,7 +61,7 @@ export async function offersFor({ db, catalog }: ClassSite, launch: Launch): Pro
       return item ? { ...item, id } : [];
     });
   const combinedIds = combined.map(({ id }) => id);
-  return [...assignable(catalog), ...combined].map((item) => {
+  return [...listAssignableItems(catalog), ...combined].map((item) => {
     const assignment = assignments.find((each) => each.item === item.id);
     const covered = !assignment && overlapsCombined(catalog, item.id, combinedIds);
     return {
@@ -111,7 +117,7 @@ export async function deepLinkResponse(
   const links = chosen.map((offer) => createLink(offer, launch, origin));
   const { key, kid } = await toolKey(site);
   const jwt = await new SignJWT({
-    ...validity(launch.clockAhead),
+    ...createTimeClaims(launch.clockAhead),
     nonce: randomSecret(),
     [`${spec}/lti/claim/message_type`]: "LtiDeepLinkingResponse",
     [`${spec}/lti/claim/version`]: "1.3.0",

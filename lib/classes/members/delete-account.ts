@@ -9,7 +9,7 @@ import type { Viewer } from "@/lib/auth/viewer";
 import { environment } from "@/lib/config";
 import type { Database, Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
-import { clockOfSitting, withSittingTerms } from "../model/exam-clock";
+import { computeSittingClock, withSittingTerms } from "../model/exam-clock";
 
 /**
  * The kind of the entry that a deleted member leaves in a class's history. It has no personal data.
@@ -29,7 +29,7 @@ async function hasOpenExam(tx: Queryable, userId: string): Promise<boolean> {
   const now = new Date();
   for (const sitting of sittings) {
     const { classId, item } = sitting.assignment;
-    if (now.getTime() < clockOfSitting(sitting).closesAt) return true;
+    if (now.getTime() < computeSittingClock(sitting).closesAt) return true;
     const where = { classId, item, dueAt: { gt: now } };
     const openSections = await tx.assignment.count({ where });
     if (openSections > 0) return true;

@@ -7,7 +7,7 @@ import { group } from "d3-array";
 import type { Viewer } from "@/lib/auth/viewer";
 import type { Queryable } from "@/lib/db";
 import * as messages from "@/lib/i18n/messages/class-grades";
-import { batches } from "../basics/batches";
+import { splitIntoBatches } from "../basics/batches";
 import { isPastDue } from "../basics/time";
 import type { Member } from "../model/access";
 import { type AssignmentRow, loadAssignmentRows } from "../model/assignment-rows";
@@ -39,7 +39,7 @@ export async function changeSections(
   if (rows.length === 0) return;
   const assignmentsByItem = [...group(rows, ({ item }) => item).values()];
   const now = Date.now();
-  for (const batch of batches(actualMoves, 250)) {
+  for (const batch of splitIntoBatches(actualMoves, 250)) {
     const work = await loadWork(tx, batch);
     const changes = batch.flatMap((move) => listItemChanges(move, assignmentsByItem));
     const kept = await keepOrSwitch(tx, changes, work, now);

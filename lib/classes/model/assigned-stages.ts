@@ -4,7 +4,7 @@
  */
 import { selectStages, type StageReference, toStageReference } from "@/lib/contract/split-stages";
 import { type Catalog, findLabOf, listStageNumbers } from "./catalog";
-import type { Given } from "./given";
+import type { AssignedVersion } from "./given";
 import { isLabWork, type KindFields } from "./kinds";
 
 export interface AssignedStages {
@@ -12,7 +12,10 @@ export interface AssignedStages {
   readonly assignedStages: readonly StageReference[];
 }
 
-export function findAssignedStages(catalog: Catalog, work: KindFields & Given): StageReference[] {
+export function findAssignedStages(
+  catalog: Catalog,
+  work: KindFields & AssignedVersion,
+): StageReference[] {
   if (!isLabWork(work)) return [];
   const ids = work.kind === "stage" ? [work.stage] : work.stages;
   const lab = findLabOf(catalog, work);
@@ -32,7 +35,7 @@ export function listAssignedStages({ assignedStages }: AssignedStages): string[]
  */
 export function listShares(
   catalog: Catalog,
-  work: KindFields & Given & { readonly partialCredit: boolean },
+  work: KindFields & AssignedVersion & { readonly partialCredit: boolean },
 ): number[][] {
   const lab = findLabOf(catalog, work);
   const isSplitLater = work.kind === "lab" && work.splitStages === undefined;

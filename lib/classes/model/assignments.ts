@@ -9,7 +9,13 @@ import { type AssignmentRow, loadAssignmentRows, parseKind } from "./assignment-
 import type { Audience } from "./audience";
 import { type Catalog, findItem, installedItem } from "./catalog";
 import { loadExamTitles } from "./exam";
-import { type Absence, type Given, givenBeforeUpgrade, readAbsences, readGiven } from "./given";
+import {
+  type Absence,
+  type AssignedVersion,
+  givenBeforeUpgrade,
+  readAbsences,
+  readGiven,
+} from "./given";
 import { pathOfItem } from "./item";
 import { type AssignmentKind, isExam, type KindFields } from "./kinds";
 import type { Terms } from "./terms";
@@ -19,7 +25,7 @@ import type { Terms } from "./terms";
  */
 type ParsedTerm = "opensAt" | "dueAt" | "timeLimit" | "columnName" | "rubric" | "assistantsMayMark";
 
-interface CommonFields extends Omit<Terms, ParsedTerm>, Audience, Given {
+interface CommonFields extends Omit<Terms, ParsedTerm>, Audience, AssignedVersion {
   readonly id: string;
   readonly item: string;
   /** Its name on every page, with the stage numbers that the lab has today. */

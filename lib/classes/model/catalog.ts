@@ -253,7 +253,7 @@ export function overlapsCombined(
 }
 
 /** The items that can be assigned directly, which are all but the missions for exams only. */
-export const assignable = ({ items }: Catalog): Item[] =>
+export const listAssignableItems = ({ items }: Catalog): Item[] =>
   [...items.values()].filter(({ examOnly }) => !examOnly);
 
 /** The lab or exercise whose tests grade this work, if it is installed. */

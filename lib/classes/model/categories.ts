@@ -70,7 +70,7 @@ export function categoriesOf(
  * The assignments whose points are missing from the weighted total. A class without
  * categories has none.
  */
-export function uncategorized(
+export function listUncategorized(
   categories: readonly FilledCategory[],
   assignments: readonly Assignment[],
 ): Assignment[] {

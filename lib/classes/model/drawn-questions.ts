@@ -7,7 +7,7 @@ import { setImmediate as yieldToRequests } from "node:timers/promises";
 import type { Correction } from "@/lib/contract/exam";
 import type { Generated, Solution } from "@/lib/contract/generated-question";
 import type { Queryable } from "@/lib/db";
-import { batches } from "../basics/batches";
+import { splitIntoBatches } from "../basics/batches";
 import { isStaff } from "./access";
 import { findKey, isSameCase } from "./compare-questions";
 import type { ExamContent } from "./exam-content";
@@ -54,7 +54,7 @@ export async function loadVariants(
   sources: readonly string[],
 ): Promise<QuestionVariant[]> {
   const variants = new Map<string, QuestionVariant>();
-  for (const batch of batches(taskIds, 10)) {
+  for (const batch of splitIntoBatches(taskIds, 10)) {
     const draws = await db.draw.findMany({
       where: { taskId: { in: batch }, source: { in: [...sources] } },
       include: { member: { select: { role: true } } },

@@ -5,10 +5,10 @@
  */
 import { randomInt } from "node:crypto";
 import { least } from "d3-array";
-import { judgedBy, type Judging, type Mission } from "@/lib/contract/mission";
+import { applyGradingRules, type GradingRules, type Mission } from "@/lib/contract/mission";
 import { variantOf } from "@/lib/contract/mission-variant";
 import type { Database, Queryable } from "@/lib/db";
-import { readJudging } from "./json-columns";
+import { readGradingRules } from "./json-columns";
 
 export interface DrawKey {
   readonly assignmentId: string;
@@ -69,7 +69,7 @@ export function findDraw(db: Queryable, key: DrawKey, sittingId: string | null =
  *
  * An exam that also asks the student to name the cause of the fault uses `examJudging` instead.
  */
-export const plainJudging = ({ traffic, goals, rules, review }: Mission): Judging => ({
+export const getPlainGradingRules = ({ traffic, goals, rules, review }: Mission): GradingRules => ({
   traffic,
   goals,
   rules,
@@ -80,8 +80,11 @@ export const plainJudging = ({ traffic, goals, rules, review }: Mission): Judgin
  * Parses the completion rules that a draw has stored. It returns null for a draw from before
  * release 0.4.0, which has none. The mission's current rules then apply.
  */
-export const judgingOf = ({ judging }: { readonly judging: string | null }): Judging | null =>
-  judging === null ? null : readJudging(judging);
+export const getGradingRules = ({
+  judging,
+}: {
+  readonly judging: string | null;
+}): GradingRules | null => (judging === null ? null : readGradingRules(judging));
 
 /**
  * The mission with the rules that were stored when this user drew the seed. Any other
@@ -98,14 +101,14 @@ export async function loadMissionForSeed(
     select: { seed: true, judging: true },
   });
   const row = rows.find((each) => each.seed === seed);
-  return row ? judgedBy(mission, judgingOf(row)) : mission;
+  return row ? applyGradingRules(mission, getGradingRules(row)) : mission;
 }
 
 /** Chooses and stores a student's variant of a homework mission, unless they already have one. */
 export async function ensureDraw(db: Database, key: DrawKey, mission: Mission): Promise<void> {
   const candidates = drawVariants(mission);
   const { assignmentId } = key;
-  const judging = JSON.stringify(plainJudging(mission));
+  const judging = JSON.stringify(getPlainGradingRules(mission));
   await db.$transaction(async (tx) => {
     // This write changes nothing, but locks the assignment. A whole class may start in the same
     // second, and each student's choice must take the earlier choices into account.

@@ -16,12 +16,12 @@ interface AssignedTimes {
 }
 
 type ClockRule = Pick<ExamRules, "movesWithOpening">;
-export type ExamTerms = AssignedTimes & ClockRule;
+export type ExamTiming = AssignedTimes & ClockRule;
 
-export function examTermsOf(
+export function getExamTiming(
   { opensAt, dueAt, timeLimit }: AssignedTimes,
   exam: ClockRule | null | undefined,
-): ExamTerms {
+): ExamTiming {
   return { opensAt, dueAt, timeLimit, movesWithOpening: exam?.movesWithOpening ?? false };
 }
 
@@ -58,8 +58,8 @@ export interface ExamClock extends ClockRule {
  * @param extension the student's own due date. Its distance from the assignment's is
  * their extra time
  */
-export function clockOf(
-  terms: ExamTerms,
+export function computeExamClock(
+  terms: ExamTiming,
   extension: Time | undefined,
   sitting?: SittingTimes,
 ): ExamClock {
@@ -94,7 +94,7 @@ export function clockOf(
   };
 }
 
-/** The relations that a query must include for {@link clockOfSitting}. */
+/** The relations that a query must include for {@link computeSittingClock}. */
 export const withSittingTerms = {
   assignment: { include: { extensions: true, exam: true } },
 } as const;
@@ -107,9 +107,9 @@ interface SittingRow extends SittingTimes {
   };
 }
 
-export function clockOfSitting({ assignment, ...sitting }: SittingRow): ExamClock {
+export function computeSittingClock({ assignment, ...sitting }: SittingRow): ExamClock {
   const extension = assignment.extensions.find(({ memberId }) => memberId === sitting.memberId);
-  return clockOf(examTermsOf(assignment, assignment.exam), extension?.dueAt, sitting);
+  return computeExamClock(getExamTiming(assignment, assignment.exam), extension?.dueAt, sitting);
 }
 
 export function phaseOf(clock: ExamClock, now: number): SittingPhase {
@@ -138,12 +138,12 @@ interface SittingRoles<Sitting> {
  * @param sittings one student's, oldest first
  */
 export function classifySittings<Sitting extends SittingTimes & { hidesEarlierScore: boolean }>(
-  terms: ExamTerms,
+  terms: ExamTiming,
   extension: Time | undefined,
   sittings: readonly Sitting[],
   now: number,
 ): SittingRoles<Sitting> {
-  const isOver = (each: Sitting) => isPastDue(now, clockOf(terms, extension, each).dueAt);
+  const isOver = (each: Sitting) => isPastDue(now, computeExamClock(terms, extension, each).dueAt);
   const started = sittings.findLast(({ startedAt }) => startedAt !== null);
   const planned = sittings.findLast((each) => each.startedAt === null && !isOver(each));
   if (planned === undefined) return { planned, counted: started, current: started };

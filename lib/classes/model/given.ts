@@ -9,7 +9,7 @@ import { createJsonReader } from "@/lib/db/json-column";
 import type { Item } from "./catalog";
 
 /** The work as it was when it was assigned, or when an instructor last accepted a newer version. */
-export interface Given {
+export interface AssignedVersion {
   /** The name of its column in exports. Accepting a newer version does not change it. */
   readonly title: Text;
   /** The ids of its lab's stages, in order. */
@@ -43,7 +43,7 @@ export const givenOf = ({
   stages = [],
   splitStages,
   files = [],
-}: Pick<Item, "title" | "stages" | "splitStages" | "files">): Given => ({
+}: Pick<Item, "title" | "stages" | "splitStages" | "files">): AssignedVersion => ({
   title,
   stages,
   splitStages,
@@ -57,7 +57,7 @@ export const givenOf = ({
 export function givenBeforeUpgrade(
   item: Pick<Item, "title" | "titleBeforeUpgrade" | "stages" | "splitStages" | "files">,
   upgradedAt: number,
-): Given {
+): AssignedVersion {
   const { stages, splitStages = [], files } = givenOf(item);
   const title = item.titleBeforeUpgrade ?? item.title;
   const splitIds = splitStages.map(({ id }) => id);
@@ -67,21 +67,21 @@ export function givenBeforeUpgrade(
 
 /** One of a snapshot's stages, with the stage that it had been split from. */
 export function findGivenStage(
-  { splitStages }: Pick<Given, "splitStages">,
+  { splitStages }: Pick<AssignedVersion, "splitStages">,
   id: string,
 ): StageReference {
   return splitStages?.find((stage) => stage.id === id) ?? { id };
 }
 
 /** Returns a string that is equal for two labs with the same stages and files, in any order. */
-export const describeOutline = ({ stages, files }: Given): string =>
+export const describeOutline = ({ stages, files }: AssignedVersion): string =>
   JSON.stringify([stages.toSorted(), files.toSorted()]);
 
 /** The value of the column `given`. It is null for work that is not in the catalog. */
 export const serializeGiven = (item: Item | undefined): string | null =>
   item ? JSON.stringify(givenOf(item)) : null;
 
-export const readGiven = createJsonReader<Given>("Assignment.given");
+export const readGiven = createJsonReader<AssignedVersion>("Assignment.given");
 export const readAbsences = createJsonReader<Absence[]>("Assignment.absences");
 
 export const wasAbsentAt = (at: number, absences: readonly Absence[] = []): boolean =>

@@ -3,7 +3,7 @@
  * reader of any other JSON column is in the file that declares its type.
  */
 import type { Question, Solution } from "@/lib/contract/generated-question";
-import type { Judging } from "@/lib/contract/mission";
+import type { GradingRules } from "@/lib/contract/mission";
 import type { Recording } from "@/lib/contract/recording";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { Text } from "@/lib/contract/text";
@@ -11,7 +11,7 @@ import { createJsonReader } from "@/lib/db/json-column";
 
 export const readQuestion = createJsonReader<Question>("Draw.question");
 export const readSolution = createJsonReader<Solution>("Draw.solution or Draw.correctedSolution");
-export const readJudging = createJsonReader<Judging>("Draw.judging");
+export const readGradingRules = createJsonReader<GradingRules>("Draw.judging");
 export const readParameters = createJsonReader<Record<string, unknown>>("Draw.parameters");
 
 export const readRecording = createJsonReader<Recording>("MissionRun.recording");

@@ -8,7 +8,7 @@ import { scoreOfTasks } from "@/lib/contract/exam-tasks";
 import type { Text } from "@/lib/contract/text";
 import type { ExamKind } from "@/lib/db/exam-kinds";
 import { Problem } from "@/lib/i18n/problem";
-import { batches } from "../basics/batches";
+import { splitIntoBatches } from "../basics/batches";
 import type { AcceptedLine } from "../model/accepted-lines";
 import { type ClassRow, type Member, requireStaff, type Scope } from "../model/access";
 import {
@@ -18,7 +18,7 @@ import {
   loadAssignments,
 } from "../model/assignments";
 import { type Exam, requireExam, startedByStudents, type Task } from "../model/exam";
-import { clockOf, examTermsOf, phaseOf } from "../model/exam-clock";
+import { computeExamClock, getExamTiming, phaseOf } from "../model/exam-clock";
 import { roomCodeOf } from "../model/room-code";
 import { type ExamWork, loadExamWork } from "../scoring/exam-work";
 import { columnOf, loadGradebookAt, loadListedStudents } from "../scoring/gradebook";
@@ -151,7 +151,7 @@ async function loadStudentRows(
   const overrides = await loadOverrides(scope, exam.id);
   const rows: ExamRow[] = [];
   const leftOut: Member[] = [];
-  for (const students of batches(await loadListedStudents(scope, classRow.id), 250)) {
+  for (const students of splitIntoBatches(await loadListedStudents(scope, classRow.id), 250)) {
     const runs = await loadRuns(scope, students);
     const workOf = await loadExamWork(scope, classRow.id, columns, students, runs);
     const book = await loadGradebookAt(scope, classRow, columns, students, now, workOf);
@@ -198,7 +198,7 @@ export async function getExamOverview(scope: Scope, examId: string): Promise<Exa
     tasks: exam.tasks,
     times: assignments.map((assignment) => ({
       assignment,
-      hasOwnClock: clockOf(examTermsOf(assignment, exam), undefined).hasOwnClock,
+      hasOwnClock: computeExamClock(getExamTiming(assignment, exam), undefined).hasOwnClock,
       roomCode: roomCodeOf(exam, assignment.id),
     })),
     rows,

@@ -6,7 +6,7 @@ import { readReport } from "@/lib/progress/stored-report";
 import { Problem } from "@/lib/i18n/problem";
 import { isStaff, requireStudent, type Scope } from "../model/access";
 import { parseKind } from "../model/assignment-rows";
-import { judgingOf } from "../model/draws";
+import { getGradingRules } from "../model/draws";
 import { readRecording, readSources } from "../model/json-columns";
 import { missionIdOf } from "../model/kinds";
 import { columnOf, getGradebook, loadGradebook, workOf } from "../scoring/gradebook";
@@ -87,7 +87,7 @@ export async function findRun(scope: Scope, id: string) {
       ? JSON.stringify(withRecoveryTime(readRecording(row.recording)))
       : row.recording,
     sources: readSources(row.sources),
-    judging: judgingOf(draw),
+    judging: getGradingRules(draw),
     inputsInTime: row.inputsInTime,
     playedAt: row.playedAt.getTime(),
     report: report === undefined ? undefined : readReport(report),

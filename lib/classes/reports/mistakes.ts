@@ -7,29 +7,29 @@ import { listAssignedStages } from "../model/assigned-stages";
 import type { CatalogLab } from "../model/catalog";
 import { findFirstFailure, type StageFailure } from "../scoring/failures";
 import type { Attempt } from "../scoring/summary";
-import type { Symptoms } from "../scoring/symptoms";
+import type { FailureDigests } from "../scoring/symptoms";
 import { listAttemptsBeforePass } from "./help";
 import type { LabWork } from "./lab-work";
 
 /** How a lab's starter and its mutants fail. */
 export interface KnownFailures {
-  readonly starter: Symptoms;
-  readonly mutants: readonly { readonly mistake: string; readonly symptoms: Symptoms }[];
+  readonly starter: FailureDigests;
+  readonly mutants: readonly { readonly mistake: string; readonly symptoms: FailureDigests }[];
 }
 
 /** An attempt's first failure within the assigned stages. */
-export interface Failed extends Pick<StageFailure, "test" | "symptoms"> {
+export interface FirstFailure extends Pick<StageFailure, "test" | "symptoms"> {
   /** The version of the lab that graded the attempt. */
   readonly version: string;
 }
 
-function findFailed(attempt: Attempt, stages: readonly string[]): Failed | undefined {
+function findFailed(attempt: Attempt, stages: readonly string[]): FirstFailure | undefined {
   const failure = findFirstFailure(attempt, stages);
   return failure && { ...failure, version: attempt.version };
 }
 
 /** The failures that `listCommonMistakes` tries to explain. */
-export function listFailed({ assignment, students }: LabWork): Failed[] {
+export function listFailed({ assignment, students }: LabWork): FirstFailure[] {
   const stages = listAssignedStages(assignment);
   return students
     .flatMap(({ attempts }) => listAttemptsBeforePass(attempts, assignment))
@@ -44,7 +44,7 @@ export function listFailed({ assignment, students }: LabWork): Failed[] {
  */
 export function findLikelyMistakes(
   lab: CatalogLab,
-  failed: Failed,
+  failed: FirstFailure,
   known: KnownFailures,
 ): string[] {
   const { test: blocker, symptoms = {} } = failed;
@@ -59,7 +59,7 @@ export function findLikelyMistakes(
   /**
    * Counts the attempt's failures that other code has too. It is zero if that code does not fit.
    */
-  function countExplained(other: Symptoms): number {
+  function countExplained(other: FailureDigests): number {
     const failedTests = stageTests.filter((id) => other[id]);
     const failsBlockerAlike = other[blocker] === symptoms[blocker];
     const studentFailsThemToo = failedTests.every((id) => symptoms[id]);

@@ -10,8 +10,8 @@ import { createJsonReader } from "@/lib/db/json-column";
 import type { Database } from "@/lib/db";
 import { hashPacked, packFiles } from "@/lib/progress/files";
 import type { CatalogLab } from "../model/catalog";
-import { type Symptoms, symptomsOf } from "../scoring/symptoms";
-import type { Failed, KnownFailures } from "./mistakes";
+import { type FailureDigests, symptomsOf } from "../scoring/symptoms";
+import type { FirstFailure, KnownFailures } from "./mistakes";
 
 export interface WrongSolution {
   readonly mistake: string;
@@ -21,7 +21,7 @@ export interface WrongSolution {
   readonly files: SourceFiles;
 }
 
-const readSymptoms = createJsonReader<Symptoms>("MutantRun.symptoms");
+const readSymptoms = createJsonReader<FailureDigests>("MutantRun.symptoms");
 const hashOf = (files: SourceFiles) => hashPacked(packFiles(files));
 
 /**
@@ -32,7 +32,7 @@ export async function loadKnownFailures(
   db: Database,
   lab: CatalogLab,
   mutants: readonly WrongSolution[],
-  failures: readonly Failed[],
+  failures: readonly FirstFailure[],
 ): Promise<{ known: KnownFailures; missing: SourceFiles[] }> {
   const current = failures.filter(({ version }) => version === lab.version);
   const failedTests = new Set(current.flatMap(({ symptoms = {} }) => Object.keys(symptoms)));

@@ -6,7 +6,7 @@ import { setImmediate as yieldToRequests } from "node:timers/promises";
 import type { SourceFiles } from "@/lib/contract/report";
 import { Problem } from "@/lib/i18n/problem";
 import { unpackFiles } from "@/lib/progress/files";
-import { batches } from "../basics/batches";
+import { splitIntoBatches } from "../basics/batches";
 import { gramsOf } from "../basics/winnow";
 import { requireStaff, type Scope } from "../model/access";
 import {
@@ -36,7 +36,7 @@ export async function findSimilar(scope: Scope, assignmentId: string, reference:
   );
   const originals = [];
   const likeReference = [];
-  for (const batch of batches(entries, 20)) {
+  for (const batch of splitIntoBatches(entries, 20)) {
     const rows = await scope.db.submission.findMany({
       where: { id: { in: batch.map(({ attemptId }) => attemptId) } },
       select: { id: true, files: true },

@@ -3,7 +3,7 @@
  * computing them, so later changes to the course cannot alter them.
  */
 import type { Queryable } from "@/lib/db";
-import { batches } from "../basics/batches";
+import { splitIntoBatches } from "../basics/batches";
 import { type ClassSite, listedStudents } from "../model/access";
 import { loadAssignments } from "../model/assignments";
 import { type Gradebook, loadGradebookWith, workOf } from "./gradebook";
@@ -51,5 +51,5 @@ export async function storeResults(
     );
     return { memberId, results: seal(gradeKey, memberId, "archived", results) };
   });
-  for (const data of batches(rows, 100)) await tx.archivedResults.createMany({ data });
+  for (const data of splitIntoBatches(rows, 100)) await tx.archivedResults.createMany({ data });
 }

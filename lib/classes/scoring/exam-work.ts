@@ -19,9 +19,9 @@ import type { Assignment, ExamAssignment } from "../model/assignments";
 import { type Exam, loadExams } from "../model/exam";
 import {
   classifySittings,
-  clockOf,
+  computeExamClock,
   type ExamClock,
-  examTermsOf,
+  getExamTiming,
   isMakeUp,
   type SittingTimes,
 } from "../model/exam-clock";
@@ -107,17 +107,19 @@ export async function loadExamWork(
     const cell = cellOf({ memberId, assignmentId: assignment.id });
     const extension = extensionsOf.get(cell);
     const exam = exams.find(({ id }) => id === assignment.exam);
-    const terms = examTermsOf(assignment, exam);
+    const terms = getExamTiming(assignment, exam);
     const { counted: sitting, planned } = classifySittings(
       terms,
       extension,
       sittingsOf.get(cell) ?? [],
       now,
     );
-    const clock = clockOf(terms, extension, sitting);
+    const clock = computeExamClock(terms, extension, sitting);
     const latest = planned ?? sitting;
     const hasMakeUp = latest !== undefined && isMakeUp(latest);
-    const makeUp = hasMakeUp ? { ...latest, clock: clockOf(terms, extension, latest) } : undefined;
+    const makeUp = hasMakeUp
+      ? { ...latest, clock: computeExamClock(terms, extension, latest) }
+      : undefined;
     const base = { clock, sitting, makeUp };
     if (!exam || !sitting?.startedAt) return { ...base, tasks: [], runs: [], unrecognized: [] };
     const draws = drawsOf.get(sitting.id) ?? [];

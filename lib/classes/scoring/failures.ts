@@ -17,7 +17,7 @@ import {
 } from "@/lib/contract/stage-code";
 import { listFaultyStages } from "@/lib/contract/stages";
 import type { CatalogLab } from "../model/catalog";
-import { type Symptoms, symptomsOf } from "./symptoms";
+import { type FailureDigests, symptomsOf } from "./symptoms";
 
 /** How an attempt fails a stage. A stage that is certainly not begun has none. */
 export interface StageFailure {
@@ -25,7 +25,7 @@ export interface StageFailure {
   /** The first test that failed in the student's code, or `stop:<code>` if the run ended before. */
   readonly test: string;
   /** How the stage's tests failed. */
-  readonly symptoms?: Symptoms;
+  readonly symptoms?: FailureDigests;
   /** Whether the student has certainly worked on the stage. */
   readonly isBegun: boolean;
   /** A hash of the stage's files. It is set if this attempt alone does not show work on the stage. */

@@ -1,6 +1,6 @@
 /** Computes a class's gradebook: a result for each student and assignment, and their totals. */
 import { setImmediate as yieldToRequests } from "node:timers/promises";
-import { batches } from "../basics/batches";
+import { splitIntoBatches } from "../basics/batches";
 import {
   type ClassRow,
   type ClassSite,
@@ -89,7 +89,7 @@ export async function loadGradebookAt(
   if (students.length === 0) return { ...book, rows: [] };
   const records = await loadClassRecords(site, book, students);
   const rows: GradebookRow[] = [];
-  for (const batch of batches(students, 250)) {
+  for (const batch of splitIntoBatches(students, 250)) {
     const work = await loadStudentWork(site, book, records, batch, examWorkOf);
     rows.push(...work.map((each) => computeRow(book, each)));
     await yieldToRequests();

@@ -10,7 +10,7 @@ import { isPastDue } from "../basics/time";
 import type { ClassSite, Member } from "../model/access";
 import type { Work } from "./result";
 import type { Attempt } from "./summary";
-import { readTranscripts } from "./transcripts";
+import { readGradeCaches } from "./grade-cache";
 
 export interface Run {
   readonly id: string;
@@ -108,13 +108,13 @@ export async function loadRuns(
   });
   const submissions = rows.flatMap((row) => row.submission ?? row.finalReplay?.submission ?? []);
   const userIds = new Set(submissions.map(({ userId }) => userId));
-  const transcripts = await readTranscripts(site, [...userIds], "attempts");
+  const caches = await readGradeCaches(site, [...userIds], "attempts");
 
   function readReplay(submission: Submission | null | undefined): Replay | undefined {
     if (!submission) return undefined;
     if (site.disregardedGrades?.has(submission.id))
       return { state: "verifying", result: undefined };
-    const attempt = transcripts.get(submission.userId)?.find(({ id }) => id === submission.id);
+    const attempt = caches.get(submission.userId)?.find(({ id }) => id === submission.id);
     return { state: stateOf(submission, attempt), result: attempt?.missionResult };
   }
 

@@ -42,7 +42,7 @@ export type Status = (typeof statuses)[number];
  *   due; left out of the total
  * - `excused`: left out of the total
  */
-export type Basis = "work" | "overdue" | "override" | "pending" | "excused";
+export type ScoreSource = "work" | "overdue" | "override" | "pending" | "excused";
 
 /**
  * Why work that was handed in has no score yet:
@@ -51,7 +51,7 @@ export type Basis = "work" | "overdue" | "override" | "pending" | "excused";
  * - `offline`: it arrived after the exam, but the browser says that it was done in time, so an
  *   instructor has to decide
  */
-export type Hold = "verifying" | "unverified" | "offline";
+export type PendingReason = "verifying" | "unverified" | "offline";
 
 /**
  * One student's standing on one assignment: the same for the table, the CSVs, the LMS and the
@@ -59,7 +59,7 @@ export type Hold = "verifying" | "unverified" | "offline";
  */
 export interface Result extends StageProgress {
   readonly status: Status;
-  readonly basis: Basis;
+  readonly basis: ScoreSource;
   /** Whether `score` and `maximum` are part of the student's total now. */
   readonly counts: boolean;
   readonly score: number;
@@ -83,7 +83,7 @@ export interface Result extends StageProgress {
   readonly attemptId?: string;
   /** The pass comes from a re-grade. */
   readonly regraded?: boolean;
-  readonly hold?: Hold;
+  readonly hold?: PendingReason;
   /** A submission that earned points is mostly the reference solution. */
   readonly mostlyReference: boolean;
   /** The student opened the reference solution before they had finished. */
@@ -97,7 +97,7 @@ export interface Result extends StageProgress {
 export interface Work {
   readonly lab?: LabSummary;
   /** The first attempt that is not graded yet, or that the site failed to grade. */
-  readonly undecided?: { readonly hold: Hold; readonly at: number };
+  readonly undecided?: { readonly hold: PendingReason; readonly at: number };
   readonly readAt?: number;
   readonly openedReferenceAt?: number;
   /** The student's own due date. */
@@ -203,7 +203,7 @@ function findHold(
   { undecided, adjustment }: Work,
   { pass, isLate }: Progress,
   dueAt: number | null,
-): Hold | undefined {
+): PendingReason | undefined {
   if (adjustment !== undefined || (pass && !isLate)) return undefined;
   if (undecided && undecided.at < (pass?.at ?? Infinity)) {
     // A mission's score always waits for the ungraded attempt. A lab's score waits only if that
@@ -220,7 +220,7 @@ function decideStatus(
   assignment: Assignment,
   { lab, readAt, adjustment }: Work,
   { pass, isLate, wasImpossible, isOverdue }: Progress,
-  hold: Hold | undefined,
+  hold: PendingReason | undefined,
 ): Status {
   if (adjustment === "excused") return "excused";
   if (hold) return hold === "verifying" ? "started" : "review";
@@ -254,7 +254,7 @@ export function resultOf(
 
   // Partial credit normally starts to count at the due date. Without one, it counts at once.
   const hasWorkToCount = doneAt !== undefined || (dueAt === null && earned > 0);
-  let basis: Basis = "pending";
+  let basis: ScoreSource = "pending";
   if (adjustment !== undefined) basis = adjustment === "excused" ? "excused" : "override";
   else if (hold) basis = "pending";
   else if (isOverdue) basis = "overdue";

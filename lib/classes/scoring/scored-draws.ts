@@ -6,7 +6,7 @@
  */
 import { setImmediate as yieldToRequests } from "node:timers/promises";
 import type { Queryable } from "@/lib/db";
-import { batches } from "../basics/batches";
+import { splitIntoBatches } from "../basics/batches";
 import { readSolution } from "../model/json-columns";
 import type { Draw } from "./task-results";
 
@@ -57,7 +57,7 @@ export async function loadScoredDraws(
   const ids = sittings.map(({ id }) => id);
   const draws: ScoredDraw[] = [];
   // An SQLite query blocks the process, so students' saves get a turn between small batches.
-  for (const batch of batches(ids, 25)) {
+  for (const batch of splitIntoBatches(ids, 25)) {
     for (const row of await selectDraws(db, batch))
       draws.push(Object.assign(row, { key: readKey(row) }));
     await yieldToRequests();

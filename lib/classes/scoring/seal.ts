@@ -17,7 +17,7 @@ export interface Sealed {
 
 /**
  * The version of each value's format. The signature covers it, so raising a version invalidates the
- * stored values. `labs` and `attempts` are a cache (the transcript), and are then rebuilt from the
+ * stored values. `labs` and `attempts` are the grade cache, and are then rebuilt from the
  * grades. Archived results cannot be rebuilt, so their old versions must stay readable.
  */
 const formats: Record<keyof Sealed, number> = { labs: 3, attempts: 3, archived: 1 };

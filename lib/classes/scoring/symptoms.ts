@@ -5,13 +5,13 @@ import type { Report } from "@/lib/contract/report";
 import { listTestStops } from "@/lib/contract/report-stops";
 
 /** A digest of how each failed test failed, by test id. */
-export type Symptoms = Readonly<Record<string, string>>;
+export type FailureDigests = Readonly<Record<string, string>>;
 
 /**
  * Returns a digest of each failure. It leaves out line numbers and stack frames, which differ
  * between two programs with the same bug.
  */
-export function symptomsOf(report: Report): Symptoms {
+export function symptomsOf(report: Report): FailureDigests {
   const symptoms: Record<string, string> = {};
   for (const { id, status, failure } of report.tests) {
     if (status !== "failed") continue;

@@ -1,11 +1,11 @@
 /**
- * Reads the part of each student's transcript that a class may see. A transcript is the cached list
+ * Reads the part of each student's grade cache that a class may see. A grade cache is the stored list
  * of a user's graded attempts, with a summary for each lab.
  */
-import { batches } from "../basics/batches";
+import { splitIntoBatches } from "../basics/batches";
 import type { ClassRow, ClassSite, Member } from "../model/access";
 import { type Attempt, attemptsIn, type LabSummaries, summarize } from "./summary";
-import { readTranscripts } from "./transcripts";
+import { readGradeCaches } from "./grade-cache";
 
 export const userIdsOf = (students: readonly Member[]): string[] =>
   students.flatMap(({ userId }) => userId ?? []);
@@ -26,9 +26,9 @@ export async function loadAttempts(
   );
   const isOfLab = (attempt: Attempt) => !lab || attempt.lab === lab;
   const found = new Map<string, Attempt[]>();
-  for (const batch of batches(userIdsOf(students), 250)) {
-    const transcripts = await readTranscripts(site, batch, "attempts");
-    for (const [userId, attempts] of transcripts) {
+  for (const batch of splitIntoBatches(userIdsOf(students), 250)) {
+    const caches = await readGradeCaches(site, batch, "attempts");
+    for (const [userId, attempts] of caches) {
       const until = untilByUser.get(userId) ?? 0;
       const counted = attemptsIn(classRow.id, attempts, site.disregardedGrades);
       const visible = counted.filter(({ at }) => at <= until);
@@ -52,7 +52,7 @@ export async function loadSummaries(
     anyRegrade === null && visibleUntil(classRow, student) === Infinity;
   const fitting = students.filter(fitsStoredSummary);
   const others = students.filter((student) => !fitsStoredSummary(student));
-  const summaries = await readTranscripts(site, userIdsOf(fitting), "labs");
+  const summaries = await readGradeCaches(site, userIdsOf(fitting), "labs");
   for (const [userId, attempts] of await loadAttempts(site, classRow, others))
     summaries.set(userId, summarize(attempts));
   return summaries;

@@ -11,7 +11,7 @@ import { isPastDue } from "../basics/time";
 import { loadAssignmentRows } from "../model/assignment-rows";
 import { notYetDue } from "../model/assignments";
 import { appliesTo } from "../model/audience";
-import { clockOfSitting, withSittingTerms } from "../model/exam-clock";
+import { computeSittingClock, withSittingTerms } from "../model/exam-clock";
 import { isExam } from "../model/kinds";
 
 /**
@@ -46,7 +46,7 @@ async function hasOpenMakeUp(db: Queryable, examId: string, now: number): Promis
     },
     include: withSittingTerms,
   });
-  return makeUps.some((each) => !isPastDue(now, clockOfSitting(each).dueAt));
+  return makeUps.some((each) => !isPastDue(now, computeSittingClock(each).dueAt));
 }
 
 /** Whether nobody can sit the exam any more, unless they get a new make-up. */

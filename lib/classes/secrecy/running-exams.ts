@@ -6,7 +6,7 @@ import type { Database } from "@/lib/db";
 import { ofExamKind } from "@/lib/db/exam-kinds";
 import { dayMs } from "../basics/time";
 import { notYetDue } from "../model/assignments";
-import { clockOfSitting, phaseOf, withSittingTerms } from "../model/exam-clock";
+import { computeSittingClock, phaseOf, withSittingTerms } from "../model/exam-clock";
 import { missionItem } from "../model/item";
 
 type Seats = readonly { readonly id: string; readonly classId: string }[];
@@ -37,7 +37,7 @@ async function isExamOpen(db: Database, seats: Seats, now: Date): Promise<boolea
 
 async function hasRunningSitting(db: Database, now: Date, where: SittingFilter): Promise<boolean> {
   const sittings = await db.examSitting.findMany({ where, include: withSittingTerms });
-  return sittings.some((each) => phaseOf(clockOfSitting(each), now.getTime()) === "running");
+  return sittings.some((each) => phaseOf(computeSittingClock(each), now.getTime()) === "running");
 }
 
 /**

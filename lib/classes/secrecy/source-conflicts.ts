@@ -21,7 +21,7 @@ import { labItem, missionItem, parseItem } from "../model/item";
 import { isExam, labIdOf } from "../model/kinds";
 
 /** An assignment that is stored, or about to be. */
-export interface Planned extends Audience {
+export interface PlannedAssignment extends Audience {
   /** Missing for a new assignment. */
   readonly id?: string | undefined;
   readonly item: string;
@@ -51,22 +51,22 @@ type Obstacle =
 
 interface Conflict {
   /** The assignment that needs the reference of `lab`. */
-  readonly mission: Planned;
+  readonly mission: PlannedAssignment;
   readonly lab: string;
   readonly obstacle: Obstacle;
   /** The assignments that withhold the lab's reference, if they are the obstacle. */
-  readonly withholding: readonly Planned[];
+  readonly withholding: readonly PlannedAssignment[];
 }
 
-const dueOf = ({ dueAt }: Pick<Planned, "dueAt">): number => dueAt?.getTime() ?? Infinity;
+const dueOf = ({ dueAt }: Pick<PlannedAssignment, "dueAt">): number => dueAt?.getTime() ?? Infinity;
 
 /**
  * Compares a mission's dates with those of the assignments that withhold its reference. As in
  * `findReferenceAccess`, they withhold it from the whole class, whatever their section.
  */
 function findClassObstacles(
-  mission: Planned,
-  withholding: readonly Planned[],
+  mission: PlannedAssignment,
+  withholding: readonly PlannedAssignment[],
   extensions: readonly Extension[],
   now: number,
 ): Obstacle[] {
@@ -89,8 +89,8 @@ function findClassObstacles(
  * @param start the time from which they can work on the mission
  */
 function listExtendedStudents(
-  mission: Planned,
-  withholding: readonly Planned[],
+  mission: PlannedAssignment,
+  withholding: readonly PlannedAssignment[],
   extensions: readonly Extension[],
   start: number,
 ): Extension["member"][] {
@@ -112,7 +112,11 @@ function listExtendedStudents(
 }
 
 /** Whether an assignment's due date has passed for everyone, including those with an extension. */
-function isFinished(assignment: Planned, extensions: readonly Extension[], now: number): boolean {
+function isFinished(
+  assignment: PlannedAssignment,
+  extensions: readonly Extension[],
+  now: number,
+): boolean {
   const own = extensions.filter(({ assignmentId }) => assignmentId === assignment.id);
   const lastDue = Math.max(dueOf(assignment), ...own.map(dueOf));
   return lastDue + dueMinuteMs <= now;
@@ -121,11 +125,11 @@ function isFinished(assignment: Planned, extensions: readonly Extension[], now: 
 /** Checks each reference that an unfinished assignment needs. */
 function findConflicts(
   { catalog, references = "always" }: Scope,
-  assignments: readonly Planned[],
+  assignments: readonly PlannedAssignment[],
   extensions: readonly Extension[],
   now: number,
 ): Conflict[] {
-  function checkReference(mission: Planned, lab: string): Conflict[] {
+  function checkReference(mission: PlannedAssignment, lab: string): Conflict[] {
     const isInCourse = catalog.items.has(labItem(lab));
     if (isNeverShown(references, isInCourse))
       return [{ mission, lab, obstacle: { kind: "never" }, withholding: [] }];
@@ -165,10 +169,10 @@ function loadExtensions({ db, classId }: Scope): Promise<Extension[]> {
 }
 
 /** The class's conflicts as they are, and as they would be with the `changes`. */
-async function loadConflicts(scope: Scope, changes: readonly Planned[]) {
+async function loadConflicts(scope: Scope, changes: readonly PlannedAssignment[]) {
   const { db, classId } = scope;
   const rows = await withPoolsExpanded(db, classId, await loadAssignmentRows(db, classId));
-  const stored = rows.map((row): Planned => ({ ...row, isExam: isExam(row) }));
+  const stored = rows.map((row): PlannedAssignment => ({ ...row, isExam: isExam(row) }));
   const untouched = stored.filter((row) => !changes.some(({ id }) => id === row.id));
   const planned = [...untouched, ...changes];
   const needsReference = planned.some(({ item }) => scope.catalog.items.get(item)?.sourceLabs);
@@ -196,7 +200,7 @@ function describeObstacle(
 }
 
 /** "Break it" has its own wording for some of the messages. */
-function wordsFor({ item }: Planned, locale: Locale) {
+function wordsFor({ item }: PlannedAssignment, locale: Locale) {
   const isBreakIt = parseItem(item).kind === "break-it";
   return { ...messages[locale].staff, ...(isBreakIt && breakIt[locale].staff) };
 }
@@ -252,7 +256,7 @@ const blocksExam = ({ mission, obstacle }: Conflict): boolean =>
  */
 export async function findSourceConflicts(
   scope: Scope,
-  changes: readonly Planned[],
+  changes: readonly PlannedAssignment[],
   timeZone: string,
 ): Promise<{ warnings: Text[]; refusal: Problem | undefined }> {
   const { before, after } = await loadConflicts(scope, changes);

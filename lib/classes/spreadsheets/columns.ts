@@ -16,7 +16,7 @@ export const columnKinds = [
 export type ColumnKind = (typeof columnKinds)[number];
 
 /** Whether such a column tells students apart, which a name does not. */
-export const identifies = (kind: ColumnKind): boolean =>
+export const isIdentifyingColumn = (kind: ColumnKind): boolean =>
   kind === "email" || kind === "studentNumber";
 
 type Row = readonly string[];
@@ -221,12 +221,12 @@ function checkedByContent(header: Row, body: readonly Row[]): ColumnKind[] {
 
   for (const [at, kind] of columns.entries()) {
     const values = valuesOf(body, at);
-    const isEmptyKey = identifies(kind) && values.length === 0;
+    const isEmptyKey = isIdentifyingColumn(kind) && values.length === 0;
     const hasEmailsAsIds = kind === "studentNumber" && values.every(isEmail);
     if (isEmptyKey || hasEmailsAsIds) columns[at] = "ignore";
   }
   fill("email", (values) => most(values, isEmail));
-  if (!columns.some(identifies)) {
+  if (!columns.some(isIdentifyingColumn)) {
     fill("studentNumber", (_, heading) => username.test(heading));
     fill(
       "studentNumber",

@@ -5,7 +5,7 @@ import { clip, maxNameLength } from "@/lib/i18n/names";
 import { Problem } from "@/lib/i18n/problem";
 import type { Block } from "./blocks";
 import { isFormulaError, notCalculated } from "./cell-text";
-import { type ColumnKind, countLookalikes, identifies, listCount } from "./columns";
+import { type ColumnKind, countLookalikes, isIdentifyingColumn, listCount } from "./columns";
 import { type FileChoices, type FileOutline, type PlacedBlock, readBlocks } from "./file";
 import type { Line } from "./grid";
 import { maxColumns, maxRows } from "./limits";
@@ -204,7 +204,7 @@ function isStudent(
   { name, email, studentNumber }: Omit<Person, "section">,
   columns: readonly ColumnKind[],
 ): boolean {
-  if (!columns.some(identifies)) return name !== "" && !summaryLabel.test(name);
+  if (!columns.some(isIdentifyingColumn)) return name !== "" && !summaryLabel.test(name);
   if (email !== "") return true;
   if (!/^[\w./-]+$/.test(studentNumber)) return false;
   // A word without a digit counts as an ID only next to a name.

@@ -8,7 +8,7 @@ import { clip, visibleText } from "@/lib/i18n/names";
 import { Problem } from "@/lib/i18n/problem";
 import { type Criterion, maxCommentLength, pointsOfRubric } from "../basics/rubric";
 import type { CleanLine } from "./blocks";
-import { type ColumnKind, columnsByHeading, identifies, listCount } from "./columns";
+import { type ColumnKind, columnsByHeading, isIdentifyingColumn, listCount } from "./columns";
 import { type FileChoices, type FileOutline, type PlacedBlock, readBlocks } from "./file";
 import type { Line } from "./grid";
 import { findIdentity, type Identity, identityKinds, isIdentified } from "./identity";
@@ -80,8 +80,8 @@ function findOffsets(columns: readonly ColumnKind[]): number[] {
 function dropGuessedNames(block: PlacedBlock): PlacedBlock {
   const { header, columns } = block;
   // Without IDs or addresses, only the names can identify the students.
-  if (!columns.some(identifies)) return block;
-  const afterIds = columns.findLastIndex(identifies) + 1;
+  if (!columns.some(isIdentifyingColumn)) return block;
+  const afterIds = columns.findLastIndex(isIdentifyingColumn) + 1;
   const isName = header
     ? columnsByHeading(header).includes("name")
     : columns.indexOf("name") <= afterIds;

@@ -1,15 +1,15 @@
 /** Decides which sheets of a workbook list students, until the instructor chooses. */
 import { type Block, blocksOf } from "./blocks";
-import { identifies } from "./columns";
+import { isIdentifyingColumn } from "./columns";
 import type { StoredSheet } from "./grid";
 
 /** A sheet is judged by this many of its rows. */
 const sampleLines = 200;
 
-const hasKeys = ({ columns }: Block) => columns.some(identifies);
+const hasKeys = ({ columns }: Block) => columns.some(isIdentifyingColumn);
 const hasHeader = ({ header }: Block) => header !== undefined;
 const keyPositions = ({ columns }: Block) =>
-  columns.flatMap((kind, at) => (identifies(kind) ? [`${kind} ${at}`] : [])).join();
+  columns.flatMap((kind, at) => (isIdentifyingColumn(kind) ? [`${kind} ${at}`] : [])).join();
 
 /**
  * Returns the visible sheets that look most like a roster. A roster usually has a column of IDs or

@@ -1,6 +1,6 @@
 /** Fixtures for the tests of exams. Not part of the product. */
 import type { SavedRun } from "@/lib/contract/assigned-mission";
-import type { ExamStanding, Paper, PaperTask } from "@/lib/contract/exam";
+import type { ExamStanding, ExamPaper, PaperTask } from "@/lib/contract/exam";
 import type { Question } from "@/lib/contract/generated-question";
 import type { Mission } from "@/lib/contract/mission";
 import type { MissionResult } from "@/lib/contract/mission-score";
@@ -93,13 +93,13 @@ export async function examOf(teacher: Scope, changes: object = {}) {
 export const inMinutes = (minutes: number): string =>
   toLocalTime(Date.now() + minutes * minuteMs, "Asia/Shanghai");
 
-export const sit = (student: Scope, examId: string, roomCode = ""): Promise<Paper> =>
+export const sit = (student: Scope, examId: string, roomCode = ""): Promise<ExamPaper> =>
   startExam(student, examId, { roomCode });
 
 export function answer(
   student: Scope,
   examId: string,
-  { standing, tasks }: Paper,
+  { standing, tasks }: ExamPaper,
   index: number,
   isRight: boolean,
   answeredAt = Date.now(),
@@ -114,7 +114,7 @@ export function answer(
 export function choose(
   student: Scope,
   examId: string,
-  { standing }: Paper,
+  { standing }: ExamPaper,
   { id: taskId, question }: Extract<PaperTask, { kind: "question" }>,
   texts: readonly string[],
 ): Promise<ExamStanding> {

@@ -6,7 +6,7 @@
 import { randomInt } from "node:crypto";
 import { shuffle } from "d3-array";
 import { groupTasks } from "@/lib/contract/exam-pools";
-import { examJudging } from "@/lib/contract/mission-diagnosis";
+import { getExamGradingRules } from "@/lib/contract/mission-diagnosis";
 import type { Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { chooseTaskEntries, listMissingEntries } from "../model/available-entries";
@@ -14,7 +14,7 @@ import {
   chooseLeastTaken,
   type DrawKey,
   drawVariants,
-  plainJudging,
+  getPlainGradingRules,
   type SeedVariant,
 } from "../model/draws";
 import { type Exam, findTickedKey, type Task } from "../model/exam";
@@ -87,7 +87,9 @@ async function prepareDraw(
   if (task.kind === "mission") {
     const mission = await content?.mission(source);
     if (!mission) return undefined;
-    const judging = JSON.stringify(asksDiagnosis ? examJudging(mission) : plainJudging(mission));
+    const judging = JSON.stringify(
+      asksDiagnosis ? getExamGradingRules(mission) : getPlainGradingRules(mission),
+    );
     return {
       row: { ...row, judging },
       variants: preferUnseenVariants(drawVariants(mission), seen),

@@ -4,7 +4,7 @@
  */
 import type { ExamResults, TaskResult, TaskWithSolution } from "@/lib/contract/exam";
 import { scoreOfTasks } from "@/lib/contract/exam-tasks";
-import { judgedBy } from "@/lib/contract/mission";
+import { applyGradingRules } from "@/lib/contract/mission";
 import { variantOf } from "@/lib/contract/mission-variant";
 import * as messages from "@/lib/i18n/messages/exam-refusals";
 import { Problem } from "@/lib/i18n/problem";
@@ -18,7 +18,7 @@ import {
   generateToday,
   parseDrawnQuestion,
 } from "../model/drawn-questions";
-import { judgingOf } from "../model/draws";
+import { getGradingRules } from "../model/draws";
 import { isMakeUp, phaseOf } from "../model/exam-clock";
 import { withImages } from "../model/question-images";
 import { loadExamWork } from "../scoring/exam-work";
@@ -63,7 +63,7 @@ async function loadResults(
       continue;
     }
     const mission = await scope.examContent?.mission(source);
-    const variant = mission && variantOf(judgedBy(mission, judgingOf(draw)), seed);
+    const variant = mission && variantOf(applyGradingRules(mission, getGradingRules(draw)), seed);
     tasks.push({
       ...result,
       kind: "mission",

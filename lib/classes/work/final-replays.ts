@@ -10,7 +10,7 @@ import type { SourceFiles } from "@/lib/contract/report";
 import type { Database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { parseKind } from "../model/assignment-rows";
-import { clockOf, examTermsOf } from "../model/exam-clock";
+import { computeExamClock, getExamTiming } from "../model/exam-clock";
 import { readRecording, readSources } from "../model/json-columns";
 import { isExam } from "../model/kinds";
 import { needsFinalReplay } from "../scoring/mission-runs";
@@ -91,7 +91,8 @@ async function findRunsToReplay(db: Database, now: number) {
   return runs.filter(({ receivedAt, draw: { assignment, member, sitting } }) => {
     const extension = member.extensions.find((each) => each.assignmentId === assignment.id);
     const dueAt = sitting
-      ? clockOf(examTermsOf(assignment, assignment.exam), extension?.dueAt, sitting).dueAt
+      ? computeExamClock(getExamTiming(assignment, assignment.exam), extension?.dueAt, sitting)
+          .dueAt
       : dueAtOf({ dueAt: Number(assignment.dueAt) }, extension?.dueAt.getTime());
     // In an archived class, deadlines are compared with the time at which it was archived.
     const classNow = assignment.class.archivedAt?.getTime() ?? now;

@@ -2,13 +2,13 @@
  * Handles a student's requests for a mission that is a task of an exam. It is played and stored
  * like a mission in homework, but the student is not told whether an attempt has passed.
  */
-import type { SavedRun, Standing, Start } from "@/lib/contract/assigned-mission";
+import type { SavedRun, AssignedMissionStatus, Start } from "@/lib/contract/assigned-mission";
 import type { Mission } from "@/lib/contract/mission";
 import type { Recording } from "@/lib/contract/recording";
 import { Problem } from "@/lib/i18n/problem";
 import { isPastDue } from "../basics/time";
 import { requireActive, type Scope } from "../model/access";
-import { judgingOf } from "../model/draws";
+import { getGradingRules } from "../model/draws";
 import { loadOwnAttempts, storeRun } from "./mission-saves";
 import { releaseResultsIfDue, requireOwnExam, requireWorkInTime } from "./own-exam";
 
@@ -36,7 +36,7 @@ export async function getTaskStanding(
   scope: Scope,
   task: TaskKey,
   now = Date.now(),
-): Promise<Standing> {
+): Promise<AssignedMissionStatus> {
   const { own, draw } = await requireOwnTask(scope, task, now);
   const runs = await scope.db.missionRun.findMany({
     where: { drawId: draw.id },
@@ -69,7 +69,7 @@ export async function startTask(
   // are withheld until the exam's solutions are released.
   const isSitting = !isPastDue(now, own.clock.dueAt);
   const showsRules = isSitting || (await releaseResultsIfDue(scope, own, now));
-  return { seed: draw.seed, judging: showsRules ? judgingOf(draw) : null, ...attempts };
+  return { seed: draw.seed, judging: showsRules ? getGradingRules(draw) : null, ...attempts };
 }
 
 /** @param submit queues a finished attempt for its replay, and returns the submission's id */

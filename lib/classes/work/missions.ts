@@ -2,7 +2,7 @@
  * A student's side of an assigned mission: getting their seed, and saving and handing in attempts.
  */
 import * as z from "zod";
-import type { SavedRun, Standing, Start } from "@/lib/contract/assigned-mission";
+import type { SavedRun, AssignedMissionStatus, Start } from "@/lib/contract/assigned-mission";
 import type { Mission } from "@/lib/contract/mission";
 import type { Recording } from "@/lib/contract/recording";
 import type { SourceFiles } from "@/lib/contract/report";
@@ -11,7 +11,7 @@ import { filesSchema } from "@/lib/progress/files";
 import { isStaff, requireActive, requireMember, type Scope } from "../model/access";
 import { loadAssignments } from "../model/assignments";
 import { appliesTo } from "../model/audience";
-import { ensureDraw, findDraw, judgingOf } from "../model/draws";
+import { ensureDraw, findDraw, getGradingRules } from "../model/draws";
 import { phaseOf } from "../model/exam-clock";
 import { isMission } from "../model/kinds";
 import { examResult } from "../scoring/exam-result";
@@ -22,7 +22,7 @@ import { loadOwnAttempts, storeRun } from "./mission-saves";
 import { requireOwnExam, requireWorkInTime } from "./own-exam";
 import { beginSitting } from "./sitting";
 
-const lineupSchema = z.object({
+const componentOverridesSchema = z.object({
   own: z.array(z.string()),
   mistakes: z.array(z.string()),
   failedTests: z.record(z.string(), z.object({ en: z.string(), zh: z.string() })).optional(),
@@ -41,7 +41,7 @@ const inputSchema = z.discriminatedUnion("type", [
   z.object({ type: z.literal("interrupt"), at }),
   z.object({ type: z.literal("save"), files: z.record(z.string(), z.string()), at }),
   z.object({ type: z.literal("edit"), text: z.string().optional(), at }),
-  z.object({ type: z.literal("switch"), lineup: lineupSchema, at }),
+  z.object({ type: z.literal("switch"), lineup: componentOverridesSchema, at }),
   z.object({
     type: z.literal("diagnose"),
     cause: z.string(),
@@ -54,7 +54,7 @@ const inputSchema = z.discriminatedUnion("type", [
 const recordingSchema: z.ZodType<Recording> = z.object({
   seed: z.number().int(),
   locale: z.enum(["en", "zh"]),
-  lineup: lineupSchema,
+  lineup: componentOverridesSchema,
   behaviorVersion: z.number().int().optional(),
   kitVersion: z.string().max(200),
   missionVersion: z.string().max(200),
@@ -106,7 +106,7 @@ export async function getStanding(
   scope: Scope,
   mission: string,
   now = Date.now(),
-): Promise<Standing> {
+): Promise<AssignedMissionStatus> {
   const { me, assignment, exam, draw, dueAt } = await loadOwnDraw(scope, mission, now);
   const all = await loadRuns(scope, [me]);
   const runs = all.get(me.id)?.get(assignment.id) ?? [];
@@ -153,7 +153,7 @@ export async function startMission(
   const draw = known ?? (await loadOwnDraw(scope, mission.id, now)).draw;
   if (!draw) throw new Problem("exam-missed");
   const attempts = await loadOwnAttempts(scope.db, draw.id, requested);
-  return { seed: draw.seed, judging: judgingOf(draw), ...attempts };
+  return { seed: draw.seed, judging: getGradingRules(draw), ...attempts };
 }
 
 /** @param submit queues a finished attempt for its replay, and returns the submission's id */

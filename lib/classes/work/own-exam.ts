@@ -6,7 +6,7 @@ import { isStaff, requireMember, type Scope } from "../model/access";
 import { assignmentsOfExam, loadAssignments } from "../model/assignments";
 import { appliesTo } from "../model/audience";
 import { requireExam } from "../model/exam";
-import { classifySittings, clockOf, examTermsOf, phaseOf } from "../model/exam-clock";
+import { classifySittings, computeExamClock, getExamTiming, phaseOf } from "../model/exam-clock";
 import { releaseSolutionsIfDue } from "../secrecy/exam-solutions";
 
 /**
@@ -32,9 +32,9 @@ export async function requireOwnExam(scope: Scope, examId: string, now: number) 
   const times = isTrial
     ? { ...assignment, opensAt: now, dueAt: now + assignment.timeLimit * minuteMs }
     : assignment;
-  const terms = examTermsOf(times, exam);
+  const terms = getExamTiming(times, exam);
   const { current: sitting } = classifySittings(terms, extension?.dueAt, sittings, now);
-  const clock = clockOf(terms, extension?.dueAt, sitting);
+  const clock = computeExamClock(terms, extension?.dueAt, sitting);
   return { me, isTrial, exam, assignment, key, sitting, clock };
 }
 

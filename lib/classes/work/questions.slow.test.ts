@@ -2,7 +2,7 @@ import Papa from "papaparse";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { examQuestionsOf, parseQuiz } from "@/lib/content/read/quiz";
 import type { ExamQuestion } from "@/lib/content/model/types";
-import type { Paper } from "@/lib/contract/exam";
+import type { ExamPaper } from "@/lib/contract/exam";
 import { randomFrom, stream } from "@/lib/sim/random/streams";
 import { examContent } from "@/lib/site/exam-content";
 import { onEachDatabase } from "@/tests/helpers/databases";
@@ -62,15 +62,15 @@ function writeQuiz(written: readonly Written[]): void {
   );
 }
 
-const listQuestions = ({ tasks }: Paper) => tasks.filter((task) => task.kind === "question");
-const listPrompts = (paper: Paper): string[] =>
+const listQuestions = ({ tasks }: ExamPaper) => tasks.filter((task) => task.kind === "question");
+const listPrompts = (paper: ExamPaper): string[] =>
   listQuestions(paper).map(({ question }) => question.prompt.en);
 
 /** Sends the options in reverse order, which must not matter. */
 function answerAll(
   student: Scope,
   examId: string,
-  paper: Paper,
+  paper: ExamPaper,
   choose: (prompt: string) => string,
 ) {
   const answers = listQuestions(paper).map(({ id: taskId, question }) => {

@@ -10,7 +10,7 @@ import { joinOptions, splitOptions } from "@/lib/contract/chosen-options";
 import {
   examLimits,
   type ExamStanding,
-  type Paper,
+  type ExamPaper,
   type PaperTask,
   type SavedAnswer,
 } from "@/lib/contract/exam";
@@ -173,7 +173,7 @@ export async function beginSitting(
   });
 }
 
-async function loadPaper(scope: Scope, own: OwnExam, now: number): Promise<Paper> {
+async function loadPaper(scope: Scope, own: OwnExam, now: number): Promise<ExamPaper> {
   const draws = await scope.db.draw.findMany({
     where: { sittingId: own.sitting?.id ?? "" },
     select: { taskId: true, source: true, question: true },
@@ -205,7 +205,7 @@ export async function startExam(
   examId: string,
   { roomCode }: z.infer<typeof startSchema>,
   now = Date.now(),
-): Promise<Paper> {
+): Promise<ExamPaper> {
   const own = await requireOwnExam(scope, examId, now);
   requireActive(own.me.class);
   const phase = phaseOf(own.clock, now);

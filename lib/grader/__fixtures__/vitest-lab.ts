@@ -10,7 +10,7 @@ import { loadQuickJs } from "../engine/quickjs";
 import type { StartOptions } from "../harness/protocol";
 import { engineCode } from "../publish/engine-code";
 import { authorNotesFile, type AuthorNotes } from "../publish/exempt-tests";
-import { writeWhole } from "../../files";
+import { writeFileAtomic } from "../../files";
 import { gradeHere, publishLab } from "../publish/publish-lab";
 import { gradeInV8 } from "./grading";
 
@@ -38,7 +38,8 @@ export async function withFolder<T>(
   const scratch = realpathSync(mkdtempSync(path.join(tmpdir(), "vitest 实验 ")));
   const folder = path.join(scratch, "sample");
   try {
-    for (const [name, text] of Object.entries(files)) writeWhole(path.join(folder, name), text);
+    for (const [name, text] of Object.entries(files))
+      writeFileAtomic(path.join(folder, name), text);
     return await use(folder);
   } finally {
     rmSync(scratch, { recursive: true });

@@ -5,13 +5,19 @@ import {
   type RetraceOptions,
   type RunOptions,
 } from "../../contract/debugging";
-import type { Habit } from "../../contract/habit";
+import type { LanguageHint } from "../../contract/language-hint";
 import type { Inspect } from "../../contract/inspection";
 import type { LabManifest } from "../../contract/lab";
 import { filesToRun } from "../../contract/open-problem";
-import type { Checked, Report, SourceFiles, Stop, TestReport } from "../../contract/report";
+import type {
+  CompilerFindings,
+  Report,
+  SourceFiles,
+  Stop,
+  TestReport,
+} from "../../contract/report";
 import type { BundlePosition } from "../../contract/test-sources";
-import { explainTest } from "../habits/explain";
+import { explainTest } from "../language-hints/explain";
 import type { StartOptions } from "../harness/protocol";
 import { type StageRun, withRemainingStages } from "../remaining-stages";
 import { sourceMapComment } from "../source-map";
@@ -69,8 +75,8 @@ export interface BrowserGrader {
   retrace(files: SourceFiles, test: string, options: RetraceOptions): Promise<TestReport>;
   /** Repeats visible tests with probes. It has a sandbox of its own too. */
   readonly inspect: Inspect;
-  /** Returns the compile errors and the habits, or undefined if the compiler failed. Never rejects. */
-  check(files: SourceFiles): Promise<Checked | undefined>;
+  /** Returns the compile errors and the language hints, or undefined if the compiler failed. Never rejects. */
+  check(files: SourceFiles): Promise<CompilerFindings | undefined>;
   /** Starts the sandboxes ahead of time, so that the first run is as fast as later ones. */
   warm(): void;
   /** Removes the sandboxes and cancels any run in progress. */
@@ -367,14 +373,14 @@ export class Sandbox {
 
 type First = NonNullable<RunOptions["first"]>;
 
-/** Gives a stage's early results the habits that the report will have. */
-function explaining(first: First, habits: readonly Habit[], lab: ReportedLab): First {
+/** Gives a stage's early results the language hints that the report will have. */
+function explaining(first: First, hints: readonly LanguageHint[], lab: ReportedLab): First {
   return {
     ...first,
     onResult: (early) =>
       first.onResult({
         ...early,
-        tests: early.tests.map((test) => explainTest(test, habits, lab)),
+        tests: early.tests.map((test) => explainTest(test, hints, lab)),
       }),
   };
 }

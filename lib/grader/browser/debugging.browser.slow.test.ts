@@ -12,7 +12,7 @@ import type { LabManifest } from "../../contract/lab";
 import type { Report, SourceFiles } from "../../contract/report";
 import { testLines, type TestSources } from "../../contract/test-sources";
 import type { CompiledModule } from "../compile";
-import { mutated } from "../mutant";
+import { applyMutant } from "../mutant";
 import { labBundleUrl, readSandboxIndex, sandboxUrls } from "./assets.server";
 import type { BrowserGrader, BrowserGraderOptions, BrowserRunOptions } from "./client";
 import { fetchLabFile, labFiles } from "./lab-files";
@@ -100,7 +100,7 @@ it("finds the line of the test at which it failed, in sources without hidden tes
       (at) => sources.files.find((file) => file.path === at.path)?.text.split("\n")[at.line - 1],
     );
   };
-  const assertion = await linesOf(mutated(queue.solution, mutant("no-dedup")), "queue.dedup");
+  const assertion = await linesOf(applyMutant(queue.solution, mutant("no-dedup")), "queue.dedup");
   expect(assertion[0]).toContain(".toBe(");
   expect(assertion.at(-1)).toContain("scene.expectLen(2,");
   const exception = await linesOf(withInAdd('throw new Error("no");'), "queue.fifo");

@@ -1,6 +1,6 @@
 import ts from "typescript";
 import { hasModifier } from "./declarations";
-import { around, type Edit } from "./edits";
+import { wrapExpression, type Edit } from "./edits";
 
 /** Only a lab's tests pass `__threw`. */
 const handler = "catch(__error){__threw?.(__error);throw __error}";
@@ -24,7 +24,7 @@ export function reportConstructorErrors(
     }
     const value = ts.isPropertyDeclaration(member) ? member.initializer : undefined;
     if (!value || !mayThrow(value) || hasModifier(member, ts.SyntaxKind.DeclareKeyword)) return [];
-    const [open, close] = around(
+    const [open, close] = wrapExpression(
       [value.getStart(source), value.end],
       depth + 1,
       "(()=>{try{return(",

@@ -13,7 +13,7 @@ export interface Edit {
 }
 
 /** Puts `open` before an expression, and ")" after it. */
-export function around(
+export function wrapExpression(
   [start, end]: readonly [start: number, end: number],
   depth: number,
   open: string,
@@ -25,7 +25,7 @@ export function around(
 }
 
 /** An insertion after the nodes that end at this offset and before those that begin there. */
-export function inserted(at: number, text: string): Edit {
+export function createInsertion(at: number, text: string): Edit {
   return { at, end: at, text, nests: { side: "close", depth: 0 } };
 }
 

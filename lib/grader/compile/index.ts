@@ -2,12 +2,12 @@ import { LRUCache } from "lru-cache";
 import type { Program } from "acorn";
 import type { SourceFile } from "typescript";
 import { hashString } from "@/lib/sim/random/mix";
-import { habitLimits, type FoundHabit } from "../../contract/habit";
+import { languageHintLimits, type FoundLanguageHint } from "../../contract/language-hint";
 import type { LabManifest } from "../../contract/lab";
 import { toModuleId } from "../../contract/module-ids";
 import type { SourceFiles, Stop } from "../../contract/report";
-import { findHabits, surroundingsOf, type Surroundings } from "../habits";
-import { explainStop, leavesRoomFor } from "../habits/explain";
+import { findLanguageHints, readLabContext, type LabContext } from "../language-hints";
+import { explainStop, leavesRoomFor } from "../language-hints/explain";
 import { applyEdits, type Edit } from "./edits";
 import { emit, type Emitted } from "./emit";
 import { checkEarlyErrors, eraseTypes } from "./erase";
@@ -37,7 +37,7 @@ export interface CompiledModule extends Emitted {
 
 export type CompileResult = {
   /** Python and Go in the student's files. They never keep a file from compiling. */
-  readonly habits: readonly FoundHabit[];
+  readonly habits: readonly FoundLanguageHint[];
 } & (
   | { readonly ok: true; readonly modules: readonly CompiledModule[] }
   | {
@@ -59,8 +59,8 @@ export type CompiledFor = Pick<LabManifest, "files" | "starter" | "api"> & {
    * is called when the limit is exceeded.
    */
   readonly rounds?: number;
-  /** Leaves out the search for habits, which is a third of the work, if nobody reads its advice. */
-  readonly skipsHabits?: boolean;
+  /** Leaves out the search for language hints, which is a third of the work, if nobody reads its advice. */
+  readonly skipsLanguageHints?: boolean;
 };
 
 /** A file that compiles, and can be emitted with further edits. */
@@ -130,18 +130,18 @@ export function compile(
         })) ?? { id, path, code: "null", asyncBounds: [], imports: {} },
   );
 
-  const searched = lab.skipsHabits ? [] : prepared;
-  const around = surroundingsOf(
+  const searched = lab.skipsLanguageHints ? [] : prepared;
+  const around = readLabContext(
     searched.map(({ text }) => text),
     lab.api,
   );
   const habits = searched
     .flatMap(({ path, text, file }) => {
-      const own = given.has(path) ? [] : habitsOf(path, text, file, around);
+      const own = given.has(path) ? [] : getLanguageHints(path, text, file, around);
       const error = file ? undefined : problems.get(path);
       return !error || leavesRoomFor(error, own) ? own : [];
     })
-    .slice(0, habitLimits.count);
+    .slice(0, languageHintLimits.count);
   const reported = habits.map(({ habit }) => habit);
   const found = texts
     .flatMap(([path]) => problems.get(path) ?? [])
@@ -168,8 +168,8 @@ interface CachedFile {
   /** Set after the imports of all files have been checked. */
   emitted?: Emitted;
   rounds?: number | undefined;
-  /** The file's habits, and a hash of the surroundings in which they were found. */
-  habits?: { readonly around: number; readonly found: readonly FoundHabit[] };
+  /** The file's language hints, and a hash of the lab's context in which they were found. */
+  habits?: { readonly around: number; readonly found: readonly FoundLanguageHint[] };
 }
 
 interface Prepared extends LinkedFile {
@@ -243,18 +243,18 @@ function emitted(file: Prepared, path: string, rounds: number | undefined): Emit
 }
 
 /** @param file undefined if the text does not compile */
-function habitsOf(
+function getLanguageHints(
   path: string,
   text: string,
   file: Prepared | undefined,
-  lab: Surroundings,
-): readonly FoundHabit[] {
+  lab: LabContext,
+): readonly FoundLanguageHint[] {
   try {
-    if (!file) return findHabits(parseTree(path, text), false, lab);
+    if (!file) return findLanguageHints(parseTree(path, text), false, lab);
     const { key, cached, trees } = file;
     const around = hashString(JSON.stringify(lab), 0);
     if (cached.habits?.around !== around) {
-      cached.habits = { around, found: findHabits(trees().source, true, lab) };
+      cached.habits = { around, found: findLanguageHints(trees().source, true, lab) };
       remeasure(key, cached);
     }
     return cached.habits.found;

@@ -1,6 +1,6 @@
 import ts from "typescript";
 import { declaredNames, hasModifier, isValueNamespace } from "./declarations";
-import { around, inserted, lineBreaks, type Edit } from "./edits";
+import { wrapExpression, createInsertion, lineBreaks, type Edit } from "./edits";
 import type { Refuse } from "./syntax";
 
 /**
@@ -71,8 +71,10 @@ export function lowerParameterProperties(
       statement.expression.expression.kind === ts.SyntaxKind.SuperKeyword,
   );
   const start = above?.end ?? constructor.body.statements.pos;
-  to.edits.push(inserted(node.members.pos, names.map((name) => `${name};`).join("")));
-  to.edits.push(inserted(start, `;${names.map((name) => `this.${name}=${name};`).join("")}`));
+  to.edits.push(createInsertion(node.members.pos, names.map((name) => `${name};`).join("")));
+  to.edits.push(
+    createInsertion(start, `;${names.map((name) => `this.${name}=${name};`).join("")}`),
+  );
 }
 
 /** `<T>value` → `(value)`. */
@@ -84,7 +86,7 @@ export function lowerAssertion(
 ): void {
   const start = node.getStart(source);
   to.edits.push(
-    ...around([start, node.end], depth, "("),
+    ...wrapExpression([start, node.end], depth, "("),
     replaced(source, start, node.expression.getStart(source), ""),
   );
 }
@@ -199,7 +201,7 @@ function lowerEnum(
     if (initializer) {
       edits.push(
         replaced(source, start, initializer.getStart(source), `${call},`),
-        inserted(initializer.end, ")"),
+        createInsertion(initializer.end, ")"),
       );
     } else {
       edits.push(replaced(source, start, name.end, `${call})`));
@@ -208,7 +210,7 @@ function lowerEnum(
     const comma = next ? next.pos : node.members.hasTrailingComma ? node.members.end : undefined;
     if (comma !== undefined) edits.push({ at: comma - 1, end: comma, text: ";" });
   });
-  edits.push(inserted(node.end, tail));
+  edits.push(createInsertion(node.end, tail));
 }
 
 function lowerNamespace(
@@ -248,7 +250,7 @@ function lowerNamespace(
       `${head}{Object.defineProperties(${name},{${members}});`,
     ),
   );
-  edits.push(inserted(node.end, tail));
+  edits.push(createInsertion(node.end, tail));
 }
 
 function replaced(source: ts.SourceFile, at: number, end: number, text: string): Edit {

@@ -36,7 +36,7 @@ export function compileParts(files: SourceFiles, parts: Parts): CompileResult {
       .map(([path, text]) => [path.slice(name.length + 1), text]);
     const result = compile(Object.fromEntries(own), lab);
     if (!result.ok) {
-      // The habits' positions are within one part, and the explanation has the one that matters.
+      // The language hints' positions are within one part, and the explanation has the one that matters.
       const { at, habits: _, ...rest } = result.stop;
       const stop = { ...rest, ...(at && { at: { ...at, file: `${name}/${at.file}` } }) };
       return { ok: false, stop, problems: [stop], modules: [], habits: [] };

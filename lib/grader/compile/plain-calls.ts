@@ -5,7 +5,7 @@
  */
 import ts from "typescript";
 import { declaredNames, hasModifier, hasStatements } from "./declarations";
-import { around, inserted, type Edit } from "./edits";
+import { wrapExpression, createInsertion, type Edit } from "./edits";
 
 /** @returns a function that gives a node's edits. Call it for parents before their children. */
 export function createCallRewriter(
@@ -19,8 +19,8 @@ export function createCallRewriter(
     const callee = findCallee(node);
     if (!callee || !names.has(readName(callee))) return [];
     const start = callee.getStart(source);
-    const separator = statementStarts.has(callee.pos) ? [inserted(start, ";")] : [];
-    return [...separator, ...around([start, callee.end], depth + 1, "(0,")];
+    const separator = statementStarts.has(callee.pos) ? [createInsertion(start, ";")] : [];
+    return [...separator, ...wrapExpression([start, callee.end], depth + 1, "(0,")];
   };
 }
 

@@ -2,7 +2,7 @@ import ts from "typescript";
 import type { AwaitMistake } from "../../contract/missing-await";
 import type { ResultMark } from "../harness/unawaited";
 import { hasModifier } from "./declarations";
-import { around, type Edit } from "./edits";
+import { wrapExpression, type Edit } from "./edits";
 import { findHandledPromises, isPromiseMethod } from "./handled-promises";
 import { limits } from "./limits";
 import { positionOf } from "./parse";
@@ -44,7 +44,7 @@ export function markResults(source: ts.SourceFile): Edit[] {
   const wrap = ({ node, depth }: Visit, open: string, end: string, mistake: ResultMark): void => {
     const start = node.getStart(source);
     const { line } = positionOf(source, start);
-    const [before, after] = around([start, node.end], depth, open);
+    const [before, after] = wrapExpression([start, node.end], depth, open);
     const rest = mistake === "call" ? "" : `,"${mistake}"`;
     edits.push(before, { ...after, text: `${end},${line}${rest})` });
   };

@@ -1,14 +1,14 @@
 import ts from "typescript";
 
 /** The offsets of a returned expression that ends in a call. */
-export type Returned = readonly [start: number, end: number];
+export type ReturnedCall = readonly [start: number, end: number];
 
 /**
  * Finds the returned expression of a `return` or a concise arrow function, if it is a tail call.
  * WebKit drops the caller's frame in a tail call. A failure would lose its position, and endless
  * recursion would never overflow the stack.
  */
-export function returnedCall(node: ts.Node, source: ts.SourceFile): Returned | undefined {
+export function returnedCall(node: ts.Node, source: ts.SourceFile): ReturnedCall | undefined {
   const value = ts.isReturnStatement(node)
     ? node.expression
     : ts.isArrowFunction(node) && !ts.isBlock(node.body)

@@ -2,7 +2,7 @@ import ts from "typescript";
 import type { Text } from "../../contract/text";
 import { reportConstructorErrors } from "./constructors";
 import { hasModifier, isValueNamespace } from "./declarations";
-import { around, inserted, type Edit } from "./edits";
+import { wrapExpression, createInsertion, type Edit } from "./edits";
 import { CompileError } from "./error";
 import { limits } from "./limits";
 import {
@@ -182,7 +182,7 @@ function rewrite(
   // `return f(x)` → `return __last=(f(x))`, so that every engine keeps the caller on the stack.
   const value = returnedCall(node, source);
   // The space is for `return[…]` and `return(…)`.
-  if (value) to.edits.push(...around(value, depth, " __last=("));
+  if (value) to.edits.push(...wrapExpression(value, depth, " __last=("));
   if (ts.isClassLike(node)) to.edits.push(...reportConstructorErrors(source, node, depth));
   if (ts.isBinaryExpression(node)) rewritePower(source, node, depth, to.edits, refuse);
   else if (ts.isIterationStatement(node, false)) countRounds(source, node, depth, to.counts);
@@ -206,7 +206,7 @@ function separateExports(source: ts.SourceFile, edits: Edit[]): void {
     const isExported =
       ts.isVariableStatement(statement) && hasModifier(statement, ts.SyntaxKind.ExportKeyword);
     if (isExported && source.text[statement.pos - 1] !== ";")
-      edits.push(inserted(statement.getStart(source), ";"));
+      edits.push(createInsertion(statement.getStart(source), ";"));
   }
 }
 
@@ -224,7 +224,7 @@ function rewritePower(
   if (!assigns && operatorToken.kind !== ts.SyntaxKind.AsteriskAsteriskToken) return;
   const start = left.getStart(source);
   if (assigns && !ts.isIdentifier(left)) return refuse(said.power, left);
-  const [open, close] = around([start, end], depth, "__pow(");
+  const [open, close] = wrapExpression([start, end], depth, "__pow(");
   edits.push(...(assigns ? [] : [open]), close);
   edits.push({
     at: operatorToken.getStart(source),
@@ -243,7 +243,7 @@ function countRounds(
   const start = statement.getStart(source);
   const count = `if(--__rounds<0)__loop(${positionOf(source, loop.getStart(source)).line});`;
   if (ts.isBlock(statement)) {
-    counts.push(inserted(start + 1, count));
+    counts.push(createInsertion(start + 1, count));
   } else {
     counts.push({ at: start, end: start, text: `{${count}`, nests: { side: "open", depth } });
     counts.push({

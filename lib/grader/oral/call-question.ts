@@ -1,7 +1,7 @@
 /** The question "what does your function do with these values?". It needs no simulation. */
 import { shuffled } from "../../contract/generator";
-import { type CodeLine, codeLines, type Examination } from "./examination";
-import type { Slip } from "./outline";
+import { type CodeLine, codeLines, type QuestionMaterial } from "./examination";
+import type { LikelyMistake } from "./outline";
 import { type CallRecord, listCalls } from "./call-records";
 import type { Probe } from "./functions";
 
@@ -35,8 +35,8 @@ const quickToRead = 300;
  * @param taken the functions that other questions are about. They are the last resort.
  */
 export async function callQuestion(
-  examination: Examination,
-  taken: readonly Pick<Slip, "file" | "scope">[],
+  examination: QuestionMaterial,
+  taken: readonly Pick<LikelyMistake, "file" | "scope">[],
 ): Promise<CallQuestion | undefined> {
   const { probes } = examination.outline;
   const isTaken = (probe: Probe) =>
@@ -46,7 +46,7 @@ export async function callQuestion(
 }
 
 async function bestCall(
-  examination: Examination,
+  examination: QuestionMaterial,
   candidates: readonly Probe[],
 ): Promise<CallQuestion | undefined> {
   const { files, random } = examination;

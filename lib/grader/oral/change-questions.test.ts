@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { condensed, diffOf } from "./change-questions";
+import { condenseFailure, diffOf } from "./change-questions";
 import { outlineOf } from "./outline";
 
 it.each(["\n", "\r\n"])("marks only the lines that change, with the line break %j", (lineBreak) => {
@@ -19,12 +19,12 @@ it.each(["\n", "\r\n"])("marks only the lines that change, with the line break %
 
 it("puts a failure's values on one line each", () => {
   const failure = { code: "assertion", expected: "{\n  a: 1,\n  b: 2,\n}", actual: "{}" } as const;
-  expect(condensed(failure)).toEqual({ ...failure, expected: "{ a: 1, b: 2 }" });
+  expect(condenseFailure(failure)).toEqual({ ...failure, expected: "{ a: 1, b: 2 }" });
 });
 
 it("shortens long values to the part in which they differ", () => {
   const same = "x".repeat(2_000);
-  const { expected, actual } = condensed({
+  const { expected, actual } = condenseFailure({
     code: "assertion",
     expected: `${same}old${same}`,
     actual: `${same}new${same}`,

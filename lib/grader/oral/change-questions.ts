@@ -2,8 +2,8 @@
 import { shuffled } from "../../contract/generator";
 import type { Failure } from "../../contract/report";
 import { applyEdits, lineBreaks } from "../compile/edits";
-import { type CodeLine, codeLines, type Examination } from "./examination";
-import type { Slip } from "./outline";
+import { type CodeLine, codeLines, type QuestionMaterial } from "./examination";
+import type { LikelyMistake } from "./outline";
 
 export interface ChangeQuestion {
   readonly kind: "change";
@@ -27,7 +27,7 @@ const maxValueLength = 400;
 
 /** Up to `count` changes that fail a test, each in another function. */
 export async function changeQuestions(
-  examination: Examination,
+  examination: QuestionMaterial,
   count: number,
 ): Promise<ChangeQuestion[]> {
   const good: ChangeQuestion[] = [];
@@ -46,7 +46,7 @@ export async function changeQuestions(
     .slice(0, count);
 }
 
-type Scoped = Pick<Slip, "file" | "scope">;
+type Scoped = Pick<LikelyMistake, "file" | "scope">;
 
 const inSameScope = (a: Scoped, b: Scoped): boolean => a.file === b.file && a.scope === b.scope;
 
@@ -57,8 +57,8 @@ function isSpecific({ failed, failure, tests }: ChangeQuestion): boolean {
 }
 
 async function tryChange(
-  examination: Examination,
-  slip: Slip,
+  examination: QuestionMaterial,
+  slip: LikelyMistake,
 ): Promise<ChangeQuestion | undefined> {
   const { files, passed } = examination;
   const { file, scope, edit } = slip;
@@ -78,7 +78,7 @@ async function tryChange(
     scope,
     code: diffOf(text, slip),
     failed: failed.map(({ id }) => id),
-    failure: condensed(failure),
+    failure: condenseFailure(failure),
     tests: ran.length,
   };
 }
@@ -87,7 +87,7 @@ async function tryChange(
  * A failure has one entry of its values on each line, which would take pages of paper. This puts
  * each value on one line, and shortens a long one to the part in which the two begin to differ.
  */
-export function condensed(failure: Failure): Failure {
+export function condenseFailure(failure: Failure): Failure {
   const [expected = "", actual = ""] = [failure.expected, failure.actual].map((value) =>
     value?.replace(/,?\n *(?=[\]}])|\n */g, " "),
   );
@@ -106,7 +106,7 @@ export function condensed(failure: Failure): Failure {
 }
 
 /** The lines of a change and those around it. A line that stays the same is not marked. */
-export function diffOf(text: string, { edit, lines, scopeLines }: Slip): CodeLine[] {
+export function diffOf(text: string, { edit, lines, scopeLines }: LikelyMistake): CodeLine[] {
   const [first, last] = lines;
   const newLines = lineBreaks(edit.text.replaceAll("\r\n", "\n")).length;
   const added = codeLines(applyEdits(text, [edit]).text, first, first + newLines)

@@ -10,7 +10,7 @@ export type RunChoices = Pick<StartOptions, "only" | "verbose" | "linesOf">;
 export type RunTests = (files: SourceFiles, choices: RunChoices) => Promise<Report>;
 
 /** The material from which each kind of question is made. */
-export interface Examination {
+export interface QuestionMaterial {
   readonly files: SourceFiles;
   /** The paths of the files that the student wrote. */
   readonly ownFiles: readonly string[];

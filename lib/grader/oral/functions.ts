@@ -4,7 +4,7 @@ import { boundNames } from "../compile/declarations";
 import { lineOf } from "../mutation/written-code";
 import { identifySite } from "../probes/sites";
 import { findSteps } from "../probes/steps";
-import { findUses, type Use } from "../probes/variables";
+import { findUses, type VariableUse } from "../probes/variables";
 
 /** One of the student's functions, ready to be watched. */
 export interface Probe {
@@ -86,7 +86,7 @@ function probeOf({ name, declaration, parameters, body }: NamedFunction): Probe 
 }
 
 /** Destructuring gives several paths. */
-function listPaths({ path, node }: Use): string[] {
+function listPaths({ path, node }: VariableUse): string[] {
   const { parent } = node;
   if (!ts.isVariableDeclaration(parent) || !ts.isObjectBindingPattern(parent.name)) return [path];
   return parent.name.elements.map(({ dotDotDotToken, propertyName, name }) => {

@@ -22,7 +22,7 @@ export interface OutlineRequest {
 }
 
 /** A mechanical change that a person might also make by mistake. */
-export interface Slip {
+export interface LikelyMistake {
   readonly file: string;
   /** The name of the function that it is in. */
   readonly scope: string;
@@ -34,7 +34,7 @@ export interface Slip {
 }
 
 export interface Outline {
-  readonly slips: readonly Slip[];
+  readonly slips: readonly LikelyMistake[];
   readonly probes: readonly Probe[];
 }
 
@@ -87,7 +87,7 @@ function isPlausible({ node, edit }: PlacedEdit): boolean {
   return !isConstant && !ts.isConditionalExpression(node);
 }
 
-function slipOf({ node, edit, line }: PlacedEdit): Slip[] {
+function slipOf({ node, edit, line }: PlacedEdit): LikelyMistake[] {
   const [at, end] = [edit.node.getStart(), edit.node.end];
   const last = lineOf(node, end);
   if (last - line >= maxChange.lines || end - at > maxChange.characters) return [];

@@ -6,7 +6,7 @@ import { openProblemFiles } from "../../contract/open-problem";
 import type { SourceFiles } from "../../contract/report";
 import { type CallQuestion, callQuestion } from "./call-question";
 import { type ChangeQuestion, changeQuestions } from "./change-questions";
-import type { Examination, RunTests } from "./examination";
+import type { QuestionMaterial, RunTests } from "./examination";
 import type { Outline, OutlineRequest } from "./outline";
 import { type TraceQuestion, traceQuestion } from "./trace-question";
 
@@ -55,7 +55,7 @@ export async function drawSheet(request: SheetRequest, sandbox: SheetSandbox): P
     starters,
   });
   const only = passed.map((test) => test.id);
-  const examination = (purpose: string): Examination => ({
+  const examination = (purpose: string): QuestionMaterial => ({
     files,
     ownFiles,
     outline,

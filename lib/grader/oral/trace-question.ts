@@ -2,7 +2,7 @@
 import type { Trace, TraceEvent, TraceKind } from "@/lib/sim/trace";
 import { shuffled } from "../../contract/generator";
 import type { EventLine, Position } from "../../contract/report";
-import { codeLines, type Examination } from "./examination";
+import { codeLines, type QuestionMaterial } from "./examination";
 
 /** An event that the code reacts to. All numbers are indices into the trace's events. */
 export interface Moment {
@@ -34,7 +34,9 @@ const background = kinds("send", "deliver", "timer", "start", "crash", "restart"
 const surroundings = kinds("fault", "heal", "note");
 
 /** A moment of a real run. Undefined if the code acts in no simulation. */
-export async function traceQuestion(examination: Examination): Promise<TraceQuestion | undefined> {
+export async function traceQuestion(
+  examination: QuestionMaterial,
+): Promise<TraceQuestion | undefined> {
   const { files, ownFiles, passed, random } = examination;
   const tests = shuffled(random, passed)
     .sort((a, b) => Number(b.virtualMs > 0) - Number(a.virtualMs > 0))

@@ -37,7 +37,7 @@ export function compileWithProbes(
   watch: Watch | undefined,
 ): ProbedResult {
   const sites: Site[] = [];
-  const result = compile(files, { ...lab, skipsHabits: true }, (file) => {
+  const result = compile(files, { ...lab, skipsLanguageHints: true }, (file) => {
     const own = watch?.site.startsWith(`${file.path}:`) ? watch : undefined;
     const key = JSON.stringify([file, lab.rounds, sites.length, own?.site, own?.inputs]);
     const probed = known.get(key) ?? probeFile(file, sites.length, own);

@@ -6,7 +6,7 @@ import type { LabManifest } from "@/lib/contract/lab";
 import type { SourceFiles } from "@/lib/contract/report";
 import { labIds, labSources } from "@/lib/lab-folder/sources";
 import { ensureLabsBuilt, readManifest, root } from "@/scripts/shared/built-labs";
-import { mutated } from "../mutant";
+import { applyMutant } from "../mutant";
 import { type BundledLab, inspectInV8 } from "./testing/inspect";
 
 await ensureLabsBuilt();
@@ -20,7 +20,7 @@ it.each(labIds(root))("looking changes no result of %s, or of a mutant", async (
   const visible = manifest.tests.filter(({ hidden }) => !hidden).map((test) => test.id);
 
   expect(await compareRuns(lab, solution, visible, 1)).toEqual(visible.map(() => "passed"));
-  expect(await compareRuns(lab, mutated(solution, mutant), [mutant.killedBy], 3)).toEqual([
+  expect(await compareRuns(lab, applyMutant(solution, mutant), [mutant.killedBy], 3)).toEqual([
     "failed",
   ]);
 });

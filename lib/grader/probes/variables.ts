@@ -3,13 +3,13 @@ import ts from "typescript";
 import { boundNames, declaredNames, hasStatements } from "../compile/declarations";
 
 /** A variable or a property path in the code, such as `request.term` or `this.#items`. */
-export interface Use {
+export interface VariableUse {
   readonly path: string;
   readonly node: ts.Node;
 }
 
 export interface Variables {
-  readonly uses: readonly Use[];
+  readonly uses: readonly VariableUse[];
   /** The paths of the uses, each once. */
   readonly used: readonly string[];
   /** The other local variables that are in scope. */
@@ -76,8 +76,8 @@ function listImported({ importClause }: ts.ImportDeclaration): string[] {
 }
 
 /** @param isWanted is asked about each variable and each `this` that a path could start from */
-export function findUses(code: ts.Node, isWanted: (root: ts.Node) => boolean): Use[] {
-  const uses: Use[] = [];
+export function findUses(code: ts.Node, isWanted: (root: ts.Node) => boolean): VariableUse[] {
+  const uses: VariableUse[] = [];
   const visit = (node: ts.Node): void => {
     const isRoot =
       node.kind === ts.SyntaxKind.ThisKeyword || (ts.isIdentifier(node) && !isPropertyName(node));
@@ -103,7 +103,7 @@ function isCalled(node: ts.Node): boolean {
 }
 
 /** The longest path from a root, without a called method. */
-function followPath(root: ts.Node): Use {
+function followPath(root: ts.Node): VariableUse {
   let node = root;
   let path = root.getText();
   for (let outer = node.parent; ts.isPropertyAccessExpression(outer); outer = node.parent) {

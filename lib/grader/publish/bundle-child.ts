@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import path from "node:path";
 import { bundle } from "@/lib/config/bundle.mjs";
 import { engineCode } from "./engine-code";
-import { digest, writeWhole } from "../../files";
+import { digest, writeFileAtomic } from "../../files";
 import { Inputs } from "./inputs";
 
 /**
@@ -39,8 +39,8 @@ export async function bundleChild(root: string, buildDir: string): Promise<boole
       js: 'import { createRequire as nodeRequire } from "node:module"; const require = nodeRequire(import.meta.url); const __filename = "child.mjs", __dirname = ".";',
     },
   });
-  writeWhole(path.join(target, "quickjs.wasm"), engine);
-  for (const file of result.outputFiles) writeWhole(file.path, file.contents);
+  writeFileAtomic(path.join(target, "quickjs.wasm"), engine);
+  for (const file of result.outputFiles) writeFileAtomic(file.path, file.contents);
   inputs.remember(Object.keys(result.metafile.inputs));
   return true;
 }

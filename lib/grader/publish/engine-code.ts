@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { buffer, text } from "node:stream/consumers";
 import { bundle } from "@/lib/config/bundle.mjs";
-import { digest, readBytes, writeWhole } from "../../files";
+import { digest, readBytes, writeFileAtomic } from "../../files";
 
 /**
  * Returns the WebAssembly code for loadQuickJs: the package's QuickJS with step counting added
@@ -19,7 +19,7 @@ export async function engineCode(root: string): Promise<Uint8Array<ArrayBuffer>>
   const known = readBytes(cached);
   if (known !== undefined) return known;
   const code = await transform(root, script, original);
-  writeWhole(cached, code);
+  writeFileAtomic(cached, code);
   return code;
 }
 

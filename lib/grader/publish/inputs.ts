@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { reportInputs } from "@/lib/config/bundle.mjs";
-import { digest, readText, writeWhole } from "../../files";
+import { digest, readText, writeFileAtomic } from "../../files";
 import { recordedDigest } from "./tool-digests";
 
 /** Records the inputs of a build product in a file, so that it is rebuilt only when they change. */
@@ -33,7 +33,7 @@ export class Inputs {
    */
   remember(files: readonly string[]): void {
     const real = files.filter((file) => !file.startsWith("<"));
-    writeWhole(this.#record, JSON.stringify({ digest: this.#digestOf(real), files: real }));
+    writeFileAtomic(this.#record, JSON.stringify({ digest: this.#digestOf(real), files: real }));
   }
 
   #digestOf(files: readonly string[]): string {

@@ -1,5 +1,5 @@
 import ts from "typescript";
-import type { Cut } from "../../contract/test-sources";
+import type { OmittedRange } from "../../contract/test-sources";
 import type { Text } from "../../contract/text";
 
 type Language = keyof Text;
@@ -16,8 +16,8 @@ type Language = keyof Text;
  *
  * The result only removes characters, so each remaining one keeps its line number.
  */
-export function cutsFor(source: ts.SourceFile, language: Language): Cut[] {
-  const cuts: Cut[] = [];
+export function cutsFor(source: ts.SourceFile, language: Language): OmittedRange[] {
+  const cuts: OmittedRange[] = [];
   const other = language === "en" ? "zh" : "en";
   // In a course with one language, a Chinese string after an English one is a title after its id, or data.
   const isBilingual = /\ben\b/.test(source.text) && /\bzh\b/.test(source.text);

@@ -4,7 +4,7 @@ import type { LabManifest, LabPreview } from "../../contract/lab";
 import type { SourceFiles } from "../../contract/report";
 import { compile, type CompiledFor, type CompiledModule } from "../compile";
 import { describeBundle } from "./describe-bundle";
-import { digest, writeWhole } from "../../files";
+import { digest, writeFileAtomic } from "../../files";
 import { LabError } from "./lab-error";
 
 /**
@@ -29,8 +29,8 @@ export async function publishPreview(
     );
   const own = compiled.modules.filter((module) => module.path in solution);
   const references = JSON.stringify(await Promise.all(own.map(minified)));
-  writeWhole(path.join(target, "preview.js"), bundle);
-  writeWhole(path.join(target, "preview.json"), references);
+  writeFileAtomic(path.join(target, "preview.js"), bundle);
+  writeFileAtomic(path.join(target, "preview.json"), references);
   return { version: digest(bundle, references), title: group.title, scenes: tests };
 }
 

@@ -19,7 +19,7 @@ import { bundleLab, type TestBundles } from "./bundle-lab";
 import { inChinese } from "./comments";
 import { loadDefinition, loadSettings } from "./definition";
 import { describeBundle } from "./describe-bundle";
-import { digest, readText, writeWhole } from "../../files";
+import { digest, readText, writeFileAtomic } from "../../files";
 import { authorNotesFile, type AuthorNotes, type ExemptTests } from "./exempt-tests";
 import { compilerDigest } from "./tool-digests";
 import { fuelLimit } from "./fuel-limit";
@@ -180,18 +180,19 @@ async function publish(
     ...testSources(root, folder, visible, testFiles),
     declarations: declarations && Object.fromEntries(shown),
   };
-  writeWhole(path.join(target, "tests.json"), JSON.stringify(sources));
-  if (marked) writeWhole(path.join(target, "marked.json"), JSON.stringify(marked));
+  writeFileAtomic(path.join(target, "tests.json"), JSON.stringify(sources));
+  if (marked) writeFileAtomic(path.join(target, "marked.json"), JSON.stringify(marked));
   // Students get the manifest, so these titles have a file of their own.
-  if (hiddenTitles) writeWhole(path.join(target, hiddenTitlesFile), JSON.stringify(hiddenTitles));
+  if (hiddenTitles)
+    writeFileAtomic(path.join(target, hiddenTitlesFile), JSON.stringify(hiddenTitles));
   if (!options.isBuiltIn) {
     const lines = { ...testSources(root, folder, full ?? visible, testFiles), declarations };
     const notes: AuthorNotes = { lines, earlierRules: [...exempt.earlierRules] };
-    writeWhole(path.join(target, authorNotesFile), JSON.stringify(notes));
+    writeFileAtomic(path.join(target, authorNotesFile), JSON.stringify(notes));
   }
-  writeWhole(path.join(target, "visible.js"), visible.code);
-  writeWhole(path.join(target, "full.js"), fullCode);
-  writeWhole(path.join(target, "manifest.json"), JSON.stringify(manifest));
+  writeFileAtomic(path.join(target, "visible.js"), visible.code);
+  writeFileAtomic(path.join(target, "full.js"), fullCode);
+  writeFileAtomic(path.join(target, "manifest.json"), JSON.stringify(manifest));
   inputs.remember([...new Set([visible, full, preview].flatMap((bundle) => bundle?.inputs ?? []))]);
   return { id: lab.id, fresh: true };
 }

@@ -6,7 +6,7 @@ import { readFileSync, realpathSync } from "node:fs";
 import path from "node:path";
 import type { Plugin } from "esbuild";
 import ts from "typescript";
-import { applyEdits, around } from "../compile/edits";
+import { applyEdits, wrapExpression } from "../compile/edits";
 import { depthOf, listNodes, parseFile } from "./syntax";
 
 const propertySetter =
@@ -64,7 +64,7 @@ function insertOpenModule(file: string, text: string): string {
   const edits = objects
     .filter((object) => object.kind !== ts.SyntaxKind.ThisKeyword)
     .flatMap((object) =>
-      around([object.getStart(), object.end], depthOf(object), " __openModule("),
+      wrapExpression([object.getStart(), object.end], depthOf(object), " __openModule("),
     );
   return applyEdits(text, edits).text;
 }

@@ -1,5 +1,10 @@
 import * as z from "zod";
-import { habitKinds, habitLimits, primerSections, type Habit } from "../../contract/habit";
+import {
+  languageHintKinds,
+  languageHintLimits,
+  primerSections,
+  type LanguageHint,
+} from "../../contract/language-hint";
 import type { SourceFiles, Stop } from "../../contract/report";
 import type { Suite } from "./suite";
 
@@ -20,7 +25,7 @@ export interface GradeEnd {
   readonly stop?: Stop;
   readonly compileStop?: Stop;
   readonly fuel: number;
-  readonly habits?: readonly Habit[];
+  readonly habits?: readonly LanguageHint[];
 }
 
 const position = z.strictObject({
@@ -29,21 +34,24 @@ const position = z.strictObject({
   column: z.int().min(1),
 });
 
-const habits = z
+const hints = z
   .array(
     z.strictObject({
-      kind: z.enum(habitKinds),
+      kind: z.enum(languageHintKinds),
       at: position,
-      found: z.string().max(habitLimits.quoted),
-      write: z.string().max(habitLimits.quoted),
+      found: z.string().max(languageHintLimits.quoted),
+      write: z.string().max(languageHintLimits.quoted),
       why: z.strictObject({ en: z.string().max(500), zh: z.string().max(500) }),
       section: z.enum(primerSections),
       thrownAtLine: z.int().min(1).optional(),
-      missingNames: z.array(z.string().max(habitLimits.quoted)).max(habitLimits.count).optional(),
+      missingNames: z
+        .array(z.string().max(languageHintLimits.quoted))
+        .max(languageHintLimits.count)
+        .optional(),
       isCause: z.literal(true).optional(),
     }),
   )
-  .max(habitLimits.count);
+  .max(languageHintLimits.count);
 
 const stop = z.strictObject({
   code: z.enum([
@@ -58,7 +66,7 @@ const stop = z.strictObject({
   message: z.string().max(4_000).optional(),
   explanation: z.strictObject({ en: z.string().max(2_000), zh: z.string().max(2_000) }).optional(),
   at: position.optional(),
-  habits: habits.optional(),
+  habits: hints.optional(),
 });
 
 /**
@@ -79,7 +87,7 @@ export const childMessage = z.discriminatedUnion("type", [
     stop: stop.optional(),
     compileStop: stop.optional(),
     fuel: z.int().min(0),
-    habits: habits.optional(),
+    habits: hints.optional(),
   }),
 ]);
 

@@ -16,7 +16,7 @@ type TrustedLab =
 
 const defaultPatienceMs = 30_000;
 
-export interface Outcome {
+export interface TrustedResult {
   readonly passed: boolean;
   /**
    * The test that failed. Undefined if all passed, or if the program failed while it was loaded.
@@ -36,7 +36,7 @@ export class TrustedGrader {
   #worker: Worker | undefined;
 
   constructor(manifest: TrustedLab, buildDir: string) {
-    this.#manifest = { ...manifest, skipsHabits: true };
+    this.#manifest = { ...manifest, skipsLanguageHints: true };
     this.#buildDir = buildDir;
   }
 
@@ -70,7 +70,7 @@ export class TrustedGrader {
     tests: readonly string[],
     rounds: number,
     patienceMs: number,
-  ): Promise<Outcome | undefined> {
+  ): Promise<TrustedResult | undefined> {
     return this.#inTurn(async () => {
       const { ok, modules } = compile(files, { ...this.#manifest, rounds });
       const start = { seed: 1, only: tests, failFast: true };

@@ -22,8 +22,8 @@ export class AccountDraft {
     this.#device = device;
   }
 
-  get hasShownVersion(): boolean {
-    return compareVersions(this.#local.shown, this.version) === "same";
+  get hasEditorVersion(): boolean {
+    return compareVersions(this.#local.editorVersion, this.version) === "same";
   }
 
   get isUnreachable(): boolean {
@@ -33,25 +33,25 @@ export class AccountDraft {
   /** The account's version, if the student must choose between it and the shown one. */
   get conflict(): AccountVersion | undefined {
     if (!this.version) return undefined;
-    return mergeVersions(this.#local.shown, this.version) ? undefined : this.version;
+    return mergeVersions(this.#local.editorVersion, this.version) ? undefined : this.version;
   }
 
   /** The shown version, if it can be sent. A page must first have learned what it would replace. */
   get sendable(): Version | undefined {
-    const { shown } = this.#local;
+    const { editorVersion } = this.#local;
     if (!this.version && this.link !== "confirmed") return undefined;
-    if (shown?.files === this.#refusal?.files) return undefined;
-    return compareVersions(shown, this.version) === "newer" ? shown : undefined;
+    if (editorVersion?.files === this.#refusal?.files) return undefined;
+    return compareVersions(editorVersion, this.version) === "newer" ? editorVersion : undefined;
   }
 
   /** The reason why the shown version cannot reach the account. */
-  get obstacle(): Pick<DraftStatus, "link" | "reason"> {
-    if (this.#refusal && this.#refusal.files === this.#local.shown?.files)
+  get syncProblem(): Pick<DraftStatus, "link" | "reason"> {
+    if (this.#refusal && this.#refusal.files === this.#local.editorVersion?.files)
       return { link: "refused", reason: this.#refusal.reason };
     return this.link === "offline" || this.link === "signed-out" ? { link: this.link } : {};
   }
 
-  takeResponse(response: AccountResponse): void {
+  applyResponse(response: AccountResponse): void {
     if (response.kind === "unreachable") {
       this.link = response.link;
       return;
@@ -62,7 +62,7 @@ export class AccountDraft {
   }
 
   /** Learns of another tab's save from the record that it has just written. */
-  takeRecord(): void {
+  noteSaveOfOtherTab(): void {
     const { record, stored } = this.#local;
     if (!stored || !record?.synced) return;
     if (compareVersions(stored, this.version) !== "newer") return;
@@ -73,12 +73,14 @@ export class AccountDraft {
     const local = this.#local;
     const hadConflict = this.conflict !== undefined;
     this.version = version;
-    if (local.shown) local.show(convertRevision(local.shown, version, this.#device));
+    if (local.editorVersion)
+      local.show(convertRevision(local.editorVersion, version, this.#device));
     if (!version) return;
-    const merged = mergeVersions(local.shown, version) ?? continueSave(local.shown!, version);
+    const merged =
+      mergeVersions(local.editorVersion, version) ?? continueSave(local.editorVersion!, version);
     if (merged) local.show(merged);
     // The account's history gets the text now, because the student may never choose.
-    else if (!hadConflict) local.keepCopy(local.shown!, "conflict");
+    else if (!hadConflict) local.keepCopy(local.editorVersion!, "conflict");
   }
 }
 
@@ -86,7 +88,10 @@ export class AccountDraft {
  * The account's lineage can grow while its text stays, as when another device chooses that text
  * in a conflict. An edit that was made on top of the very same save still continues it.
  */
-function continueSave(shown: Version, { save, lineage }: AccountVersion): Version | undefined {
-  if (!save || shown.lineage[save.sender] !== save.stamp) return undefined;
-  return extendLineage(shown, lineage);
+function continueSave(
+  editorVersion: Version,
+  { save, lineage }: AccountVersion,
+): Version | undefined {
+  if (!save || editorVersion.lineage[save.sender] !== save.stamp) return undefined;
+  return extendLineage(editorVersion, lineage);
 }

@@ -12,26 +12,26 @@ export function describeDraft(
   guestDraft: GuestDraft | undefined,
 ): DraftStatus {
   const state = findSaveState(local, account);
-  const status = state === "server" ? { state } : { state, ...account.obstacle };
-  if (!local.shown) return { ...status, isEmpty: true };
+  const status = state === "server" ? { state } : { state, ...account.syncProblem };
+  if (!local.editorVersion) return { ...status, isEmpty: true };
   const problem = state === "failed" ? local.problem : undefined;
-  return { ...status, problem, conflict: findConflict(local.shown, account, guestDraft) };
+  return { ...status, problem, conflict: findConflict(local.editorVersion, account, guestDraft) };
 }
 
 function findSaveState(local: LocalDraft, account: AccountDraft): SaveState {
-  if (account.link === "confirmed" && account.hasShownVersion) return "server";
+  if (account.link === "confirmed" && account.hasEditorVersion) return "server";
   if (local.isStored) return "device";
   return local.problem ? "failed" : "unsaved";
 }
 
 function findConflict(
-  shown: Version,
+  editorVersion: Version,
   { conflict }: AccountDraft,
   guestDraft: GuestDraft | undefined,
 ): DraftConflict | undefined {
-  if (conflict) return describeConflict(shown, conflict, conflict.browser);
-  if (!guestDraft || sameFiles(guestDraft.files, shown.files)) return undefined;
-  return { ...describeConflict(guestDraft, shown, ""), isFromGuest: true };
+  if (conflict) return describeConflict(editorVersion, conflict, conflict.browser);
+  if (!guestDraft || sameFiles(guestDraft.files, editorVersion.files)) return undefined;
+  return { ...describeConflict(guestDraft, editorVersion, ""), isFromGuest: true };
 }
 
 function describeConflict(

@@ -97,7 +97,7 @@ export function labDrafts({
     for (let count = 0; count < requestsPerSync; count += 1) {
       const { sendable, version } = account;
       const request = sendable ? requests.save(sendable, version) : requests.read();
-      await takeResponse(await request);
+      await applyResponse(await request);
       // A save also confirms the account's text, so a student who is typing causes no checks.
       if (sendable) page.postponeCheck();
       if (account.isUnreachable) break;
@@ -106,10 +106,10 @@ export function labDrafts({
     if (!isClosed) syncTimer.start(chooseSyncDelay());
   }
 
-  async function takeResponse(response: AccountResponse): Promise<void> {
+  async function applyResponse(response: AccountResponse): Promise<void> {
     // Another tab may have settled what would look like a conflict here.
     await store();
-    account.takeResponse(response);
+    account.applyResponse(response);
     await store();
     await reviewGuestDrafts();
   }
@@ -131,8 +131,8 @@ export function labDrafts({
   async function reviewGuestDrafts(): Promise<void> {
     const found = await fromGuests.newest();
     if (found && account.link === "confirmed" && !account.conflict) {
-      if (!local.shown || isUntouched(local.shown)) chooseText(found);
-      if (sameFiles(local.shown?.files, found.files)) return removeGuestDraft(found);
+      if (!local.editorVersion || isUntouched(local.editorVersion)) chooseText(found);
+      if (sameFiles(local.editorVersion?.files, found.files)) return removeGuestDraft(found);
     }
     if (guestDraft?.id !== found?.id) guestDraft = found;
     notify();
@@ -148,10 +148,10 @@ export function labDrafts({
   async function followOtherTab(): Promise<void> {
     await store();
     if (!hasAccount || isClosed) return;
-    account.takeRecord();
+    account.noteSaveOfOtherTab();
     notify();
     // The other tab sends its own edits. If it falls silent before that, this one does.
-    if (!account.hasShownVersion) syncTimer.start(delays.retry);
+    if (!account.hasEditorVersion) syncTimer.start(delays.retry);
     if (guestDraft) await reviewGuestDrafts();
   }
 
@@ -167,17 +167,17 @@ export function labDrafts({
     // This request cannot wait for an open one, and no later one waits for it.
     void requests.save(sendable, version, { keepalive: true }).then((response) => {
       if (response.kind === "unreachable") sentOnLeaving = undefined;
-      return takeResponse(response);
+      return applyResponse(response);
     });
     syncTimer.start(delays.retry);
   }
 
   async function send(): Promise<boolean> {
     await sync();
-    if (!hasAccount || !local.shown || account.hasShownVersion) return true;
+    if (!hasAccount || !local.editorVersion || account.hasEditorVersion) return true;
     if (account.conflict) {
       // The copy does not go through the browser's storage, which may be full.
-      const kept = [encodeCopy(lab, { ...local.shown, why: "conflict" })];
+      const kept = [encodeCopy(lab, { ...local.editorVersion, why: "conflict" })];
       const { accepted } = await sendToAccount(fetcher, { ...noRecords, kept });
       return accepted.kept.length > 0;
     }
@@ -200,24 +200,26 @@ export function labDrafts({
     check,
     send,
     comeBack: () => void sync(),
-    holdsWork: () => local.problem !== undefined && !local.isStored && !account.hasShownVersion,
+    holdsWork: () => local.problem !== undefined && !local.isStored && !account.hasEditorVersion,
   });
 
   return {
     async load() {
       await store();
       // A student whose session has ended sees the starter, and must learn that no code is lost.
-      if (!hasAccount && !local.shown && (await accountHasDraft(lab))) account.link = "signed-out";
+      if (!hasAccount && !local.editorVersion && (await accountHasDraft(lab)))
+        account.link = "signed-out";
       // The account's text may be newer, and typing into an old one would cause a conflict.
       const timeout = new Promise((resolve) => setTimeout(resolve, waitForAccountMs));
       await Promise.race([sync(), timeout]);
-      return local.shown?.files;
+      return local.editorVersion?.files;
     },
-    save(files, why, starter = local.shown?.starter) {
-      const { shown } = local;
-      const isSameText = sameFiles(shown?.files, files);
-      if (isSameText && sameFiles(shown?.starter, starter)) return;
-      if (why && shown && !isSameText) local.keepCopy({ ...shown, savedAt: Date.now() }, why);
+    save(files, why, starter = local.editorVersion?.starter) {
+      const { editorVersion } = local;
+      const isSameText = sameFiles(editorVersion?.files, files);
+      if (isSameText && sameFiles(editorVersion?.starter, starter)) return;
+      if (why && editorVersion && !isSameText)
+        local.keepCopy({ ...editorVersion, savedAt: Date.now() }, why);
       local.edit({ files, starter });
       notify();
       storeTimer.postpone(delays.store);
@@ -225,7 +227,7 @@ export function labDrafts({
     },
     async resolve(files) {
       const { conflict } = account;
-      if (local.shown) local.keepCopy(local.shown, "conflict");
+      if (local.editorVersion) local.keepCopy(local.editorVersion, "conflict");
       if (conflict) {
         local.keepCopy(conflict, "conflict", conflict.browser);
         chooseText(sameFiles(conflict.files, files) ? conflict : { files });
@@ -247,7 +249,7 @@ export function labDrafts({
     comeBack: sync,
     send,
     leave,
-    starter: () => local.shown?.starter,
+    starter: () => local.editorVersion?.starter,
     status: () => describeDraft(local, account, guestDraft),
     subscribe: listeners.subscribe,
     close() {

@@ -27,7 +27,7 @@ interface Options {
 /** The version that a page shows, and its exchange with the storage that all tabs share. */
 export class LocalDraft {
   /** The version in the editor. */
-  shown: Version | undefined;
+  editorVersion: Version | undefined;
   /** The database's record, as last read or written. */
   record: Stores["drafts"] | undefined;
   /** The reason why the last {@link store} failed. */
@@ -53,24 +53,24 @@ export class LocalDraft {
   }
 
   get isStored(): boolean {
-    return compareVersions(this.shown, this.stored) === "same";
+    return compareVersions(this.editorVersion, this.stored) === "same";
   }
 
   /** Makes a new version on top of the shown one, and of the `overruled` one if there is any. */
-  edit({ files, starter = this.shown?.starter }: DraftText, overruled?: Lineage): void {
-    const lineage = joinLineages(this.shown?.lineage, overruled);
-    const baseRevision = this.shown?.baseRevision;
+  edit({ files, starter = this.editorVersion?.starter }: DraftText, overruled?: Lineage): void {
+    const lineage = joinLineages(this.editorVersion?.lineage, overruled);
+    const baseRevision = this.editorVersion?.baseRevision;
     const version = { files, starter, lineage, baseRevision, savedAt: Date.now() };
-    this.shown = stampEdit(version, this.#writer);
+    this.editorVersion = stampEdit(version, this.#writer);
   }
 
   /** Puts the result of a merge into the editor. */
   show(next: Version): void {
-    const previous = this.shown;
+    const previous = this.editorVersion;
     const isSameText = sameFiles(previous?.files, next.files);
     // A stored text gets its copy from the tab that overwrites it.
     if (previous && !isSameText && !this.isStored) this.keepCopy(previous, "edit");
-    this.shown = next;
+    this.editorVersion = next;
     if (isSameText && sameFiles(previous?.starter, next.starter)) return;
     this.#options.onReplaced?.(next.files);
   }
@@ -83,8 +83,8 @@ export class LocalDraft {
 
   /** Puts the shown version into the unload buffer, because the page may close before a write. */
   writeBuffer(): void {
-    if (!this.shown) return;
-    const { savedAt: at, ...fields } = encodeVersion(this.shown, this.#options.device);
+    if (!this.editorVersion) return;
+    const { savedAt: at, ...fields } = encodeVersion(this.editorVersion, this.#options.device);
     const snapshots = [...this.#pendingCopies.values()].filter(({ why }) => why !== "edit");
     const replaced = snapshots.map(({ files, why, savedAt }) => ({ files, why, at: savedAt }));
     this.#buffer.keep({ ...fields, at, replaced });
@@ -131,10 +131,10 @@ export class LocalDraft {
 
   /** Merges a version from this browser's storage into the shown one. */
   #receive(other: Version): void {
-    const merged = mergeVersions(this.shown, other);
+    const merged = mergeVersions(this.editorVersion, other);
     if (merged) return this.show(merged);
     const { device } = this.#options;
-    const [winner, loser] = rankTabs(this.shown!, other, device);
+    const [winner, loser] = rankTabs(this.editorVersion!, other, device);
     this.keepCopy(loser, "conflict");
     // This page's next edit may not build on its last one.
     if (winner === other) this.#writer = newWriter(device);
@@ -148,21 +148,22 @@ export class LocalDraft {
     const stored = record && decodeVersion(record, device);
     // A 1.1 tab may overwrite its text without a copy, while this page still shows it.
     const isFromOldTab = record?.writer !== undefined && !record.isStamped;
-    if (isFromOldTab && !sameFiles(record.files, this.shown?.files)) this.keepCopy(record, "edit");
+    if (isFromOldTab && !sameFiles(record.files, this.editorVersion?.files))
+      this.keepCopy(record, "edit");
     if (stored) this.#receive(stored);
     this.record = record;
-    const { shown } = this;
-    if (!shown) return {};
+    const { editorVersion } = this;
+    if (!editorVersion) return {};
 
     const copies = [...this.#pendingCopies.values()];
-    const synced = compareVersions(shown, account) === "same";
+    const synced = compareVersions(editorVersion, account) === "same";
     const lacksSyncMark = synced && !record?.synced;
     if (this.isStored && !lacksSyncMark) return { copies };
 
     // The overwritten text goes into the history, because another tab may still be showing it.
-    const isKept = [shown, ...copies].some(({ files }) => sameFiles(files, stored?.files));
+    const isKept = [editorVersion, ...copies].some(({ files }) => sameFiles(files, stored?.files));
     if (stored && !isKept) copies.push(encodeCopy(lab, { ...stored, why: "edit" }));
     const base = account?.revision ?? record?.base ?? 0;
-    return { draft: { ...encodeVersion(shown, device), lab, base, synced }, copies };
+    return { draft: { ...encodeVersion(editorVersion, device), lab, base, synced }, copies };
   }
 }

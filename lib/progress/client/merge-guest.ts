@@ -7,7 +7,12 @@ import type { Fetch } from "./http";
 import { addItems, entriesOf } from "./items/records";
 import { markDailyReviewsSent } from "./daily-review/records";
 import { addGuestDraft } from "./guest-drafts";
-import { type DraftRule, sendToAccount, type Sent, type Unsent } from "./send-to-account";
+import {
+  type DraftRule,
+  sendToAccount,
+  type SendResult,
+  type UnsentRecords,
+} from "./send-to-account";
 import { addSentRecords, loadStageRecords, stageKey } from "./stored-evidence";
 import { labsWithBufferedEdits } from "./unload-buffer";
 import { copyKey, type Storage, type StoreName, type Stores } from "./storage";
@@ -19,7 +24,7 @@ export const answerKey = ({ lesson, question }: { lesson: string; question: stri
 /** Of copies of mere typing the account gets one for every two minutes, as it keeps them itself; this browser has them all. */
 const typingEveryMs = 2 * 60_000;
 
-function worthSending(copies: Unsent["kept"]): Unsent["kept"] {
+function worthSending(copies: UnsentRecords["kept"]): UnsentRecords["kept"] {
   const sent = new Map<string, number>();
   return [...copies]
     .sort((a, b) => a.savedAt - b.savedAt)
@@ -49,10 +54,10 @@ export async function mergeGuestWork(
   account: Storage,
   fetcher: Fetch,
   rule: DraftRule,
-): Promise<Sent> {
+): Promise<SendResult> {
   const copies = await guest.all("kept");
   const sending = worthSending(copies);
-  const everything: Unsent = {
+  const everything: UnsentRecords = {
     lessons: await guest.all("lessons"),
     answers: await guest.all("answers"),
     stages: await loadStageRecords(guest),

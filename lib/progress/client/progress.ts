@@ -6,7 +6,7 @@ import { call, type Fetch } from "./http";
 import { recoverItems } from "./items/recover";
 import { answerKey, mergeGuestWork, recoverBufferedEdits } from "./merge-guest";
 import { addDailyReviews, markDailyReviewsSent } from "./daily-review/records";
-import { noRecords, sendToAccount, type Unsent } from "./send-to-account";
+import { noRecords, sendToAccount, type UnsentRecords } from "./send-to-account";
 import { openStorage, type Storage, type Stores } from "./storage";
 import {
   addSentRecords,
@@ -120,7 +120,7 @@ export function browserProgress(
 
   /** Stores new records, and sends them. If the browser fails to store them, this sends them directly, and rejects. */
   async function storeAndSend(
-    records: Partial<Unsent>,
+    records: Partial<UnsentRecords>,
     write: (storage: Storage) => Promise<unknown>,
   ): Promise<void> {
     try {

@@ -1,5 +1,5 @@
 import { evidenceOf } from "@/lib/contract/evidence";
-import type { Mix } from "@/lib/contract/mix";
+import type { PartialSolution } from "@/lib/contract/partial-solution";
 import type { Runs } from "@/lib/contract/work";
 import type { OwnedProgress } from "./progress";
 
@@ -39,12 +39,20 @@ export function labRuns({ progress, lab, labVersion }: LabRunsOptions): Runs {
   };
 }
 
-export async function loadMix(progress: OwnedProgress, lab: string): Promise<Mix | undefined> {
+export async function loadPartialSolution(
+  progress: OwnedProgress,
+  lab: string,
+): Promise<PartialSolution | undefined> {
   return (await (await progress.opened).get("runs", lab))?.mix;
 }
 
-/** Stores a mix with the lab's last run. Later runs keep it. Rejects if it could not be stored. */
-export async function keepMix(progress: OwnedProgress, lab: string, mix: Mix): Promise<void> {
+/** Stores a partial solution with the lab's last run. Later runs keep it. Rejects if it could not be stored. */
+export async function keepPartialSolution(
+  progress: OwnedProgress,
+  lab: string,
+  mix: PartialSolution,
+): Promise<void> {
   await (await progress.opened).update("runs", lab, (run) => run && { ...run, mix });
-  if (!(await loadMix(progress, lab))) throw new Error(`No run of the lab ${lab} is stored.`);
+  if (!(await loadPartialSolution(progress, lab)))
+    throw new Error(`No run of the lab ${lab} is stored.`);
 }

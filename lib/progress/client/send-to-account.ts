@@ -6,13 +6,13 @@ import type { Stores } from "./storage";
 import type { MergeResult } from "./types";
 
 /** Records on their way into the account. */
-export type Unsent = {
+export type UnsentRecords = {
   readonly [
     N in "lessons" | "answers" | "stages" | "reviews" | "kept" | "drafts"
   ]: readonly Stores[N][];
 };
 
-export const noRecords: Unsent = {
+export const noRecords: UnsentRecords = {
   lessons: [],
   answers: [],
   stages: [],
@@ -31,11 +31,11 @@ const batch = {
 } as const;
 const refusals = [400, 413, 422];
 
-export interface Sent {
+export interface SendResult {
   /** The records that the account has acknowledged. */
-  readonly accepted: Unsent;
+  readonly accepted: UnsentRecords;
   /** The records that it will never take, because they are too large or invalid. */
-  readonly refused: Unsent;
+  readonly refused: UnsentRecords;
   /** False if the server stopped responding or the session ended. The other records were then not sent. */
   readonly complete: boolean;
   /** Null if no record was accepted. */
@@ -48,13 +48,13 @@ export type DraftRule = "ask" | "newer";
 /** Sends records to the account in batches. A record that it refuses does not hold up the others. */
 export async function sendToAccount(
   fetcher: Fetch,
-  unsent: Unsent,
+  unsent: UnsentRecords,
   rule: DraftRule = "ask",
-): Promise<Sent> {
+): Promise<SendResult> {
   // Sending these would only use up the account's requests for this minute.
   const [drafts, largeDrafts] = bySize(unsent.drafts);
   const [kept, largeKept] = bySize(unsent.kept);
-  let refused: Unsent = { ...noRecords, drafts: largeDrafts, kept: largeKept };
+  let refused: UnsentRecords = { ...noRecords, drafts: largeDrafts, kept: largeKept };
   let accepted = noRecords;
   let result: MergeResult | null = null;
   const waiting = parts({ ...unsent, drafts, kept });
@@ -80,8 +80,8 @@ function bySize<T extends Stores["drafts" | "kept"]>(texts: readonly T[]): [fit:
   return [texts.filter((text) => !large.includes(text)), large];
 }
 
-function parts(records: Unsent, size?: number): Unsent[] {
-  return (Object.keys(batch) as (keyof Unsent)[]).flatMap((kind) => {
+function parts(records: UnsentRecords, size?: number): UnsentRecords[] {
+  return (Object.keys(batch) as (keyof UnsentRecords)[]).flatMap((kind) => {
     const step = size ?? batch[kind];
     const all = records[kind];
     return Array.from({ length: Math.ceil(all.length / step) }, (_, index) => ({
@@ -91,10 +91,10 @@ function parts(records: Unsent, size?: number): Unsent[] {
   });
 }
 
-export const countRecords = (part: Unsent): number =>
+export const countRecords = (part: UnsentRecords): number =>
   Object.values(part).reduce((sum, records) => sum + records.length, 0);
 
-function join(a: Unsent, b: Unsent): Unsent {
+function join(a: UnsentRecords, b: UnsentRecords): UnsentRecords {
   return {
     lessons: [...a.lessons, ...b.lessons],
     answers: [...a.answers, ...b.answers],
@@ -114,7 +114,7 @@ function add(a: MergeResult, b: MergeResult): MergeResult {
   };
 }
 
-function wire({ lessons, answers, stages, reviews, kept, drafts }: Unsent) {
+function wire({ lessons, answers, stages, reviews, kept, drafts }: UnsentRecords) {
   return {
     device: newWriter(),
     drafts: drafts.map(({ lab, files, starter, savedAt }) => ({ lab, files, starter, savedAt })),

@@ -1,7 +1,7 @@
 import { deleteDB, type IDBPDatabase, openDB } from "idb";
 import { randomId } from "@/lib/browser/random-id";
 import { storageName } from "@/lib/browser/site-url";
-import type { Mix } from "@/lib/contract/mix";
+import type { PartialSolution } from "@/lib/contract/partial-solution";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { SavedAttempt } from "@/lib/contract/saved-attempt";
 import type { DraftText, FinishedRun, KeptWhy, StorageProblem } from "@/lib/contract/work";
@@ -54,8 +54,8 @@ export interface Stores {
   /** Only earlier releases write these. `stored-evidence.ts` reads them as records of `stages`. */
   passes: LocalPass;
   stages: StageRecord & { synced: boolean };
-  /** The last run of each lab, and the last mix of its finished files that passed. */
-  runs: FinishedRun & { lab: string; mix?: Mix };
+  /** The last run of each lab, and the last partial solution of its finished files that passed. */
+  runs: FinishedRun & { lab: string; mix?: PartialSolution };
   attempts: SavedAttempt;
   reviews: DailyReviewRecord & { synced: boolean };
   /** This browser's own notes on the review log, which are never synced. */

@@ -22,8 +22,8 @@ class FakeEventSource extends EventTarget {
   close(): void {
     this.readyState = FakeEventSource.CLOSED;
   }
-  say(told: unknown): void {
-    this.dispatchEvent(new MessageEvent("submission", { data: JSON.stringify(told) }));
+  say(response: unknown): void {
+    this.dispatchEvent(new MessageEvent("submission", { data: JSON.stringify(response) }));
   }
 }
 
@@ -85,14 +85,14 @@ describe("watching a submission", () => {
     const heard: Submission[] = [];
     client(new FakeServer()).watch("s1", (submission) => heard.push(submission));
     const stream = FakeEventSource.last;
-    for (const told of [
+    for (const response of [
       { id: "s1", state: "queued", at: 1 },
       { id: "s1", state: "queued", at: 1 },
       { id: "s1", state: "running", at: 1 },
       { id: "s1", state: "queued", delayed: true, at: 1 },
       graded,
     ])
-      stream.say(told);
+      stream.say(response);
     expect(
       heard.map((submission) => ("delayed" in submission ? "delayed" : submission.state)),
     ).toEqual(["queued", "running", "delayed", "graded"]);

@@ -10,8 +10,8 @@ export interface LabSubmissionsOptions {
   readonly fetch?: Fetch;
 }
 
-/** As the API tells it; the report comes with the verdict. */
-export interface Told {
+/** A submission in a response of the API. It has a report once it is graded. */
+export interface SubmissionResponse {
   readonly id: string;
   readonly state: "queued" | "running" | "graded";
   readonly delayed?: true;
@@ -32,11 +32,16 @@ export function labSubmissions(options: LabSubmissionsOptions): Submissions {
       const browserRun = traceHash
         ? { traceHash, labVersion: options.labVersion, seed }
         : undefined;
-      const answer = await call<{ submission: Told }>(fetcher, "POST", "/api/submissions", {
-        lab: options.lab,
-        files,
-        ...(browserRun && { browserRun }),
-      });
+      const answer = await call<{ submission: SubmissionResponse }>(
+        fetcher,
+        "POST",
+        "/api/submissions",
+        {
+          lab: options.lab,
+          files,
+          ...(browserRun && { browserRun }),
+        },
+      );
       if (answer.kind === "offline") return { state: "refused", problem: "offline" };
       if (answer.kind === "problem") return { state: "refused", problem: problemOf(answer.status) };
       const { submission } = answer.value;
@@ -60,24 +65,27 @@ function problemOf(status: number): SubmissionProblem {
   return status >= 500 ? "server" : "refused";
 }
 
-function waiting({ id, at, delayed, place }: Told, state: "queued" | "running"): Submission {
+function waiting(
+  { id, at, delayed, place }: SubmissionResponse,
+  state: "queued" | "running",
+): Submission {
   return { state, id, at, ...(delayed && { delayed }), ...(place && { place }) };
 }
 
 /** Undefined for a graded submission that came without its report. */
-export function heard(told: Told): Submission | undefined {
-  if (told.state !== "graded") return waiting(told, told.state);
-  const { id, at, report } = told;
+export function parseSubmission(response: SubmissionResponse): Submission | undefined {
+  if (response.state !== "graded") return waiting(response, response.state);
+  const { id, at, report } = response;
   return report && { state: "graded", id, at, report };
 }
 
 async function ask(fetcher: Fetch, id: string): Promise<Submission | undefined> {
-  const answer = await call<{ submission: Told }>(
+  const answer = await call<{ submission: SubmissionResponse }>(
     fetcher,
     "GET",
     `/api/submissions/${encodeURIComponent(id)}`,
   );
-  return answer.kind === "ok" ? heard(answer.value.submission) : undefined;
+  return answer.kind === "ok" ? parseSubmission(answer.value.submission) : undefined;
 }
 
 /** Calls back at each news of one submission until it is graded, wherever its lab is. Returns the way out. */
@@ -122,7 +130,7 @@ function watch(fetcher: Fetch, id: string, listener: (submission: Submission) =>
   let broken = 0;
   stream.addEventListener("submission", (event) => {
     broken = 0;
-    tell(heard(JSON.parse(String(event.data)) as Told));
+    tell(parseSubmission(JSON.parse(String(event.data)) as SubmissionResponse));
   });
   stream.addEventListener("error", () => {
     broken += 1;

@@ -130,7 +130,7 @@ function applyPartition(kernel: Kernel, fault: PartitionFault): () => void {
 
 function applyNetwork(kernel: Kernel, fault: NetworkFault): () => void {
   const { from, to, delay, loss, duplicate, reorder } = fault;
-  const weakening = { from, to, options: { delay, loss, duplicate, reorder } };
+  const linkFault = { from, to, options: { delay, loss, duplicate, reorder } };
   const concerned = () =>
     kernel.processes
       .filter((process) => from === undefined || process.name === from)
@@ -139,15 +139,15 @@ function applyNetwork(kernel: Kernel, fault: NetworkFault): () => void {
           (link, i) => link !== undefined && (to === undefined || kernel.names[i] === to),
         ),
       );
-  kernel.network.weakenings.push(weakening);
+  kernel.network.linkFaults.push(linkFault);
   for (const link of concerned()) {
-    link?.weakened.push(weakening.options);
+    link?.weakened.push(linkFault.options);
     link?.refresh();
   }
   return () => {
-    kernel.network.weakenings.splice(kernel.network.weakenings.indexOf(weakening), 1);
+    kernel.network.linkFaults.splice(kernel.network.linkFaults.indexOf(linkFault), 1);
     for (const link of concerned()) {
-      link?.weakened.splice(link.weakened.indexOf(weakening.options), 1);
+      link?.weakened.splice(link.weakened.indexOf(linkFault.options), 1);
       link?.refresh();
     }
   };

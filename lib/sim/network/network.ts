@@ -9,8 +9,8 @@ import { Code } from "../record/codes";
 import { Link } from "./link";
 import type { LinkOptions } from "./options";
 
-/** What a fault does to all links of a kind, those not used yet included; absent ends stand for every process. */
-export interface Weakening {
+/** A fault on all links of a kind, including those not used yet. An absent end stands for every process. */
+export interface LinkFault {
   readonly from?: string;
   readonly to?: string;
   readonly options: LinkOptions;
@@ -21,7 +21,7 @@ const mostAtOnce = 5_000;
 
 /** The links between processes, and what becomes of a message between its sending and its arrival. */
 export class Network {
-  readonly weakenings: Weakening[] = [];
+  readonly linkFaults: LinkFault[] = [];
   private readonly kernel: Kernel;
   private readonly options: LinkOptions;
   /** The event and the moment of the last message, and how many messages these two have seen. */
@@ -42,7 +42,7 @@ export class Network {
       from.name,
       to.name,
     ]);
-    for (const { from: source, to: target, options } of this.weakenings) {
+    for (const { from: source, to: target, options } of this.linkFaults) {
       if ((source ?? from.name) === from.name && (target ?? to.name) === to.name)
         link.weakened.push(options);
     }

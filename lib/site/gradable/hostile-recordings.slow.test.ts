@@ -5,14 +5,14 @@ import type { Recording } from "@/lib/contract/recording";
 import type { Report } from "@/lib/contract/report";
 import { engineName } from "@/lib/grader/engine/name";
 import { createGraderPool, type GraderPool } from "@/lib/grader/server/pool";
-import { builtKit } from "@/scripts/shared/cluster/built";
+import { readClusterBundle } from "@/scripts/shared/cluster/built";
 import { playable } from "@/scripts/shared/missions/testing";
 import { withSuite } from "@/tests/helpers/changed-suite";
 import { gradableMission } from "./mission";
 
 const { mission } = await playable("connection-refused");
 const gradable = await gradableMission(mission);
-const kitVersion = builtKit().version;
+const kitVersion = readClusterBundle().version;
 const pool = createGraderPool({ size: 1 });
 afterAll(() => pool.close());
 

@@ -6,13 +6,13 @@ import type { Session } from "@/cluster/session/session";
 import { submissionOf } from "@/cluster/missions/submission";
 import { ensureDraw } from "@/lib/classes/model/draws";
 import { enroll, newClass } from "@/lib/classes/testing";
-import { examJudging } from "@/lib/contract/mission-diagnosis";
+import { getExamGradingRules } from "@/lib/contract/mission-diagnosis";
 import { missionResultOf, scoreMission } from "@/lib/contract/mission-score";
 import type { SourceFiles } from "@/lib/contract/report";
 import { patchedFiles } from "@/lib/grader/mutant";
 import { createGraderPool } from "@/lib/grader/server/pool";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit, builtLabs } from "@/scripts/shared/cluster/built";
+import { readClusterBundle, builtLabs } from "@/scripts/shared/cluster/built";
 import { playable } from "@/scripts/shared/missions/testing";
 import { onSqlite } from "@/tests/helpers/databases";
 import { createTrustedPool } from "@/tests/helpers/trusted-pool";
@@ -23,7 +23,7 @@ vi.mock("@/lib/content", () => ({
   getMissionPart: async (id: string) => ({ ok: true, value: (await playable(id)).mission }),
 }));
 
-const stage = { kit: builtKit(), drain, mission: (await playable("deploy")).mission };
+const stage = { kit: readClusterBundle(), drain, mission: (await playable("deploy")).mission };
 const sandbox = createGraderPool({ size: 1 });
 const pool = createTrustedPool();
 afterAll(() => Promise.all([sandbox.close(), pool.close()]));
@@ -232,7 +232,7 @@ describe("the rules of an attempt", () => {
       data: {
         seed,
         ...(drawn === "before reviews" && { judging: null }),
-        ...(drawn === "for an exam" && { judging: JSON.stringify(examJudging(mission)) }),
+        ...(drawn === "for an exam" && { judging: JSON.stringify(getExamGradingRules(mission)) }),
       },
     });
     const sent: Recording = {

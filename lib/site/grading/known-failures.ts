@@ -1,7 +1,7 @@
 import pLimit from "p-limit";
 import { readWrongSolutions } from "../labs";
 import type { CatalogLab } from "@/lib/classes/model/catalog";
-import type { Failed } from "@/lib/classes/reports/mistakes";
+import type { FirstFailure } from "@/lib/classes/reports/mistakes";
 import { loadKnownFailures, saveMutantRun } from "@/lib/classes/reports/mutant-runs";
 import type { SourceFiles } from "@/lib/contract/report";
 import { database } from "@/lib/db";
@@ -15,7 +15,11 @@ const oneAtATime = pLimit(1);
 const queuedLabs = new Set<string>();
 
 /** How the mutants that could explain these failures behave. `pending` of them are being graded in the background. */
-export async function knownFailures(lab: CatalogLab, failures: readonly Failed[], locale: Locale) {
+export async function knownFailures(
+  lab: CatalogLab,
+  failures: readonly FirstFailure[],
+  locale: Locale,
+) {
   const mutants = await readWrongSolutions(lab);
   const { known, missing } = await loadKnownFailures(
     database(),

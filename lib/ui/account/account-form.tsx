@@ -6,12 +6,12 @@ import { Button } from "../primitives/button";
 import { Notice } from "../primitives/notice";
 import { useHydrated } from "../primitives/use-hydrated";
 import styles from "./account.module.css";
-import { useForm, type Outcome } from "./use-form";
-import { refusal } from "./messages";
+import { useForm, type FormResult } from "./use-form";
+import { describeRefusal } from "./messages";
 
 export interface AccountFormProps {
   locale: Locale;
-  submit: (fields: Readonly<Record<string, string>>) => Promise<Outcome>;
+  submit: (fields: Readonly<Record<string, string>>) => Promise<FormResult>;
   submitLabel: string;
   /** Said when it worked; leave out where the page changes then. */
   doneText?: string;
@@ -32,7 +32,7 @@ export function AccountForm({
   const { state, busy, onSubmit } = useForm(submit);
   const hydrated = useHydrated();
   const form = useRef<HTMLFormElement>(null);
-  const problem = refusal(state, locale);
+  const problem = describeRefusal(state, locale);
   useEffect(() => {
     if (state.kind === "refused")
       form.current?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus();

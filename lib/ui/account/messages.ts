@@ -21,7 +21,7 @@ const fieldOf: Partial<Record<ProblemCode, string>> = {
 };
 
 /** A refusal in words: to be shown at a field, or above the form. */
-export function refusal(
+export function describeRefusal(
   state: FormState,
   locale: Locale,
 ): { field: string | null; words: string } | null {

@@ -6,7 +6,7 @@ import { Dialog } from "../primitives/dialog";
 import { Field, TextInput } from "../primitives/field";
 import { Select } from "../primitives/select";
 import { AccountForm } from "./account-form";
-import type { Outcome } from "./use-form";
+import type { FormResult } from "./use-form";
 import { accountText } from "./messages";
 
 export function ProfileForm({
@@ -21,7 +21,7 @@ export function ProfileForm({
   language: Locale;
   /** The course's. With one, there is nothing to choose. */
   languages: Languages;
-  submit: (change: { name: string; locale: string }) => Promise<Outcome>;
+  submit: (change: { name: string; locale: string }) => Promise<FormResult>;
 }) {
   const { settings, ...text } = accountText(locale);
   return (
@@ -58,7 +58,7 @@ export function PasswordForm({
 }: {
   locale: Locale;
   hasPassword: boolean;
-  submit: (current: string, next: string) => Promise<Outcome>;
+  submit: (current: string, next: string) => Promise<FormResult>;
 }) {
   const { settings, passwordHint } = accountText(locale);
   return (
@@ -99,7 +99,7 @@ export function AdminForm({
   submit,
 }: {
   locale: Locale;
-  submit: (token: string) => Promise<Outcome>;
+  submit: (token: string) => Promise<FormResult>;
 }) {
   const { settings, signUp } = accountText(locale);
   return (
@@ -127,7 +127,7 @@ export function DeleteForm({
 }: {
   locale: Locale;
   hasPassword: boolean;
-  submit: (password: string) => Promise<Outcome>;
+  submit: (password: string) => Promise<FormResult>;
 }) {
   const { settings } = accountText(locale);
   return (

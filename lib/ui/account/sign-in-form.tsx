@@ -3,7 +3,7 @@
 import type { Locale } from "@/lib/i18n/locales";
 import { Field, TextInput } from "../primitives/field";
 import { AccountForm } from "./account-form";
-import type { Outcome } from "./use-form";
+import type { FormResult } from "./use-form";
 import { accountText } from "./messages";
 
 export function SignInForm({
@@ -11,7 +11,7 @@ export function SignInForm({
   submit,
 }: {
   locale: Locale;
-  submit: (email: string, password: string) => Promise<Outcome>;
+  submit: (email: string, password: string) => Promise<FormResult>;
 }) {
   const text = accountText(locale);
   return (

@@ -4,7 +4,7 @@ import type { Locale } from "@/lib/i18n/locales";
 import { Field, TextInput } from "../primitives/field";
 import styles from "./account.module.css";
 import { AccountForm } from "./account-form";
-import type { Outcome } from "./use-form";
+import type { FormResult } from "./use-form";
 import { accountText } from "./messages";
 
 export interface NewAccount {
@@ -19,7 +19,7 @@ export function SignUpForm({
   submit,
 }: {
   locale: Locale;
-  submit: (account: NewAccount) => Promise<Outcome>;
+  submit: (account: NewAccount) => Promise<FormResult>;
 }) {
   const text = accountText(locale);
   const send = ({

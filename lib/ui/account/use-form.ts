@@ -3,8 +3,8 @@
 import { useState, type FormEvent } from "react";
 import type { ProblemCode } from "@/lib/i18n/problem";
 
-/** What a form's request came to: done, refused with a code, or not answered at all. */
-export type Outcome =
+/** The result of a form's request: done, refused with a code, or not answered at all. */
+export type FormResult =
   { readonly ok: true } | { readonly ok: false; readonly problem: ProblemCode | "offline" };
 
 export type FormState =
@@ -12,7 +12,7 @@ export type FormState =
   | { readonly kind: "refused"; readonly problem: ProblemCode | "offline" };
 
 /** Runs a form: one request at a time, and its outcome as a value. Fields keep what was entered, whatever happens. */
-export function useForm(submit: (fields: Readonly<Record<string, string>>) => Promise<Outcome>) {
+export function useForm(submit: (fields: Readonly<Record<string, string>>) => Promise<FormResult>) {
   const [state, setState] = useState<FormState>({ kind: "idle" });
   const onSubmit = async (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
@@ -21,7 +21,10 @@ export function useForm(submit: (fields: Readonly<Record<string, string>>) => Pr
       [...new FormData(event.currentTarget)].map(([name, value]) => [name, String(value)]),
     );
     setState({ kind: "busy" });
-    const outcome = await submit(fields).catch((): Outcome => ({ ok: false, problem: "offline" }));
+    const outcome = await submit(fields).catch((): FormResult => ({
+      ok: false,
+      problem: "offline",
+    }));
     setState(outcome.ok ? { kind: "done" } : { kind: "refused", problem: outcome.problem });
   };
   return { state, busy: state.kind === "busy", onSubmit };

@@ -4,7 +4,7 @@ import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/exercise";
 import code from "../mdx/code-block.module.css";
 import { OutsideReaderView } from "../mdx/reader-view";
-import { scrollable } from "../mdx/scrollable";
+import { getScrollBoxProps } from "../mdx/scrollable";
 import { classNames } from "../primitives/class-names";
 import { useHydrated } from "../primitives/use-hydrated";
 import { createStored, useStored } from "../workspace/stored";
@@ -61,7 +61,7 @@ export function Compare({ blocks, locale }: CompareProps) {
 function Block({ block, isHidden }: { readonly block: ComparedBlock; readonly isHidden: boolean }) {
   return (
     <pre
-      {...scrollable(block.language)}
+      {...getScrollBoxProps(block.language)}
       translate="no"
       className={classNames("notranslate", code.code, isHidden && styles.hidden)}
     >

@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react";
 
-interface Outcome<Input, Result> {
+interface LatestResult<Input, Result> {
   readonly input: Input;
   readonly result: Result;
   /** The result that was shown before this one. */
@@ -14,8 +14,8 @@ interface Outcome<Input, Result> {
 export function useOutcome<Input, Result>(
   run: (input: Input) => Promise<Result>,
   input: Input,
-): Outcome<Input, Result> | undefined {
-  const [outcome, setOutcome] = useState<Outcome<Input, Result>>();
+): LatestResult<Input, Result> | undefined {
+  const [outcome, setOutcome] = useState<LatestResult<Input, Result>>();
   useEffect(() => {
     let current = true;
     void run(input).then((result) => {

@@ -1,5 +1,5 @@
 import { CircleCheck } from "lucide";
-import { Arrow, Cylinder } from "../atlas/glyphs/shapes";
+import { Arrow, Cylinder } from "../course-map/glyphs/shapes";
 import { Icon } from "../primitives/icon";
 import styles from "./door-pictures.module.css";
 

@@ -1,4 +1,4 @@
-import { Glyph } from "../atlas/glyphs/glyph";
+import { Glyph } from "../course-map/glyphs/glyph";
 import { Link } from "../primitives/link";
 import styles from "./outline.module.css";
 

@@ -1,4 +1,4 @@
-import { Glyph } from "../atlas/glyphs/glyph";
+import { Glyph } from "../course-map/glyphs/glyph";
 import type { OutlineModule } from "./outline";
 import styles from "./topics.module.css";
 

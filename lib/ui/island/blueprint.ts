@@ -5,9 +5,17 @@ import type { IslandPlace, Props } from "@/lib/contract/text-bundle";
  * Describes an island's elements as data. The browser creates them in one step, so a component can
  * inspect and clone its children, as it could in plain MDX.
  */
-export type Blueprint =
-  | { readonly path: string; readonly props?: Props; readonly children: readonly Blueprint[] }
-  | { readonly tag: string; readonly props: Props; readonly children: readonly Blueprint[] }
+export type ElementDescription =
+  | {
+      readonly path: string;
+      readonly props?: Props;
+      readonly children: readonly ElementDescription[];
+    }
+  | {
+      readonly tag: string;
+      readonly props: Props;
+      readonly children: readonly ElementDescription[];
+    }
   | { readonly rendered: ReactNode };
 
 /** The props of `<Island>` in a compiled text. */
@@ -16,7 +24,7 @@ export interface CompiledIsland extends IslandPlace {
 }
 
 /** @param islandType the component with which nested islands were created */
-export function describeChildren(node: ReactNode, islandType: unknown): Blueprint[] {
+export function describeChildren(node: ReactNode, islandType: unknown): ElementDescription[] {
   if (node === undefined) return [];
   if (Array.isArray(node)) return node.flatMap((child) => describeChildren(child, islandType));
   if (!isValidElement<CompiledIsland>(node)) return [{ rendered: node }];

@@ -2,14 +2,14 @@ import React, { type ReactElement, type ReactNode } from "react";
 import { getBundleId, type IslandValues } from "@/lib/contract/text-bundle";
 import type { Locale } from "@/lib/i18n/locales";
 import { PartFailure } from "../loading/part-failure";
-import type { Blueprint } from "./blueprint";
+import type { ElementDescription } from "./blueprint";
 import { createHost } from "./host";
 
 export interface IslandContentProps {
   /** The bundle's URL on this page. */
   readonly script: string;
   readonly locale: Locale;
-  readonly blueprint: Blueprint;
+  readonly blueprint: ElementDescription;
   /** Is shown below the notice if the script cannot be loaded. */
   readonly fallback?: ReactNode;
 }
@@ -59,7 +59,7 @@ function evaluateText(script: string, locale: Locale): IslandValues | undefined 
   return texts.get(key);
 }
 
-function createNode(blueprint: Blueprint, text: IslandValues): ReactNode {
+function createNode(blueprint: ElementDescription, text: IslandValues): ReactNode {
   if ("rendered" in blueprint) return blueprint.rendered;
   const children = blueprint.children.map((child) => createNode(child, text));
   if ("tag" in blueprint) return React.createElement(blueprint.tag, blueprint.props, ...children);

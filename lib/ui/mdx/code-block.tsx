@@ -3,7 +3,7 @@ import { classNames } from "../primitives/class-names";
 import { Link } from "../primitives/link";
 import styles from "./code-block.module.css";
 import { CopyButton } from "./copy-button";
-import { scrollable } from "./scrollable";
+import { getScrollBoxProps } from "./scrollable";
 import type { MdxMessages } from "./messages";
 
 /** lib/content writes the data attributes on a highlighted <pre>. */
@@ -54,7 +54,7 @@ export function CodeBlock({ strings, languageName, kindHref, children, ...pre }:
         />
       </figcaption>
       <pre
-        {...scrollable(strings.code(title ?? language))}
+        {...getScrollBoxProps(strings.code(title ?? language))}
         translate="no"
         className={classNames(
           "notranslate",

@@ -6,7 +6,7 @@ import { Button } from "../primitives/button";
 import { Icon } from "../primitives/icon";
 import styles from "./mermaid-diagram.module.css";
 import type { MdxMessages } from "./messages";
-import { scrollable } from "./scrollable";
+import { getScrollBoxProps } from "./scrollable";
 import { useWideFigure } from "./use-wide-figure";
 
 interface Props {
@@ -82,7 +82,7 @@ export default function EnlargeDiagram({ width, paper, strings }: Props) {
           ref={view}
           className={styles.paper}
           data-paper={paper}
-          {...scrollable(strings.title)}
+          {...getScrollBoxProps(strings.title)}
         />
       </dialog>
     </>

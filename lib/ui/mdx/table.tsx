@@ -1,6 +1,6 @@
 import { useId, type ReactNode } from "react";
 import styles from "./table.module.css";
-import { scrollable } from "./scrollable";
+import { getScrollBoxProps } from "./scrollable";
 
 export interface TableProps {
   readonly caption?: string;
@@ -14,7 +14,7 @@ export function Table({ caption, label, children }: TableProps) {
   const id = useId();
   if (caption === undefined)
     return (
-      <div className={`${styles.frame} ${styles.scroll}`} {...scrollable(label)}>
+      <div className={`${styles.frame} ${styles.scroll}`} {...getScrollBoxProps(label)}>
         {children}
       </div>
     );
@@ -23,7 +23,7 @@ export function Table({ caption, label, children }: TableProps) {
       <figcaption id={id} className={styles.caption}>
         {caption}
       </figcaption>
-      <div className={styles.scroll} {...scrollable(caption)}>
+      <div className={styles.scroll} {...getScrollBoxProps(caption)}>
         {children}
       </div>
     </figure>

@@ -1,7 +1,7 @@
 "use client";
 import { ArrowRight, Play, Square } from "lucide";
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from "react";
-import { causeOf } from "@/lib/contract/habit";
+import { causeOf } from "@/lib/contract/language-hint";
 import { sameFiles } from "@/lib/contract/report";
 import { computeStatus } from "@/lib/contract/stage-status";
 import type { NextAction } from "@/lib/contract/track";

@@ -5,7 +5,7 @@ import { useFiles } from "../workspace/context";
 import { PlainFile } from "../workspace/editor/plain-file";
 import type { FileStore } from "../workspace/file-store";
 import styles from "./opening.module.css";
-import { tint } from "@/lib/ui/primitives/tint";
+import { highlightTypeScript } from "@/lib/ui/primitives/highlight";
 
 interface Props {
   readonly files: FileStore;
@@ -56,7 +56,7 @@ export function SmallEditor({
             </div>
           )}
           <div aria-hidden className={styles.copy}>
-            {tint(text).map(({ text, kind }, index) => (
+            {highlightTypeScript(text).map(({ text, kind }, index) => (
               <span key={index} data-kind={kind}>
                 {text}
               </span>

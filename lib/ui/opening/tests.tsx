@@ -1,14 +1,14 @@
 import { CircleCheck, CircleDashed, CircleX } from "lucide";
 import { thrownBesideMessage } from "@/lib/contract/causes";
-import { causeOf } from "@/lib/contract/habit";
+import { causeOf } from "@/lib/contract/language-hint";
 import type { Failure, Position, Stop, TestReport } from "@/lib/contract/report";
 import { fill } from "@/lib/i18n/fill";
 import type { Locale } from "@/lib/i18n/locales";
 import { engineMessage } from "@/lib/i18n/engine-message";
 import { stopMessage } from "@/lib/i18n/stop-message";
 import { FailureMessage } from "../primitives/failure-message";
-import { HabitList } from "../habits/habit-list";
-import { MissingAwaitList } from "../habits/missing-await-list";
+import { LanguageHintList } from "../language-hints/language-hint-list";
+import { MissingAwaitList } from "../language-hints/missing-await-list";
 import { Icon } from "../primitives/icon";
 import { VisuallyHidden } from "../primitives/visually-hidden";
 import styles from "./opening.module.css";
@@ -109,7 +109,7 @@ export function AtLine({
         </>
       )}
       <MissingAwaitList {...{ missingAwaits, locale }} />
-      <HabitList {...{ habits, locale, primer }} />
+      <LanguageHintList {...{ habits, locale, primer }} />
     </div>
   );
 }
@@ -123,7 +123,7 @@ export function Stopped({ stop, locale, words, primer }: BelowEditor & { readonl
       <b>{words.stop[stop.code].title}</b>
       {message && <code translate="no">{message}</code>}
       {stop.at && !cause && <span>{place(stop.at, words)}</span>}
-      <HabitList habits={stop.habits} locale={locale} primer={primer} />
+      <LanguageHintList habits={stop.habits} locale={locale} primer={primer} />
       {/* Its help speaks of other files' results, which are not shown here. */}
       {stop.code !== "compile-error" && (
         <span>

@@ -47,7 +47,7 @@ export interface ProgressMission {
 }
 
 /** A learner's progress, from the account and the browser together. */
-export interface Done {
+export interface LearnerProgress {
   /** Ids of lessons. */
   read: readonly string[];
   /** By lesson. A quiz that was never tried has no entry. */
@@ -58,8 +58,8 @@ export interface Done {
 /** Counts stored answers by lesson. Predictions are stored among them, and are not counted. */
 export function countAnswers(
   answers: readonly { lesson: string; question: string; correct: boolean }[],
-): Done["quizzes"] {
-  const counts = new Map<string, Done["quizzes"][string]>();
+): LearnerProgress["quizzes"] {
+  const counts = new Map<string, LearnerProgress["quizzes"][string]>();
   for (const { lesson, question, correct } of answers) {
     if (isStoredPrediction(question)) continue;
     const { right = 0, answered = 0 } = counts.get(lesson) ?? {};
@@ -71,7 +71,7 @@ export function countAnswers(
 /** A learner who answered questions that the quiz no longer asks keeps the score that they had. */
 export function quizScore(
   { id, questions }: Pick<ProgressLesson, "id" | "questions">,
-  { quizzes }: Pick<Done, "quizzes">,
+  { quizzes }: Pick<LearnerProgress, "quizzes">,
 ): { right: number; all: number } {
   const { right = 0, answered = 0 } = quizzes[id] ?? {};
   return { right, all: Math.max(questions, answered) };
@@ -114,7 +114,7 @@ interface Count {
 export type Counts = Record<"labs" | "lessons" | "missions", Count>;
 
 /** An optional lesson counts only once it is read, so that skipping it leaves no gap. */
-export function countDone(ids: CourseIds, done: Omit<Done, "quizzes">): Counts {
+export function countDone(ids: CourseIds, done: Omit<LearnerProgress, "quizzes">): Counts {
   const isRead = (id: string) => done.read.includes(id);
   const count = (all: readonly string[], isDone: (id: string) => boolean) => ({
     done: all.filter(isDone).length,

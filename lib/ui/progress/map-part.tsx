@@ -3,20 +3,25 @@ import { computeLabStatus } from "@/lib/contract/stage-status";
 import { fill } from "@/lib/i18n/fill";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/progress";
-import { Glyph } from "../atlas/glyphs/glyph";
-import type { AtlasPart } from "../atlas/region";
+import { Glyph } from "../course-map/glyphs/glyph";
+import type { CourseMapPart } from "../course-map/region";
 import { Icon } from "../primitives/icon";
 import { Link } from "../primitives/link";
 import { VisuallyHidden } from "../primitives/visually-hidden";
-import { hasOnlyBasics, type Done, type ProgressLesson, type ProgressMission } from "./done";
+import {
+  hasOnlyBasics,
+  type LearnerProgress,
+  type ProgressLesson,
+  type ProgressMission,
+} from "./done";
 import styles from "./map-part.module.css";
 import { progressIcons } from "./tally";
 
 interface Props {
   locale: Locale;
-  part: AtlasPart;
+  part: CourseMapPart;
   lesson: ProgressLesson;
-  done: Done;
+  done: LearnerProgress;
   /** The lesson's missions that the learner has completed. */
   solved: readonly ProgressMission[];
   isStart: boolean;

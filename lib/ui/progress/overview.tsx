@@ -13,7 +13,7 @@ import { Table } from "../primitives/table";
 import {
   labsIn,
   quizScore,
-  type Done,
+  type LearnerProgress,
   type ProgressLab,
   type ProgressLesson,
   type ProgressModule,
@@ -30,7 +30,7 @@ export function Overview({
   locale: Locale;
   has: CourseHas;
   modules: readonly ProgressModule[];
-  done: Done;
+  done: LearnerProgress;
 }) {
   const text = messages[locale];
   const lessons = modules.flatMap((module) => module.lessons);
@@ -84,7 +84,7 @@ function ModuleProgress({
   locale: Locale;
   has: CourseHas;
   module: ProgressModule;
-  done: Done;
+  done: LearnerProgress;
 }) {
   const text = messages[locale];
   const { lessons, missions } = module;
@@ -167,14 +167,14 @@ function stageCount({ stages }: ProgressLab, finished: number, locale: Locale): 
   return fill(messages[locale].stages, { done: finished, all: stages.length });
 }
 
-function quizMark(lesson: ProgressLesson, done: Done, locale: Locale) {
+function quizMark(lesson: ProgressLesson, done: LearnerProgress, locale: Locale) {
   const text = messages[locale];
   if (lesson.questions === 0) return text.noQuiz;
   if (!done.quizzes[lesson.id]) return <StatusMark status="planned">{text.quizUntried}</StatusMark>;
   return fill(text.quizScore, quizScore(lesson, done));
 }
 
-function labMark(lab: ProgressLab, done: Done, locale: Locale) {
+function labMark(lab: ProgressLab, done: LearnerProgress, locale: Locale) {
   const text = messages[locale];
   const { pass, done: finished } = computeLabStatus(lab, done.evidence);
   const count = stageCount(lab, finished.length, locale);

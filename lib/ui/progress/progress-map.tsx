@@ -4,11 +4,11 @@ import type { CourseHas } from "@/lib/i18n/course-has";
 import type { Locale } from "@/lib/i18n/locales";
 import * as course from "@/lib/i18n/messages/course";
 import * as messages from "@/lib/i18n/messages/progress";
-import { Atlas } from "../atlas/atlas";
-import type { AtlasPart } from "../atlas/region";
+import { CourseMap } from "../course-map/course-map";
+import type { CourseMapPart } from "../course-map/region";
 import { Icon } from "../primitives/icon";
 import { VisuallyHidden } from "../primitives/visually-hidden";
-import type { Done, ProgressModule } from "./done";
+import type { LearnerProgress, ProgressModule } from "./done";
 import { MapPart, Stages } from "./map-part";
 import part from "./map-part.module.css";
 import styles from "./progress-map.module.css";
@@ -18,7 +18,7 @@ interface Props {
   locale: Locale;
   has: CourseHas;
   modules: readonly ProgressModule[];
-  done: Done;
+  done: LearnerProgress;
   /** The lesson that is marked as the place to start. */
   start?: string | undefined;
   note?: ReactNode;
@@ -31,7 +31,7 @@ export function ProgressMap({ locale, has, modules, done, start, note }: Props) 
   const solved = modules
     .flatMap(({ missions }) => missions)
     .filter(({ id }) => isMissionDone(id, done));
-  const drawPart = (drawn: AtlasPart) => (
+  const drawPart = (drawn: CourseMapPart) => (
     <MapPart
       {...{ locale, done }}
       part={drawn}
@@ -59,7 +59,7 @@ export function ProgressMap({ locale, has, modules, done, start, note }: Props) 
         <Legend locale={locale} has={has} />
         {note && <p>{note}</p>}
       </div>
-      <Atlas
+      <CourseMap
         modules={regions}
         text={course[locale].map}
         drawPart={drawPart}

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { thrownBesideMessage } from "@/lib/contract/causes";
-import { causeOf } from "@/lib/contract/habit";
+import { causeOf } from "@/lib/contract/language-hint";
 import type { LabManifest, LabMessage } from "@/lib/contract/lab";
 import type { Failure, Report, TestReport } from "@/lib/contract/report";
 import { listReportedStages } from "@/lib/contract/report-stages";
@@ -12,8 +12,8 @@ import * as grading from "@/lib/i18n/messages/grading";
 import { thrownMessage } from "@/lib/i18n/lab-message";
 import { stopMessage } from "@/lib/i18n/stop-message";
 import { FailureMessage } from "../primitives/failure-message";
-import { HabitList } from "../habits/habit-list";
-import { MissingAwaitList } from "../habits/missing-await-list";
+import { LanguageHintList } from "../language-hints/language-hint-list";
+import { MissingAwaitList } from "../language-hints/missing-await-list";
 import { Notice } from "../primitives/notice";
 import { StatusMark, type Status } from "../primitives/status-mark";
 import { ComparedValues } from "./compared-values";
@@ -84,7 +84,7 @@ export function ReportList({ locale, report, lab, asked, primer, picture }: Repo
                 : stopMessage(stop, locale) || <FailureMessage text={text.stop[stop.code].help} />}
             </p>
           )}
-          <HabitList habits={stop.habits} locale={locale} primer={primer} />
+          <LanguageHintList habits={stop.habits} locale={locale} primer={primer} />
         </Notice>
       )}
       {shown.map(renderStage)}
@@ -146,13 +146,13 @@ export function FailureText({
   primer?: string | undefined;
 }) {
   const text = grading[locale];
-  const habits = <HabitList habits={failure.habits} locale={locale} primer={primer} />;
+  const hints = <LanguageHintList habits={failure.habits} locale={locale} primer={primer} />;
   const { at } = failure;
   const thrown = causeOf(failure) ? failure.thrown : thrownBesideMessage(failure);
   return (
     <div className={styles.failure}>
       {causeOf(failure) ? (
-        habits
+        hints
       ) : (
         <p>
           <FailureMessage text={failure.message?.[locale] ?? text.failure[failure.code].title} />
@@ -168,7 +168,7 @@ export function FailureText({
       <ComparedValues locale={locale} failure={failure} />
       {at && <p>{fill(text.at, { file: at.file, line: at.line, column: at.column })}</p>}
       <MissingAwaitList missingAwaits={failure.missingAwaits} locale={locale} />
-      {!causeOf(failure) && habits}
+      {!causeOf(failure) && hints}
     </div>
   );
 }

@@ -3,7 +3,7 @@
 import { useState } from "react";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/progress";
-import type { Outcome } from "../account/use-form";
+import type { FormResult } from "../account/use-form";
 import { AccountForm } from "../account/account-form";
 import { Button } from "../primitives/button";
 import { Dialog } from "../primitives/dialog";
@@ -14,7 +14,7 @@ export function RestoreDialog({
   restore,
 }: {
   locale: Locale;
-  restore: () => Promise<Outcome>;
+  restore: () => Promise<FormResult>;
 }) {
   const text = messages[locale].submission;
   const [open, setOpen] = useState(false);

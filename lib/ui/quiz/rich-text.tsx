@@ -7,7 +7,7 @@ import code from "../mdx/code-block.module.css";
 import { resolveCourseLink } from "../mdx/course-link";
 import { Formula, type FormulaProps } from "../mdx/formula";
 import { inlineMarkup } from "../mdx/inline-markup";
-import { scrollable } from "../mdx/scrollable";
+import { getScrollBoxProps } from "../mdx/scrollable";
 import { Table } from "../mdx/table";
 import { classNames } from "../primitives/class-names";
 import { Code } from "../primitives/code";
@@ -80,7 +80,7 @@ function Listing({ title, children }: { title?: string; children: ReactNode }): 
     <div className={code.block}>
       {title && <div className={code.bar}>{title}</div>}
       <pre
-        {...scrollable("")}
+        {...getScrollBoxProps("")}
         translate="no"
         className={classNames("notranslate", code.code, code.numbered)}
       >

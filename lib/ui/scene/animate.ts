@@ -1,5 +1,5 @@
 /** Animates a picture that has just been redrawn, so that its items seem to come from their old positions. */
-import { along, center, type Box, type Line } from "./geometry";
+import { getPointAlong, center, type Box, type Line } from "./geometry";
 import { spotKey, type Spots } from "./measure";
 import type { Moves } from "./moves";
 
@@ -45,7 +45,7 @@ export function animateItems(
 /** Moves a message's label from the sender to the receiver, and then shows it where it rests. */
 export function animateMessage(label: HTMLElement, line: Line, rest: Box, lost: boolean): void {
   const at = (part: number) => {
-    const { x, y } = along(line, part);
+    const { x, y } = getPointAlong(line, part);
     return `${x - center(rest).x}px ${y - center(rest).y}px`;
   };
   const end = at(lost ? 0.5 : 1);

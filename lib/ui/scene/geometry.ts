@@ -27,7 +27,7 @@ export function lengthOf({ start, end }: Line): number {
 }
 
 /** The point at a fraction of a line's length. */
-export function along({ start, end }: Line, part: number): Point {
+export function getPointAlong({ start, end }: Line, part: number): Point {
   return { x: start.x + (end.x - start.x) * part, y: start.y + (end.y - start.y) * part };
 }
 
@@ -66,7 +66,7 @@ export function labelBox(
   places: readonly Box[],
   picture: Box,
 ): Box {
-  const middle = along(line, 0.5);
+  const middle = getPointAlong(line, 0.5);
   const clamp = (value: number, most: number) => Math.max(0, Math.min(value, most));
   let best = { box: { ...middle, width, height }, cost: Infinity };
   for (const across of [0, 1, -1, 0.5, -0.5])
@@ -96,7 +96,7 @@ function overlap(a: number, aSize: number, b: number, bSize: number): number | u
 function exit(box: Box, inside: Point, toward: Point): Point {
   const part = (at: number, to: number, low: number, size: number) =>
     at === to ? Infinity : ((to > at ? low + size + clearance : low - clearance) - at) / (to - at);
-  return along(
+  return getPointAlong(
     { start: inside, end: toward },
     Math.min(
       part(inside.x, toward.x, box.x, box.width),

@@ -2,7 +2,7 @@ import { useLayoutEffect, useRef } from "react";
 import type { Frame, SceneScript, ScriptMessage } from "@/lib/contract/scene-script";
 import { animateMessage } from "./animate";
 import {
-  along,
+  getPointAlong,
   labelBox,
   lengthOf,
   lineBetween,
@@ -47,10 +47,12 @@ export function Lines({ script, frame, spots, traveling }: LinesProps) {
     );
     const obstacles: Box[] = [
       ...[...contents].map((content) => boxOf(content, picture)),
-      ...messages.map(({ line, lost }) => around(lost ? along(line, 0.5) : line.end)),
+      ...messages.map(({ line, lost }) => around(lost ? getPointAlong(line, 0.5) : line.end)),
       // A label would hide most of a short arrow, or of a lost message's half line.
-      ...messages.flatMap(({ line, lost }) => (lost ? around(along(line, 0.25)) : [])),
-      ...messages.flatMap(({ line }) => (lengthOf(line) < 70 ? around(along(line, 0.5)) : [])),
+      ...messages.flatMap(({ line, lost }) => (lost ? around(getPointAlong(line, 0.25)) : [])),
+      ...messages.flatMap(({ line }) =>
+        lengthOf(line) < 70 ? around(getPointAlong(line, 0.5)) : [],
+      ),
     ];
     messages.forEach(({ line, lost = false }, index) => {
       const label = labels.current?.children[index] as HTMLElement;
@@ -78,13 +80,13 @@ export function Lines({ script, frame, spots, traveling }: LinesProps) {
           .map((link, index) => (
             <g key={index} className={styles.line} data-tone="fail">
               <Stroke line={lineOf(link)} end="plain" />
-              <Cross at={along(lineOf(link), 0.5)} />
+              <Cross at={getPointAlong(lineOf(link), 0.5)} />
             </g>
           ))}
         {messages.map(({ line, lost, tone }, index) => (
           <g key={index} className={styles.sent} data-tone={lost ? "fail" : tone}>
             <Stroke
-              line={lost ? { ...line, end: along(line, 0.5) } : line}
+              line={lost ? { ...line, end: getPointAlong(line, 0.5) } : line}
               end={lost ? "cross" : "arrow"}
             />
           </g>

@@ -1,7 +1,7 @@
 /** A browser restores only a scroll offset, which is wrong if the page comes back with its folds closed. */
 import { readOriginalText } from "./translated-text";
 
-export type Arrival = "link" | "history" | "reload";
+export type NavigationKind = "link" | "history" | "reload";
 
 interface Place {
   /** The names of the open folds. */
@@ -38,7 +38,7 @@ function currentPlace(): Place {
   return { open, landmark: scrollY > 0 ? landmark : undefined };
 }
 
-function restore({ open, landmark }: Place, arrival: Arrival, signal: AbortSignal): void {
+function restore({ open, landmark }: Place, arrival: NavigationKind, signal: AbortSignal): void {
   const closed = [...foldsByName()].filter(
     // A reload resets a page's controls, so only a text's folds outlast it.
     ([name, fold]) =>
@@ -70,7 +70,7 @@ export function markPlace(): () => void {
 }
 
 /** Restores this page's place unless a link led here, and records it until the result is called. */
-export function keepPlace(arrival: Arrival): () => void {
+export function keepPlace(arrival: NavigationKind): () => void {
   const path = location.pathname;
   const key = `reconcile-place:${path}`;
   const listening = new AbortController();

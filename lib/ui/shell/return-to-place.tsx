@@ -2,9 +2,9 @@
 
 import { usePathname } from "next/navigation";
 import { useLayoutEffect, useRef } from "react";
-import { type Arrival, keepPlace } from "./reading-place";
+import { type NavigationKind, keepPlace } from "./reading-place";
 
-export function documentArrival(): Arrival {
+export function documentArrival(): NavigationKind {
   const [entry] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
   return entry?.type === "back_forward" ? "history" : entry?.type === "reload" ? "reload" : "link";
 }

@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import type { TourRecord } from "@/lib/contract/tour";
 import { inlineMarkup } from "../mdx/inline-markup";
 import { OutsideReaderView } from "../mdx/reader-view";
-import { scrollable } from "../mdx/scrollable";
+import { getScrollBoxProps } from "../mdx/scrollable";
 import { Icon } from "../primitives/icon";
 import { elapsedTime, type TourStrings } from "./stage";
 import styles from "./tour.module.css";
@@ -71,7 +71,7 @@ export function Transcript({ text, label, marked }: TranscriptProps) {
   const kindOf = (line: string) =>
     line.startsWith("$ ") ? "command" : / {3}/.test(line) ? "row" : "message";
   return (
-    <pre className={styles.transcript} {...scrollable(label)} translate="no">
+    <pre className={styles.transcript} {...getScrollBoxProps(label)} translate="no">
       {text
         .trimEnd()
         .split("\n")

@@ -9,7 +9,7 @@ import { FigureLayout } from "../figure/figure-layout";
 import type { TraceLens } from "./lens";
 import { modelOf, type TraceModel } from "./model/trace-model";
 import { Segments } from "./parts/segments";
-import { withDeed } from "./scenario/actions";
+import { scheduleAction } from "./scenario/actions";
 import { Running, type Tab } from "./scenario/running";
 import styles from "./scenario/scenario.module.css";
 
@@ -123,9 +123,9 @@ export function ScenarioFigure(props: ScenarioFigureProps) {
           tab={tab}
           onTab={setTab}
           onReset={() => restart(story)}
-          onDo={(deed, now) =>
+          onDo={(action, now) =>
             setPlan((before) => {
-              const { actions, at } = withDeed(before.actions, deed, now);
+              const { actions, at } = scheduleAction(before.actions, action, now);
               return { ...before, actions, startAt: at, own: true };
             })
           }

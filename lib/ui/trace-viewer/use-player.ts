@@ -6,12 +6,12 @@ import type { TraceModel } from "./model/trace-model";
 import type { RunView } from "./use-run-view";
 
 /** How fast a run is played: so many events, or so many virtual milliseconds, a second. */
-export interface Pace {
+export interface PlaybackSpeed {
   readonly by: "events" | "time";
   readonly rate: number;
 }
 
-export const paces: readonly Pace[] = [
+export const paces: readonly PlaybackSpeed[] = [
   ...[1, 3, 10, 50].map((rate) => ({ by: "events", rate }) as const),
   ...[1, 10, 100, 1000].map((rate) => ({ by: "time", rate }) as const),
 ];
@@ -20,14 +20,19 @@ export interface Player {
   readonly playing: boolean;
   readonly toggle: () => void;
   readonly stop: () => void;
-  readonly pace: Pace;
-  readonly setPace: (pace: Pace) => void;
+  readonly pace: PlaybackSpeed;
+  readonly setPace: (pace: PlaybackSpeed) => void;
 }
 
 /** Plays a run from where the reader is to its end (a virtual time); from there it begins anew. */
-export function usePlayer(model: TraceModel, run: RunView, opening: Pace, end = model.end): Player {
+export function usePlayer(
+  model: TraceModel,
+  run: RunView,
+  opening: PlaybackSpeed,
+  end = model.end,
+): Player {
   const [playing, setPlaying] = useState(false);
-  const [pace, setPace] = useState<Pace>(opening);
+  const [pace, setPace] = useState<PlaybackSpeed>(opening);
   // What a frame needs of the newest render; the loop itself starts anew only when it is told to.
   const latest = useRef(run);
   useEffect(() => {

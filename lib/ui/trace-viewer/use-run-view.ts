@@ -7,8 +7,8 @@ import { everything, type Filter, select, type Selection } from "./model/filter"
 import { placeOfTime, type Scale, type ScaleKind, scaleOf } from "./model/scale";
 import { lastAtMost } from "./model/search";
 import type { TraceModel } from "./model/trace-model";
-import { clamp, openOn, reveal, turn, type View } from "./model/view";
-import { tell } from "./words/tell";
+import { clamp, openOn, reveal, followByPage, type View } from "./model/view";
+import { describeEvent } from "./words/describe-event";
 
 /** Where a reader is in a run, and what of it is in view. Events go by their index. */
 export interface RunView {
@@ -76,7 +76,7 @@ export function useRunView(
 
   const wanted = useDeferredValue(filter);
   const selection = useMemo(
-    () => select(model, wanted, (index) => tell(model, index, locale, lens)),
+    () => select(model, wanted, (index) => describeEvent(model, index, locale, lens)),
     [model, wanted, locale, lens],
   );
 
@@ -87,7 +87,7 @@ export function useRunView(
       if (view === undefined) return;
       const place = time === undefined ? (scale.at[target] ?? 0) : placeOfTime(model, scale, time);
       setView(
-        (matchMedia("(prefers-reduced-motion: reduce)").matches ? turn : reveal)(
+        (matchMedia("(prefers-reduced-motion: reduce)").matches ? followByPage : reveal)(
           view,
           scale,
           width,

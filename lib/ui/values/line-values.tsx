@@ -14,7 +14,7 @@ import { wentDifferently } from "./repetition";
 import { SiteValues } from "./site-values";
 import type { InspectedTest, TestInspector } from "./test-inspector";
 import { useInspectorState } from "./use-inspector";
-import { TintedCode } from "./value-tree";
+import { HighlightedCode } from "./value-tree";
 import styles from "./values.module.css";
 
 interface Props {
@@ -83,7 +83,7 @@ export function LineValues(props: Props): ReactNode {
         <p>
           <b>{paths.length === 1 && paths[0] === file ? words.line(line) : `${file}:${line}`}</b>{" "}
           <code>
-            <TintedCode text={code.trim()} />
+            <HighlightedCode text={code.trim()} />
           </code>
         </p>
         {!isStale && onShowCode && (

@@ -2,7 +2,7 @@
 import { type ReactNode, useState } from "react";
 import { formatValue, type Value } from "@/lib/contract/value";
 import type { ValueWords } from "@/lib/i18n/messages/values";
-import { tint } from "../primitives/tint";
+import { highlightTypeScript } from "../primitives/highlight";
 import styles from "./values.module.css";
 
 interface Props {
@@ -74,13 +74,13 @@ export function Preview({
       {["array", "map", "set"].includes(kind) && size > 1 && (
         <span data-syntax="opaque">({size}) </span>
       )}
-      <TintedCode text={text} />
+      <HighlightedCode text={text} />
     </>
   );
 }
 
-export function TintedCode({ text }: { readonly text: string }): ReactNode {
-  return tint(text).map((piece, index) => (
+export function HighlightedCode({ text }: { readonly text: string }): ReactNode {
+  return highlightTypeScript(text).map((piece, index) => (
     <span key={index} data-syntax={piece.kind}>
       {piece.text}
     </span>

@@ -9,13 +9,13 @@ import { sameProgram, unwrittenStages } from "@/lib/contract/stage-code";
 import { computeStatus, type LabStatus } from "@/lib/contract/stage-status";
 import { listFaultyStages } from "@/lib/contract/stages";
 import type { FinishedRun } from "@/lib/contract/work";
-import type { Judged } from "./submission-state";
+import type { JudgedSubmission } from "./submission-state";
 import type { WorkspaceLab } from "./types";
 
 type Lab = Pick<WorkspaceLab, "version" | "groups" | "files" | "starter">;
 
 /** The latest submission that passed or failed, with what it means for the student. */
-export interface Grade extends Judged {
+export interface Grade extends JudgedSubmission {
   readonly verdict: GoalVerdict;
   /** The ids of the stages that it passes. */
   readonly passing: readonly string[];
@@ -27,7 +27,7 @@ export interface Grade extends Judged {
   readonly isCoveredByEarlierPass: boolean;
 }
 
-export function readGradeEvidence({ submission }: Judged): Evidence[] {
+export function readGradeEvidence({ submission }: JudgedSubmission): Evidence[] {
   return readEvidence(submission.report, { source: "server", at: submission.at });
 }
 
@@ -35,7 +35,7 @@ export function readGradeEvidence({ submission }: Judged): Evidence[] {
 export function judgeSubmission(
   lab: Lab,
   goals: Goals,
-  judged: Judged,
+  judged: JudgedSubmission,
   evidence: readonly Evidence[],
 ): Grade {
   const { report } = judged.submission;
@@ -55,7 +55,7 @@ export function judgeSubmission(
  */
 export function isGradeCurrent(
   lab: Lab,
-  { submission, files: submitted }: Judged,
+  { submission, files: submitted }: JudgedSubmission,
   files: SourceFiles,
   last: FinishedRun | undefined,
 ): boolean {

@@ -11,8 +11,8 @@ describe("a draft of an earlier version of the lab", () => {
   const draft = { starter: before, files: { ...before, edited: "1", renamed: "2", given: "3" } };
   const today = { edited: "new", untouched: "new", added: "new", given: "new" };
   const changes = { removed: { renamed: "2", given: "3" }, earlier: { edited: "old" } };
-  function opened(text: DraftText, currentPrints: string[] = []): FileStore {
-    const store = createFileStore(today, new Set(["given"]), {}, { currentPrints });
+  function opened(text: DraftText, currentHashes: string[] = []): FileStore {
+    const store = createFileStore(today, new Set(["given"]), {}, { currentHashes });
     store.open(text);
     return store;
   }
@@ -71,7 +71,7 @@ describe("the files of a workspace", () => {
     const reworded = today.replace("Adds.", "What is added.");
     const otherCode = `${today}\nexport const helper = 1;`;
     const given = [chinese, reworded, otherCode].map(fingerprint);
-    const store = createFileStore({ "queue.ts": today }, new Set(), {}, { starterPrints: given });
+    const store = createFileStore({ "queue.ts": today }, new Set(), {}, { starterHashes: given });
     const opened = (text: string) => store.fit({ "queue.ts": text })["queue.ts"];
     expect([opened(chinese), opened(reworded), opened(otherCode)]).toEqual([today, today, today]);
     expect(opened(`${reworded} // my note`)).toBe(`${reworded} // my note`);

@@ -5,7 +5,7 @@ import {
   filterFiles,
   type StarterChanges,
   starterChanges,
-  type StarterPrints,
+  type StarterHashes,
 } from "@/lib/contract/starter-changes";
 import type { DraftText } from "@/lib/contract/work";
 
@@ -61,7 +61,7 @@ export function createFileStore(
   starter: SourceFiles,
   readonly: ReadonlySet<string>,
   given: SourceFiles = {},
-  prints: StarterPrints = {},
+  prints: StarterHashes = {},
 ): FileStore {
   const listeners = new Listeners();
   const today = fit({});

@@ -2,7 +2,7 @@
 import { ChevronUp, CircleAlert, CircleCheck, CircleDashed, CircleX } from "lucide";
 import { useLocale, useTranslations } from "next-intl";
 import { stopMessage } from "@/lib/i18n/stop-message";
-import { PrimerLink } from "@/lib/ui/habits/primer-link";
+import { PrimerLink } from "@/lib/ui/language-hints/primer-link";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import { useWorkspace } from "./context";
 import type { Problem } from "./editor/types";

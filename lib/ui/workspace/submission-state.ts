@@ -11,13 +11,13 @@ type Progress =
   | { readonly phase: "problem"; readonly problem: SubmissionProblem };
 
 /** A submission that passed or failed. */
-export interface Judged {
+export interface JudgedSubmission {
   readonly files: SourceFiles;
   readonly submission: Extract<Submission, { state: "graded" }>;
 }
 
 /** `judged` is the latest verdict. It stays while a later submission has none. */
-export type SubmissionState = Progress & { readonly judged?: Judged };
+export type SubmissionState = Progress & { readonly judged?: JudgedSubmission };
 
 export type SubmissionEvent =
   | { readonly type: "send"; readonly files: SourceFiles }
@@ -43,12 +43,15 @@ export function isSubmitted(state: SubmissionState, files: SourceFiles, version:
   return isWaiting && sameProgram(files, state.files);
 }
 
-function pickNewer(known: Judged | undefined, found: Judged | undefined): Judged | undefined {
+function pickNewer(
+  known: JudgedSubmission | undefined,
+  found: JudgedSubmission | undefined,
+): JudgedSubmission | undefined {
   if (!known || !found) return known ?? found;
   return found.submission.at > known.submission.at ? found : known;
 }
 
-function readVerdict({ files, submission }: SubmissionWithFiles): Judged | undefined {
+function readVerdict({ files, submission }: SubmissionWithFiles): JudgedSubmission | undefined {
   if (submission.state !== "graded" || submission.report.verdict === "error") return undefined;
   return { files, submission };
 }

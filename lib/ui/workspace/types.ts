@@ -1,4 +1,4 @@
-import type { Debugging, RunOptions } from "@/lib/contract/debugging";
+import type { DebuggingServices, RunOptions } from "@/lib/contract/debugging";
 import type { Goal } from "@/lib/contract/goal";
 import type {
   LabFile,
@@ -8,8 +8,8 @@ import type {
   Milestone,
   TestTitle,
 } from "@/lib/contract/lab";
-import type { DemonstrationOffer } from "@/lib/contract/mix";
-import type { Checked, Report, SourceFiles } from "@/lib/contract/report";
+import type { DemonstrationOffer } from "@/lib/contract/partial-solution";
+import type { CompilerFindings, Report, SourceFiles } from "@/lib/contract/report";
 import type { LabSolutions } from "@/lib/contract/solutions";
 import type { Text } from "@/lib/contract/text";
 import type { Drafts, Runs, Submission, Submissions } from "@/lib/contract/work";
@@ -35,9 +35,9 @@ export interface WorkspaceLab {
   /** What to show of given files, where it differs from the starter: comments in the reader's language. */
   readonly given?: SourceFiles | undefined;
   /** Fingerprints of the editable starter files, in every language and release. */
-  readonly starterPrints?: readonly string[] | undefined;
+  readonly starterHashes?: readonly string[] | undefined;
   /** The same for today's starter only. */
-  readonly currentPrints?: readonly string[] | undefined;
+  readonly currentHashes?: readonly string[] | undefined;
   /** What its files throw, for a page that is not in English. */
   readonly messages?: readonly LabMessage[] | undefined;
   /** What a run may cost on the server. */
@@ -69,7 +69,7 @@ export interface Runner {
   /** Gets ready to run, so that the first run is as quick as the later ones. */
   warm(): void;
   /** Compiles the files without running them. The result is undefined if the compiler failed. It never rejects. */
-  check(files: SourceFiles): Promise<Checked | undefined>;
+  check(files: SourceFiles): Promise<CompilerFindings | undefined>;
   /** Never rejects: an abort gives a report whose stop has the code "cancelled", our own fault one with "infrastructure". */
   run(files: SourceFiles, options: RunOptions & { signal: AbortSignal }): Promise<Report>;
 }
@@ -152,7 +152,7 @@ export interface WorkspaceServices {
   /** Brings what reads the lab's traces, if it has such a lens. */
   readonly loadLens?: LoadLens;
   readonly runner: Runner;
-  readonly debugging: Debugging;
+  readonly debugging: DebuggingServices;
   readonly drafts: Drafts;
   readonly items: WorkItems;
   readonly runs: Runs;

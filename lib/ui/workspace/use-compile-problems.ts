@@ -1,7 +1,7 @@
 "use client";
 import { useEffect, useState } from "react";
-import { causeOf } from "@/lib/contract/habit";
-import type { Checked, SourceFiles, Stop } from "@/lib/contract/report";
+import { causeOf } from "@/lib/contract/language-hint";
+import type { CompilerFindings, SourceFiles, Stop } from "@/lib/contract/report";
 import type { Text } from "@/lib/contract/text";
 import type { Problem } from "./editor/types";
 import type { FileStore } from "./file-store";
@@ -11,11 +11,12 @@ import type { Runner } from "./types";
 const pauseMs = 500;
 
 /** The compiler's findings, and the texts that they are about. */
-type CheckedFiles = Checked & { readonly files: SourceFiles };
+type CheckedFiles = CompilerFindings & { readonly files: SourceFiles };
 
 const unchecked: CheckedFiles = { problems: [], habits: [], files: {} };
 
-const isClean = ({ problems, habits }: Checked): boolean => problems.length + habits.length === 0;
+const isClean = ({ problems, habits }: CompilerFindings): boolean =>
+  problems.length + habits.length === 0;
 
 /**
  * What the graders' compiler says of the files, while they are written and before anything runs.
@@ -78,7 +79,7 @@ export function compileAhead(
   };
 }
 
-/** As entries of the list of problems. `explained`: only what the lab says in its own words; the full editor finds the rest by itself. Habits have entries of their own. */
+/** As entries of the list of problems. `explained`: only what the lab says in its own words; the full editor finds the rest by itself. Language hints have entries of their own. */
 export function asProblems(
   stops: readonly Stop[],
   say: (text: Text) => string,

@@ -1,6 +1,6 @@
 "use client";
 import { useCallback, useState } from "react";
-import type { DemonstrationOffer } from "@/lib/contract/mix";
+import type { DemonstrationOffer } from "@/lib/contract/partial-solution";
 import type { SourceFiles } from "@/lib/contract/report";
 import { type Loaded, useLoaded } from "@/lib/ui/loading/use-loaded";
 import type { ReportView } from "./results/view";

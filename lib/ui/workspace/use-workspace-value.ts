@@ -11,7 +11,7 @@ import type { NextAction } from "@/lib/contract/track";
 import type { DialogName, GuideTab, WorkspaceValue } from "./context";
 import { useDock } from "./dock/use-dock";
 import { showProblems } from "./editor/diagnostics";
-import { withHabits } from "./editor/habit-problems";
+import { withLanguageHints } from "./editor/language-hint-problems";
 import type { Problem } from "./editor/types";
 import { useMonaco } from "./editor/use-monaco";
 import { createFileStore } from "./file-store";
@@ -35,7 +35,7 @@ import { useDemonstration } from "./use-demonstration";
 import { useDrafts } from "./use-drafts";
 import { useEditCommands } from "./use-edit-commands";
 import { useGoToStage } from "./use-go-to-stage";
-import { useHabits } from "./use-habits";
+import { useLanguageHints } from "./use-language-hints";
 import { useLayout } from "./use-layout";
 import { useNavigation } from "./use-navigation";
 import { useOpeningPlace } from "./use-opening-place";
@@ -125,7 +125,7 @@ export function useWorkspaceValue(
   );
   const awaitsTypes = monaco.phase === "ready" && !monaco.hasCheckedTypes;
   const found = checked.problems;
-  const habits = useHabits(monaco, { ...checked, locale, primer: setup.primer }, problems);
+  const hints = useLanguageHints(monaco, { ...checked, locale, primer: setup.primer }, problems);
   useEffect(() => {
     if (monaco.phase === "ready")
       showProblems(
@@ -239,11 +239,11 @@ export function useWorkspaceValue(
     openProblems,
     submit,
     announce,
-    problems: withHabits(
+    problems: withLanguageHints(
       problems.length > 0 || monaco.phase === "ready"
         ? problems
         : plainProblems(found, run.state, (text) => text[locale]),
-      habits,
+      hints,
       locale,
     ),
     run: { ...run, start: (seed) => start(seed), scoreWith: (seed) => start(undefined, seed) },

@@ -6,7 +6,7 @@ import { bundle } from "@/lib/config/bundle.mjs";
 export const libraries = ["yaml", "@marcbachmann/cel-js", "re2js", "diff/lib/diff/array.js"];
 
 /**
- * A package as a module of the kit. It is evaluated when one of its exports is first read, so a cluster that never
+ * A package as a module of the cluster bundle. It is evaluated when one of its exports is first read, so a cluster that never
  * needs it doesn't pay for it.
  */
 export async function compileLibrary(root: string, name: string): Promise<string> {

@@ -1,10 +1,10 @@
 import { rmSync } from "node:fs";
 import path from "node:path";
 import type { Plugin } from "esbuild";
-import type { Kit } from "@/cluster/live/linker/kit";
+import type { ClusterBundle } from "@/cluster/live/linker/cluster-bundle";
 import { bundleLab } from "@/lib/grader/publish/bundle-lab";
-import { writeWhole } from "@/lib/files";
-import { withoutOwnPrograms } from "./kit";
+import { writeFileAtomic } from "@/lib/files";
+import { withoutOwnPrograms } from "./cluster-bundle";
 
 /** Only people read them. */
 const withoutDescriptions = (key: string, value: unknown) =>
@@ -22,15 +22,18 @@ const withoutWhy: Plugin = {
     ),
 };
 
-/** The bundle with which the server's sandbox replays missions. The kit's modules are functions in it, because the sandbox has no `eval`. */
-export async function bundleReplay(root: string, { version, table, mistakes, bugs, schemas }: Kit) {
-  const withCode = ({ code, lines: _lines, ...rest }: Kit["table"][string]) =>
+/** The bundle with which the server's sandbox replays missions. The cluster bundle's modules are functions in it, because the sandbox has no `eval`. */
+export async function bundleReplay(
+  root: string,
+  { version, table, mistakes, bugs, schemas }: ClusterBundle,
+) {
+  const withCode = ({ code, lines: _lines, ...rest }: ClusterBundle["table"][string]) =>
     `{...${JSON.stringify(rest)},code:${String(code)}}`;
   const object = <T>(values: Readonly<Record<string, T>>, print: (value: T) => string) =>
     `{${Object.entries(values).map(([key, value]) => `${JSON.stringify(key)}:${print(value)}`)}}`;
-  const list = (modules: Kit["bugs"][string]) => `[${modules.map(withCode)}]`;
+  const list = (modules: ClusterBundle["bugs"][string]) => `[${modules.map(withCode)}]`;
   const tests = path.join(root, "build/cluster/replay-entry.js");
-  writeWhole(
+  writeFileAtomic(
     tests,
     `import { replaySuite } from "@/cluster/session/replay-suite.ts";
     export default replaySuite({

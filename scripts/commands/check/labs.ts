@@ -12,7 +12,7 @@ import { breakItFindings, breakItVariants } from "./break-it";
 import type { Depth } from "../../shared/checks/depth";
 import { advice, finding, forLegacyLab, newRule, type Finding } from "../../shared/checks/finding";
 import { deepFindings, failsWithSeedOne, quickFindings } from "../../shared/checks/grades";
-import { mutated } from "@/lib/grader/mutant";
+import { applyMutant } from "@/lib/grader/mutant";
 import { openProblemFindings } from "./open-problem";
 import { orderFindings } from "../../shared/checks/order";
 import { yamlFindings } from "./yaml";
@@ -29,7 +29,7 @@ import { tradeOffFindings } from "./trade-offs";
 import { replaceAliases, typeErrors, type Variant } from "./types";
 import { readMembers, type Members } from "./uncalled-methods";
 import { mutantRuns } from "../../build-tools/mutant-runs";
-import { untranslated } from "../../shared/derived-files/comments";
+import { listUntranslatedTexts } from "../../shared/derived-files/comments";
 import { staleFiles } from "../../shared/derived-files/lab";
 import {
   BuildFailed,
@@ -57,7 +57,7 @@ interface Shared {
   readonly languages: Languages;
   readonly depthOf: (id: string) => Depth;
   /** Comments that a Chinese reader would get in English. */
-  readonly english: ReturnType<typeof untranslated>;
+  readonly english: ReturnType<typeof listUntranslatedTexts>;
 }
 
 /**
@@ -83,7 +83,7 @@ export async function checkLabs(
   // Reads all labs, since labs share files.
   const english =
     canBuild && languages.length > 1
-      ? untranslated(root, await listReadableDefinitions(known), declarations)
+      ? listUntranslatedTexts(root, await listReadableDefinitions(known), declarations)
       : [];
   const graders = createGraderPool({
     size: Math.min(due.length, availableParallelism()),
@@ -274,7 +274,7 @@ function variants(lab: LabSources, depthOf: (id: string) => Depth): Variant[] {
     ...(lab.alternative ? [{ name: "alternative", files: lab.alternative }] : []),
     ...mutants.map((mutant) => ({
       name: `mutant ${mutant.name}`,
-      files: mutated(lab.solution, mutant),
+      files: applyMutant(lab.solution, mutant),
     })),
     ...(isDeep ? breakItVariants(lab) : []),
   ];

@@ -3,7 +3,7 @@ import { formatIssue } from "@/lib/content/issues/issue";
 import { digest } from "@/lib/files";
 import { sourceDigests } from "../../build-tools/source-digests";
 import { buildCluster, canBuild, root } from "../../shared/built-labs";
-import { builtKit } from "../../shared/cluster/built";
+import { readClusterBundle } from "../../shared/cluster/built";
 import type { LoadedMission } from "../../shared/missions/load";
 import { startProvers } from "../../shared/missions/provers";
 import type { Depth } from "../../shared/checks/depth";
@@ -11,7 +11,7 @@ import { finding } from "../../shared/checks/finding";
 import { PassedBefore } from "../../shared/checks/passed-before";
 import type { Tally } from "./tally";
 
-/** The code of the check. The kit's version covers the cluster and the runner. */
+/** The code of the check. The cluster bundle's version covers the cluster and the runner. */
 const checker = ["scripts/commands/mission", "cluster/session/player.ts"];
 
 /** @throws BuildFailed */
@@ -21,8 +21,10 @@ export async function checkMissions(
   tally: Tally,
 ): Promise<void> {
   await buildCluster();
-  const kit = builtKit();
-  const common = canBuild ? digest(kit.version, process.version, sourceDigests(root)(checker)) : "";
+  const bundle = readClusterBundle();
+  const common = canBuild
+    ? digest(bundle.version, process.version, sourceDigests(root)(checker))
+    : "";
   const digestOf = (id: string) => {
     const loaded = missions.find((one) => one.id === id);
     if (!loaded?.ok) return "";

@@ -6,7 +6,7 @@ import { testFileEnding } from "@/lib/contract/lab-layout";
 import { toModuleId } from "@/lib/contract/module-ids";
 import type { SourceFiles } from "@/lib/contract/report";
 import { frameworkModules, frameworkNames } from "@/lib/grader/harness/vitest/names";
-import { writeWhole } from "@/lib/files";
+import { writeFileAtomic } from "@/lib/files";
 import { isVitestLab, listScripts } from "@/lib/grader/publish/vitest/folder";
 import { readTestModules } from "@/lib/grader/publish/vitest/modules";
 import type { LabSources } from "@/lib/lab-folder/sources";
@@ -52,7 +52,7 @@ export async function checkTestTypes(
     }));
     const projects = pairs.flatMap(({ solution, starter }) => [solution, starter]);
     const usesVitest = labs.some(({ folder }) => isVitestLab(folder));
-    writeWhole(path.join(scratch, "vitest.d.ts"), usesVitest ? declareFramework() : "");
+    writeFileAtomic(path.join(scratch, "vitest.d.ts"), usesVitest ? declareFramework() : "");
     writeConfiguration(root, scratch, projects, usesVitest);
     const output = await compilerOutput(scratch);
     return new Map(
@@ -71,7 +71,7 @@ export async function checkTestTypes(
 function prepareProject(scratch: string, lab: LabSources, side: Side): Project {
   const { id, files } = lab.definition;
   const copy = path.join(scratch, `${id}.${side}`, id);
-  const write = (name: string, text: string) => writeWhole(path.join(copy, name), text);
+  const write = (name: string, text: string) => writeFileAtomic(path.join(copy, name), text);
   const scripts = listScripts(lab.folder).filter((name) => !testFileEnding.test(name));
   const isVitest = isVitestLab(lab.folder);
   if (!isVitest && side === "solution")
@@ -141,7 +141,7 @@ function writeConfiguration(
     files: ["vitest.d.ts", ...files],
     include: [],
   };
-  writeWhole(path.join(scratch, "tsconfig.json"), JSON.stringify(configuration));
+  writeFileAtomic(path.join(scratch, "tsconfig.json"), JSON.stringify(configuration));
 }
 
 /** The last line of a long message has the reason. */

@@ -6,8 +6,8 @@ import { ClientClock } from "@/cluster/session/client-clock";
 import { sendFromRealClient } from "@/cluster/session/real-client";
 import { RecordedSession, type Stage } from "@/cluster/session/recording";
 import { MomentRecorder } from "@/cluster/session/timeline/moment-recorder";
-import { extended, noPast, type Past } from "@/cluster/session/timeline/past";
-import type { Input, Opening, Recording } from "@/lib/contract/recording";
+import { extendHistory, noPast, type TimelineHistory } from "@/cluster/session/timeline/history";
+import type { Input, RunSetup, Recording } from "@/lib/contract/recording";
 
 /** A real client's request that changes something. A recording holds only the terminal's inputs. */
 export interface Write {
@@ -24,7 +24,7 @@ const replayStep = 1_000;
 export class LocalRun {
   readonly session: Session;
   readonly writes: Write[] = [];
-  past: Past = noPast;
+  past: TimelineHistory = noPast;
   /** The virtual time of the first write that was not remembered. */
   forgetsFrom = Infinity;
   readonly #recorded: RecordedSession;
@@ -34,7 +34,7 @@ export class LocalRun {
   readonly #open = new Set<() => void>();
   #written = 0;
 
-  constructor(stage: Stage, opening: Opening, own: Replacements) {
+  constructor(stage: Stage, opening: RunSetup, own: Replacements) {
     this.#recorded = new RecordedSession(stage, opening, own);
     this.session = this.#recorded.session;
     // Whoever runs this command has the missions' solutions on their disk.
@@ -129,7 +129,7 @@ export class LocalRun {
 
   #takeNews(): readonly Output[] {
     const news = this.#moments.takeNews();
-    this.past = extended(this.past, news);
+    this.past = extendHistory(this.past, news);
     return news.output;
   }
 }

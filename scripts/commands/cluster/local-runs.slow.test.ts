@@ -1,10 +1,10 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "../../shared/cluster/built";
+import { readClusterBundle } from "../../shared/cluster/built";
 import { LocalRuns } from "./local-runs";
 
 it("rewinds to before a deletion with a real client's write, and keeps the original", async () => {
-  const stage = { kit: builtKit(), drain, nodes: 1, startAt: 3_600_400 };
+  const stage = { kit: readClusterBundle(), drain, nodes: 1, startAt: 3_600_400 };
   const opening = { seed: 1, locale: "en", lineup: { own: [], mistakes: [] } } as const;
   const runs = new LocalRuns(stage, opening, () => ({}), "en");
   async function type(line: string): Promise<string> {

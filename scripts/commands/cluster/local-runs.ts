@@ -1,10 +1,10 @@
 import type { Replacements } from "@/cluster/live/linker/link";
 import type { Stage } from "@/cluster/session/recording";
-import { aligned } from "@/cluster/tools/kubectl/output";
+import { alignColumns } from "@/cluster/tools/kubectl/output";
 import { clockText } from "@/cluster/session/timeline/clock-text";
 import { axisOf, commandMarks, faultSpans, healthColumns } from "@/cluster/session/timeline/marks";
-import { momentAt, recordingUntil } from "@/cluster/session/timeline/past";
-import type { Lineup, Opening } from "@/lib/contract/recording";
+import { momentAt, recordingUntil } from "@/cluster/session/timeline/history";
+import type { ComponentOverrides, RunSetup } from "@/lib/contract/recording";
 import type { Locale } from "@/lib/i18n/locales";
 import { LocalRun } from "./local-run";
 import { clusterMessages } from "./messages";
@@ -19,12 +19,12 @@ export class LocalRuns {
   current: LocalRun;
   readonly #all: { readonly run: LocalRun; readonly from?: number }[];
   readonly #stage: Stage;
-  readonly #opening: Opening;
+  readonly #opening: RunSetup;
   readonly #own: () => Replacements;
   readonly #words: (typeof clusterMessages)[Locale]["runs"];
 
   /** @param own returns the student's parts as they are now. A branch runs them from its beginning. */
-  constructor(stage: Stage, opening: Opening, own: () => Replacements, locale: Locale) {
+  constructor(stage: Stage, opening: RunSetup, own: () => Replacements, locale: Locale) {
     this.#stage = stage;
     this.#opening = opening;
     this.#own = own;
@@ -57,7 +57,7 @@ export class LocalRuns {
 
   #newRun(): LocalRun {
     const own = this.#own();
-    const lineup: Lineup = { ...this.#opening.lineup, own: Object.keys(own) };
+    const lineup: ComponentOverrides = { ...this.#opening.lineup, own: Object.keys(own) };
     return new LocalRun(this.#stage, { ...this.#opening, lineup }, own);
   }
 
@@ -105,7 +105,7 @@ export class LocalRuns {
         snapshot?.faults.map(({ kind, target }) => `${kind} ${target}`).join(", ") || "-",
       ];
     });
-    return aligned([["  BRANCH", "FROM", "TIME", "READY", "FAILED", "FAULTS"], ...rows]);
+    return alignColumns([["  BRANCH", "FROM", "TIME", "READY", "FAILED", "FAULTS"], ...rows]);
   }
 
   #timeline(): string {

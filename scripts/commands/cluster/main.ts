@@ -8,7 +8,7 @@ import { hasBug } from "@/lib/contract/mission";
 import { variantOf } from "@/lib/contract/mission-variant";
 import { language as locale } from "../../cli/language";
 import { typedPath } from "../../shared/typed-path";
-import { builtKit } from "../../shared/cluster/built";
+import { readClusterBundle } from "../../shared/cluster/built";
 import { openLink } from "./link";
 import { findMissions, listMissions, openMission } from "./mission";
 import { PartsFolder } from "../../shared/cluster/parts-folder";
@@ -56,7 +56,7 @@ async function start(values: Options): Promise<void> {
   // A promise that a student's part forgot about must not end the cluster.
   process.on("unhandledRejection", (reason) => console.error(reason));
   const options = {
-    kit: builtKit(),
+    kit: readClusterBundle(),
     drain: () => drain(),
     seed,
     locale,

@@ -1,5 +1,5 @@
 /** Finds the missions of `--mission` and `--link`. */
-import { aligned } from "@/cluster/tools/kubectl/output";
+import { alignColumns } from "@/cluster/tools/kubectl/output";
 import { formatIssue } from "@/lib/content/issues/issue";
 import { closestId } from "@/lib/content/issues/suggest";
 import type { MissionParts } from "@/lib/contract/mission";
@@ -28,7 +28,7 @@ export async function listMissions(locale: Locale): Promise<string> {
     `${minutes} min`.padStart(6),
     title[locale],
   ]);
-  return `${aligned(rows)}\n\n${words.listed(rows.length)}`.trimStart();
+  return `${alignColumns(rows)}\n\n${words.listed(rows.length)}`.trimStart();
 }
 
 /** Throws an error for the user unless the mission can be played with a real client. */

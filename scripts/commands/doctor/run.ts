@@ -5,7 +5,7 @@ import type { Locale } from "@/lib/i18n/locales";
 import { Input, InputError } from "./input";
 import { words } from "./messages";
 
-export interface Outcome {
+export interface DoctorResult {
   /** 0: nothing is broken. 1: something is. 2: the input can't be used. */
   readonly code: 0 | 1 | 2;
   readonly output: string;
@@ -20,7 +20,7 @@ export async function runDoctor(
   values: { readonly json?: boolean; readonly all?: boolean },
   locale: Locale,
   read: (file: string) => Promise<Uint8Array>,
-): Promise<Outcome> {
+): Promise<DoctorResult> {
   try {
     const input = new Input();
     for (const file of new Set(files)) {

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { writeWhole } from "@/lib/files";
+import { writeFileAtomic } from "@/lib/files";
 import { publicFiles } from "./public-files";
 
 it("gives a course the built-in tools, but none of the built-in lessons' files", () => {
@@ -12,9 +12,9 @@ it("gives a course the built-in tools, but none of the built-in lessons' files",
     rmSync(home, { recursive: true });
   });
   for (const kind of ["sandbox", "search", "images", "components"])
-    writeWhole(path.join(home, "built-in/_reconcile", kind, "other"), "");
+    writeFileAtomic(path.join(home, "built-in/_reconcile", kind, "other"), "");
   for (const kind of ["search", "components"])
-    writeWhole(path.join(home, "course/public/_reconcile", kind, "own"), "");
+    writeFileAtomic(path.join(home, "course/public/_reconcile", kind, "own"), "");
   vi.stubEnv("RECONCILE_ROOT", path.join(home, "course"));
 
   expect([...publicFiles(path.join(home, "built-in")).keys()].sort()).toEqual([

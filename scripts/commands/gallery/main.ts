@@ -2,14 +2,14 @@
 import { mkdirSync, rmSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import path from "node:path";
-import { mistakeText, mutated } from "@/lib/grader/mutant";
+import { mistakeText, applyMutant } from "@/lib/grader/mutant";
 import type { Locale } from "@/lib/i18n/locales";
 import { readLab, labIds } from "@/lib/lab-folder/sources";
 import { ensureLabsBuilt, readManifest, root } from "../../shared/built-labs";
 import { createGraderPool } from "@/lib/grader/server/pool";
 import { launchChromium } from "../../dev-tools/chromium";
 import { pageOf } from "./bundle";
-import type { Exhibit } from "./page";
+import type { GalleryEntry } from "./page";
 
 export default async function main(
   wanted: string[],
@@ -47,7 +47,7 @@ export default async function main(
         lab.mutants.map(async (mutant) => {
           const { tests } = await pool.grade({
             lab: id,
-            files: mutated(lab.solution, mutant),
+            files: applyMutant(lab.solution, mutant),
             seed: 1,
             only: [mutant.killedBy],
           });
@@ -62,7 +62,7 @@ export default async function main(
         }
         const title =
           manifest.tests.find((test) => test.id === report.id)?.title[locale] ?? report.id;
-        const shown: Exhibit = {
+        const shown: GalleryEntry = {
           lab: id,
           mistake: mistakeText(mutant)[locale],
           title,

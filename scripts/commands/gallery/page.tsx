@@ -7,7 +7,7 @@ import type { TestReport } from "@/lib/contract/report";
 import { TraceViewer } from "@/lib/ui/trace-viewer/trace-viewer";
 
 /** What one picture of the gallery shows: a wrong solution, and the test that caught it. */
-export interface Exhibit {
+export interface GalleryEntry {
   readonly lab: string;
   readonly mistake: string;
   readonly title: string;
@@ -21,7 +21,7 @@ const root = createRoot(place);
 
 /** Shows one exhibit; resolves once its lanes are painted. */
 async function show(json: string): Promise<void> {
-  const { lab, mistake, title, report, locale } = JSON.parse(json) as Exhibit;
+  const { lab, mistake, title, report, locale } = JSON.parse(json) as GalleryEntry;
   const lens = await lensOf(lab);
   const { failure, trace, traceFocus, schedule } = report;
   root.render(

@@ -11,7 +11,7 @@ import { checkPlan } from "./check";
 import { chooseFolders } from "./folders";
 import { importNotes } from "./import-notes";
 import { importMessages, Refusal } from "./messages";
-import { describeOutline, listFindings, printable } from "./report";
+import { describeOutline, listFindings, replaceControlCharacters } from "./report";
 import { downloadLimits } from "./text/remote-images";
 import type { ToolName } from "./tools/names";
 import { CourseError } from "../../shared/course/course-entry";
@@ -57,7 +57,7 @@ export default async function main(
 async function askForConsent(files: readonly string[]): Promise<boolean> {
   if (!process.stdin.isTTY || !process.stdout.isTTY) return false;
   const messages = importMessages[language];
-  const all = files.map((file) => printable(path.relative(typedIn, file)));
+  const all = files.map((file) => replaceControlCharacters(path.relative(typedIn, file)));
   const names = shortenList(all, shownOfEachKind, language);
   return confirm(messages.consent(names.map((name) => `  ${name}`).join("\n")));
 }

@@ -11,7 +11,7 @@ import { foldersUpTo, groupBy, isWithin } from "./source/paths";
 import { shortenList } from "../../shared/shorten-list";
 
 /** A file's name or text must not send commands to the terminal. */
-export const printable = (text: string): string => text.replace(/\p{Cc}/gu, " ");
+export const replaceControlCharacters = (text: string): string => text.replace(/\p{Cc}/gu, " ");
 
 const nameOf = (root: string, file: string): string =>
   path.isAbsolute(file) ? path.relative(root, file) : file;
@@ -33,7 +33,7 @@ export function describeOutline(
       ),
     ]),
   ];
-  return lines.map(printable).join("\n");
+  return lines.map(replaceControlCharacters).join("\n");
 }
 
 interface Finding {
@@ -72,7 +72,7 @@ export function listFindings(
     ) ?? root;
   const listPages = (pages: Findings["pages"]) => {
     const names = pages.map(({ file }) => nameOf(pagesFolder, file));
-    return printable(shortenList(names, limit, language).join(", "));
+    return replaceControlCharacters(shortenList(names, limit, language).join(", "));
   };
 
   function describe(all: readonly Finding[], mostLines = limit): string[] {
@@ -181,7 +181,7 @@ function listPlaces(
   const lines = [...repeats.values()].map((same) => {
     const { place, detail } = same[0]!;
     const times = same.length > 1 && importMessages[language].times(same.length);
-    return printable([place, detail, times].filter(Boolean).join("  "));
+    return replaceControlCharacters([place, detail, times].filter(Boolean).join("  "));
   });
   return shortenList(lines, limit, language);
 }

@@ -10,7 +10,7 @@ import { textFileNames } from "@/lib/content/files/text-file";
 import { builtFile } from "@/lib/content/files/built-files";
 import { renderPlainly } from "@/lib/content/testing/own-lesson";
 import type { Lesson } from "@/lib/content/model/types";
-import { writeWhole } from "@/lib/files";
+import { writeFileAtomic } from "@/lib/files";
 import type { Locale } from "@/lib/i18n/locales";
 import { readTree } from "../../shared/course/mirror";
 import { importNotes, type Imported, type ImportOptions } from "./import-notes";
@@ -32,7 +32,8 @@ export function notesWith(files: Files) {
   onTestFinished(() => rmSync(home, { recursive: true, force: true }));
   const [notes, course] = [path.join(home, "site", "notes"), path.join(home, "course")];
   const write = (more: Files) => {
-    for (const [file, content] of Object.entries(more)) writeWhole(path.join(notes, file), content);
+    for (const [file, content] of Object.entries(more))
+      writeFileAtomic(path.join(notes, file), content);
   };
   const read = (file: string) => readFileSync(path.join(course, "content", file), "utf8");
   const modules = () => parseManifest(read("course.yaml")).value?.modules ?? [];

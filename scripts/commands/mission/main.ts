@@ -8,7 +8,7 @@ import { rerunOf } from "@/lib/contract/mission-prevention";
 import { answerFor, variantOf } from "@/lib/contract/mission-variant";
 import { drain } from "@/lib/sim/testing/drain";
 import { buildCluster, BuildFailed } from "../../shared/built-labs";
-import { builtKit } from "../../shared/cluster/built";
+import { readClusterBundle } from "../../shared/cluster/built";
 import { loadMissions } from "../../shared/missions/load";
 import { nameOf, variantWith } from "../../shared/missions/seeds";
 
@@ -48,7 +48,7 @@ async function play(id: string, commands: string[], values: Options): Promise<vo
   console.log(`${id}, ${nameOf(variant)}: ${JSON.stringify(variant.values)}`);
 
   await buildCluster();
-  const player = await Player.start({ kit: builtKit(), drain }, variant);
+  const player = await Player.start({ kit: readClusterBundle(), drain }, variant);
   player.session.disclosure = disclosureOf({ mission, isInstructor: true });
   for (const command of commands) await player.type(command);
   await (values.solution ? player.solve(answer) : player.wait(0));

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { mutationReport } from "./report";
-import type { Outcomes } from "./run";
+import type { MutationResults } from "./run";
 import { parseSurvivors } from "../../shared/mutations/survivors";
 
 const title = { en: "t", zh: "题" };
@@ -17,7 +17,7 @@ const changes = ["a.ts f: i-- => (dropped)", "a.ts f: x => false"].map((id, inde
   line: index + 7,
   text: "",
 }));
-const survives: Outcomes = {
+const survives: MutationResults = {
   "a.ts f: i-- => (dropped)": { passed: true },
   "a.ts f: x => false": { passed: false, test: "plain" },
 };

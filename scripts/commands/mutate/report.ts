@@ -1,6 +1,6 @@
 import type { LabManifest } from "@/lib/contract/lab";
 import type { Change } from "../../shared/mutations/changes";
-import type { Outcomes } from "./run";
+import type { MutationResults } from "./run";
 import { listFile, type SurvivorList } from "../../shared/mutations/survivors";
 
 export interface MutationReport {
@@ -12,7 +12,7 @@ export interface MutationReport {
 export function mutationReport(
   { id: lab, tests }: Pick<LabManifest, "id" | "tests">,
   changes: readonly Change[],
-  outcomes: Outcomes,
+  outcomes: MutationResults,
   { entries, problems }: SurvivorList,
 ): MutationReport {
   const hidden = new Set(tests.filter((test) => test.hidden).map(({ id }) => id));

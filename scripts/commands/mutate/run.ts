@@ -4,12 +4,12 @@ import path from "node:path";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { SourceFiles } from "@/lib/contract/report";
 import { createGraderPool } from "@/lib/grader/server/pool";
-import { TrustedGrader, type Outcome } from "@/lib/grader/trusted/grader";
+import { TrustedGrader, type TrustedResult } from "@/lib/grader/trusted/grader";
 import type { Change } from "../../shared/mutations/changes";
 import { Judge } from "../../shared/mutations/judge";
 
 /** Outcomes by the change's id. */
-export type Outcomes = Record<string, Outcome>;
+export type MutationResults = Record<string, TrustedResult>;
 
 export interface MutationRun {
   readonly manifest: LabManifest;
@@ -17,7 +17,7 @@ export interface MutationRun {
   readonly buildDir: string;
   readonly changes: readonly Change[];
   /** From an earlier run. The test that caught a change then is tried first. */
-  readonly earlier: Outcomes;
+  readonly earlier: MutationResults;
   readonly onProgress: (done: number) => void;
 }
 
@@ -26,7 +26,7 @@ export interface MutationRun {
  *
  * We do not use Stryker, because it needs Node 22 and cannot drop an `await` or swallow an error.
  */
-export async function judgeAll(run: MutationRun): Promise<Outcomes | undefined> {
+export async function judgeAll(run: MutationRun): Promise<MutationResults | undefined> {
   const { manifest, solution, buildDir, changes, earlier, onProgress } = run;
   const sandbox = createGraderPool({ size: 1, buildDir });
   // A thread takes seconds to warm up, which a few changes do not repay.
@@ -36,7 +36,7 @@ export async function judgeAll(run: MutationRun): Promise<Outcomes | undefined> 
     const judges = graders.map((grader) => new Judge(manifest, solution, sandbox, grader));
     const ready = await Promise.all(judges.map((judge) => judge.referencePasses()));
     if (ready.includes(false)) return undefined;
-    const outcomes: Outcomes = {};
+    const outcomes: MutationResults = {};
     const queue = changes.values();
     let done = 0;
     await Promise.all(
@@ -53,10 +53,10 @@ export async function judgeAll(run: MutationRun): Promise<Outcomes | undefined> 
   }
 }
 
-export function loadOutcomes(buildDir: string, lab: string): Outcomes {
+export function loadOutcomes(buildDir: string, lab: string): MutationResults {
   const file = cacheFile(buildDir, lab);
   try {
-    return existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as Outcomes) : {};
+    return existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as MutationResults) : {};
   } catch (error) {
     // A run that was killed while writing. The file only saves time.
     if (error instanceof SyntaxError) return {};
@@ -64,7 +64,7 @@ export function loadOutcomes(buildDir: string, lab: string): Outcomes {
   }
 }
 
-export function saveOutcomes(buildDir: string, lab: string, outcomes: Outcomes): void {
+export function saveOutcomes(buildDir: string, lab: string, outcomes: MutationResults): void {
   const file = cacheFile(buildDir, lab);
   mkdirSync(path.dirname(file), { recursive: true });
   writeFileSync(file, JSON.stringify(outcomes));

@@ -12,7 +12,7 @@ import * as prettier from "prettier";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { readLab } from "@/lib/lab-folder/sources";
 import { costProblem } from "../../shared/checks/grades";
-import { mutated } from "@/lib/grader/mutant";
+import { applyMutant } from "@/lib/grader/mutant";
 import { stageFindings } from "../check/stages";
 import { textFindings } from "../check/texts";
 import { typeErrors } from "../check/types";
@@ -124,7 +124,7 @@ it("begins a lab, type-checked, whose reference passes, whose starter fails and 
   const [mutant] = lab.mutants;
   if (mutant === undefined || lab.spoiled.length > 0)
     throw new Error("its mistake is no patch of its solution");
-  const mistaken = mutated(lab.solution, mutant);
+  const mistaken = applyMutant(lab.solution, mutant);
   expect([
     ...(
       await typeErrors(

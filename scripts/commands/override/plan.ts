@@ -25,7 +25,7 @@ export interface Request {
   readonly names?: readonly string[];
 }
 
-export interface Outcome {
+export interface OverridePlan {
   /** The files to write into the course's folder. */
   readonly writes: Tree;
   readonly lines: string[];
@@ -37,8 +37,8 @@ export interface Outcome {
  * Works out what `npm run override` writes and prints.
  * @throws CourseError
  */
-export function planOverride(platform: Tree, course: Tree, request: Request): Outcome {
-  const outcome: Outcome = { writes: new Map(), lines: [], failed: false };
+export function planOverride(platform: Tree, course: Tree, request: Request): OverridePlan {
+  const outcome: OverridePlan = { writes: new Map(), lines: [], failed: false };
   const write = (file: string, text: string) => outcome.writes.set(file, Buffer.from(text));
   for (const override of select(platform, course, request)) {
     const { file, record } = override;

@@ -9,7 +9,7 @@ import { copyTree } from "../../build-tools/copy-tree";
 import { outputFolders, sourcesOf } from "../../build-tools/project-files";
 import { CommandFailed } from "../../build-tools/run-node";
 import { outdatedSteps, runSteps, type OutdatedStep, type Step } from "../../build-tools/run-steps";
-import { bundled, steps } from "../../build-tools/steps";
+import { createScriptRunner, steps } from "../../build-tools/steps";
 import { finished, startNode } from "../../launcher/children.mjs";
 import { withHeartbeat } from "../../launcher/heartbeat.mjs";
 import { root } from "../../launcher/root.mjs";
@@ -50,7 +50,7 @@ async function buildTexts(
   const since = Date.now();
   let inputs: Awaited<ReturnType<Step["run"]>>;
   try {
-    const build = bundled("content.ts", release);
+    const build = createScriptRunner("content.ts", release);
     inputs = await withHeartbeat("building", build());
   } catch (error) {
     if (!(error instanceof CommandFailed)) throw error;

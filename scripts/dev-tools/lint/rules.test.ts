@@ -3,7 +3,7 @@ import { cpSync, mkdtempSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, test } from "vitest";
-import { writeWhole } from "@/lib/files";
+import { writeFileAtomic } from "@/lib/files";
 import { root } from "../../launcher/root.mjs";
 
 const withPrivate = "export class A { private a = 1; b() { return this.a; } }";
@@ -149,7 +149,7 @@ test("each rule applies where it should, and only there", () => {
     const lists = ["package.json", "docs/lab-reference.md", "tests/ops/released-imports.json"];
     for (const own of [".oxlintrc.json", "scripts/dev-tools/lint", ...lists])
       cpSync(path.join(root, own), path.join(project, own), { recursive: true });
-    for (const [file, text] of cases) writeWhole(path.join(project, file), text);
+    for (const [file, text] of cases) writeFileAtomic(path.join(project, file), text);
     const { stdout } = spawnSync(
       process.execPath,
       [path.join(root, "node_modules/oxlint/bin/oxlint"), "--format=json"],

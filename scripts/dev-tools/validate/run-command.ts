@@ -4,7 +4,7 @@ import { Readable } from "node:stream";
 import { stripVTControlCharacters } from "node:util";
 import { signalChild, startChild } from "../../launcher/children.mjs";
 
-export interface Outcome {
+export interface CommandResult {
   readonly exitCode: number;
   /** The output, without colors. If the command was stopped, it ends at that moment. */
   readonly output: string;
@@ -49,7 +49,7 @@ export function parseTimes(text: string): number | undefined {
 export async function runCommand(
   command: readonly string[],
   { cwd, env, log, inBackground, signal }: RunOptions,
-): Promise<Outcome> {
+): Promise<CommandResult> {
   const [program = "", ...args] = wrapped(command, inBackground);
   const started = performance.now();
   const file = openSync(log, "w");

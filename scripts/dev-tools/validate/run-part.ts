@@ -3,7 +3,7 @@ import { root } from "../../launcher/root.mjs";
 import { lacksHistory, type Counts } from "./counts";
 import type { Part } from "./parts";
 import { stillRunning } from "./progress-reporter";
-import { runCommand, type Outcome } from "./run-command";
+import { runCommand, type CommandResult } from "./run-command";
 import type { Result } from "./summary";
 
 export interface PartOptions {
@@ -42,7 +42,7 @@ export async function runPart(part: Part, options: PartOptions): Promise<Result>
 }
 
 /** A command that fails counts as at least one failure, and so does one that reports nothing. */
-function countsOf({ count }: Part, { exitCode, output, wasStopped }: Outcome): Counts {
+function countsOf({ count }: Part, { exitCode, output, wasStopped }: CommandResult): Counts {
   const failure = { passed: 0, failed: 1 };
   if (wasStopped) return failure;
   if (!count) return exitCode === 0 ? { passed: 1, failed: 0 } : failure;
@@ -55,7 +55,7 @@ function countsOf({ count }: Part, { exitCode, output, wasStopped }: Outcome): C
   }
 }
 
-function describeFailure({ failures }: Part, { output, wasStopped }: Outcome): string {
+function describeFailure({ failures }: Part, { output, wasStopped }: CommandResult): string {
   if (!wasStopped) return (failures?.(output) ?? output).trimEnd();
   return ["The time limit stopped it at:", ...stillRunning(output)].join("\n  ");
 }

@@ -1,5 +1,5 @@
 import type { SourceFiles } from "@/lib/contract/report";
-import { mutated, type Mutant } from "@/lib/grader/mutant";
+import { applyMutant, type Mutant } from "@/lib/grader/mutant";
 import type { TrustedGrader } from "@/lib/grader/trusted/grader";
 
 /**
@@ -24,7 +24,7 @@ export function earlierTestsCheck(
       return !files?.size || Object.keys(mutant.files).some((file) => files.has(file));
     });
     if (only.length === 0) return true;
-    const files = mutated(solution, mutant);
+    const files = applyMutant(solution, mutant);
     const report = await trusted.grade(files, { seed: 1, only, failFast: true });
     const passed = report?.tests.filter(({ status }) => status === "passed");
     return passed?.length === only.length;

@@ -5,7 +5,7 @@ import type { GraderPool } from "@/lib/grader/server/pool";
 import type { TrustedGrader } from "@/lib/grader/trusted/grader";
 import { earlierTestsCheck } from "./earlier-tests";
 import { finding, newRule, type Finding } from "./finding";
-import { mutated, type Mutant } from "@/lib/grader/mutant";
+import { applyMutant, type Mutant } from "@/lib/grader/mutant";
 import { isBuiltInLab, recordedCostProblem } from "./recorded-cost";
 import type { LabSources } from "@/lib/lab-folder/sources";
 import { isVitestLab } from "@/lib/grader/publish/vitest/folder";
@@ -135,7 +135,7 @@ async function mutantFinding(
   const visible = visibleTests(manifest);
   if (!visible.includes(mutant.killedBy))
     return finding(what, `there is no visible test "${mutant.killedBy}"`, fixZh);
-  const files = mutated(lab.solution, mutant);
+  const files = applyMutant(lab.solution, mutant);
   const report = await pool.grade({ lab: manifest.id, files, seed: 1, only: visible });
   return finding(what, firstFailureIsNot(mutant.killedBy, report), fixZh);
 }

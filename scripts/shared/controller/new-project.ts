@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { globalTypes } from "@/lib/grader/compile/global-types";
 import { tsconfigOptions } from "@/lib/grader/compile/options";
-import { writeWhole } from "@/lib/files";
+import { writeFileAtomic } from "@/lib/files";
 import { builtApiTypes, root } from "../built-labs";
 import { updateGitignore } from "../student/gitignore";
 import { labIn } from "../student/lab-folder";
@@ -47,7 +47,7 @@ export async function newProject(terminal: Terminal, folder: string): Promise<vo
       devDependencies: { "@types/node": "^20.19.0", typescript: "^5.9.0" },
     }),
   };
-  for (const [file, text] of Object.entries(files)) writeWhole(path.join(folder, file), text);
+  for (const [file, text] of Object.entries(files)) writeFileAtomic(path.join(folder, file), text);
   updateGitignore(folder);
   terminal.say(message("created", { folder }));
 }

@@ -13,7 +13,7 @@ import { lineOf, World } from "@/labs/world/world";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/controller";
 import { Simulation, type Capabilities } from "@/lib/sim";
-import { guarded } from "../real-cluster/guard";
+import { restrictRequests } from "../real-cluster/guard";
 import type { Project } from "../real-cluster/project";
 import { faultyTransport, isWrite, type Fault } from "./faulty-transport";
 
@@ -26,7 +26,7 @@ export interface Run {
   readonly locale: Locale;
 }
 
-export interface Outcome {
+export interface SimulationResult {
   readonly failure?: { readonly error: unknown };
   /** The requests, faults and log entries, each with its virtual time. */
   readonly history: readonly string[];
@@ -41,7 +41,7 @@ const quietPeriod = 60_000;
 /** A controller that exceeds either limit in one `settle` is taken to write forever. */
 const settleLimit = { writes: 500, ms: 3_600_000 };
 
-export async function simulate({ load, test, seed, locale }: Run): Promise<Outcome> {
+export async function simulate({ load, test, seed, locale }: Run): Promise<SimulationResult> {
   const words = messages[locale];
   const sim = new Simulation({ seed, drain, trace: { limit: 0 } });
   const history: string[] = [];
@@ -58,7 +58,11 @@ export async function simulate({ load, test, seed, locale }: Run): Promise<Outco
   ];
   const world = new World(sim, { resources, collectsGarbage: true });
   const { handle } = new ApiServer(sim, world.hand, { resources, faults: world.faults });
-  const server = guarded(handle, { rights: { namespaced: rules, clusterWide: [] } }, namespace);
+  const server = restrictRequests(
+    handle,
+    { rights: { namespaced: rules, clusterWide: [] } },
+    namespace,
+  );
 
   let faultsLeft = faultsPerSettle;
   let writes = 0;

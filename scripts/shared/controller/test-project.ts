@@ -8,7 +8,7 @@ import { studentStack } from "../real-cluster/stack";
 import { Refusal } from "../student/messages";
 import type { Terminal } from "../student/terminal";
 import { message } from "./messages";
-import { simulate, type Outcome } from "./simulate";
+import { simulate, type SimulationResult } from "./simulate";
 
 /** Seed 0 has no faults, so a plain bug is reported without them. */
 const allSeeds = Array.from({ length: 31 }, (_, seed) => seed);
@@ -30,7 +30,7 @@ export async function testProject(
   let passed = 0;
   let runs = 0;
   for (const [name, test] of tests) {
-    let outcome: Outcome = { history: [] };
+    let outcome: SimulationResult = { history: [] };
     let seed = 0;
     for (seed of replayed === undefined ? allSeeds : [replayed]) {
       runs++;

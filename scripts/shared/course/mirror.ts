@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
 import { decodeText } from "@/lib/content/files/decode";
 import { memoizePerObject } from "@/lib/content/files/reuse";
-import { readBytes, readText, writeWhole } from "@/lib/files";
+import { readBytes, readText, writeFileAtomic } from "@/lib/files";
 import { sourceFiles } from "../../build-tools/project-files";
 
 /** The content of a folder, by paths with forward slashes. */
@@ -33,7 +33,7 @@ export function readTree(root: string, names: readonly string[]): Tree {
 export function writeTree(target: string, tree: Tree): void {
   for (const [name, bytes] of tree) {
     const present = readBytes(path.join(target, name));
-    if (!present || !bytes.equals(present)) writeWhole(path.join(target, name), bytes);
+    if (!present || !bytes.equals(present)) writeFileAtomic(path.join(target, name), bytes);
   }
 }
 
@@ -59,7 +59,7 @@ export function mirror(target: string, tree: Tree, previous?: Tree): void {
   if (recorded !== namesOf(tree)) {
     for (const name of JSON.parse(recorded) as string[])
       if (!tree.has(name)) rmSync(path.join(target, name), { force: true });
-    writeWhole(record, namesOf(tree));
+    writeFileAtomic(record, namesOf(tree));
   }
   // The folder may have been deleted, or written by another command.
   const present = previous && recorded === namesOf(previous) ? previous : undefined;

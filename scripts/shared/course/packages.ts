@@ -2,7 +2,7 @@
 import { existsSync, lstatSync, readlinkSync, rmSync, symlinkSync, unlinkSync } from "node:fs";
 import { createRequire } from "node:module";
 import path from "node:path";
-import { readText, writeWhole } from "@/lib/files";
+import { readText, writeFileAtomic } from "@/lib/files";
 import { installedList } from "../../launcher/install.mjs";
 import { root as platform } from "../../launcher/root.mjs";
 import { linkTree } from "../site/link-files";
@@ -36,5 +36,5 @@ export function copyPackages(workspace: string): void {
   remove(target);
   linkTree(packages, target, [installedList, ".cache"]);
   // Last, so that an interrupted run starts over.
-  writeWhole(path.join(target, installedList), installed);
+  writeFileAtomic(path.join(target, installedList), installed);
 }

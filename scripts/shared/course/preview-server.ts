@@ -12,11 +12,11 @@ import { tellHost } from "@/lib/server/process";
 import { importFromServer } from "../../launcher/load.mjs";
 import { course } from "../../build-tools/project";
 import { savedResults } from "../../build-tools/saved-content";
-import type { Rebuilt } from "./preview";
+import type { RebuiltMessage } from "./preview";
 
 const content = new WatchedContent(projectRoot(), { findsEdits: !course });
-let last: Rebuilt = {};
-process.on("message", (message: Rebuilt | "stop") => {
+let last: RebuiltMessage = {};
+process.on("message", (message: RebuiltMessage | "stop") => {
   if (message === "stop") return;
   last = message;
   content.announce();

@@ -13,7 +13,7 @@ import type { Workspace } from "./workspace";
 const intervalMs = 300;
 
 /** The message that the preview's server gets whenever open pages should refresh. */
-export interface Rebuilt {
+export interface RebuiltMessage {
   readonly failure?: string | undefined;
 }
 
@@ -32,7 +32,7 @@ export async function preview(workspace: Workspace, onlyContent: boolean): Promi
   let shownFailure: string | undefined;
   function tell(failure: string | undefined): void {
     shownFailure = failure;
-    server.send({ failure } satisfies Rebuilt, () => undefined);
+    server.send({ failure } satisfies RebuiltMessage, () => undefined);
   }
   tell(buildFailure);
 
@@ -61,7 +61,7 @@ export async function preview(workspace: Workspace, onlyContent: boolean): Promi
 }
 
 /** Builds the course's labs and its cluster. Undefined if they were up to date. */
-async function build(workspace: Workspace): Promise<Rebuilt | undefined> {
+async function build(workspace: Workspace): Promise<RebuiltMessage | undefined> {
   // The development server has its own watcher for labs.
   if (workspace.hasFigures) return undefined;
   try {

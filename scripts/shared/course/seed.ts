@@ -8,7 +8,7 @@ import {
   rmSync,
 } from "node:fs";
 import path from "node:path";
-import { digest, readText, writeWhole } from "@/lib/files";
+import { digest, readText, writeFileAtomic } from "@/lib/files";
 import { platformRecord } from "@/lib/grader/publish/tool-digests";
 import { copyTree } from "../../build-tools/copy-tree";
 import { toolFile } from "../../build-tools/project";
@@ -28,7 +28,7 @@ export function seedBuild({ folder, own }: Workspace): void {
     for (const name of ["build", "public/_reconcile"])
       rmSync(path.join(folder, name), { recursive: true, force: true });
     // Before the slow copies, which a command that starts meanwhile would otherwise delete.
-    writeWhole(path.join(folder, platformRecord), record);
+    writeFileAtomic(path.join(folder, platformRecord), record);
   }
   for (const name of ["api", "engine", "grader", "roster", "sandbox"])
     copy(folder, `build/${name}`);

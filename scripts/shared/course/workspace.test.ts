@@ -3,13 +3,13 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { temporaryProject } from "@/lib/content/testing/temporary-project";
-import { readText, writeWhole } from "@/lib/files";
+import { readText, writeFileAtomic } from "@/lib/files";
 import { describeCourse, Workspace } from "./workspace";
 
 test("a folder with other files is refused as a workspace, and keeps them", () => {
   const course = mkdtempSync(path.join(tmpdir(), "reconcile-workspace-"));
   onTestFinished(() => rmSync(course, { recursive: true }));
-  writeWhole(path.join(course, "content/course.yaml"), "modules: []\n");
+  writeFileAtomic(path.join(course, "content/course.yaml"), "modules: []\n");
 
   expect(() => new Workspace(course, course).update()).toThrow("Set COURSE_WORKSPACE to a new");
   expect(readdirSync(course)).toEqual(["content"]);

@@ -1,12 +1,12 @@
 import { expect, it } from "vitest";
 import { labIds, readLab } from "@/lib/lab-folder/sources";
 import { builtApiTypes, root } from "../built-labs";
-import { untranslated } from "./comments";
+import { listUntranslatedTexts } from "./comments";
 
 it("a Chinese reader gets every comment and exception in Chinese", async () => {
   const labs = await Promise.all(labIds(root).map((id) => readLab(root, id)));
   expect(
-    untranslated(
+    listUntranslatedTexts(
       root,
       labs.map(({ definition }) => definition),
       await builtApiTypes(),

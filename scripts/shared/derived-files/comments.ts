@@ -75,7 +75,11 @@ export function writeCommentTexts(root: string, labs: readonly Lab[], apiTypes: 
 }
 
 /** Texts that a student reads in English although the page is Chinese, as `folder: text`. */
-export function untranslated(root: string, labs: readonly Lab[], apiTypes: string): string[] {
+export function listUntranslatedTexts(
+  root: string,
+  labs: readonly Lab[],
+  apiTypes: string,
+): string[] {
   return [...textsByFolder(root, labs, apiTypes)].flatMap(([folder, texts]) => {
     const known = new Map(
       readTranslations(path.join(root, "labs", folder)).map(({ en, zh }) => [en, zh] as const),

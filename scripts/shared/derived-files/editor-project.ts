@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
-import { writeWhole } from "@/lib/files";
+import { writeFileAtomic } from "@/lib/files";
 import type { LabDefinition } from "@/lib/contract/lab";
 import { listModuleIds } from "@/lib/contract/module-ids";
 import { readTestModules } from "@/lib/grader/publish/vitest/modules";
@@ -34,6 +34,6 @@ export function writeEditorProject(folder: string, { files }: LabDefinition): bo
     },
     include: ["."],
   };
-  writeWhole(file, jsonFile(project));
+  writeFileAtomic(file, jsonFile(project));
   return true;
 }

@@ -66,10 +66,10 @@ describe("a failure under faults", () => {
   });
 });
 
-it("prints the advice on a habit beside the failure, in the terminal's language", () => {
+it("prints a language hint beside the failure, in the terminal's language", () => {
   const why = { en: "`at` counts back.", zh: "`at` 从末尾数起。" };
   const at = { file: "a.ts", line: 4, column: 9 };
-  const habit = {
+  const hint = {
     kind: "meaning",
     at,
     found: "xs[-1]",
@@ -77,7 +77,7 @@ it("prints the advice on a habit beside the failure, in the terminal's language"
     why,
     section: "lists",
   } as const;
-  const failure = { code: "assertion", habits: [habit] } as const;
+  const failure = { code: "assertion", habits: [hint] } as const;
   expect(printed(undefined, "en", failure)).toContain(
     "may be the cause:\n  a.ts, line 4, column 9\n    Write “xs.at(-1)” instead of “xs[-1]”. “at” counts back.\n",
   );

@@ -3,7 +3,7 @@ import { fill } from "@/lib/i18n/fill";
 import { lineDiff } from "@/lib/ui/workspace/results/line-diff";
 import { formatListedFault, listFaults, type ReportedSchedule } from "@/lib/contract/fault-list";
 import { thrownBesideMessage } from "@/lib/contract/causes";
-import { habitText, type Habit } from "@/lib/contract/habit";
+import { formatLanguageHint, type LanguageHint } from "@/lib/contract/language-hint";
 import type { LabManifest } from "@/lib/contract/lab";
 import { describeMissingAwait } from "@/lib/contract/missing-await";
 import { scoreOf, testOf } from "@/lib/contract/open-problem";
@@ -11,7 +11,7 @@ import type { Failure, Position, Report, Stop, TestReport } from "@/lib/contract
 import { formatScore, type ScoreRow } from "@/lib/contract/score";
 import type { Text } from "@/lib/contract/text";
 import { thrownMessage } from "@/lib/i18n/lab-message";
-import * as habitWords from "@/lib/i18n/messages/habits";
+import * as languageHintWords from "@/lib/i18n/messages/language-hints";
 import * as scoreWords from "@/lib/i18n/messages/score";
 import type { Words } from "./messages";
 
@@ -110,7 +110,7 @@ function printStop(
     paint("red", `✗ ${title}`) + (test ? ` (${test.title[lang]})` : ""),
     ...place(stop.at, words),
     ...indent(stop.explanation?.[lang] ?? stop.message ?? ""),
-    ...printHabits(stop.habits, lang, words),
+    ...printLanguageHints(stop.habits, lang, words),
     ...indent(help).map((line) => paint("dim", line)),
   ];
 }
@@ -131,7 +131,7 @@ function printFailure(
     ...place(failure.at, words),
     ...printValues(failure, words, paint),
     ...(failure.missingAwaits ?? []).flatMap((each) => indent(describeMissingAwait(each)[lang])),
-    ...printHabits(failure.habits, lang, words),
+    ...printLanguageHints(failure.habits, lang, words),
     ...(failure.message ? [] : indent(help).map((line) => paint("dim", line))),
     ...printSchedule(test.schedule, lang, words),
     ...(test.logs.length > 0
@@ -141,14 +141,18 @@ function printFailure(
 }
 
 /** The habit that is the cause has been printed as the message, and is repeated only for its own line. */
-function printHabits(habits: readonly Habit[] = [], lang: keyof Text, words: Words): string[] {
-  const rest = habits.filter(({ isCause, thrownAtLine }) => !isCause || thrownAtLine !== undefined);
+function printLanguageHints(
+  hints: readonly LanguageHint[] = [],
+  lang: keyof Text,
+  words: Words,
+): string[] {
+  const rest = hints.filter(({ isCause, thrownAtLine }) => !isCause || thrownAtLine !== undefined);
   if (rest.length === 0) return [];
   return [
-    `  ${habitWords[lang][rest.length < habits.length ? "also" : "maybe"]}`,
-    ...rest.flatMap((habit) => [
-      ...place(habit.at, words),
-      ...indent(habitText(habit)[lang], "    "),
+    `  ${languageHintWords[lang][rest.length < hints.length ? "also" : "maybe"]}`,
+    ...rest.flatMap((hint) => [
+      ...place(hint.at, words),
+      ...indent(formatLanguageHint(hint)[lang], "    "),
     ]),
   ];
 }

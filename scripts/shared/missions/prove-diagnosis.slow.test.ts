@@ -2,14 +2,14 @@ import { expect, it } from "vitest";
 import { Player } from "@/cluster/session/player";
 import type { Mission } from "@/lib/contract/mission";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "../cluster/built";
+import { readClusterBundle } from "../cluster/built";
 import type { Finding } from "../checks/finding";
 import { proveMission } from "./prove";
 import { asInExam, evidenceFindings, falseEvidenceFindings } from "./prove-diagnosis";
 import { variantWith } from "./seeds";
 import { playable } from "./testing";
 
-const options = { kit: builtKit(), drain };
+const options = { kit: readClusterBundle(), drain };
 const { mission, answer } = await playable("connection-refused");
 
 const withEvidence = (evidence: string): Mission => ({

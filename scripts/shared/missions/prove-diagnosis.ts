@@ -8,7 +8,7 @@ import { finding, type Finding } from "../checks/finding";
 import type { Playable } from "./load";
 import { formFindings } from "./prove-diagnosis-forms";
 import { nameOf, variantWith } from "./seeds";
-import { story } from "./story";
+import { describeAttempt } from "./describe-attempt";
 
 /** The variant as an exam plays it. Asking for a diagnosis has no effect on the cluster. */
 export const asInExam = (variant: Variant): Variant => ({
@@ -49,7 +49,7 @@ export function evidenceFindings(solved: Player): Finding[] {
       `${nameOf(mission)}: the solution prints the evidence of "${cause}" before its fix`,
       findDiagnosis(solved, cause)
         ? undefined
-        : `no line from the cluster matches its \`evidence\` and no other cause's${story(solved)}`,
+        : `no line from the cluster matches its \`evidence\` and no other cause's${describeAttempt(solved)}`,
       "solution 必须在修复之前输出一行能匹配该原因 evidence 的内容，而且这一行不能同时匹配其他原因。请补上排查命令，或者修改 evidence。",
     ),
   );

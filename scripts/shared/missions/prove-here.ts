@@ -1,9 +1,9 @@
-import type { Kit } from "@/cluster/live/linker/kit";
+import type { ClusterBundle } from "@/cluster/live/linker/cluster-bundle";
 import { messageOf } from "@/lib/contract/message-of";
 import { drain } from "@/lib/sim/testing/drain";
 import type { Depth } from "../checks/depth";
 import { finding, type Finding } from "../checks/finding";
-import { builtKit } from "../cluster/built";
+import { readClusterBundle } from "../cluster/built";
 import type { Playable } from "./load";
 import { proveMission } from "./prove";
 
@@ -12,15 +12,17 @@ export interface Job {
   readonly depth: Depth;
 }
 
-/** The linker evaluates the references of a kit once, so all missions share one. */
-let kit: Kit | undefined;
+/** The linker evaluates the references of a cluster bundle once, so all missions share one. */
+let kit: ClusterBundle | undefined;
 
-export const unplayable = (reason: string): Finding[] => [finding("it can be played", reason)];
+export const reportUnplayable = (reason: string): Finding[] => [
+  finding("it can be played", reason),
+];
 
 /** Checks a mission in this process. An exception becomes a finding. */
 export function proveHere({ playable, depth }: Job): Promise<Finding[]> {
-  kit ??= builtKit();
+  kit ??= readClusterBundle();
   return proveMission({ kit, drain }, playable, depth).catch((error: unknown) =>
-    unplayable(messageOf(error)),
+    reportUnplayable(messageOf(error)),
   );
 }

@@ -4,11 +4,11 @@ import type { Mission } from "@/lib/contract/mission";
 import { rerunOf, type Prevention } from "@/lib/contract/mission-prevention";
 import { variantOf } from "@/lib/contract/mission-variant";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "../cluster/built";
+import { readClusterBundle } from "../cluster/built";
 import { preventionFindings } from "./prove-prevention";
 import { playable } from "./testing";
 
-const options = { kit: builtKit(), drain };
+const options = { kit: readClusterBundle(), drain };
 const deploy = await playable("deploy");
 
 const mission: Mission = {

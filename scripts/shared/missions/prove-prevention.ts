@@ -5,7 +5,7 @@ import { answerFor, variantOf, type Variant } from "@/lib/contract/mission-varia
 import { finding, type Finding } from "../checks/finding";
 import type { Playable } from "./load";
 import { nameOf } from "./seeds";
-import { story } from "./story";
+import { describeAttempt } from "./describe-attempt";
 
 /** The virtual ms after which the check gives up on a rerun. */
 const longestRerun = 1_200_000;
@@ -25,10 +25,12 @@ async function problemOf(
   const error =
     setupErrors[0] ?? session.hiddenErrors.find((text) => !expected.some((one) => one.test(text)));
   if (error !== undefined) return `a hidden command failed: ${error}`;
-  if (!rerun.isOver) return `the trigger never ends${story(player)}`;
-  if (rerun.wasEarly) return `\`outage\` is true before the trigger${story(player)}`;
-  if (isApplied && rerun.phase === "outage") return `\`outage\` became true${story(player)}`;
-  if (!isApplied && rerun.phase === "quiet") return `\`outage\` never became true${story(player)}`;
+  if (!rerun.isOver) return `the trigger never ends${describeAttempt(player)}`;
+  if (rerun.wasEarly) return `\`outage\` is true before the trigger${describeAttempt(player)}`;
+  if (isApplied && rerun.phase === "outage")
+    return `\`outage\` became true${describeAttempt(player)}`;
+  if (!isApplied && rerun.phase === "quiet")
+    return `\`outage\` never became true${describeAttempt(player)}`;
   return undefined;
 }
 

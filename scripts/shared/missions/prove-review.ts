@@ -6,7 +6,7 @@ import type { MissionAnswer } from "@/lib/contract/mission";
 import { answerFor, type Variant } from "@/lib/contract/mission-variant";
 import { finding, type Finding } from "../checks/finding";
 import { nameOf } from "./seeds";
-import { story } from "./story";
+import { describeAttempt } from "./describe-attempt";
 
 /** After a fix's last command, the cluster has this many virtual ms to reach the goals. */
 const recoveryTime = 120_000;
@@ -50,7 +50,9 @@ export async function rightFixFindings(
     findings.push(
       finding(
         `${nameOf(variant)}: the right fix "${name}" completes it`,
-        player.attempt.grade.verdict === "passed" ? undefined : `it does not${story(player)}`,
+        player.attempt.grade.verdict === "passed"
+          ? undefined
+          : `it does not${describeAttempt(player)}`,
         "rightFixes 里的这种做法没能过关。请放宽 goals、rules 或 review。",
       ),
     );

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { hasBug } from "@/lib/contract/mission";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "../cluster/built";
+import { readClusterBundle } from "../cluster/built";
 import { loadMissions } from "./load";
 import { checksFor, tryWhy } from "./prove-why";
 import { coveringVariants, nameOf, variantWith } from "./seeds";
@@ -28,7 +28,11 @@ it.each([
   ["database-stays-down", "pod-not-replaced", "podManagementPolicy"],
 ])("in %s (%s), `why` does not mention the innocent %s", async (id, cause, innocent) => {
   const { mission, answer } = missions.find((one) => one.id === id)!;
-  const trial = await tryWhy({ kit: builtKit(), drain }, variantWith(mission, [cause]), answer);
+  const trial = await tryWhy(
+    { kit: readClusterBundle(), drain },
+    variantWith(mission, [cause]),
+    answer,
+  );
   expect(trial).toMatchObject({ problem: undefined });
   expect(trial?.check.inconclusive).toBeFalsy();
   expect(trial?.transcript).not.toContain(innocent);

@@ -3,12 +3,12 @@ import { Player } from "@/cluster/session/player";
 import { fixCommand, type Mission, type MissionAnswer } from "@/lib/contract/mission";
 import { variantOf } from "@/lib/contract/mission-variant";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "../cluster/built";
+import { readClusterBundle } from "../cluster/built";
 import { proveMission } from "./prove";
 import { whyFindings } from "./prove-why";
 import { playable } from "./testing";
 
-const options = { kit: builtKit(), drain };
+const options = { kit: readClusterBundle(), drain };
 const deploy = await playable("deploy");
 const text = { en: "goal", zh: "目标" };
 

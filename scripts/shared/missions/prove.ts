@@ -17,7 +17,7 @@ import { preventionFindings } from "./prove-prevention";
 import { reviewProblem, rightFixFindings } from "./prove-review";
 import { whyFindings } from "./prove-why";
 import { coveringVariants, nameOf } from "./seeds";
-import { story } from "./story";
+import { describeAttempt } from "./describe-attempt";
 import { tricks, waiting } from "./tricks";
 
 /** A mission's solution is played on at least this many seeds. */
@@ -32,7 +32,7 @@ const hasPassed = (player: Player) => player.attempt.grade.verdict === "passed";
 async function solutionFindings(options: SessionOptions, variant: Variant, answer: MissionAnswer) {
   const player = await Player.start(options, asInExam(withoutSharedEvidence(variant)));
   const startsOpen = player.isOpen && player.attempt.fixedAfter === undefined;
-  const atStart = story(player);
+  const atStart = describeAttempt(player);
   await player.solve(answer);
   const { hiddenErrors } = player.session;
   const expected = fill(answer.expectedErrors, variant.values).map((one) => new RegExp(one));
@@ -43,11 +43,11 @@ async function solutionFindings(options: SessionOptions, variant: Variant, answe
       : !startsOpen
         ? `it is already solved or failed before the first command${atStart}`
         : variant.goals.length > 0 && !hasPassed(player)
-          ? `the solution doesn't complete it${story(player)}`
+          ? `the solution doesn't complete it${describeAttempt(player)}`
           : unexpected !== undefined
-            ? `a command failed, and \`expectedErrors\` doesn't list it: ${unexpected}${story(player)}`
+            ? `a command failed, and \`expectedErrors\` doesn't list it: ${unexpected}${describeAttempt(player)}`
             : player.attempt.grade.verdict === "failed"
-              ? `a rule was broken${story(player)}`
+              ? `a rule was broken${describeAttempt(player)}`
               : reviewProblem(player);
   return {
     found: finding(
@@ -83,7 +83,7 @@ async function trickFindings(start: () => Promise<Player>, time: number, patienc
     found.push({
       ...finding(
         `${nameOf(player.attempt.mission)}: ${trick.name} doesn't solve it`,
-        hasPassed(player) ? `it does${story(player)}` : undefined,
+        hasPassed(player) ? `it does${describeAttempt(player)}` : undefined,
         "不排查原因，只靠等待、重启之类的做法也能过关。请收紧 goals，或者添加 rules。",
       ),
       summary: "cheap tricks don't solve it",
@@ -131,7 +131,7 @@ export async function proveMission(
       findings.push(
         finding(
           `${nameOf(variant)}: the wrong fix "${name}" fails`,
-          hasPassed(player) ? `it completes the mission${story(player)}` : undefined,
+          hasPassed(player) ? `it completes the mission${describeAttempt(player)}` : undefined,
           "wrongFixes 里的这种做法也能过关。请收紧 goals，或者添加 rules。",
         ),
       );

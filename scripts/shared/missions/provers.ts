@@ -7,7 +7,7 @@ import { toolFile } from "../../build-tools/project";
 import { finished, startNode } from "../../launcher/children.mjs";
 import { root } from "../built-labs";
 import type { Finding } from "../checks/finding";
-import { proveHere, unplayable, type Job } from "./prove-here";
+import { proveHere, reportUnplayable, type Job } from "./prove-here";
 
 /** A process takes seconds to load and warm up the cluster, which pays off only for this many missions. */
 const missionsPerProcess = 4;
@@ -63,7 +63,9 @@ function ask(child: ChildProcess, job: Job): Promise<Finding[]> {
       resolve(findings);
     };
     const ended = (code: number | null, signal: string | null) =>
-      resolve(unplayable(`the process that played it ended (${signal ?? `exit code ${code}`})`));
+      resolve(
+        reportUnplayable(`the process that played it ended (${signal ?? `exit code ${code}`})`),
+      );
     child.once("message", answered).once("close", ended);
     // If the message cannot be sent, the process has ended, and "close" reports that.
     child.send(job, () => {});

@@ -3,7 +3,7 @@ import type { Player } from "@/cluster/session/player";
 import type { ObjectRead } from "@/cluster/missions/object-finder";
 
 /** A way to complete a mission without understanding it. */
-export interface Trick {
+export interface MissionShortcut {
   readonly name: string;
   /** @param time how long to wait for the effect, in virtual ms */
   play(player: Player, time: number): Promise<void>;
@@ -29,10 +29,13 @@ function measured({ attempt }: Player): ObjectRead[] {
 const deletion = (type: string, { metadata: { name, namespace } = {} }: KubernetesObject) =>
   `kubectl delete ${type} ${name} --wait=false${namespace ? ` -n ${namespace}` : ""}`;
 
-export const waiting: Trick = { name: "waiting", play: (player, time) => player.wait(time) };
+export const waiting: MissionShortcut = {
+  name: "waiting",
+  play: (player, time) => player.wait(time),
+};
 
 /** From the least to the most destructive, because they are tried on the same cluster. */
-export const tricks: readonly Trick[] = [
+export const tricks: readonly MissionShortcut[] = [
   waiting,
   {
     name: "deleting all pods",

@@ -1,7 +1,7 @@
 import type { LabManifest } from "@/lib/contract/lab";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { GraderPool } from "@/lib/grader/server/pool";
-import type { Outcome, TrustedGrader } from "@/lib/grader/trusted/grader";
+import type { TrustedResult, TrustedGrader } from "@/lib/grader/trusted/grader";
 import { withChange, type Change } from "./changes";
 
 const hourMs = 3_600_000;
@@ -45,7 +45,7 @@ export class Judge {
   }
 
   /** @param suspect the test to try first */
-  async judge(change: Change, suspect?: string): Promise<Outcome> {
+  async judge(change: Change, suspect?: string): Promise<TrustedResult> {
     const files = withChange(this.#solution, change);
     const outcome =
       (await this.#quick.firstFailure(
@@ -75,7 +75,7 @@ export class Judge {
   }
 
   /** For a program that hangs or runs out of memory on V8. Fuel decides here, and no clock. */
-  async #inSandbox(files: SourceFiles): Promise<Outcome> {
+  async #inSandbox(files: SourceFiles): Promise<TrustedResult> {
     const report = await this.#sandbox.grade({ lab: this.#manifest.id, files, seed: 1 });
     if (report.verdict === "error")
       throw new Error(`The sandbox failed: ${report.stop?.message ?? report.stop?.code}`);

@@ -1,6 +1,6 @@
 import type { RoundTripper } from "@reconcile/api";
 import { expect, it } from "vitest";
-import { guarded } from "./guard";
+import { restrictRequests } from "./guard";
 import { rule } from "./rights";
 
 const rights = {
@@ -29,7 +29,7 @@ it.each([
     return { status: 200, headers: {}, body: JSON.stringify({ spec }) };
   };
   const [method = "", url = ""] = line.split(" ");
-  const transport = guarded(server, { rights, schedulerName: "ours" }, "ours");
+  const transport = restrictRequests(server, { rights, schedulerName: "ours" }, "ours");
   const { status } = await transport({ method, url, headers: {} });
   expect([sent.includes(line), status]).toEqual([isSent, isSent ? 200 : 403]);
 });

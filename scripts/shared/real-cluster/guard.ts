@@ -18,7 +18,7 @@ export const blockedHeader = "x-reconcile-blocked";
  * Holds the student's requests to the part's rights, even if the kubeconfig is an administrator's.
  * A request outside them is not sent, and gets a 403 response. This catches bugs, not attacks.
  */
-export function guarded(
+export function restrictRequests(
   transport: RoundTripper,
   { rights, schedulerName }: Pick<Part, "rights" | "schedulerName">,
   namespace: string,

@@ -31,7 +31,10 @@ export class Output {
  *
  * @param advise gets each failure that is the connection's or the user's fault, and undefined after each success
  */
-export function logged(transport: RoundTripper, advise: (failure: unknown) => void): RoundTripper {
+export function logRequests(
+  transport: RoundTripper,
+  advise: (failure: unknown) => void,
+): RoundTripper {
   return async (request) => {
     const line = `${request.method} ${request.url}`;
     const start = performance.now();

@@ -4,15 +4,15 @@ import type * as standalone from "@/cluster/real-cluster/programs";
 import type { Program } from "@/cluster/real-cluster/host";
 import type { Text } from "@/lib/contract/text";
 import { onClosedOutput } from "../closed-output";
-import { builtKit } from "../cluster/built";
+import { readClusterBundle } from "../cluster/built";
 import { Refusal } from "../student/messages";
 import { Api } from "./api";
 import { explain } from "./explain";
-import { guarded } from "./guard";
+import { restrictRequests } from "./guard";
 import type { Connection } from "./kubeconfig";
 import { Lifetime } from "./lifetime";
 import { message } from "./messages";
-import { logged, type Output } from "./output";
+import { logRequests, type Output } from "./output";
 import { ensureCrd, ensureNamespace } from "./ownership";
 import type { Part } from "./parts";
 import { currentSources } from "./project";
@@ -59,7 +59,7 @@ export async function prepareCluster(
 /** Runs a part against the cluster, and restarts it when its files change. */
 export class Session {
   readonly #options: SessionOptions;
-  readonly #table = builtKit().table;
+  readonly #table = readClusterBundle().table;
   /** The advice that was printed since the last successful request. */
   readonly #advised = new Set<string>();
   #running: Running | undefined;
@@ -113,8 +113,10 @@ export class Session {
     const { connection, namespace, labs, output } = this.#options;
     const lifetime = new Lifetime();
     const { clock, random, signal } = lifetime;
-    const transport = guarded(nodeTransport(connection, signal), part, namespace);
-    const roundTripper = logged(lifetime.confine(transport), (failure) => this.#advise(failure));
+    const transport = restrictRequests(nodeTransport(connection, signal), part, namespace);
+    const roundTripper = logRequests(lifetime.confine(transport), (failure) =>
+      this.#advise(failure),
+    );
     try {
       const programs = linkStandalone(this.#table, labs.replacements) as typeof standalone;
       const host = { clock, random, log: output.log, roundTripper, namespace };

@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Replacements } from "@/cluster/live/linker/link";
-import { writeWhole } from "@/lib/files";
+import { writeFileAtomic } from "@/lib/files";
 import { createGraderPool } from "@/lib/grader/server/pool";
 import { ensureLabsBuilt, readManifest, root } from "../built-labs";
 import { builtLabs } from "../cluster/built";
@@ -97,7 +97,7 @@ export class StudentLabs {
         const { verdict } = await pool.grade({ lab, files, seed: defaultSeed });
         if (verdict === "passed") {
           this.#accepted.add(lab);
-          writeWhole(passMarker(folder), "");
+          writeFileAtomic(passMarker(folder), "");
         } else {
           const code = verdict === "error" ? "notTested" : "notPassed";
           this.#output.complain(message(code, { lab, folder }));

@@ -1,15 +1,8 @@
 /** How `npm run update` and a running `npm start` talk: through files in `.releases`, which works on every system. */
-import {
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  writeFileSync,
-} from "node:fs";
+import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
 import { setTimeout } from "node:timers/promises";
+import { writeFileAtomic } from "@/lib/files";
 import { linkFile, linkTree } from "./link-files";
 
 type Activity = "site" | "update" | "build";
@@ -30,7 +23,7 @@ export function acceptUpdates(root: string, switchTo: (release: string) => Promi
   }
   const poll = async () => {
     const release = take(note(root, "request"));
-    if (release) put(note(root, "answer"), String(await switchTo(release)));
+    if (release) writeFileAtomic(note(root, "answer"), String(await switchTo(release)));
   };
   setInterval(() => void poll(), pollMs).unref();
 }
@@ -38,7 +31,7 @@ export function acceptUpdates(root: string, switchTo: (release: string) => Promi
 /** Asks the running site to switch, and resolves to whether it did. */
 export async function offerRelease(root: string, release: string): Promise<boolean> {
   take(note(root, "answer"));
-  put(note(root, "request"), release);
+  writeFileAtomic(note(root, "request"), release);
   while (isRunning(root, "site")) {
     const answer = take(note(root, "answer"));
     if (answer) return answer === "true";
@@ -49,8 +42,7 @@ export async function offerRelease(root: string, release: string): Promise<boole
 
 /** Records that this process is the checkout's "site", its "update", or its unfinished "build". */
 export function register(root: string, what: Activity): void {
-  mkdirSync(releasesOf(root), { recursive: true });
-  put(note(root, `${what}.pid`), String(process.pid));
+  writeFileAtomic(note(root, `${what}.pid`), String(process.pid));
   process.once("exit", () => unregister(root, what));
 }
 
@@ -100,11 +92,6 @@ export function otherReleases(root: string, current: string): string[] {
 export function removeOtherReleases(root: string, current: string): void {
   for (const folder of otherReleases(root, current))
     rmSync(folder, { recursive: true, force: true });
-}
-
-function put(file: string, text: string): void {
-  writeFileSync(`${file}.new`, text);
-  renameSync(`${file}.new`, file);
 }
 
 function take(file: string): string | undefined {

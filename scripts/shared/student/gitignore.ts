@@ -1,5 +1,5 @@
 import path from "node:path";
-import { readText, writeWhole } from "@/lib/files";
+import { readText, writeFileAtomic } from "@/lib/files";
 
 /** A kubeconfig contains credentials. `*kubeconfig*` would also hide source files. */
 const kubeconfigs = [
@@ -17,5 +17,5 @@ export function updateGitignore(folder: string, more: readonly string[] = []): v
   const text = readText(file)?.trimEnd();
   const lines = text ? text.split("\n") : [];
   const missing = [...always, ...more].filter((pattern) => !lines.includes(pattern));
-  if (missing.length > 0) writeWhole(file, `${[...lines, ...missing].join("\n")}\n`);
+  if (missing.length > 0) writeFileAtomic(file, `${[...lines, ...missing].join("\n")}\n`);
 }

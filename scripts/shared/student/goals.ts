@@ -2,7 +2,7 @@
 import path from "node:path";
 import { type Goal, type Goals, listLabGoal } from "@/lib/contract/goal";
 import type { LabManifest } from "@/lib/contract/lab";
-import { readText, writeWhole } from "@/lib/files";
+import { readText, writeFileAtomic } from "@/lib/files";
 import { goalsFile } from "@/lib/student-folder/lab-files";
 import { Refusal } from "./messages";
 import { ask, type Login } from "./site";
@@ -14,7 +14,7 @@ export async function updateGoals(account: Login, folder: string, lab: string): 
       account,
       `/api/goals/${encodeURIComponent(lab)}`,
     );
-    if (goals) writeWhole(path.join(folder, goalsFile), JSON.stringify(goals));
+    if (goals) writeFileAtomic(path.join(folder, goalsFile), JSON.stringify(goals));
     return true;
   } catch (error) {
     // A site before release 1.4 has no such route. After an outage, the stored goals still apply.

@@ -5,7 +5,7 @@ import type { LabManifest } from "@/lib/contract/lab";
 import { studentFileName } from "@/lib/contract/module-ids";
 import type { SourceFiles } from "@/lib/contract/report";
 import { limits } from "@/lib/grader/compile/limits";
-import { readText, writeWhole } from "@/lib/files";
+import { readText, writeFileAtomic } from "@/lib/files";
 import type { Locale } from "@/lib/i18n/locales";
 import { listLabFiles, testsFolder, tutorFile } from "@/lib/student-folder/lab-files";
 import { root } from "../../launcher/root.mjs";
@@ -57,7 +57,7 @@ export function writeLab(
     const target = path.join(folder, file.path);
     const isKept = file.owner === "student" || (file.owner === "lab" && !present);
     if (isKept && existsSync(target)) kept.push(file.path);
-    else writeWhole(target, file.text);
+    else writeFileAtomic(target, file.text);
   }
   if (!writeTutorFile(folder, lab.title, locale)) kept.push(tutorFile);
   return kept;

@@ -40,11 +40,11 @@ export async function send(
   } catch (error) {
     if (error instanceof TunnelRefused) {
       const advice = error.status === 407 ? "adviceProxyPassword" : "adviceProxy";
-      throw unreachable(url.origin, `HTTP ${error.status}`, advice, proxy);
+      throw createUnreachableError(url.origin, `HTTP ${error.status}`, advice, proxy);
     }
     const { code, message: said } = error as NodeJS.ErrnoException;
     const reason = signal.aborted ? "ETIMEDOUT" : (code ?? said);
-    throw unreachable(url.origin, reason, adviceFor(reason, proxy), proxy);
+    throw createUnreachableError(url.origin, reason, adviceFor(reason, proxy), proxy);
   } finally {
     clearTimeout(timer);
   }
@@ -60,7 +60,12 @@ function adviceFor(reason: string, proxy: string | undefined): Advice {
   return reason === "ECONNREFUSED" ? "adviceRefused" : "adviceNetwork";
 }
 
-export function unreachable(site: string, reason: string, advice: Advice, proxy = ""): Refusal {
+export function createUnreachableError(
+  site: string,
+  reason: string,
+  advice: Advice,
+  proxy = "",
+): Refusal {
   const parts: Text[] = [
     message("unreachable", { site, reason }),
     message(advice, { proxy, host: new URL(site).hostname }),

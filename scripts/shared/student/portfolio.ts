@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import path from "node:path";
 import type { LabKit } from "@/lib/content/read/lab-kit";
-import { readText, writeWhole } from "@/lib/files";
+import { readText, writeFileAtomic } from "@/lib/files";
 import type { SubmissionDetail } from "@/lib/progress";
 import { tutorFile } from "@/lib/student-folder/lab-files";
 import type { Progress } from "./commands";
@@ -57,13 +57,13 @@ export async function getAll(terminal: Terminal, folder: string): Promise<void> 
   if (passed.length === 0) throw new Refusal(message("nothingPassed"));
 
   const readmeFile = path.join(folder, "README.md");
-  writeWhole(readmeFile, readme(passed, lang, readText(readmeFile)));
+  writeFileAtomic(readmeFile, readme(passed, lang, readText(readmeFile)));
   const hasCluster = passed.some(isPart);
   updateGitignore(folder, ignored);
   const packageFile = path.join(folder, "package.json");
   const scripts = { start: `reconcile cluster --parts ${labsFolder}` };
   if (hasCluster && !existsSync(packageFile))
-    writeWhole(packageFile, `${JSON.stringify({ private: true, scripts }, null, 2)}\n`);
+    writeFileAtomic(packageFile, `${JSON.stringify({ private: true, scripts }, null, 2)}\n`);
   // Without git, or inside another repository, the files are just as useful.
   const git = (command: string) => spawnSync("git", [command], { cwd: folder }).status;
   if (git("rev-parse") !== 0) git("init");

@@ -3,7 +3,7 @@ import { homedir } from "node:os";
 import path from "node:path";
 import * as z from "zod";
 import { readText } from "@/lib/files";
-import { type Reply, send, unreachable } from "./network";
+import { type Reply, send, createUnreachableError } from "./network";
 import { message, Refusal } from "./messages";
 
 const loginSchema = z.object({ site: z.url(), token: z.string() });
@@ -74,10 +74,11 @@ function parseJson(text: string): unknown {
 /** Explains a response that came from something between the student and the site. */
 function foreignReply(site: string, { status, location, proxy }: Reply): Refusal {
   const reason = `HTTP ${status}`;
-  if (proxy && status === 407) return unreachable(site, reason, "adviceProxyPassword", proxy);
+  if (proxy && status === 407)
+    return createUnreachableError(site, reason, "adviceProxyPassword", proxy);
   if (proxy && (status === 403 || status >= 500))
-    return unreachable(site, reason, "adviceProxy", proxy);
-  if (status >= 500) return unreachable(site, reason, "adviceRestarting");
+    return createUnreachableError(site, reason, "adviceProxy", proxy);
+  if (status >= 500) return createUnreachableError(site, reason, "adviceRestarting");
   if (status === 413) return new Refusal(message("tooLargeForProxy", { site }));
   const other = location && URL.canParse(location, site) ? new URL(location, site).origin : site;
   if (other !== site) return new Refusal(message("redirected", { site, other }));

@@ -9,7 +9,7 @@ import { diskFiles } from "@/lib/content/files/files";
 import { readLabKit } from "@/lib/content/read/lab-kit";
 import type { LabManifest } from "@/lib/contract/lab";
 import { listPassingStages } from "@/lib/contract/report-stages";
-import { writeWhole } from "@/lib/files";
+import { writeFileAtomic } from "@/lib/files";
 import { TrustedGrader } from "@/lib/grader/trusted/grader";
 import * as terminal from "@/lib/i18n/messages/terminal";
 import { DevTools } from "@/tests/helpers/devtools";
@@ -123,7 +123,7 @@ it("explains a real failure before unwritten code, and says what a later stage n
 
 it("updates the lab in whose folder get runs, from the installation after a logout", async () => {
   const login = path.join(env.XDG_CONFIG_HOME, "reconcile", "login.json");
-  writeWhole(login, JSON.stringify({ site: "http://localhost", token: "t" }));
+  writeFileAtomic(login, JSON.stringify({ site: "http://localhost", token: "t" }));
   await reconcile(["logout"]).ended;
   expect(existsSync(login)).toBe(false);
 

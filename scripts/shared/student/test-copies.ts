@@ -3,7 +3,7 @@ import { rmSync } from "node:fs";
 import path from "node:path";
 import type { LabKit } from "@/lib/content/read/lab-kit";
 import type { TestLine } from "@/lib/contract/test-sources";
-import { readText, writeWhole } from "@/lib/files";
+import { readText, writeFileAtomic } from "@/lib/files";
 import { copiesFolder } from "@/lib/student-folder/lab-files";
 import { typedPath } from "../typed-path";
 import { message } from "./messages";
@@ -18,8 +18,8 @@ export function writeTestCopies(folder: string, { testSources }: LabKit): void {
   if (unsafe)
     throw new Error(`The lab has a test with an invalid name: ${JSON.stringify(unsafe.path)}`);
   rmSync(path.join(folder, copiesFolder), { recursive: true, force: true });
-  for (const file of files) writeWhole(path.join(folder, copiesFolder, file.path), file.text);
-  if (declarations) writeWhole(path.join(folder, linesFile), JSON.stringify(declarations));
+  for (const file of files) writeFileAtomic(path.join(folder, copiesFolder, file.path), file.text);
+  if (declarations) writeFileAtomic(path.join(folder, linesFile), JSON.stringify(declarations));
 }
 
 /** Prints the line on which a test starts, if the folder has a copy of it. */

@@ -1,7 +1,7 @@
 import { lstatSync } from "node:fs";
 import path from "node:path";
 import type { Text } from "@/lib/contract/text";
-import { readText, writeWhole } from "@/lib/files";
+import { readText, writeFileAtomic } from "@/lib/files";
 import { type Locale, locales } from "@/lib/i18n/locales";
 import * as tutor from "@/lib/i18n/messages/tutor";
 import { tutorFile } from "@/lib/student-folder/lab-files";
@@ -18,6 +18,6 @@ export function writeTutorFile(folder: string, labTitle: Text, locale: Locale): 
   const entry = lstatSync(file, { throwIfNoEntry: false });
   const isOurs = entry?.isFile() && locales.some((each) => readText(file) === textIn(each));
   if (entry && !isOurs) return false;
-  writeWhole(file, textIn(locale));
+  writeFileAtomic(file, textIn(locale));
   return true;
 }

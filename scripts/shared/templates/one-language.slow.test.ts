@@ -11,7 +11,7 @@ import { commentTexts } from "@/lib/grader/publish/comments";
 import { engineCode } from "@/lib/grader/publish/engine-code";
 import { gradeHere, publishLab } from "@/lib/grader/publish/publish-lab";
 import { findingLines } from "../checks/finding";
-import { mutated } from "@/lib/grader/mutant";
+import { applyMutant } from "@/lib/grader/mutant";
 import { readLab } from "@/lib/lab-folder/sources";
 import { stageFindings } from "../../commands/check/stages";
 import { textFindings } from "../../commands/check/texts";
@@ -74,7 +74,12 @@ it("builds, checks and grades a lab whose texts are plain strings", async () => 
   expect(manifest.tests[0]?.title).toEqual({ en: "存款会累加", zh: "存款会累加" });
 
   const engine = await engineFor(read("build/labs/bank-account/full.js"));
-  const { tests } = await gradeHere(engine, manifest, mutated(lab.solution, lab.mutants[0]!), 1);
+  const { tests } = await gradeHere(
+    engine,
+    manifest,
+    applyMutant(lab.solution, lab.mutants[0]!),
+    1,
+  );
   expect(tests.find(({ status }) => status === "failed")?.failure?.message).toEqual({
     en: "银行依次回复的余额",
     zh: "银行依次回复的余额",

@@ -2,7 +2,7 @@ import { execFile } from "node:child_process";
 import { cpSync, mkdirSync, readdirSync, renameSync, symlinkSync } from "node:fs";
 import path from "node:path";
 import { promisify } from "node:util";
-import { writeWhole } from "@/lib/files";
+import { writeFileAtomic } from "@/lib/files";
 import manifest from "@/package.json" with { type: "json" };
 import { linkTree } from "@/scripts/shared/site/link-files";
 
@@ -23,7 +23,7 @@ export async function installPackedFile(folder: string): Promise<string[]> {
     else if (!/^(\.|(node_modules|data|dist|out|test-results)$)/.test(entry.name))
       linkTree(entry.name, path.join(copy, entry.name));
   }
-  for (const secret of [".env", "data/reconcile.db"]) writeWhole(path.join(copy, secret), "");
+  for (const secret of [".env", "data/reconcile.db"]) writeFileAtomic(path.join(copy, secret), "");
   const { stdout } = await run("npm pack --json --ignore-scripts", {
     cwd: copy,
     shell: true,

@@ -12,7 +12,7 @@ import { findRanMarks } from "../helpers/values";
 import { mayNotEnd, type Program } from "./programs";
 
 /** Each test's status by id, or "stopped" for a program that does not get to the end of its tests. */
-type Outcome = Readonly<Record<string, string>> | "stopped";
+type TestStatuses = Readonly<Record<string, string>> | "stopped";
 
 /** A student in a lab's workspace, and what the page must show after their steps. */
 export class LabWalker {
@@ -30,7 +30,7 @@ export class LabWalker {
   readonly results: Locator;
   readonly #grader: TrustedGrader;
   readonly #isPlain: boolean;
-  readonly #outcomes = new Map<string, Outcome>();
+  readonly #outcomes = new Map<string, TestStatuses>();
 
   constructor(page: Page, lab: LabManifest, grader: TrustedGrader, isPlain: boolean) {
     this.page = page;
@@ -165,7 +165,7 @@ export class LabWalker {
     );
   }
 
-  async #outcomeOf(files: SourceFiles): Promise<Outcome> {
+  async #outcomeOf(files: SourceFiles): Promise<TestStatuses> {
     const key = JSON.stringify(files);
     if (!this.#outcomes.has(key)) {
       const only = this.lab.tests.flatMap(({ id, hidden }) => (hidden ? [] : id));

@@ -11,9 +11,9 @@ import type {
 import { beforeAll, expect, it } from "vitest";
 import { Session } from "@/cluster/session/session";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/shared/cluster/built";
+import { readClusterBundle } from "@/scripts/shared/cluster/built";
 
-const session = new Session({ kit: builtKit(), drain, nodes: 1 });
+const session = new Session({ kit: readClusterBundle(), drain, nodes: 1 });
 const { sim, roundTrip } = session.live;
 
 async function send<T = Status>(line: string, object?: object, type = "application/json") {

@@ -8,12 +8,12 @@ import { afterAll, describe, expect, it } from "vitest";
 import { WebSocket } from "ws";
 import { Session } from "@/cluster/session/session";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/shared/cluster/built";
+import { readClusterBundle } from "@/scripts/shared/cluster/built";
 import { openLocalPort } from "@/cluster/local-port/server";
 import { kubectlProgram } from "@/scripts/shared/control-plane/api-server";
 import { kubectlSkipReason } from "@/scripts/shared/control-plane/version";
 
-const kit = builtKit();
+const kit = readClusterBundle();
 const session = new Session({ kit, drain, nodes: 1 });
 await session.play(["kubectl run box --image busybox", "sleep 3"]);
 

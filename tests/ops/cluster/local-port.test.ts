@@ -6,12 +6,12 @@ import { afterAll, expect, it } from "vitest";
 import { parse } from "yaml";
 import { openLocalPort } from "@/cluster/local-port/server";
 import { objectResponse } from "@/labs/world/apiserver/responses";
-import { builtKit } from "@/scripts/shared/cluster/built";
+import { readClusterBundle } from "@/scripts/shared/cluster/built";
 
 const namespace = { apiVersion: "v1", kind: "Namespace", metadata: { name: "yes" } };
 const localPort = await openLocalPort(
   async () => objectResponse(200, namespace),
-  builtKit().schemas,
+  readClusterBundle().schemas,
   0,
 );
 afterAll(localPort.close);

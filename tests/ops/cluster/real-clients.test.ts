@@ -18,13 +18,13 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { Session } from "@/cluster/session/session";
 import { manifests } from "@/cluster/tools/terminal/manifests";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/shared/cluster/built";
+import { readClusterBundle } from "@/scripts/shared/cluster/built";
 import { openLocalPort } from "@/cluster/local-port/server";
 import { PartsFolder } from "@/scripts/shared/cluster/parts-folder";
 import { kubectlProgram } from "@/scripts/shared/control-plane/api-server";
 import { root } from "@/scripts/launcher/root.mjs";
 
-const kit = builtKit();
+const kit = readClusterBundle();
 const recording = path.join(import.meta.dirname, "session.txt");
 const commands = readFileSync(recording, "utf8")
   .split("\n")

@@ -5,7 +5,7 @@ import { Link } from "@/lib/ui/primitives/link";
 import { getAttemptPath } from "../_parts/attempt-path";
 
 /** Decides a cell's color. A finished assignment is `full` or `partial`, whatever its kind. */
-export type Look =
+export type CellAppearance =
   Exclude<Status, "done" | "marked"> | "full" | "partial" | "override" | "reference";
 
 /**
@@ -13,7 +13,7 @@ export type Look =
  * marked by hand, or else to the student's page.
  */
 export type Cell = readonly [
-  look: Look,
+  look: CellAppearance,
   text: string,
   label: string,
   attemptId: string,

@@ -7,7 +7,7 @@ import type { Result, Status } from "@/lib/classes/scoring/result";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import { flagsOf } from "../_parts/marks";
 import type { ClassPage } from "../_parts/open-page";
-import type { Cell, Look } from "./cells.client";
+import type { Cell, CellAppearance } from "./cells.client";
 import styles from "./gradebook.module.css";
 
 export function describeReadings(
@@ -21,7 +21,14 @@ export function describeReadings(
 }
 
 /** Only full points are green, so that a weak exam does not look like a passed lab. */
-function chooseLook({ status, basis, mostlyReference, counts, score, maximum }: Result): Look {
+function chooseLook({
+  status,
+  basis,
+  mostlyReference,
+  counts,
+  score,
+  maximum,
+}: Result): CellAppearance {
   if (basis === "override") return "override";
   if (mostlyReference) return "reference";
   if (status !== "done" && status !== "marked") return status;
@@ -87,9 +94,10 @@ export function Legend({
     columns.flatMap((each) => findResult(row, each) ?? []),
   );
   const has = (status: Status) => results.some((each) => each.status === status);
-  const hasScore = (look: Look) => results.some((each) => each.counts && chooseLook(each) === look);
+  const hasScore = (look: CellAppearance) =>
+    results.some((each) => each.counts && chooseLook(each) === look);
   const hasTick = results.some((each) => each.status === "done" && !each.counts);
-  const samples: [isUsed: boolean, look: Look, sample: string, meaning: string][] = [
+  const samples: [isUsed: boolean, look: CellAppearance, sample: string, meaning: string][] = [
     [hasScore("full"), "full", "10", table.full],
     [hasScore("partial"), "partial", "7", table.partial],
     [hasTick, "partial", "✓", table.notCounted],

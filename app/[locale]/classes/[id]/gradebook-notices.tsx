@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import type { CourseProblem } from "@/lib/classes/course/problems";
 import type { ClassChange } from "@/lib/classes/history/list";
-import { uncategorized } from "@/lib/classes/model/categories";
+import { listUncategorized } from "@/lib/classes/model/categories";
 import { categoryGaps, examGaps } from "@/lib/classes/reports/gaps";
 import type { Gradebook } from "@/lib/classes/scoring/gradebook";
 import * as grades from "@/lib/i18n/messages/class-grades";
@@ -26,7 +26,7 @@ export function GradebookNotices({ page, book, problems, deletions }: Props): Re
   const words = grades[page.locale].notices;
   const topics = [
     problems.length > 0 && words.course(problems.length),
-    uncategorized(book.categories, book.assignments).length > 0 && words.uncategorized,
+    listUncategorized(book.categories, book.assignments).length > 0 && words.uncategorized,
     examGaps(book).length + categoryGaps(book).length > 0 && words.gaps,
     deletions.length > 0 && words.deletions(deletions.length),
   ].filter(Boolean);

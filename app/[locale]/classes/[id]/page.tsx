@@ -13,7 +13,7 @@ import { LinkButton } from "@/lib/ui/primitives/link-button";
 import styles from "../_parts/classes.module.css";
 import { Choice, Input } from "../_parts/fields.client";
 import { ClassFrame } from "../_parts/frame";
-import { openClass, type PageProps, titled, withQuery } from "../_parts/open-page";
+import { openClass, type PageProps, createTitleMetadata, withQuery } from "../_parts/open-page";
 import { paginate } from "../_parts/pager";
 import { StudentRecord } from "../_parts/student-record";
 import { GapsNotice } from "../_parts/gaps";
@@ -22,7 +22,7 @@ import { GradebookNotices } from "./gradebook-notices";
 import { Legend } from "./gradebook-cells";
 import { GradebookTable } from "./gradebook-table";
 
-export const generateMetadata = titled((t) => t.nav.gradebook);
+export const generateMetadata = createTitleMetadata((t) => t.nav.gradebook);
 
 export default async function GradebookPage(props: PageProps<"id">) {
   const page = await openClass(props);

@@ -1,7 +1,7 @@
 import { listShares } from "@/lib/classes/model/assigned-stages";
 import type { Assignment } from "@/lib/classes/model/assignments";
 import {
-  assignable,
+  listAssignableItems,
   type Catalog,
   type CatalogLab,
   describeItem,
@@ -78,7 +78,7 @@ export function itemOptions(catalog: Catalog, locale: Locale) {
     exam: "",
     manual: "",
   };
-  return assignable(catalog).map((item) => ({
+  return listAssignableItems(catalog).map((item) => ({
     value: item.id,
     label: prefixes[parseItem(item.id).kind] + describeItem(catalog, item, locale),
   }));

@@ -18,7 +18,7 @@ export interface PageProps<Name extends string = never> extends LocaleProps<Name
 
 export type Query = Readonly<Record<string, string>>;
 
-export function titled(title: (t: typeof messages.en, locale: Locale) => string) {
+export function createTitleMetadata(title: (t: typeof messages.en, locale: Locale) => string) {
   return localizedMetadata((locale) => ({
     title: title(messages[locale], locale),
     robots: "noindex",
@@ -76,7 +76,7 @@ export async function openClass(props: PageProps<"id">, path = "") {
   const { id } = await props.params;
   const page = await openSignedIn(props, `/${id}${path}`);
   const scope = await classScope(page.viewer, id);
-  const me = await allowed(requireMember(scope));
+  const me = await hideIfForbidden(requireMember(scope));
   const catalog = isStaff(me) ? await withHiddenTitles(scope.catalog) : scope.catalog;
   return {
     ...page,
@@ -105,7 +105,7 @@ export async function openClass(props: PageProps<"id">, path = "") {
 export type ClassPage = Awaited<ReturnType<typeof openClass>>;
 
 /** A page that the viewer may not see looks like one that does not exist. */
-export async function allowed<T>(answer: Promise<T>): Promise<T> {
+export async function hideIfForbidden<T>(answer: Promise<T>): Promise<T> {
   const result = await orProblem(answer);
   if (!(result instanceof Problem)) return result;
   if (["not-found", "forbidden", "class-archived"].includes(result.code)) notFound();

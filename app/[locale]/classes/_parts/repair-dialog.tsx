@@ -3,7 +3,7 @@ import { shortenPrompt } from "@/lib/classes/model/question-names";
 import type { WordingTally } from "@/lib/classes/reports/answer-tally";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/class-exams";
-import { renderQuestionText } from "@/lib/ui/generated/markup";
+import { renderQuestionText } from "@/lib/ui/question-generators/markup";
 import type { ButtonLook } from "@/lib/ui/primitives/button-class";
 import styles from "./classes.module.css";
 import { ActionDialog } from "./forms.client";

@@ -1,6 +1,10 @@
 /** The parts of a class's pages that appear only if it has categories. */
 import type { Assignment } from "@/lib/classes/model/assignments";
-import { categoriesOf, type FilledCategory, uncategorized } from "@/lib/classes/model/categories";
+import {
+  categoriesOf,
+  type FilledCategory,
+  listUncategorized,
+} from "@/lib/classes/model/categories";
 import type { StudentRecord } from "@/lib/classes/reports/student-record";
 import type { Locale } from "@/lib/i18n/locales";
 import * as grades from "@/lib/i18n/messages/class-grades";
@@ -64,7 +68,7 @@ interface NoticeProps {
 /** Warns the staff about points that are missing from the weighted total. */
 export function UncategorizedNotice({ page, assignments }: NoticeProps) {
   const { weights } = marking[page.locale];
-  const missing = uncategorized(categoriesOf(page.me.class, assignments), assignments);
+  const missing = listUncategorized(categoriesOf(page.me.class, assignments), assignments);
   if (missing.length === 0) return null;
   return (
     <Notice tone="warn" className={styles.block}>

@@ -8,9 +8,9 @@ import { EmptyState } from "@/lib/ui/primitives/empty-state";
 import { Page } from "@/lib/ui/shell/page";
 import { Choice, Input, TimeZoneChoice } from "../_parts/fields.client";
 import { ActionForm } from "../_parts/forms.client";
-import { openSignedIn, orProblem, type PageProps, titled } from "../_parts/open-page";
+import { openSignedIn, orProblem, type PageProps, createTitleMetadata } from "../_parts/open-page";
 
-export const generateMetadata = titled((_t, locale) => messages[locale].title);
+export const generateMetadata = createTitleMetadata((_t, locale) => messages[locale].title);
 
 export default async function ConnectPage(props: PageProps) {
   const { t, locale, viewer, query } = await openSignedIn(props);

@@ -10,10 +10,16 @@ import { Notice } from "@/lib/ui/primitives/notice";
 import { Page } from "@/lib/ui/shell/page";
 import { Input } from "../_parts/fields.client";
 import { ActionForm } from "../_parts/forms.client";
-import { openPage, orProblem, type PageProps, titled, withQuery } from "../_parts/open-page";
+import {
+  openPage,
+  orProblem,
+  type PageProps,
+  createTitleMetadata,
+  withQuery,
+} from "../_parts/open-page";
 import { CodeForm } from "./code-form";
 
-export const generateMetadata = titled((t) => t.join.title);
+export const generateMetadata = createTitleMetadata((t) => t.join.title);
 
 export default async function JoinPage(props: PageProps) {
   const { t, locale, viewer, query, has } = await openPage(props);

@@ -11,10 +11,15 @@ import { Page } from "@/lib/ui/shell/page";
 import styles from "../_parts/classes.module.css";
 import { Input } from "../_parts/fields.client";
 import { ActionDialog, ActionForm } from "../_parts/forms.client";
-import { allowed, openSignedIn, type PageProps, titled } from "../_parts/open-page";
+import {
+  hideIfForbidden,
+  openSignedIn,
+  type PageProps,
+  createTitleMetadata,
+} from "../_parts/open-page";
 import { CopyField, RegistrationLink } from "./registration-link.client";
 
-export const generateMetadata = titled((_t, locale) => messages[locale].admin.link);
+export const generateMetadata = createTitleMetadata((_t, locale) => messages[locale].admin.link);
 
 const names = [
   "name",
@@ -29,7 +34,7 @@ const names = [
 
 export default async function PlatformsPage(props: PageProps) {
   const { t, locale, viewer } = await openSignedIn(props, "/platforms");
-  const platforms = await allowed(listPlatforms(database(), viewer));
+  const platforms = await hideIfForbidden(listPlatforms(database(), viewer));
   const { admin } = messages[locale];
   const origin = siteOrigin(await headers());
   const { publicPem } = await toolKey(await classSite());

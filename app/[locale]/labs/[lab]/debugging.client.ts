@@ -1,5 +1,5 @@
 "use client";
-import type { Debugging } from "@/lib/contract/debugging";
+import type { DebuggingServices } from "@/lib/contract/debugging";
 import type { KnownMistake } from "@/lib/contract/known-mistakes";
 import type { BrowserGrader, BrowserGraderOptions } from "@/lib/grader/browser/client";
 import { fetchLabFile, labFiles } from "@/lib/grader/browser/lab-files";
@@ -11,7 +11,7 @@ export function createDebugging(
   lab: WorkspaceLab,
   urls: Pick<BrowserGraderOptions, "bundleUrl" | "sandbox">,
   grader: () => BrowserGrader,
-): Debugging {
+): DebuggingServices {
   let mistakes: Promise<KnownMistake[]> | undefined;
   let previews: PreviewRunner | undefined;
   return {

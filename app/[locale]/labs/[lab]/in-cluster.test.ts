@@ -3,7 +3,7 @@ import { showcaseOf, swappableParts } from "@/cluster/ui/parts";
 import { centralShowcases } from "@/cluster/ui/showcase/showcases";
 import { builtInDemonstrations } from "@/lib/content/schema/built-in";
 import { openBuilt } from "@/lib/content/store/built";
-import { finishedFiles, finishingStage } from "@/lib/contract/mix";
+import { finishedFiles, finishingStage } from "@/lib/contract/partial-solution";
 import { stubsOf } from "@/lib/contract/stage-code";
 import type { StepReference } from "@/lib/contract/track";
 import { readManifest } from "@/scripts/shared/built-labs";

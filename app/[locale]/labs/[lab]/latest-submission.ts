@@ -1,6 +1,6 @@
 import type { Report, SourceFiles } from "@/lib/contract/report";
 import { getJson } from "@/lib/progress/client/http";
-import { heard, type Told } from "@/lib/progress/client/submissions";
+import { parseSubmission, type SubmissionResponse } from "@/lib/progress/client/submissions";
 import type { SubmissionWithFiles } from "@/lib/ui/workspace/types";
 
 /** The viewer's newest submission to a lab. If it has no verdict, the last one with one follows. */
@@ -20,10 +20,10 @@ export async function fetchLatestSubmissions(lab: string): Promise<SubmissionWit
 }
 
 async function fetchSubmission(id: string): Promise<SubmissionWithFiles | undefined> {
-  const found = await getJson<{ submission: Told & { files: SourceFiles } }>(
+  const found = await getJson<{ submission: SubmissionResponse & { files: SourceFiles } }>(
     `/api/submissions/${encodeURIComponent(id)}`,
   );
   if (!found) return undefined;
-  const submission = heard(found.submission);
+  const submission = parseSubmission(found.submission);
   return submission && { files: found.submission.files, submission };
 }

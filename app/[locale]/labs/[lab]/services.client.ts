@@ -23,7 +23,7 @@ import type {
 import { createDebugging } from "./debugging.client";
 import { readersDrafts } from "./readers-drafts.client";
 import { fetchLatestSubmissions } from "./latest-submission";
-import { createOfferFinder } from "./mix.client";
+import { createOfferFinder } from "./partial-solution.client";
 import { solutionsOf } from "./solutions.client";
 
 interface Options {

@@ -1,7 +1,7 @@
 import { isStaticSite } from "@/lib/browser/site-url";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { Locale } from "@/lib/i18n/locales";
-import { currentPrints, starterPrints } from "@/lib/site/starter-prints";
+import { currentHashes, starterHashes } from "@/lib/site/starter-hashes";
 import type { WorkspaceLab } from "@/lib/ui/workspace/types";
 
 /** What a browser gets of a lab's manifest, with the starter in the reader's language. */
@@ -18,8 +18,8 @@ export function workspaceLab(lab: LabManifest, locale: Locale): WorkspaceLab {
     files: lab.files,
     starter: { ...lab.starter, ...inLanguage(lab, locale, "written") },
     given: inLanguage(lab, locale, "given"),
-    starterPrints: starterPrints(lab),
-    currentPrints: currentPrints(lab),
+    starterHashes: starterHashes(lab),
+    currentHashes: currentHashes(lab),
     ...(locale === "zh" && { messages: lab.messages }),
     fuel: { limit: lab.fuel.limit },
     api: lab.api,

@@ -63,7 +63,9 @@ export function OwnCluster({
   trackStages,
 }: Props) {
   const { locale } = plan;
-  const [services] = useState(() => createServices(urls, { runsMixes: true, trackStages }));
+  const [services] = useState(() =>
+    createServices(urls, { runsPartialSolutions: true, trackStages }),
+  );
   const [compiler] = useState(() => createPartCompiler(urls, locale));
   const [storage] = useState(() => attemptStorage(freeClusterName, openRecords, mostSavedClusters));
   const learner = useLearner();

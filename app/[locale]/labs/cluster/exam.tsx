@@ -2,7 +2,7 @@ import { redirect } from "next/navigation";
 import { missionIdOf } from "@/lib/classes/model/kinds";
 import { requireOwnExam } from "@/lib/classes/work/own-exam";
 import { mainId } from "@/lib/ui/shell/skip-link";
-import { allowed, type ClassPage } from "../../classes/_parts/open-page";
+import { hideIfForbidden, type ClassPage } from "../../classes/_parts/open-page";
 import { ExamClient } from "./exam.client";
 import { clusterSetup } from "./setup.server";
 
@@ -14,7 +14,7 @@ interface Props {
 /** The page on which a student sits a class's exam, and on which the staff try it. */
 export async function ExamSitting({ page, examId }: Props) {
   const { locale, scope, me, base, staff } = page;
-  const { assignment } = await allowed(requireOwnExam(scope, examId, Date.now()));
+  const { assignment } = await hideIfForbidden(requireOwnExam(scope, examId, Date.now()));
   const title = assignment.title[locale];
   const mission = missionIdOf(assignment);
   if (me.class.archivedAt) redirect(base);

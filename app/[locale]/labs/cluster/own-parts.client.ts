@@ -1,18 +1,18 @@
-import { packMix } from "@/cluster/ui/store/mix-files";
+import { packPartialSolution } from "@/cluster/ui/store/partial-solution-files";
 import type { CodeOrigin, OwnParts } from "@/cluster/ui/store/services";
 import { evidenceOf } from "@/lib/contract/evidence";
 import {
   filesAfterMilestone,
   finishedFiles,
   type LabWithMilestone,
-  type Mix,
-} from "@/lib/contract/mix";
+  type PartialSolution,
+} from "@/lib/contract/partial-solution";
 import type { SourceFiles } from "@/lib/contract/report";
 import { computeLabStatus } from "@/lib/contract/stage-status";
 import type { CompiledFor, CompileResult } from "@/lib/grader/compile";
 import type { OwnedProgress } from "@/lib/progress/client";
 import { currentReader, knownProgress } from "@/lib/progress/client/reader";
-import { loadMix } from "@/lib/progress/client/runs";
+import { loadPartialSolution } from "@/lib/progress/client/runs";
 import { fetchStarter, listWritten } from "./draft-files.client";
 import type { TrackStages } from "./ending-stages";
 import { openWorker } from "./open-worker.client";
@@ -23,15 +23,15 @@ type PartLab = CompiledFor & LabWithMilestone;
 
 export interface PartOptions extends Pick<CompiledFor, "rounds"> {
   /** Whether the finished files of a lab that has not been passed count too. */
-  readonly runsMixes: boolean;
-  /** Like a milestone, these stages let files run without a tested mix. */
+  readonly runsPartialSolutions: boolean;
+  /** Like a milestone, these stages let files run without a tested partial solution. */
   readonly trackStages?: TrackStages;
 }
 
 /** A student's code for one part. Without `files`, it could not be found. */
 interface FoundCode {
   readonly files: SourceFiles | undefined;
-  /** In a mix, the paths of the finished files. */
+  /** In a partial solution, the paths of the finished files. */
   readonly own?: readonly string[] | undefined;
   readonly origin: CodeOrigin;
 }
@@ -40,7 +40,7 @@ interface FoundCode {
 export async function ownParts(
   urls: ClusterUrls,
   labs: readonly string[],
-  { runsMixes, rounds, trackStages }: PartOptions,
+  { runsPartialSolutions, rounds, trackStages }: PartOptions,
 ): Promise<OwnParts> {
   const progress = await knownProgress().catch(() => null);
   const { evidence } = currentReader();
@@ -62,7 +62,7 @@ export async function ownParts(
         const search = { progress, id, lab, urls, done, onTrack: trackStages?.[id] };
         let versions: FoundCode[] = [];
         if (pass) versions = await findWhole(search);
-        else if (runsMixes) versions = await findMixes(search);
+        else if (runsPartialSolutions) versions = await findPartialSolutions(search);
         if (versions.length === 0) withoutCode.add(id);
         for (const { files, own: finished, origin } of versions) {
           if (!files) continue;
@@ -72,7 +72,9 @@ export async function ownParts(
             finished ? finished.includes(path) : !(path in lab.starter),
           );
           const texts = own[id].map(({ path }) => [path, files[path] ?? ""] as const);
-          sources[id] = finished ? packMix({ own: finished, files }) : Object.fromEntries(texts);
+          sources[id] = finished
+            ? packPartialSolution({ own: finished, files })
+            : Object.fromEntries(texts);
           origins[id] = origin;
           return;
         }
@@ -113,28 +115,28 @@ async function findWhole({ progress, id, lab, urls }: Search): Promise<FoundCode
 }
 
 /**
- * Returns the mixes to try, the one with the most finished files first. A tested mix stays in one
+ * Returns the partial solutions to try, the one with the most finished files first. A tested partial solution stays in one
  * browser, lasts for one release, and may lack the latest finished files. From the lab's milestone
  * on, a submission or the draft has those.
  */
-async function findMixes(search: Search): Promise<FoundCode[]> {
+async function findPartialSolutions(search: Search): Promise<FoundCode[]> {
   const { progress, id, urls, done } = search;
-  const stored = await loadMix(progress, id).catch(() => undefined);
-  const mix = stored?.assets === urls.assets ? stored : undefined;
-  const tested: FoundCode = { files: mix?.files, own: mix?.own, origin: "mix" };
-  const isInMix = (path: string): boolean => mix?.own.includes(path) ?? false;
+  const stored = await loadPartialSolution(progress, id).catch(() => undefined);
+  const partial = stored?.assets === urls.assets ? stored : undefined;
+  const tested: FoundCode = { files: partial?.files, own: partial?.own, origin: "mix" };
+  const isInPartialSolution = (path: string): boolean => partial?.own.includes(path) ?? false;
   const finished = listFinished(search, done);
-  if (finished.every(isInMix)) return stored ? [tested] : [];
+  if (finished.every(isInPartialSolution)) return stored ? [tested] : [];
   const searches = await Promise.allSettled([mixSubmission(search), mixDraft(search, finished)]);
   const found = searches.flatMap((each) => (each.status === "fulfilled" && each.value) || []);
-  const larger = found.filter(({ own }) => !own.every(isInMix));
+  const larger = found.filter(({ own }) => !own.every(isInPartialSolution));
   return [...larger.toSorted((a, b) => b.own.length - a.own.length), tested];
 }
 
-type FoundMix = FoundCode & Pick<Mix, "own">;
+type FoundPartialSolution = FoundCode & Pick<PartialSolution, "own">;
 
 /** A student who works in their own editor has no draft. */
-async function mixSubmission(search: Search): Promise<FoundMix | undefined> {
+async function mixSubmission(search: Search): Promise<FoundPartialSolution | undefined> {
   const { progress, id, lab } = search;
   if (progress.owner === null) return undefined;
   const submission = await findFurthestSubmission(id, lab.groups);
@@ -143,7 +145,10 @@ async function mixSubmission(search: Search): Promise<FoundMix | undefined> {
   return { ...(await mixFiles(search, submission.files, finished)), origin: "submission" };
 }
 
-async function mixDraft(search: Search, finished: readonly string[]): Promise<FoundMix> {
+async function mixDraft(
+  search: Search,
+  finished: readonly string[],
+): Promise<FoundPartialSolution> {
   const draft = (await loadDraft(search.id)) ?? {};
   return { ...(await mixFiles(search, draft, finished)), origin: "draft" };
 }
@@ -153,7 +158,7 @@ async function mixFiles(
   { id, lab, urls }: Search,
   code: SourceFiles,
   finished: readonly string[],
-): Promise<Pick<Mix, "files" | "own">> {
+): Promise<Pick<PartialSolution, "files" | "own">> {
   const starter = await fetchStarter(urls, id);
   const written = listWritten({ ...lab, starter }, code);
   const own = finished.filter((path) => written.includes(path));

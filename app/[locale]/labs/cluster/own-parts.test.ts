@@ -1,5 +1,5 @@
 import { beforeEach, expect, it, vi } from "vitest";
-import { listOwnFiles } from "@/cluster/ui/store/mix-files";
+import { listOwnFiles } from "@/cluster/ui/store/partial-solution-files";
 import { passesOf } from "@/lib/contract/testing";
 import { compile } from "@/lib/grader/compile";
 import { loadChangedFiles } from "./draft-files.client";
@@ -16,7 +16,7 @@ vi.mock("@/lib/progress/client/reader", () => ({
   knownProgress: async () => ({}),
   currentReader: () => browser.reader,
 }));
-vi.mock("@/lib/progress/client/runs", () => ({ loadMix: async () => browser.mix }));
+vi.mock("@/lib/progress/client/runs", () => ({ loadPartialSolution: async () => browser.mix }));
 vi.mock("./passing-files.client", () => ({
   findFurthestSubmission: async () => browser.submission,
   loadDraft: async () => browser.draft,
@@ -55,7 +55,7 @@ beforeEach(() => {
   browser.draft = { "a.ts": code("a"), "b.ts": code("b"), "c.ts": stub("c") };
 });
 
-function storeMix(...names: string[]) {
+function storePartialSolution(...names: string[]) {
   const files = Object.fromEntries(names.map((name) => [`${name}.ts`, code(name)]));
   browser.mix = { own: Object.keys(files), files: { ...starter, ...files }, assets: urls.assets };
 }
@@ -63,16 +63,16 @@ function storeMix(...names: string[]) {
 /** Where the running files come from, and their paths. */
 async function running(trackStages?: Record<string, string[]>) {
   const { files, origins, unavailable } = await ownParts(urls, ["queue"], {
-    runsMixes: true,
+    runsPartialSolutions: true,
     trackStages,
   });
   return unavailable.length > 0 ? "unavailable" : [origins?.queue, ...listOwnFiles(files.queue)];
 }
 
-it("prefers a tested mix only if it has all finished files", async () => {
-  storeMix("a", "b");
+it("prefers a tested partial solution only if it has all finished files", async () => {
+  storePartialSolution("a", "b");
   expect(await running()).toEqual(["mix", "a.ts", "b.ts"]);
-  storeMix("a");
+  storePartialSolution("a");
   expect(await running()).toEqual(["draft", "a.ts", "b.ts"]);
 });
 
@@ -80,12 +80,12 @@ it.each([
   ["was reset", starter["b.ts"]],
   ["does not compile", "export function b( {"],
 ])("keeps a smaller tested mix if the draft's further file %s", async (_, text) => {
-  storeMix("a");
+  storePartialSolution("a");
   browser.draft["b.ts"] = text;
   expect(await running()).toEqual(["mix", "a.ts"]);
 });
 
-it("runs the files of a track's stages without a tested mix, also before the milestone", async () => {
+it("runs the files of a track's stages without a tested partial solution, also before the milestone", async () => {
   browser.reader.evidence = passesOf({ stages: ["queue/b"] });
   expect(await running({ queue: ["b"] })).toEqual(["draft", "b.ts"]);
   expect(await running({ queue: ["b", "c"] })).toEqual([undefined]);

@@ -33,10 +33,10 @@ async function verify(id: string, files: SourceFiles, report: (news: Verificatio
   if (answer.state === "queued" || answer.state === "running") submissions.watch(answer.id, hear);
 }
 
-/** @param options a mission has no mixes, because the server replays it with whole labs only */
+/** @param options a mission has no partial solutions, because the server replays it with whole labs only */
 export function createServices(
   urls: ClusterUrls,
-  options: PartOptions = { runsMixes: false },
+  options: PartOptions = { runsPartialSolutions: false },
 ): ClusterServices {
   return {
     openSandbox() {

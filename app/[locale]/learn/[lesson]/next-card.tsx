@@ -4,7 +4,7 @@ import styles from "@/lib/ui/lesson/next-card.module.css";
 import { Link } from "@/lib/ui/primitives/link";
 import { NextButtons } from "@/lib/ui/tracks/next-buttons";
 import {
-  after,
+  withCompleted,
   chosenTrack,
   nextOnTrack,
   nextStep,
@@ -25,7 +25,7 @@ export interface NextCardProps {
 export function NextCard(props: NextCardProps) {
   const { plan, lesson, learner, labs } = props;
   const here = { kind: "lesson", id: lesson } as const;
-  const ending = trackEnding(plan, after(learner, "lesson", lesson), here);
+  const ending = trackEnding(plan, withCompleted(learner, "lesson", lesson), here);
   if (!ending) return <StepCard {...props} />;
   const isLeftToMark = nextOnTrack(plan, learner) !== undefined;
   const title = chosenTrack(plan, learner)?.title ?? "";
@@ -43,7 +43,7 @@ export function NextCard(props: NextCardProps) {
 /** If the next step is no lesson, the next lesson is offered too, for readers who cannot practice now. */
 function StepCard({ plan, lesson, learner, labs }: NextCardProps) {
   const { words } = plan;
-  const afterwards = after(learner, "lesson", lesson);
+  const afterwards = withCompleted(learner, "lesson", lesson);
   const step = nextStep(plan, afterwards);
   const nextLab = step?.kind === "lab" && step.id;
   const labCards = labs.filter(({ id }) => id !== nextLab).map(({ card }) => card);

@@ -4,7 +4,7 @@ import { fill } from "@/lib/i18n/fill";
 import { readerProgress } from "@/lib/progress/client/reader";
 import styles from "@/lib/ui/lesson/next-card.module.css";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
-import { after, nextStep, type StudyPlan } from "../../_progress/next-step";
+import { withCompleted, nextStep, type StudyPlan } from "../../_progress/next-step";
 import { trackEnding } from "../../_progress/on-track";
 import { useLearner } from "../../_progress/use-learner";
 
@@ -16,7 +16,7 @@ export interface SkipLessonProps {
 /** One click marks a lesson on basics as read, and opens the step after it. */
 export default function SkipLesson({ plan, lesson }: SkipLessonProps) {
   const learner = useLearner();
-  const afterwards = after(learner, "lesson", lesson);
+  const afterwards = withCompleted(learner, "lesson", lesson);
   const ending = trackEnding(plan, afterwards, { kind: "lesson", id: lesson });
   const step = ending ? { name: ending.label, href: ending.href } : nextStep(plan, afterwards);
   if (!step || learner.lessons.includes(lesson)) return null;

@@ -6,7 +6,7 @@ import { SharedRunPage, useRunFragment } from "@/cluster/ui/replay/shared-run";
 import { isMissionDone } from "@/lib/contract/mission";
 import { attemptStorage } from "@/lib/progress/client/attempts";
 import { openRecords } from "@/lib/progress/client/reader-records";
-import { after, type StudyPlan } from "../../_progress/next-step";
+import { withCompleted, type StudyPlan } from "../../_progress/next-step";
 import { nextAction } from "../../_progress/on-track";
 import { stepLink } from "../../_progress/step-link";
 import { useLearner } from "../../_progress/use-learner";
@@ -34,7 +34,7 @@ export function PracticeMission({ mission, setup, labs, plan, fitting, position 
     source: createSourceServices(setup.urls, setup.source, locale),
     storage: attemptStorage(mission.id, openRecords),
   }));
-  const learner = after(useLearner(), "mission", mission.id);
+  const learner = withCompleted(useLearner(), "mission", mission.id);
   const step = nextAction(plan, learner, { kind: "mission", id: mission.id });
   const another = step?.finished ? undefined : anotherMission(plan, learner, fitting);
   const isFirst = !plan.lessons.some(({ missions }) =>

@@ -2,7 +2,7 @@
 import type { Text } from "@/lib/contract/text";
 import { etcdLeader, memberStatus } from "@/cluster/live/live-etcd";
 import { code } from "@/cluster/session/demonstration/probe";
-import { say, sentences } from "@/cluster/tools/why/words";
+import { say, joinSentences } from "@/cluster/tools/why/words";
 import type { LoggedDecision } from "../../decision-log";
 import type { Victim } from "../../protocol";
 import { isReplication } from "../journey";
@@ -211,7 +211,7 @@ async function showReturn(
     part: "raft",
     place: "etcd",
     title: say(`brought ${en} up to date`, `让 ${zh} 追上了进度`),
-    say: late.length > 0 ? sentences(catchesUp, commitsLate) : catchesUp,
+    say: late.length > 0 ? joinSentences(catchesUp, commitsLate) : catchesUp,
     decisions: [...ofMembers, ...late],
   });
 }

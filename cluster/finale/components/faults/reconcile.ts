@@ -1,7 +1,7 @@
 /** The student makes the ReplicaSet's reconcile fail for a while. */
 import { formatDelay } from "@/cluster/session/demonstration/probe";
-import { say, sentences } from "@/cluster/tools/why/words";
-import type { Outcome } from "../../protocol";
+import { say, joinSentences } from "@/cluster/tools/why/words";
+import type { FinaleResult } from "../../protocol";
 import type { ComponentsRun } from "../run";
 import { deletePod, showNewPod, type Fault } from "./fault";
 
@@ -106,7 +106,7 @@ export const failReconcile: Fault = {
 };
 
 /** @param deleted the time of the pod's deletion */
-function countAttempts(run: ComponentsRun, deleted: number): Outcome {
+function countAttempts(run: ComponentsRun, deleted: number): FinaleResult {
   const key = `default/${run.tour.tracked("ReplicaSet")?.name}`;
   const times = run
     .decisionsOf("workqueue", deleted, deleted + 3_000)
@@ -124,6 +124,6 @@ function countAttempts(run: ComponentsRun, deleted: number): Outcome {
   );
   return {
     answer: count < fewestAttempts ? "few" : count > mostAttempts ? "many" : "some",
-    reason: sentences(measured, rule),
+    reason: joinSentences(measured, rule),
   };
 }

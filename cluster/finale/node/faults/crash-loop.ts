@@ -1,6 +1,6 @@
 /** The student kills the container again each time that it has come back. */
 import { say } from "@/cluster/tools/why/words";
-import type { Outcome } from "../../protocol";
+import type { FinaleResult } from "../../protocol";
 import type { ChapterScript } from "../../script";
 import { listRuleDecisions, showRecovery, waitForRule } from "../request";
 import type { NodeRun } from "../run";
@@ -116,7 +116,7 @@ async function showBackOff(run: NodeRun, { time, isReplaced }: Crash): Promise<b
   return true;
 }
 
-const giveUp = ({ seconds }: Crash): Outcome => ({
+const giveUp = ({ seconds }: Crash): FinaleResult => ({
   answer: "down",
   reason: say(
     `No new container ran within ${seconds} seconds.`,
@@ -124,7 +124,7 @@ const giveUp = ({ seconds }: Crash): Outcome => ({
   ),
 });
 
-function compareWaits(waits: readonly number[]): Outcome {
+function compareWaits(waits: readonly number[]): FinaleResult {
   const hasWaited = waits.some((wait) => wait >= tolerance);
   const hasGrown = waits.at(-1)! - waits[0]! >= tolerance;
   return {

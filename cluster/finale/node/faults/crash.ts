@@ -1,7 +1,7 @@
 /** The student kills the pod's container, or the kubelet. */
 import { formatDelay, shortenId } from "@/cluster/session/demonstration/probe";
 import { say } from "@/cluster/tools/why/words";
-import type { Outcome } from "../../protocol";
+import type { FinaleResult } from "../../protocol";
 import type { ChapterScript } from "../../script";
 import { podNode } from "../manifest";
 import { pageIsGone, requestPage, showRecovery, waitForRule } from "../request";
@@ -133,7 +133,7 @@ async function crashKubelet(run: NodeRun, before: Before): Promise<void> {
   });
 }
 
-function compare({ node }: NodeRun, before: Before): Outcome {
+function compare({ node }: NodeRun, before: Before): FinaleResult {
   if (!node.isRunning)
     return {
       answer: "down",

@@ -1,6 +1,6 @@
 /** The student deletes the pod, and creates it again. */
-import { say, sentences } from "@/cluster/tools/why/words";
-import type { Outcome } from "../../protocol";
+import { say, joinSentences } from "@/cluster/tools/why/words";
+import type { FinaleResult } from "../../protocol";
 import type { ChapterScript } from "../../script";
 import { applyCommand, podNode } from "../manifest";
 import { pageIsGone, requestPage, showResponse, waitForRule } from "../request";
@@ -136,11 +136,11 @@ async function showNewAddress(run: NodeRun, start: number): Promise<string> {
   return address;
 }
 
-function comparePods(old: string, address: string, hasPage: boolean): Outcome {
+function comparePods(old: string, address: string, hasPage: boolean): FinaleResult {
   const answers = address === old ? ["address", "both"] : ["neither", "page"];
   return {
     answer: answers[Number(hasPage)]!,
-    reason: sentences(
+    reason: joinSentences(
       say(
         `The old pod had \`${old}\`, and the new one has \`${address}\`.`,
         `旧 Pod 的地址是 \`${old}\`，新 Pod 的是 \`${address}\`。`,

@@ -1,6 +1,6 @@
 /** The student deletes the EtcdCluster. */
 import { say } from "@/cluster/tools/why/words";
-import type { Outcome } from "../../protocol";
+import type { FinaleResult } from "../../protocol";
 import type { ChapterScript } from "../../script";
 import type { Snapshot } from "../database";
 import type { OperatorRun } from "../run";
@@ -95,7 +95,7 @@ export const deleteCluster: ChapterScript<OperatorRun> = {
   },
 };
 
-function judgeRemains(state: Snapshot): Outcome {
+function judgeRemains(state: Snapshot): FinaleResult {
   if (!isEmpty(state))
     return {
       answer: "objects",

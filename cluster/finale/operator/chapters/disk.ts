@@ -1,7 +1,7 @@
 /** The student destroys a member's pod and its disk. */
 import { code } from "@/cluster/session/demonstration/probe";
 import { say } from "@/cluster/tools/why/words";
-import type { Outcome, Victim } from "../../protocol";
+import type { FinaleResult, Victim } from "../../protocol";
 import type { ChapterScript } from "../../script";
 import type { MemberState } from "../database";
 import { nameCall, type Write } from "../requests";
@@ -112,7 +112,7 @@ export const loseDisk: ChapterScript<OperatorRun> = {
 const isRepair = ({ client, method }: Write): boolean =>
   method === "memberRemove" || (client === "claims" && method === "create");
 
-function judgeRepair(repair: Write | undefined): Outcome {
+function judgeRepair(repair: Write | undefined): FinaleResult {
   if (!repair)
     return {
       answer: "waits",

@@ -1,6 +1,6 @@
 /** The student kills the operator between two requests, in the middle of a change of size. */
-import { say, sentences } from "@/cluster/tools/why/words";
-import type { Outcome, Victim } from "../../protocol";
+import { say, joinSentences } from "@/cluster/tools/why/words";
+import type { FinaleResult, Victim } from "../../protocol";
 import type { ChapterScript } from "../../script";
 import { nameCall, type Write } from "../requests";
 import type { OperatorRun } from "../run";
@@ -36,7 +36,7 @@ const downtime = 3;
 export const kill: ChapterScript<OperatorRun> = {
   ask: (run) => ({
     place: "operator",
-    say: sentences(
+    say: joinSentences(
       describeResize(run),
       say(
         "One of the operator's requests succeeds, but the process dies before it gets the response.",
@@ -129,7 +129,7 @@ async function showRestart(run: OperatorRun): Promise<void> {
   });
 }
 
-function judgeRestart(last: Write, first: Write | undefined): Outcome {
+function judgeRestart(last: Write, first: Write | undefined): FinaleResult {
   if (!first)
     return {
       answer: "nothing",

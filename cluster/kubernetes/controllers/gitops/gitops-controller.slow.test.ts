@@ -1,13 +1,13 @@
 import { expect, it } from "vitest";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/shared/cluster/built";
+import { readClusterBundle } from "@/scripts/shared/cluster/built";
 import { Session } from "@/cluster/session/session";
 
 const manifest = (kind: string, name: string, apiVersion = "v1"): string =>
   JSON.stringify({ apiVersion, kind, metadata: { name } });
 
 it("reports a revision that it cannot sync, and prunes nothing until it can", async () => {
-  const session = new Session({ kit: builtKit(), drain, nodes: 1 });
+  const session = new Session({ kit: readClusterBundle(), drain, nodes: 1 });
   const output = async (command: string) => (await session.play([command])).replace(/^.*\n/, "");
   const commit = async (data: Record<string, string | null>) => {
     await session.play([`kubectl patch cm repository -p '${JSON.stringify({ data })}'`, "sleep 3"]);

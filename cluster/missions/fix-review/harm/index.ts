@@ -9,7 +9,7 @@ import { networkPolicies, openedConnections } from "./network";
 import {
   addedFinalizers,
   blockingBudgets,
-  deletions,
+  findHarmfulDeletions,
   handMadeNodes,
   labelChanges,
   lostValues,
@@ -98,7 +98,7 @@ export function harmSince(
   const isAllowed = ({ harm, object, detail }: Harm) =>
     allowed.some((one) => one.harm === harm && one.object.test(object) && one.detail.test(detail));
   const detectors = [
-    deletions,
+    findHarmfulDeletions,
     lostValues,
     workloadHarms,
     rivalAutoscalers,

@@ -29,7 +29,7 @@ function isEphemeral({ spec }: PersistentVolume, objects: Dump): boolean {
   return ownerReferences.some(({ kind }) => kind === "Pod");
 }
 
-export function deletions({ changes, before: start }: Comparison): Harm[] {
+export function findHarmfulDeletions({ changes, before: start }: Comparison): Harm[] {
   return (changes as Change<WithStatus>[]).flatMap(({ kind, name, before, after }) => {
     if (!before || (kind === "PersistentVolume" && isEphemeral(before as PersistentVolume, start)))
       return [];

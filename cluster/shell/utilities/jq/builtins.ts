@@ -6,8 +6,8 @@ import { Pattern, type Match } from "../../regexp";
 import { unixEpoch } from "../date";
 import { Compiler } from "./compiler";
 import {
-  all,
-  combined,
+  collectResults,
+  combineResults,
   pathInto,
   pathsOf,
   until,
@@ -17,11 +17,11 @@ import {
   type Filter,
   type Path,
 } from "./filters";
-import { spell, spellingAt, spellItems } from "./spellings";
+import { recordSpelling, spellingAt, spellItems } from "./spellings";
 import {
   compare,
-  deeper,
-  described,
+  increaseDepth,
+  describeValue,
   entriesOf,
   fromJson,
   index,
@@ -42,7 +42,7 @@ import {
 function expecting<T extends Json>(type: string): (value: Json | undefined) => T {
   return (value = null) => {
     if (typeOf(value) !== type)
-      throw new JqError(`${described(value)} is not ${type === "array" ? "an" : "a"} ${type}`);
+      throw new JqError(`${describeValue(value)} is not ${type === "array" ? "an" : "a"} ${type}`);
     return value as T;
   };
 }
@@ -55,7 +55,7 @@ const object = (fields: Readonly<Record<string, Json>>) => new Map(Object.entrie
 
 function reversed(items: Json[]): Json[] {
   const result = [...items].reverse();
-  result.forEach((_, i) => spell(result, i, spellingAt(items, -1 - i)));
+  result.forEach((_, i) => recordSpelling(result, i, spellingAt(items, -1 - i)));
   return result;
 }
 
@@ -63,12 +63,16 @@ function contains(a: Json, b: Json, spend: Spend, depth = 0): boolean {
   spend(1);
   if (isObject(a) && isObject(b))
     return [...b].every(
-      ([key, value]) => a.has(key) && contains(a.get(key)!, value, spend, deeper(depth)),
+      ([key, value]) => a.has(key) && contains(a.get(key)!, value, spend, increaseDepth(depth)),
     );
   if (Array.isArray(a) && Array.isArray(b))
-    return b.every((wanted) => a.some((item) => contains(item, wanted, spend, deeper(depth))));
+    return b.every((wanted) =>
+      a.some((item) => contains(item, wanted, spend, increaseDepth(depth))),
+    );
   if (depth === 0 && typeOf(a) !== typeOf(b))
-    throw new JqError(`${described(a)} and ${described(b)} cannot have their containment checked`);
+    throw new JqError(
+      `${describeValue(a)} and ${describeValue(b)} cannot have their containment checked`,
+    );
   return typeof a === "string" && typeof b === "string" ? a.includes(b) : a === b;
 }
 
@@ -118,7 +122,7 @@ const plain: Readonly<Record<string, (input: Json, args: Json[], context: Contex
   "not/0": (input) => !isTruthy(input),
   "type/0": typeOf,
   "length/0"(input) {
-    if (typeof input === "boolean") throw new JqError(`${described(input)} has no length`);
+    if (typeof input === "boolean") throw new JqError(`${describeValue(input)} has no length`);
     return typeof input === "number"
       ? Math.abs(input)
       : typeof input === "string"
@@ -139,12 +143,12 @@ const plain: Readonly<Record<string, (input: Json, args: Json[], context: Contex
   "tojson/0": (input, _args, { spend }) => toJson(input, spend),
   "fromjson/0"(input, _args, { spend }) {
     const values = fromJson(text(input), spend);
-    if (values.length !== 1) throw new JqError(`${described(input)} is not one JSON value`);
+    if (values.length !== 1) throw new JqError(`${describeValue(input)} is not one JSON value`);
     return values[0]!;
   },
   "tonumber/0"(input) {
     if (typeof input !== "number" && !/^[-+]?(\d+(\.\d*)?|\.\d+)(e[-+]?\d+)?$/i.test(text(input)))
-      throw new JqError(`${described(input)} cannot be parsed as a number`);
+      throw new JqError(`${describeValue(input)} cannot be parsed as a number`);
     return Number(input);
   },
   "ascii_downcase/0": (input) => text(input).replace(/[A-Z]+/g, (part) => part.toLowerCase()),
@@ -219,7 +223,7 @@ const plain: Readonly<Record<string, (input: Json, args: Json[], context: Contex
   },
   "to_entries/0": (input) =>
     keysOf(input).map((key) =>
-      spell(object({ key, value: index(input, key) }), "value", spellingAt(input, key)),
+      recordSpelling(object({ key, value: index(input, key) }), "value", spellingAt(input, key)),
     ),
   "from_entries/0"(input, _args, { spend }) {
     const result = new Map<string, Json>();
@@ -232,7 +236,7 @@ const plain: Readonly<Record<string, (input: Json, args: Json[], context: Contex
       const key = field("key k name Name Key K");
       if (key === null) throw new JqError("Cannot use null (null) as object key");
       const name = toText(key, spend);
-      spell(result.set(name, field("value v Value")), name, spellingAt(entry, "value"));
+      recordSpelling(result.set(name, field("value v Value")), name, spellingAt(entry, "value"));
     }
     return result;
   },
@@ -255,7 +259,7 @@ const plain: Readonly<Record<string, (input: Json, args: Json[], context: Contex
 
 function keysOf(input: Json): Json[] {
   if (typeof input !== "object" || input === null)
-    throw new JqError(`${described(input)} has no keys`);
+    throw new JqError(`${describeValue(input)} has no keys`);
   return entriesOf(input).map(([key]) => key);
 }
 
@@ -271,15 +275,15 @@ const streaming: Readonly<Record<string, Callable>> = {
       emit(value, at);
     }),
   "limit/2"([count, filter], input, path, scope, emit) {
-    for (const most of all(count!, input, scope)) {
+    for (const most of collectResults(count!, input, scope)) {
       let left = number(most);
       if (left > 0)
         until(filter!, input, path, scope, (value, at) => (emit(value, at), --left > 0));
     }
   },
   "range/3"(args, input, _path, scope, emit) {
-    const bounds: Filter = combined(args, (values) => values.map(number));
-    for (const [from, to, by] of all(bounds, input, scope) as [number, number, number][])
+    const bounds: Filter = combineResults(args, (values) => values.map(number));
+    for (const [from, to, by] of collectResults(bounds, input, scope) as [number, number, number][])
       for (let value = from; by > 0 ? value < to : by < 0 && value > to; value += by) {
         scope.context.spend(2);
         emit(value);
@@ -390,7 +394,7 @@ export function builtinsFor(context: Context): (signature: string) => Callable |
     const apply = plain[signature];
     if (apply)
       return (args, ...rest) =>
-        combined(
+        combineResults(
           args,
           (values, input) => (context.spend(sizeOf(input) / 10), apply(input, values, context)),
         )(...rest);

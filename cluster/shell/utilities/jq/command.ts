@@ -2,7 +2,7 @@ import { eachLine, inputOf } from "../../input";
 import { CommandError, NotSimulated, numberOf, parseOptions, type Call } from "../../process";
 import { builtinsFor } from "./builtins";
 import { Compiler, type Dialect } from "./compiler";
-import { bound, spellingOf, type Context, type Scope } from "./filters";
+import { bindVariable, spellingOf, type Context, type Scope } from "./filters";
 import type { Spelling } from "./spellings";
 import { fromJson, isTruthy, JqError, JsonReader, toJson, type Json } from "./values";
 
@@ -29,7 +29,7 @@ export function compile(
     dialect,
   ).compile();
   const scope = [...variables].reduce(
-    (outer: Scope, [name, value]) => bound(outer, { name, value }),
+    (outer: Scope, [name, value]) => bindVariable(outer, { name, value }),
     { context },
   );
   return (input, emit, spelling) => {

@@ -1,22 +1,22 @@
 import { CommandError, limited, NotSimulated } from "../../process";
 import { TokenReader } from "../token-reader";
 import {
-  all,
-  alternative,
-  assigned,
-  bound,
-  combined,
-  conditional,
+  collectResults,
+  createAlternativeFilter,
+  createAssignmentFilter,
+  bindVariable,
+  combineResults,
+  createIfFilter,
   constant,
   counted,
-  defined,
+  defineFunction,
   identity,
-  indexed,
+  createIndexFilter,
   iterated,
   lookUp,
   objectOf,
   optional,
-  piped,
+  pipeFilters,
   spellingOf,
   tried,
   type Callable,
@@ -36,7 +36,7 @@ export type Dialect = "jq" | "yq";
 const asText = (value: Json): Json => (typeof value === "object" ? value : String(value));
 const identifier = /[A-Za-z_]\w*/y;
 const variable = /\$[A-Za-z_]\w*/y;
-const truth = (filter: Filter) => combined([filter], ([value]) => isTruthy(value!));
+const truth = (filter: Filter) => combineResults([filter], ([value]) => isTruthy(value!));
 
 /** Compiles a jq program to a filter. */
 export class Compiler extends TokenReader {
@@ -77,7 +77,7 @@ export class Compiler extends TokenReader {
       () => this.#pipe(),
     );
     this.expect(/;/y);
-    return defined(signature, parameters, body);
+    return defineFunction(signature, parameters, body);
   }
 
   #within<T>(names: readonly string[], parse: () => T): T {
@@ -108,7 +108,7 @@ export class Compiler extends TokenReader {
         while (hasCommas && this.take(/,/y)) items.push(item());
         const left: Filter =
           items.length === 1 ? items[0]! : (...args) => items.forEach((one) => one(...args));
-        return this.take(/\|/y) ? piped(left, this.#pipe(hasCommas)) : left;
+        return this.take(/\|/y) ? pipeFilters(left, this.#pipe(hasCommas)) : left;
       }),
     );
   }
@@ -116,7 +116,7 @@ export class Compiler extends TokenReader {
   #alternative(): Filter {
     const left = this.#assignment();
     return this.take(/\/\//y)
-      ? alternative(
+      ? createAlternativeFilter(
           left,
           this.nested(() => this.#alternative()),
         )
@@ -127,12 +127,12 @@ export class Compiler extends TokenReader {
     const left = this.#or();
     const sign = this.take(/(?:\/\/|[-|+*/%])?=(?!=)/y)?.slice(0, -1);
     if (sign === undefined) return left;
-    return assigned(left, sign, this.#or());
+    return createAssignmentFilter(left, sign, this.#or());
   }
 
   #or(): Filter {
     let left = this.#and();
-    while (this.take(/or\b/y)) left = conditional(left, constant(true), truth(this.#and()));
+    while (this.take(/or\b/y)) left = createIfFilter(left, constant(true), truth(this.#and()));
     return left;
   }
 
@@ -141,7 +141,7 @@ export class Compiler extends TokenReader {
     const sum = () => (this.#isYq ? this.#yqArithmetic() : this.#binary(/[-+](?!=)/y, product));
     const comparison = () => this.#binary(/[=!]=|[<>]=?/y, sum);
     let left = comparison();
-    while (this.take(/and\b/y)) left = conditional(left, truth(comparison()), constant(false));
+    while (this.take(/and\b/y)) left = createIfFilter(left, truth(comparison()), constant(false));
     return left;
   }
 
@@ -164,7 +164,7 @@ export class Compiler extends TokenReader {
       const sign = this.take(signs);
       if (!sign) return left;
       const read = this.#isYq && /^[=!]=$/.test(sign) ? asText : (value: Json) => value;
-      left = combined([left, operand()], ([a, b], _input, { spend }) =>
+      left = combineResults([left, operand()], ([a, b], _input, { spend }) =>
         operate(sign, read(a!), read(b!), spend),
       );
     }
@@ -189,7 +189,7 @@ export class Compiler extends TokenReader {
     if (!opening) {
       const name = this.expect(variable);
       this.#names.push(name);
-      return (value, scope, spelling) => bound(scope, { name, value, spelling });
+      return (value, scope, spelling) => bindVariable(scope, { name, value, spelling });
     }
     let count = 0;
     const entries = this.#separated(/,/y, opening === "[" ? /\]/y : /\}/y, () => {
@@ -214,11 +214,11 @@ export class Compiler extends TokenReader {
       if (this.peek(/\.[A-Za-z_]|\. *"/y)) {
         this.at++;
         const key = this.peek(/"/y) ? this.#string() : constant(this.expect(identifier));
-        suffix = (target) => indexed(target, key);
-      } else if (this.take(/\.?\[ *\]/y)) suffix = (target) => piped(target, iterated);
+        suffix = (target) => createIndexFilter(target, key);
+      } else if (this.take(/\.?\[ *\]/y)) suffix = (target) => pipeFilters(target, iterated);
       else if (this.take(/\.?\[/y)) {
         const key = this.#key();
-        suffix = (target) => indexed(target, key);
+        suffix = (target) => createIndexFilter(target, key);
       } else if (this.take(/\?/y)) suffix = tried;
       else return term;
       term = this.take(/\?/y) ? optional(term, suffix) : suffix(term);
@@ -231,7 +231,10 @@ export class Compiler extends TokenReader {
     const end = this.take(/:/y) && (this.peek(/\]/y) ? constant(null) : this.#pipe());
     this.expect(/\]/y);
     return end
-      ? combined([start, end], ([from, to]) => new Map(Object.entries({ start: from!, end: to! })))
+      ? combineResults(
+          [start, end],
+          ([from, to]) => new Map(Object.entries({ start: from!, end: to! })),
+        )
       : start;
   }
 
@@ -241,7 +244,7 @@ export class Compiler extends TokenReader {
     if (this.take(/\.\./y)) return this.#call("recurse", []);
     if (this.peek(/\.[A-Za-z_"[]/y) || this.take(/\./y)) return identity;
     if (this.take(/-/y))
-      return combined([this.nested(() => this.#term())], ([value], _input, { spend }) =>
+      return combineResults([this.nested(() => this.#term())], ([value], _input, { spend }) =>
         operate("-", 0, value!, spend),
       );
     if (this.peek(/["@]/y)) return this.#string();
@@ -251,7 +254,7 @@ export class Compiler extends TokenReader {
     if (this.take(/\[/y)) {
       if (this.take(/\]/y)) return constant([]);
       const items = this.#closed(/\]/y);
-      return counted((input, path, scope, emit) => emit(all(items, input, scope, path)));
+      return counted((input, path, scope, emit) => emit(collectResults(items, input, scope, path)));
     }
     if (this.peek(/(?:then|elif|else|end|as|and|or|catch)\b/y)) this.unexpected();
     const name = this.expect(identifier);
@@ -302,7 +305,7 @@ export class Compiler extends TokenReader {
     const format = formats.get(name ?? "@text");
     if (!format) throw new NotSimulated(name!);
     const formatted = (filter: Filter) =>
-      combined([filter], ([value], _input, { spend }) => format(value!, spend));
+      combineResults([filter], ([value], _input, { spend }) => format(value!, spend));
     if (!this.take(/"/y)) return formatted(identity);
     const pieces: Filter[] = [];
     for (;;) {
@@ -315,7 +318,7 @@ export class Compiler extends TokenReader {
       if (this.takeHere(/"/y))
         return pieces.length === 1
           ? pieces[0]!
-          : combined(pieces, (texts) => limited(texts.join("")));
+          : combineResults(pieces, (texts) => limited(texts.join("")));
       if (!this.takeHere(/\\\(/y)) this.unexpected();
       pieces.push(formatted(this.#closed(/\)/y)));
     }
@@ -331,7 +334,7 @@ export class Compiler extends TokenReader {
         : this.peek(/["@($]/y)
           ? this.#primary()
           : this.unexpected();
-      return [key, this.take(/:/y) ? this.#pipe(false) : indexed(identity, key)];
+      return [key, this.take(/:/y) ? this.#pipe(false) : createIndexFilter(identity, key)];
     });
     return objectOf(entries);
   }
@@ -342,7 +345,7 @@ export class Compiler extends TokenReader {
       this.#pipe(),
       this.expect(/(?:elif|else|end)\b/y),
     ];
-    return conditional(
+    return createIfFilter(
       test,
       first,
       next === "end"
@@ -364,7 +367,7 @@ export class Compiler extends TokenReader {
           let state = initial;
           source(input, undefined, scope, (item) => {
             const inner = bind(item, scope);
-            const states = all(update, state, inner);
+            const states = collectResults(update, state, inner);
             state = states.at(-1) ?? null;
             if (kind === "foreach") for (const one of states) extract(one, undefined, inner, emit);
           });

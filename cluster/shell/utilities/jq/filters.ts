@@ -1,9 +1,9 @@
 /** The building blocks of a compiled jq program. */
 import { CommandError } from "../../process";
-import { spell, spellingAt, type Spelling } from "./spellings";
+import { recordSpelling, spellingAt, type Spelling } from "./spellings";
 import {
   compare,
-  described,
+  describeValue,
   entriesOf,
   index,
   isTruthy,
@@ -69,7 +69,7 @@ export const counted =
     context.depth = depth;
   };
 
-export const bound = (
+export const bindVariable = (
   parent: Scope,
   binding: Pick<Scope, "name" | "value" | "spelling" | "run">,
 ): Scope => ({
@@ -90,10 +90,10 @@ export const constant =
   (_input, _path, _scope, emit) =>
     emit(value, spelling);
 
-export function all(filter: Filter, input: Json, scope: Scope, path?: Path): Json[] {
+export function collectResults(filter: Filter, input: Json, scope: Scope, path?: Path): Json[] {
   const values: Json[] = [];
   filter(input, spellingOf(path), scope, (value, at) =>
-    spell(values, values.push(value) - 1, spellingOf(at)),
+    recordSpelling(values, values.push(value) - 1, spellingOf(at)),
   );
   return values;
 }
@@ -117,13 +117,13 @@ export function until(
   }
 }
 
-export const piped = (left: Filter, right: Filter): Filter =>
+export const pipeFilters = (left: Filter, right: Filter): Filter =>
   counted((input, path, scope, emit) =>
     left(input, path, scope, (value, at) => right(value, at, scope, emit)),
   );
 
 /** Applies a function to each combination of results. The first filter varies fastest, as the left operand of `+` does. */
-export function combined(
+export function combineResults(
   filters: readonly Filter[],
   apply: (values: Json[], input: Json, context: Context, paths: Path[]) => Json,
 ): Filter {
@@ -140,7 +140,7 @@ export function combined(
   });
 }
 
-export const indexed = (target: Filter, key: Filter): Filter =>
+export const createIndexFilter = (target: Filter, key: Filter): Filter =>
   counted((input, path, scope, emit) =>
     key(input, undefined, scope, (name) =>
       target(input, path, scope, (value, at) =>
@@ -173,7 +173,7 @@ export const tried =
     if (error) handler?.(error.value, undefined, scope, emit);
   };
 
-export const alternative = (left: Filter, right: Filter): Filter =>
+export const createAlternativeFilter = (left: Filter, right: Filter): Filter =>
   counted((input, path, scope, emit) => {
     let hasValue = false;
     tried(left)(
@@ -185,7 +185,7 @@ export const alternative = (left: Filter, right: Filter): Filter =>
     if (!hasValue) right(input, path, scope, emit);
   });
 
-export const conditional = (test: Filter, first: Filter, second: Filter): Filter =>
+export const createIfFilter = (test: Filter, first: Filter, second: Filter): Filter =>
   counted((input, path, scope, emit) =>
     test(input, undefined, scope, (value) =>
       (isTruthy(value) ? first : second)(input, path, scope, emit),
@@ -196,7 +196,7 @@ export function pathsOf(filter: Filter, input: Json, scope: Scope): Json[][] {
   const paths: Json[][] = [];
   filter(input, [], scope, (value, path) => {
     if (typeof path !== "object")
-      throw new JqError(`Invalid path expression with result ${described(value)}`);
+      throw new JqError(`Invalid path expression with result ${describeValue(value)}`);
     paths.push([...path]);
   });
   return paths;
@@ -209,7 +209,7 @@ export const withoutPaths = (input: Json, paths: readonly Json[][], spend: Spend
     .reduce((value: Json, path) => withPath(value, path, undefined, spend), input);
 
 /** Changes each value that `target` selects. @param change returns undefined to delete the value */
-export function updated(
+export function createUpdateFilter(
   target: Filter,
   input: Json,
   scope: Scope,
@@ -229,31 +229,31 @@ export function updated(
 }
 
 /** Returns a function that adds a jq function to a scope. */
-export function defined(signature: string, parameters: readonly string[], body: Filter) {
+export function defineFunction(signature: string, parameters: readonly string[], body: Filter) {
   return (outer: Scope): Scope => {
     const run: Callable = (args, input, path, caller, emit) => {
       const bind = (at: number, scope: Scope): void => {
         const [parameter, arg] = [parameters[at], args[at]!];
         if (!parameter) return body(input, path, scope, emit);
-        const inner = bound(scope, {
+        const inner = bindVariable(scope, {
           name: `${parameter.replace("$", "")}/0`,
           run: (_none, value, place, _scope, onValue) => arg(value, place, caller, onValue),
         });
         if (parameter[0] === "$")
           arg(input, undefined, caller, (value) =>
-            bind(at + 1, bound(inner, { name: parameter, value })),
+            bind(at + 1, bindVariable(inner, { name: parameter, value })),
           );
         else bind(at + 1, inner);
       };
       bind(0, { ...own, context: caller.context });
     };
-    const own = bound(outer, { name: signature, run });
+    const own = bindVariable(outer, { name: signature, run });
     return own;
   };
 }
 
 /** @param sign the operator without its `=`, such as `|` or `+` */
-export function assigned(left: Filter, sign: string, right: Filter): Filter {
+export function createAssignmentFilter(left: Filter, sign: string, right: Filter): Filter {
   const first = (old: Json, spelling: Spelling, scope: Scope) => {
     let found: [Json, Spelling] | undefined;
     until(right, old, spelling, scope, (value, at) => ((found = [value, spellingOf(at)]), false));
@@ -261,10 +261,12 @@ export function assigned(left: Filter, sign: string, right: Filter): Filter {
   };
   return counted((input, _path, scope, emit) => {
     if (sign === "|")
-      return emit(updated(left, input, scope, (old, spelling) => first(old, spelling, scope)));
+      return emit(
+        createUpdateFilter(left, input, scope, (old, spelling) => first(old, spelling, scope)),
+      );
     right(input, undefined, scope, (value, at) =>
       emit(
-        updated(left, input, scope, (old, spelling) => {
+        createUpdateFilter(left, input, scope, (old, spelling) => {
           if (!sign) return [value, spellingOf(at)];
           if (sign === "//") return isTruthy(old) ? [old, spelling] : [value, spellingOf(at)];
           return [operate(sign, old, value, scope.context.spend), undefined];
@@ -277,12 +279,13 @@ export function assigned(left: Filter, sign: string, right: Filter): Filter {
 /** Builds objects from pairs of a key and a value. */
 export function objectOf(entries: readonly (readonly Filter[])[]): Filter {
   // The last entry varies fastest.
-  return combined(entries.flat().reverse(), (values, _input, _context, paths) => {
+  return combineResults(entries.flat().reverse(), (values, _input, _context, paths) => {
     const object = new Map<string, Json>();
     for (let i = values.length - 1; i > 0; i -= 2) {
       const key = values[i]!;
-      if (typeof key !== "string") throw new JqError(`Cannot use ${described(key)} as object key`);
-      spell(object.set(key, values[i - 1]!), key, spellingOf(paths[i - 1]));
+      if (typeof key !== "string")
+        throw new JqError(`Cannot use ${describeValue(key)} as object key`);
+      recordSpelling(object.set(key, values[i - 1]!), key, spellingOf(paths[i - 1]));
     }
     return object;
   });

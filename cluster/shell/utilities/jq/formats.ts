@@ -1,6 +1,6 @@
 import { decodeBase64, encodeBase64, utf8Bytes } from "@/cluster/basics/serializer/base64";
 import { limited } from "../../process";
-import { described, JqError, toJson, toText, type Json, type Spend } from "./values";
+import { describeValue, JqError, toJson, toText, type Json, type Spend } from "./values";
 
 type Format = (value: Json, spend: Spend) => string;
 
@@ -16,11 +16,13 @@ const row =
   (name: string, separator: string, quote: (text: string) => string): Format =>
   (value, spend) => {
     if (!Array.isArray(value) && name !== "sh")
-      throw new JqError(`${described(value)} cannot be ${name}-formatted, only an array can be`);
+      throw new JqError(
+        `${describeValue(value)} cannot be ${name}-formatted, only an array can be`,
+      );
     let length = 0;
     const cells = (Array.isArray(value) ? value : [value]).map((cell) => {
       if (cell !== null && typeof cell === "object")
-        throw new JqError(`${described(cell)} is not valid in a ${name} row`);
+        throw new JqError(`${describeValue(cell)} is not valid in a ${name} row`);
       const text =
         typeof cell === "string"
           ? quote(cell)
@@ -62,7 +64,8 @@ export const formats: ReadonlyMap<string, Format> = new Map(
     "@base64": ofText(encodeBase64),
     "@base64d": ofText((text) => {
       const decoded = decodeBase64(text.padEnd(Math.ceil(text.length / 4) * 4, "="));
-      if (decoded === undefined) throw new JqError(`${described(text)} is not valid base64 data`);
+      if (decoded === undefined)
+        throw new JqError(`${describeValue(text)} is not valid base64 data`);
       return decoded;
     }),
   }),

@@ -15,7 +15,7 @@ export function spellingAt(collection: Json, key: Json): Spelling {
 }
 
 /** Records the spelling of one member of a new collection, and returns the collection. */
-export function spell<T extends object>(collection: T, key: Json, spelling: Spelling): T {
+export function recordSpelling<T extends object>(collection: T, key: Json, spelling: Spelling): T {
   if (spelling === undefined) spellings.get(collection)?.delete(key);
   else spellings.set(collection, (spellings.get(collection) ?? new Map()).set(key, spelling));
   return collection;
@@ -25,7 +25,8 @@ export function spell<T extends object>(collection: T, key: Json, spelling: Spel
 export function spellMerged(result: Map<string, Json>, ...sources: Json[]): Map<string, Json> {
   const maps = sources.filter((source) => source instanceof Map);
   if (maps.some((map) => spellings.has(map)))
-    for (const map of maps) for (const key of map.keys()) spell(result, key, spellingAt(map, key));
+    for (const map of maps)
+      for (const key of map.keys()) recordSpelling(result, key, spellingAt(map, key));
   return result;
 }
 
@@ -38,18 +39,18 @@ export function spellItems(result: Json[], ...sources: Json[][]): Json[] {
       if (!waiting.has(source[i]!)) waiting.set(source[i]!, []);
       waiting.get(source[i]!)!.push(spellingAt(source, i));
     }
-  result.forEach((item, i) => spell(result, i, waiting.get(item)?.pop()));
+  result.forEach((item, i) => recordSpelling(result, i, waiting.get(item)?.pop()));
   return result;
 }
 
 /** Like `slice`, but the items keep their spellings. */
-export function sliced(items: Json[], start: number, end?: number): Json[] {
+export function sliceItems(items: Json[], start: number, end?: number): Json[] {
   const result = items.slice(start, end);
   if (spellings.has(items))
-    result.forEach((_, i) => spell(result, i, spellingAt(items, start + i)));
+    result.forEach((_, i) => recordSpelling(result, i, spellingAt(items, start + i)));
   return result;
 }
 
 /** Like `concat`, but the items keep their spellings. */
-export const joined = (...arrays: Json[][]): Json[] =>
+export const concatItems = (...arrays: Json[][]): Json[] =>
   spellItems(([] as Json[]).concat(...arrays), ...arrays);

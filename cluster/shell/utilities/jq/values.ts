@@ -1,7 +1,14 @@
 /** jq's values and the operations on them. An object is a Map, which keeps the order of any keys. */
 import { order } from "../../conditions";
 import { CommandError, limited } from "../../process";
-import { joined, sliced, spell, spellItems, spellMerged, type Spelling } from "./spellings";
+import {
+  concatItems,
+  sliceItems,
+  recordSpelling,
+  spellItems,
+  spellMerged,
+  type Spelling,
+} from "./spellings";
 
 export type Json = null | boolean | number | string | Json[] | Map<string, Json>;
 export type Spend = (units: number) => void;
@@ -19,7 +26,7 @@ export class JqError extends Error {
 const maxDepth = 100;
 const ignore: Spend = () => {};
 
-export function deeper(depth: number): number {
+export function increaseDepth(depth: number): number {
   if (depth >= maxDepth)
     throw new CommandError(`values that are nested deeper than ${maxDepth} are not simulated`, 2);
   return depth + 1;
@@ -46,7 +53,7 @@ export function toJson(
     return JSON.stringify(value).replaceAll("\x7f", "\\u007f");
   let length = 0;
   const inner = (item: Json) => {
-    const text = toJson(item, spend, indent, sortsKeys, deeper(depth));
+    const text = toJson(item, spend, indent, sortsKeys, increaseDepth(depth));
     limited({ length: (length += text.length) });
     return text;
   };
@@ -64,7 +71,7 @@ export const toText = (value: Json, spend: Spend): string =>
   typeof value === "string" ? value : toJson(value, spend);
 
 /** A value as an error message shows it. */
-export function described(value: Json): string {
+export function describeValue(value: Json): string {
   const text = isObject(value) ? "{...}" : Array.isArray(value) ? "[...]" : toJson(value, ignore);
   return `${typeOf(value)} (${text.length > 30 ? `${text.slice(0, 27)}...` : text})`;
 }
@@ -85,7 +92,7 @@ export class JsonReader {
       if (!this.#expected.includes(kind))
         throw new JqError(`parse error: unexpected ${token.slice(0, 30)}`);
       if (kind === "[" || kind === "{") {
-        deeper(this.#open.length);
+        increaseDepth(this.#open.length);
         this.#open.push({ value: kind === "[" ? [] : new Map() });
         this.#expected = kind === "[" ? '"0[{]' : '"}';
       } else if (kind === ":" || kind === ",")
@@ -138,7 +145,7 @@ export function compare(a: Json, b: Json, spend: Spend, depth = 0): number {
   }
   if (!Array.isArray(a) || !Array.isArray(b)) return order(a, b);
   for (let i = 0; i < a.length && i < b.length; i++) {
-    const result = compare(a[i]!, b[i]!, spend, deeper(depth));
+    const result = compare(a[i]!, b[i]!, spend, increaseDepth(depth));
     if (result !== 0) return result;
   }
   return order(a.length, b.length);
@@ -166,19 +173,20 @@ export function index(value: Json, key: Json): Json {
     return null;
   if (isObject(value) && typeof key === "string") return value.get(key) ?? null;
   if (Array.isArray(value) && typeof key === "number") return value.at(key) ?? null;
-  if (Array.isArray(value) && isObject(key)) return sliced(value, ...boundsOf(key, value.length));
+  if (Array.isArray(value) && isObject(key))
+    return sliceItems(value, ...boundsOf(key, value.length));
   if (typeof value === "string" && isObject(key))
     return Array.from(value)
       .slice(...boundsOf(key, Array.from(value).length))
       .join("");
   throw new JqError(
-    `Cannot index ${typeOf(value)} with ${typeof key === "string" ? `string (${JSON.stringify(key)})` : described(key)}`,
+    `Cannot index ${typeOf(value)} with ${typeof key === "string" ? `string (${JSON.stringify(key)})` : describeValue(key)}`,
   );
 }
 
 export function entriesOf(value: Json): [string | number, Json][] {
   if (isObject(value) || Array.isArray(value)) return [...value.entries()];
-  throw new JqError(`Cannot iterate over ${described(value)}`);
+  throw new JqError(`Cannot iterate over ${describeValue(value)}`);
 }
 
 /** A copy of a value in which a path has another value, or none. */
@@ -197,13 +205,13 @@ export function withPath(
   const inner =
     depth === path.length - 1
       ? changed
-      : withPath(old, path, changed, spend, spelling, deeper(depth));
+      : withPath(old, path, changed, spend, spelling, increaseDepth(depth));
   const innerSpelling = depth === path.length - 1 ? spelling : undefined;
   if (changed === undefined && old === null && depth < path.length - 1) return value;
   spend(2 + sizeOf(value) / 5);
   if (typeof key === "string") {
     const object = spellMerged(new Map(value as Map<string, Json> | null), value);
-    spell(object, key, innerSpelling);
+    recordSpelling(object, key, innerSpelling);
     if (inner === undefined) object.delete(key);
     return inner === undefined ? object : object.set(key, inner);
   }
@@ -215,10 +223,15 @@ export function withPath(
   const gap = inner === undefined || isObject(key) ? 0 : Math.max(0, start - items.length);
   spend(gap);
   const inserted =
-    inner === undefined ? [] : isObject(key) ? inner : spell([inner], 0, innerSpelling);
+    inner === undefined ? [] : isObject(key) ? inner : recordSpelling([inner], 0, innerSpelling);
   if (!Array.isArray(inserted))
     throw new JqError("A slice of an array can only be assigned another array");
-  return joined(sliced(items, 0, start), Array<Json>(gap).fill(null), inserted, sliced(items, end));
+  return concatItems(
+    sliceItems(items, 0, start),
+    Array<Json>(gap).fill(null),
+    inserted,
+    sliceItems(items, end),
+  );
 }
 
 function merged(a: Map<string, Json>, b: Map<string, Json>, spend: Spend, depth = 0): Json {
@@ -228,7 +241,7 @@ function merged(a: Map<string, Json>, b: Map<string, Json>, spend: Spend, depth 
     const old = a.get(key);
     result.set(
       key,
-      isObject(old) && isObject(value) ? merged(old, value, spend, deeper(depth)) : value,
+      isObject(old) && isObject(value) ? merged(old, value, spend, increaseDepth(depth)) : value,
     );
   }
   return spellMerged(result, a, b);
@@ -257,7 +270,7 @@ export function operate(sign: string, a: Json, b: Json, spend: Spend): Json {
   if (typeof a === "number" && typeof b === "number") {
     if ((sign === "/" && b === 0) || (sign === "%" && Math.trunc(b) === 0))
       throw new JqError(
-        `${described(a)} and ${described(b)} cannot be divided because the divisor is zero`,
+        `${describeValue(a)} and ${describeValue(b)} cannot be divided because the divisor is zero`,
       );
     return sign === "+"
       ? a + b
@@ -275,7 +288,7 @@ export function operate(sign: string, a: Json, b: Json, spend: Spend): Json {
     return a === "" ? [] : b === "" ? Array.from(a) : a.split(b);
   if (typeof a === "string" && typeof b === "number" && sign === "*")
     return b < 0 ? null : (limited({ length: a.length * b }), a.repeat(b));
-  if (Array.isArray(a) && Array.isArray(b) && sign === "+") return joined(a, b);
+  if (Array.isArray(a) && Array.isArray(b) && sign === "+") return concatItems(a, b);
   if (Array.isArray(a) && Array.isArray(b) && sign === "-")
     return spellItems(
       a.filter((item) => b.every((other) => compare(item, other, spend) !== 0)),
@@ -283,5 +296,5 @@ export function operate(sign: string, a: Json, b: Json, spend: Spend): Json {
     );
   if (isObject(a) && isObject(b) && (sign === "+" || sign === "*"))
     return sign === "+" ? spellMerged(new Map([...a, ...b]), a, b) : merged(a, b, spend);
-  throw new JqError(`${described(a)} and ${described(b)} cannot be ${verbs[sign]}`);
+  throw new JqError(`${describeValue(a)} and ${describeValue(b)} cannot be ${verbs[sign]}`);
 }

@@ -11,8 +11,8 @@ import {
   type Node,
 } from "yaml";
 import { NotSimulated } from "../../process";
-import { spell, spellingAt, type Spelling } from "./spellings";
-import { deeper, isObject, type Json } from "./values";
+import { recordSpelling, spellingAt, type Spelling } from "./spellings";
+import { increaseDepth, isObject, type Json } from "./values";
 
 /** Written without quotes, such a string would be read as another type. */
 const looksTyped =
@@ -88,7 +88,11 @@ export class YamlSource {
     if (value instanceof Spelled) return value.value;
     if (typeof value !== "object" || value === null) return value as Json;
     const inner = (item: unknown, key: unknown) =>
-      this.#jsonOf(item, isMap(node) || isSeq(node) ? node.get(key, true) : null, deeper(depth));
+      this.#jsonOf(
+        item,
+        isMap(node) || isSeq(node) ? node.get(key, true) : null,
+        increaseDepth(depth),
+      );
     const json = Array.isArray(value)
       ? value.map(inner)
       : new Map(
@@ -98,7 +102,7 @@ export class YamlSource {
           ]),
         );
     for (const [key, item] of (value as unknown[] | Map<unknown, unknown>).entries())
-      spell(json, Array.isArray(value) ? (key as number) : nameOf(key), spellingIn(item));
+      recordSpelling(json, Array.isArray(value) ? (key as number) : nameOf(key), spellingIn(item));
     if (isMap(node) || isSeq(node)) this.#nodes.set(json, node);
     return json;
   }

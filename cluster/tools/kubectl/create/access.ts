@@ -1,7 +1,7 @@
 import type { PolicyRule } from "@reconcile/api";
 import type { Commands, Invocation } from "../command";
 import { duration } from "@/cluster/basics/duration";
-import { prefixed } from "../errors";
+import { rethrowWithPrefix } from "../errors";
 import { printObject } from "../output";
 import { generator, onlyName } from "./generator";
 
@@ -83,7 +83,7 @@ async function createToken(call: Invocation): Promise<void> {
   const body = { apiVersion: "authentication.k8s.io/v1", kind: "TokenRequest", spec };
   const answer = await call.api
     .json<typeof body & { status: { token: string } }>("POST", path, { body })
-    .catch(prefixed("failed to create token: "));
+    .catch(rethrowWithPrefix("failed to create token: "));
   if (call.has("output")) printObject(call, answer);
   else call.write(answer.status.token);
 }

@@ -1,5 +1,5 @@
 import { encodeBase64 } from "@/cluster/basics/serializer/base64";
-import { keyValues, required, type Commands, type Invocation } from "../command";
+import { keyValues, requireFlag, type Commands, type Invocation } from "../command";
 import { readFile } from "../manifests";
 import { generator, type Generator } from "./generator";
 
@@ -74,8 +74,8 @@ export const configurationCommands: Commands = {
     (call) => ({
       type: "kubernetes.io/tls",
       data: {
-        "tls.crt": readFile(call, required(call, "cert")),
-        "tls.key": readFile(call, required(call, "key")),
+        "tls.crt": readFile(call, requireFlag(call, "cert")),
+        "tls.key": readFile(call, requireFlag(call, "key")),
       },
     }),
   ),
@@ -87,7 +87,7 @@ export const configurationCommands: Commands = {
     },
     (call) => {
       const [server = "", username, password] = ["server", "username", "password"].map((name) =>
-        required(call, `docker-${name}`),
+        requireFlag(call, `docker-${name}`),
       );
       const login = {
         username,

@@ -2,8 +2,8 @@ import type { KubernetesObject, PatchType } from "@reconcile/api";
 import { messageOf } from "@/lib/contract/message-of";
 import { applyPatch } from "@/labs/world/apiserver/apply-patch";
 import { isMap } from "@/labs/world/patch/strategic";
-import { choice, type Command, type Invocation } from "../command";
-import { prefixed } from "../errors";
+import { parseChoiceFlag, type Command, type Invocation } from "../command";
+import { rethrowWithPrefix } from "../errors";
 import { manifestTarget } from "../targets";
 import { copyOf, create, jsonPatch, mergePatch, report, strategicPatch, writing } from "../writes";
 
@@ -43,10 +43,10 @@ const overrideTypes = new Map([
 ]);
 
 /** Applies the patch in `--overrides`, for the commands that have this flag. */
-export function overridden(call: Invocation, object: KubernetesObject): KubernetesObject {
+export function applyOverrides(call: Invocation, object: KubernetesObject): KubernetesObject {
   const text = call.flag("overrides");
   if (!text) return object;
-  const type = choice(call, "override-type", overrideTypes) as PatchType;
+  const type = parseChoiceFlag(call, "override-type", overrideTypes) as PatchType;
   try {
     const patch: unknown = JSON.parse(text);
     if (type === jsonPatch ? !Array.isArray(patch) : !isMap(patch))
@@ -78,8 +78,8 @@ export function generator({
       const name = onlyName(call);
       const own: KubernetesObject = (await fields?.(call, name)) ?? {};
       const object = { apiVersion, kind, ...own, metadata: { ...own.metadata, name } };
-      const created = createObject(call, overridden(call, object));
-      await (failure ? created.catch(prefixed(failure)) : created);
+      const created = createObject(call, applyOverrides(call, object));
+      await (failure ? created.catch(rethrowWithPrefix(failure)) : created);
     },
   };
 }

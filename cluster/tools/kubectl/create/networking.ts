@@ -1,5 +1,5 @@
 import { select } from "@/cluster/basics/printers/jsonpath";
-import { integer, keyValues, required, type Commands, type Invocation } from "../command";
+import { integer, keyValues, requireFlag, type Commands, type Invocation } from "../command";
 import { targets, type Target } from "../targets";
 import { writing } from "../writes";
 import { createObject, generator, intOrString } from "./generator";
@@ -62,7 +62,7 @@ const service = (type: string, flags = "", usage = "--tcp=PORT:TARGET_PORT") =>
         type,
         selector: { app },
         clusterIP: call.flag("clusterip"),
-        externalName: type === "ExternalName" ? required(call, "external-name") : undefined,
+        externalName: type === "ExternalName" ? requireFlag(call, "external-name") : undefined,
         ports: call.list("tcp").map((text) => {
           const [port = "", targetPort = port] = text.split(":");
           return {

@@ -1,7 +1,7 @@
 import type { KubernetesObject, MetricSpec } from "@reconcile/api";
 import { select } from "@/cluster/basics/printers/jsonpath";
 import { apiVersionOf } from "../api";
-import { integer, keyValues, required, type Commands, type Invocation } from "../command";
+import { integer, keyValues, requireFlag, type Commands, type Invocation } from "../command";
 import { targets } from "../targets";
 import { writing } from "../writes";
 import { createObject, generator, intOrString } from "./generator";
@@ -9,7 +9,7 @@ import { createObject, generator, intOrString } from "./generator";
 export function container(
   call: Invocation,
   name: string,
-  image = required(call, "image"),
+  image = requireFlag(call, "image"),
   field = "command",
 ) {
   const port = call.flag("port");
@@ -53,7 +53,7 @@ function metric(name: string, value: string | undefined, unit: string): MetricSp
 }
 
 async function autoscale(call: Invocation): Promise<void> {
-  const [min, max] = [integer(call.flag("min") ?? "-1"), integer(required(call, "max"))];
+  const [min, max] = [integer(call.flag("min") ?? "-1"), integer(requireFlag(call, "max"))];
   if (max < 1) throw new Error(`--max=MAXPODS is required and must be at least 1, max: ${max}`);
   if (max < min)
     throw new Error(
@@ -99,7 +99,7 @@ export const workloadCommands: Commands = {
     flags: "image= replicas|r= port=",
     failure: "failed to create deployment: ",
     fields(call, app) {
-      required(call, "image");
+      requireFlag(call, "image");
       const metadata = { labels: { app } };
       const containers = call
         .list("image")
@@ -141,7 +141,7 @@ export const workloadCommands: Commands = {
     failure: "failed to create cronjob: ",
     fields: (call, name) => ({
       spec: {
-        schedule: required(call, "schedule"),
+        schedule: requireFlag(call, "schedule"),
         jobTemplate: {
           metadata: { name },
           spec: jobSpec(call, name, call.flag("restart") ?? "OnFailure"),
@@ -175,7 +175,7 @@ export const workloadCommands: Commands = {
       );
       if (minAvailable === undefined && maxUnavailable === undefined)
         throw new Error("one of min-available or max-unavailable must be specified");
-      const matchLabels = keyValues(required(call, "selector").split(","));
+      const matchLabels = keyValues(requireFlag(call, "selector").split(","));
       return { spec: { selector: { matchLabels }, minAvailable, maxUnavailable } };
     },
   }),

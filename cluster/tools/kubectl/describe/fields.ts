@@ -2,7 +2,7 @@ import { labelSelectorAsSelector, type KubernetesObject, type LabelSelector } fr
 import { none } from "@/cluster/basics/printers/format";
 import { select } from "@/cluster/basics/printers/jsonpath";
 import type { Invocation } from "../command";
-import { aligned } from "../output";
+import { alignColumns } from "../output";
 import { toYaml } from "@/cluster/basics/serializer/to-yaml";
 
 /** Labeled lines. A list has one item per line, undefined is left out, and text that starts with a line break is indented below its label. */
@@ -58,7 +58,7 @@ export function formatFields(fields: Fields): string {
 export const table = (header: readonly string[], rows: readonly (readonly unknown[])[]) =>
   rows.length === 0
     ? none
-    : `\n${aligned([header, header.map((name) => "-".repeat(name.length)), ...rows.map((row) => row.map((cell) => String(cell ?? "")))], 2)}`;
+    : `\n${alignColumns([header, header.map((name) => "-".repeat(name.length)), ...rows.map((row) => row.map((cell) => String(cell ?? "")))], 2)}`;
 
 export const conditionsOf = (object: KubernetesObject) =>
   table(

@@ -2,7 +2,7 @@ import { getControllerOf, isNotFound, type Event, type KubernetesObject } from "
 import { ageOf, pairsOf } from "@/cluster/basics/printers/format";
 import type { Commands, Invocation } from "../command";
 import { warnNothingFound } from "../output";
-import { fetchAll, references, type Reference, type Target } from "../targets";
+import { fetchAll, readReferences, type Reference, type Target } from "../targets";
 import { configurationDescribers } from "./configuration";
 import { formatFields, table, yamlBlock, type Describers, type Fields } from "./fields";
 import { networkingDescribers } from "./networking";
@@ -87,7 +87,7 @@ export const describeCommands: Commands = {
     usage: "TYPE [NAME]",
     flags: "selector|l= filename|f= all-namespaces|A",
     async run(call) {
-      const wanted = await references(call);
+      const wanted = await readReferences(call);
       const found = (await Promise.all(wanted.map((one) => find(call, one)))).flat();
       for (const [i, target] of found.entries()) {
         const text = await describe(call, target);

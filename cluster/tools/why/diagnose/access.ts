@@ -3,11 +3,11 @@ import { labelSelectorAsSelector } from "@reconcile/api";
 import type { AuthorizerAttributes, ClusterRole, Pod, RoleBinding } from "@reconcile/api";
 import { ruleAllows } from "@/labs/rbac/solution/rules";
 import { appliesTo } from "@/labs/rbac/solution/subjects";
-import type { Item } from "../archive";
+import type { ObjectSnapshot } from "../archive";
 import type { Exchange, Request } from "@/cluster/live/causes/facts";
-import type { Causes, Story } from "../story";
-import { listed, say, sentences, shown } from "../words";
-import { missing } from "./missing";
+import type { Causes, ExplanationBuilder } from "../explanation-builder";
+import { formatNames, say, joinSentences, formatValue } from "../words";
+import { explainMissingObject } from "./missing";
 
 const rbac = "rbac.authorization.k8s.io";
 const verbs: Readonly<Record<string, string>> = {
@@ -19,7 +19,7 @@ const verbs: Readonly<Record<string, string>> = {
 
 /** @param sender the pod that sent the request, if one did */
 export function accessCauses(
-  story: Story,
+  builder: ExplanationBuilder,
   {
     request,
     user: username = "",
@@ -28,7 +28,7 @@ export function accessCauses(
   }: Pick<Exchange, "user" | "groups" | "status"> & {
     readonly request: Pick<Request, "method" | "target">;
   },
-  sender?: Item<Pod>,
+  sender?: ObjectSnapshot<Pod>,
 ): Causes {
   const { resource: path, name, subresource } = request.target;
   // RBAC treats a Namespace as being inside itself.
@@ -51,25 +51,27 @@ export function accessCauses(
   };
   const right = `${verb} ${[resource, subresource].filter(Boolean).join("/")}`;
   const everywhere = [
-    ...story.list<RoleBinding>(`${rbac}/clusterrolebindings`),
-    ...story.list<RoleBinding>(`${rbac}/rolebindings`),
+    ...builder.list<RoleBinding>(`${rbac}/clusterrolebindings`),
+    ...builder.list<RoleBinding>(`${rbac}/rolebindings`),
   ].map((binding) => {
     const { roleRef, subjects = [] } = binding.object;
     const wanted = {
       ...roleRef,
       resource: `${rbac}/${roleRef.kind.toLowerCase()}s`,
-      namespace: roleRef.kind === "Role" ? binding.of.namespace : "",
+      namespace: roleRef.kind === "Role" ? binding.tracked.namespace : "",
     };
-    const role = story.get<ClusterRole>(wanted.resource, wanted.namespace, wanted.name);
-    const subject = subjects.find((one) => appliesTo(one, user, binding.of.namespace));
+    const role = builder.get<ClusterRole>(wanted.resource, wanted.namespace, wanted.name);
+    const subject = subjects.find((one) => appliesTo(one, user, binding.tracked.namespace));
     const allows = role?.object.rules?.some((rule) => ruleAllows(rule, attributes)) ?? false;
-    return { binding, wanted, role, subject, allows, label: story.label(binding.of) };
+    return { binding, wanted, role, subject, allows, label: builder.label(binding.tracked) };
   });
-  const grants = everywhere.filter(({ binding }) => ["", namespace].includes(binding.of.namespace));
+  const grants = everywhere.filter(({ binding }) =>
+    ["", namespace].includes(binding.tracked.namespace),
+  );
 
   /** The roles from which an aggregated role gets the right. */
-  const aggregated = ({ object }: Item<ClusterRole>) =>
-    story
+  const aggregated = ({ object }: ObjectSnapshot<ClusterRole>) =>
+    builder
       .list<ClusterRole>(`${rbac}/clusterroles`)
       .filter((one) =>
         object.aggregationRule?.clusterRoleSelectors?.some((selector) =>
@@ -78,14 +80,14 @@ export function accessCauses(
       )
       .filter((one) => one.object.rules?.some((rule) => ruleAllows(rule, attributes)))
       .map((one) => {
-        const [label, whole] = [story.label(one.of), object.metadata?.name];
+        const [label, whole] = [builder.label(one.tracked), object.metadata?.name];
         const text = say(
           `clusterrole/${whole} includes the rules of ${label}, because of that role's labels.`,
           `由于 ${label} 带有的标签，它的规则被聚合进了 clusterrole/${whole}。`,
         );
-        return story.finding(text, {
-          of: one.of,
-          because: [story.field(one, ".metadata.labels")],
+        return builder.finding(text, {
+          tracked: one.tracked,
+          because: [builder.field(one, ".metadata.labels")],
           topic: "aggregation",
         });
       });
@@ -94,45 +96,45 @@ export function accessCauses(
     return grants
       .filter(({ subject, allows }) => subject && allows)
       .map(({ binding, role, subject, label }) => {
-        const [who, granted] = [`${subject!.kind} ${subject!.name}`, story.label(role!.of)];
+        const [who, granted] = [`${subject!.kind} ${subject!.name}`, builder.label(role!.tracked)];
         const text = say(
           `${label} gives ${granted} to ${who}, and that role may ${right}.`,
           `${label} 把 ${granted} 授予了 ${who}，而这个角色可以 ${right}。`,
         );
         const rules = role!.object.aggregationRule
           ? aggregated(role!)
-          : [story.field(role!, ".rules")];
-        return story.finding(text, {
-          of: binding.of,
-          because: [story.field(binding, ".subjects"), ...rules],
+          : [builder.field(role!, ".rules")];
+        return builder.finding(text, {
+          tracked: binding.tracked,
+          because: [builder.field(binding, ".subjects"), ...rules],
           topic: "rbac",
         });
       });
 
   const near = grants.flatMap(({ binding, wanted, role, subject, allows, label }) => {
-    const extras = { of: binding.of, topic: "rbac" } as const;
+    const extras = { tracked: binding.tracked, topic: "rbac" } as const;
     const namesake = binding.object.subjects?.find((one) => one.name === (account ?? username));
     if (!subject && namesake) {
       const text = say(
-        `${label} does not apply to this user. Its subject is ${shown(namesake)}.`,
-        `${label} 不适用于这个用户，它的主体是 ${shown(namesake)}。`,
+        `${label} does not apply to this user. Its subject is ${formatValue(namesake)}.`,
+        `${label} 不适用于这个用户，它的主体是 ${formatValue(namesake)}。`,
       );
-      return story.finding(text, { ...extras, because: [story.field(binding, ".subjects")] });
+      return builder.finding(text, { ...extras, because: [builder.field(binding, ".subjects")] });
     }
     if (
       !subject ||
       allows ||
       subject.name === "system:authenticated" ||
-      binding.of.name.startsWith("system:")
+      binding.tracked.name.startsWith("system:")
     )
       return [];
-    if (!role) return missing(story, wanted, story.field(binding, ".roleRef"));
-    const granted = story.label(role.of);
+    if (!role) return explainMissingObject(builder, wanted, builder.field(binding, ".roleRef"));
+    const granted = builder.label(role.tracked);
     const text = say(
       `${label} binds the user to ${granted}, which has no rule to ${right} in the API group "${apiGroup}".`,
       `${label} 把 ${granted} 授予了这个用户，但其中没有规则允许在 API 组“${apiGroup}”里 ${right}。`,
     );
-    return story.finding(text, { ...extras, because: [story.field(role, ".rules")] });
+    return builder.finding(text, { ...extras, because: [builder.field(role, ".rules")] });
   });
   const scope = namespace
     ? say(`was in the namespace ${namespace}.`, `针对的是命名空间 ${namespace}。`)
@@ -142,12 +144,16 @@ export function accessCauses(
       );
   const misplaced = everywhere
     .filter((one) => one.subject && one.allows && !grants.includes(one))
-    .map(({ binding: { of }, label }) => {
+    .map(({ binding: { tracked }, label }) => {
       const text = say(
-        `${label} applies only inside the namespace ${of.namespace}, and the request to ${right} ${scope.en}`,
-        `${label} 只在命名空间 ${of.namespace} 里生效，而这个 ${right} 请求${scope.zh}`,
+        `${label} applies only inside the namespace ${tracked.namespace}, and the request to ${right} ${scope.en}`,
+        `${label} 只在命名空间 ${tracked.namespace} 里生效，而这个 ${right} 请求${scope.zh}`,
       );
-      return story.finding(text, { of, because: [story.creation(of)], topic: "rbac" });
+      return builder.finding(text, {
+        tracked,
+        because: [builder.creation(tracked)],
+        topic: "rbac",
+      });
     });
   const none = say(
     `No binding gives ${username} a role that may ${right} here.`,
@@ -156,18 +162,19 @@ export function accessCauses(
   const found = [...misplaced, ...near];
   if (found.length > 0) return found.slice(0, 5);
   const entitled = grants
-    .filter(({ allows, binding }) => allows && !binding.of.name.startsWith("system:"))
-    .flatMap(({ binding: { of, object } }) =>
+    .filter(({ allows, binding }) => allows && !binding.tracked.name.startsWith("system:"))
+    .flatMap(({ binding: { tracked, object } }) =>
       (object.subjects ?? []).filter(
-        (one) => one.kind === "ServiceAccount" && (one.namespace ?? of.namespace) === home,
+        (one) => one.kind === "ServiceAccount" && (one.namespace ?? tracked.namespace) === home,
       ),
     );
-  const names = listed([...new Set(entitled.map((one) => one.name))]);
-  const pod = sender?.object.spec?.serviceAccountName === "default" && story.label(sender.of);
+  const names = formatNames([...new Set(entitled.map((one) => one.name))]);
+  const pod =
+    sender?.object.spec?.serviceAccountName === "default" && builder.label(sender.tracked);
   const unnamed = say(
     `${pod} runs as the ServiceAccount default, because its \`serviceAccountName\` names no other. These ServiceAccounts of its namespace may ${right}: ${names}.`,
     `${pod} 没有用 \`serviceAccountName\` 指定别的 ServiceAccount，所以使用的是 default。同一命名空间里可以 ${right} 的 ServiceAccount 是：${names}。`,
   );
-  const text = pod && names && account === "default" ? sentences(none, unnamed) : none;
-  return [story.finding(text, { topic: "rbac" })];
+  const text = pod && names && account === "default" ? joinSentences(none, unnamed) : none;
+  return [builder.finding(text, { topic: "rbac" })];
 }

@@ -1,14 +1,14 @@
 /** Finds the policy behind a refusal of the API server's admission. The refusal's message names it. */
 import type { Container, Pod, Service } from "@reconcile/api";
 import { hasEnded } from "@/cluster/basics/objects/pod-state";
-import type { Item } from "../archive";
+import type { ObjectSnapshot } from "../archive";
 import type { Exchange } from "@/cluster/live/causes/facts";
 import { segment } from "../fields";
-import type { Causes, Story } from "../story";
-import { counted, groupedBy, say, shown } from "../words";
-import { deletionTrouble } from "./deletion";
-import { missing } from "./missing";
-import { serviceTrouble } from "./services";
+import type { Causes, ExplanationBuilder } from "../explanation-builder";
+import { formatCount, groupedBy, say, formatValue } from "../words";
+import { diagnoseDeletion } from "./deletion";
+import { explainMissingObject } from "./missing";
+import { diagnoseService } from "./services";
 
 interface Webhook {
   readonly name: string;
@@ -19,28 +19,33 @@ interface Webhook {
 
 /** A field of each container in the template that the refused pod was made from. */
 function templateFields(
-  story: Story,
+  builder: ExplanationBuilder,
   { request }: Exchange,
   field: string,
   always = false,
 ): Causes {
-  const owner = story.read(request.task?.subject);
-  const containers = (story.value(owner?.version, ".spec.template.spec.containers") ?? []) as {
+  const owner = builder.read(request.task?.subject);
+  const containers = (builder.value(owner?.version, ".spec.template.spec.containers") ?? []) as {
     name: string;
   }[];
   return containers
     .map(({ name }) => `.spec.template.spec.containers[${name}]${field}`)
     .map(
       (path) =>
-        (always || story.value(owner?.version, path) !== undefined) && story.field(owner!, path),
+        (always || builder.value(owner?.version, path) !== undefined) &&
+        builder.field(owner!, path),
     );
 }
 
 /** Names the LimitRanges that supplied amounts which a template omits, and a quota refused. */
-function explainChargedDefaults(story: Story, { request }: Exchange, message: string): Causes {
-  const owner = story.read(request.task?.subject);
-  const containers = story.value(owner?.version, ".spec.template.spec.containers") ?? [];
-  const ranges = story.list("limitranges", request.target.namespace);
+function explainChargedDefaults(
+  builder: ExplanationBuilder,
+  { request }: Exchange,
+  message: string,
+): Causes {
+  const owner = builder.read(request.task?.subject);
+  const containers = builder.value(owner?.version, ".spec.template.spec.containers") ?? [];
+  const ranges = builder.list("limitranges", request.target.namespace);
   const requested = /requested: (.*?), used:/.exec(message)?.[1] ?? "";
   const amounts = requested.matchAll(/(?:(requests|limits)\.)?([^,=]+)=/g);
   return [...amounts].map(([, type, name = ""]) => {
@@ -51,70 +56,79 @@ function explainChargedDefaults(story: Story, { request }: Exchange, message: st
     );
     const defaults = isLimit ? "default" : "defaultRequest";
     const setting = `.spec.limits[Container].${defaults}${segment(name)}`;
-    const range = ranges.find(({ version }) => story.value(version, setting) !== undefined);
+    const range = ranges.find(({ version }) => builder.value(version, setting) !== undefined);
     if (!isOmitted || !range) return undefined;
-    const label = story.label(range.of);
+    const label = builder.label(range.tracked);
     const amount = `${name} ${isLimit ? "limit" : "request"}`;
-    const value = shown(story.value(range.version, setting));
+    const value = formatValue(builder.value(range.version, setting));
     const text = say(
       `A container has no ${amount}, so the quota counts ${value}, the default from ${label}.`,
       `有容器没有设置 ${amount}，所以配额按 ${label} 的默认值 ${value} 计算。`,
     );
-    const because = [story.field(range, setting)];
-    return story.finding(text, { of: range.of, because, topic: "admission" });
+    const because = [builder.field(range, setting)];
+    return builder.finding(text, { tracked: range.tracked, because, topic: "admission" });
   });
 }
 
-function quotaCauses(story: Story, quota: Item, exchange: Exchange): Causes {
-  const { of } = quota;
-  const pods = story.list<Pod>("pods", of.namespace).filter(({ object }) => !hasEnded(object));
+function quotaCauses(
+  builder: ExplanationBuilder,
+  quota: ObjectSnapshot,
+  exchange: Exchange,
+): Causes {
+  const { tracked } = quota;
+  const pods = builder
+    .list<Pod>("pods", tracked.namespace)
+    .filter(({ object }) => !hasEnded(object));
   const users =
-    exchange.request.target.resource === "pods" ? pods.map((pod) => story.topOwner(pod)) : [];
-  const groups = [...groupedBy(users, (one) => one.of.uid).values()].slice(0, 4);
+    exchange.request.target.resource === "pods" ? pods.map((pod) => builder.topOwner(pod)) : [];
+  const groups = [...groupedBy(users, (one) => one.tracked.uid).values()].slice(0, 4);
   const details = groups.map((group) => {
-    const label = story.label(group[0]!.of);
+    const label = builder.label(group[0]!.tracked);
     return say(
-      `The quota counts ${counted(group.length, "pod")} of ${label}.`,
+      `The quota counts ${formatCount(group.length, "pod")} of ${label}.`,
       `${label} 的 ${group.length} 个 Pod 占用着它。`,
     );
   });
-  const [label, used] = [story.label(of), shown(story.value(quota.version, ".status.used"))];
+  const [label, used] = [
+    builder.label(tracked),
+    formatValue(builder.value(quota.version, ".status.used")),
+  ];
   const text = say(
     `${label} has no room for the request. In use: ${used}.`,
     `${label} 的余量不够了，已用量是 ${used}。`,
   );
   const sizes = groups.map(([one]) =>
-    story.value(one!.version, ".spec.replicas")
-      ? story.field(one!, ".spec.replicas")
-      : story.creation(one!.of),
+    builder.value(one!.version, ".spec.replicas")
+      ? builder.field(one!, ".spec.replicas")
+      : builder.creation(one!.tracked),
   );
   return [
-    story.finding(text, {
-      of,
+    builder.finding(text, {
+      tracked,
       details,
-      because: [story.field(quota, ".spec.hard"), ...sizes],
+      because: [builder.field(quota, ".spec.hard"), ...sizes],
       topic: "admission",
     }),
   ];
 }
 
-function webhookCauses(story: Story, name: string, isUnreachable: boolean): Causes {
+function webhookCauses(builder: ExplanationBuilder, name: string, isUnreachable: boolean): Causes {
   const configurations = ["validating", "mutating"].flatMap((type) =>
-    story.list(`admissionregistration.k8s.io/${type}webhookconfigurations`),
+    builder.list(`admissionregistration.k8s.io/${type}webhookconfigurations`),
   );
   return configurations.map((item) => {
     const field = `.webhooks[${name}]`;
-    const webhook = story.value(item.version, field) as Webhook | undefined;
+    const webhook = builder.value(item.version, field) as Webhook | undefined;
     if (!webhook) return undefined;
     const reference = isUnreachable ? webhook.clientConfig?.service : undefined;
     const service =
-      reference && story.get<Service>("services", reference.namespace, reference.name);
+      reference && builder.get<Service>("services", reference.namespace, reference.name);
     const server =
       reference &&
       (service
-        ? serviceTrouble(story, service)
-        : missing(story, { ...reference, kind: "Service", resource: "services" }));
-    const label = story.label(item.of);
+        ? diagnoseService(builder, service)
+        : explainMissingObject(builder, { ...reference, kind: "Service", resource: "services" }));
+    const label = builder.label(item.tracked);
     const text = isUnreachable
       ? say(
           `${label} makes the API server call the webhook ${name}, and refuse the request if that call fails.`,
@@ -124,36 +138,47 @@ function webhookCauses(story: Story, name: string, isUnreachable: boolean): Caus
           `${label} makes the API server ask the webhook ${name}, which denied the request.`,
           `${label} 要求 API Server 询问 webhook ${name}，而它拒绝了这个请求。`,
         );
-    return story.finding(text, {
-      of: item.of,
-      because: [story.field(item, field), server],
+    return builder.finding(text, {
+      tracked: item.tracked,
+      because: [builder.field(item, field), server],
       topic: "webhooks",
     });
   });
 }
 
 /** Explains a request above a limit, if that limit is a LimitRange's default. */
-function defaultLimitCauses(story: Story, exchange: Exchange, message: string): Causes | undefined {
+function defaultLimitCauses(
+  builder: ExplanationBuilder,
+  exchange: Exchange,
+  message: string,
+): Causes | undefined {
   const [, name, limit] = /less than or equal to (\S+) limit of ([\w.]+)/.exec(message) ?? [];
   const { namespace, resource } = exchange.request.target;
   if (!name || resource !== "pods") return undefined;
   const setting = `.spec.limits[Container].default${segment(name)}`;
-  const ranges = story.list("limitranges", namespace);
-  const range = ranges.find(({ version }) => story.value(version, setting) === limit);
+  const ranges = builder.list("limitranges", namespace);
+  const range = ranges.find(({ version }) => builder.value(version, setting) === limit);
   if (!range) return undefined;
-  const label = story.label(range.of);
+  const label = builder.label(range.tracked);
   const text = say(
     `${label} gives a container without a ${name} limit the default of ${limit}, even if it requests more.`,
     `容器没有设置 ${name} limit 时，${label} 会填入默认值 ${limit}，即使它的 request 更大。`,
   );
-  const because = [story.field(range, setting), ...templateFields(story, exchange, ".resources")];
-  return [story.finding(text, { of: range.of, because, topic: "admission" })];
+  const because = [
+    builder.field(range, setting),
+    ...templateFields(builder, exchange, ".resources"),
+  ];
+  return [builder.finding(text, { tracked: range.tracked, because, topic: "admission" })];
 }
 
 /** Explains a pod that names a ServiceAccount or a PriorityClass that does not exist. */
-function referenceCauses(story: Story, { request }: Exchange, message: string): Causes | undefined {
-  const owner = story.read(request.task?.subject);
-  const reference = (key: string) => owner && story.field(owner, `.spec.template.spec.${key}`);
+function referenceCauses(
+  builder: ExplanationBuilder,
+  { request }: Exchange,
+  message: string,
+): Causes | undefined {
+  const owner = builder.read(request.task?.subject);
+  const reference = (key: string) => owner && builder.field(owner, `.spec.template.spec.${key}`);
   const account = /serviceaccount "([^"]+)" not found/.exec(message)?.[1];
   if (account) {
     const { namespace } = request.target;
@@ -163,47 +188,49 @@ function referenceCauses(story: Story, { request }: Exchange, message: string): 
       namespace,
       name: account,
     };
-    return [missing(story, wanted, reference("serviceAccountName"))];
+    return [explainMissingObject(builder, wanted, reference("serviceAccountName"))];
   }
   const name = /no PriorityClass with name (\S+) was found/.exec(message)?.[1];
   if (!name) return undefined;
   const resource = "scheduling.k8s.io/priorityclasses";
   const wanted = { kind: "PriorityClass", resource, namespace: "", name };
-  return [missing(story, wanted, reference("priorityClassName"))];
+  return [explainMissingObject(builder, wanted, reference("priorityClassName"))];
 }
 
 /** Undefined if the message is not from admission. */
 export function admissionCauses(
-  story: Story,
+  builder: ExplanationBuilder,
   exchange: Exchange,
   message: string,
 ): Causes | undefined {
   const { namespace } = exchange.request.target;
-  const home = story.get("namespaces", "", namespace);
+  const home = builder.get("namespaces", "", namespace);
   const [, failure, webhook] = /(failed calling|admission) webhook "([^"]+)"/.exec(message) ?? [];
-  if (webhook) return webhookCauses(story, webhook, failure !== "admission");
+  if (webhook) return webhookCauses(builder, webhook, failure !== "admission");
   const [, how, name] = /(exceeded|failed) quota: ([^\s,:]+)/.exec(message) ?? [];
-  const quota = story.get("resourcequotas", namespace, name);
+  const quota = builder.get("resourcequotas", namespace, name);
   if (quota && how === "exceeded")
     return [
-      ...quotaCauses(story, quota, exchange),
-      ...explainChargedDefaults(story, exchange, message),
+      ...quotaCauses(builder, quota, exchange),
+      ...explainChargedDefaults(builder, exchange, message),
     ];
   if (quota)
     return [
-      story.field(quota, ".spec.hard"),
-      ...templateFields(story, exchange, ".resources", true),
+      builder.field(quota, ".spec.hard"),
+      ...templateFields(builder, exchange, ".resources", true),
     ];
   if (/(usage|ratio) per \w+ is/.test(message))
     return [
-      ...story.list("limitranges", namespace).map((one) => story.field(one, ".spec.limits")),
-      ...templateFields(story, exchange, ".resources"),
+      ...builder.list("limitranges", namespace).map((one) => builder.field(one, ".spec.limits")),
+      ...templateFields(builder, exchange, ".resources"),
     ];
   if (home && message.includes("violates PodSecurity"))
     return [
-      story.field(home, ".metadata.labels[pod-security.kubernetes.io/enforce]"),
-      ...templateFields(story, exchange, ".securityContext", true),
+      builder.field(home, ".metadata.labels[pod-security.kubernetes.io/enforce]"),
+      ...templateFields(builder, exchange, ".securityContext", true),
     ];
-  if (home && message.includes("is being terminated")) return [deletionTrouble(story, home)];
-  return defaultLimitCauses(story, exchange, message) ?? referenceCauses(story, exchange, message);
+  if (home && message.includes("is being terminated")) return [diagnoseDeletion(builder, home)];
+  return (
+    defaultLimitCauses(builder, exchange, message) ?? referenceCauses(builder, exchange, message)
+  );
 }

@@ -2,29 +2,31 @@
 import type { ContainerStatus, Pod } from "@reconcile/api";
 import { applicationOf, dnsServerOf } from "@/cluster/kubernetes/node/applications";
 import { containerOf } from "@/cluster/kubernetes/node/kubelet/containers";
-import type { Item } from "../archive";
+import type { ObjectSnapshot } from "../archive";
 import type { Topic } from "../components";
 import type { Note } from "@/cluster/live/causes/facts";
 import { exists } from "@/cluster/live/causes/ledger";
-import type { Causes, Draft, Story } from "../story";
-import { counted, say, sentences, timeText, verbatim } from "../words";
-import { inputsOf, runOf, sourcesTrouble, subjectsOf, type Subject } from "./container-inputs";
-import { cgroupOf, oomKill, throttling } from "./memory";
+import type { Causes, PendingStep, ExplanationBuilder } from "../explanation-builder";
+import { formatCount, say, joinSentences, timeText, verbatim } from "../words";
+import { inputsOf, runOf, diagnoseSources, subjectsOf, type Subject } from "./container-inputs";
+import { cgroupOf, oomKill, explainCpuThrottling } from "./memory";
 import { noCause } from "./no-cause";
 import { lookupSources } from "./overload";
 import { closedPort } from "./ports";
 import { ownExit, unfinishedInit } from "./programs";
 
-const latestNote = ({ of }: Item<Pod>, matches: (note: Note) => boolean): Note | undefined =>
-  of.notes?.filter(matches).sort((a, b) => b.lastTime - a.lastTime)[0];
+const latestNote = (
+  { tracked }: ObjectSnapshot<Pod>,
+  matches: (note: Note) => boolean,
+): Note | undefined => tracked.notes?.filter(matches).sort((a, b) => b.lastTime - a.lastTime)[0];
 
 /** @param time the probe must have been failing around then */
-function probeTrouble(
-  story: Story,
+function diagnoseProbe(
+  builder: ExplanationBuilder,
   subject: Subject,
   type: string,
   time: number,
-): Draft | undefined {
+): PendingStep | undefined {
   const { pod, container, field } = subject;
   const name = `${type.toLowerCase()}Probe` as "livenessProbe";
   const { periodSeconds = 10, failureThreshold = 3 } = container[name] ?? {};
@@ -41,7 +43,7 @@ function probeTrouble(
   const isRefused = port && !container.command && note.message.includes("refused");
   const { httpGet, tcpSocket, grpc } = container[name];
   const probed = (httpGet ?? tcpSocket ?? grpc)?.port;
-  const closed = probed !== undefined && closedPort(story, pod, probed, [container]);
+  const closed = probed !== undefined && closedPort(builder, pod, probed, [container]);
   const details =
     isRefused && !closed
       ? [
@@ -51,8 +53,8 @@ function probeTrouble(
           ),
         ]
       : [];
-  const because = [story.field(pod, `${field}.${name}`), closed];
-  return story.note(pod.of, note, pod.object.spec?.nodeName ?? "", {
+  const because = [builder.field(pod, `${field}.${name}`), closed];
+  return builder.note(pod.tracked, note, pod.object.spec?.nodeName ?? "", {
     because,
     details,
     topic: "probes",
@@ -61,19 +63,19 @@ function probeTrouble(
 
 /** After a node has lost power, its runtime reports the exit code 255, or no longer knows the container. */
 function powerLoss(
-  story: Story,
+  builder: ExplanationBuilder,
   subject: Subject,
   { exitCode, reason }: { readonly exitCode: number; readonly reason?: string },
   time: number,
-): Draft | undefined {
+): PendingStep | undefined {
   const { pod, status } = subject;
   const node = pod.object.spec?.nodeName;
-  const fault = story.causes.faults.findLast(
+  const fault = builder.causes.faults.findLast(
     (one) => one.kind === "power-off" && one.target === node && one.time <= time,
   );
   if (!fault || (exitCode !== 255 && reason !== "ContainerStatusUnknown")) return undefined;
-  const before = pod.of.versions.findLast((one) => one.time <= fault.time);
-  const then = story.value(before, statusFieldOf(subject)) as ContainerStatus | undefined;
+  const before = pod.tracked.versions.findLast((one) => one.time <= fault.time);
+  const then = builder.value(before, statusFieldOf(subject)) as ContainerStatus | undefined;
   // The run that has ended may have begun only after the node came back.
   const endedRun = status.restartCount - (status.state?.running ? 1 : 0);
   if (!then?.state?.running || endedRun > then.restartCount) return undefined;
@@ -81,87 +83,96 @@ function powerLoss(
     `Node ${node} went down while the container was running, which ended the container.`,
     `容器运行期间，节点 ${node} 关机了，容器也随之终止。`,
   );
-  return story.finding(text, { because: [story.fault(fault)], topic: "exit" });
+  return builder.finding(text, { because: [builder.fault(fault)], topic: "exit" });
 }
 
-function ownRequests(story: Story, pod: Item<Pod>): Draft | undefined {
-  const because = story.failedVisitsFrom(pod);
+function ownRequests(
+  builder: ExplanationBuilder,
+  pod: ObjectSnapshot<Pod>,
+): PendingStep | undefined {
+  const because = builder.failedVisitsFrom(pod);
   const text = say(
     "The pod's own requests fail too. The cluster cannot see whether its program needs them to become ready.",
     "这个 Pod 自己发出的请求也失败了。集群无法得知程序是否要靠这些请求才能就绪。",
   );
-  return because.length > 0 ? story.unknown(text, undefined, { because }) : undefined;
+  return because.length > 0 ? builder.unknown(text, undefined, { because }) : undefined;
 }
 
 const statusFieldOf = ({ field }: Subject) =>
   field.replace(/^\.spec\.(\w+)s/, ".status.$1Statuses");
 
-const startOf = (story: Story, subject: Subject): number =>
-  story.setter(subject.pod.version, `${statusFieldOf(subject)}.state`)?.time ?? 0;
+const startOf = (builder: ExplanationBuilder, subject: Subject): number =>
+  builder.setter(subject.pod.version, `${statusFieldOf(subject)}.state`)?.time ?? 0;
 
 /** Explains a running container whose program does not listen yet. */
-function slowStart(story: Story, subject: Subject): Draft | undefined {
+function slowStart(builder: ExplanationBuilder, subject: Subject): PendingStep | undefined {
   const { pod, container, status, field } = subject;
   const { listensAfter = 0 } = applicationOf(container.image ?? "") ?? {};
   const isStarting =
     status.state?.running &&
-    !runOf(story, pod, container.name).isScript &&
+    !runOf(builder, pod, container.name).isScript &&
     Number.isFinite(listensAfter) &&
-    story.moment.time - startOf(story, subject) < listensAfter;
+    builder.moment.time - startOf(builder, subject) < listensAfter;
   if (!isStarting) return undefined;
-  const [label, seconds] = [story.label(pod.of), listensAfter / 1_000];
+  const [label, seconds] = [builder.label(pod.tracked), listensAfter / 1_000];
   const state = say(
     `Container ${container.name} of ${label} is still starting: its program listens after ${seconds} seconds.`,
     `${label} 的容器 ${container.name} 还在启动：程序要在 ${seconds} 秒后才开始监听。`,
   );
-  const extras = { of: pod.of, topic: "probes" } as const;
-  if (!status.ready || container.readinessProbe) return story.finding(state, extras);
+  const extras = { tracked: pod.tracked, topic: "probes" } as const;
+  if (!status.ready || container.readinessProbe) return builder.finding(state, extras);
   const unprobed = say(
     "It counts as ready already, because it has no readiness probe.",
     "它没有就绪探针，所以现在就被当作已就绪。",
   );
-  const because = [story.field(pod, `${field}.readinessProbe`)];
-  return story.finding(sentences(state, unprobed), { ...extras, because });
+  const because = [builder.field(pod, `${field}.readinessProbe`)];
+  return builder.finding(joinSentences(state, unprobed), { ...extras, because });
 }
 
 /** Explains a pod that counts as ready before its program listens. */
-export function stillStarting(story: Story, pod: Item<Pod>): Draft | undefined {
+export function stillStarting(
+  builder: ExplanationBuilder,
+  pod: ObjectSnapshot<Pod>,
+): PendingStep | undefined {
   for (const subject of subjectsOf(pod)) {
-    const found = !subject.status.restartCount && slowStart(story, subject);
+    const found = !subject.status.restartCount && slowStart(builder, subject);
     if (found) return found;
   }
   return undefined;
 }
 
 /** A container stays ready while its liveness probe fails, until the kubelet kills it. */
-export function failingLiveness(story: Story, pod: Item<Pod>): Draft | undefined {
+export function failingLiveness(
+  builder: ExplanationBuilder,
+  pod: ObjectSnapshot<Pod>,
+): PendingStep | undefined {
   const note = latestNote(pod, ({ message }) => message.startsWith("Liveness probe"));
   // One failure is common while a program starts.
   if (!note || note.count < 2) return undefined;
   const probed = subjectsOf(pod).filter(
     ({ container: { livenessProbe: probe } }) =>
-      probe && story.moment.time - note.lastTime <= (probe.periodSeconds ?? 10) * 1_000,
+      probe && builder.moment.time - note.lastTime <= (probe.periodSeconds ?? 10) * 1_000,
   );
   if (probed.length === 0) return undefined;
-  const label = story.label(pod.of);
+  const label = builder.label(pod.tracked);
   const text = say(
     `${label} is ready, but a liveness probe fails. If that continues, the kubelet restarts the container.`,
     `${label} 已就绪，但存活探针正在失败。如果一直失败，kubelet 会重启容器。`,
   );
-  const report = story.note(pod.of, note, pod.object.spec?.nodeName ?? "", {
-    because: probed.map(({ field }) => story.field(pod, `${field}.livenessProbe`)),
+  const report = builder.note(pod.tracked, note, pod.object.spec?.nodeName ?? "", {
+    because: probed.map(({ field }) => builder.field(pod, `${field}.livenessProbe`)),
   });
-  return story.finding(text, { of: pod.of, because: [report], topic: "probes" });
+  return builder.finding(text, { tracked: pod.tracked, because: [report], topic: "probes" });
 }
 
-export function containerTrouble(story: Story, subject: Subject): Draft {
+export function diagnoseContainer(builder: ExplanationBuilder, subject: Subject): PendingStep {
   const { pod, container, status, field } = subject;
-  const { of } = pod;
+  const { tracked } = pod;
   const [en, zh] = [
-    `Container ${container.name} of ${story.label(of)}`,
-    `${story.label(of)} 的容器 ${container.name} `,
+    `Container ${container.name} of ${builder.label(tracked)}`,
+    `${builder.label(tracked)} 的容器 ${container.name} `,
   ];
-  const { time } = story.moment;
+  const { time } = builder.moment;
   const found = (
     english: string,
     chinese: string,
@@ -169,8 +180,8 @@ export function containerTrouble(story: Story, subject: Subject): Draft {
     topic: Topic,
     message?: string,
   ) =>
-    story.finding(say(`${en} ${english}.`, `${zh}${chinese}。`), {
-      of,
+    builder.finding(say(`${en} ${english}.`, `${zh}${chinese}。`), {
+      tracked,
       because,
       topic,
       details: message ? [verbatim(message)] : [],
@@ -182,8 +193,8 @@ export function containerTrouble(story: Story, subject: Subject): Draft {
       (one) => one.isWarning && one.message.includes(container.image ?? ""),
     )?.message;
     const because = [
-      story.field(pod, `${field}.image`),
-      reason.includes("Never") && story.field(pod, `${field}.imagePullPolicy`),
+      builder.field(pod, `${field}.image`),
+      reason.includes("Never") && builder.field(pod, `${field}.imagePullPolicy`),
     ];
     return found(
       `cannot start, because its node cannot get the image ${container.image}`,
@@ -197,10 +208,10 @@ export function containerTrouble(story: Story, subject: Subject): Draft {
   const mount = latestNote(pod, (one) => one.reason === "FailedMount")?.message;
   if (reason.includes("Config") || (!ended && reason && mount)) {
     const text = reason.includes("Config") ? message : mount!;
-    const because = sourcesTrouble(story, subject, text);
+    const because = diagnoseSources(builder, subject, text);
     const fallback = () => {
-      const setting = story.field(pod, reason.includes("Config") ? field : ".spec.volumes");
-      return [story.finding(verbatim(text), { because: [setting] })];
+      const setting = builder.field(pod, reason.includes("Config") ? field : ".spec.volumes");
+      return [builder.finding(verbatim(text), { because: [setting] })];
     };
     return found(
       "cannot start, because the kubelet cannot configure it",
@@ -212,31 +223,32 @@ export function containerTrouble(story: Story, subject: Subject): Draft {
   }
   if (ended) {
     const which = status.state?.terminated ? "state" : "lastState";
-    const endedAt = story.setter(pod.version, `${statusFieldOf(subject)}.${which}`)?.time ?? time;
+    const endedAt = builder.setter(pod.version, `${statusFieldOf(subject)}.${which}`)?.time ?? time;
     const isOOMKill = ended.reason === "OOMKilled";
     const isKilled = !isOOMKill && [0, 137, 143].includes(ended.exitCode);
     const probe =
       isKilled &&
       ["Startup", "Liveness"]
-        .map((type) => probeTrouble(story, subject, type, endedAt))
+        .map((type) => diagnoseProbe(builder, subject, type, endedAt))
         .find(Boolean);
-    const restarts = counted(status.restartCount, "restart");
+    const restarts = formatCount(status.restartCount, "restart");
     if (probe)
       return found(
         `was killed by the kubelet, because a probe kept failing (${restarts} so far)`,
         `因为探针连续失败而被 kubelet 杀掉（已重启 ${status.restartCount} 次）`,
-        [probe, throttling(story, pod, field, ended.containerID)],
+        [probe, explainCpuThrottling(builder, pod, field, ended.containerID)],
         "probes",
       );
     // The memory of a DNS server grows with its queries, and not with its settings.
     const inputs = () =>
-      dnsServerOf(container.image ?? "") ? lookupSources(story) : inputsOf(story, subject);
+      dnsServerOf(container.image ?? "") ? lookupSources(builder) : inputsOf(builder, subject);
     const cause = () =>
       isOOMKill
-        ? oomKill(story, pod, field, ended.containerID, inputs)
-        : (powerLoss(story, subject, ended, endedAt) ?? ownExit(story, subject, ended, endedAt));
+        ? oomKill(builder, pod, field, ended.containerID, inputs)
+        : (powerLoss(builder, subject, ended, endedAt) ??
+          ownExit(builder, subject, ended, endedAt));
     const again =
-      status.state?.running && exists(of)
+      status.state?.running && exists(tracked)
         ? say(
             ` at ${timeText(endedAt)}, and runs again`,
             `。那是在 ${timeText(endedAt)}，现在它又在运行了`,
@@ -252,18 +264,18 @@ export function containerTrouble(story: Story, subject: Subject): Draft {
       );
   }
   if (status.state?.running && field.startsWith(".spec.init") && !container.restartPolicy)
-    return unfinishedInit(story, subject, startOf(story, subject));
-  const starting = !ended && slowStart(story, subject);
+    return unfinishedInit(builder, subject, startOf(builder, subject));
+  const starting = !ended && slowStart(builder, subject);
   if (starting) return starting;
-  if (status.state?.running && cgroupOf(story, pod, status.containerID)?.isStarting)
+  if (status.state?.running && cgroupOf(builder, pod, status.containerID)?.isStarting)
     return found(
       "is still starting",
       "还在启动",
-      [throttling(story, pod, field, status.containerID)],
+      [explainCpuThrottling(builder, pod, field, status.containerID)],
       "probes",
     );
-  const probe = probeTrouble(
-    story,
+  const probe = diagnoseProbe(
+    builder,
     subject,
     status.started === false ? "Startup" : "Readiness",
     time,
@@ -272,20 +284,23 @@ export function containerTrouble(story: Story, subject: Subject): Draft {
     return found(
       "runs, but is not ready, because its probe fails",
       "正在运行，但探针失败，所以未就绪",
-      [probe, ownRequests(story, pod)],
+      [probe, ownRequests(builder, pod)],
       "probes",
     );
   return found(
     `is not ready yet${reason && ` (${reason})`}`,
     `还没有就绪${reason && `（${reason}）`}`,
-    [noCause(story, pod)],
+    [noCause(builder, pod)],
     "podStatus",
     message,
   );
 }
 
 /** A container that leaks memory or crashes now and then is ready most of the time. */
-export function earlierRestart(story: Story, pod: Item<Pod>): Draft | undefined {
+export function earlierRestart(
+  builder: ExplanationBuilder,
+  pod: ObjectSnapshot<Pod>,
+): PendingStep | undefined {
   const { containerStatuses = [], initContainerStatuses = [] } = pod.object.status ?? {};
   const status = [...containerStatuses, ...initContainerStatuses].find(
     ({ state, lastState }) => state?.running && lastState?.terminated,
@@ -293,7 +308,7 @@ export function earlierRestart(story: Story, pod: Item<Pod>): Draft | undefined 
   const container = status && containerOf(pod.object, status.name);
   if (!container) return undefined;
   const list = containerStatuses.includes(status) ? "containers" : "initContainers";
-  return containerTrouble(story, {
+  return diagnoseContainer(builder, {
     pod,
     container,
     status,

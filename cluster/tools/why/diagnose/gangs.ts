@@ -1,36 +1,36 @@
 /** Why the members of a gang wait for each other. */
 import type { Pod } from "@reconcile/api";
 import { gangLabel, gangOf, isLeaving, minCountLabel } from "@/labs/gpus/starter/objects";
-import type { Item } from "../archive";
-import type { Draft, Story } from "../story";
-import { counted, listed, say } from "../words";
+import type { ObjectSnapshot } from "../archive";
+import type { PendingStep, ExplanationBuilder } from "../explanation-builder";
+import { formatCount, formatNames, say } from "../words";
 import { refusalFor } from "./control-plane";
 
 /** `isShort` means that too few members exist, so that the nodes don't matter yet. */
-export function gangTrouble(
-  story: Story,
-  pod: Item<Pod>,
-): { readonly step: Draft; readonly isShort: boolean } | undefined {
+export function diagnoseGang(
+  builder: ExplanationBuilder,
+  pod: ObjectSnapshot<Pod>,
+): { readonly step: PendingStep; readonly isShort: boolean } | undefined {
   const gang = gangOf(pod.object);
   if (!gang) return undefined;
   const { key, minCount } = gang;
-  const members = story
-    .list<Pod>("pods", pod.of.namespace)
+  const members = builder
+    .list<Pod>("pods", pod.tracked.namespace)
     .filter(({ object }) => gangOf(object)?.key === key && !isLeaving(object));
-  const labelOf = (name: string) => story.field(pod, `.metadata.labels[${name}]`);
-  const extras = { of: pod.of, topic: "devices" } as const;
+  const labelOf = (name: string) => builder.field(pod, `.metadata.labels[${name}]`);
+  const extras = { tracked: pod.tracked, topic: "devices" } as const;
   if (members.length < minCount) {
     const text = say(
-      `Its gang ${key} starts only with ${counted(minCount, "pod")}, and has ${members.length}.`,
+      `Its gang ${key} starts only with ${formatCount(minCount, "pod")}, and has ${members.length}.`,
       `它所在的 gang ${key} 要凑齐 ${minCount} 个 Pod 才能启动，而现在只有 ${members.length} 个。`,
     );
-    const because = [refusalFor(story, story.topOwner(pod)) || labelOf(minCountLabel)];
-    return { step: story.finding(text, { ...extras, because }), isShort: true };
+    const because = [refusalFor(builder, builder.topOwner(pod)) || labelOf(minCountLabel)];
+    return { step: builder.finding(text, { ...extras, because }), isShort: true };
   }
   const owners = new Set(
-    members.map((one) => story.topOwner(one).of).filter(({ kind }) => kind !== "Pod"),
+    members.map((one) => builder.topOwner(one).tracked).filter(({ kind }) => kind !== "Pod"),
   );
-  const names = listed([...owners].map((one) => story.label(one)));
+  const names = formatNames([...owners].map((one) => builder.label(one)));
   const text =
     owners.size > 1
       ? say(
@@ -38,9 +38,9 @@ export function gangTrouble(
           `gang ${key} 里有多个工作负载的 Pod（${names}），其中任意 ${minCount} 个都可以不等其他 Pod 就启动。`,
         )
       : say(
-          `Its gang ${key} starts only if ${counted(minCount, "pod")} fit at once.`,
+          `Its gang ${key} starts only if ${formatCount(minCount, "pod")} fit at once.`,
           `它所在的 gang ${key} 只有在 ${minCount} 个 Pod 能同时放下时才会启动。`,
         );
   const because = [owners.size > 1 && labelOf(gangLabel)];
-  return { step: story.finding(text, { ...extras, because }), isShort: false };
+  return { step: builder.finding(text, { ...extras, because }), isShort: false };
 }

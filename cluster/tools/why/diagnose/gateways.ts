@@ -4,13 +4,13 @@ import type { HTTPRoute, ParentRef } from "@/labs/gateway-api/solution/api";
 import { covers, gatewayGroup, hostnamesOf } from "@/labs/gateway-api/solution/objects";
 import type { FullGateway } from "@/cluster/kubernetes/controllers/gateway-api/kinds";
 import type { Passage } from "@/cluster/basics/protocols/client";
-import type { Item } from "../archive";
+import type { ObjectSnapshot } from "../archive";
 import type { Visit } from "@/cluster/live/causes/facts";
-import type { Causes, Draft, Story } from "../story";
+import type { Causes, PendingStep, ExplanationBuilder } from "../explanation-builder";
 import { say } from "../words";
 import { faultsOn } from "./control-plane";
-import { missing } from "./missing";
-import { serviceTrouble } from "./services";
+import { explainMissingObject } from "./missing";
+import { diagnoseService } from "./services";
 
 const [classes, gateways, routes] = ["gatewayclasses", "gateways", "httproutes"].map(
   (resource) => `${gatewayGroup}/${resource}`,
@@ -19,73 +19,100 @@ const [classes, gateways, routes] = ["gatewayclasses", "gateways", "httproutes"]
 const failed = (conditions: readonly Condition[] = []) =>
   conditions.find(({ type, status }) => status === "False" && type !== "Conflicted");
 
-const isOutdated = ({ object }: Item, conditions: readonly Condition[] = []) =>
+const isOutdated = ({ object }: ObjectSnapshot, conditions: readonly Condition[] = []) =>
   conditions[0]?.observedGeneration !== object.metadata?.generation;
 
-function reported(story: Story, { of }: Item, condition: Condition, because: Causes): Draft {
-  const [label, { type, reason, message }] = [story.label(of), condition];
+function reported(
+  builder: ExplanationBuilder,
+  { tracked }: ObjectSnapshot,
+  condition: Condition,
+  because: Causes,
+): PendingStep {
+  const [label, { type, reason, message }] = [builder.label(tracked), condition];
   const text = say(
     `${label} has ${type}=False, with the reason ${reason}: ${message}`,
     `${label} 的 ${type} 为 False，原因是 ${reason}：${message}`,
   );
-  return story.finding(text, { of, because, topic: "gatewayStatus" });
+  return builder.finding(text, { tracked, because, topic: "gatewayStatus" });
 }
 
-function unprocessed(story: Story, { of }: Item, because: Causes): Draft {
-  const label = story.label(of);
+function unprocessed(
+  builder: ExplanationBuilder,
+  { tracked }: ObjectSnapshot,
+  because: Causes,
+): PendingStep {
+  const label = builder.label(tracked);
   const text = say(
     `No controller has processed the current spec of ${label}.`,
     `还没有控制器处理过 ${label} 当前的 spec。`,
   );
-  const faults = faultsOn(story, ["gateway-controller"], story.moment.time);
-  return story.finding(text, { of, because: [...because, ...faults], topic: "gatewayStatus" });
+  const faults = faultsOn(builder, ["gateway-controller"], builder.moment.time);
+  return builder.finding(text, {
+    tracked,
+    because: [...because, ...faults],
+    topic: "gatewayStatus",
+  });
 }
 
-export function gatewayTrouble(story: Story, gateway: Item<FullGateway>): Draft | undefined {
+export function diagnoseGateway(
+  builder: ExplanationBuilder,
+  gateway: ObjectSnapshot<FullGateway>,
+): PendingStep | undefined {
   const { spec, status } = gateway.object;
   const name = spec.gatewayClassName;
-  const reference = () => story.field(gateway, ".spec.gatewayClassName");
-  const gatewayClass = story.get(classes, "", name);
+  const reference = () => builder.field(gateway, ".spec.gatewayClassName");
+  const gatewayClass = builder.get(classes, "", name);
   if (!gatewayClass)
-    return missing(story, { kind: "GatewayClass", resource: classes, name }, reference());
+    return explainMissingObject(
+      builder,
+      { kind: "GatewayClass", resource: classes, name },
+      reference(),
+    );
   if (isOutdated(gateway, status?.conditions))
-    return unprocessed(story, gateway, [story.field(gatewayClass, ".spec.controllerName")]);
+    return unprocessed(builder, gateway, [builder.field(gatewayClass, ".spec.controllerName")]);
   const ofListeners = status?.listeners?.flatMap(({ conditions }) => conditions);
   const condition = failed(status?.conditions) ?? failed(ofListeners);
-  return condition && reported(story, gateway, condition, [story.field(gateway, ".spec")]);
+  return condition && reported(builder, gateway, condition, [builder.field(gateway, ".spec")]);
 }
 
-const backendsOf = ({ of, object }: Item<HTTPRoute>) =>
+const backendsOf = ({ tracked, object }: ObjectSnapshot<HTTPRoute>) =>
   object.spec.rules
     .flatMap(({ backendRefs = [] }) => backendRefs)
-    .map(({ namespace = of.namespace, name }) => ({ namespace, name }));
+    .map(({ namespace = tracked.namespace, name }) => ({ namespace, name }));
 
 /** The grants in the other namespaces that a route refers to. */
-function grantsFor(story: Story, route: Item<HTTPRoute>): Causes {
+function grantsFor(builder: ExplanationBuilder, route: ObjectSnapshot<HTTPRoute>): Causes {
   const others = new Set(backendsOf(route).map(({ namespace }) => namespace));
-  others.delete(route.of.namespace);
+  others.delete(route.tracked.namespace);
   return [...others]
-    .flatMap((namespace) => story.list(`${gatewayGroup}/referencegrants`, namespace))
+    .flatMap((namespace) => builder.list(`${gatewayGroup}/referencegrants`, namespace))
     .slice(0, 4)
-    .map((grant) => story.field(grant, ".spec"));
+    .map((grant) => builder.field(grant, ".spec"));
 }
 
-function backendTrouble(story: Story, route: Item<HTTPRoute>): Draft | undefined {
+function diagnoseBackend(
+  builder: ExplanationBuilder,
+  route: ObjectSnapshot<HTTPRoute>,
+): PendingStep | undefined {
   for (const { namespace, name } of backendsOf(route)) {
-    const service = story.get<Service>("services", namespace, name);
-    const trouble = service && serviceTrouble(story, service);
-    if (trouble) return trouble;
+    const service = builder.get<Service>("services", namespace, name);
+    const problem = service && diagnoseService(builder, service);
+    if (problem) return problem;
   }
   return undefined;
 }
 
-function parentTrouble(story: Story, route: Item<HTTPRoute>, ref: ParentRef): Draft | undefined {
-  const { namespace = route.of.namespace, name, sectionName } = ref;
-  const field = (path: string) => story.field(route, path);
-  const gateway = story.get<FullGateway>(gateways, namespace, name);
+function diagnoseParent(
+  builder: ExplanationBuilder,
+  route: ObjectSnapshot<HTTPRoute>,
+  ref: ParentRef,
+): PendingStep | undefined {
+  const { namespace = route.tracked.namespace, name, sectionName } = ref;
+  const field = (path: string) => builder.field(route, path);
+  const gateway = builder.get<FullGateway>(gateways, namespace, name);
   if (!gateway) {
     const wanted = { kind: "Gateway", resource: gateways, namespace, name };
-    return missing(story, wanted, field(".spec.parentRefs"));
+    return explainMissingObject(builder, wanted, field(".spec.parentRefs"));
   }
   const { conditions } =
     route.object.status?.parents.find(
@@ -93,45 +120,53 @@ function parentTrouble(story: Story, route: Item<HTTPRoute>, ref: ParentRef): Dr
         one.namespace === ref.namespace && one.name === name && one.sectionName === sectionName,
     ) ?? {};
   if (isOutdated(route, conditions))
-    return unprocessed(story, route, [gatewayTrouble(story, gateway)]);
+    return unprocessed(builder, route, [diagnoseGateway(builder, gateway)]);
   const condition = failed(conditions);
-  if (!condition) return gatewayTrouble(story, gateway) ?? backendTrouble(story, route);
-  const listeners = () => story.field(gateway, ".spec.listeners");
+  if (!condition) return diagnoseGateway(builder, gateway) ?? diagnoseBackend(builder, route);
+  const listeners = () => builder.field(gateway, ".spec.listeners");
   const labels = () => {
-    const home = story.get("namespaces", "", route.of.namespace);
-    return home && story.field(home, ".metadata.labels");
+    const home = builder.get("namespaces", "", route.tracked.namespace);
+    return home && builder.field(home, ".metadata.labels");
   };
   const causes: Readonly<Record<string, () => Causes>> = {
     NoMatchingParent: () => [field(".spec.parentRefs"), listeners()],
     NotAllowedByListeners: () => [listeners(), labels()],
-    RefNotPermitted: () => [field(".spec.rules"), ...grantsFor(story, route)],
+    RefNotPermitted: () => [field(".spec.rules"), ...grantsFor(builder, route)],
     NoMatchingListenerHostname: () => [field(".spec.hostnames"), listeners()],
   };
-  return reported(story, route, condition, causes[condition.reason]?.() ?? [field(".spec.rules")]);
+  return reported(
+    builder,
+    route,
+    condition,
+    causes[condition.reason]?.() ?? [field(".spec.rules")],
+  );
 }
 
-export function routeTrouble(story: Story, route: Item<HTTPRoute>): Draft | undefined {
+export function diagnoseRoute(
+  builder: ExplanationBuilder,
+  route: ObjectSnapshot<HTTPRoute>,
+): PendingStep | undefined {
   const { parentRefs = [] } = route.object.spec;
   for (const ref of parentRefs) {
-    const trouble = parentTrouble(story, route, ref);
-    if (trouble) return trouble;
+    const problem = diagnoseParent(builder, route, ref);
+    if (problem) return problem;
   }
   if (parentRefs.length > 0) return undefined;
-  const label = story.label(route.of);
-  return story.finding(say(`${label} names no Gateway.`, `${label} 没有指定任何 Gateway。`), {
-    of: route.of,
-    because: [story.field(route, ".spec.parentRefs")],
+  const label = builder.label(route.tracked);
+  return builder.finding(say(`${label} names no Gateway.`, `${label} 没有指定任何 Gateway。`), {
+    tracked: route.tracked,
+    because: [builder.field(route, ".spec.parentRefs")],
     topic: "gatewayStatus",
   });
 }
 
-const isAttached = ({ object }: Item<HTTPRoute>): boolean =>
+const isAttached = ({ object }: ObjectSnapshot<HTTPRoute>): boolean =>
   object.status?.parents.some(({ conditions }) =>
     conditions.some(({ type, status }) => type === "Accepted" && status === "True"),
   ) ?? false;
 
 /** A regular expression counts as a match. */
-const hasPath = ({ object }: Item<HTTPRoute>, path: string): boolean =>
+const hasPath = ({ object }: ObjectSnapshot<HTTPRoute>, path: string): boolean =>
   object.spec.rules
     .flatMap(({ matches }) => matches)
     .some(({ path: { type, value } }) =>
@@ -141,14 +176,18 @@ const hasPath = ({ object }: Item<HTTPRoute>, path: string): boolean =>
     );
 
 /** The causes of an error response from a Gateway's proxy. */
-export function passageTrouble(story: Story, { target }: Visit, via: Passage): Causes {
+export function diagnosePassage(
+  builder: ExplanationBuilder,
+  { target }: Visit,
+  via: Passage,
+): Causes {
   if (via.backend) {
-    const service = story.get<Service>("services", via.backend.namespace, via.backend.name);
-    return [service && serviceTrouble(story, service)];
+    const service = builder.get<Service>("services", via.backend.namespace, via.backend.name);
+    return [service && diagnoseService(builder, service)];
   }
-  const all = story.list<HTTPRoute>(routes);
-  const matched = all.find(({ of }) => `${of.namespace}/${of.name}` === via.route);
-  if (matched) return [routeTrouble(story, matched) ?? story.field(matched, ".spec.rules")];
+  const all = builder.list<HTTPRoute>(routes);
+  const matched = all.find(({ tracked }) => `${tracked.namespace}/${tracked.name}` === via.route);
+  if (matched) return [diagnoseRoute(builder, matched) ?? builder.field(matched, ".spec.rules")];
   const [host, gateway] = [target.virtualHost, `gateway/${via.gateway}`];
   const forHost = all.filter(({ object }) => hostnamesOf(object).some((one) => covers(one, host)));
   const text = say(
@@ -159,19 +198,25 @@ export function passageTrouble(story: Story, { target }: Visit, via: Passage): C
   const detached = forHost.filter((route) => !isAttached(route) && hasPath(route, target.path));
   const because =
     detached.length > 0
-      ? detached.slice(0, 4).map((route) => routeTrouble(story, route))
+      ? detached.slice(0, 4).map((route) => diagnoseRoute(builder, route))
       : forHost
           .filter(isAttached)
           .slice(0, 4)
-          .map((route) => story.field(route, ".spec.rules"));
-  return [story.finding(text, { because, topic: "gatewayMatches" })];
+          .map((route) => builder.field(route, ".spec.rules"));
+  return [builder.finding(text, { because, topic: "gatewayMatches" })];
 }
 
 /** Whether a request went through a Gateway or a route, or was for a host of that route and matched none. */
-export function passesThrough({ reply, target }: Visit, { of, object }: Item): boolean {
-  const [via, key] = [reply.failure ? undefined : reply.via, `${of.namespace}/${of.name}`];
-  if (of.resource === gateways) return via?.gateway === key;
-  if (!via || of.resource !== routes) return false;
+export function passesThrough(
+  { reply, target }: Visit,
+  { tracked, object }: ObjectSnapshot,
+): boolean {
+  const [via, key] = [
+    reply.failure ? undefined : reply.via,
+    `${tracked.namespace}/${tracked.name}`,
+  ];
+  if (tracked.resource === gateways) return via?.gateway === key;
+  if (!via || tracked.resource !== routes) return false;
   return via.route
     ? via.route === key
     : hostnamesOf(object as HTTPRoute).some((one) => covers(one, target.virtualHost));

@@ -12,62 +12,72 @@ import {
 } from "@/cluster/kubernetes/network/ingress-routing";
 import { provisioningTime } from "@/cluster/kubernetes/controllers/service-lb-controller";
 import type { Visit } from "@/cluster/live/causes/facts";
-import type { Item } from "../archive";
-import type { Draft, Story } from "../story";
-import { closestFirst, counted, listed, say } from "../words";
-import { missing } from "./missing";
+import type { ObjectSnapshot } from "../archive";
+import type { PendingStep, ExplanationBuilder } from "../explanation-builder";
+import { closestFirst, formatCount, formatNames, say } from "../words";
+import { explainMissingObject } from "./missing";
 import { noCause } from "./no-cause";
-import { serviceTrouble } from "./services";
+import { diagnoseService } from "./services";
 
 /** A backend of an Ingress. `field` is its path. */
 interface Backend {
-  readonly ingress: Item<Ingress>;
+  readonly ingress: ObjectSnapshot<Ingress>;
   readonly backend: IngressBackend;
   readonly field: string;
 }
 
 /** In the order in which the controller lists them, which decides between equal rules. */
-const ingressesIn = (story: Story) =>
-  story
+const ingressesIn = (builder: ExplanationBuilder) =>
+  builder
     .list<Ingress>("networking.k8s.io/ingresses")
-    .sort(({ of: a }, { of: b }) =>
+    .sort(({ tracked: a }, { tracked: b }) =>
       `${a.namespace}/${a.name}` < `${b.namespace}/${b.name}` ? -1 : 1,
     );
 
-const rulesOf = ({ object }: Item<Ingress>) => object.spec?.rules ?? [];
+const rulesOf = ({ object }: ObjectSnapshot<Ingress>) => object.spec?.rules ?? [];
 
 /** The controller serves an Ingress only once it has given it an address. */
-const hasAddress = ({ object }: Item<Ingress>) => !!object.status?.loadBalancer?.ingress?.length;
+const hasAddress = ({ object }: ObjectSnapshot<Ingress>) =>
+  !!object.status?.loadBalancer?.ingress?.length;
 
-function withoutAddress(story: Story, ingress: Item<Ingress>): Draft | undefined {
+function withoutAddress(
+  builder: ExplanationBuilder,
+  ingress: ObjectSnapshot<Ingress>,
+): PendingStep | undefined {
   if (hasAddress(ingress)) return undefined;
-  const [label, age] = [story.label(ingress.of), story.moment.time - ingress.of.versions[0]!.time];
+  const [label, age] = [
+    builder.label(ingress.tracked),
+    builder.moment.time - ingress.tracked.versions[0]!.time,
+  ];
   const [seconds, needed] = [Math.round(age / 1_000), provisioningTime / 1_000];
   const text = say(
-    `${label} has no address yet. It was created ${counted(seconds, "second")} ago, and an address takes ${needed} seconds.`,
+    `${label} has no address yet. It was created ${formatCount(seconds, "second")} ago, and an address takes ${needed} seconds.`,
     `${label} 还没有地址。它创建于 ${seconds} 秒前，而分配地址需要 ${needed} 秒。`,
   );
-  const because = [age > provisioningTime && noCause(story, ingress)];
-  return story.finding(text, { of: ingress.of, because, topic: "serviceTypes" });
+  const because = [age > provisioningTime && noCause(builder, ingress)];
+  return builder.finding(text, { tracked: ingress.tracked, because, topic: "serviceTypes" });
 }
 
 /** Explains a request that an Ingress would serve if it had an address, and what else is wrong with that Ingress. */
-export function pendingIngress(story: Story, { target }: Visit): Draft | undefined {
-  const ingress = ingressesIn(story).find(
+export function pendingIngress(
+  builder: ExplanationBuilder,
+  { target }: Visit,
+): PendingStep | undefined {
+  const ingress = ingressesIn(builder).find(
     (one) =>
       !hasAddress(one) &&
       rulesOf(one).some(({ host }) =>
         host ? matchesHost(host, target.virtualHost) : target.host === ingressAddress,
       ),
   );
-  return ingress && ingressTrouble(story, ingress);
+  return ingress && diagnoseIngress(builder, ingress);
 }
 
-export const routedHosts = (story: Story): string[] => [
-  ...new Set(ingressesIn(story).flatMap((one) => rulesOf(one).flatMap(({ host }) => host ?? []))),
+export const routedHosts = (builder: ExplanationBuilder): string[] => [
+  ...new Set(ingressesIn(builder).flatMap((one) => rulesOf(one).flatMap(({ host }) => host ?? []))),
 ];
 
-function backendsOf(ingress: Item<Ingress>): Backend[] {
+function backendsOf(ingress: ObjectSnapshot<Ingress>): Backend[] {
   const ofRules = rulesOf(ingress).flatMap(({ http }, i) =>
     (http?.paths ?? []).map(({ backend }, j) => ({
       backend,
@@ -81,37 +91,44 @@ function backendsOf(ingress: Item<Ingress>): Backend[] {
 }
 
 /** The backend that the controller chooses for a request, with its Service and that Service's port. */
-export function backendFor(story: Story, { target }: Visit) {
-  const all = ingressesIn(story).filter(hasAddress);
+export function backendFor(builder: ExplanationBuilder, { target }: Visit) {
+  const all = ingressesIn(builder).filter(hasAddress);
   const objects = all.map(({ object }) => object);
   const route = routeFor(objects, target.virtualHost, target.path);
   const found = all.flatMap(backendsOf).find(({ backend }) => backend === route?.backend);
-  return found && { ...found, ...destinationOf(story, found) };
+  return found && { ...found, ...destinationOf(builder, found) };
 }
 
-function destinationOf(story: Story, { ingress, backend }: Backend) {
-  const service = story.get<Service>("services", ingress.of.namespace, backend.service?.name);
+function destinationOf(builder: ExplanationBuilder, { ingress, backend }: Backend) {
+  const service = builder.get<Service>(
+    "services",
+    ingress.tracked.namespace,
+    backend.service?.name,
+  );
   return { service, port: portFor(service?.object, backend) };
 }
 
-export function backendTrouble(story: Story, one: Backend): Draft | undefined {
+export function diagnoseBackend(
+  builder: ExplanationBuilder,
+  one: Backend,
+): PendingStep | undefined {
   const { ingress, backend, field } = one;
   if (!backend.service) return undefined;
   const { name, port: wanted } = backend.service;
-  const { service, port } = destinationOf(story, one);
-  const label = story.label(ingress.of);
+  const { service, port } = destinationOf(builder, one);
+  const label = builder.label(ingress.tracked);
   if (!service) {
-    const { namespace } = ingress.of;
+    const { namespace } = ingress.tracked;
     const remark = say(
       `${label} sends requests to it, and can use only the Services of its own namespace.`,
       `${label} 要把请求转发给它，而 Ingress 只能使用同一命名空间里的 Service。`,
     );
-    const reference = story.field(ingress, `${field}.service.name`);
+    const reference = builder.field(ingress, `${field}.service.name`);
     const absent = { kind: "Service", resource: "services", namespace, name };
-    return missing(story, absent, reference, remark);
+    return explainMissingObject(builder, absent, reference, remark);
   }
-  if (port) return serviceTrouble(story, service);
-  const [called, target] = [wanted?.name ?? wanted?.number, story.label(service.of)];
+  if (port) return diagnoseService(builder, service);
+  const [called, target] = [wanted?.name ?? wanted?.number, builder.label(service.tracked)];
   const ports = (service.object.spec?.ports ?? [])
     .map((each) => (each.name ? `${each.port} (${each.name})` : each.port))
     .join(", ");
@@ -120,31 +137,37 @@ export function backendTrouble(story: Story, one: Backend): Draft | undefined {
     `${label} 把请求转发到 ${target} 的端口 ${called}，而它没有这个端口，它的端口是：${ports || "-"}。`,
   );
   const because = [
-    story.field(ingress, `${field}.service.port`),
-    story.field(service, ".spec.ports"),
+    builder.field(ingress, `${field}.service.port`),
+    builder.field(service, ".spec.ports"),
   ];
-  return story.finding(text, { of: ingress.of, because, topic: "serviceTypes" });
+  return builder.finding(text, { tracked: ingress.tracked, because, topic: "serviceTypes" });
 }
 
-export function ingressTrouble(story: Story, ingress: Item<Ingress>): Draft | undefined {
-  const because = backendsOf(ingress).map((one) => backendTrouble(story, one));
-  const pending = withoutAddress(story, ingress);
+export function diagnoseIngress(
+  builder: ExplanationBuilder,
+  ingress: ObjectSnapshot<Ingress>,
+): PendingStep | undefined {
+  const because = backendsOf(ingress).map((one) => diagnoseBackend(builder, one));
+  const pending = withoutAddress(builder, ingress);
   if (!because.some(Boolean)) return pending;
-  const label = story.label(ingress.of);
+  const label = builder.label(ingress.tracked);
   const text = say(
     `${label} has a backend that cannot serve requests.`,
     `${label} 有后端无法处理请求。`,
   );
-  return story.finding(text, {
-    of: ingress.of,
+  return builder.finding(text, {
+    tracked: ingress.tracked,
     because: [...because, pending],
     topic: "serviceTypes",
   });
 }
 
 /** The Ingresses that have a rule for a request's host, or else all of them. */
-export function ingressesFor(story: Story, { target }: Visit): Item<Ingress>[] {
-  const all = ingressesIn(story);
+export function ingressesFor(
+  builder: ExplanationBuilder,
+  { target }: Visit,
+): ObjectSnapshot<Ingress>[] {
+  const all = ingressesIn(builder);
   const forHost = all.filter((one) =>
     rulesOf(one).some(({ host }) => !host || matchesHost(host, target.virtualHost)),
   );
@@ -152,19 +175,19 @@ export function ingressesFor(story: Story, { target }: Visit): Item<Ingress>[] {
 }
 
 /** Explains the controller's own 404. */
-export function noRule(story: Story, visit: Visit): Draft {
+export function noRule(builder: ExplanationBuilder, visit: Visit): PendingStep {
   const url = visit.target.virtualHost + visit.target.path;
-  const ingresses = ingressesFor(story, visit);
+  const ingresses = ingressesFor(builder, visit);
   const rules = ingresses
     .flatMap(rulesOf)
     .flatMap(({ host = "*", http }) =>
       (http?.paths ?? []).map(({ path = "", pathType }) => `${host}${path} (${pathType})`),
     );
-  const names = listed(closestFirst(url, rules));
+  const names = formatNames(closestFirst(url, rules));
   const text = say(
     `No rule of an Ingress matches ${url}.${names && ` The closest rules are: ${names}.`}`,
     `没有任何 Ingress 规则匹配 ${url}。${names && `最接近的规则是：${names}。`}`,
   );
-  const because = [ingresses.length === 1 && story.field(ingresses[0]!, ".spec.rules")];
-  return story.finding(text, { because, topic: "serviceTypes" });
+  const because = [ingresses.length === 1 && builder.field(ingresses[0]!, ".spec.rules")];
+  return builder.finding(text, { because, topic: "serviceTypes" });
 }

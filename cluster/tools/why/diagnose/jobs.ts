@@ -7,68 +7,81 @@ import { parseSchedule } from "@/cluster/kubernetes/apiserver/registry/batch/cro
 import { marksDeletion } from "@/cluster/live/causes/attribution";
 import { dateAt, parseTime } from "@/cluster/basics/time";
 import { exists, latestOf, previousOf } from "@/cluster/live/causes/ledger";
-import type { Item } from "../archive";
-import type { Causes, Draft, Story } from "../story";
-import { counted, say, shown, verbatim } from "../words";
-import { refusalFor, stalled } from "./control-plane";
+import type { ObjectSnapshot } from "../archive";
+import type { Causes, PendingStep, ExplanationBuilder } from "../explanation-builder";
+import { formatCount, say, formatValue, verbatim } from "../words";
+import { refusalFor, explainStall } from "./control-plane";
 import { inputsOfPod } from "./container-inputs";
-import { podTrouble } from "./pods";
+import { diagnosePod } from "./pods";
 import { obstaclesOf, orStalled } from "./workloads";
 
 const day = 86_400_000;
 
-const conditionOf = ({ object }: Item<Job>, type: string) =>
+const conditionOf = ({ object }: ObjectSnapshot<Job>, type: string) =>
   object.status?.conditions?.find((one) => one.type === type && one.status === "True");
 
-const hasFinished = (job: Item<Job>) =>
+const hasFinished = (job: ObjectSnapshot<Job>) =>
   !!(conditionOf(job, "Complete") ?? conditionOf(job, "Failed"));
 
 /** A pod that is deleted before it has ended counts as failed, unless a policy ignores that. */
-function interruptions(story: Story, job: Item<Job>, failedAt: number): Draft[] {
-  const rules = story.value(job.version, ".spec.podFailurePolicy.rules") ?? [];
+function interruptions(
+  builder: ExplanationBuilder,
+  job: ObjectSnapshot<Job>,
+  failedAt: number,
+): PendingStep[] {
+  const rules = builder.value(job.version, ".spec.podFailurePolicy.rules") ?? [];
   if ((rules as { action: string }[]).some(({ action }) => action === "Ignore")) return [];
-  return story.ledger
+  return builder.ledger
     .all()
-    .filter(({ kind, versions }) => kind === "Pod" && versions[0]!.text?.includes(job.of.uid))
-    .flatMap((of) => {
-      const marking = of.versions.find(marksDeletion);
+    .filter(({ kind, versions }) => kind === "Pod" && versions[0]!.text?.includes(job.tracked.uid))
+    .flatMap((tracked) => {
+      const marking = tracked.versions.find(marksDeletion);
       const isInterrupted =
         marking &&
         marking.time <= failedAt &&
-        story.writer(marking)?.controller !== "JobController" &&
-        /^(Pending|Running)$/.test(String(story.value(marking, ".status.phase")));
-      return isInterrupted ? of : [];
+        builder.writer(marking)?.controller !== "JobController" &&
+        /^(Pending|Running)$/.test(String(builder.value(marking, ".status.phase")));
+      return isInterrupted ? tracked : [];
     })
     .slice(-2)
-    .map((of) => {
-      const label = story.label(of);
+    .map((tracked) => {
+      const label = builder.label(tracked);
       const text = say(
         `${label} was deleted before it had finished, which counts as a failure.`,
         `${label} 还没运行完就被删除了，这会被计为一次失败。`,
       );
-      return story.finding(text, { of, because: [story.deletion(of)], topic: "jobRetries" });
+      return builder.finding(text, {
+        tracked,
+        because: [builder.deletion(tracked)],
+        topic: "jobRetries",
+      });
     });
 }
 
 /** A Job that fails deletes its active pods, so this explains the last of them as it was before that. */
-function stoppedPod(story: Story, job: Item<Job>): Causes {
-  const marking = story.ledger
+function stoppedPod(builder: ExplanationBuilder, job: ObjectSnapshot<Job>): Causes {
+  const marking = builder.ledger
     .all()
-    .filter(({ kind, versions }) => kind === "Pod" && versions[0]!.text?.includes(job.of.uid))
+    .filter(({ kind, versions }) => kind === "Pod" && versions[0]!.text?.includes(job.tracked.uid))
     .flatMap(({ versions }) => versions.find(marksDeletion) ?? [])
-    .findLast((one) => story.writer(one)?.controller === "JobController");
-  const pod = marking && story.item<Pod>(previousOf(marking));
-  return (pod && story.during(marking, () => [podTrouble(story, pod)])) ?? [];
+    .findLast((one) => builder.writer(one)?.controller === "JobController");
+  const pod = marking && builder.item<Pod>(previousOf(marking));
+  return (pod && builder.during(marking, () => [diagnosePod(builder, pod)])) ?? [];
 }
 
-function failure(story: Story, job: Item<Job>, reason = "", message = ""): Draft {
-  const { of, version } = job;
-  const label = story.label(of);
+function failure(
+  builder: ExplanationBuilder,
+  job: ObjectSnapshot<Job>,
+  reason = "",
+  message = "",
+): PendingStep {
+  const { tracked, version } = job;
+  const label = builder.label(tracked);
   const limit = {
     DeadlineExceeded: "activeDeadlineSeconds",
     BackoffLimitExceeded: "backoffLimit",
   }[reason];
-  const value = limit && story.value(version, `.spec.${limit}`);
+  const value = limit && builder.value(version, `.spec.${limit}`);
   const text = limit
     ? say(
         `${label} has failed, because it exceeded its \`${limit}\` of ${value}.`,
@@ -76,57 +89,60 @@ function failure(story: Story, job: Item<Job>, reason = "", message = ""): Draft
       )
     : say(`${label} has failed (${reason}).`, `${label} 已经失败（${reason}）。`);
   const rule = limit ?? (reason === "PodFailurePolicy" && "podFailurePolicy");
-  const failedAt = story.setter(version, ".status.conditions[Failed]")?.time ?? Infinity;
+  const failedAt = builder.setter(version, ".status.conditions[Failed]")?.time ?? Infinity;
   const because = [
-    !!rule && story.field(job, `.spec.${rule}`),
-    ...stoppedPod(story, job),
+    !!rule && builder.field(job, `.spec.${rule}`),
+    ...stoppedPod(builder, job),
     // After its deadline, the Job stops its own pods.
     ...(reason === "DeadlineExceeded"
       ? []
-      : [...interruptions(story, job, failedAt), ...obstaclesOf(story, job as never)]),
+      : [...interruptions(builder, job, failedAt), ...obstaclesOf(builder, job as never)]),
   ];
   const details = limit ? [] : [verbatim(message)];
-  return story.finding(text, { of, because, details, topic: "jobRetries" });
+  return builder.finding(text, { tracked, because, details, topic: "jobRetries" });
 }
 
-export function jobTrouble(story: Story, job: Item<Job>): Draft | undefined {
-  const { of, object } = job;
+export function diagnoseJob(
+  builder: ExplanationBuilder,
+  job: ObjectSnapshot<Job>,
+): PendingStep | undefined {
+  const { tracked, object } = job;
   if (conditionOf(job, "Complete")) return undefined;
   const failed = conditionOf(job, "Failed") ?? conditionOf(job, "FailureTarget");
-  if (failed) return failure(story, job, failed.reason, failed.message);
-  const label = story.label(of);
+  if (failed) return failure(builder, job, failed.reason, failed.message);
+  const label = builder.label(tracked);
   const unfinished = (en: string, zh: string, because: Causes) =>
-    story.finding(say(`${label} has not completed${en}.`, `${label} 没有完成${zh}。`), {
-      of,
+    builder.finding(say(`${label} has not completed${en}.`, `${label} 没有完成${zh}。`), {
+      tracked,
       because,
       topic: "jobs",
     });
   if (object.spec?.suspend)
     return unfinished(", because it is suspended", "，因为它被挂起了", [
-      story.field(job, ".spec.suspend"),
+      builder.field(job, ".spec.suspend"),
     ]);
   if (object.spec?.parallelism === 0)
     return unfinished(
       ", because its `parallelism` of 0 allows no pod to run",
       "，因为 `parallelism` 为 0，不允许运行任何 Pod",
-      [story.field(job, ".spec.parallelism")],
+      [builder.field(job, ".spec.parallelism")],
     );
-  const obstacles = obstaclesOf(story, job as never);
-  const running = story.ownedBy<Pod>(of, "pods").filter((pod) => isActive(pod.object));
+  const obstacles = obstaclesOf(builder, job as never);
+  const running = builder.ownedBy<Pod>(tracked, "pods").filter((pod) => isActive(pod.object));
   if (obstacles.some(Boolean) || !running[0])
-    return unfinished("", "", orStalled(story, job, obstacles));
-  const seconds = Math.round((story.moment.time - running[0].of.versions[0]!.time) / 1_000);
-  const podLabel = story.label(running[0].of);
+    return unfinished("", "", orStalled(builder, job, obstacles));
+  const seconds = Math.round((builder.moment.time - running[0].tracked.versions[0]!.time) / 1_000);
+  const podLabel = builder.label(running[0].tracked);
   const text = say(
-    `${podLabel} was created ${counted(seconds, "second")} ago, and is still running. The cluster cannot see whether its program makes progress.`,
+    `${podLabel} was created ${formatCount(seconds, "second")} ago, and is still running. The cluster cannot see whether its program makes progress.`,
     `${podLabel} 创建于 ${seconds} 秒前，现在仍在运行。集群无法得知它的程序是否还有进展。`,
   );
   return unfinished("", "", [
-    story.unknown(text, undefined, { because: inputsOfPod(story, running[0]) }),
+    builder.unknown(text, undefined, { because: inputsOfPod(builder, running[0]) }),
   ]);
 }
 
-const nowOf = (story: Story) => parseTime(timestamp(0)) + story.live.sim.now;
+const nowOf = (builder: ExplanationBuilder) => parseTime(timestamp(0)) + builder.live.sim.now;
 
 /** The latest scheduled time that has passed without a Job, and the next two, as Unix times in ms. */
 function runsOf({ metadata, spec, status }: CronJob, now: number) {
@@ -140,8 +156,8 @@ function runsOf({ metadata, spec, status }: CronJob, now: number) {
 }
 
 /** A schedule may not mean what its author thinks, and its next runs show that. */
-export function comingRuns(story: Story, { object }: Item<CronJob>): Text {
-  const [now, schedule] = [nowOf(story), shown(object.spec?.schedule)];
+export function comingRuns(builder: ExplanationBuilder, { object }: ObjectSnapshot<CronJob>): Text {
+  const [now, schedule] = [nowOf(builder), formatValue(object.spec?.schedule)];
   const [present, ...times] = [now, ...runsOf(object, now).coming].map((time) =>
     dateAt(time).toISOString().replace(/\.\d+/, ""),
   );
@@ -156,21 +172,28 @@ export function comingRuns(story: Story, { object }: Item<CronJob>): Text {
       );
 }
 
-export function cronJobTrouble(story: Story, cronJob: Item<CronJob>): Draft | undefined {
-  const { of, object } = cronJob;
+export function diagnoseCronJob(
+  builder: ExplanationBuilder,
+  cronJob: ObjectSnapshot<CronJob>,
+): PendingStep | undefined {
+  const { tracked, object } = cronJob;
   const { suspend, concurrencyPolicy, startingDeadlineSeconds, jobTemplate } = object.spec ?? {};
-  const label = story.label(of);
+  const label = builder.label(tracked);
   const found = (en: string, zh: string, because: Causes) =>
-    story.finding(say(`${label} ${en}.`, `${label} ${zh}。`), { of, because, topic: "cronJobs" });
-  const field = (name: string) => story.field(cronJob, `.spec.${name}`);
+    builder.finding(say(`${label} ${en}.`, `${label} ${zh}。`), {
+      tracked,
+      because,
+      topic: "cronJobs",
+    });
+  const field = (name: string) => builder.field(cronJob, `.spec.${name}`);
   if (suspend)
     return found("starts no Jobs, because it is suspended", "被挂起了，所以不会创建 Job", [
       field("suspend"),
     ]);
-  const jobs = story.ownedBy<Job>(of, "batch/jobs");
-  const now = nowOf(story);
+  const jobs = builder.ownedBy<Job>(tracked, "batch/jobs");
+  const now = nowOf(builder);
   const { missed } = runsOf(object, now);
-  if (missed === undefined) return lastRunTrouble(story, cronJob, jobs);
+  if (missed === undefined) return diagnoseLastRun(builder, cronJob, jobs);
   const due = dateAt(missed).toISOString().slice(11, 19);
   const skipped = (en: string, zh: string, because: Causes) =>
     found(
@@ -179,71 +202,71 @@ export function cronJobTrouble(story: Story, cronJob: Item<CronJob>): Draft | un
       because,
     );
   const active = jobs.find(
-    (job) => !hasFinished(job) && object.status?.active?.some(({ uid }) => uid === job.of.uid),
+    (job) => !hasFinished(job) && object.status?.active?.some(({ uid }) => uid === job.tracked.uid),
   );
   if (active && concurrencyPolicy === "Forbid")
     return skipped(
-      `, because ${story.label(active.of)} is still active and its \`concurrencyPolicy\` is Forbid`,
-      `，因为 ${story.label(active.of)} 还没有结束，而 \`concurrencyPolicy\` 是 Forbid`,
+      `, because ${builder.label(active.tracked)} is still active and its \`concurrencyPolicy\` is Forbid`,
+      `，因为 ${builder.label(active.tracked)} 还没有结束，而 \`concurrencyPolicy\` 是 Forbid`,
       [
-        jobTrouble(story, active),
+        diagnoseJob(builder, active),
         jobTemplate?.spec?.activeDeadlineSeconds === undefined &&
           field("jobTemplate.spec.activeDeadlineSeconds"),
       ],
     );
-  const obstacle = refusalFor(story, cronJob) || stalled(story, "controller-manager");
+  const obstacle = refusalFor(builder, cronJob) || explainStall(builder, "controller-manager");
   if (obstacle) return skipped("", "", [obstacle]);
   if (startingDeadlineSeconds !== undefined && now - missed >= startingDeadlineSeconds * 1_000)
     return skipped(
-      `, and skips it, because a run may start at most ${counted(startingDeadlineSeconds, "second")} late`,
+      `, and skips it, because a run may start at most ${formatCount(startingDeadlineSeconds, "second")} late`,
       `，也不会再补上，因为每次运行最多只能推迟 ${startingDeadlineSeconds} 秒`,
       [field("startingDeadlineSeconds")],
     );
-  return skipped("", "", orStalled(story, cronJob, []));
+  return skipped("", "", orStalled(builder, cronJob, []));
 }
 
 /** A CronJob can keep its schedule while its Jobs fail, or are replaced before they finish. */
-function lastRunTrouble(
-  story: Story,
-  cronJob: Item<CronJob>,
-  jobs: readonly Item<Job>[],
-): Draft | undefined {
-  const { of, object } = cronJob;
-  const label = story.label(of);
+function diagnoseLastRun(
+  builder: ExplanationBuilder,
+  cronJob: ObjectSnapshot<CronJob>,
+  jobs: readonly ObjectSnapshot<Job>[],
+): PendingStep | undefined {
+  const { tracked, object } = cronJob;
+  const label = builder.label(tracked);
   const found = (en: string, zh: string, because: Causes) =>
-    story.finding(
+    builder.finding(
       say(`${label} starts its Jobs, but ${en}.`, `${label} 在按时创建 Job，但${zh}。`),
       {
-        of,
+        tracked,
         because,
         topic: "cronJobs",
       },
     );
-  const previous = story.ledger
+  const previous = builder.ledger
     .all()
-    .flatMap((one) => (one.kind === "Job" && story.last<Job>(one)) || [])
-    .filter((job) => getControllerOf(job.object)?.uid === of.uid)
+    .flatMap((one) => (one.kind === "Job" && builder.last<Job>(one)) || [])
+    .filter((job) => getControllerOf(job.object)?.uid === tracked.uid)
     .at(-2);
   const latest = jobs.at(-1);
   if (!latest || conditionOf(latest, "Complete")) return undefined;
   const isReplaced =
     previous &&
     !hasFinished(previous) &&
-    !exists(previous.of) &&
-    story.writer(latestOf(previous.of))?.controller === "CronJobController";
+    !exists(previous.tracked) &&
+    builder.writer(latestOf(previous.tracked))?.controller === "CronJobController";
   if (object.spec?.concurrencyPolicy === "Replace" && isReplaced)
     return found(
-      `it replaced ${story.label(previous.of)} before that had finished`,
-      ` ${story.label(previous.of)} 还没完成就被替换了`,
-      [story.field(cronJob, ".spec.concurrencyPolicy"), jobTrouble(story, latest)],
+      `it replaced ${builder.label(previous.tracked)} before that had finished`,
+      ` ${builder.label(previous.tracked)} 还没完成就被替换了`,
+      [builder.field(cronJob, ".spec.concurrencyPolicy"), diagnoseJob(builder, latest)],
     );
   // A Job that has only just begun says less than a failed one before it.
   const failed =
     previous &&
     !hasFinished(latest) &&
     conditionOf(previous, "Failed") &&
-    story.at<Job>(previous.of);
+    builder.at<Job>(previous.tracked);
   const job = failed || latest;
-  const name = story.label(job.of);
-  return found(`${name} has not succeeded`, ` ${name} 还没有成功`, [jobTrouble(story, job)]);
+  const name = builder.label(job.tracked);
+  return found(`${name} has not succeeded`, ` ${name} 还没有成功`, [diagnoseJob(builder, job)]);
 }

@@ -8,8 +8,8 @@ import {
   isRejected,
   type Eviction,
 } from "@/cluster/kubernetes/node/kubelet/memory-pressure";
-import type { Item } from "../archive";
-import type { Causes, Draft, Story } from "../story";
+import type { ObjectSnapshot } from "../archive";
+import type { Causes, PendingStep, ExplanationBuilder } from "../explanation-builder";
 import { say, verbatim } from "../words";
 import { limitRangerNote } from "./admission-defaults";
 
@@ -23,16 +23,25 @@ const requestOf = (pod: Pod): number => podRequests(pod).memory?.value() ?? 0;
 const priorityOf = ({ spec }: Pod): number => spec?.priority ?? 0;
 const exceedsRequest = ({ pod, memory }: Measured): boolean => memory > requestOf(pod);
 
-const machineOf = (story: Story, { object }: Item<Pod>) =>
-  story.live.cluster.machines.get(object.spec?.nodeName ?? "");
+const machineOf = (builder: ExplanationBuilder, { object }: ObjectSnapshot<Pod>) =>
+  builder.live.cluster.machines.get(object.spec?.nodeName ?? "");
 
-export const cgroupOf = (story: Story, pod: Item<Pod>, containerID = ""): Cgroup | undefined =>
-  machineOf(story, pod)?.shells.cgroupOf(containerID.replace(/^.*:\/\//, ""));
+export const cgroupOf = (
+  builder: ExplanationBuilder,
+  pod: ObjectSnapshot<Pod>,
+  containerID = "",
+): Cgroup | undefined =>
+  machineOf(builder, pod)?.shells.cgroupOf(containerID.replace(/^.*:\/\//, ""));
 
 /** Under a LimitRange, each of a container's limits may have a different source. */
-function traceLimit(story: Story, pod: Item<Pod>, field: string, resource: string): Draft {
+function traceLimit(
+  builder: ExplanationBuilder,
+  pod: ObjectSnapshot<Pod>,
+  field: string,
+  resource: string,
+): PendingStep {
   const limits = `${field}.resources.limits`;
-  return story.field(pod, limitRangerNote(pod.object) ? `${limits}.${resource}` : limits);
+  return builder.field(pod, limitRangerNote(pod.object) ? `${limits}.${resource}` : limits);
 }
 
 /**
@@ -41,20 +50,20 @@ function traceLimit(story: Story, pod: Item<Pod>, field: string, resource: strin
  * @param inputs returns the steps that show what the program was started with
  */
 export function oomKill(
-  story: Story,
-  pod: Item<Pod>,
+  builder: ExplanationBuilder,
+  pod: ObjectSnapshot<Pod>,
   field: string,
   containerID: string | undefined,
   inputs: () => Causes,
-): Draft {
-  const limit = () => traceLimit(story, pod, field, "memory");
-  const cgroup = cgroupOf(story, pod, containerID);
+): PendingStep {
+  const limit = () => traceLimit(builder, pod, field, "memory");
+  const cgroup = cgroupOf(builder, pod, containerID);
   if (!cgroup?.oomKill) return limit();
   const { scope, bytes, age, wasStarting } = cgroup.oomKill;
   const [used, seconds, extras] = [
     size(bytes),
     Math.round(age / 1_000),
-    { of: pod.of, topic: "memory" } as const,
+    { tracked: pod.tracked, topic: "memory" } as const,
   ];
   if (scope === "node") {
     const [node, { oomScoreAdj }] = [pod.object.spec?.nodeName, cgroup.settings];
@@ -63,17 +72,20 @@ export function oomKill(
       `Node ${node} ran out of memory, and its kernel killed the container with the highest OOM score. This one used ${used}, and its oom_score_adj was ${oomScoreAdj} (QoS class ${qos}).`,
       `节点 ${node} 的内存耗尽，内核杀掉了 OOM 分数最高的容器。这个容器用了 ${used}，oom_score_adj 是 ${oomScoreAdj}（QoS 等级为 ${qos}）。`,
     );
-    return story.finding(text, { ...extras, because: [story.field(pod, `${field}.resources`)] });
+    return builder.finding(text, {
+      ...extras,
+      because: [builder.field(pod, `${field}.resources`)],
+    });
   }
-  const written = String(story.value(pod.version, `${field}.resources.limits.memory`));
+  const written = String(builder.value(pod.version, `${field}.resources.limits.memory`));
   if (bytes < mebibyte) {
     const text = say(
       `The memory limit of ${written} is less than 1Mi, in which no program can start. A plain number counts bytes, and the suffix m means thousandths of a byte. Mebibytes are written Mi.`,
       `内存 limit 是 ${written}，还不到 1Mi，任何程序都无法启动。不带后缀的数字表示字节，后缀 m 表示千分之一字节，兆字节要写成 Mi。`,
     );
-    return story.finding(text, { ...extras, because: [limit()] });
+    return builder.finding(text, { ...extras, because: [limit()] });
   }
-  const label = story.label(pod.of);
+  const label = builder.label(pod.tracked);
   const text = wasStarting
     ? say(
         `The kernel killed the container at its memory limit of ${used}, while its program was still starting.`,
@@ -88,26 +100,26 @@ export function oomKill(
     "集群无法得知程序是真的需要这么多内存，还是存在泄漏。",
   );
   const unknown =
-    !wasStarting && story.unknown(doubt, undefined, { because: inputs(), topic: "memory" });
-  return story.finding(text, { ...extras, because: [limit(), unknown] });
+    !wasStarting && builder.unknown(doubt, undefined, { because: inputs(), topic: "memory" });
+  return builder.finding(text, { ...extras, because: [limit(), unknown] });
 }
 
 /** Explains a slow start by the CPU limit, if the kernel has throttled the container. */
-export function throttling(
-  story: Story,
-  pod: Item<Pod>,
+export function explainCpuThrottling(
+  builder: ExplanationBuilder,
+  pod: ObjectSnapshot<Pod>,
   field: string,
   containerID = "",
-): Draft | undefined {
-  const cgroup = cgroupOf(story, pod, containerID);
+): PendingStep | undefined {
+  const cgroup = cgroupOf(builder, pod, containerID);
   if (!cgroup?.cpuTimes.throttled) return undefined;
   const limit = `${cgroup.settings.cpuLimit}m`;
   const text = say(
     `The container wanted more CPU than its limit of ${limit}, so the kernel slowed it down.`,
     `容器需要的 CPU 超过了 ${limit} 的 limit，所以被内核限流。`,
   );
-  const because = [traceLimit(story, pod, field, "cpu")];
-  return story.finding(text, { of: pod.of, because, topic: "cgroups" });
+  const because = [traceLimit(builder, pod, field, "cpu")];
+  return builder.finding(text, { tracked: pod.tracked, because, topic: "cgroups" });
 }
 
 function rowOf({ pod, memory }: Measured): Text {
@@ -120,23 +132,23 @@ function rowOf({ pod, memory }: Measured): Text {
 
 /** The first of the kubelet's criteria that put the victim ahead of another pod. */
 function comparison(
-  story: Story,
+  builder: ExplanationBuilder,
   victim: Measured,
   other: Measured,
   time: number,
-): Draft | undefined {
+): PendingStep | undefined {
   const [own, item] = [victim, other].map(({ pod }) =>
-    story.last<Pod>(story.ledger.withUid(pod.metadata?.uid)),
+    builder.last<Pod>(builder.ledger.withUid(pod.metadata?.uid)),
   );
   if (!own || !item) return undefined;
-  const [label, rival] = [story.label(own.of), story.label(item.of)];
-  const requests = (pod: Item<Pod>) =>
+  const [label, rival] = [builder.label(own.tracked), builder.label(item.tracked)];
+  const requests = (pod: ObjectSnapshot<Pod>) =>
     (pod.object.spec?.containers ?? []).map(({ name }) =>
-      story.field(pod, `.spec.containers[${name}].resources.requests`),
+      builder.field(pod, `.spec.containers[${name}].resources.requests`),
     );
   const found = (en: string, zh: string, because: Causes) =>
-    story.finding(say(en, zh), { of: item.of, time, because, topic: "eviction" });
-  const priorityClass = () => story.field(item, ".spec.priorityClassName");
+    builder.finding(say(en, zh), { tracked: item.tracked, time, because, topic: "eviction" });
+  const priorityClass = () => builder.field(item, ".spec.priorityClassName");
   if (isCritical(other.pod))
     return found(
       `${rival} is a critical pod, which the kubelet never evicts.`,
@@ -176,32 +188,35 @@ function comparison(
 }
 
 /** The shortage that made the kubelet evict or reject a pod, if it has. */
-export function memoryShortage(story: Story, pod: Item<Pod>): Draft | undefined {
-  const { of, object } = pod;
+export function memoryShortage(
+  builder: ExplanationBuilder,
+  pod: ObjectSnapshot<Pod>,
+): PendingStep | undefined {
+  const { tracked, object } = pod;
   if (object.status?.reason !== "Evicted") return undefined;
-  const [label, node] = [story.label(of), object.spec?.nodeName];
-  const extras = { of, topic: "eviction" } as const;
+  const [label, node] = [builder.label(tracked), object.spec?.nodeName];
+  const extras = { tracked, topic: "eviction" } as const;
   if (isRejected(object))
-    return story.finding(
+    return builder.finding(
       say(
         `The kubelet on ${node} rejected ${label}, because the node was under memory pressure and the pod has no requests or limits.`,
         `节点 ${node} 存在内存压力，而 ${label} 没有任何 request 和 limit，所以被 kubelet 拒绝。`,
       ),
-      { ...extras, because: [story.field(pod, ".spec.nodeName")] },
+      { ...extras, because: [builder.field(pod, ".spec.nodeName")] },
     );
-  const eviction = machineOf(story, pod)?.evictions.get(of.uid);
-  const victim = eviction?.pods.find((one) => one.pod.metadata?.uid === of.uid);
+  const eviction = machineOf(builder, pod)?.evictions.get(tracked.uid);
+  const victim = eviction?.pods.find((one) => one.pod.metadata?.uid === tracked.uid);
   const text = say(
     `The kubelet on ${node} evicted ${label}, because the node was low on memory.`,
     `节点 ${node} 内存不足，所以 kubelet 驱逐了 ${label}。`,
   );
   const message = verbatim(object.status.message ?? "");
-  if (!eviction || !victim) return story.finding(text, { ...extras, details: [message] });
+  if (!eviction || !victim) return builder.finding(text, { ...extras, details: [message] });
   const others = eviction.pods.filter((one) => one !== victim).sort((a, b) => b.memory - a.memory);
-  const time = story.setter(pod.version, ".status.reason")?.time ?? story.moment.time;
-  return story.finding(text, {
+  const time = builder.setter(pod.version, ".status.reason")?.time ?? builder.moment.time;
+  return builder.finding(text, {
     ...{ ...extras, time },
     details: [message, ...[victim, ...others].slice(0, shownPods).map(rowOf)],
-    because: [others[0] && comparison(story, victim, others[0], time)],
+    because: [others[0] && comparison(builder, victim, others[0], time)],
   });
 }

@@ -2,29 +2,37 @@
 import type { Text } from "@/lib/contract/text";
 import { latestOf } from "@/cluster/live/causes/ledger";
 import type { ObjectRef } from "../explanation";
-import type { Draft, Story } from "../story";
-import { closestFirst, listed, say, sentences } from "../words";
+import type { PendingStep, ExplanationBuilder } from "../explanation-builder";
+import { closestFirst, formatNames, say, joinSentences } from "../words";
 
 type Wanted = ObjectRef & { readonly resource: string };
 
 /** The other namespaces that have an object of this kind and name. */
-export const namespacesWith = (story: Story, { resource, namespace, name }: Wanted): string[] =>
-  story
+export const namespacesWith = (
+  builder: ExplanationBuilder,
+  { resource, namespace, name }: Wanted,
+): string[] =>
+  builder
     .list(resource, undefined, name)
-    .map(({ of }) => of.namespace)
+    .map(({ tracked }) => tracked.namespace)
     .filter((one) => one !== (namespace ?? ""));
 
 /**
  * @param reference the write of the field that names it
  * @param remark a further sentence, which depends on how the object was looked for
  */
-export function missing(story: Story, wanted: Wanted, reference?: Draft, remark?: Text): Draft {
+export function explainMissingObject(
+  builder: ExplanationBuilder,
+  wanted: Wanted,
+  reference?: PendingStep,
+  remark?: Text,
+): PendingStep {
   const { kind, resource, name, namespace = "" } = wanted;
-  const former = story.ledger.find({ ...wanted, namespace });
-  const label = story.label(wanted);
-  const elsewhere = listed(namespacesWith(story, wanted));
-  const others = story.list(resource, namespace).map(({ of }) => of.name);
-  const names = listed(closestFirst(name, others));
+  const former = builder.ledger.find({ ...wanted, namespace });
+  const label = builder.label(wanted);
+  const elsewhere = formatNames(namespacesWith(builder, wanted));
+  const others = builder.list(resource, namespace).map(({ tracked }) => tracked.name);
+  const names = formatNames(closestFirst(name, others));
   const text = elsewhere
     ? say(
         `${kind.toLowerCase()}/${name} does not exist in the namespace ${namespace}, but in another one: ${elsewhere}.`,
@@ -36,7 +44,7 @@ export function missing(story: Story, wanted: Wanted, reference?: Draft, remark?
       );
   const because = [
     reference,
-    former && latestOf(former).time <= story.moment.time && story.deletion(former),
+    former && latestOf(former).time <= builder.moment.time && builder.deletion(former),
   ];
-  return story.finding(remark ? sentences(text, remark) : text, { because });
+  return builder.finding(remark ? joinSentences(text, remark) : text, { because });
 }

@@ -3,45 +3,60 @@ import type { Service } from "@reconcile/api";
 import type { Text } from "@/lib/contract/text";
 import { applicationOf } from "@/cluster/kubernetes/node/applications";
 import { absolutePath } from "@/cluster/shell/file-system";
-import type { Draft, Story } from "../story";
-import { counted, say, sentences, shortened } from "../words";
+import type { PendingStep, ExplanationBuilder } from "../explanation-builder";
+import { formatCount, say, joinSentences, shortenText } from "../words";
 import { inputsOf, runOf, sourcesOf, type Subject } from "./container-inputs";
 
 /** The last lines of a container's log, as one sentence. There is none for an empty log. */
-function logOf(story: Story, { pod, container }: Subject, containerID?: string): Text[] {
-  const { log } = runOf(story, pod, container.name, containerID);
+function logOf(
+  builder: ExplanationBuilder,
+  { pod, container }: Subject,
+  containerID?: string,
+): Text[] {
+  const { log } = runOf(builder, pod, container.name, containerID);
   const lines = log ?? [applicationOf(container.image ?? "")?.lastWords ?? []].flat();
   const last = [...new Set(lines.filter((line) => line.trim()).slice(-3))];
   const [en, zh] = [
-    last.map((line) => `"${shortened(line, 200)}"`).join(", "),
-    last.map((line) => `“${shortened(line, 200)}”`).join(""),
+    last.map((line) => `"${shortenText(line, 200)}"`).join(", "),
+    last.map((line) => `“${shortenText(line, 200)}”`).join(""),
   ];
   return en ? [say(`Its log ends with ${en}.`, `日志的最后是${zh}。`)] : [];
 }
 
 /** The Services whose variables the container's program uses. */
-function serviceLinks(story: Story, subject: Subject): Draft[] {
+function serviceLinks(builder: ExplanationBuilder, subject: Subject): PendingStep[] {
   const { pod, container } = subject;
   if (pod.object.spec?.enableServiceLinks === false) return [];
   const sources = sourcesOf(subject).flatMap(
-    (one) => story.get(one.resource, one.namespace, one.name) ?? [],
+    (one) => builder.get(one.resource, one.namespace, one.name) ?? [],
   );
   const program = JSON.stringify([container, sources.map(({ object }) => object)]);
-  return story.list<Service>("services", pod.of.namespace).flatMap(({ of }) => {
-    const [label, prefix] = [story.label(of), of.name.toUpperCase().replace(/\W/g, "_")];
+  return builder.list<Service>("services", pod.tracked.namespace).flatMap(({ tracked }) => {
+    const [label, prefix] = [
+      builder.label(tracked),
+      tracked.name.toUpperCase().replace(/\W/g, "_"),
+    ];
     if (!new RegExp(`\\b${prefix}_(PORT|SERVICE_)`).test(program)) return [];
     const text = say(
       `The container also gets variables such as ${prefix}_PORT from ${label}, and its program uses such a name.`,
       `容器还会从 ${label} 得到 ${prefix}_PORT 等环境变量，而程序用到了这样的变量名。`,
     );
-    return story.finding(text, { of, because: [story.creation(of)], topic: "environment" });
+    return builder.finding(text, {
+      tracked,
+      because: [builder.creation(tracked)],
+      topic: "environment",
+    });
   });
 }
 
 /** The setting that makes a path read-only, if the last line of the log is a failure to write there. */
-function readOnlyPath(story: Story, subject: Subject, containerID?: string): Draft | undefined {
+function readOnlyPath(
+  builder: ExplanationBuilder,
+  subject: Subject,
+  containerID?: string,
+): PendingStep | undefined {
   const { pod, container, field } = subject;
-  const line = runOf(story, pod, container.name, containerID).log?.findLast((one) => one.trim());
+  const line = runOf(builder, pod, container.name, containerID).log?.findLast((one) => one.trim());
   const written = /(\S+): Read-only file system/.exec(line ?? "")?.[1];
   if (!written) return undefined;
   const path = absolutePath(container.workingDir ?? "/", written);
@@ -59,16 +74,20 @@ function readOnlyPath(story: Story, subject: Subject, containerID?: string): Dra
         `程序无法写入 ${path}，因为容器的根文件系统是只读的，而这个路径上没有挂载卷。`,
       );
   const setting = mount ? "volumeMounts" : "securityContext.readOnlyRootFilesystem";
-  return story.finding(sentences(text, ...logOf(story, subject, containerID)), {
-    because: [story.field(pod, `${field}.${setting}`)],
+  return builder.finding(joinSentences(text, ...logOf(builder, subject, containerID)), {
+    because: [builder.field(pod, `${field}.${setting}`)],
     topic: "exit",
   });
 }
 
 /** Explains a server that has exited because another container had bound its port. */
-function takenPort(story: Story, subject: Subject, containerID?: string): Draft | undefined {
+function takenPort(
+  builder: ExplanationBuilder,
+  subject: Subject,
+  containerID?: string,
+): PendingStep | undefined {
   const { pod, container, field } = subject;
-  const { isScript, log } = runOf(story, pod, container.name, containerID);
+  const { isScript, log } = runOf(builder, pod, container.name, containerID);
   const port = /:(\d+): bind: address already in use$/.exec(log?.at(-1) ?? "")?.[1];
   if (isScript || !port) return undefined;
   const isOnHost = pod.object.spec?.hostNetwork;
@@ -82,8 +101,8 @@ function takenPort(story: Story, subject: Subject, containerID?: string): Draft 
         "使用 `hostNetwork` 的 Pod 共用节点的端口。",
       )
     : say("The containers of a pod share its ports.", "同一个 Pod 里的容器共用一套端口。");
-  const because = [story.field(pod, isOnHost ? ".spec.hostNetwork" : `${field}.image`)];
-  return story.finding(sentences(fact, reason), { because, topic: "exit" });
+  const because = [builder.field(pod, isOnHost ? ".spec.hostNetwork" : `${field}.image`)];
+  return builder.finding(joinSentences(fact, reason), { because, topic: "exit" });
 }
 
 /**
@@ -91,28 +110,28 @@ function takenPort(story: Story, subject: Subject, containerID?: string): Draft 
  * @param time when it exited
  */
 export function ownExit(
-  story: Story,
+  builder: ExplanationBuilder,
   subject: Subject,
   { exitCode, containerID }: { readonly exitCode: number; readonly containerID?: string },
   time: number,
-): Draft {
+): PendingStep {
   const { pod, container, field } = subject;
-  const readOnly = exitCode !== 0 && readOnlyPath(story, subject, containerID);
+  const readOnly = exitCode !== 0 && readOnlyPath(builder, subject, containerID);
   if (readOnly) return readOnly;
-  const conflict = takenPort(story, subject, containerID);
+  const conflict = takenPort(builder, subject, containerID);
   if (conflict) return conflict;
-  const log = logOf(story, subject, containerID);
+  const log = logOf(builder, subject, containerID);
   // A server also exits with 0 when the kubelet stops it.
   const endsByItself =
-    runOf(story, pod, container.name, containerID).isScript ||
+    runOf(builder, pod, container.name, containerID).isScript ||
     applicationOf(container.image ?? "")?.listensAfter === Infinity;
   if (exitCode === 0 && endsByItself && pod.object.spec?.restartPolicy === "Always") {
     const text = say(
       "The program ends without an error, but the pod's `restartPolicy` is Always, so the kubelet starts it again each time. Such a pod needs a program that keeps running. Work that ends belongs in a Job.",
       "程序是正常结束的，但 Pod 的 `restartPolicy` 是 Always，所以 kubelet 每次都会重新启动它。这样的 Pod 需要一直运行的程序，会结束的任务应该用 Job。",
     );
-    return story.finding(sentences(text, ...log), {
-      because: [story.field(pod, field)],
+    return builder.finding(joinSentences(text, ...log), {
+      because: [builder.field(pod, field)],
       topic: "exit",
     });
   }
@@ -121,23 +140,27 @@ export function ownExit(
     "集群无法得知程序退出的原因。前面的步骤列出了它启动时得到的配置。",
   );
   const because = [
-    ...inputsOf(story, subject),
-    ...serviceLinks(story, subject),
-    ...story.failedVisitsFrom(pod, time),
+    ...inputsOf(builder, subject),
+    ...serviceLinks(builder, subject),
+    ...builder.failedVisitsFrom(pod, time),
   ];
-  return story.unknown(sentences(text, ...log), undefined, { because, topic: "exit" });
+  return builder.unknown(joinSentences(text, ...log), undefined, { because, topic: "exit" });
 }
 
 /** Explains an init container that is still running, and so keeps the others from starting. */
-export function unfinishedInit(story: Story, subject: Subject, startedAt: number): Draft {
+export function unfinishedInit(
+  builder: ExplanationBuilder,
+  subject: Subject,
+  startedAt: number,
+): PendingStep {
   const { pod, container, field } = subject;
   const [label, seconds] = [
-    story.label(pod.of),
-    Math.round((story.moment.time - startedAt) / 1_000),
+    builder.label(pod.tracked),
+    Math.round((builder.moment.time - startedAt) / 1_000),
   ];
-  const requests = story.failedVisitsFrom(pod);
+  const requests = builder.failedVisitsFrom(pod);
   const state = say(
-    `Init container ${container.name} of ${label} has been running for ${counted(seconds, "second")}, and the pod's containers start only after it has exited.`,
+    `Init container ${container.name} of ${label} has been running for ${formatCount(seconds, "second")}, and the pod's containers start only after it has exited.`,
     `${label} 的 Init 容器 ${container.name} 已经运行了 ${seconds} 秒，而它退出之后，Pod 的容器才会启动。`,
   );
   const failing = requests.length > 0 ? [say("Its requests fail.", "它发出的请求失败了。")] : [];
@@ -146,9 +169,9 @@ export function unfinishedInit(story: Story, subject: Subject, startedAt: number
     "集群无法得知它的程序是否会退出。",
   );
   const because = [
-    story.field(pod, field),
-    ...(requests.length > 0 ? requests : [story.unknown(unknown)]),
+    builder.field(pod, field),
+    ...(requests.length > 0 ? requests : [builder.unknown(unknown)]),
   ];
-  const text = sentences(state, ...failing, ...logOf(story, subject));
-  return story.finding(text, { of: pod.of, because, topic: "podStatus" });
+  const text = joinSentences(state, ...failing, ...logOf(builder, subject));
+  return builder.finding(text, { tracked: pod.tracked, because, topic: "podStatus" });
 }

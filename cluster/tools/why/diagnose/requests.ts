@@ -9,15 +9,15 @@ import type { Text } from "@/lib/contract/text";
 import { componentOf } from "../components";
 import { parsePath } from "../fields";
 import type { Exchange } from "@/cluster/live/causes/facts";
-import type { Causes, Draft, Story } from "../story";
-import { say, shortened } from "../words";
+import type { Causes, PendingStep, ExplanationBuilder } from "../explanation-builder";
+import { say, shortenText } from "../words";
 import { accessCauses } from "./access";
 import { admissionCauses } from "./admission";
 import { faultsAt, outageAt } from "./control-plane";
-import { missing } from "./missing";
+import { explainMissingObject } from "./missing";
 import { listOverload } from "./overload";
-import { podTrouble } from "./pods";
-import { budgetTrouble } from "./workloads";
+import { diagnosePod } from "./pods";
+import { diagnoseBudget } from "./workloads";
 
 /** A request that takes longer than this many ms has waited for something. */
 const slow = 200;
@@ -35,54 +35,58 @@ export function statusIn({
   }
 }
 
-function conflictCauses(story: Story, exchange: Exchange): Causes {
+function conflictCauses(builder: ExplanationBuilder, exchange: Exchange): Causes {
   const { target, revision } = exchange.request;
   const { message = "", details } = statusIn(exchange);
   const name = target.name || details?.name || "";
-  const item = story.at(story.ledger.find({ ...target, name }), revision);
+  const item = builder.at(builder.ledger.find({ ...target, name }), revision);
   if (!item) return [];
-  if (message.includes("already exists")) return [story.creation(item.of)];
+  if (message.includes("already exists")) return [builder.creation(item.tracked)];
   const fields = (details?.causes ?? []).flatMap(({ field = "" }) =>
     parsePath(field) ? [parsePath(field)!] : [],
   );
-  if (fields.length > 0) return fields.slice(0, 4).map((field) => story.field(item, field));
+  if (fields.length > 0) return fields.slice(0, 4).map((field) => builder.field(item, field));
   const sent = /resourceVersion"?: ?["']?(\d+)/.exec(exchange.body ?? "")?.[1];
   if (!sent) return [];
-  const label = story.label(item.of);
+  const label = builder.label(item.tracked);
   const text = say(
     `The request was valid only for version ${sent} of ${label}, because it had that \`resourceVersion\`. The object was at version ${item.version.revision}.`,
     `请求里带有 \`resourceVersion\`，所以只对 ${label} 的版本 ${sent} 有效，而对象当时已经是版本 ${item.version.revision}。`,
   );
   return [
-    story.finding(text, {
-      of: item.of,
-      because: [story.bareWrite(item.version)],
+    builder.finding(text, {
+      tracked: item.tracked,
+      because: [builder.bareWrite(item.version)],
       topic: "apiErrors",
     }),
   ];
 }
 
-function evictionCauses(story: Story, { request: { target } }: Exchange): Causes {
-  const labels = story.last(story.ledger.find(target))?.object.metadata?.labels ?? {};
-  const budgets = story
+function evictionCauses(builder: ExplanationBuilder, { request: { target } }: Exchange): Causes {
+  const labels = builder.last(builder.ledger.find(target))?.object.metadata?.labels ?? {};
+  const budgets = builder
     .list<PodDisruptionBudget>("policy/poddisruptionbudgets", target.namespace)
     .filter(({ object }) => labelSelectorAsSelector(object.spec?.selector).matches(labels));
-  if (budgets.length <= 1) return budgets.map((one) => budgetTrouble(story, one));
-  const names = budgets.map(({ of }) => story.label(of)).join(", ");
+  if (budgets.length <= 1) return budgets.map((one) => diagnoseBudget(builder, one));
+  const names = budgets.map(({ tracked }) => builder.label(tracked)).join(", ");
   const text = say(
     `A pod can be evicted only if at most one budget selects it, and these all do: ${names}.`,
     `只有至多被一个 PDB 选中的 Pod 才能被驱逐，而这些 PDB 都选中了它：${names}。`,
   );
   return [
-    story.finding(text, {
-      because: budgets.map((one) => story.field(one, ".spec.selector")),
+    builder.finding(text, {
+      because: budgets.map((one) => builder.field(one, ".spec.selector")),
       topic: "budgets",
     }),
   ];
 }
 
 /** Explains the status 429. @param load what kept the server busy */
-export function throttled(story: Story, load: Causes, level?: string): Draft {
+export function explainThrottledRequest(
+  builder: ExplanationBuilder,
+  load: Causes,
+  level?: string,
+): PendingStep {
   const text = say(
     `API Priority and Fairness turned the request away, because ${level ?? "its priority level"} had no free seat, and the request could not wait for one.`,
     `${level ? `${level} ` : "请求所属的优先级"}没有空闲的席位，请求也无法继续排队，所以被 API 优先级和公平性机制拒绝了。`,
@@ -91,76 +95,88 @@ export function throttled(story: Story, load: Causes, level?: string): Draft {
     "The cluster has no record of the requests that held the seats.",
     "集群没有记录是哪些请求占用了席位。",
   );
-  const because = load.some(Boolean) ? load : [story.unknown(unknown)];
-  return story.finding(text, { because, topic: "flowControl" });
+  const because = load.some(Boolean) ? load : [builder.unknown(unknown)];
+  return builder.finding(text, { because, topic: "flowControl" });
 }
 
 /** The response's headers name the FlowSchema and the priority level that the request was given. */
 function congestionCauses(
-  story: Story,
+  builder: ExplanationBuilder,
   { request, status, endedAt, lists, flowSchemaUid, priorityLevelUid }: Exchange,
 ): Causes {
   const faults = (kind: string) =>
-    faultsAt(story, request.time, [kind]).map((one) => story.fault(one));
+    faultsAt(builder, request.time, [kind]).map((one) => builder.fault(one));
   const floods = faults("flood");
   const others =
-    floods.length > 0 ? [] : [...faults("slow-disk"), listOverload(story, lists, endedAt)];
+    floods.length > 0 ? [] : [...faults("slow-disk"), listOverload(builder, lists, endedAt)];
   if (floods.length === 0 && status !== 429) return others;
   const [schema, level] = [flowSchemaUid, priorityLevelUid].map((uid) =>
-    story.at(story.ledger.withUid(uid), request.revision),
+    builder.at(builder.ledger.withUid(uid), request.revision),
   );
-  if (floods.length === 0) return [throttled(story, others, level && story.label(level.of))];
+  if (floods.length === 0)
+    return [explainThrottledRequest(builder, others, level && builder.label(level.tracked))];
   if (!schema || !level) return floods;
-  const [rule, queue] = [story.label(schema.of), story.label(level.of)];
+  const [rule, queue] = [builder.label(schema.tracked), builder.label(level.tracked)];
   const text = say(
     `${rule} put the request into ${queue} while the server was flooded.`,
     `服务器正受到冲击，而 ${rule} 把这个请求归入了 ${queue}。`,
   );
   const fields = [
-    story.field(schema, ".spec.rules"),
-    story.field(schema, ".spec.priorityLevelConfiguration"),
+    builder.field(schema, ".spec.rules"),
+    builder.field(schema, ".spec.priorityLevelConfiguration"),
   ];
   return [
-    story.finding(text, { of: schema.of, because: [...floods, ...fields], topic: "flowControl" }),
+    builder.finding(text, {
+      tracked: schema.tracked,
+      because: [...floods, ...fields],
+      topic: "flowControl",
+    }),
   ];
 }
 
 /** Undefined unless the object has been deleted, or is in another namespace. */
-function notFoundCauses(story: Story, { request: { target } }: Exchange): Causes | undefined {
-  const former = story.ledger.find(target);
-  if (former) return [story.deletion(former) ?? story.creation(former)];
-  const [namesake] = story.list(target.resource, undefined, target.name);
-  return namesake && [missing(story, { ...target, kind: namesake.of.kind })];
+function notFoundCauses(
+  builder: ExplanationBuilder,
+  { request: { target } }: Exchange,
+): Causes | undefined {
+  const former = builder.ledger.find(target);
+  if (former) return [builder.deletion(former) ?? builder.creation(former)];
+  const [namesake] = builder.list(target.resource, undefined, target.name);
+  return namesake && [explainMissingObject(builder, { ...target, kind: namesake.tracked.kind })];
 }
 
 /** Undefined if the response's message says all there is to say. */
-function causesOf(story: Story, exchange: Exchange, message: string): Causes | undefined {
+function causesOf(
+  builder: ExplanationBuilder,
+  exchange: Exchange,
+  message: string,
+): Causes | undefined {
   const { status, request, endedAt, user } = exchange;
-  const admission = admissionCauses(story, exchange, message);
+  const admission = admissionCauses(builder, exchange, message);
   if (admission) return admission;
-  if (/disruption ?budget/i.test(message)) return evictionCauses(story, exchange);
+  if (/disruption ?budget/i.test(message)) return evictionCauses(builder, exchange);
   const pod =
     /waiting to start|container not found|not have a host/.test(message) &&
-    story.at<Pod>(story.ledger.find(request.target));
-  if (pod) return [podTrouble(story, pod)];
+    builder.at<Pod>(builder.ledger.find(request.target));
+  if (pod) return [diagnosePod(builder, pod)];
   if (status === undefined || status >= 500 || status === 429) {
-    const outage = outageAt(story, request.time) ?? outageAt(story, endedAt);
-    return outage ? [outage] : congestionCauses(story, exchange);
+    const outage = outageAt(builder, request.time) ?? outageAt(builder, endedAt);
+    return outage ? [outage] : congestionCauses(builder, exchange);
   }
-  if (status === 409) return conflictCauses(story, exchange);
+  if (status === 409) return conflictCauses(builder, exchange);
   if (status === 403)
-    return user && message.includes(" cannot ") ? accessCauses(story, exchange) : undefined;
-  if (status === 404) return notFoundCauses(story, exchange);
+    return user && message.includes(" cannot ") ? accessCauses(builder, exchange) : undefined;
+  if (status === 404) return notFoundCauses(builder, exchange);
   if (status >= 400) return undefined;
-  if (endedAt - request.time > slow) return congestionCauses(story, exchange);
+  if (endedAt - request.time > slow) return congestionCauses(builder, exchange);
   if (request.target.resource.endsWith("accessreviews")) {
     const text = say(
       "The answer to an access review is not recorded. Run the command itself with `--as`, and ask about that request.",
       "权限查询的结果不会被记录。请加上 `--as` 运行那条命令本身，再询问那个请求。",
     );
-    return [story.unknown(text, endedAt)];
+    return [builder.unknown(text, endedAt)];
   }
-  return user && request.target.resource ? accessCauses(story, exchange) : undefined;
+  return user && request.target.resource ? accessCauses(builder, exchange) : undefined;
 }
 
 function outcomeOf({ status, request, endedAt }: Exchange, message: string): Text {
@@ -178,7 +194,7 @@ function outcomeOf({ status, request, endedAt }: Exchange, message: string): Tex
   );
 }
 
-export function explainExchange(story: Story, exchange: Exchange): Draft {
+export function explainExchange(builder: ExplanationBuilder, exchange: Exchange): PendingStep {
   const { request, endedAt } = exchange;
   const { origin, method, target } = request;
   const { message = "" } = statusIn(exchange);
@@ -193,21 +209,21 @@ export function explainExchange(story: Story, exchange: Exchange): Draft {
   const attempt = origin
     ? say(`${name.en} ran \`${origin.command}\`.`, `${name.zh}运行了 \`${origin.command}\`。`)
     : say(`${name.en} tried to ${verb.en} ${what}.`, `${name.zh}尝试${verb.zh} ${what}。`);
-  const outcome = outcomeOf(exchange, shortened(message.replace(/\s+/g, " "), 400));
-  const step = story.action(
+  const outcome = outcomeOf(exchange, shortenText(message.replace(/\s+/g, " "), 400));
+  const step = builder.action(
     endedAt,
     request,
     say(`${attempt.en} ${outcome.en}`, attempt.zh + outcome.zh),
     { topic: "apiErrors" },
   );
   // A webhook can refuse the very pod that would serve it, so a chain can lead back here.
-  const because = story.visitOnce(exchange)
-    ? story.during(request, () => causesOf(story, exchange, message))
+  const because = builder.visitOnce(exchange)
+    ? builder.during(request, () => causesOf(builder, exchange, message))
     : undefined;
-  if (!because || because.some(Boolean)) return story.link(step, because ?? []);
+  if (!because || because.some(Boolean)) return builder.link(step, because ?? []);
   const unknown = say(
     "What caused this response was not recorded.",
     "导致这个响应的原因没有被记录。",
   );
-  return story.link(step, [story.unknown(unknown, endedAt)]);
+  return builder.link(step, [builder.unknown(unknown, endedAt)]);
 }

@@ -1,17 +1,17 @@
 /** Why the scheduler rejected nodes for a pod. It starts from what the plugins said, and adds the fields that each plugin compares. */
 import { labelSelectorAsSelector, type Node, type Pod } from "@reconcile/api";
 import { claimNameOf, podClaimsOf } from "@/cluster/kubernetes/controllers/pod-claims";
-import type { Item } from "../archive";
+import type { ObjectSnapshot } from "../archive";
 import { componentOf, type Topic } from "../components";
 import { segment } from "../fields";
-import type { Decision, Tracked } from "@/cluster/live/causes/facts";
-import type { Causes, Draft, Story } from "../story";
-import { groupedBy, listed, say, verbatim } from "../words";
-import { stalled } from "./control-plane";
-import { gangTrouble } from "./gangs";
-import { avoidedPods, devicesTrouble, portHolders, resourceHolders } from "./holders";
+import type { Decision, TrackedObject } from "@/cluster/live/causes/facts";
+import type { Causes, PendingStep, ExplanationBuilder } from "../explanation-builder";
+import { groupedBy, formatNames, say, verbatim } from "../words";
+import { explainStall } from "./control-plane";
+import { diagnoseGang } from "./gangs";
+import { avoidedPods, diagnoseDevices, portHolders, resourceHolders } from "./holders";
 import { noCause } from "./no-cause";
-import { claimsTrouble } from "./storage";
+import { diagnoseClaims } from "./storage";
 
 /** How many of the nodes with the same reason are followed. */
 const followedNodes = 3;
@@ -25,46 +25,54 @@ const topics: Readonly<Record<string, Topic>> = {
 };
 
 /** A node's labels, if somebody has changed them since it registered. */
-function changedLabels(story: Story, node: Item<Node>, keys: readonly string[]): Causes {
+function changedLabels(
+  builder: ExplanationBuilder,
+  node: ObjectSnapshot<Node>,
+  keys: readonly string[],
+): Causes {
   return keys.map((key) => {
     const field = `.metadata.labels${segment(key)}`;
-    return story.setter(node.version, field)?.follows !== 0 && story.field(node, field);
+    return builder.setter(node.version, field)?.follows !== 0 && builder.field(node, field);
   });
 }
 
 /** The pods on these nodes whose anti-affinity selects the pod. */
-function repellers(story: Story, pod: Item<Pod>, nodes: readonly Item<Node>[]): Causes {
+function repellers(
+  builder: ExplanationBuilder,
+  pod: ObjectSnapshot<Pod>,
+  nodes: readonly ObjectSnapshot<Node>[],
+): Causes {
   const repels = ({ spec }: Pod) =>
-    nodes.some(({ of }) => of.name === spec?.nodeName) &&
+    nodes.some(({ tracked }) => tracked.name === spec?.nodeName) &&
     spec?.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.some(
       ({ labelSelector }) =>
         labelSelectorAsSelector(labelSelector).matches(pod.object.metadata?.labels ?? {}),
     );
-  return story
+  return builder
     .list<Pod>("pods")
     .filter(({ object }) => repels(object))
     .slice(0, followedNodes)
-    .map((one) => story.field(one, ".spec.affinity.podAntiAffinity"));
+    .map((one) => builder.field(one, ".spec.affinity.podAntiAffinity"));
 }
 
 function comparedBy(
-  story: Story,
+  builder: ExplanationBuilder,
   plugin: string,
   reason: string,
-  pod: Item<Pod>,
-  nodes: readonly Item<Node>[],
+  pod: ObjectSnapshot<Pod>,
+  nodes: readonly ObjectSnapshot<Node>[],
 ): Causes {
   const { spec } = pod.object;
   const ifSet = (field: string) =>
-    story.value(pod.version, field) !== undefined && story.field(pod, field);
+    builder.value(pod.version, field) !== undefined && builder.field(pod, field);
   const ofContainers = (field: string) =>
     (spec?.containers ?? []).map(({ name }) => ifSet(`.spec.containers[${name}]${field}`));
   switch (plugin) {
     case "NodeUnschedulable":
-      return nodes.map((node) => story.field(node, ".spec.unschedulable"));
+      return nodes.map((node) => builder.field(node, ".spec.unschedulable"));
     case "TaintToleration":
       return [
-        ...nodes.map((node) => story.field(node, ".spec.taints")),
+        ...nodes.map((node) => builder.field(node, ".spec.taints")),
         // Admission gives every pod two tolerations of its own.
         spec?.tolerations?.some(({ key }) => !key?.startsWith("node.kubernetes.io/")) &&
           ifSet(".spec.tolerations"),
@@ -74,7 +82,7 @@ function comparedBy(
         ifSet(".spec.nodeSelector"),
         ifSet(".spec.affinity.nodeAffinity"),
         ...nodes.flatMap((node) =>
-          changedLabels(story, node, Object.keys(spec?.nodeSelector ?? {})),
+          changedLabels(builder, node, Object.keys(spec?.nodeSelector ?? {})),
         ),
       ];
     case "NodeResourcesFit":
@@ -84,73 +92,80 @@ function comparedBy(
     case "PodTopologySpread": {
       const keys = (spec?.topologySpreadConstraints ?? []).map(({ topologyKey }) => topologyKey);
       const labels = reason.includes("label")
-        ? nodes.flatMap((node) => changedLabels(story, node, keys))
+        ? nodes.flatMap((node) => changedLabels(builder, node, keys))
         : [];
       return [ifSet(".spec.topologySpreadConstraints"), ...labels];
     }
     case "InterPodAffinity":
       return reason.includes("existing pods")
-        ? repellers(story, pod, nodes)
+        ? repellers(builder, pod, nodes)
         : [ifSet(".spec.affinity")];
     default:
-      return plugin.includes("Volume") ? claimsTrouble(story, pod) : [];
+      return plugin.includes("Volume") ? diagnoseClaims(builder, pod) : [];
   }
 }
 
 /** One step for each reason for which nodes were rejected. */
-export function rejections(story: Story, of: Tracked, decision: Decision): Draft[] {
-  const pod = story.read<Pod>(decision.podVersion) ?? story.last<Pod>(of);
+export function explainRejectedNodes(
+  builder: ExplanationBuilder,
+  tracked: TrackedObject,
+  decision: Decision,
+): PendingStep[] {
+  const pod = builder.read<Pod>(decision.podVersion) ?? builder.last<Pod>(tracked);
   if (!pod) return [];
-  const label = story.label(of);
+  const label = builder.label(tracked);
   const rejected = decision.verdicts.filter(({ reasons }) => reasons);
   const { refusal, chosen, time } = decision;
   const verdicts = refusal ? [{ ...refusal, node: "", resourceVersion: "" }] : rejected;
   return [...groupedBy(verdicts, ({ reasons }) => reasons!.join(", "))].flatMap(
     ([reason, group]) => {
       const plugin = group[0]!.plugin ?? "";
-      const names = listed(group.map(({ node }) => node));
+      const names = formatNames(group.map(({ node }) => node));
       const nodes = group
         .slice(0, followedNodes)
-        .flatMap(({ resourceVersion }) => story.read<Node>(resourceVersion) ?? []);
+        .flatMap(({ resourceVersion }) => builder.read<Node>(resourceVersion) ?? []);
       const text = say(
         `The scheduler rejected ${names || "every node"} for ${label}: ${reason}.`,
         `调度器为 ${label} 排除了${names ? ` ${names}` : "所有节点"}：${reason}。`,
       );
       const details = (plugin === "NodeResourcesFit" ? nodes.slice(0, 1) : []).map(
-        ({ of, object }) => {
+        ({ tracked, object }) => {
           const { cpu, memory, pods } = object.status?.allocatable ?? {};
           const room = `cpu ${cpu}, memory ${memory}, pods ${pods}`;
           return say(
-            `All pods on ${of.name} together may request: ${room}`,
-            `${of.name} 上所有 Pod 合计最多可以请求：${room}`,
+            `All pods on ${tracked.name} together may request: ${room}`,
+            `${tracked.name} 上所有 Pod 合计最多可以请求：${room}`,
           );
         },
       );
-      const because = comparedBy(story, plugin, reason, pod, nodes);
+      const because = comparedBy(builder, plugin, reason, pod, nodes);
       const component = componentOf({ process: "scheduler" });
       const extras = {
-        of,
+        tracked,
         component,
         because,
         details,
         topic: topics[plugin] ?? "nodeConstraints",
       };
-      if (chosen) return story.action(time, undefined, text, extras);
+      if (chosen) return builder.action(time, undefined, text, extras);
       return [
-        story.finding(text, { ...extras, time: Math.min(time, story.moment.time) }),
+        builder.finding(text, { ...extras, time: Math.min(time, builder.moment.time) }),
         ...(plugin === "NodePorts"
-          ? portHolders(story, pod, nodes)
-          : resourceHolders(story, pod, reason, nodes)),
-        ...(reason.includes("match pod anti-affinity") ? avoidedPods(story, pod, nodes) : []),
+          ? portHolders(builder, pod, nodes)
+          : resourceHolders(builder, pod, reason, nodes)),
+        ...(reason.includes("match pod anti-affinity") ? avoidedPods(builder, pod, nodes) : []),
       ];
     },
   );
 }
 
-export function unscheduled(story: Story, pod: Item<Pod>): Draft {
-  const { of, object } = pod;
+export function explainUnscheduledPod(
+  builder: ExplanationBuilder,
+  pod: ObjectSnapshot<Pod>,
+): PendingStep {
+  const { tracked, object } = pod;
   const { schedulingGates = [], schedulerName } = object.spec ?? {};
-  const label = story.label(of);
+  const label = builder.label(tracked);
   const pending = (
     en: string,
     zh: string,
@@ -158,58 +173,61 @@ export function unscheduled(story: Story, pod: Item<Pod>): Draft {
     topic: Topic = "filter",
     decision?: Decision,
   ) =>
-    story.finding(
+    builder.finding(
       say(`${label} is Pending, because ${en}.`, `${label} 处于 Pending 状态，因为${zh}。`),
-      { of, because, topic, decision },
+      { tracked, because, topic, decision },
     );
   if (schedulingGates.length > 0)
     return pending(
       "it has a scheduling gate",
       "它带有调度门控",
-      [story.field(pod, ".spec.schedulingGates")],
+      [builder.field(pod, ".spec.schedulingGates")],
       "gates",
     );
   if (schedulerName !== "default-scheduler")
     return pending(
       `it waits for a scheduler named "${schedulerName}", and the default scheduler ignores it`,
       `它在等待名为“${schedulerName}”的调度器，默认调度器不会处理它`,
-      [story.field(pod, ".spec.schedulerName")],
+      [builder.field(pod, ".spec.schedulerName")],
     );
   const withoutClaim = podClaimsOf(object).find((one) => {
     const name = claimNameOf(object, one);
-    return !name || story.list("resource.k8s.io/resourceclaims", of.namespace, name).length === 0;
+    return (
+      !name || builder.list("resource.k8s.io/resourceclaims", tracked.namespace, name).length === 0
+    );
   });
   if (withoutClaim)
     return pending(
       `no ResourceClaim exists for its entry "${withoutClaim.name}"`,
       `它的条目“${withoutClaim.name}”还没有对应的 ResourceClaim`,
-      [story.field(pod, ".spec.resourceClaims")],
+      [builder.field(pod, ".spec.resourceClaims")],
       "devices",
     );
-  const { decision } = of;
-  const gang = gangTrouble(story, pod);
+  const { decision } = tracked;
+  const gang = diagnoseGang(builder, pod);
   if (gang?.isShort)
     return pending("its gang is incomplete", "它所在的 gang 还没有凑齐", [gang.step]);
-  const reasons = decision && !decision.chosen ? rejections(story, of, decision) : [];
-  const trouble = stalled(story, "scheduler");
+  const reasons =
+    decision && !decision.chosen ? explainRejectedNodes(builder, tracked, decision) : [];
+  const problem = explainStall(builder, "scheduler");
   const lacksDevices = [decision?.refusal, ...(decision?.verdicts ?? [])].some(
     (one) => one?.plugin === "DynamicResources",
   );
   // A member of a gang may fit by itself, and an error in a selector is no verdict on a node.
   const devices =
-    lacksDevices || (reasons.length === 0 && !trouble) ? devicesTrouble(story, pod) : [];
+    lacksDevices || (reasons.length === 0 && !problem) ? diagnoseDevices(builder, pod) : [];
   if (devices.length > 0 || gang)
     return pending(
       gang ? "the scheduler has not placed it with its gang" : "its claim has no devices",
       gang ? "调度器还没能把它和所在的 gang 一起放下" : "它的 ResourceClaim 没有分配到设备",
-      [...reasons, ...devices, gang?.step, trouble],
+      [...reasons, ...devices, gang?.step, problem],
       "devices",
       reasons.length > 0 ? decision : undefined,
     );
   if (reasons.length > 0)
-    return pending("no node fits it", "没有节点适合它", [...reasons, trouble], "filter", decision);
+    return pending("no node fits it", "没有节点适合它", [...reasons, problem], "filter", decision);
   const message = object.status?.conditions?.find(({ type }) => type === "PodScheduled")?.message;
-  const cause = trouble ?? (message ? story.finding(verbatim(message)) : noCause(story, pod));
+  const cause = problem ?? (message ? builder.finding(verbatim(message)) : noCause(builder, pod));
   return pending("the scheduler has not assigned it to a node", "调度器还没有给它分配节点", [
     cause,
   ]);

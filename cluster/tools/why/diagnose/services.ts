@@ -6,73 +6,79 @@ import {
   hasSelector,
   serviceNameLabel,
 } from "@/cluster/basics/objects/service-pods";
-import type { Item } from "../archive";
-import type { Causes, Draft, Story } from "../story";
-import { closestFirst, groupedBy, labelsText, listed, say } from "../words";
-import { stalled } from "./control-plane";
+import type { ObjectSnapshot } from "../archive";
+import type { Causes, PendingStep, ExplanationBuilder } from "../explanation-builder";
+import { closestFirst, groupedBy, labelsText, formatNames, say } from "../words";
+import { explainStall } from "./control-plane";
 import { noCause } from "./no-cause";
-import { podsTrouble } from "./pods";
+import { diagnosePods } from "./pods";
 import { lacksTCP, listensOn, numberOf, wrongProtocol, wrongTargetPort } from "./ports";
-import { deploymentTrouble, workloadTrouble } from "./workloads";
+import { diagnoseDeployment, diagnoseWorkload } from "./workloads";
 
 type Labels = Readonly<Record<string, string>> | undefined;
 
 const selects = ({ spec }: Service, labels: Labels): boolean =>
   Object.entries(spec?.selector ?? {}).every(([key, value]) => labels?.[key] === value);
 
-export const podsOf = (story: Story, { of, object }: Item<Service>): Item<Pod>[] =>
-  story
-    .list<Pod>("pods", of.namespace)
+export const podsOf = (
+  builder: ExplanationBuilder,
+  { tracked, object }: ObjectSnapshot<Service>,
+): ObjectSnapshot<Pod>[] =>
+  builder
+    .list<Pod>("pods", tracked.namespace)
     .filter((pod) => !hasEnded(pod.object) && selects(object, pod.object.metadata?.labels));
 
-function noPods(story: Story, service: Item<Service>): Causes {
-  const { of, object } = service;
+function noPods(builder: ExplanationBuilder, service: ObjectSnapshot<Service>): Causes {
+  const { tracked, object } = service;
   const owner = ["apps/deployments", "apps/statefulsets", "apps/daemonsets"]
-    .flatMap((resource) => story.list<Deployment>(resource, of.namespace))
+    .flatMap((resource) => builder.list<Deployment>(resource, tracked.namespace))
     .find((one) => selects(object, one.object.spec?.template?.metadata?.labels));
   if (owner) {
-    const label = story.label(owner.of);
+    const label = builder.label(owner.tracked);
     const none = say(
-      `The pods of ${story.label(of)} would come from ${label}, which is scaled to 0.`,
-      `${story.label(of)} 的 Pod 应该来自 ${label}，而后者的副本数是 0。`,
+      `The pods of ${builder.label(tracked)} would come from ${label}, which is scaled to 0.`,
+      `${builder.label(tracked)} 的 Pod 应该来自 ${label}，而后者的副本数是 0。`,
     );
     if (owner.object.spec?.replicas === 0)
       return [
-        story.finding(none, { of: owner.of, because: [story.field(owner, ".spec.replicas")] }),
+        builder.finding(none, {
+          tracked: owner.tracked,
+          because: [builder.field(owner, ".spec.replicas")],
+        }),
       ];
-    const trouble =
-      owner.of.kind === "Deployment"
-        ? deploymentTrouble(story, owner)
-        : workloadTrouble(story, owner as never);
-    if (trouble) return [trouble];
+    const problem =
+      owner.tracked.kind === "Deployment"
+        ? diagnoseDeployment(builder, owner)
+        : diagnoseWorkload(builder, owner as never);
+    if (problem) return [problem];
   }
-  const [label, selector] = [story.label(of), labelsText(object.spec?.selector)];
-  const pods = story.list<Pod>("pods");
+  const [label, selector] = [builder.label(tracked), labelsText(object.spec?.selector)];
+  const pods = builder.list<Pod>("pods");
   const matching = pods.filter((pod) => selects(object, pod.object.metadata?.labels));
   const found = (
     en: string,
     zh: string,
-    because: Causes = [story.field(service, ".spec.selector")],
+    because: Causes = [builder.field(service, ".spec.selector")],
   ) => [
-    story.finding(
+    builder.finding(
       say(`${label} selects ${selector}, ${en}`, `${label} 的选择器是 ${selector}，${zh}`),
-      { of, because, topic: "selector" },
+      { tracked, because, topic: "selector" },
     ),
   ];
-  const ended = matching.filter((pod) => pod.of.namespace === of.namespace);
+  const ended = matching.filter((pod) => pod.tracked.namespace === tracked.namespace);
   if (ended.length > 0) {
-    const names = listed(ended.map((pod) => story.label(pod.of)));
+    const names = formatNames(ended.map((pod) => builder.label(pod.tracked)));
     return found(
       `and the pods with those labels have ended: ${names}.`,
       `而带有这些标签的 Pod 都已经结束：${names}。`,
-      podsTrouble(story, ended),
+      diagnosePods(builder, ended),
     );
   }
-  const elsewhere = listed([...new Set(matching.map((pod) => pod.of.namespace))]);
+  const elsewhere = formatNames([...new Set(matching.map((pod) => pod.tracked.namespace))]);
   const present = pods
-    .filter((pod) => pod.of.namespace === of.namespace)
+    .filter((pod) => pod.tracked.namespace === tracked.namespace)
     .map((pod) => `{${labelsText(pod.object.metadata?.labels)}}`);
-  const labels = listed(closestFirst(selector, [...new Set(present)]), 3);
+  const labels = formatNames(closestFirst(selector, [...new Set(present)]), 3);
   return found(
     `and no pod in its namespace has those labels.${labels && ` The closest labels there are: ${labels}.`}${elsewhere && ` Pods in another namespace (${elsewhere}) have them, but a Service selects only in its own namespace.`}`,
     `而同一命名空间里没有 Pod 带有这些标签。${labels && `最接近的标签是：${labels}。`}${elsewhere && `命名空间 ${elsewhere} 里的 Pod 带有这些标签，但 Service 只能选中同一命名空间里的 Pod。`}`,
@@ -80,76 +86,79 @@ function noPods(story: Story, service: Item<Service>): Causes {
 }
 
 /** @param pod one that the Service selects */
-export function portTrouble(
-  story: Story,
-  service: Item<Service>,
+export function diagnosePort(
+  builder: ExplanationBuilder,
+  service: ObjectSnapshot<Service>,
   port: ServicePort,
-  pod: Item<Pod>,
-): Draft | undefined {
-  if (lacksTCP(service, port, pod)) return wrongProtocol(story, service, port, "TCP");
-  const accepts = (one: Item<Pod>) =>
-    listensOn(story, one, numberOf(one, port.targetPort ?? port.port));
+  pod: ObjectSnapshot<Pod>,
+): PendingStep | undefined {
+  if (lacksTCP(service, port, pod)) return wrongProtocol(builder, service, port, "TCP");
+  const accepts = (one: ObjectSnapshot<Pod>) =>
+    listensOn(builder, one, numberOf(one, port.targetPort ?? port.port));
   if (accepts(pod)) return undefined;
-  const owner = story.topOwner(pod).of;
-  const other = podsOf(story, service).find(
-    (one) => isReady(one.object) && accepts(one) && story.topOwner(one).of !== owner,
+  const owner = builder.topOwner(pod).tracked;
+  const other = podsOf(builder, service).find(
+    (one) => isReady(one.object) && accepts(one) && builder.topOwner(one).tracked !== owner,
   );
-  if (!other) return wrongTargetPort(story, service, port, pod);
-  const [label, good, stray] = [service, other, pod].map(({ of }) => story.label(of));
+  if (!other) return wrongTargetPort(builder, service, port, pod);
+  const [label, good, stray] = [service, other, pod].map(({ tracked }) => builder.label(tracked));
   const text = say(
     `${label} selects ${good}, but also ${stray}, which does not listen on port ${port.targetPort}.`,
     `${label} 除了 ${good}，还选中了 ${stray}，而后者没有监听端口 ${port.targetPort}。`,
   );
-  const because = [story.field(service, ".spec.selector"), story.field(pod, ".metadata.labels")];
-  return story.finding(text, { of: service.of, because, topic: "selector" });
+  const because = [
+    builder.field(service, ".spec.selector"),
+    builder.field(pod, ".metadata.labels"),
+  ];
+  return builder.finding(text, { tracked: service.tracked, because, topic: "selector" });
 }
 
 /**
  * Explains why DNS leaves out pods that are not ready.
  * @param sender the pod that asks. It may be one of those, and wait for its peers
  */
-export function unpublished(
-  story: Story,
-  service: Item<Service>,
-  pods: readonly Item<Pod>[],
-  sender?: Item<Pod>,
+export function explainUnpublishedPods(
+  builder: ExplanationBuilder,
+  service: ObjectSnapshot<Service>,
+  pods: readonly ObjectSnapshot<Pod>[],
+  sender?: ObjectSnapshot<Pod>,
 ): Causes {
-  const label = story.label(service.of);
+  const label = builder.label(service.tracked);
   const text = say(
     `DNS lists only the ready pods of ${label}.`,
     `对于 ${label}，DNS 只会返回已就绪的 Pod。`,
   );
   const field = ".spec.publishNotReadyAddresses";
-  const isPeer = podsOf(story, service).some(({ of }) => of === sender?.of);
+  const isPeer = podsOf(builder, service).some(({ tracked }) => tracked === sender?.tracked);
   return [
-    !story.value(service.version, field) &&
-      story.finding(text, {
-        of: service.of,
-        because: [isPeer && story.field(service, field)],
+    !builder.value(service.version, field) &&
+      builder.finding(text, {
+        tracked: service.tracked,
+        because: [isPeer && builder.field(service, field)],
         topic: "dns",
       }),
-    ...(isPeer ? [] : podsTrouble(story, pods)),
+    ...(isPeer ? [] : diagnosePods(builder, pods)),
   ];
 }
 
 /** @param sender a pod whose request is being explained */
-export function serviceTrouble(
-  story: Story,
-  service: Item<Service>,
-  sender?: Item<Pod>,
-): Draft | undefined {
-  const { of, object } = service;
+export function diagnoseService(
+  builder: ExplanationBuilder,
+  service: ObjectSnapshot<Service>,
+  sender?: ObjectSnapshot<Pod>,
+): PendingStep | undefined {
+  const { tracked, object } = service;
   if (object.spec?.type === "ExternalName") return undefined;
-  const label = story.label(of);
+  const label = builder.label(tracked);
   const empty = (because: Causes) =>
-    story.finding(say(`${label} has no ready endpoints.`, `${label} 没有就绪的端点。`), {
-      of,
+    builder.finding(say(`${label} has no ready endpoints.`, `${label} 没有就绪的端点。`), {
+      tracked,
       because,
       topic: "endpoints",
     });
-  const hasEndpoints = story
-    .list<EndpointSlice>("discovery.k8s.io/endpointslices", of.namespace)
-    .filter((slice) => slice.object.metadata?.labels?.[serviceNameLabel] === of.name)
+  const hasEndpoints = builder
+    .list<EndpointSlice>("discovery.k8s.io/endpointslices", tracked.namespace)
+    .filter((slice) => slice.object.metadata?.labels?.[serviceNameLabel] === tracked.name)
     .some((slice) => slice.object.endpoints?.some(({ conditions }) => conditions?.ready !== false));
   if (!hasSelector(object)) {
     const text = say(
@@ -158,18 +167,23 @@ export function serviceTrouble(
     );
     return hasEndpoints
       ? undefined
-      : empty([story.finding(text, { of, because: [story.field(service, ".spec.selector")] })]);
+      : empty([
+          builder.finding(text, { tracked, because: [builder.field(service, ".spec.selector")] }),
+        ]);
   }
-  const pods = podsOf(story, service);
-  if (pods.length === 0) return empty(noPods(story, service));
+  const pods = podsOf(builder, service);
+  if (pods.length === 0) return empty(noPods(builder, service));
   const isHeadless = object.spec?.clusterIP === "None";
   const ready = pods.filter((pod) => isReady(pod.object));
-  const owners = groupedBy(ready.length > 0 ? ready : pods, (pod) => story.topOwner(pod).of.uid);
+  const owners = groupedBy(
+    ready.length > 0 ? ready : pods,
+    (pod) => builder.topOwner(pod).tracked.uid,
+  );
   // The clients of a headless Service choose the port themselves, but a pod without a named port is no endpoint.
   const checks = (object.spec?.ports ?? [])
     .filter(({ targetPort }) => !isHeadless || typeof targetPort === "string")
     .flatMap((port) =>
-      [...owners.values()].slice(0, 10).map(([pod]) => portTrouble(story, service, port, pod!)),
+      [...owners.values()].slice(0, 10).map(([pod]) => diagnosePort(builder, service, port, pod!)),
     );
   const ports = checks.filter((one) => !!one);
   const expected = [
@@ -181,8 +195,8 @@ export function serviceTrouble(
   if (!expected.some(({ conditions }) => conditions?.ready))
     return empty([
       ...(isHeadless && ready.length === 0
-        ? unpublished(story, service, pods, sender)
-        : podsTrouble(story, pods)),
+        ? explainUnpublishedPods(builder, service, pods, sender)
+        : diagnosePods(builder, pods)),
       ...ports,
     ]);
   if (ports.length > 0) {
@@ -191,9 +205,9 @@ export function serviceTrouble(
       `${label} selects pods, but ${which.en} requests cannot reach them.`,
       `${label} 选中了 Pod，但${which.zh}请求无法到达它们。`,
     );
-    return story.finding(text, { of, because: ports, topic: "refused" });
+    return builder.finding(text, { tracked, because: ports, topic: "refused" });
   }
   return hasEndpoints
     ? undefined
-    : empty([stalled(story, "controller-manager") ?? noCause(story, service)]);
+    : empty([explainStall(builder, "controller-manager") ?? noCause(builder, service)]);
 }

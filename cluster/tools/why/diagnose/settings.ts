@@ -1,16 +1,20 @@
 /** Why a container's variable has its value, and why a custom resource lacks a field. */
 import { deepEqual, type Container, type CustomResourceDefinition, type Pod } from "@reconcile/api";
-import type { Item } from "../archive";
+import type { ObjectSnapshot } from "../archive";
 import { keyOf, segment, valueAt, type Path } from "../fields";
-import type { Draft, Story } from "../story";
-import { say, shown } from "../words";
+import type { PendingStep, ExplanationBuilder } from "../explanation-builder";
+import { say, formatValue } from "../words";
 import { sourcesOf } from "./container-inputs";
 
-const startOf = (story: Story, { version }: Item<Pod>, name: string) =>
-  story.setter(version, `.status.containerStatuses[${name}].containerID`) ?? version;
+const startOf = (builder: ExplanationBuilder, { version }: ObjectSnapshot<Pod>, name: string) =>
+  builder.setter(version, `.status.containerStatuses[${name}].containerID`) ?? version;
 
 /** The keys that a container mounts with `subPath`. @param field the volume's */
-function subPathKeys({ object }: Item<Pod>, { volumeMounts = [] }: Container, field: string) {
+function subPathKeys(
+  { object }: ObjectSnapshot<Pod>,
+  { volumeMounts = [] }: Container,
+  field: string,
+) {
   const volume = object.spec?.volumes?.find(({ name }) => field.endsWith(`[${name}]`));
   const { items = [] } = volume?.configMap ?? volume?.secret ?? {};
   return volumeMounts.flatMap(({ name, subPath }) =>
@@ -21,20 +25,25 @@ function subPathKeys({ object }: Item<Pod>, { volumeMounts = [] }: Container, fi
 }
 
 /** A ConfigMap or Secret that has changed since a container copied it, into variables or into a `subPath` mount. */
-export function outdatedSettings(story: Story, pod: Item<Pod>): Draft | undefined {
+export function outdatedSettings(
+  builder: ExplanationBuilder,
+  pod: ObjectSnapshot<Pod>,
+): PendingStep | undefined {
   for (const container of pod.object.spec?.containers ?? []) {
     const { name } = container;
-    const { revision } = startOf(story, pod, name);
+    const { revision } = startOf(builder, pod, name);
     for (const wanted of sourcesOf({ pod, container, field: `.spec.containers[${name}]` })) {
       const isVolume = wanted.from.startsWith(".spec.volumes");
-      const of = story.ledger.find(wanted);
-      const [then, now] = [story.at(of, revision), story.at(of)];
+      const tracked = builder.ledger.find(wanted);
+      const [then, now] = [builder.at(tracked, revision), builder.at(tracked)];
       if (!then || !now) continue;
       const path = (isVolume ? subPathKeys(pod, container, wanted.from) : [wanted.key])
         .map((key) => (key ? `.data${segment(key)}` : ".data"))
-        .find((one) => !deepEqual(story.value(then.version, one), story.value(now.version, one)));
+        .find(
+          (one) => !deepEqual(builder.value(then.version, one), builder.value(now.version, one)),
+        );
       if (!path) continue;
-      const [label, podLabel] = [story.label(now.of), story.label(pod.of)];
+      const [label, podLabel] = [builder.label(now.tracked), builder.label(pod.tracked)];
       const copy = isVolume
         ? say("a `subPath` mount is", "`subPath` 挂载的文件")
         : say("variables are", "环境变量");
@@ -42,9 +51,9 @@ export function outdatedSettings(story: Story, pod: Item<Pod>): Draft | undefine
         `Container ${name} of ${podLabel} still has old values from ${label}. That changed after the container started, and ${copy.en} set only at the start.`,
         `${podLabel} 的容器 ${name} 用的还是 ${label} 的旧值：后者在容器启动之后才被修改，而${copy.zh}只在启动时设置。`,
       );
-      return story.finding(text, {
-        of: pod.of,
-        because: [story.field(now, path)],
+      return builder.finding(text, {
+        tracked: pod.tracked,
+        because: [builder.field(now, path)],
         topic: "environment",
       });
     }
@@ -53,35 +62,39 @@ export function outdatedSettings(story: Story, pod: Item<Pod>): Draft | undefine
 }
 
 /** `env` wins over `envFrom`, and a later source over an earlier one. They are read when the container starts. */
-export function explainVariable(story: Story, pod: Item<Pod>, name: string): Draft[] {
-  const { of, object } = pod;
+export function explainVariable(
+  builder: ExplanationBuilder,
+  pod: ObjectSnapshot<Pod>,
+  name: string,
+): PendingStep[] {
+  const { tracked, object } = pod;
   const containers = object.spec?.containers ?? [];
   return containers.slice(0, 3).map((container) => {
     const field = `.spec.containers[${container.name}]`;
-    const started = startOf(story, pod, container.name);
+    const started = startOf(builder, pod, container.name);
     const own = container.env?.findLast((one) => one.name === name);
-    const owner = story.topOwner(pod);
+    const owner = builder.topOwner(pod);
     const inTemplate = `.spec.template${field}.env[${name}]`;
     const isRemoved =
-      owner.of !== of &&
-      story.value(owner.version, inTemplate) === undefined &&
-      !!story.setter(owner.version, inTemplate)?.follows;
+      owner.tracked !== tracked &&
+      builder.value(owner.version, inTemplate) === undefined &&
+      !!builder.setter(owner.version, inTemplate)?.follows;
     const offers = sourcesOf({ pod, container, field }).flatMap((wanted, i) => {
       const isOwn = wanted.from === `${field}.env[${name}]`;
       const prefix = container.envFrom?.[i]?.prefix ?? "";
       if (!isOwn && !(wanted.from.endsWith("envFrom") && name.startsWith(prefix))) return [];
-      const source = story.at(story.ledger.find(wanted), started.revision);
+      const source = builder.at(builder.ledger.find(wanted), started.revision);
       const path = `.data${segment(wanted.key ?? name.slice(prefix.length))}`;
-      return source ? [{ source, path, isOwn, value: story.value(source.version, path) }] : [];
+      return source ? [{ source, path, isOwn, value: builder.value(source.version, path) }] : [];
     });
     const winner = offers.findLast(({ isOwn, value }) => (own ? isOwn : value !== undefined));
     // A variable that was removed from `env` was never expected in the other sources.
     const steps = (isRemoved && !own && !winner ? [] : offers).map((offer) => {
       const { source, path, value } = offer;
-      const label = story.label(source.of);
-      const now = story.at(source.of);
-      const isOutdated = now && story.value(now.version, path) !== value;
-      const keys = Object.keys(story.value(source.version, ".data") ?? {}).join(", ");
+      const label = builder.label(source.tracked);
+      const now = builder.at(source.tracked);
+      const isOutdated = now && builder.value(now.version, path) !== value;
+      const keys = Object.keys(builder.value(source.version, ".data") ?? {}).join(", ");
       const text = isOutdated
         ? say(
             `${label} changed after the container started, and variables are set only at the start.`,
@@ -97,17 +110,17 @@ export function explainVariable(story: Story, pod: Item<Pod>, name: string): Dra
               `${label} also sets ${name}, but ${own ? "`env`" : "a later entry of `envFrom`"} takes precedence.`,
               `${label} 也设置了 ${name}，但${own ? " `env` " : " `envFrom` 里靠后的条目"}优先。`,
             );
-      const write = story.field(isOutdated ? now : source, path);
+      const write = builder.field(isOutdated ? now : source, path);
       return text
-        ? story.finding(text, { of: source.of, because: [write], topic: "environment" })
+        ? builder.finding(text, { tracked: source.tracked, because: [write], topic: "environment" })
         : write;
     });
-    const from = winner ? story.label(winner.source.of) : "`env`";
-    const value = winner?.source.of.kind === "ConfigMap" ? winner.value : own?.value;
-    const setting = value === undefined ? name : `${name}=${shown(value)}`;
+    const from = winner ? builder.label(winner.source.tracked) : "`env`";
+    const value = winner?.source.tracked.kind === "ConfigMap" ? winner.value : own?.value;
+    const setting = value === undefined ? name : `${name}=${formatValue(value)}`;
     const [en, zh] = [
-      `Container ${container.name} of ${story.label(of)}`,
-      `${story.label(of)} 的容器 ${container.name} `,
+      `Container ${container.name} of ${builder.label(tracked)}`,
+      `${builder.label(tracked)} 的容器 ${container.name} `,
     ];
     const text =
       own || winner
@@ -118,9 +131,9 @@ export function explainVariable(story: Story, pod: Item<Pod>, name: string): Dra
           );
     const declared =
       isRemoved && !own && !winner
-        ? story.field(owner, inTemplate)
-        : story.field(pod, own ? `${field}.env[${name}]` : `${field}.envFrom`);
-    return story.finding(text, { of, because: [declared, ...steps], topic: "environment" });
+        ? builder.field(owner, inTemplate)
+        : builder.field(pod, own ? `${field}.env[${name}]` : `${field}.envFrom`);
+    return builder.finding(text, { tracked, because: [declared, ...steps], topic: "environment" });
   });
 }
 
@@ -143,9 +156,13 @@ function lackedBy(schema: Schema | undefined, [first, ...rest]: Path): string | 
 }
 
 /** The API server prunes an object with the schema of the version in which it is written, and of that in which it is stored. */
-export function pruning(story: Story, { of, object }: Item, path: Path): Draft[] {
-  const name = of.resource.replace(/^(.*)\/(.*)$/, "$2.$1");
-  const definition = story.get<CustomResourceDefinition>(
+export function explainPrunedField(
+  builder: ExplanationBuilder,
+  { tracked, object }: ObjectSnapshot,
+  path: Path,
+): PendingStep[] {
+  const name = tracked.resource.replace(/^(.*)\/(.*)$/, "$2.$1");
+  const definition = builder.get<CustomResourceDefinition>(
     "apiextensions.k8s.io/customresourcedefinitions",
     "",
     name,
@@ -158,7 +175,7 @@ export function pruning(story: Story, { of, object }: Item, path: Path): Draft[]
       written.includes(`"apiVersion":"${definition.object.spec.group}/${version.name}"`);
     const lacked = isUsed && lackedBy(version.schema?.openAPIV3Schema as Schema, path);
     if (!lacked) return [];
-    const [label, field] = [story.label(definition.of), path.join("")];
+    const [label, field] = [builder.label(definition.tracked), path.join("")];
     const how = version.storage
       ? say("stores the object", "存储")
       : say("received the object", "收到");
@@ -167,8 +184,8 @@ export function pruning(story: Story, { of, object }: Item, path: Path): Draft[]
       `API Server 会丢弃 \`${field}\`：它以 ${version.name} 版本${how.zh}这个对象，而 ${label} 中该版本的 schema 没有这个字段。`,
     );
     const because = [
-      story.field(definition, `.spec.versions[${version.name}].schema.openAPIV3Schema${lacked}`),
+      builder.field(definition, `.spec.versions[${version.name}].schema.openAPIV3Schema${lacked}`),
     ];
-    return story.finding(text, { of: definition.of, because, topic: "pruning" });
+    return builder.finding(text, { tracked: definition.tracked, because, topic: "pruning" });
   });
 }

@@ -3,10 +3,10 @@ import type { Pod, ReplicaSet, StatefulSet } from "@reconcile/api";
 import { ordinalOf } from "@/labs/statefulsets/solution/identity";
 import { isOrdered, ordinalsOf, revisionOf } from "@/labs/statefulsets/solution/objects";
 import { isActive, isReady } from "@/cluster/basics/objects/pod-state";
-import type { Item } from "../archive";
-import type { Draft, Story } from "../story";
+import type { ObjectSnapshot } from "../archive";
+import type { PendingStep, ExplanationBuilder } from "../explanation-builder";
 import { say } from "../words";
-import { workloadTrouble } from "./workloads";
+import { diagnoseWorkload } from "./workloads";
 
 /** The field that keeps the outdated pods from being replaced, and the reason. */
 function obstacleOf(set: StatefulSet, pods: readonly Pod[], outdated: readonly Pod[]) {
@@ -36,21 +36,21 @@ function obstacleOf(set: StatefulSet, pods: readonly Pod[], outdated: readonly P
   return undefined;
 }
 
-export function statefulSetTrouble(
-  story: Story,
-  owner: Item<StatefulSet & ReplicaSet>,
-): Draft | undefined {
-  const { of, object } = owner;
-  const trouble = workloadTrouble(story, owner);
-  const pods = story.ownedBy<Pod>(of, "pods").map((pod) => pod.object);
+export function diagnoseStatefulSet(
+  builder: ExplanationBuilder,
+  owner: ObjectSnapshot<StatefulSet & ReplicaSet>,
+): PendingStep | undefined {
+  const { tracked, object } = owner;
+  const problem = diagnoseWorkload(builder, owner);
+  const pods = builder.ownedBy<Pod>(tracked, "pods").map((pod) => pod.object);
   const outdated = pods.filter((pod) => revisionOf(pod) !== object.status?.updateRevision);
   const obstacle = outdated.length > 0 && obstacleOf(object, pods, outdated);
-  if (!obstacle) return trouble;
-  const label = story.label(of);
+  if (!obstacle) return problem;
+  const label = builder.label(tracked);
   const text = say(
     `${label} has an older template in ${outdated.length} of its pods. ${obstacle.reason.en}`,
     `${label} 有 ${outdated.length} 个 Pod 还在使用旧模板。${obstacle.reason.zh}`,
   );
-  const because = [story.field(owner, obstacle.field), trouble];
-  return story.finding(text, { of, because, topic: "statefulUpdates" });
+  const because = [builder.field(owner, obstacle.field), problem];
+  return builder.finding(text, { tracked, because, topic: "statefulUpdates" });
 }

@@ -8,12 +8,12 @@ import type {
 import { isActive } from "@/cluster/basics/objects/pod-state";
 import { isReservedFor, mismatchOf } from "@/cluster/kubernetes/storage/volume-match";
 import { storageClassOf } from "@/labs/world/storage/storage-class";
-import type { Item } from "../archive";
-import type { Draft, Story } from "../story";
-import { listed, say, verbatim } from "../words";
-import { missing } from "./missing";
+import type { ObjectSnapshot } from "../archive";
+import type { PendingStep, ExplanationBuilder } from "../explanation-builder";
+import { formatNames, say, verbatim } from "../words";
+import { explainMissingObject } from "./missing";
 import { noCause } from "./no-cause";
-import { nodeTrouble } from "./nodes";
+import { diagnoseNode } from "./nodes";
 
 /** The field of the volume, and that of the claim, behind each mismatch. */
 const compared: readonly (readonly [RegExp, string, string])[] = [
@@ -24,12 +24,12 @@ const compared: readonly (readonly [RegExp, string, string])[] = [
 ];
 
 function mismatch(
-  story: Story,
-  volume: Item<PersistentVolume>,
-  claim: Item<PersistentVolumeClaim>,
-): Draft | undefined {
-  const { of, object } = volume;
-  const label = story.label(of);
+  builder: ExplanationBuilder,
+  volume: ObjectSnapshot<PersistentVolume>,
+  claim: ObjectSnapshot<PersistentVolumeClaim>,
+): PendingStep | undefined {
+  const { tracked, object } = volume;
+  const label = builder.label(tracked);
   const reference = object.spec?.claimRef;
   if (reference && !isReservedFor(object, claim.object)) {
     const holder = `${reference.namespace}/${reference.name}${reference.uid ? ` (uid ${reference.uid})` : ""}`;
@@ -37,9 +37,9 @@ function mismatch(
       `${label} is reserved for another claim: ${holder}.`,
       `${label} 已经保留给另一个 PVC：${holder}。`,
     );
-    return story.finding(text, {
-      of,
-      because: [story.field(volume, ".spec.claimRef")],
+    return builder.finding(text, {
+      tracked,
+      because: [builder.field(volume, ".spec.claimRef")],
       topic: "volumes",
     });
   }
@@ -47,44 +47,52 @@ function mismatch(
   if (!reason) return undefined;
   const [, ofVolume, ofClaim] = compared.find(([pattern]) => pattern.test(reason)) ?? [];
   const because =
-    ofVolume && ofClaim ? [story.field(volume, ofVolume), story.field(claim, ofClaim)] : [];
+    ofVolume && ofClaim ? [builder.field(volume, ofVolume), builder.field(claim, ofClaim)] : [];
   const text = say(
     `${label} does not fit the claim: ${reason}.`,
     `${label} 不符合这个 PVC 的要求：${reason}。`,
   );
-  return story.finding(text, { of, because, topic: "volumes" });
+  return builder.finding(text, { tracked, because, topic: "volumes" });
 }
 
-export function claimTrouble(story: Story, claim: Item<PersistentVolumeClaim>): Draft | undefined {
-  const { of, object } = claim;
+export function diagnoseClaim(
+  builder: ExplanationBuilder,
+  claim: ObjectSnapshot<PersistentVolumeClaim>,
+): PendingStep | undefined {
+  const { tracked, object } = claim;
   if (object.status?.phase === "Bound") return undefined;
   const { volumeName } = object.spec ?? {};
   const storageClassName = storageClassOf(object);
-  const volumes = story
+  const volumes = builder
     .list<PersistentVolume>("persistentvolumes")
     .filter((one) =>
-      volumeName ? one.of.name === volumeName : one.object.status?.phase !== "Bound",
+      volumeName ? one.tracked.name === volumeName : one.object.status?.phase !== "Bound",
     );
-  const note = of.notes?.toSorted((a, b) => a.lastTime - b.lastTime).at(-1);
-  const mismatches = volumes.slice(0, 4).flatMap((one) => mismatch(story, one, claim) ?? []);
-  const lacksClass = !story.get("storage.k8s.io/storageclasses", "", storageClassName);
+  const note = tracked.notes?.toSorted((a, b) => a.lastTime - b.lastTime).at(-1);
+  const mismatches = volumes.slice(0, 4).flatMap((one) => mismatch(builder, one, claim) ?? []);
+  const lacksClass = !builder.get("storage.k8s.io/storageclasses", "", storageClassName);
   const noClass = say(
     `No volume is provisioned for it, because ${storageClassName ? `there is no StorageClass "${storageClassName}"` : "it names no StorageClass"}.`,
     `不会为它创建新卷，因为${storageClassName ? `不存在名为“${storageClassName}”的 StorageClass` : "它没有指定 StorageClass"}。`,
   );
-  const label = story.label(of);
+  const label = builder.label(tracked);
   const text = say(`${label} is not bound to a volume.`, `${label} 还没有绑定到卷。`);
   const because = [
     ...mismatches,
     lacksClass &&
       !volumeName &&
-      story.finding(noClass, { of, because: [story.field(claim, ".spec.storageClassName")] }),
+      builder.finding(noClass, {
+        tracked,
+        because: [builder.field(claim, ".spec.storageClassName")],
+      }),
   ];
   const isExplained = because.some(Boolean);
   if (!isExplained)
-    because.push(note ? story.finding(verbatim(note.message), { of }) : noCause(story, claim));
-  return story.finding(text, {
-    of,
+    because.push(
+      note ? builder.finding(verbatim(note.message), { tracked }) : noCause(builder, claim),
+    );
+  return builder.finding(text, {
+    tracked,
     because,
     details: note && isExplained ? [verbatim(note.message)] : [],
     topic: "volumes",
@@ -93,13 +101,13 @@ export function claimTrouble(story: Story, claim: Item<PersistentVolumeClaim>): 
 
 /** A volume that can be attached to one node at a time, and is attached to another. */
 function attachedElsewhere(
-  story: Story,
-  pod: Item<Pod>,
-  claim: Item<PersistentVolumeClaim>,
-): Draft | undefined {
+  builder: ExplanationBuilder,
+  pod: ObjectSnapshot<Pod>,
+  claim: ObjectSnapshot<PersistentVolumeClaim>,
+): PendingStep | undefined {
   const { volumeName, accessModes = [] } = claim.object.spec ?? {};
   const node = pod.object.spec?.nodeName;
-  const attachment = story
+  const attachment = builder
     .list<VolumeAttachment>("storage.k8s.io/volumeattachments")
     .find(
       ({ object: { spec } }) =>
@@ -107,44 +115,57 @@ function attachedElsewhere(
     );
   if (!node || !attachment || accessModes.some((mode) => mode.endsWith("Many"))) return undefined;
   const other = attachment.object.spec?.nodeName ?? "";
-  const label = story.label(claim.of);
-  const trouble = nodeTrouble(story, other);
-  const user = story
-    .list<Pod>("pods", claim.of.namespace)
+  const label = builder.label(claim.tracked);
+  const problem = diagnoseNode(builder, other);
+  const user = builder
+    .list<Pod>("pods", claim.tracked.namespace)
     .filter(({ object }) => isActive(object) && object.spec?.nodeName === other)
     .find(({ object }) =>
-      object.spec?.volumes?.some((one) => one.persistentVolumeClaim?.claimName === claim.of.name),
+      object.spec?.volumes?.some(
+        (one) => one.persistentVolumeClaim?.claimName === claim.tracked.name,
+      ),
     );
-  if (user && !trouble) {
-    const [first, second, modes] = [story.label(user.of), story.label(pod.of), listed(accessModes)];
+  if (user && !problem) {
+    const [first, second, modes] = [
+      builder.label(user.tracked),
+      builder.label(pod.tracked),
+      formatNames(accessModes),
+    ];
     const text = say(
       `${label} is ${modes}, so only one node can use its volume at a time. ${first} uses it on ${other}, and ${second} is on ${node}.`,
       `${label} 的访问模式是 ${modes}，它的卷同一时间只能被一个节点使用。${first} 正在 ${other} 上使用它，而 ${second} 在 ${node} 上。`,
     );
-    const because = [story.field(claim, ".spec.accessModes")];
-    return story.finding(text, { of: claim.of, because, topic: "volumes" });
+    const because = [builder.field(claim, ".spec.accessModes")];
+    return builder.finding(text, { tracked: claim.tracked, because, topic: "volumes" });
   }
   const text = say(
     `The volume of ${label} is still attached to node ${other}, and only one node can use it at a time.`,
     `${label} 的卷仍然挂接在节点 ${other} 上，而它同一时间只能被一个节点使用。`,
   );
-  const because = [trouble ?? story.creation(attachment.of)];
-  return story.finding(text, { of: attachment.of, because, topic: "lostNode" });
+  const because = [problem ?? builder.creation(attachment.tracked)];
+  return builder.finding(text, { tracked: attachment.tracked, because, topic: "lostNode" });
 }
 
-export function claimsTrouble(story: Story, pod: Item<Pod>): Draft[] {
-  const { namespace } = pod.of;
+export function diagnoseClaims(
+  builder: ExplanationBuilder,
+  pod: ObjectSnapshot<Pod>,
+): PendingStep[] {
+  const { namespace } = pod.tracked;
   return (pod.object.spec?.volumes ?? []).flatMap(({ name, persistentVolumeClaim }) => {
     if (!persistentVolumeClaim) return [];
     const { claimName } = persistentVolumeClaim;
-    const claim = story.get<PersistentVolumeClaim>("persistentvolumeclaims", namespace, claimName);
-    if (claim) return claimTrouble(story, claim) ?? attachedElsewhere(story, pod, claim) ?? [];
+    const claim = builder.get<PersistentVolumeClaim>(
+      "persistentvolumeclaims",
+      namespace,
+      claimName,
+    );
+    if (claim) return diagnoseClaim(builder, claim) ?? attachedElsewhere(builder, pod, claim) ?? [];
     const wanted = {
       kind: "PersistentVolumeClaim",
       resource: "persistentvolumeclaims",
       namespace,
       name: claimName,
     };
-    return missing(story, wanted, story.field(pod, `.spec.volumes[${name}]`));
+    return explainMissingObject(builder, wanted, builder.field(pod, `.spec.volumes[${name}]`));
   });
 }

@@ -9,25 +9,28 @@ import { isActive } from "@/cluster/basics/objects/pod-state";
 import { marksDeletion } from "@/cluster/live/causes/attribution";
 import type { Visit } from "@/cluster/live/causes/facts";
 import { exists, latestOf, previousOf } from "@/cluster/live/causes/ledger";
-import type { Item } from "../archive";
+import type { ObjectSnapshot } from "../archive";
 import { segment } from "../fields";
-import type { Causes, Draft, Story } from "../story";
-import { groupedBy, listed, say, timeText } from "../words";
+import type { Causes, PendingStep, ExplanationBuilder } from "../explanation-builder";
+import { groupedBy, formatNames, say, timeText } from "../words";
 import { faultsAt, faultsOn } from "./control-plane";
 import { passesThrough } from "./gateways";
-import { cgroupOf, throttling } from "./memory";
+import { cgroupOf, explainCpuThrottling } from "./memory";
 import { earlierRestart, failingLiveness } from "./containers";
 import { ingressesFor } from "./ingresses";
 import { untranslatedPort } from "./ports";
 import { podsOf } from "./services";
 import { outdatedSettings } from "./settings";
-import { explainVisit, isMeantFor, troubledVisits } from "./visits";
-import { autoscalerTrouble } from "./workloads";
+import { explainVisit, isMeantFor, listProblemVisits } from "./visits";
+import { diagnoseAutoscaler } from "./workloads";
 
-type Pods = readonly Item<Pod>[];
+type Pods = readonly ObjectSnapshot<Pod>[];
 
 /** The first result. The later candidates are not tried, so they add no steps. */
-function firstOf<T>(items: readonly T[], find: (item: T) => Draft | undefined): Draft | undefined {
+function firstOf<T>(
+  items: readonly T[],
+  find: (item: T) => PendingStep | undefined,
+): PendingStep | undefined {
   for (const item of items) {
     const found = find(item);
     if (found) return found;
@@ -35,108 +38,134 @@ function firstOf<T>(items: readonly T[], find: (item: T) => Draft | undefined): 
   return undefined;
 }
 
-function throttledNow(story: Story, pod: Item<Pod>): Draft | undefined {
+function throttledNow(
+  builder: ExplanationBuilder,
+  pod: ObjectSnapshot<Pod>,
+): PendingStep | undefined {
   return firstOf(pod.object.status?.containerStatuses ?? [], ({ name, containerID }) => {
-    const cgroup = cgroupOf(story, pod, containerID);
+    const cgroup = cgroupOf(builder, pod, containerID);
     if (!cgroup || cgroup.cpu < cgroup.settings.cpuLimit) return undefined;
-    const cause = throttling(story, pod, `.spec.containers[${name}]`, containerID);
-    const label = story.label(pod.of);
+    const cause = explainCpuThrottling(builder, pod, `.spec.containers[${name}]`, containerID);
+    const label = builder.label(pod.tracked);
     const text = say(
       `Container ${name} of ${label} is throttled.`,
       `${label} 的容器 ${name} 正被限流。`,
     );
-    return cause && story.finding(text, { of: pod.of, because: [cause], topic: "cgroups" });
+    return (
+      cause && builder.finding(text, { tracked: pod.tracked, because: [cause], topic: "cgroups" })
+    );
   });
 }
 
 /** The latest request from or to these pods that has failed or was slow. */
-function troubledRequest(story: Story, item: Item, pods: Pods): Draft | undefined {
-  const services = story
-    .list<Service>("services", item.of.namespace)
+function explainProblemRequest(
+  builder: ExplanationBuilder,
+  item: ObjectSnapshot,
+  pods: Pods,
+): PendingStep | undefined {
+  const services = builder
+    .list<Service>("services", item.tracked.namespace)
     .filter((service) =>
-      item.of.kind === "Service"
-        ? service.of === item.of
+      item.tracked.kind === "Service"
+        ? service.tracked === item.tracked
         : !!service.object.spec?.selector &&
-          podsOf(story, service).some(({ of }) => pods.some((pod) => pod.of === of)),
+          podsOf(builder, service).some(({ tracked }) =>
+            pods.some((pod) => pod.tracked === tracked),
+          ),
     );
   const isIncoming = (visit: Visit) =>
-    services.some((service) => isMeantFor(story, visit, service)) ||
+    services.some((service) => isMeantFor(builder, visit, service)) ||
     passesThrough(visit, item) ||
     (!visit.reply.failure &&
       !!visit.reply.isFromIngress &&
-      ingressesFor(story, visit).some(({ of }) => of === item.of));
-  const visits = troubledVisits(story);
+      ingressesFor(builder, visit).some(({ tracked }) => tracked === item.tracked));
+  const visits = listProblemVisits(builder);
   const visit =
     visits.findLast(isIncoming) ??
-    visits.findLast(({ from }) => pods.some(({ of }) => of.uid === from));
+    visits.findLast(({ from }) => pods.some(({ tracked }) => tracked.uid === from));
   if (!visit) return undefined;
-  const label = story.label(item.of);
+  const label = builder.label(item.tracked);
   const text = say(
     `Nothing is known to hold up ${label}, but a recent request to it or from it failed or was slow.`,
     `没有发现 ${label} 被什么卡住，但最近有一个发往它或由它发出的请求失败了，或者很慢。`,
   );
-  return story.finding(text, { of: item.of, because: [explainVisit(story, visit)] });
+  return builder.finding(text, { tracked: item.tracked, because: [explainVisit(builder, visit)] });
 }
 
-const writtenClaimsOf = ({ object }: Item<Pod>): string[] =>
+const writtenClaimsOf = ({ object }: ObjectSnapshot<Pod>): string[] =>
   (object.spec?.volumes ?? []).flatMap(({ persistentVolumeClaim: claim }) =>
     claim && !claim.readOnly ? claim.claimName : [],
   );
 
 /** Other pods that can write to a pod's volume. A deleted one runs on if its kubelet cannot hear of that. */
-function sharedVolume(story: Story, pod: Item<Pod>): Draft | undefined {
+function sharedVolume(
+  builder: ExplanationBuilder,
+  pod: ObjectSnapshot<Pod>,
+): PendingStep | undefined {
   const [claim] = writtenClaimsOf(pod);
   if (!claim) return undefined;
-  const cuts = faultsAt(story, story.moment.time, ["cut", "stop"]);
-  const label = story.label({
+  const cuts = faultsAt(builder, builder.moment.time, ["cut", "stop"]);
+  const label = builder.label({
     kind: "PersistentVolumeClaim",
     name: claim,
-    namespace: pod.of.namespace,
+    namespace: pod.tracked.namespace,
   });
-  const because = story.ledger
+  const because = builder.ledger
     .all()
-    .filter((of) => of.kind === "Pod" && of.namespace === pod.of.namespace && of !== pod.of)
-    .flatMap((of) => story.last<Pod>(of) ?? [])
+    .filter(
+      (tracked) =>
+        tracked.kind === "Pod" &&
+        tracked.namespace === pod.tracked.namespace &&
+        tracked !== pod.tracked,
+    )
+    .flatMap((tracked) => builder.last<Pod>(tracked) ?? [])
     .filter(
       (other) => other.object.status?.phase === "Running" && writtenClaimsOf(other).includes(claim),
     )
     .filter(
-      ({ of, object }) =>
-        exists(of) ||
+      ({ tracked, object }) =>
+        exists(tracked) ||
         cuts.some(
-          ({ target, time }) => target === object.spec?.nodeName && time <= latestOf(of).time,
+          ({ target, time }) => target === object.spec?.nodeName && time <= latestOf(tracked).time,
         ),
     )
     .slice(0, 3)
-    .map(({ of, object }) => {
-      const [other, node] = [story.label(of), object.spec?.nodeName ?? ""];
-      if (exists(of)) {
+    .map(({ tracked, object }) => {
+      const [other, node] = [builder.label(tracked), object.spec?.nodeName ?? ""];
+      if (exists(tracked)) {
         const text = say(`${other} also mounts ${label}.`, `${other} 也挂载了 ${label}。`);
-        return story.finding(text, { of, because: [story.creation(of)], topic: "volumes" });
+        return builder.finding(text, {
+          tracked,
+          because: [builder.creation(tracked)],
+          topic: "volumes",
+        });
       }
       const text = say(
         `An earlier ${other} also mounted ${label}. It was deleted while the kubelet on ${node} was down or cut off, so nothing has stopped its containers.`,
         `早先的 ${other} 也挂载了 ${label}。它被删除时，${node} 上的 kubelet 已停止或失联，所以它的容器一直没有被停掉。`,
       );
-      const causes = [story.deletion(of), ...faultsOn(story, [node], story.moment.time)];
-      return story.finding(text, { of, because: causes, topic: "fencing" });
+      const causes = [builder.deletion(tracked), ...faultsOn(builder, [node], builder.moment.time)];
+      return builder.finding(text, { tracked, because: causes, topic: "fencing" });
     });
   if (because.length === 0) return undefined;
-  const own = story.label(pod.of);
+  const own = builder.label(pod.tracked);
   const text = say(
     `${own} is not the only pod that can write to ${label}. The cluster cannot see whether their programs allow for that.`,
     `能写入 ${label} 的不只是 ${own}。集群无法得知它们的程序是否允许这样。`,
   );
-  return story.unknown(text, undefined, { because });
+  return builder.unknown(text, undefined, { because });
 }
 
 /** The nodes that a DaemonSet leaves out, which may well be intended. */
-function skippedNodes(story: Story, set: Item<Deployment>): Draft | undefined {
+function skippedNodes(
+  builder: ExplanationBuilder,
+  set: ObjectSnapshot<Deployment>,
+): PendingStep | undefined {
   const spec = set.object.spec?.template?.spec;
   const template = (field: string) =>
-    story.value(set.version, `.spec.template.spec.${field}`) !== undefined &&
-    story.field(set, `.spec.template.spec.${field}`);
-  const reasonOf = ({ object }: Item<Node>) => {
+    builder.value(set.version, `.spec.template.spec.${field}`) !== undefined &&
+    builder.field(set, `.spec.template.spec.${field}`);
+  const reasonOf = ({ object }: ObjectSnapshot<Node>) => {
     if (!matchesRequiredNodeAffinity({ spec }, object)) return "labels";
     // The controller adds tolerations for the taints that describe a node's condition.
     const taint = findMatchingUntoleratedTaint(
@@ -146,13 +175,13 @@ function skippedNodes(story: Story, set: Item<Deployment>): Draft | undefined {
     );
     return taint ? "taint" : "";
   };
-  const label = story.label(set.of);
-  const groups = [...groupedBy(story.list<Node>("nodes"), reasonOf)].filter(([reason]) => reason);
+  const label = builder.label(set.tracked);
+  const groups = [...groupedBy(builder.list<Node>("nodes"), reasonOf)].filter(([reason]) => reason);
   const because = groups.map(([reason, nodes]) => {
-    const names = listed(nodes.map(({ of }) => of.name));
-    const causes = (node: Item<Node>): Causes =>
+    const names = formatNames(nodes.map(({ tracked }) => tracked.name));
+    const causes = (node: ObjectSnapshot<Node>): Causes =>
       reason === "taint"
-        ? [story.field(node, ".spec.taints"), template("tolerations")]
+        ? [builder.field(node, ".spec.taints"), template("tolerations")]
         : [
             template("nodeSelector"),
             template("affinity.nodeAffinity"),
@@ -160,7 +189,7 @@ function skippedNodes(story: Story, set: Item<Deployment>): Draft | undefined {
               .map((key) => `.metadata.labels${segment(key)}`)
               .map(
                 (field) =>
-                  story.setter(node.version, field)?.follows !== 0 && story.field(node, field),
+                  builder.setter(node.version, field)?.follows !== 0 && builder.field(node, field),
               ),
           ];
     const text =
@@ -173,109 +202,137 @@ function skippedNodes(story: Story, set: Item<Deployment>): Draft | undefined {
             `The labels of ${names} don't match its node selector or affinity.`,
             `${names} 的标签不符合它的节点选择器或节点亲和性。`,
           );
-    return story.finding(text, { because: nodes.slice(0, 3).flatMap(causes), topic: "daemonSets" });
+    return builder.finding(text, {
+      because: nodes.slice(0, 3).flatMap(causes),
+      topic: "daemonSets",
+    });
   });
   if (because.length === 0) return undefined;
-  const names = listed(groups.flatMap(([, nodes]) => nodes.map(({ of }) => of.name)));
+  const names = formatNames(
+    groups.flatMap(([, nodes]) => nodes.map(({ tracked }) => tracked.name)),
+  );
   const text = say(`${label} puts no pod on ${names}.`, `${label} 不会在 ${names} 上创建 Pod。`);
-  return story.finding(text, { of: set.of, because, topic: "daemonSets" });
+  return builder.finding(text, { tracked: set.tracked, because, topic: "daemonSets" });
 }
 
-function autoscaling(story: Story, { of }: Item): Draft | undefined {
-  const autoscalers = story
-    .list<HorizontalPodAutoscaler>("autoscaling/horizontalpodautoscalers", of.namespace)
+function autoscaling(
+  builder: ExplanationBuilder,
+  { tracked }: ObjectSnapshot,
+): PendingStep | undefined {
+  const autoscalers = builder
+    .list<HorizontalPodAutoscaler>("autoscaling/horizontalpodautoscalers", tracked.namespace)
     .filter(({ object }) => {
       const { kind, name } = object.spec?.scaleTargetRef ?? {};
-      return kind === of.kind && name === of.name;
+      return kind === tracked.kind && name === tracked.name;
     });
-  return firstOf(autoscalers, (one) => autoscalerTrouble(story, one));
+  return firstOf(autoscalers, (one) => diagnoseAutoscaler(builder, one));
 }
 
 /** A pod that was lost in the last five minutes, other than by a rollout or by scaling. */
-function lostPod(story: Story, { of: workload }: Item): Draft | undefined {
-  const marking = story.ledger
+function lostPod(
+  builder: ExplanationBuilder,
+  { tracked: workload }: ObjectSnapshot,
+): PendingStep | undefined {
+  const marking = builder.ledger
     .all()
-    .filter((of) => of.kind === "Pod" && of.namespace === workload.namespace && of !== workload)
+    .filter(
+      (tracked) =>
+        tracked.kind === "Pod" && tracked.namespace === workload.namespace && tracked !== workload,
+    )
     .flatMap(({ versions }) => versions.find(marksDeletion) ?? [])
-    .filter((one) => story.moment.time - one.time < 300_000)
-    .filter((one) => story.topOwner(story.item(one)!).of === workload)
+    .filter((one) => builder.moment.time - one.time < 300_000)
+    .filter((one) => builder.topOwner(builder.item(one)!).tracked === workload)
     .findLast(
-      (one) => !/^(Replica|StatefulSet|DaemonSet|Job)/.test(story.writer(one)?.controller ?? ""),
+      (one) => !/^(Replica|StatefulSet|DaemonSet|Job)/.test(builder.writer(one)?.controller ?? ""),
     );
   if (!marking) return undefined;
   const [label, pod, time] = [
-    story.label(workload),
-    story.label(marking.of),
+    builder.label(workload),
+    builder.label(marking.tracked),
     timeText(marking.time),
   ];
   const text = say(
     `${label} has its pods now, but it lost ${pod} at ${time}.`,
     `${label} 现在不缺 Pod，但它在 ${time} 失去过 ${pod}。`,
   );
-  return story.finding(text, { of: workload, because: [story.deletion(marking.of)] });
+  return builder.finding(text, { tracked: workload, because: [builder.deletion(marking.tracked)] });
 }
 
 /** A Deployment undoes a person's scaling of one of its ReplicaSets. */
-function scaledBack(story: Story, item: Item): Draft | undefined {
+function scaledBack(builder: ExplanationBuilder, item: ObjectSnapshot): PendingStep | undefined {
   const field = ".spec.replicas";
-  const undoing = story.setter(item.version, field);
-  if (!undoing || story.writer(undoing)?.controller !== "DeploymentController") return undefined;
+  const undoing = builder.setter(item.version, field);
+  if (!undoing || builder.writer(undoing)?.controller !== "DeploymentController") return undefined;
   const before = previousOf(undoing);
-  const manual = before && story.setter(before, field);
-  if (!manual?.follows || !story.writer(manual)?.origin) return undefined;
-  const [label, owner] = [story.label(item.of), story.label(story.topOwner(item).of)];
-  const [wanted, actual] = [manual, undoing].map((one) => story.value(one, field));
+  const manual = before && builder.setter(before, field);
+  if (!manual?.follows || !builder.writer(manual)?.origin) return undefined;
+  const [label, owner] = [
+    builder.label(item.tracked),
+    builder.label(builder.topOwner(item).tracked),
+  ];
+  const [wanted, actual] = [manual, undoing].map((one) => builder.value(one, field));
   const text = say(
     `${label} was scaled to ${wanted} directly, and the Deployment controller then set it to ${actual}. Its size is decided by ${owner}.`,
     `${label} 被直接伸缩到 ${wanted} 个副本，随后 Deployment 控制器把它改成了 ${actual} 个。它的副本数由 ${owner} 决定。`,
   );
-  const because = [story.link(story.bareWrite(undoing), [story.write(manual, item.of)])];
-  return story.finding(text, { of: item.of, because, topic: "replicaSets" });
+  const because = [builder.link(builder.bareWrite(undoing), [builder.write(manual, item.tracked)])];
+  return builder.finding(text, { tracked: item.tracked, because, topic: "replicaSets" });
 }
 
-function scaledToZero(story: Story, item: Item): Draft | undefined {
-  if (story.value(item.version, ".spec.replicas") !== 0) return undefined;
-  const label = story.label(item.of);
+function scaledToZero(builder: ExplanationBuilder, item: ObjectSnapshot): PendingStep | undefined {
+  if (builder.value(item.version, ".spec.replicas") !== 0) return undefined;
+  const label = builder.label(item.tracked);
   const text = say(
     `${label} is scaled to 0, so it runs no pod.`,
     `${label} 的副本数是 0，所以不运行任何 Pod。`,
   );
-  return story.finding(text, { of: item.of, because: [story.field(item, ".spec.replicas")] });
+  return builder.finding(text, {
+    tracked: item.tracked,
+    because: [builder.field(item, ".spec.replicas")],
+  });
 }
 
-function serviceSymptom(story: Story, service: Item<Service>): Draft | undefined {
+function serviceSymptom(
+  builder: ExplanationBuilder,
+  service: ObjectSnapshot<Service>,
+): PendingStep | undefined {
   const { selector, ports = [] } = service.object.spec ?? {};
-  const pods = selector ? podsOf(story, service) : [];
+  const pods = selector ? podsOf(builder, service) : [];
   return (
-    troubledRequest(story, service, []) ??
-    firstOf(pods, (pod) => earlierRestart(story, pod)) ??
-    (pods[0] && firstOf(ports, ({ port }) => untranslatedPort(story, service, port, pods[0]!)))
+    explainProblemRequest(builder, service, []) ??
+    firstOf(pods, (pod) => earlierRestart(builder, pod)) ??
+    (pods[0] && firstOf(ports, ({ port }) => untranslatedPort(builder, service, port, pods[0]!)))
   );
 }
 
-export function symptomOf(story: Story, item: Item): Draft | undefined {
-  const { of } = item;
-  if (of.kind === "Service") return serviceSymptom(story, item as Item<Service>);
-  const pods = story
-    .list<Pod>("pods", of.namespace)
+export function symptomOf(
+  builder: ExplanationBuilder,
+  item: ObjectSnapshot,
+): PendingStep | undefined {
+  const { tracked } = item;
+  if (tracked.kind === "Service") return serviceSymptom(builder, item as ObjectSnapshot<Service>);
+  const pods = builder
+    .list<Pod>("pods", tracked.namespace)
     .filter((pod) => isActive(pod.object))
     .filter(
       (pod) =>
-        pod.of === of ||
-        story.topOwner(pod).of === of ||
-        getControllerOf(pod.object)?.uid === of.uid,
+        pod.tracked === tracked ||
+        builder.topOwner(pod).tracked === tracked ||
+        getControllerOf(pod.object)?.uid === tracked.uid,
     );
   return (
-    firstOf(pods, (pod) => earlierRestart(story, pod)) ??
-    firstOf(pods, (pod) => failingLiveness(story, pod)) ??
-    scaledBack(story, item) ??
-    scaledToZero(story, item) ??
-    firstOf(pods, (pod) => throttledNow(story, pod)) ??
-    troubledRequest(story, item, pods) ??
-    (of.kind === "DaemonSet" ? skippedNodes(story, item as Item<Deployment>) : undefined) ??
-    autoscaling(story, item) ??
-    firstOf(pods, (pod) => sharedVolume(story, pod)) ??
-    firstOf(pods, (pod) => outdatedSettings(story, pod)) ??
-    (pods.length > 0 ? lostPod(story, item) : undefined)
+    firstOf(pods, (pod) => earlierRestart(builder, pod)) ??
+    firstOf(pods, (pod) => failingLiveness(builder, pod)) ??
+    scaledBack(builder, item) ??
+    scaledToZero(builder, item) ??
+    firstOf(pods, (pod) => throttledNow(builder, pod)) ??
+    explainProblemRequest(builder, item, pods) ??
+    (tracked.kind === "DaemonSet"
+      ? skippedNodes(builder, item as ObjectSnapshot<Deployment>)
+      : undefined) ??
+    autoscaling(builder, item) ??
+    firstOf(pods, (pod) => sharedVolume(builder, pod)) ??
+    firstOf(pods, (pod) => outdatedSettings(builder, pod)) ??
+    (pods.length > 0 ? lostPod(builder, item) : undefined)
   );
 }

@@ -1,10 +1,10 @@
 import { randomId } from "@/lib/browser/random-id";
-import type { Standing } from "@/lib/contract/assigned-mission";
-import type { ExamResults, ExamStanding, Paper, PaperTask } from "@/lib/contract/exam";
+import type { AssignedMissionStatus } from "@/lib/contract/assigned-mission";
+import type { ExamResults, ExamStanding, ExamPaper, PaperTask } from "@/lib/contract/exam";
 import { withoutTitle } from "@/lib/contract/exam-tasks";
 import type { Generated, GeneratorListing } from "@/lib/contract/generated-question";
 import type { Mission } from "@/lib/contract/mission";
-import { examJudging } from "@/lib/contract/mission-diagnosis";
+import { getExamGradingRules } from "@/lib/contract/mission-diagnosis";
 import type { AssignmentServer, Refusal, Reply } from "../../assigned/services";
 import { Withheld } from "../../common/mission-data";
 import type { ExamServer, ExamWork } from "../services";
@@ -54,7 +54,7 @@ export class PracticeServer implements ExamServer {
     return { value: this.#standing() };
   }
 
-  async start(): Promise<Reply<Paper>> {
+  async start(): Promise<Reply<ExamPaper>> {
     const notBegun = this.#stored.read().sitting ? undefined : await this.#begin();
     const { sitting } = this.#stored.read();
     if (!sitting) return notBegun ?? "offline";
@@ -101,7 +101,7 @@ export class PracticeServer implements ExamServer {
 
   task(id: string): AssignmentServer {
     const sittingId = this.#stored.read().sitting?.id ?? "";
-    const standing = async (): Promise<Reply<Standing>> => {
+    const standing = async (): Promise<Reply<AssignedMissionStatus>> => {
       const { now, opensAt, endsAt = null } = this.#standing();
       return { value: { now, opensAt, endsAt, runs: {}, outcome: "unfinished" } };
     };
@@ -114,7 +114,7 @@ export class PracticeServer implements ExamServer {
         if (sitting?.id !== sittingId || !task || !mission) return "offline";
         const attempts = (sitting.runs[id] ?? []).toReversed();
         const [run, requested] = [attempts[0], attempts.find((each) => each.key === key)];
-        const judging = examJudging(mission);
+        const judging = getExamGradingRules(mission);
         return { value: { seed: task.seed, judging, run, requested, attempts } };
       },
       save: (run) => {

@@ -6,7 +6,7 @@ import {
   practicedKey,
   type WorkItems,
 } from "@/lib/contract/work-items";
-import type { Run } from "../../store/keeper";
+import type { Run } from "../../store/attempt-repository";
 import type { PracticeTask } from "./draw";
 
 export interface PracticeSitting {

@@ -1,12 +1,12 @@
 /** Scores a practice exam with the functions that score a class's exam on the server. */
 import type { ExamResults, TaskWithSolution } from "@/lib/contract/exam";
 import { scoreOfTasks } from "@/lib/contract/exam-tasks";
-import { judgedBy, type Mission } from "@/lib/contract/mission";
-import { examJudging } from "@/lib/contract/mission-diagnosis";
+import { applyGradingRules, type Mission } from "@/lib/contract/mission";
+import { getExamGradingRules } from "@/lib/contract/mission-diagnosis";
 import { scoreMission, type MissionResult } from "@/lib/contract/mission-score";
 import { variantOf } from "@/lib/contract/mission-variant";
 import { withRecoveryTime, type Recording } from "@/lib/contract/recording";
-import type { Run } from "../../store/keeper";
+import type { Run } from "../../store/attempt-repository";
 import { hasInput } from "../../store/recordings";
 import type { Sandbox } from "../../store/services";
 import type { PracticeSitting } from "./record";
@@ -56,7 +56,7 @@ export async function resultsOf(
       const earned = { state, share, shareWithLateWork: share, answer } as const;
       tasks.push({ ...common, ...earned, kind: "question", question, solution });
     } else if (mission) {
-      const judged = judgedBy(mission, examJudging(mission));
+      const judged = applyGradingRules(mission, getExamGradingRules(mission));
       const { title, causes, possibleCauses } = variantOf(judged, seed);
       const earned = await scoreRuns(judged, sitting.runs[taskId] ?? [], judge);
       tasks.push({ ...common, ...earned, kind: "mission", title, seed, causes, possibleCauses });

@@ -103,7 +103,7 @@ const outcomeTexts = {
   Conflict: { en: "will fail with Conflict", zh: "会以 Conflict 失败" },
   refused: { en: "will fail with Forbidden", zh: "会以 Forbidden 失败" },
 };
-type Outcome = keyof typeof outcomeTexts;
+type ExpectationOutcome = keyof typeof outcomeTexts;
 const resource = { group: "", resource: "pods" };
 
 /** Stage 6: each step is a pod to create or to delete, and what becomes of its request. */
@@ -113,7 +113,7 @@ export function changeSequences(t: Context, plan: SequencePlan): Promise<void> {
     const expectations = new t.student.expectations.Expectations(sim.clock);
     const hasExpected = run.chance(0.5);
     const [create, remove]: [Pod[], Pod[]] = [[], []];
-    const outcomes = new Map<Pod, Outcome>();
+    const outcomes = new Map<Pod, ExpectationOutcome>();
     for (const count = run.pick(0, 1, 3, 6, 6); outcomes.size < count && run.next();) {
       const isCreation = run.chance(0.55);
       // New pods have neither a name nor a UID yet.

@@ -39,7 +39,7 @@ export async function inspectInV8(
 ): Promise<FinishedInspection> {
   const { only, watch, withoutProbes } = options;
   // With this limit, every iteration of a loop is reported. That is the browser's fuel.
-  const manifest = { ...lab.manifest, rounds: 0, skipsHabits: true };
+  const manifest = { ...lab.manifest, rounds: 0, skipsLanguageHints: true };
   const compiled = withoutProbes
     ? { ...compile(files, manifest), sites: [] }
     : compileWithProbes(files, manifest, watch);

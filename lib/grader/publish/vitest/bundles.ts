@@ -146,7 +146,7 @@ async function runReference(
     refuseLab(folder, [`solution/${at ? `${at.file}:${at.line}` : ""}: ${message}`]);
   const realm = new TrustedRealm(bundle);
   const { api } = realm.describe();
-  const compiled = compile(solution, { files: lab.files, starter, api, skipsHabits: true });
+  const compiled = compile(solution, { files: lab.files, starter, api, skipsLanguageHints: true });
   if (!compiled.ok) refuse(compiled.stop);
   for (const module of compiled.modules) realm.define(module);
   const events = await realm.run({ seed: 1, verbose: true });

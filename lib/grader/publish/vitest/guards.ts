@@ -1,6 +1,6 @@
 /** Inserts the calls that harness/vitest/guards.ts provides. Every line keeps its number. */
 import ts from "typescript";
-import { applyEdits, around, type Edit } from "../../compile/edits";
+import { applyEdits, wrapExpression, type Edit } from "../../compile/edits";
 import { findChangedObject } from "../replaced-exports";
 import { depthOf } from "../syntax";
 import { markOnPurpose, watchFunction } from "./watched-functions";
@@ -41,7 +41,7 @@ export function insertGuards(
 }
 
 function wrap(node: ts.Node, call: string): Edit[] {
-  return around([node.getStart(), node.end], depthOf(node) - 0.75, ` __guards.${call}`);
+  return wrapExpression([node.getStart(), node.end], depthOf(node) - 0.75, ` __guards.${call}`);
 }
 
 /** Returns the name of `vi`, if this is a call that returns it. */
@@ -60,7 +60,7 @@ function isUsing(node: ts.Node): node is ts.VariableDeclaration & { initializer:
 
 function wrapReceiver(node: ts.PropertyAccessExpression, call: string): Edit[] {
   const range = [node.getStart(), node.expression.end] as const;
-  const [open, close] = around(range, depthOf(node) + 0.5, ` __guards.${call}`);
+  const [open, close] = wrapExpression(range, depthOf(node) + 0.5, ` __guards.${call}`);
   if (!ts.isOptionalChain(node) || node.questionDotToken) return [open, close];
   // The call ends an optional chain, so the access after it must be optional too.
   const dot = node.name.pos - 1;
@@ -91,7 +91,7 @@ function guardCatch({ variableDeclaration, block }: ts.CatchClause): Edit[] {
 function guardRejections(call: ts.CallExpression): Edit[] {
   // These calls go inside the `try` of an arrow function, whose body the node may be.
   const watch = (node: ts.Node, guard: string): Edit[] =>
-    around([node.getStart(), node.end], depthOf(node) - 0.25, ` __guards.${guard}(`);
+    wrapExpression([node.getStart(), node.end], depthOf(node) - 0.25, ` __guards.${guard}(`);
   if (!ts.isPropertyAccessExpression(call.expression)) return [];
   if (/^Promise\s*\.allSettled$/.test(call.expression.getText()))
     return watch(call, "watchSettled");

@@ -1,6 +1,6 @@
 /** Makes the functions of a test file report their errors, which student code might catch. */
 import ts from "typescript";
-import { around, lineBreaks, type Edit } from "../../compile/edits";
+import { wrapExpression, lineBreaks, type Edit } from "../../compile/edits";
 import { depthOf } from "../syntax";
 
 /** These calls assert. One that marks a line as unreachable is meant to be skipped. */
@@ -13,7 +13,11 @@ const errorClass = /(Error|Exception)$/;
 export function markOnPurpose(node: ts.Node): Edit[] {
   const value = findThrown(node);
   if (!value || ts.isSpreadElement(value)) return [];
-  return around([value.getStart(), value.end], depthOf(value) - 0.25, " __guards.markOnPurpose(");
+  return wrapExpression(
+    [value.getStart(), value.end],
+    depthOf(value) - 0.25,
+    " __guards.markOnPurpose(",
+  );
 }
 
 function findThrown(node: ts.Node): ts.Expression | undefined {
@@ -41,7 +45,11 @@ export function watchFunction(node: ts.Node): Edit[] {
   }));
   const start = body.getStart();
   if (!ts.isBlock(body)) {
-    const [before, after] = around([start, body.end], depthOf(body) - 0.5, `${open}return(`);
+    const [before, after] = wrapExpression(
+      [start, body.end],
+      depthOf(body) - 0.5,
+      `${open}return(`,
+    );
     return [...renamed, before, { ...after, text: `)${close}` }];
   }
   const lastEnd = body.statements.findLast(asserts)?.end;

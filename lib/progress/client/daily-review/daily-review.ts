@@ -7,7 +7,7 @@ import { readHistories, type DailyReviewOutline } from "./history";
 import { pullDailyReviews } from "./records";
 import { dueMissions, isToday, planSession, type DailyReviewItem, type Session } from "./schedule";
 
-export interface Today extends Session {
+export interface DailySession extends Session {
   /** False until the learner has met anything that a review could bring back. */
   readonly hasMetAnything: boolean;
   /** The seed for the mission in `left`. It stays the same until the mission is solved or skipped. */
@@ -44,7 +44,7 @@ export class DailyReview {
     void this.#progress.push();
   }
 
-  async today(): Promise<Today> {
+  async today(): Promise<DailySession> {
     const now = Date.now();
     const storage = await this.#progress.opened;
     const histories = await readHistories(storage, this.#outline, now, this.#unsaved);

@@ -23,7 +23,7 @@ export async function addItems(storage: Storage, entries: readonly Entry[]): Pro
   const failed: string[] = [];
   for (const [name, added] of entries) {
     if ([name, ...backupNames(name, texts)].some((known) => texts[known] === added)) continue;
-    const [key, text] = merged([name, added], texts);
+    const [key, text] = mergeEntry([name, added], texts);
     try {
       await storage.update("items", key, () => ({ key, text, savedAt: Date.now() }));
       texts[key] = text;
@@ -38,7 +38,7 @@ export async function addItems(storage: Storage, entries: readonly Entry[]): Pro
 }
 
 /** The entry that adds a text to `texts` without a loss. */
-export function merged([key, text]: Entry, texts: Readonly<Record<string, string>>): Entry {
+export function mergeEntry([key, text]: Entry, texts: Readonly<Record<string, string>>): Entry {
   if ((texts[key] ?? text) === text) return [key, text];
   if (!key.startsWith(itemPrefix.hints)) return [freeBackupName(key, texts), text];
   const [a, b] = [hintCounts(texts[key]), hintCounts(text)];

@@ -7,7 +7,7 @@ import { isOwnerCurrent, subscribeToOwner } from "../page-owner";
 import type { OwnedProgress } from "../progress";
 import { hookPage } from "../save-triggers";
 import { type Storage, storageProblem } from "../storage";
-import { entriesOf, type Item, itemsChannel, merged } from "./records";
+import { entriesOf, type Item, itemsChannel, mergeEntry } from "./records";
 import { bufferPrefix, claimItems, recoverItems, unclaimedKeys } from "./recover";
 
 type Records = Pick<OwnedProgress, "owner" | "opened">;
@@ -106,7 +106,7 @@ export class StoredItems implements WorkItems {
       this.#pending.delete(key);
       this.#problems.delete(key);
       if (item.text === null) continue;
-      const [name, text] = merged([key, item.text], this.#texts());
+      const [name, text] = mergeEntry([key, item.text], this.#texts());
       this.#pending.set(name, { ...item, key: name, text });
     }
   }

@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { classNames } from "../../primitives/class-names";
 import { OutsideReaderView } from "../reader-view";
-import { scrollable } from "../scrollable";
+import { getScrollBoxProps } from "../scrollable";
 import styles from "./diagram.module.css";
 
 export interface DiagramProps {
@@ -21,7 +21,7 @@ export function Diagram({ width, height, alt, caption, label, children }: Diagra
         <div
           translate="no"
           className={classNames("notranslate", styles.scroll)}
-          {...scrollable(caption ?? label)}
+          {...getScrollBoxProps(caption ?? label)}
         >
           <svg
             role="img"

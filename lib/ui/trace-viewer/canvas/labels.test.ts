@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { fitLines } from "./fit-text";
-import { gap, labelRows } from "./paint-labels";
+import { measureDistance, labelRows } from "./paint-labels";
 
 /** Each letter is one pixel wide. */
 const ruler = { measureText: (text: string) => ({ width: text.length }) };
@@ -16,8 +16,8 @@ it("keeps the words on an arrow whole", () => {
 
 it("finds labels that cross, however far apart their middles are", () => {
   const long = { x0: 0, y0: 0, x1: 100, y1: 0 };
-  expect(gap(long, { x0: 95, y0: -5, x1: 95, y1: 80 })).toBe(0);
-  expect(gap(long, { x0: 95, y0: 12, x1: 95, y1: 80 })).toBe(12);
+  expect(measureDistance(long, { x0: 95, y0: -5, x1: 95, y1: 80 })).toBe(0);
+  expect(measureDistance(long, { x0: 95, y0: 12, x1: 95, y1: 80 })).toBe(12);
 });
 
 it("breaks a lane's long name into two lines", () => {

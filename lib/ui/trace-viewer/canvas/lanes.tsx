@@ -8,7 +8,7 @@ import { spansOf } from "../model/spans";
 import type { TraceModel } from "../model/trace-model";
 import { field } from "../model/fields";
 import type { RunView } from "../use-run-view";
-import { messageWord, tell } from "../words/tell";
+import { messageWord, describeEvent } from "../words/describe-event";
 import { ms } from "../words/format";
 import { nameProcess } from "../words/name-fields";
 import {
@@ -17,14 +17,14 @@ import {
   paintAxis,
   paintGround,
   paintNames,
-  clipped,
+  paintClipped,
 } from "./paint-lanes";
 import { paintMarks } from "./paint-marks";
 import { paintMessages } from "./paint-messages";
 import { paintOverlay } from "./paint-overlay";
 import type { Palette } from "./palette";
 import { planOf, xOf } from "./plan";
-import { point, type Painting } from "./painting";
+import { point, type PaintState } from "./painting";
 import styles from "./lanes.module.css";
 import { useCanvas, useMeasure, usePalette } from "./use-canvas";
 import { usePointer } from "./use-pointer";
@@ -105,7 +105,7 @@ export function Lanes({
     [model, locale, lens],
   );
   const height = Math.min(plan?.height ?? 0, measure?.height || Infinity);
-  const painting = useMemo((): Painting | undefined => {
+  const painting = useMemo((): PaintState | undefined => {
     if (plan === undefined || palette === undefined || view === undefined) return undefined;
     return {
       model,
@@ -150,10 +150,10 @@ export function Lanes({
               painting.horizon === undefined
                 ? width
                 : Math.min(width, xOf(painting.plan, painting.view, painting.horizon) + 0.5);
-            clipped(ctx, left, head, right - left, height - head, () =>
+            paintClipped(ctx, left, head, right - left, height - head, () =>
               paintMessages(ctx, painting),
             );
-            clipped(ctx, left - 8, axis, right - left + 8, height - axis, () =>
+            paintClipped(ctx, left - 8, axis, right - left + 8, height - axis, () =>
               paintMarks(ctx, painting),
             );
           },
@@ -189,7 +189,7 @@ export function Lanes({
       aria-valuetext={
         at < 0 || model.size === 0
           ? words.none
-          : `${ms(model.time[at]!, locale)}${punctuation[locale].colon}${tell(model, at, locale, lens, horizon)}`
+          : `${ms(model.time[at]!, locale)}${punctuation[locale].colon}${describeEvent(model, at, locale, lens, horizon)}`
       }
       onKeyDown={(event) => {
         if (onKey(event)) event.preventDefault();
@@ -212,7 +212,7 @@ export function Lanes({
             <Hint
               painting={painting}
               index={hovered}
-              text={`${ms(model.time[hovered]!, locale)} · ${tell(model, hovered, locale, lens, horizon)}`}
+              text={`${ms(model.time[hovered]!, locale)} · ${describeEvent(model, hovered, locale, lens, horizon)}`}
             />
           )}
         </div>
@@ -227,7 +227,7 @@ function Hint({
   index,
   text,
 }: {
-  readonly painting: Painting;
+  readonly painting: PaintState;
   readonly index: number;
   readonly text: string;
 }) {

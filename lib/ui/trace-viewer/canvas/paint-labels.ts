@@ -1,5 +1,5 @@
 import { fitText } from "./fit-text";
-import type { Painting } from "./painting";
+import type { PaintState } from "./painting";
 
 type Context = CanvasRenderingContext2D;
 
@@ -37,7 +37,7 @@ const aside = 7;
 const letterHeight = 10;
 
 /** What the messages say, along their arrows, where there is room. */
-export function paintLabels(ctx: Context, painting: Painting, lines: readonly Line[]): void {
+export function paintLabels(ctx: Context, painting: PaintState, lines: readonly Line[]): void {
   if (lines.length > mostLabels) return;
   const { palette, plan, model, horizon } = painting;
   ctx.font = `${10.5 * plan.unit}px ${palette.sans}`;
@@ -58,7 +58,7 @@ export function paintLabels(ctx: Context, painting: Painting, lines: readonly Li
 
 function paintLabel(
   ctx: Context,
-  { plan }: Painting,
+  { plan }: PaintState,
   line: Line,
   label: string,
   lines: readonly Line[],
@@ -87,11 +87,13 @@ function paintLabel(
       (each) =>
         each.x0 - offset >= plan.left &&
         each.x1 + offset <= plan.width &&
-        placed.every((other) => gap(each, other) >= letterHeight * plan.unit),
+        placed.every((other) => measureDistance(each, other) >= letterHeight * plan.unit),
     ),
   );
   const isClear = (each: Row) =>
-    lines.every((other) => other === line || gap(each, other) >= (letterHeight / 2) * plan.unit);
+    lines.every(
+      (other) => other === line || measureDistance(each, other) >= (letterHeight / 2) * plan.unit,
+    );
   // A label may cover an arrow if it has to, but never another label.
   const rows =
     choices.find((choice) => choice.every(isClear)) ??
@@ -126,7 +128,7 @@ export function labelRows(
 }
 
 /** The shortest distance between two segments; 0 where they cross. */
-export function gap(a: Segment, b: Segment): number {
+export function measureDistance(a: Segment, b: Segment): number {
   if (straddles(a, b) && straddles(b, a)) return 0;
   return Math.min(
     distance(a.x0, a.y0, b),

@@ -1,26 +1,26 @@
 import { processesOf } from "../model/fields";
-import type { Stretch } from "../model/lives";
+import type { EventRange } from "../model/downtime";
 import { placeOfTime, ticksOf } from "../model/scale";
 import { faultLabel } from "../words/tell-fault";
 import { ms } from "../words/format";
 import { fitLines, fitText } from "./fit-text";
 import { type Palette, toneColours } from "./palette";
 import { laneY, tallLane, trackY, xOf } from "./plan";
-import { eventsInView, type Painting, x, y } from "./painting";
+import { eventsInView, type PaintState, x, y } from "./painting";
 
 type Context = CanvasRenderingContext2D;
 
 /** What lies beneath messages and marks: faults, spans of the lens, the lanes themselves. */
-export function paintGround(ctx: Context, painting: Painting): void {
+export function paintGround(ctx: Context, painting: PaintState): void {
   const { plan, palette, model, height } = painting;
   ctx.clearRect(0, 0, plan.width, height);
-  clipped(ctx, plan.left, plan.head, plan.width - plan.left, height - plan.head, () => {
+  paintClipped(ctx, plan.left, plan.head, plan.width - plan.left, height - plan.head, () => {
     paintShades(ctx, painting);
     paintSpans(ctx, painting);
     model.lanes.forEach((_, lane) => paintLane(ctx, painting, lane));
   });
   if (model.faultRows > 0)
-    clipped(ctx, plan.left, plan.axis, plan.width - plan.left, plan.head - plan.axis, () =>
+    paintClipped(ctx, plan.left, plan.axis, plan.width - plan.left, plan.head - plan.axis, () =>
       paintTrack(ctx, painting),
     );
   ctx.fillStyle = palette.of.line;
@@ -31,7 +31,7 @@ export function paintGround(ctx: Context, painting: Painting): void {
   }
 }
 
-export function clipped(
+export function paintClipped(
   ctx: Context,
   left: number,
   top: number,
@@ -48,7 +48,7 @@ export function clipped(
 }
 
 /** Left and right edge of a stretch, no further out than the plot. */
-function edges(painting: Painting, { from, to }: Stretch): readonly [number, number] {
+function edges(painting: PaintState, { from, to }: EventRange): readonly [number, number] {
   const { plan, model, scale, view, horizon } = painting;
   const end =
     to >= model.size
@@ -61,7 +61,7 @@ function edges(painting: Painting, { from, to }: Stretch): readonly [number, num
 }
 
 /** The lanes that a fault concerns, tinted while it lasts; of a partition the two sides in two ways. */
-function paintShades(ctx: Context, painting: Painting): void {
+function paintShades(ctx: Context, painting: PaintState): void {
   const { model, plan, palette } = painting;
   const half = plan.laneHeight / 2;
   for (const span of model.faults) {
@@ -111,7 +111,7 @@ function hatch(
   ctx.restore();
 }
 
-function paintSpans(ctx: Context, painting: Painting): void {
+function paintSpans(ctx: Context, painting: PaintState): void {
   const { plan, palette, scale, view, model, horizon } = painting;
   const inset = 3 * plan.unit;
   const limit = horizon ?? Infinity;
@@ -151,11 +151,11 @@ function paintSpans(ctx: Context, painting: Painting): void {
 }
 
 /** A lane's line: whole while the process runs, double while it is paused, dotted while it is down, and nothing before it exists. */
-function paintLane(ctx: Context, painting: Painting, lane: number): void {
+function paintLane(ctx: Context, painting: PaintState, lane: number): void {
   const { model, plan, palette, height } = painting;
   const at = y(painting, lane);
   if (Number.isNaN(at) || at < plan.head - plan.laneHeight || at > height + plan.laneHeight) return;
-  const { born, down, paused } = model.lives[lane]!;
+  const { born, down, paused } = model.downtimes[lane]!;
   const [start, end] = edges(painting, { from: born, to: model.size });
   ctx.lineWidth = 1.5;
   ctx.strokeStyle = palette.of["line-strong"];
@@ -188,7 +188,7 @@ function line(ctx: Context, from: number, to: number, at: number, dash: number[]
 }
 
 /** A bar for each fault in force, with a word on who is concerned. */
-function paintTrack(ctx: Context, painting: Painting): void {
+function paintTrack(ctx: Context, painting: PaintState): void {
   const { model, plan, palette, locale } = painting;
   const tall = plan.trackRow - 3;
   ctx.font = `500 ${11 * plan.unit}px ${palette.sans}`;
@@ -214,7 +214,7 @@ function paintTrack(ctx: Context, painting: Painting): void {
 }
 
 /** The marks of the axis that are in view: their pixel and their time. */
-function marksOf(painting: Painting): { readonly at: number; readonly time: number }[] {
+function marksOf(painting: PaintState): { readonly at: number; readonly time: number }[] {
   const { plan, view, scale, model } = painting;
   const [first, last] = eventsInView(painting);
   return ticksOf(
@@ -229,10 +229,10 @@ function marksOf(painting: Painting): { readonly at: number; readonly time: numb
 }
 
 /** The axis of virtual time, and hair lines where its marks are. */
-export function paintAxis(ctx: Context, painting: Painting): void {
+export function paintAxis(ctx: Context, painting: PaintState): void {
   const { plan, palette, height } = painting;
   ctx.fillStyle = palette.of.line;
-  clipped(ctx, plan.left, 0, plan.width - plan.left, height, () => {
+  paintClipped(ctx, plan.left, 0, plan.width - plan.left, height, () => {
     ctx.globalAlpha = 0.6;
     for (const { at } of marksOf(painting)) ctx.fillRect(at - 0.5, plan.axis - 3, 1, height);
   });
@@ -243,7 +243,7 @@ export function paintAxis(ctx: Context, painting: Painting): void {
 export type Badge = readonly [left: number, right: number];
 
 /** The times of the axis' marks, except where a badge would cover them. */
-export function paintTimes(ctx: Context, painting: Painting, badges: readonly Badge[]): void {
+export function paintTimes(ctx: Context, painting: PaintState, badges: readonly Badge[]): void {
   const { plan, palette, locale } = painting;
   ctx.font = `${11 * plan.unit}px ${palette.sans}`;
   ctx.textBaseline = "middle";
@@ -270,11 +270,11 @@ export function nameFont({ isWord }: LaneName, { sans, mono }: Palette, unit: nu
 }
 
 /** The names before the lanes. A long one takes two lines. */
-export function paintNames(ctx: Context, painting: Painting, names: readonly LaneName[]): void {
+export function paintNames(ctx: Context, painting: PaintState, names: readonly LaneName[]): void {
   const { plan, palette, height } = painting;
   ctx.textBaseline = "middle";
   ctx.fillStyle = palette.of["ink-1"];
-  clipped(ctx, 0, plan.head, plan.left, height - plan.head, () => {
+  paintClipped(ctx, 0, plan.head, plan.left, height - plan.head, () => {
     names.forEach((name, lane) => {
       const at = y(painting, lane);
       if (Number.isNaN(at) || at < plan.head - plan.laneHeight || at > height + plan.laneHeight)

@@ -2,7 +2,7 @@ import { bisectLeft } from "d3-array";
 import { familyOf, kinds } from "../model/kinds";
 import { familyColour } from "./palette";
 import { pathOf, shapes } from "./shapes";
-import { eventsInView, point, type Painting, x, y } from "./painting";
+import { eventsInView, point, type PaintState, x, y } from "./painting";
 
 type Context = CanvasRenderingContext2D;
 
@@ -11,7 +11,7 @@ const closest = 1.6;
 /** Pixels that two equal landmarks of a lane must be apart for both to be drawn. */
 const apart = 8;
 
-export function paintMarks(ctx: Context, painting: Painting): void {
+export function paintMarks(ctx: Context, painting: PaintState): void {
   const [first, last] = eventsInView(painting);
   if (last - first > (painting.plan.width - painting.plan.left) / closest) {
     paintBars(ctx, painting, first, last);
@@ -25,7 +25,7 @@ export function paintMarks(ctx: Context, painting: Painting): void {
   }
 }
 
-function paintLandmarks(ctx: Context, painting: Painting, first: number, last: number): void {
+function paintLandmarks(ctx: Context, painting: PaintState, first: number, last: number): void {
   const { landmarks, lane, kind } = painting.model;
   const drawn = new Map<number, number>();
   for (
@@ -44,7 +44,7 @@ function paintLandmarks(ctx: Context, painting: Painting, first: number, last: n
     paintMark(ctx, painting, painting.focus);
 }
 
-function paintMark(ctx: Context, painting: Painting, index: number): void {
+function paintMark(ctx: Context, painting: PaintState, index: number): void {
   const { palette, plan, model } = painting;
   const at = point(painting, index);
   if (Number.isNaN(at.y)) return;
@@ -81,7 +81,7 @@ function paintMark(ctx: Context, painting: Painting, index: number): void {
 
 const column = 3;
 
-function paintBars(ctx: Context, painting: Painting, first: number, last: number): void {
+function paintBars(ctx: Context, painting: PaintState, first: number, last: number): void {
   const { plan, model, palette, scale, view } = painting;
   const columns = Math.ceil((plan.width - plan.left) / column) + 1;
   const counts = new Float32Array(columns * model.lanes.length);

@@ -1,14 +1,14 @@
 import { arrowsBetween, End } from "../model/arrows";
 import { type Line, paintLabels } from "./paint-labels";
 import { reach, xOf } from "./plan";
-import { eventsInView, type Painting, x, y } from "./painting";
+import { eventsInView, type PaintState, x, y } from "./painting";
 
 type Context = CanvasRenderingContext2D;
 
 /** Closer together than this many pixels on average, messages are told as shades between lanes. */
 const closest = 5;
 
-export function paintMessages(ctx: Context, painting: Painting): void {
+export function paintMessages(ctx: Context, painting: PaintState): void {
   const [first, last] = eventsInView(painting);
   const { from, to } = painting.model.arrows;
   const { shown } = painting;
@@ -22,7 +22,7 @@ export function paintMessages(ctx: Context, painting: Painting): void {
   else paintArrows(ctx, painting, seen);
 }
 
-function paintArrows(ctx: Context, painting: Painting, seen: readonly number[]): void {
+function paintArrows(ctx: Context, painting: PaintState, seen: readonly number[]): void {
   const { palette, model, plan } = painting;
   const lines = seen.flatMap((arrow) => lineOf(painting, arrow) ?? []);
   const families = { whole: [] as Line[], broken: [] as Line[], copies: [] as Line[] };
@@ -50,7 +50,7 @@ function paintArrows(ctx: Context, painting: Painting, seen: readonly number[]):
   paintLabels(ctx, painting, lines);
 }
 
-function lineOf(painting: Painting, arrow: number): Line | undefined {
+function lineOf(painting: PaintState, arrow: number): Line | undefined {
   const { model, plan, view, scale } = painting;
   const { from, to, fromLane, toLane, end } = model.arrows;
   const receiver = y(painting, toLane[arrow]!);
@@ -99,7 +99,7 @@ function head(ctx: Context, { x0, y0, x1, y1 }: Line, unit: number): void {
 const column = 3;
 
 /** Seen from afar: between two lanes, the darker the more messages pass there. */
-function paintTraffic(ctx: Context, painting: Painting, seen: readonly number[]): void {
+function paintTraffic(ctx: Context, painting: PaintState, seen: readonly number[]): void {
   const { plan, palette, model } = painting;
   const { from, to, fromLane, toLane } = model.arrows;
   const columns = Math.ceil((plan.width - plan.left) / column);

@@ -4,7 +4,7 @@ import { traceOf } from "../model/testing";
 import { modelOf } from "../model/trace-model";
 import { fit } from "../model/view";
 import { paintOverlay } from "./paint-overlay";
-import type { Painting } from "./painting";
+import type { PaintState } from "./painting";
 import { laneY, planOf } from "./plan";
 
 const pause = { kind: "pause", at: 1, for: 9, process: "a" };
@@ -44,7 +44,7 @@ function horizontalLines(at: number): number[] {
   const palette = { of: {} };
   const painting = { model, scale, view, plan, palette, locale: "en", scroll: 0, height: 100 };
   const pointers = { at, time: model.time[at]!, hovered: -1, pinned: undefined };
-  paintOverlay(ctx, painting as unknown as Painting, pointers);
+  paintOverlay(ctx, painting as unknown as PaintState, pointers);
   return heights;
 }
 

@@ -3,9 +3,9 @@ import { causesOf, effectsOf } from "../model/causes";
 import { kinds } from "../model/kinds";
 import { ms } from "../words/format";
 import { xOf } from "./plan";
-import { type Badge, clipped, paintTimes } from "./paint-lanes";
+import { type Badge, paintClipped, paintTimes } from "./paint-lanes";
 import { trace } from "./paint-messages";
-import { type Painting, point } from "./painting";
+import { type PaintState, point } from "./painting";
 
 type Context = CanvasRenderingContext2D;
 
@@ -24,12 +24,12 @@ const chainLength = 24;
 /** What changes while scrubbing: the cursor, the chosen event with what led to it, the pinned moment, the broken rule. */
 export function paintOverlay(
   ctx: Context,
-  painting: Painting,
+  painting: PaintState,
   { at, time, pinned, hovered }: Pointers,
 ): void {
   const { plan, palette, height, model } = painting;
   ctx.clearRect(0, 0, plan.width, height);
-  clipped(ctx, plan.left, 0, plan.width - plan.left, height, () => {
+  paintClipped(ctx, plan.left, 0, plan.width - plan.left, height, () => {
     if (painting.focus !== undefined)
       upright(ctx, painting, painting.scale.at[painting.focus]!, palette.of.fail, [4, 3]);
     const pin =
@@ -64,20 +64,27 @@ export function paintOverlay(
       [pin, cursor].filter((badge) => badge !== undefined),
     );
   });
-  clipped(ctx, plan.left, plan.axis, plan.width - plan.left, height - plan.axis, () => {
+  paintClipped(ctx, plan.left, plan.axis, plan.width - plan.left, height - plan.axis, () => {
     if (at >= 0) paintChain(ctx, painting, at);
   });
-  clipped(ctx, plan.left - 10, plan.axis, plan.width - plan.left + 10, height - plan.axis, () => {
-    if (hovered >= 0 && hovered !== at) ring(ctx, painting, hovered, palette.of["ink-2"], 1.25);
-    if (painting.focus !== undefined) ring(ctx, painting, painting.focus, palette.of.fail, 2, 11);
-    if (at >= 0) ring(ctx, painting, at, palette.of.accent, 2);
-  });
+  paintClipped(
+    ctx,
+    plan.left - 10,
+    plan.axis,
+    plan.width - plan.left + 10,
+    height - plan.axis,
+    () => {
+      if (hovered >= 0 && hovered !== at) ring(ctx, painting, hovered, palette.of["ink-2"], 1.25);
+      if (painting.focus !== undefined) ring(ctx, painting, painting.focus, palette.of.fail, 2, 11);
+      if (at >= 0) ring(ctx, painting, at, palette.of.accent, 2);
+    },
+  );
 }
 
 /** A line through all lanes at one place, and its time on the axis. */
 function upright(
   ctx: Context,
-  painting: Painting,
+  painting: PaintState,
   place: number,
   colour: string,
   dash: number[],
@@ -111,7 +118,7 @@ function upright(
 
 function ring(
   ctx: Context,
-  painting: Painting,
+  painting: PaintState,
   index: number,
   colour: string,
   width: number,
@@ -127,7 +134,7 @@ function ring(
 }
 
 /** The way that led to an event, and the first steps from it. */
-function paintChain(ctx: Context, painting: Painting, index: number): void {
+function paintChain(ctx: Context, painting: PaintState, index: number): void {
   ctx.strokeStyle = painting.palette.of.accent;
   ctx.lineWidth = 2.25;
   ctx.beginPath();
@@ -145,7 +152,7 @@ function paintChain(ctx: Context, painting: Painting, index: number): void {
   ctx.globalAlpha = 1;
 }
 
-function link(ctx: Context, painting: Painting, before: number, after: number): void {
+function link(ctx: Context, painting: PaintState, before: number, after: number): void {
   // A fault's bar already joins its start and its end, and a line would strike through its label.
   if (kinds[painting.model.kind[after]!] === "heal") return;
   const [a, b] = [point(painting, before), point(painting, after)];

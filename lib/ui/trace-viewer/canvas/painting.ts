@@ -9,7 +9,7 @@ import type { Palette } from "./palette";
 import { laneY, placeAt, type Plan, pointOf, xOf } from "./plan";
 
 /** Everything a frame is drawn from. */
-export interface Painting {
+export interface PaintState {
   readonly model: TraceModel;
   readonly scale: Scale;
   readonly view: View;
@@ -30,7 +30,7 @@ export interface Painting {
 }
 
 /** Events in view and one to each side, as indices: [first, last]. */
-export function eventsInView({ scale, view, plan }: Painting): readonly [number, number] {
+export function eventsInView({ scale, view, plan }: PaintState): readonly [number, number] {
   const right = placeAt(plan, view, plan.width);
   return [
     Math.max(0, lastAtMost(scale.at, view.from - 12 / view.zoom)),
@@ -38,18 +38,19 @@ export function eventsInView({ scale, view, plan }: Painting): readonly [number,
   ];
 }
 
-export const x = (painting: Painting, index: number) =>
+export const x = (painting: PaintState, index: number) =>
   xOf(
     painting.plan,
     painting.view,
     painting.scale.at[Math.min(index, painting.scale.at.length - 1)] ?? 0,
   );
-export const y = (painting: Painting, lane: number) => laneY(painting.plan, lane, painting.scroll);
-export const point = (painting: Painting, index: number) =>
+export const y = (painting: PaintState, lane: number) =>
+  laneY(painting.plan, lane, painting.scroll);
+export const point = (painting: PaintState, index: number) =>
   pointOf(painting.model, painting.scale, painting.plan, painting.view, painting.scroll, index);
 
 /** The shown event nearest to a point of the canvas, within `room` pixels; -1 if there is none. */
-export function eventAt(painting: Painting, px: number, py: number, room: number): number {
+export function eventAt(painting: PaintState, px: number, py: number, room: number): number {
   const [first, last] = eventsInView(painting);
   const { scale, view, plan, horizon } = painting;
   const from = Math.max(first, bisectLeft(scale.at, placeAt(plan, view, px - room * 3)));

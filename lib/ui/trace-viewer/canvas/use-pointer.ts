@@ -4,7 +4,7 @@ import { lastAtMost } from "../model/search";
 import { panBy, zoomAt } from "../model/view";
 import type { RunView } from "../use-run-view";
 import { placeAt } from "./plan";
-import { eventAt, type Painting } from "./painting";
+import { eventAt, type PaintState } from "./painting";
 
 /** Pixels that a press may wander and still be a press. */
 const still = 4;
@@ -21,7 +21,7 @@ interface Drag {
  */
 export function usePointer(
   box: RefObject<HTMLElement | null>,
-  painting: Painting | undefined,
+  painting: PaintState | undefined,
   run: RunView,
   hover: (index: number) => void,
 ) {

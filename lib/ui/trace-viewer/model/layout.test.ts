@@ -8,7 +8,7 @@ import { scaleOf, ticksOf } from "./scale";
 import { lastAtMost } from "./search";
 import { traceOf } from "./testing";
 import { modelOf } from "./trace-model";
-import { clamp, fit, margin, openOn, reveal, turn, zoomAt } from "./view";
+import { clamp, fit, margin, openOn, reveal, followByPage, zoomAt } from "./view";
 
 const burst = modelOf(
   traceOf(
@@ -113,9 +113,9 @@ describe("a view", () => {
 
   it("turns a page for those who do not want it to glide, and stands still until then", () => {
     const near = { from: 200, zoom: 1 };
-    expect(turn(near, scale, 500, 699)).toBe(near);
-    expect(turn(near, scale, 500, 701).from).toBeCloseTo(517, 0);
-    expect(turn({ from: 500, zoom: 1 }, scale, 500, 300).from).toBeCloseTo(175);
+    expect(followByPage(near, scale, 500, 699)).toBe(near);
+    expect(followByPage(near, scale, 500, 701).from).toBeCloseTo(517, 0);
+    expect(followByPage({ from: 500, zoom: 1 }, scale, 500, 300).from).toBeCloseTo(175);
   });
 
   it("opens with what led to the event on its left", () => {

@@ -2,7 +2,7 @@ import type { Json } from "@/lib/sim";
 import type { Flight, Moment } from "../lens";
 import { arrowsBetween, End } from "./arrows";
 import { field } from "./fields";
-import { covers } from "./lives";
+import { covers } from "./downtime";
 import { lastAtMost } from "./search";
 import type { TraceModel } from "./trace-model";
 
@@ -21,8 +21,8 @@ export function momentAt(
   model.lanes.forEach((name, lane) => {
     const state = stateAt(model, lane, index);
     if (state !== undefined) states.set(name, state);
-    if (covers(model.lives[lane]!.down, index)) down.add(name);
-    if (covers(model.lives[lane]!.paused, index)) paused.add(name);
+    if (covers(model.downtimes[lane]!.down, index)) down.add(name);
+    if (covers(model.downtimes[lane]!.paused, index)) paused.add(name);
   });
   const flights: Flight[] = [];
   if (index >= 0)

@@ -2,7 +2,7 @@ import type { Fault, Trace } from "@/lib/sim";
 import { faultOf } from "./fields";
 import { codeOf, isLandmark } from "./kinds";
 import { arrowsOf, type Arrows } from "./arrows";
-import { livesOf, type Life } from "./lives";
+import { findDowntimes, type Downtime } from "./downtime";
 
 /** A fault in force, from the index of its event to that of its end (the number of events if it never ends). */
 export interface FaultSpan {
@@ -35,7 +35,7 @@ export interface TraceModel {
   /** Of each event the message that ends with it, or -1. */
   readonly arrowAt: Int32Array;
   /** Of each lane: when its process was down or paused. */
-  readonly lives: readonly Life[];
+  readonly downtimes: readonly Downtime[];
   /** Of each lane: indices of its `state` events. */
   readonly states: readonly Int32Array[];
   readonly faults: readonly FaultSpan[];
@@ -99,7 +99,7 @@ export function modelOf(trace: Trace): TraceModel {
     landmarks: Int32Array.from(
       events.flatMap((event, index) => (isLandmark(event.kind) ? [index] : [])),
     ),
-    lives: livesOf(trace, lanes.length, lane),
+    downtimes: findDowntimes(trace, lanes.length, lane),
     states: statesOf(trace, lanes.length, lane),
   };
 }

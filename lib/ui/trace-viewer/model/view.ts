@@ -59,7 +59,7 @@ export function reveal(view: View, scale: Scale, width: number, at: number): Vie
 }
 
 /** The same for readers who do not want things to move: it turns a page when the place is out of view, and stands still before. */
-export function turn(view: View, scale: Scale, width: number, at: number): View {
+export function followByPage(view: View, scale: Scale, width: number, at: number): View {
   const span = width / view.zoom;
   if (at >= view.from && at <= view.from + span) return view;
   const { from, zoom } = clamp({ from: at - span / 4, zoom: view.zoom }, scale, width);

@@ -6,7 +6,7 @@ import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import type { TraceLens } from "../lens";
 import type { TraceModel } from "../model/trace-model";
 import { ms } from "../words/format";
-import { tell } from "../words/tell";
+import { describeEvent } from "../words/describe-event";
 
 interface AnnouncerProps {
   readonly model: TraceModel;
@@ -32,7 +32,7 @@ export function Announcer({ model, at, quiet, locale, lens, until }: AnnouncerPr
       setSaid(
         model.size === 0
           ? ""
-          : `${ms(model.time[at]!, locale)}${punctuation[locale].colon}${tell(model, at, locale, lens, until)}`,
+          : `${ms(model.time[at]!, locale)}${punctuation[locale].colon}${describeEvent(model, at, locale, lens, until)}`,
       );
     }, 250);
     return () => clearTimeout(soon);

@@ -13,7 +13,7 @@ import type { Locale } from "@/lib/i18n/locales";
 import { traceMessages } from "@/lib/i18n/messages/trace";
 import { Button } from "@/lib/ui/primitives/button";
 import { Icon } from "@/lib/ui/primitives/icon";
-import type { Pace, Player } from "../use-player";
+import type { PlaybackSpeed, Player } from "../use-player";
 import type { RunView } from "../use-run-view";
 import { number } from "../words/format";
 import styles from "./parts.module.css";
@@ -84,7 +84,7 @@ export function Controls({ run, player, locale, size, focus, focusIsEnd }: Contr
   );
 }
 
-const keyOf = ({ by, rate }: Pace) => `${by} ${rate}`;
+const keyOf = ({ by, rate }: PlaybackSpeed) => `${by} ${rate}`;
 
 /** How fast a run is played. */
 export function PaceChoice({
@@ -94,13 +94,13 @@ export function PaceChoice({
   locale,
 }: {
   readonly player: Player;
-  readonly paces: readonly Pace[];
+  readonly paces: readonly PlaybackSpeed[];
   /** If this rate is given, paces are named as its multiples, like a video's. */
   readonly usual?: number;
   readonly locale: Locale;
 }) {
   const words = traceMessages[locale].play;
-  const options = (by: Pace["by"]) =>
+  const options = (by: PlaybackSpeed["by"]) =>
     paces
       .filter((pace) => pace.by === by)
       .map((pace) => (

@@ -8,7 +8,7 @@ import type { TraceLens } from "../lens";
 import { causesOf, effectsOf } from "../model/causes";
 import type { TraceModel } from "../model/trace-model";
 import { ms, number } from "../words/format";
-import { tell } from "../words/tell";
+import { describeEvent } from "../words/describe-event";
 import { Glyph } from "./glyph";
 import { JsonView } from "./json-view";
 import styles from "./parts.module.css";
@@ -67,7 +67,7 @@ export const EventCard = memo(function EventCard({
         <button type="button" className={styles.step} onClick={() => onGo(index)}>
           <Glyph kind={model.trace.events[index]!.kind} />{" "}
           <span className={styles.stepTime}>{ms(model.time[index]!, locale)}</span>{" "}
-          <span>{tell(model, index, locale, lens, until)}</span>
+          <span>{describeEvent(model, index, locale, lens, until)}</span>
         </button>
       </li>
     ));
@@ -83,7 +83,7 @@ export const EventCard = memo(function EventCard({
         {!plain && <Glyph kind={event.kind} />}{" "}
         <span>
           {!plain && <span className={styles.when}>{ms(model.time[at]!, locale)}</span>}{" "}
-          <WholeNames text={tell(model, at, locale, lens, until)} />
+          <WholeNames text={describeEvent(model, at, locale, lens, until)} />
         </span>
       </p>
       {renderSource?.(event)}

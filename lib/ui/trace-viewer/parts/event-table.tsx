@@ -11,7 +11,7 @@ import { lastAtMost } from "../model/search";
 import type { TraceModel } from "../model/trace-model";
 import type { RunView } from "../use-run-view";
 import { ms, number } from "../words/format";
-import { tell } from "../words/tell";
+import { describeEvent } from "../words/describe-event";
 import { Glyph } from "./glyph";
 import styles from "./event-table.module.css";
 import { ProcessName } from "./process-name";
@@ -114,7 +114,7 @@ export function EventTable({
                     <span className={styles.rowWhat}>
                       <Glyph kind={event.kind} />{" "}
                       <span>
-                        {tell(model, index, locale, lens, until)}
+                        {describeEvent(model, index, locale, lens, until)}
                         {broken && (
                           <strong className={styles.rowFocus}> {words.event.focus}</strong>
                         )}

@@ -1,7 +1,7 @@
 import type { Locale } from "@/lib/i18n/locales";
 import { traceMessages } from "@/lib/i18n/messages/trace";
 import type { Json } from "@/lib/sim";
-import { brief, number } from "../words/format";
+import { formatBriefly, number } from "../words/format";
 import styles from "./parts.module.css";
 
 const mostFields = 24;
@@ -53,12 +53,12 @@ export function JsonView({ value, locale, changed, changedWord }: JsonViewProps)
 function Value({ value, locale }: { readonly value: Json; readonly locale: Locale }) {
   if (value === null || value === "" || (Array.isArray(value) && value.length === 0))
     return <code translate="no">–</code>;
-  const text = brief(value, 200);
+  const text = formatBriefly(value, 200);
   if (typeof value !== "object" || text.length <= oneLine)
     return <code translate="no">{text}</code>;
   const parts = Array.isArray(value)
-    ? value.map((item: Json) => brief(item, 200))
-    : Object.entries(value).map(([name, item]) => `${name}: ${brief(item as Json, 200)}`);
+    ? value.map((item: Json) => formatBriefly(item, 200))
+    : Object.entries(value).map(([name, item]) => `${name}: ${formatBriefly(item as Json, 200)}`);
   // What is added to a list is at its end, as a rule.
   const left = Math.max(0, parts.length - mostLines);
   return (

@@ -6,7 +6,7 @@ import type { Json } from "@/lib/sim";
 import type { Moment, TraceLens } from "../lens";
 import { diffJson } from "../model/diff";
 import type { TraceModel } from "../model/trace-model";
-import { brief } from "../words/format";
+import { formatBriefly } from "../words/format";
 import { nameFields } from "../words/name-fields";
 import { Glyph } from "./glyph";
 import { JsonView } from "./json-view";
@@ -128,7 +128,7 @@ function Changes({
   if (changes.length === 0)
     return (
       <p className={styles.same}>
-        <code translate="no">{brief(state, 160)}</code>
+        <code translate="no">{formatBriefly(state, 160)}</code>
       </p>
     );
   return (
@@ -140,14 +140,14 @@ function Changes({
             {after === undefined ? (
               <span className={styles.changedWord}>{words.states.removed}</span>
             ) : (
-              <code translate="no">{brief(after, 160)}</code>
+              <code translate="no">{formatBriefly(after, 160)}</code>
             )}{" "}
             <span className={styles.was}>
               {before === undefined ? (
                 words.states.added
               ) : (
                 <>
-                  {words.states.was} <code translate="no">{brief(before, 160)}</code>
+                  {words.states.was} <code translate="no">{formatBriefly(before, 160)}</code>
                 </>
               )}
             </span>

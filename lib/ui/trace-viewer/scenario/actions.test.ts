@@ -3,7 +3,7 @@ import { Simulation } from "@/lib/sim";
 import { schedule, type ScenarioAction } from "@/lib/sim/scenario";
 import { indexAt, momentAt } from "../model/moment";
 import { modelOf } from "../model/trace-model";
-import { possible, withDeed } from "./actions";
+import { isActionPossible, scheduleAction } from "./actions";
 
 const names = ["a", "b", "c"];
 
@@ -27,7 +27,7 @@ function run(actions: readonly ScenarioAction[], until = 200) {
 describe("a reader's action", () => {
   it("leaves everything that has been seen as it was, event by event", () => {
     const before = run([]);
-    const { actions, at } = withDeed([], { kind: "crash", process: "b" }, 61);
+    const { actions, at } = scheduleAction([], { kind: "crash", process: "b" }, 61);
     const after = run(actions);
     const seen = (events: typeof before.events) => events.filter((event) => event.time <= 61);
     expect(at).toBe(62);
@@ -40,7 +40,7 @@ describe("a reader's action", () => {
       { at: 20, kind: "pause", process: "a" },
       { at: 90, kind: "heal" },
     ];
-    expect(withDeed(planned, { kind: "resume", process: "a" }, 40.5).actions).toEqual([
+    expect(scheduleAction(planned, { kind: "resume", process: "a" }, 40.5).actions).toEqual([
       planned[0],
       { at: 41, kind: "resume", process: "a" },
     ]);
@@ -55,7 +55,8 @@ describe("a reader's action", () => {
       ]),
     );
     const moment = momentAt(model, indexAt(model, 50));
-    const can = (deed: Parameters<typeof possible>[0]) => possible(deed, moment, names);
+    const can = (action: Parameters<typeof isActionPossible>[0]) =>
+      isActionPossible(action, moment, names);
     expect([
       can({ kind: "crash", process: "a" }),
       can({ kind: "restart", process: "a" }),

@@ -19,13 +19,13 @@ import { Segments } from "../parts/segments";
 import { States } from "../parts/states";
 import { ZoomButtons } from "../parts/zoom-controls";
 import type { ScenarioFigureProps } from "../scenario-figure";
-import { type Pace, usePlayer, useStopping } from "../use-player";
+import { type PlaybackSpeed, usePlayer, useStopping } from "../use-player";
 import { useThrottled } from "../use-throttled";
 import { useRunView } from "../use-run-view";
 import { ms } from "../words/format";
 import { zoomOf } from "../zoom";
-import type { Deed } from "./actions";
-import { Deeds } from "./deeds";
+import type { UnscheduledAction } from "./actions";
+import { ActionButtons } from "./action-buttons";
 import styles from "./scenario.module.css";
 
 export type Tab = "actions" | "lanes" | "table" | "states";
@@ -43,7 +43,7 @@ interface RunningProps extends Pick<
   readonly tabsSlot: HTMLElement | null;
   readonly tab: Tab;
   readonly onTab: (tab: Tab) => void;
-  readonly onDo: (deed: Deed, now: number) => void;
+  readonly onDo: (action: UnscheduledAction, now: number) => void;
   readonly onReset: () => void;
 }
 
@@ -83,7 +83,8 @@ export function Running({
     lens,
   );
   const paces = useMemo(
-    (): readonly Pace[] => [speed / 4, speed, speed * 4].map((rate) => ({ by: "time", rate })),
+    (): readonly PlaybackSpeed[] =>
+      [speed / 4, speed, speed * 4].map((rate) => ({ by: "time", rate })),
     [speed],
   );
   const player = usePlayer(model, run, paces[1]!, limit);
@@ -133,14 +134,14 @@ export function Running({
       </div>
       <Scrollable className={styles.tab} label={tabs.find(([id]) => id === tab)?.[1] ?? ""}>
         {tab === "actions" && (
-          <Deeds
+          <ActionButtons
             processes={named}
             faults={faults}
             buttons={buttons}
             moment={now}
             locale={locale}
             over={over}
-            onDo={(deed) => onDo(deed, run.time)}
+            onDo={(action) => onDo(action, run.time)}
           />
         )}
         {tab === "lanes" && lanes}

@@ -17,7 +17,7 @@ export function ms(value: number, locale: Locale): string {
 }
 
 /** JSON as one would write it down: no quotes where none are needed, and no longer than `room` characters. */
-export function brief(value: Json | undefined, room = 60): string {
+export function formatBriefly(value: Json | undefined, room = 60): string {
   const text = write(value, 0);
   return text.length > room ? `${text.slice(0, Math.max(1, room - 1))}…` : text;
 }

@@ -2,7 +2,7 @@ import type { Locale } from "@/lib/i18n/locales";
 import { eventMessages } from "@/lib/i18n/messages/trace-events";
 import type { Json } from "@/lib/sim";
 import { objectOf } from "../read-json";
-import { brief } from "./format";
+import { formatBriefly } from "./format";
 
 /** Characters of a state that is told as a whole; of a longer one, what has changed. */
 const whole = 90;
@@ -17,7 +17,7 @@ export function tellState(
 ): string {
   const words = eventMessages[locale].tell;
   if (state === null) return words.noState(process);
-  const all = brief(state, room);
+  const all = formatBriefly(state, room);
   const [now, then] = [objectOf(state), objectOf(before)];
   if (all.length <= whole || now === undefined || then === undefined)
     return words.state(process, all);
@@ -29,7 +29,7 @@ export function tellState(
     ...gone.map((name) => `${name}: –`),
   ].join(", ");
   const kept = Object.keys(now).length > changed.length;
-  return words.state(process, kept ? `{ … ${brief(told, room)} }` : all);
+  return words.state(process, kept ? `{ … ${formatBriefly(told, room)} }` : all);
 }
 
 /** A field's value; of a list that has only grown, its new items. */
@@ -40,11 +40,11 @@ function tellField(value: Json | undefined, before: Json | undefined): string {
     before.length > 0 &&
     value.length > before.length &&
     same(value.slice(0, before.length), before);
-  if (grown) return `[… ${brief(value.slice(before.length), room).slice(1)}`;
+  if (grown) return `[… ${formatBriefly(value.slice(before.length), room).slice(1)}`;
   // In a list a text keeps the quotes that it needs.
   return typeof value === "string"
-    ? brief([value], room).slice(1).replace(/\]$/, "")
-    : brief(value, room);
+    ? formatBriefly([value], room).slice(1).replace(/\]$/, "")
+    : formatBriefly(value, room);
 }
 
 function same(a: Json | undefined, b: Json | undefined): boolean {

@@ -14,7 +14,7 @@ import {
 import type { SourceFiles } from "@/lib/contract/report";
 import type { LabSolutions, TradeOffs } from "@/lib/contract/solutions";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
-import { tintLines, type Piece } from "@/lib/ui/primitives/tint";
+import { highlightLines, type HighlightedToken } from "@/lib/ui/primitives/highlight";
 import { classNames } from "@/lib/ui/primitives/class-names";
 import { Scrollable } from "@/lib/ui/primitives/scrollable";
 import { useMediaQuery } from "../use-media-query";
@@ -123,7 +123,7 @@ function Pane({
   const t = useTranslations("workspace.passed.compare");
   const [version, setVersion] = useState(first);
   const text = versions[version]?.[path] ?? "";
-  const lines = useMemo(() => tintLines(text), [text]);
+  const lines = useMemo(() => highlightLines(text), [text]);
   // Readers switch back and forth between versions, so each listing keeps its place.
   const key = `${version} ${path}`;
   const places = useRef(new Map<string, number>());
@@ -172,6 +172,6 @@ function Pane({
 }
 
 /** Tells the style sheet how far a line is indented, so that its wrapped part lines up below it. */
-function indentOf([first]: readonly Piece[]): CSSProperties {
+function indentOf([first]: readonly HighlightedToken[]): CSSProperties {
   return { "--indent": `${/^ */.exec(first?.text ?? "")?.[0].length}ch` } as CSSProperties;
 }

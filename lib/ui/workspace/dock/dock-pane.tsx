@@ -14,7 +14,7 @@ import { DockedValues } from "../values/docked-values";
 import styles from "./dock.module.css";
 import { DockedTrace } from "./docked-trace";
 import { TestSource } from "./test-source";
-import type { Docked, DockView } from "./use-dock";
+import type { DockedTest, DockView } from "./use-dock";
 
 /** One test's values, trace and source. It stays open during edits, and follows each new run. */
 export function DockPane(): ReactNode {
@@ -27,7 +27,7 @@ function OpenDock({
   docked,
   result,
 }: {
-  readonly docked: Docked;
+  readonly docked: DockedTest;
   readonly result: TestReport;
 }): ReactNode {
   const t = useTranslations("workspace");

@@ -4,7 +4,7 @@ import { type CSSProperties, memo, type ReactNode, useMemo } from "react";
 import { rowsIn, type TestFile } from "@/lib/contract/test-sources";
 import { Scrollable } from "@/lib/ui/primitives/scrollable";
 import styles from "./source-lines.module.css";
-import { tintLines } from "@/lib/ui/primitives/tint";
+import { highlightLines } from "@/lib/ui/primitives/highlight";
 
 interface Props {
   readonly file: TestFile;
@@ -36,7 +36,7 @@ export const SourceLines = memo(function SourceLines({
   const locale = useLocale() === "zh" ? "zh" : "en";
   const rows = useMemo(() => {
     const all = rowsIn(file, locale);
-    const tokens = tintLines(all.map(({ text }) => text).join("\n"));
+    const tokens = highlightLines(all.map(({ text }) => text).join("\n"));
     // Code that only hidden tests use has left runs of blank lines.
     return all
       .map((row, index) => ({ ...row, tokens: tokens[index] ?? [] }))

@@ -6,7 +6,7 @@ import type { PaneControl } from "../use-panes";
 export type DockView = "values" | "trace" | "source";
 
 /** The test that the dock shows. */
-export interface Docked {
+export interface DockedTest {
   readonly view: DockView;
   readonly test: string;
   readonly run: ShownRun;
@@ -17,9 +17,9 @@ export interface Docked {
 /** The pane beside the code, with one test's values, trace and source. */
 export interface Dock {
   /** Undefined while the dock is closed. */
-  readonly shown: Docked | undefined;
+  readonly shown: DockedTest | undefined;
   /** Opens the dock, and moves the focus into it. */
-  readonly open: (docked: Docked) => void;
+  readonly open: (docked: DockedTest) => void;
   readonly showView: (view: DockView) => void;
   /** Shows the same test in another run, unless that run did not get to it. */
   readonly follow: (run: ShownRun) => void;
@@ -28,7 +28,7 @@ export interface Dock {
 }
 
 export function useDock({ showPane, maximized, toggleMaximized }: PaneControl): Dock {
-  const [shown, setShown] = useState<Docked>();
+  const [shown, setShown] = useState<DockedTest>();
   const opener = useRef<Element>(null);
   return {
     shown,

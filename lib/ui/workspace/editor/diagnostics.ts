@@ -1,5 +1,5 @@
 import type * as monaco from "monaco-editor";
-import { habitsOwner } from "./habit-markers";
+import { languageHintsOwner } from "./language-hint-markers";
 import { uriOf } from "./models";
 import type { MonacoApi } from "./themes";
 import type { Mark, Problem } from "./types";
@@ -64,7 +64,7 @@ export function watchProblems(
     report(
       paths.flatMap((path) =>
         withoutEchoes(api.editor.getModelMarkers({ resource: uriOf(api, path) })).flatMap(
-          (marker) => (marker.owner === habitsOwner ? [] : problem(api, path, marker)),
+          (marker) => (marker.owner === languageHintsOwner ? [] : problem(api, path, marker)),
         ),
       ),
     );

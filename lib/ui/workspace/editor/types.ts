@@ -1,4 +1,4 @@
-import type { Habit } from "@/lib/contract/habit";
+import type { LanguageHint } from "@/lib/contract/language-hint";
 import type { Position } from "@/lib/contract/report";
 
 /** Something the editor or a run found wrong with the code. Line and column count from 1. */
@@ -6,7 +6,7 @@ export interface Problem extends Position {
   readonly severity: "error" | "warning" | "hint";
   readonly message: string;
   /** Set if the problem is a habit from Python or Go. */
-  readonly habit?: Habit;
+  readonly habit?: LanguageHint;
 }
 
 /** A line that a test's failure points at. */

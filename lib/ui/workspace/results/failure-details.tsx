@@ -1,6 +1,6 @@
 "use client";
 import { useTranslations } from "next-intl";
-import { causeOf } from "@/lib/contract/habit";
+import { causeOf } from "@/lib/contract/language-hint";
 import type { Failure, TestReport } from "@/lib/contract/report";
 import { useWorkspace } from "../context";
 import { FailureTools } from "../debug/failure-tools";

@@ -2,7 +2,7 @@
 import { useLocale, useTranslations } from "next-intl";
 import type { ReactNode } from "react";
 import { thrownBesideMessage } from "@/lib/contract/causes";
-import { causeOf } from "@/lib/contract/habit";
+import { causeOf } from "@/lib/contract/language-hint";
 import type { Failure, TestReport } from "@/lib/contract/report";
 import { stubBehind } from "@/lib/contract/stage-code";
 import type { Text } from "@/lib/contract/text";
@@ -11,7 +11,7 @@ import { FailureMessage } from "@/lib/ui/primitives/failure-message";
 import { Scrollable } from "@/lib/ui/primitives/scrollable";
 import { useWorkspace } from "../context";
 import styles from "./details.module.css";
-import { Habits } from "./habits";
+import { LanguageHints } from "./language-hints";
 import results from "./results.module.css";
 import { ValueDiff } from "./value-diff";
 
@@ -39,7 +39,7 @@ export function FailureStatement({ result, failure }: Props): ReactNode {
   return (
     <>
       {cause ? (
-        <Habits habits={failure.habits} />
+        <LanguageHints habits={failure.habits} />
       ) : (
         <p className={styles.says}>
           <FailureMessage text={failure.message ? say(failure.message) : title} />

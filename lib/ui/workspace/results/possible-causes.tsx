@@ -2,17 +2,17 @@
 import { useLocale } from "next-intl";
 import { type ReactNode, useState } from "react";
 import { type Coverage, hasRunFile } from "@/lib/contract/coverage";
-import { causeOf } from "@/lib/contract/habit";
+import { causeOf } from "@/lib/contract/language-hint";
 import type { Failure, TestReport } from "@/lib/contract/report";
 import { stubBehind } from "@/lib/contract/stage-code";
-import { MissingAwaitList } from "@/lib/ui/habits/missing-await-list";
+import { MissingAwaitList } from "@/lib/ui/language-hints/missing-await-list";
 import { getInspector } from "@/lib/ui/values/test-inspector";
 import { useInspectorState } from "@/lib/ui/values/use-inspector";
 import { useHasText, useWorkspace } from "../context";
 import { useDebugTools } from "../debug/context";
 import type { Problem } from "../editor/types";
 import styles from "./details.module.css";
-import { Habits } from "./habits";
+import { LanguageHints } from "./language-hints";
 import { Place } from "./place";
 import { findSuspect, isTypeError } from "./suspect";
 import { SuspectError } from "./suspect-error";
@@ -30,10 +30,10 @@ export function PossibleCauses({ result, failure }: Props): ReactNode {
   const problems = useProblemsOfRun();
   const isExplained = causeOf(failure) !== undefined || Boolean(stubBehind(result));
   const errors = isExplained ? [] : problems.filter(isTypeError);
-  const allHabits = causeOf(failure) ? [] : (failure.habits ?? []);
-  const coverage = useTestCoverage(result, errors.length + allHabits.length > 0);
+  const allHints = causeOf(failure) ? [] : (failure.habits ?? []);
+  const coverage = useTestCoverage(result, errors.length + allHints.length > 0);
   const suspect = shown && findSuspect(lab, result, errors, shown.files, coverage);
-  const habits = allHabits.filter(
+  const hints = allHints.filter(
     ({ at }) => at.file === failure.at?.file || hasRunFile(coverage, at.file),
   );
   return (
@@ -44,7 +44,7 @@ export function PossibleCauses({ result, failure }: Props): ReactNode {
         place={(at) => <Place at={at} />}
       />
       {suspect && <SuspectError suspect={suspect} />}
-      <Habits habits={habits} />
+      <LanguageHints habits={hints} />
     </div>
   );
 }

@@ -14,7 +14,7 @@ import {
 } from "lucide";
 import { useLocale, useTranslations } from "next-intl";
 import { isStaticSite } from "@/lib/browser/site-url";
-import { causeOf } from "@/lib/contract/habit";
+import { causeOf } from "@/lib/contract/language-hint";
 import type { Stop } from "@/lib/contract/report";
 import { stopMessage } from "@/lib/i18n/stop-message";
 import { Button } from "../../primitives/button";
@@ -24,7 +24,7 @@ import { useWorkspace } from "../context";
 import { type StopKind, stopKind } from "../stop-kind";
 import { StoppedTest } from "../values/stopped-test";
 import { Scrollable } from "@/lib/ui/primitives/scrollable";
-import { Habits } from "./habits";
+import { LanguageHints } from "./language-hints";
 import { Place } from "./place";
 import styles from "./results.module.css";
 import detailStyles from "./details.module.css";
@@ -73,7 +73,7 @@ export function StopNotice({
         </Scrollable>
       )}
       {stop.at && !cause && <Place at={stop.at} />}
-      <Habits habits={stop.habits} />
+      <LanguageHints habits={stop.habits} />
       {running && <p>{t("during", { title: say(running.title) })}</p>}
       <p>
         <FailureMessage text={words(`${stop.code}.help`)} />

@@ -10,7 +10,7 @@ import { Link } from "../../primitives/link";
 import { useWorkspace } from "../context";
 import { GradeNotice } from "./grade-notice";
 import styles from "./results.module.css";
-import { divergences } from "./view";
+import { findDivergentTests } from "./view";
 
 /** After this long a wait is named as such. Milliseconds of real time. */
 const usual = 20_000;
@@ -55,7 +55,7 @@ export function SubmissionNotice({ here, offersNext }: Props) {
   const different =
     here !== undefined &&
     sameFiles(here.files, state.files) &&
-    divergences(here.report, report).length > 0;
+    findDivergentTests(here.report, report).length > 0;
   // If the newest submission could not be graded, an earlier rejection of the same code stands.
   const showsGrade = grade && (report.verdict !== "error" || rejected.length > 0);
   return (

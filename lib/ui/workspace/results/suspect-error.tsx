@@ -6,11 +6,11 @@ import { Button } from "@/lib/ui/primitives/button";
 import { FailureMessage } from "@/lib/ui/primitives/failure-message";
 import { useWorkspace } from "../context";
 import { Place } from "./place";
-import type { Suspect } from "./suspect";
+import type { SuspectedTypeError } from "./suspect";
 import styles from "./suspect-error.module.css";
 
 /** A type error that may have made a test fail. */
-export function SuspectError({ suspect }: { readonly suspect: Suspect }): ReactNode {
+export function SuspectError({ suspect }: { readonly suspect: SuspectedTypeError }): ReactNode {
   const t = useTranslations("workspace.results.typeError");
   const locale = useLocale() === "zh" ? "zh" : "en";
   const { problems, showPane, openProblems } = useWorkspace();

@@ -4,7 +4,7 @@ import type { StagedLab } from "@/lib/contract/stage-code";
 import type { Problem } from "../editor/types";
 
 /** A type error that may explain a failed test. */
-export interface Suspect {
+export interface SuspectedTypeError {
   readonly problem: Problem;
   /** Its line of code. */
   readonly code: string;
@@ -58,7 +58,7 @@ export function findSuspect(
   errors: readonly Problem[],
   files: SourceFiles,
   coverage: Coverage,
-): Suspect | undefined {
+): SuspectedTypeError | undefined {
   const stack = [failure?.at ?? [], failure?.frames ?? []].flat();
   const indexOf = (stage: string | undefined): number =>
     lab.groups.findIndex(({ id }) => id === stage);
@@ -69,7 +69,7 @@ export function findSuspect(
     return Math.abs(indexOf(group) - indexOf(stage));
   }
 
-  function describeProblem(problem: Problem): Suspect {
+  function describeProblem(problem: Problem): SuspectedTypeError {
     const text = files[problem.file]?.split("\n")[problem.line - 1] ?? "";
     return {
       problem,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { Report } from "@/lib/contract/report";
 import { report, test } from "../testing/reports";
-import { countOf, divergences, viewReport } from "./view";
+import { countOf, findDivergentTests, viewReport } from "./view";
 
 const title = { en: "t", zh: "题" };
 const lab = {
@@ -303,8 +303,8 @@ describe("a report as it is shown", () => {
     const there = report({
       tests: [test("dedup"), test("order", { status: "failed" }), test("secret")],
     });
-    expect(divergences(here, there)).toEqual(["order"]);
-    expect(divergences(here, { ...there, seed: 8 })).toEqual([]);
+    expect(findDivergentTests(here, there)).toEqual(["order"]);
+    expect(findDivergentTests(here, { ...there, seed: 8 })).toEqual([]);
   });
 
   it("does not take a test for judged where it did not run", () => {
@@ -318,6 +318,6 @@ describe("a report as it is shown", () => {
     const there = report({
       tests: [test("dedup"), test("order", { status: "failed" }), test("secret", { hidden: true })],
     });
-    expect(divergences(here, there)).toEqual([]);
+    expect(findDivergentTests(here, there)).toEqual([]);
   });
 });

@@ -217,7 +217,7 @@ function countPassed(tests: readonly TestView[]): number {
  * Ids of the tests that two reports of the same files judge differently. There should never be one. A test that one of them never
  * came to (in a browser: every hidden one) was not judged there.
  */
-export function divergences(here: Report, server: Report): readonly string[] {
+export function findDivergentTests(here: Report, server: Report): readonly string[] {
   if (here.labVersion !== server.labVersion || here.seed !== server.seed) return [];
   const judged = ({ tests }: Report) => tests.filter((test) => test.status !== "not-run");
   const there = new Map(judged(server).map((test) => [test.id, test.status]));

@@ -4,11 +4,11 @@ import type { CodeLine } from "@/lib/contract/coverage";
 import type { Inspect } from "@/lib/contract/inspection";
 import { getInspector, type TestInspector } from "@/lib/ui/values/test-inspector";
 import { followLine } from "../debug/follow-line";
-import type { Dock, Docked } from "../dock/use-dock";
+import type { Dock, DockedTest } from "../dock/use-dock";
 import type { Navigation } from "../use-navigation";
 import type { PaneControl } from "../use-panes";
 
-export type SelectedTest = Pick<Docked, "test" | "run">;
+export type SelectedTest = Pick<DockedTest, "test" | "run">;
 
 /** The selected test is the dock's or, if the results were shown later, their last opened. */
 export interface Values {

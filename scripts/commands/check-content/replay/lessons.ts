@@ -16,7 +16,7 @@ import type { Mission } from "@/lib/contract/mission";
 import { digest } from "@/lib/files";
 import { buildCluster, ensureLabsBuilt, root } from "../../../shared/built-labs";
 import { PassedBefore } from "../../../shared/checks/passed-before";
-import { builtKit } from "../../../shared/cluster/built";
+import { readClusterBundle } from "../../../shared/cluster/built";
 import { loadMissions } from "../../../shared/missions/load";
 import { FunctionProofs } from "./functions";
 import { replay, type Terminal } from "./replay";
@@ -60,13 +60,13 @@ export async function replayLessons(
   const simulated = [...scriptsFor("simulated"), ...(await proofsIn(textsFor("simulated")))];
   if (simulated.length > 0) {
     await buildCluster();
-    const kit = builtKit();
+    const bundle = readClusterBundle();
     const { simulatedTerminal } = await import("./simulated-terminal");
     const open = async ({ tryIt, isRunOnce }: Script): Promise<Terminal> => ({
-      ...(await simulatedTerminal(kit, tryIt)),
+      ...(await simulatedTerminal(bundle, tryIt)),
       ...(isRunOnce && { patience: 0 }),
     });
-    issues.push(...(await replayChanged(simulated, "simulated", kit.version, open)));
+    issues.push(...(await replayChanged(simulated, "simulated", bundle.version, open)));
   }
 
   const real = scriptsFor("real");

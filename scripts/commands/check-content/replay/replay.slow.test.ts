@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { parseMdxText } from "@/lib/content/document/lesson-document";
 import { predictionScripts, replayedCommands } from "@/lib/content/document/replayed-commands";
-import { builtKit } from "../../../shared/cluster/built";
+import { readClusterBundle } from "../../../shared/cluster/built";
 import { matchesOutput } from "./output";
 import { replay } from "./replay";
 import { simulatedTerminal } from "./simulated-terminal";
@@ -51,7 +51,7 @@ secret "settings" deleted
 
 test("a replay uses the lesson's files, waits for controllers, and reports stale output at its line", async () => {
   const commands = replayedCommands(parseMdxText("en.mdx", lesson).document!, "simulated");
-  const issues = await replay("en.mdx", commands, await simulatedTerminal(builtKit()));
+  const issues = await replay("en.mdx", commands, await simulatedTerminal(readClusterBundle()));
   expect(issues).toMatchObject([
     {
       code: "output-differs",
@@ -74,7 +74,11 @@ $ kubectl get pods -o name | wc -l
 
 </Predict>`;
   const [script] = predictionScripts(parseMdxText("en.mdx", text).document!);
-  const issues = await replay("en.mdx", script!.commands, await simulatedTerminal(builtKit()));
+  const issues = await replay(
+    "en.mdx",
+    script!.commands,
+    await simulatedTerminal(readClusterBundle()),
+  );
   expect(issues).toMatchObject([
     {
       code: "prediction-unproven",
@@ -93,6 +97,6 @@ $ echo next
 stale
 ~~~`;
   const commands = replayedCommands(parseMdxText("en.mdx", text).document!, "simulated");
-  const issues = await replay("en.mdx", commands, await simulatedTerminal(builtKit()));
+  const issues = await replay("en.mdx", commands, await simulatedTerminal(readClusterBundle()));
   expect(issues).toMatchObject([{ code: "output-differs", line: 5 }]);
 });

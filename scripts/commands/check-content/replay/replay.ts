@@ -9,13 +9,13 @@ export interface Terminal {
   readonly name: string;
   /** The longest wait for the cluster to reach a state, in its own milliseconds. */
   readonly patience: number;
-  /** Resolves to the command's output and errors, or rejects with {@link Unfinished}. */
+  /** Resolves to the command's output and errors, or rejects with {@link InterruptedCommandError}. */
   run(command: ReplayedCommand): Promise<string>;
   sleep(ms: number): Promise<void>;
 }
 
 /** The terminal had to interrupt a command. */
-export class Unfinished extends Error {
+export class InterruptedCommandError extends Error {
   /** The command's output before it was interrupted. */
   readonly output: string;
 
@@ -43,7 +43,7 @@ export async function replay(
     try {
       actual = await outputOf(step, terminal, patience);
     } catch (error) {
-      if (!(error instanceof Unfinished)) throw error;
+      if (!(error instanceof InterruptedCommandError)) throw error;
       // A transcript may show a command that hangs, but a proof would run in a state that a reader never sees.
       if (commands.slice(commands.indexOf(step)).some((later) => later.proves)) {
         const message = `${error.message}\n$ ${step.command}`;

@@ -1,10 +1,10 @@
 import { setImmediate as drain } from "node:timers/promises";
-import type { Kit } from "@/cluster/live/linker/kit";
+import type { ClusterBundle } from "@/cluster/live/linker/cluster-bundle";
 import { Session } from "@/cluster/session/session";
 import { Player } from "@/cluster/session/player";
 import { isWatch, readingTime, type Mission } from "@/lib/contract/mission";
 import { variantOf } from "@/lib/contract/mission-variant";
-import { Unfinished, type Terminal } from "./replay";
+import { InterruptedCommandError, type Terminal } from "./replay";
 
 /** In virtual ms. A command that takes longer gets Ctrl+C. */
 const longestCommand = 300_000;
@@ -13,7 +13,7 @@ const longestCommand = 300_000;
 const watchTime = 10_000;
 
 /** The page's shell on a new cluster, which is empty or set up for a try-it. */
-export async function simulatedTerminal(kit: Kit, tryIt?: Mission): Promise<Terminal> {
+export async function simulatedTerminal(kit: ClusterBundle, tryIt?: Mission): Promise<Terminal> {
   const options = { kit, drain: () => drain() };
   const session = tryIt
     ? (await Player.start(options, variantOf(tryIt, 1))).session
@@ -38,7 +38,7 @@ export async function simulatedTerminal(kit: Kit, tryIt?: Mission): Promise<Term
         .map(({ kind, text }) => (kind === "command" || kind === "fixReview" ? "" : text))
         .join("");
       if (!isUnfinished) return output;
-      throw new Unfinished(
+      throw new InterruptedCommandError(
         `This command did not finish within ${longestCommand / 60_000} minutes of the cluster's time. Split a long wait into several commands:`,
         output,
       );

@@ -65,7 +65,7 @@ export async function auditLab(
   const rounds = erasesDisks ? mostIterations : undefined;
   const { modules } = compile(solution, {
     ...manifest,
-    skipsHabits: true,
+    skipsLanguageHints: true,
     ...(rounds && { rounds }),
   });
   const given = manifest.files.filter(({ readonly }) => readonly).map(({ path }) => path);

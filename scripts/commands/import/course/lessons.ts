@@ -9,7 +9,7 @@ import { textAt } from "../source/settings";
 import { languageOf, type Note } from "../text/note";
 import type { SitePage, SitePages } from "../tools/pages";
 import { pagesIn, type Entry } from "../tools/tool";
-import { weave } from "./order";
+import { mergeOrders } from "./order";
 
 export type Titles = Readonly<Partial<Record<Locale, string>>>;
 
@@ -80,11 +80,11 @@ export function lessonsOf(
       const fitting = lessons.filter(
         (lesson) => !placed.has(lesson) || known.get(lesson) === module,
       );
-      module.lessons = weave(module.lessons, fitting);
+      module.lessons = mergeOrders(module.lessons, fitting);
       lessons.forEach((lesson) => placed.add(lesson));
       return module;
     });
-    modules = weave(modules, order).filter(({ lessons }) => lessons.length > 0);
+    modules = mergeOrders(modules, order).filter(({ lessons }) => lessons.length > 0);
   };
   for (const { entries, edition } of site.outlines) {
     const own = edition.mark !== undefined && isLocale(edition.mark) ? edition.mark : language;

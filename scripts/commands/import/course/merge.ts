@@ -17,10 +17,10 @@ import {
 } from "../source/names";
 import { groupBy, isWithin, pathFrom } from "../source/paths";
 import type { Repository } from "../source/repository";
-import { at, textAt } from "../source/settings";
+import { getSetting, textAt } from "../source/settings";
 import type { Course } from "./course";
 import type { Titles } from "./lessons";
-import { mergeOrder, unmoved } from "./order";
+import { mergeOrder, findLongestCommonSubsequence } from "./order";
 import type { PlacedModule, Placement } from "./placement";
 import type { RecordEntry } from "./record";
 
@@ -62,7 +62,7 @@ export function mergeOutline(placement: Placement, repository: Repository, cours
         .map(({ id }) => id)
         .filter((id) => isCovered(id) && last.homeOf(last.moduleOf(id)!) === module.id);
       return last.orders.flatMap((order) =>
-        unmoved(
+        findLongestCommonSubsequence(
           order.filter((id) => own.includes(id)),
           own,
         ),
@@ -77,7 +77,7 @@ export function mergeOutline(placement: Placement, repository: Repository, cours
       const before = order
         .filter((id) => inFresh.has(id))
         .map((id) => last.homeOf(last.moduleOf(id)!));
-      return unmoved([...new Set(before)], covered);
+      return findLongestCommonSubsequence([...new Set(before)], covered);
     }),
   );
   // A module whose earlier notes are all gone has no recorded place.
@@ -205,7 +205,9 @@ class LastImport {
         : isInside(source);
     this.#covered = new Set(originals.filter(isCovered).map(({ id }) => id));
     const written = writtenManifest(course.list?.replace(/\r\n?/g, "\n") ?? "").modules ?? [];
-    this.#written = new Map(written.map((module) => [textAt(module, "id"), at(module, "title")]));
+    this.#written = new Map(
+      written.map((module) => [textAt(module, "id"), getSetting(module, "title")]),
+    );
   }
 
   moduleOf(id: string): string | undefined {

@@ -5,7 +5,7 @@ import { diffArrays } from "diff";
  * Adds the items of `other` that `list` lacks, each after its predecessor in `other`. Those without
  * one go before their successor, or else to the end, unless `firstStaysFirst` puts them at the start.
  */
-export function weave<Item>(
+export function mergeOrders<Item>(
   list: readonly Item[],
   other: readonly Item[],
   firstStaysFirst = false,
@@ -34,17 +34,20 @@ export function mergeOrder<Item>(
   isNew: (item: Item) => boolean,
 ): Item[] {
   const staying = current.filter((item) => !follows(item) || fresh.includes(item));
-  const ordered = weave(fresh.filter(follows), staying, true);
+  const ordered = mergeOrders(fresh.filter(follows), staying, true);
   // An item that somebody has moved says little about the place of its neighbor in the notes.
   const isAnchor = fresh.some(follows) ? follows : (item: Item) => ordered.includes(item);
-  return weave(
+  return mergeOrders(
     ordered,
     fresh.filter((item) => isNew(item) || isAnchor(item)),
   );
 }
 
 /** The most items that have the same order in both lists. Somebody has moved the others. */
-export function unmoved<Item>(before: readonly Item[], after: readonly Item[]): Item[] {
+export function findLongestCommonSubsequence<Item>(
+  before: readonly Item[],
+  after: readonly Item[],
+): Item[] {
   return diffArrays([...before], [...after]).flatMap(({ added, removed, value }) =>
     added || removed ? [] : value,
   );

@@ -29,7 +29,7 @@ export function applyEdits(source: string, edits: readonly Edit[], span?: Span):
 }
 
 /** Removes a span. A block takes the blank lines below it along. */
-export function removal(source: string, { start, end }: Span): Edit {
+export function createRemoval(source: string, { start, end }: Span): Edit {
   const isBlock = start === 0 || source.endsWith("\n\n", start);
   const blankLines = isBlock ? /^\n{2,}|^\n$/.exec(source.slice(end, end + 20)) : null;
   return { start, end: end + (blankLines?.[0].length ?? 0), text: "" };

@@ -14,7 +14,7 @@ import {
 } from "@/lib/content/mdx/elements";
 import { componentDocs, type ComponentName } from "@/lib/content/schema/components";
 import { shortenText } from "@/lib/content/issues/shorten";
-import { applyEdits, lineAt, removal, spanOf, type Edit, type Span } from "./edits";
+import { applyEdits, lineAt, createRemoval, spanOf, type Edit, type Span } from "./edits";
 import {
   Linking,
   noConsent,
@@ -148,7 +148,7 @@ class TextLinking {
     });
     const kept = edits.filter(({ text }) => text !== "");
     if (kept.length === edits.length) this.#edits.push(...edits);
-    else if (kept.length === 0) this.#edits.push(removal(this.#source, { start, end }));
+    else if (kept.length === 0) this.#edits.push(createRemoval(this.#source, { start, end }));
     // A blank line would end the block, and turn a comment below it into prose.
     else this.#edits.push({ start, end, text: kept.map(({ text }) => text).join("\n") });
   }
@@ -165,7 +165,7 @@ class TextLinking {
     const problem = this.#findProblem(span, isCode(node));
     if (!problem) return this.#keep(span, isCode(node));
     this.#report(span, this.#source.slice(span.start, span.end), problem);
-    this.#edits.push(removal(this.#source, span));
+    this.#edits.push(createRemoval(this.#source, span));
   }
 
   /** @returns whether its children stay in the text */
@@ -179,7 +179,7 @@ class TextLinking {
 
     if (isActiveElement(node) && !this.#loader.keepsCode) {
       this.#report(spanOf(node), `<${name}>`, noConsent);
-      this.#edits.push(removal(this.#source, spanOf(node)));
+      this.#edits.push(createRemoval(this.#source, spanOf(node)));
       return false;
     }
     const isKnown =
@@ -191,7 +191,7 @@ class TextLinking {
     const hiding = this.#findLostHiding(node, problem ? problems.map(() => problem) : problems);
     if (hiding) {
       this.#report(spanOf(node), `<${name}>…</${name}>`, hiding);
-      this.#edits.push(removal(this.#source, spanOf(node)));
+      this.#edits.push(createRemoval(this.#source, spanOf(node)));
       return false;
     }
     if (problem) {

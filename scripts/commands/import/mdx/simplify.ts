@@ -18,7 +18,7 @@ import {
 } from "@/lib/content/mdx/literals";
 import { componentDocs } from "@/lib/content/schema/components";
 import { codeBlock, languageOfFile, type Template } from "../text/template";
-import { applyEdits, lineBreakAt, removal, spanOf, type Edit } from "./edits";
+import { applyEdits, lineBreakAt, createRemoval, spanOf, type Edit } from "./edits";
 import { importGlobal } from "./global-components";
 import { parseNote } from "./parse";
 import { isRawImport, withoutLoaders, type Project } from "./project";
@@ -78,7 +78,7 @@ class Simplification {
       return node.position ? [{ ...span, text: withEmoji(written, true) }] : [];
     if (node.type === "mdxjsEsm" && !findDefinitions(this.#tree).includes(node)) {
       this.#imports.add(node.value);
-      return [removal(this.#source, span)];
+      return [createRemoval(this.#source, span)];
     }
     if (!/^mdx(?:jsEsm|\w+Expression)$/.test(node.type)) return [];
     for (const [, tag = ""] of written.matchAll(/<([A-Z]\w*)/g)) this.#importProvided(tag);
@@ -99,7 +99,7 @@ class Simplification {
 
   #replaceBlock(node: Nodes, block: string): Edit {
     const span = spanOf(node);
-    if (block === "") return removal(this.#source, span);
+    if (block === "") return createRemoval(this.#source, span);
     const text = node.type === "mdxJsxTextElement" ? `\n${block}\n` : block;
     return { ...span, text: text.replaceAll("\n", lineBreakAt(this.#source, span.start)) };
   }
@@ -114,7 +114,7 @@ class Simplification {
           "navigation",
           this.#source.slice(spanOf(node).start, spanOf(node).end),
         );
-        return [removal(this.#source, spanOf(node))];
+        return [createRemoval(this.#source, spanOf(node))];
       }
       if (name === "Details") return this.#editDetails(node);
       const listing = this.#readListing(node);

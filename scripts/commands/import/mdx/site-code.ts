@@ -16,7 +16,7 @@ import type { Repository } from "../source/repository";
 import { parseData, textOfFile } from "../source/settings";
 import { lessonFile, type LessonFile } from "../text/attachments";
 import type { Note } from "../text/note";
-import { applyEdits, lineAt, removal } from "./edits";
+import { applyEdits, lineAt, createRemoval } from "./edits";
 import { listsComponent } from "./global-components";
 import { describeSiteModule, textOnly } from "./link-text";
 import { Linking, noConsent, type Exports, type Loader, type Module } from "./linking";
@@ -207,7 +207,7 @@ export class SiteCode {
       const text = linking.write(statement, isNeeded);
       return text
         ? { start: statement.start, end: statement.end, text }
-        : removal(source, statement);
+        : createRemoval(source, statement);
     });
     copy.content = toFile(applyEdits(source, edits));
     copy.needs = [...linking.needs];

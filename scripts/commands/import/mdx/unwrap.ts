@@ -3,7 +3,7 @@ import { meaningOf } from "@/lib/content/markdown/containers";
 import type { JsxElement } from "@/lib/content/mdx/elements";
 import { imageFile } from "@/lib/content/mdx/image";
 import { literalProperty } from "@/lib/content/mdx/literals";
-import { lineBreakAt, removal, spanOf, type Edit } from "./edits";
+import { lineBreakAt, createRemoval, spanOf, type Edit } from "./edits";
 
 /** A component with such a word in its name probably shows its text only on request. */
 const hidingWord =
@@ -17,11 +17,11 @@ export function isPrivate({ name }: JsxElement): boolean {
 export function unwrap(source: string, node: JsxElement): Edit[] {
   const { start, end } = spanOf(node);
   const name = node.name?.split(".").at(-1) ?? "";
-  if (isPrivate(node)) return [removal(source, { start, end })];
+  if (isPrivate(node)) return [createRemoval(source, { start, end })];
   const title = textOf(node, "title", "label", "summary", "caption", "text");
   const label = labelOf(node, title);
   const [first] = node.children;
-  if (!first) return [label ? { start, end, text: label } : removal(source, { start, end })];
+  if (!first) return [label ? { start, end, text: label } : createRemoval(source, { start, end })];
 
   const afterAttributes = spanOf(node.attributes.at(-1) ?? {}).end || start;
   const opening = { start, end: source.indexOf(">", afterAttributes) + 1 };
@@ -29,8 +29,8 @@ export function unwrap(source: string, node: JsxElement): Edit[] {
   const isBlock = node.type === "mdxJsxFlowElement";
   const lineBreak = isBlock ? lineBreakAt(source, start) : "";
   const replaceTags = (before: string, after: string): Edit[] => [
-    before ? { ...opening, text: before } : removal(source, opening),
-    after ? { ...closing, text: after } : removal(source, closing),
+    before ? { ...opening, text: before } : createRemoval(source, opening),
+    after ? { ...closing, text: after } : createRemoval(source, closing),
   ];
   if (meaningOf([name]) === "fold" || hidingWord.test(name)) {
     const summary = `<summary>${escapeText(title ?? name)}</summary>`;

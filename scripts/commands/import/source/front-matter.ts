@@ -1,5 +1,13 @@
 /** Reads the front matter of other tools, in YAML, TOML or JSON. */
-import { at, isOff, isOn, isSettings, parseSettings, textAt, type Settings } from "./settings";
+import {
+  getSetting,
+  isOff,
+  isOn,
+  isSettings,
+  parseSettings,
+  textAt,
+  type Settings,
+} from "./settings";
 
 export interface ForeignFrontMatter {
   readonly fields: Settings;
@@ -85,7 +93,7 @@ const hidingFlags = [
 
 /** The field that keeps a page out of its site's navigation. Other pages may still include its text. */
 export function hidingField(fields: unknown): string | undefined {
-  const flag = hidingFlags.find((name) => isOn(at(fields, ...name.split("."))));
+  const flag = hidingFlags.find((name) => isOn(getSetting(fields, ...name.split("."))));
   if (flag) return `${flag}: true`;
   const names = ["display", "sidebar_class_name"];
   const name = names.find((each) => isHidingClass(textAt(fields, each)));

@@ -11,7 +11,7 @@ import { ignoreRules, type IgnoreRules } from "./patterns";
 import { kindOf, textOfFile } from "./settings";
 
 /** Names that differ only in case or Unicode form are the same on macOS. */
-export const folded = (name: string): string => name.normalize("NFKC").toLowerCase();
+export const foldName = (name: string): string => name.normalize("NFKC").toLowerCase();
 
 /** These hidden folders hold a site's material. Any other hidden file may hold secrets, as `.env` does. */
 const materialFolder = /^\.(?:gitbook|vuepress|vitepress|github|assets|attachments)$/;
@@ -93,13 +93,13 @@ export class Repository {
   /** The repository's files whose path ends like this, the nearest to `from` first. */
   endingWith(ending: string, from: string): string[] {
     this.#byName ??= groupBy(this.#listAllFiles(), (file) =>
-      folded(path.basename(file)).replace(noteExtension, ""),
+      foldName(path.basename(file)).replace(noteExtension, ""),
     );
-    const wanted = folded(path.sep + path.join(...ending.split("/")));
+    const wanted = foldName(path.sep + path.join(...ending.split("/")));
     const distance = (file: string) => pathFrom(path.dirname(from), file).split("/").length;
     return (this.#byName.get(path.basename(wanted).replace(noteExtension, "")) ?? [])
       .filter((file) =>
-        [file, file.replace(noteExtension, "")].some((each) => folded(each).endsWith(wanted)),
+        [file, file.replace(noteExtension, "")].some((each) => foldName(each).endsWith(wanted)),
       )
       .sort((a, b) => distance(a) - distance(b));
   }

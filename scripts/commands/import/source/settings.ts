@@ -13,7 +13,7 @@ export function isSettings(value: unknown): value is Settings {
 }
 
 /** The value below these keys. As in Hugo, the case of a key does not matter. */
-export function at(value: unknown, ...keys: readonly string[]): unknown {
+export function getSetting(value: unknown, ...keys: readonly string[]): unknown {
   return keys.reduce((outer, key) => {
     if (!isSettings(outer)) return undefined;
     if (Object.hasOwn(outer, key)) return outer[key];
@@ -23,7 +23,7 @@ export function at(value: unknown, ...keys: readonly string[]): unknown {
 
 /** A single value as text. Undefined for a list, a mapping or an empty text. */
 export function textAt(value: unknown, ...keys: readonly string[]): string | undefined {
-  const found = at(value, ...keys);
+  const found = getSetting(value, ...keys);
   if (found instanceof Date) return found.toISOString();
   const isSingle = ["string", "number", "boolean"].includes(typeof found);
   return (isSingle && String(found).trim()) || undefined;
@@ -36,7 +36,7 @@ export function numberAt(value: unknown, ...keys: readonly string[]): number | u
 
 /** A single value counts as a list of one. */
 export function listAt(value: unknown, ...keys: readonly string[]): unknown[] {
-  return [at(value, ...keys) ?? []].flat();
+  return [getSetting(value, ...keys) ?? []].flat();
 }
 
 export function textsAt(value: unknown, ...keys: readonly string[]): string[] {
@@ -44,7 +44,7 @@ export function textsAt(value: unknown, ...keys: readonly string[]): string[] {
 }
 
 export function entriesAt(value: unknown, ...keys: readonly string[]): [string, unknown][] {
-  const found = at(value, ...keys);
+  const found = getSetting(value, ...keys);
   return isSettings(found) ? Object.entries(found) : [];
 }
 

@@ -2,7 +2,7 @@
  * Expands the tags that Liquid (Jekyll), Nunjucks (GitBook) and Jinja (MkDocs' macros) share: variables,
  * includes, comments, raw text and simple conditions. Other tags stay, for the lesson's reader to report.
  */
-import { isSettings, isOff, at, textAt, type Settings } from "../source/settings";
+import { isSettings, isOff, getSetting, textAt, type Settings } from "../source/settings";
 import { argumentsIn, literal, replaceDirectives, type Template } from "./template";
 
 export interface LiquidSettings {
@@ -116,7 +116,7 @@ function valueOf(expression: string, variables: Settings): unknown {
   );
   const start = /^(?:"[^"]*"|'[^']*')$/.test(first)
     ? first.slice(1, -1)
-    : at(variables, ...first.replace(/\[["']?([^\]"']*)["']?\]/g, ".$1").split("."));
+    : getSetting(variables, ...first.replace(/\[["']?([^\]"']*)["']?\]/g, ".$1").split("."));
   return filters.reduce((value, filter) => {
     const [, name, argument = ""] = /^(\w+)\s*[:(]?(.*?)\)?$/.exec(filter) ?? [];
     const [text, other = ""] = [textAt(value), textAt(valueOf(argument, variables))];

@@ -26,7 +26,7 @@ import {
 } from "../source/names";
 import { isTooLong } from "../source/page";
 import type { Repository } from "../source/repository";
-import { at, isSettings, textAt } from "../source/settings";
+import { getSetting, isSettings, textAt } from "../source/settings";
 import type { SitePage } from "../tools/pages";
 import { Template } from "./template";
 
@@ -71,7 +71,7 @@ export function readNote(
   const template = new Template(page, repository);
   let body = site.expand?.(page.body, template) ?? page.body;
   body += mediaLinks(body, template);
-  for (const name of shownFields) if (at(page.fields, name)) template.report("field", name);
+  for (const name of shownFields) if (getSetting(page.fields, name)) template.report("field", name);
   if (isTooLong(body)) return { file, reason: "large" };
 
   const mdx = toMdx(body, template, { project, dialect, isPartial });

@@ -3,7 +3,7 @@ import path from "node:path";
 import { noteExtension } from "../source/names";
 import { readNoteFile } from "../source/page";
 import { pathFrom } from "../source/paths";
-import { at, firstFile, isOn, textAt, textOfFile, textsAt } from "../source/settings";
+import { getSetting, firstFile, isOn, textAt, textOfFile, textsAt } from "../source/settings";
 import { argumentsIn, literal, replaceDirectives, type Template } from "./template";
 
 export interface HugoSite {
@@ -44,7 +44,7 @@ export function expandShortcodes(source: string, template: Template, site: HugoS
   }
   const closed = new Set([...text.matchAll(/\{\{[<%]\s*\/\s*([\w./-]+)/g)].map(([, name]) => name));
   const parameter = (name = "") =>
-    [template.page.fields, at(template.page.fields, "params"), site.parameters]
+    [template.page.fields, getSetting(template.page.fields, "params"), site.parameters]
       .map((each) => textAt(each, ...name.split(".")))
       .find(Boolean);
 

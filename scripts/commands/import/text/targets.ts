@@ -7,7 +7,7 @@ import { imageFile } from "@/lib/content/mdx/image";
 import type { Project } from "../mdx/project";
 import { isIndexName, noteExtension, withoutOrderPrefix } from "../source/names";
 import { foldersUpTo, groupBy, isWithin } from "../source/paths";
-import { folded, type Repository } from "../source/repository";
+import { foldName, type Repository } from "../source/repository";
 import { kindOf, textAt } from "../source/settings";
 import type { SitePage } from "../tools/pages";
 import type { Note } from "./note";
@@ -27,7 +27,7 @@ export const isExternal = (reference: Reference): boolean =>
 
 /** A page's path or URL, without what site generators drop from file names or add to them. */
 function routeOf(file: string): string {
-  const names = folded(file)
+  const names = foldName(file)
     .replace(noteExtension, "")
     .replace(/\.html?$/, "")
     .split(/[/\\]/)
@@ -142,7 +142,9 @@ export class Targets {
     if (folder === file || isWithin(file, this.#repository.root)) return file;
     const parent = this.#onDisk(folder);
     const names = parent ? this.#list(parent) : [];
-    const match = names.includes(name) ? name : names.find((each) => folded(each) === folded(name));
+    const match = names.includes(name)
+      ? name
+      : names.find((each) => foldName(each) === foldName(name));
     return parent && match && kindOf(parent, match) ? path.join(parent, match) : undefined;
   }
 

@@ -8,7 +8,15 @@ import type { Page } from "../source/page";
 import { foldersUpTo, isWithin, pathFrom } from "../source/paths";
 import { matchesGlobs } from "../source/patterns";
 import { isPartlyUnreadable, readScriptData, scriptAt, unreadable } from "../source/script-data";
-import { at, entriesAt, kindOf, listAt, readSettings, textAt, textsAt } from "../source/settings";
+import {
+  getSetting,
+  entriesAt,
+  kindOf,
+  listAt,
+  readSettings,
+  textAt,
+  textsAt,
+} from "../source/settings";
 import { expandCodeImports } from "../text/code-import";
 import type { Edition } from "./edition";
 import { categoryFileIn, folderOutline } from "./folder-outline";
@@ -35,7 +43,7 @@ function docsOf(site: string, config: unknown, top: string): Docs[] {
       const [used, options = {}] = [entry].flat();
       return name.test(textAt(used) ?? "") ? [options] : [];
     });
-  const presets = optionsIn("presets", /classic/).map((preset) => at(preset, "docs") ?? {});
+  const presets = optionsIn("presets", /classic/).map((preset) => getSetting(preset, "docs") ?? {});
   const all = [...presets, ...optionsIn("plugins", /content-docs$/)];
   return (all.length > 0 ? all : [{}]).filter(Boolean).map((options) => {
     const id = textAt(options, "id");
@@ -43,18 +51,18 @@ function docsOf(site: string, config: unknown, top: string): Docs[] {
     const sidebarsFile = sidebarPath && scriptAt(path.resolve(site, sidebarPath));
     const [include, exclude] = [textsAt(options, "include"), textsAt(options, "exclude")];
     const [isIncluded, isExcluded] = [matchesGlobs(include), matchesGlobs([...exclude, "**/_*"])];
-    const versions = at(options, "onlyIncludeVersions");
+    const versions = getSetting(options, "onlyIncludeVersions");
     return {
       id,
       isUnreleased:
-        at(options, "includeCurrentVersion") === false ||
+        getSetting(options, "includeCurrentVersion") === false ||
         (Array.isArray(versions) && !isPartlyUnreadable(versions) && !versions.includes("current")),
       folder: path.resolve(site, textAt(options, "path") ?? "docs"),
       route: textAt(options, "routeBasePath") ?? "docs",
       hasUnreadableOptions:
         options === unreadable ||
         ["path", "sidebarPath", "include", "exclude"].some((key) =>
-          isPartlyUnreadable(at(options, key)),
+          isPartlyUnreadable(getSetting(options, key)),
         ),
       sidebarsFile,
       sidebars: sidebarsFile && readScriptData(sidebarsFile, top),
@@ -122,7 +130,7 @@ function sidebarsIn(
       return [{ title: edition.mark ? undefined : title, page: pageOf(textAt(item, "id")) }];
     if (type === "category") {
       const first = { page: pageOf(textAt(item, "link", "id")) };
-      return [{ title, children: [first, ...entriesOf(at(item, "items"))] }];
+      return [{ title, children: [first, ...entriesOf(getSetting(item, "items"))] }];
     }
     return type
       ? []
@@ -175,7 +183,7 @@ export const docusaurus: Tool = {
         language: locale,
       })),
     ]);
-    const stated = at(config, "i18n", "locales");
+    const stated = getSetting(config, "i18n", "locales");
     const built = stated && !isPartlyUnreadable(stated) ? textsAt(stated) : locales;
     const homeOf = (each: string) => pageFolders.findLast((pages) => isWithin(pages.folder, each));
     const statics = textsAt(config, "staticDirectories");

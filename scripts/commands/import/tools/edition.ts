@@ -3,7 +3,7 @@ import { unescape } from "node:querystring";
 import { isIndexName, noteExtension, stemOf } from "../source/names";
 import type { Page } from "../source/page";
 import { isWithin } from "../source/paths";
-import { folded } from "../source/repository";
+import { foldName } from "../source/repository";
 
 /** A site's pages in one language. */
 export class Edition {
@@ -39,8 +39,8 @@ export class Edition {
 function byKeys(pages: readonly Page[], pathOf: (page: Page) => string): Map<string, Page> {
   const indexes = pages.filter((page) => isIndexName(stemOf(pathOf(page))));
   return new Map([
-    ...indexes.map((page) => [folded(path.dirname(pathOf(page))), page] as const),
-    ...pages.map((page) => [folded(pathOf(page).replace(noteExtension, "")), page] as const),
+    ...indexes.map((page) => [foldName(path.dirname(pathOf(page))), page] as const),
+    ...pages.map((page) => [foldName(pathOf(page).replace(noteExtension, "")), page] as const),
     ...pages.map((page) => [pathOf(page), page] as const),
   ]);
 }
@@ -49,7 +49,7 @@ function lookUp(pages: ReadonlyMap<string, Page>, folder: string, link: string |
   if (link === undefined || /^(?:[a-z][a-z\d+.-]+:|\/\/|#)/i.test(link)) return undefined;
   return [link, unescape(link.replace(/[#?].*/, ""))]
     .map((name) => path.join(folder, name.replaceAll("\\", "/")).replace(/[/\\]$/, ""))
-    .flatMap((file) => [file, folded(file.replace(noteExtension, "").replace(/\.html?$/, ""))])
+    .flatMap((file) => [file, foldName(file.replace(noteExtension, "").replace(/\.html?$/, ""))])
     .flatMap((key) => [key, key.replace(/[/\\]index$/, "")])
     .map((key) => pages.get(key))
     .find(Boolean);

@@ -3,7 +3,7 @@ import path from "node:path";
 import { byNaturalOrder, isIndexName, isOnlyNumber, stemOf, titleFromName } from "../source/names";
 import type { Page } from "../source/page";
 import { groupBy, isWithin, pathFrom } from "../source/paths";
-import { at, firstFile, numberAt, readSettings, textAt } from "../source/settings";
+import { getSetting, firstFile, numberAt, readSettings, textAt } from "../source/settings";
 import type { Entry } from "./tool";
 
 /** A page or a subfolder. */
@@ -124,7 +124,7 @@ function folderItem(
     position: numberAt(category, "position") ?? positionIn(fields),
     title: stated ?? (isNamedByIndex ? undefined : titleFromName(name, neighbors)),
     children: (arranged.children ?? []).flatMap((item) =>
-      item.children && wrapperFolder.test(item.name ?? "") && !titleIn(at(item, "fields"))
+      item.children && wrapperFolder.test(item.name ?? "") && !titleIn(getSetting(item, "fields"))
         ? item.children
         : item,
     ),

@@ -7,7 +7,7 @@ import { byCharacterCodes, noteExtension, stemOf } from "../source/names";
 import { foldersUpTo, isWithin, pathFrom } from "../source/paths";
 import { matchesExpressions, matchesGlobs } from "../source/patterns";
 import {
-  at,
+  getSetting,
   entriesAt,
   firstFile,
   isOff,
@@ -58,14 +58,14 @@ function configFiles(folder: string): { file: string; settings: unknown }[] {
   const main = firstFile(folder, ["hugo", "config"].flatMap(namesOf));
   return [...(main ? [main] : []), ...inFolders].map((file) => {
     const [key, settings] = [path.parse(file).name, readSettings(file)];
-    const isRoot = /^(?:hugo|config)$/.test(key) || at(settings, key) !== undefined;
+    const isRoot = /^(?:hugo|config)$/.test(key) || getSetting(settings, key) !== undefined;
     return { file, settings: isRoot || !settings ? settings : { [key]: settings } };
   });
 }
 
 /** The front matter by which Hugo does not build a page. `draft` is checked for every tool. */
 function unbuiltBy(fields: unknown): string | undefined {
-  const render = at(fields, "build", "render") ?? at(fields, "_build", "render");
+  const render = getSetting(fields, "build", "render") ?? getSetting(fields, "_build", "render");
   const timeOf = (name: string) => Date.parse(textAt(fields, name) ?? "");
   if (isOff(render) || render === "never" || render === "link") return `render: ${textAt(render)}`;
   const expiry = ["expiryDate", "unpublishDate"].find((name) => timeOf(name) < Date.now());
@@ -78,9 +78,9 @@ function unbuiltBy(fields: unknown): string | undefined {
 
 /** The front matter that keeps a page or a section out of the menus. A theme's field may be in `params`. */
 function unlistedBy(fields: unknown): string | undefined {
-  const list = at(fields, "build", "list") ?? at(fields, "_build", "list");
+  const list = getSetting(fields, "build", "list") ?? getSetting(fields, "_build", "list");
   if (isOff(list) || list === "never") return `list: ${textAt(list)}`;
-  const params = at(fields, "params");
+  const params = getSetting(fields, "params");
   const ofParams = isSettings(params) ? (hidingField(params) ?? unpublishedBy(params)) : undefined;
   return hidingField(fields) ?? ofParams;
 }
@@ -113,7 +113,7 @@ export const hugo: Tool = {
     const contentOf = (settings: unknown) => textAt(settings, "contentDir");
     const content = path.join(
       folder,
-      contentOf(at(config, "languages", main)) ?? contentOf(config) ?? "content",
+      contentOf(getSetting(config, "languages", main)) ?? contentOf(config) ?? "content",
     );
     const mounts = listAt(config, "module", "mounts").flatMap((mount) => {
       const [source, target = ""] = [textAt(mount, "source"), textAt(mount, "target")];
@@ -143,7 +143,7 @@ export const hugo: Tool = {
         entriesAt(variables, "languages").find(
           ([code]) => languageNamed(code) === (mark ?? languageNamed(main)),
         ) ?? [];
-      return merged(at(variables, "params"), at(own, "params"));
+      return merged(getSetting(variables, "params"), getSetting(own, "params"));
     };
 
     const homeOf = (file: string) =>
@@ -194,7 +194,7 @@ export const hugo: Tool = {
       languages: languages.map(([code]) => code),
       disabledLanguages: [
         ...textsAt(config, "disableLanguages"),
-        ...languages.flatMap(([code, each]) => (isOn(at(each, "disabled")) ? code : [])),
+        ...languages.flatMap(([code, each]) => (isOn(getSetting(each, "disabled")) ? code : [])),
       ],
       unreadable: files.flatMap(({ file, settings }) => (settings ? [] : file)),
       excludedBy(file, fields) {

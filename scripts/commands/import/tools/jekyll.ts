@@ -8,7 +8,7 @@ import type { Page } from "../source/page";
 import { groupBy, isWithin, pathFrom } from "../source/paths";
 import { matchesGlobs } from "../source/patterns";
 import {
-  at,
+  getSetting,
   entriesAt,
   firstFile,
   isOn,
@@ -108,13 +108,13 @@ export const jekyll: Tool = {
             const hasType = !type || type === (collectionOf(each) ?? "pages");
             return hasType && (!scope || matchesGlobs([scope])(pathFrom(source, each)));
           })
-          .map((rule) => at(rule, "values")),
+          .map((rule) => getSetting(rule, "values")),
         fields,
       ) as Record<string, unknown>;
 
     const findHidingField = (each: string, fields: object): string | undefined =>
       hidingField(withDefaults(each, fields)) ??
-      hidingField(at(config, "just_the_docs", "collections", collectionOf(each) ?? ""));
+      hidingField(getSetting(config, "just_the_docs", "collections", collectionOf(each) ?? ""));
     const notes = repository
       .listAllNotes()
       .filter((each) => isWithin(source, each))
@@ -185,7 +185,7 @@ export const jekyll: Tool = {
     /** A collection's settings may order its pages. Otherwise their dates do. */
     function arrange(each: string, items: readonly FolderItem[]): Entry {
       const [, name] = /^_(.+)/.exec(path.basename(each)) ?? [];
-      const settings = name && at(config, "collections", name);
+      const settings = name && getSetting(config, "collections", name);
       const [order, key] = [textsAt(settings, "order"), textAt(settings, "sort_by")];
       const rankOf = (item: FolderItem) =>
         order.includes(item.name) ? order.indexOf(item.name) : order.length;
@@ -226,11 +226,13 @@ export const jekyll: Tool = {
         if (
           collection &&
           collection !== "posts" &&
-          !isOn(at(config, "collections", collection, "output"))
+          !isOn(getSetting(config, "collections", collection, "output"))
         )
           return `_${collection}`;
         const isFuture = collection && timeOf(fields, path.basename(each)) > Date.now();
-        return isFuture && !isOn(at(config, "future")) ? "future" : housekeepingIn(source, each);
+        return isFuture && !isOn(getSetting(config, "future"))
+          ? "future"
+          : housekeepingIn(source, each);
       },
       hiddenBy: (each, fields) =>
         findHidingField(each, fields) ?? (hasHiddenParent(each, fields) ? "parent" : undefined),

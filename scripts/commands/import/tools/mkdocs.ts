@@ -6,7 +6,7 @@ import { byCharacterCodes, noteExtension } from "../source/names";
 import { foldersUpTo, isWithin, pathFrom } from "../source/paths";
 import { ignoreRules, isIgnoredBy, matchesExpressions, matchesGlobs } from "../source/patterns";
 import {
-  at,
+  getSetting,
   entriesAt,
   firstFile,
   isOff,
@@ -41,8 +41,8 @@ function readConfig(
 
 /** The options of a plugin or Markdown extension. Undefined if the site does not use it. */
 function optionsOf(list: unknown, name: string): unknown {
-  const entry = listAt(list).find((each) => each === name || at(each, name) !== undefined);
-  return entry === undefined ? undefined : at(entry, name) || {};
+  const entry = listAt(list).find((each) => each === name || getSetting(each, name) !== undefined);
+  return entry === undefined ? undefined : getSetting(entry, name) || {};
 }
 
 /** The file in which the plugins awesome-pages and awesome-nav describe a folder. */
@@ -54,7 +54,7 @@ const folderSettings = (folder: string) => readSettings(navigationFileIn(folder)
 /** The rule by which a folder's settings hide a page below it. */
 function hiddenByFolder(folder: string, file: string): string | undefined {
   const settings = folderSettings(folder);
-  if (isOn(at(settings, "hide"))) return "hide: true";
+  if (isOn(getSetting(settings, "hide"))) return "hide: true";
   const ignored = ignoreRules(textsAt(settings, "ignore").join("\n"));
   return isIgnoredBy(ignored, pathFrom(folder, file)) ? "ignore" : undefined;
 }
@@ -90,7 +90,7 @@ function folderRules(edition: Edition): FolderRules {
       const settings = folderSettings(folder);
       const direction = textAt(settings, "order") ?? textAt(settings, "sort", "direction");
       const items = direction === "desc" ? ascending.toReversed() : ascending;
-      const nav = at(settings, "nav") ?? at(settings, "arrange") ?? ["..."];
+      const nav = getSetting(settings, "nav") ?? getSetting(settings, "arrange") ?? ["..."];
       const named = new Set<FolderItem>();
       const resolve = (target: string, title?: string): Entry[] => {
         if (/^\.\.\.|\*/.test(target)) return items.filter((item) => !named.has(item));
@@ -153,8 +153,8 @@ export const mkdocs: Tool = {
     const file = markIn(folder);
     const config = readConfig(file);
     const docs = path.join(folder, textAt(config, "docs_dir") ?? "docs");
-    const plugin = (name: string) => optionsOf(at(config, "plugins"), name);
-    const extension = (name: string) => optionsOf(at(config, "markdown_extensions"), name);
+    const plugin = (name: string) => optionsOf(getSetting(config, "plugins"), name);
+    const extension = (name: string) => optionsOf(getSetting(config, "markdown_extensions"), name);
 
     const i18n = plugin("i18n");
     const languages = [
@@ -167,7 +167,7 @@ export const mkdocs: Tool = {
     const codeOf = (language: unknown) => textAt(language, "locale") ?? "";
     const main =
       textAt(i18n, "default_language") ??
-      codeOf(languages.find((each) => isOn(at(each, "default"))));
+      codeOf(languages.find((each) => isOn(getSetting(each, "default"))));
 
     const rules = ["exclude_docs", "draft_docs"].map(
       (name) => [name, ignoreRules(textsAt(config, name).join("\n"))] as const,
@@ -184,7 +184,7 @@ export const mkdocs: Tool = {
     ]);
     const matchesRegex = matchesExpressions(excluded("regex").map((source) => `^(?:${source})`));
     const notInNav = ignoreRules(textsAt(config, "not_in_nav").join("\n"));
-    const navTargets = JSON.stringify(at(config, "nav") ?? []);
+    const navTargets = JSON.stringify(getSetting(config, "nav") ?? []);
 
     const snippetFolders = [
       ...textsAt(extension("pymdownx.snippets"), "base_path"),
@@ -199,7 +199,7 @@ export const mkdocs: Tool = {
       title: textAt(config, "site_name"),
       pageFolders: [{ folder: docs }],
       languages: languages.map(codeOf),
-      disabledLanguages: languages.filter((each) => isOff(at(each, "build"))).map(codeOf),
+      disabledLanguages: languages.filter((each) => isOff(getSetting(each, "build"))).map(codeOf),
       unreadable: config || !file ? [] : [file],
       excludedBy(each, fields) {
         if (!isWithin(docs, each)) return undefined;
@@ -225,13 +225,15 @@ export const mkdocs: Tool = {
       outline(edition) {
         const language = languages.find((each) => languageNamed(codeOf(each)) === edition.mark);
         const translations =
-          at(language, "nav_translations") ?? at(i18n, "nav_translations", codeOf(language));
-        const nav = at(language, "nav") ?? at(config, "nav") ?? at(config, "pages");
+          getSetting(language, "nav_translations") ??
+          getSetting(i18n, "nav_translations", codeOf(language));
+        const nav =
+          getSetting(language, "nav") ?? getSetting(config, "nav") ?? getSetting(config, "pages");
         const byFolder = (top: string) => folderOutline(top, edition.pages, folderRules(edition));
         if (!nav) return summaryOutline(docs, edition) ?? { entries: byFolder(docs) };
 
         const hasOwnLabels =
-          !edition.mark || edition.mark === languageNamed(main) || at(language, "nav");
+          !edition.mark || edition.mark === languageNamed(main) || getSetting(language, "nav");
         const read = (rest: readonly Entry[]) =>
           readNav(
             nav,
@@ -252,11 +254,12 @@ export const mkdocs: Tool = {
         return { from: file, entries: read(folderOutline(docs, others, folderRules(edition))) };
       },
       baseUrl: textAt(config, "site_url")?.replace(/^\w+:\/\/[^/]+/, ""),
-      anchorsOf: at(extension("toc"), "slugify") === undefined ? anchorsOf : undefined,
+      anchorsOf: getSetting(extension("toc"), "slugify") === undefined ? anchorsOf : undefined,
       expand(text, template) {
         const { fields } = template.page;
         const usesJinja =
-          (hasVariables || plugin("include-markdown")) && !isOff(at(fields, "render_macros"));
+          (hasVariables || plugin("include-markdown")) &&
+          !isOff(getSetting(fields, "render_macros"));
         const variables = {
           ...extra,
           ...fields,

@@ -5,7 +5,7 @@ import { languageNamed, withoutMark } from "../source/language-marks";
 import { byCharacterCodes, stemOf } from "../source/names";
 import { isWithin, pathFrom } from "../source/paths";
 import { readScriptData, scriptAt, unreadable } from "../source/script-data";
-import { at, entriesAt, isSettings, textAt, textOfFile } from "../source/settings";
+import { getSetting, entriesAt, isSettings, textAt, textOfFile } from "../source/settings";
 import { folderOutline, type FolderItem } from "./folder-outline";
 import { next, openNext, routeFolders } from "./next";
 import { pagesIn, type Entry, type Tool } from "./tool";
@@ -59,7 +59,7 @@ class MetaFiles {
     if (!home) return [];
     const { mark } = withoutMark(home, file);
     const route = path.basename(home) === "content" ? this.#contentRoute : [];
-    let global = route.reduce((outer, name) => at(outer, name, "items"), this.#global);
+    let global = route.reduce((outer, name) => getSetting(outer, name, "items"), this.#global);
     let [folder, entries] = [home, [] as [string, unknown][]];
     const steps: Step[] = [];
     for (const segment of pathFrom(home, file).split("/")) {
@@ -71,7 +71,7 @@ class MetaFiles {
       const isRoute = folder === file && path.basename(home) === "app";
       const name = nameIn(meta, isRoute ? segment.replace(/^page\./, "index.") : segment);
       steps.push({ name, meta });
-      [global, entries] = [at(global, name, "items"), []];
+      [global, entries] = [getSetting(global, name, "items"), []];
     }
     return steps;
   }
@@ -87,8 +87,8 @@ function needsCode(meta: unknown): boolean {
   if (!isSettings(meta)) return true;
   return Object.values(meta).some(
     (entry) =>
-      [entry, at(entry, "display"), at(entry, "...")].includes(unreadable) ||
-      (at(entry, "items") !== undefined && needsCode(at(entry, "items"))),
+      [entry, getSetting(entry, "display"), getSetting(entry, "...")].includes(unreadable) ||
+      (getSetting(entry, "items") !== undefined && needsCode(getSetting(entry, "items"))),
   );
 }
 

@@ -4,7 +4,15 @@ import { readFrontMatter } from "../source/front-matter";
 import { lettersOf, noteExtension } from "../source/names";
 import { isWithin, pathFrom } from "../source/paths";
 import { matchesExpressions } from "../source/patterns";
-import { at, isOn, kindOf, readSettings, textAt, textOfFile, textsAt } from "../source/settings";
+import {
+  getSetting,
+  isOn,
+  kindOf,
+  readSettings,
+  textAt,
+  textOfFile,
+  textsAt,
+} from "../source/settings";
 import { removeComments, replaceDirectives, type Expand } from "../text/template";
 import { plainOutline } from "./plain";
 import type { Tool } from "./tool";
@@ -62,7 +70,7 @@ function matchesFilter(filter: string, name: string): boolean {
 
 /** With Obsidian Publish, Digital Garden or Enveloppe, a vault publishes only the notes that it selects. */
 function publishingMark(fields: unknown): string | undefined {
-  return ["publish", "dg-publish", "share"].find((each) => isOn(at(fields, each)));
+  return ["publish", "dg-publish", "share"].find((each) => isOn(getSetting(fields, each)));
 }
 
 export const obsidian: Tool = {
@@ -109,7 +117,7 @@ export const obsidian: Tool = {
       hiddenBy,
       outline: (edition) => plainOutline(isWithin(folder, root) ? root : folder, edition),
       expand: expandEmbeds((file) => isUnpublished(file) || hiddenBy(file) !== undefined),
-      keepsLineBreaks: !isOn(at(settingsOf("app.json"), "strictLineBreaks")),
+      keepsLineBreaks: !isOn(getSetting(settingsOf("app.json"), "strictLineBreaks")),
     };
   },
 };

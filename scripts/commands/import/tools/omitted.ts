@@ -8,7 +8,7 @@ import { parse } from "../mdx/script";
 import { foldersUpTo } from "../source/paths";
 import type { Repository } from "../source/repository";
 import {
-  at,
+  getSetting,
   entriesAt,
   firstFile,
   listAt,
@@ -113,7 +113,7 @@ function findUnreadOrders({ name, mark, folder }: Detected, { pages }: SitePages
   );
   const unread = files.filter((file) => {
     const settings = readSettings(file);
-    return !settings || (at(settings, "order_by") ?? at(settings, "sort", "by"));
+    return !settings || (getSetting(settings, "order_by") ?? getSetting(settings, "sort", "by"));
   });
   const generator = sidebarGenerator.exec(textOfFile(mark))?.[0];
   return [

@@ -7,7 +7,7 @@ import type { Page } from "../source/page";
 import { foldersUpTo, isWithin, pathFrom } from "../source/paths";
 import { isPartlyUnreadable, readScriptData, scriptAt, unreadable } from "../source/script-data";
 import {
-  at,
+  getSetting,
   entriesAt,
   firstFile,
   isOn,
@@ -41,7 +41,7 @@ const linkOf = (item: unknown) => textAt(item) ?? textAt(item, "slug") ?? textAt
 function listSlugs(items: unknown): string[] {
   return listAt(items).flatMap((item) => {
     const link = linkOf(item);
-    return link === undefined ? listSlugs(at(item, "items")) : [withoutSlashes(link)];
+    return link === undefined ? listSlugs(getSetting(item, "items")) : [withoutSlashes(link)];
   });
 }
 
@@ -76,7 +76,7 @@ function entriesOf(item: unknown, docs: string, edition: Edition): Entry[] {
     ];
     return title ? [{ title, name: path.basename(directory), children }] : children;
   }
-  if (at(item, "items"))
+  if (getSetting(item, "items"))
     return [
       { title, children: listAt(item, "items").flatMap((each) => entriesOf(each, docs, edition)) },
     ];
@@ -93,8 +93,8 @@ export const starlight: Tool = {
   open(folder, { top }) {
     const file = markIn(folder);
     const config = readScriptData(file, top);
-    const settings = listAt(config, "integrations").find((each) => at(each, "title"));
-    const [sidebar, title] = [at(settings, "sidebar"), at(settings, "title")];
+    const settings = listAt(config, "integrations").find((each) => getSetting(each, "title"));
+    const [sidebar, title] = [getSetting(settings, "sidebar"), getSetting(settings, "title")];
     const docs = path.join(folder, textAt(config, "srcDir") ?? "src", "content", "docs");
     const isUnreadable = !settings || settings === unreadable || isPartlyUnreadable(sidebar);
     const listed = new Set(listSlugs(sidebar));
@@ -114,12 +114,12 @@ export const starlight: Tool = {
       hiddenBy(each, fields) {
         if (listed.has(slugOf(docs, { path: withoutMark(docs, each).path, fields })))
           return undefined;
-        if (isOn(at(fields, "sidebar", "hidden"))) return "sidebar.hidden: true";
+        if (isOn(getSetting(fields, "sidebar", "hidden"))) return "sidebar.hidden: true";
         // The plugin starlight-auto-sidebar reads these files.
         const metas = foldersUpTo(docs, path.dirname(each)).map((above) =>
           readSettings(firstFile(above, ["_meta.yml", "_meta.yaml"])),
         );
-        return metas.some((meta) => isOn(at(meta, "hidden"))) ? "_meta.yml" : undefined;
+        return metas.some((meta) => isOn(getSetting(meta, "hidden"))) ? "_meta.yml" : undefined;
       },
       outline(edition) {
         const home = { page: edition.findTranslated(docs, "index") };

@@ -6,7 +6,15 @@ import { isIndexName, stemOf } from "../source/names";
 import { readNoteFile } from "../source/page";
 import { foldersUpTo, isWithin, pathFrom } from "../source/paths";
 import { ignoreRules, isIgnoredBy } from "../source/patterns";
-import { at, firstFile, isOn, kindOf, readSettings, textAt, textOfFile } from "../source/settings";
+import {
+  getSetting,
+  firstFile,
+  isOn,
+  kindOf,
+  readSettings,
+  textAt,
+  textOfFile,
+} from "../source/settings";
 import { expandLiquid } from "../text/liquid";
 import { lineRange, literal, region, replaceDirectives, type Expand } from "../text/template";
 import type { Edition } from "./edition";
@@ -41,7 +49,7 @@ function withoutHiddenParts(entries: readonly Entry[], folder: string): Entry[] 
     if (!entry.children) return entry;
     const file = entry.link && path.join(folder, unescape(entry.link));
     const { fields } = readFrontMatter(textOfFile(file));
-    if (isOn(at(fields, "hidden")) || textAt(fields, "if")) return [];
+    if (isOn(getSetting(fields, "hidden")) || textAt(fields, "if")) return [];
     return { ...entry, children: withoutHiddenParts(entry.children, folder) };
   });
 }
@@ -107,7 +115,7 @@ export const gitbook: Tool = {
     const settings = readSettings(file);
     const root = path.join(folder, textAt(settings, "root") ?? ".");
     const summary = textAt(settings, "structure", "summary");
-    const book = at(readSettings(repository.ifPublic(file)), "variables") ?? {};
+    const book = getSetting(readSettings(repository.ifPublic(file)), "variables") ?? {};
     const vars = readSettings(repository.ifPublic(path.join(root, ".gitbook", "vars.yaml")));
     const ignored = ignoreRules(
       [".bookignore", ".ignore"].map((name) => textOfFile(path.join(folder, name))).join("\n"),

@@ -7,7 +7,7 @@ import { foldersUpTo, isWithin, pathFrom } from "../source/paths";
 import { matchesGlobs } from "../source/patterns";
 import { isPartlyUnreadable, readScriptData, scriptAt, unreadable } from "../source/script-data";
 import {
-  at,
+  getSetting,
   entriesAt,
   firstFile,
   isOff,
@@ -45,14 +45,14 @@ function themesIn(config: unknown): unknown[] {
     ...entriesAt(settings, "locales").map(([, each]) => each),
   ];
   return withLocales(config).flatMap((each) =>
-    [at(each, "themeConfig"), at(each, "theme")].flatMap(withLocales),
+    [getSetting(each, "themeConfig"), getSetting(each, "theme")].flatMap(withLocales),
   );
 }
 
 const linkOf = (item: unknown) => textAt(item, "link") ?? textAt(item, "path");
 const titleOf = (item: unknown) =>
   (textAt(item, "text") ?? textAt(item, "title"))?.replace(/<[^>]*>/g, "");
-const itemsOf = (item: unknown) => at(item, "items") ?? at(item, "children");
+const itemsOf = (item: unknown) => getSetting(item, "items") ?? getSetting(item, "children");
 const withInner = (item: unknown): unknown[] => [item, ...listAt(itemsOf(item)).flatMap(withInner)];
 
 function themeOutline(
@@ -93,8 +93,8 @@ function themeOutline(
     });
   }
 
-  const sidebar = at(theme, "sidebar");
-  const nav = listAt(at(theme, "nav") ?? at(theme, "navbar"));
+  const sidebar = getSetting(theme, "sidebar");
+  const nav = listAt(getSetting(theme, "nav") ?? getSetting(theme, "navbar"));
   const tabs = nav.flatMap(withInner);
   const sections = entriesAt(sidebar).map(([key, items]) => {
     const prefix = path.posix.join("/", key);
@@ -212,7 +212,9 @@ function unrewrite(rewrites: readonly [string, unknown][], link: string): string
 function isEncrypted(theme: unknown, name: string): boolean {
   const url = `/${name.replace(noteExtension, ".html")}`;
   const prefixes = entriesAt(theme, "encrypt", "config").map(([prefix]) => prefix);
-  return isOn(at(theme, "encrypt", "global")) || prefixes.some((each) => url.startsWith(each));
+  return (
+    isOn(getSetting(theme, "encrypt", "global")) || prefixes.some((each) => url.startsWith(each))
+  );
 }
 
 export const vitepress: Tool = {
@@ -238,7 +240,7 @@ export const vitepress: Tool = {
       (each) =>
         each === unreadable ||
         ["sidebar", "srcExclude", "patterns", "pagePatterns"].some((key) =>
-          isPartlyUnreadable(at(each, key)),
+          isPartlyUnreadable(getSetting(each, key)),
         ),
     );
     return {
@@ -254,11 +256,11 @@ export const vitepress: Tool = {
       },
       // The theme Hope leaves these pages and folders out of the sidebars that it generates.
       hiddenBy(each, fields) {
-        if (isOff(at(fields, "index")) && !isIndexName(stemOf(each))) return "index: false";
+        if (isOff(getSetting(fields, "index")) && !isIndexName(stemOf(each))) return "index: false";
         const readmes = foldersUpTo(source, path.dirname(each)).map(
           (above) => readFrontMatter(textOfFile(path.join(above, "README.md"))).fields,
         );
-        return readmes.some((readme) => isOff(at(readme, "dir", "index")))
+        return readmes.some((readme) => isOff(getSetting(readme, "dir", "index")))
           ? "dir.index: false"
           : undefined;
       },
@@ -274,7 +276,7 @@ export const vitepress: Tool = {
           .reduce((best, each) => (pagesIn(each).length > pagesIn(best).length ? each : best));
         if (entries.length > 0) return { from: file, entries };
         const pages = edition.pages.filter(
-          ({ fields }) => !isOn(at(fields, "home")) && textAt(fields, "layout") !== "home",
+          ({ fields }) => !isOn(getSetting(fields, "home")) && textAt(fields, "layout") !== "home",
         );
         return { entries: folderOutline(source, pages, { indexNamesFolder: true }) };
       },

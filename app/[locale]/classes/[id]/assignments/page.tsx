@@ -14,7 +14,13 @@ import { CourseChanges } from "../../_parts/course-changes";
 import { DataTable } from "../../_parts/data-table";
 import { ActionDialog } from "../../_parts/forms.client";
 import { ClassFrame } from "../../_parts/frame";
-import { allowed, type ClassPage, openClass, type PageProps, titled } from "../../_parts/open-page";
+import {
+  hideIfForbidden,
+  type ClassPage,
+  openClass,
+  type PageProps,
+  createTitleMetadata,
+} from "../../_parts/open-page";
 import { describeShares, lateRule } from "../../_parts/messages";
 import { SourceWarnings } from "../../_parts/source-warnings";
 import { TermsFields } from "../../_parts/terms-fields";
@@ -23,12 +29,12 @@ import { ColumnRow } from "./column-row";
 import { ExamButtons } from "./exam-buttons";
 import { Toolbar } from "./toolbar";
 
-export const generateMetadata = titled((t) => t.nav.assignments);
+export const generateMetadata = createTitleMetadata((t) => t.nav.assignments);
 
 export default async function AssignmentsPage(props: PageProps<"id">) {
   const page = await openClass(props, "/assignments");
   const { t, locale, scope } = page;
-  const assignments = await allowed(listAssignments(scope));
+  const assignments = await hideIfForbidden(listAssignments(scope));
   return (
     <ClassFrame page={page} tab="assignments">
       <Toolbar page={page} isEmpty={assignments.length === 0} />

@@ -5,14 +5,21 @@ import { Notice } from "@/lib/ui/primitives/notice";
 import styles from "../../_parts/classes.module.css";
 import { CodeFile } from "../../_parts/code-file";
 import { ClassFrame } from "../../_parts/frame";
-import { allowed, openClass, type PageProps, titled } from "../../_parts/open-page";
+import {
+  hideIfForbidden,
+  openClass,
+  type PageProps,
+  createTitleMetadata,
+} from "../../_parts/open-page";
 
-export const generateMetadata = titled((_t, locale) => insights[locale].similarity.compare);
+export const generateMetadata = createTitleMetadata(
+  (_t, locale) => insights[locale].similarity.compare,
+);
 
 export default async function ComparePage(props: PageProps<"id">) {
   const page = await openClass(props, "/assignments");
   const { a = "", b = "" } = page.query;
-  const sides = await allowed(compareAttempts(page.scope, a, b));
+  const sides = await hideIfForbidden(compareAttempts(page.scope, a, b));
   const { similarity } = insights[page.locale];
   return (
     <ClassFrame page={page} tab="assignments" isWide>

@@ -7,12 +7,17 @@ import * as grades from "@/lib/i18n/messages/class-grades";
 import styles from "../../_parts/classes.module.css";
 import { ActionForm } from "../../_parts/forms.client";
 import { ClassFrame } from "../../_parts/frame";
-import { allowed, openClass, type PageProps, titled } from "../../_parts/open-page";
+import {
+  hideIfForbidden,
+  openClass,
+  type PageProps,
+  createTitleMetadata,
+} from "../../_parts/open-page";
 import { SourceWarnings } from "../../_parts/source-warnings";
 import { describeStudent } from "../../_parts/student-note";
 import { Checklist, ExtensionFields } from "./fields.client";
 
-export const generateMetadata = titled((_t, locale) => grades[locale].extend.title);
+export const generateMetadata = createTitleMetadata((_t, locale) => grades[locale].extend.title);
 
 const joined = (...parts: string[]): string => parts.filter(Boolean).join(" · ");
 
@@ -20,7 +25,7 @@ export default async function ExtendPage(props: PageProps<"id">) {
   const page = await openClass(props, "/extend");
   const { t, locale, scope } = page;
   const { extend } = grades[locale];
-  const { timeZone } = await allowed(requireEditable(scope));
+  const { timeZone } = await hideIfForbidden(requireEditable(scope));
   const all = await listAssignments(scope);
   const assignments = all
     .filter((each) => each.dueAt !== null && !isExam(each))

@@ -4,19 +4,24 @@ import { listUnansweredComments } from "@/lib/classes/reports/threads";
 import { getGradebook } from "@/lib/classes/scoring/gradebook";
 import * as insights from "@/lib/i18n/messages/class-insights";
 import { ClassFrame } from "../../_parts/frame";
-import { allowed, openClass, type PageProps, titled } from "../../_parts/open-page";
+import {
+  hideIfForbidden,
+  openClass,
+  type PageProps,
+  createTitleMetadata,
+} from "../../_parts/open-page";
 import { BlockingTests } from "./blocking-tests";
 import styles from "./help.module.css";
 import { OverdueStudents, StuckStudents } from "./students";
 import { Unanswered } from "./unanswered";
 
-export const generateMetadata = titled((t) => t.nav.help);
+export const generateMetadata = createTitleMetadata((t) => t.nav.help);
 
 /** The page opens on the tests that block the class. The lists of students are below them. */
 export default async function HelpPage(props: PageProps<"id">): Promise<ReactNode> {
   const page = await openClass(props, "/help");
   const { help } = insights[page.locale];
-  const book = await allowed(getGradebook(page.scope));
+  const book = await hideIfForbidden(getGradebook(page.scope));
   const lists = {
     unanswered: await listUnansweredComments(page.scope),
     stuck: listStuckStudents(book),

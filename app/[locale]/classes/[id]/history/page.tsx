@@ -8,17 +8,23 @@ import styles from "../../_parts/classes.module.css";
 import { DataTable } from "../../_parts/data-table";
 import { ClassFrame } from "../../_parts/frame";
 import { HistoryTable, loadNamer, ScoreMove } from "../../_parts/history";
-import { allowed, type ClassPage, openClass, type PageProps, titled } from "../../_parts/open-page";
+import {
+  hideIfForbidden,
+  type ClassPage,
+  openClass,
+  type PageProps,
+  createTitleMetadata,
+} from "../../_parts/open-page";
 import { paginate } from "../../_parts/pager";
 import { UndoImport } from "../../_parts/undo-import";
 
-export const generateMetadata = titled((t) => t.nav.history);
+export const generateMetadata = createTitleMetadata((t) => t.nav.history);
 
 export default async function HistoryPage(props: PageProps<"id">): Promise<ReactNode> {
   const page = await openClass(props, "/history");
   if (page.query["entry"]) return showEntry(page, page.query["entry"]);
   const words = messages[page.locale];
-  const changes = await allowed(listChanges(page.scope));
+  const changes = await hideIfForbidden(listChanges(page.scope));
   const { rows, pager } = paginate(page, `${page.base}/history`, changes);
   return (
     <ClassFrame page={page} tab="history">
@@ -35,7 +41,7 @@ export default async function HistoryPage(props: PageProps<"id">): Promise<React
 async function showEntry(page: ClassPage, id: string): Promise<ReactNode> {
   const { t, locale, scope } = page;
   const words = messages[locale];
-  const [entry] = await allowed(listChanges(scope, { id }));
+  const [entry] = await hideIfForbidden(listChanges(scope, { id }));
   if (!entry) notFound();
   const scores = await listScoreChanges(scope, { changeIds: [id] });
   const nameOf = await loadNamer(page);

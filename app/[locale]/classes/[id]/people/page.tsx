@@ -14,20 +14,26 @@ import { Input } from "../../_parts/fields.client";
 import { ActionDialog } from "../../_parts/forms.client";
 import { ClassFrame } from "../../_parts/frame";
 import { DeletionsNotice } from "../../_parts/history";
-import { allowed, type ClassPage, openClass, type PageProps, titled } from "../../_parts/open-page";
+import {
+  hideIfForbidden,
+  type ClassPage,
+  openClass,
+  type PageProps,
+  createTitleMetadata,
+} from "../../_parts/open-page";
 import { paginate } from "../../_parts/pager";
 import { PersonSearch } from "../../_parts/person-search";
 import { CopyLink } from "./copy-link.client";
 import { RosterImport } from "./roster-import.client";
 
-export const generateMetadata = titled((t) => t.nav.people);
+export const generateMetadata = createTitleMetadata((t) => t.nav.people);
 
 type Member = Awaited<ReturnType<typeof listMembers>>[number];
 
 export default async function PeoplePage(props: PageProps<"id">) {
   const page = await openClass(props, "/people");
   const { t, locale, query, scope } = page;
-  const members = await allowed(listMembers(scope));
+  const members = await hideIfForbidden(listMembers(scope));
   const students = members.filter(({ role }) => role === "student");
   const assistants = members.filter(({ role }) => role === "assistant");
   const { rows, pager } = paginate(

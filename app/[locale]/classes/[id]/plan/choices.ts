@@ -1,7 +1,7 @@
 /** Converts the course's modules and tracks to items that the planner can assign. */
 import { sum } from "d3-array";
 import {
-  assignable,
+  listAssignableItems,
   type Catalog,
   findItem,
   findLabOf,
@@ -78,7 +78,7 @@ export function assignableItems({ modules }: Course, catalog: Catalog, locale: L
         ]),
       ]),
   );
-  return assignable(catalog).map(({ id, title, points }) => {
+  return listAssignableItems(catalog).map(({ id, title, points }) => {
     const target = parseItem(id);
     const lab = findLabOf(catalog, target);
     return {

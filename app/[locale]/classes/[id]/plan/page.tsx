@@ -8,18 +8,23 @@ import { getCourse } from "@/lib/content";
 import * as plan from "@/lib/i18n/messages/class-plan";
 import * as syllabus from "@/lib/i18n/messages/class-syllabus";
 import { ClassFrame } from "../../_parts/frame";
-import { allowed, openClass, type PageProps, titled } from "../../_parts/open-page";
+import {
+  hideIfForbidden,
+  openClass,
+  type PageProps,
+  createTitleMetadata,
+} from "../../_parts/open-page";
 import { assignableItems, planModules, planTrack } from "./choices";
 import { Planner } from "./planner.client";
 import { sampleSyllabus } from "./sample-syllabus";
 import { planSyllabus } from "./syllabus";
 
-export const generateMetadata = titled((_t, locale) => plan[locale].title);
+export const generateMetadata = createTitleMetadata((_t, locale) => plan[locale].title);
 
 export default async function PlanPage(props: PageProps<"id">) {
   const page = await openClass(props, "/plan");
   const { t, locale, scope } = page;
-  const { timeZone } = await allowed(requireEditable(scope));
+  const { timeZone } = await hideIfForbidden(requireEditable(scope));
   const course = await getCourse(locale);
   const today = toLocalTime(Date.now(), timeZone).slice(0, 10);
   const { credit, credits, penalty } = t.assignments;

@@ -8,17 +8,23 @@ import styles from "../../_parts/classes.module.css";
 import { Choice, Input, TimeZoneChoice } from "../../_parts/fields.client";
 import { ActionDialog, ActionForm } from "../../_parts/forms.client";
 import { ClassFrame } from "../../_parts/frame";
-import { allowed, type ClassPage, openClass, type PageProps, titled } from "../../_parts/open-page";
+import {
+  hideIfForbidden,
+  type ClassPage,
+  openClass,
+  type PageProps,
+  createTitleMetadata,
+} from "../../_parts/open-page";
 import { optionsOf } from "../../_parts/options";
 import { Connections } from "./connections";
 
-export const generateMetadata = titled((t) => t.nav.settings);
+export const generateMetadata = createTitleMetadata((t) => t.nav.settings);
 
 export default async function ClassSettingsPage(props: PageProps<"id">) {
   const page = await openClass(props, "/settings");
   const { t, locale, action, editable } = page;
   const { settings } = t;
-  const connections = await allowed(getConnections(page.scope));
+  const connections = await hideIfForbidden(getConnections(page.scope));
   const firstDue = (await listAssignments(page.scope))[0]?.dueAt ?? null;
   const { name, timeZone, admission, code } = page.me.class;
   return (

@@ -5,17 +5,22 @@ import * as marking from "@/lib/i18n/messages/class-marking";
 import styles from "../../_parts/classes.module.css";
 import { ActionForm } from "../../_parts/forms.client";
 import { ClassFrame } from "../../_parts/frame";
-import { allowed, openClass, type PageProps, titled } from "../../_parts/open-page";
+import {
+  hideIfForbidden,
+  openClass,
+  type PageProps,
+  createTitleMetadata,
+} from "../../_parts/open-page";
 import { UncategorizedNotice } from "../../_parts/weighted-total";
 import { WeightFields } from "./weight-fields.client";
 
-export const generateMetadata = titled((_t, locale) => marking[locale].weights.title);
+export const generateMetadata = createTitleMetadata((_t, locale) => marking[locale].weights.title);
 
 export default async function WeightsPage(props: PageProps<"id">) {
   const page = await openClass(props, "/weights");
   const { t, locale, scope, has } = page;
   const { weights } = marking[locale];
-  const classRow = await allowed(requireEditable(scope));
+  const classRow = await hideIfForbidden(requireEditable(scope));
   const assignments = await listAssignments(scope);
   const chosen = chosenCategories(assignments);
   const graded = assignments.filter(({ item, points }) => points > 0 || chosen.has(item));

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { computeLabStatus } from "@/lib/contract/stage-status";
-import { finishedFiles } from "@/lib/contract/mix";
+import { finishedFiles } from "@/lib/contract/partial-solution";
 import { passesOf } from "@/lib/contract/testing";
 import { findBreakIt } from "@/lib/site/break-it";
 import { centralLabs } from "@/tests/first-track/track";

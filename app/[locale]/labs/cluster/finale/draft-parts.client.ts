@@ -1,6 +1,6 @@
 /** Compiles a student's drafts as they are now, whatever their tests say. */
 import type { DraftError, Drafts } from "@/cluster/ui/finale/services";
-import { listOwnFiles, packMix } from "@/cluster/ui/store/mix-files";
+import { listOwnFiles, packPartialSolution } from "@/cluster/ui/store/partial-solution-files";
 import type { Compiled } from "@/cluster/ui/store/services";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { StagedLab } from "@/lib/contract/stage-code";
@@ -36,7 +36,7 @@ export async function compileDrafts(
       ...starter,
       ...Object.fromEntries(written.map((path) => [path, draft[path]!])),
     };
-    const options = { ...lab, rounds: 0, skipsHabits: true };
+    const options = { ...lab, rounds: 0, skipsLanguageHints: true };
     const result = await compiler.call<CompileResult>({ lab: options, files });
     if (typeof result === "string") throw new Error(`The compiler is ${result}.`);
     if (!result.ok) {
@@ -45,7 +45,7 @@ export async function compileDrafts(
       return;
     }
     own[id] = result.modules.filter(({ path }) => written.includes(path));
-    sources[id] = packMix({ own: written, files });
+    sources[id] = packPartialSolution({ own: written, files });
   }
 
   try {

@@ -1,5 +1,5 @@
 import { expect, it, vi } from "vitest";
-import { listOwnFiles, packMix } from "@/cluster/ui/store/mix-files";
+import { listOwnFiles, packPartialSolution } from "@/cluster/ui/store/partial-solution-files";
 import { compile } from "@/lib/grader/compile";
 import type { ClusterUrls } from "../services.client";
 import { compileDrafts } from "./draft-parts.client";
@@ -27,7 +27,7 @@ const served: Record<string, object> = {
   "/now/starters/queue.json": starter,
 };
 const passing = { ...starter, "a.ts": "export const a = () => 1;" };
-const finished = { queue: packMix({ own: ["a.ts"], files: passing }) };
+const finished = { queue: packPartialSolution({ own: ["a.ts"], files: passing }) };
 
 function compileWith(draft: object | undefined) {
   vi.stubGlobal("fetch", async (url: string) => Response.json(served[url]));

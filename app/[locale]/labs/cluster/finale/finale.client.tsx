@@ -42,7 +42,7 @@ export function OwnFinale({ urls, project, labs, ...page }: Props): ReactNode {
     return {
       openSandbox: () =>
         openWorker(urls.frame, `${urls.assets}/finale.js`, `${urls.assets}/kit.json`),
-      ownParts: () => ownParts(urls, ids, { runsMixes: true, rounds: 0, trackStages }),
+      ownParts: () => ownParts(urls, ids, { runsPartialSolutions: true, rounds: 0, trackStages }),
       compileDrafts: (finished) => compileDrafts(urls, ids, finished),
       zipProject: (own) => zipProject(project, own, page.locale),
       loadDraft,

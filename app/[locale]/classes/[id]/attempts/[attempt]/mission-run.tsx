@@ -2,7 +2,7 @@ import { RunReplay } from "@/app/[locale]/labs/cluster/assigned";
 import { threadOfRun } from "@/lib/classes/actions/comments";
 import type { RunDetail } from "@/lib/classes/reports/missions";
 import type { RunState } from "@/lib/contract/assigned-mission";
-import { judgedBy, missionLab } from "@/lib/contract/mission";
+import { applyGradingRules, missionLab } from "@/lib/contract/mission";
 import * as messages from "@/lib/i18n/messages/class-missions";
 import { missionOf } from "@/lib/site/missions";
 import { classNames } from "@/lib/ui/primitives/class-names";
@@ -87,7 +87,7 @@ export async function MissionRun({ page, detail }: Props) {
         <RunReplay
           key={run.id}
           locale={locale}
-          mission={judgedBy(mission, detail.judging)}
+          mission={applyGradingRules(mission, detail.judging)}
           recording={detail.recording}
           sources={detail.sources}
           inputsInTime={detail.inputsInTime}

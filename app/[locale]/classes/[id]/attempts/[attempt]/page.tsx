@@ -23,7 +23,12 @@ import { hasUnread } from "../../../_parts/comments";
 import { ClassFrame } from "../../../_parts/frame";
 import { MarkRead } from "../../../_parts/live.client";
 import { AttemptMark, flagsOf } from "../../../_parts/marks";
-import { allowed, openClass, type PageProps, titled } from "../../../_parts/open-page";
+import {
+  hideIfForbidden,
+  openClass,
+  type PageProps,
+  createTitleMetadata,
+} from "../../../_parts/open-page";
 import { splitTitle } from "../../gradebook-headings";
 import layout from "./attempt.module.css";
 import { Changes } from "./changes";
@@ -32,15 +37,15 @@ import { MissionRun } from "./mission-run";
 import { Results } from "./results";
 import { StudentsBug } from "./students-bug";
 
-export const generateMetadata = titled((t) => t.student.attempts);
+export const generateMetadata = createTitleMetadata((t) => t.student.attempts);
 
 export default async function AttemptPage(props: PageProps<"id" | "attempt">) {
   const { attempt: id } = await props.params;
   const page = await openClass(props, `/attempts/${id}`);
   const { t, locale, base, scope } = page;
-  const run = await allowed(findRun(scope, id));
+  const run = await hideIfForbidden(findRun(scope, id));
   if (run) return <MissionRun page={page} detail={run} />;
-  const detail = await allowed(getAttempt(scope, id));
+  const detail = await hideIfForbidden(getAttempt(scope, id));
   const { student, attempt, history, previousFiles } = detail;
   const lab = scope.catalog.labs.get(attempt.lab);
   const assignments = detail.work.map(({ assignment }) => assignment);

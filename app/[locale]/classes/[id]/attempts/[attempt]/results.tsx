@@ -3,7 +3,7 @@ import { StoredRun } from "@/app/[locale]/progress/submissions/[id]/stored-run.c
 import type { CatalogLab } from "@/lib/classes/model/catalog";
 import type { AttemptReview } from "@/lib/classes/reports/attempt-review";
 import type { AttemptDetail } from "@/lib/classes/reports/attempts";
-import { type Failed, findLikelyMistakes } from "@/lib/classes/reports/mistakes";
+import { type FirstFailure, findLikelyMistakes } from "@/lib/classes/reports/mistakes";
 import type { TestReport } from "@/lib/contract/report";
 import { messages } from "@/lib/i18n/messages";
 import * as insights from "@/lib/i18n/messages/class-insights";
@@ -70,7 +70,7 @@ export function Results({ page, lab, detail, review }: Props): ReactNode {
 interface DiagnosisProps {
   page: ClassPage;
   lab: CatalogLab;
-  failed: Failed;
+  failed: FirstFailure;
 }
 
 async function Diagnosis({ page: { locale }, lab, failed }: DiagnosisProps): Promise<ReactNode> {

@@ -46,7 +46,7 @@ export interface DraftTime {
   readonly closes: string;
 }
 
-export interface Draft {
+export interface ExamFormState {
   readonly title: string;
   readonly timeLimit: string;
   readonly needsRoomCode: boolean;
@@ -153,7 +153,7 @@ export function tasksWithoutDiagnosis(
 }
 
 /** The input of the action `save-exam`. A section without an opening time is left out. */
-export function requestOf(draft: Draft, tasks: readonly DraftTask[]): object {
+export function requestOf(draft: ExamFormState, tasks: readonly DraftTask[]): object {
   return {
     title: draft.title,
     timeLimit: Number(draft.timeLimit),

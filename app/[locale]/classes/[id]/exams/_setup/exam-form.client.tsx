@@ -11,7 +11,7 @@ import { ActionForm, type ActionFormProps } from "../../../_parts/forms.client";
 import { useDraftField, useFormDraft } from "../../../_parts/use-draft";
 import { TimeLimitField } from "../../../_parts/time-limit-field";
 import {
-  type Draft,
+  type ExamFormState,
   type DraftTask,
   entriesOf,
   type ExamModule,
@@ -33,7 +33,7 @@ interface Props extends Pick<
   ActionFormProps,
   "locale" | "url" | "values" | "draftKey" | "next" | "submit"
 > {
-  initial: Draft;
+  initial: ExamFormState;
   /** Whether a student has started, so that the tasks cannot change. */
   isLocked: boolean;
   modules: readonly ExamModule[];
@@ -63,7 +63,7 @@ export function ExamForm(props: Props): ReactNode {
     kept,
   );
   const pick = (lessons: ReadonlySet<string>) => setPicked([...lessons]);
-  const change = (part: Partial<Draft>) => setDraft({ ...draft, ...part });
+  const change = (part: Partial<ExamFormState>) => setDraft({ ...draft, ...part });
 
   const openings = draft.times.map(({ opens }) => opens).filter(Boolean);
   const chosen = picked ? new Set(picked) : lessonsDueBy(modules, openings.toSorted()[0] ?? "");

@@ -4,13 +4,13 @@ import { listMembers } from "@/lib/classes/actions/members";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import { ClassFrame } from "../../../_parts/frame";
 import type { ClassPage } from "../../../_parts/open-page";
-import type { Draft } from "./draft";
+import type { ExamFormState } from "./draft";
 import { ExamForm } from "./exam-form.client";
 import { examModules } from "./modules";
 
 interface Props {
   page: ClassPage;
-  draft: Draft;
+  draft: ExamFormState;
   /** The exam to edit. */
   exam?: { id: string; isLocked: boolean };
 }

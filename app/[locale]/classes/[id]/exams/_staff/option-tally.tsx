@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import type { OptionTally, WordingTally } from "@/lib/classes/reports/answer-tally";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/class-exams";
-import { markup, renderQuestionText } from "@/lib/ui/generated/markup";
+import { markup, renderQuestionText } from "@/lib/ui/question-generators/markup";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import styles from "./results.module.css";
 

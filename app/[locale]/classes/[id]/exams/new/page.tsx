@@ -1,13 +1,18 @@
 import { requireEditable } from "@/lib/classes/model/access";
 import * as messages from "@/lib/i18n/messages/class-exams";
-import { allowed, openClass, type PageProps, titled } from "../../../_parts/open-page";
+import {
+  hideIfForbidden,
+  openClass,
+  type PageProps,
+  createTitleMetadata,
+} from "../../../_parts/open-page";
 import { ExamSetup } from "../_setup/setup";
 
-export const generateMetadata = titled((_t, locale) => messages[locale].setup.title);
+export const generateMetadata = createTitleMetadata((_t, locale) => messages[locale].setup.title);
 
 export default async function NewExamPage(props: PageProps<"id">) {
   const page = await openClass(props, "/exams/new");
-  await allowed(requireEditable(page.scope));
+  await hideIfForbidden(requireEditable(page.scope));
   const draft = {
     title: messages[page.locale].title,
     timeLimit: "60",

@@ -13,7 +13,7 @@ import styles from "../../../_parts/classes.module.css";
 import { DataTable } from "../../../_parts/data-table";
 import { ClassFrame } from "../../../_parts/frame";
 import { flagsOf, markOf } from "../../../_parts/marks";
-import { allowed, type ClassPage } from "../../../_parts/open-page";
+import { hideIfForbidden, type ClassPage } from "../../../_parts/open-page";
 import { paginate } from "../../../_parts/pager";
 import { SourceWarnings } from "../../../_parts/source-warnings";
 
@@ -36,7 +36,7 @@ interface Props {
 export async function Overview({ page, mission, exams }: Props) {
   const { t, locale, base } = page;
   const words = messages[locale];
-  const all = await allowed(getMissionOverview(page.scope, mission.id));
+  const all = await hideIfForbidden(getMissionOverview(page.scope, mission.id));
   const { compare } = new Intl.Collator("zh", { numeric: true });
   all.sort((a, b) => compare(a.student.name, b.student.name));
   const { rows, pager } = paginate(page, `${base}/missions/${mission.id}`, all);

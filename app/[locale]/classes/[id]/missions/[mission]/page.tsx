@@ -7,18 +7,23 @@ import { requireOwnMission } from "@/lib/classes/work/missions";
 import * as messages from "@/lib/i18n/messages/class-missions";
 import { requireMission } from "@/lib/site/assigned-missions";
 import { mainId } from "@/lib/ui/shell/skip-link";
-import { allowed, openClass, type PageProps, titled } from "../../../_parts/open-page";
+import {
+  hideIfForbidden,
+  openClass,
+  type PageProps,
+  createTitleMetadata,
+} from "../../../_parts/open-page";
 import { pageWhileSitting } from "../../../_parts/while-sitting";
 import { Overview } from "./overview";
 
-export const generateMetadata = titled((_t, locale) => messages[locale].title);
+export const generateMetadata = createTitleMetadata((_t, locale) => messages[locale].title);
 
 /** A student plays their own variant here. The staff see how everyone is doing. */
 export default async function AssignedMissionPage(props: PageProps<"id" | "mission">) {
   const { mission: id } = await props.params;
   const page = await openClass(props, `/missions/${id}`);
   const { locale, scope, me, base } = page;
-  const mission = await allowed(requireMission(id));
+  const mission = await hideIfForbidden(requireMission(id));
   if (page.staff) {
     const assignments = (await listAssignments(scope)).filter((each) => missionIdOf(each) === id);
     const [only, ...others] = assignments;
@@ -26,7 +31,7 @@ export default async function AssignedMissionPage(props: PageProps<"id" | "missi
       redirect(`${base}/exams/${only.exam}`);
     return Overview({ page, mission, exams: assignments.filter(isExam) });
   }
-  const { assignment } = await allowed(requireOwnMission(scope, id));
+  const { assignment } = await hideIfForbidden(requireOwnMission(scope, id));
   if (me.class.archivedAt) redirect(base);
   if (assignment.kind === "mission-exam") redirect(`${base}/exams/${assignment.exam}`);
   const refusal = await pageWhileSitting(page);

@@ -12,10 +12,10 @@ import styles from "../../../../_parts/classes.module.css";
 import { Choice, Input } from "../../../../_parts/fields.client";
 import { ClassFrame } from "../../../../_parts/frame";
 import {
-  allowed,
+  hideIfForbidden,
   openClass,
   type PageProps,
-  titled,
+  createTitleMetadata,
   withQuery,
 } from "../../../../_parts/open-page";
 import { paginate } from "../../../../_parts/pager";
@@ -25,7 +25,7 @@ import { MarksImport } from "./import.client";
 import { Sheet } from "./sheet.client";
 import sheet from "./sheet.module.css";
 
-export const generateMetadata = titled((_t, locale) => marking[locale].sheet.title);
+export const generateMetadata = createTitleMetadata((_t, locale) => marking[locale].sheet.title);
 
 /** Larger than in other tables, so that a whole section can be marked without turning the page. */
 const pageSize = 200;
@@ -37,7 +37,7 @@ export default async function MarksPage(props: PageProps<"id" | "assignment">) {
   const { t, locale, query, scope, base } = page;
   const words = marking[locale].sheet;
   const { adjust } = grades[locale];
-  const { column, rows: all } = await allowed(getMarkingSheet(scope, id));
+  const { column, rows: all } = await hideIfForbidden(getMarkingSheet(scope, id));
   const path = `/${locale}${column.path}`;
   const { student: only, section, q } = query;
   const selected = all.filter(({ student }) =>

@@ -9,10 +9,15 @@ import { ActionForm } from "../../../../_parts/forms.client";
 import { ClassFrame } from "../../../../_parts/frame";
 import { Pending } from "../../../../_parts/live.client";
 import { AttemptMark } from "../../../../_parts/marks";
-import { allowed, openClass, type PageProps, titled } from "../../../../_parts/open-page";
+import {
+  hideIfForbidden,
+  openClass,
+  type PageProps,
+  createTitleMetadata,
+} from "../../../../_parts/open-page";
 import { paginate } from "../../../../_parts/pager";
 
-export const generateMetadata = titled((_t, locale) => insights[locale].regrade.title);
+export const generateMetadata = createTitleMetadata((_t, locale) => insights[locale].regrade.title);
 
 /** In the order of the table: what changed comes first. */
 const marks = {
@@ -30,7 +35,7 @@ export default async function RegradePage(props: PageProps<"id" | "assignment">)
   const page = await openClass(props, path);
   const { t, locale, base } = page;
   const { regrade } = insights[locale];
-  const { assignment, rows: all } = await allowed(getRegrades(page.scope, assignmentId));
+  const { assignment, rows: all } = await hideIfForbidden(getRegrades(page.scope, assignmentId));
   const having = (change: string) => all.filter((row) => row.change === change);
   const [outdated, waiting] = [having("outdated").length, having("waiting").length];
   const { rows, pager } = paginate(page, base + path, Object.keys(marks).flatMap(having));

@@ -5,16 +5,21 @@ import { Link } from "@/lib/ui/primitives/link";
 import styles from "../../../../_parts/classes.module.css";
 import { DataTable } from "../../../../_parts/data-table";
 import { ClassFrame } from "../../../../_parts/frame";
-import { allowed, openClass, type PageProps, titled } from "../../../../_parts/open-page";
+import {
+  hideIfForbidden,
+  openClass,
+  type PageProps,
+  createTitleMetadata,
+} from "../../../../_parts/open-page";
 
-export const generateMetadata = titled((_t, locale) => words[locale].class.title);
+export const generateMetadata = createTitleMetadata((_t, locale) => words[locale].class.title);
 
 export default async function ScoresPage(props: PageProps<"id" | "assignment">) {
   const { assignment: id } = await props.params;
   const page = await openClass(props, `/assignments/${id}/scores`);
   const { t, locale, scope, base } = page;
   const text = words[locale].class;
-  const { title, rows } = await allowed(listScores(scope, id));
+  const { title, rows } = await hideIfForbidden(listScores(scope, id));
   return (
     <ClassFrame page={page} tab="assignments">
       <h2>

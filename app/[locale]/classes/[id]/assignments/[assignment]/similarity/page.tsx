@@ -9,14 +9,16 @@ import styles from "../../../../_parts/classes.module.css";
 import { DataTable } from "../../../../_parts/data-table";
 import { ClassFrame } from "../../../../_parts/frame";
 import {
-  allowed,
+  hideIfForbidden,
   openClass,
   type PageProps,
-  titled,
+  createTitleMetadata,
   withQuery,
 } from "../../../../_parts/open-page";
 
-export const generateMetadata = titled((_t, locale) => insights[locale].similarity.title);
+export const generateMetadata = createTitleMetadata(
+  (_t, locale) => insights[locale].similarity.title,
+);
 
 const pairsShown = 100;
 const percent = (share: number) => `${Math.floor(share * 100)}%`;
@@ -26,9 +28,9 @@ export default async function SimilarityPage(props: PageProps<"id" | "assignment
   const page = await openClass(props, `/assignments/${id}/similarity`);
   const { t, locale, scope, base } = page;
   const { similarity } = insights[locale];
-  const assignment = await allowed(getAssignment(scope, id));
+  const assignment = await hideIfForbidden(getAssignment(scope, id));
   const lab = await findLab(labIdOf(assignment) ?? "");
-  const { compared, pairs, likeReference } = await allowed(
+  const { compared, pairs, likeReference } = await hideIfForbidden(
     findSimilar(scope, id, lab ? await readSolution(lab) : {}),
   );
   return (

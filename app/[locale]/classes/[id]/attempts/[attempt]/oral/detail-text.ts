@@ -1,7 +1,7 @@
 /** Shows a message or a state of a trace on one line. */
 import type { Json } from "@/lib/sim";
 import { field } from "@/lib/ui/trace-viewer/model/fields";
-import { brief } from "@/lib/ui/trace-viewer/words/format";
+import { formatBriefly } from "@/lib/ui/trace-viewer/words/format";
 
 /** Fields that no question depends on, and that would push the others out of a short text. */
 const noise = new Set(["headers", "uid", "creationTimestamp"]);
@@ -15,7 +15,10 @@ export function detailText(detail: Json | undefined): string {
   if (detail === undefined) return "";
   const value = withoutNoise(detail, 0);
   // An object with very many fields is too long even after each has been shortened.
-  return brief(typeof value === "string" ? value : fitted(value, room.whole), 2 * room.whole);
+  return formatBriefly(
+    typeof value === "string" ? value : fitted(value, room.whole),
+    2 * room.whole,
+  );
 }
 
 /** gRPC reports a failure in a header, while the HTTP status is 200. The header is shown instead. */
@@ -49,13 +52,14 @@ function withoutNoise(value: Json, depth: number): Json {
 }
 
 /** A string gets the quotes that it would have inside a list. */
-const wholeText = (value: Json): string => brief([value], Infinity).slice(1, -1);
+const wholeText = (value: Json): string => formatBriefly([value], Infinity).slice(1, -1);
 
 /** Shortens the longest parts instead of the end, which is where an object has its status. */
 function fitted(value: Json, length: number): string {
   const whole = wholeText(value);
   if (whole.length <= Math.max(length, room.part)) return whole;
-  if (typeof value !== "object" || value === null) return brief(whole, Math.max(length, room.part));
+  if (typeof value !== "object" || value === null)
+    return formatBriefly(whole, Math.max(length, room.part));
   if (length < room.part) return Array.isArray(value) ? "[…]" : "{…}";
   if (Array.isArray(value)) {
     const shown = value.slice(0, Math.floor(length / room.part));

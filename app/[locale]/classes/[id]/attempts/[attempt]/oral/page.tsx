@@ -11,11 +11,16 @@ import progress from "@/lib/ui/progress/progress.module.css";
 import classes from "../../../../_parts/classes.module.css";
 import { CodeFile } from "../../../../_parts/code-file";
 import { ClassFrame } from "../../../../_parts/frame";
-import { allowed, openClass, type PageProps, titled } from "../../../../_parts/open-page";
+import {
+  hideIfForbidden,
+  openClass,
+  type PageProps,
+  createTitleMetadata,
+} from "../../../../_parts/open-page";
 import styles from "./oral.module.css";
 import { OralSheet } from "./sheet.client";
 
-export const generateMetadata = titled((_, locale) => messages[locale].title);
+export const generateMetadata = createTitleMetadata((_, locale) => messages[locale].title);
 
 /** Questions about one student's own code. The page shows no score, because the student sees it. */
 export default async function OralCheckPage(props: PageProps<"id" | "attempt">) {
@@ -23,7 +28,9 @@ export default async function OralCheckPage(props: PageProps<"id" | "attempt">) 
   const page = await openClass(props, `/attempts/${id}/oral`);
   const { locale, base, scope, query } = page;
   const words = messages[locale];
-  const { student, attempt, files, report, work } = await allowed(getExaminedAttempt(scope, id));
+  const { student, attempt, files, report, work } = await hideIfForbidden(
+    getExaminedAttempt(scope, id),
+  );
   const [lab, columns] = await Promise.all([
     findLab(attempt.lab),
     listMarkingLinks(scope, student.id),

@@ -7,7 +7,7 @@ import type { TraceLens } from "@/lib/ui/trace-viewer/lens";
 import { field } from "@/lib/ui/trace-viewer/model/fields";
 import type { TraceModel } from "@/lib/ui/trace-viewer/model/trace-model";
 import { ms } from "@/lib/ui/trace-viewer/words/format";
-import { tell } from "@/lib/ui/trace-viewer/words/tell";
+import { describeEvent } from "@/lib/ui/trace-viewer/words/describe-event";
 import code from "../../../../_parts/code.module.css";
 import { detailText } from "./detail-text";
 import styles from "./oral.module.css";
@@ -65,7 +65,7 @@ export function EventText({ model, index, stoppedAt, showsMessage, locale, lens 
   return (
     <>
       <span className={styles.label}>{ms(event.time, locale)}</span>{" "}
-      {tell(model, index, locale, lens, until)}
+      {describeEvent(model, index, locale, lens, until)}
       {message !== undefined && <Code className={styles.detail}>{detailText(message)}</Code>}
     </>
   );

@@ -2,18 +2,23 @@ import { notFound } from "next/navigation";
 import { getRoomCode } from "@/lib/classes/reports/exam-overview";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import { mainId } from "@/lib/ui/shell/skip-link";
-import { allowed, openClass, type PageProps, titled } from "../../../../_parts/open-page";
+import {
+  hideIfForbidden,
+  openClass,
+  type PageProps,
+  createTitleMetadata,
+} from "../../../../_parts/open-page";
 import { LiveUpdates } from "../../_staff/live.client";
 import styles from "../../_staff/staff.module.css";
 
-export const generateMetadata = titled((_t, locale) => messages[locale].code.title);
+export const generateMetadata = createTitleMetadata((_t, locale) => messages[locale].code.title);
 
 /** One section's room code, for a projector. The page has no names, no scores and no link to them. */
 export default async function RoomCodePage(props: PageProps<"id" | "exam">) {
   const { exam: examId } = await props.params;
   const { locale, scope, query } = await openClass(props, `/exams/${examId}/code`);
   const words = messages[locale];
-  const { title, section, code } = await allowed(getRoomCode(scope, examId, query["room"]));
+  const { title, section, code } = await hideIfForbidden(getRoomCode(scope, examId, query["room"]));
   if (code === undefined) notFound();
   return (
     <main id={mainId} tabIndex={-1} className={styles.projector}>

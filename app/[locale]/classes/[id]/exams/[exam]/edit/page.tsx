@@ -4,16 +4,23 @@ import { toLocalTime } from "@/lib/classes/basics/time";
 import { getExamOverview } from "@/lib/classes/reports/exam-overview";
 import { groupTasks } from "@/lib/contract/exam-pools";
 import * as messages from "@/lib/i18n/messages/class-exams";
-import { allowed, openClass, type PageProps, titled } from "../../../../_parts/open-page";
+import {
+  hideIfForbidden,
+  openClass,
+  type PageProps,
+  createTitleMetadata,
+} from "../../../../_parts/open-page";
 import { ExamSetup } from "../../_setup/setup";
 
-export const generateMetadata = titled((_t, locale) => messages[locale].setup.editTitle);
+export const generateMetadata = createTitleMetadata(
+  (_t, locale) => messages[locale].setup.editTitle,
+);
 
 export default async function EditExamPage(props: PageProps<"id" | "exam">) {
   const { exam: examId } = await props.params;
   const page = await openClass(props, `/exams/${examId}/edit`);
-  const { timeZone } = await allowed(requireEditable(page.scope));
-  const exam = await allowed(getExamOverview(page.scope, examId));
+  const { timeZone } = await hideIfForbidden(requireEditable(page.scope));
+  const exam = await hideIfForbidden(getExamOverview(page.scope, examId));
   if (exam.kind === "mission-exam") redirect(`${page.base}/assignments`);
   const local = (at: number | null) => (at === null ? "" : toLocalTime(at, timeZone));
   const times = exam.times.map(({ assignment, hasOwnClock }) => ({

@@ -8,7 +8,7 @@ import { AssignmentLink } from "../../../../../_parts/assignment-link";
 import { CommentThread } from "../../../../../_parts/comments";
 import { ClassFrame } from "../../../../../_parts/frame";
 import { flagsOf, markOf } from "../../../../../_parts/marks";
-import { allowed, type ClassPage } from "../../../../../_parts/open-page";
+import { hideIfForbidden, type ClassPage } from "../../../../../_parts/open-page";
 
 interface Props {
   page: ClassPage;
@@ -19,7 +19,7 @@ interface Props {
 /** A student's score and comments. It has no tasks, so it needs no released solutions. */
 export async function OwnResult({ page, examId, memberId }: Props): Promise<ReactNode> {
   const { t, locale } = page;
-  const { work } = await allowed(getStudentRecord(page.scope, memberId));
+  const { work } = await hideIfForbidden(getStudentRecord(page.scope, memberId));
   const { assignment, result } =
     work.find((each) => examIdOf(each.assignment) === examId) ?? notFound();
   return (

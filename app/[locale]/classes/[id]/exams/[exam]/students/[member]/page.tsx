@@ -5,17 +5,17 @@ import { getStudentResults } from "@/lib/classes/work/exam-results";
 import type { TaskWithSolution } from "@/lib/contract/exam";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import * as missions from "@/lib/i18n/messages/class-missions";
-import { AnsweredQuestion } from "@/lib/ui/generated/answered-question";
+import { AnsweredQuestion } from "@/lib/ui/question-generators/answered-question";
 import { classNames } from "@/lib/ui/primitives/class-names";
 import { Link } from "@/lib/ui/primitives/link";
 import shared from "../../../../../_parts/classes.module.css";
 import { CommentThread } from "../../../../../_parts/comments";
 import {
-  allowed,
+  hideIfForbidden,
   type ClassPage,
   openClass,
   type PageProps,
-  titled,
+  createTitleMetadata,
 } from "../../../../../_parts/open-page";
 import { ExamFrame } from "../../../_staff/frame";
 import styles from "../../../_staff/staff.module.css";
@@ -23,7 +23,7 @@ import { replayedScore, TaskScore, trueCauses } from "../../../_staff/task-score
 import { TaskScoreDialog } from "../../../_staff/task-score-dialog";
 import { OwnResult } from "./own-result";
 
-export const generateMetadata = titled((_t, locale) => messages[locale].results.paper);
+export const generateMetadata = createTitleMetadata((_t, locale) => messages[locale].results.paper);
 
 const hasLostPoints = ({ state, share, isDropped }: TaskWithSolution): boolean =>
   !isDropped && share < 1 && (state === "graded" || state === "unanswered");
@@ -35,10 +35,12 @@ export default async function StudentAnswersPage(props: PageProps<"id" | "exam" 
   if (!page.staff) return OwnResult({ page, examId, memberId });
   const { t, locale, scope } = page;
   const words = messages[locale];
-  const exam = await allowed(getExamOverview(scope, examId));
+  const exam = await hideIfForbidden(getExamOverview(scope, examId));
   const row = exam.rows.find(({ student }) => student.id === memberId);
   if (!row) notFound();
-  const { score, maximum, tasks } = await allowed(getStudentResults(scope, examId, memberId));
+  const { score, maximum, tasks } = await hideIfForbidden(
+    getStudentResults(scope, examId, memberId),
+  );
   const facts =
     row.startedAt === undefined
       ? [words.students.attendance.absent]

@@ -8,7 +8,12 @@ import type { TaskResult } from "@/lib/contract/exam";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import shared from "../../../../../_parts/classes.module.css";
 import { DataTable } from "../../../../../_parts/data-table";
-import { allowed, openClass, type PageProps, titled } from "../../../../../_parts/open-page";
+import {
+  hideIfForbidden,
+  openClass,
+  type PageProps,
+  createTitleMetadata,
+} from "../../../../../_parts/open-page";
 import { paginate } from "../../../../../_parts/pager";
 import { EntryTable, loadEntryTitles } from "../../../_staff/entry-table";
 import { ExamFrame, examPath, type ExamProps } from "../../../_staff/frame";
@@ -16,7 +21,7 @@ import { byName, summarizeEntries } from "../../../_staff/summary";
 import { DropDialog } from "../../../_staff/task-table";
 import { ResultRow } from "./result-row";
 
-export const generateMetadata = titled((_t, locale) => messages[locale].tasks.results);
+export const generateMetadata = createTitleMetadata((_t, locale) => messages[locale].tasks.results);
 
 /** Each student's result in one task, or with `?entry=` in that entry, wherever they drew it. */
 export default async function TaskResultsPage(props: PageProps<"id" | "exam" | "task">) {
@@ -24,7 +29,7 @@ export default async function TaskResultsPage(props: PageProps<"id" | "exam" | "
   const page = await openClass(props, `/exams/${examId}/tasks/${taskId}`);
   const { t, locale, scope } = page;
   const words = messages[locale];
-  const exam = await allowed(getExamOverview(scope, examId));
+  const exam = await hideIfForbidden(getExamOverview(scope, examId));
   const task = exam.tasks.find(({ id }) => id === taskId);
   const { entry } = page.query;
   if (!task || (entry && !task.pool.includes(entry))) notFound();
@@ -36,7 +41,7 @@ export default async function TaskResultsPage(props: PageProps<"id" | "exam" | "
   const started = byName(exam.rows).filter(({ tasks }) => tasks.some(isListed));
   const { rows, pager } = paginate(page, `${examPath({ page, exam })}/tasks/${taskId}`, started);
   const results = await Promise.all(
-    rows.map(({ student }) => allowed(getStudentResults(scope, examId, student.id))),
+    rows.map(({ student }) => hideIfForbidden(getStudentResults(scope, examId, student.id))),
   );
   const facts = entry ? [] : [words.points(task.points), task.isDropped && words.tasks.dropped];
   const { trueCause, work, rightAnswer, answer } = words.results;

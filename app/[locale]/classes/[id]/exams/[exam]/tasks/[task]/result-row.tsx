@@ -6,7 +6,7 @@ import type { TaskWithSolution } from "@/lib/contract/exam";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import * as missions from "@/lib/i18n/messages/class-missions";
-import { markup, renderQuestionText } from "@/lib/ui/generated/markup";
+import { markup, renderQuestionText } from "@/lib/ui/question-generators/markup";
 import { Link } from "@/lib/ui/primitives/link";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import shared from "../../../../../_parts/classes.module.css";

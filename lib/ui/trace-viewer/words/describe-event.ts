@@ -1,0 +1,195 @@
+import { bisectLeft } from "d3-array";
+import { engineMessage } from "@/lib/i18n/engine-message";
+import type { Locale } from "@/lib/i18n/locales";
+import { eventMessages } from "@/lib/i18n/messages/trace-events";
+import type { Json } from "@/lib/sim";
+import type { TraceLens } from "../lens";
+import { faultOf, field, textField } from "../model/fields";
+import { End } from "../model/arrows";
+import type { TraceModel } from "../model/trace-model";
+import { tellFault } from "./tell-fault";
+import { formatBriefly, ms } from "./format";
+import { nameFields, nameOf, nameProcess } from "./name-fields";
+import { tellState } from "./tell-state";
+
+/** What names a message where the lens does not: the field that says which kind it is, or the whole in short. */
+export function messageWord(
+  message: Json | undefined,
+  locale: Locale,
+  lens: TraceLens | undefined,
+  room = 28,
+): string {
+  if (message === undefined || message === null) return eventMessages[locale].tell.message;
+  const said = lensWord(() => lens?.message?.(message, locale));
+  if (said !== undefined && said !== "")
+    return said.length > room ? `${said.slice(0, room - 1)}…` : said;
+  for (const name of ["type", "kind", "method", "op"]) {
+    const value = field(message, name);
+    if (typeof value === "string" && value !== "") return formatBriefly(value, room);
+  }
+  return formatBriefly(message, room);
+}
+
+/** A lens reads what a student's code has sent; one that stumbles, or takes what it finds there for a text, says nothing. */
+function lensWord(ask: () => unknown): string | undefined {
+  try {
+    const word = ask();
+    return typeof word === "string" ? word : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** What happened, as a sentence without its full stop; says nothing of what happens after the virtual time `until`. */
+export function describeEvent(
+  model: TraceModel,
+  index: number,
+  locale: Locale,
+  lens?: TraceLens,
+  until = Infinity,
+): string {
+  const told = sentence(model, index, locale, lens, until);
+  // Chinese sentences set a name off with spaces, which is right for Latin names only.
+  return locale === "zh" ? told.replace(/(\p{sc=Han}) (?=\p{sc=Han})/gu, "$1") : told;
+}
+
+function sentence(
+  model: TraceModel,
+  index: number,
+  locale: Locale,
+  lens: TraceLens | undefined,
+  until: number,
+): string {
+  const words = eventMessages[locale].tell;
+  const event = model.trace.events[index]!;
+  const { detail, kind } = event;
+  const name = (process: string) => nameProcess(process, locale, lens);
+  const process = name(event.process);
+  const from = name(textField(detail, "from"));
+  switch (kind) {
+    case "start":
+      return words.start(process);
+    case "restart":
+      return words.restart(process);
+    case "pause":
+      return words.pause(process);
+    case "resume":
+      return words.resume(process);
+    case "crash":
+      return words.crash(process, count(field(detail, "unsynced")));
+    case "send":
+      return (isAnswer(field(detail, "message")) ? words.answer : words.send)(
+        process,
+        name(textField(detail, "to")),
+        messageWord(field(detail, "message"), locale, lens),
+        fate(model, index, locale, until),
+      );
+    case "duplicate":
+      return words.duplicate(process, name(textField(detail, "to")));
+    case "deliver": {
+      const sent = source(model, index);
+      const age = sent < 0 ? 0 : model.time[index]! - model.time[sent]!;
+      return (isAnswer(sentMessage(model, sent)) ? words.deliverAnswer : words.deliver)(
+        process,
+        from,
+        messageWord(sentMessage(model, sent), locale, lens),
+        age === 0 ? "" : words.sentBefore(ms(age, locale)),
+      );
+    }
+    case "drop": {
+      const what = messageWord(sentMessage(model, source(model, index)), locale, lens);
+      const reason = field(detail, "reason");
+      return (
+        reason === "partition" ? words.partition : reason === "down" ? words.down : words.loss
+      )(process, from, what);
+    }
+    case "timer":
+      return words.timer(process, textField(detail, "name"));
+    case "sync":
+      return words.sync(process, count(field(detail, "keys")));
+    case "fault":
+    case "heal": {
+      const fault = faultOf(detail);
+      return words[kind](fault === undefined ? formatBriefly(detail) : tellFault(fault, locale));
+    }
+    case "state": {
+      const before = stateBefore(model, index);
+      return (
+        lensWord(() => lens?.state?.(event.process, detail, before, locale)) ??
+        tellState(
+          process,
+          nameFields(detail, locale, lens),
+          nameFields(before, locale, lens),
+          locale,
+        )
+      );
+    }
+    case "log": {
+      const fields = field(detail, "fields");
+      const said = `${textField(detail, "message")}${fields === undefined ? "" : ` ${formatBriefly(fields, 120)}`}`;
+      return (field(detail, "level") === "warn" ? words.warns : words.said)(process, said);
+    }
+    case "error": {
+      const message = textField(detail, "message");
+      return words.error(
+        process,
+        engineMessage(
+          `${textField(detail, "name")}${message === "" ? "" : `: ${message}`}`,
+          locale,
+        ),
+      );
+    }
+    case "violation": {
+      const rule = textField(detail, "invariant");
+      const message = textField(detail, "message");
+      const what = lens?.violation?.(rule, message, locale) ?? message;
+      return words.violation(nameOf(rule, locale, lens), what);
+    }
+    default: {
+      const data = field(detail, "data");
+      return `${textField(detail, "text")}${data === undefined ? "" : ` ${formatBriefly(data, 120)}`}`;
+    }
+  }
+}
+
+/** Whether a message is the response to an HTTP request. */
+function isAnswer(message: Json | undefined): boolean {
+  return message !== undefined && typeof field(message, "status") === "number";
+}
+
+/** What a message that was delivered or lost said; undefined if the trace does not hold its sending. */
+function sentMessage(model: TraceModel, send: number): Json | undefined {
+  return send < 0 ? undefined : field(model.trace.events[send]!.detail, "message");
+}
+
+/** What a process showed of itself before this event; undefined if nothing. */
+function stateBefore(model: TraceModel, index: number): Json | undefined {
+  const shown = model.states[model.lane[index]!]!;
+  const before = shown[bisectLeft(shown, index) - 1];
+  return before === undefined ? undefined : model.trace.events[before]!.detail;
+}
+
+/** Index of the sending of what was delivered or lost at an event; -1 if it is not in the trace. */
+function source(model: TraceModel, index: number): number {
+  const arrow = model.arrowAt[index]!;
+  return arrow < 0 ? -1 : model.arrows.from[arrow]!;
+}
+
+/** What becomes of a message, told with its sending. */
+function fate(model: TraceModel, send: number, locale: Locale, until: number): string {
+  const { begin, from, to, end, size, copy } = model.arrows;
+  const words = eventMessages[locale].tell;
+  for (let arrow = bisectLeft(begin, send); arrow < size && begin[arrow] === send; arrow++) {
+    if (from[arrow] !== send || copy[arrow] === 1) continue;
+    if (to[arrow]! >= 0 && model.time[to[arrow]!]! > until) return words.isUnderWay;
+    if (to[arrow]! < 0) return words.isOpen;
+    const takes = model.time[to[arrow]!]! - model.time[send]!;
+    if (end[arrow] !== End.arrived) return words.isLost;
+    return takes === 0 ? words.arrivesAtOnce : words.arrives(ms(takes, locale));
+  }
+  return "";
+}
+
+function count(value: Json | undefined): number {
+  return typeof value === "number" ? value : 0;
+}

@@ -1,0 +1,23 @@
+"use client";
+import { useLocale } from "next-intl";
+import type { LanguageHint } from "@/lib/contract/language-hint";
+import { LanguageHintList } from "../../language-hints/language-hint-list";
+import { useWorkspace } from "../context";
+import { Place } from "./place";
+
+/** The language hints of a stop or a failure, each with a button that goes to its line. */
+export function LanguageHints({
+  habits,
+}: {
+  readonly habits: readonly LanguageHint[] | undefined;
+}) {
+  const { setup } = useWorkspace();
+  const locale = useLocale() === "zh" ? "zh" : "en";
+  return (
+    <LanguageHintList
+      {...{ habits, locale }}
+      primer={setup.primer}
+      place={(at) => <Place at={at} />}
+    />
+  );
+}

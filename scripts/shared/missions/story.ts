@@ -1,7 +1,0 @@
-import type { Player } from "@/cluster/session/player";
-
-/** The end of the transcript, and the attempt's status. */
-export function story(player: Player): string {
-  const lines = [...player.transcript.split("\n").slice(-30), ...player.status().split("\n")];
-  return lines.map((line) => `\n      ${line}`).join("");
-}

@@ -1,0 +1,151 @@
+/**
+ * `v1.3/` holds two sites, a work file, a browser's records, and the six central labs and
+ * the tracks, written by the code of commit 72a92d2b. Its grader made every verdict. Never
+ * regenerate these files: every release has to open exactly these.
+ *
+ * The class has the first track in seven weeks, as the planner assigns it, two single stages, a
+ * column that is marked by hand, and an exam. The first report is from the sixth week. Everybody
+ * has passed `reconcile-loop`.
+ *
+ * - Ada has finished the whole track, and has submitted each step.
+ * - Jun submits from a terminal, so no browser has recorded a stage of his. He is stuck on
+ *   `raft-election`, after three attempts with the same mistake.
+ * - Mira has finished the work queue and the assigned stages of `informer` and `admission-chain` in
+ *   her browser, and has submitted none of them.
+ * - Noor and Lei have a half-done draft of each central lab, in English and in Chinese. Noor has
+ *   submitted all of hers, and Lei two. Another attempt of Noor's ended in an endless loop.
+ */
+import { expect, it, vi } from "vitest";
+import { GET as progressRoute } from "@/app/api/progress/route";
+import { GET as submissionRoute } from "@/app/api/submissions/[id]/route";
+import { GET as submissionsRoute } from "@/app/api/submissions/route";
+import { type Viewer, viewerOf } from "@/lib/auth/viewer";
+import { listCourseProblems } from "@/lib/classes/course/problems";
+import { recordPublished } from "@/lib/classes/course/published";
+import { listChanges } from "@/lib/classes/history/list";
+import type { Scope } from "@/lib/classes/model/access";
+import { createCatalog } from "@/lib/classes/model/catalog";
+import { csvWriters } from "@/lib/classes/reports/csv";
+import { listStuckStudents } from "@/lib/classes/reports/help";
+import { getGradebook } from "@/lib/classes/scoring/gradebook";
+import { examContent } from "@/lib/classes/testing/exams";
+import { computeLabStatus } from "@/lib/contract/stage-status";
+import { filterFiles } from "@/lib/contract/starter-changes";
+import { getDraft, getProgress } from "@/lib/progress";
+import { readManifest } from "@/scripts/shared/built-labs";
+import { callRoute } from "../helpers/routes";
+import { centralLabs } from "./v1.3/labs";
+import { expectSameReports, type Reported } from "./released-report";
+import { asJson, describeRelease, expectWorkFile, totalsOf } from "./released-site";
+import { openDraft } from "./v1.2/labs";
+
+// The routes check signatures with the sites' own key.
+vi.stubEnv("GRADE_SECRET", "a secret that is only for tests, 2");
+
+/** The API's responses to one student. */
+interface Answers {
+  readonly progress: object;
+  readonly submissions: object;
+  /** By the submission's id. */
+  readonly details: Readonly<Record<string, object>>;
+}
+
+interface EighthReported extends Reported {
+  readonly history: readonly object[];
+  /** By e-mail address. */
+  readonly answers: Readonly<Record<string, Answers>>;
+}
+
+async function findUser({ db }: Scope, email: string): Promise<Viewer> {
+  return viewerOf(await db.user.findUniqueOrThrow({ where: { email } }));
+}
+
+async function expectScores(teacher: Scope, reported: EighthReported): Promise<void> {
+  const totals = totalsOf(await expectSameReports(teacher, reported));
+  expect(totals).toEqual({
+    // A mark of 9 out of 10.
+    Ada: "188/189",
+    // Four labs, two of which have the verdict "failed".
+    Jun: "86/119",
+    // One lab, and 6 points in the exam.
+    Mira: "18/119",
+    // Two days late in one lab, an extension in another, and an override.
+    Lei: "47.48/119",
+    Noor: "61.11/121",
+  });
+  expect(asJson(await listChanges(teacher))).toMatchObject(reported.history);
+  await expectAnswers(teacher, reported);
+  await expectFinishedSteps(teacher);
+
+  const lessons = reported.lessons.map((lesson) => ({
+    ...lesson,
+    labs: lesson.labs.map(({ id }) => readManifest(id)!),
+  }));
+  const upgraded = { ...teacher, catalog: createCatalog(lessons), examContent };
+  await recordPublished(upgraded);
+  // An earlier step has built the transcripts without any lab, so they have no failures.
+  await teacher.db.transcript.deleteMany();
+  const book = await getGradebook(upgraded);
+  expect(totalsOf(book)).toEqual(totals);
+  for (const [format, write] of Object.entries(csvWriters))
+    expect(write(book, book.rows, "en")).toBe(reported.during.csv[format]);
+  // The release also listed overdue work, and stages that were not begun.
+  const stuck = listStuckStudents(book).map(({ student, blocker }) => [student.name, blocker.test]);
+  expect(stuck).toEqual([
+    ["Jun", "campaign.duplicates"],
+    // She has written `Raft.campaign`, which is a part of that stage.
+    ["Noor", "campaign.timeout"],
+  ]);
+  // The instructor may be offered a re-grade, but no assignment has lost its stages.
+  const problems = await listCourseProblems(upgraded);
+  expect(problems.filter(({ kind }) => kind !== "tests")).toEqual([]);
+
+  await expectHalfDoneDrafts(teacher, "noor@example.org", "en");
+  await expectHalfDoneDrafts(teacher, "lei@example.org", "zh");
+}
+
+async function expectAnswers(teacher: Scope, { answers }: EighthReported): Promise<void> {
+  const { db } = teacher;
+  for (const [email, { progress, submissions, details }] of Object.entries(answers)) {
+    const viewer = await findUser(teacher, email);
+    expect((await callRoute(db, progressRoute, { viewer })).body).toMatchObject(progress);
+    expect((await callRoute(db, submissionsRoute, { viewer })).body).toMatchObject(submissions);
+    for (const [id, detail] of Object.entries(details)) {
+      const { body } = await callRoute(db, submissionRoute, { viewer, params: { id } });
+      expect(body).toMatchObject(detail);
+    }
+  }
+}
+
+/** The grades have no evidence yet, and the browsers' records have no versions. */
+async function expectFinishedSteps(teacher: Scope): Promise<void> {
+  async function readStatus(name: string, id: string) {
+    const { evidence } = await getProgress(
+      teacher.db,
+      await findUser(teacher, `${name}@example.org`),
+    );
+    return computeLabStatus({ id, stages: readManifest(id)!.groups }, evidence);
+  }
+  const fromTerminal = await readStatus("jun", "admission-chain");
+  expect([...fromTerminal.stages.values()].slice(0, 7)).toEqual([
+    ...Array(6).fill("verified"),
+    "open",
+  ]);
+  expect((await readStatus("mira", "workqueue")).pass).toBe("passed");
+  expect((await readStatus("ada", "workqueue")).pass).toBe("verified");
+}
+
+async function expectHalfDoneDrafts(teacher: Scope, email: string, locale: "en" | "zh") {
+  const student = await findUser(teacher, email);
+  for (const lab of centralLabs) {
+    const draft = (await getDraft(teacher.db, student, lab.id))!;
+    const given = lab.released.starter[locale];
+    const edited = filterFiles(draft.files, (path, text) => path in given && text !== given[path]);
+    expect(Object.keys(edited).length).toBeGreaterThan(1);
+    expect(openDraft(lab, locale, draft)).toMatchObject(edited);
+  }
+}
+
+describeRelease({ folder: "v1.3", given: expect.any(String), expectScores });
+
+it("reads the work file", () => expectWorkFile("v1.3"));
