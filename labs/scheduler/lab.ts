@@ -12,6 +12,7 @@ export default defineLab({
     en: 'You have built the code that answers kube-scheduler\'s two questions: where can this pod run, and which node is best? Now you know exactly what "0/5 nodes are available" is telling you.',
     zh: "这个 Pod 能放在哪里？放在哪里最好？你的代码已经能回答 kube-scheduler 的这两个问题。以后再看到“0/5 nodes are available”，你就清楚其中每一项的含义了。",
   },
+  // `npm run generate` computes these minutes.
   stages: {
     filter: 13,
     "taint-count": 22,
@@ -28,6 +29,7 @@ export default defineLab({
     affinity: 31,
     choose: 36,
   },
+  // Each stage on the left was part of the one on the right. Stored passes of that one include it.
   splitFrom: {
     "taint-count": "score",
     normalize: "score",
@@ -37,6 +39,7 @@ export default defineLab({
     select: "choose",
     message: "choose",
   },
+  // Hints that students opened before the split refer to this order of stages, and to these sections.
   formerOrder: ["filter", "fit", "score", "total", "neighbours", "affinity", "choose"],
   formerHints: [["filter", "fit"], ["score", "total"], ["neighbours", "affinity"], ["choose"]],
   milestone: {
@@ -72,6 +75,7 @@ export default defineLab({
   ],
   buildsOn: [],
   startsAt: "filter.taints",
+  // Fuel is the unit of counted work. The reference solution uses this much.
   referenceFuel: 181,
   limits: { fuel: 5360 },
 });

@@ -50,13 +50,13 @@ export interface GradingQueueOptions {
   readonly log?: (message: string, error?: unknown) => void;
 }
 
-/** Takes stored submissions to their grade. */
+/** Grades the stored submissions. */
 export interface GradingQueue {
-  /** Says that there is work. */
+  /** Tells the queue that a submission is waiting. */
   wake(submissionId?: string): void;
-  /** Resolves when there is nothing running here, and nothing to take up or no room for it. */
+  /** Resolves when this process has no running job and cannot claim one. */
   whenIdle(): Promise<void>;
-  /** Takes no more, stops what runs and gives it back. */
+  /** Stops claiming jobs, cancels the running ones, and returns them to the queue. */
   close(): Promise<void>;
 }
 

@@ -1,4 +1,4 @@
-/** Makes Next's standalone folder ready to serve in a checkout. Later steps add what the image and the package need besides. */
+/** Makes Next's standalone folder ready to serve in a checkout. Later steps add the other files that the image and the package need. */
 import {
   existsSync,
   mkdirSync,
@@ -14,21 +14,21 @@ import { bundleToStandalone, copyToStandalone, standalone } from "./standalone";
 
 copyToStandalone(".next/static");
 // The server finds public/_reconcile in the checkout (lib/server/course-files.ts), where other steps still add to it.
-const ownFiles = (folder: string) =>
+const listPublicFiles = (folder: string) =>
   readdirSync(path.join(folder, "public")).filter((name) => name !== "_reconcile");
 mkdirSync(path.join(standalone, "public"), { recursive: true });
-for (const name of ownFiles(standalone))
+for (const name of listPublicFiles(standalone))
   rmSync(path.join(standalone, "public", name), { recursive: true });
-for (const name of ownFiles(root)) copyToStandalone(`public/${name}`);
+for (const name of listPublicFiles(root)) copyToStandalone(`public/${name}`);
 
 // Next copies .env, and any file whose name the code mentions. A site's secrets must not end up in a package or an image.
-for (const own of [".env", "data", ".releases"])
-  rmSync(path.join(standalone, own), { recursive: true, force: true });
-// For shrinking images, which next.config.mjs turns off; as large as all else.
+for (const name of [".env", "data", ".releases"])
+  rmSync(path.join(standalone, name), { recursive: true, force: true });
+// Next uses these packages to optimize images, which next.config.mjs turns off. They are as large as all other files together.
 for (const unused of ["sharp", "@img"])
   rmSync(path.join(standalone, "node_modules", unused), { recursive: true, force: true });
 
-// Next's bundles find some packages by links, which npm leaves out of packages: what was linked moves there.
+// Next's bundles find some packages through symbolic links, and `npm pack` leaves links out. So each link is replaced by its target.
 const links = path.join(standalone, ".next", "node_modules");
 for (const entry of readdirSync(links, { recursive: true, withFileTypes: true })) {
   if (!entry.isSymbolicLink()) continue;
@@ -37,7 +37,7 @@ for (const entry of readdirSync(links, { recursive: true, withFileTypes: true })
   // Before Node 24.13.1, rmSync follows a link to a folder, and fails.
   unlinkSync(link);
   renameSync(target, link);
-  // Read by its name, not imported (lib/db/schema-engine.ts).
+  // lib/db/schema-engine.ts reads this file by its path and does not import it, so it must stay in its old place.
   const engine = "schema_engine_bg.wasm";
   if (!existsSync(path.join(link, engine))) continue;
   mkdirSync(target);

@@ -6,6 +6,7 @@ import { previousOf, versionAt, type Ledger } from "@/cluster/live/causes/ledger
 
 /** A version of an object, with its content. */
 export interface ObjectSnapshot<T = KubernetesObject> {
+  /** The object across all its versions. */
   readonly tracked: TrackedObject;
   readonly version: Version;
   readonly object: T;

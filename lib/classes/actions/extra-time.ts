@@ -21,24 +21,28 @@ export async function giveExtraTime(
 ): Promise<void> {
   requireActive(await requireStaff(scope));
   const assignment = await getAssignment(scope, key.assignmentId);
-  const { me } = await requireStudent(scope, { id: key.memberId });
+  const { me: caller } = await requireStudent(scope, { id: key.memberId });
   if (minutes > 0 && assignment.dueAt === null) throw new Problem("extension-early");
   const dueAt = new Date(Number(assignment.dueAt) + minutes * minuteMs);
-  const where = { assignmentId_memberId: key };
+  const uniqueKey = { assignmentId_memberId: key };
   await scope.db.$transaction(async (tx) => {
-    const before = (await tx.extension.findUnique({ where }))?.dueAt;
-    if (me.role !== "instructor")
-      await requireTimeLeft(tx, assignment, key.memberId, [before, dueAt]);
+    const earlierDueAt = (await tx.extension.findUnique({ where: uniqueKey }))?.dueAt;
+    if (caller.role !== "instructor")
+      await requireTimeLeft(tx, assignment, key.memberId, [earlierDueAt, dueAt]);
     if (minutes === 0) await tx.extension.deleteMany({ where: key });
-    else await tx.extension.upsert({ where, create: { ...key, dueAt }, update: { dueAt } });
+    else
+      await tx.extension.upsert({ where: uniqueKey, create: { ...key, dueAt }, update: { dueAt } });
     if (!isExam(assignment)) return;
-    const { extraMinutes } = computeExamClock(getExamTiming(assignment, undefined), before);
+    const { extraMinutes: earlierMinutes } = computeExamClock(
+      getExamTiming(assignment, undefined),
+      earlierDueAt,
+    );
     await addExamEntry(tx, scope, {
       examId: assignment.exam,
       kind: "extra-time",
       reason,
       memberIds: [key.memberId],
-      values: { minutes: [String(extraMinutes), String(minutes)] },
+      values: { minutes: [String(earlierMinutes), String(minutes)] },
     });
   });
 }
@@ -56,15 +60,16 @@ async function requireTimeLeft(
 ): Promise<void> {
   if (!isExam(assignment)) throw new Problem("forbidden");
   const exam = await tx.exam.findUnique({ where: { id: assignment.exam } });
-  const terms = getExamTiming(assignment, exam);
+  const timing = getExamTiming(assignment, exam);
   const sittings = await tx.examSitting.findMany({
     where: { assignmentId: assignment.id, memberId },
     orderBy: { round: "asc" },
   });
   const now = Date.now();
   for (const extension of extensions) {
-    const { counted } = classifySittings(terms, extension, sittings, now);
-    const { dueAt } = computeExamClock(terms, extension, counted);
+    // Of the regular sitting and the make-ups, only the one that decides the score matters.
+    const { counted: scoredSitting } = classifySittings(timing, extension, sittings, now);
+    const { dueAt } = computeExamClock(timing, extension, scoredSitting);
     if (isPastDue(now, dueAt)) throw new Problem("extra-time-over");
   }
 }

@@ -59,16 +59,16 @@ export interface ExamClock extends ClockRule {
  * their extra time
  */
 export function computeExamClock(
-  terms: ExamTiming,
+  timing: ExamTiming,
   extension: Time | undefined,
   sitting?: SittingTimes,
 ): ExamClock {
-  const extraMs = extension ? Math.max(0, Number(extension) - Number(terms.dueAt)) : 0;
-  const limitMs = Number(terms.timeLimit) * minuteMs;
-  const opensAt = Number(sitting?.opensAt ?? terms.opensAt);
-  const closing = Number(sitting?.closesAt ?? terms.dueAt);
+  const extraMs = extension ? Math.max(0, Number(extension) - Number(timing.dueAt)) : 0;
+  const limitMs = Number(timing.timeLimit) * minuteMs;
+  const opensAt = Number(sitting?.opensAt ?? timing.opensAt);
+  const closing = Number(sitting?.closesAt ?? timing.dueAt);
   const startedAt = sitting?.startedAt?.getTime();
-  const { movesWithOpening } = terms;
+  const { movesWithOpening } = timing;
 
   // Until the student starts, the time limit does not run, and only the closing ends their time.
   let runsFrom = startedAt ?? Infinity;
@@ -138,12 +138,12 @@ interface SittingRoles<Sitting> {
  * @param sittings one student's, oldest first
  */
 export function classifySittings<Sitting extends SittingTimes & { hidesEarlierScore: boolean }>(
-  terms: ExamTiming,
+  timing: ExamTiming,
   extension: Time | undefined,
   sittings: readonly Sitting[],
   now: number,
 ): SittingRoles<Sitting> {
-  const isOver = (each: Sitting) => isPastDue(now, computeExamClock(terms, extension, each).dueAt);
+  const isOver = (each: Sitting) => isPastDue(now, computeExamClock(timing, extension, each).dueAt);
   const started = sittings.findLast(({ startedAt }) => startedAt !== null);
   const planned = sittings.findLast((each) => each.startedAt === null && !isOver(each));
   if (planned === undefined) return { planned, counted: started, current: started };

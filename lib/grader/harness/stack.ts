@@ -24,17 +24,22 @@ const place = /(?:^|[\s(@])([^\s(@]{1,300}):(\d{1,6}):(\d{1,6})\)?$/;
 /** Returns the stack frames that are in the student's files, innermost first. Never throws. */
 export function studentFrames(thrown: unknown, sources: Sources): Position[] {
   const frames: Position[] = [];
-  let listedTwice = false;
+  // WebKit lists a running async function twice: its current position, then its start.
+  let followsAsyncFrame = false;
   for (const text of stackOf(thrown).split("\n", 60)) {
     // Only V8 lists the callers of a suspended function.
     if (text.includes("at async ")) continue;
+    if (followsAsyncFrame) {
+      followsAsyncFrame = false;
+      continue;
+    }
     const [, name = "", line, column] = place.exec(text.trim()) ?? [];
     const source = sources.get(name);
+    if (!source) continue;
     const at = { line: Number(line), column: Number(column) };
-    if (source && !listedTwice) frames.push({ file: source.file, ...at });
-    // WebKit lists a running async function twice: its current position, then its start.
-    listedTwice =
-      !listedTwice && source?.asyncBounds !== undefined && isAsync(source.asyncBounds, at);
+    frames.push({ file: source.file, ...at });
+    followsAsyncFrame =
+      source.asyncBounds !== undefined && isInAsyncFunction(source.asyncBounds, at);
   }
   return frames.slice(0, 10);
 }
@@ -46,16 +51,15 @@ export function startsInStudentCode(thrown: unknown, sources: Sources): boolean 
   return sources.has(innermost?.[1] ?? "");
 }
 
-function isAsync(
+function isInAsyncFunction(
   bounds: AsyncBounds,
   at: { readonly line: number; readonly column: number },
 ): boolean {
-  return (
-    bounds.filter(([line, column]) => line < at.line || (line === at.line && column <= at.column))
-      .length %
-      2 ===
-    1
+  const boundsBefore = bounds.filter(
+    ([line, column]) => line < at.line || (line === at.line && column <= at.column),
   );
+  // Each bound enters or leaves async code, so an odd count means that the position is inside.
+  return boundsBefore.length % 2 === 1;
 }
 
 /** The stack trace of an error, or "" for any other value. Never throws. */

@@ -6,12 +6,16 @@ import { compareVersions, extendLineage, mergeVersions, type Version } from "./d
 import type { AccountResponse, AccountVersion } from "./drafts-in-account";
 import type { LocalDraft } from "./local-draft";
 
-/** A page's knowledge of the account's draft, and how that relates to the version in the editor. */
+/**
+ * A page's knowledge of the draft in the student's account, and how that relates to the version in
+ * the editor. Versions are compared by their lineage, a version vector that lists the edits which a
+ * text builds on.
+ */
 export class AccountDraft {
   /** The account's version, as last seen. */
   version: AccountVersion | undefined;
   /** The result of the last request. It is "unknown" if that is too old to rely on. */
-  link: "unknown" | "confirmed" | "offline" | "signed-out" = "unknown";
+  connection: "unknown" | "confirmed" | "offline" | "signed-out" = "unknown";
   /** The text that the server has refused, such as for its size. It is not sent again. */
   #refusal: { readonly files: SourceFiles; readonly reason?: Text | undefined } | undefined;
   readonly #local: LocalDraft;
@@ -22,46 +26,49 @@ export class AccountDraft {
     this.#device = device;
   }
 
+  /** Whether the account has the version that is in the editor. */
   get hasEditorVersion(): boolean {
     return compareVersions(this.#local.editorVersion, this.version) === "same";
   }
 
   get isUnreachable(): boolean {
-    return this.link === "offline" || this.link === "signed-out";
+    return this.connection === "offline" || this.connection === "signed-out";
   }
 
-  /** The account's version, if the student must choose between it and the shown one. */
+  /** The account's version, if the student must choose between it and the editor's. */
   get conflict(): AccountVersion | undefined {
     if (!this.version) return undefined;
     return mergeVersions(this.#local.editorVersion, this.version) ? undefined : this.version;
   }
 
-  /** The shown version, if it can be sent. A page must first have learned what it would replace. */
+  /** The editor's version, if it can be sent. A page must first have learned what it would replace. */
   get sendable(): Version | undefined {
     const { editorVersion } = this.#local;
-    if (!this.version && this.link !== "confirmed") return undefined;
+    if (!this.version && this.connection !== "confirmed") return undefined;
     if (editorVersion?.files === this.#refusal?.files) return undefined;
     return compareVersions(editorVersion, this.version) === "newer" ? editorVersion : undefined;
   }
 
-  /** The reason why the shown version cannot reach the account. */
+  /** The reason why the editor's version cannot reach the account. */
   get syncProblem(): Pick<DraftStatus, "link" | "reason"> {
     if (this.#refusal && this.#refusal.files === this.#local.editorVersion?.files)
       return { link: "refused", reason: this.#refusal.reason };
-    return this.link === "offline" || this.link === "signed-out" ? { link: this.link } : {};
+    return this.connection === "offline" || this.connection === "signed-out"
+      ? { link: this.connection }
+      : {};
   }
 
   applyResponse(response: AccountResponse): void {
     if (response.kind === "unreachable") {
-      this.link = response.link;
+      this.connection = response.link;
       return;
     }
-    this.link = "confirmed";
+    this.connection = "confirmed";
     if (response.kind === "refused") this.#refusal = response;
     else this.#mergeVersion(response.version);
   }
 
-  /** Learns of another tab's save from the record that it has just written. */
+  /** Learns what another tab has saved to the account, from that tab's record in the browser's database. */
   noteSaveOfOtherTab(): void {
     const { record, stored } = this.#local;
     if (!stored || !record?.synced) return;
@@ -86,12 +93,14 @@ export class AccountDraft {
 
 /**
  * The account's lineage can grow while its text stays, as when another device chooses that text
- * in a conflict. An edit that was made on top of the very same save still continues it.
+ * in a conflict. An edit that was made on top of the very same save still continues it, so this
+ * returns that edit with the account's lineage added. It returns undefined for any other edit.
  */
 function continueSave(
   editorVersion: Version,
   { save, lineage }: AccountVersion,
 ): Version | undefined {
-  if (!save || editorVersion.lineage[save.sender] !== save.stamp) return undefined;
+  const buildsOnSave = save !== undefined && editorVersion.lineage[save.sender] === save.stamp;
+  if (!buildsOnSave) return undefined;
   return extendLineage(editorVersion, lineage);
 }

@@ -19,7 +19,7 @@ export function describeDraft(
 }
 
 function findSaveState(local: LocalDraft, account: AccountDraft): SaveState {
-  if (account.link === "confirmed" && account.hasEditorVersion) return "server";
+  if (account.connection === "confirmed" && account.hasEditorVersion) return "server";
   if (local.isStored) return "device";
   return local.problem ? "failed" : "unsaved";
 }

@@ -116,8 +116,8 @@ export function labDrafts({
 
   function chooseSyncDelay(): number {
     // After a session has ended, a retry rarely helps.
-    if (account.link === "signed-out") return 12 * delays.retry;
-    return account.link === "offline" ? delays.retry : delays.send;
+    if (account.connection === "signed-out") return 12 * delays.retry;
+    return account.connection === "offline" ? delays.retry : delays.send;
   }
 
   /** Makes `text` the successor of both the shown version and the account's. */
@@ -130,7 +130,7 @@ export function labDrafts({
   /** A guest's draft needs a question only if the account has other changes. */
   async function reviewGuestDrafts(): Promise<void> {
     const found = await fromGuests.newest();
-    if (found && account.link === "confirmed" && !account.conflict) {
+    if (found && account.connection === "confirmed" && !account.conflict) {
       if (!local.editorVersion || isUntouched(local.editorVersion)) chooseText(found);
       if (sameFiles(local.editorVersion?.files, found.files)) return removeGuestDraft(found);
     }
@@ -190,7 +190,7 @@ export function labDrafts({
     if (hasAccount && account.isUnreachable) return syncTimer.startOnce(chooseSyncDelay());
     if (!isHidden && !syncing) return void sync();
     // A page that does not ask, or still waits for a response, cannot vouch for the account.
-    if (hasAccount) account.link = "unknown";
+    if (hasAccount) account.connection = "unknown";
     notify();
   }
 
@@ -208,7 +208,7 @@ export function labDrafts({
       await store();
       // A student whose session has ended sees the starter, and must learn that no code is lost.
       if (!hasAccount && !local.editorVersion && (await accountHasDraft(lab)))
-        account.link = "signed-out";
+        account.connection = "signed-out";
       // The account's text may be newer, and typing into an old one would cause a conflict.
       const timeout = new Promise((resolve) => setTimeout(resolve, waitForAccountMs));
       await Promise.race([sync(), timeout]);

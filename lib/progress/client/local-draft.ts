@@ -56,7 +56,7 @@ export class LocalDraft {
     return compareVersions(this.editorVersion, this.stored) === "same";
   }
 
-  /** Makes a new version on top of the shown one, and of the `overruled` one if there is any. */
+  /** Makes a new version on top of the editor's, and of the `overruled` one if there is any. */
   edit({ files, starter = this.editorVersion?.starter }: DraftText, overruled?: Lineage): void {
     const lineage = joinLineages(this.editorVersion?.lineage, overruled);
     const baseRevision = this.editorVersion?.baseRevision;
@@ -81,7 +81,7 @@ export class LocalDraft {
     this.#pendingCopies.set(copy.id, copy);
   }
 
-  /** Puts the shown version into the unload buffer, because the page may close before a write. */
+  /** Puts the editor's version into the unload buffer, because the page may close before a write. */
   writeBuffer(): void {
     if (!this.editorVersion) return;
     const { savedAt: at, ...fields } = encodeVersion(this.editorVersion, this.#options.device);
@@ -91,7 +91,7 @@ export class LocalDraft {
   }
 
   /**
-   * Merges the shown version with the unload buffers and the database, and writes the result.
+   * Merges the editor's version with the unload buffers and the database, and writes the result.
    * Returns the records that were written. A failure sets {@link problem}.
    */
   async store(storage: Storage, account?: AccountVersion): Promise<DraftWrite> {
@@ -129,7 +129,7 @@ export class LocalDraft {
     }
   }
 
-  /** Merges a version from this browser's storage into the shown one. */
+  /** Merges a version from this browser's storage into the editor's. */
   #receive(other: Version): void {
     const merged = mergeVersions(this.editorVersion, other);
     if (merged) return this.show(merged);
@@ -142,7 +142,7 @@ export class LocalDraft {
     this.show(this.problem ? winner : overruleTab(winner, loser, device));
   }
 
-  /** Merges the database's record into the shown version. Returns the records that it lacks. */
+  /** Merges the database's record into the editor's version. Returns the records that it lacks. */
   #mergeRecord(record: Stores["drafts"] | undefined, account?: AccountVersion): DraftWrite {
     const { lab, device } = this.#options;
     const stored = record && decodeVersion(record, device);

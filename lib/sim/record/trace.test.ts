@@ -101,7 +101,7 @@ describe("the trace", () => {
     expect(sim.trace().events.map(({ cause }) => cause)).toEqual([-1, -1, remark]);
   });
 
-  it("is right in its thousands, across the recorder's chunks", () => {
+  it("keeps thousands of events in order across chunks", () => {
     const sim = new Simulation({ seed: 1 });
     for (let i = 0; i < 5000; i++) sim.note(`n${i}`, { i });
     const { events } = sim.trace();

@@ -28,24 +28,32 @@ function matchedLength(heading: string, { en, zh }: Text): number {
  * stands in for a stage that has no section. Those after the last stage, such as a summary of the API, are on every page.
  */
 export function pagesOfSections(headings: readonly string[], stages: readonly Stage[]): string[][] {
-  const named = headings.map((heading) => stagesNamedBy(heading, stages));
-  const ids = stages.map(({ id }) => id);
-  const withoutSection = ids.filter((id) => !named.flat().includes(id));
-  const last = named.findLastIndex((found) => found.length > 0);
-  return named.map((_, index) => {
-    if (index > last) return [overview, ...ids];
-    const own = named.slice(0, index + 1).findLast((found) => found.length > 0);
-    return own ?? [overview, ...withoutSection];
+  const allIds = stages.map(({ id }) => id);
+  const idsByHeading = headings.map((heading) => findStagesNamedBy(heading, stages));
+  const idsWithSection = new Set(idsByHeading.flat());
+  const idsWithoutSection = allIds.filter((id) => !idsWithSection.has(id));
+  const lastStageSection = idsByHeading.findLastIndex((ids) => ids.length > 0);
+  // A section that names no stage stays on the pages of the section before it.
+  let pages = [overview, ...idsWithoutSection];
+  return idsByHeading.map((ids, index) => {
+    if (index > lastStageSection) return [overview, ...allIds];
+    if (ids.length > 0) pages = ids;
+    return pages;
   });
 }
 
 /** The ids of the stages with the longest name that a heading starts with: "Part II" also starts with "Part I". Stages may share a name. */
-function stagesNamedBy(heading: string, stages: readonly Stage[]): string[] {
-  const lengths = stages.map(({ title }) => matchedLength(heading, title));
-  const longest = Math.max(1, ...lengths);
+function findStagesNamedBy(heading: string, stages: readonly Stage[]): string[] {
+  const matches = stages.map(({ id, title }, index) => ({
+    id,
+    number: index + 1,
+    length: matchedLength(heading, title),
+  }));
+  const longest = Math.max(1, ...matches.map(({ length }) => length));
   // A heading such as "Stage 3, 14" also names the stages with its further numbers.
   const further = /^(?:(?:, |、)\d+)+/.exec(heading.trim().slice(longest))?.[0];
-  const numbers = further?.match(/\d+/g)?.map(Number) ?? [];
-  const isNamed = (index: number) => lengths[index] === longest || numbers.includes(index + 1);
-  return stages.flatMap(({ id }, index) => (isNamed(index) ? [id] : []));
+  const furtherNumbers = further?.match(/\d+/g)?.map(Number) ?? [];
+  return matches
+    .filter(({ length, number }) => length === longest || furtherNumbers.includes(number))
+    .map(({ id }) => id);
 }

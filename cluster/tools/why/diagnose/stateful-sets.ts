@@ -8,8 +8,8 @@ import type { PendingStep, ExplanationBuilder } from "../explanation-builder";
 import { say } from "../words";
 import { diagnoseWorkload } from "./workloads";
 
-/** The field that keeps the outdated pods from being replaced, and the reason. */
-function obstacleOf(set: StatefulSet, pods: readonly Pod[], outdated: readonly Pod[]) {
+/** Returns the field that keeps the outdated pods from being replaced, and the reason. */
+function findBlockingField(set: StatefulSet, pods: readonly Pod[], outdated: readonly Pod[]) {
   const { type, rollingUpdate } = set.spec?.updateStrategy ?? {};
   const firstUpdated = ordinalsOf(set).start + (rollingUpdate?.partition ?? 0);
   if (type === "OnDelete")
@@ -36,21 +36,22 @@ function obstacleOf(set: StatefulSet, pods: readonly Pod[], outdated: readonly P
   return undefined;
 }
 
+/** Adds a step that says why the update is stuck. If it is not, this diagnoses the set like any workload. */
 export function diagnoseStatefulSet(
   builder: ExplanationBuilder,
   owner: ObjectSnapshot<StatefulSet & ReplicaSet>,
 ): PendingStep | undefined {
   const { tracked, object } = owner;
-  const problem = diagnoseWorkload(builder, owner);
+  const workloadProblem = diagnoseWorkload(builder, owner);
   const pods = builder.ownedBy<Pod>(tracked, "pods").map((pod) => pod.object);
   const outdated = pods.filter((pod) => revisionOf(pod) !== object.status?.updateRevision);
-  const obstacle = outdated.length > 0 && obstacleOf(object, pods, outdated);
-  if (!obstacle) return problem;
+  const blocking = outdated.length > 0 && findBlockingField(object, pods, outdated);
+  if (!blocking) return workloadProblem;
   const label = builder.label(tracked);
   const text = say(
-    `${label} has an older template in ${outdated.length} of its pods. ${obstacle.reason.en}`,
-    `${label} 有 ${outdated.length} 个 Pod 还在使用旧模板。${obstacle.reason.zh}`,
+    `${label} has an older template in ${outdated.length} of its pods. ${blocking.reason.en}`,
+    `${label} 有 ${outdated.length} 个 Pod 还在使用旧模板。${blocking.reason.zh}`,
   );
-  const because = [builder.field(owner, obstacle.field), problem];
+  const because = [builder.field(owner, blocking.field), workloadProblem];
   return builder.finding(text, { tracked, because, topic: "statefulUpdates" });
 }

@@ -105,21 +105,10 @@ export async function limiterSequences(t: Context, plan: SequencePlan): Promise<
       const tolerance = kind === "exponential" || kind === "fastSlow" ? 0.001 : 1.001;
       const failures = new Map<string, number>();
       const items = run.pick(["db", ""], ["web", "web/1"], ["api", "db"]);
-      while (run.next()) {
-        const item = run.random.pick(items);
-        const step = run.pick("when", "when", "when", "forget", "wait", "wait");
-        if (step === "wait") {
-          const ms = run.pick(0.5, 1, 143, 1_001, 60_000);
-          run.note({ en: `${ms} ms pass`, zh: `经过 ${ms} ms` });
-          await sim.advance(ms);
-        } else if (step === "forget") {
-          run.note(["forget", item]);
-          limiter.forget(item);
-          failures.delete(item);
-        }
-        const count = step === "when" ? run.pick(1, 2, 3, 6, kind === "bucket" ? 40 : 12) : 1;
-        if (step !== "forget") run.note(`${count > 1 ? `${count} × ` : ""}when("${item}")`);
-        for (let call = 0; call < count && step !== "forget"; call++) {
+
+      const checkDelays = (item: string, count: number): void => {
+        run.note(`${count > 1 ? `${count} × ` : ""}when("${item}")`);
+        for (let call = 0; call < count; call++) {
           const before = failures.get(item) ?? 0;
           failures.set(item, before + 1);
           const [actual, expected] = [limiter.when(item), delay(before)];
@@ -132,6 +121,26 @@ export async function limiterSequences(t: Context, plan: SequencePlan): Promise<
               },
               { expected, actual },
             );
+        }
+      };
+
+      while (run.next()) {
+        const item = run.random.pick(items);
+        switch (run.pick("when", "when", "when", "forget", "wait", "wait")) {
+          case "when":
+            checkDelays(item, run.pick(1, 2, 3, 6, kind === "bucket" ? 40 : 12));
+            break;
+          case "wait": {
+            const ms = run.pick(0.5, 1, 143, 1_001, 60_000);
+            run.note({ en: `${ms} ms pass`, zh: `经过 ${ms} ms` });
+            await sim.advance(ms);
+            checkDelays(item, 1);
+            break;
+          }
+          case "forget":
+            run.note(["forget", item]);
+            limiter.forget(item);
+            failures.delete(item);
         }
         for (const one of countsItems ? items : [])
           run.check(

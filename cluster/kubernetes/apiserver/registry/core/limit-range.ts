@@ -12,14 +12,32 @@ import {
 const lists = ["max", "min", "default", "defaultRequest", "maxLimitRequestRatio"] as const;
 type List = (typeof lists)[number];
 
-/** The first may not be greater than the second. The error is reported at the third. */
-const orderings: readonly (readonly [low: List, high: List, at: List])[] = [
-  ["min", "max", "min"],
-  ["min", "defaultRequest", "defaultRequest"],
-  ["defaultRequest", "max", "defaultRequest"],
-  ["defaultRequest", "default", "defaultRequest"],
-  ["min", "default", "default"],
-  ["default", "max", "default"],
+interface Ordering {
+  /** The amount in this list may not be greater than the one in `high`. */
+  readonly low: List;
+  readonly high: List;
+  /** The list at which the error is reported. */
+  readonly at: List;
+  /** The list whose amount the error shows. For a default that is out of bounds, upstream shows the bound. */
+  readonly shown: List;
+  /** The message's words for `low` and `high`. */
+  readonly words: readonly [low: string, high: string];
+}
+
+const request = "defaultRequest";
+const orderings: readonly Ordering[] = [
+  { low: "min", high: "max", at: "min", shown: "min", words: ["min", "max"] },
+  { low: "min", high: request, at: request, shown: request, words: ["min", "default request"] },
+  { low: request, high: "max", at: request, shown: request, words: ["default request", "max"] },
+  {
+    low: request,
+    high: "default",
+    at: request,
+    shown: request,
+    words: ["default request", "default limit"],
+  },
+  { low: "min", high: "default", at: "default", shown: "min", words: ["min", "default"] },
+  { low: "default", high: "max", at: "default", shown: "max", words: ["default", "max"] },
 ];
 
 export const limitRanges = defineKind<LimitRange>({
@@ -83,18 +101,12 @@ function validateAmounts(item: LimitRangeItem, name: string, path: string): Fiel
   const amount = (list: List) => quantityOf(item[list]?.[name]);
   const invalid = (list: List, why: string, shown = list) =>
     errors.push(fieldInvalid(`${path}.${list}[${name}]`, item[shown]?.[name], why));
-  for (const [low, high, list] of orderings) {
-    const [a, b] = [amount(low), amount(high)];
-    if (!a || !b || a.cmp(b) <= 0) continue;
-    const word = (one: List) =>
-      one === "defaultRequest"
-        ? "default request"
-        : one === "default" && low === "defaultRequest"
-          ? "default limit"
-          : one;
-    // For a default that is out of bounds, upstream shows the bound.
-    const shown = list !== "default" ? list : low === "min" ? low : high;
-    invalid(list, `${word(low)} value ${a} is greater than ${word(high)} value ${b}`, shown);
+  for (const ordering of orderings) {
+    const [low, high] = [amount(ordering.low), amount(ordering.high)];
+    if (!low || !high || low.cmp(high) <= 0) continue;
+    const [lowWord, highWord] = ordering.words;
+    const why = `${lowWord} value ${low} is greater than ${highWord} value ${high}`;
+    invalid(ordering.at, why, ordering.shown);
   }
   const [ratio, min, max] = [amount("maxLimitRequestRatio"), amount("min"), amount("max")];
   if (ratio && ratio.milliValue() < 1000)
