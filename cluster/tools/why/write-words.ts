@@ -199,21 +199,26 @@ function groundsOf(archive: Archive, request: Request, { tracked }: Version): Te
 }
 
 /** What a write did, as the predicate of a sentence. `isWhole` means that it leaves nothing out. */
-interface Deed extends Text {
+interface WriteDescription extends Text {
   readonly topic?: Topic;
   readonly isWhole?: boolean;
 }
 
-function deedOf(
+function describeWriteAction(
   archive: Archive,
   version: Version,
   request: Request | undefined,
   changes: readonly Change[],
-): Deed {
+): WriteDescription {
   const label = archive.label(version.tracked);
   const [now, before] = [archive.item<Pod>(version), archive.item<Pod>(previousOf(version))];
   const isPod = version.tracked.kind === "Pod";
-  const whole = (en: string, zh: string, topic?: Topic): Deed => ({ en, zh, topic, isWhole: true });
+  const whole = (en: string, zh: string, topic?: Topic): WriteDescription => ({
+    en,
+    zh,
+    topic,
+    isWhole: true,
+  });
   if (!now && isPod && request?.stack && /^n\d+$/.test(request.process))
     return whole(
       `removed ${label}, whose containers had stopped`,
@@ -293,7 +298,7 @@ export function describeWrite(archive: Archive, step: PendingStep, version: Vers
   const all = before && after ? changesBetween(before, after) : [];
   const asked = all.filter(({ field }) => fields.some((one) => overlaps(one, field)));
   const changes = [...new Set([...asked, ...all])].slice(0, mostChanges);
-  const action = deedOf(archive, version, request, all);
+  const action = describeWriteAction(archive, version, request, all);
   const who = component?.name ?? say("An unknown writer", "未知的写入者");
   const isSent = component?.id === "client";
   const text = command

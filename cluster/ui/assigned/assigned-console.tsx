@@ -26,7 +26,7 @@ import { AdviceNotice, RunNotices } from "../timeline/notices";
 import { Timeline } from "../timeline/timeline";
 import { timelineWords } from "../timeline/words";
 import styles from "./assigned.module.css";
-import { Outcome, SaveProblems } from "./notices";
+import { AttemptResultNotice, SaveProblems } from "./notices";
 import type { SaveState, AttemptAutosave } from "./attempt-autosave";
 import { useAssignedAttempt } from "./use-assigned-attempt";
 import { assignedWords } from "./words";
@@ -145,7 +145,7 @@ function Status({
       <div role="status" className={styles.status}>
         {verdict === "failed" && <StatusMark status="failed">{failed}</StatusMark>}
         {outcome !== "unfinished" ? (
-          <Outcome outcome={outcome} locale={locale} />
+          <AttemptResultNotice outcome={outcome} locale={locale} />
         ) : runs[saveState.run?.key ?? ""] === "failed" ? (
           <StatusMark status="failed">{words.refuted}</StatusMark>
         ) : (

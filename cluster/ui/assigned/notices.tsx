@@ -18,7 +18,7 @@ const marks: Record<AssignedMissionStatus["outcome"], Status> = {
   offline: "warning",
 };
 
-export function Outcome({
+export function AttemptResultNotice({
   outcome,
   locale,
 }: Pick<AssignedMissionStatus, "outcome"> & Pick<Props, "locale">) {

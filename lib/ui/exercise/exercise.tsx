@@ -13,7 +13,7 @@ import { CodeNotices, UnclaimedNotice } from "../workspace/item-notices";
 import { commandOf, useIsMac, useKeys } from "../workspace/use-keyboard";
 import { Checks } from "./checks";
 import styles from "./exercise.module.css";
-import { Outcome, type StopMessages } from "./outcome";
+import { ExerciseResult, type StopMessages } from "./outcome";
 import { Timeline } from "./timeline";
 import { useExercise, type ExerciseGrader } from "./use-exercise";
 import { useSavedExercise } from "./use-saved-exercise";
@@ -124,7 +124,7 @@ export function Exercise({ view, name, items, grader, locale, stops }: ExerciseP
       </div>
       <div aria-live="polite">
         {last && (
-          <Outcome
+          <ExerciseResult
             key={last.number}
             run={last}
             mistakes={view.mistakes}

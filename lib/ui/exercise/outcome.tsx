@@ -23,7 +23,7 @@ interface Props {
 }
 
 /** Says whether a run passed, and if not, why. */
-export function Outcome({ run: { result, text }, mistakes, locale, stops }: Props) {
+export function ExerciseResult({ run: { result, text }, mistakes, locale, stops }: Props) {
   const words = messages[locale];
   const { passed, stop, failure, at } = result;
   const trouble = stop ?? failure;

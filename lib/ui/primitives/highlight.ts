@@ -15,27 +15,27 @@ const constants = new Set(["true", "false", "null", "undefined"]);
 
 /** Splits TypeScript into tokens to color. The lessons' highlighter runs at build time, and is too large for a page. */
 export function highlightTypeScript(code: string): HighlightedToken[] {
-  const pieces: HighlightedToken[] = [];
+  const highlighted: HighlightedToken[] = [];
   const tokens = [...jsTokens(code)];
   for (const [index, token] of tokens.entries()) {
     const isProperty =
       /^\??\.$/.test(tokens[index - 1]?.value ?? "") || tokens[index + 1]?.value === ":";
     const kind = kindOf(token, isProperty);
-    const last = pieces.at(-1);
+    const last = highlighted.at(-1);
     if (last && last.kind === kind)
-      pieces[pieces.length - 1] = { text: last.text + token.value, kind };
-    else pieces.push({ text: token.value, kind });
+      highlighted[highlighted.length - 1] = { text: last.text + token.value, kind };
+    else highlighted.push({ text: token.value, kind });
   }
-  return pieces;
+  return highlighted;
 }
 
 /** The tokens of each line of a file. A comment may span lines, so the text is colored before it is split. */
 export function highlightLines(code: string): HighlightedToken[][] {
   const lines: HighlightedToken[][] = [[]];
-  for (const piece of highlightTypeScript(code.trimEnd()))
-    for (const [i, part] of piece.text.split("\n").entries()) {
+  for (const token of highlightTypeScript(code.trimEnd()))
+    for (const [i, part] of token.text.split("\n").entries()) {
       if (i > 0) lines.push([]);
-      if (part) lines.at(-1)!.push({ ...piece, text: part });
+      if (part) lines.at(-1)!.push({ ...token, text: part });
     }
   return lines;
 }
