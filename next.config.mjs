@@ -44,8 +44,10 @@ const config = {
       source: `${prefix}:path*`,
       headers: Object.entries(headers).map(([key, value]) => ({ key, value })),
     })),
-  // URLs of earlier releases.
   redirects: async () => [
+    // The course's page has the list of tracks.
+    { source: "/:locale(en|zh)/tracks", destination: "/:locale/course#tracks", permanent: false },
+    // This is a URL of earlier releases.
     {
       source: "/:locale/classes/:id/assignments/:assignment/alike",
       destination: "/:locale/classes/:id/assignments/:assignment/similarity",

@@ -38,6 +38,8 @@ test("a guest finds a bug in the stages that they have done, and goes on", async
   await reachExercise(page);
   const position = page.getByRole("link", { name: /^Step 10 of 22/ });
   await expect(position).toBeVisible();
+  const skip = page.getByRole("link", { name: words.start.skip });
+  await expect(skip).toHaveAttribute("href", "/en/learn/scheduler");
   await press(page, words.start.button);
   await expect(page.getByRole("button", { name: "process_deltas.ts" }).first()).toBeVisible();
   await expect(page.getByRole("button", { name: "indexer.ts" })).toHaveCount(0);

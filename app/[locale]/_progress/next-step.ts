@@ -175,7 +175,8 @@ function nextAmong(
 ): Step | undefined {
   const isWanted = (step: Step) =>
     (!kind || step.kind === kind) && among?.includes(step.id) !== false;
-  const next = nextOnRoute(stepsAt(plan, indexes), learner, isWanted);
+  const findPlace = indexes === plan.path ? findPlaceOnPath : findPlaceOnTrack;
+  const next = nextOnRoute(stepsAt(plan, indexes), learner, isWanted, findPlace);
   if (next?.kind !== "lesson" || !next.lesson.hasOpening || !hasBegunLab(next.lesson, learner))
     return next;
   return { ...next, isBegun: true, name: next.title, href: `${next.href}#lesson-text` };
@@ -224,6 +225,7 @@ function nextOnRoute(
   route: readonly Step[],
   learner: Learner,
   isWanted: (step: Step) => boolean,
+  findPlace: typeof findPlaceOnTrack,
 ): Step | undefined {
   const done = new Set(route.filter((step) => isDone(step, learner)));
   const left = new Set(omitDoneAndSkipped(route, done));
@@ -254,12 +256,30 @@ function nextOnRoute(
     (step.kind === "lesson" && !step.lesson.hasOpening && hasBegunLab(step.lesson, learner));
   const wanted = open.filter((step) => !isKnown(step));
   // A learner who has jumped ahead goes on from there, for as long as there are steps that they are ready for.
-  const place = latest ? route.indexOf(lessonBefore(latest, route) ?? latest) : 0;
+  const place = latest ? findPlace(latest, route, done) : 0;
   const ahead = wanted.find((step) => {
     const index = route.indexOf(step);
     return index === place || (index > place && needsOf(step, route).every(isKnown));
   });
   return ahead ?? wanted[0] ?? open[0];
+}
+
+/** The path offers a lesson's missions between the stages of its lab, so the search begins at the lesson. */
+const findPlaceOnPath = (latest: Step, route: readonly Step[]): number =>
+  route.indexOf(lessonBefore(latest, route) ?? latest);
+
+/** A track leads forward. The search begins at the latest step, or at a lab's lesson directly before it. */
+function findPlaceOnTrack(latest: Step, route: readonly Step[], done: ReadonlySet<Step>): number {
+  const index = route.indexOf(latest);
+  if (latest.kind !== "lab") return index;
+  const isInLab = (step?: Step): boolean => step?.kind === "lab" && step.id === latest.id;
+  const before = earlier(latest, route).findLast((step) => !isInLab(step));
+  if (!before) return 0;
+  // A track may return to a lab. Stages that were finished ahead of time don't move the learner there.
+  const former = earlier(before, route).findLast((step) => isInLab(step) && done.has(step));
+  const isAheadOfTime = former && !done.has(before) && !isInLab(route[index + 1]);
+  if (isAheadOfTime) return findPlaceOnTrack(former, route, done);
+  return route.indexOf(before) + (before === lessonBefore(latest, route) ? 0 : 1);
 }
 
 const earlier = (step: Step, route: readonly Step[]) => route.slice(0, route.indexOf(step));

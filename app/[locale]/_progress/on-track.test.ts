@@ -5,7 +5,7 @@ import { positionsOf } from "../_tracks/positions";
 import { nextOnTrack, type Learner, type PlanTrack } from "./next-step";
 import { labOnTrack, linkAfterEnding, nextAction } from "./on-track";
 import { planWithFormerSteps, studyPlan } from "./study-plan";
-import { computeTrackStatus } from "./track-status";
+import { computeTrackStatus, suggestTrack } from "./track-status";
 import { finish, follow, newLearner } from "./testing";
 
 const course = await openBuilt().course("en");
@@ -108,17 +108,38 @@ it("follows the whole course on a page outside a finished track", () => {
   expect(action).toEqual({ href: expect.any(String), label: expect.stringMatching(/^Next/) });
 });
 
-it("offers a skipped step and the finale after the last step", () => {
+it("leads from the last step to the finale, and to the summary that lists a skipped step", () => {
   const steps = stepsOn("five-components");
   const learner = having(
     "five-components",
     steps.filter(({ id }) => id !== "etcd"),
   );
   expect(nextAction(plan, learner, steps.at(-1))).toMatchObject({
-    href: "/en/learn/etcd",
-    other: { href: "/en/labs/cluster/finale" },
+    href: "/en/labs/cluster/finale",
+    other: { href: "/en/tracks/five-components/summary" },
   });
   expect(nextAction(plan, learner, steps[0])?.other).toBeUndefined();
+});
+
+it("suggests no introductory tour to a student who has written a track's code", () => {
+  for (const { id } of course.tracks.filter(({ needsCode }) => needsCode))
+    expect(suggestTrack(plan, having(id, stepsOn(id)), id), id).not.toBe("weekend");
+});
+
+it.each(course.tracks)("leads forward on $id after a skipped mission or exercise", ({ id }) => {
+  const steps = stepsOn(id);
+  let learner = having(id, []);
+  for (const [index, step] of steps.slice(0, -1).entries()) {
+    if (step.kind === "mission" || step.kind === "break-it") continue;
+    learner = finish(learner, step.key);
+    expect(nextOnTrack(plan, learner)?.key, step.key).toBe(steps[index + 1]!.key);
+  }
+});
+
+it("doesn't jump to a lab's later step if the reader has done its stages early", () => {
+  const steps = stepsOn("operators");
+  const early = [steps[0]!, ...steps.filter(({ id }) => id === "reconcile-loop")];
+  expect(nextOnTrack(plan, having("operators", early))?.key).toBe("lesson:apiserver-chain");
 });
 
 it("keeps a lab's earlier step until the reader gets to the later one", () => {

@@ -40,9 +40,10 @@ function linkToSummary({ locale, words }: StudyPlan, track: string): StepLink {
 }
 
 /** The link after the chosen track's last step, to its demonstration or finale, or else to its summary. */
-function linkPastSteps(plan: StudyPlan, learner: Learner): StepLink {
+function linkToEnd(plan: StudyPlan, learner: Learner): NextAction {
   const ending = chosenTrack(plan, learner)?.ending;
-  return ending && !ending.isStep ? ending : linkToSummary(plan, learner.track);
+  const summary = linkToSummary(plan, learner.track);
+  return ending && !ending.isStep ? { ...ending, other: summary } : summary;
 }
 
 /** The main action for a reader who has finished their track. A page that is not on the track follows the course instead. */
@@ -57,8 +58,7 @@ export function trackEnding(
   if (!isFinished) return undefined;
   if (here && !trackSteps(plan, learner).some((parts) => isAt(parts, here))) return undefined;
   const { words } = plan;
-  const main = linkPastSteps(plan, learner);
-  const summary = linkToSummary(plan, learner.track);
+  const main = linkToEnd(plan, learner);
   const toNew = firstLeft && {
     label: fill(words.newStep, { name: firstLeft.title }),
     href: firstLeft.href,
@@ -66,20 +66,19 @@ export function trackEnding(
   return {
     ...main,
     finished: fill(words.finished, { title: track.title }),
-    other: toNew ?? (main.href === summary.href ? undefined : summary),
+    other: toNew ?? main.other,
   };
 }
 
-/** The next step or the track's ending. A reader who has done the last step but skipped others is offered both. */
+/** The next step or the track's ending. The last step leads to the ending, also if earlier steps are left. */
 export function nextAction(plan: StudyPlan, learner: Learner, here?: Here): NextAction | undefined {
   const finished = trackEnding(plan, learner, here);
   if (finished) return finished;
+  const last = trackSteps(plan, learner).at(-1) ?? [];
+  if (here && isAt(last, here) && areDone(last, learner)) return linkToEnd(plan, learner);
   const link = stepLink(plan, nextStep(plan, learner));
   const ending = chosenTrack(plan, learner)?.ending;
-  if (link && link.href === ending?.href) return { ...link, label: ending.label };
-  const last = trackSteps(plan, learner).at(-1) ?? [];
-  const isAtEnd = here && isAt(last, here) && areDone(last, learner);
-  return link && isAtEnd ? { ...link, other: linkPastSteps(plan, learner) } : link;
+  return link && link.href === ending?.href ? { ...link, label: ending.label } : link;
 }
 
 /**

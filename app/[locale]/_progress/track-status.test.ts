@@ -78,7 +78,7 @@ it("starts a track at its first step that is not done, wherever the reader worke
 });
 
 describe("the suggested track", () => {
-  it("is the one with the smallest share left", () => {
+  it("is the one of which the reader has done the most", () => {
     expect(suggestTrack(plan, newLearner, "changed")).toBe("other");
     expect(suggestTrack(plan, having("lesson:etcd"), "changed")).toBe("skips");
   });

@@ -58,8 +58,8 @@ export function findStepToOpen(plan: StudyPlan, learner: Learner, id: string): S
 }
 
 /**
- * Suggests the unfinished track that builds most on the reader's work, which is the one with the
- * smallest share left. Among equal ones, it is the first in the course.
+ * Suggests the unfinished track that builds most on the reader's work, which is the one of which
+ * they have done the most minutes. Among equal ones, it is the first in the course.
  * @param current the id of the track that the reader comes from
  */
 export function suggestTrack(
@@ -71,7 +71,6 @@ export function suggestTrack(
     .filter((id) => id !== current)
     .map((id) => ({ id, ...computeTrackStatus(plan, learner, id) }))
     .filter(({ isFinished }) => !isFinished);
-  const findShareLeft = ({ minutes, minutesLeft }: TrackStatus): number =>
-    minutesLeft / Math.max(minutes, 1);
-  return others.toSorted((a, b) => findShareLeft(a) - findShareLeft(b))[0]?.id;
+  const countDone = ({ minutes, minutesLeft }: TrackStatus): number => minutes - minutesLeft;
+  return others.toSorted((a, b) => countDone(b) - countDone(a))[0]?.id;
 }

@@ -24,6 +24,7 @@ import labStyles from "../lab.module.css";
 import { useAssignments } from "../use-assignments.client";
 import styles from "./break-it.module.css";
 import { listHiddenFiles, offerBugs, removeFiles, type Student } from "./scope";
+import { findSkipTarget } from "./skip";
 import { StartPage } from "./start-page";
 import { isRefusal, useFaultyVersion } from "./use-faulty-version";
 import { BreakItWorkspace, type BreakItWorkspaceProps } from "./workspace.client";
@@ -111,6 +112,7 @@ export function BreakItExercise(props: Props): ReactNode {
         {...{ locale, title, parent, positions, isOnTrack, next }}
         state={url === undefined ? "early" : (loaded ?? waiting)}
         onStart={isReaderKnown ? () => agree(reader) : undefined}
+        skipHref={trackStep && findSkipTarget(plan, learner, trackStep.number)}
         onRetry={retry}
       />
     );

@@ -23,6 +23,8 @@ interface Props {
   readonly isOnTrack: boolean;
   /** The next step, once the track no longer waits for this one. */
   readonly next: NextAction | undefined;
+  /** On a track, the URL of the step after this one. */
+  readonly skipHref: string | undefined;
   /** Undefined until the reader is known. */
   readonly onStart: (() => void) | undefined;
   readonly onRetry: () => void;
@@ -66,6 +68,7 @@ export function StartPage(props: Props): ReactNode {
         >
           {start.toLab}
         </LinkButton>
+        {!next && props.skipHref && <LinkButton href={props.skipHref}>{start.skip}</LinkButton>}
       </div>
     </Page>
   );

@@ -11,7 +11,7 @@ import { useHydrated } from "@/lib/ui/primitives/use-hydrated";
 import { TrackEndingCard, TrackSteps } from "@/lib/ui/tracks/track-steps";
 import trackStyles from "@/lib/ui/tracks/tracks.module.css";
 import { nextStep, type Learner, type StudyPlan } from "../../../_progress/next-step";
-import { computeTrackStatus, suggestTrack } from "../../../_progress/track-status";
+import { computeTrackStatus, findStepToOpen, suggestTrack } from "../../../_progress/track-status";
 import { useLearner } from "../../../_progress/use-learner";
 import { TrackButton } from "../../../_tracks/track-button";
 import { selectDoneWork, type TrackWork } from "./done-work";
@@ -33,6 +33,7 @@ export function TrackSummary({ plan, track, work, cards }: Props): ReactNode {
   const text = messages[locale];
   const learner = useLearner();
   const { isFinished, firstLeft, steps: statuses } = computeTrackStatus(plan, learner, track.id);
+  const next = findStepToOpen(plan, learner, track.id);
   const done = selectDoneWork(work, learner);
   const hasBegun = done.lessons.length + done.labs.length + done.problems.length > 0;
   const isChosen = learner.track === track.id;
@@ -59,11 +60,14 @@ export function TrackSummary({ plan, track, work, cards }: Props): ReactNode {
         {firstLeft && (
           <section className={trackStyles.steps} aria-labelledby="left">
             <h2 id="left">{isFinished ? text.added : text.left}</h2>
-            <TrackSteps {...{ locale, track, statuses, isChosen }} only={["open", "new"]} />
+            <TrackSteps {...{ locale, track, statuses, isChosen, next }} only={["open", "new"]} />
           </section>
         )}
         {track.ending && track.ending.kind !== "mission" && (
-          <TrackEndingCard locale={locale} ending={track.ending} />
+          <section aria-labelledby="ending">
+            <h2 id="ending">{text.ending}</h2>
+            <TrackEndingCard locale={locale} ending={track.ending} />
+          </section>
         )}
       </div>
       <NextTrack {...{ plan, learner, cards }} current={track.id} isMain={isFinished} />

@@ -1,0 +1,13 @@
+import { expect, it } from "vitest";
+import { openBuilt } from "@/lib/content/store/built";
+import { studyPlan } from "../../../_progress/study-plan";
+import { finish, newLearner } from "../../../_progress/testing";
+import { findSkipTarget } from "./skip";
+
+const plan = studyPlan(await openBuilt().course("en"), "en");
+
+it("leads to the first later step that is left, or else to the summary", () => {
+  const learner = finish({ ...newLearner, track: "operators" }, "mission:scaling-ignored");
+  expect(findSkipTarget(plan, learner, 8)).toBe("/en/learn/etcd");
+  expect(findSkipTarget(plan, learner, 22)).toBe("/en/tracks/operators/summary");
+});
