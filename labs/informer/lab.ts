@@ -50,8 +50,8 @@ export default defineLab({
     stage: "process-deltas",
     title: { en: "A cache that follows the server", zh: "跟随服务端的本地缓存" },
     built: {
-      en: "Your code lists and watches, recovers from failures, finds missed deletions, and updates the store before it calls a handler. The remaining stages add a buffer for slow handlers and indexes, and combine the parts into one class. Until indexer.ts has its indexes, the cluster uses the reference's version of that file.",
-      zh: "你的代码已经能 list 和 watch，能从故障中恢复、发现漏掉的删除，并且先更新本地缓存再调用处理函数。剩下的阶段会为慢的处理函数加上缓冲区、为缓存加上索引，再把各部分组装成一个类。在 indexer.ts 有索引之前，集群用的是这个文件的参考实现。",
+      en: "Your code lists and watches, recovers from failures, finds missed deletions, and updates the store before it calls a handler. The remaining stages add a buffer for slow handlers and indexes, and combine the parts into one class. Until `indexer.ts` has its indexes, the cluster uses the reference's version of that file.",
+      zh: "你的代码已经能 list 和 watch，能从故障中恢复、发现漏掉的删除，并且先更新本地缓存再调用处理函数。剩下的阶段会为慢的处理函数加上缓冲区、为缓存加上索引，再把各部分组装成一个类。在 `indexer.ts` 有索引之前，集群用的是这个文件的参考实现。",
     },
   },
   experiment,

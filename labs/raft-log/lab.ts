@@ -49,8 +49,8 @@ export default defineLab({
     stage: "apply",
     title: { en: "A replicated key-value store", zh: "一个多副本的键值存储" },
     built: {
-      en: "Your servers replicate, repair, commit and execute a log, and clients see a single store despite crashes and partitions. The last two stages add snapshots, so that the log does not grow forever. They extend kv.ts, so until then the cluster uses the reference's version of that file.",
-      zh: "你的服务器已经能复制、修复、提交和执行日志；即使发生崩溃和网络分区，在客户端看来也只有一个存储。最后两个阶段加入快照，让日志不再无限增长。它们还会扩展 kv.ts，所以在那之前，集群用的是这个文件的参考实现。",
+      en: "Your servers replicate, repair, commit and execute a log, and clients see a single store despite crashes and partitions. The last two stages add snapshots, so that the log does not grow forever. They extend `kv.ts`, so until then the cluster uses the reference's version of that file.",
+      zh: "你的服务器已经能复制、修复、提交和执行日志；即使发生崩溃和网络分区，在客户端看来也只有一个存储。最后两个阶段加入快照，让日志不再无限增长。它们还会扩展 `kv.ts`，所以在那之前，集群用的是这个文件的参考实现。",
     },
   },
   points: 40,

@@ -11,10 +11,12 @@ import { useLayout } from "../use-layout";
 interface Props {
   readonly stage: string;
   readonly isMain: boolean;
+  /** Whether it comes before the stage that the student has just finished. */
+  readonly isEarlier?: boolean;
 }
 
 /** Leads from a success to the task of the next stage. */
-export function ContinueButton({ stage, isMain }: Props): ReactNode {
+export function ContinueButton({ stage, isMain, isEarlier }: Props): ReactNode {
   const t = useTranslations("workspace.stage");
   const { lab, say, run, goToStage, collapse } = useWorkspace();
   const layout = useLayout();
@@ -27,7 +29,7 @@ export function ContinueButton({ stage, isMain }: Props): ReactNode {
   }
   return (
     <Button size="small" kind={isMain ? "primary" : "secondary"} onClick={goOn}>
-      {t("goOn", { stage: title ? stageName(say(title)) : stage })}{" "}
+      {t(isEarlier ? "open" : "goOn", { stage: title ? stageName(say(title)) : stage })}{" "}
       {isMain && <Icon of={ArrowRight} />}
     </Button>
   );

@@ -74,7 +74,7 @@ export function AfterPass({ offersSubmit = false }: { readonly offersSubmit?: bo
     );
   return (
     <div className={styles.ways}>
-      {lab.built && <p className={styles.built}>{say(lab.built)}</p>}
+      {lab.built && <p className={styles.built}>{inlineMarkup(say(lab.built))}</p>}
       {next && (
         <div className={styles.next}>
           <NextButtons next={next} />

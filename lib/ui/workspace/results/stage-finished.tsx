@@ -7,6 +7,7 @@ import { stageName } from "@/lib/contract/stages";
 import type { NextAction } from "@/lib/contract/track";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { NextButtons } from "@/lib/ui/tracks/next-buttons";
+import { inlineMarkup } from "../../mdx/inline-markup";
 import { Icon } from "../../primitives/icon";
 import { isAsked } from "../asked-stages";
 import { useWorkspace } from "../context";
@@ -46,19 +47,21 @@ export function StageFinished({ id, next }: Props) {
     const found = lab.groups.find((group) => group.id === stage);
     return found ? say(found.title) : stage;
   };
+  const ids = lab.groups.map((group) => group.id);
+  const isEarlier = ids.indexOf(next) < ids.indexOf(id);
   const reached = lab.milestone?.stage === id ? lab.milestone : undefined;
-  const built = reached && <p className={styles.next}>{say(reached.built)}</p>;
+  const built = reached && <p className={styles.next}>{inlineMarkup(say(reached.built))}</p>;
   const buttons = (action: NextAction | undefined) => (
     <div className={styles.ways}>
       {action && <NextButtons size="small" next={action} />}
       {(reached || trackStep?.isDone) && <ExperimentButton />}
-      <ContinueButton stage={next} isMain={!action} />
+      <ContinueButton stage={next} isMain={!action} isEarlier={isEarlier} />
     </div>
   );
   if (stages.toSubmit)
     return (
       <SubmitNotice>
-        <ContinueButton stage={next} isMain={false} />
+        <ContinueButton stage={next} isMain={false} isEarlier={isEarlier} />
       </SubmitNotice>
     );
   if (onward && trackStep?.isDone && isAsked(lab, id)) {
