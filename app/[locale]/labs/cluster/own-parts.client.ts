@@ -8,6 +8,7 @@ import {
   type PartialSolution,
 } from "@/lib/contract/partial-solution";
 import type { SourceFiles } from "@/lib/contract/report";
+import { listVisiblyPassedStages } from "@/lib/contract/report-stages";
 import { computeLabStatus } from "@/lib/contract/stage-status";
 import type { CompiledFor, CompileResult } from "@/lib/grader/compile";
 import type { OwnedProgress } from "@/lib/progress/client";
@@ -16,7 +17,12 @@ import { loadPartialSolution } from "@/lib/progress/client/runs";
 import { fetchStarter, listWritten } from "./draft-files.client";
 import type { TrackStages } from "./ending-stages";
 import { openWorker } from "./open-worker.client";
-import { findFurthestSubmission, loadDraft, passingFiles } from "./passing-files.client";
+import {
+  findFurthestSubmission,
+  loadDraft,
+  loadLastRun,
+  passingFiles,
+} from "./passing-files.client";
 import type { ClusterUrls } from "./services.client";
 
 type PartLab = CompiledFor & LabWithMilestone;
@@ -117,7 +123,7 @@ async function findWhole({ progress, id, lab, urls }: Search): Promise<FoundCode
 /**
  * Returns the partial solutions to try, the one with the most finished files first. A tested partial solution stays in one
  * browser, lasts for one release, and may lack the latest finished files. From the lab's milestone
- * on, a submission or the draft has those.
+ * on, the last run or a submission has those. The draft comes last, because no test has checked it.
  */
 async function findPartialSolutions(search: Search): Promise<FoundCode[]> {
   const { progress, id, urls, done } = search;
@@ -127,13 +133,24 @@ async function findPartialSolutions(search: Search): Promise<FoundCode[]> {
   const isInPartialSolution = (path: string): boolean => partial?.own.includes(path) ?? false;
   const finished = listFinished(search, done);
   if (finished.every(isInPartialSolution)) return stored ? [tested] : [];
-  const searches = await Promise.allSettled([mixSubmission(search), mixDraft(search, finished)]);
+  const searches = await Promise.allSettled([
+    mixLastRun(search),
+    mixSubmission(search),
+    mixDraft(search, finished),
+  ]);
   const found = searches.flatMap((each) => (each.status === "fulfilled" && each.value) || []);
   const larger = found.filter(({ own }) => !own.every(isInPartialSolution));
   return [...larger.toSorted((a, b) => b.own.length - a.own.length), tested];
 }
 
 type FoundPartialSolution = FoundCode & Pick<PartialSolution, "own">;
+
+async function mixLastRun(search: Search): Promise<FoundPartialSolution | undefined> {
+  const run = await loadLastRun(search.progress, search.id);
+  if (!run) return undefined;
+  const finished = listFinished(search, listVisiblyPassedStages(run.report));
+  return { ...(await mixFiles(search, run.files, finished)), origin: "run" };
+}
 
 /** A student who works in their own editor has no draft. */
 async function mixSubmission(search: Search): Promise<FoundPartialSolution | undefined> {

@@ -9,6 +9,7 @@ import type { ClusterUrls } from "./services.client";
 const browser = vi.hoisted(() => ({
   reader: { evidence: {} },
   submission: undefined as object | undefined,
+  run: undefined as object | undefined,
   mix: undefined as object | undefined,
   draft: {} as Record<string, string>,
 }));
@@ -18,6 +19,7 @@ vi.mock("@/lib/progress/client/reader", () => ({
 }));
 vi.mock("@/lib/progress/client/runs", () => ({ loadPartialSolution: async () => browser.mix }));
 vi.mock("./passing-files.client", () => ({
+  loadLastRun: async () => browser.run,
   findFurthestSubmission: async () => browser.submission,
   loadDraft: async () => browser.draft,
   passingFiles: async () => ({ files: browser.draft, origin: "draft" }),
@@ -51,6 +53,7 @@ beforeEach(() => {
   vi.stubGlobal("fetch", async (url: string) => Response.json(served[url]));
   browser.reader = { evidence: passesOf({ stages: ["queue/a", "queue/b"] }) };
   browser.submission = undefined;
+  browser.run = undefined;
   browser.mix = undefined;
   browser.draft = { "a.ts": code("a"), "b.ts": code("b"), "c.ts": stub("c") };
 });
@@ -74,6 +77,20 @@ it("prefers a tested partial solution only if it has all finished files", async 
   expect(await running()).toEqual(["mix", "a.ts", "b.ts"]);
   storePartialSolution("a");
   expect(await running()).toEqual(["draft", "a.ts", "b.ts"]);
+});
+
+it.each([
+  ["passed", ["run", "a.ts", "b.ts"]],
+  ["failed", ["draft", "a.ts", "b.ts"]],
+])("prefers the last run to an untested edit, if its stages %s", async (status, expected) => {
+  const tests = [
+    { group: "a", status: "passed" },
+    { group: "b", status },
+    { group: "c", status: "failed" },
+  ];
+  browser.run = { files: browser.draft, report: { tests } };
+  browser.draft = { ...browser.draft, "a.ts": `${code("a")}// edited` };
+  expect(await running()).toEqual(expected);
 });
 
 it.each([

@@ -1,6 +1,6 @@
 import type { CodeOrigin } from "@/cluster/ui/store/services";
 import type { Evidence } from "@/lib/contract/evidence";
-import type { SourceFiles } from "@/lib/contract/report";
+import type { Report, SourceFiles } from "@/lib/contract/report";
 import type { StageReference } from "@/lib/contract/split-stages";
 import { computeStatus, type LabStatus } from "@/lib/contract/stage-status";
 import { labDrafts, type OwnedProgress } from "@/lib/progress/client";
@@ -34,12 +34,20 @@ export async function findFurthestSubmission(
   return found && { files: found.submission.files, status: best.status };
 }
 
+/** The reader's last run of a lab's tests in this browser. */
+export async function loadLastRun(
+  progress: OwnedProgress,
+  lab: string,
+): Promise<{ readonly files: SourceFiles; readonly report: Report } | undefined> {
+  return (await progress.opened).get("runs", lab);
+}
+
 /** The reader's files for a lab they have passed: their last run here if it passed, else their newest passing submission, else their draft. */
 export async function passingFiles(
   progress: OwnedProgress,
   lab: string,
 ): Promise<{ readonly files: SourceFiles | undefined; readonly origin: CodeOrigin }> {
-  const run = await (await progress.opened).get("runs", lab);
+  const run = await loadLastRun(progress, lab);
   if (run?.report.verdict === "passed") return { files: run.files, origin: "run" };
   const submitted = progress.owner === null ? undefined : await findFurthestSubmission(lab, []);
   if (submitted?.status.pass) return { files: submitted.files, origin: "submission" };
