@@ -62,7 +62,7 @@ export class Finale {
       const broken = run.decisionsOf(part?.id, 0).filter(({ violation }) => violation);
       run.addStop({
         title: isMissed ? error.title : crashed,
-        say: stopped,
+        say: (isMissed && error.explanation) || stopped,
         place: part?.places[0] ?? "api",
         isFault: true,
         decisions: problem.kind === "wrong" ? [...broken, ...run.decisionsOf(part?.id)] : [],

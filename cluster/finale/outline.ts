@@ -2,6 +2,7 @@
 import type { FinaleId } from "@/lib/contract/finale";
 import type { SceneDefinition } from "@/lib/contract/scene";
 import type { Text } from "@/lib/contract/text";
+import type { Stop } from "./protocol";
 
 /** A component that the student can have written. */
 export interface Part {
@@ -25,6 +26,8 @@ export interface ChapterOutline {
   readonly label: Text;
   /** Whether the student breaks something in it. */
   readonly isFault?: boolean;
+  /** Says when it can be played, if that is not always. */
+  readonly condition?: Text;
 }
 
 /** The id of each finale's first chapter, which boots the cluster. */
@@ -43,6 +46,8 @@ export interface FinaleOutline {
   readonly command: string;
   /** The picture. */
   readonly setting: Pick<SceneDefinition, "layout" | "phone" | "places" | "links">;
+  /** The state of the places before the first command. */
+  readonly initial?: Stop["places"];
   readonly parts: readonly Part[];
   readonly chapters: readonly ChapterOutline[];
   /** The student's next commands on their own machine. Without them, the page offers the free cluster. */

@@ -37,10 +37,12 @@ export interface StopPlan<View> extends Omit<
 /** A chapter throws this when an event that it expects does not happen. */
 export class MissedEventError extends Error {
   readonly title: Text;
+  readonly explanation: Text | undefined;
 
-  constructor(title: Text) {
+  constructor(title: Text, explanation?: Text) {
     super(title.en);
     this.title = title;
+    this.explanation = explanation;
   }
 }
 

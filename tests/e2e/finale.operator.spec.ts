@@ -38,6 +38,7 @@ test("a guest's operator builds a cluster, survives a kill and a lost disk, and 
   await button(page, words.draft.run).click();
   await expect(title).toHaveText(words.start.title(1, 3));
   await expect(button(page, /^Delete$/)).toHaveAttribute("aria-disabled", "true");
+  await expect(button(page, /^Delete$/)).toHaveAttribute("title", /ends the run/);
 
   await advanceTo(
     page,
@@ -77,6 +78,14 @@ test("a guest's operator builds a cluster, survives a kill and a lost disk, and 
   await page.locator("[data-main]").press("Enter");
   await expect(page.getByText(/reconcile new controller/)).toBeVisible();
   expect(requests.filter((url) => url.includes("/solution"))).toEqual([]);
+});
+
+test("a reload returns to the open chapter", async ({ page }) => {
+  await page.goto("/en/labs/cluster/finale/operator");
+  await button(page, /^Lose a disk$/).click();
+  await expect(page).toHaveURL(/#disk$/);
+  await page.reload();
+  await expect(page.getByRole("radio", { name: "removes the member" })).toBeVisible();
 });
 
 test.describe("on a phone", () => {

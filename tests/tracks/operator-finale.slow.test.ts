@@ -155,3 +155,16 @@ it("names the line that throws, and judges no prediction", async () => {
     outcome: undefined,
   });
 });
+
+it("explains why kubectl doesn't know the kind, if the API server runs a faulty informer", async () => {
+  const silent = onTrack.informer!["process_deltas.ts"]!.replace(/void handler\.onAdd.*/, ";");
+  const [applied] = await run({ informer: { "process_deltas.ts": silent } });
+  expect(applied!.problem).toEqual({ kind: "wrong", lab: "informer" });
+  expect(applied!.stops).toMatchObject([
+    {
+      title: { en: "The API server did not accept the EtcdCluster" },
+      say: { en: expect.stringContaining("informer") },
+      transcript: expect.stringContaining("no matches for kind"),
+    },
+  ]);
+});

@@ -79,8 +79,8 @@ export const componentsOutline: FinaleOutline = {
     "跟着一条 kubectl apply 走过你写的五个组件，再亲手制造故障，先猜后看，你的代码会怎样应对。",
   ),
   intro: say(
-    "They run together in one cluster, in your browser. Deploy a web server, and follow the request through each of them.",
-    "它们在你的浏览器里组成了一个集群。部署一个 Web 服务，跟着请求把它们逐个走一遍。",
+    "The five parts run together in one cluster, in your browser. Deploy a web server, and follow the request through each of them.",
+    "五个组件在你的浏览器里组成了一个集群。部署一个 Web 服务，跟着请求把它们逐个走一遍。",
   ),
   closing: say(
     "A standard Kubernetes cluster runs these five components. The originals are written in Go.",

@@ -105,8 +105,8 @@ export const nodeOutline: FinaleOutline = {
     "看你的代码怎样给一个 Pod 准备容器、IP 地址和磁盘。再让它崩溃，先猜后看，你的节点会怎样把它恢复。",
   ),
   intro: say(
-    "They run together on the nodes of a cluster, in your browser. Start one web server, and watch it get a disk, an IP address and a container.",
-    "它们一起运行在你浏览器里的集群节点上。启动一个 Web 服务，看它怎样依次得到磁盘、IP 地址和容器。",
+    "The five parts run together on the nodes of a cluster, in your browser. Start one web server, and watch it get a disk, an IP address and a container.",
+    "五个组件一起运行在你浏览器里的集群节点上。启动一个 Web 服务，看它怎样依次得到磁盘、IP 地址和容器。",
   ),
   closing: say(
     "A typical Kubernetes node runs these five components. The originals are written in Go.",

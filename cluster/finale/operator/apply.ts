@@ -1,5 +1,6 @@
 /** The first chapter: `kubectl apply` of an EtcdCluster with three members. */
 import { say } from "@/cluster/tools/why/words";
+import { MissedEventError } from "../run";
 import { applyCommand } from "./files";
 import type { OperatorRun } from "./run";
 import { expectSettled, findMember, listSteps, patience, showStatus } from "./steps";
@@ -12,6 +13,7 @@ export async function apply(run: OperatorRun): Promise<void> {
   run.beginChapter();
   const start = run.now;
   await run.type("cat db.yaml", applyCommand);
+  await expectStored(run);
   await showEvent(run, start);
   await showFirstMember(run, start);
   await showLearner(run);
@@ -21,8 +23,21 @@ export async function apply(run: OperatorRun): Promise<void> {
     run,
     start,
     say(
-      "kubectl prints these columns from the status. Now change the cluster, and break it.",
-      "kubectl 显示的这几列就来自这份状态。接下来改动集群，再给它制造故障。",
+      "`MEMBERS` and `AVAILABLE` come from this status, and `SIZE` from the spec. Now change the cluster, and break it.",
+      "`MEMBERS` 和 `AVAILABLE` 两列来自这份状态，`SIZE` 来自 spec。接下来改动集群，再给它制造故障。",
+    ),
+  );
+}
+
+async function expectStored(run: OperatorRun): Promise<void> {
+  const isStored = (): boolean => run.database.stateAt().cluster !== undefined;
+  await run.pass(10, isStored);
+  if (isStored()) return;
+  throw new MissedEventError(
+    say("The API server did not accept the EtcdCluster", "API Server 没有接受这个 EtcdCluster"),
+    say(
+      "The CRD was applied, but it never took effect. The API server needs an informer and a work queue for that, and runs the same ones as the operator.",
+      "CRD 已经提交，却一直没有生效。API Server 要靠 Informer 和工作队列来处理 CRD，它用的和 Operator 是同一份代码。",
     ),
   );
 }

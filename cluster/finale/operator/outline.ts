@@ -27,8 +27,8 @@ export const operatorOutline: FinaleOutline = {
     "提交一个 EtcdCluster，看你的 Operator 把它搭建起来；再扩缩容、杀掉 Operator、丢一块磁盘，最后删除它。",
   ),
   intro: say(
-    "They run as one process, in a cluster that has the `EtcdCluster` CRD. The cluster schedules the pods and provisions their disks. The etcd in those pods is the lab's model.",
-    "它们合成一个进程，运行在装好了 `EtcdCluster` CRD 的集群里。Pod 的调度和磁盘的供应都由集群完成，Pod 里的 etcd 则是实验中用过的那个模型。",
+    "The three parts run as one process, in a cluster that has the `EtcdCluster` CRD. The cluster schedules the pods and provisions their disks. The etcd in those pods is the lab's model.",
+    "三个组件合成一个进程，运行在装好了 `EtcdCluster` CRD 的集群里。Pod 的调度和磁盘的供应都由集群完成，Pod 里的 etcd 则是实验中用过的那个模型。",
   ),
   closing: say(
     "An operator that is written with controller-runtime has the same three parts.",
@@ -46,6 +46,7 @@ export const operatorOutline: FinaleOutline = {
     places,
     links: ["kubectl - api", ...["api", "backups", ...memberNames].map((id) => `${id} - operator`)],
   },
+  initial: Object.fromEntries(memberNames.map((name) => [name, { tone: "faded" }])),
   parts: [
     { ...informerPart, files: files.informer, places: ["operator"] },
     { ...workqueuePart, files: files.workqueue, places: ["operator"] },
@@ -70,7 +71,14 @@ export const operatorOutline: FinaleOutline = {
     { id: "scale", label: say("Scale", "扩缩容") },
     { id: "kill", label: say("Kill the operator", "杀掉进程"), isFault: true },
     { id: "disk", label: say("Lose a disk", "丢失磁盘"), isFault: true },
-    { id: "delete", label: say("Delete", "删除") },
+    {
+      id: "delete",
+      label: say("Delete", "删除"),
+      condition: say(
+        "Deleting the cluster ends the run. First scale it, kill the operator, and lose a disk.",
+        "删除集群之后，运行就结束了。请先完成扩缩容、杀掉进程和丢失磁盘。",
+      ),
+    },
   ],
   onward: {
     title: say("Write a controller of your own", "写一个你自己的控制器"),

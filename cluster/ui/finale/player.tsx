@@ -1,14 +1,14 @@
-import { ArrowDown, ArrowRight, Check, ChevronLeft, Play, Unplug } from "lucide";
+import { ArrowDown, ArrowRight, ChevronLeft, Play } from "lucide";
 import { useEffect, useMemo, useRef, useState, type ReactNode } from "react";
-import { firstChapter, type ChapterOutline } from "@/cluster/finale/outline";
+import { firstChapter } from "@/cluster/finale/outline";
 import type { StepLink } from "@/lib/contract/track";
 import { Button, type ButtonProps } from "@/lib/ui/primitives/button";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { Link } from "@/lib/ui/primitives/link";
 import { Notice } from "@/lib/ui/primitives/notice";
-import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import { MovingPicture } from "@/lib/ui/scene/moving-picture";
 import { Stage } from "@/lib/ui/tour/stage";
+import { ChapterBar, iconOf } from "./chapter-bar";
 import { closingId } from "./closing";
 import { useFinale } from "./context";
 import { RunDraftButton } from "./draft";
@@ -18,6 +18,7 @@ import { ProblemNotice } from "./problem-notice";
 import { QuestionPanel, Verdict, type Prediction } from "./question-panel";
 import { listStops, scriptOf } from "./script";
 import { StartPanel, StopPanel } from "./stop-panel";
+import { useChapterInUrl } from "./use-chapter-in-url";
 import type { Run } from "./use-run";
 
 interface Props {
@@ -49,6 +50,7 @@ export function Player({ run, track, takesFocus }: Props): ReactNode {
   const [predictions, setPredictions] = useState<Partial<Record<string, Prediction>>>({});
   const [needsAnswer, setNeedsAnswer] = useState(false);
   const [hasDraftFailed, setDraftFailed] = useState(false);
+  const [refusal, setRefusal] = useState<{ reason: string; position: Position }>();
   const prediction = predictions[chapter];
   const isAsking = prediction !== undefined && !chapters[chapter];
   const script = useMemo(
@@ -71,6 +73,14 @@ export function Player({ run, track, takesFocus }: Props): ReactNode {
     questionPanel.current?.focus({ preventScroll: true });
     questionPanel.current?.scrollIntoView({ block: "nearest" });
   }, [askedQuestion]);
+
+  useChapterInUrl(chapter, {
+    isReady: firstChapter in chapters,
+    resume(id) {
+      // A run that the student has restarted begins with its first chapter.
+      if (!takesFocus && outline.chapters.some((one) => one.id === id) && canAsk(id)) ask(id);
+    },
+  });
 
   function show(to: Position): void {
     setPosition(to);
@@ -176,6 +186,11 @@ export function Player({ run, track, takesFocus }: Props): ReactNode {
       <div className={styles.text} aria-live="polite">
         {failure && <Notice tone="fail" role="alert" title={words.failure[failure]} />}
         {hasDraftFailed && <Notice tone="fail" role="alert" title={words.draft.failed} />}
+        {refusal?.position === position && (
+          <div ref={reveal} className={styles.refusal}>
+            <Notice tone="info">{refusal.reason}</Notice>
+          </div>
+        )}
         {stop && (
           <StopPanel key={`${chapter} ${step}`} stop={stop}>
             {problem && <ProblemNotice problem={problem} />}
@@ -216,31 +231,17 @@ export function Player({ run, track, takesFocus }: Props): ReactNode {
         </Button>
         <Button ref={main} kind="primary" data-main {...mainAction()} />
       </div>
-      <div className={styles.chapters} role="group" aria-label={words.chapters.label}>
-        {outline.chapters.map((one) => {
-          const { id, label } = one;
-          const isOff = !chapters[id] && (isBusy || !canAsk(id));
-          const isSeen = seen.includes(id) && !chapters[id]?.problem;
-          return (
-            <button
-              key={id}
-              type="button"
-              aria-current={id === chapter}
-              aria-disabled={isOff}
-              onClick={() => isOff || open(id)}
-            >
-              <Icon of={isSeen ? Check : iconOf(one)} size={15} />
-              {label[locale]}
-              {isSeen && <VisuallyHidden>{` (${words.chapters.seen})`}</VisuallyHidden>}
-            </button>
-          );
-        })}
-      </div>
+      <ChapterBar
+        {...{ run, seen }}
+        current={chapter}
+        onOpen={open}
+        onRefuse={(reason) => setRefusal({ reason, position })}
+      />
     </section>
   );
 }
 
-const iconOf = ({ isFault }: ChapterOutline): typeof Play => (isFault ? Unplug : Play);
+const reveal = (element: HTMLElement | null): void => element?.scrollIntoView({ block: "nearest" });
 
 function showClosing(): void {
   const closing = document.getElementById(closingId);

@@ -81,7 +81,7 @@ function frameOf(stop: Shown | undefined, setting: Setting): Frame {
     return { id, label: translate(label), ...(tone && { tone }), ...(from && { from }) };
   };
   const stateOf = (place: string): ScriptState => {
-    const { items = [], note, tone } = stop?.places[place] ?? {};
+    const { items = [], note, tone } = (stop?.places ?? outline.initial)?.[place] ?? {};
     return {
       items: [...drawParts(place, stop, setting), ...items.map(itemOf)],
       ...(note && { note: translate(note) }),

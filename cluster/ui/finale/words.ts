@@ -22,7 +22,12 @@ const en = {
   },
   sentence: (subject: string, rest: string) => `${subject} ${rest}`,
   authors: { mine: "Your code", partly: "Partly your code", reference: "Reference solution" },
-  chapters: { label: "What to run", seen: "seen" },
+  chapters: {
+    label: "What to run",
+    seen: "seen",
+    stopped: "The run has stopped, so nothing more can happen on this cluster.",
+    notNow: "This can't be run while the cluster is in its current state.",
+  },
   start: {
     loading: "Looking for your code…",
     title: (own: number, all: number) =>
@@ -97,10 +102,11 @@ const en = {
     wrong: (name: string) => `${name} kept the cluster from getting further`,
     unknown: "The cause is unknown",
     notReturned: (call: string) =>
-      `The promise of \`${call}\` had not settled. The run also stops when this file is your only code in the cluster.`,
+      `The promise of \`${call}\` had not settled. A second run had only this file of yours, and the reference for the rest. It stopped too.`,
     alone: (lab: string) =>
-      `The run also stops when your only code in the cluster is that of the lab “${lab}”. Its tests may show why.`,
-    noneAlone: "None of your parts stops the run when it is your only code in the cluster.",
+      `A second run had your code from “${lab}”, and the reference for the rest. It stopped too. The lab's tests may show why.`,
+    noneAlone:
+      "Each of your parts was also run with the reference for the rest. That did not single out one of them.",
     showLine: "Show the line",
     useReference: "Run with the reference instead",
   },
@@ -141,7 +147,12 @@ const zh: typeof en = {
   },
   sentence: join,
   authors: { mine: "你的代码", partly: "部分是你的代码", reference: "参考实现" },
-  chapters: { label: "运行什么", seen: "已看完" },
+  chapters: {
+    label: "运行什么",
+    seen: "已看完",
+    stopped: "运行已经停下，不能再在这个集群上继续了。",
+    notNow: "集群目前的状态下，还不能运行这一项。",
+  },
   start: {
     loading: "正在查找你的代码……",
     title: (own, all) =>

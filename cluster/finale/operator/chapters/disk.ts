@@ -121,11 +121,20 @@ function judgeRepair(repair: Write | undefined): FinaleResult {
         `${patience} 秒内，它既没有移除成员，也没有创建 PVC。`,
       ),
     };
-  return {
-    answer: repair.method === "memberRemove" ? "removes" : "disk",
-    reason: say(
-      `The repair began with ${nameCall(repair)}.`,
-      `修复是从 ${nameCall(repair)} 开始的。`,
-    ),
-  };
+  const call = nameCall(repair);
+  return repair.method === "memberRemove"
+    ? {
+        answer: "removes",
+        reason: say(
+          `It called ${call}, and had not given the member a new claim.`,
+          `它调用了 ${call}，此前没有给这个成员新建 PVC。`,
+        ),
+      }
+    : {
+        answer: "disk",
+        reason: say(
+          `It called ${call} while the member was still in etcd.`,
+          `这个成员还在 etcd 里，它就调用了 ${call}。`,
+        ),
+      };
 }

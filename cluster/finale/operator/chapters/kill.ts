@@ -141,8 +141,8 @@ function judgeRestart(last: Write, first: Write | undefined): FinaleResult {
   return {
     answer: nameCall(first) === nameCall(last) ? "repeats" : "continues",
     reason: say(
-      `The old process ended with ${nameCall(last)}, and the new one began with ${nameCall(first)}.`,
-      `旧进程的最后一个请求是 ${nameCall(last)}，新进程的第一个是 ${nameCall(first)}。`,
+      `The old process ended with ${nameCall(last)}. The new one's first change to a member was ${nameCall(first)}.`,
+      `旧进程的最后一个请求是 ${nameCall(last)}，新进程对成员的第一个改动是 ${nameCall(first)}。`,
     ),
   };
 }

@@ -51,8 +51,8 @@ export const scale: ChapterScript<OperatorRun> = {
     run.settle({
       answer: first.client,
       reason: say(
-        `Its first change was ${nameCall(first)}.`,
-        `它的第一个改动是 ${nameCall(first)}。`,
+        `Its first change to a member was ${nameCall(first)}.`,
+        `它对成员的第一个改动是 ${nameCall(first)}。`,
       ),
     });
     run.addStop({
