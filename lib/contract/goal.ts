@@ -2,7 +2,7 @@
 import { areFinished, type LabStatus } from "./stage-status";
 
 export interface Goal {
-  /** Who asks: a class, the student's track, the default path, or nobody but the lab itself. */
+  /** The goal's source: a class's assignment, the student's track, the default path, or else the whole lab. */
   readonly kind: "assignment" | "track" | "path" | "lab";
   /** The ids of its stages, as the lab has them today. */
   readonly stages: readonly string[];

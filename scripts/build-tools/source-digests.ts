@@ -58,7 +58,7 @@ export function textCompilerDigest(root: string): string {
 
 /** The folders of lib/content and of all that it imports. */
 export const contentCheckerFolders: readonly string[] = [
-  ...["lib/config", "lib/content", "lib/contract"],
+  ...["lib/config", "lib/content", "lib/contract", "lib/files"],
   ...["lib/i18n", "lib/search", "lib/sim", "lib/yaml"],
 ];
 

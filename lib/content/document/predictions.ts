@@ -52,7 +52,7 @@ export function predictionsIn(tree: Root): Prediction[] {
   return found;
 }
 
-/** What a prediction says about its run's output. */
+/** A prediction's claim about the output of its run. */
 export interface PredictionClaim extends Pick<Expected, "kind" | "answer"> {
   readonly pick?: string | undefined;
   readonly values: readonly string[];

@@ -1,10 +1,10 @@
 import { readFileSync, rmSync } from "node:fs";
 import path from "node:path";
 import { deserialize, serialize } from "node:v8";
+import { writeFileAtomic } from "@/lib/files";
 import { digestOf } from "./digest";
 import type { Place } from "./file-cache";
 import { listFiles } from "./files";
-import { writeAtomically } from "./write-atomically";
 
 export interface SavedResult {
   readonly value: unknown;
@@ -53,7 +53,7 @@ export class SavedResults {
   }
 
   save(id: string, result: SavedResult): void {
-    writeAtomically(
+    writeFileAtomic(
       path.join(/* turbopackIgnore: true */ this.options.folder, id),
       serialize(result),
     );

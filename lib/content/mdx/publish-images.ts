@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
+import { writeFileAtomic } from "@/lib/files";
 import type { ContentFiles } from "../files/files";
 import { projectRoot } from "../files/root";
-import { writeAtomically } from "../files/write-atomically";
 import type { PublicFile } from "../model/assets";
 
 /** Copies files to where browsers ask for them. A file that is there already is current, because its URL depends on its content. */
@@ -14,6 +14,6 @@ export async function publishImages(
   for (const { file, address, content } of published) {
     const target = path.join(/* turbopackIgnore: true */ root, "public", address);
     const bytes = existsSync(target) ? null : (content ?? (await files.readBytes(file)));
-    if (bytes) writeAtomically(target, bytes);
+    if (bytes) writeFileAtomic(target, bytes);
   }
 }

@@ -5,11 +5,11 @@
 import { createHash } from "node:crypto";
 import path from "node:path";
 import type { RecordedTour, Tour } from "@/lib/contract/tour";
+import { writeFileAtomic } from "@/lib/files";
 import { diskFiles, type ContentFiles } from "../files/files";
 import { loadModule } from "../files/load-module";
 import { dependOn } from "../files/reuse";
 import { projectRoot } from "../files/root";
-import { writeAtomically } from "../files/write-atomically";
 
 const sources = "cluster/tours";
 const built = "build/cluster";
@@ -69,7 +69,7 @@ async function cachedOrRun(name: string, root: string): Promise<RecordedTour> {
     inputs,
     tour: { ...setting, steps: await run(kit) },
   } satisfies Cached);
-  writeAtomically(path.join(/* turbopackIgnore: true */ root, cacheFile), text);
+  writeFileAtomic(path.join(/* turbopackIgnore: true */ root, cacheFile), text);
   // A new result goes through JSON too, so that it compiles to the same text as a cached one.
   return (JSON.parse(text) as Cached).tour;
 }

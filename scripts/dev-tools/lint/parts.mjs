@@ -56,7 +56,7 @@ export const parts = {
   db: { files: "lib/db", mayImport: ["config", "process-state", "network"] },
   content: {
     files: "lib/content",
-    mayImport: ["db", "config", "process-state", "i18n", "contract", "search", "yaml"],
+    mayImport: ["db", "config", "process-state", "i18n", "contract", "files", "search", "yaml"],
   },
   auth: { files: "lib/auth", mayImport: ["db", "config", "i18n", "network"] },
   progress: {

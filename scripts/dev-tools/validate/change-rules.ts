@@ -23,7 +23,7 @@ interface Target {
   readonly checks: readonly Check[];
 }
 
-/** What some changed files add to the run. Without a subject, no rule matches them. */
+/** The checks that some changed files add to the run. Without a subject, no rule matches them. */
 export interface Selection extends Target {
   readonly subject: string | undefined;
   readonly files: readonly string[];

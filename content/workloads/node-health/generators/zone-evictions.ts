@@ -10,10 +10,10 @@ interface Zone {
   readonly down: number;
 }
 
-type Outcome = "all" | "normal" | "slow" | "none";
+type EvictionRate = "all" | "normal" | "slow" | "none";
 
 /** Runs the lab's planner for two minutes, and classifies the number of taints that it plans for zone a. */
-function outcomeOf(zones: readonly Zone[]): Outcome {
+function outcomeOf(zones: readonly Zone[]): EvictionRate {
   const nodes = zones.flatMap(({ name, size, down }) =>
     Array.from({ length: size }, (_, i): Node => ({
       metadata: { name: `${name}${i}`, labels: { "topology.kubernetes.io/zone": name } },
@@ -62,7 +62,7 @@ export default generator({
     const share = { few: random.pick([0.4, 0.5]), small: 0.7, large: 0.7, zone: 1, all: 1 };
     const a = { name: "a", size, down: Math.floor(size * share[variant]) };
     const b = { name: "b", size, down: variant === "all" ? size : random.pick([0, 1, size - 1]) };
-    const option = (value: Outcome, text: Text) => ({ value, text, reason: reasons[variant] });
+    const option = (value: EvictionRate, text: Text) => ({ value, text, reason: reasons[variant] });
     return {
       given: [
         {
