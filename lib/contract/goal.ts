@@ -23,7 +23,7 @@ export interface AssignedGoal {
   readonly completedBy?: string | undefined;
 }
 
-/** All that may ask for the stages of one lab. Each list is in the order of the work. */
+/** The sources of a student's goals in one lab. Each list is in the order of the work. */
 export interface GoalSources {
   /** The ids of all of the lab's stages. */
   readonly stages: readonly string[];

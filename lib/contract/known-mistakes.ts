@@ -17,9 +17,9 @@ export interface KnownMistake {
 export function fingerprint(failure: Failure): number {
   const { code, expected, actual } = failure;
   // The explanation of an exception depends on its stack, which the build does not record.
-  const said = code === "threw" ? undefined : messageWithoutPlaces(failure);
+  const message = code === "threw" ? undefined : messageWithoutPlaces(failure);
   const thrown = thrownWithoutCauses(failure);
-  return hashString(JSON.stringify([code, said, expected, actual, thrown]), 0);
+  return hashString(JSON.stringify([code, message, expected, actual, thrown]), 0);
 }
 
 /** The mistakes that make this test fail in exactly this way. */

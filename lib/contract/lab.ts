@@ -197,7 +197,7 @@ export interface TestTitle {
  */
 export const hiddenTitlesFile = "hidden-titles.json";
 
-/** What a lab's files throw, with `$1`, `$2`, … where values go. */
+/** The message of an exception in a lab's files, with `$1`, `$2`, … where values go. */
 export interface LabMessage extends Text {
   /** Its English is shown in Chinese pages too: it is upstream's wording, or a test compares it. */
   readonly keep?: true;
@@ -212,11 +212,11 @@ export interface LabPreview {
   readonly scenes: readonly TestTitle[];
 }
 
-/** What the build writes of a lab (build/labs/<id>/manifest.json): all that graders and pages need, as data. */
+/** A built lab (build/labs/<id>/manifest.json). It has all the data that graders and pages need. */
 export interface LabManifest extends LabDefinition {
   /** Digest of harness, kernel, tests and compiler: the version a grade is valid for. */
   readonly version: string;
-  /** Of all stages together. */
+  /** The estimated minutes of all stages together. */
   readonly minutes: number;
   /** Set if lab.ts has `minutes` instead of `stages`. */
   readonly legacy?: true;
@@ -238,7 +238,9 @@ export interface LabManifest extends LabDefinition {
   /** Set if student code has the usual timers, the current time and `Math.random`. */
   readonly hasTimers?: true;
   readonly preview?: LabPreview;
-  /** What the reference costs in the server's engine, in polls, and the limit made of it. */
+  /**
+   * The fuel that the reference solution uses on the server, and the limit that follows from it.
+   */
   readonly fuel: { readonly reference: number; readonly limit: number };
   /** File names beside the manifest. `visible` may be sent to a browser, `full` (with hidden tests) and `solution` may not. */
   readonly bundles: { readonly visible: string; readonly full: string };

@@ -76,14 +76,19 @@ export const languageHintAdvice: Text = {
 
 /** The advice and its reason as plain text. Code is in quotation marks, because it may contain backticks. */
 export function formatLanguageHint({ found, write, why }: LanguageHint): Text {
-  const advice = (name: string): string => `“${name === "write" ? write : found}”`;
-  const say = (lang: keyof Text, place: RegExp, code: RegExp, space: string): string =>
-    languageHintAdvice[lang].replace(place, (_, name: string) => advice(name)) +
+  const quoteCode = (name: string): string => `“${name === "write" ? write : found}”`;
+  const formatIn = (
+    lang: keyof Text,
+    placeholder: RegExp,
+    codeSpan: RegExp,
+    space: string,
+  ): string =>
+    languageHintAdvice[lang].replace(placeholder, (_, name: string) => quoteCode(name)) +
     space +
-    why[lang].replace(code, "“$1”");
+    why[lang].replace(codeSpan, "“$1”");
   return {
-    en: say("en", /\{(\w+)\}/g, /`([^`]+)`/g, " "),
-    zh: say("zh", / ?\{(\w+)\} ?/g, / ?`([^`]+)` ?/g, ""),
+    en: formatIn("en", /\{(\w+)\}/g, /`([^`]+)`/g, " "),
+    zh: formatIn("zh", / ?\{(\w+)\} ?/g, / ?`([^`]+)` ?/g, ""),
   };
 }
 

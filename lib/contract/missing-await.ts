@@ -44,6 +44,6 @@ export function describeMissingAwait({ at: { file, line }, mistake }: MissingAwa
  * those questions, whose positions differ between two programs with the same bug.
  */
 export function messageWithoutPlaces({ message }: Failure): string | undefined {
-  const own = message?.en.split("\n").filter((line) => !line.startsWith(question));
-  return own?.length ? own.join("\n") : undefined;
+  const otherLines = message?.en.split("\n").filter((line) => !line.startsWith(question));
+  return otherLines?.length ? otherLines.join("\n") : undefined;
 }

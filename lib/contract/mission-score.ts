@@ -35,7 +35,7 @@ export const taskPercentages = { fix: 20, cause: 20, evidence: 20, fixWithEviden
 const sumOf = (goals: MissionResult["goals"]): number =>
   goals.reduce((sum, { points }) => sum + points, 0);
 
-function fixShare({ goals, reviewPoints, isComplete }: MissionResult): number {
+function computeFixShare({ goals, reviewPoints, isComplete }: MissionResult): number {
   if (isComplete) return 1;
   const earned = sumOf(goals.filter(({ isReached }) => isReached));
   return earned === 0 ? 0 : earned / (sumOf(goals) + reviewPoints);
@@ -45,7 +45,7 @@ function fixShare({ goals, reviewPoints, isComplete }: MissionResult): number {
  * A wrong cause earns nothing, so that a classmate's attempt pays only on a variant with the same
  * cause. A right cause needs a line or a fix, because it could otherwise be a guess.
  */
-function percentOf(verdict: DiagnosisVerdict, share: number): number {
+function computePercent(verdict: DiagnosisVerdict, share: number): number {
   const { fix, cause, evidence, fixWithEvidence } = taskPercentages;
   if (verdict === "wrong") return 0;
   if (verdict === "missing") return fix * share;
@@ -59,11 +59,11 @@ function percentOf(verdict: DiagnosisVerdict, share: number): number {
  * @param results oldest first
  */
 export function scoreMission(results: readonly MissionResult[]): MissionScore {
-  const fix = Math.max(0, ...results.map(fixShare));
-  const asked = results.flatMap(({ diagnosis }) => diagnosis ?? []);
-  const diagnosis = asked.filter(({ cause }) => cause !== undefined).at(-1) ?? asked[0];
+  const fix = Math.max(0, ...results.map(computeFixShare));
+  const diagnoses = results.flatMap(({ diagnosis }) => diagnosis ?? []);
+  const diagnosis = diagnoses.filter(({ cause }) => cause !== undefined).at(-1) ?? diagnoses[0];
   if (!diagnosis) return { share: fix, fix, diagnosis };
-  return { share: percentOf(diagnosis.verdict, fix) / 100, fix, diagnosis };
+  return { share: computePercent(diagnosis.verdict, fix) / 100, fix, diagnosis };
 }
 
 /** The report as its student may see it. It must not tell them during an exam whether a diagnosis is right. */

@@ -14,6 +14,7 @@ export function terminalObstacle(mission: Mission): TerminalObstacle | undefined
   const expressions = [
     ...[...goals, ...rules, ...(review?.checks ?? [])].map(({ check }) => check),
     ...[mission, ...causes].flatMap(({ events }) => events.map(({ when }) => when)),
+    // String literals are emptied, so that a word inside one is not taken for a variable.
   ].map((source = "") => source.replace(celString, '""'));
   const uses = (name: RegExp) => expressions.some((source) => name.test(source));
   const isAboutCommands = goals.some(({ ran, output }) => (ran ?? output) !== undefined);

@@ -39,10 +39,10 @@ export function fill<T>(data: T, values: Values): T {
 export function variantOf(mission: Mission, seed: number): Variant {
   const { causes, parameters: _, bug: _bug, manifests, setup, ...common } = mission;
   const random = randomFrom(() => stream(seed, mission.id));
-  const left = [...causes];
+  const undrawn = [...causes];
   const drawn = causes
     .slice(0, mission.causesAtOnce)
-    .flatMap(() => left.splice(random.int(0, left.length - 1), 1));
+    .flatMap(() => undrawn.splice(random.int(0, undrawn.length - 1), 1));
   const draw = (parameter: Parameter) =>
     typeof parameter !== "object"
       ? parameter

@@ -141,7 +141,10 @@ export interface Cause extends Situation {
   readonly id: string;
 }
 
-/** All that it takes to play a mission on any seed. It has no hint, solution or debrief. docs/authoring-missions.md explains the fields. */
+/**
+ * Everything that is needed to play a mission on any seed. It has no hint, solution or debrief.
+ * docs/authoring-missions.md explains the fields.
+ */
 export interface Mission extends MissionListing, Situation {
   /** A digest of everything that decides how a run goes. */
   readonly version: string;
@@ -160,7 +163,7 @@ export interface Mission extends MissionListing, Situation {
   readonly review?: FixReview | undefined;
   /** The causes and decoys that a diagnosis chooses from. */
   readonly possibleCauses?: readonly PossibleCause[] | undefined;
-  /** Only `examJudging` sets it. The page then hands in a completed attempt once it has a diagnosis. */
+  /** Only `getExamGradingRules` sets it. The page then hands in a completed attempt once it has a diagnosis. */
   readonly asksDiagnosis?: boolean | undefined;
   /** Only `rerunOf` sets it. Such a mission is not graded, so it is never passed. */
   readonly rerun?: Rerun | undefined;
@@ -172,7 +175,7 @@ export type GradingRules = Pick<
   "traffic" | "goals" | "rules" | "review" | "possibleCauses" | "asksDiagnosis"
 >;
 
-/** @param judging null for a seed that was drawn before missions had reviews */
+/** @param rules null for a seed that was drawn before missions had reviews */
 export const applyGradingRules = (mission: Mission, rules: GradingRules | null): Mission => ({
   ...mission,
   review: undefined,

@@ -35,12 +35,10 @@ export function readPathAliases(read: ReadFile): PathAlias[] {
   const owner = chain.find(({ options }) => options.paths);
   const base = chain.find(({ options }) => options.baseUrl) ?? owner;
   const aliases = Object.entries(owner?.options.paths ?? {}).flatMap(([pattern, targets]) =>
-    [targets]
-      .flat()
-      .map((target) => ({
-        pattern,
-        target: joinPaths(base?.folder ?? "", base?.options.baseUrl ?? "", target),
-      })),
+    [targets].flat().map((target) => ({
+      pattern,
+      target: joinPaths(base?.folder ?? "", base?.options.baseUrl ?? "", target),
+    })),
   );
   const rank = ({ pattern }: PathAlias): number =>
     pattern.includes("*") ? pattern.indexOf("*") : Infinity;
@@ -68,6 +66,8 @@ function readChain(
 
 /** The file may have comments and trailing commas. If it is broken, its aliases are refused as imports. */
 function parseConfiguration(text: string): Configuration {
+  // The first group keeps strings, in which `//` starts no comment. A byte-order mark is dropped
+  // too.
   const withoutComments = text.replace(/("(?:[^"\\]|\\.)*")|\/\/.*|\/\*[^]*?\*\/|^\uFEFF/g, "$1");
   try {
     return JSON.parse(withoutComments.replace(/,(?=\s*[}\]])/g, "")) as Configuration;
@@ -107,8 +107,8 @@ export function addAliases<File extends AliasedFile>(
 ): File[] {
   const found = aliases.map((alias) => matchFiles(alias, files));
   return files.map((file) => {
-    const own = [...new Set(found.flatMap((specifiers) => specifiers.get(file) ?? []))];
-    return own.length > 0 ? { ...file, aliases: own } : file;
+    const fileSpecifiers = [...new Set(found.flatMap((specifiers) => specifiers.get(file) ?? []))];
+    return fileSpecifiers.length > 0 ? { ...file, aliases: fileSpecifiers } : file;
   });
 }
 

@@ -36,11 +36,12 @@ export function isRight(expected: Expected, given: string): boolean {
     : replyFits(expected, answer, given);
 }
 
-/** Whether `<Reply to="…">` speaks to the given answer. */
+/** Whether `<Reply to="…">` applies to the given answer. */
 export function replyFits(expected: Expected, to: string, given: string): boolean {
   if (expected.kind === "choice") return to === given;
   if (expected.kind === "text") return plainAnswer(to) === plainAnswer(given);
   if (expected.kind === "order") {
+    // The reply applies if the reader put the values that it names in the same relative order.
     const named = valuesIn(to);
     return String(valuesIn(given).filter((each) => named.includes(each))) === String(named);
   }
@@ -55,7 +56,10 @@ const prefix = "predict:";
 export const storedPredictionId = (id: string): string => prefix + id;
 export const isStoredPrediction = (question: string): boolean => question.startsWith(prefix);
 
-/** A stored option has at most 100 of the characters of an id. So others become `:` and four hex digits, and the text is cut up. */
+/**
+ * Encodes an answer as a quiz's stored options, each of which has at most 100 characters that are
+ * valid in an id. Any other character becomes `:` and four hex digits.
+ */
 export function toStoredOptions(answer: string): string[] {
   const escape = (unit: string) => `:${unit.charCodeAt(0).toString(16).padStart(4, "0")}`;
   return answer.replace(/[^\w./-]/g, escape).match(/.{1,100}/g) ?? [];

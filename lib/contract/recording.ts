@@ -2,7 +2,10 @@
 import type { Diagnosis } from "./mission-diagnosis";
 import type { Text } from "./text";
 
-/** The labs whose part is not the reference. In a mission with a bug, `own` names revisions instead. */
+/**
+ * The cluster's components that do not run the reference solution, by their labs. In a mission with
+ * a bug, `own` names revisions instead.
+ */
 export interface ComponentOverrides {
   readonly own: readonly string[];
   readonly mistakes: readonly string[];

@@ -6,26 +6,38 @@ import type { Score } from "./score";
 import type { Text } from "./text";
 import type { StageReference } from "./split-stages";
 
-/** passed and failed are about the student's work; error is our own fault (or a machine's) and says nothing about it. */
+/**
+ * `passed` and `failed` judge the student's work. `error` is our fault or the machine's, and says
+ * nothing about that work.
+ */
 export type Verdict = "passed" | "failed" | "error";
 
-/** Why a run ended before its tests did. Put into words per language at the edge, by `code`. */
+/**
+ * Why a run ended before its tests did. The code that displays it chooses a translated message by
+ * `code`.
+ */
 export interface Stop {
   readonly code:
     | "compile-error" // the sources are not TypeScript that can be erased to JavaScript
     | "load-error" // a module threw, or could not be found, while it was loaded
     | "too-slow" // fuel ran out: an endless loop, or far more work than the reference needs
-    | "timeout" // in a browser: it took too much of the processor, in no loop of its own; the server has no such end
+    | "timeout" // only in a browser: the run used too much processor time without reaching the limit on loops
     | "out-of-memory"
     | "too-much-output"
-    | "tampered" // the harness did not finish in the one way it can
+    | "tampered" // the harness did not finish normally, or its events were invalid
     | "cancelled"
     | "busy" // the computer gave the run next to no processor time: says nothing about the code
     | "outdated" // a mission's recording is from another version of the cluster, and went differently on this one
     | "infrastructure"; // our fault
-  /** What the engine or compiler said, clipped; never computed by a hidden test. */
+  /**
+   * The engine's or the compiler's message, clipped. It never holds anything that a hidden test
+   * computed.
+   */
   readonly message?: string;
-  /** The same in both languages, where the words are ours and not an engine's or a parser's. Show it instead of `message`. */
+  /**
+   * The message in both languages, if we wrote it and not an engine or a parser. Show it instead of
+   * `message`.
+   */
   readonly explanation?: Text;
   readonly at?: Position;
   /** The test that was running, if any. */
@@ -43,7 +55,7 @@ export interface Position {
 
 export interface Failure {
   readonly code: "assertion" | "threw" | "stuck" | "violation" | "limit" | "hidden";
-  /** In the lab author's words, in both languages; absent where `code` says it all. */
+  /** The lab author's message, in both languages. It is absent if `code` is explanation enough. */
   readonly message?: Text;
   /** What was thrown, clipped. */
   readonly thrown?: string;
@@ -103,7 +115,10 @@ export interface OpenProblemReport extends Pick<Report, "seed" | "stop" | "fuel"
   readonly test?: TestReport;
 }
 
-/** What a grade is. The browser's and the server's report of the same files and seed agree in all but times and hidden tests. */
+/**
+ * The result of grading. The browser's and the server's reports of the same files and seed differ
+ * only in times and hidden tests.
+ */
 export interface Report {
   readonly version: 1;
   readonly lab: string;
@@ -120,7 +135,9 @@ export interface Report {
   readonly traceHash: string;
   readonly virtualMs: number;
   readonly realMs: number;
-  /** Interrupt polls the run cost; 0 where the engine cannot count (browser). */
+  /**
+   * The fuel (counted work) that the run used. It is 0 in a browser, whose engine cannot count it.
+   */
   readonly fuel: number;
   readonly engine: string;
   /** The lab's stages that were split from another, in a grade of the server. Scores need them. */

@@ -1,8 +1,11 @@
 /** Signs that an input method or a word processor puts in place of plain ones, for the compiler and the cluster's shell. */
 import type { Text } from "./text";
 
-/** What the keys of a Chinese keyboard layout type instead; all else of this kind is found by its code. */
-const plain: Readonly<Record<string, string>> = {
+/**
+ * Maps typographic signs, such as those of a Chinese keyboard layout, to plain ones. Full-width
+ * ASCII is not listed, because `plainFormOf` computes it.
+ */
+const plainForms: Readonly<Record<string, string>> = {
   "“": '"',
   "”": '"',
   "„": '"',
@@ -40,13 +43,16 @@ const plain: Readonly<Record<string, string>> = {
 export function plainFormOf(character: string): string | undefined {
   const code = character.charCodeAt(0);
   return (
-    plain[character] ??
+    plainForms[character] ??
     (code >= 0xff01 && code <= 0xff5e ? String.fromCharCode(code - 0xfee0) : undefined)
   );
 }
 
-/** What the marks of code are called. Unnamed, one reads as the punctuation of the sentence around it. */
-const names: readonly (readonly [marks: string, name: Text])[] = [
+/**
+ * The names of signs. Without its name, a sign in a message reads as the sentence's own
+ * punctuation.
+ */
+const signNames: readonly (readonly [marks: string, name: Text])[] = [
   [".", { en: "period", zh: "句号" }],
   [",", { en: "comma", zh: "逗号" }],
   [";", { en: "semicolon", zh: "分号" }],
@@ -66,5 +72,5 @@ const names: readonly (readonly [marks: string, name: Text])[] = [
 ];
 
 export function nameOfSign(form: string): Text {
-  return names.find(([marks]) => marks.includes(form))?.[1] ?? { en: "character", zh: "字符" };
+  return signNames.find(([marks]) => marks.includes(form))?.[1] ?? { en: "character", zh: "字符" };
 }

@@ -88,18 +88,20 @@ export function stubsOf(lab: StagedLab): readonly Stub[] {
   const stubs: Stub[] = [];
   for (const file of lab.files.filter(({ readonly }) => !readonly)) {
     const namesake = lab.groups.find(({ id }) => isNamedLike(file.path, id));
-    const ofFile = file.stage ?? (namesake ?? lab.groups[0])?.id;
-    let ofDeclaration: string | undefined;
-    let ofMember: string | undefined;
+    const fileStage = file.stage ?? (namesake ?? lab.groups[0])?.id;
+    let declarationStage: string | undefined;
+    let memberStage: string | undefined;
     for (const line of (lab.starter[file.path] ?? "").split("\n")) {
       const named = lab.groups[Number(stageComment.exec(line)?.[1]) - 1]?.id;
-      if (line.startsWith("  ")) ofMember ??= named;
-      else ofDeclaration ??= named;
+      if (line.startsWith("  ")) memberStage ??= named;
+      else declarationStage ??= named;
       const name = stubName.exec(line)?.[1];
-      const stage = ofMember ?? ofDeclaration ?? ofFile;
+      const stage = memberStage ?? declarationStage ?? fileStage;
       if (name && stage) stubs.push({ name, file: file.path, stage });
-      if (/^ {0,2}}$/.test(line)) ofMember = undefined;
-      if (line === "}") ofDeclaration = undefined;
+      // A closing brace ends a class's member if it is indented by two spaces, and a declaration if
+      // it is not indented.
+      if (/^ {0,2}}$/.test(line)) memberStage = undefined;
+      if (line === "}") declarationStage = undefined;
     }
   }
   stubsByLab.set(lab, stubs);
@@ -178,9 +180,9 @@ export function stageStart(
   const firstStub = (wanted: (stub: Stub) => boolean) =>
     stubsOf(lab).flatMap((stub) => (wanted(stub) && findStub(stub, files)) || [])[0];
   const index = lab.groups.findIndex(({ id }) => id === stage);
-  const own = filesToSearch(lab, index);
+  const stageFiles = filesToSearch(lab, index);
   const findIn = (matches: (line: string) => boolean) =>
-    own.flatMap(({ path }) => findLine(path, files, matches) ?? [])[0];
+    stageFiles.flatMap(({ path }) => findLine(path, files, matches) ?? [])[0];
   const mention = new RegExp(`(?:Stage|阶段) ${index + 1}(?!\\d)`);
   const comment =
     findIn((line) => stageComment.exec(line)?.[1] === String(index + 1)) ??
@@ -189,9 +191,9 @@ export function stageStart(
   if (found) return found;
   const reached = lab.groups
     .slice(0, index + 1)
-    .flatMap(({ id }) => own.find((file) => file.stage === id) ?? []);
-  const namesake = own.find(({ path }) => isNamedLike(path, stage));
-  const file = (reached.at(-1) ?? namesake ?? own[0])?.path;
+    .flatMap(({ id }) => stageFiles.find((file) => file.stage === id) ?? []);
+  const namesake = stageFiles.find(({ path }) => isNamedLike(path, stage));
+  const file = (reached.at(-1) ?? namesake ?? stageFiles[0])?.path;
   if (file === undefined) return undefined;
   const isUntouched = sameCode(files[file], lab.starter[file]);
   const belowComment = isUntouched ? findLine(file, files, isBelowComment) : undefined;
@@ -217,9 +219,9 @@ export function listOutdatedFiles(
   earlier: SourceFiles,
   stage: string,
 ): string[] {
-  const own = listStageFiles(lab, stage);
+  const stageFiles = listStageFiles(lab, stage);
   return Object.keys(earlier).filter((path) => {
-    if (own.includes(path)) return true;
+    if (stageFiles.includes(path)) return true;
     const current = listStubNames(lab.starter[path]);
     return listStubNames(files[path]).some((name) => !current.includes(name));
   });
@@ -231,12 +233,12 @@ function listStubNames(text = ""): string[] {
 
 /** The student's files that a stage works on. If lab.ts names none, it may be any of them. */
 function filesToSearch({ groups, files }: StagedLab, index: number): StagedLab["files"] {
-  const own = files.filter(({ readonly }) => !readonly);
+  const editableFiles = files.filter(({ readonly }) => !readonly);
   const indexOf = (stage = groups[0]?.id) => groups.findIndex(({ id }) => id === stage);
-  const named = own.filter(
+  const named = editableFiles.filter(
     ({ stage, lastStage = stage }) => indexOf(stage) <= index && index <= indexOf(lastStage),
   );
-  return named.length > 0 ? named : own;
+  return named.length > 0 ? named : editableFiles;
 }
 
 /** A Vitest lab's files name no stage, but the stage of `retry.test.ts` is most likely about `retry.ts`. */

@@ -43,12 +43,14 @@ export function computeStatus(lab: StatusLab, evidence: readonly Evidence[]): La
   const done: string[] = [];
   const outdated: string[] = [];
   for (const stage of lab.stages) {
-    const own = [...stagePasses.filter((pass) => covers(pass, stage)), ...blanketPasses];
-    const status = findBestPass(own);
+    const coveringPasses = [...stagePasses.filter((pass) => covers(pass, stage)), ...blanketPasses];
+    const status = findBestPass(coveringPasses);
     stages.set(stage.id, status ?? (labPasses.length > 0 ? "added" : "open"));
     if (!status) continue;
     done.push(stage.id);
-    const isCurrent = own.some(({ labVersion }) => labVersion === (lab.version ?? labVersion));
+    const isCurrent = coveringPasses.some(
+      ({ labVersion }) => labVersion === (lab.version ?? labVersion),
+    );
     if (!isCurrent) outdated.push(stage.id);
   }
   const areAllDone = done.length > 0 && done.length === lab.stages.length;

@@ -17,7 +17,7 @@ export type StageState = "done" | "at-work" | "begun" | "not-begun";
 
 export interface StageResult {
   readonly id: string;
-  /** Of each of its tests that students see. */
+  /** The status of each of its visible tests. */
   readonly tests: readonly TestReport["status"][];
   /** Nothing shows that the student has worked on it. Some tests pass on the starter, or as a side effect of earlier stages. */
   readonly untouched?: boolean;
@@ -40,36 +40,40 @@ export function stageResults(
   stages: readonly { readonly id: string; readonly tests: readonly (TestReport | undefined)[] }[],
 ): StageResult[] {
   const touched = touchedStages(lab, files);
-  const plain = stages.map(({ id, tests }) => ({
+  const basicResults = stages.map(({ id, tests }) => ({
     id,
     tests: tests.map((test) => test?.status ?? "not-run"),
     untouched: !touched.has(id),
   }));
-  return plain.map((stage, index) => {
+  return basicResults.map((stage, index) => {
     const needs = new Map<string, string>();
-    const real: string[] = [];
+    const realFailureIds: string[] = [];
     for (const test of stages[index]?.tests ?? []) {
       if (test?.status !== "failed") continue;
       const name = stubBehind(test);
-      if (name === undefined) real.push(test.id);
+      if (name === undefined) realFailureIds.push(test.id);
       const owner = stubsOf(lab).find((stub) => stub.name === name)?.stage;
-      const from = plain.findIndex(({ id }) => id === owner);
+      const ownerIndex = basicResults.findIndex(({ id }) => id === owner);
       // If the stub's own stage passes without it, the stub belongs to a later stage in the same file.
-      const needed = from < 0 ? undefined : plain.slice(from, index).find((one) => !isDone(one));
+      const needed =
+        ownerIndex < 0
+          ? undefined
+          : basicResults.slice(ownerIndex, index).find((one) => !isDone(one));
       if (needed) needs.set(test.id, needed.id);
     }
     const stubs = stubsOf(lab).filter((stub) => stub.stage === stage.id);
     const somePass = stage.tests.includes("passed");
     // A stage that only extends earlier code has no file to judge by, so the other stages decide.
-    const isSurrounded =
+    const isImpliedByOtherStages =
       !lab.files.some((file) => file.stage === stage.id) &&
       stubs.length === 0 &&
-      (plain.slice(index + 1).some(isDone) || plain.every((one) => one === stage || isDone(one)));
+      (basicResults.slice(index + 1).some(isDone) ||
+        basicResults.every((one) => one === stage || isDone(one)));
     const started =
       stubs.some((stub) => !findStub(stub, files)) ||
       (!stage.untouched && (somePass || (stubs.length === 0 && needs.size > 0))) ||
-      (isSurrounded && somePass);
-    return started ? { ...stage, started, realFailures: real, needs } : stage;
+      (isImpliedByOtherStages && somePass);
+    return started ? { ...stage, started, realFailures: realFailureIds, needs } : stage;
   });
 }
 
@@ -110,7 +114,7 @@ export function stagesOf(
   before: readonly string[],
   isUnstarted: (stage: string) => boolean = () => false,
 ): Stages {
-  const begun = (stage: StageResult) =>
+  const isBegun = (stage: StageResult) =>
     stage.started ||
     (stage.tests.includes("passed") && !stage.untouched) ||
     before.includes(stage.id);
@@ -127,7 +131,7 @@ export function stagesOf(
   const states = results.map((stage, index): [string, StageState] => {
     if (isDone(stage)) return [stage.id, "done"];
     if (index === current && !finished) return [stage.id, "at-work"];
-    return [stage.id, begun(stage) ? "begun" : "not-begun"];
+    return [stage.id, isBegun(stage) ? "begun" : "not-begun"];
   });
   return { states: new Map(states), ...(finished && { finished }) };
 }

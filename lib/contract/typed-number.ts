@@ -28,14 +28,14 @@ function toAscii(typed: string): string {
     .trim();
 }
 
-const plain = /^[+-]?(?:\d+[.,]?\d*|[.,]\d+)$/;
+const plainNumber = /^[+-]?(?:\d+[.,]?\d*|[.,]\d+)$/;
 /** The first group is the separator of thousands, and the second that of decimals. */
-const grouped = /^[+-]?[1-9]\d{0,2}([ .,])\d{3}(?:\1\d{3})*(?:(?!\1)([.,])\d*)?$/;
+const groupedNumber = /^[+-]?[1-9]\d{0,2}([ .,])\d{3}(?:\1\d{3})*(?:(?!\1)([.,])\d*)?$/;
 
 function interpret(text: string, { max }: NumberRange): TypedNumber {
   if (text === "") return { problem: { kind: "empty" } };
-  const separator = grouped.exec(text)?.[1];
-  const asPlain = plain.test(text) ? Number(text.replace(",", ".")) : undefined;
+  const separator = groupedNumber.exec(text)?.[1];
+  const asPlain = plainNumber.test(text) ? Number(text.replace(",", ".")) : undefined;
   if (separator === undefined)
     return asPlain === undefined ? { problem: { kind: "unreadable" } } : { value: asPlain };
   const asGrouped = Number(text.replaceAll(separator, "").replace(",", "."));

@@ -2,7 +2,8 @@ import type { Evidence } from "./evidence";
 import type { Report, SourceFiles } from "./report";
 import type { Text } from "./text";
 
-// What is done with a student's files between page and server, in the words that the workspace (lib/ui) and the reader's progress (lib/progress) share.
+// The types for saving and submitting a student's files. The workspace (lib/ui) and the reader's
+// progress (lib/progress) share them.
 
 /** A page names its account's id in this header, or "guest". */
 export const accountHeader = "x-reconcile-account";
@@ -28,10 +29,16 @@ export function isTooLargeForAccount(files: SourceFiles): boolean {
   return new TextEncoder().encode(Object.values(files).join("")).length > draftLimits.bytes;
 }
 
-/** Where the newest text is: only in the page, in this browser's storage, or also in the account; `failed`: not even here. */
+/**
+ * Where the newest text is stored: only in the page (`unsaved`), in this browser (`device`), or
+ * also in the account (`server`). `failed` means that the browser could not store it.
+ */
 export type SaveState = "unsaved" | "device" | "server" | "failed";
 
-/** Two versions that nobody may choose between but the person who wrote them. Times are in ms since the epoch, by this device's clock. */
+/**
+ * Two conflicting versions of a draft. Only the student may choose between them. Times are in ms
+ * since the epoch, by this device's clock.
+ */
 export interface DraftConflict {
   /** The text of this browser. */
   readonly here: SourceFiles;
@@ -49,53 +56,73 @@ export interface DraftStatus {
   /** There is no draft yet, so nothing has been saved. */
   readonly isEmpty?: true;
   readonly conflict?: DraftConflict;
-  /** Why nothing can be kept here, when the state is `failed`. */
+  /** Why the browser cannot store the draft, when the state is `failed`. */
   readonly problem?: StorageProblem;
-  /** Why the account has not got the text yet: no answer, a session that has ended, or a server that would not take it. */
+  /**
+   * Why the text is not in the account yet: the server did not respond, the session has ended, or
+   * the server refused it.
+   */
   readonly link?: "offline" | "signed-out" | "refused";
-  /** What the server said when it would not take the text. */
+  /** The server's reason for refusing the text. */
   readonly reason?: Text;
 }
 
-/** Why a text was kept: typing went on after it, or what took its place. `submitted`: it was handed in. */
+/**
+ * Why a version is in the history: the student went on typing (`edit`), submitted it (`submitted`),
+ * or replaced it in one of the other ways.
+ */
 export type KeptWhy = "edit" | "reset" | "conflict" | "merge" | "restore" | "submitted";
 
-/** A text of a lab as it once was. */
+/** An earlier version of a student's code for a lab. */
 export interface KeptCopy {
   readonly files: SourceFiles;
   readonly why: KeptWhy;
   /** Ms since the epoch. */
   readonly savedAt: number;
-  /** The browser it was written in, in words; absent for this one. */
+  /** The name of the browser in which it was written. It is absent for this browser. */
   readonly browser?: string;
 }
 
 export interface DraftHistory {
   /** Newest first. */
   readonly copies: readonly KeptCopy[];
-  /** False when the account could not be asked: then these are this device's alone. */
+  /**
+   * False if the account's history could not be fetched, so that `copies` has only this device's.
+   */
   readonly whole: boolean;
 }
 
 /** The drafts of one lab. */
 export interface Drafts {
-  /** The newest text of any place, or nothing where there is none yet. Works offline. */
+  /**
+   * Returns the newest text, wherever it is stored, or undefined if there is none. It works
+   * offline.
+   */
   load(): Promise<SourceFiles | undefined>;
-  /** Takes the text at each edit; writes soon after. Never rejects: what goes wrong is in the status. With a reason, the text that is replaced stays in the history under it. */
+  /**
+   * Call this at each edit. The text is stored soon after, and a failure shows in the status. With
+   * `why`, the replaced text stays in the history under that reason.
+   */
   save(files: SourceFiles, why?: "reset" | "restore" | "conflict", starter?: SourceFiles): void;
   /** The {@link DraftText.starter} of the newest text. */
   starter(): SourceFiles | undefined;
-  /** Writes what `save` took at once. Never rejects: where the text is then, the status says. */
+  /**
+   * Stores the text of the last `save` at once. It never rejects; the status says where the text is
+   * stored.
+   */
   flush(): Promise<void>;
   /** Ends a conflict with the text chosen; both versions stay in the history. */
   resolve(files: SourceFiles): Promise<void>;
   history(): Promise<DraftHistory>;
   status(): DraftStatus;
-  /** Calls back after each change of the status; with a text when another tab, another device or `resolve` replaced it. Returns the way out. */
+  /**
+   * Calls the listener after each change of the status, with the new text if another tab, another
+   * device or `resolve` replaced it. Returns a function that unsubscribes.
+   */
   subscribe(listener: (replaced?: SourceFiles) => void): () => void;
 }
 
-/** A run in the browser that came to an end, with the very files that it was about. */
+/** A finished run in the browser, with the files that it tested. */
 export interface FinishedRun {
   readonly report: Report;
   readonly files: SourceFiles;
@@ -107,7 +134,7 @@ export interface FinishedRun {
   readonly openStage?: string | undefined;
 }
 
-/** What is kept of the runs of one lab: it is there again after a reload. */
+/** The stored results of one lab's runs, which survive a reload. */
 export interface Runs {
   /** Never rejects. */
   load(): Promise<{ readonly last?: FinishedRun; readonly evidence: readonly Evidence[] }>;
@@ -118,7 +145,7 @@ export interface Runs {
 export type SubmissionProblem =
   "sign-in" | "offline" | "too-large" | "too-many" | "refused" | "server";
 
-/** A submission for the record, as far as the server has told. */
+/** A submission's state, as the server last reported it. */
 export type Submission =
   /** `delayed`: the server failed to grade it, and will try again by itself. */
   | {
@@ -138,12 +165,18 @@ export type Submission =
 
 /** Submissions of one lab. */
 export interface Submissions {
-  /** Stores the files for grading; the answer comes before the verdict. `traceHash` and `seed` are those of the browser's own run of the same files. */
+  /**
+   * Stores the files for grading, and resolves before they are graded. `traceHash` and `seed` are
+   * those of the browser's own run of the same files.
+   */
   submit(
     files: SourceFiles,
     traceHash?: string,
     seed?: number,
   ): Promise<Submission | { readonly state: "refused"; readonly problem: SubmissionProblem }>;
-  /** Calls back at each news of a submission until it is graded. Returns the way out. */
+  /**
+   * Calls the listener at each update of a submission until it is graded. Returns a function that
+   * unsubscribes.
+   */
   watch(id: string, listener: (submission: Submission) => void): () => void;
 }

@@ -83,12 +83,12 @@ export function readBreakIt(lab: LabSources): BreakItSources | undefined {
     throw new LabError(`${file}: the component cannot have a ${testFile} or a ${stepsFile}.`);
 
   const spoiled: string[] = [];
-  const bugs = bugNumbers(path.join(folder, "bugs")).flatMap((number) => {
+  const bugs = listBugNumbers(path.join(folder, "bugs")).flatMap((number) => {
     const { changes, test, debrief, source } = readYaml(
       path.join(folder, "bugs", `${number}.yaml`),
       bugSchema,
     );
-    const files = changedFiles(component, exercise.files, changes);
+    const files = applyChanges(component, exercise.files, changes);
     if (typeof files === "string") {
       spoiled.push(`${breakItFolder}/bugs/${number}.yaml: ${files}`);
       return [];
@@ -102,7 +102,7 @@ export function readBreakIt(lab: LabSources): BreakItSources | undefined {
   );
   const starter = {
     [testFile]: testWith(exercise.example),
-    [stepsFile]: requiredText(path.join(folder, stepsFile)) + testType,
+    [stepsFile]: readRequiredText(path.join(folder, stepsFile)) + testType,
     ...component,
   };
   return { ...exercise, starter, stagesByFile, bugs, spoiled };
@@ -115,7 +115,7 @@ export function testWith(statements: string): string {
 }
 
 /** The full text of the files that a bug changes, or else the reason why it does not apply. */
-function changedFiles(
+function applyChanges(
   component: SourceFiles,
   suspectFiles: readonly string[],
   changes: z.infer<typeof bugSchema>["changes"],
@@ -164,7 +164,7 @@ function withImports(files: SourceFiles, names: readonly string[]): string[] {
   return [...found];
 }
 
-function bugNumbers(folder: string): number[] {
+function listBugNumbers(folder: string): number[] {
   const names = existsSync(folder) ? readdirSync(folder) : [];
   const numbers = names
     .filter((name) => !name.startsWith("."))
@@ -177,7 +177,7 @@ function bugNumbers(folder: string): number[] {
   return numbers.sort((a, b) => a - b);
 }
 
-function requiredText(file: string): string {
+function readRequiredText(file: string): string {
   const source = readText(file);
   if (source === undefined) throw new LabError(`${file} is missing.`);
   if (/[\uFFFD\0]/.test(source))
@@ -186,5 +186,5 @@ function requiredText(file: string): string {
 }
 
 function readYaml<Schema extends z.ZodType>(file: string, schema: Schema): z.infer<Schema> {
-  return parseLabYaml(schema, file, requiredText(file));
+  return parseLabYaml(schema, file, readRequiredText(file));
 }

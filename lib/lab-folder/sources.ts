@@ -21,7 +21,7 @@ export interface LabSources {
   readonly spoiled: readonly SpoiledMutant[];
 }
 
-function textOf(folder: string, file: string): string {
+function readRequiredText(folder: string, file: string): string {
   const text = readText(path.join(folder, file));
   if (text === undefined) throw reportMissing(folder, file);
   return text;
@@ -39,19 +39,20 @@ export function readDefinition(root: string, id: string): Promise<LabDefinition>
 /** @throws Error that names the file, when something is missing */
 export function labSources(folder: string, definition: LabDefinition): LabSources {
   const read = (from: (file: LabFile) => string, files = definition.files): SourceFiles =>
-    Object.fromEntries(files.map((file) => [file.path, textOf(folder, from(file))]));
+    Object.fromEntries(files.map((file) => [file.path, readRequiredText(folder, from(file))]));
   const starter = read(starterPath);
   const editable = definition.files.filter((file) => !file.readonly);
-  const written = read((file) => `solution/${file.path}`, editable);
-  // What the student may not change is in one place, which is not the solution's folder.
+  const editableSolution = read((file) => `solution/${file.path}`, editable);
+  // Read-only files are stored once, outside solution/, so the solution takes them from the
+  // starter.
   return {
     definition,
     folder,
     starter,
-    solution: { ...starter, ...written },
+    solution: { ...starter, ...editableSolution },
     ...(editable.some((file) => existsSync(path.join(folder, "alternative", file.path))) && {
       alternative: { ...starter, ...read((file) => `alternative/${file.path}`, editable) },
     }),
-    ...readMutants(folder, written),
+    ...readMutants(folder, editableSolution),
   };
 }

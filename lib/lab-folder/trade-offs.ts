@@ -11,13 +11,13 @@ export const tradeOffsFile = "trade-offs.yaml";
 /** The trade-offs as their author wrote them, perhaps in one language only. */
 export type WrittenTradeOffs = TradeOffs<string | Partial<Text>>;
 
-const words = z.string().trim().min(1, "must not be empty");
+const nonEmptyString = z.string().trim().min(1, "must not be empty");
 /** A text in YAML: a string, or `en` and `zh` below it. */
 export const writtenText = z.union(
   [
-    words,
+    nonEmptyString,
     z
-      .strictObject({ en: words.exactOptional(), zh: words.exactOptional() })
+      .strictObject({ en: nonEmptyString.exactOptional(), zh: nonEmptyString.exactOptional() })
       .refine(({ en, zh }) => en ?? zh, {
         message: "needs `en`, `zh` or both",
         when: ({ issues }) => issues.length === 0,

@@ -10,7 +10,10 @@ import { plainMarkdown } from "./markdown";
 
 /** Where a folder keeps its lab's tests, laid out as the grader expects. */
 export const testsFolder = ".reconcile/labs";
-/** It is outside the student's TypeScript project, which has no types for Vitest. */
+/**
+ * Holds copies of the visible tests. It is outside the student's TypeScript project, which has no
+ * types for Vitest.
+ */
 export const copiesFolder = ".reconcile/visible-tests";
 /** The stages that `reconcile test` asks for. Without this file, it asks for the whole lab. */
 export const goalsFile = ".reconcile/goals.json";
@@ -20,7 +23,10 @@ export const tutorFile = "AGENTS.md";
 export interface FolderFile {
   readonly path: string;
   readonly text: string;
-  /** An update keeps the student's files. It replaces the lab's if the folder has the lab already, and the tools' always. */
+  /**
+   * Decides what an update does. It keeps a "student" file, replaces a "lab" file if the folder has
+   * the lab already, and always replaces a "tools" file.
+   */
   readonly owner: "student" | "lab" | "tools";
 }
 

@@ -3,8 +3,14 @@ import type { Locale } from "@/lib/i18n/locales";
 const command = "`npx --no-install reconcile test`";
 const keys = String.raw`<kbd>Ctrl</kbd>/<kbd>⌘</kbd>\+<kbd>Enter</kbd>`;
 
-/** How texts tell students to run the tests on the page, and what they say for a terminal. */
-const running: Record<Locale, readonly (readonly [pattern: string, replacement: string])[]> = {
+/**
+ * Patterns for the phrases that say how to run the tests on the page, with their replacements for a
+ * terminal.
+ */
+const runInstructions: Record<
+  Locale,
+  readonly (readonly [pattern: string, replacement: string])[]
+> = {
   en: [
     [
       String.raw`\b(?:choose|press) (?:\*\*Run\*\*(?:,? or press ${keys})?|${keys})`,
@@ -25,17 +31,19 @@ const running: Record<Locale, readonly (readonly [pattern: string, replacement: 
 
 /** A fenced block or a code span. */
 const code = /^[ \t>]*(`{3,}|~{3,})[^]*?^[ \t>]*\1|(`+)(?!`)[^]*?(?<!`)\2(?!`)/gm;
+/** An MDX component's opening or closing tag. The groups are its name and its attributes. */
 const componentTag = /<\/?([A-Z]\w*)((?:"[^"]*"|'[^']*'|\{(?:[^{}]|\{[^{}]*\})*\}|[^>"'{])*)>/g;
 
 /** Turns a lab's text into plain Markdown for a student who works in a terminal. Code stays as it is. */
 export function plainMarkdown(mdx: string, locale: Locale): string {
-  const kept: string[] = [];
+  const codePieces: string[] = [];
   // A character from the private use area marks where code was taken out.
-  let text = mdx.replace(code, (found) => `\ue000${kept.push(found) - 1}\ue000`);
-  for (const [pattern, replacement] of running[locale])
+  let text = mdx.replace(code, (found) => `\ue000${codePieces.push(found) - 1}\ue000`);
+  for (const [pattern, replacement] of runInstructions[locale])
     text = text.replace(new RegExp(pattern, "g"), replacement);
   return (
     text
+      // This removes MDX comments, HTML comments and headings' ids, such as {#setup}.
       .replace(/\{\/\*[^]*?\*\/\}|<!--[^]*?-->| \{#[\w-]+\}$/gm, "")
       .replace(componentTag, (tag, name: string, attributes: string) => {
         // In a .md file, a tag that is never closed is text, as in Promise<Pod>.
@@ -47,6 +55,6 @@ export function plainMarkdown(mdx: string, locale: Locale): string {
       // Links such as lab:informer lead somewhere only on the site.
       .replace(/\[([^\]]*)\]\((?!https?:|mailto:)[a-z]+:[^)]*\)/g, "$1")
       .replace(/\n{3,}/g, "\n\n")
-      .replace(/\ue000(\d+)\ue000/g, (_mark, index: string) => kept[Number(index)] ?? "")
+      .replace(/\ue000(\d+)\ue000/g, (_mark, index: string) => codePieces[Number(index)] ?? "")
   );
 }

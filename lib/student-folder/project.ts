@@ -11,10 +11,10 @@ type ByLab = Readonly<Record<string, SourceFiles>>;
  * Returns the project's text files. It has only the labs in which the student has code.
  * @param folders each lab's folder, with the starter
  */
-export function writeProject(folders: ByLab, own: ByLab, locale: Locale): SourceFiles {
-  const labs = Object.keys(folders).filter((lab) => Object.keys(own[lab] ?? {}).length > 0);
+export function writeProject(folders: ByLab, studentCode: ByLab, locale: Locale): SourceFiles {
+  const labs = Object.keys(folders).filter((lab) => Object.keys(studentCode[lab] ?? {}).length > 0);
   const files = labs.flatMap((lab) =>
-    Object.entries({ ...folders[lab], ...own[lab] }).map(([path, text]) => [
+    Object.entries({ ...folders[lab], ...studentCode[lab] }).map(([path, text]) => [
       `labs/${lab}/${path}`,
       text,
     ]),

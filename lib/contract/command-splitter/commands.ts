@@ -16,6 +16,8 @@ export function commandsIn(block: string): string[] {
     } catch (error) {
       if (!(error instanceof ShellSyntaxError)) throw error;
       const [line = ""] = block.slice(start).split("\n", 1);
+      // The error is confined to its line unless that line starts a here-document or ends in a
+      // continuation.
       const isOneLine =
         !error.isIncomplete &&
         parser.at <= start + line.length &&

@@ -8,6 +8,7 @@ import {
 } from "./syntax";
 import { textEnd, wordEnd, WordReader } from "./word-reader";
 
+/** Matches one of these reserved words, but only as a whole word. */
 const keyword = (names: string) => new RegExp(`(?:${names})(?![^\\s;&|()<>])`, "y");
 const listEnd = keyword("then|elif|else|fi|do|done|esac|\\}");
 const opening = keyword("if|while|until|for|select|case|function|\\{|\\[\\[");
@@ -30,8 +31,12 @@ export function parseScript(text: string, hasJobs = false): Script {
   return new Parser(text, 0, hasJobs).parse();
 }
 
+/**
+ * A recursive-descent parser. A method such as `#list` or `#if` reads the construct that it is
+ * named after.
+ */
 export class Parser extends WordReader {
-  readonly #pending: PendingDocument[] = [];
+  readonly #pendingDocuments: PendingDocument[] = [];
   readonly #hasJobs: boolean;
 
   constructor(text: string, depth = 0, hasJobs = false) {
@@ -41,7 +46,7 @@ export class Parser extends WordReader {
 
   parse(): Script {
     const script = this.#list();
-    if (this.at < this.text.length || this.#pending.length > 0) this.unexpected();
+    if (this.at < this.text.length || this.#pendingDocuments.length > 0) this.unexpected();
     const { unsupported } = this;
     if (unsupported)
       throw new ShellSyntaxError(`"${unsupported}" is not simulated`, false, unsupported);
@@ -60,7 +65,7 @@ export class Parser extends WordReader {
       this.#andOr();
       const separator = this.#separator();
       if (separator === "\n" || (separator && this.#newline())) return;
-      if (this.at === this.text.length && this.#pending.length === 0) return;
+      if (this.at === this.text.length && this.#pendingDocuments.length === 0) return;
       if (!separator) this.unexpected();
     }
   }
@@ -70,11 +75,11 @@ export class Parser extends WordReader {
   }
 
   protected backquoted(source: string): Script {
-    return this.#inner(source, (parser) => parser.parse());
+    return this.#parseEnclosed(source, (parser) => parser.parse());
   }
 
   /** Parses a text whose end is already known, so more lines can't complete it. */
-  #inner<T>(source: string, parse: (parser: Parser) => T): T {
+  #parseEnclosed<T>(source: string, parse: (parser: Parser) => T): T {
     const parser = new Parser(source, this.depth + 1, this.#hasJobs);
     try {
       const result = parse(parser);
@@ -153,7 +158,7 @@ export class Parser extends WordReader {
         words.push(this.requiredWord());
         if (/^(declare|local)$/.test(sources[0] ?? "") && this.peek(/\(/y)) {
           this.unsupported ??= `${sources[0]} NAME=(…)`;
-          this.#items();
+          this.#arrayItems();
         }
         sources.push(this.text.slice(start, this.at));
       }
@@ -166,10 +171,16 @@ export class Parser extends WordReader {
   #assignment(): Assignment {
     const [name, index, appends] = [this.take(/\w+/y)!, this.index(), this.take(/\+?=/y) === "+="];
     const isArray = this.peek(/\(/y) !== undefined;
-    return { name, index, appends, isArray, words: isArray ? this.#items() : [this.word(wordEnd)] };
+    return {
+      name,
+      index,
+      appends,
+      isArray,
+      words: isArray ? this.#arrayItems() : [this.word(wordEnd)],
+    };
   }
 
-  #items(): Word[] {
+  #arrayItems(): Word[] {
     const words: Word[] = [];
     this.expect(/\(/y);
     for (this.#skipLines(); this.isAtWord(); this.#skipLines()) {
@@ -191,7 +202,12 @@ export class Parser extends WordReader {
       if (delimiter === undefined)
         throw new ShellSyntaxError("a here-document's delimiter must be plain text", false);
       const isLiteral = redirect.target.some((part) => part.isQuoted);
-      this.#pending.push({ redirect, delimiter, isLiteral, stripsTabs: written.endsWith("-") });
+      this.#pendingDocuments.push({
+        redirect,
+        delimiter,
+        isLiteral,
+        stripsTabs: written.endsWith("-"),
+      });
     }
     return redirect;
   }
@@ -199,7 +215,7 @@ export class Parser extends WordReader {
   /** Reads a line break, and then the here-documents of the line that it ends. */
   #newline(): boolean {
     if (!this.token(/\n/y)) return false;
-    for (const { redirect, delimiter, isLiteral, stripsTabs } of this.#pending.splice(0)) {
+    for (const { redirect, delimiter, isLiteral, stripsTabs } of this.#pendingDocuments.splice(0)) {
       let document = "";
       for (;;) {
         if (this.at === this.text.length) this.unexpected();
@@ -211,7 +227,7 @@ export class Parser extends WordReader {
       }
       redirect.target = isLiteral
         ? textWord(document, true)
-        : this.#inner(document, (parser) => parser.word(textEnd, true, /[$`\\\n]/y));
+        : this.#parseEnclosed(document, (parser) => parser.word(textEnd, true, /[$`\\\n]/y));
     }
     return true;
   }

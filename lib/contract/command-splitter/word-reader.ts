@@ -53,35 +53,35 @@ export abstract class WordReader {
    */
   protected word(end: RegExp, isQuoted = false, escapable = /["$`\\\n]/y): Word {
     const parts: Part[] = [];
-    const literal = (text: string, quoted = true) => {
+    const addText = (text: string, quoted = true) => {
       const last = parts.at(-1);
       if (!quoted) this.bare += text;
       if (last?.type === "text" && last.isQuoted === quoted)
         parts[parts.length - 1] = { ...last, text: last.text + text };
       else parts.push({ type: "text", text, isQuoted: quoted });
     };
-    for (let sign; (sign = this.text[this.at]) !== undefined && !end.test(sign);) {
+    for (let character; (character = this.text[this.at]) !== undefined && !end.test(character);) {
       this.at++;
-      if (sign === "\\") {
+      if (character === "\\") {
         if (this.at === this.text.length) this.unexpected();
-        const escaped = this.take(isQuoted ? escapable : /[^]/y) ?? sign;
-        if (escaped !== "\n") literal(escaped);
-      } else if (sign === "'" && !isQuoted) literal(this.#upTo(/[^']*/y, /'/y));
-      else if (sign === "$" && !isQuoted && this.take(/'/y))
-        literal(unescaped(this.#upTo(/(?:\\[^]|[^'\\])*/y, /'/y), "\\'\"?"));
-      else if (sign === '"' && !isQuoted) {
+        const escaped = this.take(isQuoted ? escapable : /[^]/y) ?? character;
+        if (escaped !== "\n") addText(escaped);
+      } else if (character === "'" && !isQuoted) addText(this.#readUpTo(/[^']*/y, /'/y));
+      else if (character === "$" && !isQuoted && this.take(/'/y))
+        addText(unescaped(this.#readUpTo(/(?:\\[^]|[^'\\])*/y, /'/y), "\\'\"?"));
+      else if (character === '"' && !isQuoted) {
         const inside = this.word(/"/, true);
-        if (inside.length === 0) literal("");
+        if (inside.length === 0) addText("");
         for (const part of inside) parts.push(part);
         this.expect(/"/y);
-      } else if (sign === "`") {
-        const source = this.#upTo(/(?:\\[^]|[^`\\])*/y, /`/y).replace(/\\([$`\\])/g, "$1");
+      } else if (character === "`") {
+        const source = this.#readUpTo(/(?:\\[^]|[^`\\])*/y, /`/y).replace(/\\([$`\\])/g, "$1");
         parts.push({ type: "substitution", script: this.backquoted(source), isQuoted });
-      } else if (sign === "$") {
-        const expansion = this.nested(() => this.#expansion(isQuoted));
+      } else if (character === "$") {
+        const expansion = this.nested(() => this.#readExpansion(isQuoted));
         if (expansion) parts.push(expansion);
-        else if (isQuoted || !this.peek(/"/y)) literal(sign, isQuoted);
-      } else literal(sign + this.take(/[\w.=-]*/y), isQuoted);
+        else if (isQuoted || !this.peek(/"/y)) addText(character, isQuoted);
+      } else addText(character + this.take(/[\w.=-]*/y), isQuoted);
     }
     return parts;
   }
@@ -99,23 +99,23 @@ export abstract class WordReader {
     }
   }
 
-  #upTo(content: RegExp, closing: RegExp): string {
+  #readUpTo(content: RegExp, closing: RegExp): string {
     const text = this.take(content) ?? "";
     if (!this.take(closing)) throw new ShellSyntaxError("unexpected end of file", true);
     return text;
   }
 
   /** Reads what follows a `$`. Undefined if the `$` is an ordinary character. */
-  #expansion(isQuoted: boolean): Part | undefined {
+  #readExpansion(isQuoted: boolean): Part | undefined {
     if (this.take(/\(\(/y)) return { type: "arithmetic", expression: this.arithmetic(), isQuoted };
     if (this.take(/\(/y)) return { type: "substitution", script: this.parenthesized(), isQuoted };
-    if (this.take(/\{/y)) return { ...this.#parameter(isQuoted), isQuoted };
+    if (this.take(/\{/y)) return { ...this.#readParameter(isQuoted), isQuoted };
     if (this.peek(/\[/y) && !isQuoted) this.unsupported ??= "$[…]";
     const name = this.take(/[A-Za-z_]\w*|[\d?#@*$!-]/y);
     return name ? { type: "variable", name, isQuoted } : undefined;
   }
 
-  #parameter(isQuoted: boolean): Parameter {
+  #readParameter(isQuoted: boolean): Parameter {
     const start = this.at;
     const prefix = this.take(/[#!](?=[\w@*])/y);
     const name = this.take(/[A-Za-z_]\w*|\d+|[?#@*$!-]/y) ?? "";
