@@ -7,13 +7,13 @@ import type { AsyncBounds } from "../harness/stack";
  */
 export function asyncBoundsOf(program: Program): AsyncBounds {
   const bounds: [number, number][] = [];
-  const open: { readonly node: Node; readonly isAsync: boolean }[] = [
+  const pending: { readonly node: Node; readonly isAsync: boolean }[] = [
     { node: program, isAsync: false },
   ];
-  for (let top = open.pop(); top; top = open.pop()) {
+  for (let top = pending.pop(); top; top = pending.pop()) {
     const { node } = top;
-    const own = isFunction(node) ? node.async && !node.generator : top.isAsync;
-    if (own !== top.isAsync && node.loc)
+    const isInAsyncCode = isFunction(node) ? node.async && !node.generator : top.isAsync;
+    if (isInAsyncCode !== top.isAsync && node.loc)
       bounds.push(
         ...[node.loc.start, node.loc.end].map(({ line, column }): [number, number] => [
           line,
@@ -21,9 +21,10 @@ export function asyncBoundsOf(program: Program): AsyncBounds {
         ]),
       );
     for (const child of Object.values(node) as unknown[]) {
-      if (isNode(child)) open.push({ node: child, isAsync: own });
+      if (isNode(child)) pending.push({ node: child, isAsync: isInAsyncCode });
       else if (Array.isArray(child))
-        for (const one of child) if (isNode(one)) open.push({ node: one, isAsync: own });
+        for (const one of child)
+          if (isNode(one)) pending.push({ node: one, isAsync: isInAsyncCode });
     }
   }
   return bounds;

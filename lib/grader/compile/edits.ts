@@ -44,7 +44,7 @@ function rank({ nests }: Edit): number {
   return nests.side === "close" ? -1 - nests.depth : nests.depth;
 }
 
-function hugging(text: string, edit: Edit): Edit {
+function moveBeforeBlanks(text: string, edit: Edit): Edit {
   if (!edit.hugs) return edit;
   let { at } = edit;
   while (/[\s;]/.test(text.charAt(at - 1))) at--;
@@ -53,9 +53,10 @@ function hugging(text: string, edit: Edit): Edit {
 
 export function applyEdits(text: string, edits: readonly Edit[]): Edited {
   const sorted = edits
-    .map((edit) => hugging(text, edit))
+    .map((edit) => moveBeforeBlanks(text, edit))
     .sort((a, b) => a.at - b.at || (rank(a) === rank(b) ? 0 : rank(a) - rank(b)));
-  // Each mark maps an offset in the new text to an offset in the old text.
+  // Each mark maps an offset in the new text (`from`) to an offset in the old text (`to`). After a
+  // `fixed` mark comes an edit's own text, all of which maps to that one offset.
   const marks: { from: number; to: number; fixed: boolean }[] = [{ from: 0, to: 0, fixed: false }];
   let result = "";
   let copied = 0;

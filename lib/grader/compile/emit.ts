@@ -41,6 +41,8 @@ export function emit(javaScript: string, path: string, rounds?: number): Emitted
     sourceType: "script",
     locations,
   });
+  // The outer function's statements are "use strict", `takeTimers` if it is needed, and the
+  // `return`.
   if (!isOneFunction(program, wrapped.length, setsTimers ? 3 : 2))
     throw new Error("the module is not one function");
   const [before, after] =

@@ -7,7 +7,7 @@ import { CompileError } from "./error";
 import { parseTree, positionOf } from "./parse";
 import type { Rewriting } from "./syntax";
 
-const said = {
+const errorTexts = {
   grouping: {
     en: "Put parentheses around what `as` or `satisfies` belongs to: without the type, this expression would mean something else.",
     zh: "请给 `as` 或 `satisfies` 所作用的部分加上括号：去掉类型之后，这个表达式的含义会改变。",
@@ -25,14 +25,16 @@ const said = {
 export function eraseTypes(source: ts.SourceFile, { masks }: Rewriting): string {
   let refused: ts.Node | undefined;
   const javaScript = blankSourceFile(
-    masks.length === 0 ? source : masked(source, masks),
+    masks.length === 0 ? source : applyMasks(source, masks),
     (node) => {
       if (!isLowered(node)) refused ??= node;
     },
   );
   if (refused)
     throw new CompileError(
-      ts.isAsExpression(refused) || ts.isSatisfiesExpression(refused) ? said.grouping : said.other,
+      ts.isAsExpression(refused) || ts.isSatisfiesExpression(refused)
+        ? errorTexts.grouping
+        : errorTexts.other,
       positionOf(source, refused.getStart(source)),
     );
   return javaScript;
@@ -43,7 +45,7 @@ function isLowered(node: ts.Node): boolean {
   return ts.isEnumDeclaration(node) || ts.isTypeAssertionExpression(node) || ts.isModifier(node);
 }
 
-function masked(source: ts.SourceFile, masks: Rewriting["masks"]): ts.SourceFile {
+function applyMasks(source: ts.SourceFile, masks: Rewriting["masks"]): ts.SourceFile {
   const characters = source.text.split("");
   for (const [at, end] of masks) {
     for (let i = at; i < end; i++) if (!/[\n\r]/.test(characters[i] as string)) characters[i] = " ";

@@ -13,22 +13,22 @@ export function isPromiseMethod(node: ts.Node): node is ts.PropertyAccessExpress
 export function findHandledPromises(source: ts.SourceFile): Set<ts.Node> {
   const awaited = new Set<string | undefined>();
   const assigned = new Map<ts.Node, string | undefined>();
-  const unused: ts.Node[] = [];
+  const unusedValues: ts.Node[] = [];
   const stack: ts.Node[] = [source];
   for (let node = stack.pop(); node; node = stack.pop()) {
     if (ts.isAwaitExpression(node)) awaited.add(nameOf(node.expression));
-    if (ts.isExpressionStatement(node)) unused.push(node.expression);
-    if (ts.isArrowFunction(node)) unused.push(node.body);
+    if (ts.isExpressionStatement(node)) unusedValues.push(node.expression);
+    if (ts.isArrowFunction(node)) unusedValues.push(node.body);
     if (ts.isVariableDeclaration(node) && node.initializer)
       assigned.set(node.initializer, nameOf(node.name));
     if (ts.isBinaryExpression(node) && node.operatorToken.kind === ts.SyntaxKind.EqualsToken) {
       assigned.set(node.right, nameOf(node.left));
-      if (ts.isPropertyAccessExpression(node.left)) unused.push(node.right);
+      if (ts.isPropertyAccessExpression(node.left)) unusedValues.push(node.right);
     }
     ts.forEachChild(node, (child) => void stack.push(child));
   }
-  const kept = [...assigned].filter(([, name]) => name !== undefined && awaited.has(name));
-  return new Set([...kept.map(([value]) => value), ...unused.filter(hasHandlers)]);
+  const awaitedLater = [...assigned].filter(([, name]) => name !== undefined && awaited.has(name));
+  return new Set([...awaitedLater.map(([value]) => value), ...unusedValues.filter(hasHandlers)]);
 }
 
 /**

@@ -11,7 +11,7 @@ import { positionOf } from "./parse";
 import { namesInUse } from "./uses";
 
 /** One imported binding: its exported name ("*" for the whole module) and its local name. */
-interface Taken {
+interface ImportedBinding {
   readonly name: string;
   /** Absent if the binding is only re-exported. */
   readonly local?: string;
@@ -23,7 +23,7 @@ export interface ModuleShape {
   /** Every `from "…"` that remains at run time, with the names that it imports. */
   readonly imports: readonly {
     readonly from: string;
-    readonly names: readonly Taken[];
+    readonly names: readonly ImportedBinding[];
     readonly node: ts.Node;
     readonly byRequire?: true;
   }[];
@@ -89,8 +89,8 @@ function textOf(specifier: ts.Expression): string {
   return ts.isStringLiteral(specifier) ? specifier.text : "";
 }
 
-function importedNames({ importClause }: ts.ImportDeclaration): Taken[] {
-  const names: Taken[] = importClause?.name
+function importedNames({ importClause }: ts.ImportDeclaration): ImportedBinding[] {
+  const names: ImportedBinding[] = importClause?.name
     ? [{ name: "default", local: importClause.name.text, node: importClause.name }]
     : [];
   const bindings = importClause?.namedBindings;
@@ -111,7 +111,7 @@ function importedNames({ importClause }: ts.ImportDeclaration): Taken[] {
 
 function exportedNames(
   statement: ts.ExportDeclaration,
-): (Taken & { exported: string; isType: boolean })[] {
+): (ImportedBinding & { exported: string; isType: boolean })[] {
   const clause = statement.exportClause;
   if (!clause) return [];
   if (ts.isNamespaceExport(clause))
@@ -171,13 +171,14 @@ export interface Importable {
 export function link(
   path: string,
   { shape, trees }: LinkedFile,
-  all: Importable,
+  importable: Importable,
 ): Record<string, string> {
   const targets: Record<string, string> = {};
   let inUse: ReadonlySet<string> | undefined;
-  const isUsed = ({ local }: Taken): boolean =>
+  const isUsed = ({ local }: ImportedBinding): boolean =>
     local !== undefined && (inUse ??= namesInUse(trees().program)).has(local);
-  const isApiValue = ({ name }: Taken): boolean => name === "*" || all.api.includes(name);
+  const isApiValue = ({ name }: ImportedBinding): boolean =>
+    name === "*" || importable.api.includes(name);
   for (const { from, names, node, byRequire } of shape.imports) {
     const refuse = (text: Text, at = node) => {
       const { source } = trees();
@@ -185,37 +186,37 @@ export function link(
     };
     if (from === apiModule) {
       const unknown = names.find(
-        (taken) => !isApiValue(taken) && (taken.local === undefined || isUsed(taken)),
+        (binding) => !isApiValue(binding) && (binding.local === undefined || isUsed(binding)),
       );
       if (unknown) refuse(noValue(unknown.name), unknown.node);
       targets[from] = "";
       continue;
     }
     const nodeModule = from.startsWith("node:") ? from : `node:${from}`;
-    if (all.api.includes(nodeModule)) {
+    if (importable.api.includes(nodeModule)) {
       targets[from] = nodeModule;
       continue;
     }
-    const id = resolve(all, path, from);
-    const target = id === undefined ? undefined : all.files.get(id);
+    const id = resolve(importable, path, from);
+    const target = id === undefined ? undefined : importable.files.get(id);
     // A `require` call may never run. If it does, it reports its own error.
     if (!target && byRequire) continue;
     if (!target || id === undefined)
       return refuse(
         unknownModule(
           from,
-          [...all.files.values()].map((file) => file.path),
+          [...importable.files.values()].map((file) => file.path),
           id !== undefined,
         ),
       );
     const missing = names.filter(
-      ({ name }) => name !== "*" && !exportsName(all, id, name, "exports"),
+      ({ name }) => name !== "*" && !exportsName(importable, id, name, "exports"),
     );
-    for (const taken of missing) {
-      const used = isUsed(taken);
-      if (!exportsName(all, id, taken.name, used ? "types" : "maybe types"))
-        refuse(notExported(target.path, taken, target.file?.shape), taken.node);
-      if (used) refuse(onlyType(target.path, taken.name), taken.node);
+    for (const binding of missing) {
+      const used = isUsed(binding);
+      if (!exportsName(importable, id, binding.name, used ? "types" : "maybe types"))
+        refuse(notExported(target.path, binding, target.file?.shape), binding.node);
+      if (used) refuse(onlyType(target.path, binding.name), binding.node);
     }
     // Do not load a file only for its types, or two files that share types would form a cycle.
     const isNeeded = names.length === 0 || missing.length < names.length;
@@ -228,24 +229,24 @@ export function link(
  * The API's types are unknown here, so any name that a file re-exports from it is "maybe types".
  */
 function exportsName(
-  all: Importable,
+  importable: Importable,
   id: string,
   name: string,
   kind: "exports" | "types" | "maybe types",
   seen = new Set<string>(),
 ): boolean {
-  const known = all.files.get(id);
-  if (!known || seen.has(id)) return false;
-  if (!known.file) return true;
+  const entry = importable.files.get(id);
+  if (!entry || seen.has(id)) return false;
+  if (!entry.file) return true;
   seen.add(id);
-  const { shape } = known.file;
+  const { shape } = entry.file;
   if ((kind === "exports" ? shape.exports : shape.types).has(name)) return true;
   return (
     name !== "default" &&
     shape.reexports.some((from) => {
       if (from === apiModule)
-        return kind === "exports" ? all.api.includes(name) : kind === "maybe types";
-      return exportsName(all, resolve(all, known.path, from) ?? "", name, kind, seen);
+        return kind === "exports" ? importable.api.includes(name) : kind === "maybe types";
+      return exportsName(importable, resolve(importable, entry.path, from) ?? "", name, kind, seen);
     })
   );
 }
@@ -263,7 +264,7 @@ const unknownModule = (from: string, paths: string[], relative: boolean): Text =
 
 function notExported(
   path: string,
-  { name, local = name }: Taken,
+  { name, local = name }: ImportedBinding,
   shape: ModuleShape | undefined,
 ): Text {
   if (name === "default") {

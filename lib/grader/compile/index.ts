@@ -93,24 +93,26 @@ export function compile(
   try {
     texts = collect(files, lab);
   } catch (error) {
-    const stop = stopFor(error, "");
+    const stop = toStop(error, "");
     return { ok: false, stop, problems: [stop], modules: [], habits: [] };
   }
   const problems = new Map<string, Stop>();
-  const attempt = <T>(path: string, step: () => T): T | undefined => {
+  const tryStep = <T>(path: string, step: () => T): T | undefined => {
     try {
       return step();
     } catch (error) {
-      problems.set(path, stopFor(error, path));
+      problems.set(path, toStop(error, path));
       return undefined;
     }
   };
-  const given = new Set(lab.files.filter(({ readonly }) => readonly).map(({ path }) => path));
+  const readonlyPaths = new Set(
+    lab.files.filter(({ readonly }) => readonly).map(({ path }) => path),
+  );
   const prepared = texts.map(([path, text]) => ({
     path,
     text,
     id: toModuleId(path),
-    file: attempt(path, () => prepare(path, text, given.has(path))),
+    file: tryStep(path, () => prepare(path, text, readonlyPaths.has(path))),
   }));
   const importable = {
     files: new Map(prepared.map((one) => [one.id, one])),
@@ -120,26 +122,28 @@ export function compile(
   const modules = prepared.map(
     ({ path, text, id, file }): CompiledModule =>
       (file &&
-        attempt(path, () => {
+        tryStep(path, () => {
           const imports = link(path, file, importable);
           const emitWith = (edits: readonly Edit[]) => emitFile(file, path, lab.rounds, edits);
           const output = addProbes
             ? addProbes({ path, text, isGiven: file.isGiven, emit: emitWith })
-            : emitted(file, path, lab.rounds);
+            : emitCached(file, path, lab.rounds);
           return { id, path, ...output, imports };
         })) ?? { id, path, code: "null", asyncBounds: [], imports: {} },
   );
 
   const searched = lab.skipsLanguageHints ? [] : prepared;
-  const around = readLabContext(
+  const labContext = readLabContext(
     searched.map(({ text }) => text),
     lab.api,
   );
   const habits = searched
     .flatMap(({ path, text, file }) => {
-      const own = given.has(path) ? [] : getLanguageHints(path, text, file, around);
+      const fileHints = readonlyPaths.has(path)
+        ? []
+        : getLanguageHints(path, text, file, labContext);
       const error = file ? undefined : problems.get(path);
-      return !error || leavesRoomFor(error, own) ? own : [];
+      return !error || leavesRoomFor(error, fileHints) ? fileHints : [];
     })
     .slice(0, languageHintLimits.count);
   const reported = habits.map(({ habit }) => habit);
@@ -148,8 +152,8 @@ export function compile(
     .map((problem) => explainStop(problem, reported));
   const [stop] = found;
   if (!stop) return { ok: true, modules, habits };
-  const isOneLeft = lab.files.some(({ path, readonly }) => !readonly && !problems.has(path));
-  return { ok: false, stop, problems: found, modules: isOneLeft ? modules : [], habits };
+  const hasCompilingFile = lab.files.some(({ path, readonly }) => !readonly && !problems.has(path));
+  return { ok: false, stop, problems: found, modules: hasCompilingFile ? modules : [], habits };
 }
 
 interface Analysis {
@@ -184,27 +188,30 @@ interface Prepared extends LinkedFile {
  * Keyed by path and text. The lab's own files never change, and a student usually changes only one
  * or two between runs.
  */
-const known = new LRUCache<string, CachedFile>({ maxSize: 24 * 2 ** 20, sizeCalculation: bytesOf });
+const fileCache = new LRUCache<string, CachedFile>({
+  maxSize: 24 * 2 ** 20,
+  sizeCalculation: estimateBytes,
+});
 
 function prepare(path: string, text: string, isGiven: boolean): Prepared {
   const key = `${isGiven}\n${path}\n${text}`;
   let analysis: Analysis | undefined;
   const trees = () => (analysis ??= analyse(path, text));
-  let cached = known.get(key);
+  let cached = fileCache.get(key);
   if (cached === undefined) {
     cached = { shape: shapeOf(trees().source, trees().rewriting.requires) };
-    known.set(key, cached);
+    fileCache.set(key, cached);
   }
   return { key, isGiven, shape: cached.shape, trees, cached };
 }
 
 /** A generous estimate of an entry's size: the text, the emitted code and the shape. */
-function bytesOf({ shape, emitted, habits }: CachedFile, key: string): number {
+function estimateBytes({ shape, emitted, habits }: CachedFile, key: string): number {
   const { imports, exports, types, reexports } = shape;
-  const taken = imports.reduce((sum, { names }) => sum + 1 + names.length, 0);
+  const importCount = imports.reduce((sum, { names }) => sum + 1 + names.length, 0);
   return (
     2 * (key.length + (emitted?.code.length ?? 0)) +
-    1_000 * taken +
+    1_000 * importCount +
     3_000 * (habits?.found.length ?? 0) +
     100 * (exports.size + types.size + reexports.length + 10)
   );
@@ -232,7 +239,7 @@ function emitFile(
   return emit(applyEdits(erased, all).text, path, rounds);
 }
 
-function emitted(file: Prepared, path: string, rounds: number | undefined): Emitted {
+function emitCached(file: Prepared, path: string, rounds: number | undefined): Emitted {
   const { key, cached } = file;
   if (cached.emitted === undefined || cached.rounds !== rounds) {
     cached.emitted = emitFile(file, path, rounds);
@@ -266,15 +273,14 @@ function getLanguageHints(
 
 /** Call this when an entry has grown, because the cache measures only entries that are new to it. */
 function remeasure(key: string, cached: CachedFile): void {
-  known.delete(key);
-  known.set(key, cached);
+  fileCache.delete(key);
+  fileCache.set(key, cached);
 }
 
 /**
- * Any other error from a compiler stage means that the source is nested too deeply or is
- * incomplete.
+ * An error that is not a CompileError means that the source is nested too deeply or is incomplete.
  */
-function stopFor(error: unknown, file: string): Stop {
+function toStop(error: unknown, file: string): Stop {
   if (error instanceof CompileError) return error.stop;
   const at = { file, line: 1, column: 1 };
   if (error instanceof RangeError) {

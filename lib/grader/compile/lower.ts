@@ -21,7 +21,7 @@ const propertyModifiers = new Set([
   ts.SyntaxKind.OverrideKeyword,
 ]);
 
-const said = {
+const errorTexts = {
   pattern: {
     en: "A parameter property needs a plain name, not a pattern.",
     zh: "参数属性只能是普通的名字，不能是解构模式。",
@@ -47,7 +47,7 @@ const said = {
 export function lowerParameterProperties(
   source: ts.SourceFile,
   node: ts.ClassLikeDeclaration,
-  to: Lowering,
+  lowering: Lowering,
   refuse: Refuse,
 ): void {
   const constructor = node.members.find(
@@ -58,21 +58,21 @@ export function lowerParameterProperties(
     const modifiers =
       parameter.modifiers?.filter((modifier) => propertyModifiers.has(modifier.kind)) ?? [];
     if (modifiers.length === 0) continue;
-    if (!ts.isIdentifier(parameter.name)) return refuse(said.pattern, parameter.name);
+    if (!ts.isIdentifier(parameter.name)) return refuse(errorTexts.pattern, parameter.name);
     names.push(parameter.name.text);
     for (const modifier of modifiers)
-      to.edits.push(replaced(source, modifier.getStart(source), modifier.end, ""));
+      lowering.edits.push(createReplacement(source, modifier.getStart(source), modifier.end, ""));
   }
   if (!constructor?.body || names.length === 0) return;
-  const above = constructor.body.statements.find(
+  const superCall = constructor.body.statements.find(
     (statement) =>
       ts.isExpressionStatement(statement) &&
       ts.isCallExpression(statement.expression) &&
       statement.expression.expression.kind === ts.SyntaxKind.SuperKeyword,
   );
-  const start = above?.end ?? constructor.body.statements.pos;
-  to.edits.push(createInsertion(node.members.pos, names.map((name) => `${name};`).join("")));
-  to.edits.push(
+  const start = superCall?.end ?? constructor.body.statements.pos;
+  lowering.edits.push(createInsertion(node.members.pos, names.map((name) => `${name};`).join("")));
+  lowering.edits.push(
     createInsertion(start, `;${names.map((name) => `this.${name}=${name};`).join("")}`),
   );
 }
@@ -82,12 +82,12 @@ export function lowerAssertion(
   source: ts.SourceFile,
   node: ts.TypeAssertion,
   depth: number,
-  to: Lowering,
+  lowering: Lowering,
 ): void {
   const start = node.getStart(source);
-  to.edits.push(
+  lowering.edits.push(
     ...wrapExpression([start, node.end], depth, "("),
-    replaced(source, start, node.expression.getStart(source), ""),
+    createReplacement(source, start, node.expression.getStart(source), ""),
   );
 }
 
@@ -95,7 +95,7 @@ export function lowerAssertion(
 export function dropExportedTypes(
   source: ts.SourceFile,
   node: ts.ExportDeclaration,
-  to: Lowering,
+  lowering: Lowering,
 ): void {
   if (
     node.isTypeOnly ||
@@ -113,8 +113,8 @@ export function dropExportedTypes(
   elements.forEach((element, index) => {
     if (element.isTypeOnly || !types.has((element.propertyName ?? element.name).text)) return;
     const next = elements[index + 1];
-    to.edits.push(
-      replaced(
+    lowering.edits.push(
+      createReplacement(
         source,
         element.getStart(source),
         next ? next.pos : elements.hasTrailingComma ? elements.end : element.end,
@@ -128,7 +128,7 @@ export function dropExportedTypes(
 export function lowerDeclarations(
   source: ts.SourceFile,
   statements: readonly ts.Statement[],
-  to: Lowering,
+  lowering: Lowering,
   refuse: Refuse,
   within: "file" | "block" | "namespace",
 ): void {
@@ -151,11 +151,11 @@ export function lowerDeclarations(
         };
     values.add(name);
     if (ts.isEnumDeclaration(lowered)) {
-      lowerEnum(source, lowered, frame, to);
+      lowerEnum(source, lowered, frame, lowering);
     } else {
-      if (namespaces.has(name)) return refuse(said.split, statement);
+      if (namespaces.has(name)) return refuse(errorTexts.split, statement);
       namespaces.add(name);
-      lowerNamespace(source, lowered, frame, to, refuse);
+      lowerNamespace(source, lowered, frame, lowering, refuse);
     }
   }
 }
@@ -164,6 +164,7 @@ function isEnum(node: ts.Node): node is ts.EnumDeclaration {
   return ts.isEnumDeclaration(node) && !hasModifier(node, ts.SyntaxKind.DeclareKeyword);
 }
 
+/** The code before and after the body of a lowered enum or namespace. */
 interface Frame {
   readonly head: string;
   readonly tail: string;
@@ -173,7 +174,7 @@ interface Frame {
  * As in TypeScript, a member counts on from the previous one, and numeric members get a reverse
  * mapping.
  */
-const member = (name: string): string =>
+const writeMemberHelper = (name: string): string =>
   `let __value=-1;const __member=(key,value=__value+1)=>{__value=value;${name}[key]=value;if(typeof value!=="string")${name}[value]=key;return value};`;
 
 function lowerEnum(
@@ -182,29 +183,34 @@ function lowerEnum(
   { head, tail }: Frame,
   { edits }: Lowering,
 ): void {
-  const named = new Set<string>();
+  const referencedNames = new Set<string>();
   const collect = (child: ts.Node): void => {
-    if (ts.isIdentifier(child)) named.add(child.text);
+    if (ts.isIdentifier(child)) referencedNames.add(child.text);
     ts.forEachChild(child, collect);
   };
   for (const { initializer } of node.members) if (initializer) collect(initializer);
 
   edits.push(
-    replaced(source, node.getStart(source), node.members.pos, `${head}${member(node.name.text)}{`),
+    createReplacement(
+      source,
+      node.getStart(source),
+      node.members.pos,
+      `${head}${writeMemberHelper(node.name.text)}{`,
+    ),
   );
   node.members.forEach(({ name, initializer }, index) => {
     const key =
       ts.isIdentifier(name) || ts.isStringLiteral(name) ? name.text : name.getText(source);
     // Later members may refer to this one.
-    const call = `${named.has(key) ? `const ${key}=` : ""}__member(${JSON.stringify(key)}`;
+    const call = `${referencedNames.has(key) ? `const ${key}=` : ""}__member(${JSON.stringify(key)}`;
     const start = name.getStart(source);
     if (initializer) {
       edits.push(
-        replaced(source, start, initializer.getStart(source), `${call},`),
+        createReplacement(source, start, initializer.getStart(source), `${call},`),
         createInsertion(initializer.end, ")"),
       );
     } else {
-      edits.push(replaced(source, start, name.end, `${call})`));
+      edits.push(createReplacement(source, start, name.end, `${call})`));
     }
     const next = node.members[index + 1];
     const comma = next ? next.pos : node.members.hasTrailingComma ? node.members.end : undefined;
@@ -220,10 +226,10 @@ function lowerNamespace(
   { edits, masks }: Lowering,
   refuse: Refuse,
 ): void {
-  if (!node.body || !ts.isModuleBlock(node.body)) return refuse(said.dotted, node);
+  if (!node.body || !ts.isModuleBlock(node.body)) return refuse(errorTexts.dotted, node);
   const name = node.name.text;
   const open = node.body.getStart(source);
-  const given: string[] = [];
+  const exportedNames: string[] = [];
   for (const statement of node.body.statements) {
     const modifiers = ts.canHaveModifiers(statement) ? ts.getModifiers(statement) : undefined;
     const keyword = modifiers?.find(({ kind }) => kind === ts.SyntaxKind.ExportKeyword);
@@ -232,18 +238,18 @@ function lowerNamespace(
       ts.isExportAssignment(statement) ||
       ts.isImportEqualsDeclaration(statement)
     )
-      return refuse(said.inNamespace, statement);
+      return refuse(errorTexts.inNamespace, statement);
     if (!keyword) continue;
     masks.push([keyword.getStart(source), keyword.end]);
-    given.push(...declaredNames(statement).values);
+    exportedNames.push(...declaredNames(statement).values);
   }
   masks.push([node.getStart(source), open]);
   // Keep the export and the variable in sync in both directions.
-  const members = given
+  const members = exportedNames
     .map((key) => `${key}:{enumerable:true,get:()=>${key},set:(value)=>{${key}=value}}`)
     .join(",");
   edits.push(
-    replaced(
+    createReplacement(
       source,
       node.getStart(source),
       open + 1,
@@ -253,6 +259,6 @@ function lowerNamespace(
   edits.push(createInsertion(node.end, tail));
 }
 
-function replaced(source: ts.SourceFile, at: number, end: number, text: string): Edit {
+function createReplacement(source: ts.SourceFile, at: number, end: number, text: string): Edit {
   return { at, end, text: text + lineBreaks(source.text.slice(at, end)) };
 }

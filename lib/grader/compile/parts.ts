@@ -10,7 +10,7 @@ export type Parts = Readonly<Record<string, Pick<LabManifest, "files" | "starter
  * A module with these exports. The wrapper stays on line 1, so that `fields` keeps its line
  * numbers.
  */
-const exporting = (id: string, path: string, fields: string): CompiledModule => ({
+const createDataModule = (id: string, path: string, fields: string): CompiledModule => ({
   id,
   path,
   code: `(function(exports){Object.assign(exports,{${fields}})})`,
@@ -27,14 +27,14 @@ export function compileParts(files: SourceFiles, parts: Parts): CompileResult {
   const entries = Object.entries(files);
   const modules = entries
     .filter(([path]) => !path.includes("/"))
-    .map(([path, text]) => exporting(path, path, `text:${JSON.stringify(text)}`));
+    .map(([path, text]) => createDataModule(path, path, `text:${JSON.stringify(text)}`));
   for (const name of new Set(entries.map(([path]) => path.split("/")[0]!))) {
     const lab = Object.hasOwn(parts, labOfRevision(name)) && parts[labOfRevision(name)];
     if (!lab) continue;
-    const own = entries
+    const partFiles = entries
       .filter(([path]) => path.startsWith(`${name}/`))
       .map(([path, text]) => [path.slice(name.length + 1), text]);
-    const result = compile(Object.fromEntries(own), lab);
+    const result = compile(Object.fromEntries(partFiles), lab);
     if (!result.ok) {
       // The language hints' positions are within one part, and the explanation has the one that matters.
       const { at, habits: _, ...rest } = result.stop;
@@ -44,7 +44,7 @@ export function compileParts(files: SourceFiles, parts: Parts): CompileResult {
     for (const { id, path, code, imports } of result.modules)
       if (!(path in lab.starter))
         modules.push(
-          exporting(
+          createDataModule(
             `${name}/${id}`,
             `${name}/${path}`,
             `imports:${JSON.stringify(imports)},code:${code}\n`,

@@ -23,14 +23,14 @@ export function explain(
   if (!first) return undefined;
   return (
     findFence(source, false) ??
-    strangeCharacter(source, errors) ??
-    mixedQuotes(source, first) ??
-    linePrefix(source, first) ??
-    (source.text.includes("<") && isJsx() ? { text: said.jsx, at: first.start } : undefined)
+    findInvalidCharacter(source, errors) ??
+    findMixedQuotes(source, first) ??
+    findLinePrefix(source, first) ??
+    (source.text.includes("<") && isJsx() ? { text: explanations.jsx, at: first.start } : undefined)
   );
 }
 
-const said = {
+const explanations = {
   fence: {
     en: "This line (```) is Markdown around the code, not code. Delete it, and everything outside the two such lines.",
     zh: "这一行（```）是包在代码外面的 Markdown 标记，不是代码。请删除这一行，以及两行标记之外的文字。",
@@ -70,7 +70,7 @@ export function findFence(source: ts.SourceFile, parsed: boolean): Cause | undef
         ? isEmptyTemplate(source, at)
         : text.lastIndexOf("/*", at) <= text.lastIndexOf("*/", at)
     )
-      return { text: said.fence, at };
+      return { text: explanations.fence, at };
   }
   return undefined;
 }
@@ -92,6 +92,7 @@ function isEmptyTemplate(source: ts.SourceFile, at: number): boolean {
   return false;
 }
 
+// These are the codes of TypeScript's diagnostics.
 const invalidCharacter = 1127;
 const unterminatedString = 1002;
 const mergeConflict = 1185;
@@ -109,30 +110,31 @@ const operators: Readonly<Record<string, string>> = {
 };
 
 /** Reports a character that is not valid in code, with its replacement and how often it occurs. */
-function strangeCharacter(
+function findInvalidCharacter(
   source: ts.SourceFile,
   errors: readonly ts.DiagnosticWithLocation[],
 ): Cause | undefined {
   const [first] = errors;
-  const strange = errors.filter((error) => error.code === invalidCharacter);
+  const invalid = errors.filter((error) => error.code === invalidCharacter);
   // A character on another line than the first error did not cause that error.
-  const cause = strange.find(
+  const cause = invalid.find(
     (error) => first && lineOf(source, error.start) === lineOf(source, first.start),
   );
   if (!cause) return undefined;
   const character = String.fromCodePoint(source.text.codePointAt(cause.start) ?? 0);
   const form = operators[character] ?? plainFormOf(character);
-  const more = strange.length - 1;
+  const more = invalid.length - 1;
   const en =
     more === 0
       ? ""
       : ` There ${more === 1 ? "is 1 more character" : `are ${more} more characters`} of this kind in the file.`;
   const zh = more === 0 ? "" : `文件中还有 ${more} 个这样的字符。`;
-  const text = form === undefined ? nameless(character) : typed(character, form);
+  const text =
+    form === undefined ? explainStrayCharacter(character) : explainReplacement(character, form);
   return { text: { en: text.en + en, zh: text.zh + zh }, at: cause.start };
 }
 
-function typed(character: string, form: string): Text {
+function explainReplacement(character: string, form: string): Text {
   if (/^["']$/.test(form))
     return {
       en: `This is a typographic quotation mark (${character}). Code needs a straight one (${form}) here.`,
@@ -150,7 +152,7 @@ function typed(character: string, form: string): Text {
   };
 }
 
-function nameless(character: string): Text {
+function explainStrayCharacter(character: string): Text {
   const code = `U+${character.codePointAt(0)?.toString(16).toUpperCase().padStart(4, "0") ?? ""}`;
   return /[\p{C}\p{Z}\p{M}]/u.test(character)
     ? {
@@ -164,7 +166,7 @@ function nameless(character: string): Text {
 }
 
 /** Finds a string that opens with a plain quotation mark and closes with a typographic one. */
-function mixedQuotes(
+function findMixedQuotes(
   source: ts.SourceFile,
   { code, start }: ts.DiagnosticWithLocation,
 ): Cause | undefined {
@@ -173,16 +175,19 @@ function mixedQuotes(
   const found = /[“”„‟‘’‚‛]/.exec(source.text.slice(begin, start));
   const [character = ""] = found ?? [];
   return found
-    ? { text: typed(character, plainFormOf(character) ?? '"'), at: begin + found.index }
+    ? {
+        text: explainReplacement(character, plainFormOf(character) ?? '"'),
+        at: begin + found.index,
+      }
     : undefined;
 }
 
 /** Finds a prefix on each line: line numbers, e-mail quoting or diff markers. */
-function linePrefix(
+function findLinePrefix(
   source: ts.SourceFile,
   { code, start }: ts.DiagnosticWithLocation,
 ): Cause | undefined {
-  if (code === mergeConflict) return { text: said.conflict, at: start };
+  if (code === mergeConflict) return { text: explanations.conflict, at: start };
   const lines = source.text.split("\n");
   const numberOf = (index: number): number =>
     Number(/^\s*(\d+)\s*[.:|)]?(?:\s|$)/.exec(lines[index] ?? "")?.[1] ?? Number.NaN);
@@ -190,10 +195,10 @@ function linePrefix(
   let top = line;
   while (numberOf(top - 1) + 1 === numberOf(top)) top--;
   if (top < line || numberOf(line) + 1 === numberOf(line + 1))
-    return { text: said.numbers, at: source.getPositionOfLineAndCharacter(top, 0) };
+    return { text: explanations.numbers, at: source.getPositionOfLineAndCharacter(top, 0) };
   const at = source.getPositionOfLineAndCharacter(line, 0);
   return /^[>+-] ?\S/.test(lines[line] ?? "") && start - at <= 2
-    ? { text: said.marks, at }
+    ? { text: explanations.marks, at }
     : undefined;
 }
 

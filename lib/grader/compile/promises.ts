@@ -26,7 +26,7 @@ interface Visit {
 /** These array methods call their callback at once, and do not wait for its promise. */
 const arrayMethods = /^(forEach|map|flatMap|filter|find|findIndex|some|every)$/;
 
-const outside = {
+const outsideFunction = {
   scope: undefined,
   mistake: undefined,
   isInAsync: false,
@@ -49,7 +49,7 @@ export function markResults(source: ts.SourceFile): Edit[] {
     edits.push(before, { ...after, text: `${end},${line}${rest})` });
   };
   const handled = findHandledPromises(source);
-  const stack: Visit[] = [{ ...outside, node: source, depth: 0 }];
+  const stack: Visit[] = [{ ...outsideFunction, node: source, depth: 0 }];
   for (let top = stack.pop(); top; top = stack.pop()) {
     const visit = top;
     const { node, depth, mistake, callbackOf } = visit;
@@ -77,7 +77,7 @@ function visitOf(node: ts.Node, parent: Visit): Visit {
     const scope = "body" in outer && node === outer.body ? scopeOf(outer, parent) : undefined;
     // An arrow function's expression is returned, which only an array method's callback loses.
     const mistake = scope === "callback" ? scope : undefined;
-    return { ...outside, node, depth, scope, mistake, isInAsync: isAsync(outer) };
+    return { ...outsideFunction, node, depth, scope, mistake, isInAsync: isAsync(outer) };
   }
   const { scope, isInAsync } = parent;
   const method = scope && ts.isCallExpression(outer) && node === outer.arguments[0] && outer;

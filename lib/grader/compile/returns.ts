@@ -19,8 +19,8 @@ export function returnedCall(node: ts.Node, source: ts.SourceFile): ReturnedCall
 
 /** Follows the last operand in a loop, because a chain of operators can be very long. */
 function endsInCall(value: ts.Expression): boolean {
-  const open = [value];
-  for (let last = open.pop(); last; last = open.pop()) {
+  const pending = [value];
+  for (let last = pending.pop(); last; last = pending.pop()) {
     if (ts.isCallExpression(last) || ts.isTaggedTemplateExpression(last)) return true;
     if (
       ts.isParenthesizedExpression(last) ||
@@ -28,13 +28,13 @@ function endsInCall(value: ts.Expression): boolean {
       ts.isSatisfiesExpression(last) ||
       ts.isNonNullExpression(last)
     )
-      open.push(last.expression);
-    else if (ts.isConditionalExpression(last)) open.push(last.whenTrue, last.whenFalse);
+      pending.push(last.expression);
+    else if (ts.isConditionalExpression(last)) pending.push(last.whenTrue, last.whenFalse);
     else if (ts.isBinaryExpression(last)) {
       const operator = last.operatorToken.kind;
       // The compiler turns `**` into a call.
       if (operator === ts.SyntaxKind.AsteriskAsteriskToken) return true;
-      if (yieldsRightOperand.has(operator)) open.push(last.right);
+      if (yieldsRightOperand.has(operator)) pending.push(last.right);
     }
   }
   return false;

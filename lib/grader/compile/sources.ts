@@ -5,15 +5,15 @@ import { limits } from "./limits";
 
 /** Returns the files to compile, in the lab's order. Read-only files come from the lab. */
 export function collect(files: SourceFiles, lab: CompiledFor): [path: string, text: string][] {
-  const known = lab.files.map((file) => file.path);
-  const foreign = Object.keys(files).find((path) => !known.includes(path));
-  if (foreign !== undefined) {
+  const labPaths = lab.files.map((file) => file.path);
+  const unknownPath = Object.keys(files).find((path) => !labPaths.includes(path));
+  if (unknownPath !== undefined) {
     throw new CompileError({
-      en: `"${foreign.slice(0, 100)}" is not a file of this lab. Its files: ${known.join(", ")}.`,
-      zh: `“${foreign.slice(0, 100)}”不是本实验的文件。本实验的文件有：${known.join("、")}。`,
+      en: `"${unknownPath.slice(0, 100)}" is not a file of this lab. Its files: ${labPaths.join(", ")}.`,
+      zh: `“${unknownPath.slice(0, 100)}”不是本实验的文件。本实验的文件有：${labPaths.join("、")}。`,
     });
   }
-  if (known.length > limits.files) throw new Error(`a lab has at most ${limits.files} files`);
+  if (labPaths.length > limits.files) throw new Error(`a lab has at most ${limits.files} files`);
   let total = 0;
   return lab.files.map(({ path, readonly }) => {
     const text = readonly || !Object.hasOwn(files, path) ? undefined : files[path];
@@ -30,11 +30,11 @@ export function collect(files: SourceFiles, lab: CompiledFor): [path: string, te
 }
 
 function tooLarge(path: string | undefined, bytes: number, limit: number): CompileError {
-  const [size, most] = [Math.ceil(bytes / 1024), limit / 1024];
+  const [sizeKb, limitKb] = [Math.ceil(bytes / 1024), limit / 1024];
   return new CompileError(
     {
-      en: `${path ?? "The files together"} is too large: ${size} kB; at most ${most} kB.`,
-      zh: `${path ?? "全部文件合计"}过大：${size} kB，最多 ${most} kB。`,
+      en: `${path ?? "The files together"} is too large: ${sizeKb} kB; at most ${limitKb} kB.`,
+      zh: `${path ?? "全部文件合计"}过大：${sizeKb} kB，最多 ${limitKb} kB。`,
     },
     path === undefined ? undefined : { file: path, line: 1, column: 1 },
   );

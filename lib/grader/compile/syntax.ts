@@ -16,7 +16,7 @@ import { positionOf } from "./parse";
 import { createCallRewriter } from "./plain-calls";
 import { returnedCall } from "./returns";
 
-const said = {
+const errorTexts = {
   dynamicImport: {
     en: "import() is not available in a lab: import at the top of the file instead.",
     zh: "实验中不能使用 import()，请在文件顶部用 import 语句导入。",
@@ -89,7 +89,7 @@ interface Visit {
  * CompileError for unsupported syntax, and for code that would make later stages too slow.
  */
 export function checkSyntax(source: ts.SourceFile): Rewriting {
-  const to = {
+  const rewriting = {
     edits: [] as Edit[],
     masks: [] as [number, number][],
     counts: [] as Edit[],
@@ -103,14 +103,14 @@ export function checkSyntax(source: ts.SourceFile): Rewriting {
   const stack: Visit[] = [{ node: source, depth: 0, arrows: 0, inFunction: false, erased: false }];
   for (let top = stack.pop(); top; top = stack.pop()) {
     const { node, depth, arrows, inFunction } = top;
-    if (depth > limits.depth) refuse(said.deep, node);
-    if (arrows > limits.arrowsInParameters) refuse(said.arrows, node);
+    if (depth > limits.depth) refuse(errorTexts.deep, node);
+    if (arrows > limits.arrowsInParameters) refuse(errorTexts.arrows, node);
     const erased = top.erased || isErased(node);
     if (!erased) {
-      refuseMissing(node, inFunction, refuse);
-      rewrite(source, node, depth, to, refuse);
-      to.edits.push(...rewriteCall(node, depth));
-      if (!hasOwnRequire) to.requires.push(...requiredBy(node));
+      refuseUnsupported(node, inFunction, refuse);
+      rewrite(source, node, depth, rewriting, refuse);
+      rewriting.edits.push(...rewriteCall(node, depth));
+      if (!hasOwnRequire) rewriting.requires.push(...requiredBy(node));
     }
     ts.forEachChild(node, (child) => {
       const inside = ts.isParameter(child) && ts.isArrowFunction(node) ? arrows + 1 : arrows;
@@ -123,7 +123,7 @@ export function checkSyntax(source: ts.SourceFile): Rewriting {
       });
     });
   }
-  return to;
+  return rewriting;
 }
 
 /** Whether the node is removed with the types. */
@@ -148,20 +148,20 @@ function requiredBy(node: ts.Node): ts.StringLiteral[] {
 }
 
 /** Rejects syntax that browsers, the server's engine or labs do not support. */
-function refuseMissing(node: ts.Node, inFunction: boolean, refuse: Refuse): void {
+function refuseUnsupported(node: ts.Node, inFunction: boolean, refuse: Refuse): void {
   if (ts.isCallExpression(node) && node.expression.kind === ts.SyntaxKind.ImportKeyword)
-    refuse(said.dynamicImport, node);
+    refuse(errorTexts.dynamicImport, node);
   if (ts.isMetaProperty(node) && node.keywordToken === ts.SyntaxKind.ImportKeyword)
-    refuse(said.importMeta, node);
+    refuse(errorTexts.importMeta, node);
   if (
     !inFunction &&
     (ts.isAwaitExpression(node) || (ts.isForOfStatement(node) && node.awaitModifier))
   )
-    refuse(said.topLevelAwait, node);
-  if (ts.isDecorator(node)) refuse(said.decorator, node);
-  if (node.kind === ts.SyntaxKind.AccessorKeyword) refuse(said.accessor, node);
-  if (ts.isImportEqualsDeclaration(node)) refuse(said.importRequire, node);
-  if (ts.isExportAssignment(node) && node.isExportEquals) refuse(said.exportEquals, node);
+    refuse(errorTexts.topLevelAwait, node);
+  if (ts.isDecorator(node)) refuse(errorTexts.decorator, node);
+  if (node.kind === ts.SyntaxKind.AccessorKeyword) refuse(errorTexts.accessor, node);
+  if (ts.isImportEqualsDeclaration(node)) refuse(errorTexts.importRequire, node);
+  if (ts.isExportAssignment(node) && node.isExportEquals) refuse(errorTexts.exportEquals, node);
   if (
     !inFunction &&
     ts.isPropertyAccessExpression(node) &&
@@ -169,32 +169,33 @@ function refuseMissing(node: ts.Node, inFunction: boolean, refuse: Refuse): void
     ts.isIdentifier(node.expression) &&
     node.expression.text === "module"
   )
-    refuse(said.moduleExports, node);
+    refuse(errorTexts.moduleExports, node);
 }
 
 function rewrite(
   source: ts.SourceFile,
   node: ts.Node,
   depth: number,
-  to: Lowering & { counts: Edit[] },
+  rewriting: Lowering & { counts: Edit[] },
   refuse: Refuse,
 ): void {
   // `return f(x)` → `return __last=(f(x))`, so that every engine keeps the caller on the stack.
   const value = returnedCall(node, source);
   // The space is for `return[…]` and `return(…)`.
-  if (value) to.edits.push(...wrapExpression(value, depth, " __last=("));
-  if (ts.isClassLike(node)) to.edits.push(...reportConstructorErrors(source, node, depth));
-  if (ts.isBinaryExpression(node)) rewritePower(source, node, depth, to.edits, refuse);
-  else if (ts.isIterationStatement(node, false)) countRounds(source, node, depth, to.counts);
-  else if (ts.isClassLike(node)) lowerParameterProperties(source, node, to, refuse);
-  else if (ts.isTypeAssertionExpression(node)) lowerAssertion(source, node, depth, to);
-  else if (ts.isExportDeclaration(node)) dropExportedTypes(source, node, to);
-  else if (ts.isSourceFile(node)) lowerDeclarations(source, node.statements, to, refuse, "file");
+  if (value) rewriting.edits.push(...wrapExpression(value, depth, " __last=("));
+  if (ts.isClassLike(node)) rewriting.edits.push(...reportConstructorErrors(source, node, depth));
+  if (ts.isBinaryExpression(node)) rewritePower(source, node, depth, rewriting.edits, refuse);
+  else if (ts.isIterationStatement(node, false)) countRounds(source, node, depth, rewriting.counts);
+  else if (ts.isClassLike(node)) lowerParameterProperties(source, node, rewriting, refuse);
+  else if (ts.isTypeAssertionExpression(node)) lowerAssertion(source, node, depth, rewriting);
+  else if (ts.isExportDeclaration(node)) dropExportedTypes(source, node, rewriting);
+  else if (ts.isSourceFile(node))
+    lowerDeclarations(source, node.statements, rewriting, refuse, "file");
   else if (ts.isBlock(node) || ts.isCaseOrDefaultClause(node))
-    lowerDeclarations(source, node.statements, to, refuse, "block");
+    lowerDeclarations(source, node.statements, rewriting, refuse, "block");
   else if (ts.isModuleBlock(node))
-    lowerDeclarations(source, node.statements, to, refuse, "namespace");
-  if (ts.isSourceFile(node)) separateExports(node, to.edits);
+    lowerDeclarations(source, node.statements, rewriting, refuse, "namespace");
+  if (ts.isSourceFile(node)) separateExports(node, rewriting.edits);
 }
 
 /**
@@ -223,7 +224,7 @@ function rewritePower(
   const assigns = operatorToken.kind === ts.SyntaxKind.AsteriskAsteriskEqualsToken;
   if (!assigns && operatorToken.kind !== ts.SyntaxKind.AsteriskAsteriskToken) return;
   const start = left.getStart(source);
-  if (assigns && !ts.isIdentifier(left)) return refuse(said.power, left);
+  if (assigns && !ts.isIdentifier(left)) return refuse(errorTexts.power, left);
   const [open, close] = wrapExpression([start, end], depth, "__pow(");
   edits.push(...(assigns ? [] : [open]), close);
   edits.push({

@@ -37,6 +37,9 @@ const isolatedWasi: NonNullable<QuickJSOptions["wasi"]> = (memory) => ({
 const gcThresholdBytes = 8 * 2 ** 20;
 
 const methods = ["define", "start", "pump", "rejected", "describe"] as const;
+/**
+ * For each method of the bundle's API, the token that gets its handle back from a restored image.
+ */
 type Tokens = Record<(typeof methods)[number], number>;
 
 /**
@@ -127,7 +130,7 @@ class Run {
   #steps = { value: 0n };
   readonly #rejections = new Rejections<number, RejectedPromise>();
   /** Whether the harness is waiting for the unhandled rejections. */
-  #asked = false;
+  #wantsRejections = false;
   /** The student's files, by their names in stack traces. */
   readonly #sources = new Map<string, Source>();
 
@@ -143,7 +146,7 @@ class Run {
   };
 
   /** The whole units of fuel used so far. It exceeds the limit once the budget is overdrawn. */
-  get #spent(): number {
+  get #spentFuel(): number {
     return this.#limits.fuel - Math.floor(Number(this.#steps.value) / stepsPerUnit);
   }
 
@@ -162,14 +165,14 @@ class Run {
     // Most pumps return the engine's shared empty string, which need not be decoded.
     const empty = vm.newString("").identity;
     // Not `vm.undefined`: the package caches that handle, and it would be from an earlier run.
-    const nothing = vm.getUndefined();
+    const undefinedHandle = vm.getUndefined();
     const call = (name: keyof Tokens, ...args: JSValueHandle[]): string =>
       vm
-        .callFunction(functions[name], nothing, ...args)
+        .callFunction(functions[name], undefinedHandle, ...args)
         .consume((result) =>
           result.identity !== empty && result.isString ? result.toString() : "",
         );
-    const spent = () => Math.min(this.#spent, this.#limits.fuel);
+    const spent = () => Math.min(this.#spentFuel, this.#limits.fuel);
     return {
       define: (module) =>
         this.#guard(vm, () => {
@@ -190,11 +193,11 @@ class Run {
       pump: () =>
         this.#guard(vm, () => {
           vm.executePendingJobs();
-          this.#check();
-          if (this.#asked)
+          this.#checkFuel();
+          if (this.#wantsRejections)
             for (const { reason } of this.#rejections.take()) call("rejected", reason);
           const events = call("pump");
-          this.#asked = events === "[]";
+          this.#wantsRejections = events === "[]";
           return events;
         }),
       describe: () => this.#guard(vm, () => call("describe")),
@@ -209,17 +212,17 @@ class Run {
    * The guest may keep running after an interrupted job, so ignore all it reports once the fuel is
    * gone.
    */
-  #check(): void {
-    if (this.#spent > this.#limits.fuel) throw new EngineStop("too-slow");
+  #checkFuel(): void {
+    if (this.#spentFuel > this.#limits.fuel) throw new EngineStop("too-slow");
   }
 
   #guard<T>(vm: QuickJS, action: () => T): T {
     try {
       const result = action();
-      this.#check();
+      this.#checkFuel();
       return result;
     } catch (error) {
-      this.#check();
+      this.#checkFuel();
       if (error instanceof EngineStop) throw error;
       const message = error instanceof Error ? `${error.name}: ${error.message}` : "unknown";
       const memory = vm._getMemory().buffer.byteLength;

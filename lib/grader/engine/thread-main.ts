@@ -14,7 +14,7 @@ import type { Pumps, ThreadReply, ThreadRequest } from "./thread";
 const engines = new LRUCache<string, Engine>({ max: 48 });
 
 /** Each message wakes the web process, so events after the first are batched for this many ms. */
-const collectMs = 250;
+const batchMs = 250;
 
 const wasm = await readFile(new URL("quickjs.wasm", import.meta.url));
 const load = await loadQuickJs(wasm, deepStackBytes);
@@ -27,9 +27,9 @@ async function findEngine({ key, bundle }: ThreadRequest): Promise<Engine> {
   return engine;
 }
 
-async function answer(request: ThreadRequest): Promise<void> {
+async function handleRequest(request: ThreadRequest): Promise<void> {
   let pumps: Pumps = [];
-  let flushed = -Infinity;
+  let lastFlushMs = -Infinity;
   const flush = (end?: Pick<ThreadReply, "result" | "error">): void => {
     parentPort?.postMessage({ id: request.id, pumps, ...end } satisfies ThreadReply);
     pumps = [];
@@ -38,8 +38,8 @@ async function answer(request: ThreadRequest): Promise<void> {
     const engine = await findEngine(request);
     const result = await engine.drive(...request.run, (json, ms) => {
       pumps.push([json, ms]);
-      if (ms - flushed < collectMs) return;
-      flushed = ms;
+      if (ms - lastFlushMs < batchMs) return;
+      lastFlushMs = ms;
       flush();
     });
     flush({ result });
@@ -49,4 +49,4 @@ async function answer(request: ThreadRequest): Promise<void> {
   }
 }
 
-parentPort?.on("message", (request: ThreadRequest) => void answer(request));
+parentPort?.on("message", (request: ThreadRequest) => void handleRequest(request));

@@ -21,8 +21,8 @@ export function replaceBuiltins(realm: typeof globalThis): void {
   redefine(realm, { structuredClone, queueMicrotask });
   installDate(realm);
   installLocale();
-  withoutCodeFromText();
-  withoutStackHooks();
+  disableCodeFromText();
+  removeStackHooks();
 }
 
 /** The callback's exception becomes an unhandled rejection, which every host reports. */
@@ -35,7 +35,7 @@ function queueMicrotask(callback: () => void): void {
  * Makes `Function("…")` and its async and generator variants throw. `f instanceof Function` still
  * works.
  */
-function withoutCodeFromText(): void {
+function disableCodeFromText(): void {
   for (const sample of [
     function () {},
     function* () {},
@@ -53,7 +53,7 @@ function withoutCodeFromText(): void {
 }
 
 /** Removes the hooks that expose other code's stack frames, and the static state of RegExp. */
-function withoutStackHooks(): void {
+function removeStackHooks(): void {
   for (const name of ["captureStackTrace", "prepareStackTrace"])
     Reflect.deleteProperty(Error, name);
   Object.defineProperty(Error, "prepareStackTrace", {

@@ -58,8 +58,8 @@ export class CaughtExceptions {
     const suspects = [
       uncaught,
       recent?.construction,
-      mistake(this.construction),
-      isClear ? recent?.rejection : mistake(recent?.rejection),
+      keepIfUnintended(this.construction),
+      isClear ? recent?.rejection : keepIfUnintended(recent?.rejection),
     ];
     const found = suspects.find((one) => one && this.asFailure(one)?.at);
     return found ? { ...exceptionOf(found.error, this.sources), ...failure } : failure;
@@ -75,7 +75,7 @@ export class CaughtExceptions {
     const found =
       uncaught ??
       (lacksCause ? this.recent?.construction : undefined) ??
-      mistake(this.construction);
+      keepIfUnintended(this.construction);
     const cause = found && this.asFailure(found);
     if (!cause) return failure;
     return failure.stack === undefined ? cause : { ...cause, stack: stackOf(found.error) };
@@ -89,5 +89,5 @@ export class CaughtExceptions {
 }
 
 /** The same exception, if no code would throw it on purpose, such as that of a misspelled name. */
-const mistake = (thrown: Thrown | undefined): Thrown | undefined =>
+const keepIfUnintended = (thrown: Thrown | undefined): Thrown | undefined =>
   thrown && explanationOf(thrown.error) ? thrown : undefined;

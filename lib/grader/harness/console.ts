@@ -23,7 +23,7 @@ export interface ConsoleTarget {
 /** The requests of a pod's container are five levels deep, and the pod may be in a list. */
 const loggedDepth = 8;
 
-type Method = (to: ConsoleTarget, ...values: unknown[]) => void;
+type Method = (output: ConsoleTarget, ...values: unknown[]) => void;
 
 /** The text of one call. A first string may have the standard's placeholders, such as `%s`. */
 export function formatLine(values: readonly unknown[], depth = 0): string {
@@ -45,11 +45,11 @@ export function fillPlaceholders<T>(
 ): string {
   return text.replace(/%([sdifoOc%])/g, (placeholder, kind: string) => {
     if (kind === "%") return kind;
-    return values.length > 0 ? converted(kind, print(values.shift() as T)) : placeholder;
+    return values.length > 0 ? convertPlaceholder(kind, print(values.shift() as T)) : placeholder;
   });
 }
 
-function converted(kind: string, text: string): string {
+function convertPlaceholder(kind: string, text: string): string {
   if (kind === "d" || kind === "i") return String(parseInt(text, 10));
   return kind === "f" ? String(parseFloat(text)) : kind === "c" ? "" : text;
 }
@@ -63,72 +63,74 @@ function printValue(value: unknown): string {
   return printInline(value, loggedDepth);
 }
 
-const line =
+const createLogMethod =
   (level: LogLine["level"], ...prefix: string[]): Method =>
-  (to, ...values) =>
-    to.write(level, [...prefix, ...values]);
+  (output, ...values) =>
+    output.write(level, [...prefix, ...values]);
 
-const labeled =
-  (method: (to: ConsoleTarget, label: string, values: unknown[]) => void): Method =>
-  (to, label = "default", ...values) =>
-    method(to, printInline(label), values);
+const withLabel =
+  (method: (output: ConsoleTarget, label: string, values: unknown[]) => void): Method =>
+  (output, label = "default", ...values) =>
+    method(output, printInline(label), values);
 
-const group: Method = (to, ...values) => {
-  if (values.length > 0) to.write("log", values);
-  to.state.depth++;
+const group: Method = (output, ...values) => {
+  if (values.length > 0) output.write("log", values);
+  output.state.depth++;
 };
 
-const timeLog = labeled((to, label, values) => {
-  const start = to.state.timers.get(label);
-  if (start === undefined) to.write("warn", [`Timer "${label}" does not exist`]);
-  else to.write("log", [`${label}: ${to.now - start} ms`, ...values]);
+const timeLog = withLabel((output, label, values) => {
+  const start = output.state.timers.get(label);
+  if (start === undefined) output.write("warn", [`Timer "${label}" does not exist`]);
+  else output.write("log", [`${label}: ${output.now - start} ms`, ...values]);
 });
 
 /** Logs a line for each row, because the log has no columns. */
-const table: Method = (to, data, columns) => {
+const table: Method = (output, data, columns) => {
   const rows = typeof data === "object" && data !== null ? Object.entries(data) : [];
-  if (rows.length === 0) to.write("log", [data]);
+  if (rows.length === 0) output.write("log", [data]);
   for (const [index, row] of rows) {
     const cells: unknown =
       Array.isArray(columns) && Object(row) === row
         ? Object.fromEntries(Object.entries(row as object).filter(([key]) => columns.includes(key)))
         : row;
-    to.write("log", ["%s:", index, cells]);
+    output.write("log", ["%s:", index, cells]);
   }
 };
 
 const methods: Readonly<Record<string, Method>> = {
-  log: line("log"),
-  debug: line("log"),
-  info: line("info"),
-  warn: line("warn"),
-  error: line("error"),
-  trace: line("log", "Trace:"),
-  dirxml: line("log"),
-  dir: (to, value) => to.write("log", [value]),
+  log: createLogMethod("log"),
+  debug: createLogMethod("log"),
+  info: createLogMethod("info"),
+  warn: createLogMethod("warn"),
+  error: createLogMethod("error"),
+  trace: createLogMethod("log", "Trace:"),
+  dirxml: createLogMethod("log"),
+  dir: (output, value) => output.write("log", [value]),
   table,
-  assert(to, condition, ...values) {
+  assert(output, condition, ...values) {
     if (!condition)
-      to.write("error", [`Assertion failed${values.length > 0 ? `: ${formatLine(values)}` : ""}`]);
+      output.write("error", [
+        `Assertion failed${values.length > 0 ? `: ${formatLine(values)}` : ""}`,
+      ]);
   },
   group,
   groupCollapsed: group,
   groupEnd: ({ state }) => void (state.depth = Math.max(0, state.depth - 1)),
   clear: ({ state }) => void (state.depth = 0),
-  count: labeled((to, label) => {
-    const count = (to.state.counts.get(label) ?? 0) + 1;
-    to.state.counts.set(label, count);
-    to.write("log", [`${label}: ${count}`]);
+  count: withLabel((output, label) => {
+    const count = (output.state.counts.get(label) ?? 0) + 1;
+    output.state.counts.set(label, count);
+    output.write("log", [`${label}: ${count}`]);
   }),
-  countReset: labeled(({ state }, label) => state.counts.delete(label)),
-  time: labeled((to, label) => {
-    if (to.state.timers.has(label)) to.write("warn", [`Timer "${label}" already exists`]);
-    else to.state.timers.set(label, to.now);
+  countReset: withLabel(({ state }, label) => state.counts.delete(label)),
+  time: withLabel((output, label) => {
+    if (output.state.timers.has(label)) output.write("warn", [`Timer "${label}" already exists`]);
+    else output.state.timers.set(label, output.now);
   }),
   timeLog,
-  timeEnd: labeled((to, label) => {
-    timeLog(to, label);
-    to.state.timers.delete(label);
+  timeEnd: withLabel((output, label) => {
+    timeLog(output, label);
+    output.state.timers.delete(label);
   }),
 };
 
@@ -140,8 +142,8 @@ export function installConsole(
   const console: Record<string, unknown> = {};
   for (const [name, method] of Object.entries(methods))
     console[name] = (...values: unknown[]): void => {
-      const to = target();
-      if (to) method(to, ...values.slice(0, 20));
+      const output = target();
+      if (output) method(output, ...values.slice(0, 20));
     };
   redefine(realm, { console });
 }

@@ -166,7 +166,7 @@ export class TestRun {
       seeds: this.tracked(async (count, body) => {
         const forgetRounds = this.lines.mark();
         for (let i = 0; i < count; i++) {
-          this.seed = derive(seed, i);
+          this.seed = deriveSeed(seed, i);
           this.sims.begin();
           const round = () => body(this.seed);
           const skipTrace = this.tracing && i < count - 1;
@@ -179,7 +179,7 @@ export class TestRun {
       schedules: this.tracked(async (plan, run) => {
         await this.schedules(
           plan,
-          Array.from({ length: plan.count }, (_, i) => derive(seed, (plan.skip ?? 0) + i)),
+          Array.from({ length: plan.count }, (_, i) => deriveSeed(seed, (plan.skip ?? 0) + i)),
           (schedule) => {
             student = evaluate();
             const sim = this.sim(plan.network ? { network: plan.network } : {});
@@ -212,6 +212,7 @@ export class TestRun {
     };
   }
 
+  /** Wraps a search, such as `t.seeds`, so that `finish` waits for it if the test does not. */
   private tracked<Args extends unknown[]>(
     start: (...args: Args) => Promise<void>,
   ): (...args: Args) => Promise<void> {
@@ -230,13 +231,13 @@ export class TestRun {
    * @param idle resolves when no simulation or promise can make progress
    */
   async finish(idle: () => Promise<void>): Promise<void> {
-    const known = this.sims.failure;
+    const earlierFailure = this.sims.failure;
     do {
       await Promise.all(this.searches);
       await idle();
     } while (this.searches.size > 0);
     const { failure } = this.sims;
-    if (failure && failure !== known) throw failure.error;
+    if (failure && failure !== earlierFailure) throw failure.error;
   }
 
   /**
@@ -321,8 +322,8 @@ export class TestRun {
   ): Promise<void> {
     const { rejection } = this;
     const forgetLines = this.lines.mark();
-    let first: { readonly schedule: Schedule; readonly value: unknown } | undefined;
-    let fatal = false;
+    let firstFailure: { readonly schedule: Schedule; readonly value: unknown } | undefined;
+    let isOutOfMemory = false;
     const round = async (schedule: Schedule): Promise<void> => {
       [this.seed, this.schedule] = [schedule.seed, schedule];
       await play(schedule);
@@ -330,14 +331,14 @@ export class TestRun {
       await this.drain();
     };
     const run = async (schedule: Schedule): Promise<void> => {
-      if (fatal) throw first?.value;
+      if (isOutOfMemory) throw firstFailure?.value;
       // Shrinking runs do not count in the report. The last one is repeated.
-      if (first) this.sims.forget();
+      if (firstFailure) this.sims.forget();
       else this.sims.begin();
       const thrown = await this.untraced(() => round(schedule));
       if (!thrown) return;
-      first ??= { schedule, value: thrown.value };
-      fatal = outOfMemory(thrown.value, this.sources) !== undefined;
+      firstFailure ??= { schedule, value: thrown.value };
+      isOutOfMemory = outOfMemory(thrown.value, this.sources) !== undefined;
       throw thrown.value;
     };
     const maxRuns = this.tracing ? plan.maxRuns : 0;
@@ -351,12 +352,12 @@ export class TestRun {
     })
       // The same schedule failed and then passed. The first result counts.
       .catch((error: unknown) => {
-        if (!first) throw error;
+        if (!firstFailure) throw error;
       });
     this.schedule = undefined;
-    if (!first) return;
-    const { schedule, value } = first;
-    if (this.tracing && !fatal) {
+    if (!firstFailure) return;
+    const { schedule, value } = firstFailure;
+    if (this.tracing && !isOutOfMemory) {
       await this.drainRejections();
       this.sims.forget();
       forgetLines();
@@ -435,7 +436,7 @@ export class TestRun {
     const failure = reported.message
       ? {
           ...reported,
-          message: { en: clipped(reported.message.en), zh: clipped(reported.message.zh) },
+          message: { en: clipMessage(reported.message.en), zh: clipMessage(reported.message.zh) },
         }
       : reported;
     const error = new AssertionFailed(failure);
@@ -451,12 +452,13 @@ export class TestRun {
   }
 }
 
-const clipped = (text: string): string => (text.length > 2_000 ? `${text.slice(0, 2_000)}…` : text);
+const clipMessage = (text: string): string =>
+  text.length > 2_000 ? `${text.slice(0, 2_000)}…` : text;
 
 /**
  * Derives the i-th seed from a run's seed. The 32-bit mix keeps adjacent seeds from sharing any.
  */
-function derive(seed: number, i: number): number {
+function deriveSeed(seed: number, i: number): number {
   let h =
     (Math.imul(seed | 0, 0x9e3779b1) ^
       Math.imul(Math.floor(seed / 2 ** 32) + 1, 0x85ebca6b) ^

@@ -50,23 +50,23 @@ export function parse(value: unknown): number {
 }
 
 function timeOf(fields: Readonly<Record<string, string | undefined>>): number {
-  const number = (name: string, least: number, most: number): number => {
-    const value = Number(fields[name] ?? least);
-    return value >= least && value <= most ? value : NaN;
+  const readField = (name: string, min: number, max: number): number => {
+    const value = Number(fields[name] ?? min);
+    return value >= min && value <= max ? value : NaN;
   };
   const { half, sign, fraction = "" } = fields;
   const year = Number(fields.year);
-  const month = months.indexOf(fields.month?.toLowerCase() ?? "") + 1 || number("month", 1, 12);
+  const month = months.indexOf(fields.month?.toLowerCase() ?? "") + 1 || readField("month", 1, 12);
   const hour = half
-    ? (number("hour", 0, 12) % 12) + (half.toLowerCase() === "p" ? 12 : 0)
-    : number("hour", 0, 24);
-  const seconds = (hour * 60 + number("minute", 0, 59)) * 60 + number("second", 0, 59);
+    ? (readField("hour", 0, 12) % 12) + (half.toLowerCase() === "p" ? 12 : 0)
+    : readField("hour", 0, 24);
+  const seconds = (hour * 60 + readField("minute", 0, 59)) * 60 + readField("second", 0, 59);
   const ms = seconds * 1_000 + Number(fraction.padEnd(3, "0").slice(0, 3));
   if (ms > 86_400_000 || Object.is(year, -0)) return NaN;
-  const zoneMs = (number("zoneHour", 0, 23) * 60 + number("zoneMinute", 0, 59)) * 60_000;
+  const zoneMs = (readField("zoneHour", 0, 23) * 60 + readField("zoneMinute", 0, 59)) * 60_000;
   // Date.UTC would read a year below 100 as 19xx.
   const cycles = Math.floor(year / 400) - 5;
-  const day = UTC(year - 400 * cycles, month - 1, number("day", 1, 31)) + cycles * cycleMs;
+  const day = UTC(year - 400 * cycles, month - 1, readField("day", 1, 31)) + cycles * cycleMs;
   const time = day + ms + (sign === "-" ? zoneMs : -zoneMs);
   return Math.abs(time) <= 8.64e15 ? time : NaN;
 }

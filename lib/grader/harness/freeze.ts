@@ -4,7 +4,7 @@ const engineErrors = ["InternalError", "SuppressedError"].flatMap(
 );
 
 /** Built-ins that are not reachable from any global. */
-function hidden(): object[] {
+function listHiddenBuiltIns(): object[] {
   const prototypeOf = (value: object) => Object.getPrototypeOf(value) as object;
   const iterators = [
     [][Symbol.iterator](),
@@ -14,11 +14,11 @@ function hidden(): object[] {
     "".matchAll(/x/g),
   ];
   const functions = [function () {}, function* () {}, async function () {}, async function* () {}];
-  return [...iterators, ...functions, ...iteratorHelpers()].map(prototypeOf);
+  return [...iterators, ...functions, ...listIteratorHelpers()].map(prototypeOf);
 }
 
 /** The iterators that `Iterator`'s helper methods return, if the engine has them. */
-function iteratorHelpers(): object[] {
+function listIteratorHelpers(): object[] {
   const values: Iterator<number> & { map?: (each: (value: number) => number) => object } = [
     1,
   ].values();
@@ -46,7 +46,7 @@ function allowOverriding(prototype: object): unknown[] {
       get() {
         return value;
       },
-      set(this: unknown, own: unknown) {
+      set(this: unknown, newValue: unknown) {
         if (
           this === prototype ||
           (typeof this !== "object" && typeof this !== "function") ||
@@ -55,7 +55,7 @@ function allowOverriding(prototype: object): unknown[] {
           throw new TypeError(`"${String(key)}" of a built-in cannot be changed in a lab.`);
         }
         Object.defineProperty(this, key, {
-          value: own,
+          value: newValue,
           writable: true,
           enumerable: true,
           configurable: true,
@@ -92,7 +92,7 @@ function lock(value: object): void {
  * We do not use SES (Hardened JavaScript), which is large and does not make code deterministic.
  */
 export function freezeRealm(realm: typeof globalThis, more: readonly object[]): void {
-  const open: unknown[] = [realm, ...hidden(), ...more];
+  const pending: unknown[] = [realm, ...listHiddenBuiltIns(), ...more];
   for (const constructor of [
     Object,
     Error,
@@ -105,11 +105,11 @@ export function freezeRealm(realm: typeof globalThis, more: readonly object[]): 
     URIError,
     ...engineErrors,
   ]) {
-    open.push(...allowOverriding(constructor.prototype));
+    pending.push(...allowOverriding(constructor.prototype));
   }
   const seen = new Set<object>();
-  while (open.length > 0) {
-    const value = open.pop();
+  while (pending.length > 0) {
+    const value = pending.pop();
     if (
       (typeof value !== "object" && typeof value !== "function") ||
       value === null ||
@@ -117,10 +117,10 @@ export function freezeRealm(realm: typeof globalThis, more: readonly object[]): 
     )
       continue;
     seen.add(value);
-    open.push(Object.getPrototypeOf(value));
+    pending.push(Object.getPrototypeOf(value));
     for (const key of Reflect.ownKeys(value)) {
       const property = Object.getOwnPropertyDescriptor(value, key);
-      if (property) open.push(property.value, property.get, property.set);
+      if (property) pending.push(property.value, property.get, property.set);
     }
     lock(value);
   }

@@ -1,7 +1,7 @@
 import { redefine, unavailable } from "./redefine";
 
 /** The globals of a lab. All others are removed, so that nothing of the host remains. */
-const kept = new Set([
+const keptGlobals = new Set([
   "globalThis",
   "undefined",
   "NaN",
@@ -61,7 +61,7 @@ const kept = new Set([
  * These globals exist, and throw when they are called. The others are undefined, so that code can
  * test for them with `typeof`, and engine-messages.ts explains their ReferenceError.
  */
-const refusing = [
+const refusingGlobals = [
   "setTimeout",
   "setInterval",
   "setImmediate",
@@ -81,10 +81,10 @@ export function reduceGlobals(realm: typeof globalThis): void {
     holder = Object.getPrototypeOf(holder) as object | null
   ) {
     for (const key of Reflect.ownKeys(holder)) {
-      if (typeof key === "string" && kept.has(key) && holder === realm) continue;
+      if (typeof key === "string" && keptGlobals.has(key) && holder === realm) continue;
       if (holder !== realm && key === "constructor") continue;
       if (!Reflect.deleteProperty(holder, key)) Reflect.set(holder, key, undefined);
     }
   }
-  for (const name of refusing) redefine(realm, { [name]: unavailable(name) });
+  for (const name of refusingGlobals) redefine(realm, { [name]: unavailable(name) });
 }

@@ -141,6 +141,7 @@ export class Loader {
           const target = Object.hasOwn(imports, specifier) ? imports[specifier] : undefined;
           if (target === undefined)
             throw new Error(`"${String(specifier).slice(0, 100)}" cannot be imported.`);
+          // An empty target stands for `@reconcile/api`.
           if (target === "") return this.api;
           return this.nodeModules.get(target) ?? load(target).namespace;
         };
@@ -154,7 +155,7 @@ export class Loader {
       let module: object | undefined;
       Object.defineProperty(student, id, {
         enumerable: true,
-        get: () => (module ??= guarded(id, load(id))),
+        get: () => (module ??= guardMissingExports(id, load(id))),
       });
     }
     return student;
@@ -168,7 +169,7 @@ export class MissingExport extends Error {}
  * Wraps a module for tests, so that a missing export is reported by name instead of as "undefined
  * is not a constructor".
  */
-function guarded(id: string, { exports, namespace }: EvaluatedModule): object {
+function guardMissingExports(id: string, { exports, namespace }: EvaluatedModule): object {
   const module = new Proxy(namespace, {
     get(target, key) {
       // A module without exports lacks this mark, which compiled imports look for.

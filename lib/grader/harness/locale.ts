@@ -48,21 +48,22 @@ const numberOptions = {
 function formatNumber(value: number | bigint, locales: unknown, options: unknown): string {
   const {
     useGrouping = true,
-    minimumFractionDigits: least = 0,
-    maximumFractionDigits: most = Math.max(3, least),
+    minimumFractionDigits: minDigits = 0,
+    maximumFractionDigits: maxDigits = Math.max(3, minDigits),
   } = checkLocale("toLocaleString", locales, options, numberOptions);
-  if (least > most) throw new RangeError("maximumFractionDigits is below minimumFractionDigits.");
+  if (minDigits > maxDigits)
+    throw new RangeError("maximumFractionDigits is below minimumFractionDigits.");
   if (typeof value === "number" && !isFinite(value)) return String(value).replace("Infinity", "∞");
-  const digits = String(scaled(value, most)).padStart(most + 1, "0");
-  const whole = digits.slice(0, digits.length - most);
-  const fraction = digits.slice(whole.length).replace(/0+$/, "").padEnd(least, "0");
+  const digits = String(scaleToInteger(value, maxDigits)).padStart(maxDigits + 1, "0");
+  const whole = digits.slice(0, digits.length - maxDigits);
+  const fraction = digits.slice(whole.length).replace(/0+$/, "").padEnd(minDigits, "0");
   const sign = value < 0 || Object.is(value, -0) ? "-" : "";
   const grouped = useGrouping ? whole.replace(/\B(?=(\d{3})+$)/g, ",") : whole;
   return sign + grouped + (fraction && `.${fraction}`);
 }
 
 /** |value| × 10^places. Unlike `toFixed`, this rounds the decimal digits, not the binary value. */
-function scaled(value: number | bigint, places: number): bigint {
+function scaleToInteger(value: number | bigint, places: number): bigint {
   const [, whole = "", fraction = "", exponent = "0"] =
     /(\d+)(?:\.(\d+))?(?:e(.+))?/.exec(String(value)) ?? [];
   const shift = Number(exponent) - fraction.length + places;

@@ -75,23 +75,23 @@ function logOfMantissa(m: number): number {
   return f - (halfSquare - s * (halfSquare + t2 + t1));
 }
 
-const outside = (x: number): number => (x === 0 ? -Infinity : x > 0 ? x : NaN);
+const logOutsideDomain = (x: number): number => (x === 0 ? -Infinity : x > 0 ? x : NaN);
 const inDomain = (x: number): boolean => x > 0 && x < Infinity;
 
 export function log(x: number): number {
-  if (!inDomain(x)) return outside(x);
+  if (!inDomain(x)) return logOutsideDomain(x);
   const { k, m } = split(x);
   return k * LN2_HI + (k * LN2_LO + logOfMantissa(m));
 }
 
 export function log2(x: number): number {
-  if (!inDomain(x)) return outside(x);
+  if (!inDomain(x)) return logOutsideDomain(x);
   const { k, m } = split(x);
   return k + logOfMantissa(m) / Math.LN2;
 }
 
 export function log10(x: number): number {
-  if (!inDomain(x)) return outside(x);
+  if (!inDomain(x)) return logOutsideDomain(x);
   const estimate = log(x) / Math.LN10;
   const whole = Math.round(estimate);
   return whole > -308 && Number(`1e${whole}`) === x ? whole : estimate;

@@ -10,9 +10,9 @@ interface Style {
   readonly identity: (value: object | symbol) => string;
 }
 
-const named = (value: object | symbol): string => {
+const printIdentity = (value: object | symbol): string => {
   if (typeof value === "symbol") return String(value);
-  const name = own(value, "name");
+  const name = readOwnValue(value, "name");
   return typeof name === "string" && name !== "" ? `[function ${name}]` : "[function]";
 };
 
@@ -20,7 +20,7 @@ const named = (value: object | symbol): string => {
  * The limit on a printed value's length. The style's limit does not count line breaks and
  * indentation.
  */
-const printed = 20_000;
+const maxPrintedLength = 20_000;
 
 /** Prints a value for people, on several lines and clipped. Never throws. */
 export function print(value: unknown): string {
@@ -29,9 +29,9 @@ export function print(value: unknown): string {
     lines: true,
     depth: 8,
     characters: 4_000,
-    identity: named,
+    identity: printIdentity,
   }).text(value);
-  return text.length > printed ? `${text.slice(0, printed)}\n…` : text;
+  return text.length > maxPrintedLength ? `${text.slice(0, maxPrintedLength)}\n…` : text;
 }
 
 /** Prints a value for a log, on one line and clipped. Strings get no quotes. */
@@ -42,7 +42,7 @@ export function printInline(value: unknown, depth = 4): string {
     lines: false,
     depth,
     characters: 2_000,
-    identity: named,
+    identity: printIdentity,
   }).text(value);
 }
 
@@ -56,9 +56,9 @@ export function equal(a: unknown, b: unknown): boolean | undefined {
   if (Object.is(a, b) || isScalar(a) || isScalar(b)) return Object.is(a, b);
   // Read each list only once. A proxy that is read again could learn how much of its first answer
   // matched.
-  a = listed(a);
-  b = listed(b);
-  if (sameLists(a, b)) return true;
+  a = copyLists(a);
+  b = copyLists(b);
+  if (areEqualLists(a, b)) return true;
   const seen: (object | symbol)[] = [];
   const identity = (value: object | symbol) => {
     if (!seen.includes(value)) seen.push(value);
@@ -80,7 +80,7 @@ const listDepth = 20;
  * Copies a list and its nested lists, up to the limits of the fast comparison. Other values are not
  * copied.
  */
-function listed(value: unknown): unknown {
+function copyLists(value: unknown): unknown {
   let left = fastCompareItems;
   const copy = (one: unknown, depth: number): unknown => {
     if (!Array.isArray(one) || depth > listDepth) return one;
@@ -106,7 +106,7 @@ function listed(value: unknown): unknown {
  * The fast comparison: whether two values are equal lists of primitives or of such lists. Most
  * assertions compare these, and printing them is slow. A result of false is inconclusive.
  */
-function sameLists(a: unknown, b: unknown): boolean {
+function areEqualLists(a: unknown, b: unknown): boolean {
   let left = fastCompareItems;
   const same = (one: unknown, other: unknown, depth: number): boolean => {
     if (!Array.isArray(one) || !Array.isArray(other) || depth > listDepth) return false;
@@ -135,7 +135,7 @@ const isScalar = (value: unknown): boolean =>
   (typeof value !== "object" && typeof value !== "function") || value === null;
 
 /** An own property's value, or undefined if there is none or reading it throws. */
-function own(value: object, key: PropertyKey): unknown {
+function readOwnValue(value: object, key: PropertyKey): unknown {
   try {
     return Reflect.getOwnPropertyDescriptor(value, key)?.value;
   } catch {
@@ -240,7 +240,7 @@ class Printer {
         "}",
         "Set",
       );
-    const scalar = boxed(value);
+    const scalar = printOpaque(value);
     if (scalar !== undefined) return this.spend(scalar);
     if (value instanceof Error) return this.spend(this.clip(`[${describe(value)}]`));
     return this.bracket(this.name(value, "Object"), "{", this.properties(value), "}");
@@ -251,8 +251,8 @@ class Printer {
     if (!this.style.names) return "";
     const prototype = Reflect.getPrototypeOf(value);
     if (prototype === null) return plain === "Object" ? "[no prototype] " : "";
-    const constructor = own(prototype, "constructor");
-    const name = typeof constructor === "function" ? own(constructor, "name") : undefined;
+    const constructor = readOwnValue(prototype, "constructor");
+    const name = typeof constructor === "function" ? readOwnValue(constructor, "name") : undefined;
     return typeof name === "string" && name !== plain && name !== "" && plain !== ""
       ? `${name.slice(0, 100)} `
       : "";
@@ -279,7 +279,7 @@ class Printer {
           : this.style.names && /^[A-Za-z_$][\w$]*$/.test(key)
             ? key
             : JSON.stringify(this.clip(key));
-      out.push(this.spend(`${label}: `) + this.text(read(value, key)));
+      out.push(this.spend(`${label}: `) + this.text(readOrDescribeError(value, key)));
     }
     return out;
   }
@@ -292,6 +292,10 @@ class Printer {
     return out.sort((a, b) => (a < b ? -1 : a > b ? 1 : 0));
   }
 
+  /**
+   * Whether the limit on characters is reached. If so, this ends `out` with the number of entries
+   * left.
+   */
   private full(out: string[], left: number): boolean {
     if (this.spent < this.style.characters) return false;
     this.clipped = true;
@@ -310,7 +314,7 @@ class Printer {
   }
 }
 
-function read(value: object, key: PropertyKey): unknown {
+function readOrDescribeError(value: object, key: PropertyKey): unknown {
   try {
     return Reflect.get(value, key) as unknown;
   } catch (error) {
@@ -354,7 +358,7 @@ function setMembers(value: object): unknown[] | undefined {
 }
 
 /** Prints dates, regular expressions and promises, which have no own properties to show. */
-function boxed(value: object): string | undefined {
+function printOpaque(value: object): string | undefined {
   if (value instanceof Date) {
     const time = Date.prototype.getTime.call(value);
     return time !== time ? "[invalid Date]" : `[Date ${new Date(time).toISOString()}]`;
@@ -368,8 +372,8 @@ function boxed(value: object): string | undefined {
 export function describe(thrown: unknown): string {
   try {
     if (!(thrown instanceof Error)) return printInline(thrown);
-    const name = text(thrown.name) || "Error";
-    const message = text(thrown.message);
+    const name = clipString(thrown.name) || "Error";
+    const message = clipString(thrown.message);
     if (/stack (size )?(exceeded|overflow)|too much recursion/i.test(message))
       return "RangeError: stack overflow (calls are nested too deeply)";
     return message ? `${name}: ${message}` : name;
@@ -378,4 +382,5 @@ export function describe(thrown: unknown): string {
   }
 }
 
-const text = (value: unknown): string => (typeof value === "string" ? value.slice(0, 2_000) : "");
+const clipString = (value: unknown): string =>
+  typeof value === "string" ? value.slice(0, 2_000) : "";

@@ -45,17 +45,21 @@ export class Runner {
   private score: Score | undefined;
   private readonly loader: Loader;
   private running: TestRun | undefined;
+  /** Fails the running test, or its current round, as stuck. */
   private giveUp: (() => void) | undefined;
   private virtualMs = 0;
+  /** How many traces the report has used, and how many characters are left for further ones. */
   private traces = 0;
   private room = maxTraceCharacters;
   private finished = false;
   private verbose = false;
   private revealHidden = false;
+  /** The class of a test's run. `linesOf` selects a subclass. */
   private Run = TestRun;
   private observer: RunObserver | undefined;
   /** Whether a test has run a simulation yet. */
   private simulated = false;
+  /** Set once the sandbox has run out of memory. */
   private exhausted: Stop | undefined;
   /** Whether the host must report unhandled rejections before the run continues. */
   private asking = false;
@@ -180,13 +184,16 @@ export class Runner {
     return this.drain();
   };
 
+  /** Runs the selected tests, and then ends the run. */
   private async all(options: StartOptions): Promise<void> {
     const { seed, only, failFast, first, loadsLazily, verbose = false } = options;
     this.verbose = verbose;
     const { openProblem } = this;
-    const known = openProblem && only?.includes(openProblem.id) ? [openProblem] : this.tests;
+    const candidates = openProblem && only?.includes(openProblem.id) ? [openProblem] : this.tests;
     const tests =
-      failFast && only ? only.flatMap((id) => known.filter((test) => test.id === id)) : known;
+      failFast && only
+        ? only.flatMap((id) => candidates.filter((test) => test.id === id))
+        : candidates;
     if (failFast) this.traces = tracesKept;
     if (loadsLazily || (await this.loads())) {
       if (first !== undefined) await this.runAhead(first, seed);
@@ -263,8 +270,8 @@ export class Runner {
     const runs = this.ahead.get(test.id) ?? [];
     this.ahead.delete(test.id);
     const played = await this.judge(!forDigest, this.traces < tracesKept, async (deferTrace) => {
-      const kept = deferTrace ? runs[0] : runs.find(({ running }) => !running.skippedTrace);
-      return kept ?? this.play(test, seed, deferTrace);
+      const earlierRun = deferTrace ? runs[0] : runs.find(({ running }) => !running.skippedTrace);
+      return earlierRun ?? this.play(test, seed, deferTrace);
     });
     this.simulated ||= played.running.simulated;
     if (!this.exhausted) this.report(test, played);
@@ -291,12 +298,14 @@ export class Runner {
     return again.failure || running.missedTrace ? again : played;
   }
 
+  /** Runs a test once, without reporting it. */
   private async play(
     test: TestDefinition,
     seed: number,
     deferTrace: boolean,
   ): Promise<TestRunResult> {
     const { sources } = this.loader;
+    // This call only clears the loader's flag, so that the one below is about this test.
     this.loader.missedOne();
     const options = {
       seed,

@@ -8,7 +8,7 @@ import { AssertionFailed } from "./failures";
 const minShrinkRuns = 20;
 
 /** The cost of setting up a simulation, in events. */
-const setUp = 10;
+const setUpCost = 10;
 
 export interface ScheduleSearch {
   readonly plan: SchedulePlan;
@@ -34,26 +34,27 @@ export function searchSchedules({
   countAdded,
 }: ScheduleSearch): Promise<Finding | undefined> {
   const { count, skip: _skip, network: _network, maxRuns = 200, ...search } = plan;
-  const cost = () => events() + setUp;
-  let left: number | undefined;
-  const measured = async (schedule: Schedule): Promise<void> => {
+  const cost = () => events() + setUpCost;
+  /** The budget for shrinking. It is undefined until a schedule has failed. */
+  let eventsLeft: number | undefined;
+  const runAndCharge = async (schedule: Schedule): Promise<void> => {
     try {
       await run(schedule);
-      if (left !== undefined) left -= cost();
+      if (eventsLeft !== undefined) eventsLeft -= cost();
     } catch (error) {
-      if (left === undefined) left = Math.max(minShrinkRuns, 2 * count) * cost();
-      else left -= cost();
+      if (eventsLeft === undefined) eventsLeft = Math.max(minShrinkRuns, 2 * count) * cost();
+      else eventsLeft -= cost();
       throw error;
     }
   };
   return findFailure({
     ...search,
     seeds,
-    run: measured,
+    run: runAndCharge,
     maxRuns,
     keyOf,
     countAdded,
-    enough: () => left !== undefined && left <= 0,
+    enough: () => eventsLeft !== undefined && eventsLeft <= 0,
   });
 }
 

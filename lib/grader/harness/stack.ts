@@ -19,7 +19,7 @@ export type Sources = ReadonlyMap<string, Source>;
  * Matches the end of a stack frame, such as `at get (student/queue.ts:12:3)` or
  * `get@student/queue.ts:12:3`. The function name is optional.
  */
-const place = /(?:^|[\s(@])([^\s(@]{1,300}):(\d{1,6}):(\d{1,6})\)?$/;
+const framePosition = /(?:^|[\s(@])([^\s(@]{1,300}):(\d{1,6}):(\d{1,6})\)?$/;
 
 /** Returns the stack frames that are in the student's files, innermost first. Never throws. */
 export function studentFrames(thrown: unknown, sources: Sources): Position[] {
@@ -33,7 +33,7 @@ export function studentFrames(thrown: unknown, sources: Sources): Position[] {
       followsAsyncFrame = false;
       continue;
     }
-    const [, name = "", line, column] = place.exec(text.trim()) ?? [];
+    const [, name = "", line, column] = framePosition.exec(text.trim()) ?? [];
     const source = sources.get(name);
     if (!source) continue;
     const at = { line: Number(line), column: Number(column) };
@@ -47,7 +47,7 @@ export function studentFrames(thrown: unknown, sources: Sources): Position[] {
 /** Whether an error was created in the student's files, and not in code that they called. */
 export function startsInStudentCode(thrown: unknown, sources: Sources): boolean {
   const frames = stackOf(thrown).split("\n", 60);
-  const innermost = frames.map((text) => place.exec(text.trim())).find(Boolean);
+  const innermost = frames.map((text) => framePosition.exec(text.trim())).find(Boolean);
   return sources.has(innermost?.[1] ?? "");
 }
 

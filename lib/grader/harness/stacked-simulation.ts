@@ -19,15 +19,15 @@ export class StackedSimulation extends Simulation {
   /** The stacks of the latest events, in a ring. They are parsed only if the trace is shown. */
   readonly #stacks: (Error | undefined)[] = [];
   /** The stacks that last set the named timers, by the process and then by the timer's name. */
-  readonly #named = new Map<string, Map<string, Error>>();
+  readonly #namedTimerStacks = new Map<string, Map<string, Error>>();
   /** The id of the timer event that is being handled, if the trace has room for it. */
-  #firing: number | undefined;
+  #firingTimerEvent: number | undefined;
   #testClock: Clock | undefined;
 
   constructor(options: SimulationOptions) {
     const listener = (event: RelayedEvent): void => {
       options.trace?.listener?.(event);
-      this.#keep(event);
+      this.#recordStack(event);
     };
     super({ ...options, trace: { ...options.trace, listener } });
   }
@@ -54,20 +54,21 @@ export class StackedSimulation extends Simulation {
     return super.spawn(name, withStacks, options);
   }
 
-  #keep({ id, kind, process, payload }: RelayedEvent): void {
+  #recordStack({ id, kind, process, payload }: RelayedEvent): void {
     const isKept = this.event(id) !== undefined;
-    if (kind === "timer") this.#firing = isKept ? id : undefined;
+    if (kind === "timer") this.#firingTimerEvent = isKept ? id : undefined;
     if (!isKept) return;
     let stack: Error | undefined;
     // The kernel starts timers and deliveries, so the present stack says nothing about them.
     if (kind !== "timer" && kind !== "deliver") stack = new Error();
-    else if (typeof payload === "string") stack = this.#named.get(process)?.get(payload);
+    else if (typeof payload === "string") stack = this.#namedTimerStacks.get(process)?.get(payload);
     this.#stacks[id % shownEvents] = stack;
   }
 
   #clockWithStacks(clock: Clock): Clock {
-    const fired = (stack: Error): void => {
-      if (this.#firing !== undefined) this.#stacks[this.#firing % shownEvents] = stack;
+    const recordFiring = (stack: Error): void => {
+      if (this.#firingTimerEvent !== undefined)
+        this.#stacks[this.#firingTimerEvent % shownEvents] = stack;
     };
     return Object.freeze({
       now: () => clock.now(),
@@ -75,14 +76,14 @@ export class StackedSimulation extends Simulation {
         const stack = new Error();
         const sleeping = clock.sleep(ms);
         // The caller gets the kernel's own promise, because a chained one would resume it later.
-        void sleeping.then(() => fired(stack));
+        void sleeping.then(() => recordFiring(stack));
         return sleeping;
       },
       setTimer(ms: number, fn: () => void) {
         if (typeof fn !== "function") return clock.setTimer(ms, fn);
         const stack = new Error();
         return clock.setTimer(ms, () => {
-          fired(stack);
+          recordFiring(stack);
           return fn();
         });
       },
@@ -92,7 +93,7 @@ export class StackedSimulation extends Simulation {
   #timersWithStacks({ name: process, timers }: Capabilities): Timers {
     // Each life has a map of its own, because a past life can set no timer.
     const stacks = new Map<string, Error>();
-    this.#named.set(process, stacks);
+    this.#namedTimerStacks.set(process, stacks);
     return Object.freeze({
       ...timers,
       set(name: string, ms: number) {

@@ -22,9 +22,9 @@ interface Scope {
 }
 
 /** Code that is nested deeper is not looked at, so that no lookup takes long. */
-const deepest = 100;
+const maxDepth = 100;
 /** A sort is followed through this many variables and calls. */
-const longestChain = 6;
+const maxChainLength = 6;
 
 const sortsOfTypes: Readonly<Record<string, Sort>> = {
   Array: "list",
@@ -59,7 +59,7 @@ export class Bindings {
     for (let visit = stack.pop(); visit; visit = stack.pop()) {
       const parent = visit;
       const { node, depth } = visit;
-      if (depth > deepest) {
+      if (depth > maxDepth) {
         this.isWhole = false;
         continue;
       }
@@ -99,7 +99,7 @@ export class Bindings {
   /** The sort of a variable or a field, if its declarations agree. For files whose tree is unreliable. */
   sortOfName(name: string, isField: boolean): Sort | undefined {
     const all = (isField ? this.#members : this.#declared).get(name) ?? [];
-    const sorts = new Set(all.slice(0, 20).map((one) => this.#sortOfDeclared(one, longestChain)));
+    const sorts = new Set(all.slice(0, 20).map((one) => this.#sortOfDeclared(one, maxChainLength)));
     return sorts.size === 1 ? [...sorts][0] : undefined;
   }
 
@@ -113,7 +113,7 @@ export class Bindings {
   }
 
   /** The sort of an expression at a node. Undefined if it is unknown, or if the value may be missing. */
-  sortOf(node: ts.Node, at: Visit, steps = longestChain): Sort | undefined {
+  sortOf(node: ts.Node, at: Visit, steps = maxChainLength): Sort | undefined {
     if (steps === 0) return undefined;
     if (ts.isParenthesizedExpression(node)) return this.sortOf(node.expression, at, steps - 1);
     if (ts.isArrayLiteralExpression(node) || fallsBackToList(node)) return "list";
@@ -121,7 +121,7 @@ export class Bindings {
     if (ts.isNumericLiteral(node)) return "number";
     if (ts.isObjectLiteralExpression(node))
       return node.properties.slice(0, 20).some(ts.isSpreadAssignment) ? "object" : "record";
-    if (ts.isNewExpression(node)) return this.#builtIn(node.expression);
+    if (ts.isNewExpression(node)) return this.#sortOfBuiltIn(node.expression);
     if (ts.isOptionalChain(node)) return undefined;
     if (ts.isCallExpression(node)) return this.#sortOfCall(node, at, steps - 1);
     const declared = this.declarationOf(node, at);
@@ -161,13 +161,14 @@ export class Bindings {
     const { text } = type.typeName;
     const [argument] = type.typeArguments ?? [];
     if (text === "Readonly" && argument && this.isWhole) return this.#sortOfType(argument);
-    const [own] = this.#declared.get(text) ?? [];
-    if (own && ts.isInterfaceDeclaration(own.node)) return "object";
-    if (own && ts.isImportSpecifier(own.node) && kubernetesObjects.test(text)) return "object";
-    return this.#builtIn(type.typeName);
+    const [declaration] = this.#declared.get(text) ?? [];
+    if (declaration && ts.isInterfaceDeclaration(declaration.node)) return "object";
+    if (declaration && ts.isImportSpecifier(declaration.node) && kubernetesObjects.test(text))
+      return "object";
+    return this.#sortOfBuiltIn(type.typeName);
   }
 
-  #builtIn(name: ts.Node): Sort | undefined {
+  #sortOfBuiltIn(name: ts.Node): Sort | undefined {
     return ts.isIdentifier(name) && !this.declares(name.text)
       ? entryOf(sortsOfTypes, name.text)
       : undefined;
@@ -205,9 +206,9 @@ export class Bindings {
     const isMember =
       ts.isClassElement(node) || ts.isTypeElement(node) || ts.isObjectLiteralElement(node);
     const table = isMember ? this.#members : this.#declared;
-    const same = table.get(name.text) ?? [];
-    same.push(visit);
-    table.set(name.text, same);
+    const namesakes = table.get(name.text) ?? [];
+    namesakes.push(visit);
+    table.set(name.text, namesakes);
     if (isMember) return;
     visit.scope.names.set(name.text, visit);
     // A `var` is visible outside its block, so it counts as declared in every scope around it.

@@ -28,7 +28,7 @@ const continuations = ": && || == === != !== < > <= >= * % and or not in is".spl
 /** A block that has more tokens gets no closing brace from the fix. */
 const longestBlock = 500;
 
-function headAt(tokens: Tokens, keyword: number): Head {
+function readHead(tokens: Tokens, keyword: number): Head {
   const from = keyword + 1;
   const to = tokens.endOf(from, "return", "throw", "break", "continue");
   let conditionals = 0;
@@ -45,7 +45,7 @@ function headAt(tokens: Tokens, keyword: number): Head {
 }
 
 /** Replaces a head. If it ends in a colon, the fix also closes the block. */
-function replaced(
+function replaceHead(
   tokens: Tokens,
   id: LanguageHintId,
   head: Head,
@@ -53,7 +53,7 @@ function replaced(
   isSketch = false,
 ): Finding {
   const { keyword, rest, opener } = head;
-  const also = opener === ":" ? closingBrace(tokens, keyword, rest[1]) : undefined;
+  const also = opener === ":" ? createClosingBraceEdit(tokens, keyword, rest[1]) : undefined;
   return {
     id,
     ...tokens.span([keyword, rest[1] + (opener ? 1 : 0)]),
@@ -64,7 +64,11 @@ function replaced(
 }
 
 /** The edit that puts `}` after the lines that are indented below a head. */
-function closingBrace(tokens: Tokens, keyword: number, colon: number): TextEdit | undefined {
+function createClosingBraceEdit(
+  tokens: Tokens,
+  keyword: number,
+  colon: number,
+): TextEdit | undefined {
   if (!tokens.at(colon + 1).startsLine) {
     const { end } = tokens.at(tokens.endOf(colon + 1) - 1);
     return { start: end, end, text: " }" };
@@ -85,7 +89,7 @@ function closingBrace(tokens: Tokens, keyword: number, colon: number): TextEdit 
 }
 
 /** Whether a keyword has no head at all, or one that is meant to be in parentheses as in TypeScript. */
-function hasOwnHead(tokens: Tokens, keyword: number): boolean {
+function hasTypeScriptHead(tokens: Tokens, keyword: number): boolean {
   if (tokens.at(keyword + 1).startsLine || tokens.is(keyword + 1, ":", "?", ",", "=")) return true;
   if (!tokens.is(keyword + 1, "(")) return tokens.is(tokens.endOf(keyword + 1, ":", "{"), ")");
   const after = tokens.next(keyword + 1);
@@ -97,27 +101,27 @@ const condition: TokenRule = (file, i) => {
   const isElif = tokens.is(i, "elif") && !file.declares("elif");
   if (!(isElif || tokens.is(i, "if", "while", "switch")) || !tokens.startsStatement(i))
     return undefined;
-  if (hasOwnHead(tokens, i))
+  if (hasTypeScriptHead(tokens, i))
     return isElif ? { id: "block", ...tokens.span([i, i + 1]), write: "else if" } : undefined;
-  const head = headAt(tokens, i);
+  const head = readHead(tokens, i);
   const keyword = isElif ? "else if" : tokens.at(i).text;
   const [first, second] = tokens.split(head.rest, ";");
   const test = second ?? first;
   if (!test)
     return tokens.is(i, "switch")
-      ? replaced(tokens, "switch", head, "switch (true)", true)
+      ? replaceHead(tokens, "switch", head, "switch (true)", true)
       : undefined;
   if (/^err\w* != nil$/.test(tokens.textOf(test)))
-    return replaced(tokens, "errorValue", head, "try { … } catch (error)", true);
+    return replaceHead(tokens, "errorValue", head, "try { … } catch (error)", true);
   const lookup = first && second && commaOk(file, keyword, first, second);
-  if (lookup) return replaced(tokens, "commaOk", head, ...lookup);
+  if (lookup) return replaceHead(tokens, "commaOk", head, ...lookup);
   const isWrapped = tokens.is(test[0], "(") && tokens.next(test[0]) === test[1];
-  const own = code`${keyword} ${isWrapped ? tokens.span(test) : code`(${tokens.span(test)})`}`;
+  const newHead = code`${keyword} ${isWrapped ? tokens.span(test) : code`(${tokens.span(test)})`}`;
   const block = file.mayBeList(test) ? "truthBlock" : "block";
   const id = keyword === "switch" ? keyword : head.opener === ":" ? block : "parentheses";
   return second && first
-    ? replaced(tokens, id, head, code`${tokens.span(first)}; ${own}`, true)
-    : replaced(tokens, id, head, own, id === "switch");
+    ? replaceHead(tokens, id, head, code`${tokens.span(first)}; ${newHead}`, true)
+    : replaceHead(tokens, id, head, newHead, id === "switch");
 };
 
 /** Go's `if value, ok := m[key]; ok`. */
@@ -149,29 +153,29 @@ function commaOk(
 const loop: TokenRule = (file, i) => {
   const { tokens } = file;
   if (!tokens.is(i, "for") || !tokens.startsStatement(i)) return undefined;
-  if (tokens.is(i + 1, "await") || hasOwnHead(tokens, i)) return undefined;
-  const head = headAt(tokens, i);
+  if (tokens.is(i + 1, "await") || hasTypeScriptHead(tokens, i)) return undefined;
+  const head = readHead(tokens, i);
   const [from, to] = head.rest;
   if (tokens.is(from, "(") && tokens.next(from) === to)
-    return replaced(tokens, "braces", head, code`for ${tokens.span(head.rest)}`);
+    return replaceHead(tokens, "braces", head, code`for ${tokens.span(head.rest)}`);
   if (tokens.find(head.rest, ";") >= 0)
-    return replaced(tokens, "parentheses", head, code`for (${tokens.span(head.rest)})`);
+    return replaceHead(tokens, "parentheses", head, code`for (${tokens.span(head.rest)})`);
   const keyword = tokens.find(head.rest, "in", "of", "range");
   if (keyword < 0) {
     const test = from === to ? "true" : tokens.span(head.rest);
     return head.opener === "{"
-      ? replaced(tokens, "parentheses", head, code`while (${test})`)
+      ? replaceHead(tokens, "parentheses", head, code`while (${test})`)
       : undefined;
   }
   const over: Range = [keyword + 1, to];
   if (tokens.is(keyword, "range")) {
     const [id, write] = goRange(file, tokens.split([from, keyword - 1]), over);
-    return replaced(tokens, id, head, write);
+    return replaceHead(tokens, id, head, write);
   }
   const names: Range = [tokens.is(from, "const", "let", "var") ? from + 1 : from, keyword];
   const counting = countingHead(file, tokens.textOf(names), over);
   const each = code`for (const ${patternOf(tokens, names)} of ${iterableOf(file, over)})`;
-  return replaced(tokens, counting ? "range" : "loop", head, counting ?? each);
+  return replaceHead(tokens, counting ? "range" : "loop", head, counting ?? each);
 };
 
 function goRange(file: Words, names: readonly Range[], over: Range): [LanguageHintId, Code] {
@@ -179,20 +183,21 @@ function goRange(file: Words, names: readonly Range[], over: Range): [LanguageHi
   const [key = "_", value] = names.map((name) => tokens.textOf(name));
   const sort = file.sortOf(over);
   const operand = tokens.operand(over);
-  const each = (pattern: string, view: string): [LanguageHintId, Code] => {
+  const loopOver = (pattern: string, view: string): [LanguageHintId, Code] => {
     const isPlain = view === "values" && sort !== "map";
-    const own = isPlain ? operand : code`${operand}.${view}()`;
-    const items = sort === "record" ? code`Object.${view}(${operand})` : own;
+    const collection = isPlain ? operand : code`${operand}.${view}()`;
+    const items = sort === "record" ? code`Object.${view}(${operand})` : collection;
     return ["loop", code`for (const ${pattern} of ${items})`];
   };
-  if (value) return key === "_" ? each(value, "values") : each(`[${key}, ${value}]`, "entries");
-  if (sort === "map" || sort === "record") return each(key, "keys");
-  if (sort === "set") return each(key, "values");
+  if (value)
+    return key === "_" ? loopOver(value, "values") : loopOver(`[${key}, ${value}]`, "entries");
+  if (sort === "map" || sort === "record") return loopOver(key, "keys");
+  if (sort === "set") return loopOver(key, "values");
   const { end } = tokens.span(over);
   const isIndexed = tokens.text.slice(end, end + 2_000).includes(`${tokens.textOf(over)}[${key}]`);
   // Otherwise only the variable's name tells whether the student wants the index or the item.
   if (!isIndexed && sort !== "number" && !/^([ijkn_]|idx|index)$/.test(key))
-    return each(key, "values");
+    return loopOver(key, "values");
   const isList = isIndexed || sort === "list" || sort === "string";
   const bound = isList ? sizeOf(sort, operand) : undefined;
   return ["range", countingLoop(file, { variable: key, stop: over, bound })];
@@ -202,7 +207,7 @@ const bareHead: TokenRule = (file, i) => {
   const { tokens } = file;
   if (!tokens.is(i, "else", "try", "finally", "except", "class") || !tokens.startsStatement(i))
     return undefined;
-  const head = headAt(tokens, i);
+  const head = readHead(tokens, i);
   const [from, to] = head.rest;
   // These words may also be an object's keys, and those are followed by a value.
   const isKey = tokens.is(i - 1, "{", ",") || tokens.is(tokens.endOf(to + 1) - 1, ",", ";");
@@ -212,14 +217,14 @@ const bareHead: TokenRule = (file, i) => {
     const name = tokens.is(to - 2, "as") ? tokens.at(to - 1).text : "error";
     // A plain `catch` would also swallow the errors that this clause lets through.
     const isSelective = from < to && !tokens.is(from, "Exception", "BaseException");
-    return replaced(tokens, "catch", head, `catch (${name})`, isSelective);
+    return replaceHead(tokens, "catch", head, `catch (${name})`, isSelective);
   }
   if (!tokens.is(i, "class"))
-    return from === to ? replaced(tokens, "braces", head, tokens.at(i).text) : undefined;
+    return from === to ? replaceHead(tokens, "braces", head, tokens.at(i).text) : undefined;
   const base = tokens.is(from + 1, "(") && tokens.within(from + 1);
   if (!tokens.isName(from) || (to > from + 1 && !base)) return undefined;
   const parent = base ? ` extends ${tokens.textOf(base).replace(/^Exception$/, "Error")}` : "";
-  return replaced(tokens, "braces", head, `class ${tokens.at(from).text}${parent}`);
+  return replaceHead(tokens, "braces", head, `class ${tokens.at(from).text}${parent}`);
 };
 
 const pythonFunction: TokenRule = ({ tokens }, i) => {
@@ -237,7 +242,7 @@ const pythonFunction: TokenRule = ({ tokens }, i) => {
   const { text } = tokens.at(i + 1);
   const name = isMethod ? text.replace("__init__", "constructor") : `function ${text}`;
   const write = code`${name}(${commaSeparated(parameters.slice(isMethod ? 1 : 0))})`;
-  return replaced(tokens, isMethod ? "method" : "function", headAt(tokens, i), write);
+  return replaceHead(tokens, isMethod ? "method" : "function", readHead(tokens, i), write);
 };
 
 const goFunction: TokenRule = (file, i) => {
@@ -249,7 +254,7 @@ const goFunction: TokenRule = (file, i) => {
   const name = isMethod ? afterFirst : tokens.isName(i + 1) ? i + 1 : undefined;
   const open = name === undefined ? i + 1 : name + 1;
   const list = tokens.is(open, "(") && tokens.within(open);
-  const head = headAt(tokens, i);
+  const head = readHead(tokens, i);
   if (!list || head.opener !== "{" || (name === undefined && tokens.startsStatement(i)))
     return undefined;
   // In `a, b int`, both have the type that follows the last.
@@ -263,11 +268,11 @@ const goFunction: TokenRule = (file, i) => {
       return tokens.at(from).text + type;
     });
   const signature = `(${parameters.reverse().join(", ")})`;
-  if (name === undefined) return replaced(tokens, "arrow", head, `${signature} =>`);
+  if (name === undefined) return replaceHead(tokens, "arrow", head, `${signature} =>`);
   const named = tokens.at(name).text + signature;
   return isMethod
-    ? replaced(tokens, "method", head, named, true)
-    : replaced(tokens, "function", head, `function ${named}`);
+    ? replaceHead(tokens, "method", head, named, true)
+    : replaceHead(tokens, "function", head, `function ${named}`);
 };
 
 export const blockRules: readonly TokenRule[] = [

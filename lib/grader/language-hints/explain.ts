@@ -1,4 +1,7 @@
-/** Puts the language hints that the compiler found beside what went wrong in a run. */
+/**
+ * Adds the compiler's language hints to a run's failures and stops. A "habit" is a piece of Python
+ * or Go that a hint points out in the student's TypeScript.
+ */
 import {
   formatLanguageHint,
   type FoundLanguageHint,
@@ -9,7 +12,7 @@ import type { Position, Stop, TestReport } from "../../contract/report";
 import { stubMessage } from "../../contract/stage-code";
 
 /** A stop or a failure shows at most this many language hints. */
-const mostShown = 4;
+const maxShown = 4;
 
 /** The exceptions that a habit can cause. */
 const engineError = /^(Reference|Type)Error\b/;
@@ -27,12 +30,16 @@ export function explainTest(
   if (!failure || test.hidden || hints.length === 0) return test;
   const { at, thrown = "" } = failure;
   if (Object.values(stubMessage).some((stub) => thrown.includes(stub))) return test;
-  const order = (stage: string | undefined) => lab.tests.findIndex(({ group }) => group === stage);
-  const later = lab.files.filter(
-    ({ path, stage }) => path !== at?.file && order(stage) > order(test.group),
+  const findStagePosition = (stage: string | undefined) =>
+    lab.tests.findIndex(({ group }) => group === stage);
+  const laterStageFiles = lab.files.filter(
+    ({ path, stage }) =>
+      path !== at?.file && findStagePosition(stage) > findStagePosition(test.group),
   );
-  const relevant = hints.filter((hint) => !later.some(({ path }) => path === hint.at.file));
-  const shown = besideException(relevant, at, thrown).map(({ isCause, ...hint }): LanguageHint =>
+  const relevant = hints.filter(
+    (hint) => !laterStageFiles.some(({ path }) => path === hint.at.file),
+  );
+  const shown = rankForException(relevant, at, thrown).map(({ isCause, ...hint }): LanguageHint =>
     isCause && failure.code === "threw" ? { ...hint, isCause } : hint,
   );
   const [first] = shown;
@@ -45,21 +52,21 @@ export function explainTest(
 export function explainStop(stop: Stop, hints: readonly LanguageHint[]): Stop {
   if (stop.code === "compile-error") return explainSyntaxError(stop, hints);
   if (stop.code !== "load-error" && stop.code !== "too-slow") return stop;
-  return withLanguageHints(stop, besideException(hints, stop.at, stop.message ?? ""));
+  return withLanguageHints(stop, rankForException(hints, stop.at, stop.message ?? ""));
 }
 
 /** The first habit of syntax is the cause, unless the compiler met another error before it. */
 function explainSyntaxError(stop: Stop, hints: readonly LanguageHint[]): Stop {
   const { at, explanation } = stop;
   if (!at || stop.habits) return stop;
-  const own = hints.filter((hint) => hint.at.file === at.file && hint.kind !== "suspected");
-  const cause = own.find((hint) =>
+  const fileHints = hints.filter((hint) => hint.at.file === at.file && hint.kind !== "suspected");
+  const cause = fileHints.find((hint) =>
     explanation ? isAt(hint, at) : hint.kind === "syntax" && hint.at.line <= at.line,
   );
   const shown = cause
-    ? [{ ...cause, isCause: true as const }, ...own.filter((one) => one !== cause)]
-    : own;
-  return withLanguageHints(stop, shown.slice(0, mostShown));
+    ? [{ ...cause, isCause: true as const }, ...fileHints.filter((one) => one !== cause)]
+    : fileHints;
+  return withLanguageHints(stop, shown.slice(0, maxShown));
 }
 
 /**
@@ -88,7 +95,7 @@ function withLanguageHints(stop: Stop, habits: readonly LanguageHint[]): Stop {
 }
 
 /** The habit that threw comes first, then the others of its line and of its file. */
-function besideException(
+function rankForException(
   hints: readonly LanguageHint[],
   at: Position | undefined,
   thrown: string,
@@ -109,6 +116,6 @@ function besideException(
   return hints
     .filter((hint) => hint.kind !== "suspected" || isThrown(hint))
     .sort((a, b) => distance(a) - distance(b))
-    .slice(0, mostShown)
+    .slice(0, maxShown)
     .map((hint, index) => (index === 0 && isThrown(hint) ? { ...hint, isCause: true } : hint));
 }

@@ -98,8 +98,8 @@ export function countingLoop(file: Words, counting: Counting): Code {
   const change = step ? code`${i} += ${tokens.span(step)}` : `${i}++`;
   const first = start ? tokens.span(start) : "0";
   const end = file.mayChange(stop) ? file.unusedName("end", "stop", "bound") : undefined;
-  const kept = end ? code`, ${end} = ${bound}` : "";
-  return code`for (let ${i} = ${first}${kept}; ${i} ${comparison} ${end ?? bound}; ${change})`;
+  const boundDeclaration = end ? code`, ${end} = ${bound}` : "";
+  return code`for (let ${i} = ${first}${boundDeclaration}; ${i} ${comparison} ${end ?? bound}; ${change})`;
 }
 
 /**

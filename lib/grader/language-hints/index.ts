@@ -23,12 +23,12 @@ import { Words, type TokenRule } from "./words";
 
 export { readLabContext, type LabContext } from "./tree";
 
-type Known = Finding & { readonly kind: LanguageHintKind };
+type ClassifiedFinding = Finding & { readonly kind: LanguageHintKind };
 
 /** Each group of rules stops after this many findings. */
-const mostFindings = 100;
+const maxFindings = 100;
 /** Longer advice gets no fix, and is not worked out to its end. */
-const longestFix = 1_000;
+const maxFixLength = 1_000;
 
 const syntaxRules = [...blockRules, ...statementRules, ...expressionRules];
 
@@ -47,53 +47,59 @@ export function findLanguageHints(
   const words = new Words(new Tokens(source.text), bindings);
   const { list, comments } = words.tokens;
   const tree = new Tree(source, bindings, lab);
-  const onTokens = (kind: LanguageHintKind, rules: readonly TokenRule[]): Known[] =>
+  const applyTokenRules = (
+    kind: LanguageHintKind,
+    rules: readonly TokenRule[],
+  ): ClassifiedFinding[] =>
     collect(
       kind,
       list.keys(),
       rules.map((rule) => (index) => rule(words, index)),
     );
-  const onTree = (kind: LanguageHintKind, rules: readonly TreeRule[]): Known[] =>
+  const applyTreeRules = (
+    kind: LanguageHintKind,
+    rules: readonly TreeRule[],
+  ): ClassifiedFinding[] =>
     collect(
       kind,
       bindings.visits,
       rules.map((rule) => (visit) => rule(tree, visit)),
     );
   const all = [
-    ...(isValid ? [] : onTokens("syntax", syntaxRules)),
+    ...(isValid ? [] : applyTokenRules("syntax", syntaxRules)),
     ...collect("syntax", comments, [(comment) => commentHint(words, comment)]),
-    ...onTokens("name", nameRules),
-    ...(isValid ? onTree("name", [...variableRules, typeOnlyImport]) : []),
-    ...(isValid ? onTree("meaning", [...methodRules, ...meaningRules]) : []),
+    ...applyTokenRules("name", nameRules),
+    ...(isValid ? applyTreeRules("name", [...variableRules, typeOnlyImport]) : []),
+    ...(isValid ? applyTreeRules("meaning", [...methodRules, ...meaningRules]) : []),
   ]
     .filter(({ kind }) => !isValid || kind !== "syntax")
     .sort((a, b) => a.start - b.start || b.end - a.end);
-  return outermost(all)
+  return keepOutermost(all)
     .slice(0, languageHintLimits.count)
-    .map((finding) => described(source, finding, all));
+    .map((finding) => describeFinding(source, finding, all));
 }
 
 function collect<T>(
   kind: LanguageHintKind,
   places: Iterable<T>,
   rules: readonly ((place: T) => Finding | undefined)[],
-): Known[] {
-  const found: Known[] = [];
+): ClassifiedFinding[] {
+  const found: ClassifiedFinding[] = [];
   for (const place of places) {
     for (const rule of rules) {
       const finding = rule(place);
       if (finding && finding.end > finding.start)
         found.push({ ...finding, kind: finding.kind ?? kind });
     }
-    if (found.length >= mostFindings) break;
+    if (found.length >= maxFindings) break;
   }
   return found;
 }
 
 /** Drops each finding that begins inside another one, unless it is the more serious of the two. */
-function outermost(sorted: readonly Known[]): Known[] {
-  const rank = ({ kind }: Known): number => languageHintKinds.indexOf(kind);
-  const kept: Known[] = [];
+function keepOutermost(sorted: readonly ClassifiedFinding[]): ClassifiedFinding[] {
+  const rank = ({ kind }: ClassifiedFinding): number => languageHintKinds.indexOf(kind);
+  const kept: ClassifiedFinding[] = [];
   for (const finding of sorted) {
     const around = kept.filter((outer) => finding.start < outer.end);
     if (around.every((outer) => rank(outer) > rank(finding))) kept.push(finding);
@@ -101,20 +107,24 @@ function outermost(sorted: readonly Known[]): Known[] {
   return kept;
 }
 
-function described(source: SourceFile, finding: Known, all: readonly Known[]): FoundLanguageHint {
+function describeFinding(
+  source: SourceFile,
+  finding: ClassifiedFinding,
+  all: readonly ClassifiedFinding[],
+): FoundLanguageHint {
   const { id, kind, start, end, also, isSketch, thrownAt, missingNames, doubted = start } = finding;
-  const text = written(source.text, finding, all);
-  const isFixable = !isSketch && text.length <= longestFix && !text.includes("…");
+  const text = renderAdvice(source.text, finding, all);
+  const isFixable = !isSketch && text.length <= maxFixLength && !text.includes("…");
   return {
     habit: {
       kind,
       at: positionOf(source, start),
-      found: quoted(source.text.slice(start, end)),
-      write: quoted(text),
+      found: toExcerpt(source.text.slice(start, end)),
+      write: toExcerpt(text),
       ...languageHintTable[id],
       ...(thrownAt !== undefined && { thrownAtLine: positionOf(source, thrownAt).line }),
       ...(missingNames && {
-        missingNames: missingNames.slice(0, languageHintLimits.count).map(quoted),
+        missingNames: missingNames.slice(0, languageHintLimits.count).map(toExcerpt),
       }),
     },
     start,
@@ -125,11 +135,15 @@ function described(source: SourceFile, finding: Known, all: readonly Known[]): F
 }
 
 /** A finding's TypeScript, with the habits inside the student's parts corrected as well. */
-function written(source: string, outer: Known, all: readonly Known[]): string {
+function renderAdvice(
+  source: string,
+  outer: ClassifiedFinding,
+  all: readonly ClassifiedFinding[],
+): string {
   let text = "";
   // A form may repeat a part, so nested forms could otherwise take exponential time.
   let steps = 0;
-  const copy = ({ start, end }: Span, around: readonly Known[]): void => {
+  const copy = ({ start, end }: Span, around: readonly ClassifiedFinding[]): void => {
     let at = start;
     for (const inner of all) {
       const isSure = !inner.isSketch && !inner.also && inner.kind !== "suspected";
@@ -140,8 +154,8 @@ function written(source: string, outer: Known, all: readonly Known[]): string {
     }
     text += source.slice(at, end);
   };
-  const add = (part: Code, around: readonly Known[]): void => {
-    if (text.length > longestFix || ++steps > longestFix) text += text.endsWith("…") ? "" : "…";
+  const add = (part: Code, around: readonly ClassifiedFinding[]): void => {
+    if (text.length > maxFixLength || ++steps > maxFixLength) text += text.endsWith("…") ? "" : "…";
     else if (typeof part === "string") text += part;
     else if ("start" in part) copy(part, around);
     else for (const each of part) add(each, around);
@@ -150,8 +164,8 @@ function written(source: string, outer: Known, all: readonly Known[]): string {
   return text;
 }
 
-function quoted(code: string): string {
+function toExcerpt(code: string): string {
   const { quoted: most } = languageHintLimits;
-  const line = code.slice(0, longestFix).replace(/\s+/g, " ");
+  const line = code.slice(0, maxFixLength).replace(/\s+/g, " ");
   return line.length > most ? `${line.slice(0, most - 1)}…` : line;
 }

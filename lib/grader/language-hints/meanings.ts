@@ -84,14 +84,19 @@ function isIndex(file: Tree, name: ts.Node, within: ts.ForInOrOfStatement): bool
 
 /** The fields of Kubernetes' objects whose values are objects. */
 const objectFields = /^(labels|annotations|matchLabels|metadata|spec|template)$/;
-const loose = [Kind.EqualsEqualsToken, Kind.ExclamationEqualsToken];
-const negated = [Kind.ExclamationEqualsToken, Kind.ExclamationEqualsEqualsToken];
+const looseOperators = [Kind.EqualsEqualsToken, Kind.ExclamationEqualsToken];
+const negatedOperators = [Kind.ExclamationEqualsToken, Kind.ExclamationEqualsEqualsToken];
 
 const equality: TreeRule = (file, visit) => {
-  const test = operation(visit.node, ...loose, ...negated, Kind.EqualsEqualsEqualsToken);
+  const test = operation(
+    visit.node,
+    ...looseOperators,
+    ...negatedOperators,
+    Kind.EqualsEqualsEqualsToken,
+  );
   if (!test) return undefined;
   const { left, right, operatorToken } = test;
-  const isNegated = negated.includes(operatorToken.kind);
+  const isNegated = negatedOperators.includes(operatorToken.kind);
   const operator = isNegated ? "!==" : "===";
   const span = file.span(test);
   const isEmptyList = ts.isArrayLiteralExpression(right) && right.elements.length === 0;
@@ -111,7 +116,7 @@ const equality: TreeRule = (file, visit) => {
     /^(list|record|object)$/.test(file.sortOf(side, visit) ?? "") ||
     (ts.isPropertyAccessExpression(side) && objectFields.test(side.name.text));
   // A student who writes `===` between two variables may well mean their identity.
-  if (!isLiteral && !(loose.includes(operatorToken.kind) && sides.every(isObject)))
+  if (!isLiteral && !(looseOperators.includes(operatorToken.kind) && sides.every(isObject)))
     return undefined;
   const [a, b] = [file.span(left), file.span(right)];
   const write = code`${isNegated ? "!" : ""}deepEqual(${a}, ${b})`;
@@ -126,9 +131,9 @@ const emptiness: TreeRule = (file, visit) => {
   const sort = file.sortOf(node, visit);
   if (!isCollection(sort)) return undefined;
   const size = sizeOf(sort, file.span(node));
-  const twice = isNegation(parent.node) && parent.parent?.node;
-  if (twice && isNegation(twice))
-    return { id: "emptiness", ...file.span(twice), write: code`${size} > 0` };
+  const outerNegation = isNegation(parent.node) && parent.parent?.node;
+  if (outerNegation && isNegation(outerNegation))
+    return { id: "emptiness", ...file.span(outerNegation), write: code`${size} > 0` };
   return isNegation(parent.node)
     ? { id: "emptiness", ...file.span(parent.node), write: code`${size} === 0` }
     : { id: "emptiness", ...file.span(node), write: code`${size} > 0` };
@@ -152,7 +157,7 @@ const index: TreeRule = (file, visit) => {
   if (!ts.isElementAccessExpression(node) || !parent) return undefined;
   const { expression, argumentExpression: key } = node;
   const sort = file.sortOf(expression, visit);
-  const [it, span] = [file.span(expression), file.span(node)];
+  const [receiver, span] = [file.span(expression), file.span(node)];
   if (ts.isPropertyAccessExpression(key) && /^(iterator|toStringTag)$/.test(key.name.text))
     return undefined;
   // Go uses a map as a set.
@@ -165,18 +170,28 @@ const index: TreeRule = (file, visit) => {
       ? {
           id: "mapMethod",
           ...file.span(parent.node),
-          write: code`${it}.${isRemoved ? "delete" : "add"}(${item})`,
+          write: code`${receiver}.${isRemoved ? "delete" : "add"}(${item})`,
           isSketch: !isRemoved && value && value.kind !== Kind.TrueKeyword,
         }
-      : { id: "mapMethod", ...span, write: code`${it}.has(${item})`, isSketch: isChanged(visit) };
+      : {
+          id: "mapMethod",
+          ...span,
+          write: code`${receiver}.has(${item})`,
+          isSketch: isChanged(visit),
+        };
   }
   if (sort === "map") {
     const assignment = isChanged(visit) && operation(parent.node, Kind.EqualsToken);
     const entry = file.span(key);
     if (ts.isDeleteExpression(parent.node))
-      return { id: "mapIndex", ...file.span(parent.node), write: code`${it}.delete(${entry})` };
-    if (!isChanged(visit)) return { id: "mapIndex", ...span, write: code`${it}.get(${entry})` };
-    const write = code`${it}.set(${entry}, ${assignment ? file.span(assignment.right) : code`${it}.get(${entry}) …`})`;
+      return {
+        id: "mapIndex",
+        ...file.span(parent.node),
+        write: code`${receiver}.delete(${entry})`,
+      };
+    if (!isChanged(visit))
+      return { id: "mapIndex", ...span, write: code`${receiver}.get(${entry})` };
+    const write = code`${receiver}.set(${entry}, ${assignment ? file.span(assignment.right) : code`${receiver}.get(${entry}) …`})`;
     return { id: "mapIndex", ...file.span(parent.node), write, isSketch: !assignment };
   }
   const isNegative =
@@ -185,12 +200,12 @@ const index: TreeRule = (file, visit) => {
     ts.isNumericLiteral(key.operand);
   if (!isNegative || sort === "record" || sort === "object") return undefined;
   const write = isChanged(visit)
-    ? code`${it}[${it}.length - ${file.span(key.operand)}]`
-    : code`${it}${node.questionDotToken ? "?." : "."}at(${file.span(key)})`;
+    ? code`${receiver}[${receiver}.length - ${file.span(key.operand)}]`
+    : code`${receiver}${node.questionDotToken ? "?." : "."}at(${file.span(key)})`;
   return { id: "negativeIndex", ...span, write };
 };
 
-const ordering = [
+const orderingOperators = [
   Kind.LessThanToken,
   Kind.LessThanEqualsToken,
   Kind.GreaterThanToken,
@@ -198,8 +213,8 @@ const ordering = [
 ];
 
 const chain: TreeRule = (file, { node }) => {
-  const outer = operation(node, ...ordering);
-  const inner = operation(outer?.left, ...ordering);
+  const outer = operation(node, ...orderingOperators);
+  const inner = operation(outer?.left, ...orderingOperators);
   if (!outer || !inner) return undefined;
   const write = code`${file.span(inner)} && ${file.span(inner.right, outer)}`;
   return { id: "chain", ...file.span(outer), write };
@@ -252,8 +267,8 @@ const setOperation: TreeRule = (file, visit) => {
   if (kind === Kind.BarToken && sorts.includes("record"))
     return { id: "setOperation", ...span, write: code`{ ...${a}, ...${b} }` };
   if (!sorts.includes("set")) return undefined;
-  const kept = code`[...${a}].filter((item) => ${kind === Kind.MinusToken ? "!" : ""}${b}.has(item))`;
-  const items = kind === Kind.BarToken ? code`[...${a}, ...${b}]` : kept;
+  const filtered = code`[...${a}].filter((item) => ${kind === Kind.MinusToken ? "!" : ""}${b}.has(item))`;
+  const items = kind === Kind.BarToken ? code`[...${a}, ...${b}]` : filtered;
   return { id: "setOperation", ...span, write: code`new Set(${items})` };
 };
 
@@ -305,10 +320,10 @@ const goDelete: TreeRule = (file, visit) => {
     return undefined;
   const [owner, key] = commaOperands(node.expression.expression);
   if (!owner || !key) return undefined;
-  const [it, entry] = [file.span(owner), file.span(key)];
+  const [receiver, entry] = [file.span(owner), file.span(key)];
   return file.sortOf(owner, visit) === "record"
-    ? { id: "objectMethod", ...file.span(node), write: code`delete ${it}[${entry}]` }
-    : { id: "mapMethod", ...file.span(node), write: code`${it}.delete(${entry})` };
+    ? { id: "objectMethod", ...file.span(node), write: code`delete ${receiver}[${entry}]` }
+    : { id: "mapMethod", ...file.span(node), write: code`${receiver}.delete(${entry})` };
 };
 
 export const meaningRules: readonly TreeRule[] = [

@@ -10,8 +10,10 @@ import { dictionaryFields } from "./words";
 interface Call {
   /** The value before the dot. */
   readonly it: Code;
+  /** The first two arguments. */
   readonly a: Code;
   readonly b: Code | undefined;
+  /** All arguments, separated by commas. */
   readonly all: Code;
   readonly sort: Sort | undefined;
   readonly hasArguments: boolean;
@@ -19,10 +21,14 @@ interface Call {
   readonly isStatement: boolean;
 }
 
+/**
+ * Translates a call. It returns the hint's id, the TypeScript to write, and whether that is only a
+ * pattern.
+ */
 type Form = (call: Call) => readonly [id: LanguageHintId, write: Code, isSketch?: boolean];
 type Forms = Readonly<Record<string, Form>>;
 
-const renamed =
+const callRenamed =
   (id: LanguageHintId, name: string): Form =>
   ({ it, all }) => [id, code`${it}.${name}(${all})`];
 const size: Form = ({ sort, it }) => ["length", sizeOf(sort, it)];
@@ -30,22 +36,22 @@ const has: Form = ({ sort, it, a }) => [
   sort === "list" ? "listMethod" : "mapMethod",
   contains(sort, it, a),
 ];
-const view =
+const callObjectFunction =
   (name: string): Form =>
   ({ it }) => ["objectMethod", code`Object.${name}(${it})`];
 /** `trim` ignores an argument, and removes only white space. */
-const trimmed =
+const callTrim =
   (name: string): Form =>
   ({ it, hasArguments }) => [
     "stringMethod",
     hasArguments ? code`${it}.replace(/…/, "")` : code`${it}.${name}()`,
   ];
-const sizes: Forms = { length: size, size, len: size };
+const sizeForms: Forms = { length: size, size, len: size };
 
-const list: Forms = {
-  ...sizes,
-  append: renamed("append", "push"),
-  add: renamed("append", "push"),
+const listForms: Forms = {
+  ...sizeForms,
+  append: callRenamed("append", "push"),
+  add: callRenamed("append", "push"),
   extend: ({ it, a }) => ["append", code`${it}.push(...${a})`],
   insert: ({ it, a, b = "…" }) => ["listMethod", code`${it}.splice(${a}, 0, ${b})`],
   // Without the test, a missing item would remove the last one.
@@ -54,40 +60,40 @@ const list: Forms = {
     code`if (${it}.includes(${a})) ${it}.splice(${it}.indexOf(${a}), 1)`,
     true,
   ],
-  index: renamed("listMethod", "indexOf"),
+  index: callRenamed("listMethod", "indexOf"),
   count: ({ it, a }) => ["listMethod", code`${it}.filter((item) => item === ${a}).length`],
   copy: ({ it }) => ["listMethod", code`[...${it}]`],
   clear: ({ it }) => ["listMethod", code`${it}.length = 0`],
-  popleft: renamed("listMethod", "shift"),
+  popleft: callRenamed("listMethod", "shift"),
   contains: has,
 };
 
-const string: Forms = {
-  ...sizes,
-  startswith: renamed("stringMethod", "startsWith"),
-  endswith: renamed("stringMethod", "endsWith"),
-  lower: renamed("stringMethod", "toLowerCase"),
-  upper: renamed("stringMethod", "toUpperCase"),
-  strip: trimmed("trim"),
-  lstrip: trimmed("trimStart"),
-  rstrip: trimmed("trimEnd"),
-  find: renamed("stringMethod", "indexOf"),
+const stringForms: Forms = {
+  ...sizeForms,
+  startswith: callRenamed("stringMethod", "startsWith"),
+  endswith: callRenamed("stringMethod", "endsWith"),
+  lower: callRenamed("stringMethod", "toLowerCase"),
+  upper: callRenamed("stringMethod", "toUpperCase"),
+  strip: callTrim("trim"),
+  lstrip: callTrim("trimStart"),
+  rstrip: callTrim("trimEnd"),
+  find: callRenamed("stringMethod", "indexOf"),
   join: ({ it, a }) => ["listMethod", code`${a}.join(${it})`],
 };
 
-const record: Forms = {
+const recordForms: Forms = {
   get: ({ it, a, b }) => ["objectMethod", b ? code`(${it}[${a}] ?? ${b})` : code`${it}[${a}]`],
-  items: view("entries"),
-  keys: view("keys"),
-  values: view("values"),
+  items: callObjectFunction("entries"),
+  keys: callObjectFunction("keys"),
+  values: callObjectFunction("values"),
   update: ({ it, a }) => ["objectMethod", code`Object.assign(${it}, ${a})`],
   copy: ({ it }) => ["objectMethod", code`{ ...${it} }`],
   setdefault: ({ it, a, b = "undefined" }) => ["objectMethod", code`(${it}[${a}] ??= ${b})`],
 };
 
-const map: Forms = {
-  ...sizes,
-  items: renamed("mapMethod", "entries"),
+const mapForms: Forms = {
+  ...sizeForms,
+  items: callRenamed("mapMethod", "entries"),
   pop: ({ it, a, isStatement }) => [
     "mapMethod",
     isStatement ? code`${it}.delete(${a})` : code`${it}.get(${a}); ${it}.delete(${a})`,
@@ -96,29 +102,40 @@ const map: Forms = {
   contains: has,
 };
 
-const set: Forms = {
-  ...sizes,
-  remove: renamed("mapMethod", "delete"),
-  discard: renamed("mapMethod", "delete"),
-  append: renamed("mapMethod", "add"),
+const setForms: Forms = {
+  ...sizeForms,
+  remove: callRenamed("mapMethod", "delete"),
+  discard: callRenamed("mapMethod", "delete"),
+  append: callRenamed("mapMethod", "add"),
   contains: has,
 };
 
-const bySort: Readonly<Partial<Record<Sort, Forms>>> = { list, string, record, map, set };
+const formsBySort: Readonly<Partial<Record<Sort, Forms>>> = {
+  list: listForms,
+  string: stringForms,
+  record: recordForms,
+  map: mapForms,
+  set: setForms,
+};
 
 /** The methods that suggest Python even on a value of an unknown type. */
-const telltale = /^(append|extend|(starts|ends)with|lower|upper|[lr]?strip|items|setdefault)$/;
+const pythonOnlyMethods =
+  /^(append|extend|(starts|ends)with|lower|upper|[lr]?strip|items|setdefault)$/;
 
-function suspectedForm(
+function guessForm(
   { expression, name }: ts.PropertyAccessExpression,
   count: number,
 ): Form | undefined {
   const owner = ts.isPropertyAccessExpression(expression) ? expression.name : expression;
   const isDictionary = ts.isMemberName(owner) && dictionaryFields.test(owner.text);
   if (isDictionary || (name.text === "get" && count === 2 && ts.isIdentifier(expression)))
-    return entryOf(record, name.text);
-  if (!telltale.test(name.text)) return undefined;
-  return entryOf(list, name.text) ?? entryOf(string, name.text) ?? entryOf(record, name.text);
+    return entryOf(recordForms, name.text);
+  if (!pythonOnlyMethods.test(name.text)) return undefined;
+  return (
+    entryOf(listForms, name.text) ??
+    entryOf(stringForms, name.text) ??
+    entryOf(recordForms, name.text)
+  );
 }
 
 const methodCall: TreeRule = (file, visit) => {
@@ -129,12 +146,15 @@ const methodCall: TreeRule = (file, visit) => {
   const sort = file.sortOf(receiver, visit);
   // An object may have a method of any name.
   if (sort === "record" && file.bindings.hasMember(name.text)) return undefined;
-  const known = sort && bySort[sort];
-  const form = known
-    ? entryOf(known, name.text)
-    : suspectedForm(node.expression, node.arguments.length);
+  const knownForms = sort && formsBySort[sort];
+  const form = knownForms
+    ? entryOf(knownForms, name.text)
+    : guessForm(node.expression, node.arguments.length);
   const isFormat = name.text === "format" && ts.isStringLiteral(receiver);
-  if ((!form && !isFormat) || (!known && telltale.test(name.text) && file.hasMethod(name.text)))
+  if (
+    (!form && !isFormat) ||
+    (!knownForms && pythonOnlyMethods.test(name.text) && file.hasMethod(name.text))
+  )
     return undefined;
   const given = node.arguments.map((one) => file.span(one));
   if (!form) {
@@ -159,7 +179,7 @@ const methodCall: TreeRule = (file, visit) => {
   });
   // The forms are written for a value that is there.
   const isSketch = isPattern || questionDotToken !== undefined || ts.isOptionalChain(receiver);
-  const doubt = known
+  const doubt = knownForms
     ? { kind: "name" as const }
     : { kind: "suspected" as const, doubted: file.span(name).start };
   return { id, ...file.span(node), write, isSketch, ...doubt };

@@ -36,17 +36,21 @@ interface Call {
   readonly named: ReadonlyMap<string, string>;
 }
 
+/**
+ * Translates a call. It returns the hint's id, the TypeScript to write, and whether that is only a
+ * pattern.
+ */
 type Form = (call: Call) => readonly [id: LanguageHintId, write: Code, isSketch?: boolean];
 
 const missing: Argument = { code: "…", operand: "…", text: "" };
 const codeOf = (given: readonly Argument[]): Code => commaSeparated(given.map((one) => one.code));
 
-const renamed =
+const callRenamed =
   (id: LanguageHintId, name: string): Form =>
   ({ all }) => [id, code`${name}(${all})`];
 
 /** A function that is a method of its first argument in TypeScript. */
-const method =
+const callMethod =
   (id: LanguageHintId, name: string): Form =>
   ({ a, given }) => [id, code`${a.operand}.${name}(${codeOf(given.slice(1))})`];
 
@@ -58,12 +62,12 @@ function listOf({ sort, code: value, operand }: Argument): Code {
 }
 
 /** The argument of `sort` for ascending order. Without one, numbers are sorted as strings. */
-function ascending({ sort, items }: Argument): string {
+function writeComparator({ sort, items }: Argument): string {
   if (items === "string" || sort === "record") return "";
   return items === "number" ? "(a, b) => a - b" : "(a, b) => (a < b ? -1 : a > b ? 1 : 0)";
 }
 
-const extreme =
+const createMinMaxForm =
   (name: string, comparison: string): Form =>
   ({ a, given, named }) => {
     const key = named.get("key");
@@ -75,7 +79,7 @@ const extreme =
     return ["listFunction", code`${a.operand}.reduce((a, b) => (${better}))`, true];
   };
 
-const formatted = ({ a, given }: Call): Code =>
+const writeFormatString = ({ a, given }: Call): Code =>
   /^["']/.test(a.text) && given.length > 1
     ? templateFor(
         a.text,
@@ -89,7 +93,7 @@ const sorted: Form = ({ a, named }) => {
   if (named.has("key")) return ["sort", code`${a.operand}.toSorted((a, b) => ${order})`, true];
   const reverse = named.get("reverse") ?? "False";
   const reversed = /^false$/i.test(reverse) ? "" : ".reverse()";
-  const write = code`${listOf(a)}.toSorted(${ascending(a)})${reversed}`;
+  const write = code`${listOf(a)}.toSorted(${writeComparator(a)})${reversed}`;
   return ["sort", write, !/^(true|false)$/i.test(reverse)];
 };
 
@@ -140,21 +144,21 @@ const truth =
       : plain(call);
 
 const sleep: Form = () => ["sleep", "await clock.sleep(…)", true];
-const print = renamed("print", "console.log");
+const print = callRenamed("print", "console.log");
 
 const functions: Readonly<Record<string, Form>> = {
   len: ({ a }) => ["length", sizeOf(a.sort, a.operand)],
   range,
-  max: extreme("max", ">"),
-  min: extreme("min", "<"),
-  abs: renamed("math", "Math.abs"),
+  max: createMinMaxForm("max", ">"),
+  min: createMinMaxForm("min", "<"),
+  abs: callRenamed("math", "Math.abs"),
   round: ({ a, given }) => ["math", code`Math.round(${a.code})`, given.length > 1],
   sum: ({ a, given }) => [
     "listFunction",
     code`${listOf(a)}.reduce((sum, n) => sum + n, ${given[1]?.code ?? "0"})`,
   ],
   sorted,
-  reversed: method("listFunction", "toReversed"),
+  reversed: callMethod("listFunction", "toReversed"),
   enumerate: ({ a, given }) => ["listFunction", code`${listOf(a)}.entries()`, given.length > 1],
   zip: ({ a, b, given }) => [
     "listFunction",
@@ -169,19 +173,19 @@ const functions: Readonly<Record<string, Form>> = {
     const isDictionary = a.sort === "map" || a.sort === "record";
     return ["listLiteral", a === missing ? "[]" : isDictionary ? listOf(a) : code`[...${a.code}]`];
   },
-  set: renamed("collection", "new Set"),
+  set: callRenamed("collection", "new Set"),
   dict: ({ a }) => {
     if (a.sort === "map") return ["collection", code`new Map(${a.code})`];
     const hasPairs = a.sort === "list" || a.text.startsWith("zip(");
     const copy = hasPairs ? code`Object.fromEntries(${a.code})` : code`{ ...${a.code} }`;
     return ["collection", a === missing ? "{}" : copy];
   },
-  str: renamed("conversion", "String"),
+  str: callRenamed("conversion", "String"),
   int: integer,
   int64: integer,
   float,
-  float64: renamed("conversion", "Number"),
-  bool: truth(renamed("conversion", "Boolean"), ">"),
+  float64: callRenamed("conversion", "Number"),
+  bool: truth(callRenamed("conversion", "Boolean"), ">"),
   isinstance,
   not: truth(({ all }) => ["logic", code`!(${all})`], "==="),
   print,
@@ -191,49 +195,49 @@ const functions: Readonly<Record<string, Form>> = {
   panic: ({ all }) => ["throw", code`throw new Error(${all})`],
   "fmt.Print": print,
   "fmt.Println": print,
-  "fmt.Printf": (call) => ["print", code`console.log(${formatted(call)})`],
-  "fmt.Sprint": renamed("conversion", "String"),
-  "fmt.Sprintf": (call) => ["template", formatted(call)],
-  "fmt.Errorf": (call) => ["errorValue", code`new Error(${formatted(call)})`],
-  "errors.New": renamed("errorValue", "new Error"),
-  "strconv.Itoa": renamed("conversion", "String"),
-  "strconv.Atoi": renamed("conversion", "Number"),
-  "strings.HasPrefix": method("stringMethod", "startsWith"),
-  "strings.HasSuffix": method("stringMethod", "endsWith"),
-  "strings.Contains": method("stringMethod", "includes"),
-  "strings.Split": method("stringMethod", "split"),
-  "strings.Join": method("stringMethod", "join"),
-  "strings.ToLower": method("stringMethod", "toLowerCase"),
-  "strings.ToUpper": method("stringMethod", "toUpperCase"),
-  "strings.TrimSpace": method("stringMethod", "trim"),
+  "fmt.Printf": (call) => ["print", code`console.log(${writeFormatString(call)})`],
+  "fmt.Sprint": callRenamed("conversion", "String"),
+  "fmt.Sprintf": (call) => ["template", writeFormatString(call)],
+  "fmt.Errorf": (call) => ["errorValue", code`new Error(${writeFormatString(call)})`],
+  "errors.New": callRenamed("errorValue", "new Error"),
+  "strconv.Itoa": callRenamed("conversion", "String"),
+  "strconv.Atoi": callRenamed("conversion", "Number"),
+  "strings.HasPrefix": callMethod("stringMethod", "startsWith"),
+  "strings.HasSuffix": callMethod("stringMethod", "endsWith"),
+  "strings.Contains": callMethod("stringMethod", "includes"),
+  "strings.Split": callMethod("stringMethod", "split"),
+  "strings.Join": callMethod("stringMethod", "join"),
+  "strings.ToLower": callMethod("stringMethod", "toLowerCase"),
+  "strings.ToUpper": callMethod("stringMethod", "toUpperCase"),
+  "strings.TrimSpace": callMethod("stringMethod", "trim"),
   "slices.Contains": ({ a, b }) => ["listFunction", contains("list", a.operand, b.code)],
-  "slices.Index": method("listFunction", "indexOf"),
-  "slices.Sort": ({ a }) => ["sort", code`${a.operand}.sort(${ascending(a)})`],
-  "sort.Strings": method("sort", "sort"),
+  "slices.Index": callMethod("listFunction", "indexOf"),
+  "slices.Sort": ({ a }) => ["sort", code`${a.operand}.sort(${writeComparator(a)})`],
+  "sort.Strings": callMethod("sort", "sort"),
   "sort.Ints": ({ a }) => ["sort", code`${a.operand}.sort((a, b) => a - b)`],
   "sort.Slice": ({ a }) => ["sort", code`${a.operand}.sort((a, b) => …)`, true],
   "math.log": ({ a, b }) => [
     "math",
     b === missing ? code`Math.log(${a.code})` : code`(Math.log(${a.code}) / Math.log(${b.code}))`,
   ],
-  "json.dumps": renamed("json", "JSON.stringify"),
-  "json.Marshal": renamed("json", "JSON.stringify"),
-  "json.loads": renamed("json", "JSON.parse"),
+  "json.dumps": callRenamed("json", "JSON.stringify"),
+  "json.Marshal": callRenamed("json", "JSON.stringify"),
+  "json.loads": callRenamed("json", "JSON.parse"),
   "time.sleep": sleep,
   "time.Sleep": sleep,
   "asyncio.sleep": sleep,
   "asyncio.gather": ({ all }) => ["gather", code`Promise.all([${all}])`],
 };
 
-function formOf(name: string): Form | undefined {
-  if (pythonErrors.test(name)) return renamed("throw", "new Error");
+function findForm(name: string): Form | undefined {
+  if (pythonErrors.test(name)) return callRenamed("throw", "new Error");
   const [, mathematical] = /^math\.(max|min|abs|floor|ceil|sqrt|pow|round|log)$/i.exec(name) ?? [];
   return mathematical && name.startsWith("m")
-    ? (entryOf(functions, name) ?? renamed("math", `Math.${mathematical.toLowerCase()}`))
+    ? (entryOf(functions, name) ?? callRenamed("math", `Math.${mathematical.toLowerCase()}`))
     : entryOf(functions, name);
 }
 
-function callOf(file: Words, inner: Range): Call {
+function readCall(file: Words, inner: Range): Call {
   const { tokens } = file;
   const named = new Map<string, string>();
   // The commas of a generator expression separate its variables.
@@ -245,12 +249,12 @@ function callOf(file: Words, inner: Range): Call {
       return [];
     }
     // Go spreads a list with dots after it.
-    const own = tokens.is(to - 1, "...")
+    const argumentCode = tokens.is(to - 1, "...")
       ? code`...${tokens.span([from, to - 1])}`
       : tokens.span(part);
     const text = to === from + 1 ? tokens.at(from).text : tokens.textOf(part);
     const [sort, items] = [file.sortOf(part), file.itemsOf(part)];
-    return [{ code: own, operand: tokens.operand(part), text, sort, items }];
+    return [{ code: argumentCode, operand: tokens.operand(part), text, sort, items }];
   });
   const [a = missing, b = missing] = given;
   return { a, b, given, named, all: tokens.span(inner) };
@@ -260,28 +264,32 @@ const call: TokenRule = (file, i) => {
   const { tokens } = file;
   const open = tokens.is(i + 1, ".") ? i + 3 : i + 1;
   const inner = tokens.is(open, "(") && file.isUnknown(i) && tokens.within(open);
-  const form = inner && formOf(tokens.textOf([i, open]));
+  const form = inner && findForm(tokens.textOf([i, open]));
   if (!inner || !form) return undefined;
   const end = inner[1] + 1;
   // After a missing brace, the parser takes a method's declaration for a call.
   if (tokens.is(end, "{", ":") && (tokens.startsStatement(i) || tokens.is(i - 1, "async")))
     return undefined;
-  const own = callOf(file, inner);
-  const whole = inContext(file, [i, end], own);
-  if (whole) return whole;
-  const [id, write, isSketch] = form(own);
+  const parsedCall = readCall(file, inner);
+  const enclosingFinding = rewriteEnclosingCode(file, [i, end], parsedCall);
+  if (enclosingFinding) return enclosingFinding;
+  const [id, write, isSketch] = form(parsedCall);
   // Go returns an error where TypeScript throws it.
   const results = tokens.startOf(i, (before) => tokens.is(before, "return", ";"));
   if (id === "errorValue" && tokens.is(results - 1, "return") && tokens.is(i - 1, "return", ","))
     return { id, ...tokens.span([results - 1, end]), write: code`throw ${write}` };
   const from = tokens.is(i - 1, "new") ? i - 1 : i;
   // Only the form of `sorted` carries a keyword argument over.
-  const losesArgument = own.named.size > 0 && !tokens.is(i, "sorted");
+  const losesArgument = parsedCall.named.size > 0 && !tokens.is(i, "sorted");
   return { id, ...tokens.span([from, end]), write, isSketch: isSketch || losesArgument };
 };
 
 /** `for (i in range(n))` and `list = append(list, item)`, where more than the call changes. */
-function inContext(file: Words, [from, to]: Range, { a, given }: Call): Finding | undefined {
+function rewriteEnclosingCode(
+  file: Words,
+  [from, to]: Range,
+  { a, given }: Call,
+): Finding | undefined {
   const { tokens } = file;
   const { inside } = tokens.at(from);
   if (tokens.is(from - 1, "in", "of") && tokens.is(inside - 1, "for") && tokens.is(to, ")")) {

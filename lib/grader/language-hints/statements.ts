@@ -68,15 +68,18 @@ const keywordStatement: TokenRule = (file, i) => {
     const write = code`if (!(${rest})) throw new Error("…")`;
     return { id: "throw", ...span, write, isSketch: true };
   }
-  if (tokens.is(i, "del")) return { ...span, ...deletion(file, [i + 1, end]) };
+  if (tokens.is(i, "del")) return { ...span, ...suggestDeletion(file, [i + 1, end]) };
   const { text } = tokens.at(i + 1);
   if (!/^[A-Z]/.test(text)) return { id: "throw", ...span, write: code`throw ${rest}` };
-  const given = end > i + 2 ? tokens.span([i + 2, end]) : "()";
+  const errorArguments = end > i + 2 ? tokens.span([i + 2, end]) : "()";
   const type = pythonErrors.test(text) && !file.declares(text) ? "Error" : text;
-  return { id: "throw", ...span, write: code`throw new ${type}${given}` };
+  return { id: "throw", ...span, write: code`throw new ${type}${errorArguments}` };
 };
 
-function deletion(file: Words, [from, to]: Range): Pick<Finding, "id" | "write" | "isSketch"> {
+function suggestDeletion(
+  file: Words,
+  [from, to]: Range,
+): Pick<Finding, "id" | "write" | "isSketch"> {
   const { tokens } = file;
   const open = tokens.is(to - 1, "]") ? (tokens.at(to - 1).partner ?? from) : from;
   const sort = file.sortOf([from, open]);
@@ -122,13 +125,13 @@ export const statementRules: readonly TokenRule[] = [
 /** A comment of Python, or Python's `//` that TypeScript has taken for a comment. */
 export function commentHint(file: Words, comment: Comment): Finding | undefined {
   const { opener, start, end } = comment;
-  if (opener === "//") return floorDivision(file, comment);
+  if (opener === "//") return findFloorDivision(file, comment);
   if (opener === "#") return { id: "comment", start, end: start + 1, write: "//" };
   const text = { start: start + 3, end: Math.max(start + 3, end - 3) };
   return { id: "comment", start, end, write: code`/* ${text} */` };
 }
 
-function floorDivision(file: Words, { start, end, after }: Comment): Finding | undefined {
+function findFloorDivision(file: Words, { start, end, after }: Comment): Finding | undefined {
   const { tokens } = file;
   if (!tokens.endsOperand(after) || tokens.at(after).kind === "string") return undefined;
   const [, spaces = "", divisor, rest = ""] =
@@ -141,9 +144,9 @@ function floorDivision(file: Words, { start, end, after }: Comment): Finding | u
   const isComputed = from < after || tokens.isName(from);
   const isCutOff = /[)\];]$/.test(rest.trimEnd());
   const isUsed = tokens.is(from - 1, "=", ":=", "return", "+", "-", "+=", "-=");
-  const isUsual =
+  const isLikelyDivisor =
     /^(2|10|60|100|1000|1024)$/.test(divisor) || file.sortOfName(divisor) === "number";
-  if (!isCutOff && !(isComputed && isUsed && isUsual)) return undefined;
+  if (!isCutOff && !(isComputed && isUsed && isLikelyDivisor)) return undefined;
   const dividend = tokens.span([from, after + 1]);
   return {
     id: "division",

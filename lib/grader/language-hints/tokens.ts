@@ -22,9 +22,10 @@ export interface Comment extends Span {
 export type Range = readonly [from: number, to: number];
 
 /** No search looks further than this many tokens, so the time is linear in the size of any file. */
-const reach = 100;
+const maxSearchTokens = 100;
 
-const nothing: Token = {
+/** Stands for any index outside the file, so that rules need no bounds checks. */
+const emptyToken: Token = {
   kind: "sign",
   text: "",
   start: 0,
@@ -47,13 +48,13 @@ export class Tokens {
   readonly text: string;
   readonly list: Token[] = [];
   readonly comments: Comment[] = [];
-  readonly #open: number[] = [];
+  readonly #openBrackets: number[] = [];
 
   constructor(text: string) {
     this.text = text;
     let [end, skipTo, startsLine] = [0, 0, true];
-    for (const read of jsTokens(text)) {
-      const { type, value } = read;
+    for (const rawToken of jsTokens(text)) {
+      const { type, value } = rawToken;
       const start = end;
       end += value.length;
       if (start < skipTo || type === "WhiteSpace" || type === "HashbangComment") continue;
@@ -65,7 +66,7 @@ export class Tokens {
       if (comment) {
         this.comments.push(comment);
         skipTo = comment.end;
-      } else if (read.type === "StringLiteral" && !read.closed) {
+      } else if (rawToken.type === "StringLiteral" && !rawToken.closed) {
         if (!startsLine) this.#dropWordsOfLine();
       } else {
         this.#add(type, value, start, startsLine);
@@ -75,7 +76,7 @@ export class Tokens {
   }
 
   at(index: number): Token {
-    return (index >= 0 && this.list[index]) || nothing;
+    return (index >= 0 && this.list[index]) || emptyToken;
   }
 
   /** Whether the token is one of these keywords or signs. */
@@ -125,7 +126,7 @@ export class Tokens {
 
   /** The first token of a range that is outside its brackets and passes the test, or -1. */
   search([from, to]: Range, test: (index: number) => boolean): number {
-    for (let i = from, steps = 0; i < to && steps < reach; i = this.next(i), steps++)
+    for (let i = from, steps = 0; i < to && steps < maxSearchTokens; i = this.next(i), steps++)
       if (test(i)) return i;
     return -1;
   }
@@ -172,7 +173,11 @@ export class Tokens {
     const { inside } = this.at(to);
     const wraps = this.is(inside, "(", "[");
     let start = to;
-    for (let steps = 0; steps < reach && start - 1 > inside && !isBefore(start - 1); steps++) {
+    for (
+      let steps = 0;
+      steps < maxSearchTokens && start - 1 > inside && !isBefore(start - 1);
+      steps++
+    ) {
       start = Math.min(start - 1, this.at(start - 1).partner ?? start);
       if (!wraps && this.at(start).startsLine) break;
     }
@@ -187,7 +192,7 @@ export class Tokens {
   /** The code of a range, if it is short enough to be a name or a type. */
   textOf(range: Range): string {
     const { start, end } = this.span(range);
-    return end - start > reach ? "…" : this.text.slice(start, end);
+    return end - start > maxSearchTokens ? "…" : this.text.slice(start, end);
   }
 
   /** A range as code that a dot may follow. */
@@ -210,7 +215,7 @@ export class Tokens {
 
   /** A line that lacks a quotation mark may have prose outside its strings. */
   #dropWordsOfLine(): void {
-    for (let i = this.list.length - 1, steps = 0; i >= 0 && steps < reach; i--, steps++) {
+    for (let i = this.list.length - 1, steps = 0; i >= 0 && steps < maxSearchTokens; i--, steps++) {
       const token = this.at(i);
       if (token.kind === "name") this.list[i] = { ...token, kind: "member" };
       if (token.startsLine) return;
@@ -222,7 +227,7 @@ export class Tokens {
     if (value.startsWith("//")) return { opener: "//", start, end: start + value.length, after };
     if (value.startsWith("#")) {
       // `#name` is a private member, unless a sentence follows it.
-      const rest = this.text.slice(start + value.length, start + value.length + reach);
+      const rest = this.text.slice(start + value.length, start + value.length + maxSearchTokens);
       const isSentence =
         /^ (?!in\b)\p{L}(?!.*[;={])/u.test(rest) && !this.is(this.list.length - 1, ".", "?.");
       return value === "#" || isSentence
@@ -247,15 +252,15 @@ export class Tokens {
     const isMember = last.text === "." || last.text === "?." || type === "PrivateIdentifier";
     const plain = kinds.get(type) ?? "sign";
     const kind = plain === "name" && isMember ? "member" : plain;
-    const open = this.#open.at(-1) ?? -1;
+    const open = this.#openBrackets.at(-1) ?? -1;
     const partner = open >= 0 && closerOf.get(this.at(open).text) === text ? open : undefined;
     if (partner !== undefined) {
-      this.#open.pop();
+      this.#openBrackets.pop();
       this.at(open).partner = index;
     }
-    const inside = this.#open.at(-1) ?? -1;
+    const inside = this.#openBrackets.at(-1) ?? -1;
     this.list.push({ kind, text, start, end, startsLine, inside, partner });
-    if (kind === "sign" && closerOf.has(text)) this.#open.push(index);
+    if (kind === "sign" && closerOf.has(text)) this.#openBrackets.push(index);
   }
 }
 

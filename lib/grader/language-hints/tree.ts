@@ -14,12 +14,14 @@ export interface LabContext {
 
 /** Reads the context from the text alone, because most of a lab's files are not parsed again. */
 export function readLabContext(texts: readonly string[], api: readonly string[]): LabContext {
-  const all = (name: RegExp): string[] =>
+  const findNames = (name: RegExp): string[] =>
     [...new Set(texts.flatMap((text) => text.match(name) ?? []))].slice(0, 500);
   return {
     api,
-    classes: all(/(?<=\bclass )[A-Z]\w*/g),
-    methods: all(/(?<=^  (?:async )?)\w{1,40}(?=\((?:$|\): |\w{1,40}\??: ))/gm),
+    classes: findNames(/(?<=\bclass )[A-Z]\w*/g),
+    // A method is a name that is indented by two spaces, and followed by a typed or wrapped
+    // parameter list.
+    methods: findNames(/(?<=^  (?:async )?)\w{1,40}(?=\((?:$|\): |\w{1,40}\??: ))/gm),
   };
 }
 

@@ -49,7 +49,7 @@ const undeclared: TreeRule = (file, visit) => {
 };
 
 /** The `const` statement that declares a name, if that is how it is declared. */
-function constantList(
+function findConstDeclaration(
   file: Tree,
   name: ts.Identifier,
   at: Visit,
@@ -64,7 +64,7 @@ const constant: TreeRule = (file, visit) => {
   const outer = visit.parent?.parent?.node;
   const isKeywordArgument =
     outer && ts.isCallOrNewExpression(outer) && operation(visit.parent?.node, EqualsToken);
-  const list = constantList(file, visit.node, visit);
+  const list = findConstDeclaration(file, visit.node, visit);
   const [first] = list?.declarations ?? [];
   if (!list || !first || isKeywordArgument) return undefined;
   const write = code`let ${file.span(first.name)}`;
@@ -74,16 +74,21 @@ const constant: TreeRule = (file, visit) => {
 /** Arguments such as `image=name`, if one of them cannot be meant as an assignment. */
 const keywordArguments: TreeRule = (file, visit) => {
   if (!ts.isCallOrNewExpression(visit.node)) return undefined;
-  const named = (visit.node.arguments ?? []).flatMap((one) => operation(one, EqualsToken) ?? []);
-  const throws = named.some(
-    ({ left }) =>
-      ts.isIdentifier(left) && (constantList(file, left, visit) ?? isUndeclared(file, left, visit)),
+  const assignments = (visit.node.arguments ?? []).flatMap(
+    (one) => operation(one, EqualsToken) ?? [],
   );
-  const [first] = named;
+  const throws = assignments.some(
+    ({ left }) =>
+      ts.isIdentifier(left) &&
+      (findConstDeclaration(file, left, visit) ?? isUndeclared(file, left, visit)),
+  );
+  const [first] = assignments;
   if (!first || !throws) return undefined;
-  const fields = named.map(({ left, right }) => code`${file.span(left)}: ${file.span(right)}`);
+  const fields = assignments.map(
+    ({ left, right }) => code`${file.span(left)}: ${file.span(right)}`,
+  );
   const write = code`{ ${commaSeparated(fields)} }`;
-  return { id: "keywordArgument", ...file.span(first, named.at(-1)), write, isSketch: true };
+  return { id: "keywordArgument", ...file.span(first, assignments.at(-1)), write, isSketch: true };
 };
 
 /** `a, b = b, a`, in which TypeScript sees one assignment between two unused values. */

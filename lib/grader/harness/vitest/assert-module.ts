@@ -16,13 +16,13 @@ function fail(
   operator: string,
   actual: unknown,
   expected: unknown,
-  given: unknown,
-  generated: string,
+  customMessage: unknown,
+  defaultMessage: string,
 ): never {
-  if (given instanceof Error) throw given;
-  const message = (given ?? generated) as string;
+  if (customMessage instanceof Error) throw customMessage;
+  const message = (customMessage ?? defaultMessage) as string;
   const error = new library.AssertionError({ actual, expected, message });
-  throw Object.assign(error, { operator, generatedMessage: message === generated });
+  throw Object.assign(error, { operator, generatedMessage: message === defaultMessage });
 }
 
 function describeDifference(relation: string, actual: unknown, expected: unknown): string {

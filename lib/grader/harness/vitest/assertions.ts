@@ -149,10 +149,14 @@ export class Assertions {
 
 /** Prints as other labs do, except for the library's own objects, such as `expect.any(Number)`. */
 function printValues({ expected, actual }: LibraryError): Pick<Failure, "expected" | "actual"> {
-  const usual = { expected: print(fromView(expected)), actual: print(fromView(actual)) };
-  const isLibrarys = (value: unknown) => Object(value) === value && fromView(value) === value;
-  if (!isLibrarys(expected) && !isLibrarys(actual) && !usual.expected.includes("$$typeof"))
-    return usual;
+  const printed = { expected: print(fromView(expected)), actual: print(fromView(actual)) };
+  const isLibraryObject = (value: unknown) => Object(value) === value && fromView(value) === value;
+  if (
+    !isLibraryObject(expected) &&
+    !isLibraryObject(actual) &&
+    !printed.expected.includes("$$typeof")
+  )
+    return printed;
   const format = (value: unknown) =>
     stringify(value, 10, { printBasicPrototype: false }).slice(0, 10_000);
   return { expected: format(expected), actual: format(actual) };

@@ -114,17 +114,21 @@ class Comparison {
       [a, b].some((value) => Object.prototype.isPrototypeOf.call(prototype, value)),
     );
     if (!builtIn) return true;
-    const [own, other] = [a, b].map((value) => readContent(builtIn, value));
-    if (!own || !other) return own === other;
-    if (builtIn.isUnordered) return this.compareEntries(own as Entry[], other as Entry[]);
-    return own.length === other.length && own.every((item, index) => Object.is(item, other[index]));
+    const [actualContent, expectedContent] = [a, b].map((value) => readContent(builtIn, value));
+    if (!actualContent || !expectedContent) return actualContent === expectedContent;
+    if (builtIn.isUnordered)
+      return this.compareEntries(actualContent as Entry[], expectedContent as Entry[]);
+    return (
+      actualContent.length === expectedContent.length &&
+      actualContent.every((item, index) => Object.is(item, expectedContent[index]))
+    );
   }
 
   private compareErrors(a: Error, b: Error): boolean {
     return ["name", "message", "cause", "errors"].every((key) => {
       const expected: unknown = Reflect.get(b, key);
-      const isOpen = this.mode === "partial" && (expected === undefined || expected === "");
-      return isOpen || this.compare(Reflect.get(a, key), expected);
+      const isUnspecified = this.mode === "partial" && (expected === undefined || expected === "");
+      return isUnspecified || this.compare(Reflect.get(a, key), expected);
     });
   }
 
@@ -138,12 +142,12 @@ class Comparison {
   /** Each expected entry needs an actual one of its own. Most are found by their keys. */
   private compareEntries(actual: readonly Entry[], expected: readonly Entry[]): boolean {
     if (this.mode !== "partial" && actual.length !== expected.length) return false;
-    const left = new Map(actual);
+    const remaining = new Map(actual);
     const take = (key: unknown, value: unknown): boolean =>
-      this.compare(left.get(key), value) && left.delete(key);
-    const unmatched = expected.filter(([key, value]) => !(left.has(key) && take(key, value)));
+      this.compare(remaining.get(key), value) && remaining.delete(key);
+    const unmatched = expected.filter(([key, value]) => !(remaining.has(key) && take(key, value)));
     return unmatched.every(([key, value]) =>
-      [...left.keys()].some((other) => this.compare(other, key) && take(other, value)),
+      [...remaining.keys()].some((other) => this.compare(other, key) && take(other, value)),
     );
   }
 

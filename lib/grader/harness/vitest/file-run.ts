@@ -66,13 +66,13 @@ export class FileRun {
       noteError(error);
     }
     const nextScopes = this.tests[this.position]?.scopes ?? [];
-    const ending = test.scopes.filter((scope) => !nextScopes.includes(scope));
-    const after = [
-      ...ending.flatMap((scope) => [...scope.cleanups, ...scope.afterAll]),
+    const endingScopes = test.scopes.filter((scope) => !nextScopes.includes(scope));
+    const teardownSteps = [
+      ...endingScopes.flatMap((scope) => [...scope.cleanups, ...scope.afterAll]),
       ...cleanups,
       ...test.scopes.flatMap((scope) => scope.afterEach),
     ];
-    for (const hook of after.reverse())
+    for (const hook of teardownSteps.reverse())
       await runStep(hook, context, this.config.hookTimeout).catch(noteError);
     errors.push(...assertions.takeFailures());
     if (errors.length > 0) throw assertions.explain(errors[0]);
@@ -108,9 +108,9 @@ export class FileRun {
   }
 }
 
-async function runStep(step: Step, context: object, usualTimeout: number): Promise<unknown> {
+async function runStep(step: Step, context: object, defaultTimeout: number): Promise<unknown> {
   const { body, row = [] } = step;
-  const timeout = step.timeout ?? usualTimeout;
+  const timeout = step.timeout ?? defaultTimeout;
   if (!step.argument) return settle(body(...row), timeout);
   if (step.argument === "context") return settle(body(...row, context), timeout);
   return runUntilDone((done) => body(...row, done), timeout);

@@ -15,22 +15,23 @@ const finders = new WeakMap<object, () => Callable>();
  * @param shared the module as the file has loaded it
  */
 export function readExport(id: string, shared: object, name: PropertyKey): unknown {
-  const findOwn = (): unknown => Reflect.get(Lives.active?.findModules()?.[id] ?? shared, name);
+  const findLifeCopy = (): unknown =>
+    Reflect.get(Lives.active?.findModules()?.[id] ?? shared, name);
   const value: unknown = Reflect.get(shared, name);
   return typeof value === "function"
-    ? forwardTo(findOwn as () => Callable, value as Callable)
-    : findOwn();
+    ? forwardTo(findLifeCopy as () => Callable, value as Callable)
+    : findLifeCopy();
 }
 
 /** A test may pass a class, a static method or a function around before a process uses it. */
-function forwardTo(findOwn: () => Callable, shared: Callable): Callable {
+function forwardTo(findLifeCopy: () => Callable, shared: Callable): Callable {
   const known = forwarders.get(shared);
   if (known) return known;
   const forwarder: Callable = new Proxy(shared, {
     apply: (_, self: unknown, args: unknown[]) =>
-      Reflect.apply(findOwn(), finders.get(self as object)?.() ?? self, args),
+      Reflect.apply(findLifeCopy(), finders.get(self as object)?.() ?? self, args),
     construct(_, args: unknown[], newTarget) {
-      if (newTarget === forwarder) return Reflect.construct(findOwn(), args) as object;
+      if (newTarget === forwarder) return Reflect.construct(findLifeCopy(), args) as object;
       // The test's subclass inherits its methods from the shared class.
       return Reflect.construct(shared, args, newTarget) as object;
     },
@@ -39,11 +40,11 @@ function forwardTo(findOwn: () => Callable, shared: Callable): Callable {
       const member = Reflect.getOwnPropertyDescriptor(shared, key);
       // A proxy must report a fixed property, such as `prototype`, as it is.
       if (member?.configurable === false) return Reflect.get(shared, key);
-      const findMember = (): Callable => Reflect.get(findOwn(), key) as Callable;
+      const findMember = (): Callable => Reflect.get(findLifeCopy(), key) as Callable;
       const isMethod = Lives.active && typeof member?.value === "function";
       return isMethod ? forwardTo(findMember, member.value as Callable) : findMember();
     },
-    set: (_, key, value) => Reflect.set(findOwn(), key, value),
+    set: (_, key, value) => Reflect.set(findLifeCopy(), key, value),
   });
 
   /** The copies of a class have nothing in common but their name. */
@@ -52,7 +53,7 @@ function forwardTo(findOwn: () => Callable, shared: Callable): Callable {
     return this === forwarder && listClassNames(value).includes(shared.name);
   }
   forwarders.set(shared, forwarder);
-  finders.set(forwarder, findOwn);
+  finders.set(forwarder, findLifeCopy);
   return forwarder;
 }
 

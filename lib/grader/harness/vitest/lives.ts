@@ -4,7 +4,10 @@ import { createTimers, type ModuleTimers } from "../module-timers";
 
 type Modules = Record<string, object>;
 
-/** Each life of a process has its own copy of the student's modules, and its own timers. */
+/**
+ * A life is a process's run from a start or restart until it crashes. Each life has its own copy of
+ * the student's modules, and its own timers.
+ */
 export class Lives implements LifeTracker {
   /** This is set while `simulate` runs. */
   static active: Lives | undefined;

@@ -21,7 +21,7 @@ export async function runSimulated(
   const lives = new Lives(host.evaluate);
   const context: Partial<TestContext<unknown>> = {
     get student() {
-      return new Proxy(t.student as Modules, { get: viewOwn });
+      return new Proxy(t.student as Modules, { get: viewForCurrentLife });
     },
     afresh: () => (lives.current ? lives.evaluateFor(lives.current) : t.afresh()),
   };
@@ -33,7 +33,7 @@ export async function runSimulated(
   }
 }
 
-function viewOwn(modules: Modules, id: string): object | undefined {
+function viewForCurrentLife(modules: Modules, id: string): object | undefined {
   const shared = modules[id];
   return shared && viewModule(id, shared);
 }

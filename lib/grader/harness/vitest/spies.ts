@@ -56,7 +56,7 @@ export function createSpy(implementation?: Callable): Callable {
 /** The library's `spyOn` would put the mock itself on the object. */
 export function spyOn(object: object, key: string, accessor?: "get" | "set"): Callable {
   const holder = findReplaceable(object, key) ?? openModule(object);
-  const own = Reflect.getOwnPropertyDescriptor(holder, key);
+  const ownDescriptor = Reflect.getOwnPropertyDescriptor(holder, key);
   const inherited = findDescriptor(holder, key);
   const members = accessor && inherited && toAccessors(inherited);
   const original = (accessor ? members?.[accessor] : Reflect.get(object, key)) as Callable;
@@ -64,7 +64,7 @@ export function spyOn(object: object, key: string, accessor?: "get" | "set"): Ca
   if (findMock(original)) return original;
 
   const restore = (): void => {
-    if (own) Reflect.defineProperty(holder, key, own);
+    if (ownDescriptor) Reflect.defineProperty(holder, key, ownDescriptor);
     else Reflect.deleteProperty(holder, key);
   };
   const mock = createMockInstance({ originalImplementation: forwardTo(original), restore });
@@ -85,8 +85,8 @@ function toAccessors(descriptor: PropertyDescriptor): PropertyDescriptor {
 
 function findDescriptor(object: object | null, key: string): PropertyDescriptor | undefined {
   if (!object) return undefined;
-  const own = Reflect.getOwnPropertyDescriptor(object, key);
-  return own ?? findDescriptor(Reflect.getPrototypeOf(object), key);
+  const ownDescriptor = Reflect.getOwnPropertyDescriptor(object, key);
+  return ownDescriptor ?? findDescriptor(Reflect.getPrototypeOf(object), key);
 }
 
 /** The matchers get a copy, because they may pass it on to a function of student code. */

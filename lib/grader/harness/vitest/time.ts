@@ -13,16 +13,16 @@ type Callback = (...args: unknown[]) => void;
 
 /** A longer delay would overflow. */
 const longestDelay = 2 ** 31 - 1;
-const fakeable = ["setTimeout", "setInterval", "setImmediate", "Date", "performance"];
+const fakeableNames = ["setTimeout", "setInterval", "setImmediate", "Date", "performance"];
 
 /** Resolves when the microtask queue is empty. */
 let drain = (): Promise<void> => Promise.resolve();
 /** The steps of the fake clock's async methods, which wait for the microtasks before them. */
-let steps: (() => void)[] = [];
-let faked: readonly string[] = [];
+let pendingSteps: (() => void)[] = [];
+let fakedNames: readonly string[] = [];
 let fakeStart = startTime;
 /** The timer of the running test's time limit. Student code could guess its id. */
-let deadline: unknown;
+let deadlineTimer: unknown;
 /** These are set while `simulate` runs. The promise never rejects. */
 let simulatedTime: SimulatedTime | undefined;
 let simulationEnd: Promise<unknown> | undefined;
@@ -32,21 +32,21 @@ const { createClock } = withGlobal({
   Promise,
   // The library gives its clocks only the features that the host has.
   performance: { now: () => 0 },
-  setImmediate: (step: () => void) => steps.push(step),
+  setImmediate: (step: () => void) => pendingSteps.push(step),
 } as never);
 // The library cannot create a clock once the built-ins are frozen.
-const real = createClock(startTime);
-const fake = createClock(startTime);
+const realClock = createClock(startTime);
+const fakeClock = createClock(startTime);
 
-const chooseClock = (name: string): Clock => (faked.includes(name) ? fake : real);
+const chooseClock = (name: string): Clock => (fakedNames.includes(name) ? fakeClock : realClock);
 
 export function resetTime(drainMicrotasks: () => Promise<void>): void {
   drain = drainMicrotasks;
-  steps = [];
-  faked = [];
+  pendingSteps = [];
+  fakedNames = [];
   simulatedTime = Lives.active = undefined;
-  real.reset();
-  fake.reset();
+  realClock.reset();
+  fakeClock.reset();
 }
 
 export async function withSimulatedTime(
@@ -73,15 +73,15 @@ function setTimer(name: "setTimeout" | "setInterval", callback: Callback, ms: un
   if (simulatedTime) return simulatedTime.setTimer(callback, toDelay(ms), name === "setInterval");
   const clock = chooseClock(name);
   // Node's shortest delay is 1 ms.
-  const delay = Math.max(Number(ms) || 0, clock === real ? 1 : 0);
+  const delay = Math.max(Number(ms) || 0, clock === realClock ? 1 : 0);
   return clock[name](callback, delay);
 }
 
 /** Ids are unique across clocks. */
 function clearTimer(name: "clearTimeout" | "clearImmediate", id: unknown): void {
-  if (typeof id !== "number" || id === deadline) return;
+  if (typeof id !== "number" || id === deadlineTimer) return;
   simulatedTime?.clearTimer(id);
-  for (const clock of [real, fake]) if (clock.timers?.has(id)) clock[name](id as never);
+  for (const clock of [realClock, fakeClock]) if (clock.timers?.has(id)) clock[name](id as never);
 }
 
 /** The library gets only numbers and our own functions. */
@@ -104,21 +104,25 @@ export async function passTime(
   isDone: () => boolean,
 ): Promise<"done" | "idle" | "timeout"> {
   let isLate = false;
-  deadline = real.setTimeout(() => void (isLate = true), Math.min(ms || Infinity, longestDelay));
+  deadlineTimer = realClock.setTimeout(
+    () => void (isLate = true),
+    Math.min(ms || Infinity, longestDelay),
+  );
   try {
     for (;;) {
       await drain();
-      const step = steps.shift();
+      const step = pendingSteps.shift();
       if (step) step();
       // The kernel decides when its work is done or stuck.
       else if (simulatedTime) await simulationEnd;
       else if (isDone()) return "done";
       else if (isLate) return "timeout";
-      else if (real.countTimers() <= 1) return "idle";
-      else real.next();
+      // The one timer that is always left is the deadline.
+      else if (realClock.countTimers() <= 1) return "idle";
+      else realClock.next();
     }
   } finally {
-    real.clearTimeout(deadline as never);
+    realClock.clearTimeout(deadlineTimer as never);
   }
 }
 
@@ -143,8 +147,8 @@ export async function settle(result: unknown, timeout: number): Promise<unknown>
 
 /** Waits in real time, and advances the fake clock as much. */
 export async function sleep(ms: number): Promise<void> {
-  await new Promise((resolve) => real.setTimeout(resolve, ms));
-  if (isFakeTimers()) fake.tick(ms);
+  await new Promise((resolve) => realClock.setTimeout(resolve, ms));
+  if (isFakeTimers()) fakeClock.tick(ms);
 }
 
 export interface FakeOptions {
@@ -156,8 +160,8 @@ export interface FakeOptions {
 
 /** Drops the fake timers, and returns to the time at which they were turned on. */
 function restartFake(): void {
-  fake.reset();
-  fake.setSystemTime(fakeStart);
+  fakeClock.reset();
+  fakeClock.setSystemTime(fakeStart);
 }
 
 function refuseInSimulation(): void {
@@ -166,22 +170,23 @@ function refuseInSimulation(): void {
 
 export function useFakeTimers(options: FakeOptions = {}): void {
   refuseInSimulation();
-  const { now, toFake = fakeable, doNotFake, loopLimit = 10_000 } = options;
+  const { now, toFake = fakeableNames, doNotFake, loopLimit = 10_000 } = options;
   fakeStart = Number(now ?? readTime("Date"));
-  fake.loopLimit = loopLimit;
+  fakeClock.loopLimit = loopLimit;
   restartFake();
-  faked = toFake.filter((name) => !doNotFake?.includes(name));
+  fakedNames = toFake.filter((name) => !doNotFake?.includes(name));
 }
 
 export function useRealTimers(): void {
-  faked = [];
+  fakedNames = [];
 }
 
-const isFakeTimers = (): boolean => faked.includes("setTimeout");
+const isFakeTimers = (): boolean => fakedNames.includes("setTimeout");
 
 function requireFake(): Clock {
-  if (faked.length === 0) throw new Error("Timers are not faked. Call vi.useFakeTimers() first.");
-  return fake;
+  if (fakedNames.length === 0)
+    throw new Error("Timers are not faked. Call vi.useFakeTimers() first.");
+  return fakeClock;
 }
 
 /** These are methods of `vi` and `jest`. */
@@ -193,13 +198,13 @@ export const timerControls = {
     for (let i = 0; i < count; i++) {
       requireFake().next();
       // Other timers may be due at the same time.
-      fake.tick(0);
+      fakeClock.tick(0);
     }
   },
   async advanceTimersToNextTimerAsync(count = 1): Promise<void> {
     for (let i = 0; i < count; i++) {
       await requireFake().nextAsync();
-      fake.tick(0);
+      fakeClock.tick(0);
     }
   },
   runAllTimers: (): void => void requireFake().runAll(),
@@ -207,11 +212,12 @@ export const timerControls = {
   runOnlyPendingTimers: (): void => void requireFake().runToLast(),
   runOnlyPendingTimersAsync: (): Promise<unknown> => requireFake().runToLastAsync(),
   getTimerCount: (): number => requireFake().countTimers(),
-  clearAllTimers: (): void => (faked.some((name) => name !== "Date") ? restartFake() : undefined),
-  getRealSystemTime: (): number => real.now,
+  clearAllTimers: (): void =>
+    fakedNames.some((name) => name !== "Date") ? restartFake() : undefined,
+  getRealSystemTime: (): number => realClock.now,
   setSystemTime(time: number | string | Date): void {
     refuseInSimulation();
-    if (faked.length === 0) faked = ["Date"];
-    fake.setSystemTime(new Date(time).getTime());
+    if (fakedNames.length === 0) fakedNames = ["Date"];
+    fakeClock.setSystemTime(new Date(time).getTime());
   },
 };
