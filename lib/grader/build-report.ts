@@ -53,23 +53,23 @@ interface RunEnd {
 export class ReportBuilder {
   readonly #options: ReportOptions;
   /** The tests that the report lists: the graded ones, or the open problem's alone. */
-  readonly #listed: LabManifest["tests"];
-  readonly #expected: LabManifest["tests"];
+  readonly #listedTests: LabManifest["tests"];
+  readonly #expectedTests: LabManifest["tests"];
   readonly #tests: TestReport[] = [];
   readonly #sources: Sources;
   #started: { test: string; at: number } | undefined;
   #done: Extract<GuestEvent, { type: "done" }> | undefined;
   #stop: Stop | undefined;
-  #said = 0;
+  #receivedCharacters = 0;
 
   constructor(options: ReportOptions) {
     this.#options = options;
     const { only, hidden, manifest, files } = options;
     this.#sources = { lab: manifest, files };
     const { openProblem } = manifest;
-    this.#listed =
+    this.#listedTests =
       openProblem && runsOpenProblem(manifest, only) ? [testOf(openProblem)] : manifest.tests;
-    this.#expected = this.#listed.filter(
+    this.#expectedTests = this.#listedTests.filter(
       (test) => (hidden || !test.hidden) && (!only || only.includes(test.id)),
     );
   }
@@ -84,10 +84,10 @@ export class ReportBuilder {
    * @param at wall time since the run began, in ms
    */
   add(json: string, at: number): void {
-    this.#said += json.length;
+    this.#receivedCharacters += json.length;
     const events = readEvents(json);
-    if (!events) return this.#tampered();
-    for (const event of events) this.#event(event, at);
+    if (!events) return this.#markTampered();
+    for (const event of events) this.#handleEvent(event, at);
   }
 
   /**
@@ -102,7 +102,7 @@ export class ReportBuilder {
     const runStop = ended && this.#withTest(explainStop(ended, habits));
     const voidsRun = runStop?.code === "tampered" || this.#verdict(runStop) === "error";
     const stop = end.compileStop && !voidsRun ? explainStop(end.compileStop, habits) : runStop;
-    const tests = this.#listed.map((test): TestReport => {
+    const tests = this.#listedTests.map((test): TestReport => {
       const { id, group, hidden } = test;
       return (
         this.#tests.find((report) => report.id === id) ?? {
@@ -137,17 +137,19 @@ export class ReportBuilder {
   /** Why the run ended early, if it did. Reaching a limit afterward does not hide tampering. */
   #findEnd(sandboxStop: Stop | undefined): Stop | undefined {
     if (this.#stop?.code === "tampered" && isLimitStop(sandboxStop)) return this.#stop;
-    if (sandboxStop) return this.#placed(sandboxStop);
+    if (sandboxStop) return this.#checkPosition(sandboxStop);
     if (this.#stop) return this.#stop;
-    const isComplete = this.#done && this.#tests.length === this.#expected.length;
+    const isComplete = this.#done && this.#tests.length === this.#expectedTests.length;
     return isComplete ? undefined : { code: "tampered" };
   }
 
   #verdict(stop: Stop | undefined): Verdict {
     if (stop)
       return ["infrastructure", "busy", "cancelled"].includes(stop.code) ? "error" : "failed";
-    const whole = this.#options.only === undefined && this.#tests.length > 0;
-    return whole && this.#tests.every((test) => test.status === "passed") ? "passed" : "failed";
+    const ranAllTests = this.#options.only === undefined && this.#tests.length > 0;
+    return ranAllTests && this.#tests.every((test) => test.status === "passed")
+      ? "passed"
+      : "failed";
   }
 
   /**
@@ -157,33 +159,33 @@ export class ReportBuilder {
   #withTest(stop: Stop): Stop {
     if (!this.#started || stop.code === "compile-error") return stop;
     const { test } = this.#started;
-    const hidden = this.#expected.some(({ id, hidden: isHidden }) => id === test && isHidden);
+    const hidden = this.#expectedTests.some(({ id, hidden: isHidden }) => id === test && isHidden);
     return hidden && !this.#options.revealHidden ? { code: stop.code, test } : { ...stop, test };
   }
 
   /** The engine reports where memory ran out. Student code can influence that, so it is checked. */
-  #placed(stop: Stop): Stop {
+  #checkPosition(stop: Stop): Stop {
     if (stop.code !== "out-of-memory") return stop;
     const { at, ...rest } = stop;
     return { ...rest, ...place(this.#sources, at) };
   }
 
-  #tampered(): void {
+  #markTampered(): void {
     this.#stop = { code: "tampered" };
   }
 
-  #event(event: GuestEvent, at: number): void {
-    if (this.#done || this.#stop?.code === "tampered") return this.#tampered();
-    const next = this.#expected[this.#tests.length];
+  #handleEvent(event: GuestEvent, at: number): void {
+    if (this.#done || this.#stop?.code === "tampered") return this.#markTampered();
+    const next = this.#expectedTests[this.#tests.length];
     if (event.type === "started") {
-      if (this.#started || event.test !== next?.id) return this.#tampered();
+      if (this.#started || event.test !== next?.id) return this.#markTampered();
       this.#started = { test: event.test, at };
     } else if (event.type === "finished") {
       if (!next || this.#started?.test !== next.id || event.report.id !== next.id)
-        return this.#tampered();
+        return this.#markTampered();
       if (event.report.score && next.id !== this.#options.manifest.openProblem?.id)
-        return this.#tampered();
-      this.#tests.push(this.#trusted(event.report, next, at - this.#started.at));
+        return this.#markTampered();
+      this.#tests.push(this.#sanitizeReport(event.report, next, at - this.#started.at));
       this.#started = undefined;
     } else if (event.type === "stopped") {
       const { at: where, ...rest } = event.stop;
@@ -194,20 +196,20 @@ export class ReportBuilder {
   }
 
   /** A test's report, with the fields that the manifest knows taken from the manifest. */
-  #trusted(
-    { trace, traceFocus, traceLines, ...said }: Omit<TestReport, "realMs">,
+  #sanitizeReport(
+    { trace, traceFocus, traceLines, ...untraced }: Omit<TestReport, "realMs">,
     { id, group, hidden }: LabManifest["tests"][number],
     realMs: number,
   ): TestReport {
     const report =
-      trace && this.#said <= maxTraceCharacters
+      trace && this.#receivedCharacters <= maxTraceCharacters
         ? {
-            ...said,
+            ...untraced,
             trace,
             ...(traceFocus === undefined ? {} : { traceFocus }),
             ...(traceLines && { traceLines: placeEventLines(this.#sources, traceLines) }),
           }
-        : said;
+        : untraced;
     const { status } = report;
     const isRevealed = this.#options.revealHidden && status === "failed";
     if (hidden && !isRevealed) {

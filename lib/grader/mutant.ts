@@ -26,9 +26,9 @@ export class MutantError extends Error {}
  * @throws MutantError
  */
 export function parseMutant(lab: string, name: string, text: string, written: SourceFiles): Mutant {
-  const killedBy = headLine(text, "killed-by", "the id of the test that catches it");
-  const mistake = headLine(text, "mistake", "a sentence that says what is wrong");
-  const mistakeZh = optionalHeadLine(text, "mistake-zh");
+  const killedBy = readHeaderLine(text, "killed-by", "the id of the test that catches it");
+  const mistake = readHeaderLine(text, "mistake", "a sentence that says what is wrong");
+  const mistakeZh = findHeaderLine(text, "mistake-zh");
   const files = patchedFiles(lab, name, text, written);
   return { name, killedBy, mistake, ...(mistakeZh && { mistakeZh }), files };
 }
@@ -45,7 +45,7 @@ export function patchedFiles(
 ): SourceFiles {
   const files: Record<string, string> = {};
   for (const patch of parse(text)) {
-    const file = fileOf(patch);
+    const file = readPatchedFile(patch);
     const before = Object.hasOwn(written, file) ? written[file] : undefined;
     if (before === undefined)
       throw new MutantError(
@@ -54,7 +54,8 @@ export function patchedFiles(
     if (Object.hasOwn(files, file))
       throw new MutantError(`the patch lists solution/${file} twice.`);
     const after = applyPatch(before, patch);
-    if (after === false) throw new MutantError(outdated(lab, name, file, patch, before));
+    if (after === false)
+      throw new MutantError(describeOutdatedPatch(lab, name, file, patch, before));
     if (after === before) throw new MutantError(`it changes nothing in solution/${file}.`);
     files[file] = after;
   }
@@ -74,19 +75,19 @@ export function applyMutant(solution: SourceFiles, mutant: Pick<Mutant, "files">
 }
 
 /** Matches the start of the diff, after the header. */
-const difference = /^(?:diff |--- |@@ )/m;
+const diffStart = /^(?:diff |--- |@@ )/m;
 
 /** Returns the header above a mutant's diff. */
 export function headOf(text: string): string {
-  return text.slice(0, difference.exec(text)?.index);
+  return text.slice(0, diffStart.exec(text)?.index);
 }
 
-function optionalHeadLine(text: string, key: string): string | undefined {
+function findHeaderLine(text: string, key: string): string | undefined {
   return new RegExp(`^${key}:(.*)$`, "m").exec(headOf(text))?.[1]?.trim();
 }
 
-function headLine(text: string, key: string, what: string): string {
-  const value = optionalHeadLine(text, key);
+function readHeaderLine(text: string, key: string, what: string): string {
+  const value = findHeaderLine(text, key);
   if (!value) throw new MutantError(`it lacks the line "${key}: …" above the diff: ${what}.`);
   return value;
 }
@@ -102,7 +103,7 @@ function parse(text: string): StructuredPatch[] {
   }
 }
 
-function fileOf({ oldFileName = "", newFileName = "" }: StructuredPatch): string {
+function readPatchedFile({ oldFileName = "", newFileName = "" }: StructuredPatch): string {
   const file = /^a\/solution\/(.+)$/.exec(oldFileName)?.[1];
   if (file === undefined || newFileName !== `b/solution/${file}`) {
     throw new MutantError(
@@ -112,7 +113,7 @@ function fileOf({ oldFileName = "", newFileName = "" }: StructuredPatch): string
   return file;
 }
 
-function outdated(
+function describeOutdatedPatch(
   lab: string,
   name: string,
   file: string,
@@ -122,12 +123,12 @@ function outdated(
   const fits = (hunk: StructuredPatchHunk): boolean =>
     applyPatch(before, { ...patch, hunks: [hunk] }) !== false;
   const at = patch.hunks.findIndex((hunk) => !fits(hunk));
-  const which =
+  const reason =
     at < 0
       ? "its hunks overlap"
       : `hunk ${at + 1} of ${patch.hunks.length} (@@ -${patch.hunks[at]?.oldStart}) no longer matches`;
   return (
-    `it does not apply to solution/${file}: ${which}. Commit the correct reference, reintroduce the mistake (git apply --3way --directory=labs/${lab} labs/${lab}/mutants/${name}.patch, ` +
+    `it does not apply to solution/${file}: ${reason}. Commit the correct reference, reintroduce the mistake (git apply --3way --directory=labs/${lab} labs/${lab}/mutants/${name}.patch, ` +
     `or by hand), then run npm run mutant -- ${lab} ${name} to regenerate the patch.`
   );
 }

@@ -16,8 +16,8 @@ export interface Sources {
 export function place({ lab, files }: Sources, at: Position | undefined): { at?: Position } {
   if (!at) return {};
   const readonly = lab.files.some((file) => file.path === at.file && file.readonly);
-  const own = readonly ? lab.starter : files;
-  const source = Object.hasOwn(own, at.file) ? own[at.file] : undefined;
+  const texts = readonly ? lab.starter : files;
+  const source = Object.hasOwn(texts, at.file) ? texts[at.file] : undefined;
   const line = source?.split(/\r\n|[\n\r\u2028\u2029]/)[at.line - 1];
   return line === undefined
     ? {}
@@ -38,17 +38,17 @@ export function placeEventLines(sources: Sources, lines: readonly EventLine[]): 
  */
 export function placeFailure(sources: Sources, failure: Failure): Failure {
   const { at, frames, missingAwaits = [], ...rest } = failure;
-  const placed = frames?.flatMap((frame) => place(sources, frame).at ?? []) ?? [];
-  const given = new Set(
+  const validFrames = frames?.flatMap((frame) => place(sources, frame).at ?? []) ?? [];
+  const readonlyPaths = new Set(
     sources.lab.files.filter(({ readonly }) => readonly).map(({ path }) => path),
   );
-  const own = placed.slice(
+  const framesFromStudent = validFrames.slice(
     Math.max(
       0,
-      placed.findIndex(({ file }) => !given.has(file)),
+      validFrames.findIndex(({ file }) => !readonlyPaths.has(file)),
     ),
   );
-  const [first = place(sources, at).at] = own;
+  const [first = place(sources, at).at] = framesFromStudent;
   const unawaited = missingAwaits.flatMap(({ at: line, mistake }) => {
     const found = place(sources, line).at;
     return found ? [{ at: found, mistake }] : [];
@@ -56,7 +56,7 @@ export function placeFailure(sources: Sources, failure: Failure): Failure {
   return {
     ...rest,
     ...(first && { at: first }),
-    ...(own.length > 0 && { frames: own }),
+    ...(framesFromStudent.length > 0 && { frames: framesFromStudent }),
     ...(unawaited.length > 0 && { missingAwaits: unawaited }),
   };
 }

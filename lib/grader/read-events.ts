@@ -43,36 +43,36 @@ const trace = z.strictObject({
   truncated: z.boolean(),
 });
 
-const span = { at: time, for: time, isUnended: z.boolean().optional() };
-const chance = z.number().min(0).max(1).optional();
+const faultTiming = { at: time, for: time, isUnended: z.boolean().optional() };
+const probability = z.number().min(0).max(1).optional();
 const delay = z.union([
   time,
   z.strictObject({ kind: z.enum(["uniform", "tail"]), min: time, max: time }),
 ]);
-const someProcesses = z.array(text(1_000)).max(1_000);
+const processNames = z.array(text(1_000)).max(1_000);
 
 const fault = z.discriminatedUnion("kind", [
-  z.strictObject({ kind: z.enum(["crash", "pause"]), ...span, process: text(1_000) }),
+  z.strictObject({ kind: z.enum(["crash", "pause"]), ...faultTiming, process: text(1_000) }),
   z.strictObject({
     kind: z.literal("partition"),
-    ...span,
-    from: someProcesses,
-    to: someProcesses,
+    ...faultTiming,
+    from: processNames,
+    to: processNames,
     oneWay: z.boolean().optional(),
   }),
   z.strictObject({
     kind: z.literal("network"),
-    ...span,
+    ...faultTiming,
     from: text(1_000).optional(),
     to: text(1_000).optional(),
     delay: delay.optional(),
-    loss: chance,
-    duplicate: chance,
-    reorder: chance,
+    loss: probability,
+    duplicate: probability,
+    reorder: probability,
   }),
   z.strictObject({
     kind: z.literal("clock"),
-    ...span,
+    ...faultTiming,
     process: text(1_000),
     skew: z.number().optional(),
     drift: z.number().optional(),
@@ -87,7 +87,7 @@ const describedFault = z.strictObject({
 
 const schedule = z.strictObject({
   seed: z.int(),
-  processes: someProcesses,
+  processes: processNames,
   until: time,
   faults: z.array(fault).max(1_000),
   added: z.array(z.int()).max(100_000).optional(),
@@ -168,16 +168,19 @@ const event = z.discriminatedUnion("type", [
 
 const events = z.array(event).max(2_000);
 
-const early = z.tuple([z.strictObject({ type: z.literal("early"), report })]);
+const earlyEventPump = z.tuple([z.strictObject({ type: z.literal("early"), report })]);
 
-/** Parses the result of a pump. Returns undefined if it does not match the schema. */
+/**
+ * Parses the events that one call of the harness's `pump` returned. Returns undefined if they do
+ * not match the schema.
+ */
 export function readEvents(json: string): GuestEvent[] | undefined {
   return read(events, json) as GuestEvent[] | undefined;
 }
 
 /** Parses a pump that has a test's early result. {@link readEvents} rejects that event. */
 export function readEarlyEvent(json: string): EarlyEvent | undefined {
-  return (read(early, json) as [EarlyEvent] | undefined)?.[0];
+  return (read(earlyEventPump, json) as [EarlyEvent] | undefined)?.[0];
 }
 
 function read(schema: z.ZodType, json: string): unknown {

@@ -118,25 +118,25 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
     longestMs = limits.longestMs,
   } = options;
   const disposal = new AbortController();
-  const texts = new Map<string, Promise<string>>();
+  const fetchedTexts = new Map<string, Promise<string>>();
   let running: AbortController | undefined;
   /** The files that `check` compiled last. A run of the same files skips the compiler. */
   let checked: { readonly files: SourceFiles; readonly compiled: CallOutcome } | undefined;
 
-  const text = (url: string): Promise<string> => {
-    let found = texts.get(url);
+  const fetchCached = (url: string): Promise<string> => {
+    let found = fetchedTexts.get(url);
     if (!found) {
       found = fetchText(url, disposal.signal);
-      texts.set(url, found);
+      fetchedTexts.set(url, found);
       // Do not cache a failed fetch.
-      found.catch(() => texts.delete(url));
+      found.catch(() => fetchedTexts.delete(url));
     }
     return found;
   };
 
   const compiler = new Sandbox(async () => ({
     url: sandbox.frame,
-    source: await text(sandbox.compiler),
+    source: await fetchCached(sandbox.compiler),
     fresh: false,
     patienceMs,
     // Code that loops more often than this would also run out of fuel on the server.
@@ -148,11 +148,14 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
     } satisfies CompiledFor,
   }));
   const runnerOptions = async (): Promise<FrameOptions> => {
-    const [source, setup] = await Promise.all([text(sandbox.runner), text(options.bundleUrl)]);
+    const [source, setup] = await Promise.all([
+      fetchCached(sandbox.runner),
+      fetchCached(options.bundleUrl),
+    ]);
     return { url: sandbox.frame, source, setup, fresh: true, patienceMs };
   };
   const runner = new Sandbox(runnerOptions);
-  const inspecting = new Sandbox(runnerOptions);
+  const inspectionSandbox = new Sandbox(runnerOptions);
   const callCompiler = (
     call: CompileCall,
     signal: AbortSignal,
@@ -162,17 +165,17 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
 
   const inspect = createInspector(lab, {
     compile(files, watch, signal) {
-      inspecting.warm();
+      inspectionSandbox.warm();
       return withRetries(() => callCompiler({ files, probes: { watch } }, signal));
     },
-    run: (call, given) =>
-      inspecting.call(call, { pieces: pieces * probeAllowance, longestMs, ...given }),
+    run: (call, callOptions) =>
+      inspectionSandbox.call(call, { pieces: pieces * probeAllowance, longestMs, ...callOptions }),
   });
 
-  async function attempt(
+  async function compileAndRun(
     written: SourceFiles,
     run: BrowserRunOptions & RetraceOptions & Partial<StageRun>,
-    within = runner,
+    runSandbox = runner,
   ): Promise<Report> {
     const {
       seed,
@@ -187,17 +190,22 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
     } = run;
     const files = filesToRun(lab, written, only);
     const begun = performance.now();
-    const passed = (): number => performance.now() - begun;
-    const about = { manifest: lab, seed, files, engine, ...(only && { only }) };
+    const readElapsedMs = (): number => performance.now() - begun;
+    const description = { manifest: lab, seed, files, engine, ...(only && { only }) };
 
     const compiled =
       checked?.files === files
         ? checked.compiled
         : await withRetries(() => callCompiler({ files }, signal, onDownload));
-    if (compiled.type !== "result") return stoppedReport(about, compilerStop(compiled), passed());
+    if (compiled.type !== "result")
+      return stoppedReport(description, compilerStop(compiled), readElapsedMs());
     const result = compiled.result as CompileResult;
     if (result.modules.length === 0)
-      return stoppedReport(about, result.ok ? { code: "infrastructure" } : result.stop, passed());
+      return stoppedReport(
+        description,
+        result.ok ? { code: "infrastructure" } : result.stop,
+        readElapsedMs(),
+      );
 
     // A paused worker looks like a stuck one, so a run that may pause has no limit on its time.
     // Loop iterations are still counted, and the student can still stop it.
@@ -217,21 +225,27 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
       ...(verbose && { verbose }),
       ...(linesOf && { linesOf }),
     };
-    const call: CallRunner = (order, given) =>
-      within.call({ modules, start: { ...start, ...order }, pause: debug } satisfies RunCall, {
+    const call: CallRunner = (order, callOptions) =>
+      runSandbox.call({ modules, start: { ...start, ...order }, pause: debug } satisfies RunCall, {
         ...limit,
-        ...given,
+        ...callOptions,
         onDownload,
       });
     // A student who debugs expects the usual order, and a compile error matters more than a stage.
     const first = result.ok && !only && !mayPause && run.first;
     const habits = result.habits.map(({ habit }) => habit);
-    const ran = await runTests(call, about, {
+    const ran = await runTests(call, description, {
       signal,
-      ...(first && { first: explaining(first, habits, lab) }),
+      ...(first && { first: addLanguageHints(first, habits, lab) }),
     });
     const compileStop = result.ok ? undefined : result.stop;
-    return ran.builder.finish({ fuel: 0, realMs: passed(), habits, stop: ran.stop, compileStop });
+    return ran.builder.finish({
+      fuel: 0,
+      realMs: readElapsedMs(),
+      habits,
+      stop: ran.stop,
+      compileStop,
+    });
   }
 
   /** In a run of all tests, a stage that is stopped does not stop the others. */
@@ -239,9 +253,9 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
     files: SourceFiles,
     run: BrowserRunOptions & RetraceOptions,
   ): Promise<Report> {
-    const report = await attempt(files, run);
+    const report = await compileAndRun(files, run);
     if (run.only || run.debug) return report;
-    return withRemainingStages(report, (stage) => attempt(files, { ...run, ...stage }), {
+    return withRemainingStages(report, (stage) => compileAndRun(files, { ...run, ...stage }), {
       hidden: false,
     });
   }
@@ -255,50 +269,54 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
   return {
     async run(files, { seed = defaultSeed, signal, ...rest } = {}) {
       running?.abort();
-      const mine = new AbortController();
-      running = mine;
-      const signals = [mine.signal, disposal.signal, ...(signal ? [signal] : [])];
+      const thisRun = new AbortController();
+      running = thisRun;
+      const signals = [thisRun.signal, disposal.signal, ...(signal ? [signal] : [])];
       const failed = (stop: Stop): Report =>
         stoppedReport({ manifest: lab, seed, files, engine }, stop);
       try {
         // An old browser lacks this function. Its run then ends with a report, like any other failure.
-        const any = AbortSignal.any(signals);
+        const runSignal = AbortSignal.any(signals);
         // A first run downloads the tests while it waits for the compiler.
-        if (!any.aborted) runner.warm();
-        return any.aborted
+        if (!runSignal.aborted) runner.warm();
+        return runSignal.aborted
           ? failed({ code: "cancelled" })
-          : await grade(files, { ...rest, seed, signal: any });
+          : await grade(files, { ...rest, seed, signal: runSignal });
       } catch (error) {
         return failed({
           code: signals.some(({ aborted }) => aborted) ? "cancelled" : "infrastructure",
           message: String(error),
         });
       } finally {
-        if (running === mine) running = undefined;
+        if (running === thisRun) running = undefined;
         if (!disposal.signal.aborted) for (const part of [compiler, runner]) part.warm();
       }
     },
     async locate(files, test, seed) {
       const run = { seed, only: [test], verbose: true, signal: disposal.signal };
-      const report = await attempt(files, run).catch(() => undefined);
+      const report = await compileAndRun(files, run).catch(() => undefined);
       return bundlePositions(report?.tests.find(({ id }) => id === test)?.failure?.stack ?? "");
     },
     async retrace(files, test, { seed, signal }) {
       const linesOf = lab.files.flatMap(({ path, readonly }) => (readonly ? [] : [path]));
-      const either = AbortSignal.any([signal, disposal.signal]);
-      const own = new Sandbox(runnerOptions);
+      const runSignal = AbortSignal.any([signal, disposal.signal]);
+      const retraceSandbox = new Sandbox(runnerOptions);
       try {
-        const report = await attempt(files, { seed, only: [test], linesOf, signal: either }, own);
+        const report = await compileAndRun(
+          files,
+          { seed, only: [test], linesOf, signal: runSignal },
+          retraceSandbox,
+        );
         const result = report.tests.find(({ id }) => id === test);
         if (result && result.status !== "not-run") return result;
         throw new Error(
           `The test ${test} did not run: ${report.stop?.code ?? "it is not visible"}.`,
         );
       } finally {
-        own.close();
+        retraceSandbox.close();
       }
     },
-    inspect: (files, given) => inspect(filesToRun(lab, files, given.only), given),
+    inspect: (files, callOptions) => inspect(filesToRun(lab, files, callOptions.only), callOptions),
     async check(files) {
       const compiled = await callCompiler({ files }, disposal.signal).catch(() => undefined);
       if (compiled?.type !== "result") return undefined;
@@ -311,7 +329,7 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
     },
     dispose() {
       disposal.abort();
-      for (const part of [compiler, runner, inspecting]) part.close();
+      for (const part of [compiler, runner, inspectionSandbox]) part.close();
     },
   };
 }
@@ -371,10 +389,14 @@ export class Sandbox {
   }
 }
 
-type First = NonNullable<RunOptions["first"]>;
+type FirstStage = NonNullable<RunOptions["first"]>;
 
 /** Gives a stage's early results the language hints that the report will have. */
-function explaining(first: First, hints: readonly LanguageHint[], lab: ReportedLab): First {
+function addLanguageHints(
+  first: FirstStage,
+  hints: readonly LanguageHint[],
+  lab: ReportedLab,
+): FirstStage {
   return {
     ...first,
     onResult: (early) =>

@@ -4,7 +4,7 @@ import type { ReportOptions } from "../build-report";
 import { placeFailure } from "../place";
 import { readEarlyEvent } from "../read-events";
 
-type First = NonNullable<RunOptions["first"]>;
+type FirstStage = NonNullable<RunOptions["first"]>;
 type Run = Pick<ReportOptions, "manifest" | "files" | "seed">;
 
 /**
@@ -12,12 +12,12 @@ type Run = Pick<ReportOptions, "manifest" | "files" | "seed">;
  * events are untrusted, so it accepts only the stage's visible tests, in order.
  */
 export class EarlyCollector {
-  readonly #first: First;
+  readonly #first: FirstStage;
   readonly #run: Run;
   readonly #expected: readonly string[];
   readonly #tests: TestReport[] = [];
 
-  constructor(first: First, run: Run) {
+  constructor(first: FirstStage, run: Run) {
     this.#first = first;
     this.#run = run;
     this.#expected = run.manifest.tests.flatMap(({ id, group, hidden }) =>

@@ -48,6 +48,7 @@ interface Call extends CallOptions {
   readonly id: number;
   readonly settle: (outcome: CallOutcome) => void;
   begun: boolean;
+  /** How many pieces of its processor budget the call has used. */
   done: number;
   cancelTimeout?: () => void;
 }
@@ -72,7 +73,7 @@ export class FrameHost {
   readonly #channel = new MessageChannel();
   readonly #calls = new Map<number, Call>();
   readonly #options: FrameOptions;
-  #next = 0;
+  #nextCallId = 0;
   #closed = false;
   #loaded = false;
   /** Cancels the timer that detects a silent frame. */
@@ -80,7 +81,8 @@ export class FrameHost {
 
   constructor(options: FrameOptions) {
     this.#options = options;
-    this.#channel.port1.onmessage = ({ data }: MessageEvent<FromFrame>) => this.#hear(data);
+    this.#channel.port1.onmessage = ({ data }: MessageEvent<FromFrame>) =>
+      this.#handleMessage(data);
     this.#frame = document.createElement("iframe");
     this.#frame.setAttribute("sandbox", "allow-scripts");
     this.#frame.setAttribute("aria-hidden", "true");
@@ -99,7 +101,7 @@ export class FrameHost {
           this.#restartTimeout(call);
         }
         this.#frame.contentWindow?.postMessage("port", "*", [this.#channel.port2]);
-        this.#listen(
+        this.#expectMessage(
           options.patienceMs,
           `The sandbox did not start within ${options.patienceMs / 1000} s.`,
         );
@@ -134,7 +136,7 @@ export class FrameHost {
       const onAbort = (): void => this.#cancel(call);
       const call: Call = {
         ...options,
-        id: this.#next++,
+        id: this.#nextCallId++,
         begun: false,
         done: 0,
         settle: (outcome) => {
@@ -167,7 +169,7 @@ export class FrameHost {
     call.cancelTimeout?.();
     call.cancelTimeout = afterAwake(call.longestMs, () => {
       if (this.#loaded) this.#end(call, { type: "busy" });
-      else this.#break(`${this.#options.url} did not load. Check your connection.`);
+      else this.#failAllCalls(`${this.#options.url} did not load. Check your connection.`);
     });
   }
 
@@ -175,11 +177,11 @@ export class FrameHost {
     this.#channel.port1.postMessage(message);
   }
 
-  #hear(message: FromFrame): void {
+  #handleMessage(message: FromFrame): void {
     this.#cancelSilenceTimer?.();
     if (message.type === "opened") return;
     const call = this.#calls.get(message.id);
-    if (message.type === "fault" && !call) return this.#break(message.message);
+    if (message.type === "fault" && !call) return this.#failAllCalls(message.message);
     if (!call) return;
     if (message.type === "begun") {
       call.begun = true;
@@ -187,10 +189,10 @@ export class FrameHost {
     } else if (message.type === "pace") {
       call.done += 1;
       if (call.done >= call.pieces) this.#end(call, { type: "late" });
-      else this.#watch();
+      else this.#watchForCrash();
     } else if (message.type === "progress") {
       for (const [progress, at] of message.progress) call.onProgress?.(progress, at);
-      if (call.done > 0) this.#watch();
+      if (call.done > 0) this.#watchForCrash();
     } else if (message.type === "result") {
       call.settle({ type: "result", result: message.result });
       // Starting a worker occupies a core, so let the page paint the result first.
@@ -202,17 +204,17 @@ export class FrameHost {
   #measure(call: Call): void {
     if (!this.#calls.has(call.id) || this.#closed) return;
     this.#send({ type: "pace", id: call.id });
-    this.#watch();
+    this.#watchForCrash();
   }
 
-  #watch(): void {
-    if (!this.#closed) this.#listen(silenceMs, "The sandbox has crashed.");
+  #watchForCrash(): void {
+    if (!this.#closed) this.#expectMessage(silenceMs, "The sandbox has crashed.");
   }
 
   /** Treats the frame as broken if it sends nothing for `ms`. */
-  #listen(ms: number, message: string): void {
+  #expectMessage(ms: number, message: string): void {
     this.#cancelSilenceTimer?.();
-    this.#cancelSilenceTimer = afterAwake(ms, () => this.#break(message));
+    this.#cancelSilenceTimer = afterAwake(ms, () => this.#failAllCalls(message));
   }
 
   #end(call: Call, outcome: CallOutcome): void {
@@ -225,7 +227,7 @@ export class FrameHost {
     if (call.begun && this.#options.fresh) this.close();
   }
 
-  #break(message: string): void {
+  #failAllCalls(message: string): void {
     for (const call of [...this.#calls.values()])
       call.settle({ type: "broken", message, begun: call.begun });
     this.close();

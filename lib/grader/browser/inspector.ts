@@ -65,8 +65,8 @@ async function inspect(
   };
   const stopping = new AbortController();
   signal.addEventListener("abort", () => setTimeout(() => stopping.abort(), graceMs));
-  const about = { manifest: lab, seed, files, only, engine: "browser" };
-  const { builder, stop } = await runTests(call, about, { signal: stopping.signal });
+  const description = { manifest: lab, seed, files, only, engine: "browser" };
+  const { builder, stop } = await runTests(call, description, { signal: stopping.signal });
   signal.throwIfAborted();
   const report = builder.finish({ fuel: 0, realMs: 0, ...(stop && { stop }) });
   if (report.verdict === "error") throw new Error(`The sandbox failed: ${report.stop?.code}.`);

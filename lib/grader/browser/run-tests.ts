@@ -15,13 +15,13 @@ export type CallRunner = (
 ) => Promise<CallOutcome>;
 
 export interface TestsRan {
-  /** Has received the run's events. */
+  /** The builder has already received the run's events. */
   readonly builder: ReportBuilder;
   /** Why the sandbox ended the run, if it did. */
   readonly stop: Stop | undefined;
 }
 
-type About = Omit<ReportOptions, "hidden">;
+type RunDescription = Omit<ReportOptions, "hidden">;
 
 /** The limit on a run's output, in characters, as on the server. */
 const maxOutput = 8_000_000;
@@ -32,26 +32,27 @@ const maxOutput = 8_000_000;
  */
 export async function runTests(
   call: CallRunner,
-  about: About,
+  description: RunDescription,
   { signal, first }: Pick<RunOptions, "first"> & { readonly signal: AbortSignal },
 ): Promise<TestsRan> {
-  if (!first) return execute(call, about, { signal, attempts: tries });
-  const early = new EarlyCollector(first, about);
-  const ran = await execute((_, options) => call({ first: first.stage }, options), about, {
+  if (!first) return execute(call, description, { signal, attempts: tries });
+  const early = new EarlyCollector(first, description);
+  const result = await execute((_, options) => call({ first: first.stage }, options), description, {
     signal,
     attempts: 1,
     early,
   });
-  if (ran.isBroken) return execute(call, about, { signal, attempts: tries - 1 });
+  if (result.isBroken) return execute(call, description, { signal, attempts: tries - 1 });
   // Loop iterations add up over a run, so the limit may be reached on another line.
-  if (ran.stop?.code === "too-slow") return execute(call, about, { signal, attempts: tries });
+  if (result.stop?.code === "too-slow")
+    return execute(call, description, { signal, attempts: tries });
   // A test hung ahead of its turn, so the results of the tests before it are still missing.
-  if (ran.stop?.code === "timeout" && ran.builder.running === undefined)
-    return execute(call, about, { signal, attempts: tries, hanging: early.awaited });
+  if (result.stop?.code === "timeout" && result.builder.running === undefined)
+    return execute(call, description, { signal, attempts: tries, hanging: early.awaited });
   // The builder does not know of a test that runs ahead of its turn.
-  if (ran.stop?.code === "cancelled" && early.awaited !== undefined)
-    return { ...ran, stop: { ...ran.stop, test: early.awaited } };
-  return ran;
+  if (result.stop?.code === "cancelled" && early.awaited !== undefined)
+    return { ...result, stop: { ...result.stop, test: early.awaited } };
+  return result;
 }
 
 interface Execution {
@@ -64,34 +65,34 @@ interface Execution {
 
 async function execute(
   call: CallRunner,
-  about: About,
+  description: RunDescription,
   { signal, attempts, early, hanging }: Execution,
 ): Promise<TestsRan & { readonly isBroken: boolean }> {
-  const reached = new AbortController();
-  let builder = new ReportBuilder({ ...about, hidden: false });
-  let flooded = false;
+  const hangingTestStarted = new AbortController();
+  let builder = new ReportBuilder({ ...description, hidden: false });
+  let hasTooMuchOutput = false;
   const outcome = await withRetries(() => {
-    builder = new ReportBuilder({ ...about, hidden: false });
+    builder = new ReportBuilder({ ...description, hidden: false });
     let output = 0;
     const onProgress = (progress: unknown, at: number): void => {
       const json = String(progress);
       // The builder treats an early event that nobody expects as tampering.
       if (isEarlyEvent(json) && json.length <= maxOutput && early?.add(json)) return;
       output += json.length;
-      flooded ||= output > maxOutput;
-      if (flooded || reached.signal.aborted) return;
+      hasTooMuchOutput ||= output > maxOutput;
+      if (hasTooMuchOutput || hangingTestStarted.signal.aborted) return;
       builder.add(json, at);
-      if (hanging !== undefined && builder.running === hanging) reached.abort();
+      if (hanging !== undefined && builder.running === hanging) hangingTestStarted.abort();
     };
-    return call({}, { signal: AbortSignal.any([signal, reached.signal]), onProgress });
+    return call({}, { signal: AbortSignal.any([signal, hangingTestStarted.signal]), onProgress });
   }, attempts);
-  const stop = flooded
+  const stop = hasTooMuchOutput
     ? { code: "too-much-output" as const }
-    : stopOf(reached.signal.aborted ? { type: "late" } : outcome, about);
+    : stopOf(hangingTestStarted.signal.aborted ? { type: "late" } : outcome, description);
   return { builder, stop, isBroken: outcome.type === "broken" };
 }
 
-function stopOf(outcome: CallOutcome, { manifest, files }: About): Stop | undefined {
+function stopOf(outcome: CallOutcome, { manifest, files }: RunDescription): Stop | undefined {
   if (outcome.type === "late") return { code: "timeout" };
   if (outcome.type === "busy" || outcome.type === "cancelled") return { code: outcome.type };
   if (outcome.type === "broken")

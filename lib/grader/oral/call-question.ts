@@ -41,11 +41,14 @@ export async function callQuestion(
   const { probes } = examination.outline;
   const isTaken = (probe: Probe) =>
     taken.some(({ file, scope }) => file === probe.file && scope === probe.name);
-  const free = probes.filter((probe) => !isTaken(probe));
-  return (await bestCall(examination, free)) ?? bestCall(examination, probes.filter(isTaken));
+  const unusedProbes = probes.filter((probe) => !isTaken(probe));
+  return (
+    (await findBestCall(examination, unusedProbes)) ??
+    findBestCall(examination, probes.filter(isTaken))
+  );
 }
 
-async function bestCall(
+async function findBestCall(
   examination: QuestionMaterial,
   candidates: readonly Probe[],
 ): Promise<CallQuestion | undefined> {
@@ -64,8 +67,8 @@ async function bestCall(
       .map((record) => ({ ...questionOf(probe, record), code, test: record.test }))
       .filter(hasAnswer);
     for (const question of shuffled(random, questions))
-      if (!best || worth(question) > worth(best)) best = question;
-    if (best?.isComplete && hasResult(best) && decisionsIn(best) >= 2) break;
+      if (!best || scoreQuestion(question) > scoreQuestion(best)) best = question;
+    if (best?.isComplete && hasResult(best) && countDecisions(best) >= 2) break;
   }
   return best;
 }
@@ -78,7 +81,7 @@ function questionOf(
     const value = before[index];
     return typeof value === "string" ? [{ name: path, value, later: after[index] ?? value }] : [];
   });
-  const shown = known.filter((part) => !known.some((whole) => includes(whole, part)));
+  const shown = known.filter((part) => !known.some((whole) => showsPart(whole, part)));
   return {
     kind: "call",
     file,
@@ -93,14 +96,14 @@ function questionOf(
 }
 
 /** A class's instance shows its fields but not its getters. Other values show all their parts. */
-function includes(whole: NamedValue, part: NamedValue): boolean {
+function showsPart(whole: NamedValue, part: NamedValue): boolean {
   if (!part.name.startsWith(`${whole.name}.`)) return false;
   const field = `${part.name.slice(whole.name.length + 1)}: ${part.value}`;
   return !/^\w+ /.test(whole.value) || whole.value.includes(field);
 }
 
 function hasAnswer(question: CallQuestion): boolean {
-  return question.inputs.length > 0 && (hasResult(question) || decisionsIn(question) > 0);
+  return question.inputs.length > 0 && (hasResult(question) || countDecisions(question) > 0);
 }
 
 function hasResult({ steps, changed }: CallQuestion): boolean {
@@ -110,13 +113,13 @@ function hasResult({ steps, changed }: CallQuestion): boolean {
 }
 
 /** The number of different conditions and outcomes. A loop that repeats one adds nothing. */
-function decisionsIn({ steps }: CallQuestion): number {
+function countDecisions({ steps }: CallQuestion): number {
   const decisions = steps.filter(({ kind }) => kind === "decides");
   return new Set(decisions.map(({ line, value }) => `${line} ${value}`)).size;
 }
 
 /** The scale is coarse on purpose: many calls tie, so that another draw finds another call. */
-function worth(question: CallQuestion): number {
+function scoreQuestion(question: CallQuestion): number {
   const { isComplete, steps, inputs } = question;
   // A call that passes every guard is the one case that needs no understanding of them.
   const takesBranch = steps.some(({ kind, value }) => kind === "decides" && value === "true");
@@ -124,7 +127,7 @@ function worth(question: CallQuestion): number {
   return (
     3 * Number(isComplete) +
     3 * Number(hasResult(question)) +
-    2 * Math.min(decisionsIn(question), 2) +
+    2 * Math.min(countDecisions(question), 2) +
     Number(takesBranch) +
     Number(length <= quickToRead)
   );

@@ -44,9 +44,9 @@ export function listCalls(observations: readonly Observation[]): CallRecord[] {
 function readCall({ test, variables, steps, isFinished }: Visit): CallRecord | undefined {
   if (!test || !isFinished || steps.length >= maxSteps) return undefined;
   const throwsItself = steps.at(-2)?.kind === "throws" && steps.at(-1)?.kind === "fails";
-  const own = throwsItself ? steps.slice(0, -1) : steps;
+  const shownSteps = throwsItself ? steps.slice(0, -1) : steps;
   const parsed = callSteps.safeParse(
-    own.map((step) => ({ ...step, value: printData(step.value) })),
+    shownSteps.map((step) => ({ ...step, value: printData(step.value) })),
   );
   if (!parsed.success) return undefined;
   return {

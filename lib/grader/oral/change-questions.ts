@@ -30,17 +30,17 @@ export async function changeQuestions(
   examination: QuestionMaterial,
   count: number,
 ): Promise<ChangeQuestion[]> {
-  const good: ChangeQuestion[] = [];
+  const specific: ChangeQuestion[] = [];
   const others: ChangeQuestion[] = [];
   let runs = 0;
-  for (const slip of shuffled(examination.random, examination.outline.slips)) {
-    if (good.length === count || runs === maxRuns) break;
-    if (good.some((question) => inSameScope(question, slip))) continue;
+  for (const mistake of shuffled(examination.random, examination.outline.slips)) {
+    if (specific.length === count || runs === maxRuns) break;
+    if (specific.some((question) => inSameScope(question, mistake))) continue;
     runs++;
-    const question = await tryChange(examination, slip);
-    if (question) (isSpecific(question) ? good : others).push(question);
+    const question = await tryChange(examination, mistake);
+    if (question) (isSpecific(question) ? specific : others).push(question);
   }
-  const ranked = [...good, ...others.toSorted((a, b) => a.failed.length - b.failed.length)];
+  const ranked = [...specific, ...others.toSorted((a, b) => a.failed.length - b.failed.length)];
   return ranked
     .filter((question) => ranked.find((each) => inSameScope(each, question)) === question)
     .slice(0, count);
@@ -58,14 +58,16 @@ function isSpecific({ failed, failure, tests }: ChangeQuestion): boolean {
 
 async function tryChange(
   examination: QuestionMaterial,
-  slip: LikelyMistake,
+  mistake: LikelyMistake,
 ): Promise<ChangeQuestion | undefined> {
   const { files, passed } = examination;
-  const { file, scope, edit } = slip;
+  const { file, scope, edit } = mistake;
   const text = files[file] ?? "";
   // The failure's line number must be the one that the question shows.
-  const lost = lineBreaks(text.slice(edit.at, edit.end)).slice(lineBreaks(edit.text).length);
-  const changed = applyEdits(text, [{ ...edit, text: edit.text + lost }]).text;
+  const lostLineBreaks = lineBreaks(text.slice(edit.at, edit.end)).slice(
+    lineBreaks(edit.text).length,
+  );
+  const changed = applyEdits(text, [{ ...edit, text: edit.text + lostLineBreaks }]).text;
   const { tests } = await examination.run({ ...files, [file]: changed });
   const ran = tests.filter(({ status }) => status !== "not-run");
   const failed = ran.filter(({ status }) => status === "failed");
@@ -76,7 +78,7 @@ async function tryChange(
     kind: "change",
     file,
     scope,
-    code: diffOf(text, slip),
+    code: diffOf(text, mistake),
     failed: failed.map(({ id }) => id),
     failure: condenseFailure(failure),
     tests: ran.length,
@@ -91,17 +93,18 @@ export function condenseFailure(failure: Failure): Failure {
   const [expected = "", actual = ""] = [failure.expected, failure.actual].map((value) =>
     value?.replace(/,?\n *(?=[\]}])|\n */g, " "),
   );
-  let common = 0;
-  while (common < expected.length && expected[common] === actual[common]) common++;
+  let commonLength = 0;
+  while (commonLength < expected.length && expected[commonLength] === actual[commonLength])
+    commonLength++;
   const isLong = Math.max(expected.length, actual.length) > maxValueLength;
-  const start = isLong ? Math.max(0, common - maxValueLength / 2) : 0;
+  const start = isLong ? Math.max(0, commonLength - maxValueLength / 2) : 0;
   const end = start + maxValueLength;
-  const part = (value: string): string =>
+  const excerpt = (value: string): string =>
     `${start > 0 ? "…" : ""}${value.slice(start, end)}${value.length > end ? "…" : ""}`;
   return {
     ...failure,
-    ...(expected && { expected: part(expected) }),
-    ...(actual && { actual: part(actual) }),
+    ...(expected && { expected: excerpt(expected) }),
+    ...(actual && { actual: excerpt(actual) }),
   };
 }
 
@@ -115,11 +118,11 @@ export function diffOf(text: string, { edit, lines, scopeLines }: LikelyMistake)
     .map((line): CodeLine => ({ text: line.text, sign: "+" }));
   const removed = codeLines(text, first, last);
   const differing = removed.findIndex((line, index) => line.text !== added[index]?.text);
-  const same = Math.max(0, differing);
+  const unchangedCount = Math.max(0, differing);
   return [
-    ...codeLines(text, Math.max(scopeLines[0], first - contextLines), first + same - 1),
-    ...removed.slice(same).map((line): CodeLine => ({ ...line, sign: "-" })),
-    ...added.slice(same),
+    ...codeLines(text, Math.max(scopeLines[0], first - contextLines), first + unchangedCount - 1),
+    ...removed.slice(unchangedCount).map((line): CodeLine => ({ ...line, sign: "-" })),
+    ...added.slice(unchangedCount),
     ...codeLines(text, last + 1, Math.min(scopeLines[1], last + contextLines)),
   ];
 }

@@ -38,16 +38,22 @@ export function probesIn(source: ts.SourceFile, written: ReadonlySet<number>): P
       if (ts.isVariableStatement(statement)) return statement.declarationList.declarations;
       return [statement];
     })
-    .flatMap(namedFunction)
+    .flatMap(findNamedFunction)
     .filter(({ declaration, body }) => {
-      const own = body.statements.filter((statement) => written.has(lineOf(statement)));
+      const writtenStatements = body.statements.filter((statement) =>
+        written.has(lineOf(statement)),
+      );
       const length = lineOf(body, body.end) - lineOf(declaration) + 1;
-      return own.length > 0 && 2 * own.length >= body.statements.length && length <= maxLines;
+      return (
+        writtenStatements.length > 0 &&
+        2 * writtenStatements.length >= body.statements.length &&
+        length <= maxLines
+      );
     })
     .map(probeOf);
 }
 
-function namedFunction(declaration: ts.Node): NamedFunction[] {
+function findNamedFunction(declaration: ts.Node): NamedFunction[] {
   const node =
     ts.isVariableDeclaration(declaration) || ts.isPropertyDeclaration(declaration)
       ? declaration.initializer

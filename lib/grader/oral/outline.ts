@@ -65,7 +65,7 @@ function outlineOfFile(file: string, text: string, starters: readonly SourceFile
   const [added = [], ...others] = starters.map((starter) => addedLines(starter[file] ?? "", text));
   const written = new Set([...added].filter((line) => others.every((each) => each.has(line))));
   return {
-    slips: editsOnLines(source, written).filter(isPlausible).flatMap(slipOf),
+    slips: editsOnLines(source, written).filter(isPlausible).flatMap(toLikelyMistake),
     probes: probesIn(source, written),
   };
 }
@@ -87,7 +87,7 @@ function isPlausible({ node, edit }: PlacedEdit): boolean {
   return !isConstant && !ts.isConditionalExpression(node);
 }
 
-function slipOf({ node, edit, line }: PlacedEdit): LikelyMistake[] {
+function toLikelyMistake({ node, edit, line }: PlacedEdit): LikelyMistake[] {
   const [at, end] = [edit.node.getStart(), edit.node.end];
   const last = lineOf(node, end);
   if (last - line >= maxChange.lines || end - at > maxChange.characters) return [];

@@ -55,7 +55,7 @@ export async function drawSheet(request: SheetRequest, sandbox: SheetSandbox): P
     starters,
   });
   const only = passed.map((test) => test.id);
-  const examination = (purpose: string): QuestionMaterial => ({
+  const createMaterial = (purpose: string): QuestionMaterial => ({
     files,
     ownFiles,
     outline,
@@ -64,8 +64,8 @@ export async function drawSheet(request: SheetRequest, sandbox: SheetSandbox): P
     run: (changed, choices) => run(changed, { only, ...choices }),
     watch: (watch) => sandbox.inspect(files, { only, watch }),
   });
-  const changes = await changeQuestions(examination("change"), 2);
-  const next = await traceQuestion(examination("trace"));
-  const call = await callQuestion(examination("call"), changes);
-  return [changes[0], next, call, changes[1]].filter((question) => question !== undefined);
+  const changes = await changeQuestions(createMaterial("change"), 2);
+  const trace = await traceQuestion(createMaterial("trace"));
+  const call = await callQuestion(createMaterial("call"), changes);
+  return [changes[0], trace, call, changes[1]].filter((question) => question !== undefined);
 }

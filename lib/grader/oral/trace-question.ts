@@ -27,11 +27,13 @@ export interface TraceQuestion extends Moment {
 const limits = { runs: 6, history: 6, reactions: 6 };
 
 const kinds = (...all: TraceKind[]): ReadonlySet<string> => new Set(all);
-const triggers = kinds("deliver", "timer", "restart", "note");
-const actions = kinds("send", "state", "note", "sync");
-/** The history has these events of the reacting process, and the surroundings of any process. */
-const background = kinds("send", "deliver", "timer", "start", "crash", "restart", "pause");
-const surroundings = kinds("fault", "heal", "note");
+const triggerKinds = kinds("deliver", "timer", "restart", "note");
+const actionKinds = kinds("send", "state", "note", "sync");
+/**
+ * The history has the reacting process's events of these kinds, and any process's `globalKinds`.
+ */
+const processKinds = kinds("send", "deliver", "timer", "start", "crash", "restart", "pause");
+const globalKinds = kinds("fault", "heal", "note");
 
 /** A moment of a real run. Undefined if the code acts in no simulation. */
 export async function traceQuestion(
@@ -63,26 +65,27 @@ export async function traceQuestion(
  * because the history of a later one would give its answer away.
  */
 export function momentsIn({ events }: Trace, traceLines: readonly EventLine[]): Moment[] {
-  const places = new Map<number, Position>();
-  for (const line of traceLines) for (const id of line.events) places.set(id, line.at);
-  const effects = new Map<number, Moment["reactions"][number][]>();
+  const positionsByEventId = new Map<number, Position>();
+  for (const line of traceLines) for (const id of line.events) positionsByEventId.set(id, line.at);
+  const reactionsByCause = new Map<number, Moment["reactions"][number][]>();
   for (const [event, { id, kind, cause }] of events.entries()) {
-    if (!actions.has(kind)) continue;
-    const at = places.get(id);
-    const list = effects.get(cause) ?? [];
-    effects.set(cause, list);
+    if (!actionKinds.has(kind)) continue;
+    const at = positionsByEventId.get(id);
+    const list = reactionsByCause.get(cause) ?? [];
+    reactionsByCause.set(cause, list);
     list.push({ event, ...(at && { at }) });
   }
   const moments = new Map<string, Moment>();
   for (const [trigger, event] of events.entries()) {
-    const reactions = effects.get(event.id) ?? [];
-    if (!triggers.has(event.kind) || reactions.length > limits.reactions) continue;
+    const reactions = reactionsByCause.get(event.id) ?? [];
+    if (!triggerKinds.has(event.kind) || reactions.length > limits.reactions) continue;
     // A test's note says what the test does. A note of the student's code is itself a reaction.
-    if (event.kind === "note" && places.has(event.id)) continue;
-    const own = reactions.flatMap(({ event: index, at }) => (at && events[index]) || []);
-    const [first] = own;
+    if (event.kind === "note" && positionsByEventId.has(event.id)) continue;
+    const studentEvents = reactions.flatMap(({ event: index, at }) => (at && events[index]) || []);
+    const [first] = studentEvents;
     // Most unnamed timers are a test's delays. One that leads to a message is a poll or a retry.
-    if (!first || (isUnnamedTimer(event) && !own.some(({ kind }) => kind === "send"))) continue;
+    if (!first || (isUnnamedTimer(event) && !studentEvents.some(({ kind }) => kind === "send")))
+      continue;
     const lines = reactions.flatMap(({ at }) => (at ? [`${at.file}:${at.line}`] : []));
     const key = `${subjectOf(event)} ${[...new Set(lines)].join()}`;
     if (!moments.has(key))
@@ -116,7 +119,7 @@ function contextOf(
   let state: number | undefined;
   for (const [index, event] of events.slice(0, trigger).entries()) {
     const isOwn = event.process === process;
-    const isShown = surroundings.has(event.kind) || (isOwn && background.has(event.kind));
+    const isShown = globalKinds.has(event.kind) || (isOwn && processKinds.has(event.kind));
     if (isShown && !isUnnamedTimer(event)) history.push(index);
     if (isOwn && event.kind === "state") state = index;
     if (isOwn && event.kind === "restart") state = undefined;

@@ -28,7 +28,7 @@ interface ProbedFile {
 }
 
 /** When a student picks another line, only that line's file has to be compiled again. */
-const known = new LRUCache<string, ProbedFile>({ max: 100 });
+const probedFileCache = new LRUCache<string, ProbedFile>({ max: 100 });
 
 /** Read-only files have no sites. `lab.rounds` must be set, as it is in a browser. */
 export function compileWithProbes(
@@ -38,10 +38,16 @@ export function compileWithProbes(
 ): ProbedResult {
   const sites: Site[] = [];
   const result = compile(files, { ...lab, skipsLanguageHints: true }, (file) => {
-    const own = watch?.site.startsWith(`${file.path}:`) ? watch : undefined;
-    const key = JSON.stringify([file, lab.rounds, sites.length, own?.site, own?.inputs]);
-    const probed = known.get(key) ?? probeFile(file, sites.length, own);
-    known.set(key, probed);
+    const fileWatch = watch?.site.startsWith(`${file.path}:`) ? watch : undefined;
+    const key = JSON.stringify([
+      file,
+      lab.rounds,
+      sites.length,
+      fileWatch?.site,
+      fileWatch?.inputs,
+    ]);
+    const probed = probedFileCache.get(key) ?? probeFile(file, sites.length, fileWatch);
+    probedFileCache.set(key, probed);
     sites.push(...probed.sites);
     return probed.emitted;
   });
@@ -81,29 +87,29 @@ function watchSite(wrapper: Wrapper, site: FoundSite, index: number, { inputs }:
   const readers = [...used, ...others].map((path) =>
     writeReader(path, anchor, used.includes(path)),
   );
-  const open = `__probe.enter(${index},[${readers.join(",")}])`;
-  const enter = `(__probe.keepsVisit(${index})?${open}:__probe.skippedVisit)`;
+  const openVisitCode = `__probe.enter(${index},[${readers.join(",")}])`;
+  const enterCode = `(__probe.keepsVisit(${index})?${openVisitCode}:__probe.skippedVisit)`;
   const endWithResult = (visit: string, { kind: step, value }: Result): void =>
     wrapper.wrapExpression(value, `${visit}.end("${step}",${findLine(value)},(`, "))");
   const statement = findStatement(anchor);
   if (result && statement) {
     wrapper.wrapStatement(statement, "let __visit;");
-    endWithResult(`(__visit=${enter})`, result);
+    endWithResult(`(__visit=${enterCode})`, result);
     recordReads(wrapper, variables);
   } else if (result) {
-    endWithResult(enter, result);
+    endWithResult(enterCode, result);
   } else if (kind === "function") {
-    const fails = `__visit.step("fails",${findLine(anchor)},__error)`;
-    const end = `}catch(__error){throw ${fails}}finally{__visit.leave()}`;
+    const failStepCode = `__visit.step("fails",${findLine(anchor)},__error)`;
+    const end = `}catch(__error){throw ${failStepCode}}finally{__visit.leave()}`;
     const bindings = renameRedeclared(wrapper, anchor as ts.Block);
-    wrapper.wrapStatement(anchor, `const __visit=${enter};try{${bindings}`, end);
+    wrapper.wrapStatement(anchor, `const __visit=${enterCode};try{${bindings}`, end);
     const steps = findSteps(anchor).filter((step) => inputs || step.kind === "returns");
     for (const step of steps) recordStep(wrapper, step);
   } else if (ts.isVariableStatement(anchor)) {
-    wrapper.wrapStatement(anchor, `const __visit=${enter};`, ";__visit.leave();");
+    wrapper.wrapStatement(anchor, `const __visit=${enterCode};`, ";__visit.leave();");
     recordReads(wrapper, variables);
   } else {
-    wrapper.wrapStatement(anchor, `${enter}.leave();`);
+    wrapper.wrapStatement(anchor, `${enterCode}.leave();`);
   }
 }
 

@@ -3,7 +3,7 @@ import { isSameValue, type Value } from "../../contract/value";
 import { readProperty, unreadGetter, unreadProxy } from "./reflect";
 import { takeSnapshot } from "./snapshot";
 
-/** The way to a variable, or to a property of one. instrument.ts writes these. */
+/** Describes how to read a variable, or a property of one. instrument.ts writes these. */
 export interface Reader {
   readonly root: string;
   readonly read: () => unknown;
@@ -26,7 +26,7 @@ export type VisitValues = Pick<Visit, "variables" | "steps" | "isFinished">;
 /** A visit keeps this many steps. */
 export const maxSteps = 14;
 /** The limit on a value's entries. A pod has about 60. */
-const room = 600;
+const maxEntries = 600;
 
 export const skippedVisit: OpenVisit = {
   step: (_kind, _line, value) => value,
@@ -53,13 +53,17 @@ export function openVisit(
     read(index, value) {
       const reading = readings[index];
       if (reading && unread.delete(reading))
-        variables[index] = { name: reading.name, isUsed: true, before: takeSnapshot(value, room) };
+        variables[index] = {
+          name: reading.name,
+          isUsed: true,
+          before: takeSnapshot(value, maxEntries),
+        };
       return value;
     },
     step(kind, line, value) {
       if (steps.length === maxSteps) return value;
       const shown = kind === "decides" ? Boolean(value) : value;
-      steps.push({ kind, line, value: takeSnapshot(shown, room) });
+      steps.push({ kind, line, value: takeSnapshot(shown, maxEntries) });
       return value;
     },
     end(kind, line, value) {
@@ -105,7 +109,7 @@ function readPath({ root, read, keys }: Reader): Reading {
       // A private field would be part of the root.
       value = key.startsWith("#") ? unreadGetter : readProperty(value, key);
     }
-    return { name, value: takeSnapshot(value, room), needsCode: isUnread(value) };
+    return { name, value: takeSnapshot(value, maxEntries), needsCode: isUnread(value) };
   } catch {
     // The variable is not initialized yet, or `super()` has not been called.
     return { name };

@@ -42,8 +42,12 @@ export class Recorder implements RunObserver {
   readonly skippedVisit = skippedVisit;
   readonly #process: string | undefined;
   readonly #countsProcesses: boolean;
-  /** The rank of the first visit of each batch to record. */
-  readonly #starts: readonly number[];
+  /**
+   * The rank of the first visit of each batch to record. A visit's rank counts from 1, among the
+   * watched process's visits if a process is watched.
+   */
+  readonly #batchStarts: readonly number[];
+  /** The ranks from `#gapStart` up to, but not including, `#gapEnd` are known to be in no batch. */
   #gapStart = 0;
   #gapEnd = 0;
   readonly #onChange: ((change: Change) => void) | undefined;
@@ -55,14 +59,14 @@ export class Recorder implements RunObserver {
   #testStart = 0;
   /** The recording of the code that ran while the modules were first loaded. */
   #loading: Recording | undefined;
-  #now: () => Omit<Moment, "test"> = () => ({});
+  #readMoment: () => Omit<Moment, "test"> = () => ({});
 
   constructor({ siteCount, watch }: RecorderOptions, onChange?: (change: Change) => void) {
     this.visits = new Float64Array(siteCount);
     const { process, total = 0, starts = [] } = watch ?? {};
     this.#process = process;
     this.#countsProcesses = process !== undefined || (total > 0 && total <= maxAttributedVisits);
-    this.#starts = [1, ...starts, total - keptVisits + 1];
+    this.#batchStarts = [1, ...starts, total - keptVisits + 1];
     this.#onChange = onChange;
   }
 
@@ -72,13 +76,14 @@ export class Recorder implements RunObserver {
     if (this.#test === "" || this.#test === test) this.#truncate(this.#testStart);
     this.#test = test;
     this.#testStart = this.#observations.length;
-    this.#now = now;
+    this.#readMoment = now;
     this.#printed = 0;
     this.lastSite = -1;
     this.visits.fill(0);
     this.#processes.clear();
   }
 
+  /** Returns a function that discards everything that was recorded after this call. */
   mark(): () => void {
     const { length } = this.#observations;
     const { visits, printed, lastSite, processes } = this.#copyTotals();
@@ -97,7 +102,7 @@ export class Recorder implements RunObserver {
     this.#put(this.#observations.length, {
       type: "printed",
       test: this.#test,
-      ...this.#now(),
+      ...this.#readMoment(),
       ...describe(),
       values: applyPlaceholders(copies),
     });
@@ -115,7 +120,7 @@ export class Recorder implements RunObserver {
     const number = this.visits[site] ?? 0;
     const rank = this.#rankOfLatest(site);
     const index = this.#observations.length;
-    const moment = { test: this.#test, ...this.#now() };
+    const moment = { test: this.#test, ...this.#readMoment() };
     let recorded: Observation | undefined;
     return openVisit(readers, (values) => {
       // The test may have discarded this attempt while the visit was waiting.
@@ -143,16 +148,16 @@ export class Recorder implements RunObserver {
 
   /** Counts a visit for its process, and returns whether the watch selects that process. */
   #countProcess(): boolean {
-    const { process = "" } = this.#now();
+    const { process = "" } = this.#readMoment();
     this.#processes.set(process, (this.#processes.get(process) ?? 0) + 1);
     return this.#process === undefined || this.#process === process;
   }
 
   /** Whether a rank is in a batch. If it is not, this remembers the gap up to the next batch. */
   #findBatch(rank: number): boolean {
-    if (this.#starts.some((start) => start <= rank && rank < start + keptVisits)) return true;
+    if (this.#batchStarts.some((start) => start <= rank && rank < start + keptVisits)) return true;
     this.#gapStart = rank;
-    this.#gapEnd = Math.min(...this.#starts.filter((start) => start > rank));
+    this.#gapEnd = Math.min(...this.#batchStarts.filter((start) => start > rank));
     return false;
   }
 

@@ -24,8 +24,8 @@ interface Comment {
 
 /** Returns the distinct paragraphs and list items in a source's comments, without line breaks. */
 export function commentTexts(source: string): string[] {
-  const texts = commentsOf(source).flatMap(({ lines }) =>
-    paragraphsOf(lines).map(textOf).filter(isProse),
+  const texts = findComments(source).flatMap(({ lines }) =>
+    splitParagraphs(lines).map(textOf).filter(isProse),
   );
   return [...new Set(texts)];
 }
@@ -33,8 +33,8 @@ export function commentTexts(source: string): string[] {
 /** Returns the source with its comments in Chinese, where a translation exists. */
 export function inChinese(source: string, translations: ReadonlyMap<string, string>): string {
   let result = source;
-  for (const { from, to, lines } of commentsOf(source).reverse()) {
-    const translated = paragraphsOf(lines).flatMap((paragraph) => {
+  for (const { from, to, lines } of findComments(source).reverse()) {
+    const translated = splitParagraphs(lines).flatMap((paragraph) => {
       const text = translations.get(textOf(paragraph));
       if (text === undefined) return paragraph;
       const words = fitLines(text, paragraph.length);
@@ -51,7 +51,7 @@ export function inChinese(source: string, translations: ReadonlyMap<string, stri
 /** Returns the source without its comments, and without the lines that had nothing else. */
 export function withoutComments(source: string): string {
   let result = source;
-  for (const { from, to } of commentsOf(source).reverse()) {
+  for (const { from, to } of findComments(source).reverse()) {
     const [before, after] = [result.slice(0, from), result.slice(to)];
     const code = before.replace(/[ \t]*$/, "");
     const startsLine = code === "" || code.endsWith("\n");
@@ -73,31 +73,31 @@ const textOf = (lines: readonly Line[]) =>
 const isProse = (text: string) => /[a-z]{2}/i.test(text) && !text.startsWith("```");
 
 /** Splits lines into paragraphs at empty lines, list items and tags. */
-function paragraphsOf(lines: readonly Line[]): Line[][] {
+function splitParagraphs(lines: readonly Line[]): Line[][] {
   const paragraphs: Line[][] = [];
-  let open = false;
+  let isInParagraph = false;
   for (const line of lines) {
-    const begins = !open || line.words === "" || /^(?:- |\d+\. |@)/.test(line.words);
+    const begins = !isInParagraph || line.words === "" || /^(?:- |\d+\. |@)/.test(line.words);
     if (begins) paragraphs.push([line]);
     else paragraphs.at(-1)?.push(line);
-    open = line.words !== "";
+    isInParagraph = line.words !== "";
   }
   return paragraphs;
 }
 
 /** Returns the comments in order. Consecutive line comments count as one. */
-function commentsOf(source: string): Comment[] {
+function findComments(source: string): Comment[] {
   const ranges = new Map<number, ts.CommentRange>();
   const file = ts.createSourceFile("file.ts", source, ts.ScriptTarget.Latest, true);
-  const look = (node: ts.Node): void => {
+  const collectRanges = (node: ts.Node): void => {
     const found = [
       ...(ts.getLeadingCommentRanges(source, node.getFullStart()) ?? []),
       ...(ts.getTrailingCommentRanges(source, node.end) ?? []),
     ];
     for (const range of found) ranges.set(range.pos, range);
-    if (!ts.isJsxText(node)) node.getChildren(file).forEach(look);
+    if (!ts.isJsxText(node)) node.getChildren(file).forEach(collectRanges);
   };
-  look(file);
+  collectRanges(file);
   const comments: { from: number; to: number; line: boolean }[] = [];
   for (const { pos, end, kind } of [...ranges.values()].sort((a, b) => a.pos - b.pos)) {
     const line = kind === ts.SyntaxKind.SingleLineCommentTrivia;
@@ -108,11 +108,12 @@ function commentsOf(source: string): Comment[] {
   return comments.map(({ from, to }) => ({
     from,
     to,
-    lines: source.slice(from, to).split("\n").map(lineOf),
+    lines: source.slice(from, to).split("\n").map(parseLine),
   }));
 }
 
-function lineOf(text: string): Line {
+/** Splits a comment's line into its opening marks, its text and its closing mark. */
+function parseLine(text: string): Line {
   const [, before = "", words = "", after = ""] =
     /^(\s*(?:\/\*+(?!\/)|\/\/+|\*(?!\/))?\s*)(.*?)(\s*\*\/)?$/s.exec(text) ?? [];
   return { before, words, after };

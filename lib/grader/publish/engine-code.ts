@@ -15,11 +15,11 @@ export async function engineCode(root: string): Promise<Uint8Array<ArrayBuffer>>
     readFileSync(path.join(root, "node_modules/binaryen/package.json"), "utf8"),
   ) as { version: string };
   const script = await transformScript(root);
-  const cached = path.join(root, "build", "engine", `${digest(original, version, script)}.wasm`);
-  const known = readBytes(cached);
-  if (known !== undefined) return known;
+  const cacheFile = path.join(root, "build", "engine", `${digest(original, version, script)}.wasm`);
+  const cachedCode = readBytes(cacheFile);
+  if (cachedCode !== undefined) return cachedCode;
   const code = await transform(root, script, original);
-  writeFileAtomic(cached, code);
+  writeFileAtomic(cacheFile, code);
   return code;
 }
 
@@ -45,20 +45,20 @@ async function transform(
   script: string,
   original: Uint8Array,
 ): Promise<Uint8Array<ArrayBuffer>> {
-  const maker = spawn(
+  const child = spawn(
     process.execPath,
     // Optimizing binaryen would take longer than its work.
     ["--liftoff-only", "--input-type=module", "--eval", script],
     { cwd: root, stdio: "pipe" },
   );
-  maker.stdin.end(original);
+  child.stdin.end(original);
   const ended = new Promise<number | null>((resolve, reject) => {
-    maker.once("error", reject);
-    maker.once("close", resolve);
+    child.once("error", reject);
+    child.once("close", resolve);
   });
   const [code, errors, status] = await Promise.all([
-    buffer(maker.stdout),
-    text(maker.stderr),
+    buffer(child.stdout),
+    text(child.stderr),
     ended,
   ]);
   if (status !== 0) throw new Error(`The grading engine could not be built:\n${errors}`);

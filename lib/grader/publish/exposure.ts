@@ -15,22 +15,28 @@ export function exposureProblem(
   lab: Pick<LabDefinition, "id" | "files" | "buildsOn">,
   inputs: readonly string[],
 ): string | undefined {
-  const earlier = (file: string): boolean =>
+  const isEarlierSolution = (file: string): boolean =>
     lab.buildsOn.some((other) => file.startsWith(path.join(other, "solution", path.sep)));
-  const own = (file: string): boolean => file.startsWith(path.join(lab.id, path.sep));
+  const isInThisLab = (file: string): boolean => file.startsWith(path.join(lab.id, path.sep));
   const given = lab.files
     .filter((file) => file.from !== undefined)
     .map((file) => path.join(lab.id, starterPath(file)));
-  const foreign = given.find((file) => isSecret(file) && !own(file) && !earlier(file));
+  const foreign = given.find(
+    (file) => isSecret(file) && !isInThisLab(file) && !isEarlierSolution(file),
+  );
   if (foreign !== undefined)
     return `it gives students ${path.relative(lab.id, foreign)}, the reference solution of a lab that is not in its buildsOn.`;
   // If a given file is stored elsewhere, solution/ has a re-export of it for the reference to
   // import.
-  const open = lab.files
+  const readonlyReexports = lab.files
     .filter((file) => file.readonly)
     .map((file) => path.join(lab.id, "solution", file.path));
   const secret = inputs.find(
-    (file) => isSecret(file) && !earlier(file) && !given.includes(file) && !open.includes(file),
+    (file) =>
+      isSecret(file) &&
+      !isEarlierSolution(file) &&
+      !given.includes(file) &&
+      !readonlyReexports.includes(file),
   );
   return secret === undefined
     ? undefined

@@ -4,40 +4,40 @@ const noLineStart = /^[，。、；：？！）》」』”’…—%]/u;
 const noLineEnd = /[（《「『“‘]$/u;
 
 /** The width of a text in columns. A Chinese character takes two. */
-function columns(text: string): number {
+function countColumns(text: string): number {
   let sum = 0;
-  for (const sign of text)
+  for (const character of text)
     sum +=
       /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe4f\uff00-\uff60\uffe0-\uffe6]/u.test(
-        sign,
+        character,
       )
         ? 2
         : 1;
   return sum;
 }
 
-const words = new Intl.Segmenter("zh", { granularity: "word" });
-const isChinese = /[\u2e80-\u9fff\uf900-\ufaff\uff00-\uffef]$/u;
+const wordSegmenter = new Intl.Segmenter("zh", { granularity: "word" });
+const endsInChinese = /[\u2e80-\u9fff\uf900-\ufaff\uff00-\uffef]$/u;
 
 /** Splits a text at the possible line breaks: between Chinese words and at spaces. */
-function piecesOf(text: string): string[] {
+function splitAtBreaks(text: string): string[] {
   const pieces: string[] = [];
   const segments = (text.match(/`[^`]*`|[^`]+/gu) ?? []).flatMap((part) =>
-    part.startsWith("`") ? [part] : [...words.segment(part)].map(({ segment }) => segment),
+    part.startsWith("`") ? [part] : [...wordSegmenter.segment(part)].map(({ segment }) => segment),
   );
   for (const segment of segments) {
     const last = pieces.at(-1) ?? " ";
-    const goesOn =
+    const joinsLastPiece =
       segment.trim() === "" ||
       noLineStart.test(segment) ||
       noLineEnd.test(last) ||
       !(
         /\s$/.test(last) ||
-        isChinese.test(last) ||
-        isChinese.test(segment) ||
+        endsInChinese.test(last) ||
+        endsInChinese.test(segment) ||
         noLineStart.test(last)
       );
-    if (goesOn && pieces.length > 0) pieces[pieces.length - 1] = last + segment;
+    if (joinsLastPiece && pieces.length > 0) pieces[pieces.length - 1] = last + segment;
     else pieces.push(segment);
   }
   return pieces;
@@ -48,15 +48,16 @@ function piecesOf(text: string): string[] {
  * empty.
  */
 export function fitLines(text: string, count: number): string[] {
-  const pieces = piecesOf(text);
+  const pieces = splitAtBreaks(text);
   const lines: string[] = [];
-  for (let left = count; left > 0; left--) {
-    const width = columns(pieces.join("")) / left;
+  for (let linesLeft = count; linesLeft > 0; linesLeft--) {
+    const width = countColumns(pieces.join("")) / linesLeft;
     let line = "";
     while (pieces.length > 0) {
       const piece = pieces[0] ?? "";
       // A piece that overflows by more than half moves to the next line, if there is one.
-      if (left > 1 && line !== "" && columns(line) + columns(piece) / 2 > width) break;
+      if (linesLeft > 1 && line !== "" && countColumns(line) + countColumns(piece) / 2 > width)
+        break;
       line += piece;
       pieces.shift();
     }

@@ -53,7 +53,7 @@ export function cutsFor(source: ts.SourceFile, language: Language): OmittedRange
     if (ts.isPropertyAccessExpression(node) && ["en", "zh"].includes(node.name.text))
       cuts.push([node.expression.end, node.end]);
     if (languageOfVariable(node) === other) cuts.push([node.pos, node.end]);
-    const items = listOf(node);
+    const items = listItems(node);
     const mayHaveTexts = isBilingual && !isMethodCall(node);
     for (const [index, second] of items.entries()) {
       const first = items[index - 1];
@@ -80,21 +80,21 @@ function nameOf(node: ts.Node): string | undefined {
 
 /** The language of a statement that declares `en` or `zh`, or one of a pair such as `note` and `noteZh`. */
 function languageOfVariable(node: ts.Node): Language | undefined {
-  const name = declares(node);
+  const name = findDeclaredName(node);
   if (name === undefined) return undefined;
   if (name === "zh" || name.endsWith("Zh")) return "zh";
-  const hasTwin = node.parent.forEachChild((sibling) => declares(sibling) === `${name}Zh`);
+  const hasTwin = node.parent.forEachChild((sibling) => findDeclaredName(sibling) === `${name}Zh`);
   return name === "en" || hasTwin ? "en" : undefined;
 }
 
 /** The name in a statement that declares one variable. */
-function declares(node: ts.Node): string | undefined {
+function findDeclaredName(node: ts.Node): string | undefined {
   const [only, ...more] = ts.isVariableStatement(node) ? node.declarationList.declarations : [];
   return only && more.length === 0 ? nameOf(only) : undefined;
 }
 
 /** The items of a node that can have a text's two languages next to each other. */
-function listOf(node: ts.Node): readonly ts.Node[] {
+function listItems(node: ts.Node): readonly ts.Node[] {
   if (isData(node)) return [];
   if (ts.isCallExpression(node) || ts.isNewExpression(node)) return node.arguments ?? [];
   if (ts.isFunctionLike(node)) return node.parameters;

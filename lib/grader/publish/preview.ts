@@ -27,15 +27,15 @@ export async function publishPreview(
     throw new LabError(
       `labs/${lab.id}: the solution does not compile. ${JSON.stringify(compiled.stop)}`,
     );
-  const own = compiled.modules.filter((module) => module.path in solution);
-  const references = JSON.stringify(await Promise.all(own.map(minified)));
+  const solutionModules = compiled.modules.filter((module) => module.path in solution);
+  const references = JSON.stringify(await Promise.all(solutionModules.map(minifyModule)));
   writeFileAtomic(path.join(target, "preview.js"), bundle);
   writeFileAtomic(path.join(target, "preview.json"), references);
   return { version: digest(bundle, references), title: group.title, scenes: tests };
 }
 
 /** Compiled code keeps the source's comments and layout, which students must not get. */
-async function minified(module: CompiledModule): Promise<CompiledModule> {
+async function minifyModule(module: CompiledModule): Promise<CompiledModule> {
   const { code } = await transform(module.code, {
     minifyWhitespace: true,
     minifyIdentifiers: true,

@@ -64,6 +64,10 @@ export function publishLab(options: PublishOptions): Promise<{ id: string; fresh
   return publish(options, { accidents: [], earlierRules: new Map() });
 }
 
+/**
+ * Calls itself with more `exempt` tests if the reference fails only because of a rule that they may
+ * skip.
+ */
 async function publish(
   options: PublishOptions,
   exempt: ExemptTests,
@@ -78,13 +82,14 @@ async function publish(
     lab.files.filter((file) => !file.readonly),
     (file) => `solution/${file.path}`,
   );
-  const entries = allEntries(root);
-  const translations = new Map(entries.map(({ en, zh }) => [en, zh]));
-  const inZh = Object.fromEntries(
+  const translationEntries = allEntries(root);
+  const translations = new Map(translationEntries.map(({ en, zh }) => [en, zh]));
+  const chineseStarter = Object.fromEntries(
     lab.files.map((file) => [file.path, inChinese(starter[file.path] ?? "", translations)]),
   );
-  const thrown = new Set(Object.values(starter).flatMap(messageTexts));
-  const messages = entries.filter(({ en }) => thrown.has(en));
+  const starterMessages = new Set(Object.values(starter).flatMap(messageTexts));
+  const messages = translationEntries.filter(({ en }) => starterMessages.has(en));
+  // Only a Vitest lab has settings, so the code below also uses them to tell the two kinds apart.
   const settings = isVitestLab(folder) ? await loadSettings(root, folder) : undefined;
   const previewFile = path.join(folder, "preview.ts");
   const target = path.join(buildDir, "labs", lab.id);
@@ -92,7 +97,15 @@ async function publish(
     publisherDigest(root),
     compilerDigest(root),
     engineName,
-    JSON.stringify([lab, starter, inZh, messages, solution, settings, listScripts(folder)]),
+    JSON.stringify([
+      lab,
+      starter,
+      chineseStarter,
+      messages,
+      solution,
+      settings,
+      listScripts(folder),
+    ]),
     JSON.stringify(settings ? [readStageTitles(folder), readLabAliases(folder)] : null),
   ]);
   if (inputs.unchanged()) return { id: lab.id, fresh: false };
@@ -114,7 +127,7 @@ async function publish(
   );
   if (problem !== undefined) throw new LabError(`labs/${lab.id}: ${problem}`);
   const fullCode = (full ?? visible).code;
-  const readonly = lab.files
+  const readonlyTexts = lab.files
     .filter((file) => file.readonly)
     .map((file) => `${file.path}:${starter[file.path] ?? ""}`);
   const version = digest(
@@ -126,7 +139,7 @@ async function publish(
       lab.files.map(({ stage: _first, lastStage: _last, ...file }) => file),
       lab.limits ?? null,
     ]),
-    ...readonly,
+    ...readonlyTexts,
   );
 
   const { groups, tests: titles, api, openProblem } = describeBundle(fullCode);
@@ -134,12 +147,12 @@ async function publish(
     ...lab,
     files: bundles.files ?? lab.files,
     version,
-    ...timesOf(lab, groups, folder),
+    ...readStageMinutes(lab, groups, folder),
     groups: groups.map((group) => ({ ...group, splitFrom: lab.splitFrom?.[group.id] })),
     tests: titles,
     ...(openProblem && { openProblem }),
     starter,
-    translated: { zh: inZh },
+    translated: { zh: chineseStarter },
     messages,
     api,
     ...(settings && { hasTimers: true }),
@@ -165,20 +178,20 @@ async function publish(
     // The first attempt reports the failure.
     if (exempt.earlierRules.size > 0) throw new EarlierRulesFail();
   }
-  const reference = lab.referenceFuel ?? measuredFuel(lab.id, reports, declarations);
-  const limit = Math.max(fuelLimit(reference), lab.limits?.fuel ?? 0);
-  const limited = { ...draft, fuel: { reference, limit } };
+  const referenceFuel = lab.referenceFuel ?? findReferenceFuel(lab.id, reports, declarations);
+  const limit = Math.max(fuelLimit(referenceFuel), lab.limits?.fuel ?? 0);
+  const limited = { ...draft, fuel: { reference: referenceFuel, limit } };
   const manifest: LabManifest = {
     ...limited,
     startsAt: lab.startsAt || (await findFirstFailure(await loadEngine(), limited)),
     ...(preview && { preview: await publishPreview(target, draft, preview.code, solution) }),
   };
-  const shown = titles.flatMap(({ id, hidden }) =>
+  const visibleDeclarations = titles.flatMap(({ id, hidden }) =>
     hidden ? [] : [[id, declarations?.[id]] as const],
   );
   const sources = {
     ...testSources(root, folder, visible, testFiles),
-    declarations: declarations && Object.fromEntries(shown),
+    declarations: declarations && Object.fromEntries(visibleDeclarations),
   };
   writeFileAtomic(path.join(target, "tests.json"), JSON.stringify(sources));
   if (marked) writeFileAtomic(path.join(target, "marked.json"), JSON.stringify(marked));
@@ -247,7 +260,8 @@ async function findFirstFailure(engine: Sandbox, manifest: LabManifest): Promise
   return (failed ?? manifest.tests[0])?.id ?? "";
 }
 
-function timesOf(
+/** An older lab.ts gives only its total minutes, which are then divided evenly among the stages. */
+function readStageMinutes(
   { stages = {}, minutes }: Partial<LabDefinition & LegacyLabDefinition>,
   groups: LabManifest["groups"],
   folder: string,
@@ -313,7 +327,7 @@ function findAccidents(reports: readonly Report[]): string[] {
 }
 
 /** The reference's highest fuel use. Throws a LabError if it does not pass. */
-function measuredFuel(
+function findReferenceFuel(
   id: string,
   reports: readonly Report[],
   declarations: TestBundles["declarations"],
@@ -337,19 +351,24 @@ export async function gradeHere(
   const begun = performance.now();
   const builder = new ReportBuilder({ manifest, seed, files, hidden: true, engine: engine.name });
   const compiled = compile(files, manifest);
-  const broken = compiled.ok ? {} : { stop: compiled.stop };
+  const compileFailure = compiled.ok ? {} : { stop: compiled.stop };
   if (compiled.modules.length === 0)
-    return builder.finish({ ...broken, fuel: 0, realMs: performance.now() - begun });
+    return builder.finish({ ...compileFailure, fuel: 0, realMs: performance.now() - begun });
   const limits = {
     fuel: manifest.fuel.limit,
     memoryBytes: (manifest.limits?.memoryMb ?? 64) * 2 ** 20,
     processorSeconds,
   };
-  const driven = await engine.drive(compiled.modules, limits, { seed }, (json) => {
+  const outcome = await engine.drive(compiled.modules, limits, { seed }, (json) => {
     builder.add(json, performance.now() - begun);
   });
   const habits = compiled.habits.map(({ habit }) => habit);
-  return builder.finish({ ...driven, ...broken, habits, realMs: performance.now() - begun });
+  return builder.finish({
+    ...outcome,
+    ...compileFailure,
+    habits,
+    realMs: performance.now() - begun,
+  });
 }
 
 const testThrew =

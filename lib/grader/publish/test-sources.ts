@@ -20,27 +20,28 @@ export function testSources(
 ): TestSources {
   const map = new TraceMap(bundle.map);
   const files: { path: string; text: string }[] = [];
-  const indexes = new Map<string | null, number>();
+  const fileIndexes = new Map<string | null, number>();
   for (const source of map.sources) {
     // A source map's sources are URLs.
     const file = path.resolve(root, decodeURIComponent(source ?? ""));
     const name = path.relative(folder, file).replaceAll(path.sep, "/");
-    const isOther = path.isAbsolute(name) || /^(?:\.\.|solution|starter)\//.test(name);
-    if (isOther && !testFiles.includes(name)) continue;
-    indexes.set(source, files.push({ path: name, text: readText(file) ?? "" }) - 1);
+    const isOutsideTests = path.isAbsolute(name) || /^(?:\.\.|solution|starter)\//.test(name);
+    if (isOutsideTests && !testFiles.includes(name)) continue;
+    fileIndexes.set(source, files.push({ path: name, text: readText(file) ?? "" }) - 1);
   }
+  // Each range is [line in the bundle, column in the bundle, file index or -1, line in that file].
   const ranges: TestSources["ranges"][number][] = [];
   eachMapping(map, ({ generatedLine, generatedColumn, source, originalLine }) => {
-    const file = indexes.get(source) ?? -1;
+    const file = fileIndexes.get(source) ?? -1;
     const line = file < 0 ? 0 : (originalLine ?? 0);
     const last = ranges.at(-1);
     if (last?.[2] !== file || last[3] !== line)
       ranges.push([generatedLine, generatedColumn + 1, file, line]);
   });
-  const bundled = (index: number) =>
+  const listBundledLines = (index: number) =>
     ranges.flatMap(([, , file, line]) => (file === index ? [line] : []));
   return {
-    files: files.map((file, index) => bundledFile(file.path, file.text, bundled(index))),
+    files: files.map((file, index) => bundledFile(file.path, file.text, listBundledLines(index))),
     ranges,
   };
 }

@@ -18,7 +18,7 @@ export interface GraderFolders {
   readonly labsDir: string;
 }
 
-interface Current {
+interface PendingOrder {
   readonly id: number;
   readonly onEvents: (json: string, ms: number) => void;
   readonly settle: (outcome: OrderOutcome) => void;
@@ -33,9 +33,10 @@ const gradesPerChild = 2_000;
 export class GraderChild {
   readonly #process: ChildProcess;
   readonly #ready: Promise<void>;
-  #current: Current | undefined;
+  #current: PendingOrder | undefined;
   #grades = 0;
-  #words = "";
+  #stderrTail = "";
+  /** Whether the process has exited or was killed. */
   gone = false;
 
   /**
@@ -59,11 +60,11 @@ export class GraderChild {
     );
     if (this.pid) lowerPriority(this.pid, niceness.usual);
     this.#process.stderr?.setEncoding("utf8").on("data", (text: string) => {
-      this.#words = (this.#words + text).slice(-2_000);
+      this.#stderrTail = (this.#stderrTail + text).slice(-2_000);
     });
     this.#ready = new Promise((resolve, reject) => {
       this.#process.once("exit", (code, signal) => {
-        reject(new Error(this.#died(code, signal)));
+        reject(new Error(this.#describeExit(code, signal)));
       });
       this.#process.once("error", reject);
       this.#process.once("message", () => {
@@ -74,14 +75,14 @@ export class GraderChild {
       this.kill();
     });
     this.#process.on("message", (message) => {
-      this.#hear(message);
+      this.#handleMessage(message);
     });
     this.#process.on("error", () => {
       this.kill();
     });
     this.#process.on("exit", (code, signal) => {
       this.gone = true;
-      this.#current?.settle({ kind: "lost", message: this.#died(code, signal) });
+      this.#current?.settle({ kind: "lost", message: this.#describeExit(code, signal) });
     });
   }
 
@@ -141,7 +142,7 @@ export class GraderChild {
       };
       signal?.addEventListener("abort", abort);
       if (signal?.aborted) return abort();
-      const lost = (error: Error) => {
+      const settleAsLost = (error: Error) => {
         settle({ kind: "lost", message: error.message });
       };
       this.#ready
@@ -149,17 +150,17 @@ export class GraderChild {
           if (this.#current?.id !== order.id) return;
           timer.refresh();
           this.#process.send(order, (error) => {
-            if (error) lost(error);
+            if (error) settleAsLost(error);
           });
         })
-        .catch(lost);
+        .catch(settleAsLost);
     });
-    const worn = ++this.#grades >= gradesPerChild;
-    const broken =
+    const isWornOut = ++this.#grades >= gradesPerChild;
+    const isBroken =
       outcome.kind !== "ended" ||
       outcome.end.stop?.code === "tampered" ||
       outcome.end.stop?.code === "out-of-memory";
-    if (worn || broken) this.kill();
+    if (isWornOut || isBroken) this.kill();
     return outcome;
   }
 
@@ -169,31 +170,32 @@ export class GraderChild {
     this.#current?.settle({ kind: "lost", message: "the sandbox's process was killed" });
   }
 
-  #hear(message: unknown): void {
+  #handleMessage(message: unknown): void {
     const parsed = childMessage.safeParse(message);
     const current = this.#current;
     if (!parsed.success) return current ? current.settle({ kind: "tampered" }) : this.kill();
-    const said: ChildMessage = parsed.data;
-    if (said.type === "ready" || !current || said.id !== current.id) return;
-    if (said.type === "events") for (const [json, ms] of said.pumps) current.onEvents(json, ms);
+    const received: ChildMessage = parsed.data;
+    if (received.type === "ready" || !current || received.id !== current.id) return;
+    if (received.type === "events")
+      for (const [json, ms] of received.pumps) current.onEvents(json, ms);
     else
       current.settle({
         kind: "ended",
         end: {
-          fuel: said.fuel,
-          habits: said.habits ?? [],
-          ...(said.stop ? { stop: withoutUndefined(said.stop) } : {}),
-          ...(said.compileStop ? { compileStop: withoutUndefined(said.compileStop) } : {}),
+          fuel: received.fuel,
+          habits: received.habits ?? [],
+          ...(received.stop ? { stop: withoutUndefined(received.stop) } : {}),
+          ...(received.compileStop ? { compileStop: withoutUndefined(received.compileStop) } : {}),
         },
       });
   }
 
-  #died(code: number | null, signal: NodeJS.Signals | null): string {
-    const last = this.#words
+  #describeExit(code: number | null, signal: NodeJS.Signals | null): string {
+    const errorLine = this.#stderrTail
       .trim()
       .split("\n")
       .find((line) => /error|denied|bad option|memory/i.test(line));
-    return `the sandbox's process ended (${signal ?? `code ${code}`})${last ? `: ${last.slice(0, 300)}` : ""}`;
+    return `the sandbox's process ended (${signal ?? `code ${code}`})${errorLine ? `: ${errorLine.slice(0, 300)}` : ""}`;
   }
 }
 
@@ -217,7 +219,7 @@ function withoutUndefined(
  * Node's flags for the child: memory limits, read access to the build only, and no subprocesses.
  */
 function childArguments(readable: readonly string[]): string[] {
-  const bounds = [
+  const memoryFlags = [
     "--stack-size=3900",
     "--wasm-max-mem-pages=2048",
     "--max-old-space-size=192",
@@ -225,10 +227,11 @@ function childArguments(readable: readonly string[]): string[] {
     "--initial-old-space-size=96",
   ];
   const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
-  const stable = major > 23 || (major === 23 && minor >= 5) || (major === 22 && minor >= 13);
+  const hasStablePermissions =
+    major > 23 || (major === 23 && minor >= 5) || (major === 22 && minor >= 13);
   return [
-    ...bounds,
-    stable ? "--permission" : "--experimental-permission",
+    ...memoryFlags,
+    hasStablePermissions ? "--permission" : "--experimental-permission",
     "--allow-worker",
     ...readable.map(
       (folder) => `--allow-fs-read=${path.join(/* turbopackIgnore: true */ folder, "*")}`,

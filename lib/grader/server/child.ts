@@ -17,10 +17,10 @@ import { type ProcessLimits, startWatchdog } from "./watchdog";
  * time. It has no environment variables or secrets, and can read only the build folder. It is
  * bundled to build/grader/child.mjs.
  */
-const here = path.dirname(fileURLToPath(import.meta.url));
-const [labs = "", mode] = process.argv.slice(2);
+const graderDir = path.dirname(fileURLToPath(import.meta.url));
+const [labsDir = "", mode] = process.argv.slice(2);
 
-const thread = new EngineThread(here);
+const thread = new EngineThread(graderDir);
 
 function send(message: ChildMessage): void {
   process.send?.(message);
@@ -51,7 +51,10 @@ async function grade(order: GradeOrder): Promise<ChildMessage> {
       : compileParts(files, input.kind === "parts" ? input.parts : {});
   if (!compiled.ok && compiled.modules.length === 0)
     return { type: "end", id, stop: compiled.stop, fuel: 0 } as ChildMessage;
-  const file = path.join(input.kind === "lab" ? path.join(labs, suite.id) : here, suite.bundle);
+  const file = path.join(
+    input.kind === "lab" ? path.join(labsDir, suite.id) : graderDir,
+    suite.bundle,
+  );
   const limits = { fuel: suite.fuel, memoryBytes: suite.memoryMb * 2 ** 20 };
   const start = {
     seed,
@@ -59,14 +62,14 @@ async function grade(order: GradeOrder): Promise<ChildMessage> {
     ...(loadsLazily && { loadsLazily }),
     ...(revealHidden && { revealHidden }),
   };
-  const driven = await thread.run(
+  const outcome = await thread.run(
     { key: `${file}@${suite.version}`, bundle: { file }, run: [compiled.modules, limits, start] },
     (pumps) => sendEvents(id, pumps),
   );
   return {
     type: "end",
     id,
-    ...driven,
+    ...outcome,
     habits: compiled.habits.map(({ habit }) => habit),
     ...(!compiled.ok && { compileStop: compiled.stop }),
   } as ChildMessage;
@@ -78,7 +81,8 @@ const scripts = new LRUCache<string, Script>({ max: 1 });
 async function replay(order: GradeOrder, bundle: string): Promise<ChildMessage> {
   const { id, suite, files, seed } = order;
   const key = `${bundle}@${suite.version}`;
-  const script = scripts.get(key) ?? new Script(await readFile(path.join(here, bundle), "utf8"));
+  const script =
+    scripts.get(key) ?? new Script(await readFile(path.join(graderDir, bundle), "utf8"));
   scripts.set(key, script);
   const begun = performance.now();
   const run = runOnV8(script, files, suite.fuel, { seed });
@@ -94,15 +98,15 @@ async function replay(order: GradeOrder, bundle: string): Promise<ChildMessage> 
  * the compiler and compiles the engine.
  */
 async function warmUp(): Promise<void> {
-  const [lab] = (await readdir(labs)).sort();
+  const [lab] = (await readdir(labsDir)).sort();
   if (lab === undefined) return;
   const manifest = JSON.parse(
-    await readFile(path.join(labs, lab, "manifest.json"), "utf8"),
+    await readFile(path.join(labsDir, lab, "manifest.json"), "utf8"),
   ) as LabManifest;
   await grade({ id: 0, suite: labSuite(manifest), files: manifest.starter, seed: 1 });
 }
 
-const watch = startWatchdog();
+const setWatchdogLimits = startWatchdog();
 if (mode === "warm-up")
   await warmUp().catch((error: unknown) => {
     console.error("warming up:", error);
@@ -112,7 +116,7 @@ process.on("unhandledRejection", (reason, promise) => {
   if (promise instanceof Promise) throw reason;
 });
 process.on("message", (order: GradeOrder) => {
-  watch(processLimits(order));
+  setWatchdogLimits(processLimits(order));
   void (order.v8 ? replay(order, order.v8.bundle) : grade(order))
     .catch((error: unknown): ChildMessage => ({
       type: "end",
@@ -121,7 +125,7 @@ process.on("message", (order: GradeOrder) => {
       fuel: 0,
     }))
     .then((end) => {
-      watch();
+      setWatchdogLimits();
       send(end);
     });
 });

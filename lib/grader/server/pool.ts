@@ -87,10 +87,12 @@ export function createGraderPool(options: GraderPoolOptions): GraderPool {
 }
 
 class Pool implements GraderPool {
+  /** Each slot runs one grade at a time, in its own child. A slot is named by its index here. */
   readonly #slots: (GraderChild | undefined)[];
   readonly #busy = new Set<number>();
   /** Slots whose last grade was in the slow lane. */
-  readonly #slow = new Set<number>();
+  readonly #slowLaneSlots = new Set<number>();
+  /** The grades that wait for a slot, oldest first. */
   readonly #queue: ((slot: number) => void)[] = [];
   readonly #folders: GraderFolders;
   readonly #wallMs: number;
@@ -102,7 +104,7 @@ class Pool implements GraderPool {
   >();
   readonly #isBackground: boolean;
   #idleTimer: NodeJS.Timeout | undefined;
-  #orders = 0;
+  #lastOrderId = 0;
   /** Whether to start children before they are needed. */
   #startsAhead = false;
 
@@ -126,11 +128,11 @@ class Pool implements GraderPool {
     const begun = performance.now();
     let suite: Suite;
     try {
-      suite = request.suite ?? labSuite(this.#manifest(request.lab));
+      suite = request.suite ?? labSuite(this.#readManifest(request.lab));
     } catch (error) {
-      return unknownLab(request, error, performance.now() - begun);
+      return reportUnknownLab(request, error, performance.now() - begun);
     }
-    const report = (stop: Stop) =>
+    const reportStop = (stop: Stop) =>
       stoppedReport(
         { manifest: suite, seed: request.seed, files: request.files, engine: engineName },
         stop,
@@ -140,14 +142,14 @@ class Pool implements GraderPool {
     // grade.
     const cancel = new AbortController();
     const abort = () => cancel.abort();
-    const ends = [this.#closing.signal, request.signal];
-    for (const end of ends) {
-      if (end?.aborted) abort();
-      end?.addEventListener("abort", abort);
+    const cancelSignals = [this.#closing.signal, request.signal];
+    for (const cancelSignal of cancelSignals) {
+      if (cancelSignal?.aborted) abort();
+      cancelSignal?.addEventListener("abort", abort);
     }
-    const slot = await this.#take(cancel.signal, request.slowLane);
+    const slot = await this.#takeSlot(cancel.signal, request.slowLane);
     try {
-      if (slot === undefined) return report({ code: "cancelled" });
+      if (slot === undefined) return reportStop({ code: "cancelled" });
       if (suite.input.kind === "data") {
         const bundle = suite.input.countedBundle;
         const onV8 = await this.#run(slot, request, suite, cancel.signal, { bundle });
@@ -156,10 +158,10 @@ class Pool implements GraderPool {
       }
       return await this.#run(slot, request, suite, cancel.signal);
     } catch (error) {
-      return report({ code: "infrastructure", message: String(error).slice(0, 500) });
+      return reportStop({ code: "infrastructure", message: String(error).slice(0, 500) });
     } finally {
-      for (const end of ends) end?.removeEventListener("abort", abort);
-      if (slot !== undefined) this.#free(slot);
+      for (const cancelSignal of cancelSignals) cancelSignal?.removeEventListener("abort", abort);
+      if (slot !== undefined) this.#releaseSlot(slot);
     }
   }
 
@@ -194,16 +196,16 @@ class Pool implements GraderPool {
       ...(only ? { only } : {}),
     });
     const begun = performance.now();
-    const passed = () => performance.now() - begun;
+    const readElapsedMs = () => performance.now() - begun;
     // A priority cannot be raised again, so the first half of the children keep theirs.
-    if (slowLane && slot >= this.#slots.length / 2) this.#slow.add(slot);
-    else this.#slow.delete(slot);
-    const child = this.#child(slot);
-    const { tests: _, ...untitled } = suite;
+    if (slowLane && slot >= this.#slots.length / 2) this.#slowLaneSlots.add(slot);
+    else this.#slowLaneSlots.delete(slot);
+    const child = this.#ensureChild(slot);
+    const { tests: _, ...suiteWithoutTests } = suite;
     const outcome = await child.grade(
       {
-        id: ++this.#orders,
-        suite: { ...untitled, fuel: Math.floor(suite.fuel * (share ?? 1)) },
+        id: ++this.#lastOrderId,
+        suite: { ...suiteWithoutTests, fuel: Math.floor(suite.fuel * (share ?? 1)) },
         files,
         seed,
         only,
@@ -218,27 +220,28 @@ class Pool implements GraderPool {
       signal,
     );
     child.unref();
-    const stop = stopOf(outcome);
+    const stop = toStop(outcome);
     const { fuel = 0, habits = [], compileStop } = outcome.kind === "ended" ? outcome.end : {};
-    return builder.finish({ fuel, habits, realMs: passed(), stop, compileStop });
+    return builder.finish({ fuel, habits, realMs: readElapsedMs(), stop, compileStop });
   }
 
   /** Starts a child for an idle slot. The child warms up by itself. */
   #prepare(slot: number): void {
-    if (this.#startsAhead && !this.#closing.signal.aborted) this.#child(slot).unref();
+    if (this.#startsAhead && !this.#closing.signal.aborted) this.#ensureChild(slot).unref();
   }
 
-  #child(slot: number): GraderChild {
-    const known = this.#slots[slot];
-    const child = known && !known.gone ? known : new GraderChild(this.#folders, this.#startsAhead);
+  #ensureChild(slot: number): GraderChild {
+    const cached = this.#slots[slot];
+    const child =
+      cached && !cached.gone ? cached : new GraderChild(this.#folders, this.#startsAhead);
     this.#slots[slot] = child;
     child.ref();
-    if (this.#isBackground || this.#slow.has(slot)) child.lowerPriority();
+    if (this.#isBackground || this.#slowLaneSlots.has(slot)) child.lowerPriority();
     return child;
   }
 
   /** Waits for a free slot. Returns undefined if the wait was cancelled. */
-  #take(signal: AbortSignal, fromEnd = false): Promise<number | undefined> {
+  #takeSlot(signal: AbortSignal, fromEnd = false): Promise<number | undefined> {
     if (signal.aborted) return Promise.resolve(undefined);
     const isFree = (_: unknown, slot: number) => !this.#busy.has(slot);
     const free = fromEnd ? this.#slots.findLastIndex(isFree) : this.#slots.findIndex(isFree);
@@ -247,20 +250,20 @@ class Pool implements GraderPool {
       return Promise.resolve(free);
     }
     return new Promise((resolve) => {
-      const turn = (slot: number) => {
+      const grantSlot = (slot: number) => {
         signal.removeEventListener("abort", abort);
         resolve(slot);
       };
       const abort = () => {
-        this.#queue.splice(this.#queue.indexOf(turn), 1);
+        this.#queue.splice(this.#queue.indexOf(grantSlot), 1);
         resolve(undefined);
       };
-      this.#queue.push(turn);
+      this.#queue.push(grantSlot);
       signal.addEventListener("abort", abort, { once: true });
     });
   }
 
-  #free(slot: number): void {
+  #releaseSlot(slot: number): void {
     const next = this.#queue.shift();
     if (next) next(slot);
     else {
@@ -278,13 +281,13 @@ class Pool implements GraderPool {
   }
 
   /** Cached until the lab is rebuilt, which happens under `npm run dev`. */
-  #manifest(lab: string): LabManifest {
+  #readManifest(lab: string): LabManifest {
     if (!/^[a-z0-9][a-z0-9-]*$/.test(lab)) throw new Error("no such lab");
     const file = path.join(/* turbopackIgnore: true */ this.#folders.labsDir, lab, "manifest.json");
     const { ino, size, ctimeMs } = statSync(/* turbopackIgnore: true */ file);
     const stamp = `${ino} ${size} ${ctimeMs}`;
-    const known = this.#manifests.get(lab);
-    if (known?.stamp === stamp) return known.manifest;
+    const cached = this.#manifests.get(lab);
+    if (cached?.stamp === stamp) return cached.manifest;
     const manifest = JSON.parse(
       readFileSync(/* turbopackIgnore: true */ file, "utf8"),
     ) as LabManifest;
@@ -293,7 +296,7 @@ class Pool implements GraderPool {
   }
 }
 
-function stopOf(outcome: OrderOutcome): Stop | undefined {
+function toStop(outcome: OrderOutcome): Stop | undefined {
   switch (outcome.kind) {
     case "ended":
       return outcome.end.stop;
@@ -306,7 +309,7 @@ function stopOf(outcome: OrderOutcome): Stop | undefined {
   }
 }
 
-function unknownLab(request: GradeRequest, error: unknown, realMs: number): Report {
+function reportUnknownLab(request: GradeRequest, error: unknown, realMs: number): Report {
   const message = `The lab "${request.lab.slice(0, 100)}" has not been built: ${error instanceof Error ? error.message : String(error)}`;
   return {
     version: 1,

@@ -32,7 +32,7 @@ export interface TrustedResult {
 export class TrustedGrader {
   readonly #manifest: TrustedLab & CompiledFor;
   readonly #buildDir: string;
-  readonly #inTurn = pLimit(1);
+  readonly #runInTurn = pLimit(1);
   #worker: Worker | undefined;
 
   constructor(manifest: TrustedLab, buildDir: string) {
@@ -49,7 +49,7 @@ export class TrustedGrader {
     start: StartOptions,
     patienceMs = defaultPatienceMs,
   ): Promise<Report | undefined> {
-    return this.#inTurn(async () => {
+    return this.#runInTurn(async () => {
       const manifest = this.#manifest;
       const parts = "bundle" in manifest ? manifest.parts : undefined;
       const { ok, modules } = parts ? compileParts(files, parts) : compile(files, manifest);
@@ -71,7 +71,7 @@ export class TrustedGrader {
     rounds: number,
     patienceMs: number,
   ): Promise<TrustedResult | undefined> {
-    return this.#inTurn(async () => {
+    return this.#runInTurn(async () => {
       const { ok, modules } = compile(files, { ...this.#manifest, rounds });
       const start = { seed: 1, only: tests, failFast: true };
       const output = ok && (await this.#run({ modules, start, counted: true }, patienceMs));
@@ -97,7 +97,7 @@ export class TrustedGrader {
     files: SourceFiles,
     tests: readonly string[],
   ): Promise<ReadonlyMap<string, ReadonlySet<string>>> {
-    return this.#inTurn(async () => {
+    return this.#runInTurn(async () => {
       const { ok, modules } = compile(files, this.#manifest);
       const start = { seed: 1, only: tests, failFast: true };
       const output =
@@ -122,7 +122,7 @@ export class TrustedGrader {
   }
 
   #run(order: TrustedRun, patienceMs: number): Promise<string[] | undefined> {
-    const worker = (this.#worker ??= this.#start());
+    const worker = (this.#worker ??= this.#startWorker());
     return new Promise((resolve) => {
       const timer = setTimeout(() => void worker.terminate(), patienceMs);
       const end = (eventsOrExitCode: string[] | number) => {
@@ -134,7 +134,7 @@ export class TrustedGrader {
     });
   }
 
-  #start(): Worker {
+  #startWorker(): Worker {
     const lab = this.#manifest;
     const worker = new Worker(path.join(this.#buildDir, "grader", "trusted.mjs"), {
       workerData:

@@ -9,6 +9,8 @@ export function drawDiagram({ processes, events }: Trace): string {
   const width = Math.max(8, ...processes.map((name) => name.length + 3));
   const columnOf = (name: Json | undefined): number => processes.indexOf(String(name)) * width;
   const arrivals = events.filter(({ kind }) => kind === "deliver" || kind === "drop");
+  // A message's fate is the first event that delivers or drops it. The key is the id of its send
+  // event.
   const fates = new Map(arrivals.toReversed().map((event) => [event.cause, event]));
   const rows = events.flatMap((event) => {
     const fate = fates.get(event.id);

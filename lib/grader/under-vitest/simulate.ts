@@ -82,9 +82,13 @@ async function pump(runner: Runner): Promise<Report> {
   }
 }
 
-function describeRun(message: string, { failure, seed, schedule, trace }: Report, first: number) {
+function describeRun(
+  message: string,
+  { failure, seed, schedule, trace }: Report,
+  baseSeed: number,
+) {
   const explanation = failure?.message?.en ?? message;
-  const origin = seed === first ? `Seed ${seed}` : `Seed ${seed}, derived from SEED=${first}`;
+  const origin = seed === baseSeed ? `Seed ${seed}` : `Seed ${seed}, derived from SEED=${baseSeed}`;
   const lines = schedule && listFaults(schedule).map((fault) => formatListedFault(fault, "en"));
   const faults = lines && (lines.join("\n") || "no faults");
   const parts = [

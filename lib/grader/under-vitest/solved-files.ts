@@ -11,7 +11,8 @@ import {
   type PathAlias,
 } from "../../contract/path-aliases.ts";
 
-const parts = ["solution", "starter"];
+/** A file is looked up in these folders, in this order. */
+const solvedFolders = ["solution", "starter"];
 
 export const toPosix = (file: string): string => file.replaceAll(path.sep, "/");
 
@@ -24,7 +25,7 @@ export function findLab(file: string): string | undefined {
 }
 
 export function listSolvedModules(lab: string): string[] {
-  const folders = parts.map((part) => path.join(lab, part)).filter(existsSync);
+  const folders = solvedFolders.map((part) => path.join(lab, part)).filter(existsSync);
   const names = folders
     .flatMap((folder) => readdirSync(folder, { recursive: true, encoding: "utf8" }))
     .map(toPosix);
@@ -32,7 +33,7 @@ export function listSolvedModules(lab: string): string[] {
 }
 
 export function findSolvedFile(lab: string, name: string): string | undefined {
-  return parts.map((part) => path.join(lab, part, name)).find(existsSync);
+  return solvedFolders.map((part) => path.join(lab, part, name)).find(existsSync);
 }
 
 function readAliases(lab: string): PathAlias[] {

@@ -15,62 +15,74 @@ interface Slot {
   readonly stub: Callback;
 }
 
-let time: SimulatedTime | undefined;
+/** The running simulation's time. Outside a simulation, the stubs call the original functions. */
+let activeTime: SimulatedTime | undefined;
 const timerIds = new WeakMap<object, number>();
 const [realDate, realPerformance] = [Date, performance];
 
-function setTimer(now: SimulatedTime, f: unknown, ms: number, args: unknown[], repeats = false) {
-  const id = now.setTimer(() => (f as Callback)(...args), ms, repeats);
+function setTimer(
+  clock: SimulatedTime,
+  callback: unknown,
+  ms: number,
+  args: unknown[],
+  repeats = false,
+) {
+  const id = clock.setTimer(() => (callback as Callback)(...args), ms, repeats);
   const timer: object = { ref: () => timer, unref: () => timer, [Symbol.toPrimitive]: () => id };
   timerIds.set(timer, id);
   return timer;
 }
 
-/** @param simulated gets the original function too */
+/** Replaces a function with a stub that calls `simulated` during a simulation, else the original. */
 function install(
   findOwner: () => object,
   key: string,
-  simulated: (now: SimulatedTime, args: unknown[], original: Callback) => unknown,
+  simulated: (clock: SimulatedTime, args: unknown[], original: Callback) => unknown,
 ): Slot {
   const owner = findOwner();
   const unbound = Reflect.get(owner, key) as Callback;
   const original = unbound.bind(owner);
-  const stub: Callback = (...args) => (time ? simulated(time, args, original) : original(...args));
+  const stub: Callback = (...args) =>
+    activeTime ? simulated(activeTime, args, original) : original(...args);
   Reflect.set(owner, key, stub);
   return { findOwner, key, stub };
 }
 
-function clearTimer(now: SimulatedTime, [timer]: unknown[], original: Callback): void {
+function clearTimer(clock: SimulatedTime, [timer]: unknown[], original: Callback): void {
   const id = typeof timer === "number" ? timer : timerIds.get(timer as object);
   if (id === undefined) original(timer);
-  else now.clearTimer(id);
+  else clock.clearTimer(id);
 }
 
 const findGlobal = (): object => globalThis;
 const fakeableSlots = [
-  install(findGlobal, "setTimeout", (now, [f, ms, ...args]) => setTimer(now, f, toDelay(ms), args)),
-  install(findGlobal, "setInterval", (now, [f, ms, ...args]) =>
-    setTimer(now, f, toDelay(ms), args, true),
+  install(findGlobal, "setTimeout", (clock, [callback, ms, ...args]) =>
+    setTimer(clock, callback, toDelay(ms), args),
   ),
-  install(findGlobal, "setImmediate", (now, [f, ...args]) => setTimer(now, f, 0, args)),
+  install(findGlobal, "setInterval", (clock, [callback, ms, ...args]) =>
+    setTimer(clock, callback, toDelay(ms), args, true),
+  ),
+  install(findGlobal, "setImmediate", (clock, [callback, ...args]) =>
+    setTimer(clock, callback, 0, args),
+  ),
   install(findGlobal, "clearTimeout", clearTimer),
   install(findGlobal, "clearInterval", clearTimer),
   install(findGlobal, "clearImmediate", clearTimer),
   install(
     () => Date,
     "now",
-    (now) => now.readDate(),
+    (clock) => clock.readDate(),
   ),
   install(
     () => performance,
     "now",
-    (now) => now.readElapsed(),
+    (clock) => clock.readElapsed(),
   ),
 ];
 install(
   () => Math,
   "random",
-  (now, _, original) => now.drawRandom() ?? original(),
+  (clock, _, original) => clock.drawRandom() ?? original(),
 );
 // Node's own `AbortSignal.timeout` does not call the global `setTimeout`.
 install(
@@ -97,7 +109,7 @@ export async function withSimulatedTime(
       Reflect.construct(type, args.length > 0 ? args : [simulated.readDate()], target) as object,
   });
   const isFaked = vi.isFakeTimers() || vi.getMockedSystemTime() !== null;
-  const functions = fakeableSlots.map(({ findOwner, key }): unknown =>
+  const currentFunctions = fakeableSlots.map(({ findOwner, key }): unknown =>
     Reflect.get(findOwner(), key),
   );
   const refuse = (): never => {
@@ -108,13 +120,15 @@ export async function withSimulatedTime(
     replace(globalThis, "performance", realPerformance),
     replace(vi, "useFakeTimers", refuse),
     replace(vi, "setSystemTime", refuse),
-    ...(isFaked ? fakeableSlots.map((slot, index) => bypassFake(slot, functions[index])) : []),
+    ...(isFaked
+      ? fakeableSlots.map((slot, index) => bypassFake(slot, currentFunctions[index]))
+      : []),
   ];
-  time = simulated;
+  activeTime = simulated;
   try {
     await body();
   } finally {
-    time = undefined;
+    activeTime = undefined;
     for (const restore of restorers.reverse()) restore();
   }
 }
@@ -131,6 +145,7 @@ function bypassFake({ findOwner, key, stub }: Slot, current: unknown): () => voi
   };
 }
 
+/** Sets a property, and returns a function that restores it. */
 function replace(object: object, key: string, value: unknown): () => void {
   const original: unknown = Reflect.get(object, key);
   Reflect.set(object, key, value);

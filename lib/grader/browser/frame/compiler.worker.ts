@@ -22,7 +22,7 @@ export type CompilerCall =
 /** If this is undefined, each call includes its lab. */
 let lab: CompiledFor | undefined;
 
-function tell(message: FromWorker): void {
+function sendToFrame(message: FromWorker): void {
   postMessage(message);
 }
 
@@ -31,10 +31,10 @@ onmessage = ({ data }: MessageEvent<ToWorker>) => {
     lab = data.setup as CompiledFor | undefined;
     // Warm up: the first compilation is many times slower than later ones.
     if (lab) compile(lab.starter, lab);
-    tell({ type: "ready" });
+    sendToFrame({ type: "ready" });
   } else {
     const call = { lab, ...(data.data as object) } as CompilerCall;
-    tell({ type: "result", result: answerCall(call) });
+    sendToFrame({ type: "result", result: answerCall(call) });
   }
 };
 

@@ -11,16 +11,16 @@ let opened: Extract<ToFrame, { type: "open" }>;
 let workerUrl = "";
 let worker: Worker | undefined;
 let ready = false;
-/** The calls that wait for a worker, and the call in progress. */
+/** The calls that wait for a worker, and the id of the call in progress, or -1. */
 const waiting: { readonly id: number; readonly data: unknown }[] = [];
-let current = -1;
+let currentCallId = -1;
 let stopPace: (() => void) | undefined;
 /**
  * Each message wakes the page, so progress is batched for this many ms. Most runs finish earlier.
  */
-const collectMs = 100;
-let untold: [progress: unknown, at: number][] = [];
-let untoldTimer: ReturnType<typeof setTimeout> | undefined;
+const batchMs = 100;
+let unsentProgress: [progress: unknown, at: number][] = [];
+let flushTimer: ReturnType<typeof setTimeout> | undefined;
 
 // Accept only the parent page's first message, which has the port for all later ones.
 window.addEventListener(
@@ -34,64 +34,68 @@ window.addEventListener(
     port.onmessage = ({ data }: MessageEvent<ToFrame>) => {
       if (data.type === "open") {
         opened = data;
-        tell({ type: "opened", id: -1 });
+        sendToPage({ type: "opened", id: -1 });
         workerUrl = URL.createObjectURL(new Blob([data.source], { type: "text/javascript" }));
         spawn();
       } else if (data.type === "prepare") {
         if (!worker) spawn();
       } else if (data.type === "pace") {
         const { id } = data;
-        if (id === current) stopPace ??= startPace(() => tell({ type: "pace", id }));
+        if (id === currentCallId) stopPace ??= startPace(() => sendToPage({ type: "pace", id }));
       } else {
         waiting.push(data);
-        next();
+        startNextCall();
       }
     };
   },
   { once: true },
 );
 
-function tell(message: FromFrame): void {
-  tellProgress();
+function sendToPage(message: FromFrame): void {
+  flushProgress();
   port.postMessage(message);
 }
 
-function tellProgress(): void {
-  if (untold.length === 0) return;
-  clearTimeout(untoldTimer);
-  port.postMessage({ type: "progress", id: current, progress: untold } satisfies FromFrame);
-  untold = [];
+function flushProgress(): void {
+  if (unsentProgress.length === 0) return;
+  clearTimeout(flushTimer);
+  port.postMessage({
+    type: "progress",
+    id: currentCallId,
+    progress: unsentProgress,
+  } satisfies FromFrame);
+  unsentProgress = [];
 }
 
 function spawn(): void {
-  const mine = new Worker(workerUrl);
-  worker = mine;
+  const newWorker = new Worker(workerUrl);
+  worker = newWorker;
   ready = false;
-  mine.onmessage = ({ data }: MessageEvent<FromWorker>) => {
+  newWorker.onmessage = ({ data }: MessageEvent<FromWorker>) => {
     // Ignore further messages from a worker that has returned its result.
-    if (mine === worker) hear(data);
+    if (newWorker === worker) handleWorkerMessage(data);
   };
-  mine.onerror = (event) => {
+  newWorker.onerror = (event) => {
     event.preventDefault();
-    if (mine === worker) hear({ type: "fault", message: event.message });
+    if (newWorker === worker) handleWorkerMessage({ type: "fault", message: event.message });
   };
-  mine.postMessage({ type: "setup", setup: opened.setup } satisfies ToWorker);
+  newWorker.postMessage({ type: "setup", setup: opened.setup } satisfies ToWorker);
 }
 
-function hear(message: FromWorker): void {
-  const id = current;
+function handleWorkerMessage(message: FromWorker): void {
+  const id = currentCallId;
   if (message.type === "ready") {
     ready = true;
   } else if (message.type === "progress") {
-    if (id >= 0 && untold.push([message.progress, performance.now()]) === 1)
-      untoldTimer = setTimeout(tellProgress, collectMs);
-    if (message.urgent) tellProgress();
+    if (id >= 0 && unsentProgress.push([message.progress, performance.now()]) === 1)
+      flushTimer = setTimeout(flushProgress, batchMs);
+    if (message.urgent) flushProgress();
   } else {
-    tellProgress();
-    current = -1;
+    flushProgress();
+    currentCallId = -1;
     stopPace?.();
     stopPace = undefined;
-    tell({ ...message, id });
+    sendToPage({ ...message, id });
     if (message.type === "fault" || opened.fresh) {
       worker?.terminate();
       // Do not restart a worker that failed to start, or this would loop. After a result, the page
@@ -100,16 +104,16 @@ function hear(message: FromWorker): void {
       else if (id >= 0) spawn();
     }
   }
-  next();
+  startNextCall();
 }
 
-function next(): void {
+function startNextCall(): void {
   if (!worker && waiting.length > 0) spawn();
-  if (!worker || !ready || current >= 0) return;
+  if (!worker || !ready || currentCallId >= 0) return;
   const call = waiting.shift();
   if (!call) return;
-  current = call.id;
+  currentCallId = call.id;
   if (opened.fresh) ready = false;
-  tell({ type: "begun", id: call.id });
+  sendToPage({ type: "begun", id: call.id });
   worker.postMessage({ type: "call", data: call.data } satisfies ToWorker);
 }

@@ -40,46 +40,46 @@ const evaluate = self.eval;
 const load = (self as unknown as { importScripts(url: string): void }).importScripts.bind(self);
 const { createObjectURL, revokeObjectURL } = URL;
 const Script = Blob;
-let loaded: unknown;
+let loadedValue: unknown;
 Object.defineProperty(self, "__loaded", {
   set: (factory: unknown) => {
-    loaded = factory;
+    loadedValue = factory;
   },
 });
 const { port1, port2 } = new MessageChannel();
 const nextTask = port1.postMessage.bind(port1, null);
 const stopListeners = Event.prototype.stopImmediatePropagation;
 
-const probe = String(evaluate("new Error().stack\n//# sourceURL=student/probe.ts"));
+const sampleStack = String(evaluate("new Error().stack\n//# sourceURL=student/probe.ts"));
 /**
  * Whether stack traces name evaluated code by its `sourceURL`. WebKit's do not, so errors thrown
  * there have no position.
  */
-const namesEvaluated = /[ (@]student\/probe\.ts:1:\d/.test(probe);
-const isV8 = /^\s+at /m.test(probe);
+const honorsSourceUrl = /[ (@]student\/probe\.ts:1:\d/.test(sampleStack);
+const isV8 = /^\s+at /m.test(sampleStack);
 
 trackProxies();
 
 let api: GuestApi;
 let recorder: Recorder | undefined;
-let over = true;
+let isRunOver = true;
 /** How many tasks to skip, including this one, so that the browser can report rejections. */
-let resting = 0;
+let tasksToSkip = 0;
 const rejections = new Rejections<Promise<unknown>, unknown>();
 /** Whether the harness is waiting for the unhandled rejections. */
-let asked = false;
+let wantsRejections = false;
 
 // The microtask queue is empty whenever the browser starts a callback: between tasks, and between
 // two listeners of one event. A task costs about 40 µs and a run has thousands of pumps, so each
 // task calls many listeners.
-const listeners = 128;
-for (let i = 0; i <= listeners; i++)
+const pumpsPerTask = 128;
+for (let i = 0; i <= pumpsPerTask; i++)
   port2.addEventListener("message", (event) => {
-    if (i < listeners && !over && resting === 0) return pump();
+    if (i < pumpsPerTask && !isRunOver && tasksToSkip === 0) return pump();
     // Even a listener that does nothing costs a call.
     stopListeners.call(event);
-    if (resting > 0) resting--;
-    if (!over) nextTask();
+    if (tasksToSkip > 0) tasksToSkip--;
+    if (!isRunOver) nextTask();
   });
 port2.start();
 
@@ -111,11 +111,11 @@ function evaluateBundle(bundle: string): GuestApi {
   const named = `${bundle}//# sourceURL=${bundleName}`;
   if (!isV8) return evaluate("\n".repeat(linesAboveBundle) + named) as GuestApi;
   loadScript("\n".repeat(linesAboveBundle - 1) + named, "//# allFunctionsCalledOnLoad\n");
-  return loaded as GuestApi;
+  return loadedValue as GuestApi;
 }
 
 /**
- * Evaluates an expression as a separate script and stores its value in `loaded`.
+ * Evaluates an expression as a separate script and stores its value in `loadedValue`.
  * @returns the script's URL
  */
 function loadScript(expression: string, head = ""): string {
@@ -137,7 +137,7 @@ function run({ modules, start, pause, record }: RunCall): void {
     let address: string | undefined;
     try {
       // Loading a script from a URL costs a round trip to the browser's main process.
-      if (namesEvaluated) loaded = evaluate(code);
+      if (honorsSourceUrl) loadedValue = evaluate(code);
       else address = loadScript(code);
     } catch (error) {
       return end({
@@ -148,9 +148,9 @@ function run({ modules, start, pause, record }: RunCall): void {
     }
     // A file that does not compile is null.
     const factory =
-      typeof loaded === "function"
-        ? (loaded as CountedModule)((line) => endLoop(path, line), recorder)
-        : loaded;
+      typeof loadedValue === "function"
+        ? (loadedValue as CountedModule)((line) => endLoop(path, line), recorder)
+        : loadedValue;
     api.define(
       id,
       factory,
@@ -160,7 +160,7 @@ function run({ modules, start, pause, record }: RunCall): void {
   }
   if (pause) evaluate(firstPause);
   // This evaluates the modules, which may loop.
-  over = false;
+  isRunOver = false;
   api.start(JSON.stringify(start), recorder);
   nextTask();
 }
@@ -172,24 +172,24 @@ type CountedModule = (loop: (line: number) => void, probe: Recorder | undefined)
  * Ends the run because its loops exceeded what the server would allow. Later events are ignored.
  */
 function endLoop(file: string, line: number): never {
-  if (!over) end({ code: "too-slow", at: { file, line, column: 1 } });
+  if (!isRunOver) end({ code: "too-slow", at: { file, line, column: 1 } });
   throw new Error("The loop was stopped.");
 }
 
 function end(stop?: Stop): void {
-  over = true;
+  isRunOver = true;
   const recording = recorder && JSON.stringify(recorder.finish());
   post({ type: "result", result: { ...(stop && { stop }), recording } satisfies RunEnd });
 }
 
 function pump(): void {
-  if (asked) for (const reason of rejections.take()) api.rejected(reason);
+  if (wantsRejections) for (const reason of rejections.take()) api.rejected(reason);
   const events = api.pump();
-  asked = events === "[]";
+  wantsRejections = events === "[]";
   if (events === "") return;
   // The browser may queue this task's rejections behind the next task.
-  resting = asked ? 2 : 1;
-  if (asked) return;
+  tasksToSkip = wantsRejections ? 2 : 1;
+  if (wantsRejections) return;
   post({ type: "progress", progress: events, urgent: isEarlyEvent(events) });
   if (endsRun(events)) end();
 }

@@ -2,7 +2,7 @@ import { stepsExport } from "../../engine/steps";
 import { is, parse, rewrite, type List } from "./tree";
 
 /** Copying or filling 2 to the power of this many bytes counts as one step. */
-const bytesPerStep = 6;
+const log2BytesPerStep = 6;
 
 /**
  * Adds a step budget to the engine. QuickJS polls its host while it runs a script, but not inside a
@@ -21,8 +21,8 @@ export function countSteps(module: List, uncounted: readonly List[]): string[] {
   module.push(
     parse(`(global $steps (mut i64) (i64.const ${Number.MAX_SAFE_INTEGER}))`),
     parse(`(export "${stepsExport}" (global $steps))`),
-    counted("memory.copy"),
-    counted("memory.fill"),
+    writeCountedOperation("memory.copy"),
+    writeCountedOperation("memory.fill"),
   );
   return ["$counted.memory.copy", "$counted.memory.fill"];
 }
@@ -37,7 +37,7 @@ function countRepeats(loop: List): List {
   const [again, done] = [`${label}.again`, `${label}.done`];
   const body =
     result.length > 0 ? [["br", done, ["block", ...result, ...rest]]] : [...rest, ["br", done]];
-  const repeat = [parse(take("(i64.const 1)")), ["br", again]];
+  const repeat = [parse(writeStepCharge("(i64.const 1)")), ["br", again]];
   return [
     "block",
     done,
@@ -46,14 +46,14 @@ function countRepeats(loop: List): List {
   ];
 }
 
-function take(steps: string): string {
+function writeStepCharge(steps: string): string {
   return `(block
     (global.set $steps (i64.sub (global.get $steps) ${steps}))
     (if (i64.lt_s (global.get $steps) (i64.const 0)) (then (unreachable))))`;
 }
 
-function counted(operation: string): List {
+function writeCountedOperation(operation: string): List {
   return parse(`(func $counted.${operation} (param i32 i32 i32)
-    ${take(`(i64.extend_i32_u (i32.shr_u (local.get 2) (i32.const ${bytesPerStep})))`)}
+    ${writeStepCharge(`(i64.extend_i32_u (i32.shr_u (local.get 2) (i32.const ${log2BytesPerStep})))`)}
     (${operation} (local.get 0) (local.get 1) (local.get 2)))`);
 }

@@ -5,7 +5,7 @@ import { is, rewrite, type List, type Node } from "./tree";
  * Functions of up to this many instructions are inlined. With 30, the interpreter gets so large
  * that Node 20 uses a simpler register allocator for it, and the gain is lost.
  */
-const small = 20;
+const maxInlinedSize = 20;
 
 /**
  * Renames the functions that must not be inlined to `$apart.…`, because binaryen selects them by
@@ -16,7 +16,8 @@ export function markInlined(module: List, hot: readonly string[]): void {
   for (const item of module) {
     if (!is(item, "func")) continue;
     const name = item[1] as string;
-    if (!hot.includes(name) && size(item) > small) names.set(name, `$apart.${name.slice(1)}`);
+    if (!hot.includes(name) && countInstructions(item) > maxInlinedSize)
+      names.set(name, `$apart.${name.slice(1)}`);
   }
   rewrite(module, (list) => {
     if (list[0] === "elem") return list.map((item) => names.get(item) ?? item);
@@ -36,9 +37,9 @@ export function inline(module: binaryen.Module): void {
   module.runPasses(["no-inline", "precompute", "vacuum", "inlining", "coalesce-locals", "vacuum"]);
 }
 
-function size(node: Node): number {
+function countInstructions(node: Node): number {
   if (typeof node === "string" || ["param", "result", "local"].includes(node[0] as string))
     return 0;
-  const own = node[0] === "then" || node[0] === "else" ? 0 : 1;
-  return node.reduce((sum: number, inner) => sum + size(inner), own);
+  const ownCount = node[0] === "then" || node[0] === "else" ? 0 : 1;
+  return node.reduce((sum: number, inner) => sum + countInstructions(inner), ownCount);
 }

@@ -14,6 +14,7 @@ export function moveStack(module: List): string {
   const pointer = module.find(
     (item) => is(item, "global") && item.some((part) => is(part, "mut")),
   ) as List | undefined;
+  // The memory is declared as `(memory $name initialPages …)`.
   const bottom = Number(memory?.[2]) * pageBytes;
   if (!memory || !pointer || !bottom) unexpected("it has no memory or no stack pointer of its own");
   const top = bottom + reservedStackBytes;

@@ -5,6 +5,7 @@ export type List = Node[];
 export function parse(text: string): List {
   const parents: List[] = [];
   let list: List = [];
+  // A token is a string, a `;;` comment, a parenthesis or a word.
   for (const token of text.match(/"(?:[^"\\]|\\.)*"|;;.*|[()]|[^\s()]+/g) ?? []) {
     if (token === "(") {
       parents.push(list);

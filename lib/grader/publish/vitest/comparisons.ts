@@ -17,15 +17,15 @@ export function listValueImports(
   nodes: readonly ts.Node[],
   imports: TestSource["imports"],
 ): ValueImport[] {
-  if (![...imports.values()].some(isStudents)) return [];
+  if (![...imports.values()].some(isStudentImport)) return [];
   // The compiler drops whatever is not used as a value.
   const { outputText } = ts.transpileModule(dropChoices(text, nodes), {
     compilerOptions: { module: ts.ModuleKind.Preserve, target: ts.ScriptTarget.Latest },
   });
-  const kept = listNodes(parseFile("output.js", outputText)).filter(isSpecifier);
+  const keptSpecifiers = listNodes(parseFile("output.js", outputText)).filter(isSpecifier);
   return [...imports].flatMap(([specifier, target]) => {
-    if (!isStudents(target) || isInTypeImport(specifier)) return [];
-    const names = kept.filter((each) => each.text === specifier.text).flatMap(listNames);
+    if (!isStudentImport(target) || isInTypeImport(specifier)) return [];
+    const names = keptSpecifiers.filter((each) => each.text === specifier.text).flatMap(listNames);
     return names.length > 0 ? [{ ...target, specifier, names }] : [];
   });
 }
@@ -43,7 +43,9 @@ function dropChoices(text: string, nodes: readonly ts.Node[]): string {
   return result;
 }
 
-function isStudents(target: ImportTarget): target is Extract<ImportTarget, { student: string }> {
+function isStudentImport(
+  target: ImportTarget,
+): target is Extract<ImportTarget, { student: string }> {
   return "student" in target;
 }
 

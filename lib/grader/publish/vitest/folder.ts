@@ -45,9 +45,9 @@ function listTestPaths(folder: string): string[] {
     name.startsWith("alternative/") ||
     (name.startsWith("starter/") && all.includes(name.replace("starter/", "solution/")));
   const { compare } = new Intl.Collator("en", { numeric: true });
-  const inOrder = (a: string, b: string) =>
+  const compareNames = (a: string, b: string) =>
     compare(path.posix.basename(a), path.posix.basename(b)) || compare(a, b);
-  return all.filter((name) => !isCopy(name)).sort(inOrder);
+  return all.filter((name) => !isCopy(name)).sort(compareNames);
 }
 
 /** Lists the test files in the order of their stages. */
@@ -57,10 +57,11 @@ export function listTestFiles(folder: string): VitestFile[] {
   const files = names.map((name) => {
     const [base = "", parent] = name.replace(testFileEnding, "").split("/").reverse();
     const stem = dropNumber(base);
-    const own = stem.replace(/(^|[-_.])hidden$/i, "");
-    const hidden = own !== stem;
+    const plainStem = stem.replace(/(^|[-_.])hidden$/i, "");
+    const hidden = plainStem !== stem;
     // Files in different folders may have the same name.
-    const subject = parent && !hidden && subjects.has(own) ? `${parent} ${own}` : own;
+    const subject =
+      parent && !hidden && subjects.has(plainStem) ? `${parent} ${plainStem}` : plainStem;
     if (!hidden) subjects.add(subject);
     return { name, subject, stage: toStageId(subject), hidden };
   });
@@ -71,14 +72,17 @@ export function listTestFiles(folder: string): VitestFile[] {
       `${misnamed.name}:1: students would see this file. End its name with .hidden.test.ts, or remove "hidden" from it.`,
     ]);
   const stages = visible.map(({ stage }) => stage);
-  const last =
+  const lastStageId =
     stages.at(-1) ?? refuseLab(folder, [`${names[0]}: add a test file that is not hidden.`]);
-  const twin = visible.find(({ stage }, index) => stages.indexOf(stage) < index);
-  if (twin)
+  const duplicate = visible.find(({ stage }, index) => stages.indexOf(stage) < index);
+  if (duplicate)
     refuseLab(folder, [
-      `${twin.name}: another file is already the stage "${twin.stage}". Rename one.`,
+      `${duplicate.name}: another file is already the stage "${duplicate.stage}". Rename one.`,
     ]);
-  return files.map((file) => (stages.includes(file.stage) ? file : { ...file, stage: last }));
+  // A hidden file that is named like no visible one belongs to the last stage.
+  return files.map((file) =>
+    stages.includes(file.stage) ? file : { ...file, stage: lastStageId },
+  );
 }
 
 /** Lists the scripts below a folder, with forward slashes. */

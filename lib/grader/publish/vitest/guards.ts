@@ -40,6 +40,7 @@ export function insertGuards(
   return applyEdits(text, edits).text;
 }
 
+/** Wraps a node in a call of a guard. The fraction puts it outside the node's other wrappers. */
 function wrap(node: ts.Node, call: string): Edit[] {
   return wrapExpression([node.getStart(), node.end], depthOf(node) - 0.75, ` __guards.${call}`);
 }
@@ -95,6 +96,7 @@ function guardRejections(call: ts.CallExpression): Edit[] {
   if (!ts.isPropertyAccessExpression(call.expression)) return [];
   if (/^Promise\s*\.allSettled$/.test(call.expression.getText()))
     return watch(call, "watchSettled");
+  // The rejection handler is argument 0 of `catch`, and argument 1 of `then`.
   const handler = call.arguments[["catch", "then"].indexOf(call.expression.name.text)];
   return handler && !ts.isSpreadElement(handler) ? watch(handler, "watchHandler") : [];
 }

@@ -76,10 +76,10 @@ export function readTestModules(
   const names = new Set(listTestFiles(folder).map(({ name }) => name));
   for (const name of names) {
     const text = read(name);
-    const garbled = text.split("\n").findIndex((line) => line.includes("\uFFFD"));
-    if (garbled >= 0)
+    const garbledLine = text.split("\n").findIndex((line) => line.includes("\uFFFD"));
+    if (garbledLine >= 0)
       refuseLab(folder, [
-        `${name}:${garbled + 1}: this line is not UTF-8. Save the file as UTF-8.`,
+        `${name}:${garbledLine + 1}: this line is not UTF-8. Save the file as UTF-8.`,
       ]);
     const nodes = name.endsWith(".json") ? [] : listNodes(parseFile(name, text));
     const imports = new Map<ts.StringLiteralLike, ImportTarget>();
@@ -144,15 +144,15 @@ function resolveRelative(
   const ids = files.map((file) => toModuleId(file.path));
   const student = findStudentModule(ids, target);
   const namesSolution = target.split("/").includes("solution");
-  const own = student === undefined ? undefined : { student, namesSolution };
-  if (own && listModuleIds(target).includes(own.student)) return own;
+  const studentImport = student === undefined ? undefined : { student, namesSolution };
+  if (studentImport && listModuleIds(target).includes(studentImport.student)) return studentImport;
 
   const helper = findFile(folder, target);
-  if (!helper || !isHelper(folder, importer, helper)) return own;
+  if (!helper || !isHelper(folder, importer, helper)) return studentImport;
   // A leftover copy of the solution would be tested in the student's place, and sent to browsers.
-  if (own)
+  if (studentImport)
     refuseLab(folder, [
-      `${locate(specifier)}: \`${specifier.text}\` could mean the student's ${toFileName(own.student)} or ${helper}. Delete or rename ${helper}.`,
+      `${locate(specifier)}: \`${specifier.text}\` could mean the student's ${toFileName(studentImport.student)} or ${helper}. Delete or rename ${helper}.`,
     ]);
   return { helper };
 }

@@ -46,7 +46,7 @@ export function planFiles(
     ids.add(id);
     return id;
   };
-  const stated = new Map(Object.entries(settings.tests ?? {}));
+  const settingsByTitle = new Map(Object.entries(settings.tests ?? {}));
   const headings = readStageTitles(folder);
   let hiddenCount = 0;
   return files.map(({ stage, subject, hidden, tests }) => {
@@ -58,17 +58,17 @@ export function planFiles(
     );
     const planTest = ({ titles }: ListedTest) => {
       const fullTitle = joinTitles(titles);
-      const own = stated.get(fullTitle);
+      const testSettings = settingsByTitle.get(fullTitle);
       // Students see every id and title, and those of a hidden test may hold its values.
       const id = hidden ? `hidden-${hashTitle(fullTitle)}` : toId(fullTitle, 60);
       if (hidden) hiddenCount++;
       const title = hidden
         ? { en: `Hidden test ${hiddenCount}`, zh: `隐藏测试 ${hiddenCount}` }
         : toText(joinTitles(titles.slice(isWrapped ? 1 : 0)).trim() || subject);
-      const claimed = claimId(own?.id ?? `${stage}.${id}`);
+      const claimed = claimId(testSettings?.id ?? `${stage}.${id}`);
       return {
         id: claimed,
-        title: translate(title, own?.title),
+        title: translate(title, testSettings?.title),
         allowsAccidents: exempt.accidents.includes(claimed),
         followsEarlierRules: exempt.earlierRules.has(claimed),
       };

@@ -23,8 +23,10 @@ export interface Readme {
 }
 
 const fencedCode = /^(```|~~~)[^]*?^\1/gm;
+/** Matches `## Stage 2: Title` and `## 阶段 2：标题`. The groups are the number and the title. */
 const stageHeading = /^#{2,3} +(?:Stage|阶段) *(\d+)(?!\d)[ :：·.、—–-]*(.*?)(?: [ #]*)?\r?$/gm;
 
+/** Removes Markdown's links, backticks and bold marks, and keeps their text. */
 const toPlain = (markup?: string): string | undefined =>
   markup?.replace(/\[([^\]]*)\](?:\([^)]*\)|\[[^\]]*\])|`|\*\*/g, "$1").replace(/\s+/g, " ");
 
@@ -32,6 +34,7 @@ export function readReadme(folder: string, language: string): Readme {
   const translation = readBytes(path.join(folder, `README.${language}.md`));
   const bytes = translation ?? readBytes(path.join(folder, "README.md"));
   const text = bytes ? decodeText(bytes) : "";
+  // Code blocks become empty lines, so that line numbers stay the same.
   const withoutCode = text.replace(fencedCode, (code) => code.replace(/.+/g, ""));
   const prose = withoutCode.replace(/^#.*/gm, "");
   const paragraph = prose.split(/\n\s*\n/).find((block) => /^\s*[\p{L}`]/u.test(block));

@@ -25,6 +25,7 @@ const reasons = {
 };
 
 type Reason = keyof typeof reasons;
+/** A pattern for a dotted name, such as `vi.mock`, and the reason why a lab refuses it. */
 type Rule = readonly [RegExp, Reason];
 
 const anyFileRules: readonly Rule[] = [
@@ -95,7 +96,7 @@ export function findUnsupportedInTestFile(nodes: readonly ts.Node[]): string[] {
   const namespaces = nodes.filter(ts.isNamespaceImport).map(({ name }) => name.text);
   const vitestImports = nodes
     .filter(ts.isImportSpecifier)
-    .filter((node) => readSource(node) === "vitest");
+    .filter((node) => readModuleName(node) === "vitest");
   const fromVitest = vitestImports.map(({ name }) => name.text);
   for (const node of nodes) {
     if (
@@ -123,7 +124,7 @@ export function findUnsupportedInTestFile(nodes: readonly ts.Node[]): string[] {
   return problems;
 }
 
-function readSource({ parent }: ts.ImportSpecifier): string {
+function readModuleName({ parent }: ts.ImportSpecifier): string {
   return (parent.parent.parent.moduleSpecifier as ts.StringLiteral).text;
 }
 
@@ -131,7 +132,7 @@ function readSource({ parent }: ts.ImportSpecifier): string {
 function checkNames(nodes: readonly ts.Node[], rules: readonly Rule[]): string[] {
   const imported = new Map<string, string>();
   for (const node of nodes.filter(ts.isImportSpecifier))
-    if (frameworkModules.includes(readSource(node)))
+    if (frameworkModules.includes(readModuleName(node)))
       imported.set(node.name.text, (node.propertyName ?? node.name).text);
   const identifiers = nodes.filter(ts.isIdentifier);
   const declared = new Set(identifiers.filter(declaresVariable).map(({ text }) => text));

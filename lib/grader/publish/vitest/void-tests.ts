@@ -15,12 +15,13 @@ const reasons = {
   frozen: "asks a matcher whether a value is frozen, which it cannot see. Use Object.isFrozen.",
 };
 
-const clock = /^(performance\.now\(\)|Date\.now\(\)|\+?new Date(\(\))?(\.(getTime|valueOf)\(\))?)$/;
-const fakeTime = /\.(advanceTimers|run\w+Timers|setSystemTime)/;
-const timers = /\b(setTimeout|setInterval|AbortSignal|simulate|waitFor)\b/;
+const clockReading =
+  /^(performance\.now\(\)|Date\.now\(\)|\+?new Date(\(\))?(\.(getTime|valueOf)\(\))?)$/;
+const fakeTimeCall = /\.(advanceTimers|run\w+Timers|setSystemTime)/;
+const timerUse = /\b(setTimeout|setInterval|AbortSignal|simulate|waitFor)\b/;
 const frozenMatcher =
   /^expect\b.*\.(frozen|sealed|extensible)$|^assert\.\w*(frozen|sealed|extensible)$/is;
-const usualTimeout = 5_000;
+const vitestDefaultTimeoutMs = 5_000;
 
 /** @returns a line for each one, which starts with its file and line */
 export function findVoidTests(
@@ -30,7 +31,7 @@ export function findVoidTests(
   const program = createProgram(modules, solution);
   const checker = program.getTypeChecker();
   const texts = [...Object.values(solution), ...[...modules.values()].map(({ text }) => text)];
-  const hasTimers = texts.some((text) => timers.test(text));
+  const hasTimers = texts.some((text) => timerUse.test(text));
   const findReason = (node: ts.Node): string | undefined => {
     if (readsSource(node, checker)) return reasons.source;
     if (lacksMatcher(node)) return reasons.matcher;
@@ -141,15 +142,15 @@ function measuresWork(node: ts.Node, checker: ts.TypeChecker, hasTimers: boolean
   const [end, start] = [node.left, node.right].map((side) => findReading(side, checker));
   if (!start || !end) return false;
   const between = node.getSourceFile().text.slice(start.end, end.getStart());
-  if (fakeTime.test(between)) return false;
+  if (fakeTimeCall.test(between)) return false;
   return !hasTimers || !/\bawait\b|=>|\bfunction\b/.test(between);
 }
 
 function findReading(value: ts.Node, checker: ts.TypeChecker): ts.Node | undefined {
-  if (clock.test(value.getText())) return value;
+  if (clockReading.test(value.getText())) return value;
   const declaration = checker.getSymbolAtLocation(value)?.valueDeclaration;
   const initial = declaration && ts.isVariableDeclaration(declaration) && declaration.initializer;
-  return initial && clock.test(initial.getText()) ? initial : undefined;
+  return initial && clockReading.test(initial.getText()) ? initial : undefined;
 }
 
 /** Whether this declares a test that waits for nothing, with a shorter timeout than usual. */
@@ -160,5 +161,5 @@ function limitsSyncTest(node: ts.Node): boolean {
   const options = rest.find((each) => each !== body)?.getText() ?? "";
   const timeout = /(?:^|\btimeout:\s*)([\d_]+)/.exec(options)?.[1]?.replaceAll("_", "");
   const waits = /\b(async|return|done|then|resolves|rejects)\b/.test(body?.getText() ?? "async");
-  return !waits && Number(timeout) > 0 && Number(timeout) < usualTimeout;
+  return !waits && Number(timeout) > 0 && Number(timeout) < vitestDefaultTimeoutMs;
 }

@@ -15,11 +15,13 @@ export function markOnPurpose(node: ts.Node): Edit[] {
   if (!value || ts.isSpreadElement(value)) return [];
   return wrapExpression(
     [value.getStart(), value.end],
+    // The depth orders wrappers at one offset. This one goes inside the `try` of `watchFunction`.
     depthOf(value) - 0.25,
     " __guards.markOnPurpose(",
   );
 }
 
+/** Returns the value that this node throws or rejects with, or the error that it creates. */
 function findThrown(node: ts.Node): ts.Expression | undefined {
   if (ts.isThrowStatement(node)) return node.expression;
   if (ts.isNewExpression(node) && errorClass.test(node.expression.getText())) return node;
@@ -36,8 +38,9 @@ export function watchFunction(node: ts.Node): Edit[] {
   const declarations = patterns.map(
     (pattern, index) => `var ${printInOneLine(pattern)}=__argument${index};`,
   );
-  const open = `{let __asserts=${asserts(body)};try{${declarations.join("")}`;
-  const close = "}catch(__error){throw __guards.noteEscape(__error,__asserts)}}";
+  // `__asserts` is true as long as the function has an assertion ahead of it.
+  const tryStart = `{let __asserts=${asserts(body)};try{${declarations.join("")}`;
+  const tryEnd = "}catch(__error){throw __guards.noteEscape(__error,__asserts)}}";
   const renamed = patterns.map((pattern, index) => ({
     at: pattern.getStart(),
     end: pattern.end,
@@ -48,17 +51,19 @@ export function watchFunction(node: ts.Node): Edit[] {
     const [before, after] = wrapExpression(
       [start, body.end],
       depthOf(body) - 0.5,
-      `${open}return(`,
+      `${tryStart}return(`,
     );
-    return [...renamed, before, { ...after, text: `)${close}` }];
+    return [...renamed, before, { ...after, text: `)${tryEnd}` }];
   }
-  const lastEnd = body.statements.findLast(asserts)?.end;
+  const lastAssertionEnd = body.statements.findLast(asserts)?.end;
   const nests = { side: "close", depth: depthOf(body) } as const;
   return [
     ...renamed,
-    { at: start, end: start + 1, text: open },
-    ...(lastEnd ? [{ at: lastEnd, end: lastEnd, text: ";__asserts=false;", nests }] : []),
-    { at: body.end - 1, end: body.end, text: close },
+    { at: start, end: start + 1, text: tryStart },
+    ...(lastAssertionEnd
+      ? [{ at: lastAssertionEnd, end: lastAssertionEnd, text: ";__asserts=false;", nests }]
+      : []),
+    { at: body.end - 1, end: body.end, text: tryEnd },
   ];
 }
 
