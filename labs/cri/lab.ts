@@ -14,7 +14,7 @@ export default defineLab({
     zh: "你实现了 containerd 在 kubelet 和 runc 之间做的事。以后 Pod 卡在 ImagePullBackOff 或 CreateContainerError，你就知道是哪一步出了错。",
   },
   stages: {
-    reference: 31,
+    reference: 32,
     layers: 25,
     changes: 18,
     images: 42,
