@@ -40,7 +40,7 @@ test("a guest who has done the node's track starts a pod, crashes it, and sees i
     await expect(page.getByRole("dialog").locator("mark")).toContainText("function bundleOf");
     await page.keyboard.press("Escape");
     await expectAccessibleInBothThemes(page);
-    await advanceTo(page, "Your kube-proxy", "Your pod is running");
+    await advanceTo(page, "Your kube-proxy", "Your pod served its first page");
   });
 
   await test.step("the run judges each prediction", async () => {

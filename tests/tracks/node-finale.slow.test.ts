@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { nodeOutline } from "@/cluster/finale/node/outline";
 import { nodeScript } from "@/cluster/finale/node/script";
 import type { Chapter } from "@/cluster/finale/protocol";
@@ -95,6 +95,47 @@ it("credits the student with only their files", async () => {
   expectComplete(chapters, work);
   const own = decisionsOf(chapters).filter(({ line }) => line !== undefined);
   expect(new Set(own.map(({ file }) => file))).toEqual(new Set(["bridge.ts"]));
+});
+
+describe("describes the run", () => {
+  let chapters: Chapter[];
+  beforeAll(async () => {
+    const text = onTrack.kubelet!["sync_pod.ts"]!;
+    const withOwnKey = text.replace("}_${container.name}", "}/${container.name}");
+    expect(withOwnKey).not.toBe(text);
+    chapters = await playNode({ kubelet: { "sync_pod.ts": withOwnKey } }, "loop", "replace pod");
+  });
+
+  it("proposes an address before it is reserved", () => {
+    expect(textOf(chapters.slice(0, 1))).toMatch(/Proposed `10.128.2.2\/24`.*\nReserved/);
+  });
+
+  it("says where a route is, and to which node it leads", () => {
+    expect(textOf(chapters)).toContain("On the cloud's router, routed `10.128.2.0/24` to `n2`.");
+  });
+
+  it("names the container that exited", () => {
+    expect(textOf(chapters)).toContain("`nginx` in `web` exited with code 137");
+  });
+
+  it("leaves out the back-off's key, whose form the student chooses", () => {
+    expect(textOf(chapters)).toMatch(/^The restart has to wait 10 seconds/m);
+  });
+
+  it("lists no earlier restart while one is held back", () => {
+    const { decisions } = chapters[1]!.stops[0]!;
+    expect(decisions.map(({ text }) => text.en)).not.toContain("Started a container of `web`.");
+  });
+
+  it("marks a rule as working only while the pod has its address", () => {
+    const tones = chapters[2]!.stops.map(({ places }) => places.proxy!.items![0]!.tone);
+    expect([tones[0], tones[1], tones.at(-1)]).toEqual(["warn", "warn", "ok"]);
+  });
+
+  it("credits each part with the first response", () => {
+    const labs = chapters[0]!.stops.at(-1)!.decisions.map(({ lab }) => lab);
+    expect(labs).toEqual(["kube-proxy", "cni", "kubelet", "cri", "csi"]);
+  });
 });
 
 describe("shows what a changed decision does", () => {

@@ -60,8 +60,12 @@ function drawDisk({ disk }: NodeState): PlaceState {
   };
 }
 
-function drawRule({ rule, serviceAddress, forwardsTo }: NodeState): PlaceState {
+function drawRule({ rule, serviceAddress, forwardsTo, address }: NodeState): PlaceState {
   if (!rule) return {};
   const label = `${serviceAddress} → ${forwardsTo ?? rule.verdict}`;
-  return { items: [{ id: "rule", label, tone: forwardsTo ? "ok" : "fail" }] };
+  if (!forwardsTo) return { items: [{ id: "rule", label, tone: "fail" }] };
+  if (forwardsTo === address) return { items: [{ id: "rule", label, tone: "ok" }] };
+  // A rule outlives its pod until kube-proxy's next sync.
+  const stale = say(`${label} (no pod)`, `${label}（无 Pod）`);
+  return { items: [{ id: "rule", label: stale, tone: "warn" }] };
 }

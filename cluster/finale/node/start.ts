@@ -1,5 +1,6 @@
 /** The first chapter: the pod gets a disk, an address, a container and a rule. */
 import { say } from "@/cluster/tools/why/words";
+import type { LoggedDecision } from "../decision-log";
 import { applyCommand, clientNode, page, podNode } from "./manifest";
 import { listRuleDecisions, pageIsGone, requestPage, showResponse, waitForRule } from "./request";
 import { patience, type NodeRun } from "./run";
@@ -18,12 +19,28 @@ export async function startPod(run: NodeRun): Promise<void> {
   await run.type(`kubectl exec web -- sh -c 'echo ${page} > index.html'`);
   run.check(await requestPage(run), pageIsGone);
   showResponse(run, {
-    title: say("Your pod is running", "你的 Pod 跑起来了"),
+    title: say("Your pod served its first page", "你的 Pod 返回了第一个页面"),
     say: say(
-      `You wrote a page to the disk. A request from \`${clientNode}\` then passed the rule, the route and the bridge, and the container answered with that page. Now crash the pod, and see whether it comes back.`,
-      `你往磁盘上写了一个页面。随后，从 \`${clientNode}\` 发出的请求经过规则、路由和网桥，容器返回的正是这个页面。接下来让 Pod 崩溃，看看它能不能恢复。`,
+      `You wrote a page to the disk, and a request from \`${clientNode}\` got it back. That took all five parts. The request relied on each of these decisions.`,
+      `你往磁盘上写了一个页面，从 \`${clientNode}\` 发出的请求把它取了回来。五个组件缺一不可：下面的每一个决定，这个请求都用到了。`,
     ),
+    decisions: listPathDecisions(run),
   });
+}
+
+/** One file of each part, in the order in which a request meets their work. */
+const pathFiles = {
+  "kube-proxy": "policies.ts",
+  cni: "host_local.ts",
+  kubelet: "sync_pod.ts",
+  cri: "bundle.ts",
+  csi: "publishing.ts",
+};
+
+function listPathDecisions(run: NodeRun): LoggedDecision[] {
+  return Object.entries(pathFiles).flatMap(
+    ([part, file]) => run.decisionsOf(part, 0).findLast((one) => one.file === file) ?? [],
+  );
 }
 
 async function showClaim(run: NodeRun): Promise<void> {
@@ -100,8 +117,8 @@ async function showAddress(run: NodeRun): Promise<void> {
     place: "cni",
     title: say(`gave the pod \`${address}\``, `给 Pod 分配了 \`${address}\``),
     say: say(
-      "The runtime has made an empty network namespace for the sandbox. The plugin reserves an address from the node's range, and connects the namespace to the node's bridge. The routes to the nodes' ranges date from the cluster's start.",
-      "运行时为沙箱建了一个空的网络命名空间。插件从节点的网段里预留一个地址，再把命名空间接到节点的网桥上。通往各节点网段的路由，在集群启动时就加好了。",
+      "The runtime has made an empty network namespace for the sandbox. The plugin reserves an address from the node's range, and connects the namespace to the node's bridge. The router got its routes when the cluster started.",
+      "运行时为沙箱建了一个空的网络命名空间。插件从节点的网段里预留一个地址，再把命名空间接到节点的网桥上。云路由器上的路由，在集群启动时就加好了。",
     ),
     send: [
       { from: "kubelet", to: "cri", label: "sandbox" },

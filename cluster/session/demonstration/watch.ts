@@ -108,6 +108,15 @@ export function watchItems<T>(iterable: Iterable<T>, after: (items: readonly T[]
   watchResults(generator, "return", () => after(items));
 }
 
+/** Passes on a collection's first item, or a generator's as soon as its caller takes it. */
+export function watchFirstItem<T>(iterable: Iterable<T>, after: (item: T) => void): void {
+  if (!("next" in iterable)) return [...iterable].slice(0, 1).forEach((item) => after(item));
+  let taken = 0;
+  watchResults(iterable as Generator<T>, "next", (step) => {
+    if (!step.done && ++taken === 1) after(step.value);
+  });
+}
+
 /** Returns a function that creates one value for each object, when it first gets that object. */
 export function onceForEach<K extends object, V>(create: (key: K) => V): (key: K) => V {
   const values = new WeakMap<K, V>();

@@ -245,7 +245,7 @@ const ofDecisions: Readonly<Record<string, readonly [RegExp, RegExp, Fault]>> = 
     /Accepted .*`pinned`.*\nRefused `floating`/,
     ["errors.length > 0", "false"],
   ],
-  "cni/node_routes.ts": [/^n4 +Ready/m, /^Added a route to [^\n]*$/, "all-anew"],
+  "cni/node_routes.ts": [/^n4 +Ready/m, /^On [^\n]*, routed [^\n]* to `n4`\.$/, "all-anew"],
   "csi/attach.ts": [
     movedDatabase,
     /Attached .*`n1`.*\nDetached .*`n1`.*\nAttached .*`n2`/,

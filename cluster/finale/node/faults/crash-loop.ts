@@ -97,7 +97,8 @@ async function showBackOff(run: NodeRun, { time, isReplaced }: Crash): Promise<b
       "kubelet 仍然想让容器运行，但退避时间还没到，Pod 的状态显示的就是这件事。",
     ),
     send: [{ from: "kubelet", to: "api", label: "status", tone: "fail" }],
-    decisions: run.listKubeletDecisions(time),
+    // The previous restart may have happened in the same instant as this crash.
+    decisions: run.listKubeletDecisions(time + 1),
   });
   await run.pass(tolerance, () => isReplaced() || node.rule?.verdict === "reject");
   if (node.rule?.verdict !== "reject") return true;

@@ -4,8 +4,14 @@ import type * as NodeRoutes from "@/labs/cni/solution/node_routes";
 import type * as Ranges from "@/labs/cni/solution/ranges";
 import { at } from "@/cluster/basics/printers/column";
 import { listNodes, podAddresses } from "../objects";
-import { code, codeList, type Probes } from "../probe";
-import { createForwarder, watchCalls, watchInstances, watchItems, watchResults } from "../watch";
+import { code, codeName, type Probes } from "../probe";
+import {
+  createForwarder,
+  watchCalls,
+  watchFirstItem,
+  watchInstances,
+  watchResults,
+} from "../watch";
 
 const nodeRanges = listNodes(at("Range", ".spec.podCIDR"));
 
@@ -13,16 +19,14 @@ export const cni: Probes = {
   "cni/ranges.ts": {
     objects: [podAddresses, nodeRanges],
     attach(file: typeof Ranges, { report }) {
-      watchResults(file, "candidates", (candidates, [ranges]) =>
-        watchItems(candidates, ([first]) => {
-          if (!first) return;
-          const subnets = codeList(ranges.map(({ subnet }) => subnet));
+      watchResults(file, "candidates", (candidates) =>
+        watchFirstItem(candidates, ({ address, gateway }) =>
           report({
             call: "candidates",
-            en: `Proposed ${code(first.address)} from ${subnets}, with the gateway ${code(first.gateway)}.`,
-            zh: `从 ${subnets} 中选出 ${code(first.address)}，网关是 ${code(first.gateway)}。`,
-          });
-        }),
+            en: `Proposed ${code(address)}, with the gateway ${code(gateway)}.`,
+            zh: `选出了候选地址 ${code(address)}，网关是 ${code(gateway)}。`,
+          }),
+        ),
       );
     },
   },
@@ -92,18 +96,27 @@ export const cni: Probes = {
       watchCalls(file, "syncRoutes", (args) => {
         const network = createForwarder(args[0]);
         args[0] = network;
-        watchResults(network, "addRoute", (_, [range, gateway]) =>
+        const [, , self, nodes] = args;
+        // The cloud controller manager passes no node's name.
+        const owner = self
+          ? { en: code(self), zh: ` ${code(self)} ` }
+          : { en: "the cloud's router", zh: "云路由器" };
+        watchResults(network, "addRoute", (_, [range, gateway]) => {
+          const node = nodes.find(({ status }) =>
+            status?.addresses?.some(({ address }) => address === gateway),
+          );
+          const target = node ? codeName(node) : code(gateway);
           report({
             call: "syncRoutes",
-            en: `Added a route to ${code(range)} through ${code(gateway)}.`,
-            zh: `添加了经 ${code(gateway)} 通向 ${code(range)} 的路由。`,
-          }),
-        );
+            en: `On ${owner.en}, routed ${code(range)} to ${target}.`,
+            zh: `在${owner.zh}上把 ${code(range)} 路由到了 ${target}。`,
+          });
+        });
         watchResults(network, "deleteRoute", (_, [range]) =>
           report({
             call: "syncRoutes",
-            en: `Deleted the route to ${code(range)}.`,
-            zh: `删除了通向 ${code(range)} 的路由。`,
+            en: `On ${owner.en}, deleted the route to ${code(range)}.`,
+            zh: `在${owner.zh}上删除了通向 ${code(range)} 的路由。`,
           }),
         );
       });

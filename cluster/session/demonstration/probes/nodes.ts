@@ -1,8 +1,10 @@
+import type { Container, Pod } from "@reconcile/api";
 import type * as Kubelet from "@/labs/kubelet/solution/kubelet";
 import type * as Restarts from "@/labs/kubelet/solution/restarts";
 import type * as SyncPod from "@/labs/kubelet/solution/sync_pod";
 import type * as Eviction from "@/labs/node-health/solution/eviction";
 import type * as Runtime from "@/labs/cri/solution/runtime";
+import type { Text } from "@/lib/contract/text";
 import { at } from "@/cluster/basics/printers/column";
 import { nodeStatusText } from "@/cluster/basics/printers/status";
 import { listPods, pods, podStatus, taintedNodes } from "../objects";
@@ -14,29 +16,36 @@ const restartedPods = listPods(
   at("Restarts", ".status.containerStatuses[*].restartCount", "0"),
 );
 
+/** `kubectl run` gives a container the name of its pod, which is then said only once. */
+function nameContainer({ name }: Container, pod: Pod): Text {
+  if (name === pod.metadata?.name) return { en: code(name), zh: code(name) };
+  return { en: `${code(name)} in ${codeName(pod)}`, zh: `${codeName(pod)} 里 ${code(name)}` };
+}
+
 export const nodes: Probes = {
   "runtime-adapter": { objects: [pods] },
   "kubelet/restarts.ts": {
     objects: [restartedPods],
     attach(file: typeof Restarts, { report }) {
-      watchResults(file, "restartsAfter", (isYes, [exitCode, , pod]) =>
+      watchResults(file, "restartsAfter", (isYes, [exitCode, container, pod]) => {
+        const { en, zh } = nameContainer(container, pod);
         report({
           call: "restartsAfter",
-          subject: codeName(pod),
+          subject: en,
           isYes,
-          en: `${codeName(pod)} exited with code ${exitCode}, and ${isYes ? "will" : "will not"} be restarted.`,
-          zh: `${codeName(pod)} 的退出码是 ${exitCode}，${isYes ? "需要" : "不再"}重启。`,
-        }),
-      );
+          en: `${en} exited with code ${exitCode}, and ${isYes ? "will" : "will not"} restart.`,
+          zh: `${zh} 的退出码是 ${exitCode}，${isYes ? "需要" : "不再"}重启。`,
+        });
+      });
       watchInstances(file, "CrashLoopBackOff", (backOff) =>
         watchResults(backOff, "delay", (delay, [key]) => {
           if (delay === 0) return;
-          const name = code(key.split("_").at(-1));
+          // The student chooses the form of the key, so no name can be read from it.
           report({
             call: "delay",
             subject: key,
-            en: `${name} has to wait ${toSeconds(delay)} seconds.`,
-            zh: `${name} 需要等待 ${toSeconds(delay)} 秒。`,
+            en: `The restart has to wait ${toSeconds(delay)} seconds.`,
+            zh: `这次重启需要等待 ${toSeconds(delay)} 秒。`,
           });
         }),
       );
