@@ -128,8 +128,9 @@ describe("describes the run", () => {
   });
 
   it("marks a rule as working only while the pod has its address", () => {
-    const tones = chapters[2]!.stops.map(({ places }) => places.proxy!.items![0]!.tone);
-    expect([tones[0], tones[1], tones.at(-1)]).toEqual(["warn", "warn", "ok"]);
+    const rules = chapters[2]!.stops.map(({ places }) => places.proxy!.items![0]);
+    expect(rules.slice(0, 2)).toMatchObject([{ tone: "warn" }, { tone: "warn" }]);
+    expect(rules.at(-1)).toMatchObject({ tone: "ok" });
   });
 
   it("credits each part with the first response", () => {
