@@ -58,6 +58,12 @@ test("a guest who has done the node's track starts a pod, crashes it, and sees i
     await expect(page.getByText(words.question.right)).toBeVisible();
   });
 
+  await test.step("drafts without new code leave the run as it is", async () => {
+    await button(page, words.draft.run).click();
+    await expect(page.getByText(words.draft.same)).toBeVisible();
+    await expect(title).toContainText("the old page");
+  });
+
   await page.locator("[data-main]").press("Enter");
   await expect(page.locator("main a[href$='/tracks/node/summary']")).toBeInViewport();
   expect(requests.filter((url) => url.includes("/solution"))).toEqual([]);

@@ -15,8 +15,8 @@ export interface FinaleSetting {
   readonly found: OwnParts | undefined;
   /** If the student has asked to run their drafts, `found` includes these. */
   readonly drafts: Drafts | undefined;
-  /** Starts a new cluster on the drafts as they are now. */
-  readonly runDrafts: () => Promise<void>;
+  /** Starts a new cluster on the drafts as they are now. Resolves to false, and keeps the run, if that code runs already. */
+  readonly runDrafts: () => Promise<boolean>;
   /** Starts a new cluster without the drafts. */
   readonly runFinished: () => void;
   /** The labs that the student has replaced with the reference after a problem. */

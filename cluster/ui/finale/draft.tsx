@@ -1,6 +1,7 @@
 /** Lets the student run their current drafts in place of their finished code. */
 import { FilePenLine } from "lucide";
 import { useState, type ReactNode } from "react";
+import { sameFiles } from "@/lib/contract/report";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { Button } from "@/lib/ui/primitives/button";
 import { Icon } from "@/lib/ui/primitives/icon";
@@ -21,19 +22,34 @@ export function withDrafts(finished: OwnParts, { own, files }: Drafts): OwnParts
   };
 }
 
+/** Whether the drafts differ from those of the current run. Only that is worth discarding the run for. */
+export function haveDraftsChanged(running: Drafts | undefined, drafts: Drafts): boolean {
+  const { files = {}, errors = [] } = running ?? {};
+  const labs = Object.keys({ ...files, ...drafts.files });
+  const hasErrors = errors.length + drafts.errors.length > 0;
+  return hasErrors || labs.some((lab) => !sameFiles(files[lab], drafts.files[lab]));
+}
+
+interface ButtonProps {
+  readonly onUnchanged: () => void;
+  readonly onFailure: () => void;
+}
+
 /** Reads the drafts again each time, because the lab may be open in another tab. */
-export function RunDraftButton({ onFailure }: { readonly onFailure: () => void }): ReactNode {
+export function RunDraftButton({ onUnchanged, onFailure }: ButtonProps): ReactNode {
   const { words, found, runDrafts } = useFinale();
   const [isBusy, setBusy] = useState(false);
-  function run(): void {
+  async function run(): Promise<void> {
     setBusy(true);
-    runDrafts().catch(() => {
-      setBusy(false);
+    try {
+      if (!(await runDrafts())) onUnchanged();
+    } catch {
       onFailure();
-    });
+    }
+    setBusy(false);
   }
   return (
-    <Button size="small" busy={isBusy} aria-disabled={!found} onClick={() => found && run()}>
+    <Button size="small" busy={isBusy} aria-disabled={!found} onClick={() => found && void run()}>
       {!isBusy && <Icon of={FilePenLine} size={15} />} {words.draft.run}
     </Button>
   );
@@ -63,11 +79,6 @@ export function DraftNotice({ drafts }: { readonly drafts: Drafts }): ReactNode 
               {words.back}
             </Button>
           </div>
-        </Notice>
-      )}
-      {running.length + drafts.errors.length === 0 && (
-        <Notice tone="info" title={words.same}>
-          <p>{inlineMarkup(words.advice)}</p>
         </Notice>
       )}
     </>

@@ -8,7 +8,7 @@ import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import type { OwnParts } from "../store/services";
 import { Closing } from "./closing";
 import { FinaleContext, type FinaleSetting } from "./context";
-import { withDrafts } from "./draft";
+import { haveDraftsChanged, withDrafts } from "./draft";
 import { CodeDialog } from "./own-code";
 import { Player } from "./player";
 import type { FinaleLabs, FinaleServices } from "./services";
@@ -46,8 +46,13 @@ export function FinalePage(props: Props): ReactNode {
   const actions: Actions = {
     restart: (labs = []) => begin({ setAside: [...attempt.setAside, ...labs] }),
     runFinished: () => begin({ setAside: [], drafts: undefined }),
-    runDrafts: async () =>
-      begin({ setAside: [], drafts: await services.compileDrafts(tested?.files ?? {}) }),
+    async runDrafts() {
+      const latest = await services.compileDrafts(tested?.files ?? {});
+      if (attempt.setAside.length === 0 && !haveDraftsChanged(drafts, latest)) return false;
+      const isEmpty = !haveDraftsChanged(undefined, latest);
+      begin({ setAside: [], drafts: isEmpty ? undefined : latest });
+      return true;
+    },
   };
   return <Attempt key={attempt.count} {...props} {...actions} {...attempt} found={found} />;
 }

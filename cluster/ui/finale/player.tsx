@@ -166,7 +166,10 @@ export function Player({ run, track, takesFocus }: Props): ReactNode {
           {words.label}
         </p>
         <h1>{outline.title[locale]}</h1>
-        <RunDraftButton onFailure={() => setDraftFailed(true)} />
+        <RunDraftButton
+          onUnchanged={() => setRefusal({ reason: words.draft.same, position })}
+          onFailure={() => setDraftFailed(true)}
+        />
       </header>
       <div ref={picture} className={styles.picture}>
         <Stage

@@ -57,9 +57,7 @@ const en = {
     explanation:
       "It may fail its tests. The reference stands in for files with an unwritten function. Each stop shows the output of `console.log`.",
     notCompiled: (lab: string) => `Your draft of “${lab}” doesn't compile, so it doesn't run`,
-    same: "Your drafts have no other code to run",
-    advice:
-      "Change a file in one of the labs, or add a `console.log`, and run your draft again. A file runs once it has no unwritten function.",
+    same: "Your drafts have no new code, so this run continues. Change a file in one of the labs, and try again. A file runs once it has no unwritten function.",
     failed: "Your draft couldn't be loaded. Check your connection, and try again.",
   },
   console: {
@@ -182,9 +180,7 @@ const zh: typeof en = {
     explanation:
       "草稿不一定能通过测试。还有函数没写的文件由参考实现代替。每一站都会显示 `console.log` 的输出。",
     notCompiled: (lab) => `“${lab}”的草稿无法编译，没有运行`,
-    same: "草稿里没有新的代码可以运行",
-    advice:
-      "到实验里改一个文件，或者加一行 `console.log`，再来运行草稿。文件里的函数都写了，它才会运行。",
+    same: "草稿里没有新的代码，所以当前的运行保持不变。到实验里改一个文件再试。文件里的函数都写了，它才会运行。",
     failed: "没能读取你的草稿。请检查网络连接后重试。",
   },
   console: {
