@@ -1,4 +1,4 @@
-// In this order: most browsers name the others, too.
+// The first match wins. The order matters, because most User-Agent headers name other browsers too.
 const browsers = [
   ["Edge", /\bEdgA?\/|\bEdgiOS\//],
   ["Opera", /\bOPR\//],
@@ -17,9 +17,9 @@ const systems = [
   ["Linux", /\bLinux\b/],
 ] as const;
 
-/** A browser as its owner knows it, such as "Firefox · Windows", from what it says of itself; "" where that says nothing. */
+/** Returns a name such as "Firefox · Windows" for a User-Agent header, or "" if it is unknown. */
 export function browserName(userAgent: string | null): string {
   return [browsers, systems]
-    .flatMap((names) => names.find(([, sign]) => sign.test(userAgent ?? ""))?.[0] ?? [])
+    .flatMap((names) => names.find(([, pattern]) => pattern.test(userAgent ?? ""))?.[0] ?? [])
     .join(" · ");
 }

@@ -5,9 +5,12 @@ import { unpackFiles } from "./files";
 import { inTurn } from "./queue-order";
 import type { GradingJob } from "./record";
 
-/** How long a costly run keeps its sender in the slow lane. */
+/**
+ * How long a costly run keeps its sender in the slow lane, whose users share half of the graders.
+ */
 const slowLaneMs = 5 * 60_000;
 
+/** Restricts which submissions may be claimed. */
 export interface Choice {
   /** Only this submission. */
   readonly id?: string | undefined;
@@ -75,16 +78,17 @@ async function nextInLine(
   { id, fastOnly, among }: Choice,
 ): Promise<string | null> {
   const isAmong = among ?? sql`1 = 1`;
-  // The kind comes first, because SQLite reaches `leaseUntil` only by reading past the row's files.
-  const free = sql`${isAmong} AND ${unleased(now)} ${id ? sql`AND "id" = ${id}` : nothing}`;
+  // `among` is tested first, because SQLite reaches `leaseUntil` only by reading past the row's
+  // files.
+  const claimable = sql`${isAmong} AND ${unleased(now)} ${id ? sql`AND "id" = ${id}` : nothing}`;
   const notBusy = sql`AND "userId" NOT IN (
     SELECT "userId" FROM "Submission" WHERE "status" = 'running' AND ${isAmong}
     GROUP BY "userId" HAVING COUNT(*) >= ${mostPerPerson})`;
   const [next] = await db.$sql.rows(
     nextRow,
     sql`SELECT COALESCE(
-    (SELECT "id" FROM "Submission" WHERE "status" = 'running' AND ${free} LIMIT 1),
-    (SELECT "id" FROM "Submission" WHERE "status" = 'queued' AND ${free}
+    (SELECT "id" FROM "Submission" WHERE "status" = 'running' AND ${claimable} LIMIT 1),
+    (SELECT "id" FROM "Submission" WHERE "status" = 'queued' AND ${claimable}
       ${mostPerPerson < Infinity ? notBusy : nothing}
       ${fastOnly ? sql`AND NOT ${inSlowLane(now)}` : nothing}
       ${inTurn} LIMIT 1)
@@ -100,7 +104,7 @@ export async function moveToSlowLane(db: Database, userId: string): Promise<void
   });
 }
 
-/** Keeps a claim for longer; false when it is lost. */
+/** Extends a job's lease. Returns false if this process no longer holds it. */
 export async function renewLease(db: Database, job: GradingJob, leaseMs: number): Promise<boolean> {
   const { count } = await db.submission.updateMany({
     where: { id: job.submissionId, status: "running", leaseOwner: job.leaseOwner },
@@ -117,7 +121,9 @@ export async function releaseClaim(db: Database, job: GradingJob): Promise<void>
   });
 }
 
-/** Gives a claim back after a failure of ours: the attempt is counted, and nobody takes it up for `delayMs`. */
+/**
+ * Requeues a job after a failure of the site. The attempt counts, and the job waits for `delayMs`.
+ */
 export async function putOff(db: Database, job: GradingJob, delayMs: number): Promise<void> {
   await db.submission.updateMany({
     where: { id: job.submissionId, status: "running", leaseOwner: job.leaseOwner },
@@ -126,9 +132,10 @@ export async function putOff(db: Database, job: GradingJob, delayMs: number): Pr
 }
 
 /**
- * Frees what processes of this machine held that are no more, so that a restart need not wait for leases to run out.
- * `owner` is this process (host/pid/nonce); a claim by its pid with another nonce is a dead one too, as in a container,
- * where every process has pid 1. Returns how many.
+ * Requeues the submissions that dead processes on this machine had claimed, so that a restart need
+ * not wait for their leases to expire. Returns their number.
+ * @param owner this process, as "host/pid/nonce". A claim with the same pid and another nonce is
+ * dead too: in a container, the restarted process has pid 1 again
  */
 export async function releaseDeadClaims(
   db: Database,
@@ -157,6 +164,7 @@ export async function releaseDeadClaims(
 
 export function isAlive(pid: number): boolean {
   try {
+    // Signal 0 only checks that the process exists. EPERM means that it is another user's.
     process.kill(pid, 0);
     return true;
   } catch (error) {

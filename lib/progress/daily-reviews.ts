@@ -50,11 +50,11 @@ export async function mergeDailyReviews(
         SELECT "answeredAt" FROM "ReviewAnswer" WHERE "userId" = ${userId} AND "item" = ${item}
         ORDER BY "answeredAt" DESC LIMIT ${dailyReviewLimits.answersPerItem})`);
   }
-  const [held] = await tx.rows(
+  const [counts] = await tx.rows(
     countRow,
     sql`SELECT COUNT(DISTINCT "item") AS "items" FROM "ReviewAnswer" WHERE "userId" = ${userId}`,
   );
-  if ((held?.items ?? 0) > dailyReviewLimits.items)
+  if ((counts?.items ?? 0) > dailyReviewLimits.items)
     throw new TooLarge("reviews", dailyReviewLimits.items);
 }
 

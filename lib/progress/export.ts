@@ -6,8 +6,8 @@ import { exportedDraws } from "./export-draws";
 import { ownChangesFilter, ownSubmissionsFilter } from "./own-submissions";
 import { readReport } from "./stored-report";
 
-/** Rows that are read at a time: of submissions each may have a report of two megabytes. */
-const pages = { revisions: 20, submissions: 5 } as const;
+/** How many rows are read at a time. A submission's report can take two megabytes. */
+const pageSizes = { revisions: 20, submissions: 5 } as const;
 
 /**
  * Practice on the seed of an exam's task is judged like that task, so its report says whether a
@@ -20,11 +20,11 @@ function withoutSolution<Grade extends { report: string }>(grade: Grade): Grade 
 }
 
 /**
- * Everything that is stored about the viewer, but for the digest of the password, as JSON text in pieces: years of submissions are
- * more than a server can hold at once.
+ * Yields everything that is stored about the viewer, except the password's hash, as pieces of one
+ * JSON text. Years of submissions would not fit into the server's memory.
  */
 export async function* exportAccount(db: Database, viewer: Viewer): AsyncGenerator<string, void> {
-  const own = await ownSubmissionsFilter(db, viewer.id);
+  const ownSubmissionsWhere = await ownSubmissionsFilter(db, viewer.id);
   const { seedsOf, keysOf, awaitsResults } = await exportedDraws(db, viewer.id);
   const user = await db.user.findUniqueOrThrow({
     where: { id: viewer.id },
@@ -35,7 +35,7 @@ export async function* exportAccount(db: Database, viewer: Viewer): AsyncGenerat
       lessons: true,
       answers: true,
       stages: true,
-      passes: { where: { submission: own } },
+      passes: { where: { submission: ownSubmissionsWhere } },
       referenceViews: true,
       bugDraws: true,
       memberships: {
@@ -64,14 +64,15 @@ export async function* exportAccount(db: Database, viewer: Viewer): AsyncGenerat
     memberships: user.memberships.map((seat) => ({ ...seat, missionSeeds: seedsOf(seat.id) })),
     reviews: await dailyReviewRows(db, viewer),
   });
+  // The object's closing brace is cut off, so that the long lists can follow.
   yield `${head.slice(0, -1)},"revisions":`;
-  yield* list(pages.revisions, (page) =>
+  yield* streamJsonList(pageSizes.revisions, (page) =>
     db.draftRevision.findMany({ where: { userId: viewer.id }, orderBy: { id: "asc" }, ...page }),
   );
   yield `,"submissions":`;
-  yield* list(pages.submissions, async (page) => {
+  yield* streamJsonList(pageSizes.submissions, async (page) => {
     const rows = await db.submission.findMany({
-      where: own,
+      where: ownSubmissionsWhere,
       orderBy: { id: "asc" },
       omit: { leaseOwner: true, leaseUntil: true },
       include: { grade: true, regrades: true },
@@ -82,7 +83,7 @@ export async function* exportAccount(db: Database, viewer: Viewer): AsyncGenerat
     );
   });
   yield `,"missionRuns":`;
-  yield* list(pages.submissions, async (page) => {
+  yield* streamJsonList(pageSizes.submissions, async (page) => {
     const rows = await db.missionRun.findMany({
       where: { draw: { member: { userId: viewer.id } } },
       include: { finalReplay: true },
@@ -101,7 +102,7 @@ type Page = {
 };
 
 /** A JSON list of rows, read page by page. */
-async function* list<Row extends { readonly id: string }>(
+async function* streamJsonList<Row extends { readonly id: string }>(
   take: number,
   read: (page: Page) => Promise<readonly Row[]>,
 ): AsyncGenerator<string, void> {

@@ -17,7 +17,7 @@ const plainName = /^[\w-]+(\/[\w-]+)*(\.[\w-]+)*$/;
 const isPath = (path: string) =>
   path.length <= draftLimits.path && (studentFileName.test(path) || plainName.test(path));
 
-/** A reader's files as they come over the wire; sizes are checked by {@link checkFiles}, which has clearer words. */
+/** A student's files in a request. {@link checkFiles} checks their size, with clearer errors. */
 export const filesSchema = z
   .record(z.string(), z.string())
   .refine((files) => Object.keys(files).length > 0)
@@ -28,11 +28,11 @@ export const filesSchema = z
   });
 
 /** Throws `too-large` or `bad-request`. NUL is refused because PostgreSQL cannot store it as text, and no source has one. */
-export function checkFiles(files: SourceFiles, most: FileLimits = draftLimits): void {
+export function checkFiles(files: SourceFiles, limits: FileLimits = draftLimits): void {
   const entries = Object.entries(files);
   const bytes = entries.reduce((sum, [, text]) => sum + Buffer.byteLength(text), 0);
-  if (bytes > most.bytes) throw new TooLarge("source", most.bytes, { bytes });
-  if (entries.length > most.files) throw new TooLarge("files", most.files, { bytes });
+  if (bytes > limits.bytes) throw new TooLarge("source", limits.bytes, { bytes });
+  if (entries.length > limits.files) throw new TooLarge("files", limits.files, { bytes });
   if (entries.some(([, text]) => text.includes("\0"))) throw new Problem("bad-request");
 }
 

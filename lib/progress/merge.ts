@@ -78,8 +78,10 @@ export interface MergeOutcome {
   readonly bothKept: readonly string[];
 }
 
-/** What an account holds at most: ten times a whole course. The ids come from the browser, which may make up any number of them. */
-const room = { drafts: 200, lessons: 2_000, quizAnswers: 10_000, stages: 5_000 } as const;
+/**
+ * An account's limits, ten times a whole course. They are needed because a browser can invent ids.
+ */
+const accountLimits = { drafts: 200, lessons: 2_000, quizAnswers: 10_000, stages: 5_000 } as const;
 const countsRow = z.object({
   drafts: z.number(),
   lessons: z.number(),
@@ -88,7 +90,7 @@ const countsRow = z.object({
 });
 
 async function checkRoom(tx: Statements, userId: string, input: MergeInput): Promise<void> {
-  const [held] = await tx.rows(
+  const [counts] = await tx.rows(
     countsRow,
     sql`SELECT
     (SELECT COUNT(*) FROM "Draft" WHERE "userId" = ${userId}) AS "drafts",
@@ -97,7 +99,8 @@ async function checkRoom(tx: Statements, userId: string, input: MergeInput): Pro
     (SELECT COUNT(*) FROM "StageProgress" WHERE "userId" = ${userId}) AS "stages"`,
   );
   for (const kind of ["drafts", "lessons", "quizAnswers", "stages"] as const) {
-    if ((held?.[kind] ?? 0) + input[kind].length > room[kind]) throw new TooLarge(kind, room[kind]);
+    if ((counts?.[kind] ?? 0) + input[kind].length > accountLimits[kind])
+      throw new TooLarge(kind, accountLimits[kind]);
   }
 }
 
@@ -114,10 +117,10 @@ export async function mergeProgress(
 ): Promise<MergeOutcome> {
   for (const { files } of [...input.drafts, ...input.kept]) checkFiles(files);
   // A clock that runs ahead must not win for ever.
-  const at = (ms: number) => new Date(Math.min(ms, now.getTime()));
+  const toPastDate = (ms: number) => new Date(Math.min(ms, now.getTime()));
   const { device, browser } = input;
   const textOf = ({ savedAt, ...text }: MergeInput["drafts"][number]) =>
-    storedText(viewer, { ...text, device, browser }, at(savedAt));
+    storedText(viewer, { ...text, device, browser }, toPastDate(savedAt));
   return db.$sql.transaction(async (tx) => {
     await checkRoom(tx, viewer.id, input);
     let drafts = 0;
@@ -130,11 +133,12 @@ export async function mergeProgress(
     }
     let lessons = 0;
     for (const { lesson, readAt } of input.lessons)
-      lessons += await mergeLesson(tx, viewer.id, lesson, at(readAt));
+      lessons += await mergeLesson(tx, viewer.id, lesson, toPastDate(readAt));
     let quizAnswers = 0;
     for (const answer of input.quizAnswers)
-      quizAnswers += await mergeAnswer(tx, viewer.id, answer, at(answer.answeredAt));
-    for (const record of input.stages) await mergeStage(tx, viewer.id, record, at(record.doneAt));
+      quizAnswers += await mergeAnswer(tx, viewer.id, answer, toPastDate(answer.answeredAt));
+    for (const record of input.stages)
+      await mergeStage(tx, viewer.id, record, toPastDate(record.doneAt));
     await mergeDailyReviews(tx, viewer.id, input.reviews, now);
     await dropOldestCopies(tx, viewer.id);
     return { drafts, lessons, quizAnswers, bothKept };
@@ -158,7 +162,8 @@ async function mergeDraft(
     SELECT "id" FROM "DraftRevision" WHERE "userId" = ${userId} AND "lab" = ${lab} AND "filesHash" = ${filesHash}`,
   );
   if (known) return "known";
-  // Both texts are copied: if the answer is lost and the merge comes again, it finds its text here, though the draft has moved on.
+  // The incoming text always gets a copy. If the response is lost and the merge is repeated, the
+  // text is then known, even if the draft has changed since.
   await storeCopy(tx, text, "merge", now);
   if (!keepsDraft && text.savedAt > row.savedAt) {
     await storeCopy(tx, row, "merge", now);

@@ -38,7 +38,7 @@ export async function nextTurn(
 ): Promise<{ turn: number; share: string }> {
   // Locks the row: submissions sent at the same moment would otherwise all get the same turn.
   await tx.run(sql`UPDATE "User" SET "slowLaneUntil" = "slowLaneUntil" WHERE "id" = ${userId}`);
-  const [line] = await tx.rows(
+  const [turns] = await tx.rows(
     turnsRow,
     sql`
     WITH mine AS (SELECT COALESCE((
@@ -57,8 +57,8 @@ export async function nextTurn(
         AND s."share" = mine."share" AND "turn" <> 0) AS "classmates"
     FROM mine`,
   );
-  const start = Math.max((line?.current ?? firstTurn) + 1, (line?.own ?? -Infinity) + spacing);
-  return { turn: Math.min(-1, start + (line?.classmates ?? 0)), share: line?.share ?? "" };
+  const start = Math.max((turns?.current ?? firstTurn) + 1, (turns?.own ?? -Infinity) + spacing);
+  return { turn: Math.min(-1, start + (turns?.classmates ?? 0)), share: turns?.share ?? "" };
 }
 
 /** A place in line, counting from 1, or why the submission has none. */

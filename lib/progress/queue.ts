@@ -44,7 +44,9 @@ export interface GradingQueueOptions {
   readonly pollMs?: number;
   /** After so many attempts that ended by our own failure, that is the verdict. Default 5. */
   readonly maxAttempts?: number;
-  /** How long a submission waits after the first such attempt; five times as long after each further one, while others have their turn. Default 1 s. */
+  /**
+   * The delay after the first such attempt. Each further one multiplies it by five. Default 1 s.
+   */
   readonly retryMs?: number;
   readonly onChange?: (submissionId: string) => void;
   readonly log?: (message: string, error?: unknown) => void;
@@ -85,10 +87,10 @@ export async function startGradingQueue(options: GradingQueueOptions): Promise<G
   // Each running grade listens.
   setMaxListeners(0, stopping.signal);
   const running = new Map<Promise<void>, GradingJob>();
-  let idle: (() => void)[] = [];
-  let claims = 0;
-  let looking = false;
-  let lookAgain = false;
+  let idleWaiters: (() => void)[] = [];
+  let claimCount = 0;
+  let isStartingJobs = false;
+  let mustCheckAgain = false;
   let unreachable = false;
 
   const runningOf = (kind: JobKind): GradingJob[] =>
@@ -98,7 +100,7 @@ export async function startGradingQueue(options: GradingQueueOptions): Promise<G
     // One place stays for others, however many slow submissions a person sends.
     const mostPerPerson = Math.max(1, places[kind] - 1);
     const slowLaneWidth = Math.max(1, Math.floor(places[kind] / 2));
-    return claimSubmission(db, `${owner}/${claims++}`, leaseMs, new Date(), mostPerPerson, {
+    return claimSubmission(db, `${owner}/${claimCount++}`, leaseMs, new Date(), mostPerPerson, {
       id,
       fastOnly: runningOf(kind).filter((job) => job.slowLane).length >= slowLaneWidth,
       among: replays?.kinds.where(kind),
@@ -106,27 +108,29 @@ export async function startGradingQueue(options: GradingQueueOptions): Promise<G
   }
 
   function canStart(kind: JobKind, atLeast: number): boolean {
-    const own = runningOf(kind);
-    if (own.length >= places[kind] || stopping.signal.aborted) return false;
+    const runningOfKind = runningOf(kind);
+    if (runningOfKind.length >= places[kind] || stopping.signal.aborted) return false;
     // The slow lane is not counted, or one costly job could take the only place.
-    const usual = (jobs: readonly GradingJob[]) => jobs.filter((job) => !job.slowLane).length;
+    const countFastJobs = (jobs: readonly GradingJob[]) =>
+      jobs.filter((job) => !job.slowLane).length;
     // Replays get only the room that labs leave.
-    const taken = usual(kind === "lab" ? own : [...running.values()]);
-    return usual(own) < atLeast || taken < room();
+    const taken = countFastJobs(kind === "lab" ? runningOfKind : [...running.values()]);
+    return countFastJobs(runningOfKind) < atLeast || taken < room();
   }
 
   /**
-   * Starts jobs until all places are taken or nothing waits. One at a time; a call in between makes it look again.
+   * Starts jobs until all places are taken or the queue is empty. If it is called while it is
+   * running, it checks the queue once more at its end.
    * @param atLeast how many jobs of each kind may run even if the machine has no room
    */
-  async function look(atLeast = 0): Promise<void> {
-    if (looking) {
-      lookAgain = true;
+  async function startJobs(atLeast = 0): Promise<void> {
+    if (isStartingJobs) {
+      mustCheckAgain = true;
       return;
     }
-    looking = true;
+    isStartingJobs = true;
     do {
-      lookAgain = false;
+      mustCheckAgain = false;
       try {
         for (const kind of ["lab", "replay"] as const)
           while (canStart(kind, atLeast)) {
@@ -136,7 +140,7 @@ export async function startGradingQueue(options: GradingQueueOptions): Promise<G
             onChange(job.submissionId);
             const work: Promise<void> = run(job).finally(() => {
               running.delete(work);
-              void look();
+              void startJobs();
             });
             running.set(work, job);
           }
@@ -144,11 +148,11 @@ export async function startGradingQueue(options: GradingQueueOptions): Promise<G
         if (!unreachable) log("grading queue: the database did not answer; trying again", error);
         unreachable = true;
       }
-    } while (lookAgain && !stopping.signal.aborted);
-    looking = false;
+    } while (mustCheckAgain && !stopping.signal.aborted);
+    isStartingJobs = false;
     if (running.size === 0) {
-      for (const resolve of idle) resolve();
-      idle = [];
+      for (const resolve of idleWaiters) resolve();
+      idleWaiters = [];
     }
   }
 
@@ -161,14 +165,14 @@ export async function startGradingQueue(options: GradingQueueOptions): Promise<G
       // A submission that has taken its process down each time must not do so for ever.
       const report =
         job.attempts > maxAttempts
-          ? ourFault(job, "the grader did not survive this submission")
+          ? reportSiteFailure(job, "the grader did not survive this submission")
           : await attempt(job);
       if (stopping.signal.aborted && report.verdict === "error") {
         await releaseClaim(db, job);
         return await dispatcher.offer(job.submissionId);
       }
-      const mayGoBetter = report.verdict === "error" && report.stop?.code !== "outdated";
-      if (mayGoBetter && job.attempts < maxAttempts) {
+      const isRetryable = report.verdict === "error" && report.stop?.code !== "outdated";
+      if (isRetryable && job.attempts < maxAttempts) {
         log(
           `grading queue: submission ${job.submissionId}, attempt ${job.attempts} of ${maxAttempts}: ${report.stop?.message ?? "error"}`,
         );
@@ -196,37 +200,37 @@ export async function startGradingQueue(options: GradingQueueOptions): Promise<G
     try {
       return await options.grade(job, stopping.signal);
     } catch (error) {
-      return ourFault(job, error instanceof Error ? error.message : String(error));
+      return reportSiteFailure(job, error instanceof Error ? error.message : String(error));
     }
   }
 
   // With little room, a long line of labs would otherwise keep every replay from starting.
-  const poll = setInterval(() => void look(1), pollMs);
+  const poll = setInterval(() => void startJobs(1), pollMs);
   poll.unref();
-  void look();
-  const settled = () =>
+  void startJobs();
+  const waitUntilIdle = () =>
     new Promise<void>((resolve) => {
-      idle.push(resolve);
-      void look();
+      idleWaiters.push(resolve);
+      void startJobs();
     });
   return {
     wake: (submissionId) =>
       void dispatcher.offer(submissionId).then(
-        () => look(),
+        () => startJobs(),
         (error: unknown) =>
           log("grading queue: could not create a job; a grader will find the submission", error),
       ),
-    whenIdle: () => dispatcher.offer().then(settled),
+    whenIdle: () => dispatcher.offer().then(waitUntilIdle),
     close: async () => {
       stopping.abort();
       clearInterval(poll);
-      await settled();
+      await waitUntilIdle();
       await dispatcher.close();
     },
   };
 }
 
-function ourFault(job: GradingJob, message: string): Report {
+function reportSiteFailure(job: GradingJob, message: string): Report {
   return {
     version: 1,
     lab: job.lab,

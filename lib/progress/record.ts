@@ -26,7 +26,10 @@ export interface Recorded {
   readonly diverged: boolean;
 }
 
-/** Whether a browser's run of the same files, version and seed went another way. Only a pass is compared: other runs may be cut short at different points. */
+/**
+ * Whether the browser's run of the same files, version and seed had a different trace. Only passes
+ * are compared, because other runs may be cut short at different points.
+ */
 function hasDiverged(job: GradingJob, report: Report): boolean {
   return (
     report.verdict === "passed" &&

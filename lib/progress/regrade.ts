@@ -1,10 +1,13 @@
 import type { Database } from "@/lib/db";
 
 const task = "grade-timeouts-again";
-const batch = 100;
+const batchSize = 100;
 
-/** How reports say that a clock ran out, or that the grader's process died: until version 0.1 both were recorded as the student's failure. */
-const ours = [
+/**
+ * A stored report contains one of these after a timeout, or after the grader's process died. Until
+ * version 0.1, both were recorded as the student's failure.
+ */
+const siteFailureMarkers = [
   '"stop":{"code":"timeout"',
   '"stop":{"code":"out-of-memory","message":"the sandbox\'s process ended',
 ];
@@ -18,9 +21,12 @@ export async function regradeTimeouts(db: Database): Promise<number> {
   let queued = 0;
   for (;;) {
     const found = await db.grade.findMany({
-      where: { verdict: "failed", OR: ours.map((text) => ({ report: { contains: text } })) },
+      where: {
+        verdict: "failed",
+        OR: siteFailureMarkers.map((text) => ({ report: { contains: text } })),
+      },
       select: { submissionId: true },
-      take: batch,
+      take: batchSize,
     });
     for (const { submissionId } of found) {
       await db.$transaction(async (tx) => {
@@ -34,7 +40,7 @@ export async function regradeTimeouts(db: Database): Promise<number> {
         queued += count;
       });
     }
-    if (found.length < batch) break;
+    if (found.length < batchSize) break;
   }
   await db.upkeep.upsert({ where: { task }, create: { task }, update: {} });
   return queued;

@@ -42,7 +42,7 @@ export interface SubmissionView {
   readonly at: number;
   readonly verdict?: Verdict;
   readonly gradedAt?: number;
-  /** The browser's run of the same files went another way than the server's: a fault of ours. */
+  /** The browser's run of the same files had a different trace. That is a bug of the site. */
   readonly diverged?: boolean;
 }
 
@@ -60,7 +60,10 @@ export interface SubmissionDetail extends SubmissionResult {
   readonly files: SourceFiles;
 }
 
-/** Seed of every run for the record: the same files must not pass or fail by luck, nor by a seed that was searched for. */
+/**
+ * The seed of every graded run. It is fixed, so that the same files cannot pass or fail by luck, or
+ * pass with a seed that the student has searched for.
+ */
 export const recordSeed = 1;
 
 /**
@@ -89,7 +92,7 @@ export async function submit(
   const earlier = await find(db.$sql);
   if (earlier) await claimRegradeCopy(db, viewer.id, earlier.id);
   if (earlier && earlier.verdict !== "error")
-    return viewOf(earlier.verdict ? earlier : await hurry(db, earlier));
+    return viewOf(earlier.verdict ? earlier : await retryNow(db, earlier));
   if (lab.rateLimit) await countAttempt(db, lab.rateLimit, viewer.id);
   await countAttempt(db, limits.submission, viewer.id);
   await countAttempt(db, limits.submissionDay, viewer.id);
@@ -127,8 +130,8 @@ async function claimRegradeCopy(db: Database, userId: string, id: string): Promi
   });
 }
 
-/** Has a submission that waits after a failure of ours tried again now. */
-async function hurry(db: Database, row: Row): Promise<Row> {
+/** Ends the delay of a submission that waits for a retry after a failure of the site. */
+async function retryNow(db: Database, row: Row): Promise<Row> {
   const { count } = await db.submission.updateMany({
     where: { id: row.id, status: "queued", leaseUntil: { not: null } },
     data: { leaseUntil: null },
@@ -148,7 +151,10 @@ async function runAgain(tx: Statements, id: string, userId: string): Promise<voi
     WHERE "id" = ${id}`);
 }
 
-/** Exactly the lab's files: what the reader may edit is theirs, the rest is the lab's own whatever was sent. */
+/**
+ * Returns exactly the lab's files: the editable ones as sent, and the read-only ones from the
+ * starter.
+ */
 function filesOfLab(lab: SubmittableLab, sent: SourceFiles): SourceFiles {
   const paths = new Set(lab.files.map((file) => file.path));
   if (Object.keys(sent).some((path) => !paths.has(path))) throw new Problem("wrong-files");

@@ -26,20 +26,20 @@ export async function classSite(): Promise<ClassSite> {
     labsWithBreakIt(),
     getAllMissions(),
   ]);
-  const chinese = new Map(readyLessons(zh).map(({ id, title }) => [id, title]));
+  const chineseTitles = new Map(readyLessons(zh).map(({ id, title }) => [id, title]));
   const lessons = readyLessons(en).map(({ id, title, labs }) => ({
     id,
-    title: { en: title, zh: chinese.get(id) ?? title },
+    title: { en: title, zh: chineseTitles.get(id) ?? title },
     labs: labs.flatMap((lab) => manifests.find((manifest) => manifest.id === lab.id) ?? []),
     missions: missions.filter(({ kind, lesson }) => kind === "mission" && lesson === id),
   }));
-  const listed = new Set(lessons.flatMap(({ labs }) => labs));
+  const labsInLessons = new Set(lessons.flatMap(({ labs }) => labs));
   return {
     db: database(),
     gradeKey: secrets().grade,
     catalog: createCatalog(
       lessons,
-      manifests.filter((lab) => !listed.has(lab)),
+      manifests.filter((lab) => !labsInLessons.has(lab)),
     ),
     languages: await getLanguages(),
     references: await referencePolicy(),
@@ -70,6 +70,7 @@ export function siteOrigin(headers: Headers): string {
     .origin;
 }
 
+/** The language for a response: the URL's `locale` parameter, or else the viewer's own. */
 export function askedLocale(
   request: Pick<Request, "headers" | "url">,
   viewer: Viewer,

@@ -20,7 +20,7 @@ async function loadGenerator(script: string): Promise<QuestionGenerator> {
   return loaded.default;
 }
 
-async function findWritten(id: string): Promise<ExamQuestion | undefined> {
+async function findWrittenQuestion(id: string): Promise<ExamQuestion | undefined> {
   return (await getExamQuestions()).find((each) => each.id === id);
 }
 
@@ -36,9 +36,9 @@ export const examContent: ExamContent = {
       prompt: toText(draft.prompt),
     })),
   ],
-  images: async (id) => (await findWritten(id))?.images ?? {},
+  images: async (id) => (await findWrittenQuestion(id))?.images ?? {},
   async version(id) {
-    const written = await findWritten(id);
+    const written = await findWrittenQuestion(id);
     const source = written
       ? JSON.stringify(written.draft, (key, value: unknown) =>
           key === "reason" ? undefined : value,
@@ -47,7 +47,7 @@ export const examContent: ExamContent = {
     return source === null ? undefined : digestText(source);
   },
   async generate(id, seed) {
-    const written = await findWritten(id);
+    const written = await findWrittenQuestion(id);
     if (written) return generator({ section: id, draw: () => written.draft }).generate(seed);
     const script = await getGeneratorScript(id);
     return script === null ? undefined : (await loadGenerator(script)).generate(seed);

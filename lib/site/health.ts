@@ -10,22 +10,22 @@ import { startServer } from "./startup";
 
 /** The endpoint is public, so its result is cached for this long. */
 const rememberedMs = 2_000;
-let last: { readonly at: number; readonly problem: Promise<Problem | undefined> } | undefined;
+let lastCheck: { readonly at: number; readonly problem: Promise<Problem | undefined> } | undefined;
 
 /** 200 once the process has started. It checks nothing else: a restart does not fix a database. */
 export async function liveness(): Promise<Response> {
   await startServer();
-  return answer(undefined);
+  return toResponse(undefined);
 }
 
 /** 200 when there is disk space, the database takes a write, and a real grade has run. Otherwise a 503 that says why. */
 export async function readiness(): Promise<Response> {
-  if (!last || performance.now() - last.at > rememberedMs)
-    last = { at: performance.now(), problem: findProblem() };
-  return answer(await last.problem);
+  if (!lastCheck || performance.now() - lastCheck.at > rememberedMs)
+    lastCheck = { at: performance.now(), problem: findProblem() };
+  return toResponse(await lastCheck.problem);
 }
 
-function answer(problem: Problem | undefined): Response {
+function toResponse(problem: Problem | undefined): Response {
   return Response.json(
     {
       ok: !problem,

@@ -10,7 +10,7 @@ import { outageOf } from "@/lib/db/outage";
 export function startHeartbeat(
   db: Database,
   membership: Membership,
-  news: () => Promise<Parameters<Membership["beat"]>[0]>,
+  readStatus: () => Promise<Parameters<Membership["beat"]>[0]>,
 ): () => Promise<void> {
   const checkClock = clockCheck(db);
   let down = false;
@@ -18,15 +18,15 @@ export function startHeartbeat(
   const beat = async () => {
     try {
       await checkClock();
-      await membership.beat(await news());
+      await membership.beat(await readStatus());
       if (down) console.info("The database works again.");
       down = false;
     } catch (error) {
-      const what =
+      const advice =
         outageOf(error) === "disk-full"
           ? "The database's disk is full. Free some space."
           : "Cannot write to the database. Check that it is running and reachable.";
-      if (!down) console.error(what, "The site will recover by itself.", error);
+      if (!down) console.error(advice, "The site will recover by itself.", error);
       down = true;
     }
     beating = undefined;

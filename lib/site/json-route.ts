@@ -11,7 +11,7 @@ import { readJson } from "./request-body";
 import { serverReady } from "./startup";
 
 /** The default body limit. In JSON, one character of source code can take six bytes. */
-const usualMaxBytes = 1_300_000;
+const defaultMaxBytes = 1_300_000;
 
 type Params = Readonly<Record<string, string | string[] | undefined>>;
 
@@ -37,7 +37,7 @@ export function query(answer: (asked: Asked<undefined, Viewer>) => Promise<unkno
   return guarded(async (request, param) =>
     answer({
       request,
-      viewer: await signedIn(request),
+      viewer: await requireViewer(request),
       body: undefined,
       param,
     }),
@@ -48,11 +48,11 @@ export function query(answer: (asked: Asked<undefined, Viewer>) => Promise<unkno
 export function mutation<Schema extends z.ZodType>(
   schema: Schema,
   answer: (asked: Asked<z.infer<Schema>, Viewer>) => Promise<unknown>,
-  maxBytes = usualMaxBytes,
+  maxBytes = defaultMaxBytes,
 ): Handler {
   return guarded(async (request, param) => {
     checkSameSite(request);
-    const viewer = await signedIn(request);
+    const viewer = await requireViewer(request);
     return answer({
       request,
       viewer,
@@ -72,7 +72,7 @@ export function publicMutation<Schema extends z.ZodType>(
     return answer({
       request,
       viewer: await viewerOf(request),
-      body: schema.parse(await readJson(request, usualMaxBytes)),
+      body: schema.parse(await readJson(request, defaultMaxBytes)),
       param,
     });
   });
@@ -98,8 +98,8 @@ export function guarded(
     }
   }
   const handler = async (request: Request, { params }: { params: Promise<Params> }) => {
-    const made = await direct(request, await params);
-    return made instanceof Response ? made : new Response(made.body, made);
+    const response = await direct(request, await params);
+    return response instanceof Response ? response : new Response(response.body, response);
   };
   return Object.assign(handler, { direct });
 }
@@ -172,7 +172,7 @@ function viewerOf(request: Incoming): Promise<Viewer | null> {
   return viewers.get(request)!;
 }
 
-async function signedIn(request: Incoming): Promise<Viewer> {
+async function requireViewer(request: Incoming): Promise<Viewer> {
   const viewer = await viewerOf(request);
   if (!viewer) throw new Problem("sign-in-required");
   return viewer;
@@ -195,27 +195,27 @@ export function checkSameSite(request: Incoming, configured = environment().NEXT
   const origin = headers.get("origin");
   if (site !== null && site !== "same-origin" && site !== "none") throw new Problem("cross-site");
   if (site === null && origin !== null && !isOwnOrigin(origin, headers, configured)) {
-    tellHost(origin, headers, configured);
+    logRefusedOrigin(origin, headers, configured);
     throw new Problem("cross-site");
   }
   if (headers.get("content-type")?.split(";")[0]?.trim() !== "application/json")
     throw new Problem("bad-request", { expected: "application/json" });
 }
 
-const told = new Set<string>();
+const loggedOrigins = new Set<string>();
 
 /**
  * Logs why forms are refused, which usually means a misconfigured proxy. Once for each origin, up
  * to a limit.
  */
-function tellHost(origin: string, headers: Headers, configured: string | undefined): void {
-  if (told.has(origin) || told.size === 20) return;
-  told.add(origin);
+function logRefusedOrigin(origin: string, headers: Headers, configured: string | undefined): void {
+  if (loggedOrigins.has(origin) || loggedOrigins.size === 20) return;
+  loggedOrigins.add(origin);
   const host = headers.get("host");
   const forwarded = headers.get("x-forwarded-host");
   // Next copies Host into X-Forwarded-Host if that is missing.
-  const came = `Host: ${host ?? "(none)"}, X-Forwarded-Host: ${forwarded === host ? "(none)" : (forwarded ?? "(none)")}`;
+  const hostHeaders = `Host: ${host ?? "(none)"}, X-Forwarded-Host: ${forwarded === host ? "(none)" : (forwarded ?? "(none)")}`;
   console.warn(
-    `Refused a request from a page at ${origin.slice(0, 200)}. It came with ${came}. NEXTAUTH_URL is ${configured ?? "not set"}. If people open this site at that address, set NEXTAUTH_URL to it.`,
+    `Refused a request from a page at ${origin.slice(0, 200)}. It came with ${hostHeaders}. NEXTAUTH_URL is ${configured ?? "not set"}. If people open this site at that address, set NEXTAUTH_URL to it.`,
   );
 }

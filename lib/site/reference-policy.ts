@@ -23,18 +23,18 @@ export async function policyWarnings(
   if (policy === "always") return [];
   const language = locale ?? ((await getLanguages()).includes("en") ? "en" : "zh");
   const words = messages[language].host;
-  const about = (missions: MissionListing[], say: (titles: string[]) => string) =>
-    missions.length > 0 ? [say(missions.map(({ title }) => title[language]))] : [];
+  const warnAbout = (missions: MissionListing[], formatWarning: (titles: string[]) => string) =>
+    missions.length > 0 ? [formatWarning(missions.map(({ title }) => title[language]))] : [];
   const withBug = (await getMissions()).filter(({ sourceLabs }) => sourceLabs);
   if (form === "export")
     return [
       ...(policy === "after-pass" ? [words.exportedAfterPass] : []),
-      ...about(withBug, words.exported),
+      ...warnAbout(withBug, words.exported),
     ];
   const blocked = missionsWithoutSource(withBug, policy, labIdsOf(await getCourse(language)));
   return [
-    ...about(blocked, policy === "never" ? words.never : words.leftOut),
-    ...about(
+    ...warnAbout(blocked, policy === "never" ? words.never : words.leftOut),
+    ...warnAbout(
       withBug.filter((mission) => !blocked.includes(mission)),
       words.afterPass,
     ),

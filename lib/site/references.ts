@@ -19,11 +19,17 @@ export async function solutionsFor(
   return readSolutions(lab, locale);
 }
 
+/** A matcher holds the hashes of a lab's starter and reference, so it is computed only once. */
 const matchers = new LRUCache<LabManifest, ReturnType<typeof referenceMatcher>>({
   max: 50,
   fetchMethod: async (lab) => referenceMatcher(lab, await readSolution(lab)),
 });
 
+/**
+ * How much of the student's own code also occurs in the lab's reference solution, from 0 to 1,
+ * rounded down to two decimals. It is 0 for an unknown lab, and for code that is too short to
+ * compare.
+ */
 export async function referenceShare(labId: string, files: SourceFiles): Promise<number> {
   const lab = await findLab(labId);
   const share = (lab && (await matchers.fetch(lab))?.(files)?.share) ?? 0;

@@ -47,7 +47,8 @@ export async function readJson(request: Incoming, maxBytes: number): Promise<unk
   if (hasEscapes && text.includes("\\u0000") && escapedNul.test(text)) throw notJson();
   try {
     const value: unknown = JSON.parse(text);
-    return hasEscapes && /\\ud[89a-f]/i.test(text) ? wellFormed(value) : value;
+    // The escapes from `\ud800` to `\udfff` are the halves of surrogate pairs.
+    return hasEscapes && /\\ud[89a-f]/i.test(text) ? replaceLoneSurrogates(value) : value;
   } catch {
     throw notJson();
   }
@@ -82,14 +83,14 @@ function endOfString(json: string, start: number): number {
 const exactFields = new Set(["files", "sources", "inputs"]);
 
 /** Replaces each half of a surrogate pair that stands alone, because Prisma fails on it. */
-function wellFormed(value: unknown): unknown {
+function replaceLoneSurrogates(value: unknown): unknown {
   if (typeof value === "string") return Buffer.from(value).toString();
-  if (Array.isArray(value)) return value.map(wellFormed);
+  if (Array.isArray(value)) return value.map(replaceLoneSurrogates);
   if (typeof value !== "object" || value === null) return value;
   return Object.fromEntries(
     Object.entries(value).map(([key, each]) => [
       key,
-      exactFields.has(key) ? each : wellFormed(each),
+      exactFields.has(key) ? each : replaceLoneSurrogates(each),
     ]),
   );
 }

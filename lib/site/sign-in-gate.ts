@@ -7,7 +7,7 @@ import type { Incoming } from "@/lib/server/exchange";
 
 const locale = `(${locales.join("|")})`;
 /** Paths open to guests: the sign-in pages, and routes that do their own authentication. */
-const open = [
+const openPaths = [
   new RegExp(`^/${locale}/(sign-in|sign-up|forgot-password|reset-password)$`),
   /^\/api\/(auth|account|lti)(\/|$)/,
   /^\/(api\/(viewer|healthz|readyz)|metrics|icon\.svg)$/,
@@ -20,7 +20,8 @@ export async function refuseGuest(
 ): Promise<Response | undefined> {
   if (environment().REQUIRE_SIGN_IN !== "1") return undefined;
   const { pathname, search } = new URL(request.url);
-  const isOpen = open.some((pattern) => pattern.test(pathname)) && !/%2f|%5c/i.test(pathname);
+  // A path with an encoded slash or backslash is never open.
+  const isOpen = openPaths.some((pattern) => pattern.test(pathname)) && !/%2f|%5c/i.test(pathname);
   if (isOpen || (await viewerOfRequest(request))) return undefined;
   const headers = { "cache-control": "no-store" };
   if (/^\/(api\/|_|sandbox)/.test(pathname)) {

@@ -19,8 +19,8 @@ export async function addAttempts(
   attempts: readonly SavedAttempt[],
 ): Promise<void> {
   for (const attempt of attempts)
-    await storage.update("attempts", attemptKey(attempt), (now) =>
-      now && now.playedAt >= attempt.playedAt ? now : attempt,
+    await storage.update("attempts", attemptKey(attempt), (stored) =>
+      stored && stored.playedAt >= attempt.playedAt ? stored : attempt,
     );
 }
 
@@ -38,9 +38,9 @@ export function attemptStorage(
     async update(key, change) {
       const storage = await open();
       let isNew = false;
-      await storage.update("attempts", attemptKey({ mission, key }), (now) => {
-        isNew = now === undefined;
-        return change(now);
+      await storage.update("attempts", attemptKey({ mission, key }), (stored) => {
+        isNew = stored === undefined;
+        return change(stored);
       });
       void askForLastingStorage();
       const others = isNew ? (await list()).filter((attempt) => attempt.key !== key) : [];

@@ -2,17 +2,19 @@ import { storageName } from "@/lib/browser/site-url";
 import { runOutsideCache } from "./outside-cache";
 import { limitStall } from "./stall-limit";
 
-const guest = storageName("reconcile-guest");
-const account = storageName("reconcile-account-");
+const guestDatabase = storageName("reconcile-guest");
+const accountPrefix = storageName("reconcile-account-");
 
-/** Of the database that keeps an owner's records in this browser; null is a guest. */
+/**
+ * The name of an owner's main IndexedDB database. An owner is an account's id, or null for a guest.
+ */
 export function databaseName(owner: string | null): string {
-  return owner === null ? guest : `${account}${owner}`;
+  return owner === null ? guestDatabase : `${accountPrefix}${owner}`;
 }
 
 /**
- * Of the database that keeps an owner's stages and last runs. The first one cannot get further stores: pages that are open during an update could no longer
- * write there.
+ * The name of the database with an owner's stages and last runs. The main database cannot get
+ * further stores, because pages that are open during an update could then no longer write to it.
  */
 export function runsDatabaseName(owner: string | null): string {
   return storageName(owner === null ? "reconcile-runs-guest" : `reconcile-runs-account-${owner}`);
@@ -37,27 +39,30 @@ function listDatabases(factory: Pick<IDBFactory, "databases">): Promise<IDBDatab
   return limitStall(runOutsideCache(() => ({ result: factory.databases() })));
 }
 
-/** The accounts that have records in this browser; none where it does not tell. */
+/** The accounts that have records in this browser. Empty if the browser cannot list databases. */
 export async function ownersHere(
   databases?: Pick<IDBFactory, "databases">,
 ): Promise<readonly string[]> {
   try {
     const all = await listDatabases(databases ?? indexedDB);
     return all.flatMap(({ name }) =>
-      name?.startsWith(account) ? [name.slice(account.length)] : [],
+      name?.startsWith(accountPrefix) ? [name.slice(accountPrefix.length)] : [],
     );
   } catch {
     return [];
   }
 }
 
-/** Whether this browser may hold records of anybody; true also where it does not tell. Says so without opening a database. */
+/**
+ * Whether this browser may hold anybody's records. It opens no database, and returns true if the
+ * browser cannot list them.
+ */
 export async function mayHoldRecords(
   databases: Pick<IDBFactory, "databases"> = indexedDB,
 ): Promise<boolean> {
   try {
     const all = await listDatabases(databases);
-    return all.some(({ name }) => name === guest || name?.startsWith(account));
+    return all.some(({ name }) => name === guestDatabase || name?.startsWith(accountPrefix));
   } catch {
     return true;
   }

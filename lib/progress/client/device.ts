@@ -1,12 +1,12 @@
 import { randomId } from "@/lib/browser/random-id";
 
 const key = "reconcile-device";
-let made: string | undefined;
+let cachedId: string | undefined;
 
 /** An id that this browser made up for itself, so that the account can tell its devices apart. */
 export function deviceId(): string {
-  made ??= stored() ?? randomId();
-  return made;
+  cachedId ??= loadOrCreateId() ?? randomId();
+  return cachedId;
 }
 
 /** Names a series of edits in this browser, in which each text builds on the one before it. */
@@ -29,11 +29,11 @@ export function deviceOf(writer: string): string {
   return writer.replace(/[.~].*/, "");
 }
 
-function stored(): string | undefined {
+function loadOrCreateId(): string | undefined {
   try {
-    const known = localStorage.getItem(key) ?? randomId();
-    localStorage.setItem(key, known);
-    return known;
+    const id = localStorage.getItem(key) ?? randomId();
+    localStorage.setItem(key, id);
+    return id;
   } catch {
     return undefined; // Storage is refused: an id for this page will do.
   }

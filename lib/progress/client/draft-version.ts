@@ -82,11 +82,11 @@ export function rankTabs(
   // A tab that only received another device's text has made no edit. The account keeps that text.
   const isEditedA = listEditsOn(device, a).some((edit) => !hasEdit(b, edit));
   const isEditedB = listEditsOn(device, b).some((edit) => !hasEdit(a, edit));
-  const lead =
+  const comparison =
     Number(isEditedA) - Number(isEditedB) ||
     a.savedAt - b.savedAt ||
     JSON.stringify(a.files).localeCompare(JSON.stringify(b.files));
-  return lead > 0 ? [a, b] : [b, a];
+  return comparison > 0 ? [a, b] : [b, a];
 }
 
 /**

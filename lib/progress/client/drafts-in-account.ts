@@ -63,9 +63,9 @@ export function draftsInAccount(fetcher: Fetch, lab: string, device: string): Dr
   return {
     async read() {
       const headers = { ...(cached && { [knownDraftHeader]: cached.tag }) };
-      const answer = await call<ReadJson>(fetcher, "GET", url, undefined, { headers, patienceMs });
-      if (answer.kind !== "ok") return explainFailure(answer);
-      const { draft, tag = "", now, isUnchanged } = answer.value;
+      const result = await call<ReadJson>(fetcher, "GET", url, undefined, { headers, patienceMs });
+      if (result.kind !== "ok") return explainFailure(result);
+      const { draft, tag = "", now, isUnchanged } = result.value;
       if (!isUnchanged || !cached) cached = { tag, response: decodeDraft(draft, now) };
       return cached.response;
     },
@@ -80,30 +80,32 @@ export function draftsInAccount(fetcher: Fetch, lab: string, device: string): Dr
         ...(!sameFiles(starter, base?.starter) && { starter }),
         ...(base?.isOverruled && { why: "conflict" }),
       };
-      const answer = await call<ReceiptJson>(fetcher, "PUT", url, body, {
+      const result = await call<ReceiptJson>(fetcher, "PUT", url, body, {
         headers: { "if-match": `"${base?.revision ?? 0}"` },
+        // One UTF-16 code unit takes at most 3 bytes in UTF-8.
         keepalive: options?.keepalive && JSON.stringify(body).length * 3 < keepaliveBytes,
         patienceMs,
       });
-      if (answer.kind === "offline") return explainFailure(answer);
-      if (answer.kind === "ok") {
-        const { revision, lineage } = answer.value;
+      if (result.kind === "offline") return explainFailure(result);
+      if (result.kind === "ok") {
+        const { revision, lineage } = result.value;
         const { savedAt } = version;
         return {
           kind: "version",
           version: { files, starter, savedAt, revision, lineage, browser: "" },
         };
       }
-      const problem = answer.body as { current?: DraftJson; now?: number; message?: Text };
-      if (answer.status === 412) return decodeDraft(problem.current, problem.now);
-      if (isRefusal(answer.status)) return { kind: "refused", files, reason: problem.message };
-      return explainFailure(answer);
+      const problem = result.body as { current?: DraftJson; now?: number; message?: Text };
+      // Status 412 means that the account's draft is no longer `base`.
+      if (result.status === 412) return decodeDraft(problem.current, problem.now);
+      if (isRefusal(result.status)) return { kind: "refused", files, reason: problem.message };
+      return explainFailure(result);
     },
 
     async listCopies() {
-      const answer = await call<{ kept: readonly CopyJson[] }>(fetcher, "GET", `${url}/kept`);
-      if (answer.kind !== "ok") return undefined;
-      return answer.value.kept.map(
+      const result = await call<{ kept: readonly CopyJson[] }>(fetcher, "GET", `${url}/kept`);
+      if (result.kind !== "ok") return undefined;
+      return result.value.kept.map(
         ({ files, why, savedAt, browser = "", device: writer = "" }) => ({
           files,
           why,
@@ -129,7 +131,7 @@ function isRefusal(status: number): boolean {
   return status >= 400 && status < 500 && ![401, 408, 429].includes(status);
 }
 
-function explainFailure(answer: Answer<unknown>): AccountResponse {
-  const isSignedOut = answer.kind === "problem" && answer.status === 401;
+function explainFailure(result: Answer<unknown>): AccountResponse {
+  const isSignedOut = result.kind === "problem" && result.status === 401;
   return { kind: "unreachable", link: isSignedOut ? "signed-out" : "offline" };
 }

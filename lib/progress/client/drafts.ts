@@ -28,7 +28,7 @@ export interface LabDraftsOptions {
   readonly device?: string;
 }
 
-const usualDelays = { store: 250, send: 1_500, retry: 5_000 };
+const defaultDelays = { store: 250, send: 1_500, retry: 5_000 };
 /** An opening page waits this long for the account. A later response updates the open editor. */
 const waitForAccountMs = 2_000;
 /** A response can call for another request, as when the account turns out to be behind. */
@@ -39,7 +39,7 @@ export function labDrafts({
   progress,
   lab,
   fetch: fetcher = (...args) => fetch(...args),
-  delays = usualDelays,
+  delays = defaultDelays,
   device = deviceId(),
 }: LabDraftsOptions): LabDrafts {
   const { owner } = progress;
@@ -129,12 +129,12 @@ export function labDrafts({
 
   /** A guest's draft needs a question only if the account has other changes. */
   async function reviewGuestDrafts(): Promise<void> {
-    const found = await fromGuests.newest();
-    if (found && account.connection === "confirmed" && !account.conflict) {
-      if (!local.editorVersion || isUntouched(local.editorVersion)) chooseText(found);
-      if (sameFiles(local.editorVersion?.files, found.files)) return removeGuestDraft(found);
+    const newest = await fromGuests.newest();
+    if (newest && account.connection === "confirmed" && !account.conflict) {
+      if (!local.editorVersion || isUntouched(local.editorVersion)) chooseText(newest);
+      if (sameFiles(local.editorVersion?.files, newest.files)) return removeGuestDraft(newest);
     }
-    if (guestDraft?.id !== found?.id) guestDraft = found;
+    if (guestDraft?.id !== newest?.id) guestDraft = newest;
     notify();
   }
 
@@ -239,11 +239,11 @@ export function labDrafts({
     },
     async history() {
       const storage = await progress.opened;
-      const [here, there] = await Promise.all([
+      const [onDevice, inAccount] = await Promise.all([
         storage.copies(lab).catch(() => []),
         hasAccount ? requests.listCopies() : [],
       ]);
-      return { copies: joinHistories(here, there ?? []), whole: there !== undefined };
+      return { copies: joinHistories(onDevice, inAccount ?? []), whole: inAccount !== undefined };
     },
     flush: sync,
     comeBack: sync,

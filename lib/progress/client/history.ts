@@ -9,22 +9,22 @@ const textOf = (files: SourceFiles) =>
  * keeps a copy with a reason rather than one of ordinary typing, and then the later one.
  */
 export function joinHistories(
-  here: readonly KeptCopy[],
-  there: readonly KeptCopy[],
+  onDevice: readonly KeptCopy[],
+  inAccount: readonly KeptCopy[],
 ): readonly KeptCopy[] {
-  const elsewhere = new Map(
-    [...here, ...there].flatMap(({ files, browser }) =>
+  const browserByText = new Map(
+    [...onDevice, ...inAccount].flatMap(({ files, browser }) =>
       browser ? [[textOf(files), browser] as const] : [],
     ),
   );
-  const versions = new Map<string, KeptCopy>();
-  for (const copy of [...here, ...there].sort(
+  const copyByText = new Map<string, KeptCopy>();
+  for (const copy of [...onDevice, ...inAccount].sort(
     (a, b) => Number(b.why !== "edit") - Number(a.why !== "edit") || b.savedAt - a.savedAt,
   )) {
     const text = textOf(copy.files);
-    const browser = elsewhere.get(text);
-    if (!versions.has(text))
-      versions.set(text, browser === undefined ? copy : { ...copy, browser });
+    const browser = browserByText.get(text);
+    if (!copyByText.has(text))
+      copyByText.set(text, browser === undefined ? copy : { ...copy, browser });
   }
-  return [...versions.values()].sort((a, b) => b.savedAt - a.savedAt);
+  return [...copyByText.values()].sort((a, b) => b.savedAt - a.savedAt);
 }

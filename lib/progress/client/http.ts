@@ -1,7 +1,10 @@
 import { accountHeader } from "@/lib/contract/work";
 import { expectedAccount, noteSessionValid } from "./page-owner";
 
-/** What came of a request. `offline`: no answer at all; a failed fetch must never look like empty content. */
+/**
+ * The result of a request. `offline` means that no usable response arrived, so that callers never
+ * mistake a failed request for empty content.
+ */
 export type Answer<T> =
   | { readonly kind: "ok"; readonly value: T }
   | { readonly kind: "offline" }
@@ -15,9 +18,9 @@ export type Fetch = typeof fetch;
 
 export interface CallOptions {
   readonly headers?: Readonly<Record<string, string>>;
-  /** It goes out although the page does, too. */
+  /** The browser completes the request even if the page closes. */
   readonly keepalive?: boolean;
-  /** After so long, the server counts as out of reach. */
+  /** The request's timeout. After it, the result is `offline`. */
   readonly patienceMs?: number;
 }
 
@@ -59,14 +62,14 @@ export async function call<T>(
       ? { kind: "ok", value: value as T }
       : { kind: "problem", status: response.status, body: value as Record<string, unknown> };
   } catch {
-    // An answer that is not ours: a proxy's page, or one cut short.
+    // The body is not JSON: it is a proxy's page, or it was cut short.
     return response.ok
       ? { kind: "offline" }
       : { kind: "problem", status: response.status, body: {} };
   }
 }
 
-/** The body of an answer, or undefined where there is none to be had; what to make of that is the caller's. */
+/** Returns the body of a GET request's response, or undefined if the request fails. */
 export async function getJson<T>(url: string): Promise<T | undefined> {
   const answer = await call<T>((...args) => fetch(...args), "GET", url);
   return answer.kind === "ok" ? answer.value : undefined;

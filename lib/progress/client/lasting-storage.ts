@@ -13,6 +13,6 @@ export async function askForLastingStorage(): Promise<void> {
   try {
     if (!(await storage?.persisted?.())) await storage?.persist?.();
   } catch {
-    // It stays as it was.
+    // The site also works without persistent storage.
   }
 }

@@ -21,16 +21,20 @@ import { copyKey, type Storage, type StoreName, type Stores } from "./storage";
 export const answerKey = ({ lesson, question }: { lesson: string; question: string }) =>
   `${lesson}\n${question}`;
 
-/** Of copies of mere typing the account gets one for every two minutes, as it keeps them itself; this browser has them all. */
+/**
+ * Of the copies made during ordinary typing, the account gets one for every two minutes, which is
+ * how often it makes its own. This browser keeps them all.
+ */
 const typingEveryMs = 2 * 60_000;
 
-function worthSending(copies: UnsentRecords["kept"]): UnsentRecords["kept"] {
-  const sent = new Map<string, number>();
+function selectCopiesToSend(copies: UnsentRecords["kept"]): UnsentRecords["kept"] {
+  const lastSentAt = new Map<string, number>();
   return [...copies]
     .sort((a, b) => a.savedAt - b.savedAt)
     .filter(({ lab, why, savedAt }) => {
-      if (why === "edit" && savedAt - (sent.get(lab) ?? -Infinity) < typingEveryMs) return false;
-      sent.set(lab, savedAt);
+      if (why === "edit" && savedAt - (lastSentAt.get(lab) ?? -Infinity) < typingEveryMs)
+        return false;
+      lastSentAt.set(lab, savedAt);
       return true;
     });
 }
@@ -56,23 +60,23 @@ export async function mergeGuestWork(
   rule: DraftRule,
 ): Promise<SendResult> {
   const copies = await guest.all("kept");
-  const sending = worthSending(copies);
+  const copiesToSend = selectCopiesToSend(copies);
   const everything: UnsentRecords = {
     lessons: await guest.all("lessons"),
     answers: await guest.all("answers"),
     stages: await loadStageRecords(guest),
     reviews: await guest.all("reviews"),
-    kept: sending,
+    kept: copiesToSend,
     drafts: await guest.all("drafts"),
   };
   const attempts = await guest.all("attempts");
   await addAttempts(account, attempts);
   // An account's database that could not be opened would lose them with the page.
   if (attempts.length > 0 && (await account.kindOf("attempts")) === "device")
-    await clear(guest, "attempts", attempts, attemptKey);
+    await deleteIfUnchanged(guest, "attempts", attempts, attemptKey);
   const items = await guest.all("items");
   const unstored = await addItems(account, entriesOf(items));
-  await clear(
+  await deleteIfUnchanged(
     guest,
     "items",
     items.filter(({ key }) => !unstored.includes(key)),
@@ -83,18 +87,23 @@ export async function mergeGuestWork(
   for (const draft of refused.drafts) await keepOnDevice(account, draft);
   if (rule === "ask") for (const draft of accepted.drafts) await addGuestDraft(account, draft);
   // What the account did not take stays with the guest.
-  const unsent = complete ? copies.filter((copy) => !sending.includes(copy)) : [];
-  const moved = [...accepted.kept, ...unsent];
+  const skippedCopies = complete ? copies.filter((copy) => !copiesToSend.includes(copy)) : [];
+  const moved = [...accepted.kept, ...skippedCopies];
   const passes = complete ? await guest.all("passes") : [];
   const runs = complete ? await guest.all("runs") : [];
-  // The account's own database here gets what only devices know, and a history that is as dense as the guest's was.
-  for (const run of runs) await account.update("runs", run.lab, (now) => now ?? run);
+  // The account's database in this browser also gets what the server doesn't have: the last runs,
+  // and the copies that were skipped.
+  for (const run of runs) await account.update("runs", run.lab, (stored) => stored ?? run);
   for (const record of accepted.lessons)
-    await account.update("lessons", record.lesson, (now) => now ?? { ...record, synced: true });
+    await account.update(
+      "lessons",
+      record.lesson,
+      (stored) => stored ?? { ...record, synced: true },
+    );
   await addSentRecords(account, accepted.stages);
   for (const record of accepted.answers)
-    await account.update("answers", answerKey(record), (now) =>
-      now && now.answeredAt > record.answeredAt ? now : { ...record, synced: true },
+    await account.update("answers", answerKey(record), (stored) =>
+      stored && stored.answeredAt > record.answeredAt ? stored : { ...record, synced: true },
     );
   await markDailyReviewsSent(account, accepted.reviews);
   for (const record of moved)
@@ -110,14 +119,14 @@ export async function mergeGuestWork(
       synced: true,
     }));
   }
-  await clear(guest, "lessons", accepted.lessons, (record) => record.lesson);
-  await clear(guest, "answers", accepted.answers, answerKey);
-  await clear(guest, "stages", accepted.stages, stageKey);
-  await clear(guest, "reviews", accepted.reviews, (record) => record.item);
-  await clear(guest, "runs", runs, (record) => record.lab);
-  await clear(guest, "kept", moved, (record) => record.id);
-  await clear(guest, "drafts", accepted.drafts, (record) => record.lab);
-  await clear(guest, "passes", passes, (record) => record.lab);
+  await deleteIfUnchanged(guest, "lessons", accepted.lessons, (record) => record.lesson);
+  await deleteIfUnchanged(guest, "answers", accepted.answers, answerKey);
+  await deleteIfUnchanged(guest, "stages", accepted.stages, stageKey);
+  await deleteIfUnchanged(guest, "reviews", accepted.reviews, (record) => record.item);
+  await deleteIfUnchanged(guest, "runs", runs, (record) => record.lab);
+  await deleteIfUnchanged(guest, "kept", moved, (record) => record.id);
+  await deleteIfUnchanged(guest, "drafts", accepted.drafts, (record) => record.lab);
+  await deleteIfUnchanged(guest, "passes", passes, (record) => record.lab);
   return sent;
 }
 
@@ -131,21 +140,21 @@ async function keepOnDevice(
 ): Promise<void> {
   if ((await account.copies(lab)).some((copy) => sameFiles(copy.files, files))) return;
   const draft = { lab, files, savedAt, base: 0, synced: false };
-  await account.writeDraft(lab, (now) => ({
-    ...(!now && isTooLargeForAccount(files) && { draft }),
+  await account.writeDraft(lab, (stored) => ({
+    ...(!stored && isTooLargeForAccount(files) && { draft }),
     // The mark `synced` keeps the copy from being sent again.
     copies: [{ id: copyKey(lab, savedAt), lab, files, why: "merge", savedAt, synced: true }],
   }));
 }
 
-async function clear<N extends StoreName>(
+async function deleteIfUnchanged<N extends StoreName>(
   guest: Storage,
   store: N,
   sent: readonly Stores[N][],
   key: (record: Stores[N]) => string,
 ): Promise<void> {
   for (const record of sent)
-    await guest.update(store, key(record), (now) =>
-      JSON.stringify(now) === JSON.stringify(record) ? undefined : now,
+    await guest.update(store, key(record), (stored) =>
+      JSON.stringify(stored) === JSON.stringify(record) ? undefined : stored,
     );
 }

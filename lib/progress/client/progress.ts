@@ -18,21 +18,27 @@ import type { BrowserProgress, MergeResult, QuizAnswer } from "./types";
 
 export interface BrowserProgressOptions {
   readonly fetch?: Fetch;
-  /** Called when what the reader has done has changed. */
+  /** This callback runs when the reader's progress has changed. */
   readonly onChange?: () => void;
 }
 
-/** What drafts share with the rest: the same database, the same owner. */
+/** One owner's progress in this browser, with the storage that drafts and other work also use. */
 export interface OwnedProgress extends BrowserProgress {
-  /** The owner's records; for an account after a guest's work of this browser has been brought in. */
+  /**
+   * The owner's storage. For an account, it resolves after the attempt to move this browser's guest
+   * work into it.
+   */
   readonly opened: Promise<Storage>;
-  /** Sends what the account does not have yet, copies of texts among it. Never rejects; false when it could not be reached. */
+  /**
+   * Sends the records that the account lacks, including earlier versions of drafts. Resolves to
+   * false if some of them could not be sent, and never rejects.
+   */
   push(): Promise<boolean>;
-  /** Takes up what the account knows; newer answers of this browser stay. */
+  /** Merges the account's progress into this browser's. A newer answer in this browser stays. */
   take(found: ServerProgress): Promise<void>;
 }
 
-/** What `GET /api/progress` tells. */
+/** The response of `GET /api/progress`. */
 export interface ServerProgress {
   readonly lessons: readonly { lesson: string; readAt: number }[];
   readonly quizAnswers: readonly (QuizAnswer & { lesson: string })[];
@@ -45,25 +51,25 @@ export function browserProgress(
   owner: string | null,
   { fetch: fetcher = (...args) => fetch(...args), onChange }: BrowserProgressOptions = {},
 ): OwnedProgress {
-  const own = openStorage(owner);
-  let merged: Promise<MergeResult | null> | undefined;
+  const ownStorage = openStorage(owner);
+  let merging: Promise<MergeResult | null> | undefined;
   const mergeGuest = () =>
-    (merged ??= merge().then((result) => {
-      // Nothing or no answer: a later call may find more.
-      if (result === null) merged = undefined;
+    (merging ??= moveGuestWork().then((result) => {
+      // There was no guest work, or the merge failed, so the next call tries again.
+      if (result === null) merging = undefined;
       return result;
     }));
-  const opened = owner === null ? own : mergeGuest().then(() => own);
+  const opened = owner === null ? ownStorage : mergeGuest().then(() => ownStorage);
   let pushing: Promise<boolean> = Promise.resolve(true);
 
-  async function merge(): Promise<MergeResult | null> {
+  async function moveGuestWork(): Promise<MergeResult | null> {
     if (owner === null) return null;
     const guest = await openStorage(null);
     try {
-      await recoverItems(await own, owner);
+      await recoverItems(await ownStorage, owner);
       await recoverItems(guest, null);
       await recoverBufferedEdits(guest);
-      const { complete, result } = await mergeGuestWork(guest, await own, fetcher, "ask");
+      const { complete, result } = await mergeGuestWork(guest, await ownStorage, fetcher, "ask");
       return complete ? result : null;
     } catch {
       return null; // The guest's records stay where they are.
@@ -72,7 +78,7 @@ export function browserProgress(
     }
   }
 
-  /** Sends what the account does not have yet. One at a time, so that a later call includes what came in between. */
+  /** Calls run one after another, so a later one also sends what was stored in the meantime. */
   function push(): Promise<boolean> {
     pushing = pushing
       .then(async () => {
@@ -80,7 +86,7 @@ export function browserProgress(
         if (owner === null) return false;
         let isAllRead = true;
         /** A database that has stalled must not hold back the records of the others. */
-        async function unsynced<T extends { synced: boolean }>(
+        async function listUnsynced<T extends { synced: boolean }>(
           reading: Promise<readonly T[]>,
         ): Promise<T[]> {
           try {
@@ -91,27 +97,35 @@ export function browserProgress(
           }
         }
         const sent = await sendToAccount(fetcher, {
-          lessons: await unsynced(storage.all("lessons")),
-          answers: await unsynced(storage.all("answers")),
-          stages: await unsynced(loadStageRecords(storage)),
-          reviews: await unsynced(storage.all("reviews")),
-          kept: await unsynced(storage.all("kept")),
+          lessons: await listUnsynced(storage.all("lessons")),
+          answers: await listUnsynced(storage.all("answers")),
+          stages: await listUnsynced(loadStageRecords(storage)),
+          reviews: await listUnsynced(storage.all("reviews")),
+          kept: await listUnsynced(storage.all("kept")),
           // A draft must not replace one that it does not build on, so unsent-drafts.ts sends those.
           drafts: [],
         });
         const { lessons, answers, stages, reviews, kept } = sent.accepted;
         for (const record of lessons)
-          await storage.update("lessons", record.lesson, (now) => now && { ...now, synced: true });
+          await storage.update(
+            "lessons",
+            record.lesson,
+            (stored) => stored && { ...stored, synced: true },
+          );
         for (const record of answers)
           await storage.update(
             "answers",
             answerKey(record),
-            (now) => now && { ...now, synced: now.answeredAt === record.answeredAt },
+            (stored) => stored && { ...stored, synced: stored.answeredAt === record.answeredAt },
           );
         await addSentRecords(storage, stages);
         await markDailyReviewsSent(storage, reviews);
         for (const record of kept)
-          await storage.update("kept", record.id, (now) => now && { ...now, synced: true });
+          await storage.update(
+            "kept",
+            record.id,
+            (stored) => stored && { ...stored, synced: true },
+          );
         return sent.complete && isAllRead;
       })
       .catch(() => false);
@@ -134,30 +148,32 @@ export function browserProgress(
 
   async function take({ lessons, quizAnswers, evidence }: ServerProgress): Promise<void> {
     const storage = await opened;
-    const read = new Map((await storage.all("lessons")).map((record) => [record.lesson, record]));
+    const storedLessons = new Map(
+      (await storage.all("lessons")).map((record) => [record.lesson, record]),
+    );
     for (const { lesson, readAt } of lessons) {
-      const here = read.get(lesson);
-      if (here?.synced && here.readAt <= readAt) continue;
-      await storage.update("lessons", lesson, (now) => ({
+      const known = storedLessons.get(lesson);
+      if (known?.synced && known.readAt <= readAt) continue;
+      await storage.update("lessons", lesson, (stored) => ({
         lesson,
-        readAt: Math.min(readAt, now?.readAt ?? readAt),
+        readAt: Math.min(readAt, stored?.readAt ?? readAt),
         synced: true,
       }));
     }
-    const answered = new Map(
+    const storedAnswers = new Map(
       (await storage.all("answers")).map((record) => [answerKey(record), record]),
     );
     for (const answer of quizAnswers) {
-      const here = answered.get(answerKey(answer));
-      if (here?.synced && here.answeredAt >= answer.answeredAt) continue;
-      await storage.update("answers", answerKey(answer), (now) =>
-        now && now.answeredAt > answer.answeredAt ? now : { ...answer, synced: true },
+      const known = storedAnswers.get(answerKey(answer));
+      if (known?.synced && known.answeredAt >= answer.answeredAt) continue;
+      await storage.update("answers", answerKey(answer), (stored) =>
+        stored && stored.answeredAt > answer.answeredAt ? stored : { ...answer, synced: true },
       );
     }
-    const inBrowsers = Object.entries(evidence).flatMap(([lab, passes]) =>
+    const browserPasses = Object.entries(evidence).flatMap(([lab, passes]) =>
       passes.filter(({ source }) => source === "browser").map((pass) => toStageRecord(lab, pass)),
     );
-    await addSentRecords(storage, await listNewRecords(storage, inBrowsers));
+    await addSentRecords(storage, await listNewRecords(storage, browserPasses));
     onChange?.();
   }
 
@@ -172,7 +188,7 @@ export function browserProgress(
     async markLessonRead(lesson) {
       const record = { lesson, readAt: Date.now(), synced: false };
       await storeAndSend({ lessons: [record] }, (storage) =>
-        storage.update("lessons", lesson, (now) => now ?? record),
+        storage.update("lessons", lesson, (stored) => stored ?? record),
       );
       onChange?.();
     },
@@ -194,27 +210,27 @@ export function browserProgress(
       const passes = evidence.filter(({ result }) => result !== "failed");
       const records = passes.map((pass) => toStageRecord(lab, pass));
       // The account gets the passes even if the browser's storage fails.
-      const fresh = await listNewRecords(await opened, records).catch(() => records);
-      if (fresh.length === 0) return;
-      const stages = fresh.map((record) => ({ ...record, synced: false }));
-      await storeAndSend({ stages }, (storage) => addUnsentRecords(storage, fresh));
+      const newRecords = await listNewRecords(await opened, records).catch(() => records);
+      if (newRecords.length === 0) return;
+      const stages = newRecords.map((record) => ({ ...record, synced: false }));
+      await storeAndSend({ stages }, (storage) => addUnsentRecords(storage, newRecords));
       onChange?.();
     },
     take,
     async sync() {
       if (owner === null || !(await push())) return undefined;
-      const found = await call<ServerProgress>(fetcher, "GET", "/api/progress");
-      if (found.kind !== "ok") return undefined;
-      await take(found.value);
-      return found.value.evidence;
+      const response = await call<ServerProgress>(fetcher, "GET", "/api/progress");
+      if (response.kind !== "ok") return undefined;
+      await take(response.value);
+      return response.value.evidence;
     },
   };
 }
 
 async function storeAnswer(storage: Storage, answer: Stores["answers"]): Promise<void> {
   let replaced: QuizAnswer | undefined;
-  await storage.update("answers", answerKey(answer), (now) => {
-    replaced = now;
+  await storage.update("answers", answerKey(answer), (stored) => {
+    replaced = stored;
     return answer;
   });
   // A second try, with the solution in view, must not hide the miss from the review.

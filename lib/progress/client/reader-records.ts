@@ -15,33 +15,40 @@ import { browserProgress, type OwnedProgress, type ServerProgress } from "./prog
 import { currentReader, noteReader, type Reader } from "./reader";
 import { readTrackStart } from "./track-start";
 
-/** What another device has done may be missing for so long: pages are turned more often than that. */
+/**
+ * The account's progress is requested at most this often, and not for each page. Work from another
+ * device may therefore be missing for this long.
+ */
 const askAgainMs = 60_000;
-/** More than one, because the newest may be outside the reader's track. */
+/** How many finished steps are remembered. The newest one may be outside the reader's track. */
 const recentSteps = 5;
 
 interface AccountNews extends ServerProgress {
   readonly viewer: NonNullable<Reader["viewer"]>;
 }
 
-let opened: OwnedProgress | undefined;
+let ownerProgress: OwnedProgress | undefined;
 /** The latest list of the account's drafts, until it has been compared with this browser's. */
 let accountDrafts: ServerProgress["drafts"];
 let asking: Promise<Asked> | undefined;
 let exchanging: Promise<OwnedProgress> | undefined;
 
 interface Asked {
-  /** Settles when this browser has what the account told. */
+  /** Settles when this browser has stored the account's progress. */
   readonly taken: Promise<void>;
 }
 
 /** The records of whoever reads this page. Waits for the server only where this browser does not know who that is. */
 export async function openRecords(): Promise<OwnedProgress> {
-  if (opened?.owner !== pageOwner() && currentReader().viewer === undefined) await askAccount();
-  return recordsHere();
+  if (ownerProgress?.owner !== pageOwner() && currentReader().viewer === undefined)
+    await askAccount();
+  return getOwnerProgress();
 }
 
-/** The same, with what the account has learned elsewhere. Without an answer it is what this browser has. */
+/**
+ * The reader's records, merged with the account's. If the server does not respond, they are only
+ * this browser's.
+ */
 export function exchangedRecords(): Promise<OwnedProgress> {
   return (exchanging ??= exchange().finally(() => {
     exchanging = undefined;
@@ -62,19 +69,19 @@ export async function sendUnsent(): Promise<boolean> {
 async function exchange(): Promise<OwnedProgress> {
   const { session, askedAt } = currentReader();
   if (session !== "" && Date.now() - askedAt > askAgainMs) await (await askAccount()).taken;
-  const progress = recordsHere();
+  const progress = getOwnerProgress();
   await summarize(progress);
   return progress;
 }
 
-function recordsHere(): OwnedProgress {
+function getOwnerProgress(): OwnedProgress {
   const owner = pageOwner();
-  if (opened?.owner === owner) return opened;
+  if (ownerProgress?.owner === owner) return ownerProgress;
   const progress = browserProgress(owner, { onChange: () => void summarize(progress) });
-  return (opened = progress);
+  return (ownerProgress = progress);
 }
 
-/** Asks who is signed in and what they have done, one question at a time. */
+/** Requests the signed-in user and their progress. Concurrent calls share one request. */
 function askAccount(): Promise<Asked> {
   return (asking ??= ask().finally(() => {
     asking = undefined;
@@ -90,7 +97,7 @@ async function ask(): Promise<Asked> {
     // Somebody may have signed in while the request was under way.
     if (currentSession() === session && isOwnerCurrent()) {
       noteReader({ viewer: null, askedAt });
-      noteSessionEnded(Boolean(opened?.owner));
+      noteSessionEnded(Boolean(ownerProgress?.owner));
     }
   }
   if (answer.kind !== "ok" || answer.value.viewer.id !== pageOwner())
@@ -98,9 +105,9 @@ async function ask(): Promise<Asked> {
   const { viewer, evidence, drafts } = answer.value;
   accountDrafts = drafts;
   // The account may lack a pass of this browser, but it alone decides what is verified.
-  const inBrowser = listFrom("browser", currentReader().evidence);
+  const inBrowser = filterBySource("browser", currentReader().evidence);
   noteReader({ viewer, evidence: groupEvidence([...Object.entries(evidence), ...inBrowser]) });
-  const progress = recordsHere();
+  const progress = getOwnerProgress();
   const taken = progress.take(answer.value).then(
     () => noteReader({ askedAt }),
     () => undefined, // The browser could not store it: the next page asks again.
@@ -108,7 +115,7 @@ async function ask(): Promise<Asked> {
   return { taken };
 }
 
-function listFrom(source: Evidence["source"], all: EvidenceByLab): [string, Evidence[]][] {
+function filterBySource(source: Evidence["source"], all: EvidenceByLab): [string, Evidence[]][] {
   return Object.entries(all).map(([lab, passes]) => [
     lab,
     passes.filter((pass) => pass.source === source),
@@ -122,20 +129,21 @@ function getStepKey(lab: string, stage: string): string {
   return exercise ? stepKey("break-it", exercise.lab) : stepKey("lab", lab);
 }
 
+/** Updates the `Reader`, which pages render, from the stored records. */
 async function summarize(progress: OwnedProgress): Promise<void> {
   const reading = [progress.lessonsRead(), progress.loadEvidence()] as const;
   // If the storage fails, the last summary stays, and new records can still go to the account.
   const records = await Promise.all(reading).catch(() => undefined);
-  if (!records || progress !== opened) return;
-  const [read, inBrowser] = records;
-  const onServer = listFrom("server", currentReader().evidence);
+  if (!records || progress !== ownerProgress) return;
+  const [lessonsRead, inBrowser] = records;
+  const onServer = filterBySource("server", currentReader().evidence);
   const evidence = groupEvidence([...Object.entries(inBrowser), ...onServer]);
   const passes = Object.entries(evidence)
     .filter(([lab]) => !isMissionLab(lab))
     .flatMap(([lab, all]) => all.map(({ stage, at }) => ({ lab, stage, at })))
     .sort((a, b) => b.at - a.at);
   const finished = [
-    ...[...read].map(([lesson, at]) => ({ key: stepKey("lesson", lesson), at })),
+    ...[...lessonsRead].map(([lesson, at]) => ({ key: stepKey("lesson", lesson), at })),
     ...passes.map(({ lab, stage, at }) => ({ key: getStepKey(lab, stage), at })),
   ].sort((a, b) => b.at - a.at);
   const trackStart = readTrackStart();
@@ -143,9 +151,9 @@ async function summarize(progress: OwnedProgress): Promise<void> {
   noteReader({
     recent: [...new Set(sinceStart.map(({ key }) => key))].slice(0, recentSteps),
     doneAt: finished[0]?.at ?? 0,
-    lessons: [...read.keys()],
+    lessons: [...lessonsRead.keys()],
     evidence,
-    // Another device may have told of it.
+    // If this browser knows no last lab, the newest pass names one. It may be another device's.
     lab: currentReader().lab || (passes[0]?.lab ?? ""),
   });
 }

@@ -6,8 +6,9 @@ import { currentSession, isOwnerCurrent, noteSignedOut, pageOwner } from "./page
 import type { OwnedProgress } from "./progress";
 
 /**
- * Who reads this page, and what they have done. Pages are the same for everybody; whatever in them belongs to the reader comes
- * from here, for guests and accounts alike. Known at once from the last page, and put right a moment later.
+ * The visitor and their progress. The server renders the same page for everybody, so all personal
+ * parts come from here, for guests and accounts alike. The previous page's value is available at
+ * once, from localStorage, and is updated a moment later.
  */
 export interface Reader {
   /** Null is a guest. Undefined: signed in, but the server has not said yet as whom. */
@@ -26,7 +27,7 @@ export interface Reader {
   readonly doneAt: number;
 }
 
-/** What is kept from page to page. */
+/** The reader as it is stored in localStorage for the next page. */
 interface Kept extends Reader {
   /** The session that this was true for; "" for a guest. */
   readonly session: string;
@@ -40,7 +41,7 @@ export const readerKey = storageName("reconcile-reader");
 /** In localStorage: the id of the chosen track. The script in the page's header reads it too. */
 export const trackKey = storageName("reconcile-track");
 
-const nothing = {
+const noProgress = {
   lessons: [],
   evidence: {},
   lab: "",
@@ -48,26 +49,26 @@ const nothing = {
   recent: [],
   doneAt: 0,
 } as const;
-/** What a page says that was rendered for everybody. */
-export const anybody: Reader = { viewer: undefined, ...nothing };
+/** The reader for whom the server renders pages: unknown, and without progress. */
+export const anybody: Reader = { viewer: undefined, ...noProgress };
 
 const listeners = new Listeners();
-let now: Kept | undefined;
+let cachedReader: Kept | undefined;
 
 export function currentReader(): Kept {
-  return (now ??= recall());
+  return (cachedReader ??= loadReader());
 }
 
-function recall(): Kept {
+function loadReader(): Kept {
   const session = currentSession();
-  const kept = readKept();
+  const stored = readStoredReader();
   // An earlier release kept no evidence here, so the account has to be asked again.
-  if (kept?.session === session)
-    return { ...nothing, ...kept, askedAt: kept.evidence ? kept.askedAt : 0 };
-  return { ...nothing, session, askedAt: 0, viewer: session === "" ? null : undefined };
+  if (stored?.session === session)
+    return { ...noProgress, ...stored, askedAt: stored.evidence ? stored.askedAt : 0 };
+  return { ...noProgress, session, askedAt: 0, viewer: session === "" ? null : undefined };
 }
 
-function readKept(): Kept | undefined {
+function readStoredReader(): Kept | undefined {
   try {
     return (JSON.parse(localStorage.getItem(readerKey) ?? "null") as Kept | null) ?? undefined;
   } catch {
@@ -76,13 +77,17 @@ function readKept(): Kept | undefined {
 }
 
 /** Notes what has been learned of the reader, for this page and the next ones. */
-export function noteReader(news: Partial<Omit<Kept, "session">>): void {
+export function noteReader(changes: Partial<Omit<Kept, "session">>): void {
   // The next pages belong to somebody else.
   if (!isOwnerCurrent()) return;
   const before = JSON.stringify(currentReader());
   const hasSignedIn = currentReader().viewer === null && pageOwner() !== null;
-  now = { ...(hasSignedIn ? recall() : currentReader()), ...news, session: currentSession() };
-  const text = JSON.stringify(now);
+  cachedReader = {
+    ...(hasSignedIn ? loadReader() : currentReader()),
+    ...changes,
+    session: currentSession(),
+  };
+  const text = JSON.stringify(cachedReader);
   if (text === before) return;
   try {
     localStorage.setItem(readerKey, text);
@@ -94,34 +99,40 @@ export function noteReader(news: Partial<Omit<Kept, "session">>): void {
 
 /** Leaves nothing of the reader to the next pages, and has the other tabs hide their work. */
 export function forgetReader(): void {
-  noteReader({ ...nothing, viewer: null, askedAt: 0 });
+  noteReader({ ...noProgress, viewer: null, askedAt: 0 });
   noteSignedOut();
 }
 
-/** Another tab has learned something, or this page was left and comes back as it was. */
-function lookAgain(event: StorageEvent | PageTransitionEvent): void {
+/**
+ * Drops the cached reader when another tab has stored a new one, or when this page returns from the
+ * back/forward cache.
+ */
+function reloadReader(event: StorageEvent | PageTransitionEvent): void {
   if ("persisted" in event ? !event.persisted : event.key !== null && event.key !== readerKey)
     return;
-  now = undefined;
+  cachedReader = undefined;
   listeners.notify();
 }
 
-/** Calls back when more is known of the reader. Returns the way out. */
+/** Calls `listener` when the reader changes. Returns the function that unsubscribes. */
 export function watchReader(listener: () => void): () => void {
   if (listeners.size === 0) {
-    window.addEventListener("storage", lookAgain);
-    window.addEventListener("pageshow", lookAgain);
+    window.addEventListener("storage", reloadReader);
+    window.addEventListener("pageshow", reloadReader);
   }
   const unsubscribe = listeners.subscribe(listener);
   return () => {
     unsubscribe();
     if (listeners.size > 0) return;
-    window.removeEventListener("storage", lookAgain);
-    window.removeEventListener("pageshow", lookAgain);
+    window.removeEventListener("storage", reloadReader);
+    window.removeEventListener("pageshow", reloadReader);
   };
 }
 
-/** The reader's records in this browser, to read and write, after they were exchanged with the account. Their code is no part of what a page loads first. */
+/**
+ * Opens the reader's records in this browser, after merging the account's into them. The code for
+ * this is imported lazily, to keep a page's first load small.
+ */
 export async function readerProgress(): Promise<OwnedProgress> {
   return (await import("./reader-records")).exchangedRecords();
 }

@@ -27,13 +27,13 @@ export function labRuns({ progress, lab, labVersion }: LabRunsOptions): Runs {
       try {
         await progress.recordEvidence(lab, evidence);
         const storage = await progress.opened;
-        await storage.update("runs", lab, (kept) => ({
+        await storage.update("runs", lab, (previous) => ({
           ...run,
           lab,
-          ...(kept?.mix && { mix: kept.mix }),
+          ...(previous?.mix && { mix: previous.mix }),
         }));
       } catch {
-        // A full disk: the results are in the page, which is all it can do.
+        // The storage has failed, as on a full disk. The page still shows the results.
       }
     },
   };

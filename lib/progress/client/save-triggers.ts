@@ -1,13 +1,16 @@
 /** The timers and page events that decide when work is saved. */
 import { registerSaver, type Saver } from "@/lib/browser/savers";
 
-/** A timer that further calls postpone, but for no longer than three times as long. */
+/**
+ * A timer that calls `ring`. `postpone(ms)` debounces it: each call restarts the wait, but the
+ * timer fires at most `3 * ms` after the first one.
+ */
 export function timer(ring: () => void) {
   let running: ReturnType<typeof setTimeout> | undefined;
-  let since: number | undefined;
+  let firstPostponedAt: number | undefined;
   const stop = () => {
     clearTimeout(running);
-    running = since = undefined;
+    running = firstPostponedAt = undefined;
   };
   const start = (ms: number) => {
     clearTimeout(running);
@@ -24,8 +27,8 @@ export function timer(ring: () => void) {
     },
     postpone(ms: number) {
       const now = Date.now();
-      since ??= now;
-      start(Math.max(0, Math.min(ms, since + 3 * ms - now)));
+      firstPostponedAt ??= now;
+      start(Math.max(0, Math.min(ms, firstPostponedAt + 3 * ms - now)));
     },
   };
 }
@@ -48,6 +51,7 @@ interface HookedPage {
   unhook(): void;
 }
 
+/** Connects the hooks to the page's events, until `unhook` is called. */
 export function hookPage({ leave, comeBack, check, ...saver }: PageHooks): HookedPage {
   if (typeof window === "undefined") return { postponeCheck() {}, unhook() {} };
   const stopped = new AbortController();

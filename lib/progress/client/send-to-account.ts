@@ -21,7 +21,7 @@ export const noRecords: UnsentRecords = {
   drafts: [],
 };
 /** How many records of each kind go into one request. Earlier versions matter least, so they go last. */
-const batch = {
+const batchSizes = {
   lessons: 400,
   answers: 1000,
   stages: 400,
@@ -29,7 +29,7 @@ const batch = {
   drafts: 10,
   kept: 10,
 } as const;
-const refusals = [400, 413, 422];
+const refusalStatuses = [400, 413, 422];
 
 export interface SendResult {
   /** The records that the account has acknowledged. */
@@ -52,37 +52,39 @@ export async function sendToAccount(
   rule: DraftRule = "ask",
 ): Promise<SendResult> {
   // Sending these would only use up the account's requests for this minute.
-  const [drafts, largeDrafts] = bySize(unsent.drafts);
-  const [kept, largeKept] = bySize(unsent.kept);
+  const [drafts, largeDrafts] = splitBySize(unsent.drafts);
+  const [kept, largeKept] = splitBySize(unsent.kept);
   let refused: UnsentRecords = { ...noRecords, drafts: largeDrafts, kept: largeKept };
   let accepted = noRecords;
   let result: MergeResult | null = null;
-  const waiting = parts({ ...unsent, drafts, kept });
+  const waiting = splitIntoBatches({ ...unsent, drafts, kept });
   for (let part = waiting.shift(); part; part = waiting.shift()) {
     const answer = await call<MergeResult>(fetcher, "POST", "/api/progress/merge", {
-      ...wire(part),
+      ...toRequestBody(part),
       keepsDrafts: rule === "ask",
     });
     if (answer.kind === "ok") {
       accepted = join(accepted, part);
-      result = result ? add(result, answer.value) : answer.value;
-    } else if (answer.kind === "offline" || !refusals.includes(answer.status))
+      result = result ? addResults(result, answer.value) : answer.value;
+    } else if (answer.kind === "offline" || !refusalStatuses.includes(answer.status))
       return { accepted, refused, complete: false, result };
     else if (countRecords(part) === 1) refused = join(refused, part);
     // Halving finds one bad record among a thousand in about twenty requests.
-    else waiting.unshift(...parts(part, Math.ceil(countRecords(part) / 2)));
+    else waiting.unshift(...splitIntoBatches(part, Math.ceil(countRecords(part) / 2)));
   }
   return { accepted, refused, complete: true, result };
 }
 
-function bySize<T extends Stores["drafts" | "kept"]>(texts: readonly T[]): [fit: T[], large: T[]] {
+function splitBySize<T extends Stores["drafts" | "kept"]>(
+  texts: readonly T[],
+): [fit: T[], large: T[]] {
   const large = texts.filter(({ files }) => isTooLargeForAccount(files));
   return [texts.filter((text) => !large.includes(text)), large];
 }
 
-function parts(records: UnsentRecords, size?: number): UnsentRecords[] {
-  return (Object.keys(batch) as (keyof UnsentRecords)[]).flatMap((kind) => {
-    const step = size ?? batch[kind];
+function splitIntoBatches(records: UnsentRecords, size?: number): UnsentRecords[] {
+  return (Object.keys(batchSizes) as (keyof UnsentRecords)[]).flatMap((kind) => {
+    const step = size ?? batchSizes[kind];
     const all = records[kind];
     return Array.from({ length: Math.ceil(all.length / step) }, (_, index) => ({
       ...noRecords,
@@ -105,7 +107,7 @@ function join(a: UnsentRecords, b: UnsentRecords): UnsentRecords {
   };
 }
 
-function add(a: MergeResult, b: MergeResult): MergeResult {
+function addResults(a: MergeResult, b: MergeResult): MergeResult {
   return {
     drafts: a.drafts + b.drafts,
     lessons: a.lessons + b.lessons,
@@ -114,7 +116,7 @@ function add(a: MergeResult, b: MergeResult): MergeResult {
   };
 }
 
-function wire({ lessons, answers, stages, reviews, kept, drafts }: UnsentRecords) {
+function toRequestBody({ lessons, answers, stages, reviews, kept, drafts }: UnsentRecords) {
   return {
     device: newWriter(),
     drafts: drafts.map(({ lab, files, starter, savedAt }) => ({ lab, files, starter, savedAt })),

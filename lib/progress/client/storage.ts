@@ -22,7 +22,7 @@ import { transact } from "./transaction";
 import type { LocalPass, QuizAnswer, StorageKind } from "./types";
 import { localKeys } from "./unload-buffer";
 
-/** What is kept, by store. `synced`: the account has it too, or need not. */
+/** The record of each IndexedDB store. `synced` means that it need not be sent to the account. */
 export interface Stores {
   drafts: DraftText & {
     lab: string;
@@ -40,6 +40,7 @@ export interface Stores {
   guestDrafts: DraftText & { id: string; lab: string; savedAt: number };
   /** See lib/contract/work-items.ts. A deleted item stays as null, to tell it from one that the browser has lost. */
   items: { key: string; text: string | null; savedAt: number };
+  /** The earlier versions ("copies") of the drafts. */
   kept: {
     id: string;
     lab: string;
@@ -47,7 +48,7 @@ export interface Stores {
     why: KeptWhy;
     savedAt: number;
     synced: boolean;
-    /** Of a text that was written elsewhere: in which browser. */ browser?: string;
+    /** The other browser in which the text was written, if any. */ browser?: string;
   };
   lessons: { lesson: string; readAt: number; synced: boolean };
   answers: QuizAnswer & { lesson: string; synced: boolean };
@@ -67,7 +68,7 @@ export interface Stores {
   };
 }
 export type StoreName = keyof Stores;
-const names: readonly StoreName[] = ["drafts", "kept", "lessons", "answers", "passes"];
+const mainStores: readonly StoreName[] = ["drafts", "kept", "lessons", "answers", "passes"];
 /** Stores that were added later are in databases of their own, which are opened when they are needed. */
 const laterDatabases: readonly {
   readonly nameOf: (owner: string | null) => string;
@@ -98,16 +99,19 @@ export interface Storage {
   update<N extends StoreName>(
     store: N,
     key: string,
-    change: (now: Stores[N] | undefined) => Stores[N] | undefined,
+    change: (stored: Stores[N] | undefined) => Stores[N] | undefined,
   ): Promise<void>;
   /** The copies of one lab. */
   copies(lab: string): Promise<readonly Stores["kept"][]>;
   /** Writes what `change` makes of a lab's draft, and copies with it: both are there afterwards, or neither. */
-  writeDraft(lab: string, change: (now: Stores["drafts"] | undefined) => DraftWrite): Promise<void>;
+  writeDraft(
+    lab: string,
+    change: (stored: Stores["drafts"] | undefined) => DraftWrite,
+  ): Promise<void>;
   close(): void;
 }
 
-/** Key of a copy: those of one lab lie side by side, so that a lab's history is read without all the others. */
+/** A copy's key. It begins with the lab, so that one key range holds a lab's history. */
 export function copyKey(lab: string, savedAt: number, suffix = randomId()): string {
   return `${lab}\n${String(savedAt).padStart(15, "0")}\n${suffix}`;
 }
@@ -117,32 +121,33 @@ const groupRange = (name: string) => IDBKeyRange.bound(`${name}\n`, `${name}\n\u
 const secondsToOpen = 20;
 
 /**
- * Opens the owner's database; in memory where the browser refuses (private windows, full disks, policies). Its version stays
- * what it is while old records can be read as they are: a page that was open during an update goes on using it.
+ * Opens the owner's database. If the browser refuses (private windows, full disks, policies), the
+ * records are kept in memory. The database's version must not change while old records are still
+ * readable, because a page that was open during an update continues to use it.
  */
 export async function openStorage(owner: string | null): Promise<Storage> {
-  const main = await openDatabase(databaseName(owner), names, rekeyCopies);
-  return joined(main, owner);
+  const main = await openDatabase(databaseName(owner), mainStores, rekeyCopies);
+  return joinDatabases(main, owner);
 }
 
 async function openDatabase(
   name: string,
   stores: readonly StoreName[],
-  mend?: (db: IDBPDatabase) => Promise<void>,
+  migrate?: (db: IDBPDatabase) => Promise<void>,
 ): Promise<Storage> {
   try {
     const db = await connect(name, stores);
-    await mend?.(db);
+    await migrate?.(db);
     return onDevice(db, () => connect(name, stores));
   } catch {
     return inMemory();
   }
 }
 
-/** All databases of an owner as one. */
-function joined(main: Storage, owner: string | null): Storage {
+/** Presents all of an owner's databases as one storage. */
+function joinDatabases(main: Storage, owner: string | null): Storage {
   const opened = new Map<string, Promise<Storage>>();
-  async function holding(store: StoreName): Promise<Storage> {
+  async function openDatabaseOf(store: StoreName): Promise<Storage> {
     const later = laterDatabases.find(({ stores }) => stores.includes(store));
     if (!later) return main;
     const name = later.nameOf(owner);
@@ -151,11 +156,11 @@ function joined(main: Storage, owner: string | null): Storage {
   }
   return {
     ...main,
-    kindOf: async (store) => (await holding(store)).kind,
-    get: async (store, key) => (await holding(store)).get(store, key),
-    all: async (store) => (await holding(store)).all(store),
-    group: async (store, name) => (await holding(store)).group(store, name),
-    update: async (store, key, change) => (await holding(store)).update(store, key, change),
+    kindOf: async (store) => (await openDatabaseOf(store)).kind,
+    get: async (store, key) => (await openDatabaseOf(store)).get(store, key),
+    all: async (store) => (await openDatabaseOf(store)).all(store),
+    group: async (store, name) => (await openDatabaseOf(store)).group(store, name),
+    update: async (store, key, change) => (await openDatabaseOf(store)).update(store, key, change),
     close() {
       main.close();
       for (const later of opened.values()) void later.then((storage) => storage.close());
@@ -185,7 +190,7 @@ function requestConnection(name: string, stores: readonly StoreName[]): Promise<
   });
 }
 
-/** Copies of earlier versions have keys without their lab. */
+/** Earlier releases stored copies under keys without the lab. This gives them today's keys. */
 async function rekeyCopies(db: IDBPDatabase): Promise<void> {
   const keys = await transact(db, ["kept"], "readonly", (tx) =>
     tx.objectStore("kept").getAllKeys(),
@@ -231,8 +236,8 @@ export async function accountHasDraft(lab: string): Promise<boolean> {
 function onDevice(opened: IDBPDatabase, reopen: () => Promise<IDBPDatabase>): Storage {
   let db = opened;
   let closed = false;
-  /** Browsers close connections by themselves, such as when somebody clears the site's data: then it is opened anew. */
-  async function using<T>(work: (db: IDBPDatabase) => Promise<T>): Promise<T> {
+  /** Reconnects if the browser has closed the connection, as it does when site data is cleared. */
+  async function withConnection<T>(work: (db: IDBPDatabase) => Promise<T>): Promise<T> {
     try {
       return await work(db);
     } catch (error) {
@@ -243,16 +248,20 @@ function onDevice(opened: IDBPDatabase, reopen: () => Promise<IDBPDatabase>): St
     }
   }
   const all = <N extends StoreName>(store: N, range?: IDBKeyRange): Promise<Stores[N][]> =>
-    using((at) => transact(at, [store], "readonly", (tx) => tx.objectStore(store).getAll(range)));
+    withConnection((connection) =>
+      transact(connection, [store], "readonly", (tx) => tx.objectStore(store).getAll(range)),
+    );
   return {
     kind: "device",
     kindOf: async () => "device",
     get: (store, key) =>
-      using((at) => transact(at, [store], "readonly", (tx) => tx.objectStore(store).get(key))),
+      withConnection((connection) =>
+        transact(connection, [store], "readonly", (tx) => tx.objectStore(store).get(key)),
+      ),
     all: (store) => all(store),
     update: (store, key, change) =>
-      using((at) =>
-        transact(at, [store], "readwrite", async (tx) => {
+      withConnection((connection) =>
+        transact(connection, [store], "readwrite", async (tx) => {
           const records = tx.objectStore(store);
           const next = change(await records.get(key));
           await (next === undefined ? records.delete(key) : records.put(next, key));
@@ -261,8 +270,8 @@ function onDevice(opened: IDBPDatabase, reopen: () => Promise<IDBPDatabase>): St
     group: (store, name) => all(store, groupRange(name)),
     copies: (lab) => all("kept", groupRange(lab)),
     writeDraft: (lab, change) =>
-      using((at) =>
-        transact(at, ["drafts", "kept"], "readwrite", async (tx) => {
+      withConnection((connection) =>
+        transact(connection, ["drafts", "kept"], "readwrite", async (tx) => {
           const [drafts, kept] = [tx.objectStore("drafts"), tx.objectStore("kept")];
           const { draft, copies = [] } = change(await drafts.get(lab));
           await Promise.all([
@@ -280,11 +289,14 @@ function onDevice(opened: IDBPDatabase, reopen: () => Promise<IDBPDatabase>): St
 
 export function inMemory(): Storage {
   const stores = new Map<StoreName, Map<string, unknown>>(
-    [...names, ...laterDatabases.flatMap((later) => later.stores)].map((name) => [name, new Map()]),
+    [...mainStores, ...laterDatabases.flatMap((later) => later.stores)].map((name) => [
+      name,
+      new Map(),
+    ]),
   );
   const records = <N extends StoreName>(name: N) => stores.get(name) as Map<string, Stores[N]>;
   const group = async <N extends StoreName>(store: N, name: string) =>
-    [...records(store)].filter(([key]) => key.startsWith(`${name}\n`)).map(([, one]) => one);
+    [...records(store)].filter(([key]) => key.startsWith(`${name}\n`)).map(([, record]) => record);
   return {
     kind: "memory",
     kindOf: async () => "memory",

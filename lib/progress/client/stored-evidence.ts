@@ -36,8 +36,8 @@ export async function addUnsentRecords(
   records: readonly StageRecord[],
 ): Promise<void> {
   for (const record of records)
-    await storage.update("stages", stageKey(record), (now) =>
-      addsTo(now, record) ? { ...joinRecords(now, record), synced: false } : now,
+    await storage.update("stages", stageKey(record), (stored) =>
+      addsTo(stored, record) ? { ...joinRecords(stored, record), synced: false } : stored,
     );
 }
 
@@ -47,8 +47,9 @@ export async function addSentRecords(
   records: readonly StageRecord[],
 ): Promise<void> {
   for (const record of records)
-    await storage.update("stages", stageKey(record), (now) => {
-      const joined = now && !now.synced ? joinRecords(record, now) : joinRecords(now, record);
+    await storage.update("stages", stageKey(record), (stored) => {
+      const joined =
+        stored && !stored.synced ? joinRecords(record, stored) : joinRecords(stored, record);
       return { ...joined, synced: !addsTo(record, joined) };
     });
 }

@@ -21,10 +21,10 @@ export interface SubmissionResponse {
 }
 
 const POLL_MS = 1_500;
-/** Broken streams before polling takes over. */
+/** After this many errors of the event stream in a row, polling takes over. */
 const STREAM_TRIES = 2;
 
-/** Submissions of a lab for the record. */
+/** Submits a lab's files for grading on the server, and follows their state. */
 export function labSubmissions(options: LabSubmissionsOptions): Submissions {
   const fetcher: Fetch = options.fetch ?? ((...args) => fetch(...args));
   return {
@@ -45,9 +45,9 @@ export function labSubmissions(options: LabSubmissionsOptions): Submissions {
       if (answer.kind === "offline") return { state: "refused", problem: "offline" };
       if (answer.kind === "problem") return { state: "refused", problem: problemOf(answer.status) };
       const { submission } = answer.value;
-      if (submission.state !== "graded") return waiting(submission, submission.state);
+      if (submission.state !== "graded") return toPendingSubmission(submission, submission.state);
       return (
-        (await ask(fetcher, submission.id)) ?? {
+        (await fetchSubmission(fetcher, submission.id)) ?? {
           state: "queued",
           id: submission.id,
           at: submission.at,
@@ -65,7 +65,7 @@ function problemOf(status: number): SubmissionProblem {
   return status >= 500 ? "server" : "refused";
 }
 
-function waiting(
+function toPendingSubmission(
   { id, at, delayed, place }: SubmissionResponse,
   state: "queued" | "running",
 ): Submission {
@@ -74,12 +74,12 @@ function waiting(
 
 /** Undefined for a graded submission that came without its report. */
 export function parseSubmission(response: SubmissionResponse): Submission | undefined {
-  if (response.state !== "graded") return waiting(response, response.state);
+  if (response.state !== "graded") return toPendingSubmission(response, response.state);
   const { id, at, report } = response;
   return report && { state: "graded", id, at, report };
 }
 
-async function ask(fetcher: Fetch, id: string): Promise<Submission | undefined> {
+async function fetchSubmission(fetcher: Fetch, id: string): Promise<Submission | undefined> {
   const answer = await call<{ submission: SubmissionResponse }>(
     fetcher,
     "GET",
@@ -88,7 +88,10 @@ async function ask(fetcher: Fetch, id: string): Promise<Submission | undefined> 
   return answer.kind === "ok" ? parseSubmission(answer.value.submission) : undefined;
 }
 
-/** Calls back at each news of one submission until it is graded, wherever its lab is. Returns the way out. */
+/**
+ * Calls `listener` at each change of a submission, until it is graded. Returns the function that
+ * stops this.
+ */
 export function watchSubmission(
   id: string,
   listener: (submission: Submission) => void,
@@ -96,7 +99,10 @@ export function watchSubmission(
   return watch((...args) => fetch(...args), id, listener);
 }
 
-/** Listens to the stream; asks again and again where it does not come through (a proxy that buffers, a browser without it). */
+/**
+ * Listens to the event stream. It polls instead if a proxy buffers the stream, or if the browser
+ * has no `EventSource`.
+ */
 function watch(fetcher: Fetch, id: string, listener: (submission: Submission) => void): () => void {
   let ended = false;
   const stream =
@@ -104,43 +110,43 @@ function watch(fetcher: Fetch, id: string, listener: (submission: Submission) =>
       ? undefined
       : new EventSource(`/api/submissions/${encodeURIComponent(id)}/events`);
   let timer: ReturnType<typeof setTimeout> | undefined;
-  let last = "";
+  let lastStateKey = "";
   const end = () => {
     ended = true;
     stream?.close();
     clearTimeout(timer);
   };
-  const tell = (submission: Submission | undefined) => {
+  const reportIfChanged = (submission: Submission | undefined) => {
     if (ended || !submission) return;
     const place = "place" in submission ? submission.place : "";
-    const now = "delayed" in submission ? "delayed" : `${submission.state}${place}`;
-    if (now === last) return;
-    last = now;
+    const stateKey = "delayed" in submission ? "delayed" : `${submission.state}${place}`;
+    if (stateKey === lastStateKey) return;
+    lastStateKey = stateKey;
     if (submission.state === "graded") end();
     listener(submission);
   };
   const poll = async () => {
-    tell(await ask(fetcher, id));
+    reportIfChanged(await fetchSubmission(fetcher, id));
     if (!ended) timer = setTimeout(() => void poll(), POLL_MS);
   };
   if (!stream) {
     void poll();
     return end;
   }
-  let broken = 0;
+  let streamErrors = 0;
   stream.addEventListener("submission", (event) => {
-    broken = 0;
-    tell(parseSubmission(JSON.parse(String(event.data)) as SubmissionResponse));
+    streamErrors = 0;
+    reportIfChanged(parseSubmission(JSON.parse(String(event.data)) as SubmissionResponse));
   });
   stream.addEventListener("error", () => {
-    broken += 1;
-    if (ended || (broken < STREAM_TRIES && stream.readyState !== EventSource.CLOSED)) return;
+    streamErrors += 1;
+    if (ended || (streamErrors < STREAM_TRIES && stream.readyState !== EventSource.CLOSED)) return;
     stream.close();
     void poll();
   });
-  // A stream that opens and then says nothing (buffered on its way) is not waited for.
+  // If the stream stays silent, a proxy is probably buffering it.
   timer = setTimeout(() => {
-    if (last === "" && !ended) {
+    if (lastStateKey === "" && !ended) {
       stream.close();
       void poll();
     }

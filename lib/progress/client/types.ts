@@ -53,7 +53,11 @@ export interface BrowserProgress {
   loadEvidence(): Promise<EvidenceByLab>;
   /** Stores the passes among a run's evidence. */
   recordEvidence(lab: string, evidence: readonly Evidence[]): Promise<void>;
-  /** For an account: brings a guest's work of this browser into it. It happens by itself when the progress is opened; this tells what came of it. Null where there was nothing or the server could not be reached (the work stays on the device, and a later call tries again). */
+  /**
+   * Moves this browser's guest work into the account, and returns the result. Opening the progress
+   * already starts this. The result is null if there was no such work, or if the server could not
+   * be reached. The work then stays on the device, and a later call tries again.
+   */
   mergeGuest(): Promise<MergeResult | null>;
   /** For an account: exchanges records with the server. Resolves to the account's evidence, or to undefined if the server could not be reached. */
   sync(): Promise<EvidenceByLab | undefined>;

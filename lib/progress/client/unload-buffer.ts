@@ -27,15 +27,22 @@ const prefix = storageName("reconcile-last-words:");
 
 /** Lists the labs for which an owner has buffered edits. */
 export function labsWithBufferedEdits(owner: string | null): readonly string[] {
-  const start = `${prefix}${owner ?? ""}:`;
-  return [...new Set(localKeys(start).map((key) => key.slice(start.length, key.lastIndexOf(":"))))];
+  const keyPrefix = `${prefix}${owner ?? ""}:`;
+  return [
+    ...new Set(
+      localKeys(keyPrefix).map((key) => key.slice(keyPrefix.length, key.lastIndexOf(":"))),
+    ),
+  ];
 }
 
 /** The keys in localStorage that have this prefix. There are none if the browser refuses storage. */
-export function localKeys(start: string, store = attempt(() => localStorage, undefined)): string[] {
+export function localKeys(
+  keyPrefix: string,
+  store = attempt(() => localStorage, undefined),
+): string[] {
   const all = (): string[] =>
     Array.from({ length: store?.length ?? 0 }, (_, index) => store?.key(index) ?? "");
-  return attempt(all, []).filter((key) => key.startsWith(start));
+  return attempt(all, []).filter((key) => key.startsWith(keyPrefix));
 }
 
 /** The browser may refuse storage, or have no room. */
@@ -48,9 +55,9 @@ function attempt<T>(work: () => T, otherwise: T): T {
 }
 
 export function unloadBuffer(owner: string | null, lab: string): UnloadBuffer {
-  const start = `${prefix}${owner ?? ""}:${lab}:`;
+  const keyPrefix = `${prefix}${owner ?? ""}:${lab}:`;
   // Each page has its own key, because two tabs can close together.
-  const own = `${start}${randomId()}`;
+  const ownKey = `${keyPrefix}${randomId()}`;
   /** The texts that this page has stored or read, by key. */
   const known = new Map<string, string | null>();
 
@@ -58,7 +65,7 @@ export function unloadBuffer(owner: string | null, lab: string): UnloadBuffer {
   const withStore = <T>(work: (storage: Storage) => T, otherwise: T): T =>
     store ? attempt(() => work(store), otherwise) : otherwise;
 
-  function drop(storage: Storage): void {
+  function removeKnown(storage: Storage): void {
     // Another page may have stored a newer text under its key since.
     for (const [key, text] of known) if (storage.getItem(key) === text) storage.removeItem(key);
     known.clear();
@@ -67,28 +74,28 @@ export function unloadBuffer(owner: string | null, lab: string): UnloadBuffer {
     keep: (edit) =>
       withStore((storage) => {
         try {
-          storage.setItem(own, JSON.stringify(edit));
+          storage.setItem(ownKey, JSON.stringify(edit));
         } catch {
           // The newest text may fit without the replaced ones.
-          storage.setItem(own, JSON.stringify({ ...edit, replaced: undefined }));
+          storage.setItem(ownKey, JSON.stringify({ ...edit, replaced: undefined }));
         }
-        known.delete(own);
-        drop(storage);
-        known.set(own, storage.getItem(own));
+        known.delete(ownKey);
+        removeKnown(storage);
+        known.set(ownKey, storage.getItem(ownKey));
       }, undefined),
     find: () =>
       withStore((storage) => {
-        const keys = localKeys(start, storage);
+        const keys = localKeys(keyPrefix, storage);
         for (const key of keys) known.set(key, storage.getItem(key));
-        return keys.flatMap((key) => read(known.get(key) ?? null)).sort((a, b) => a.at - b.at);
+        return keys.flatMap((key) => parseEdit(known.get(key) ?? null)).sort((a, b) => a.at - b.at);
       }, []),
     forget: () => {
-      if (known.size > 0) withStore(drop, undefined);
+      if (known.size > 0) withStore(removeKnown, undefined);
     },
   };
 }
 
-function read(text: string | null): readonly BufferedEdit[] {
+function parseEdit(text: string | null): readonly BufferedEdit[] {
   try {
     const { files, at, replaced = [], ...rest } = JSON.parse(text ?? "") as Partial<BufferedEdit>;
     const isValid =

@@ -3,14 +3,14 @@
 import { useEffect, useSyncExternalStore } from "react";
 import { anybody, currentReader, knownProgress, type Reader, watchReader } from "./reader";
 
-/** Who reads this page, and what they have done. Until the page has come alive it is anybody. */
+/** The visitor and their progress. Until the page is hydrated, this is `anybody`. */
 export function useReader(): Reader {
   const reader = useSyncExternalStore<Reader>(watchReader, currentReader, () => anybody);
   useEffect(() => void knownProgress().catch(() => undefined), []);
   return reader;
 }
 
-/** Who reads this page; asks nobody where that is known. */
+/** The signed-in user, or null for a guest. It makes a request only if that is not known yet. */
 export function useViewer(): Reader["viewer"] {
   const { viewer } = useSyncExternalStore<Reader>(watchReader, currentReader, () => anybody);
   useEffect(() => {

@@ -28,12 +28,15 @@ function fuelFor(sent: Partial<Recording> | undefined): number {
   return Math.max(leastFuel, Math.min(minutes, longestReplay) * fuelPerMinute);
 }
 
-const built = (name: string): Promise<string> =>
+const readBuiltFile = (name: string): Promise<string> =>
   readFile(path.join(/* turbopackIgnore: true */ projectRoot(), "build/cluster", name), "utf8");
 
 /** A mission is graded by replaying the student's recording. */
 export async function gradableMission(mission: Mission): Promise<Gradable> {
-  const [version, labs] = await Promise.all([built("replay-version"), built("labs.json")]);
+  const [version, labs] = await Promise.all([
+    readBuiltFile("replay-version"),
+    readBuiltFile("labs.json"),
+  ]);
   const parts = JSON.parse(labs) as Parts;
   const id = missionLab(mission.id);
   const test = { group: replayTest.id, title: mission.title, hidden: false };
@@ -66,20 +69,21 @@ export async function gradableMission(mission: Mission): Promise<Gradable> {
     },
     async grade(pool, job, sender) {
       const sent = parseRecording(job.files);
-      const judged = sender
+      const missionToJudge = sender
         ? await loadMissionForSeed(sender.db, sender.userId, mission, sent?.seed)
         : mission;
       // The server's copy of the mission replaces any that was sent.
-      const files = { ...job.files, [missionFile]: JSON.stringify(judged) };
-      const isData = Object.keys(files).every((file) =>
+      const files = { ...job.files, [missionFile]: JSON.stringify(missionToJudge) };
+      const hasNoStudentCode = Object.keys(files).every((file) =>
         [recordingFile, missionFile].includes(file),
       );
-      const input: SuiteInput = isData
+      const input: SuiteInput = hasNoStudentCode
         ? { kind: "data", countedBundle: "replay.counted.js" }
         : suite.input;
       const fuel = fuelFor(sent);
       const replay = await pool.grade({ ...job, lab: id, files, suite: { ...suite, input, fuel } });
-      const needsTests = replay.verdict === "passed" && judged.review && hasBug(judged);
+      const needsTests =
+        replay.verdict === "passed" && missionToJudge.review && hasBug(missionToJudge);
       const report = needsTests
         ? await withPartsTested(pool, job, sent as Recording, replay)
         : replay;
@@ -87,7 +91,7 @@ export async function gradableMission(mission: Mission): Promise<Gradable> {
       if (report.verdict === "failed" && (await isOutdated(sent, mission)))
         return { ...report, verdict: "error", stop: { code: "outdated" }, tests: [] };
       // All missions share the bundle's one test. Stored reports name it after the mission.
-      return { ...report, tests: report.tests.map((one) => ({ ...one, id: mission.id })) };
+      return { ...report, tests: report.tests.map((result) => ({ ...result, id: mission.id })) };
     },
     isCostly: () => true,
   };
@@ -116,7 +120,7 @@ async function isOutdated(
   sent: Partial<Recording> | undefined,
   mission: Mission,
 ): Promise<boolean> {
-  const kitVersion = await built("kit-version");
+  const kitVersion = await readBuiltFile("kit-version");
   return (
     sent !== undefined &&
     (sent.kitVersion !== kitVersion || sent.missionVersion !== mission.version)

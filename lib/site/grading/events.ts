@@ -1,24 +1,24 @@
 import { EventEmitter, setMaxListeners } from "node:events";
 import { processState } from "@/lib/config/process-state";
 
-function news(): EventEmitter {
+function getEmitter(): EventEmitter {
   return (processState.gradingEvents ??= new EventEmitter().setMaxListeners(0));
 }
 
 /** Announces that this process has started or finished grading a submission. */
 export function announceChange(submissionId: string): void {
-  news().emit(submissionId);
+  getEmitter().emit(submissionId);
 }
 
 /**
  * Calls `listener` when this process changes the submission. Returns a function that unsubscribes.
  */
 export function onChangeOf(submissionId: string, listener: () => void): () => void {
-  news().on(submissionId, listener);
-  return () => news().off(submissionId, listener);
+  getEmitter().on(submissionId, listener);
+  return () => getEmitter().off(submissionId, listener);
 }
 
-function stopping(): AbortController {
+function getShutdownController(): AbortController {
   if (!processState.shutdown) {
     processState.shutdown = new AbortController();
     setMaxListeners(0, processState.shutdown.signal);
@@ -28,9 +28,9 @@ function stopping(): AbortController {
 
 /** Aborts at shutdown. Long-lived streams must then close, or they would delay the exit. */
 export function serverStopping(): AbortSignal {
-  return stopping().signal;
+  return getShutdownController().signal;
 }
 
 export function announceStop(): void {
-  stopping().abort();
+  getShutdownController().abort();
 }

@@ -9,9 +9,9 @@ const trustedMs = 5 * 60_000;
 export class GraderHealth {
   readonly #trial: () => Promise<string | undefined>;
   readonly #now: () => number;
-  #wentWell = -Infinity;
+  #lastSuccessAt = -Infinity;
   #reason: string | undefined;
-  #trying: Promise<void> | undefined;
+  #runningTrial: Promise<void> | undefined;
 
   /** `trial` runs a grade, and resolves to an error message if it failed through our fault. */
   constructor(
@@ -24,36 +24,37 @@ export class GraderHealth {
 
   /** Call after each grade. A failure may be specific to that submission, so a trial decides. */
   note(failure: string | undefined): void {
-    if (failure === undefined) this.#set(undefined);
+    if (failure === undefined) this.#recordResult(undefined);
     else void this.try();
   }
 
   /** Why grading is broken, if it is. Does not wait. */
   problem(): string | undefined {
-    if (this.#reason !== undefined || this.#now() - this.#wentWell > trustedMs) void this.try();
+    if (this.#reason !== undefined || this.#now() - this.#lastSuccessAt > trustedMs)
+      void this.try();
     return this.#reason;
   }
 
   /** Like {@link problem}, but waits for the first trial. */
   async verified(): Promise<string | undefined> {
-    if (this.#wentWell === -Infinity && this.#reason === undefined) await this.try();
+    if (this.#lastSuccessAt === -Infinity && this.#reason === undefined) await this.try();
     return this.problem();
   }
 
   /** Runs a trial, unless one is already running. */
   try(): Promise<void> {
-    return (this.#trying ??= this.#trial()
+    return (this.#runningTrial ??= this.#trial()
       .then(
-        (reason) => this.#set(reason),
-        (error: unknown) => this.#set(String(error)),
+        (reason) => this.#recordResult(reason),
+        (error: unknown) => this.#recordResult(String(error)),
       )
       .finally(() => {
-        this.#trying = undefined;
+        this.#runningTrial = undefined;
       }));
   }
 
-  #set(reason: string | undefined): void {
+  #recordResult(reason: string | undefined): void {
     this.#reason = reason;
-    if (reason === undefined) this.#wentWell = this.#now();
+    if (reason === undefined) this.#lastSuccessAt = this.#now();
   }
 }

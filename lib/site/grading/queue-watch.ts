@@ -17,10 +17,10 @@ export class QueueWatch {
    * function that stops it.
    */
   follow(id: string, listener: (standing: QueuePosition | undefined) => void): () => void {
-    const hear = (line: Line) => listener(line.get(id));
-    this.#listeners.add(hear);
+    const report = (line: Line) => listener(line.get(id));
+    this.#listeners.add(report);
     if (!this.#polling) void this.#poll();
-    return () => this.#listeners.delete(hear);
+    return () => this.#listeners.delete(report);
   }
 
   async #poll(): Promise<void> {
@@ -29,11 +29,11 @@ export class QueueWatch {
     for (;;) {
       // Poll a long queue less often: it costs more to read, and a second hardly matters there.
       await new Promise((resolve) => setTimeout(resolve, Math.min(5_000, 150 + 2 * line.size)));
-      const asking = [...this.#listeners];
-      if (asking.length === 0) break;
+      const listeners = [...this.#listeners];
+      if (listeners.length === 0) break;
       // During an outage, which the heartbeat logs, everyone keeps their place.
       line = await this.#read().catch(() => line);
-      for (const hear of asking) hear(line);
+      for (const report of listeners) report(line);
     }
     this.#polling = false;
   }

@@ -20,12 +20,12 @@ export function spareCores(
   let last = measure();
   let utilization = 0;
   return () => {
-    const now = measure();
-    const active = now.active - last.active;
-    const elapsed = active + now.idle - last.idle;
+    const current = measure();
+    const active = current.active - last.active;
+    const elapsed = active + current.idle - last.idle;
     if (elapsed >= windowMs) {
       utilization = active / elapsed;
-      last = now;
+      last = current;
     }
     if (utilization >= saturated) return Math.max(0, cores - 2);
     return utilization >= busy ? Math.max(1, cores - 1) : Infinity;

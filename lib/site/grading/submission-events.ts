@@ -7,7 +7,7 @@ import { allLabs } from "../labs";
 import { onChangeOf, serverStopping } from "./events";
 import { QueueWatch } from "./queue-watch";
 
-const line = new QueueWatch(async () =>
+const queueWatch = new QueueWatch(async () =>
   readQueueOrder(database(), jobKinds((await allLabs()).map(({ id }) => id))),
 );
 /** Proxies close idle connections. */
@@ -22,9 +22,9 @@ const MOST_STREAMS = 20;
 
 const streams = new Map<string, number>();
 
-function count(person: string, change: 1 | -1): void {
-  const now = (streams.get(person) ?? 0) + change;
-  if (now > 0) streams.set(person, now);
+function countStream(person: string, change: 1 | -1): void {
+  const streamCount = (streams.get(person) ?? 0) + change;
+  if (streamCount > 0) streams.set(person, streamCount);
   else streams.delete(person);
 }
 
@@ -38,37 +38,37 @@ export function submissionEvents(
   id: string,
   load: () => Promise<SubmissionResult>,
   signal: AbortSignal,
-  watch: Pick<QueueWatch, "follow"> = line,
+  watch: Pick<QueueWatch, "follow"> = queueWatch,
 ): Response {
   if ((streams.get(person) ?? 0) >= MOST_STREAMS)
     throw new Problem("too-many-requests", { retryAfter: 10 });
   // Not `AbortSignal.any`: the server's signal would keep a reference to every stream's signal.
-  const ends = [signal, serverStopping()];
+  const stopSignals = [signal, serverStopping()];
   const encoder = new TextEncoder();
   let cancelled = false;
   let stop = () => undefined as void;
   const stream = new ReadableStream<Uint8Array>({
     async start(controller) {
-      let last = "";
-      let told: SubmissionResult & { place?: number };
+      let lastState = "";
+      let lastSent: SubmissionResult & { place?: number };
       let place: number | undefined;
       let open = true;
-      count(person, 1);
+      countStream(person, 1);
       const send = (text: string) => {
         if (open) controller.enqueue(encoder.encode(text));
       };
-      const tell = (news: typeof told) => {
-        told = news;
-        send(`event: submission\ndata: ${JSON.stringify(news)}\n\n`);
+      const sendSubmission = (submission: typeof lastSent) => {
+        lastSent = submission;
+        send(`event: submission\ndata: ${JSON.stringify(submission)}\n\n`);
       };
-      const look = async () => {
+      const sendIfChanged = async () => {
         try {
           const submission = await load();
-          const now = submission.delayed ? "delayed" : submission.state;
-          if (!open || now === last) return;
-          last = now;
+          const state = submission.delayed ? "delayed" : submission.state;
+          if (!open || state === lastState) return;
+          lastState = state;
           place = undefined;
-          tell(submission);
+          sendSubmission(submission);
           if (submission.state === "graded") stop();
         } catch (error) {
           console.error(`events of submission ${id}:`, error);
@@ -76,32 +76,33 @@ export function submissionEvents(
         }
       };
       const unfollow = watch.follow(id, (standing) => {
-        if (typeof standing === "number" && last === "queued") {
+        if (typeof standing === "number" && lastState === "queued") {
           place = standing;
-          const sent = told.place ?? 0;
-          if (Math.abs(place - sent) >= sent * NOTABLE_MOVE) tell({ ...told, place });
-        } else if (open && standing !== last) void look();
+          const sentPlace = lastSent.place ?? 0;
+          if (Math.abs(place - sentPlace) >= sentPlace * NOTABLE_MOVE)
+            sendSubmission({ ...lastSent, place });
+        } else if (open && standing !== lastState) void sendIfChanged();
       });
       const heartbeat = setInterval(() => {
-        if (place !== undefined && place !== told.place) tell({ ...told, place });
+        if (place !== undefined && place !== lastSent.place) sendSubmission({ ...lastSent, place });
         else send(": still here\n\n");
       }, HEARTBEAT_MS);
-      const off = onChangeOf(id, () => void look());
+      const unsubscribe = onChangeOf(id, () => void sendIfChanged());
       stop = () => {
         if (!open) return;
         open = false;
-        count(person, -1);
+        countStream(person, -1);
         unfollow();
         clearInterval(heartbeat);
-        off();
-        for (const end of ends) end.removeEventListener("abort", stop);
+        unsubscribe();
+        for (const stopSignal of stopSignals) stopSignal.removeEventListener("abort", stop);
         // Closing a stream that its reader has cancelled throws.
         if (!cancelled) controller.close();
       };
-      for (const end of ends) end.addEventListener("abort", stop);
+      for (const stopSignal of stopSignals) stopSignal.addEventListener("abort", stop);
       send("retry: 2000\n\n");
-      await look();
-      if (ends.some((end) => end.aborted)) stop();
+      await sendIfChanged();
+      if (stopSignals.some((stopSignal) => stopSignal.aborted)) stop();
     },
     cancel() {
       cancelled = true;

@@ -18,11 +18,13 @@ const maxCharacters = 100_000;
  * How long the thread may work on one file. An ordinary file needs less than a second, but several
  * on a busy machine. A file may wait twice as long for its turn.
  */
-const usualLimitMs = 15_000;
+const defaultLimitMs = 15_000;
 
 const oneAtATime = pLimit(1);
-/** It also has the files that took too long, so that each of them costs that time only once. */
-const recent = new LRUCache<string, CodeLine[]>({
+/**
+ * The cache also holds the files that timed out, so that each of them costs that time only once.
+ */
+const cache = new LRUCache<string, CodeLine[]>({
   maxSize: 2_000_000,
   sizeCalculation: (_lines, key) => key.length,
   ttl: 10 * 60_000,
@@ -62,7 +64,7 @@ async function runInThread(request: HighlightRequest, limitMs: number): Promise<
 export async function highlightFile(
   filePath: string,
   text: string,
-  limitMs = usualLimitMs,
+  limitMs = defaultLimitMs,
 ): Promise<CodeLine[]> {
   const plain = toPlainLines(text);
   const language = codeLanguageOf(path.extname(filePath).slice(1));
@@ -74,9 +76,9 @@ export async function highlightFile(
   const startBy = Date.now() + 2 * limitMs;
   async function takeTurn(): Promise<CodeLine[]> {
     if (Date.now() > startBy) return plain;
-    const lines = recent.get(key) ?? (await runInThread(request, limitMs));
-    recent.set(key, lines);
+    const lines = cache.get(key) ?? (await runInThread(request, limitMs));
+    cache.set(key, lines);
     return lines;
   }
-  return recent.get(key) ?? oneAtATime(takeTurn);
+  return cache.get(key) ?? oneAtATime(takeTurn);
 }

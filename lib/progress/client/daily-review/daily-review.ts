@@ -14,7 +14,9 @@ export interface DailySession extends Session {
   readonly missionSeed: number;
 }
 
-/** Each of these takes a request to find out whether a class withholds it. */
+/**
+ * At most this many due missions are tried. Each needs a request, because a class may withhold it.
+ */
 const missionsTried = 5;
 
 /** One page's access to a learner's review. It keeps no session: a reload, another tab or another device derives the same one. */
@@ -48,7 +50,9 @@ export class DailyReview {
     const now = Date.now();
     const storage = await this.#progress.opened;
     const histories = await readHistories(storage, this.#outline, now, this.#unsaved);
-    const mission = await this.#firstOpen(dueMissions(histories, now).slice(0, missionsTried));
+    const mission = await this.#findOpenMission(
+      dueMissions(histories, now).slice(0, missionsTried),
+    );
     const lastPlayed = histories.find(({ item }) => item === mission)?.encounters.at(-1)?.at ?? 0;
     return {
       ...planSession(histories, now, mission, this.#unavailable),
@@ -66,10 +70,10 @@ export class DailyReview {
     const isTodays = ({ at }: { at: number }) => at <= answer.at && isToday(at, answer.at);
     const storage = await this.#progress.opened;
     try {
-      await storage.update("reviews", item, (now) =>
-        now?.answers.some(isTodays)
-          ? now
-          : { item, answers: joinAnswers(now?.answers ?? [], [answer]), synced: false },
+      await storage.update("reviews", item, (stored) =>
+        stored?.answers.some(isTodays)
+          ? stored
+          : { item, answers: joinAnswers(stored?.answers ?? [], [answer]), synced: false },
       );
     } catch {
       this.#unsaved.push({ item, answers: [answer] });
@@ -85,7 +89,9 @@ export class DailyReview {
     this.#unavailable.add(id);
   }
 
-  async #firstOpen(missions: readonly DailyReviewItem[]): Promise<DailyReviewItem | undefined> {
+  async #findOpenMission(
+    missions: readonly DailyReviewItem[],
+  ): Promise<DailyReviewItem | undefined> {
     for (const mission of missions) {
       const isOpen = this.#openMissions.get(mission.id) ?? this.#askIfOpen(mission.name);
       this.#openMissions.set(mission.id, isOpen);
@@ -98,9 +104,9 @@ export class DailyReview {
   async #askIfOpen(mission: string): Promise<boolean> {
     if (isStaticSite()) return true;
     const url = `/api/review/missions/${mission}`;
-    const answer = await call<{ isOpen: boolean }>(this.#fetch, "GET", url, undefined, {
+    const response = await call<{ isOpen: boolean }>(this.#fetch, "GET", url, undefined, {
       patienceMs: 5_000,
     });
-    return answer.kind === "ok" && answer.value.isOpen;
+    return response.kind === "ok" && response.value.isOpen;
   }
 }

@@ -5,7 +5,7 @@ import type { Storage } from "../storage";
 import { notesKey } from "./records";
 import type { Encounter, ItemHistory, DailyReviewItem } from "./schedule";
 
-/** The ids of all that a course can bring back. */
+/** The ids of everything in a course that the daily review can ask again. */
 export interface DailyReviewOutline {
   readonly lessons: readonly {
     readonly id: string;
@@ -36,29 +36,31 @@ export async function readHistories(
     storage.all("stages"),
     storage.all("reviews"),
   ]);
-  const met = new Map<string, Omit<Encounter, "inReview">>();
+  const outsideReview = new Map<string, Omit<Encounter, "inReview">>();
   for (const { lesson, question, correct, answeredAt } of answers)
-    met.set(questionItem(lesson, question), {
+    outsideReview.set(questionItem(lesson, question), {
       at: answeredAt,
       result: correct ? "right" : "wrong",
     });
   for (const { lesson, readAt } of lessons)
-    for (const id of outline.lessons.find((one) => one.id === lesson)?.generators ?? [])
-      met.set(generatorItem(id), { at: readAt, result: "read" });
+    for (const id of outline.lessons.find((lessonOutline) => lessonOutline.id === lesson)
+      ?.generators ?? [])
+      outsideReview.set(generatorItem(id), { at: readAt, result: "read" });
   for (const { lab, stage, doneAt } of stages)
-    if (lab === outline.missionLab) met.set(missionItem(stage), { at: doneAt, result: "right" });
+    if (lab === outline.missionLab)
+      outsideReview.set(missionItem(stage), { at: doneAt, result: "right" });
   const log = new Map<string, DailyReviewRecord["answers"]>();
   for (const record of [...reviews, ...unsaved])
     log.set(record.item, joinAnswers(record.answers, log.get(record.item) ?? []));
 
   const histories = itemsOf(outline).flatMap((item) => {
-    const first = met.get(item.id);
+    const earlier = outsideReview.get(item.id);
     const encounters = [
       ...(log.get(item.id) ?? []).map((answer) => ({
         ...answer,
         inReview: answer.result !== "missed-in-lesson",
       })),
-      ...(first ? [{ ...first, inReview: false }] : []),
+      ...(earlier ? [{ ...earlier, inReview: false }] : []),
     ];
     return encounters.length > 0
       ? [{ item: { ...item, topic: outline.topics?.[item.id] }, encounters }]
@@ -69,7 +71,7 @@ export async function readHistories(
   return histories.map(({ item, encounters }) => ({
     item,
     encounters: encounters
-      .map((one) => ({ ...one, at: noticed[one.at] ?? one.at }))
+      .map((encounter) => ({ ...encounter, at: noticed[encounter.at] ?? encounter.at }))
       .sort((a, b) => a.at - b.at),
   }));
 }
@@ -106,11 +108,11 @@ async function noticeFutureTimes(
   times: readonly number[],
   now: number,
 ): Promise<Readonly<Record<number, number>>> {
-  const known = (await storage.get("reviewNotes", notesKey))?.noticed ?? {};
+  const storedTimes = (await storage.get("reviewNotes", notesKey))?.noticed ?? {};
   const noticed = Object.fromEntries(
-    times.filter((at) => at > now).map((at) => [at, Math.min(known[at] ?? now, now)]),
+    times.filter((at) => at > now).map((at) => [at, Math.min(storedTimes[at] ?? now, now)]),
   );
-  if (JSON.stringify(noticed) !== JSON.stringify(known))
+  if (JSON.stringify(noticed) !== JSON.stringify(storedTimes))
     await storage
       .update("reviewNotes", notesKey, (notes) => ({ ...notes, noticed }))
       .catch(() => undefined); // With a full storage, those items wait for their date.

@@ -9,10 +9,10 @@ export async function addDailyReviews(
   records: readonly DailyReviewRecord[],
 ): Promise<void> {
   for (const { item, answers } of records)
-    await storage.update("reviews", item, (now) =>
-      now && includes(now, answers)
-        ? now
-        : { item, answers: joinAnswers(answers, now?.answers ?? []), synced: false },
+    await storage.update("reviews", item, (stored) =>
+      stored && hasAnswers(stored, answers)
+        ? stored
+        : { item, answers: joinAnswers(answers, stored?.answers ?? []), synced: false },
     );
 }
 
@@ -22,10 +22,10 @@ export async function markDailyReviewsSent(
   records: readonly DailyReviewRecord[],
 ): Promise<void> {
   for (const record of records)
-    await storage.update("reviews", record.item, (now) => ({
+    await storage.update("reviews", record.item, (stored) => ({
       item: record.item,
-      answers: joinAnswers(now?.answers ?? [], record.answers),
-      synced: !now || now.synced || includes(record, now.answers),
+      answers: joinAnswers(stored?.answers ?? [], record.answers),
+      synced: !stored || stored.synced || hasAnswers(record, stored.answers),
     }));
 }
 
@@ -39,32 +39,34 @@ export async function pullDailyReviews(
   scope: "new" | "all",
 ): Promise<boolean> {
   const since = scope === "all" ? 0 : ((await storage.get("reviewNotes", notesKey))?.since ?? 0);
-  const found = await call<{ reviews: DailyReviewRecord[]; next: number }>(
+  const response = await call<{ reviews: DailyReviewRecord[]; next: number }>(
     fetcher,
     "GET",
     `/api/review?since=${since}`,
     undefined,
     { patienceMs: 15_000 },
   );
-  if (found.kind !== "ok") return false;
-  const { reviews, next } = found.value;
-  const here = new Map((await storage.all("reviews")).map((record) => [record.item, record]));
-  const news = reviews.filter(({ item, answers }) => !includes(here.get(item), answers));
-  await markDailyReviewsSent(storage, news);
+  if (response.kind !== "ok") return false;
+  const { reviews, next } = response.value;
+  const inBrowser = new Map((await storage.all("reviews")).map((record) => [record.item, record]));
+  const withNewAnswers = reviews.filter(
+    ({ item, answers }) => !hasAnswers(inBrowser.get(item), answers),
+  );
+  await markDailyReviewsSent(storage, withNewAnswers);
   if (since === 0) {
-    const there = new Map(reviews.map((record) => [record.item, record]));
-    for (const { item, answers, synced } of here.values())
-      if (synced && !includes(there.get(item), answers))
-        await storage.update("reviews", item, (now) => now && { ...now, synced: false });
+    const inAccount = new Map(reviews.map((record) => [record.item, record]));
+    for (const { item, answers, synced } of inBrowser.values())
+      if (synced && !hasAnswers(inAccount.get(item), answers))
+        await storage.update("reviews", item, (stored) => stored && { ...stored, synced: false });
   }
-  await storage.update("reviewNotes", notesKey, (now) => ({ ...now, since: next }));
+  await storage.update("reviewNotes", notesKey, (stored) => ({ ...stored, since: next }));
   return true;
 }
 
 /** The key of the only record in the store `reviewNotes`. */
 export const notesKey = "notes";
 
-function includes(
+function hasAnswers(
   record: DailyReviewRecord | undefined,
   answers: DailyReviewRecord["answers"],
 ): boolean {

@@ -40,7 +40,7 @@ export interface Session {
 /** A question takes about 45 seconds with its explanation, so either session takes five to ten minutes. */
 export const sessionSize = { questions: 8, besideMission: 5 } as const;
 
-/** Roughly how long these items take. */
+/** Roughly how long these items take: 5 minutes for a mission, and 45 seconds for a question. */
 export const minutesFor = (items: readonly DailyReviewItem[]): number =>
   Math.ceil(items.reduce((sum, { kind }) => sum + (kind === "mission" ? 5 : 0.75), 0));
 
@@ -77,8 +77,11 @@ interface DueItem {
   readonly lastAt: number;
 }
 
-/** Replays an item's answers. Only the first of each day counts, because the learner has seen the solution after it. */
-function ifDue({ item, encounters }: ItemHistory, now: number): DueItem | undefined {
+/**
+ * Replays an item's answers in the scheduler, and returns undefined unless the item is due. Only
+ * the first answer of each day counts, because the learner has seen the solution after it.
+ */
+function toDueItem({ item, encounters }: ItemHistory, now: number): DueItem | undefined {
   const lastAt = encounters.at(-1)?.at ?? now;
   if (isToday(lastAt, now)) return undefined;
   let card: Card | undefined;
@@ -105,7 +108,7 @@ export function dueMissions(histories: readonly ItemHistory[], now: number): Dai
   if (doneToday(histories, now).length > sessionSize.besideMission) return [];
   return missions
     .filter(({ encounters }) => !encounters.some(isRecent))
-    .flatMap((history) => ifDue(history, now) ?? [])
+    .flatMap((history) => toDueItem(history, now) ?? [])
     .sort((a, b) => a.lastAt - b.lastAt)
     .map(({ item }) => item);
 }
@@ -134,12 +137,13 @@ export function planSession(
   const done = doneToday(histories, now);
   const asked = done.map(({ item }) => item).filter(({ kind }) => kind !== "mission");
   const hasMission = mission !== undefined || asked.length < done.length;
-  const room = (hasMission ? sessionSize.besideMission : sessionSize.questions) - asked.length;
+  const freePlaces =
+    (hasMission ? sessionSize.besideMission : sessionSize.questions) - asked.length;
   const due = histories
     .filter(({ item }) => item.kind !== "mission" && !unavailable.has(item.id))
-    .flatMap((history) => ifDue(history, now) ?? []);
+    .flatMap((history) => toDueItem(history, now) ?? []);
   const left: DailyReviewItem[] = [];
-  while (left.length < room) {
+  while (left.length < freePlaces) {
     const earlier = [...asked, ...left];
     const next = due.sort(byUrgency(earlier)).shift()?.item;
     if (!next) break;
@@ -155,9 +159,14 @@ function isSameTopic(a: DailyReviewItem, b: DailyReviewItem): boolean {
 /** Missed items come first. Lessons take turns, so that one question's explanation does not answer the next. */
 function byUrgency(earlier: readonly DailyReviewItem[]): (a: DueItem, b: DueItem) => number {
   const wantsGenerated = earlier.filter(({ kind }) => kind === "generator").length < generatedFirst;
+  // Lower ranks come first: missed items, the first generators, questions, further generators.
   const rank = ({ item, isMissed }: DueItem) =>
     isMissed ? 0 : item.kind !== "generator" ? 2 : wantsGenerated ? 1 : 3;
-  const turns = ({ item }: DueItem) => earlier.filter((one) => one.lesson === item.lesson).length;
+  const askedFromLesson = ({ item }: DueItem) =>
+    earlier.filter((one) => one.lesson === item.lesson).length;
   return (a, b) =>
-    rank(a) - rank(b) || turns(a) - turns(b) || a.recall - b.recall || a.lastAt - b.lastAt;
+    rank(a) - rank(b) ||
+    askedFromLesson(a) - askedFromLesson(b) ||
+    a.recall - b.recall ||
+    a.lastAt - b.lastAt;
 }

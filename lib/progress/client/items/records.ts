@@ -1,4 +1,7 @@
-/** Reads and merges the items in an owner's storage. */
+/**
+ * Reads and merges the items in an owner's storage. An item is a small piece of work, such as an
+ * exercise's code, stored as a text under a key. lib/contract/work-items.ts lists the kinds.
+ */
 import { storageName } from "@/lib/browser/site-url";
 import { backupNames, freeBackupName, hintCounts, itemPrefix } from "@/lib/contract/work-items";
 import type { Storage, Stores } from "../storage";
@@ -10,6 +13,7 @@ export type Entry = [key: string, text: string];
 export const itemsChannel = (): BroadcastChannel =>
   new BroadcastChannel(storageName("reconcile-items"));
 
+/** The items as entries, without the deleted ones, whose text is null. */
 export const entriesOf = (items: Iterable<Item>): Entry[] =>
   [...items].flatMap(({ key, text }) => (text === null ? [] : [[key, text]]));
 
@@ -21,9 +25,9 @@ export async function addItems(storage: Storage, entries: readonly Entry[]): Pro
   if (entries.length === 0) return [];
   const texts = Object.fromEntries(entriesOf(await storage.all("items")));
   const failed: string[] = [];
-  for (const [name, added] of entries) {
-    if ([name, ...backupNames(name, texts)].some((known) => texts[known] === added)) continue;
-    const [key, text] = mergeEntry([name, added], texts);
+  for (const [name, newText] of entries) {
+    if ([name, ...backupNames(name, texts)].some((known) => texts[known] === newText)) continue;
+    const [key, text] = mergeEntry([name, newText], texts);
     try {
       await storage.update("items", key, () => ({ key, text, savedAt: Date.now() }));
       texts[key] = text;
@@ -34,13 +38,23 @@ export async function addItems(storage: Storage, entries: readonly Entry[]): Pro
   const channel = itemsChannel();
   channel.postMessage("");
   channel.close();
+  // A storage in memory ends with the page, so none of its items count as stored.
   return (await storage.kindOf("items")) === "device" ? failed : entries.map(([key]) => key);
 }
 
-/** The entry that adds a text to `texts` without a loss. */
+/**
+ * Returns the entry that adds a text to `texts` without a loss. If the key already has another
+ * text, the new one gets a backup name.
+ */
 export function mergeEntry([key, text]: Entry, texts: Readonly<Record<string, string>>): Entry {
   if ((texts[key] ?? text) === text) return [key, text];
   if (!key.startsWith(itemPrefix.hints)) return [freeBackupName(key, texts), text];
-  const [a, b] = [hintCounts(texts[key]), hintCounts(text)];
-  return [key, (a.length > b.length ? a : b).map((_, i) => Math.max(a[i] ?? 0, b[i] ?? 0)).join()];
+  // Counts of opened hints are merged instead: each stage gets the higher of its two counts.
+  const [storedCounts, addedCounts] = [hintCounts(texts[key]), hintCounts(text)];
+  return [
+    key,
+    (storedCounts.length > addedCounts.length ? storedCounts : addedCounts)
+      .map((_, i) => Math.max(storedCounts[i] ?? 0, addedCounts[i] ?? 0))
+      .join(),
+  ];
 }

@@ -25,7 +25,7 @@ const unownedKeys: Readonly<Record<string, Convert>> = {
   "reconcile-typed/": (name, value) => [[itemPrefix.typed + name, JSON.stringify(value)]],
 };
 
-const practiceExam: Convert = (_, record) => {
+const convertPracticeExam: Convert = (_, record) => {
   const { sitting, lastSources = [] } = record as {
     sitting?: { id: string };
     lastSources?: string[];
@@ -41,13 +41,13 @@ const practiceExam: Convert = (_, record) => {
 export async function recoverItems(storage: Storage, owner: string | null): Promise<void> {
   await move(bufferPrefix(owner), async (_, items) => {
     for (const item of items as Item[])
-      await storage.update("items", item.key, (now) =>
-        now && now.savedAt > item.savedAt ? now : item,
+      await storage.update("items", item.key, (stored) =>
+        stored && stored.savedAt > item.savedAt ? stored : item,
       );
     return (await storage.kindOf("items")) === "device";
   });
-  await migrate(storage, `reconcile-practice-exam/${owner ?? "guest"}`, practiceExam);
-  if (unclaimedKeys().length > 0 && (await ownersHere()).every((one) => one === owner))
+  await migrate(storage, `reconcile-practice-exam/${owner ?? "guest"}`, convertPracticeExam);
+  if (unclaimedKeys().length > 0 && (await ownersHere()).every((account) => account === owner))
     await claimItems(storage);
 }
 

@@ -66,7 +66,7 @@ export class StoredItems implements WorkItems {
         this.#unclaimed = unclaimedKeys();
         this.#stored.clear();
       }
-      this.#take(await storage.all("items").catch(() => []));
+      this.#mergeStored(await storage.all("items").catch(() => []));
       this.#owner = owner;
       await this.#write(storage);
       this.#publish();
@@ -80,7 +80,7 @@ export class StoredItems implements WorkItems {
     this.#channel.onmessage = comeBack;
     subscribeToOwner(comeBack);
     hookPage({
-      leave: () => this.#buffer(),
+      leave: () => this.#writeUnloadBuffer(),
       comeBack,
       check: () => holdsWork() && comeBack(),
       holdsWork,
@@ -93,7 +93,8 @@ export class StoredItems implements WorkItems {
     void this.sync();
   }
 
-  #take(items: readonly Item[]): void {
+  /** Takes over the items that were just read from the storage, and adapts the pending changes. */
+  #mergeStored(items: readonly Item[]): void {
     const before = this.#stored;
     this.#stored = new Map(items.map((item) => [item.key, item]));
     // The browser has deleted the database.
@@ -116,9 +117,10 @@ export class StoredItems implements WorkItems {
     for (const [key, item] of new Map(this.#pending)) {
       let isOvertaken = false;
       // Another page may have written since the last read. The next sync then keeps both texts.
-      const change = (now: Item | undefined): Item | undefined => {
-        isOvertaken = typeof now?.text === "string" && now.text !== this.#stored.get(key)?.text;
-        return isOvertaken ? now : item;
+      const change = (latest: Item | undefined): Item | undefined => {
+        isOvertaken =
+          typeof latest?.text === "string" && latest.text !== this.#stored.get(key)?.text;
+        return isOvertaken ? latest : item;
       };
       const problem = isRefused
         ? "refused"
@@ -134,11 +136,11 @@ export class StoredItems implements WorkItems {
       this.#channel?.postMessage("");
       void askForLastingStorage();
     }
-    if (this.#bufferKey) this.#buffer();
+    if (this.#bufferKey) this.#writeUnloadBuffer();
   }
 
   /** A closing page has no time for the database, but localStorage writes at once. */
-  #buffer(): void {
+  #writeUnloadBuffer(): void {
     if (this.#owner === undefined) return;
     try {
       if (this.#bufferKey) localStorage.removeItem(this.#bufferKey);

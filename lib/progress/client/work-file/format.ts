@@ -116,6 +116,7 @@ const practiceSitting = z.object({
   runs: z.record(name, z.array(z.object({ key: name, playedAt: at, recording, sources: texts }))),
 });
 
+/** Whether an item is valid. Only sittings of the practice exam have a format that is checked. */
 function isReadable([key, json]: readonly [string, string]): boolean {
   if (!key.startsWith(itemPrefix.practice)) return true;
   try {
@@ -195,18 +196,20 @@ export class WorkError extends Error {
   }
 }
 
+/** The size of a value as JSON, with one byte for the comma or line break after it. */
 const bytesOf = (value: unknown) => new Blob([JSON.stringify(value)]).size + 1;
 const newHead = () => ({
   format: workFormat,
   version: workVersion,
   savedAt: new Date().toISOString(),
 });
-const roomBesides = (work: Work) =>
+/** The space that `work` leaves in a file for the history and the attempts. */
+const bytesLeftBesides = (work: Work) =>
   maxFileBytes - bytesOf({ ...newHead(), ...work, history: [], attempts: [] });
 
 /** The largest drafts, as far as they must be left out for the file to be small enough to load. */
 export function oversizedDrafts(work: Work): Work["drafts"] {
-  let room = roomBesides({ ...work, drafts: [] });
+  let room = bytesLeftBesides({ ...work, drafts: [] });
   return work.drafts
     .map((draft) => ({ draft, bytes: bytesOf(draft) }))
     .sort((a, b) => a.bytes - b.bytes)
@@ -217,7 +220,7 @@ export function oversizedDrafts(work: Work): Work["drafts"] {
 export function writeWork(all: Work): string {
   const oversized = oversizedDrafts(all);
   const work = { ...all, drafts: all.drafts.filter((draft) => !oversized.includes(draft)) };
-  let room = roomBesides(work);
+  let room = bytesLeftBesides(work);
   function fits(entry: unknown): boolean {
     const bytes = bytesOf(entry);
     if (bytes > room) return false;

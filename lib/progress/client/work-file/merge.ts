@@ -75,12 +75,12 @@ async function addTo(storage: Storage, work: Work): Promise<string[]> {
     await storage.update("kept", copy.id, () => copy);
   }
   for (const lesson of work.lessons)
-    await storage.update("lessons", lesson.lesson, (now) =>
-      now && now.readAt <= lesson.readAt ? now : { ...lesson, synced: false },
+    await storage.update("lessons", lesson.lesson, (stored) =>
+      stored && stored.readAt <= lesson.readAt ? stored : { ...lesson, synced: false },
     );
   for (const answer of work.quizAnswers)
-    await storage.update("answers", answerKey(answer), (now) =>
-      now && now.answeredAt >= answer.answeredAt ? now : { ...answer, synced: false },
+    await storage.update("answers", answerKey(answer), (stored) =>
+      stored && stored.answeredAt >= answer.answeredAt ? stored : { ...answer, synced: false },
     );
   await addUnsentRecords(storage, [...work.stages, ...work.passes.map(toWholeLabRecord)]);
   await addAttempts(storage, work.attempts ?? []);
@@ -94,13 +94,13 @@ type Draft = Work["drafts"][number];
 async function addDraft(storage: Storage, loaded: Draft): Promise<boolean> {
   const known = await inHistory(storage, loaded);
   let differs = false;
-  await storage.writeDraft(loaded.lab, (now) => {
-    const draft = encodeAsEdit(loaded, now);
-    if (!now) return { draft };
-    if (sameFiles(now.files, loaded.files)) return {};
-    const isNewer = loaded.savedAt > now.savedAt;
+  await storage.writeDraft(loaded.lab, (stored) => {
+    const draft = encodeAsEdit(loaded, stored);
+    if (!stored) return { draft };
+    if (sameFiles(stored.files, loaded.files)) return {};
+    const isNewer = loaded.savedAt > stored.savedAt;
     differs = isNewer || !known;
-    if (isNewer) return { draft, copies: [copyOf(now, "merge")] };
+    if (isNewer) return { draft, copies: [copyOf(stored, "merge")] };
     return known ? {} : { copies: [copyOf(loaded, "merge")] };
   });
   return differs;
