@@ -88,13 +88,13 @@ export async function correctEntry(scope: Scope, input: CorrectionInput): Promis
   // Generators can be slow, so they run before the transaction.
   const published =
     correction === "new-key" ? await loadPublishedKeys(scope, taskIds, source) : new Map();
-  const today = hasOptions ? await generateToday(scope.examContent, source) : undefined;
+  const currentQuestion = hasOptions ? await generateToday(scope.examContent, source) : undefined;
   const version = await scope.examContent?.version?.(source);
   await scope.db.$transaction(async (tx) => {
     await lockExam(tx, examId);
     const tasks = await requireTasks(tx, classId, input);
     const variants = hasOptions ? await loadVariants(tx, taskIds, [source]) : [];
-    const repair = decideRepair(input, tasks, variants, today);
+    const repair = decideRepair(input, tasks, variants, currentQuestion);
     const keys = repair?.tickedKey ? applyToDraws(repair.tickedKey, variants) : published;
     await storeRepair(tx, tasks, source, repair);
     await storeKeys(tx, { taskId: { in: taskIds }, source }, keys, version);
@@ -117,22 +117,22 @@ function decideRepair(
   { correction, source, options }: CorrectionInput,
   tasks: readonly Task[],
   variants: readonly QuestionVariant[],
-  today: Generated | undefined,
+  currentQuestion: Generated | undefined,
 ): Repair | undefined {
   switch (correction) {
     case "ticked-key": {
-      const tickedKey = parseTicks(options ?? [], variants, today);
+      const tickedKey = parseTicks(options ?? [], variants, currentQuestion);
       requireRightOption(tickedKey, variants);
       // Ticking the original key is refused as pointless, unless it replaces an earlier repair.
       const isRepaired = tasks.some(({ repairs }) => repairs.has(source));
-      const papers = today ? [...variants, today] : variants;
+      const papers = currentQuestion ? [...variants, currentQuestion] : variants;
       if (!isRepaired) requireOtherKey(tickedKey, papers);
       return { correction: "new-key", tickedKey };
     }
     case "full-credit":
       if (options === undefined) return { correction, tickedKey: findTickedKey(tasks, source) };
       if (options.length === 0) return { correction };
-      return { correction, tickedKey: parseTicks(options, variants, today) };
+      return { correction, tickedKey: parseTicks(options, variants, currentQuestion) };
     case "new-key":
       return { correction };
     case "none":

@@ -60,7 +60,7 @@ export function defineAction<Input, Output>(
     const input = schema.parse(body);
     const request = await readRequest(scope, input, body);
     const asksFirst = options.canAskFirst && askFirstSchema.safeParse(body).success;
-    const reach = {
+    const affected = {
       classId,
       memberIds: request.memberIds,
       items: options.changesNoScore ? [] : request.items,
@@ -69,7 +69,7 @@ export function defineAction<Input, Output>(
     };
     /** Makes a change in one transaction, together with its entry and the scores that it moved. */
     const record = <Value>(change: (inside: Scope) => Promise<Value>): Promise<Value> =>
-      recordScores(scope, reach, (inside) => {
+      recordScores(scope, affected, (inside) => {
         if (history === "own-entry") return change(inside);
         return describeAction(inside, history, request, options, () => change(inside));
       });

@@ -146,7 +146,7 @@ async function checkPools({ examContent }: Scope, tasks: ExamInput["tasks"]): Pr
 }
 
 /** Sorts each pool, so that two tasks compare as equal if only the order of their pools differs. */
-const comparable = (tasks: ExamInput["tasks"]) =>
+const normalizeTasks = (tasks: ExamInput["tasks"]) =>
   tasks.map(({ kind, points, pool }) => ({ kind, points, pool: pool.toSorted() }));
 
 function checkSections(times: ExamInput["times"]): void {
@@ -214,7 +214,8 @@ export async function saveExam(
   if (tasks.length > examLimits.tasks) throw new Problem("exam-too-many-tasks");
   checkSections(input.times);
   const before = input.examId ? await requireExam(db, classId, input.examId) : undefined;
-  const hasNewTasks = !before || !isDeepStrictEqual(comparable(before.tasks), comparable(tasks));
+  const hasNewTasks =
+    !before || !isDeepStrictEqual(normalizeTasks(before.tasks), normalizeTasks(tasks));
   if (hasNewTasks) await checkPools(scope, input.tasks);
   // An exam of a single mission is edited as an assignment.
   if (before?.kind === "mission-exam") throw new Problem("not-found");
@@ -224,9 +225,9 @@ export async function saveExam(
   const warnings = await checkMissions(scope, sections, tasks, timeZone);
 
   const roomSecret = chooseRoomSecret(input.needsRoomCode, before);
-  const secret = await listSecretQuestions(scope.examContent, tasks, before?.secretQuestions);
+  const secretIds = await listSecretQuestions(scope.examContent, tasks, before?.secretQuestions);
   return db.$transaction(async (tx) => {
-    const data = { title, roomSecret, secretQuestions: JSON.stringify(secret) };
+    const data = { title, roomSecret, secretQuestions: JSON.stringify(secretIds) };
     // The update also locks the exam.
     const { id: examId } = before
       ? await tx.exam.update({ where: { id: before.id }, data })

@@ -136,7 +136,7 @@ export async function setTaskScore(
     if (!draw?.task) throw new Problem("not-found");
     const hundredths = parseTaskScore(typed, draw.task.points);
     await tx.draw.update({ where: { id: draw.id }, data: { hundredths } });
-    const shown = (value: number | null) => (value === null ? "" : String(value / 100));
+    const formatScore = (value: number | null) => (value === null ? "" : String(value / 100));
     await addExamEntry(tx, scope, {
       examId,
       kind: "task-score",
@@ -144,7 +144,7 @@ export async function setTaskScore(
       memberIds: [key.memberId],
       values: {
         task: String(draw.task.position + 1),
-        score: [shown(draw.hundredths), shown(hundredths)],
+        score: [formatScore(draw.hundredths), formatScore(hundredths)],
       },
     });
   });

@@ -153,9 +153,9 @@ async function hideSolutions(
 async function listStudentChanges(scope: Scope, memberId: string): Promise<ClassChange[]> {
   const { me } = await requireStudent(scope, { id: memberId });
   await recordArrivedGrades(scope, { classId: scope.classId, memberIds: [memberId] });
-  const own = { some: { memberId } };
+  const ofStudent = { some: { memberId } };
   const all = await loadEntries(scope, {
-    OR: [{ memberId }, { scores: own }, { adjustments: own }],
+    OR: [{ memberId }, { scores: ofStudent }, { adjustments: ofStudent }],
   });
   const visible = isStaff(me) ? all : await hideSolutions(scope, memberId, all);
   return addAdjustments(scope, visible, await loadAdjustments(scope, { memberId }));

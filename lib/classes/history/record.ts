@@ -73,7 +73,7 @@ export function recordScores<Context extends ClassSite, Output>(
 ): Promise<Output> {
   const { classId, mergedInto } = options;
   // After a merge, the student's scores are in the seat that remains.
-  const reachAfter = mergedInto ? { classId, memberIds: [mergedInto] } : options;
+  const affectedAfter = mergedInto ? { classId, memberIds: [mergedInto] } : options;
   return lockHistory(site, options, async (inside, now) => {
     const { db } = inside;
     // The change adds its own entries. They are found by comparing the newest ones before
@@ -84,7 +84,7 @@ export function recordScores<Context extends ClassSite, Output>(
       ? await prepareMergeComparison(inside, classId, mergedInto, now)
       : compareScores;
     const output = await change(inside);
-    const after = await loadScores(inside, reachAfter, now);
+    const after = await loadScores(inside, affectedAfter, now);
     options.check?.(before, after);
 
     const existingIds = new Set(existing.map(({ id }) => id));
@@ -93,7 +93,7 @@ export function recordScores<Context extends ClassSite, Output>(
     const scores = compare(before, after);
     const totals = canCompareTotals(options) ? findUnexplainedTotals(before, after, scores) : [];
     await storeDifferences(db, [...scores, ...totals], findEntry);
-    await linkAdjustments(db, reachAfter, now, findEntry);
+    await linkAdjustments(db, affectedAfter, now, findEntry);
     return output;
   });
 }
@@ -142,12 +142,16 @@ function findUnexplainedTotals(
 /** Attaches the overrides, excuses and marks that a change has added to its entries. */
 async function linkAdjustments(
   db: Queryable,
-  reach: AffectedScores,
+  affected: AffectedScores,
   since: number,
   findEntry: (memberId: string) => string,
 ): Promise<void> {
   const added = await db.adjustment.findMany({
-    where: { member: selectStudents(reach), changeId: null, createdAt: { gte: new Date(since) } },
+    where: {
+      member: selectStudents(affected),
+      changeId: null,
+      createdAt: { gte: new Date(since) },
+    },
     select: { id: true, memberId: true },
   });
   for (const [changeId, adjustments] of group(added, ({ memberId }) => findEntry(memberId))) {
@@ -158,13 +162,16 @@ async function linkAdjustments(
 }
 
 /** Records the effect of finished re-grades and replays, by default in all classes. */
-export async function recordArrivedGrades(site: ClassSite, reach?: AffectedScores): Promise<void> {
+export async function recordArrivedGrades(
+  site: ClassSite,
+  affected?: AffectedScores,
+): Promise<void> {
   const arrived = await site.db.awaitedGrade.findMany({
-    where: selectArrivedGrades(reach),
+    where: selectArrivedGrades(affected),
     select: { change: { select: { classId: true } } },
   });
   const classIds = new Set(arrived.map(({ change }) => change.classId));
   // Taking the lock records the grades, so there is no other work to do under it.
   for (const classId of classIds)
-    await lockHistory(site, { ...reach, classId }, () => Promise.resolve());
+    await lockHistory(site, { ...affected, classId }, () => Promise.resolve());
 }

@@ -37,17 +37,17 @@ export function selectStudents({ classId, memberIds }: AffectedScores) {
 
 export async function loadScores(
   site: ClassSite,
-  reach: AffectedScores,
+  affected: AffectedScores,
   now: number,
 ): Promise<Gradebook> {
   const { db } = site;
-  const classRow = await db.class.findUniqueOrThrow({ where: { id: reach.classId } });
+  const classRow = await db.class.findUniqueOrThrow({ where: { id: affected.classId } });
   const all = await loadAssignments(site, classRow.id);
-  const { items } = reach;
+  const { items } = affected;
   const assignments = items === undefined ? all : all.filter(({ item }) => items.includes(item));
   if (assignments.length === 0) return loadGradebookAt(site, classRow, assignments, [], now);
   const students = await db.classMember.findMany({
-    where: selectStudents(reach),
+    where: selectStudents(affected),
     omit: { ltiScores: true },
     orderBy: { id: "asc" },
   });

@@ -203,9 +203,9 @@ export async function reconcileColumns(
   const { timeZone } = await db.class.findUniqueOrThrow({ where: { id: course.classId } });
   const nameFor = createColumnNamer(listed, locale, timeZone);
 
-  async function createColumn(listUrl: string, content: WantedColumn): Promise<void> {
-    const { resourceId, points } = content;
-    const body = { resourceId, label: nameFor(content), scoreMaximum: points };
+  async function createColumn(listUrl: string, wantedColumn: WantedColumn): Promise<void> {
+    const { resourceId, points } = wantedColumn;
+    const body = { resourceId, label: nameFor(wantedColumn), scoreMaximum: points };
     const response = await service.send("POST", listUrl, lineItemType, body);
     const { id: url } = lineItemSchema.parse(JSON.parse(response));
     await saveColumn(db, { courseId, url, resourceId, points });
@@ -227,11 +227,11 @@ export async function reconcileColumns(
     await saveColumn(db, { courseId, url: column.url, resourceId, points });
   }
 
-  for (const content of wanted) {
-    const subject = content.label[locale];
-    const column = columnFor(columns, content.resourceId);
-    if (column) await attempt(subject, () => updateMaximum(column, content));
-    else await attempt(subject, () => createColumn(lineItemsUrl, content));
+  for (const wantedColumn of wanted) {
+    const subject = wantedColumn.label[locale];
+    const column = columnFor(columns, wantedColumn.resourceId);
+    if (column) await attempt(subject, () => updateMaximum(column, wantedColumn));
+    else await attempt(subject, () => createColumn(lineItemsUrl, wantedColumn));
   }
   const wasCreatedHere = (column: Column) =>
     !column.linked && itemOf(column)?.resourceId === column.resourceId;

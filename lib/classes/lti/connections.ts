@@ -81,9 +81,10 @@ function findColumnProblems(
 ): Pick<Connection, "withoutColumn" | "duplicated"> {
   const columnsFor = ({ resourceId }: WantedColumn) =>
     course.columns.filter((column) => column.resourceId === resourceId);
-  const linksFor = (content: WantedColumn) => columnsFor(content).filter(({ linked }) => linked);
-  const missing = wanted.filter((content) => columnsFor(content).length === 0);
-  const duplicated = wanted.filter((content) => linksFor(content).length > 1);
+  const linksFor = (wantedColumn: WantedColumn) =>
+    columnsFor(wantedColumn).filter(({ linked }) => linked);
+  const missing = wanted.filter((wantedColumn) => columnsFor(wantedColumn).length === 0);
+  const duplicated = wanted.filter((wantedColumn) => linksFor(wantedColumn).length > 1);
   const canCreate = course.lineItemsUrl !== null && isGranted(course, scopes.columns);
   return {
     withoutColumn: canCreate ? [] : missing.map(({ label }) => label),

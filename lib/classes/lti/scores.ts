@@ -100,9 +100,9 @@ export async function sendScores(
 
   const columns = await loadColumns(site.db, course.id);
   const handled: Column[] = [];
-  for (const content of wanted) {
-    const ofContent = await deliverContent(delivery, content, columns, deletableUrls);
-    handled.push(...ofContent);
+  for (const wantedColumn of wanted) {
+    const delivered = await deliverColumn(delivery, wantedColumn, columns, deletableUrls);
+    handled.push(...delivered);
   }
   const unused = columns.filter((column) => !handled.includes(column));
   for (const column of unused) await emptyColumn(delivery, column);
@@ -142,7 +142,7 @@ async function loadStudents(
 /**
  * Sends one request. If the LMS refuses it, this notes and returns the refusal instead of throwing.
  */
-async function attempt(
+async function tryRequest(
   { course, signal, refusals }: Delivery,
   subject: string,
   request: () => Promise<unknown>,
@@ -174,7 +174,7 @@ async function prepareColumns(
       delivery.site,
       delivery.course,
       wanted,
-      (subject, request) => attempt(delivery, subject, request),
+      (subject, request) => tryRequest(delivery, subject, request),
       (url) => invalidateColumn(delivery, url),
     );
   } catch (error) {
@@ -208,27 +208,29 @@ async function invalidateColumn(delivery: Delivery, url: string): Promise<void> 
  * accepts them, the site's column gets the scores too. After that, the site's column is deleted.
  * @returns the columns that it has filled or deleted
  */
-async function deliverContent(
+async function deliverColumn(
   delivery: Delivery,
-  content: WantedColumn,
+  wantedColumn: WantedColumn,
   columns: readonly Column[],
   deletableUrls: readonly string[],
 ): Promise<Column[]> {
   const { site, course, locale } = delivery;
-  const column = columnFor(columns, content.resourceId);
+  const column = columnFor(columns, wantedColumn.resourceId);
   if (!column) return [];
-  const acceptsScores = await fillColumn(delivery, column, content);
+  const acceptsScores = await fillColumn(delivery, column, wantedColumn);
   if (!column.linked) return [column];
 
-  const standIns = columns.filter((each) => !each.linked && each.resourceId === content.resourceId);
+  const standIns = columns.filter(
+    (each) => !each.linked && each.resourceId === wantedColumn.resourceId,
+  );
   if (!acceptsScores) {
-    for (const standIn of standIns) await fillColumn(delivery, standIn, content);
+    for (const standIn of standIns) await fillColumn(delivery, standIn, wantedColumn);
     return [column, ...standIns];
   }
   const deleted: Column[] = [];
   for (const standIn of standIns) {
     if (!deletableUrls.includes(standIn.url)) continue;
-    const refusal = await attempt(delivery, content.label[locale], () =>
+    const refusal = await tryRequest(delivery, wantedColumn.label[locale], () =>
       deleteColumn(site, course, standIn),
     );
     if (refusal === null) deleted.push(standIn);
@@ -240,11 +242,11 @@ async function deliverContent(
 async function fillColumn(
   delivery: Delivery,
   column: Column,
-  content: WantedColumn,
+  wantedColumn: WantedColumn,
 ): Promise<boolean> {
-  if (content.assignmentIds.some((id) => delivery.frozenIds.includes(id))) return true;
-  const label = content.label[delivery.locale];
-  return updateCells(delivery, column, label, (student) => findScore(student, content));
+  if (wantedColumn.assignmentIds.some((id) => delivery.frozenIds.includes(id))) return true;
+  const label = wantedColumn.label[delivery.locale];
+  return updateCells(delivery, column, label, (student) => findScore(student, wantedColumn));
 }
 
 async function emptyColumn(delivery: Delivery, column: Column): Promise<void> {
@@ -252,13 +254,13 @@ async function emptyColumn(delivery: Delivery, column: Column): Promise<void> {
 }
 
 /** A student's score in a column, or undefined if none counts yet. */
-function findScore({ work, percent }: Student, content: WantedColumn): Score | undefined {
-  if (content.resourceId === weightedTotalId)
+function findScore({ work, percent }: Student, wantedColumn: WantedColumn): Score | undefined {
+  if (wantedColumn.resourceId === weightedTotalId)
     return percent === null ? undefined : { score: percent, maximum: 100 };
-  const own = work.findLast(
-    ({ assignment, result }) => result.counts && content.assignmentIds.includes(assignment.id),
+  const counted = work.findLast(
+    ({ assignment, result }) => result.counts && wantedColumn.assignmentIds.includes(assignment.id),
   );
-  return own?.result;
+  return counted?.result;
 }
 
 /**
@@ -300,7 +302,7 @@ async function updateCell(
 
   const isNewSubmission = result?.doneAt !== undefined && !accepted.submitted.has(url);
   const message = { userId: ltiUserId, timestamp, ...scoreMessage(result) };
-  const refusal = await attempt(delivery, `${label}, ${name}`, () =>
+  const refusal = await tryRequest(delivery, `${label}, ${name}`, () =>
     postScore(scoreService, url, message, isNewSubmission),
   );
   if (refusal !== null) return refusal;

@@ -56,13 +56,14 @@ async function seatFor(
   const { db } = site;
   const { ltiUserId, email, studentNumber } = person;
   const where = { classId_ltiUserId: { classId, ltiUserId } };
-  const known = await db.classMember.findUnique({ where });
-  if (known && isAvailable(known, userId)) return mergeWithRosterEntry(site, known, person, userId);
+  const lmsSeat = await db.classMember.findUnique({ where });
+  if (lmsSeat && isAvailable(lmsSeat, userId))
+    return mergeWithRosterEntry(site, lmsSeat, person, userId);
   // Another account has the seat with this LMS id. That match came from an address or a student ID,
   // and a launch is better proof, so the seat loses the id.
-  if (known)
+  if (lmsSeat)
     await db.classMember.update({
-      where: { id: known.id },
+      where: { id: lmsSeat.id },
       data: { ltiUserId: null, ltiScores: "{}", enrollments: { deleteMany: {} } },
     });
   const keys: Partial<Member>[] = [];
@@ -103,31 +104,31 @@ async function findUnmatched(
 
 /**
  * Merges a student's two seats. While the LMS hid their e-mail address and student ID, they could
- * not be matched with their entry in the roster, and got a second seat (`known`). Once the LMS
+ * not be matched with their entry in the roster, and got a second seat (`lmsSeat`). Once the LMS
  * sends those details, this finds the entry and merges the second seat into it.
  */
 async function mergeWithRosterEntry(
   site: ClassSite,
-  known: Member,
+  lmsSeat: Member,
   { email, studentNumber }: LmsPerson,
   userId: string | undefined,
 ): Promise<Member> {
-  if (known.role !== "student" || isRealEmail(known.email)) return known;
+  if (lmsSeat.role !== "student" || isRealEmail(lmsSeat.email)) return lmsSeat;
   const keys: Partial<Member>[] = [];
   if (email !== "") keys.push({ email, role: "student" });
-  const learnsStudentNumber = known.studentNumber === "" && studentNumber !== "";
+  const learnsStudentNumber = lmsSeat.studentNumber === "" && studentNumber !== "";
   if (learnsStudentNumber) keys.push({ studentNumber, role: "student" });
-  const entry = await findUnmatched(site.db, known.classId, known.userId ?? userId, keys);
-  if (!entry) return known;
-  const { classId } = known;
-  const options = { classId, memberIds: [known.id], mergedInto: entry.id };
+  const entry = await findUnmatched(site.db, lmsSeat.classId, lmsSeat.userId ?? userId, keys);
+  if (!entry) return lmsSeat;
+  const { classId } = lmsSeat;
+  const options = { classId, memberIds: [lmsSeat.id], mergedInto: entry.id };
   return recordScores(site, options, async ({ db }) => {
-    if (known.userId) await occupySeat(db, { id: known.userId, email: known.email }, entry);
-    else await mergeSeats(db, known.id, entry.id);
+    if (lmsSeat.userId) await occupySeat(db, { id: lmsSeat.userId, email: lmsSeat.email }, entry);
+    else await mergeSeats(db, lmsSeat.id, entry.id);
     await addEntry(db, { classId }, { kind: "lms-merge", memberId: entry.id });
     return db.classMember.update({
       where: { id: entry.id },
-      data: { leftAt: known.leftAt ?? undefined },
+      data: { leftAt: lmsSeat.leftAt ?? undefined },
     });
   });
 }

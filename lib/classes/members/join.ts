@@ -18,16 +18,16 @@ const codeGuesses = { name: "class-code", attempts: 20, windowMs: 15 * 60_000 };
 const seatGuesses = { ...codeGuesses, name: "class-seat" };
 
 /**
- * Whether a code has nothing to give to the viewer.
- * @param own the viewer's seat in the class
+ * Whether the viewer is already in the class, and the code would not change their seat.
+ * @param ownSeat the viewer's seat in the class
  * @param invited the seat that the code is for, if it is a personal invitation
  */
-function hasAlreadyJoined(own: Member | null, invited: Member | null): boolean {
-  if (own === null || own.leftAt !== null) return false;
+function hasAlreadyJoined(ownSeat: Member | null, invited: Member | null): boolean {
+  if (ownSeat === null || ownSeat.leftAt !== null) return false;
   if (invited === null) return true;
   // An invitation works only once. A staff member who opens one to test it must not claim its seat,
   // unless that seat has a higher role than their own.
-  return isStaff(own) && rankOf(invited) <= rankOf(own);
+  return isStaff(ownSeat) && rankOf(invited) <= rankOf(ownSeat);
 }
 
 /**
@@ -41,21 +41,24 @@ export async function findInvitation(db: Database, viewer: Viewer, typed: string
     where: { inviteCode: code },
     include: { class: true },
   });
-  const found = seat?.class ?? (await db.class.findUnique({ where: { code } }));
-  if (!found) throw new Problem("code-unknown");
+  const classRow = seat?.class ?? (await db.class.findUnique({ where: { code } }));
+  if (!classRow) throw new Problem("code-unknown");
   await forgetOneAttempt(db, codeGuesses, viewer.id);
-  const own = await db.classMember.findFirst({ where: { classId: found.id, userId: viewer.id } });
-  const joined = hasAlreadyJoined(own, seat);
+  const ownSeat = await db.classMember.findFirst({
+    where: { classId: classRow.id, userId: viewer.id },
+  });
+  const joined = hasAlreadyJoined(ownSeat, seat);
   // A personal invitation also admits to a class that is closed.
-  const isClosed = found.archivedAt !== null || (seat === null && found.admission === "closed");
+  const isClosed =
+    classRow.archivedAt !== null || (seat === null && classRow.admission === "closed");
   if (isClosed && !joined) throw new Problem("class-closed");
   // A student who has left returns to their own row. A removed one must be admitted like a new one.
-  const hasLeft = own !== null && own.leftAt !== null && own.removedAt === null;
-  const ownRow = hasLeft ? own : null;
+  const hasLeft = ownSeat !== null && ownSeat.leftAt !== null && ownSeat.removedAt === null;
+  const seatToReturnTo = hasLeft ? ownSeat : null;
   // A returning student is offered their earlier name. If a removed student returns under another
   // name, `occupySeat` treats them as another person, and detaches some of the seat's scores.
-  const name = own?.name ?? viewer.name;
-  return { class: found, seat: seat ?? ownRow, joined, name };
+  const name = ownSeat?.name ?? viewer.name;
+  return { class: classRow, seat: seat ?? seatToReturnTo, joined, name };
 }
 
 export async function joinClass(
@@ -106,8 +109,8 @@ async function findSeat(
     where: { classId, ...listedStudents },
     omit: { ltiScores: true },
   });
-  const free = seats.filter((seat) => seat.userId === null);
-  const byEmail = free.find((seat) => seat.email === viewer.email);
+  const unclaimed = seats.filter((seat) => seat.userId === null);
+  const byEmail = unclaimed.find((seat) => seat.email === viewer.email);
   if (byEmail) return byEmail;
   const sameName = (seat: Member) => nameKey(seat.name) === nameKey(name);
   const hasNumber = (seat: Member) => seat.studentNumber.toLowerCase() === number.toLowerCase();
@@ -118,7 +121,7 @@ async function findSeat(
     return byNumber;
   }
   // A name alone finds only an entry that has nothing else to identify its student.
-  const withOnlyName = free.filter((seat) => seat.email === "" && seat.studentNumber === "");
+  const withOnlyName = unclaimed.filter((seat) => seat.email === "" && seat.studentNumber === "");
   return withOnlyName.find(sameName);
 }
 
@@ -130,13 +133,13 @@ type Claimant = Pick<Viewer, "id" | "email">;
  */
 export async function claimSeat(site: ClassSite, viewer: Claimant, seat: Member): Promise<void> {
   const { classId } = seat;
-  const own = await site.db.classMember.findFirst({ where: { classId, userId: viewer.id } });
-  if (!own) return site.db.$transaction((tx) => occupySeat(tx, viewer, seat));
-  if (own.id === seat.id && !own.leftAt) return;
-  const kind = own.leftAt ? "rejoin" : "merge-seats";
+  const ownSeat = await site.db.classMember.findFirst({ where: { classId, userId: viewer.id } });
+  if (!ownSeat) return site.db.$transaction((tx) => occupySeat(tx, viewer, seat));
+  if (ownSeat.id === seat.id && !ownSeat.leftAt) return;
+  const kind = ownSeat.leftAt ? "rejoin" : "merge-seats";
   await recordScores(
     site,
-    { classId, memberIds: [own.id], mergedInto: seat.id },
+    { classId, memberIds: [ownSeat.id], mergedInto: seat.id },
     async ({ db }) => {
       await occupySeat(db, viewer, seat);
       await addEntry(db, { classId, viewer }, { kind, memberId: seat.id });
@@ -149,26 +152,27 @@ export async function claimSeat(site: ClassSite, viewer: Claimant, seat: Member)
  */
 export async function occupySeat(tx: Queryable, viewer: Claimant, seat: Member): Promise<void> {
   const { id, classId, name, email, studentNumber } = seat;
-  const own = await tx.classMember.findFirst({ where: { classId, userId: viewer.id } });
-  const wasRemoved = own !== null && own.removedAt !== null;
-  if (wasRemoved && nameKey(own.name) !== nameKey(name)) await detachEarlierRecords(tx, own);
-  if (own?.id === id) {
+  const ownSeat = await tx.classMember.findFirst({ where: { classId, userId: viewer.id } });
+  const wasRemoved = ownSeat !== null && ownSeat.removedAt !== null;
+  if (wasRemoved && nameKey(ownSeat.name) !== nameKey(name))
+    await detachEarlierRecords(tx, ownSeat);
+  if (ownSeat?.id === id) {
     // Removing a student erased these details.
     const restored = wasRemoved ? { name, email, studentNumber, removedAt: null } : {};
     await tx.classMember.update({ where: { id }, data: { ...restored, leftAt: null } });
     return;
   }
-  if (own) await mergeSeats(tx, own.id, id);
-  const hasHigherRole = own !== null && rankOf(own) > rankOf(seat);
+  if (ownSeat) await mergeSeats(tx, ownSeat.id, id);
+  const hasHigherRole = ownSeat !== null && rankOf(ownSeat) > rankOf(seat);
   const { count } = await tx.classMember.updateMany({
     where: { id, userId: null, removedAt: null },
     data: {
       userId: viewer.id,
-      role: hasHigherRole ? own.role : seat.role,
+      role: hasHigherRole ? ownSeat.role : seat.role,
       email: email || viewer.email,
-      studentNumber: studentNumber || own?.studentNumber,
+      studentNumber: studentNumber || ownSeat?.studentNumber,
       inviteCode: null,
-      joinedAt: own?.joinedAt ?? new Date(),
+      joinedAt: ownSeat?.joinedAt ?? new Date(),
     },
   });
   if (count === 0) throw new Problem("code-unknown");

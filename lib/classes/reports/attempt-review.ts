@@ -28,29 +28,37 @@ export function reviewAttempt(
 ): AttemptReview {
   const stages = listAssignedStages(assignment);
   const { result, failure } = judgeAttempt(attempt, assignment);
-  const whole = withCurrentStages(stored, lab);
+  const fullReport = withCurrentStages(stored, lab);
   // Without its lab, an assignment may not know its stages.
-  const tests = whole.tests.filter(({ group }) => stages.length === 0 || stages.includes(group));
+  const tests = fullReport.tests.filter(
+    ({ group }) => stages.length === 0 || stages.includes(group),
+  );
   if (result === "complete") {
-    const report = { ...whole, tests, stop: undefined };
+    const report = { ...fullReport, tests, stop: undefined };
     const paths = listFilesOf(stages, lab, files);
     return { report, failure, firstTest: undefined, at: undefined, paths };
   }
 
-  const stopped = listTestStops(whole).map(({ test }) => test);
+  const stoppedTestIds = listTestStops(fullReport).map(({ test }) => test);
   const firstTest = tests.find(({ id, status }) =>
-    failure ? id === failure.test : status === "failed" || stopped.includes(id),
+    failure ? id === failure.test : status === "failed" || stoppedTestIds.includes(id),
   );
   const stage = firstTest?.group ?? failure?.stage;
-  const shown = stage === undefined ? stages : [stage];
-  const stop = findStop(whole, shown);
+  const shownStages = stage === undefined ? stages : [stage];
+  const stop = findStop(fullReport, shownStages);
   const place = firstTest?.failure ? firstTest.failure.at : stop?.at;
   const at = place && Object.hasOwn(files, place.file) ? place : undefined;
-  const ofStage = listFilesOf(shown, lab, files);
+  const stageFiles = listFilesOf(shownStages, lab, files);
   // A test can fail inside another stage's file. The failing stage's own file still comes first.
-  const startsAtLine = at !== undefined && (!firstTest || ofStage.includes(at.file));
-  const paths = [...(startsAtLine ? [at.file] : []), ...ofStage, ...(at ? [at.file] : [])];
-  return { report: { ...whole, tests, stop }, failure, firstTest, at, paths: [...new Set(paths)] };
+  const startsAtLine = at !== undefined && (!firstTest || stageFiles.includes(at.file));
+  const paths = [...(startsAtLine ? [at.file] : []), ...stageFiles, ...(at ? [at.file] : [])];
+  return {
+    report: { ...fullReport, tests, stop },
+    failure,
+    firstTest,
+    at,
+    paths: [...new Set(paths)],
+  };
 }
 
 /** The files of these stages. Of each stage's files, the one in which its work starts is first. */

@@ -28,6 +28,8 @@ export function calendarOf({ work }: Agenda, origin: string, locale: Locale): st
       : { start: end, summary: title };
     calendar.createEvent({
       id: `${assignment.id}@reconcile`,
+      // Calendars take an event's newer version only if this number has grown, so it counts
+      // minutes.
       sequence: Math.floor(Date.now() / 60_000),
       ...event,
       url: `${origin}/${locale}${linkTo(assignment)}`,

@@ -145,9 +145,9 @@ interface Placeholders {
 }
 
 /** Returns the score if it counts, or else the placeholder for pending or excused work. */
-export function scoreOr(result: Result | null | undefined, marks: Placeholders): Cell {
+export function scoreOr(result: Result | null | undefined, placeholders: Placeholders): Cell {
   if (result?.counts) return result.score;
-  return result?.basis === "excused" ? marks.excused : marks.pending;
+  return result?.basis === "excused" ? placeholders.excused : placeholders.pending;
 }
 
 const referenceFlags = ["mostlyReference", "openedReference"] as const;
@@ -222,14 +222,14 @@ function lmsColumns({ assignments }: Gradebook, locale: Locale) {
 }
 
 /** An imported file cannot set an LMS's weights, so the weighted total is one more column. */
-function withWeightedTotal(book: Gradebook, locale: Locale, marks: Placeholders) {
+function withWeightedTotal(book: Gradebook, locale: Locale, placeholders: Placeholders) {
   const columns = lmsColumns(book, locale).map(({ title, points, resultIn }) => ({
     title,
     points,
-    cellIn: (row: GradebookRow): Cell => scoreOr(resultIn(row), marks),
+    cellIn: (row: GradebookRow): Cell => scoreOr(resultIn(row), placeholders),
   }));
   if (book.categories.length === 0) return columns;
-  const cellIn = ({ percent }: GradebookRow): Cell => percent ?? marks.pending;
+  const cellIn = ({ percent }: GradebookRow): Cell => percent ?? placeholders.pending;
   return [...columns, { title: marking[locale].weights.total, points: 100, cellIn }];
 }
 

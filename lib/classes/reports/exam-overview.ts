@@ -39,6 +39,7 @@ export interface ExamRow {
   readonly sittingId?: string | undefined;
   readonly startedAt?: number | undefined;
   readonly endsAt?: number | undefined;
+  /** When their page last contacted the server. */
   readonly seenAt?: number | undefined;
   readonly extraMinutes: number;
   readonly makeUp?:
@@ -58,6 +59,10 @@ export interface ExamRow {
    * `result`, it is capped at the exam's current maximum.
    */
   readonly override?: number | undefined;
+  /**
+   * The lines of output that the student quoted as evidence, but that the mission did not
+   * recognize.
+   */
   readonly unrecognized: ExamWork["unrecognized"];
 }
 
@@ -69,6 +74,7 @@ export interface ExamOverview {
   /** That title, or else the mission's. */
   readonly shownTitle: Text;
   readonly timeLimit: number;
+  /** Students must enter a code, which the staff give out in the exam room, to start. */
   readonly needsRoomCode: boolean;
   readonly now: number;
   /** A student has started, so the tasks can no longer change. */
@@ -79,20 +85,26 @@ export interface ExamOverview {
   /** Whether the solutions are or were shown. */
   readonly wereSolutionsOut: boolean;
   readonly tasks: Task[];
+  /** The exam's time slots, one for each of its assignments. */
   readonly times: {
     readonly assignment: ExamAssignment;
+    /**
+     * The exam is open for longer than its time limit, so each student's clock starts when they do.
+     */
     readonly hasOwnClock: boolean;
     readonly roomCode: string | undefined;
   }[];
   readonly rows: ExamRow[];
   /** The students for whom this exam is not scheduled, usually because they are in no section. */
   readonly leftOut: Member[];
+  /** The unrecognized lines that an instructor has accepted as evidence. */
   readonly acceptedLines: readonly AcceptedLine[];
 }
 
+/** A student counts as offline if their page has not contacted the server for this long. */
 const offlineAfterMs = 30_000;
 
-function progressOf(
+function describeProgress(
   exam: Exam,
   { clock, sitting, makeUp, tasks, unrecognized }: ExamWork,
   now: number,
@@ -151,14 +163,15 @@ async function loadStudentRows(
   const overrides = await loadOverrides(scope, exam.id);
   const rows: ExamRow[] = [];
   const leftOut: Member[] = [];
+  // Students are loaded 250 at a time, to limit the memory that a large class takes.
   for (const students of splitIntoBatches(await loadListedStudents(scope, classRow.id), 250)) {
     const runs = await loadRuns(scope, students);
-    const workOf = await loadExamWork(scope, classRow.id, columns, students, runs);
-    const book = await loadGradebookAt(scope, classRow, columns, students, now, workOf);
-    leftOut.push(...studentsWithout(book, columns[0]?.item ?? ""));
+    const findWork = await loadExamWork(scope, classRow.id, columns, students, runs);
+    const gradebook = await loadGradebookAt(scope, classRow, columns, students, now, findWork);
+    leftOut.push(...studentsWithout(gradebook, columns[0]?.item ?? ""));
     for (const assignment of assignmentsOfExam(columns, exam.id))
-      for (const { student, result } of columnOf(book, assignment.id)) {
-        const progress = progressOf(exam, workOf(student.id, assignment, now), now);
+      for (const { student, result } of columnOf(gradebook, assignment.id)) {
+        const progress = describeProgress(exam, findWork(student.id, assignment, now), now);
         const override = overrides.get(`${student.id} ${assignment.id}`);
         rows.push({ student, assignment, result, ...progress, override });
       }
@@ -174,27 +187,28 @@ async function loadStudentRows(
 export async function getExamOverview(scope: Scope, examId: string): Promise<ExamOverview> {
   const { db, classId } = scope;
   const classRow = await requireStaff(scope);
+  // An archived class is shown as it was at the time of archiving.
   const now = classRow.archivedAt?.getTime() ?? Date.now();
   const exam = await requireExam(db, classId, examId);
-  const all = await loadAssignments(scope, classId);
-  const assignments = assignmentsOfExam(all, examId);
-  const [first] = assignments;
-  const columns = all.filter(({ item }) => item === first?.item);
+  const classAssignments = await loadAssignments(scope, classId);
+  const assignments = assignmentsOfExam(classAssignments, examId);
+  const [firstAssignment] = assignments;
+  const columns = classAssignments.filter(({ item }) => item === firstAssignment?.item);
   const { rows, leftOut } = await loadStudentRows(scope, classRow, exam, columns, now);
-  const isShown = await releaseSolutionsIfDue(db, exam, Date.now());
+  const showsSolutions = await releaseSolutionsIfDue(db, exam, Date.now());
   return {
     id: exam.id,
     kind: exam.kind,
     title: exam.title,
-    shownTitle: first?.title ?? { en: exam.title, zh: exam.title },
-    timeLimit: first?.timeLimit ?? 0,
+    shownTitle: firstAssignment?.title ?? { en: exam.title, zh: exam.title },
+    timeLimit: firstAssignment?.timeLimit ?? 0,
     needsRoomCode: exam.roomSecret !== null,
     now,
     isLocked: (await db.examSitting.count({ where: startedByStudents(examId) })) > 0,
     isClosed: await isClosed(db, examId, now),
     solutions: exam.solutions,
-    areSolutionsShown: isShown,
-    wereSolutionsOut: isShown || exam.wereSolutionsOut === true,
+    areSolutionsShown: showsSolutions,
+    wereSolutionsOut: showsSolutions || exam.wereSolutionsOut === true,
     tasks: exam.tasks,
     times: assignments.map((assignment) => ({
       assignment,
@@ -214,9 +228,9 @@ export async function getExamOverview(scope: Scope, examId: string): Promise<Exa
 export async function getRoomCode(scope: Scope, examId: string, assignmentId?: string) {
   const { id: classId } = await requireStaff(scope);
   const exam = await requireExam(scope.db, classId, examId);
-  const [room, ...others] = await scope.db.assignment.findMany({
+  const [assignment, ...otherAssignments] = await scope.db.assignment.findMany({
     where: { examId, id: assignmentId },
   });
-  if (!room || others.length > 0) throw new Problem("not-found");
-  return { title: exam.title, section: room.section, code: roomCodeOf(exam, room.id) };
+  if (!assignment || otherAssignments.length > 0) throw new Problem("not-found");
+  return { title: exam.title, section: assignment.section, code: roomCodeOf(exam, assignment.id) };
 }

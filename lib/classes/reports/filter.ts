@@ -64,7 +64,7 @@ function isInSection({ student }: GradebookRow, section: string): boolean {
 
 function matchesFilter({ student, results }: GradebookRow, filter: string): boolean {
   // A result is null where an assignment is for another section.
-  const own = results.filter((result) => result !== null);
+  const assignedResults = results.filter((result) => result !== null);
   switch (filter) {
     case "":
       return true;
@@ -73,12 +73,12 @@ function matchesFilter({ student, results }: GradebookRow, filter: string): bool
     case "left":
       return student.leftAt !== null;
     case "stuck":
-      return own.some(({ stuck }) => stuck);
+      return assignedResults.some(({ stuck }) => stuck);
     case "complete":
-      return own.every(({ settled }) => settled);
+      return assignedResults.every(({ settled }) => settled);
     default:
       // The other filters are statuses, such as "overdue".
-      return own.some(({ status }) => status === filter);
+      return assignedResults.some(({ status }) => status === filter);
   }
 }
 

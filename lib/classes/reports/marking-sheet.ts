@@ -51,6 +51,7 @@ type Entries = Awaited<ReturnType<typeof loadCellEntries>>;
 export function toSheetCell(me: Membership, column: ManualAssignment, entries: Entries): SheetCell {
   const entry = entries.find(({ undoneAt }) => !undoneAt);
   return {
+    // An entry counts once when it is made, and once more when it is undone.
     version: sum(entries, ({ undoneAt }) => (undoneAt ? 2 : 1)),
     isEditable: mayReplace(me, column, entry),
     entry: entry && {

@@ -71,15 +71,15 @@ export function similarPairs<T extends { prints: readonly number[] }>(solutions:
   );
 
   const pairs = solutions.flatMap((a, index) => {
-    const own = rarePrints[index]!;
+    const ownPrints = rarePrints[index]!;
     // Counting only the later solutions lists each pair once.
     const sharedWith = new Map<number, number>();
-    for (const other of own.flatMap((hash) => owners.get(hash)!))
-      if (other > index) sharedWith.set(other, (sharedWith.get(other) ?? 0) + 1);
-    return [...sharedWith].flatMap(([other, shared]) => {
-      const share = shared / Math.min(own.length, rarePrints[other]!.length);
+    for (const otherIndex of ownPrints.flatMap((hash) => owners.get(hash)!))
+      if (otherIndex > index) sharedWith.set(otherIndex, (sharedWith.get(otherIndex) ?? 0) + 1);
+    return [...sharedWith].flatMap(([otherIndex, shared]) => {
+      const share = shared / Math.min(ownPrints.length, rarePrints[otherIndex]!.length);
       const isSimilar = shared >= minPrints && share >= minShare;
-      return isSimilar ? { a, b: solutions[other]!, share } : [];
+      return isSimilar ? { a, b: solutions[otherIndex]!, share } : [];
     });
   });
   return pairs.sort((x, y) => y.share - x.share);
@@ -105,8 +105,8 @@ export async function compareAttempts(scope: Scope, firstId: string, secondId: s
   const starter = allHashes(lab, lab.starter);
   return [first, second].map((side) => {
     const otherSide = side === first ? second : first;
-    const other = allHashes(lab, otherSide.files);
-    const isShared = (hash: number): boolean => other.has(hash) && !starter.has(hash);
+    const otherHashes = allHashes(lab, otherSide.files);
+    const isShared = (hash: number): boolean => otherHashes.has(hash) && !starter.has(hash);
     const files = writtenFiles(lab, side.files).map(({ path, text }) => ({
       path,
       text,

@@ -102,6 +102,7 @@ async function refreshGradeCache(store: Store, userId: string): Promise<GradeCac
     unseal(gradeKey, userId, "attempts", row.attempts, format);
   const stored = readAttempts();
   const verified = await loadVerifiedAttempts(store, userId, stored ?? []);
+  // The numbers 2 and 1 are the earlier versions of the stored format (see ./seal.ts).
   const earlier = stored ? undefined : (readAttempts(2) ?? readAttempts(1));
   const dated = await withRegrades(store, userId, withEarlierShares(verified, earlier));
   const attempts = await withReferenceShares(store, markBegunStages(dated));

@@ -21,6 +21,7 @@ interface DrawRow extends Omit<ScoredDraw, "key"> {
   readonly correctedSolution: string | null;
 }
 
+/** Matches the start of a solution's JSON, up to the end of its `answer` string. */
 const leadingAnswer = /^\{"answer":"(?:[^"\\]|\\.)*"/;
 
 /** Returns a question's answer key. A mission has no stored solution, so it gets undefined. */

@@ -9,7 +9,11 @@ export const notCalculated = "#FORMULA!";
 export const isFormulaError = (cell: string): boolean =>
   /^(#[A-Z][A-Z/0_]*[!?]|#GETTING_DATA|#{3,}|Err:\d{3})$/.test(cell);
 
-/** Removes invisible characters, and the tricks that keep Excel from dropping leading zeros. */
+/**
+ * Removes invisible characters, and the tricks that keep Excel from dropping leading zeros. The
+ * last three replacements turn `="007"` into `007`, `'007` into `007`, and a placeholder for no
+ * value (`N/A`, `#N/A`, `NULL` or `-`) into the empty string.
+ */
 export function cleanCell(cell: string): string {
   if (cell === "") return cell;
   return cell

@@ -54,7 +54,7 @@ const headings: readonly (readonly [ColumnKind, RegExp])[] = [
  * Returns a heading in lowercase, without spaces, punctuation or text in parentheses. For a
  * bilingual heading, such as "学号 Student ID", it also returns each language's half.
  */
-function spellings(cell: string): string[] {
+function listSpellings(cell: string): string[] {
   const word = cell
     .slice(0, 80)
     .toLowerCase()
@@ -69,14 +69,15 @@ function spellings(cell: string): string[] {
 }
 
 /** "Student" can be a heading, or a value in a column of roles. */
-export const isRole = (cell: string): boolean => spellings(cell).some((word) => role.test(word));
+export const isRole = (cell: string): boolean =>
+  listSpellings(cell).some((word) => role.test(word));
 
 /** What each cell would mean if this row were the header. */
 export function columnsByHeading(row: Row): ColumnKind[] {
   const columns = row.map((): ColumnKind => "ignore");
   // A row with an e-mail address is a person, even if another cell says "Student".
   if (row.some(isEmail)) return columns;
-  const words = row.map(spellings);
+  const words = row.map(listSpellings);
   for (const [kind, heading] of headings) {
     const index = words.findIndex(
       (each, at) => columns[at] === "ignore" && each.some((word) => heading.test(word)),
@@ -129,6 +130,7 @@ export function listCount(columns: readonly ColumnKind[]): number {
 export const knownCount = (columns: readonly ColumnKind[]): number =>
   new Set(columns.filter((kind) => kind !== "ignore")).size;
 
+/** Matches an ID such as 20270101 or s1234567: at least four digits, perhaps with a few letters. */
 export const looksLikeNumber = (cell: string): boolean => /^#?[a-z]{0,4}\d{4,}[a-z]?$/i.test(cell);
 /** Like `looksLikeNumber`, but it needs six characters, so that a year does not match. */
 export const looksLikeStudentNumber = (cell: string): boolean =>
@@ -145,10 +147,10 @@ const looksLikeFullName = (cell: string) =>
 
 const valuesOf = (rows: readonly Row[], at: number) =>
   rows.map((row) => row[at] ?? "").filter(Boolean);
-const most = (values: readonly string[], fits: (cell: string) => boolean) =>
+const mostFit = (values: readonly string[], fits: (cell: string) => boolean) =>
   values.length > 0 && values.filter(fits).length * 2 >= values.length;
 /** Whether most values are distinct, as names and IDs are. Roles, departments and years repeat. */
-const varied = (values: readonly string[]) => new Set(values).size * 2 > values.length;
+const isVaried = (values: readonly string[]) => new Set(values).size * 2 > values.length;
 
 /** For a file without a header: what most cells of each column look like. */
 function columnsByContent(rows: readonly Row[]): ColumnKind[] {
@@ -158,13 +160,13 @@ function columnsByContent(rows: readonly Row[]): ColumnKind[] {
   function findColumns(fits: (cell: string) => boolean): number[] {
     return values.flatMap((each, at) => {
       const isFilled = each.length * 3 >= rows.length;
-      return isFilled && most(each, fits) ? [at] : [];
+      return isFilled && mostFit(each, fits) ? [at] : [];
     });
   }
   const emails = findColumns(isEmail);
   const numbers = findColumns(looksLikeNumber);
   const names = findColumns((cell) => looksLikeName(cell) && !looksLikeNumber(cell));
-  const fullNames = findColumns(looksLikeFullName).filter((at) => varied(values[at]!));
+  const fullNames = findColumns(looksLikeFullName).filter((at) => isVaried(values[at]!));
 
   // Several columns of names mean several lists side by side, if there are as many columns of IDs
   // or e-mail addresses, or none at all.
@@ -194,7 +196,7 @@ function columnsByContent(rows: readonly Row[]): ColumnKind[] {
 /** Whether the values of two columns look like family names and given names. */
 function areNameHalves(left: readonly string[], right: readonly string[]): boolean {
   const isLatinWord = (cell: string) => /^[\p{Script=Latin}\p{M}'’-]+$/u.test(cell);
-  return most(left, isLatinWord) && most(right, isLatinWord) && varied(right);
+  return mostFit(left, isLatinWord) && mostFit(right, isLatinWord) && isVaried(right);
 }
 
 /** The headings of other long numbers: phone numbers and national IDs. */
@@ -203,17 +205,20 @@ const otherNumber = /phone|mobile|tel|电话|手机|身份证/;
 /**
  * Guesses the columns' kinds from the header, and then corrects the guess from the cells below it.
  */
-function checkedByContent(header: Row, body: readonly Row[]): ColumnKind[] {
+function guessColumnsWithHeader(header: Row, body: readonly Row[]): ColumnKind[] {
   const columns = columnsByHeading(header);
   if (listCount(columns) > 1) return columns;
 
   /** If no column has this kind yet, the first unused one that fits gets it. */
-  function fill(kind: ColumnKind, fits: (values: string[], heading: string) => boolean): void {
+  function assignKind(
+    kind: ColumnKind,
+    fits: (values: string[], heading: string) => boolean,
+  ): void {
     if (columns.includes(kind)) return;
     const at = columns.findIndex((taken, index) => {
       if (taken !== "ignore") return false;
       const values = valuesOf(body, index);
-      const [heading = ""] = spellings(header[index] ?? "");
+      const [heading = ""] = listSpellings(header[index] ?? "");
       return values.length > 0 && fits(values, heading);
     });
     if (at >= 0) columns[at] = kind;
@@ -225,17 +230,17 @@ function checkedByContent(header: Row, body: readonly Row[]): ColumnKind[] {
     const hasEmailsAsIds = kind === "studentNumber" && values.every(isEmail);
     if (isEmptyKey || hasEmailsAsIds) columns[at] = "ignore";
   }
-  fill("email", (values) => most(values, isEmail));
+  assignKind("email", (values) => mostFit(values, isEmail));
   if (!columns.some(isIdentifyingColumn)) {
-    fill("studentNumber", (_, heading) => username.test(heading));
-    fill(
+    assignKind("studentNumber", (_, heading) => username.test(heading));
+    assignKind(
       "studentNumber",
       (values, heading) =>
-        most(values, looksLikeNumber) && varied(values) && !otherNumber.test(heading),
+        mostFit(values, looksLikeNumber) && isVaried(values) && !otherNumber.test(heading),
     );
   }
   if (!columns.includes("givenName") && !columns.includes("familyName"))
-    fill("name", (values) => most(values, looksLikeFullName) && varied(values));
+    assignKind("name", (values) => mostFit(values, looksLikeFullName) && isVaried(values));
   return columns;
 }
 
@@ -253,7 +258,7 @@ export function guessLayout(rows: readonly Row[]): Layout {
   const score = Math.max(0, ...scores);
   const header = score > 0 ? scores.indexOf(score) : -1;
   const body = rows.slice(header + 1).filter((row) => row.some(Boolean));
-  if (score > 0) return { header, score, columns: checkedByContent(rows[header]!, body) };
+  if (score > 0) return { header, score, columns: guessColumnsWithHeader(rows[header]!, body) };
   const columns = columnsByContent(body);
   return { header, columns, score: knownCount(columns) };
 }

@@ -40,14 +40,14 @@ class SheetBuilder {
   }
 
   declareColumns(attributes: Attributes): void {
-    const first = count(attributes, "ss:index") || this.#declaredColumns + 1;
+    const first = readInteger(attributes, "ss:index") || this.#declaredColumns + 1;
     const span = readSpan(attributes, "span", "ss:span");
     this.#declaredColumns = first + span - 1;
     if (isHidden(attributes)) this.grid.hideColumns(first, this.#declaredColumns);
   }
 
   startRow(attributes: Attributes): void {
-    this.#row = Math.max(this.#row + 1, count(attributes, "ss:index"));
+    this.#row = Math.max(this.#row + 1, readInteger(attributes, "ss:index"));
     this.#column = 0;
     if (isHidden(attributes)) this.grid.hideRow(this.#row);
   }
@@ -55,7 +55,7 @@ class SheetBuilder {
   addCell(text: string, attributes: Attributes): void {
     const top = this.#row;
     // A cell follows the previous one, unless it names a later column or a taller cell covers it.
-    let left = Math.max(this.#column + 1, count(attributes, "ss:index"));
+    let left = Math.max(this.#column + 1, readInteger(attributes, "ss:index"));
     while ((this.#coveredUntil[left] ?? -1) >= top) left++;
     const width = readSpan(attributes, "colspan", "ss:mergeacross");
     const height = readSpan(attributes, "rowspan", "ss:mergedown");
@@ -83,12 +83,12 @@ class SheetBuilder {
  * ones.
  */
 function readSpan(attributes: Attributes, htmlName: string, excelName: string): number {
-  const span = count(attributes, htmlName);
-  return span > 0 ? span : count(attributes, excelName) + 1;
+  const span = readInteger(attributes, htmlName);
+  return span > 0 ? span : readInteger(attributes, excelName) + 1;
 }
 
 /** Reads an attribute as a whole number, which is 0 if it is missing or invalid. */
-function count(attributes: Attributes, name: string): number {
+function readInteger(attributes: Attributes, name: string): number {
   const value = attributes[name] ?? "";
   return /^\s*\d{1,7}\s*$/.test(value) ? Number(value) : 0;
 }

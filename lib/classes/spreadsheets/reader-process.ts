@@ -12,7 +12,7 @@ import type { Roster, RosterChoices } from "./roster";
 import type { ReaderJob, ReaderRequest, ReaderResponse } from "./reader";
 
 /** The largest rosters take a few seconds on an idle machine. */
-const usualLimits = { timeoutMs: 60_000, heapMb: 400 };
+const defaultLimits = { timeoutMs: 60_000, heapMb: 400 };
 const maxWaitingPerUser = 4;
 
 const processes = pLimit(2);
@@ -23,7 +23,7 @@ export function readRoster(
   userId: string,
   bytes: Uint8Array,
   choices: RosterChoices,
-  limits = usualLimits,
+  limits = defaultLimits,
 ): Promise<Roster> {
   return queueJob(userId, { kind: "roster", bytes, choices }, limits) as Promise<Roster>;
 }
@@ -39,7 +39,7 @@ export function readScores(
 async function queueJob(
   userId: string,
   job: ReaderJob,
-  { timeoutMs, heapMb } = usualLimits,
+  { timeoutMs, heapMb } = defaultLimits,
 ): Promise<Roster | ScoreFile> {
   const queue = queues.get(userId) ?? pLimit(1);
   if (queue.pendingCount >= maxWaitingPerUser)

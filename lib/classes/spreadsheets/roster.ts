@@ -120,7 +120,7 @@ export function readListedStudent(
   const used = [...new Set(columns)].filter((kind) => kind !== "ignore").map(indexOf);
   const studentProblem = isTotal(row, student) ? "unidentified" : student.problem;
   const problem = cellProblem(row, columns, used) ?? studentProblem;
-  const person = shortened(student);
+  const person = clipPerson(student);
   return problem ? { ...person, problem } : person;
 }
 
@@ -152,7 +152,7 @@ function isTotal({ cells }: Line, { name, email, studentNumber }: Person): boole
 }
 
 /** Cuts values to `maxNameLength` for the preview. Only a malformed row has longer ones. */
-const shortened = ({ name, email, studentNumber, section }: Person): Person => ({
+const clipPerson = ({ name, email, studentNumber, section }: Person): Person => ({
   name: clip(name, maxNameLength),
   email: clip(email, maxNameLength),
   studentNumber: clip(studentNumber, maxNameLength),
@@ -163,7 +163,7 @@ const shortened = ({ name, email, studentNumber, section }: Person): Person => (
  * Removes a number format from an ID, and the "#" that Brightspace's exports put before it. For
  * example, #20,270,101.00 becomes 20270101.
  */
-function plainNumber(marked: string): string {
+function stripNumberFormat(marked: string): string {
   const cell = isFormulaError(marked) ? marked : marked.replace(/^#/, "");
   // This matches digits, perhaps in groups of three, before an optional ".0" or ".00".
   const integer = /^(\d+|\d{1,3}(?:[., ']\d{3})+)(?:[.,]00?)?$/.exec(cell)?.[1];
@@ -173,10 +173,11 @@ function plainNumber(marked: string): string {
 const summaryLabel = /^(points possible|total|sum|合计|总计|小计)(\P{L}|$)/iu;
 
 function readStudent(columns: readonly ColumnKind[], cell: (kind: ColumnKind) => string): Student {
+  // The replacement extracts the address from "mailto:ada@example.org" or "Ada <ada@example.org>".
   const email = cell("email")
     .toLowerCase()
     .replace(/^mailto:|^.*<|>$/g, "");
-  const studentNumber = plainNumber(cell("studentNumber"));
+  const studentNumber = stripNumberFormat(cell("studentNumber"));
   const name = tidyName(cell("name")) || joinName(cell("givenName"), cell("familyName"));
   // Canvas exports all of a student's sections in one cell. So a long value is not an error, and is
   // shortened below.
@@ -192,6 +193,7 @@ function readStudent(columns: readonly ColumnKind[], cell: (kind: ColumnKind) =>
   if (Object.values(person).some((value) => value.length > maxNameLength || value.includes("\n")))
     return { ...person, problem: "malformed" };
   if (email && !isEmail(email)) return { ...person, problem: "bad-email" };
+  // A spreadsheet shows a long ID as 2.02701E+11, and its last digits are then lost.
   if (/^\d([.,]\d+)?e\+\d+$/i.test(studentNumber)) return { ...person, problem: "rounded-number" };
   // This rejects the rows under a list that are not students, such as totals and signatures.
   if (!isStudent({ name, email, studentNumber }, columns))

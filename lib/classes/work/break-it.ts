@@ -22,9 +22,10 @@ export async function ensureBug(
 ): Promise<number> {
   const where = { userId_lab: { userId, lab } };
   /** The number of a stored bug, if the lab still has it. */
-  const offered = (draw: { bug: string } | null) => bugs.find((bug) => String(bug) === draw?.bug);
-  const known = offered(await db.bugDraw.findUnique({ where }));
-  if (known !== undefined) return known;
+  const findOfferedBug = (draw: { bug: string } | null) =>
+    bugs.find((bug) => String(bug) === draw?.bug);
+  const storedBug = findOfferedBug(await db.bugDraw.findUnique({ where }));
+  if (storedBug !== undefined) return storedBug;
   const asStudent = { role: "student", leftAt: null };
   return db.$transaction(
     async (tx) => {
@@ -37,8 +38,8 @@ export async function ensureBug(
       // one after the other. Locking the user makes two of their tabs get the same bug.
       for (const id of classIds) await tx.class.updateMany({ where: { id }, data: { id } });
       await tx.user.updateMany({ where: { id: userId }, data: { id: userId } });
-      const own = offered(await tx.bugDraw.findUnique({ where }));
-      if (own !== undefined) return own;
+      const drawnMeanwhile = findOfferedBug(await tx.bugDraw.findUnique({ where }));
+      if (drawnMeanwhile !== undefined) return drawnMeanwhile;
       const taken = await tx.bugDraw.findMany({
         where: {
           lab,

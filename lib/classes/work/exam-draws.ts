@@ -120,11 +120,11 @@ export async function prepareDraws(
   earlier: readonly EarlierDraw[],
 ): Promise<PreparedDraw[]> {
   const { tasks, asksDiagnosis } = exam;
-  const known = new Set(await listExposedQuestions(content, exam));
-  for (const { source } of earlier) known.add(source);
+  const seenSources = new Set(await listExposedQuestions(content, exam));
+  for (const { source } of earlier) seenSources.add(source);
   const all: PreparedDraw[] = [];
   const missing = await listMissingEntries(content, tasks);
-  const sources = chooseTaskEntries(sortPools(tasks, rank, known), missing);
+  const sources = chooseTaskEntries(sortPools(tasks, rank, seenSources), missing);
   for (const task of tasks) {
     const source = sources.get(task.id);
     const seen = earlier.filter((each) => each.source === source);

@@ -105,11 +105,12 @@ async function findRefusalReason(
   return isMakeUp(sitting) ? "make-up" : "open";
 }
 
-async function explainRefusal(scope: Scope, own: OwnExam, now: number): Promise<Problem> {
-  const reason = await findRefusalReason(scope, own, now);
+async function explainRefusal(scope: Scope, ownExam: OwnExam, now: number): Promise<Problem> {
+  const reason = await findRefusalReason(scope, ownExam, now);
   // API clients keep polling as long as they get the code `exam-not-closed`. So the code does not
   // depend on `reason`, which appears only in the details and the message.
-  const code = own.exam.solutions === "withheld" ? "exam-solutions-withheld" : "exam-not-closed";
+  const code =
+    ownExam.exam.solutions === "withheld" ? "exam-solutions-withheld" : "exam-not-closed";
   return new Problem(code, { reason }, { en: messages.en[reason], zh: messages.zh[reason] });
 }
 
@@ -130,18 +131,18 @@ export async function getStudentResults(
  */
 export async function openExamResults(scope: Scope, examId: string): Promise<ExamResults> {
   const now = Date.now();
-  const own = await requireOwnExam(scope, examId, now);
-  if (!own.sitting) throw await explainRefusal(scope, own, now);
-  const isReleased = await releaseResultsIfDue(scope, own, now);
-  if (!isReleased) throw await explainRefusal(scope, own, now);
+  const ownExam = await requireOwnExam(scope, examId, now);
+  if (!ownExam.sitting) throw await explainRefusal(scope, ownExam, now);
+  const isReleased = await releaseResultsIfDue(scope, ownExam, now);
+  if (!isReleased) throw await explainRefusal(scope, ownExam, now);
   // Marks all of the student's started sittings as reviewed. That includes earlier ones that a
   // make-up exam has replaced, because the student cannot open results for those separately.
   await scope.db.examSitting.updateMany({
-    where: { ...own.key, startedAt: { not: null }, reviewedAt: null },
+    where: { ...ownExam.key, startedAt: { not: null }, reviewedAt: null },
     data: { reviewedAt: new Date(now) },
   });
-  const results = await loadResults(scope, own.assignment, own.me, now);
-  if (!own.isTrial) return results;
+  const results = await loadResults(scope, ownExam.assignment, ownExam.me, now);
+  if (!ownExam.isTrial) return results;
   // `runId` links to an attempt's page. A trial by a staff member has no such page.
   return { ...results, tasks: results.tasks.map((task) => ({ ...task, runId: undefined })) };
 }

@@ -46,10 +46,10 @@ export type OwnExam = Awaited<ReturnType<typeof requireOwnExam>>;
  */
 export async function releaseResultsIfDue(
   scope: Scope,
-  own: OwnExam,
+  ownExam: OwnExam,
   now: number,
 ): Promise<boolean> {
-  const { isTrial, exam, clock } = own;
+  const { isTrial, exam, clock } = ownExam;
   // A sitting that has not started has no end, and no results.
   if (clock.endsAt === undefined) return false;
   if (isTrial) return now >= clock.endsAt;

@@ -64,8 +64,8 @@ function kindOfSitting({ isTrial, sitting }: OwnExam): ExamStanding["kind"] {
  * For an exam that consists of one mission, this returns the ids under which the browser keeps the
  * student's unsent work. It returns undefined for other exams, for make-ups and for trials.
  */
-function describeSingleMission(own: OwnExam): ExamStanding["singleMission"] {
-  const { me, isTrial, exam, assignment, sitting } = own;
+function describeSingleMission(ownExam: OwnExam): ExamStanding["singleMission"] {
+  const { me, isTrial, exam, assignment, sitting } = ownExam;
   const isRegular = !isTrial && sitting?.round === 0;
   const [task] = exam.tasks;
   if (exam.kind !== "mission-exam" || !isRegular || !task) return undefined;
@@ -74,11 +74,11 @@ function describeSingleMission(own: OwnExam): ExamStanding["singleMission"] {
 
 async function loadStanding(
   scope: Scope,
-  own: OwnExam,
+  ownExam: OwnExam,
   hasReview: boolean,
   now: number,
 ): Promise<ExamStanding> {
-  const { isTrial, exam, sitting, clock } = own;
+  const { isTrial, exam, sitting, clock } = ownExam;
   const sittingId = sitting?.startedAt ? sitting.id : undefined;
   const draws = sittingId
     ? await scope.db.draw.findMany({
@@ -88,10 +88,10 @@ async function loadStanding(
     : [];
   return {
     now,
-    title: own.assignment.title[scope.viewer.locale],
+    title: ownExam.assignment.title[scope.viewer.locale],
     phase: phaseOf(clock, now),
     sittingId,
-    kind: kindOfSitting(own),
+    kind: kindOfSitting(ownExam),
     opensAt: clock.opensAt,
     closesAt: clock.closesAt,
     minutes: clock.minutes,
@@ -107,7 +107,7 @@ async function loadStanding(
     ),
     hasReview,
     reviewPolicy: exam.solutions,
-    singleMission: describeSingleMission(own),
+    singleMission: describeSingleMission(ownExam),
   };
 }
 
@@ -120,21 +120,21 @@ export async function getExamStanding(
   examId: string,
   now = Date.now(),
 ): Promise<ExamStanding> {
-  const own = await requireOwnExam(scope, examId, now);
-  await recordPresence(scope, own, now);
-  const hasReview = await releaseResultsIfDue(scope, own, now);
-  return loadStanding(scope, own, hasReview, now);
+  const ownExam = await requireOwnExam(scope, examId, now);
+  await recordPresence(scope, ownExam, now);
+  const hasReview = await releaseResultsIfDue(scope, ownExam, now);
+  return loadStanding(scope, ownExam, hasReview, now);
 }
 
 /** Starts a sitting that is ready, and draws its tasks. */
 export async function beginSitting(
   scope: Scope,
-  own: OwnExam,
+  ownExam: OwnExam,
   roomCode: string,
   now: number,
 ): Promise<void> {
   const { db, classId } = scope;
-  const { me, isTrial, exam, key, sitting, clock } = own;
+  const { me, isTrial, exam, key, sitting, clock } = ownExam;
   // The room code, which a student enters to start, is derived from this id. Only a make-up has a
   // `sitting` before it starts, so a make-up gets its own code, and other students get their
   // section's.
@@ -173,14 +173,14 @@ export async function beginSitting(
   });
 }
 
-async function loadPaper(scope: Scope, own: OwnExam, now: number): Promise<ExamPaper> {
+async function loadPaper(scope: Scope, ownExam: OwnExam, now: number): Promise<ExamPaper> {
   const draws = await scope.db.draw.findMany({
-    where: { sittingId: own.sitting?.id ?? "" },
+    where: { sittingId: ownExam.sitting?.id ?? "" },
     select: { taskId: true, source: true, question: true },
   });
   const drawsByTask = new Map(draws.map((draw) => [draw.taskId, draw]));
   const tasks: PaperTask[] = [];
-  for (const [index, { id: taskId, points, isDropped }] of own.exam.tasks.entries()) {
+  for (const [index, { id: taskId, points, isDropped }] of ownExam.exam.tasks.entries()) {
     const draw = drawsByTask.get(taskId);
     if (!draw || isDropped) continue;
     const task = { id: taskId, number: index + 1, points };
@@ -191,12 +191,12 @@ async function loadPaper(scope: Scope, own: OwnExam, now: number): Promise<ExamP
     }
     const mission = await scope.examContent?.mission(draw.source);
     if (!mission) continue;
-    const shown = own.exam.showsTitle ? mission : withoutTitle(mission, task.number);
+    const shown = ownExam.exam.showsTitle ? mission : withoutTitle(mission, task.number);
     tasks.push({ ...task, kind: "mission", mission: shown });
   }
   // A paper is loaded only while its clock runs, when there are no results yet.
   const hasReview = false;
-  return { standing: await loadStanding(scope, own, hasReview, now), tasks };
+  return { standing: await loadStanding(scope, ownExam, hasReview, now), tasks };
 }
 
 /** Starts the viewer's sitting, or continues it. Only the start needs the room code. */
@@ -206,14 +206,14 @@ export async function startExam(
   { roomCode }: z.infer<typeof startSchema>,
   now = Date.now(),
 ): Promise<ExamPaper> {
-  const own = await requireOwnExam(scope, examId, now);
-  requireActive(own.me.class);
-  const phase = phaseOf(own.clock, now);
+  const ownExam = await requireOwnExam(scope, examId, now);
+  requireActive(ownExam.me.class);
+  const phase = phaseOf(ownExam.clock, now);
   if (phase === "waiting") throw new Problem("exam-not-open");
   if (phase === "missed") throw new Problem("exam-missed");
   if (phase === "ended") throw new Problem("exam-over");
-  if (phase === "running") return loadPaper(scope, own, now);
-  await beginSitting(scope, own, roomCode, now);
+  if (phase === "running") return loadPaper(scope, ownExam, now);
+  await beginSitting(scope, ownExam, roomCode, now);
   return loadPaper(scope, await requireOwnExam(scope, examId, now), now);
 }
 
@@ -227,7 +227,7 @@ function parseAnswer({ options, several }: Question, sent: string): string {
 
 async function storeAnswer(
   { db }: Scope,
-  own: OwnExam,
+  ownExam: OwnExam,
   sittingId: string,
   { taskId, option, answeredAt: claimed }: SavedAnswer,
   now: number,
@@ -241,9 +241,9 @@ async function storeAnswer(
   const answeredAt = new Date(Math.min(claimed, now));
   const isOutdated = draw.answeredAt !== null && draw.answeredAt >= answeredAt;
   if (isOutdated) return;
-  requireWorkInTime(own, answeredAt.getTime(), now);
+  requireWorkInTime(ownExam, answeredAt.getTime(), now);
   // An answer that arrives late does not replace the one that arrived in time.
-  const data = isPastDue(now, own.clock.dueAt)
+  const data = isPastDue(now, ownExam.clock.dueAt)
     ? { lateAnswer: answer, lateAt: new Date(now) }
     : { answer, lateAnswer: null, lateAt: null };
   await db.draw.updateMany({
@@ -262,15 +262,16 @@ export async function saveAnswers(
   { sittingId, answers, handIn }: z.infer<typeof answersSchema>,
   now = Date.now(),
 ): Promise<ExamStanding> {
-  const own = await requireOwnExam(scope, examId, now);
-  requireActive(own.me.class);
+  const ownExam = await requireOwnExam(scope, examId, now);
+  requireActive(ownExam.me.class);
   countHere(saveLimit, scope.viewer.id, now);
-  if (own.sitting?.id !== sittingId || !own.sitting.startedAt) throw new Problem("exam-over");
+  if (ownExam.sitting?.id !== sittingId || !ownExam.sitting.startedAt)
+    throw new Problem("exam-over");
   // An answer that was given too late throws, and ends the loop. The oldest answers are stored
   // first, so that all those given in time are saved before that.
   for (const answer of answers.toSorted((a, b) => a.answeredAt - b.answeredAt))
-    await storeAnswer(scope, own, sittingId, answer, now);
-  if (handIn && phaseOf(own.clock, now) === "running")
+    await storeAnswer(scope, ownExam, sittingId, answer, now);
+  if (handIn && phaseOf(ownExam.clock, now) === "running")
     await scope.db.examSitting.updateMany({
       where: { id: sittingId, handedInAt: null },
       data: { handedInAt: new Date(now) },

@@ -6,13 +6,13 @@ const precision = 15;
 /** The days between the two dates that a workbook can count from. */
 const daysFrom1900To1904 = 1462;
 
-const types = new Map<string, string>();
+const typeByFormat = new Map<string, string>();
 
 /** Such as "number", "date" or "scientific". */
 function typeOf(format: string): string {
-  if (!types.has(format))
-    types.set(format, isValidFormat(format) ? getFormatInfo(format).type : "invalid");
-  return types.get(format)!;
+  if (!typeByFormat.has(format))
+    typeByFormat.set(format, isValidFormat(format) ? getFormatInfo(format).type : "invalid");
+  return typeByFormat.get(format)!;
 }
 
 /**
@@ -22,7 +22,7 @@ function typeOf(format: string): string {
 export function formatNumber(stored: string, format: string, countsFrom1904: boolean): string {
   const value = Number(stored);
   if (!Number.isFinite(value)) return stored;
-  if (Math.abs(value) >= 10 ** precision) return longInteger(stored, value);
+  if (Math.abs(value) >= 10 ** precision) return formatLongInteger(stored, value);
   const type = typeOf(format);
   const isPlain = /^(general|@)$/i.test(format) || type === "scientific" || type === "invalid";
   if (isPlain) return String(Number(value.toPrecision(precision)));
@@ -51,7 +51,7 @@ export function formatExactly(stored: string, format: string, countsFrom1904: bo
  * lost its last digits. It is returned with an exponent, so that the import can report it as
  * rounded.
  */
-function longInteger(stored: string, value: number): string {
+function formatLongInteger(stored: string, value: number): string {
   const digits = listExactDigits(stored, value);
   // If only zeros follow the digits that a spreadsheet keeps, the real ones may have been lost.
   const isComplete = /[1-9]/.test(digits.slice(precision));

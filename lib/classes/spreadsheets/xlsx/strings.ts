@@ -9,6 +9,7 @@ import { type Archive, isTrue, type XmlVisitor } from "./archive";
 export class RichText implements XmlVisitor {
   readonly #runs: { text: string; isStruckOut?: boolean }[] = [{ text: "" }];
 
+  /** In the XML, `r` starts a run, `rPr` holds its formatting, and `t` its text. */
   open(tag: string, { val = "1" }: { val?: string }): void {
     if (tag === "r") this.#runs.push({ text: "" });
     else if (tag === "rPr") this.#runs.at(-1)!.isStruckOut = false;

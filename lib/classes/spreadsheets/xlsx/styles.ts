@@ -25,6 +25,7 @@ export function readStyles(archive: Archive, part: string): CellStyle[] {
   const isFontStruckOut: boolean[] = [];
   const styles: { formatId: number; fontId: number }[] = [];
   archive.visit(part, {
+    // `list` is the section of the file that the tag is in. Each `xf` in `cellXfs` is one style.
     open(tag, { numFmtId = "0", fontId = "0", formatCode, val = "1" }, [, list]) {
       if (list === "numFmts" && formatCode) formats.set(Number(numFmtId), formatCode);
       else if (list === "fonts" && tag === "font") isFontStruckOut.push(false);

@@ -113,13 +113,13 @@ function parsePosition(position: string): [row: number, column: number] {
 function contentOf(cell: StoredCell, context: WorkbookContext, showsZeros: boolean): Cell {
   const { type, formula, style } = cell;
   const value = cell.value.trim();
-  const formatted = (content: Cell): Cell => ({
+  const applyTextFormat = (content: Cell): Cell => ({
     ...content,
     // One character beyond the limit is kept, so that later code can tell that the text is too
     // long.
     text: content.text && formatText(content.text.slice(0, maxCellLength + 1), style.format),
   });
-  if (cell.inline) return formatted(cell.inline.toCell());
+  if (cell.inline) return applyTextFormat(cell.inline.toCell());
   // Libraries that generate workbooks do not calculate formulas. They store no result, or store 0
   // and ask the spreadsheet program to recalculate. An empty value is a real result only for the
   // type "str", which is a formula that returns text.
@@ -131,11 +131,12 @@ function contentOf(cell: StoredCell, context: WorkbookContext, showsZeros: boole
     return { text: quotedText ?? notCalculated };
   }
   if (value === "") return { text: "" };
+  // The types are: s, a shared string; b, a boolean; e, an error; d, an ISO date; n, a number.
   switch (type) {
     case "s": {
       const shared = context.strings[Number(value)];
       if (!shared) throw new Error(`The shared string ${value.slice(0, 20)} is missing`);
-      return formatted(shared);
+      return applyTextFormat(shared);
     }
     case "b":
       return { text: isTrue(value) ? "TRUE" : "FALSE" };
@@ -153,6 +154,6 @@ function contentOf(cell: StoredCell, context: WorkbookContext, showsZeros: boole
         number: formatExactly(value, style.format, context.countsFrom1904),
       };
     default:
-      return formatted({ text: unescapeText(value) });
+      return applyTextFormat({ text: unescapeText(value) });
   }
 }
