@@ -40,7 +40,9 @@ export function normalEmail(email: string): string {
   return parsed.data;
 }
 
-/** Makes an account. `address` is where the request came from. Throws Problems that name the field's fault. */
+/**
+ * Creates an account. `address` is the client's IP address. Throws a Problem for an invalid field.
+ */
 export async function signUp(db: Database, input: SignUp, address: string): Promise<Viewer> {
   const email = normalEmail(input.email);
   const name = checkName(input.name);
@@ -63,11 +65,12 @@ export async function signUp(db: Database, input: SignUp, address: string): Prom
 }
 
 /**
- * Who signs in with e-mail and password. Throws `credentials-wrong`, which says neither whether the account exists nor
- * what was wrong, nor does the time that it takes; and `too-many-requests`.
+ * Checks an e-mail address and a password, and returns the user. Throws `too-many-requests` or
+ * `credentials-wrong`. Neither that error nor its timing reveals whether the account exists.
  *
- * An address is not a person: a school has one. So guesses are counted for an account and the place that they come from, and
- * a `device` that the account knows is a place of its own, where nobody else's guesses count.
+ * A whole school may share one IP `address`, so guesses are counted for each pair of account and IP
+ * address. A `device` that the account knows (./known-device.ts) gets its own count, so other
+ * people's guesses cannot lock its owner out.
  */
 export async function signIn(
   db: Database,
@@ -76,31 +79,31 @@ export async function signIn(
   device?: string,
 ): Promise<UserRow> {
   const email = input.email.trim().toLowerCase();
-  const place = `${email} ${device ?? address}`;
-  await countGuess(db, place);
+  const guessKey = `${email} ${device ?? address}`;
+  await countGuess(db, guessKey);
   if (!device) {
     await countAttempt(db, limits.signInTarget, email);
     await countAttempt(db, limits.signInAddress, address);
   }
   const user = email.length <= 254 ? await db.user.findUnique({ where: { email } }) : null;
   const tooLong = input.password.length > 4 * passwordLength.max;
-  const right = await verifyPassword(
+  const isCorrect = await verifyPassword(
     tooLong ? "" : input.password,
     tooLong ? null : user?.passwordHash,
   );
-  if (!user || !right) throw new Problem("credentials-wrong");
-  await forgetGuesses(db, place);
+  if (!user || !isCorrect) throw new Problem("credentials-wrong");
+  await forgetGuesses(db, guessKey);
   if (!device) {
     await forgetAttempts(db, limits.signInTarget, email);
     await forgetOneAttempt(db, limits.signInAddress, address);
   }
   if (user.disabledAt) throw new Problem("account-disabled");
-  if (isOutdated(user.passwordHash)) await hashAnew(db, user, input.password);
+  if (isOutdated(user.passwordHash)) await rehashPassword(db, user, input.password);
   return user;
 }
 
-/** Where many people sign in at this moment, another sign-in will do it. */
-async function hashAnew(
+/** Stores a hash with today's parameters. If the server is too busy, a later sign-in does it. */
+async function rehashPassword(
   db: Database,
   { id, passwordHash: old }: UserRow,
   password: string,
@@ -126,7 +129,9 @@ export async function updateProfile(
   );
 }
 
-/** Sets a password and ends every session. The current one is asked for where there is one. */
+/**
+ * Sets a password and ends every session. If the account has a password, `current` must match it.
+ */
 export async function changePassword(
   db: Database,
   viewer: Viewer,

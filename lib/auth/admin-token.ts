@@ -8,8 +8,9 @@ import { type Viewer, viewerOf } from "./viewer";
 const digest = (token: string) => createHash("sha256").update(token).digest("base64url");
 
 /**
- * The token that makes the first admin, to be printed at start; null once there is an admin. Only its digest is stored,
- * so a start before that replaces it with a new one: the newest printed is the one that counts.
+ * Creates the token that makes the first admin, to be printed at startup. Returns null once there
+ * is an admin. Only its digest is stored, so each start replaces the token, and only the newest one
+ * works.
  */
 export async function ensureAdminToken(db: Database): Promise<string | null> {
   if ((await db.user.count({ where: { role: "admin" } })) > 0) return null;
@@ -32,7 +33,7 @@ export async function useAdminToken(db: Queryable, token: string, userId: string
   await audit(db, { id: userId }, "role", { targetId: userId, detail: "→ admin" });
 }
 
-/** Makes a signed-in account the admin: the way for those who came by another provider. */
+/** Makes a signed-in account the admin, such as one that was created through GitHub or OIDC. */
 export async function claimAdmin(db: Database, viewer: Viewer, token: string): Promise<Viewer> {
   await countAttempt(db, limits.adminToken, viewer.id);
   return db.$transaction(async (tx) => {

@@ -1,8 +1,9 @@
 import { environment } from "@/lib/config";
 
 /**
- * Where a request came from, as far as it can be known: behind a trusted proxy the address that the proxy appended, else what
- * the server itself noted: lib/server drops what a client says of it. Nothing relies on it alone.
+ * The client's IP address. Behind a trusted proxy, it is the entry that the proxy appended to
+ * X-Forwarded-For. Otherwise it is the connection's, because lib/server drops the client's own
+ * header. Nothing relies on it alone.
  */
 export function clientAddress(
   headers: Headers,

@@ -8,7 +8,10 @@ import { cookieOf, sessionClaim } from "./session-cookie";
 import { terminalClaim } from "./terminal-token";
 import { type Viewer, viewerOfSession } from "./viewer";
 
-/** Who is asking: the account of the request's session, or null for a guest. Once a request; call it in pages, layouts and routes. */
+/**
+ * The user of the request's session, or null for a guest. Call it in pages, layouts and routes. The
+ * result is cached for the request.
+ */
 export const getViewer: () => Promise<Viewer | null> = cache(async () => {
   const jar = await cookies();
   const claim = await sessionClaim(
@@ -18,7 +21,10 @@ export const getViewer: () => Promise<Viewer | null> = cache(async () => {
   return claim && viewerOfSession(database(), claim).catch(markOutage);
 });
 
-/** Of a failure on the server, the error page (app/[locale]/error.tsx) gets nothing but the digest. */
+/**
+ * Puts the kind of outage into the error's `digest`, because Next passes only that field to the
+ * error page (app/[locale]/error.tsx).
+ */
 function markOutage(error: Error): never {
   const digest = outageOf(error);
   throw digest ? Object.assign(error, { digest }) : error;

@@ -4,7 +4,7 @@ import { Problem } from "@/lib/i18n/problem";
 import { checkRegistration } from "./registration";
 import type { UserRow, Viewer } from "./viewer";
 
-/** What another provider says of a person who has signed in there. */
+/** A person's identity, as an external sign-in provider (GitHub or OIDC) reports it. */
 export interface ExternalIdentity {
   readonly provider: string;
   readonly providerAccountId: string;
@@ -65,7 +65,7 @@ export async function signInExternally(
       },
     });
   } catch (error) {
-    // The same person, twice at the same moment: the other request made it.
+    // A concurrent request of the same person has just created the account or the link.
     if (isUniqueViolation(error)) return signInExternally(db, identity, viewer);
     throw error;
   }

@@ -2,8 +2,11 @@ import { createHmac, randomBytes } from "node:crypto";
 import { secrets } from "@/lib/config";
 
 /**
- * A browser in which somebody has signed in to an account is known to it ("device cookies"): guesses that are made
- * elsewhere do not keep its owner waiting. The cookie signs nobody in; a shared computer is known to several accounts.
+ * A "device cookie" records the accounts that have signed in with this browser. Password guesses
+ * from elsewhere then do not delay their owners here. The cookie signs nobody in.
+ *
+ * Its value is `<device id>.<mark>.<mark>…`, with one mark (an HMAC) for each account, newest
+ * first.
  */
 export const knownDeviceCookie = {
   name: "reconcile-known",
@@ -12,24 +15,26 @@ export const knownDeviceCookie = {
 
 const mostAccounts = 20;
 
-/** The device's name for itself if the account knows it. */
+/** Returns the device's id, if this account has signed in on the device before. */
 export function knownDevice(cookie: string | undefined, email: string): string | undefined {
-  const { device, marks } = read(cookie);
-  return device && marks.includes(mark(device, email)) ? device : undefined;
+  const { device, marks } = parseCookie(cookie);
+  return device && marks.includes(computeMark(device, email)) ? device : undefined;
 }
 
-/** The cookie's value from now on: after a sign-in to the account. */
+/** Returns the cookie's new value after a sign-in to the account. */
 export function rememberDevice(cookie: string | undefined, email: string): string {
-  const { device = randomBytes(12).toString("base64url"), marks } = read(cookie);
-  return [device, ...new Set([mark(device, email), ...marks])].slice(0, 1 + mostAccounts).join(".");
+  const { device = randomBytes(12).toString("base64url"), marks } = parseCookie(cookie);
+  return [device, ...new Set([computeMark(device, email), ...marks])]
+    .slice(0, 1 + mostAccounts)
+    .join(".");
 }
 
-function read(cookie = ""): { device: string | undefined; marks: string[] } {
+function parseCookie(cookie = ""): { device: string | undefined; marks: string[] } {
   const [device = "", ...marks] = cookie.split(".");
   return /^[\w-]{16}$/.test(device) ? { device, marks } : { device: undefined, marks: [] };
 }
 
-function mark(device: string, email: string): string {
+function computeMark(device: string, email: string): string {
   return createHmac("sha256", secrets().session)
     .update(`known device ${device} ${email.trim().toLowerCase()}`)
     .digest("base64url")

@@ -20,28 +20,34 @@ import type { SessionClaim, Viewer } from "./viewer";
 /** What `authorize` and the sign-in callback leave for the token. */
 type SignedIn = User & Partial<SessionClaim>;
 
-/** next-auth's options. `linkTo`: the viewer who asked to connect another provider to their account. `cookie`: of the request, by name. */
+/**
+ * next-auth's options.
+ * @param linkTo the viewer who asked to connect another provider to their account
+ * @param cookie returns the request's cookie with a given name
+ */
 export function authOptions(
   linkTo: Viewer | null = null,
   cookie: CookieOf = () => undefined,
 ): NextAuthOptions {
   const env = environment();
-  // Without a public address next-auth goes by the Host header; with other providers the address is obligatory.
+  // Without NEXTAUTH_URL, next-auth uses the Host header. External providers require that setting.
   if (!env.NEXTAUTH_URL) process.env.AUTH_TRUST_HOST = "1";
   return {
     secret: secrets().session,
     session: { strategy: "jwt", maxAge: sessionSeconds },
     pages: { signIn: "/sign-in", error: "/sign-in" },
     providers: [
-      credentials(cookie(knownDeviceCookie.name)),
-      ...(env.GITHUB_ID && env.GITHUB_SECRET ? [github(env.GITHUB_ID, env.GITHUB_SECRET)] : []),
-      ...oidc(env),
+      createPasswordProvider(cookie(knownDeviceCookie.name)),
+      ...(env.GITHUB_ID && env.GITHUB_SECRET
+        ? [createGithubProvider(env.GITHUB_ID, env.GITHUB_SECRET)]
+        : []),
+      ...createOidcProviders(env),
     ],
     callbacks: {
       signIn: ({ user, account, profile }) =>
         account?.type === "credentials"
           ? true
-          : external(
+          : handleExternalSignIn(
               user,
               account?.provider ?? "",
               account?.providerAccountId ?? "",
@@ -68,7 +74,7 @@ export function authOptions(
   };
 }
 
-const credentials = (deviceCookie: string | undefined) =>
+const createPasswordProvider = (deviceCookie: string | undefined) =>
   CredentialsProvider({
     credentials: { email: { type: "email" }, password: { type: "password" } },
     async authorize(input, request) {
@@ -89,14 +95,14 @@ const credentials = (deviceCookie: string | undefined) =>
           sessionVersion: user.sessionVersion,
         } satisfies SignedIn;
       } catch (error) {
-        // The page gets the code and finds the words; what went wrong inside is for the log alone.
+        // The page gets only a code, which it translates. An internal error goes only to the log.
         if (!(error instanceof Problem)) console.error("signing in failed:", error);
         throw new Error(error instanceof Problem ? error.code : "internal");
       }
     },
   });
 
-async function external(
+async function handleExternalSignIn(
   user: SignedIn,
   provider: string,
   providerAccountId: string,
@@ -124,7 +130,7 @@ async function external(
   } catch (error) {
     if (error instanceof Problem) {
       if (error.code === "email-unverified" && provider === "oidc") explainUnverified(claims);
-      // Where next-auth was to lead to: the page that one came from, for whoever signs in another way now.
+      // The page to return to is passed on, in case the user now signs in another way.
       const next =
         cookie("__Secure-next-auth.callback-url") ?? cookie("next-auth.callback-url") ?? "";
       return linkTo
@@ -166,7 +172,7 @@ const githubEmails = z.array(
   z.object({ email: z.string(), primary: z.boolean(), verified: z.boolean() }),
 );
 
-function github(clientId: string, clientSecret: string) {
+function createGithubProvider(clientId: string, clientSecret: string) {
   return GithubProvider({
     clientId,
     clientSecret,
@@ -177,11 +183,11 @@ function github(clientId: string, clientSecret: string) {
       async request({ client, tokens }) {
         const token = tokens.access_token ?? "";
         const profile = await client.userinfo(token);
-        const answer = await fetchResponse("https://api.github.com/user/emails", {
+        const response = await fetchResponse("https://api.github.com/user/emails", {
           headers: { authorization: `Bearer ${token}` },
           signal: AbortSignal.timeout(timeoutMs),
         });
-        const emails = answer.ok ? githubEmails.parse(await answer.json()) : [];
+        const emails = response.ok ? githubEmails.parse(await response.json()) : [];
         const primary = emails.find((entry) => entry.primary);
         return { ...profile, email: primary?.email, email_verified: primary?.verified === true };
       },
@@ -189,14 +195,17 @@ function github(clientId: string, clientSecret: string) {
   });
 }
 
-/** Four requests in a row may be needed; the library gives up on each after 3.5 s, which links between continents exceed. */
+/**
+ * A sign-in can take four requests in a row. The library's timeout of 3.5 s for each is too short
+ * for a provider on another continent.
+ */
 const timeoutMs = 15_000;
 const httpOptions = {
   timeout: timeoutMs,
   agent: new OutgoingAgent(() => AbortSignal.timeout(timeoutMs)),
 };
 
-function oidc(env: Environment): OAuthConfig<Record<string, unknown>>[] {
+function createOidcProviders(env: Environment): OAuthConfig<Record<string, unknown>>[] {
   if (!env.OIDC_ISSUER || !env.OIDC_CLIENT_ID || !env.OIDC_CLIENT_SECRET) return [];
   return [
     {
@@ -208,9 +217,10 @@ function oidc(env: Environment): OAuthConfig<Record<string, unknown>>[] {
       wellKnown: `${env.OIDC_ISSUER.replace(/\/$/, "")}/.well-known/openid-configuration`,
       authorization: { params: { scope: "openid email profile" } },
       userinfo: {
-        // Some providers put the address into the id token; others, as the standard has it for this flow, tell it only when asked.
+        // Some providers put the e-mail address into the ID token. Others follow the standard for
+        // this flow, and return it only from their userinfo endpoint.
         async request({ client, tokens }) {
-          // What it is; next-auth's type leaves out the methods.
+          // `tokens` is a TokenSet, but next-auth's type leaves out its methods.
           const tokenSet = tokens as Exclude<Parameters<typeof client.userinfo>[0], string>;
           const claims = tokenSet.claims();
           if (
@@ -218,7 +228,7 @@ function oidc(env: Environment): OAuthConfig<Record<string, unknown>>[] {
             !client.issuer.metadata.userinfo_endpoint
           )
             return claims;
-          // Checks that it is about the same person.
+          // `userinfo` checks that the response is about the same person as the ID token.
           return { ...claims, ...(await client.userinfo(tokenSet)) };
         },
       },

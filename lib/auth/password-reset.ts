@@ -50,7 +50,7 @@ export async function mailResetLink(
   const name = names?.[locale];
   const { createTransport } = await import("nodemailer");
   try {
-    await createTransport(insistingOnTls(env.SMTP_URL)).sendMail({
+    await createTransport(requireStartTls(env.SMTP_URL)).sendMail({
       from: env.MAIL_FROM,
       to: { name: "", address: user.email },
       subject: name ? fill(courseSubject, { name }) : subject,
@@ -67,7 +67,7 @@ export async function mailResetLink(
 }
 
 /** Nodemailer otherwise sends the password in clear text when the server, or somebody in between, does not offer STARTTLS. */
-function insistingOnTls(smtpUrl: string): string {
+function requireStartTls(smtpUrl: string): string {
   const { hostname, password, searchParams } = new URL(smtpUrl);
   // To a relay on this machine, the password crosses no network.
   if (["localhost", "127.0.0.1", "[::1]"].includes(hostname)) return smtpUrl;

@@ -22,7 +22,9 @@ const scrypt = promisify(scryptCallback) as (
  */
 const cost = { N: 2 ** 14, r: 8, p: 5 };
 const keyLength = 32;
-/** Enough for the passwords of earlier releases, too: N = 2^16. */
+/**
+ * scrypt's memory limit, 68 MiB. It is enough for the hashes of earlier releases, with N = 2^16.
+ */
 const maxmem = 68 << 20;
 
 export const passwordLength = { min: 10, max: 128 } as const;
@@ -49,7 +51,10 @@ export async function hashPassword(password: string): Promise<string> {
   ].join("$");
 }
 
-/** Whether the hash was made with other parameters than new ones are: its check would take another time than that of an unknown address. */
+/**
+ * Whether the hash was made with other parameters than today's. Checking such a hash takes a
+ * different time, which would reveal that the account exists.
+ */
 export function isOutdated(hash: string | null): boolean {
   return hash !== null && !hash.startsWith(`scrypt$${cost.N}$${cost.r}$${cost.p}$`);
 }
@@ -82,26 +87,27 @@ function dummyHash(): Promise<string> {
 }
 
 /**
- * Two at a time where there are two cores: a class that signs up must leave room for everything else. One that has waited for
- * long is refused without work: its turn would come after the person, or a proxy (nginx: 60 s), has given up.
+ * Hashes are computed in at most two queues ("lanes"), so that a class that signs up leaves CPU
+ * time for other requests. A hash that has waited for `longestWaitMs` is refused, because the user
+ * or a proxy (nginx: 60 s) is about to give up.
  */
 const lanes: Promise<unknown>[] = Array.from({ length: Math.min(2, availableParallelism()) }, () =>
   Promise.resolve(),
 );
-let turn = 0;
+let laneIndex = 0;
 const longestWaitMs = 50_000;
 async function derive(
   password: string,
   salt: Buffer,
   options: { N: number; r: number; p: number },
 ): Promise<Buffer> {
-  const asked = Date.now();
-  turn = (turn + 1) % lanes.length;
+  const queuedAt = Date.now();
+  laneIndex = (laneIndex + 1) % lanes.length;
   // The same character can be typed as different code points on different keyboards.
-  const next = lanes[turn]!.then(() => {
-    if (Date.now() - asked > longestWaitMs) throw new Problem("busy", { retryAfter: 10 });
+  const next = lanes[laneIndex]!.then(() => {
+    if (Date.now() - queuedAt > longestWaitMs) throw new Problem("busy", { retryAfter: 10 });
     return scrypt(password.normalize("NFKC"), salt, keyLength, { ...options, maxmem });
   });
-  lanes[turn] = next.catch(() => undefined);
+  lanes[laneIndex] = next.catch(() => undefined);
   return next;
 }

@@ -71,8 +71,9 @@ const windows = new Map<string, { count: number; readonly resetAt: number }>();
 let lastSweep = 0;
 
 /**
- * As {@link countAttempt}, in this process's memory: for what people do all the time and a limit keeps only from flooding. To note
- * each save of a draft in the database would be as much work as the save.
+ * Like {@link countAttempt}, but counts in this process's memory. Use it for frequent requests
+ * whose limit only prevents flooding: counting each save of a draft in the database would cost as
+ * much as the save.
  */
 export function countHere(limit: Limit, who: string, now = Date.now()): void {
   if (now - lastSweep > sweepEveryMs) {
@@ -80,15 +81,15 @@ export function countHere(limit: Limit, who: string, now = Date.now()): void {
     for (const [key, { resetAt }] of windows) if (resetAt <= now) windows.delete(key);
   }
   const key = `${limit.name}:${who}`;
-  const open = windows.get(key);
+  const current = windows.get(key);
   // A window that ends too far ahead was opened before the clock jumped back.
-  if (!open || open.resetAt <= now || open.resetAt > now + limit.windowMs)
+  if (!current || current.resetAt <= now || current.resetAt > now + limit.windowMs)
     windows.set(key, { count: 1, resetAt: now + limit.windowMs });
-  else if (open.count >= limit.attempts)
+  else if (current.count >= limit.attempts)
     throw new Problem("too-many-requests", {
-      retryAfter: Math.ceil((open.resetAt - now) / 1000),
+      retryAfter: Math.ceil((current.resetAt - now) / 1000),
     });
-  else open.count += 1;
+  else current.count += 1;
 }
 
 /** Forgets the attempts, after one that succeeded. */
@@ -100,7 +101,7 @@ export async function forgetAttempts(
   await db.rateLimit.deleteMany({ where: { key: keyOf(limit, who) } });
 }
 
-/** Takes back one attempt that succeeded, where the others may be somebody else's. */
+/** Takes back only one attempt after a success, for a limit that several people may share. */
 export async function forgetOneAttempt(db: Database, limit: Limit, who: string): Promise<void> {
   await db.rateLimit.updateMany({
     where: { key: keyOf(limit, who), count: { gt: 0 } },
@@ -108,7 +109,10 @@ export async function forgetOneAttempt(db: Database, limit: Limit, who: string):
   });
 }
 
-/** Guesses at one account from one place: the first five are taken for typing errors, then each has to wait twice as long. */
+/**
+ * The limit on password guesses for one account from one IP address or device. The first five are
+ * free, because they may be typing errors. After that, the wait doubles with each guess.
+ */
 const guesses = {
   name: "guesses",
   free: 5,
@@ -124,8 +128,9 @@ function waitAfter(count: number): number {
 }
 
 /**
- * Counts a guess before it is looked at, so that many at once do not slip through; throws `too-many-requests` while the last
- * one has to be waited for, and does not count that. After the right password: {@link forgetGuesses}.
+ * Counts a guess before the password is checked, so that concurrent guesses cannot slip through.
+ * During the wait after the previous guess, it throws `too-many-requests` and counts nothing. Call
+ * {@link forgetGuesses} after a correct password.
  */
 export async function countGuess(db: Database, who: string, now = new Date()): Promise<void> {
   const key = keyOf(guesses, who);
@@ -142,7 +147,7 @@ export async function countGuess(db: Database, who: string, now = new Date()): P
       }
     }
     const forgotten = row.resetAt <= now;
-    // The row says when it may be forgotten, and so when the last guess was.
+    // `resetAt` is `rememberedMs` after the last guess, so it also gives the time of that guess.
     const wait = forgotten
       ? 0
       : row.resetAt.getTime() - guesses.rememberedMs + waitAfter(row.count) - now.getTime();
@@ -159,7 +164,7 @@ export async function forgetGuesses(db: Database, who: string): Promise<void> {
   await forgetAttempts(db, guesses, who);
 }
 
-/** No address or e-mail is stored here. */
+/** The key is a hash, so that the table has no IP address or e-mail address. */
 function keyOf(limit: Pick<Limit, "name">, who: string): string {
   return `${limit.name}:${createHash("sha256").update(who).digest("base64url")}`;
 }

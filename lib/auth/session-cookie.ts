@@ -6,7 +6,7 @@ import { isSharedComputer } from "@/lib/config/shared-computer";
 import { sessionCookieName } from "@/lib/config/site-address";
 import type { SessionClaim } from "./viewer";
 
-/** A session ends so long after the last visit. */
+/** A session expires this long after the last visit. */
 export const sessionSeconds = 30 * 24 * 60 * 60;
 const renewAfterSeconds = 24 * 60 * 60;
 
@@ -21,7 +21,7 @@ export function cookieOf(request: Pick<Request, "headers">): CookieOf {
 
 /** What the session's cookie says, as next-auth reads it; null without one, or when it has run out. */
 export async function sessionClaim(cookie: CookieOf, https: boolean): Promise<SessionClaim | null> {
-  const { sub, sessionVersion } = (await read(cookie, https)) ?? {};
+  const { sub, sessionVersion } = (await readToken(cookie, https)) ?? {};
   return sub && typeof sessionVersion === "number" ? { userId: sub, sessionVersion } : null;
 }
 
@@ -57,7 +57,7 @@ export async function renewedSession(
   https: boolean,
   now = Date.now(),
 ): Promise<Awaited<ReturnType<typeof sessionCookie>> | null> {
-  const { iat, endsWithBrowser = false } = (await read(cookie, https)) ?? {};
+  const { iat, endsWithBrowser = false } = (await readToken(cookie, https)) ?? {};
   if (typeof iat !== "number") return null;
   const isShared = isSharedComputer(cookie);
   if (now / 1000 - iat <= renewAfterSeconds && endsWithBrowser === isShared) return null;
@@ -76,15 +76,15 @@ export function endSessionWithBrowser(headers: Headers): void {
   }
 }
 
-/** Tokens that were read before: a page sends its own with each request, and to decipher it takes longer than most answers. */
-const known = new LRUCache<string, JWT>({ max: 10_000 });
+/** Decrypted tokens are cached, because decrypting one takes longer than most requests do. */
+const decodedTokens = new LRUCache<string, JWT>({ max: 10_000 });
 
-async function read(cookie: CookieOf, https: boolean): Promise<JWT | null> {
+async function readToken(cookie: CookieOf, https: boolean): Promise<JWT | null> {
   const token = cookie(sessionCookieName(https));
   if (!token) return null;
-  const before = known.get(token);
-  if (before && Number(before["exp"]) > Date.now() / 1000) return before;
-  const read = await decode({ token, secret: secrets().session }).catch(() => null);
-  if (read) known.set(token, read);
-  return read;
+  const cached = decodedTokens.get(token);
+  if (cached && Number(cached["exp"]) > Date.now() / 1000) return cached;
+  const decoded = await decode({ token, secret: secrets().session }).catch(() => null);
+  if (decoded) decodedTokens.set(token, decoded);
+  return decoded;
 }

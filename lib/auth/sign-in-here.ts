@@ -7,7 +7,9 @@ import { knownDeviceCookie, rememberDevice } from "./known-device";
 import { cookieOf, sessionCookie } from "./session-cookie";
 import type { Viewer } from "./viewer";
 
-/** Signs the viewer in, in the browser whose request is being answered: nobody types a password twice that was right once. */
+/**
+ * Signs the viewer in by setting the session cookie, so they need not type their password again.
+ */
 export async function signInHere(db: Database, viewer: Viewer, headers: Headers): Promise<void> {
   const { sessionVersion } = await db.user.findUniqueOrThrow({ where: { id: viewer.id } });
   const { name, value, ...options } = await sessionCookie(
@@ -19,7 +21,7 @@ export async function signInHere(db: Database, viewer: Viewer, headers: Headers)
   await knowThisDevice(viewer.email);
 }
 
-/** From now on the account knows the browser whose request is being answered. */
+/** Records in the device cookie that this account has signed in with this browser. */
 export async function knowThisDevice(email: string): Promise<void> {
   const jar = await cookies();
   const { name, options } = knownDeviceCookie;

@@ -15,7 +15,9 @@ export interface Viewer {
   readonly hasPassword: boolean;
 }
 
-/** What a session's token says. It is worth nothing once the account's version has moved on. */
+/**
+ * The contents of a session's token. It is invalid once the account's `sessionVersion` has changed.
+ */
 export interface SessionClaim {
   readonly userId: string;
   readonly sessionVersion: number;

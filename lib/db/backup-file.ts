@@ -41,16 +41,16 @@ export async function* encode(
   tables: AsyncIterable<TableLine | readonly Value[]>,
 ): AsyncGenerator<string> {
   const hash = createHash("sha256");
-  const line = (value: unknown) => {
+  const toHashedLine = (value: unknown) => {
     const text = `${JSON.stringify(value)}\n`;
     hash.update(text);
     return text;
   };
   let rows = 0;
-  yield line({ format: "reconcile-backup", version: formatVersion, ...first });
+  yield toHashedLine({ format: "reconcile-backup", version: formatVersion, ...first });
   for await (const item of tables) {
     if (Array.isArray(item)) rows += 1;
-    yield line(item);
+    yield toHashedLine(item);
   }
   yield `${JSON.stringify({ end: true, rows, sha256: hash.digest("hex") })}\n`;
 }
@@ -63,26 +63,26 @@ export async function decode(
   input: AsyncIterable<Buffer>,
 ): Promise<{ header: Header; contents: AsyncGenerator<TableLine | Value[]> }> {
   const hash = createHash("sha256");
-  const lines = linesOf(await unpacked(input));
+  const lines = linesOf(await unpack(input));
   const first = await lines.next();
   if (first.done) throw new BackupError("The file is empty. Look for another copy of the backup.");
-  const begun = first.value.subarray(0, 200).toString("latin1");
-  if (reEncoded.test(begun))
+  const head = first.value.subarray(0, 200).toString("latin1");
+  if (reEncoded.test(head))
     throw new BackupError(
-      `This file was converted to text${/^(\xff\xfe|\xfe\xff)/.test(begun) ? " (UTF-16)" : ""} on its way here, as PowerShell before 7.4 does with > and |. A backup cannot be recovered from that. Nothing was changed.\nMake a new one without redirection: name a file, and copy it with docker compose cp or kubectl cp.`,
+      `This file was converted to text${/^(\xff\xfe|\xfe\xff)/.test(head) ? " (UTF-16)" : ""} on its way here, as PowerShell before 7.4 does with > and |. A backup cannot be recovered from that. Nothing was changed.\nMake a new one without redirection: name a file, and copy it with docker compose cp or kubectl cp.`,
     );
-  if (begun.startsWith("SQLite format 3"))
+  if (head.startsWith("SQLite format 3"))
     throw new BackupError(
       "This is an SQLite database, not a backup of `npm run backup`. If it is a copy of Reconcile's, stop the site and copy it over the database (data/reconcile.db).",
     );
   const parsed = header.safeParse(parse(first.value));
   if (!parsed.success) {
-    if (begun.startsWith('{"format":"reconcile-backup"'))
+    if (head.startsWith('{"format":"reconcile-backup"'))
       throw first.value.at(-1) === newline
         ? new BackupError(
             "This backup was made by another version of Reconcile, which this one cannot read. Update Reconcile and try again.",
           )
-        : cutOff();
+        : createCutOffError();
     throw new BackupError("This is not a backup of Reconcile. `npm run backup` makes one.");
   }
   if (parsed.data.version > formatVersion) throw createTooNewError(parsed.data);
@@ -105,11 +105,11 @@ const reEncoded = /^(\xff\xfe|\xfe\xff|(\xef\xbb\xbf)?\x1f)/;
 const npmBanner = /^\r?\n> .*\r?\n> .*\r?\n\r?\n/;
 
 const newline = 10;
-const cutOff = () =>
+const createCutOffError = () =>
   new BackupError(
     "The file is cut off: its end is missing. Copy it again, or take another backup. Nothing was changed.",
   );
-const damaged = () =>
+const createDamagedError = () =>
   new BackupError(
     "The file is damaged: its contents do not match their checksum. A terminal, PowerShell or a transfer in text mode can cause this. Copy it again, or take another backup. Nothing was changed.",
   );
@@ -120,11 +120,12 @@ async function* contentsOf(
 ): AsyncGenerator<TableLine | Value[]> {
   let rows = 0;
   for await (const line of lines) {
-    if (line.at(-1) !== newline) throw cutOff();
+    if (line.at(-1) !== newline) throw createCutOffError();
     const value = parse(line);
     const end = endLine.safeParse(value);
     if (end.success) {
-      if (end.data.rows !== rows || end.data.sha256 !== hash.digest("hex")) throw damaged();
+      if (end.data.rows !== rows || end.data.sha256 !== hash.digest("hex"))
+        throw createDamagedError();
       return;
     }
     hash.update(line);
@@ -134,10 +135,10 @@ async function* contentsOf(
       continue;
     }
     const table = tableLine.safeParse(value);
-    if (!table.success) throw damaged();
+    if (!table.success) throw createDamagedError();
     yield table.data;
   }
-  throw cutOff();
+  throw createCutOffError();
 }
 
 function parse(line: Buffer): unknown {
@@ -151,34 +152,39 @@ function parse(line: Buffer): unknown {
 /**
  * Removes any number of gzip layers. Browsers and copy tools may unpack a file or pack it again.
  */
-async function unpacked(input: AsyncIterable<Buffer>): Promise<AsyncIterable<Buffer>> {
+async function unpack(input: AsyncIterable<Buffer>): Promise<AsyncIterable<Buffer>> {
   const chunks = input[Symbol.asyncIterator]();
-  let begun = Buffer.alloc(0);
-  while (begun.length < 512) {
+  let head = Buffer.alloc(0);
+  while (head.length < 512) {
     const next = await chunks.next();
     if (next.done) break;
-    begun = Buffer.concat([begun, next.value]);
+    head = Buffer.concat([head, next.value]);
   }
-  begun = begun.subarray(npmBanner.exec(begun.toString("latin1", 0, 512))?.[0].length);
+  head = head.subarray(npmBanner.exec(head.toString("latin1", 0, 512))?.[0].length);
   const whole = Readable.from(
     (async function* () {
-      if (begun.length > 0) yield begun;
+      if (head.length > 0) yield head;
       yield* { [Symbol.asyncIterator]: () => chunks };
     })(),
     { objectMode: false },
   );
-  if (begun[0] !== 0x1f || begun[1] !== 0x8b) return whole;
+  // Every gzip file starts with these two bytes.
+  if (head[0] !== 0x1f || head[1] !== 0x8b) return whole;
   const gunzip = createGunzip();
   whole.on("error", (error) => gunzip.destroy(error));
-  return unpacked(named(whole.pipe(gunzip)));
+  return unpack(explainGzipErrors(whole.pipe(gunzip)));
 }
 
-async function* named(packed: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+async function* explainGzipErrors(packed: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
   try {
     yield* packed;
   } catch (error) {
     const code = (error as { code?: unknown }).code;
-    throw code === "Z_BUF_ERROR" ? cutOff() : String(code).startsWith("Z_") ? damaged() : error;
+    throw code === "Z_BUF_ERROR"
+      ? createCutOffError()
+      : String(code).startsWith("Z_")
+        ? createDamagedError()
+        : error;
   }
 }
 

@@ -20,9 +20,9 @@ export async function checkDatabase(
   root: string,
   target: DatabaseTarget,
   db: Database,
-  opened: string | undefined,
+  identityAtStart: string | undefined,
 ): Promise<void> {
-  if (fileIdentity(target) !== opened)
+  if (fileIdentity(target) !== identityAtStart)
     throw new Error(
       `${sqliteFile(target)} was removed or replaced while the site runs. Restart the site.`,
     );

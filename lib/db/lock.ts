@@ -36,6 +36,7 @@ export async function withMigrationLock<T>(
   try {
     for (let tries = 0; !(await lock.take()); tries += 1) {
       signal?.throwIfAborted();
+      // 600 tries of 50 ms each make one message every 30 seconds.
       if (tries % 600 === 0)
         say(`Waiting for ${await lock.holder()}, which is migrating the database.`);
       await new Promise((resolve) => setTimeout(resolve, 50));
@@ -151,15 +152,15 @@ async function postgresqlLock(url: string): Promise<Lock> {
     url,
     `reconcile on ${hostname()}, process ${process.pid}`,
   );
-  let open: Transaction | undefined;
+  let transaction: Transaction | undefined;
   const end = async () => {
-    if (open) await endTransaction(open, false);
-    open = undefined;
+    if (transaction) await endTransaction(transaction, false);
+    transaction = undefined;
   };
   return {
     async take() {
-      open = await beginLongTransaction(connection);
-      if (await ask(open, `SELECT pg_try_advisory_xact_lock(${ADVISORY_KEY})`)) return true;
+      transaction = await beginLongTransaction(connection);
+      if (await ask(transaction, `SELECT pg_try_advisory_xact_lock(${ADVISORY_KEY})`)) return true;
       // Processes that wait must not use up a pooler's connections.
       await end();
       return false;

@@ -118,7 +118,7 @@ async function migrateLocked(
     const advice = atomic
       ? "Nothing was changed. Fix the cause and start again."
       : recovery(target);
-    throw new MigrationError(`Migrating the database failed: ${reason(error)}\n${advice}`, {
+    throw new MigrationError(`Migrating the database failed: ${describeError(error)}\n${advice}`, {
       cause: error,
     });
   } finally {
@@ -154,47 +154,47 @@ async function upgrade(
   migrationsList: MigrationList,
   ifBehind: IfBehind,
 ): Promise<Migrated> {
-  const found = await engine.diagnoseMigrationHistory({
+  const diagnosis = await engine.diagnoseMigrationHistory({
     migrationsList,
     optInToShadowDatabase: false,
     filters,
   });
-  refuse(
-    found.failedMigrationNames,
+  refuseIfAny(
+    diagnosis.failedMigrationNames,
     "was interrupted or failed at an earlier start, and the database may be halfway between two versions",
     recovery(target),
   );
-  refuse(
-    found.editedMigrationNames,
+  refuseIfAny(
+    diagnosis.editedMigrationNames,
     "has been changed since it was applied to this database",
     "Put back the file as it was; add a new migration for a new change.",
   );
   if (
-    found.history?.diagnostic === "migrationsDirectoryIsBehind" ||
-    found.history?.diagnostic === "historiesDiverge"
+    diagnosis.history?.diagnostic === "migrationsDirectoryIsBehind" ||
+    diagnosis.history?.diagnostic === "historiesDiverge"
   ) {
-    refuse(
-      found.history.unpersistedMigrationNames,
+    refuseIfAny(
+      diagnosis.history.unpersistedMigrationNames,
       "is in the database but not in this version of Reconcile",
       "Start the newer version that applied it, or restore a backup from before.",
     );
   }
-  if (!found.history) return { applied: [] };
+  if (!diagnosis.history) return { applied: [] };
   if (ifBehind === "leave") return { applied: [], isBehind: true };
   if (ifBehind === "refuse")
     throw new MigrationError(
       "A site of an earlier version is using this database, so it was not migrated. Nothing was changed.\nUpdate that site first (npm run update), or stop it.",
     );
   const next =
-    found.history.diagnostic === "databaseIsBehind"
-      ? found.history.unappliedMigrationNames[0]
+    diagnosis.history.diagnostic === "databaseIsBehind"
+      ? diagnosis.history.unappliedMigrationNames[0]
       : undefined;
   const backup = target.provider === "sqlite" && next ? await copySqlite(target, next) : undefined;
   const { appliedMigrationNames } = await engine.applyMigrations({ migrationsList, filters });
   return { applied: appliedMigrationNames, ...(backup && { backup }) };
 }
 
-function refuse(names: readonly string[], what: string, advice: string): void {
+function refuseIfAny(names: readonly string[], what: string, advice: string): void {
   if (names.length > 0)
     throw new MigrationError(`The migration ${names.join(", ")} ${what}.\n${advice}`);
 }
@@ -206,7 +206,7 @@ function recovery(target: DatabaseTarget): string {
 }
 
 /** The engine's error message, without its stack trace. */
-function reason(error: unknown): string {
+function describeError(error: unknown): string {
   const { message } = error as { message?: unknown };
   return explainRefusal(error) ?? (typeof message === "string" ? message : String(error));
 }

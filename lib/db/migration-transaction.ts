@@ -40,14 +40,15 @@ async function onPostgresql<T>(
     firstError ??= error;
     throw error;
   };
-  const executeRaw = (query: SqlQuery) => transaction.executeRaw(adapted(query)).catch(remember);
+  const executeRaw = (query: SqlQuery) =>
+    transaction.executeRaw(adaptEngineQuery(query)).catch(remember);
   let result: T;
   try {
     result = await work({
       provider: connection.provider,
       adapterName: connection.adapterName,
       getConnectionInfo: connection.getConnectionInfo,
-      queryRaw: (query) => transaction.queryRaw(adapted(query)).catch(remember),
+      queryRaw: (query) => transaction.queryRaw(adaptEngineQuery(query)).catch(remember),
       executeRaw,
       executeScript: async (sql) => void (await executeRaw({ sql, args: [], argTypes: [] })),
       startTransaction: () => Promise.reject(new Error("A migration is in a transaction already.")),
@@ -63,10 +64,10 @@ async function onPostgresql<T>(
 }
 
 /**
- * The engine takes a session lock and never releases it. Behind a pooler, that session outlives
- * this process.
+ * Replaces the engine's session lock with a transaction lock. The engine never releases its lock,
+ * and behind a pooler the session outlives this process. It also removes `CREATE SCHEMA`.
  */
-function adapted(query: SqlQuery): SqlQuery {
+function adaptEngineQuery(query: SqlQuery): SqlQuery {
   const sql = query.sql.replace(/^SELECT pg_advisory_lock\(/, "SELECT pg_advisory_xact_lock(");
   return { ...query, sql: withoutCreateSchema(sql) };
 }

@@ -1,6 +1,11 @@
 import { accessSync, constants, existsSync, statSync } from "node:fs";
 import path from "node:path";
 
+/**
+ * These patterns match the codes and texts of errors from Node (E…), SQLite, Prisma (P…) and
+ * PostgreSQL (53100 is a full disk, and 57P01 to 57P03 mean that the server is stopping or
+ * starting).
+ */
 const diskFull = /\b(ENOSPC|EDQUOT|SQLITE_FULL|53100)\b|disk is full|No space left/;
 const unreachable =
   /\b(ECONNREFUSED|ECONNRESET|ENOTFOUND|EAI_AGAIN|ETIMEDOUT|EHOSTUNREACH|P100[0-38]|P1017|57P0[1-3]|SQLITE_(IOERR|READONLY|CANTOPEN)\w*|DatabaseNotReachable|ConnectionClosed|SocketTimeout)\b|Connection terminated|when trying to connect|the database system is/;
@@ -77,10 +82,11 @@ export function explainRefusal(error: unknown): string | undefined {
   if (!(error instanceof Error)) return undefined;
   const { kind, originalCode = "", originalMessage, reason } = (error.cause ?? {}) as DriverError;
   if (!kind) return undefined;
-  const said = (originalMessage ?? reason ?? "no answer").trim();
-  if (denials[originalCode]) return `PostgreSQL refused: ${said}.\n${denials[originalCode]}`;
-  const advice = refusals.find(([pattern]) => pattern.test(`${kind} ${said}`))?.[1];
-  return advice && `Cannot connect to PostgreSQL: ${said}.\n${advice}`;
+  const serverMessage = (originalMessage ?? reason ?? "no answer").trim();
+  if (denials[originalCode])
+    return `PostgreSQL refused: ${serverMessage}.\n${denials[originalCode]}`;
+  const advice = refusals.find(([pattern]) => pattern.test(`${kind} ${serverMessage}`))?.[1];
+  return advice && `Cannot connect to PostgreSQL: ${serverMessage}.\n${advice}`;
 }
 
 /**

@@ -10,7 +10,7 @@ import type { NamedQuery } from "./sql";
 /** The options of every connection to PostgreSQL, including the job queue's. */
 export function connectionOptions(url: string) {
   return {
-    connectionString: withTlsSettled(url),
+    connectionString: normalizeTlsParameters(url),
     connectionTimeoutMillis: 30_000,
     keepAlive: true,
     application_name: "reconcile",
@@ -22,7 +22,7 @@ export function connectionOptions(url: string) {
  * warns that its next version will not. It also resolves file paths against the working directory,
  * which for a built site is not the folder of `.env`.
  */
-function withTlsSettled(url: string): string {
+function normalizeTlsParameters(url: string): string {
   const at = url.indexOf("?");
   if (at < 0) return url;
   const query = new URLSearchParams(url.slice(at));
@@ -186,10 +186,10 @@ export async function checkCanCreateTables(
   const [user, quoted, schema, allowed] = (await query(sql))[0] ?? [];
   // With AUTHORIZATION, only a superuser or a member of the user's role could run it.
   const ownSchema = `CREATE SCHEMA ${user}; GRANT USAGE, CREATE ON SCHEMA ${user} TO ${user};`;
-  const asked = new URLSearchParams(url.split("?")[1]).get("schema");
-  if (asked && asked !== schema)
+  const schemaInUrl = new URLSearchParams(url.split("?")[1]).get("schema");
+  if (schemaInUrl && schemaInUrl !== schema)
     throw new Error(
-      `DATABASE_URL has schema=${asked}, which PostgreSQL's driver ignores. The site uses the first schema in the user's search path.\nRemove the parameter, and run in this database: ALTER ROLE ${user} SET search_path = "${asked}";`,
+      `DATABASE_URL has schema=${schemaInUrl}, which PostgreSQL's driver ignores. The site uses the first schema in the user's search path.\nRemove the parameter, and run in this database: ALTER ROLE ${user} SET search_path = "${schemaInUrl}";`,
     );
   if (!schema)
     throw new Error(

@@ -54,16 +54,19 @@ export async function restore(
       providers.flatMap((provider) => scriptsOf(root, provider).map(({ name }) => name)),
     );
     if (header.migrations.some((name) => !known.has(name))) throw createTooNewError(header);
+    // The id is the current time as digits, down to the millisecond.
     const id = new Date().toISOString().replace(/\D/g, "").slice(0, 17);
     const pending: Pending = { id, secrets: header.secrets };
     let tables: Checksums = new Map();
     const load = async (session: Session) => {
-      tables = await fill(root, session, id, header, contents);
+      tables = await createAndFillTables(root, session, id, header, contents);
     };
     const before =
       target.provider === "sqlite"
-        ? await restoreSqlite(target, load, () => announce(dataDir, pending))
-        : await restorePostgresql(root, target, load, id, () => announce(dataDir, pending));
+        ? await restoreSqlite(target, load, () => recordPendingRestore(dataDir, pending))
+        : await restorePostgresql(root, target, load, id, () =>
+            recordPendingRestore(dataDir, pending),
+          );
     await finishRestore(target, dataDir);
     return { header, tables, ...(before && { before }) };
   });
@@ -82,10 +85,10 @@ interface Pending {
 const pendingFile = (dataDir: string) =>
   path.join(/* turbopackIgnore: true */ dataDir, "secrets.json.restoring");
 const stageFile = (target: DatabaseTarget) => `${sqliteFile(target)}.restoring`;
-const keptAs = (id: string) => `before_restore_${id}`;
+const nameOfOldSchema = (id: string) => `before_restore_${id}`;
 
 /** Records the restore just before the swap, so that the next start can finish or undo it. */
-function announce(dataDir: string, pending: Pending): void {
+function recordPendingRestore(dataDir: string, pending: Pending): void {
   writeDurably(pendingFile(dataDir), JSON.stringify(pending));
 }
 
@@ -131,7 +134,7 @@ async function restoreSqlite(
   }
   await session.end(true);
   syncFile(stage);
-  const before = existsSync(file) ? keepSqlite(file) : undefined;
+  const before = existsSync(file) ? saveOldSqlite(file) : undefined;
   await releaseClosedFiles();
   beforeChange();
   renameSync(stage, file);
@@ -141,7 +144,7 @@ async function restoreSqlite(
 }
 
 /** Saves the current database, including its write-ahead log, under another name. */
-function keepSqlite(file: string): string {
+function saveOldSqlite(file: string): string {
   let before = `${file}.before-restore`;
   for (let n = 2; existsSync(/* turbopackIgnore: true */ before); n += 1)
     before = `${file}.before-restore-${n}`;
@@ -170,31 +173,31 @@ async function restorePostgresql(
   beforeChange: () => void,
 ): Promise<string | undefined> {
   const session = await openSession(target, "write");
-  let whole = false;
+  let isComplete = false;
   try {
     await checkCanCreateTables(session.query, target.url);
-    const before = await keepPostgresql(root, session, keptAs(id));
+    const before = await saveOldPostgresql(root, session, nameOfOldSchema(id));
     await load(session);
     beforeChange();
-    whole = true;
+    isComplete = true;
     return before;
   } finally {
-    await session.end(whole);
+    await session.end(isComplete);
   }
 }
 
 /** Moves the site's tables, if any, to another schema. Resolves to their new location. */
-async function keepPostgresql(
+async function saveOldPostgresql(
   root: string,
   session: Session,
   name: string,
 ): Promise<string | undefined> {
-  const ours = new Set([...tableNames(root), "_prisma_migrations"]);
+  const siteTables = new Set([...tableNames(root), "_prisma_migrations"]);
   const tables = (
     await session.query("SELECT tablename::text FROM pg_tables WHERE schemaname = current_schema()")
   )
     .map(([table]) => String(table))
-    .filter((table) => ours.has(table));
+    .filter((table) => siteTables.has(table));
   if (tables.length === 0) return undefined;
   const [rights] = await session.query(
     "SELECT has_database_privilege(current_database(), 'CREATE')",
@@ -215,7 +218,7 @@ async function keepPostgresql(
  * Creates the tables at the backup's schema version, with the matching migration history, and fills
  * them.
  */
-async function fill(
+async function createAndFillTables(
   root: string,
   session: Session,
   id: string,
@@ -230,7 +233,7 @@ async function fill(
   const now = new Date().toISOString();
   const history = migrations.map(({ name, sql }, index) => [
     // This id later proves that the restore was committed.
-    index === 0 ? keptAs(id) : randomUUID(),
+    index === 0 ? nameOfOldSchema(id) : randomUUID(),
     createHash("sha256").update(sql).digest("hex"),
     now,
     name,
@@ -275,12 +278,12 @@ async function fill(
     }
     await flush();
   });
-  for (const [table, checksum] of expected) await compare(session, table, checksum);
+  for (const [table, checksum] of expected) await verifyTable(session, table, checksum);
   return new Map([...expected].map(([{ table }, checksum]) => [table, checksum]));
 }
 
 /** Reads a table back to verify it, since a database may silently round or convert values. */
-async function compare(
+async function verifyTable(
   session: Session,
   { table, columns }: TableLine,
   expected: TableChecksum,
@@ -305,9 +308,9 @@ async function wasCommitted(target: DatabaseTarget, id: string): Promise<boolean
   try {
     return (
       // Earlier versions left only this schema as evidence.
-      (await exists(`SELECT 1 FROM pg_namespace WHERE nspname = '${keptAs(id)}'`)) ||
+      (await exists(`SELECT 1 FROM pg_namespace WHERE nspname = '${nameOfOldSchema(id)}'`)) ||
       ((await exists("SELECT 1 WHERE to_regclass('_prisma_migrations') IS NOT NULL")) &&
-        (await exists(`SELECT 1 FROM _prisma_migrations WHERE id = '${keptAs(id)}'`)))
+        (await exists(`SELECT 1 FROM _prisma_migrations WHERE id = '${nameOfOldSchema(id)}'`)))
     );
   } finally {
     await session.end(false);

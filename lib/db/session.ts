@@ -56,9 +56,9 @@ function kindOf(table: string, column: string, type: string): Kind {
   return kind;
 }
 
-const quoted = (name: string) => `"${name.replaceAll('"', '""')}"`;
-const listed = (columns: Readonly<Record<string, Kind>>) =>
-  Object.keys(columns).map(quoted).join(", ");
+const quoteName = (name: string) => `"${name.replaceAll('"', '""')}"`;
+const listColumns = (columns: Readonly<Record<string, Kind>>) =>
+  Object.keys(columns).map(quoteName).join(", ");
 
 /** Opens a session. A read session sees one snapshot of the database, even while others write. */
 export function openSession(target: DatabaseTarget, purpose: "read" | "write"): Promise<Session> {
@@ -100,7 +100,7 @@ async function sqliteSession(file: string, reading: boolean): Promise<Session> {
     async *rows(table, columns) {
       for (let last: Value = -1; ;) {
         const rows = await query(
-          `SELECT ${listed(columns)}, rowid FROM ${quoted(table)} WHERE rowid > ? ORDER BY rowid LIMIT ${rowsAtATime}`,
+          `SELECT ${listColumns(columns)}, rowid FROM ${quoteName(table)} WHERE rowid > ? ORDER BY rowid LIMIT ${rowsAtATime}`,
           [last],
         );
         if (rows.length === 0) return;
@@ -114,11 +114,11 @@ async function sqliteSession(file: string, reading: boolean): Promise<Session> {
       const args = rows.flatMap((row) =>
         Object.values(columns).map((kind, index) => toSqlite(kind, row[index] ?? null)),
       );
-      const places = `(${Object.keys(columns)
+      const placeholders = `(${Object.keys(columns)
         .map(() => "?")
         .join(", ")})`;
       connection.execute(
-        `INSERT INTO ${quoted(table)} (${listed(columns)}) VALUES ${rows.map(() => places).join(", ")}`,
+        `INSERT INTO ${quoteName(table)} (${listColumns(columns)}) VALUES ${rows.map(() => placeholders).join(", ")}`,
         args,
       );
     },
@@ -186,7 +186,7 @@ async function postgresqlSession(target: DatabaseTarget): Promise<Session> {
     query,
     async *rows(table, columns) {
       await run(
-        `DECLARE backup NO SCROLL CURSOR FOR SELECT ${listed(columns)} FROM ${quoted(table)}`,
+        `DECLARE backup NO SCROLL CURSOR FOR SELECT ${listColumns(columns)} FROM ${quoteName(table)}`,
       );
       for (;;) {
         const rows = await query(`FETCH ${rowsAtATime} FROM backup`);
@@ -203,16 +203,19 @@ async function postgresqlSession(target: DatabaseTarget): Promise<Session> {
       await run("CLOSE backup");
     },
     async insert(table, columns, rows) {
-      let place = 0;
-      const places = rows
+      let parameterCount = 0;
+      const placeholders = rows
         .map(
           () =>
             `(${Object.keys(columns)
-              .map(() => `$${++place}`)
+              .map(() => `$${++parameterCount}`)
               .join(", ")})`,
         )
         .join(", ");
-      await run(`INSERT INTO ${quoted(table)} (${listed(columns)}) VALUES ${places}`, rows.flat());
+      await run(
+        `INSERT INTO ${quoteName(table)} (${listColumns(columns)}) VALUES ${placeholders}`,
+        rows.flat(),
+      );
     },
     script: async (sql) => {
       await run(withoutCreateSchema(sql));
@@ -233,6 +236,9 @@ async function postgresqlSession(target: DatabaseTarget): Promise<Session> {
   };
 }
 
+/**
+ * A statement that applies `how`, such as "NOT DEFERRABLE", to each of the schema's foreign keys.
+ */
 const alterReferences = (how: string) => `DO $$ DECLARE c record; BEGIN
   FOR c IN SELECT conrelid::regclass AS t, conname FROM pg_constraint WHERE contype = 'f' AND connamespace = quote_ident(current_schema())::regnamespace
   LOOP EXECUTE format('ALTER TABLE %s ALTER CONSTRAINT %I ${how}', c.t, c.conname); END LOOP; END $$`;

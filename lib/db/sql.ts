@@ -61,23 +61,25 @@ export function sqlClient(connect: () => SqlDriverAdapter | Promise<SqlDriverAda
 function statementsOn(connect: () => SqlQueryable | Promise<SqlQueryable>): Statements {
   return {
     async rows(schema, statement) {
-      const on = await connect();
-      const { columnNames, columnTypes, rows } = await on.queryRaw(queryOf(statement, on));
+      const connection = await connect();
+      const { columnNames, columnTypes, rows } = await connection.queryRaw(
+        queryOf(statement, connection),
+      );
       return rows.map((values) => {
         const row: Record<string, unknown> = {};
         columnNames.forEach((name, at) => (row[name] = readValue(values[at], columnTypes[at])));
-        return checked(schema, row, statement);
+        return parseRow(schema, row, statement);
       });
     },
     async run(statement) {
-      const on = await connect();
-      return on.executeRaw(queryOf(statement, on));
+      const connection = await connect();
+      return connection.executeRaw(queryOf(statement, connection));
     },
   };
 }
 
 /** Does not throw a ZodError, which routes would report as the client's mistake. */
-function checked<Row>(schema: z.ZodType<Row>, row: unknown, statement: Sql): Row {
+function parseRow<Row>(schema: z.ZodType<Row>, row: unknown, statement: Sql): Row {
   const { success, data, error } = schema.safeParse(row);
   if (success) return data;
   const problems = error.issues.map(({ path, message }) => `${path.join(".")}: ${message}`);
@@ -120,10 +122,10 @@ function readValue(value: unknown, type: ColumnType | undefined): unknown {
   return type === ColumnTypeEnum.Int64 ? Number(value) : value;
 }
 
-let ids = 0;
+let idCount = 0;
 
 /** An id for a row inserted by raw SQL. Like Prisma's cuids, these sort by creation time. */
 export function newId(): string {
-  const count = (ids++ % 36 ** 4).toString(36).padStart(4, "0");
+  const count = (idCount++ % 36 ** 4).toString(36).padStart(4, "0");
   return `c${Date.now().toString(36)}${count}${randomBytes(6).toString("hex")}`;
 }

@@ -57,7 +57,9 @@ interface Prepared extends Pick<Result, "columns" | "columnTypes"> {
 
 /** The site has a few hundred different statements, and uses about fifty all the time. */
 const mostPrepared = 200;
-/** Anything else may change the schema, or takes effect when it is prepared. */
+/**
+ * The statements that can be cached. Any other may change the schema, or acts when it is prepared.
+ */
 const reusable = /^\s*(SELECT|INSERT|UPDATE|DELETE|WITH|BEGIN|COMMIT|ROLLBACK)\b/i;
 
 /**
@@ -71,7 +73,7 @@ export class SqliteConnection {
   /** @param busyMs how long a statement waits for another process's lock */
   constructor(file: string, busyMs = 5_000) {
     if (!Database) throw new Error("Call loadSqlite() before opening an SQLite connection.");
-    this.#db = explained(() => new Database(file, { timeout: busyMs }));
+    this.#db = withErrorCode(() => new Database(file, { timeout: busyMs }));
     // wal.ts runs the checkpoints, one process at a time, and gives each new log its marker.
     this.#db.exec("PRAGMA wal_autocheckpoint = 0");
   }
@@ -81,9 +83,9 @@ export class SqliteConnection {
   }
 
   execute(sql: string, args: readonly unknown[] = []): Result {
-    return explained(() => {
+    return withErrorCode(() => {
       const prepared = this.#prepared.get(sql) ?? this.#prepare(sql);
-      const result = this.#run(prepared, args.map(bindable));
+      const result = this.#run(prepared, args.map(toSqliteValue));
       if (reusable.test(sql)) this.#prepared.set(sql, prepared);
       else if (!/^PRAGMA\b/i.test(sql)) this.#prepared.clear();
       return result;
@@ -92,7 +94,7 @@ export class SqliteConnection {
 
   executeScript(script: string): void {
     this.#prepared.clear();
-    explained(() => this.#db.exec(script));
+    withErrorCode(() => this.#db.exec(script));
   }
 
   /** Uses the file as a lock, by beginning a transaction. Returns false if the lock is taken. */
@@ -121,7 +123,7 @@ export class SqliteConnection {
     try {
       if (columns.length === 0)
         return { columns, columnTypes, rows: [], rowsAffected: statement.run(values).changes };
-      const rows = (statement.all(values) as unknown[][]).map((row) => row.map(readable));
+      const rows = (statement.all(values) as unknown[][]).map((row) => row.map(fromSqliteValue));
       return { columns, columnTypes, rows, rowsAffected: 0 };
     } catch (error) {
       if (error instanceof Database.SqliteError && error.code.startsWith("SQLITE_BUSY"))
@@ -159,7 +161,7 @@ export function unlessBusy(statement: () => unknown): boolean {
 }
 
 /** The native module crashes the process on a value of an unknown type. */
-function bindable(value: unknown): unknown {
+function toSqliteValue(value: unknown): unknown {
   if (typeof value === "boolean") return value ? 1 : 0;
   if (value instanceof Uint8Array) return Buffer.from(value);
   if (value === null || typeof value === "string" || typeof value === "bigint") return value;
@@ -167,14 +169,14 @@ function bindable(value: unknown): unknown {
   throw new TypeError(`SQLite cannot store ${String(value)}.`);
 }
 
-function readable(value: unknown): unknown {
+function fromSqliteValue(value: unknown): unknown {
   if (typeof value !== "bigint") return value;
   if (!Number.isSafeInteger(Number(value))) throw new RangeError(`${value} is too large to read.`);
   return Number(value);
 }
 
 /** Prisma passes on only an error's message, so add the code to it. */
-function explained<T>(call: () => T): T {
+function withErrorCode<T>(call: () => T): T {
   try {
     return call();
   } catch (error) {

@@ -21,14 +21,19 @@ import { SqliteConnection } from "./sqlite-connection";
  */
 
 /** A log of this size is checkpointed, because every read has to search it. */
-const longLog = 4 << 20;
+const longLogBytes = 4 << 20;
 /**
  * A write is checkpointed after this time, even on a quiet site, because people copy only the main
  * file.
  */
 export const checkpointMs = 5_000;
-const frameHeader = 24;
-const userVersion = 60;
+/**
+ * A log has a header of 32 bytes, followed by frames. Each frame has a header of this size, and one
+ * page of the database (https://sqlite.org/fileformat.html#walformat).
+ */
+const frameHeaderBytes = 24;
+/** The position of `user_version` in the database's first page. */
+const userVersionOffset = 60;
 
 /**
  * Checkpoints the log and starts a new one with a marker. The caller must hold the checkpoint lock,
@@ -61,7 +66,7 @@ export const logMissingWarning =
  */
 export function lacksLog(file: string): boolean {
   if (!existsSync(file) || logSize(file) > 0) return false;
-  const bytes = readAt(file, userVersion, 4);
+  const bytes = readAt(file, userVersionOffset, 4);
   const number = bytes.length === 4 ? bytes.readUInt32BE() : 0;
   return number > 0 && number % 2 === 0;
 }
@@ -94,7 +99,7 @@ function onConnection<T>(file: string, work: (connection: SqliteConnection) => T
 export class LogKeeper {
   readonly #file: string;
   readonly #connection: SqliteConnection;
-  #limit = longLog;
+  #limit = longLogBytes;
   #timer: NodeJS.Timeout | undefined;
 
   constructor(file: string, connection: SqliteConnection) {
@@ -130,7 +135,7 @@ export class LogKeeper {
       );
     }
     // The log does not shrink while a reader holds an older snapshot.
-    this.#limit = logSize(this.#file) + longLog;
+    this.#limit = logSize(this.#file) + longLogBytes;
   }
 }
 
@@ -159,7 +164,7 @@ function setForeignLogAside(file: string, now = new Date()): string | undefined 
 function corrupts(file: string, log: string): boolean {
   if (statSync(log).size <= 32 || !existsSync(file)) return false;
   const copy = `${file}.checking`;
-  const sound = (withLog: boolean) => {
+  const passesCheck = (withLog: boolean) => {
     for (const end of ["", "-wal", "-shm"]) rmSync(copy + end, { force: true });
     copyFileSync(file, copy);
     if (withLog) copyFileSync(log, `${copy}-wal`);
@@ -176,7 +181,7 @@ function corrupts(file: string, log: string): boolean {
     }
   };
   try {
-    return !sound(true) && sound(false);
+    return !passesCheck(true) && passesCheck(false);
   } finally {
     for (const end of ["", "-wal", "-shm"]) rmSync(copy + end, { force: true });
   }
@@ -191,7 +196,7 @@ function isForeign(file: string, log: string): boolean {
   if (first.length < mark.length) return true;
   // After a full or partial checkpoint, the file's first page is one of the log's.
   return (
-    first.readUInt32BE(userVersion) !== mark.readUInt32BE(userVersion) - 1 &&
+    first.readUInt32BE(userVersionOffset) !== mark.readUInt32BE(userVersionOffset) - 1 &&
     !pages.some((page) => page.equals(first))
   );
 }
@@ -205,17 +210,17 @@ function firstPagesIn(log: string): Buffer[] {
   if (header.length < 32) return [];
   const pageSize = header.readUInt32BE(8);
   const pages: Buffer[] = [];
-  for (let at = 32; ; at += frameHeader + pageSize) {
-    const frame = readAt(log, at, frameHeader);
+  for (let at = 32; ; at += frameHeaderBytes + pageSize) {
+    const frame = readAt(log, at, frameHeaderBytes);
     // A frame with other salts is left over from an earlier log.
-    if (frame.length < frameHeader || !frame.subarray(8, 16).equals(header.subarray(16, 24)))
+    if (frame.length < frameHeaderBytes || !frame.subarray(8, 16).equals(header.subarray(16, 24)))
       return pages;
     const isFirstPage = frame.readUInt32BE(0) === 1;
     const endsTransaction = frame.readUInt32BE(4) !== 0;
     if (at === 32 && !(isFirstPage && endsTransaction)) return [];
     if (!isFirstPage) continue;
-    const page = readAt(log, at + frameHeader, pageSize);
-    if (page.length < pageSize || (at === 32 && page.readUInt32BE(userVersion) % 2 === 0))
+    const page = readAt(log, at + frameHeaderBytes, pageSize);
+    if (page.length < pageSize || (at === 32 && page.readUInt32BE(userVersionOffset) % 2 === 0))
       return pages;
     pages.push(page);
   }

@@ -24,8 +24,8 @@ export function withCourseFiles(
   const root = path.join(projectRoot(), "public");
   return async (request, response) => {
     const file = request.url?.split("?", 1)[0] ?? "";
-    const reads = request.method === "GET" || request.method === "HEAD";
-    if (!reads || !publishedFile.test(file)) return site(request, response);
+    const isRead = request.method === "GET" || request.method === "HEAD";
+    if (!isRead || !publishedFile.test(file)) return site(request, response);
     const folder = [root, builtIn].find((each) => existsSync(path.join(each, file)));
     if (folder && folder !== root && !isPrivate) return site(request, response);
     for (const [prefix, headers] of Object.entries(fileHeaders))

@@ -19,13 +19,13 @@ export async function handleFetchRoute(
 /** Streams server-sent events. They are few and small, so backpressure is ignored. */
 async function stream(body: ReadableStream<Uint8Array>, outgoing: ServerResponse): Promise<void> {
   const reader = body.getReader();
-  whenGone(outgoing, () => void reader.cancel().catch(() => undefined));
+  onDisconnect(outgoing, () => void reader.cancel().catch(() => undefined));
   for (let next = await reader.read(); !next.done; next = await reader.read())
     outgoing.write(next.value);
   outgoing.end();
 }
 
-function whenGone(outgoing: ServerResponse, act: () => void): void {
+function onDisconnect(outgoing: ServerResponse, act: () => void): void {
   if (outgoing.destroyed) act();
   else outgoing.once("close", () => outgoing.writableFinished || act());
 }
@@ -36,7 +36,7 @@ export class NodeRequest implements Incoming {
   readonly headers = new Headers();
   readonly #incoming: IncomingMessage;
   readonly #outgoing: ServerResponse;
-  #gone: AbortController | undefined;
+  #disconnected: AbortController | undefined;
 
   constructor(incoming: IncomingMessage, outgoing: ServerResponse) {
     this.method = incoming.method ?? "GET";
@@ -55,10 +55,10 @@ export class NodeRequest implements Incoming {
 
   /** Created on demand, because few routes use it. */
   get signal(): AbortSignal {
-    if (!this.#gone) {
-      const gone = (this.#gone = new AbortController());
-      whenGone(this.#outgoing, () => gone.abort());
+    if (!this.#disconnected) {
+      const gone = (this.#disconnected = new AbortController());
+      onDisconnect(this.#outgoing, () => gone.abort());
     }
-    return this.#gone.signal;
+    return this.#disconnected.signal;
   }
 }

@@ -10,7 +10,7 @@ export interface Rendered {
 }
 
 /** A render that takes longer is abandoned, and the waiting requests bypass the cache. */
-const patienceMs = 60_000;
+const timeoutMs = 60_000;
 
 export type Render = (path: string, headers: Readonly<Record<string, string>>) => Promise<Rendered>;
 
@@ -23,17 +23,17 @@ export function renderer(site: RequestHandler): Render {
     new Promise((resolve, reject) => {
       // The whole response is buffered anyway. With backpressure, Node 24 can fail to emit "drain" on
       // such a connection, and the render would hang.
-      const [ours, theirs] = duplexPair({ writableHighWaterMark: Number.MAX_SAFE_INTEGER });
+      const [clientEnd, serverEnd] = duplexPair({ writableHighWaterMark: Number.MAX_SAFE_INTEGER });
       // Unlike a socket, the pair does not tell one end that the other was destroyed.
-      theirs.on("close", () => {
-        if (!theirs.writableFinished) ours.destroy(new Error("The site broke off."));
+      serverEnd.on("close", () => {
+        if (!serverEnd.writableFinished) clientEnd.destroy(new Error("The site broke off."));
       });
-      server.emit("connection", theirs);
+      server.emit("connection", serverEnd);
       send({
         path,
         headers,
-        createConnection: () => ours,
-        signal: AbortSignal.timeout(patienceMs),
+        createConnection: () => clientEnd,
+        signal: AbortSignal.timeout(timeoutMs),
       })
         .on("response", (response) => {
           buffer(response).then(

@@ -63,7 +63,7 @@ async function servePages(env: Environment): Promise<void> {
   );
   await handler;
   if (listenFirst) return;
-  await started(await handler);
+  await waitUntilStarted(await handler);
   if (!isSuccessor()) await listen(server, port, hostname);
   announceReady();
   if (isSuccessor()) await listenWhenFree(server, port, hostname);
@@ -71,7 +71,7 @@ async function servePages(env: Environment): Promise<void> {
 
 /** Cached pages and static files never reach the request policy, so guests are refused here first. */
 async function signedInOnly(site: RequestHandler): Promise<RequestHandler> {
-  await started(site);
+  await waitUntilStarted(site);
   const { refuseGuest } = processState;
   if (!refuseGuest)
     throw new Error("REQUIRE_SIGN_IN is set, but the site did not install its check.");
@@ -84,11 +84,11 @@ async function signedInOnly(site: RequestHandler): Promise<RequestHandler> {
 }
 
 /** Resolves when the site responds, however long its migration takes. */
-async function started(answer: RequestHandler): Promise<void> {
+async function waitUntilStarted(answer: RequestHandler): Promise<void> {
   try {
     await renderer(answer)("/api/healthz", { host: "localhost" });
   } catch (error) {
     if ((error as Error).name !== "AbortError") throw error;
-    await started(answer);
+    await waitUntilStarted(answer);
   }
 }

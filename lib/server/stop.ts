@@ -17,7 +17,7 @@ export function stopOnSignals(
     if (stopping) return;
     stopping = true;
     try {
-      await closeSite(closed(server));
+      await closeSite(closeServer(server));
     } catch (error) {
       console.error("stopping:", error);
       process.exit(1);
@@ -32,14 +32,14 @@ export function stopOnSignals(
   for (const stream of [process.stdout, process.stderr]) stream.on("error", () => undefined);
 }
 
-function closed(server: Server): Promise<void> {
+function closeServer(server: Server): Promise<void> {
   return new Promise((resolve) => {
     // A connection that was busy at close would otherwise be kept alive for another request.
-    const idle = setInterval(() => server.closeIdleConnections(), 50);
-    const impatient = setTimeout(() => server.closeAllConnections(), requestsMs);
+    const idleSweep = setInterval(() => server.closeIdleConnections(), 50);
+    const deadline = setTimeout(() => server.closeAllConnections(), requestsMs);
     server.close(() => {
-      clearInterval(idle);
-      clearTimeout(impatient);
+      clearInterval(idleSweep);
+      clearTimeout(deadline);
       resolve();
     });
   });

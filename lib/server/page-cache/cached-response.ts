@@ -27,7 +27,7 @@ export interface CachedResponse {
 export async function readFile(render: Render, path: string): Promise<CachedResponse> {
   // A page's own scripts are small and have a budget. The editor and the compiler have megabytes, which would take seconds.
   const brotliQuality = path.startsWith("/_next/") ? 9 : undefined;
-  return compressed(await render(path, { host }), brotliQuality);
+  return compressResponse(await render(path, { host }), brotliQuality);
 }
 
 /** Renders a page as HTML, or with `payload` as the RSC payload for client-side navigation. */
@@ -43,9 +43,9 @@ export async function renderPage(
     [sharedRenderHeader]: nonce,
     ...(payload && { rsc: "1" }),
   });
-  const clean = (text: string | undefined) => (text ?? "").replaceAll(nonce, "");
+  const removeNonce = (text: string | undefined) => (text ?? "").replaceAll(nonce, "");
   const html = body.toString();
-  const page = await compressed({
+  const page = await compressResponse({
     status,
     headers: {
       ...headers,
@@ -53,11 +53,11 @@ export async function renderPage(
       "content-security-policy": policyWithoutNonce(
         String(headers["content-security-policy"]),
         nonce,
-        scriptsWith(nonce, html).map(clean),
+        scriptsWith(nonce, html).map(removeNonce),
       ),
-      ...(headers.link && { link: clean(String(headers.link)) }),
+      ...(headers.link && { link: removeNonce(String(headers.link)) }),
     },
-    body: Buffer.from(clean(html)),
+    body: Buffer.from(removeNonce(html)),
   });
   return { ...page, keep: page.keep && !renderFailed(html) };
 }
@@ -94,7 +94,7 @@ const perResponseHeaders = new Set([
   "transfer-encoding",
 ]);
 
-async function compressed(
+async function compressResponse(
   { status, headers, body }: Rendered,
   brotliQuality = 5,
 ): Promise<CachedResponse> {
@@ -104,14 +104,14 @@ async function compressed(
     }),
     promisify(gzip)(body, { level: 9 }),
   ]);
-  const lasting = Object.entries(headers)
+  const cachedHeaders = Object.entries(headers)
     .filter(([name]) => !perResponseHeaders.has(name))
     .map(([name, value]) => [name, String(value)] as const);
   // A browser reuses the headers of a cached body, so the ETag must cover the security policy too.
-  const digest = createHash("sha256").update(JSON.stringify(lasting)).update(body);
+  const digest = createHash("sha256").update(JSON.stringify(cachedHeaders)).update(body);
   return {
     status,
-    headers: lasting,
+    headers: cachedHeaders,
     links: headers.link as string | undefined,
     etag: `W/"${digest.digest("base64url").slice(0, 22)}"`,
     bodies: { br, gzip: gz },

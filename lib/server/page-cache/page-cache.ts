@@ -15,14 +15,14 @@ import { renderer } from "../render";
 /**
  * Course pages, which are the same for every visitor. The browser loads personal data afterwards.
  */
-const pages = new RegExp(
+const pagePaths = new RegExp(
   `^/(${locales.join("|")})(?:/(?:about|course|glossary|practice-exam|review(?:/mission)?|(?:labs|missions)(?:/[a-z0-9-]+)?|tracks/[a-z0-9-]+(?:/summary)?|learn/[a-z0-9-]+(?:/present)?))?$`,
 );
 /**
  * Static files that are worth compressing. Their names change with their content. The hints for
  * known mistakes are left out, because `npm start` may rewrite them while the site runs.
  */
-const files =
+const filePaths =
   /^\/_(?:next\/static|reconcile)(?:\/[\w~-][\w.~-]*)+(?<!\.mistakes)\.(?:css|js|json|svg|txt|wasm)$/;
 
 /** Enough for some four hundred lessons and labs in both languages, and their scripts. */
@@ -42,35 +42,35 @@ export function withPageCache(
   site: RequestHandler,
   configured: string | undefined,
 ): RequestHandler {
-  const memory = new ResponseCache<CachedResponse>(maxBytes);
+  const cache = new ResponseCache<CachedResponse>(maxBytes);
   const render = renderer(site);
   const limit = pLimit(concurrentRenders);
   return async (request, response) => {
     delete request.headers[sharedRenderHeader];
-    const asked = shared(request);
-    if (!asked) return site(request, response);
-    const { path, locale, payload } = asked;
-    let kept;
+    const cacheable = parseCacheableRequest(request);
+    if (!cacheable) return site(request, response);
+    const { path, locale, payload } = cacheable;
+    let cached;
     try {
-      kept = await memory.get(payload ? `${path} payload` : path, () =>
+      cached = await cache.get(payload ? `${path} payload` : path, () =>
         locale ? limit(renderPage, render, path, payload) : readFile(render, path),
       );
     } catch (error) {
       console.error(`${path} could not be rendered for the page cache:`, error);
     }
     // Errors are not cached. Let the site render its own error page for this request.
-    if (kept?.status !== 200 && kept?.status !== 404) return site(request, response);
+    if (cached?.status !== 200 && cached?.status !== 404) return site(request, response);
     if (locale) {
-      const { origin, https } = addressAsked(request, configured);
-      if (kept.links)
+      const { origin, https } = findRequestOrigin(request, configured);
+      if (cached.links)
         response.setHeader(
           "link",
-          kept.links.replaceAll(placeholderOrigin, () => origin),
+          cached.links.replaceAll(placeholderOrigin, () => origin),
         );
       const cookies = await pageCookies(request, locale, https);
       if (cookies.length > 0) response.setHeader("set-cookie", cookies);
     }
-    await send(request, response, kept);
+    await send(request, response, cached);
   };
 }
 
@@ -78,45 +78,46 @@ export function withPageCache(
  * Describes the request if it is cacheable. `payload` means an RSC request for client-side
  * navigation.
  */
-function shared({ method, url = "", headers }: IncomingMessage) {
+function parseCacheableRequest({ method, url = "", headers }: IncomingMessage) {
   if (method !== "GET" && method !== "HEAD") return null;
   const path = url.split("?", 1)[0] ?? "";
-  const locale = pages.exec(path)?.[1] as Locale | undefined;
-  if (!locale) return files.test(path) && !headers.range ? { path, locale, payload: false } : null;
+  const locale = pagePaths.exec(path)?.[1] as Locale | undefined;
+  if (!locale)
+    return filePaths.test(path) && !headers.range ? { path, locale, payload: false } : null;
   return headers["next-router-prefetch"] || headers["next-router-segment-prefetch"]
     ? null
     : { path, locale, payload: headers.rsc === "1" };
 }
 
 async function send(
-  { method, headers: asked }: IncomingMessage,
+  { method, headers: requestHeaders }: IncomingMessage,
   response: ServerResponse,
   { status, headers, etag, bodies }: CachedResponse,
 ): Promise<void> {
   for (const [name, value] of headers) response.setHeader(name, value);
   if (status === 200) response.setHeader("etag", etag);
-  if (status === 200 && asked["if-none-match"]?.includes(etag)) {
+  if (status === 200 && requestHeaders["if-none-match"]?.includes(etag)) {
     response.statusCode = 304;
     response.end();
     return;
   }
   response.statusCode = status;
-  const encoding = chooseEncoding(asked["accept-encoding"] as string | undefined);
+  const encoding = chooseEncoding(requestHeaders["accept-encoding"] as string | undefined);
   const body = encoding === "identity" ? await promisify(gunzip)(bodies.gzip) : bodies[encoding];
   if (encoding !== "identity") response.setHeader("content-encoding", encoding);
   response.setHeader("content-length", body.length);
   response.end(method === "HEAD" ? undefined : body);
 }
 
-function addressAsked({ headers }: IncomingMessage, configured: string | undefined) {
-  const asked = new Headers();
+function findRequestOrigin({ headers }: IncomingMessage, configured: string | undefined) {
+  const requestHeaders = new Headers();
   for (const name of ["host", "x-forwarded-host", "x-forwarded-proto"])
-    if (headers[name]) asked.set(name, String(headers[name]));
-  if (!asked.has("x-forwarded-proto")) asked.set("x-forwarded-proto", "http");
-  nameSite(asked, configured);
-  const address = `${asked.get("x-forwarded-proto")}://${asked.get("x-forwarded-host") ?? asked.get("host")}`;
+    if (headers[name]) requestHeaders.set(name, String(headers[name]));
+  if (!requestHeaders.has("x-forwarded-proto")) requestHeaders.set("x-forwarded-proto", "http");
+  nameSite(requestHeaders, configured);
+  const address = `${requestHeaders.get("x-forwarded-proto")}://${requestHeaders.get("x-forwarded-host") ?? requestHeaders.get("host")}`;
   return {
     origin: URL.canParse(address) ? new URL(address).origin : "",
-    https: isHttps(asked, configured),
+    https: isHttps(requestHeaders, configured),
   };
 }

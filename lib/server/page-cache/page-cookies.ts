@@ -14,7 +14,7 @@ export async function pageCookies(
 ): Promise<string[]> {
   const sent = parse(headers.cookie ?? "");
   const { name, maxAge } = localeCookie;
-  const cookie = (one: string): string | undefined => sent[one];
+  const cookie = (cookieName: string): string | undefined => sent[cookieName];
   const claim = await processState.sessionClaim?.(cookie, https);
   const reader = readerCookie(cookie, https, claim?.userId);
   return [
