@@ -14,6 +14,7 @@ import { tabMemory, type TabMemory } from "../attempts/tab-memory";
 import type { AssignmentServer, Refusal, Reply } from "./services";
 
 export interface SaveState {
+  /** The assignment's times and verdicts, as the server last reported them. */
   readonly standing?: AssignedMissionStatus;
   /** The attempt that is being played. */
   readonly run?: Run | undefined;
@@ -101,11 +102,12 @@ export class AttemptAutosave extends Store<SaveState> implements AttemptReposito
     // Another tab's latest work is in the storage until the server has it, so both are read in that order.
     this.recover();
     const unsent = [...this.#unsent.values()];
-    const start = this.#valueOf(await this.#server.start(key));
+    const start = this.#unwrapReply(await this.#server.start(key));
     if (!start) return undefined;
     const runs = [...unsent, start.run, start.requested]
       .filter((run): run is Run => run?.recording.seed === start.seed)
       .sort((a, b) => b.playedAt - a.playedAt);
+    // `wanted` is the attempt with the requested key, if there is one.
     const [newest, wanted] = [runs[0], runs.find((run) => run.key === key)];
     // This tab's attempt may have continued under another key, on another computer.
     const isOvertaken =
@@ -118,7 +120,7 @@ export class AttemptAutosave extends Store<SaveState> implements AttemptReposito
   /** Rejects if the server didn't give the list. */
   async list(): Promise<ListedAttempt[]> {
     const unsent = [...this.#unsent.values()];
-    const start = this.#valueOf(await this.#server.start());
+    const start = this.#unwrapReply(await this.#server.start());
     if (!start) throw new Error("The server did not list the attempts.");
     const byKey = new Map([...(start.attempts ?? []), ...unsent].map((run) => [run.key, run]));
     return [...byKey.values()]
@@ -134,17 +136,20 @@ export class AttemptAutosave extends Store<SaveState> implements AttemptReposito
   }
 
   record({ notes: _, ...work }: Work): void {
-    const before = this.state().run;
-    if (before?.isFinished) return;
-    const isSame = before !== undefined && sameInputs(before.recording, work.recording);
+    const previousRun = this.state().run;
+    if (previousRun?.isFinished) return;
+    const hasSameInputs =
+      previousRun !== undefined && sameInputs(previousRun.recording, work.recording);
     // A slow response sets the clock back, and the version with the later time wins.
-    const playedAt = isSame ? before.playedAt : Math.max(this.now(), (before?.playedAt ?? 0) + 1);
-    const run = { ...work, key: before?.key ?? newKey(), playedAt };
+    const playedAt = hasSameInputs
+      ? previousRun.playedAt
+      : Math.max(this.now(), (previousRun?.playedAt ?? 0) + 1);
+    const run = { ...work, key: previousRun?.key ?? newKey(), playedAt };
     this.#addUnsent(run);
     this.#set({ run });
     // If only the cluster's clock has moved, that can wait for the page's next call of `sync`.
     if (work.isFinished) void this.sync();
-    else if (!isSame) this.#timer ??= setTimeout(() => void this.sync(), sendDelay);
+    else if (!hasSameInputs) this.#timer ??= setTimeout(() => void this.sync(), sendDelay);
   }
 
   /** Sends what is unsent, or else asks for the standing. Calls run one after another. */
@@ -152,14 +157,14 @@ export class AttemptAutosave extends Store<SaveState> implements AttemptReposito
     clearTimeout(this.#timer);
     this.#timer = undefined;
     return (this.#syncing = this.#syncing.then(async () => {
-      let isCurrent = false;
+      let wasSaved = false;
       let hasFailed = false;
       for (const run of this.waiting) {
-        isCurrent = await this.#send(run);
-        hasFailed ||= !isCurrent;
+        wasSaved = await this.#send(run);
+        hasFailed ||= !wasSaved;
       }
       this.#hasFailedSave = hasFailed;
-      if (!isCurrent) this.#takeStanding(await this.#server.standing());
+      if (!wasSaved) this.#applyStanding(await this.#server.standing());
     }));
   }
 
@@ -187,7 +192,7 @@ export class AttemptAutosave extends Store<SaveState> implements AttemptReposito
       this.#removeUnsent(run);
       this.#set({ refusal: undefined });
     }
-    return this.#takeStanding(reply);
+    return this.#applyStanding(reply);
   }
 
   /** Another tab has continued this attempt differently. Both are kept, this one under a new key. */
@@ -200,15 +205,17 @@ export class AttemptAutosave extends Store<SaveState> implements AttemptReposito
     return fork;
   }
 
-  #takeStanding(reply: Reply<AssignedMissionStatus>): boolean {
-    const standing = this.#valueOf(reply);
+  /** Stores the assignment's status, and corrects the clock. Returns false if the reply has no status. */
+  #applyStanding(reply: Reply<AssignedMissionStatus>): boolean {
+    const standing = this.#unwrapReply(reply);
     if (!standing) return false;
     this.#clockOffset = standing.now - performance.now();
     this.#set({ standing });
     return true;
   }
 
-  #valueOf<T>(reply: Reply<T>): T | undefined {
+  /** Returns the reply's value, and records whether the request was refused or got no response. */
+  #unwrapReply<T>(reply: Reply<T>): T | undefined {
     this.#set({ isOffline: reply === "offline" });
     if (reply === "offline") return undefined;
     if ("value" in reply) {

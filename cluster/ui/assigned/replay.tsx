@@ -27,7 +27,7 @@ export interface ReplayProps {
   /** As JSON text. It comes from a student's browser, so it runs only in the sandbox. */
   readonly recording: string;
   readonly sources: SourceFiles;
-  /** Later inputs reached the server after the due date. */
+  /** The number of inputs that reached the server by the due date. The rest were late. */
   readonly inputsInTime: number;
   /** The server's replay did not complete the mission. */
   readonly isRefuted: boolean;
@@ -47,7 +47,7 @@ interface Step extends Effect {
   readonly isLate: boolean;
 }
 
-function describe(
+function describeInput(
   input: Input,
   { mission, sources, locale }: Pick<ReplayProps, "mission" | "sources" | "locale">,
 ): Pick<Step, "label" | "files"> {
@@ -102,7 +102,7 @@ async function loadEffects(props: ReplayProps, sandbox: Sandbox, source: SourceS
   const answer = await sandbox.call({ type: "effects", recording });
   if (typeof answer === "string") throw new Error(answer);
   if (!answer.effects) throw new Error(answer.error);
-  // It opens only now, so that the list never suggests that the student saw an answer.
+  // The solution is disclosed only after the replay, so that the list never suggests that the student saw an answer.
   const disclosure = disclosureOf({ mission, isInstructor: true });
   await sandbox.call({ type: "disclose", disclosure });
   const steps: Step[] = [];
@@ -110,14 +110,19 @@ async function loadEffects(props: ReplayProps, sandbox: Sandbox, source: SourceS
     const input = recording.inputs[index]!;
     const step = {
       ...effect,
-      ...describe(input, props),
+      ...describeInput(input, props),
       at: input.at,
       isCommand: input.type === "run" || input.type === "aside",
       isLate: index >= inputsInTime,
     };
     // The page also records saves that change nothing. Output that follows one belongs to the step before it.
-    const before = step.label ? undefined : steps.pop();
-    if (before) steps.push({ ...before, ...effect, output: [...before.output, ...effect.output] });
+    const previousStep = step.label ? undefined : steps.pop();
+    if (previousStep)
+      steps.push({
+        ...previousStep,
+        ...effect,
+        output: [...previousStep.output, ...effect.output],
+      });
     else if (step.label) steps.push(step);
   }
   return {

@@ -24,13 +24,13 @@ interface Options {
   readonly isWithheld?: boolean | undefined;
 }
 
-/** In real ms. */
+/** The cluster's clock pauses after this many real ms without an input. */
 const idleTime = 60_000;
 
 /** A skip must leave time to finish the attempt, so the last minutes of its limit cannot be skipped. */
 const maySkip = (until: number): boolean => until <= longestMission * 60_000;
 
-/** Runs the cluster of an assigned mission or an exam's task. It has only the references, and hands its recording to the autosave. */
+/** Runs the cluster of an assigned mission or an exam's task. All its parts run the reference solutions. It hands its recording to the autosave. */
 export function useAssignedAttempt(options: Options) {
   const { locale, mission, services, source, autosave, saveState, isExam } = options;
   const words = assignedWords[locale];

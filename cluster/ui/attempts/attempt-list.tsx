@@ -101,6 +101,7 @@ function textsOf({ recording, sources, notes }: Work): [name: string, text: stri
     Object.entries(files).map(([path, text]) => [`${lab}/${path}`, text] as const),
   );
   // The student's solutions of labs are in the labs' own history.
+  // Only deployed revisions, whose paths look like `<lab>--<number>/<file>`, are listed here.
   const revisions = Object.entries(sources).filter(([path]) => /^[^/]+--\d+\//.test(path));
   return [...new Map([...saves, ...edits, ...revisions, ...drafts])];
 }

@@ -25,6 +25,7 @@ interface Slot {
   stored?: SavedAttempt;
   /** Until something is stored: the attempt before the student did anything. */
   untouched?: Work;
+  /** The latest work, until its write has ended. */
   waiting?: Work | undefined;
   /** The latest work, if the browser has refused it. */
   refused?: Work | undefined;
@@ -33,14 +34,14 @@ interface Slot {
 const sameWork = (a: Work, b: Work): boolean =>
   sameInputs(a.recording, b.recording) && JSON.stringify(a.notes) === JSON.stringify(b.notes);
 
-/** Whether writing `next` over `now` would lose something. @param known what the writer has last seen there */
-function wouldLose(now: SavedAttempt, known: SavedAttempt | undefined, next: Work): boolean {
+/** Whether writing `next` over `current` would lose work. @param lastSeen the version that this tab last read or wrote */
+function wouldLose(current: SavedAttempt, lastSeen: SavedAttempt | undefined, next: Work): boolean {
   return (
-    !known ||
-    !sameWork(now, known) ||
-    (now.isFinished && !next.isFinished) ||
-    now.recording.kitVersion !== next.recording.kitVersion ||
-    now.recording.missionVersion !== next.recording.missionVersion
+    !lastSeen ||
+    !sameWork(current, lastSeen) ||
+    (current.isFinished && !next.isFinished) ||
+    current.recording.kitVersion !== next.recording.kitVersion ||
+    current.recording.missionVersion !== next.recording.missionVersion
   );
 }
 
@@ -75,7 +76,7 @@ export class PracticeAttempts extends Store<boolean> implements AttemptRepositor
 
   async open(choice: AttemptChoice): Promise<OpenedAttempt> {
     const seed = this.#linkedSeed();
-    const run = this.#find(await this.#attempts(), choice, seed);
+    const run = this.#find(await this.#listAttempts(), choice, seed);
     if (!run) return { seed: seed ?? randomSeed() };
     this.#slot = { key: run.key, stored: run };
     this.#tab.write(run.key);
@@ -83,7 +84,7 @@ export class PracticeAttempts extends Store<boolean> implements AttemptRepositor
   }
 
   async list(): Promise<ListedAttempt[]> {
-    return (await this.#attempts()).map((work) => {
+    return (await this.#listAttempts()).map((work) => {
       const { key, playedAt, isFinished } = work;
       return { key, playedAt, isFinished, work, isCurrent: key === this.#slot.key };
     });
@@ -122,7 +123,7 @@ export class PracticeAttempts extends Store<boolean> implements AttemptRepositor
   }
 
   /** A storage that can't be read must not keep the student from playing. The first write reports it. */
-  async #attempts(): Promise<readonly SavedAttempt[]> {
+  async #listAttempts(): Promise<readonly SavedAttempt[]> {
     await this.#writing;
     return this.#storage.list().catch(() => []);
   }
@@ -135,32 +136,37 @@ export class PracticeAttempts extends Store<boolean> implements AttemptRepositor
     if (choice === "fresh") return undefined;
     if (typeof choice === "object") return all.find(({ key }) => key === choice.key);
     const remembered = choice === "own" ? this.#tab.read() : undefined;
-    const fitting = all.filter(({ recording }) => seed === undefined || recording.seed === seed);
-    const found = fitting.find(({ key }) => key === remembered) ?? fitting[0];
+    const withSeed = all.filter(({ recording }) => seed === undefined || recording.seed === seed);
+    const found = withSeed.find(({ key }) => key === remembered) ?? withSeed[0];
     // A link without a seed asks for a mission to play, so it never shows a completed attempt.
     if (seed === undefined) return found?.isFinished ? undefined : found;
     return remembered === startedOver ? undefined : found;
   }
 
+  /**
+   * Writes the work, under a new key if that avoids a conflict. Resolves to whether it would survive a
+   * reload.
+   */
   async #write(slot: Slot, work: Work): Promise<boolean> {
     const { stored } = slot;
-    const isNews = !stored || !sameWork(stored, work) || (work.isFinished && !stored.isFinished);
-    const playedAt = isNews ? Date.now() : stored.playedAt;
+    const hasNewWork =
+      !stored || !sameWork(stored, work) || (work.isFinished && !stored.isFinished);
+    const playedAt = hasNewWork ? Date.now() : stored.playedAt;
     let next = { notes: noNotes, ...work, mission: this.#mission, key: slot.key, playedAt };
-    let isTaken = false;
-    let isLasting = await this.#storage.update(slot.key, (now) => {
-      isTaken = now !== undefined && wouldLose(now, stored, work);
-      return now && isTaken ? now : next;
+    let hasConflict = false;
+    let isPersisted = await this.#storage.update(slot.key, (current) => {
+      hasConflict = current !== undefined && wouldLose(current, stored, work);
+      return current && hasConflict ? current : next;
     });
     // If only the cluster's clock has moved, a copy would add nothing.
-    if (isTaken && !isNews) return isLasting;
-    if (isTaken) {
+    if (hasConflict && !hasNewWork) return isPersisted;
+    if (hasConflict) {
       next = { ...next, key: randomId() };
-      isLasting = await this.#storage.update(next.key, () => next);
+      isPersisted = await this.#storage.update(next.key, () => next);
     }
     slot.key = next.key;
     slot.stored = next;
     if (slot === this.#slot) this.#tab.write(next.key);
-    return isLasting;
+    return isPersisted;
   }
 }

@@ -26,21 +26,22 @@ export interface AttemptControl {
   readonly open: (choice: AttemptChoice) => void;
 }
 
-/** In real ms. */
+/** The wait before another try when the server can't be reached, in real ms. */
 const retryPeriod = 3_000;
 
 /** Boots a mission where the student left it. If another tab continues the attempt, this one stops. */
 export function useAttempt(options: Options): AttemptControl {
   const { store, repository, source, loadMission } = options;
   const [stop, setStop] = useState<Stop>();
-  const [openings, setOpenings] = useState(0);
+  const [openCount, setOpenCount] = useState(0);
   const choice = useRef<AttemptChoice>("own");
   const isStopped = stop !== undefined;
 
   useEffect(() => {
     if (isStopped) return;
     let isCurrent = true;
-    let end = (): void => {};
+    let cleanUp = (): void => {};
+    // The reason to report if the current step of `begin` fails.
     let reason: Stop["reason"] = "no-mission";
     async function begin(): Promise<void> {
       const mission = await loadMission();
@@ -52,24 +53,27 @@ export function useAttempt(options: Options): AttemptControl {
       if (!isCurrent) return;
       if (!opened) {
         const timer = setTimeout(tryToBegin, retryPeriod);
-        end = () => clearTimeout(timer);
+        cleanUp = () => clearTimeout(timer);
         return;
       }
       const { seed, judging, run } = opened;
-      const judged = judging === undefined ? mission : applyGradingRules(mission, judging);
+      const gradedMission = judging === undefined ? mission : applyGradingRules(mission, judging);
       const resumed = run && { ...run, ...(await compileParts(run.sources, source)) };
       if (!isCurrent) return;
       choice.current = "own";
-      end = store.start({ seed, nodes: mission.cluster.nodes, mission: judged }, resumed);
+      cleanUp = store.start(
+        { seed, nodes: mission.cluster.nodes, mission: gradedMission },
+        resumed,
+      );
     }
     const tryToBegin = (): void =>
       void begin().catch(({ message }: Error) => isCurrent && setStop({ reason, message }));
     tryToBegin();
     return () => {
       isCurrent = false;
-      end();
+      cleanUp();
     };
-  }, [store, repository, source, loadMission, openings, isStopped]);
+  }, [store, repository, source, loadMission, openCount, isStopped]);
 
   useOtherTabs(options, setStop);
 
@@ -78,7 +82,7 @@ export function useAttempt(options: Options): AttemptControl {
     open(next) {
       choice.current = next;
       setStop(undefined);
-      setOpenings(openings + 1);
+      setOpenCount(openCount + 1);
     },
   };
 }
@@ -87,15 +91,15 @@ export function useAttempt(options: Options): AttemptControl {
 function useOtherTabs({ store, state, scope }: Options, setStop: (stop: Stop) => void): void {
   const channel = useRef<BroadcastChannel>(undefined);
   useEffect(() => {
-    const opened = (channel.current = new BroadcastChannel(
+    const tabChannel = (channel.current = new BroadcastChannel(
       storageName(`reconcile-attempt/${scope}`),
     ));
-    opened.addEventListener("message", ({ data: theirs }: MessageEvent<Recording>) => {
+    tabChannel.addEventListener("message", ({ data: theirs }: MessageEvent<Recording>) => {
       const { variant, recording = { inputs: [] }, isReplay } = store.state();
       if (!isReplay && theirs.seed === variant?.seed && isAhead(theirs, recording))
         setStop({ reason: "other-tab" });
     });
-    return () => opened.close();
+    return () => tabChannel.close();
   }, [store, scope, setStop]);
 
   useEffect(() => {

@@ -2,7 +2,8 @@ import { useEffect, useState } from "react";
 import type { ConsoleStore } from "../store/store";
 
 /**
- * Thinking should not use up an attempt's limited time on the cluster's clock. Returns whether it has paused that clock.
+ * Pauses the cluster's clock while the student is idle, so that thinking doesn't use up the attempt's time.
+ * The next input starts it again. Returns whether this hook has paused the clock.
  * @param lastInput a number that changes with each input. While it is undefined, the clock runs on.
  * @param idleTime in real ms
  * @param isAway whether the page shows an earlier moment or a branch. An input there doesn't start the clock.
@@ -14,11 +15,11 @@ export function useIdlePause(
   idleTime: number,
   isAway: boolean,
 ): boolean {
-  const [pausedAfter, setPausedAfter] = useState<number>();
+  const [inputBeforePause, setInputBeforePause] = useState<number>();
   useEffect(() => {
     if (isPaused || lastInput === undefined) return;
     const timer = setTimeout(() => {
-      setPausedAfter(lastInput);
+      setInputBeforePause(lastInput);
       store.setPace({ isPaused: true });
     }, idleTime);
     return () => clearTimeout(timer);
@@ -26,11 +27,11 @@ export function useIdlePause(
   const [wasPaused, setWasPaused] = useState(isPaused);
   if (wasPaused !== isPaused) {
     setWasPaused(isPaused);
-    if (!isPaused) setPausedAfter(undefined);
+    if (!isPaused) setInputBeforePause(undefined);
   }
   useEffect(() => {
-    if (!isAway && pausedAfter !== undefined && pausedAfter !== lastInput)
+    if (!isAway && inputBeforePause !== undefined && inputBeforePause !== lastInput)
       store.setPace({ isPaused: false });
-  }, [store, pausedAfter, lastInput, isAway]);
-  return pausedAfter !== undefined;
+  }, [store, inputBeforePause, lastInput, isAway]);
+  return inputBeforePause !== undefined;
 }

@@ -1,21 +1,22 @@
 /** On a phone, sentences wrap, and tables keep their rows and scroll sideways. */
 
+/** Matches a terminal's CSI escape sequence, such as a color code. */
 export const controlSequence = /\x1b\[[\d;?]*[a-z]/gi;
 
 /** The characters that take two columns. */
-const wide = "\\u2e80-\\ua4cf\\uac00-\\ud7a3\\uf900-\\ufaff\\ufe30-\\ufe6f\\uff00-\\uff60";
-const wideCharacter = new RegExp(`[${wide}]`, "g");
+const wideRanges = "\\u2e80-\\ua4cf\\uac00-\\ud7a3\\uf900-\\ufaff\\ufe30-\\ufe6f\\uff00-\\uff60";
+const wideCharacter = new RegExp(`[${wideRanges}]`, "g");
 
-/** A line may break before each of these pieces. Chinese punctuation stays with its character. */
-const piece = new RegExp(
-  `${controlSequence.source}|\\s|[^\\s\\x1b${wide}]+[，。；：、！？）]*|[^][，。；：、！？）]*`,
+/** Matches an escape sequence, a space, a word or a wide character, with any Chinese punctuation after it. A line may break before each. */
+const unbreakablePiece = new RegExp(
+  `${controlSequence.source}|\\s|[^\\s\\x1b${wideRanges}]+[，。；：、！？）]*|[^][，。；：、！？）]*`,
   "gi",
 );
 
 /** The number of our own OSC sequence. It follows each line break that wrapping adds, and its indentation. */
 export const wrapCode = 7701;
 
-/** Longer rows wrap too. */
+/** The widest that a table may make the terminal, in columns. Longer rows wrap too. */
 const mostColumns = 320;
 
 const widthOf = (text: string): number =>
@@ -53,7 +54,7 @@ export class NarrowOutput {
 
   #wrap(line: string, columns: number): string {
     const indent = Math.min(/^ */.exec(line)![0].length, Math.floor(columns / 4));
-    const parts = (line.match(piece) ?? []).flatMap((word) =>
+    const parts = (line.match(unbreakablePiece) ?? []).flatMap((word) =>
       widthOf(word) > columns - indent ? Array.from(word) : word,
     );
     let wrapped = "";

@@ -22,7 +22,7 @@ export function ClusterPanel({
   const words = consoleWords[panel.locale];
   const [selected, select] = useState(firstSelected);
   const showsOnlySymptoms = status?.snapshot.showsOnlySymptoms;
-  const mine = Object.values(sources).filter((source) => source === "mine").length;
+  const ownPartCount = Object.values(sources).filter((source) => source === "mine").length;
   const canBuildPart = swappableParts.some(({ lab }) => labs.includes(lab));
   const noneYours = canBuildPart ? words.noneYours : words.allReferences;
   return (
@@ -35,7 +35,7 @@ export function ClusterPanel({
             {!parts
               ? words.compiling
               : Object.keys(parts.own).length > 0
-                ? words.yours(mine, swappableParts.length)
+                ? words.yours(ownPartCount, swappableParts.length)
                 : noneYours}
           </p>
           <PartPanel {...panel} lab={selected} isInCourse={labs.includes(selected ?? "")} />

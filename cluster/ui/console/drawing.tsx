@@ -30,7 +30,7 @@ export function Drawing({ selected, onSelect, ...panel }: Props) {
     locale,
   } = panel;
   const titleId = useId();
-  const { drawing: words, sources: names, faults: faultWords } = consoleWords[locale];
+  const { drawing: words, sources: sourceNames, faults: faultWords } = consoleWords[locale];
   const {
     processes = [],
     etcdMembers = [],
@@ -41,6 +41,7 @@ export function Drawing({ selected, onSelect, ...panel }: Props) {
     hollowNodes = 0,
     showsOnlySymptoms,
   } = status?.snapshot ?? {};
+  /** Describes a process's or node's faults in words. Returns "" if it is healthy. */
   const troubleOf = (name: string) =>
     faults
       .filter(({ target }) => target === name || (target === "etcd" && homeOf(name) === "etcd"))
@@ -48,29 +49,29 @@ export function Drawing({ selected, onSelect, ...panel }: Props) {
       .join(" · ") ||
     (processes.some((one) => one.name === name && !one.running) ? words.down : "");
 
-  function box(id: SwappablePart["box"], title: string = id, children?: ReactNode) {
-    const here = processes.filter(({ name }) => homeOf(name) === id);
-    const inTitle = showsOnlySymptoms
+  function renderBox(id: SwappablePart["box"], title: string = id, children?: ReactNode) {
+    const boxProcesses = processes.filter(({ name }) => homeOf(name) === id);
+    const titleProcesses = showsOnlySymptoms
       ? []
-      : here.filter(({ name }) => !etcdMembers.some((one) => one.name === name));
+      : boxProcesses.filter(({ name }) => !etcdMembers.some((one) => one.name === name));
     return (
       <div
         className={styles.box}
         data-box={id}
-        data-down={here.length > 0 && here.every(({ running }) => !running)}
+        data-down={boxProcesses.length > 0 && boxProcesses.every(({ running }) => !running)}
       >
         <div className={styles.title}>
           <h3>{title}</h3>
-          {inTitle.map(({ name, leads }, i) => (
+          {titleProcesses.map(({ name, leads }, i) => (
             <span
               key={name}
               title={name}
               className={styles.health}
               data-trouble={troubleOf(name) !== ""}
             >
-              {here.length > 1 && `#${i + 1} `}
+              {boxProcesses.length > 1 && `#${i + 1} `}
               {troubleOf(name) ||
-                (here.length === 1 ? words.up : leads ? words.leader : words.standby)}
+                (boxProcesses.length === 1 ? words.up : leads ? words.leader : words.standby)}
             </span>
           ))}
         </div>
@@ -90,7 +91,7 @@ export function Drawing({ selected, onSelect, ...panel }: Props) {
                   <input
                     type="radio"
                     name="part"
-                    aria-label={`${name[locale]}: ${names[source]}`}
+                    aria-label={`${name[locale]}: ${sourceNames[source]}`}
                     checked={selected === lab}
                     onChange={() => onSelect(lab)}
                   />
@@ -105,15 +106,15 @@ export function Drawing({ selected, onSelect, ...panel }: Props) {
     );
   }
 
-  const cut = faults.filter(({ kind }) => kind === "cut").map(({ target }) => target);
+  const cutTargets = faults.filter(({ kind }) => kind === "cut").map(({ target }) => target);
   // The API server can do without a minority of etcd's members.
   const isCut = (id: string) =>
     id === "etcd"
-      ? cut.includes(id) ||
-        2 * etcdMembers.filter(({ name }) => cut.includes(name)).length > etcdMembers.length
-      : cut.some((target) => homeOf(target) === id);
+      ? cutTargets.includes(id) ||
+        2 * etcdMembers.filter(({ name }) => cutTargets.includes(name)).length > etcdMembers.length
+      : cutTargets.some((target) => homeOf(target) === id);
 
-  const wire = (id: string) => (
+  const renderWire = (id: string) => (
     <div className={styles.wire} data-wire={id} data-cut={isCut("apiserver") || isCut(id)} />
   );
 
@@ -124,7 +125,7 @@ export function Drawing({ selected, onSelect, ...panel }: Props) {
         {onSelect &&
           allSources.map((source) => (
             <span key={source} data-source={source}>
-              <Icon of={sourceIcons[source]} size={13} /> {names[source]}
+              <Icon of={sourceIcons[source]} size={13} /> {sourceNames[source]}
             </span>
           ))}
       </div>
@@ -134,21 +135,21 @@ export function Drawing({ selected, onSelect, ...panel }: Props) {
         role={onSelect ? "radiogroup" : "group"}
         aria-labelledby={titleId}
       >
-        {box("controller-manager")}
-        {box("scheduler")}
-        {wire("controller-manager")}
-        {wire("scheduler")}
-        {box("apiserver")}
-        {wire("etcd")}
-        {box(
+        {renderBox("controller-manager")}
+        {renderBox("scheduler")}
+        {renderWire("controller-manager")}
+        {renderWire("scheduler")}
+        {renderBox("apiserver")}
+        {renderWire("etcd")}
+        {renderBox(
           "etcd",
           "etcd",
           etcdMembers.length > 0 && (
             <EtcdMembers members={etcdMembers} troubleOf={troubleOf} locale={locale} />
           ),
         )}
-        {wire("kubelet")}
-        {box(
+        {renderWire("kubelet")}
+        {renderBox(
           "node",
           words.node,
           <>
@@ -193,11 +194,11 @@ export function Drawing({ selected, onSelect, ...panel }: Props) {
           </>,
         )}
         <div className={styles.extras}>
-          {box("library", words.library)}
+          {renderBox("library", words.library)}
           {(onSelect || processes.some(({ name }) => name === "gateway-controller")) &&
-            box("gateway-controller")}
+            renderBox("gateway-controller")}
           {processes.some(({ name }) => homeOf(name) === "cluster-autoscaler") &&
-            box("cluster-autoscaler")}
+            renderBox("cluster-autoscaler")}
         </div>
       </div>
     </section>

@@ -13,8 +13,10 @@ export function FaultPanel({ store, state, locale }: PanelProps) {
   const heading = useRef<HTMLHeadingElement>(null);
   const targets = [...new Set(["etcd", ...processes.map(({ name }) => name)])];
   const process = targets.includes(chosen) ? chosen : "apiserver";
+  // The power button is for the chosen process's node, whose name ends the process's name. The default is
+  // `n2`.
   const node = /n\d+$/.exec(process)?.[0] ?? "n2";
-  const fault = (args: string) => store.send({ type: "aside", line: `fault ${args}` });
+  const runFault = (args: string) => store.send({ type: "aside", line: `fault ${args}` });
   return (
     <section className={styles.card} aria-labelledby={titleId}>
       <h2 id={titleId} ref={heading} tabIndex={-1}>
@@ -34,22 +36,22 @@ export function FaultPanel({ store, state, locale }: PanelProps) {
           ))}
         </select>
         {(["kill", "stop", "cut", "skew"] as const).map((kind) => (
-          <Button key={kind} size="small" onClick={() => fault(`${kind} ${process}`)}>
+          <Button key={kind} size="small" onClick={() => runFault(`${kind} ${process}`)}>
             {words.actions[kind]}
           </Button>
         ))}
       </div>
       <div className={styles.row}>
-        <Button size="small" onClick={() => fault(`power-off ${node}`)}>
+        <Button size="small" onClick={() => runFault(`power-off ${node}`)}>
           {words.actions["power-off"]} {node}
         </Button>
         {etcdMembers.length > 0 && (
-          <Button size="small" onClick={() => fault("cut etcd-leader")}>
+          <Button size="small" onClick={() => runFault("cut etcd-leader")}>
             {words.cutLeader}
           </Button>
         )}
         {(["slow-disk", "flood"] as const).map((kind) => (
-          <Button key={kind} size="small" onClick={() => fault(kind)}>
+          <Button key={kind} size="small" onClick={() => runFault(kind)}>
             {words.actions[kind]}
           </Button>
         ))}
@@ -59,7 +61,7 @@ export function FaultPanel({ store, state, locale }: PanelProps) {
             size="small"
             kind="primary"
             onClick={() => {
-              fault(`heal ${target} ${kind}`);
+              runFault(`heal ${target} ${kind}`);
               heading.current?.focus();
             }}
           >

@@ -71,24 +71,28 @@ export function ConsoleLayout(props: Props) {
   const words = consoleWords[locale];
   // An exam has several of these layouts on one page.
   const prefix = useId();
-  const side = usePanelRef();
-  const enlarge = useRef<HTMLButtonElement>(null);
+  const sidePanel = usePanelRef();
+  const enlargeButton = useRef<HTMLButtonElement>(null);
   const [isEnlarged, setEnlarged] = useState(false);
   const isStacked = useIsStacked();
   const hasTouch = useHasTouch();
   const [showsControls, setShowsControls] = useState(false);
   useSaveKey();
 
-  const contain = (part: ReactNode): ReactNode => <Boundary input={state.boots}>{part}</Boundary>;
+  const withErrorBoundary = (part: ReactNode): ReactNode => (
+    <Boundary input={state.boots}>{part}</Boundary>
+  );
   const items = tabNames
     .filter((value) => Boolean(tabs[value]))
-    .map((value) => ({ value, label: words.tabs[value], panel: contain(tabs[value]) }));
+    .map((value) => ({ value, label: words.tabs[value], panel: withErrorBoundary(tabs[value]) }));
   // The first tab comes back with a new mission's story, and with a completed one's debrief. Looking back changes nothing.
   const moment = `${state.visit} ${store.state().status?.grade?.verdict === "passed"}`;
+  // `moment` changes at exactly those times, which resets the chosen tab.
   const [chosen, choose] = useState({ tab: "", moment });
   if (chosen.moment !== moment) choose({ tab: "", moment });
   const tab = (items.find(({ value }) => value === chosen.tab) ?? items[0])?.value;
 
+  // After a win, a phone shows either the debrief or the terminal.
   const takesTurns = hasDebrief && isStacked === true && hasTouch === true;
   // Folding hides the timeline, which is the only way out of the past or a branch.
   const isFolded =
@@ -96,12 +100,12 @@ export function ConsoleLayout(props: Props) {
   const isTerminalsTurn = takesTurns && isEnlarged;
   // The debrief gets the screen at the win, and the terminal with an answer of `why` or a rewind.
   const { moment: past, answered } = state;
-  const [seen, see] = useState({ takesTurns, past, answered });
+  const [seen, setSeen] = useState({ takesTurns, past, answered });
   if (seen.takesTurns !== takesTurns || seen.past !== past || seen.answered !== answered) {
-    see({ takesTurns, past, answered });
-    const hasNews = past ? past !== seen.past : answered && answered !== seen.answered;
+    setSeen({ takesTurns, past, answered });
+    const hasNewRewindOrAnswer = past ? past !== seen.past : answered && answered !== seen.answered;
     if (takesTurns && !seen.takesTurns) setEnlarged(false);
-    else if (takesTurns && hasNews) setEnlarged(true);
+    else if (takesTurns && hasNewRewindOrAnswer) setEnlarged(true);
   }
   // While the command line has the focus, the on-screen keyboard covers the debrief.
   useEffect(() => {
@@ -138,14 +142,14 @@ export function ConsoleLayout(props: Props) {
           size="small"
           kind="quiet"
           iconOnly
-          ref={enlarge}
+          ref={enlargeButton}
           aria-label={words.enlarge}
           title={words.enlarge}
           aria-pressed={isEnlarged}
           onClick={() => {
             if (isStacked) setEnlarged(!isEnlarged);
-            else if (isEnlarged) side.current?.expand();
-            else side.current?.collapse();
+            else if (isEnlarged) sidePanel.current?.expand();
+            else sidePanel.current?.collapse();
           }}
         >
           <Icon of={isEnlarged ? Minimize2 : Maximize2} />
@@ -162,7 +166,7 @@ export function ConsoleLayout(props: Props) {
         >
           <Panel
             id={`${prefix}side`}
-            panelRef={side}
+            panelRef={sidePanel}
             minSize="20rem"
             collapsible
             onResize={({ inPixels }) => isStacked || setEnlarged(inPixels === 0)}
@@ -188,7 +192,7 @@ export function ConsoleLayout(props: Props) {
                   className={styles.back}
                   onClick={() => {
                     // This button is about to disappear.
-                    enlarge.current?.focus();
+                    enlargeButton.current?.focus();
                     setEnlarged(false);
                     onBack?.();
                   }}
@@ -196,10 +200,10 @@ export function ConsoleLayout(props: Props) {
                   <Icon of={ArrowLeft} /> {words.missions.back}
                 </Button>
               ) : (
-                contain(status)
+                withErrorBoundary(status)
               )}
               <div className={shared.notices}>
-                {contain(notice)}
+                {withErrorBoundary(notice)}
                 <Trouble {...panel} />
                 <UnsavedNotice {...panel} />
                 {store.items && !state.variant && (
@@ -213,7 +217,7 @@ export function ConsoleLayout(props: Props) {
                 hasKeyBar={hasTouch}
                 onUse={isFolded ? () => setEnlarged(true) : undefined}
               />
-              {!isFolded && contain(timeline)}
+              {!isFolded && withErrorBoundary(timeline)}
             </div>
           </Panel>
         </RememberedGroup>

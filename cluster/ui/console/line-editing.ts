@@ -19,6 +19,8 @@ export function editLine(press: Press, { text, cursor }: Line, killed: string): 
   // Windows reports AltGr as Ctrl+Alt.
   if (metaKey || shiftKey || ctrlKey === altKey) return undefined;
   const [before, after] = [text.slice(0, cursor), text.slice(cursor)];
+  // A word is a run of letters and digits. These are the nearest word's start before the cursor, and end after
+  // it.
   const wordStart = before.search(/[\p{L}\p{N}]*[^\p{L}\p{N}]*$/u);
   const wordEnd = cursor + /^[^\p{L}\p{N}]*[\p{L}\p{N}]*/u.exec(after)![0].length;
   const move = (to: number): Edit => ({ text, cursor: Math.max(0, Math.min(text.length, to)) });

@@ -16,7 +16,7 @@ export async function openScreen(
   element: HTMLElement,
   words: { readonly output: string; readonly tooMuchOutput: string },
 ) {
-  const token = (name: string) => getComputedStyle(element).getPropertyValue(name).trim();
+  const readCssVariable = (name: string) => getComputedStyle(element).getPropertyValue(name).trim();
   const { fontFamily } = getComputedStyle(element);
   const fontSize = parseFloat(getComputedStyle(element).fontSize);
   // xterm measures a character once, so the font has to be there first.
@@ -51,16 +51,16 @@ export async function openScreen(
     if (left && event.type === "keydown") element.parentElement?.scrollBy({ left });
     return false;
   });
-  const paint = () => {
+  const applyTheme = () => {
     terminal.options.theme = {
-      background: token("--surface-1"),
-      foreground: token("--ink-1"),
-      cursor: token("--surface-1"),
-      selectionBackground: token("--accent-soft"),
-      red: token("--fail"),
-      yellow: token("--warn"),
-      cyan: token("--accent"),
-      brightBlack: token("--ink-3"),
+      background: readCssVariable("--surface-1"),
+      foreground: readCssVariable("--ink-1"),
+      cursor: readCssVariable("--surface-1"),
+      selectionBackground: readCssVariable("--accent-soft"),
+      red: readCssVariable("--fail"),
+      yellow: readCssVariable("--warn"),
+      cyan: readCssVariable("--accent"),
+      brightBlack: readCssVariable("--ink-3"),
     };
   };
   const resize = () => {
@@ -71,7 +71,7 @@ export async function openScreen(
     const { cols, rows } = fit.proposeDimensions() ?? {};
     if (cols && rows) terminal.resize(cols, rows);
   };
-  paint();
+  applyTheme();
   terminal.open(element);
   resize();
   const closing = new AbortController();
@@ -85,10 +85,10 @@ export async function openScreen(
     event.stopPropagation();
   }
   element.addEventListener("copy", onCopy, { capture: true, signal: closing.signal });
-  const theme = new MutationObserver(paint);
-  const size = new ResizeObserver(resize);
-  theme.observe(document.documentElement, { attributeFilter: ["data-theme"] });
-  size.observe(element);
+  const themeObserver = new MutationObserver(applyTheme);
+  const sizeObserver = new ResizeObserver(resize);
+  themeObserver.observe(document.documentElement, { attributeFilter: ["data-theme"] });
+  sizeObserver.observe(element);
   return {
     terminal,
     selectedText,
@@ -101,8 +101,8 @@ export async function openScreen(
     },
     close() {
       closing.abort();
-      theme.disconnect();
-      size.disconnect();
+      themeObserver.disconnect();
+      sizeObserver.disconnect();
       terminal.dispose();
     },
   };

@@ -73,44 +73,45 @@ export function Terminal(props: Props) {
     if (!element || !openScreen) return;
     const opening = openScreen(element, words);
     const listening = new AbortController();
-    let size: ResizeObserver | undefined;
-    void opening.then((ready) => {
+    let sizeObserver: ResizeObserver | undefined;
+    void opening.then((openedScreen) => {
       if (listening.signal.aborted) return;
-      opened.current = ready;
-      const { terminal, columnsIn } = ready;
+      opened.current = openedScreen;
+      const { terminal, columnsIn } = openedScreen;
       element.addEventListener("click", () => terminal.hasSelection() || field.current?.focus(), {
         signal: listening.signal,
       });
       let isEmpty = true;
       let command = "";
       const isSmall = matchMedia(smallScreen);
-      let narrow = new NarrowOutput();
+      let narrowOutput = new NarrowOutput();
       const scroller = element.parentElement!;
       // Measuring for each piece of output would force a layout each time.
       let columns = columnsIn(scroller.clientWidth);
-      size = new ResizeObserver(() => (columns = columnsIn(scroller.clientWidth)));
-      size.observe(scroller);
-      const showTables = () =>
-        element.style.setProperty("--table-columns", `${narrow.tableColumns}`);
+      sizeObserver = new ResizeObserver(() => (columns = columnsIn(scroller.clientWidth)));
+      sizeObserver.observe(scroller);
+      const updateTableWidth = () =>
+        element.style.setProperty("--table-columns", `${narrowOutput.tableColumns}`);
       const print = (kind: Parameters<typeof styleOutput>[0], output: string): void => {
         const text = styleOutput(kind, output);
         if (kind === "command") command = output;
         const isProse = kind !== "command" && onlyWhy.test(command);
         // Buttons run commands too.
         if (kind === "command") terminal.scrollToBottom();
+        // A terminal that is hidden has no width, and `columns` may then be NaN.
         if (!(columns > 0)) return terminal.write(text);
         // One column stays free for the space at the end of a row.
         if (!isSmall.matches && !keepsTables)
           return terminal.write(isProse ? new NarrowOutput().fit(text, columns - 1, true) : text);
-        terminal.write(narrow.fit(text, columns, kind === "text"));
-        showTables();
+        terminal.write(narrowOutput.fit(text, columns, kind === "text"));
+        updateTableWidth();
         if (kind === "command") scroller.scrollTo({ left: 0 });
       };
       store.transcript.attach((output) => {
         if (output === "clear") {
           terminal.write(clearScreen);
-          narrow = new NarrowOutput();
-          showTables();
+          narrowOutput = new NarrowOutput();
+          updateTableWidth();
         } else if (output !== "greeting") print(output.kind, output.text);
         else print("remark", `${isEmpty ? "" : "\n"}${words.welcome}\n`);
         isEmpty = output === "clear";
@@ -118,7 +119,7 @@ export function Terminal(props: Props) {
     });
     return () => {
       listening.abort();
-      size?.disconnect();
+      sizeObserver?.disconnect();
       store.transcript.attach(undefined);
       void opening.then(({ close }) => close());
     };

@@ -23,6 +23,7 @@ export function useCommandLine(store: ConsoleStore, screen: RefObject<Screen | u
   const mac = useIsMac();
   /** How many commands back the line is, and what was typed before. */
   const recalled = useRef({ back: 0, draft: "" });
+  /** The text that was cut last, which Ctrl+Y inserts. */
   const killed = useRef("");
   const lastKey = useRef("");
 
@@ -64,12 +65,13 @@ export function useCommandLine(store: ConsoleStore, screen: RefObject<Screen | u
     store.run(lines.length > 0 ? lines : [""]);
   }
 
+  /** Moves through the history. @param step 1 for an older command, -1 for a newer one */
   function recall(step: number): void {
     const { history } = store;
-    const place = recalled.current;
-    if (place.back === 0) place.draft = read().text;
-    place.back = Math.max(0, Math.min(history.length, place.back + step));
-    write(history[history.length - place.back] ?? place.draft);
+    const recallState = recalled.current;
+    if (recallState.back === 0) recallState.draft = read().text;
+    recallState.back = Math.max(0, Math.min(history.length, recallState.back + step));
+    write(history[history.length - recallState.back] ?? recallState.draft);
   }
 
   async function complete(line: Line): Promise<void> {
@@ -83,9 +85,10 @@ export function useCommandLine(store: ConsoleStore, screen: RefObject<Screen | u
 
   function selection(): string {
     const { value = "", selectionStart, selectionEnd } = field.current ?? {};
-    const typed = document.activeElement === field.current;
+    const isLineFocused = document.activeElement === field.current;
     return (
-      (typed && value.slice(selectionStart, selectionEnd)) || (screen.current?.selectedText() ?? "")
+      (isLineFocused && value.slice(selectionStart, selectionEnd)) ||
+      (screen.current?.selectedText() ?? "")
     );
   }
 

@@ -4,10 +4,11 @@ import type { ConsoleStore } from "../store/store";
 
 const neverChanges = () => (): void => {};
 
-function read(stored: string | undefined, initial: string): string {
+/** The stored form is the JSON of `[initial text, typed text]`. It is ignored if the initial text has changed. */
+function parseStoredText(stored: string | undefined, initial: string): string {
   try {
-    const [from, text] = JSON.parse(stored ?? "[]") as unknown[];
-    return from === initial && typeof text === "string" ? text : initial;
+    const [storedInitial, text] = JSON.parse(stored ?? "[]") as unknown[];
+    return storedInitial === initial && typeof text === "string" ? text : initial;
   } catch {
     return initial;
   }
@@ -38,5 +39,5 @@ export function useKeptText(
     },
     [items, key, initial],
   );
-  return [typed ?? read(stored, initial), change];
+  return [typed ?? parseStoredText(stored, initial), change];
 }

@@ -63,9 +63,11 @@ function DemonstrationRun(props: RunProps): ReactNode {
   const isEdited = useIsEdited(lab, files, loadDraft);
 
   const { demonstrations } = showcase;
-  const own = demonstrations.findLast(({ file = "" }) => listOwnFiles(files).includes(file));
+  const latestFinished = demonstrations.findLast(({ file = "" }) =>
+    listOwnFiles(files).includes(file),
+  );
   const chosen = demonstrations.find(({ file }) => file === chosenFile);
-  const demonstration = chosen ?? own ?? demonstrations[0];
+  const demonstration = chosen ?? latestFinished ?? demonstrations[0];
   const hasParts = state.parts !== undefined;
   useEffect(() => store.start(defaultCluster), [store]);
   useEffect(() => {

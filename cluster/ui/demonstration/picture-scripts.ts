@@ -7,6 +7,7 @@ import type { WrittenText } from "@/lib/contract/text";
 
 type Setting = Pick<SceneDefinition, "layout" | "phone" | "places" | "links">;
 
+/** Converts a scene's layout into a script without frames. A link such as `a > b` is an arrow from a to b. */
 export function toScript({
   layout,
   phone = layout,

@@ -21,7 +21,7 @@ export function HandIn({ store, state, locale, tasks }: Props) {
   const unfinished = tasks.filter(
     ({ id }) => !["done", "dropped"].includes(state.progress[id] ?? ""),
   );
-  const left = unfinished.length;
+  const unfinishedCount = unfinished.length;
 
   function toggle(opens: boolean): void {
     // Closing the dialog would not take back a request that is on its way.
@@ -38,12 +38,12 @@ export function HandIn({ store, state, locale, tasks }: Props) {
   return (
     <Dialog
       title={words.handInTitle}
-      description={left === 0 ? words.allDone : words.someLeft(left)}
+      description={unfinishedCount === 0 ? words.allDone : words.someLeft(unfinishedCount)}
       closeLabel={words.close}
       open={isOpen}
       onOpenChange={toggle}
       trigger={
-        <Button size="small" kind={left === 0 ? "primary" : undefined}>
+        <Button size="small" kind={unfinishedCount === 0 ? "primary" : undefined}>
           {words.handIn}
         </Button>
       }
@@ -57,7 +57,7 @@ export function HandIn({ store, state, locale, tasks }: Props) {
       }
     >
       {tasks.length > mostTasksListed ? (
-        left > 0 && <p>{words.unfinished(unfinished.map(({ number }) => number))}</p>
+        unfinishedCount > 0 && <p>{words.unfinished(unfinished.map(({ number }) => number))}</p>
       ) : (
         <ol className={styles.checklist}>
           {tasks.map(({ id, number, points }) => (

@@ -46,14 +46,14 @@ interface Props {
 /** A mission in an exam. Only an exam of a single mission says which mission it is. */
 export function MissionTask(props: Props) {
   const { locale, title, points, mission, autosave, isShown, onNext } = props;
-  const [words, assigned] = [examWords[locale], assignedWords[locale]];
-  const [given] = useState(() => ({
+  const [words, missionWords] = [examWords[locale], assignedWords[locale]];
+  const [taskServices] = useState(() => ({
     // A mark in the student's progress would name the mission.
     services: { ...props.services, missionPassed: (): void => {} },
     source: { ...props.source, scope: autosave.owner },
   }));
   const saveState = useSyncExternalStore(autosave.subscribe, autosave.state, autosave.state);
-  const options = { ...given, locale, mission, autosave, saveState, isExam: true };
+  const options = { ...taskServices, locale, mission, autosave, saveState, isExam: true };
   const { linked, store, state, attempt, panel, isIdle, isUsedUp, skips } =
     useAssignedAttempt(options);
   useEffect(() => {
@@ -63,15 +63,17 @@ export function MissionTask(props: Props) {
     return () => store.setPace({ isPaused });
   }, [store, isShown]);
   const whatCounts = state.variant?.asksDiagnosis ? words.attempts : words.bestAttempt;
-  const list = <AttemptList repository={autosave} open={attempt.open} locale={locale} isAssigned />;
+  const attemptList = (
+    <AttemptList repository={autosave} open={attempt.open} locale={locale} isAssigned />
+  );
 
-  function view() {
-    if (attempt.stop) return <Stopped {...{ attempt, title, locale }}>{list}</Stopped>;
+  function renderTask() {
+    if (attempt.stop) return <Stopped {...{ attempt, title, locale }}>{attemptList}</Stopped>;
     if (!state.variant)
       return (
         <div className={styles.question}>
           <h1>{title}</h1>
-          <p role="status">{saveState.refusal?.message ?? assigned.loading}</p>
+          <p role="status">{saveState.refusal?.message ?? missionWords.loading}</p>
         </div>
       );
     if (isUsedUp)
@@ -79,13 +81,13 @@ export function MissionTask(props: Props) {
         <div className={styles.question}>
           <h1>{title}</h1>
           <Notice tone="warn" role="alert">
-            {assigned.usedUp(longestReplay)} {whatCounts}
+            {missionWords.usedUp(longestReplay)} {whatCounts}
           </Notice>
           <div className={styles.row}>
             <Button kind="primary" onClick={() => store.boot(state.bootConfig)}>
               {consoleWords[locale].missions.again}
             </Button>
-            {list}
+            {attemptList}
           </div>
         </div>
       );
@@ -96,7 +98,7 @@ export function MissionTask(props: Props) {
         links={<span className={styles.note}>{words.points(points)}</span>}
         toolbar={
           <Toolbar {...panel} skips={skips}>
-            {list}
+            {attemptList}
           </Toolbar>
         }
         tabs={{
@@ -114,7 +116,7 @@ export function MissionTask(props: Props) {
           cluster: <ClusterPanel {...panel} canSwitchParts={false} />,
           files: <FilesPanel {...panel} />,
           source: hasBug(mission) && (
-            <SourcePanel key={state.visit} {...panel} source={given.source} />
+            <SourcePanel key={state.visit} {...panel} source={taskServices.source} />
           ),
         }}
         status={<Status {...panel} isIdle={isIdle} onNext={saveState.run?.isFinished && onNext} />}
@@ -137,7 +139,7 @@ export function MissionTask(props: Props) {
 
   return (
     <Activity mode={isShown ? "visible" : "hidden"}>
-      <Boundary>{view()}</Boundary>
+      <Boundary>{renderTask()}</Boundary>
     </Activity>
   );
 }

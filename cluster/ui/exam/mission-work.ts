@@ -18,16 +18,17 @@ export type TaskProgress =
 type RunSummary = Pick<Run, "key" | "playedAt" | "isFinished">;
 
 /** Of two runs that were played at the same time, it returns the second. */
-const later = (a: Run | undefined, b: Run | undefined): Run | undefined =>
+const pickLaterRun = (a: Run | undefined, b: Run | undefined): Run | undefined =>
   a && (!b || a.playedAt > b.playedAt) ? a : b;
 
 /** A student's work on one mission of an exam. It keeps a copy of the server's state, so that the task opens without a connection. */
 export class MissionWork {
   readonly autosave: AttemptAutosave;
   readonly #server: AssignmentServer;
+  /** The server's last response to `start`, with the task's seed and grading rules. */
   #start: Start<Recording> | undefined;
   /** The newest run that the server is known to have. */
-  #saved: Run | undefined;
+  #newestSavedRun: Run | undefined;
   /** By key: how much of each attempt the server is known to have. */
   readonly #confirmed = new Map<string, RunSummary>();
 
@@ -40,9 +41,10 @@ export class MissionWork {
   ) {
     this.#server = server;
     const start = async (key?: string): Promise<Reply<Start<Recording>>> => {
+      // Without a connection, the last response is reused, with the newest saved run.
       const reply = this.#start && isOffline() ? "offline" : await this.#fetch(key);
       if (reply !== "offline" || !this.#start) return reply;
-      return { value: { ...this.#start, run: this.#saved } };
+      return { value: { ...this.#start, run: this.#newestSavedRun } };
     };
     this.autosave = new AttemptAutosave(
       { standing: () => server.standing(), start, save: (run) => this.#save(run) },
@@ -52,7 +54,7 @@ export class MissionWork {
   }
 
   get progress(): TaskProgress {
-    const run = later(this.#saved, this.autosave.state().run);
+    const run = pickLaterRun(this.#newestSavedRun, this.autosave.state().run);
     const attempts = [...this.#confirmed.values(), ...this.autosave.waiting];
     // The best attempt counts, so a task stays done when the student starts over.
     if (attempts.some(({ isFinished }) => isFinished)) return "done";
@@ -76,9 +78,9 @@ export class MissionWork {
     return this.autosave.waiting.some((run) => this.#isUnconfirmed(run));
   }
 
-  /** Fetches the state of the task. @param again whether to do so even if it is known, because another tab may have changed it */
-  async load(again: boolean): Promise<void> {
-    if (again || !this.#start) await this.#fetch();
+  /** Fetches the state of the task. @param forceReload whether to do so even if it is known, because another tab may have changed it */
+  async load(forceReload: boolean): Promise<void> {
+    if (forceReload || !this.#start) await this.#fetch();
   }
 
   /** Sends the unsent work of all tabs. */
@@ -93,7 +95,7 @@ export class MissionWork {
     const [reply] = await Promise.all([this.#server.start(key), settingClock]);
     const start = valueIn(reply);
     this.#start = start ?? this.#start;
-    this.#saved = later(this.#saved, start?.run);
+    this.#newestSavedRun = pickLaterRun(this.#newestSavedRun, start?.run);
     for (const attempt of start?.attempts ?? []) this.#confirm(attempt);
     return reply;
   }
@@ -101,7 +103,7 @@ export class MissionWork {
   async #save(run: Run): Promise<Reply<AssignedMissionStatus>> {
     const reply = await this.#server.save(run);
     if (!valueIn(reply)) return reply;
-    this.#saved = later(this.#saved, run);
+    this.#newestSavedRun = pickLaterRun(this.#newestSavedRun, run);
     this.#confirm(run);
     return reply;
   }

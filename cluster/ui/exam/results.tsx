@@ -54,6 +54,7 @@ function TaskResult({ task, number, locale }: TaskProps & { readonly number: num
   const words = examWords[locale];
   const titleId = useId();
   const { isDropped, state, points } = task;
+  // A notice says so if the instructor has set the score or corrected the task.
   const change = task.isSet ? "set" : task.correction;
   return (
     <section className={styles.result} aria-labelledby={titleId}>

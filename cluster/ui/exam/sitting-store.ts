@@ -130,7 +130,7 @@ export class SittingStore extends Store<SittingState> {
    */
   sync(reloadsTasks = false): Promise<void> {
     return this.#enqueue(async () => {
-      if (!this.#sitting?.unsent.answers.length) this.#takeStanding(await this.#server.standing());
+      if (!this.#sitting?.unsent.answers.length) this.#applyStanding(await this.#server.standing());
       await this.#flush();
       const sitting = this.#sitting;
       if (!sitting || this.#isOffline) return;
@@ -139,7 +139,7 @@ export class SittingStore extends Store<SittingState> {
         await this.#loadTasks(reloadsTasks);
       } else if (this.#standing?.hasReview && !isFinal(sitting.results) && !this.#isPending()) {
         this.#publish();
-        sitting.results = this.#take(await this.#server.results()) ?? sitting.results;
+        sitting.results = this.#unwrapReply(await this.#server.results()) ?? sitting.results;
       }
     });
   }
@@ -150,7 +150,7 @@ export class SittingStore extends Store<SittingState> {
    */
   sendUnsent(): Promise<boolean> {
     return this.#enqueue(async () => {
-      this.#takeStanding(await this.#server.standing());
+      this.#applyStanding(await this.#server.standing());
       await this.#flush();
       return this.#standing?.phase === "ended" && !this.#isPending();
     });
@@ -182,7 +182,7 @@ export class SittingStore extends Store<SittingState> {
       await this.#flush();
       const sittingId = this.#sitting?.id;
       if (sittingId === undefined || this.#isPending()) return false;
-      this.#takeStanding(await this.#server.save({ sittingId, answers: [], handIn: true }));
+      this.#applyStanding(await this.#server.save({ sittingId, answers: [], handIn: true }));
       return this.#standing?.phase === "ended";
     });
   }
@@ -191,7 +191,7 @@ export class SittingStore extends Store<SittingState> {
   discard(): Promise<void> {
     return this.#enqueue(async () => {
       const sitting = this.#sitting;
-      this.#takeStanding(await this.#server.discard());
+      this.#applyStanding(await this.#server.discard());
       if (sitting !== this.#sitting) sitting?.unsent.noteMissionTasks([]);
     });
   }
@@ -214,7 +214,7 @@ export class SittingStore extends Store<SittingState> {
     const { answers } = sitting.unsent;
     if (answers.length === 0) return;
     const reply = await this.#server.save({ sittingId: sitting.id, answers });
-    this.#takeStanding(reply);
+    this.#applyStanding(reply);
     const refusal = refusalIn(reply);
     if (reply === "offline" || refusal?.isTemporary) return;
     sitting.refusal = refusal;
@@ -223,9 +223,9 @@ export class SittingStore extends Store<SittingState> {
 
   async #fetchPaper(roomCode?: string): Promise<Reply<unknown>> {
     const reply = await this.#server.start(roomCode);
-    const paper = this.#take(reply);
+    const paper = this.#unwrapReply(reply);
     if (!paper) return reply;
-    this.#takeStanding({ value: paper.standing });
+    this.#applyStanding({ value: paper.standing });
     const sitting = this.#sitting;
     if (!sitting) return reply;
     // A known task keeps its object, because a new one would restart its cluster.
@@ -240,8 +240,8 @@ export class SittingStore extends Store<SittingState> {
     return reply;
   }
 
-  async #loadTasks(again: boolean): Promise<void> {
-    await Promise.all(this.#missions().map((work) => work.load(again)));
+  async #loadTasks(forceReload: boolean): Promise<void> {
+    await Promise.all(this.#missions().map((work) => work.load(forceReload)));
   }
 
   #addMissions({ id: sittingId, missions }: Sitting, ids: readonly string[]): void {
@@ -255,8 +255,8 @@ export class SittingStore extends Store<SittingState> {
     }
   }
 
-  #takeStanding(reply: Reply<ExamStanding>): void {
-    const standing = this.#take(reply);
+  #applyStanding(reply: Reply<ExamStanding>): void {
+    const standing = this.#unwrapReply(reply);
     if (!standing) return;
     const { taskCount, points } = this.#standing ?? standing;
     if (this.#sitting && (taskCount !== standing.taskCount || points !== standing.points)) {
@@ -275,7 +275,8 @@ export class SittingStore extends Store<SittingState> {
     this.#addMissions(this.#sitting, singleMission ? [singleMission.taskId] : unsent.missionTasks);
   }
 
-  #take<T>(reply: Reply<T>): T | undefined {
+  /** Returns the reply's value, and records whether the request was refused or got no response. */
+  #unwrapReply<T>(reply: Reply<T>): T | undefined {
     this.#isOffline = reply === "offline";
     this.#refusal = refusalIn(reply);
     return valueIn(reply);
@@ -285,6 +286,7 @@ export class SittingStore extends Store<SittingState> {
     return [...(this.#sitting?.missions.values() ?? [])];
   }
 
+  /** Whether the browser has answers or runs that the server lacks and may still accept. */
   #isPending(): boolean {
     const hasAnswers = Boolean(this.#sitting?.unsent.answers.length);
     return hasAnswers || this.#missions().some(({ isPending }) => isPending);
@@ -308,7 +310,7 @@ export class SittingStore extends Store<SittingState> {
       .filter(({ hasUnsentInput }) => hasUnsentInput)
       .map(({ autosave }) => autosave.state());
     const phase = standing && phaseAt(standing, now);
-    const isFragile = this.#server.isInMemory?.() ?? this.#isOffline;
+    const isReloadUnsafe = this.#server.isInMemory?.() ?? this.#isOffline;
     this.setState({
       standing,
       phase,
@@ -325,7 +327,7 @@ export class SittingStore extends Store<SittingState> {
           unsentRuns.some(({ isStorageUnavailable }) => isStorageUnavailable)),
       refusal:
         this.#refusal ?? sitting?.refusal ?? unsentRuns.find(({ refusal }) => refusal)?.refusal,
-      shouldStayOpen: this.#isPending() || (phase === "running" && isFragile),
+      shouldStayOpen: this.#isPending() || (phase === "running" && isReloadUnsafe),
     });
   }
 }

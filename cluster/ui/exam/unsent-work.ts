@@ -29,14 +29,14 @@ export class UnsentWork {
 
   /** Takes over the unsent answers of other tabs and earlier pages. */
   recover(): void {
-    for (const answer of this.#stored())
+    for (const answer of this.#readStoredAnswers())
       if (answer.answeredAt > (this.#answers.get(answer.taskId)?.answeredAt ?? -1))
         this.#answers.set(answer.taskId, answer);
   }
 
   add(answer: SavedAnswer): void {
     this.#answers.set(answer.taskId, answer);
-    const others = this.#stored().filter(({ taskId }) => taskId !== answer.taskId);
+    const others = this.#readStoredAnswers().filter(({ taskId }) => taskId !== answer.taskId);
     this.#write("answers", [...others, answer]);
   }
 
@@ -45,11 +45,11 @@ export class UnsentWork {
     const isSent = (answer: SavedAnswer): boolean =>
       sent.some((one) => JSON.stringify(one) === JSON.stringify(answer));
     for (const { taskId } of this.answers.filter(isSent)) this.#answers.delete(taskId);
-    const left = this.#stored().filter((answer) => !isSent(answer));
-    this.#write("answers", left);
+    const remaining = this.#readStoredAnswers().filter((answer) => !isSent(answer));
+    this.#write("answers", remaining);
   }
 
-  #stored(): SavedAnswer[] {
+  #readStoredAnswers(): SavedAnswer[] {
     return this.#read<SavedAnswer[]>("answers") ?? [];
   }
 

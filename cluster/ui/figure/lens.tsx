@@ -4,8 +4,8 @@ import type { AnyFrame } from "@/labs/world/http/frames";
 import type { PictureProps, TraceLens } from "@/lib/ui/trace-viewer/lens";
 import styles from "./lens.module.css";
 
-/** A whole control plane: arrows say what is asked and answered, the picture compares what etcd holds with what each component believes. */
-const lens: TraceLens = { message: wordOf, Picture: Beliefs };
+/** Labels the control plane's messages, and compares the pods in etcd with those that each component knows of. */
+const lens: TraceLens = { message: labelMessage, Picture: Beliefs };
 export default lens;
 
 const words: Readonly<
@@ -48,9 +48,10 @@ const words: Readonly<
   },
 };
 
-function wordOf(message: Json): string {
+/** Returns an arrow's label: a request's method and path, a response's status, or a watch event's type. */
+function labelMessage(message: Json): string {
   const { http = "", status, text, request } = message as unknown as Partial<AnyFrame>;
-  // The namespace and the version say nothing here.
+  // The label leaves out the API's prefix and the default namespace, which are the same in every request.
   if (request !== undefined)
     return `${request.method} ${request.url.replace(/^\/apis?\/(apps\/)?v1\/|namespaces\/default\//g, "").replace(/^\/v3\//, "")}`.slice(
       0,
@@ -60,48 +61,51 @@ function wordOf(message: Json): string {
   return text === undefined ? http : (/"type":"([A-Z]+)"/.exec(text)?.[1] ?? "…");
 }
 
-function number(state: Json | undefined, field: string): number | undefined {
+function readNumber(state: Json | undefined, field: string): number | undefined {
   const value = (state as Readonly<Record<string, unknown>> | undefined)?.[field];
   return typeof value === "number" ? value : undefined;
 }
 
 function Beliefs({ moment, before, locale }: PictureProps) {
-  const t = words[locale];
-  const rows = (at: typeof moment) => [
-    { name: t.etcd, process: "etcd", count: number(at.states.get("etcd"), "pods") },
+  const text = words[locale];
+  const rowsAt = (at: typeof moment) => [
+    { name: text.etcd, process: "etcd", count: readNumber(at.states.get("etcd"), "pods") },
     {
-      name: t.manager,
+      name: text.manager,
       process: "controller-manager",
-      count: number(at.states.get("controller-manager"), "pods"),
+      count: readNumber(at.states.get("controller-manager"), "pods"),
     },
     {
-      name: t.scheduler,
+      name: text.scheduler,
       process: "scheduler",
-      count: number(at.states.get("scheduler"), "placed"),
+      count: readNumber(at.states.get("scheduler"), "placed"),
     },
     {
-      name: t.nodes,
+      name: text.nodes,
       process: "",
-      count: [...at.states].reduce((sum, [, state]) => sum + (number(state, "running") ?? 0), 0),
+      count: [...at.states].reduce(
+        (sum, [, state]) => sum + (readNumber(state, "running") ?? 0),
+        0,
+      ),
     },
   ];
-  const earlier = before === undefined ? [] : rows(before);
-  const [truth] = rows(moment);
+  const earlierRows = before === undefined ? [] : rowsAt(before);
+  const [etcdRow] = rowsAt(moment);
   return (
-    <section className={styles.beliefs} aria-label={t.title}>
-      <h4>{t.title}</h4>
+    <section className={styles.beliefs} aria-label={text.title}>
+      <h4>{text.title}</h4>
       <dl>
-        {rows(moment).map(({ name, process, count = 0 }, i) => (
+        {rowsAt(moment).map(({ name, process, count = 0 }, i) => (
           <div
             key={name}
-            data-changed={before !== undefined && earlier[i]?.count !== count}
-            data-differs={count !== truth?.count}
+            data-changed={before !== undefined && earlierRows[i]?.count !== count}
+            data-differs={count !== etcdRow?.count}
           >
             <dt>{name}</dt>
             <dd>
-              {moment.down.has(process) ? t.down : t.pods(count)}
+              {moment.down.has(process) ? text.down : text.pods(count)}
               {i > 0 && !moment.down.has(process) && (
-                <small>{count === truth?.count ? t.agrees : t.differs}</small>
+                <small>{count === etcdRow?.count ? text.agrees : text.differs}</small>
               )}
             </dd>
           </div>

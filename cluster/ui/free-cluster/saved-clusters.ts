@@ -44,12 +44,12 @@ export class SavedClusters extends PracticeAttempts {
   }
 }
 
-/** In virtual ms. A cluster of the default size replays this in about ten seconds. */
-const longestUnasked = 3_600_000;
+/** The longest run that is resumed without asking, in virtual ms. A cluster of the default size replays it in about ten seconds. */
+const longestAutomaticResume = 3_600_000;
 /** Up to this size, the control plane causes most of the work. */
 const fewNodes = 10;
 
 export function isSlowToResume({ recording, notes }: Work): boolean {
-  const size = Math.max(1, (notes?.nodes ?? 0) / fewNodes);
-  return recording.end * size > longestUnasked;
+  const sizeFactor = Math.max(1, (notes?.nodes ?? 0) / fewNodes);
+  return recording.end * sizeFactor > longestAutomaticResume;
 }

@@ -58,11 +58,11 @@ export function MissionPanel(props: Props) {
   const words = consoleWords[locale].missions;
   const shownHints = state.notes.hints;
   const [showsSolution, setShowsSolution] = useState(false);
-  const [copied, setCopied] = useState("");
+  const [copyMessage, setCopyMessage] = useState("");
   const { load: loadHints, ...hints } = usePart(mission, "hints");
-  const { load: loadAnswer, ...answers } = usePart(mission, "answer");
-  const answer = answers.value && answerFor(answers.value, variant);
-  const refusal = answers.value?.refusal?.[locale];
+  const { load: loadAnswer, ...answerPart } = usePart(mission, "answer");
+  const answer = answerPart.value && answerFor(answerPart.value, variant);
+  const refusal = answerPart.value?.refusal?.[locale];
   const isPassed = state.status?.grade?.verdict === "passed";
   const awaitsDiagnosis = state.status?.grade?.awaitsDiagnosis ?? false;
   const hasMoreHints = !hints.value || shownHints < hints.value.length;
@@ -78,7 +78,7 @@ export function MissionPanel(props: Props) {
 
   // A hint or solution may appear below the visible part of the tab. Those of a resumed attempt don't scroll it.
   const hasAsked = useRef(false);
-  const reveal = useCallback((element: HTMLElement | null) => {
+  const scrollIntoViewIfAsked = useCallback((element: HTMLElement | null) => {
     if (hasAsked.current) element?.scrollIntoView({ block: "nearest" });
   }, []);
   const top = useRef<HTMLDivElement>(null);
@@ -119,7 +119,7 @@ export function MissionPanel(props: Props) {
         {fill(hints.value ?? [], variant.values)
           .slice(0, shownHints)
           .map(({ title, body }) => (
-            <section key={title.en} ref={reveal}>
+            <section key={title.en} ref={scrollIntoViewIfAsked}>
               <h2>{title[locale]}</h2>
               {missionMarkup(body[locale], locale)}
             </section>
@@ -130,15 +130,15 @@ export function MissionPanel(props: Props) {
           {hints.problem}
         </Notice>
       )}
-      {answers.problem && (showsSolution || (isPassed && isPractice)) && (
+      {answerPart.problem && (showsSolution || (isPassed && isPractice)) && (
         <Notice tone="warn" role="alert" title={words.answerUnavailable}>
-          {answers.problem}
+          {answerPart.problem}
         </Notice>
       )}
       {showsSolution && refusal && <Notice tone="info" role="status" title={refusal} />}
       {showsSolution && answer && !refusal && (
         <>
-          <pre translate="no" ref={reveal}>
+          <pre translate="no" ref={scrollIntoViewIfAsked}>
             {answer.solution.join("\n")}
           </pre>
           {isPractice && !state.isBranch && (
@@ -155,7 +155,7 @@ export function MissionPanel(props: Props) {
       {isPractice && !props.isBasic && (
         <div className={styles.more}>
           <span role="status" className={styles.note}>
-            {copied || words.seed(variant.seed)}
+            {copyMessage || words.seed(variant.seed)}
           </span>
           {!state.isBranch && (
             <Button size="small" kind="quiet" onClick={onOtherVariant}>
@@ -167,7 +167,7 @@ export function MissionPanel(props: Props) {
             kind="quiet"
             onClick={() =>
               void copyText(location.href).then((ok) =>
-                setCopied(ok ? words.copied : words.notCopied),
+                setCopyMessage(ok ? words.copied : words.notCopied),
               )
             }
           >

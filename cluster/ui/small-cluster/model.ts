@@ -1,4 +1,4 @@
-/** The home page's cluster. The first lab's reference decides how many pods to create or delete, and the scheduler lab's picks their nodes. */
+/** The home page's cluster. The first lab's solution decides how many pods to create or delete, and the scheduler lab's solution picks their nodes. */
 import { reconcile } from "@/labs/reconcile-loop/solution/reconcile";
 import { leastAllocated } from "@/labs/scheduler/solution/scorers";
 import { selectHost } from "@/labs/scheduler/solution/select_host";
@@ -64,7 +64,7 @@ function withPhase(cluster: Cluster, names: readonly string[], phase: Phase): Cl
   return { ...cluster, pods };
 }
 
-function record(cluster: Cluster, event: ClusterEvent): Cluster {
+function addEvent(cluster: Cluster, event: ClusterEvent): Cluster {
   return { ...cluster, events: [...cluster.events, event].slice(-3) };
 }
 
@@ -72,18 +72,22 @@ function record(cluster: Cluster, event: ClusterEvent): Cluster {
 export function apply(cluster: Cluster, change: Change, actor: Actor): Cluster {
   const { kind } = change;
   if (kind === "delete")
-    return record(withPhase(cluster, [change.pod], "Deleted"), { actor, kind, pods: [change.pod] });
+    return addEvent(withPhase(cluster, [change.pod], "Deleted"), {
+      actor,
+      kind,
+      pods: [change.pod],
+    });
   if (kind === "scale") {
     const replicas = Math.min(Math.max(change.replicas, 0), maxReplicas);
     if (replicas === cluster.replicas) return cluster;
-    return record({ ...cluster, replicas }, { actor, kind, replicas });
+    return addEvent({ ...cluster, replicas }, { actor, kind, replicas });
   }
   const { node } = change;
   const others = cluster.down.filter((name) => name !== node);
   const down = kind === "stop" ? [...others, node] : others;
   const phase = kind === "stop" ? "Unknown" : "Starting";
   const changed = withPhase({ ...cluster, down }, namesOf(podsOn(cluster, node)), phase);
-  return record(changed, { actor, kind, node });
+  return addEvent(changed, { actor, kind, node });
 }
 
 /** The cluster after one component has acted, or undefined if none has anything to do. */
@@ -102,7 +106,7 @@ function evict(cluster: Cluster): Cluster | undefined {
   const node = podsIn(cluster, "Unknown")[0]?.place?.node;
   if (node === undefined) return undefined;
   const pods = namesOf(podsOn(cluster, node));
-  return record(withPhase(cluster, pods, "Deleted"), {
+  return addEvent(withPhase(cluster, pods, "Deleted"), {
     actor: "controller",
     kind: "evicted",
     node,
@@ -115,7 +119,7 @@ function matchReplicas(cluster: Cluster): Cluster | undefined {
   const plan = reconcile(cluster.replicas, namesOf(phases.flatMap((one) => podsIn(cluster, one))));
   const actor = "controller";
   if (plan.delete.length > 0)
-    return record(withPhase(cluster, plan.delete, "Deleted"), {
+    return addEvent(withPhase(cluster, plan.delete, "Deleted"), {
       actor,
       kind: "surplus",
       pods: plan.delete,
@@ -125,7 +129,7 @@ function matchReplicas(cluster: Cluster): Cluster | undefined {
     name: podName(cluster.created + index),
     phase: "Pending",
   }));
-  return record(
+  return addEvent(
     { ...cluster, pods: [...cluster.pods, ...added], created: cluster.created + added.length },
     { actor, kind: "created", pods: namesOf(added) },
   );
@@ -159,7 +163,7 @@ function schedule(cluster: Cluster): Cluster | undefined {
     .map((other): Pod =>
       other === pod ? { ...pod, phase: "Starting", place: { node, slot } } : other,
     );
-  return record(
+  return addEvent(
     { ...cluster, pods },
     { actor: "scheduler", kind: "bound", pods: [pod.name], node },
   );
@@ -168,13 +172,13 @@ function schedule(cluster: Cluster): Cluster | undefined {
 function startPods(cluster: Cluster): Cluster | undefined {
   const pods = namesOf(podsIn(cluster, "Starting"));
   if (pods.length === 0) return undefined;
-  return record(withPhase(cluster, pods, "Running"), { actor: "kubelet", kind: "started", pods });
+  return addEvent(withPhase(cluster, pods, "Running"), { actor: "kubelet", kind: "started", pods });
 }
 
 function reportUnschedulable(cluster: Cluster): Cluster | undefined {
   const pods = namesOf(podsIn(cluster, "Pending"));
   if (pods.length === 0 || cluster.events.at(-1)?.kind === "unschedulable") return undefined;
-  return record(cluster, { actor: "scheduler", kind: "unschedulable", pods });
+  return addEvent(cluster, { actor: "scheduler", kind: "unschedulable", pods });
 }
 
 function forgetDeleted(cluster: Cluster): Cluster | undefined {

@@ -23,7 +23,7 @@ export interface SourceServices {
   readonly scope?: string;
   /**
    * The source that a part starts with, or the site's reason for withholding it.
-   * @param bugs the mission's, as `lab/mutant`
+   * @param bugs the mission's bugs, each as `lab/mutant`
    */
   load(lab: string, bugs: readonly string[]): Promise<PartSource | { readonly refusal: string }>;
   compile(

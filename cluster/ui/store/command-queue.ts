@@ -7,11 +7,12 @@ export type QueuedInput =
   | { readonly type: "interrupt" };
 
 /**
- * Commands whose Run buttons have been pressed. Each waits for the one before it, but ends a watch. They run at least as far apart as in
- * the check, so a reader who clicks quickly gets the same results.
+ * Commands whose Run buttons have been pressed. Each waits for the one before it, unless that is a watch, which it
+ * interrupts. They run at least `readingTime` apart, as in the content check, so a quick reader gets the same results.
  */
 export class CommandQueue {
   readonly #lines: string[] = [];
+  /** The earliest time for the next command, on the cluster's clock. */
   #dueAt = 0;
 
   add(line: string): void {

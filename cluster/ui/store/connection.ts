@@ -8,13 +8,14 @@ export interface Failure {
 
 export type Tick = Answer & { readonly status: Status };
 
-/** In real ms. */
+/** The time between two ticks, in real ms. */
 const tickPeriod = 150;
 
 /** One cluster in a sandbox, from its boot until it is closed or fails. */
 export class Connection {
   #sandbox: Sandbox | undefined;
   readonly #onFailure: (failure: Failure) => void;
+  /** Ends the wait for the next tick. */
   #wake = (): void => {};
 
   constructor(sandbox: Sandbox, onFailure: (failure: Failure) => void) {
@@ -49,6 +50,7 @@ export class Connection {
   async keepTicking(speed: () => number, onTick: (tick: Tick) => Promise<void>): Promise<void> {
     for (let last = performance.now(); this.isOpen;) {
       const now = performance.now();
+      // The clock stops in a hidden tab, and a stalled page catches up by at most one real second.
       const ms = document.hidden ? 0 : Math.min(now - last, 1_000) * speed();
       last = now;
       const { status, ...answer } = await this.call({ type: "tick", ms });

@@ -27,9 +27,9 @@ export class DisclosureGate {
   #answer: AnswerAccess = "unasked";
   #isPassed = false;
   #reason: string | undefined;
-  #waiting: (() => void) | undefined;
-  /** Tells a late response that it was requested for another variant. */
-  #variant = 0;
+  #pendingAction: (() => void) | undefined;
+  /** Grows with each new variant, so that a late response for an earlier one can be ignored. */
+  #variantCounter = 0;
 
   constructor(
     services: DisclosureServices,
@@ -54,7 +54,7 @@ export class DisclosureGate {
     this.#isPassed = false;
     if (!isSameVariant) {
       this.#answer = "unasked";
-      this.#variant++;
+      this.#variantCounter++;
     }
     this.dismiss();
   }
@@ -62,7 +62,7 @@ export class DisclosureGate {
   /** Calls `action` now if the tools are open, or once the student has agreed and the site allows it. */
   request(action: () => void): void {
     if (this.disclosure === "open") return action();
-    this.#waiting = action;
+    this.#pendingAction = action;
     // The site may have changed its mind since it refused, so the student can ask again.
     this.#report(this.#services.isExam ? "refused" : "confirm");
   }
@@ -70,17 +70,17 @@ export class DisclosureGate {
   /** The student has agreed to see the solution. */
   async reveal(): Promise<void> {
     const { loadAnswer, isExam } = this.#services;
-    const variant = this.#variant;
+    const variant = this.#variantCounter;
     if (loadAnswer && !isExam && this.disclosure !== "open") {
       const [answer, reason] = await loadAnswer().then(
         ({ refusal }) => [refusal ? "debrief-only" : "given", refusal?.[this.#locale]] as const,
         (error: Error) => ["refused", error.message] as const,
       );
-      if (variant !== this.#variant) return;
+      if (variant !== this.#variantCounter) return;
       this.#answer = answer;
       this.#reason = reason;
     }
-    const action = this.#waiting;
+    const action = this.#pendingAction;
     if (action && this.disclosure !== "open") return this.#report("refused");
     this.dismiss();
     action?.();
@@ -93,7 +93,7 @@ export class DisclosureGate {
   }
 
   dismiss(): void {
-    this.#waiting = undefined;
+    this.#pendingAction = undefined;
     this.#report(undefined);
   }
 

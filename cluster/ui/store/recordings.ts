@@ -1,4 +1,4 @@
-/** Questions about the inputs of recordings. */
+/** Functions that inspect and compare the inputs of recordings. */
 import type { Recording } from "@/lib/contract/recording";
 
 type Inputs = Pick<Recording, "inputs">;
@@ -17,9 +17,9 @@ export const commandsOf = ({ inputs }: Inputs): string[] =>
 /** Whether `later` has all of `earlier` and more. A recording's last save may be replaced by a newer one. */
 export function isAhead(later: Inputs, earlier: Inputs): boolean {
   const [last, count] = [earlier.inputs.at(-1), earlier.inputs.length];
-  const fixed = last?.type === "save" ? count - 1 : count;
-  const start = ({ inputs }: Inputs): Inputs => ({ inputs: inputs.slice(0, fixed) });
+  const stableCount = last?.type === "save" ? count - 1 : count;
+  const stableInputs = ({ inputs }: Inputs): Inputs => ({ inputs: inputs.slice(0, stableCount) });
   const hasMore =
     later.inputs.length > count || (later.inputs[count - 1]?.at ?? 0) > (last?.at ?? 0);
-  return hasInput(later) && hasMore && sameInputs(start(later), start(earlier));
+  return hasInput(later) && hasMore && sameInputs(stableInputs(later), stableInputs(earlier));
 }

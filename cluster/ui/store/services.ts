@@ -15,7 +15,7 @@ export interface Sandbox {
   close(): void;
 }
 
-/** A request's processor budget, as a multiple of the usual one. Two requests replay a whole recording, and get one for every three of its minutes. */
+/** A request's processor budget, as a multiple of the usual one. A replay gets one for every three minutes of its recording. */
 export const budgetFor = (request: Request): number =>
   request.type === "effects" || request.type === "judge"
     ? Math.max(1, request.recording.end / 180_000)

@@ -63,13 +63,14 @@ export class ConsoleStore extends Store<ConsoleState> {
   #revisions: Compiled = { own: {}, files: {} };
   #resumed: ResumedAttempt | undefined;
   /** The parts that the student has switched on this page. */
-  #chosen: PartChoice["sources"] = {};
+  #chosenSources: PartChoice["sources"] = {};
   /** Set when the mission has been completed. */
-  #finished: Recording | undefined;
+  #finishedRecording: Recording | undefined;
   /** The notes at that time. */
   #finishedNotes = noNotes;
   /** The last command that the shell started. */
-  #running = "";
+  #runningCommand = "";
+  /** Nothing has been sent to this cluster yet, so it can boot again when the student's parts arrive. */
   #isUntouched = true;
   /** Scripts expect the original manifests, so edited ones are sent afterward. */
   #isPlayingScript = false;
@@ -136,14 +137,14 @@ export class ConsoleStore extends Store<ConsoleState> {
     this.#files.begin(variant, !resumed, isCopy);
     this.#revisions = resumed ?? { own: {}, files: {} };
     this.#resumed = resumed;
-    this.#finished = undefined;
+    this.#finishedRecording = undefined;
     this.#isPlayingScript = hasScript;
     this.#isUntouched = !hasScript && !resumed;
     this.#set({
       bootConfig,
       variant,
       deployed: {},
-      ...(isFreeCluster && { sources: preferOwn(this.state().parts, this.#chosen) }),
+      ...(isFreeCluster && { sources: preferOwn(this.state().parts, this.#chosenSources) }),
       ...(resumed && choiceAtEnd(resumed.recording, isBugHunt(bootConfig))),
       notes: { ...this.state().notes, branches: undefined },
       ...((resumed || !isSameVariant) && {
@@ -196,7 +197,7 @@ export class ConsoleStore extends Store<ConsoleState> {
   }
 
   choose(sources: PartChoice["sources"]): void {
-    this.#chosen = { ...this.#chosen, ...sources };
+    this.#chosenSources = { ...this.#chosenSources, ...sources };
     this.#set({ sources: { ...this.state().sources, ...sources } });
     if (this.#connection?.isOpen)
       this.send({ type: "switch", lineup: this.#getComponentOverrides() });
@@ -229,7 +230,7 @@ export class ConsoleStore extends Store<ConsoleState> {
   hasNewerCode(lab: string): boolean {
     const { parts, sources } = this.state();
     const current = parts?.files[lab];
-    if (!this.#resumed || !current || (this.#chosen[lab] ?? "mine") !== "mine") return false;
+    if (!this.#resumed || !current || (this.#chosenSources[lab] ?? "mine") !== "mine") return false;
     const recorded = this.#resumed.files[lab];
     if (!recorded) return sources[lab] === "reference";
     return listOwnFiles(current).some((path) => current[path] !== recorded[path]);
@@ -243,8 +244,8 @@ export class ConsoleStore extends Store<ConsoleState> {
   note(change: Partial<AttemptNotes>): void {
     this.#set({ notes: { ...this.state().notes, ...change } });
     const { recording, status } = this.state();
-    if (status?.resuming === undefined && (!this.#finished || change.branches))
-      void this.#keep(recording);
+    if (status?.resuming === undefined && (!this.#finishedRecording || change.branches))
+      void this.#saveAttempt(recording);
   }
 
   send(request: Request): void {
@@ -260,7 +261,7 @@ export class ConsoleStore extends Store<ConsoleState> {
       for (const line of lines) this.queue.add(line);
       return;
     }
-    this.#remember(lines);
+    this.#addToHistory(lines);
     this.#set({ answered: undefined });
     this.send({ type: "run", lines, isFast: false });
   }
@@ -279,13 +280,13 @@ export class ConsoleStore extends Store<ConsoleState> {
 
   /** Has the server replay the mission that was completed. */
   verify(): void {
-    const recording = this.#finished;
+    const recording = this.#finishedRecording;
     const { mission } = this.state().bootConfig;
     if (!recording || !mission) return;
     this.#set({ verification: { state: "sending" } });
     const files = submissionOf(recording, this.compiled.files);
     this.#services.verify(mission.id, files, (verification) => {
-      if (this.#finished === recording) this.#set({ verification });
+      if (this.#finishedRecording === recording) this.#set({ verification });
     });
   }
 
@@ -311,7 +312,7 @@ export class ConsoleStore extends Store<ConsoleState> {
 
   #resume({ recording, moment }: ResumedAttempt): void {
     this.history.length = 0;
-    this.#remember(commandsOf(recording));
+    this.#addToHistory(commandsOf(recording));
     void this.#call({ type: "resume", recording, moment }).then(({ kitVersion }) => {
       if (kitVersion === undefined) return;
       const isSameMission = recording.missionVersion === this.state().bootConfig.mission?.version;
@@ -319,7 +320,7 @@ export class ConsoleStore extends Store<ConsoleState> {
     });
   }
 
-  #remember(lines: readonly string[]): void {
+  #addToHistory(lines: readonly string[]): void {
     for (const line of lines) if (line && line !== this.history.at(-1)) this.history.push(line);
   }
 
@@ -352,19 +353,20 @@ export class ConsoleStore extends Store<ConsoleState> {
     }
     if (recording && !this.state().isReplay && !this.state().isCopy) this.#finish(recording);
     // A command's output appears only once the command has been saved.
-    if (!this.state().isReplay) await this.#keep(recording ?? progress);
+    if (!this.state().isReplay) await this.#saveAttempt(recording ?? progress);
     if (connection !== this.#connection) return;
     this.transcript.add(output);
     if (news && this.#services.hasTimeline) {
       const past = extendHistory(this.state().past, { ...news, output });
       if (past !== this.state().past) this.#set({ past });
     }
-    this.#running = output.findLast(({ kind }) => kind === "command")?.text ?? this.#running;
+    this.#runningCommand =
+      output.findLast(({ kind }) => kind === "command")?.text ?? this.#runningCommand;
     if (tick.asked) this.#takeQuestion(tick.asked);
-    const turn = this.queue.next(status, this.#running);
-    if (turn?.type === "run") this.run([turn.line]);
-    else if (turn?.type === "interrupt") this.#interrupt();
-    else if (turn) this.send(turn);
+    const queuedInput = this.queue.next(status, this.#runningCommand);
+    if (queuedInput?.type === "run") this.run([queuedInput.line]);
+    else if (queuedInput?.type === "interrupt") this.#interrupt();
+    else if (queuedInput) this.send(queuedInput);
     if (JSON.stringify(status) !== JSON.stringify(this.state().status)) this.#set({ status });
   }
 
@@ -383,11 +385,12 @@ export class ConsoleStore extends Store<ConsoleState> {
       this.gate.request(() => this.run([questionLine(question)]));
   }
 
+  /** Records a completed mission, and starts its verification or says why it hasn't started. */
   #finish(recording: Recording): void {
     const { id } = this.state().bootConfig.mission ?? {};
     if (id === undefined) return;
     const services = this.#services;
-    this.#finished = recording;
+    this.#finishedRecording = recording;
     this.#finishedNotes = this.state().notes;
     services.missionPassed(id);
     // A request that the student has left unconfirmed must not take effect now.
@@ -402,10 +405,11 @@ export class ConsoleStore extends Store<ConsoleState> {
     else if (!services.isVerified(id)) this.#set({ verification: { state: "unsent" } });
   }
 
-  async #keep(recording: Recording | undefined): Promise<void> {
+  /** Hands the recording to the repository, with its sources and notes. */
+  async #saveAttempt(recording: Recording | undefined): Promise<void> {
     if (!recording) return;
     const { recording: before, notes: latest } = this.state();
-    const isFinished = recording === this.#finished;
+    const isFinished = recording === this.#finishedRecording;
     const notes = isFinished ? { ...this.#finishedNotes, branches: latest.branches } : latest;
     const sources = sourcesOf(recording, this.compiled.files);
     const size = this.#services.isFreeCluster && { nodes: this.state().bootConfig.nodes };

@@ -22,14 +22,15 @@ export function restoreManifest(name: string, files: Files, shipped: Files): Fil
 export class TerminalFiles {
   readonly #items: WorkItems | undefined;
   #shipped: Files = {};
-  /** The items, unless the run keeps its files to itself in `#ofAttempt`. */
-  #shared: WorkItems | undefined;
-  #ofAttempt: Files = {};
+  /** The items, unless the run keeps its files to itself in `#attemptFiles`. */
+  #sharedItems: WorkItems | undefined;
+  #attemptFiles: Files = {};
+  /** Set during this tab's own write, which `watch` must not report. */
   #isWriting = false;
   /** The shipped files that a command has removed. The next cluster has them again. */
   #removed: string[] = [];
   /** The sandbox's files, while it replays a run that uses the shared ones. */
-  #replayed: Files | undefined;
+  #replayedFiles: Files | undefined;
 
   constructor(items: WorkItems | undefined) {
     this.#items = items;
@@ -45,7 +46,7 @@ export class TerminalFiles {
   }
 
   get unsaved(): UnsavedFiles | undefined {
-    return this.#shared && unsavedFiles(this.#shared);
+    return this.#sharedItems && unsavedFiles(this.#sharedItems);
   }
 
   /**
@@ -60,24 +61,25 @@ export class TerminalFiles {
       variant?.kind === "mission" &&
       variant.standardFiles &&
       Object.keys(variant.files).length === 0;
-    this.#ofAttempt = isStandard && isNew && this.#items ? keptFiles(this.#items) : this.#shipped;
-    this.#shared = variant || isCopy ? undefined : this.#items;
-    this.#replayed = this.#shared && !isNew ? this.#shipped : undefined;
+    this.#attemptFiles =
+      isStandard && isNew && this.#items ? keptFiles(this.#items) : this.#shipped;
+    this.#sharedItems = variant || isCopy ? undefined : this.#items;
+    this.#replayedFiles = this.#sharedItems && !isNew ? this.#shipped : undefined;
   }
 
   /** A replay writes old texts again, which must not replace the shared files. */
   get isReplaying(): boolean {
-    return this.#replayed !== undefined;
+    return this.#replayedFiles !== undefined;
   }
 
   noteReplayed(written: Files = {}, removed: readonly string[] = []): void {
-    this.#replayed = omitFiles({ ...this.#replayed, ...written }, removed);
+    this.#replayedFiles = omitFiles({ ...this.#replayedFiles, ...written }, removed);
   }
 
   /** Returns the files that have changed since the replayed run, which the sandbox now needs. */
   endReplay(): Files {
-    const replayed = this.#replayed ?? {};
-    this.#replayed = undefined;
+    const replayed = this.#replayedFiles ?? {};
+    this.#replayedFiles = undefined;
     const files = this.read();
     const unedited = Object.keys(files).filter((name) => files[name] === this.#shipped[name]);
     this.#removed = unedited.filter((name) => !Object.hasOwn(replayed, name));
@@ -85,19 +87,21 @@ export class TerminalFiles {
   }
 
   read(): Files {
-    return this.#shared ? omitFiles(keptFiles(this.#shared), this.#removed) : this.#ofAttempt;
+    return this.#sharedItems
+      ? omitFiles(keptFiles(this.#sharedItems), this.#removed)
+      : this.#attemptFiles;
   }
 
   remove(names: readonly string[]): void {
-    if (!this.#shared) return void (this.#ofAttempt = omitFiles(this.#ofAttempt, names));
-    this.#write(this.#shared, Object.fromEntries(names.map((name) => [name, null])));
+    if (!this.#sharedItems) return void (this.#attemptFiles = omitFiles(this.#attemptFiles, names));
+    this.#write(this.#sharedItems, Object.fromEntries(names.map((name) => [name, null])));
     this.#removed.push(...names.filter((name) => Object.hasOwn(this.#shipped, name)));
   }
 
   save(changed: Files): void {
     this.#removed = this.#removed.filter((name) => !Object.hasOwn(changed, name));
-    if (this.#shared) this.#write(this.#shared, changed);
-    else this.#ofAttempt = { ...this.#ofAttempt, ...changed };
+    if (this.#sharedItems) this.#write(this.#sharedItems, changed);
+    else this.#attemptFiles = { ...this.#attemptFiles, ...changed };
   }
 
   /** Calls back when the files are loaded, a write has ended, or another tab has saved. Returns a function that stops it. */

@@ -38,12 +38,12 @@ export class Advisor {
   }
 
   async #search(past: TimelineHistory, open: (recording: Recording) => RunCopy): Promise<Advice> {
-    const own = summarizeRunAt(endOfMission(past)!);
+    const originalSummary = summarizeRunAt(endOfMission(past)!);
     for (const experiment of experimentsOn(past)) {
       if (this.#isClosed) break;
       const copy = (this.#copy = open(experiment.recording));
-      const last = (await copy.caughtUp) && copy.state().past.moments.at(-1);
-      if (last && isBetter(summarizeRunAt(last), own)) return experiment;
+      const lastMoment = (await copy.caughtUp) && copy.state().past.moments.at(-1);
+      if (lastMoment && isBetter(summarizeRunAt(lastMoment), originalSummary)) return experiment;
       this.takeCopy()?.close();
     }
     return "none";

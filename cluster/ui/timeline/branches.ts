@@ -29,7 +29,7 @@ const mostOpen = 2;
 export class Branches {
   #all: Branch[];
   /** Most recently used first. */
-  #open: Branch[] = [];
+  #openBranches: Branch[] = [];
   readonly #original: ConsoleStore;
   readonly #services: BranchServices;
 
@@ -53,7 +53,7 @@ export class Branches {
     const branch: Branch = { saved: { ...start, number, sources } };
     this.#all = [...this.#all, branch];
     this.#attach(branch, copy);
-    this.#keep();
+    this.#saveToNotes();
     return branch;
   }
 
@@ -61,7 +61,7 @@ export class Branches {
   async open(branch: Branch): Promise<void> {
     branch.compiled ??= await this.#services.compile(branch.saved.sources);
     if (!this.#all.includes(branch)) return;
-    if (branch.copy && !branch.copy.state().failure) return this.#use(branch);
+    if (branch.copy && !branch.copy.state().failure) return this.#markUsed(branch);
     this.#close(branch);
     const { own, files } = this.#original.compiled;
     const { compiled, saved } = branch;
@@ -79,7 +79,7 @@ export class Branches {
   remove(branch: Branch): void {
     this.#close(branch);
     this.#all = this.#all.filter((one) => one !== branch);
-    this.#keep();
+    this.#saveToNotes();
   }
 
   /** Stops their clusters. What is saved stays. */
@@ -99,43 +99,44 @@ export class Branches {
       recording,
       sources: sourcesOf(recording, copy.compiled.files),
     };
-    this.#keep();
+    this.#saveToNotes();
   }
 
   #attach(branch: Branch, copy: RunCopy): void {
     branch.copy = copy;
     branch.compiled = copy.compiled;
     copy.release();
-    let savedAt: readonly unknown[] | undefined;
+    let lastProgress: readonly unknown[] | undefined;
     copy.subscribe(() => {
       if (branch.copy !== copy) return;
       const { moments, recording } = copy.state().past;
       const { inputs, isBusy, grade } = moments.at(-1) ?? {};
       // An edit of a file changes the recording, but adds no moment.
-      const stage = [recording, inputs, isBusy, grade?.verdict];
+      const progress = [recording, inputs, isBusy, grade?.verdict];
       if (hasCaughtUp(copy)) {
         // A mere replay changes nothing, so the recording of an earlier version stays as it is.
-        const isNews = savedAt?.some((one, i) => one !== stage[i]);
-        savedAt = stage;
-        if (isNews) this.save(branch);
+        const hasProgressed = lastProgress?.some((one, i) => one !== progress[i]);
+        lastProgress = progress;
+        if (hasProgressed) this.save(branch);
       }
       this.#services.onChange();
     });
-    this.#use(branch);
+    this.#markUsed(branch);
   }
 
-  #use(branch: Branch): void {
-    this.#open = [branch, ...this.#open.filter((one) => one !== branch)];
-    for (const unused of this.#open.slice(mostOpen)) this.#close(unused);
+  /** Marks a branch as the most recently used one, and closes those beyond `mostOpen`. */
+  #markUsed(branch: Branch): void {
+    this.#openBranches = [branch, ...this.#openBranches.filter((one) => one !== branch)];
+    for (const unused of this.#openBranches.slice(mostOpen)) this.#close(unused);
   }
 
   #close(branch: Branch): void {
     branch.copy?.close();
     branch.copy = undefined;
-    this.#open = this.#open.filter((one) => one !== branch);
+    this.#openBranches = this.#openBranches.filter((one) => one !== branch);
   }
 
-  #keep(): void {
+  #saveToNotes(): void {
     this.#original.note({ branches: this.#all.map(({ saved }) => saved) });
     this.#services.onChange();
   }

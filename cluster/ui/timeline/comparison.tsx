@@ -36,25 +36,28 @@ export function Comparison({ runs, view: { compared, branches }, locale }: RunsP
     Pick<Moment, "at"> & { readonly moment?: Moment | undefined }
   >();
   const copy = compared?.copy;
-  const [own, other] = [runs.original.state().past, copy?.state().past];
+  const [originalPast, branchPast] = [runs.original.state().past, copy?.state().past];
   const fork =
     (compared &&
-      own.recording &&
-      forkOf(own.recording, compared.saved.recording, compared.saved.from)) ??
+      originalPast.recording &&
+      forkOf(originalPast.recording, compared.saved.recording, compared.saved.from)) ??
     0;
 
-  function side(
+  function renderSide(
     branch: Branch | undefined,
     store: ConsoleStore,
     opposite: TimelineHistory,
   ): ReactNode {
     const { past } = store.state();
     const end = past.moments.at(-1);
-    const isOwn = cursor?.moment !== undefined && past.moments.includes(cursor.moment);
-    const selected = cursor && (isOwn ? cursor.moment : momentAt(past, cursor.at));
-    const behind = (opposite.moments.at(-1)?.at ?? 0) - (end?.at ?? 0);
+    const isCursorOnThisSide = cursor?.moment !== undefined && past.moments.includes(cursor.moment);
+    const selected = cursor && (isCursorOnThisSide ? cursor.moment : momentAt(past, cursor.at));
+    const msBehind = (opposite.moments.at(-1)?.at ?? 0) - (end?.at ?? 0);
     const canCatchUp =
-      branch && hasCaughtUp(store) && behind > 1_000 && (end?.grade?.verdict ?? "open") === "open";
+      branch &&
+      hasCaughtUp(store) &&
+      msBehind > 1_000 &&
+      (end?.grade?.verdict ?? "open") === "open";
     return (
       <Side
         {...{ store, opposite, fork, locale, selected }}
@@ -68,7 +71,7 @@ export function Comparison({ runs, view: { compared, branches }, locale }: RunsP
           <Button
             size="small"
             busy={store.state().status?.isUrgent}
-            onClick={() => store.send({ type: "skip", ms: behind })}
+            onClick={() => store.send({ type: "skip", ms: msBehind })}
           >
             {words.catchUp(clockText(opposite.moments.at(-1)!.at))}
           </Button>
@@ -113,10 +116,10 @@ export function Comparison({ runs, view: { compared, branches }, locale }: RunsP
           ))}
         </select>
       )}
-      {copy && other && (
+      {copy && branchPast && (
         <div className={styles.sides}>
-          {side(undefined, runs.original, other)}
-          {side(compared, copy, own)}
+          {renderSide(undefined, runs.original, branchPast)}
+          {renderSide(compared, copy, originalPast)}
         </div>
       )}
     </Dialog>
@@ -150,9 +153,9 @@ function Side({
   const { compare: words, replaying, notReplayed, deployment } = timelineWords[locale];
   const { past, variant, failure } = store.state();
   const moment = selected ?? past.moments.at(-1);
-  const others = commandMarks(opposite);
+  const oppositeCommands = commandMarks(opposite);
   const isShared = ({ at, text }: CommandMark): boolean =>
-    others.some((one) => one.at === at && one.text === text);
+    oppositeCommands.some((one) => one.at === at && one.text === text);
   const commands = commandMarks(past).filter(({ at }) => at >= fork);
   const verdict = moment?.grade?.verdict;
   return (

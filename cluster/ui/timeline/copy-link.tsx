@@ -39,8 +39,9 @@ export function CopyLink({
       recording: recordingUntil(past, moment),
       moments: past.moments.slice(0, past.moments.indexOf(moment) + 1),
     };
-    for (const part of [past, untilMoment]) {
-      const run = part && sharedRunOf(part, { mission, nodes: bootConfig.nodes }, moment);
+    // If the whole run is too big for a link, the part up to the selected moment may fit.
+    for (const candidate of [past, untilMoment]) {
+      const run = candidate && sharedRunOf(candidate, { mission, nodes: bootConfig.nodes }, moment);
       const link = run && encodeLink(run);
       if (!link || "problem" in link) continue;
       const page =

@@ -36,7 +36,12 @@ const settleTime = 250;
 /** A larger cluster takes too much memory to be replayed before anybody has asked for that. */
 export const mostUnaskedNodes = 100;
 
-const present = { moment: undefined, files: undefined, compared: undefined, problem: undefined };
+const presentView = {
+  moment: undefined,
+  files: undefined,
+  compared: undefined,
+  problem: undefined,
+};
 
 /** An original run and its branches. It decides which of them the page shows, and at which moment. */
 export class Runs extends Store<RunsState> {
@@ -46,12 +51,12 @@ export class Runs extends Store<RunsState> {
   #branches: Branches;
   #advisor: Advisor | undefined;
   /** A cluster that is replayed up to the selected moment while the student types. */
-  #prepared: RunCopy | undefined;
+  #preparedCopy: RunCopy | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** Whether the clock was paused before looking back or comparing paused it. */
   #wasPaused: boolean | undefined;
   /** The commands that wait for `holdCommands` to end. */
-  #held: Request[] | undefined;
+  #heldRequests: Request[] | undefined;
 
   constructor(original: ConsoleStore, services: RunServices, locale: Locale) {
     super({ branches: [] });
@@ -73,7 +78,7 @@ export class Runs extends Store<RunsState> {
     this.#reset();
     const unsubscribe = this.original.subscribe(() => {
       const state = this.original.state();
-      if (state.boots === boots) return this.#follow();
+      if (state.boots === boots) return this.#handleChange();
       boots = state.boots;
       this.#reset();
     });
@@ -86,9 +91,9 @@ export class Runs extends Store<RunsState> {
 
   /** Keeps typed commands back while the page is on its way to a moment. Returns a function that runs them. */
   holdCommands(): () => void {
-    const held: Request[] = (this.#held = []);
+    const held: Request[] = (this.#heldRequests = []);
     return () => {
-      this.#held = undefined;
+      this.#heldRequests = undefined;
       for (const request of held) this.store.send(request);
     };
   }
@@ -110,10 +115,10 @@ export class Runs extends Store<RunsState> {
   /** Replays the run up to the selected moment, unless that has begun already. Undefined in the present. */
   prepare(): RunCopy | undefined {
     const { moment } = this.state();
-    if (!moment || this.#prepared) return this.#prepared;
+    if (!moment || this.#preparedCopy) return this.#preparedCopy;
     clearTimeout(this.#timer);
-    const copy = (this.#prepared = this.#copyUntil(moment));
-    copy.afterReplay(() => copy === this.#prepared && this.#set({ files: copy.state().files }));
+    const copy = (this.#preparedCopy = this.#copyUntil(moment));
+    copy.afterReplay(() => copy === this.#preparedCopy && this.#set({ files: copy.state().files }));
     return copy;
   }
 
@@ -126,7 +131,7 @@ export class Runs extends Store<RunsState> {
 
   backToNow(): void {
     this.#dropPrepared();
-    this.#set(present);
+    this.#set(presentView);
     const isPaused = this.#wasPaused;
     this.#wasPaused = undefined;
     if (isPaused !== undefined) this.store.setPace({ isPaused });
@@ -164,7 +169,8 @@ export class Runs extends Store<RunsState> {
     );
     if (known) return this.compare(known);
     if (this.#branches.isFull) return this.#set({ problem: "full" });
-    const copy = this.#advisor?.takeCopy() ?? this.#copy({ ...this.original.compiled, recording });
+    const copy =
+      this.#advisor?.takeCopy() ?? this.#createCopy({ ...this.original.compiled, recording });
     this.compare(this.#branches.add(copy, { from, without, recording }));
   }
 
@@ -182,17 +188,17 @@ export class Runs extends Store<RunsState> {
 
   #loadBranches(): Branches {
     return new Branches(this.original, {
-      copy: (run) => this.#copy(run),
+      copy: (run) => this.#createCopy(run),
       compile: this.#services.compile ?? (async () => this.original.compiled),
       onChange: () => {
         this.#set({});
-        this.#follow();
+        this.#handleChange();
       },
     });
   }
 
   /** Reacts to a change in any of the clusters. */
-  #follow(): void {
+  #handleChange(): void {
     // The toolbar's Resume button means the present.
     if (this.state().moment && !this.store.state().isPaused) {
       this.#wasPaused = undefined;
@@ -202,11 +208,12 @@ export class Runs extends Store<RunsState> {
     const isOver = hasCaughtUp(this.original) && (status?.grade?.verdict ?? "open") !== "open";
     if (this.#advisor || !isOver || access.disclosure !== "open" || !endOfMission(past)) return;
     const copy = (recording: Recording): RunCopy =>
-      this.#copy({ ...this.original.compiled, recording });
+      this.#createCopy({ ...this.original.compiled, recording });
     this.#advisor = new Advisor(past, copy, () => this.#set({}));
     this.#set({});
   }
 
+  /** Routes a cluster's requests and `why` questions through this class, which knows the selected moment. */
   #intercept(store: ConsoleStore): void {
     store.divert = (request) => this.#divert(store, request);
     store.standIn = () => (store === this.store ? this.#clusterAtMoment() : undefined);
@@ -220,8 +227,8 @@ export class Runs extends Store<RunsState> {
 
   /** While the student looks back, a command starts a branch, Ctrl+C does nothing, and any other control returns to the present. */
   #divert(from: ConsoleStore, request: Request): boolean {
-    if (this.#held && request.type === "run") {
-      this.#held.push(request);
+    if (this.#heldRequests && request.type === "run") {
+      this.#heldRequests.push(request);
       return true;
     }
     const { moment } = this.state();
@@ -234,15 +241,15 @@ export class Runs extends Store<RunsState> {
     }
     if (request.type === "run" && request.lines.join("").trim() === "") return true;
     if (this.#branches.isFull) this.#set({ problem: "full" });
-    else this.#branch(moment, request);
+    else this.#startBranch(moment, request);
     return true;
   }
 
-  #branch(moment: Moment, request: Extract<Request, { type: "run" | "aside" }>): void {
+  #startBranch(moment: Moment, request: Extract<Request, { type: "run" | "aside" }>): void {
     const { past } = this.store.state();
     const { files } = this.state();
-    const copy = this.#prepared ?? this.#copyUntil(moment);
-    this.#prepared = undefined;
+    const copy = this.#preparedCopy ?? this.#copyUntil(moment);
+    this.#preparedCopy = undefined;
     const recording = recordingUntil(past, moment)!;
     this.#switchTo(this.#branches.add(copy, { from: moment.at, recording }));
     copy.setPace({ isPaused: false });
@@ -255,7 +262,7 @@ export class Runs extends Store<RunsState> {
     });
   }
 
-  #open(branch: Branch, then: () => void): void {
+  #open(branch: Branch, onOpened: () => void): void {
     const branches = this.#branches;
     const { shown } = this.state();
     this.original.gate.request(() => {
@@ -263,7 +270,7 @@ export class Runs extends Store<RunsState> {
       void Promise.resolve(shown && shown !== branch && branches.open(shown))
         .then(() => branches.open(branch))
         .then(
-          () => branches === this.#branches && branch.copy && then(),
+          () => branches === this.#branches && branch.copy && onOpened(),
           (problem: Error) => this.#set({ problem }),
         );
     });
@@ -279,7 +286,7 @@ export class Runs extends Store<RunsState> {
     };
     this.#wasPaused = undefined;
     this.#dropPrepared();
-    this.#set({ ...present, shown: branch });
+    this.#set({ ...presentView, shown: branch });
     before.setPace({ isPaused: true });
     if (shown) this.#branches.save(shown);
     const { store } = this;
@@ -292,7 +299,7 @@ export class Runs extends Store<RunsState> {
     this.store.setPace({ isPaused: true });
   }
 
-  #copy(run: Compiled & { readonly recording: Recording }): RunCopy {
+  #createCopy(run: Compiled & { readonly recording: Recording }): RunCopy {
     const copy = new RunCopy(this.original, this.#services.openSandbox, this.#locale, run);
     this.#intercept(copy);
     return copy;
@@ -300,7 +307,7 @@ export class Runs extends Store<RunsState> {
 
   #copyUntil(moment: Moment): RunCopy {
     const { store } = this;
-    return this.#copy({
+    return this.#createCopy({
       ...store.compiled,
       recording: recordingUntil(store.state().past, moment)!,
     });
@@ -308,8 +315,8 @@ export class Runs extends Store<RunsState> {
 
   #dropPrepared(): void {
     clearTimeout(this.#timer);
-    this.#prepared?.close();
-    this.#prepared = undefined;
+    this.#preparedCopy?.close();
+    this.#preparedCopy = undefined;
   }
 
   #set(change: Partial<RunsState>): void {

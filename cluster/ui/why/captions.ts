@@ -12,20 +12,24 @@ export function toneOf(step: Step, { summary }: Explanation, question: Question)
   return isHeadline && question.about === "object" && !isAboutField ? "stuck" : step.kind;
 }
 
+/** Returns a step's caption: the most important effect of its write, or else its reason. */
 export function outcomeOf(step: Step, tone: Tone, locale: Locale): string {
   const { tones, outcomes } = pictureWords[locale];
   const { wrote, reason, choice } = step;
   if (!wrote) return reason ?? tones[tone];
   if (wrote.verb !== "update") return outcomes[wrote.verb];
-  const after = (field: string): string | undefined =>
+  const newValueOf = (field: string): string | undefined =>
     wrote.changes.find((change) => change.field === field)?.after?.replaceAll('"', "");
-  const node = choice?.chosen ?? after(".spec.nodeName");
-  const [replicas, ready] = [after(".spec.replicas"), after(".status.conditions[Ready].status")];
-  if (after(".metadata.deletionTimestamp")) return "Terminating";
+  const node = choice?.chosen ?? newValueOf(".spec.nodeName");
+  const [replicas, ready] = [
+    newValueOf(".spec.replicas"),
+    newValueOf(".status.conditions[Ready].status"),
+  ];
+  if (newValueOf(".metadata.deletionTimestamp")) return "Terminating";
   if (node) return `→ ${node}`;
   if (replicas) return outcomes.replicas(replicas);
   if (ready === "True") return "Ready";
-  return after(".status.phase") ?? (ready ? "NotReady" : outcomes.update);
+  return newValueOf(".status.phase") ?? (ready ? "NotReady" : outcomes.update);
 }
 
 /** The time since the step before, such as `+12 ms` or `+1.5 s`. */

@@ -11,7 +11,7 @@ import { pictureWords } from "./words";
 
 const laneIcons = { person: UserRound, process: Cog, cluster: Database, unknown: CircleHelp };
 
-/** In rem. */
+/** The width of a time label, in rem. */
 const timeWidth = 4;
 
 const isStale = ({ seen }: Step): boolean => seen.some(({ newerVersion }) => newerVersion);
@@ -21,11 +21,11 @@ export function Chart({ chain }: { readonly chain: Chain }): ReactNode {
   const { explanation, question, isHistory, locale } = chain;
   const words = pictureWords[locale];
   const tipId = useId();
-  const [room, setRoom] = useState<number>();
+  const [widthInRem, setWidthInRem] = useState<number>();
   const [hovered, hover] = useState<number>();
   const measure = useCallback((element: HTMLDivElement) => {
     const read = (): void =>
-      setRoom(
+      setWidthInRem(
         (element.clientWidth - 1) / parseFloat(getComputedStyle(document.documentElement).fontSize),
       );
     const observer = new ResizeObserver(read);
@@ -37,11 +37,11 @@ export function Chart({ chain }: { readonly chain: Chain }): ReactNode {
   const { steps } = explanation;
   const { lanes, stations, arrows, hasCaptions, station, columnWidth, laneHeight } = layOut(
     steps,
-    room ?? 0,
+    widthInRem ?? 0,
   );
   const [width, height] = [steps.length * columnWidth, lanes.length * laneHeight];
   const active = hovered ?? chain.selected;
-  const timePeriod = Math.ceil(timeWidth / columnWidth);
+  const columnsPerTimeLabel = Math.ceil(timeWidth / columnWidth);
   const sizes = {
     "--lane": `${laneHeight}rem`,
     "--station-width": `${station.width}rem`,
@@ -114,8 +114,8 @@ export function Chart({ chain }: { readonly chain: Chain }): ReactNode {
                   )}
                   {isStale(step) && <Icon of={ClockAlert} size={16} className={styles.stale} />}
                 </button>
-                {column % timePeriod === 0 &&
-                  (column === 0 || column + timePeriod <= steps.length) && (
+                {column % columnsPerTimeLabel === 0 &&
+                  (column === 0 || column + columnsPerTimeLabel <= steps.length) && (
                     <span
                       className={styles.time}
                       style={{ left: `${Math.max(x, timeWidth / 2)}rem` }}

@@ -9,6 +9,7 @@ export interface Lane {
   readonly name: Text;
 }
 
+/** The box that represents a step in the chart. */
 export interface Station {
   readonly step: Step;
   /** An index of {@link Layout.lanes}. */
@@ -39,7 +40,7 @@ export interface Layout {
   readonly laneHeight: number;
 }
 
-const people = ["you", "someone", "client"];
+const personIds = ["you", "someone", "client"];
 
 export function laneOf({ kind, component }: Step): Lane {
   if (!component)
@@ -50,20 +51,21 @@ export function laneOf({ kind, component }: Step): Lane {
   // A controller keeps its lane when another replica becomes the leader, but each node has its own kubelet.
   const key = id === "kubelet" ? `${id} ${process}` : id;
   const en = name.en.replace(/^The (.)/, (_, first: string) => first.toUpperCase());
-  return { key, kind: people.includes(id) ? "person" : "process", name: { ...name, en } };
+  return { key, kind: personIds.includes(id) ? "person" : "process", name: { ...name, en } };
 }
 
 /** An arrow that passed behind a station would seem to come from it, so it goes around, between two lanes. */
-function route(from: Station, to: Station, layout: Omit<Layout, "arrows">): Point[] {
+function routeArrow(from: Station, to: Station, layout: Omit<Layout, "arrows">): Point[] {
   const { stations, station, laneHeight } = layout;
   const [halfWidth, halfHeight] = [station.width / 2, station.height / 2];
   const isBlocked = stations.some(({ lane, x }) => lane === to.lane && x > from.x && x < to.x);
-  const down = Math.sign(to.y - from.y);
+  // 1 if the arrow goes down, -1 if it goes up, and 0 within one lane.
+  const direction = Math.sign(to.y - from.y);
   const tip: Point = [to.x - halfWidth, to.y];
-  if (!isBlocked && down === 0) return [[from.x + halfWidth, from.y], tip];
-  const start: Point = [from.x + station.width / 8, from.y + (down || -1) * halfHeight];
+  if (!isBlocked && direction === 0) return [[from.x + halfWidth, from.y], tip];
+  const start: Point = [from.x + station.width / 8, from.y + (direction || -1) * halfHeight];
   if (!isBlocked) return [start, [start[0], to.y], tip];
-  const side = -(down || 1);
+  const side = -(direction || 1);
   const [x, y] = [to.x - station.width / 8, to.y + (side * laneHeight) / 2];
   return [start, [start[0], y], [x, y], [x, to.y + side * halfHeight]];
 }
@@ -87,7 +89,7 @@ export function layOut(steps: readonly Step[], room: number): Layout {
     to.step.causes.flatMap((number): Arrow | [] => {
       const from = stations[number - 1];
       if (!from || from.x >= to.x) return [];
-      return { from: number, to: to.step.number, points: route(from, to, layout) };
+      return { from: number, to: to.step.number, points: routeArrow(from, to, layout) };
     }),
   );
   return { ...layout, arrows };

@@ -18,7 +18,7 @@ import { pictureWords } from "./words";
 
 export interface PictureProps {
   readonly trail: WhyTrail;
-  /** The trail's, of which there is at least one. */
+  /** The trail's pages. There is at least one. */
   readonly pages: readonly Page[];
   readonly code: RunCode;
   /** The answers are for a moment that is selected on the timeline. */

@@ -8,7 +8,7 @@ import type { WhySite } from "./site";
 /** The code that a run has had in place of the references. */
 export interface RunCode {
   readonly files: Compiled["files"];
-  /** The mission's, as `lab/mutant`. */
+  /** The mission's bugs, each as `lab/mutant`. */
   readonly bugs: readonly string[];
 }
 

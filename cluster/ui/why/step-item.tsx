@@ -84,9 +84,10 @@ export function StepItem({ step, chain }: Props): ReactNode {
   const { number, time, wrote, choice } = step;
   const tone = toneOf(step, explanation, question);
   const icon = toneIcons[tone];
-  const before = explanation.steps[number - 2];
-  const hasDelay = before && before.kind !== "unknown" && !icon && time >= before.time;
-  // The nodes of a binding and the changes of a version say all that their details do.
+  const previousStep = explanation.steps[number - 2];
+  const hasDelay =
+    previousStep && previousStep.kind !== "unknown" && !icon && time >= previousStep.time;
+  // The details would only repeat the list of nodes or of changed fields below.
   const details = (wrote && choice) || (isHistory && wrote?.changes.length) ? [] : step.details;
   return (
     <li
@@ -105,7 +106,7 @@ export function StepItem({ step, chain }: Props): ReactNode {
             </span>
           )}
           <span className={styles.time}>
-            {whenOf(step, chain)} {hasDelay && `(${delayText(time - before.time)})`}
+            {whenOf(step, chain)} {hasDelay && `(${delayText(time - previousStep.time)})`}
           </span>
         </p>
         <p className={styles.text}>{withCode(step.text[locale])}</p>

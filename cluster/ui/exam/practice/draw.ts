@@ -20,29 +20,34 @@ export type PracticeTask = {
 export interface Learner {
   /** The ids of the lessons that they have read. */
   readonly lessons: readonly string[];
-  /** The sources of their last practice exam's tasks. */
+  /** The ids of the missions and generators in their last practice exam. */
   readonly lastSources: readonly string[];
 }
 
 const perMission = { most: 2, points: 10, minutes: practiceMissionMinutes };
 const perQuestion = { most: 3, points: 2, minutes: 2 };
 
+/** Returns the size of an exam that is drawn from this many missions and question generators. */
 export function sizeOf(missions: number, questions: number) {
-  const [m, q] = [Math.min(missions, perMission.most), Math.min(questions, perQuestion.most)];
+  const [missionCount, questionCount] = [
+    Math.min(missions, perMission.most),
+    Math.min(questions, perQuestion.most),
+  ];
   return {
-    taskCount: m + q,
-    hasMissions: m > 0,
-    points: m * perMission.points + q * perQuestion.points,
-    minutes: m * perMission.minutes + q * perQuestion.minutes,
+    taskCount: missionCount + questionCount,
+    hasMissions: missionCount > 0,
+    points: missionCount * perMission.points + questionCount * perQuestion.points,
+    minutes: missionCount * perMission.minutes + questionCount * perQuestion.minutes,
   };
 }
 
-/** The best candidates first, and equal ones in a random order. */
-function ranked<T extends Pool["missions"][number]>(
+/** Sorts the best candidates first, and equal ones in a random order. */
+function rankCandidates<T extends Pool["missions"][number]>(
   candidates: readonly T[],
   { lessons, lastSources }: Learner,
   random: () => number,
 ): T[] {
+  // Each criterion outweighs all later ones. The random part is below 1, so it only breaks ties.
   const rankOf = ({ id, lesson, hasDiagnosis }: T): number =>
     (hasDiagnosis ? 4 : 0) + (lessons.includes(lesson) ? 2 : 0) + Number(!lastSources.includes(id));
   return candidates
@@ -62,16 +67,16 @@ export async function drawTasks(
   random: () => number = Math.random,
 ): Promise<PracticeTask[]> {
   const tasks: PracticeTask[] = [];
-  const next = (source: string, points: number) => {
+  const createTask = (source: string, points: number) => {
     const seed = 1 + Math.floor(random() * 999_999);
     return { id: String(tasks.length + 1), points, source, seed };
   };
-  for (const { id } of ranked(pool.missions, learner, random).slice(0, perMission.most))
-    tasks.push({ ...next(id, perMission.points), kind: "mission" });
-  const most = tasks.length + perQuestion.most;
-  for (const generator of ranked(pool.generators, learner, random)) {
-    if (tasks.length === most) break;
-    const task = next(generator.id, perQuestion.points);
+  for (const { id } of rankCandidates(pool.missions, learner, random).slice(0, perMission.most))
+    tasks.push({ ...createTask(id, perMission.points), kind: "mission" });
+  const taskLimit = tasks.length + perQuestion.most;
+  for (const generator of rankCandidates(pool.generators, learner, random)) {
+    if (tasks.length === taskLimit) break;
+    const task = createTask(generator.id, perQuestion.points);
     const generated = await generate(generator, task.seed).catch(() => undefined);
     if (generated) tasks.push({ ...task, kind: "question", ...generated });
   }

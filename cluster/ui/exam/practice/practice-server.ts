@@ -51,13 +51,13 @@ export class PracticeServer implements ExamServer {
   /** A page asks for the standing before anything else. */
   async standing(): Promise<Reply<ExamStanding>> {
     await this.#stored.load();
-    return { value: this.#standing() };
+    return { value: this.#computeStanding() };
   }
 
   async start(): Promise<Reply<ExamPaper>> {
-    const notBegun = this.#stored.read().sitting ? undefined : await this.#begin();
+    const startFailure = this.#stored.read().sitting ? undefined : await this.#begin();
     const { sitting } = this.#stored.read();
-    if (!sitting) return notBegun ?? "offline";
+    if (!sitting) return startFailure ?? "offline";
     const failure = await this.#loadMissions(sitting.tasks);
     if (failure) return failure;
     const tasks: PaperTask[] = [];
@@ -69,7 +69,7 @@ export class PracticeServer implements ExamServer {
       else if (mission)
         tasks.push({ ...common, kind: "mission", mission: withoutTitle(mission, common.number) });
     }
-    return { value: { standing: this.#standing(), tasks } };
+    return { value: { standing: this.#computeStanding(), tasks } };
   }
 
   async save({ sittingId, answers, handIn }: ExamWork): Promise<Reply<ExamStanding>> {
@@ -77,8 +77,8 @@ export class PracticeServer implements ExamServer {
     this.#stored.update(sittingId, (sitting) => {
       const inTime = answers.filter(({ answeredAt }) => answeredAt <= sitting.endsAt);
       const latest = withAnswers(sitting.answers, inTime);
-      const ends = handIn === true && now < sitting.endsAt;
-      return { answers: latest, ...(ends && { endsAt: now, isHandedIn: true }) };
+      const endsNow = handIn === true && now < sitting.endsAt;
+      return { answers: latest, ...(endsNow && { endsAt: now, isHandedIn: true }) };
     });
     return this.standing();
   }
@@ -86,7 +86,7 @@ export class PracticeServer implements ExamServer {
   async discard(): Promise<Reply<ExamStanding>> {
     const { sitting } = this.#stored.read();
     // Another tab may have started the next exam already.
-    if (sitting && this.#standing().phase === "ended")
+    if (sitting && this.#computeStanding().phase === "ended")
       this.#stored.write({ lastSources: sitting.tasks.map(({ source }) => source) });
     return this.standing();
   }
@@ -102,7 +102,7 @@ export class PracticeServer implements ExamServer {
   task(id: string): AssignmentServer {
     const sittingId = this.#stored.read().sitting?.id ?? "";
     const standing = async (): Promise<Reply<AssignedMissionStatus>> => {
-      const { now, opensAt, endsAt = null } = this.#standing();
+      const { now, opensAt, endsAt = null } = this.#computeStanding();
       return { value: { now, opensAt, endsAt, runs: {}, outcome: "unfinished" } };
     };
     return {
@@ -126,6 +126,7 @@ export class PracticeServer implements ExamServer {
     };
   }
 
+  /** Draws the tasks and stores a new sitting. Resolves to the reason if a mission could not be loaded. */
   async #begin(): Promise<Failure> {
     const { pool, generate, lessonsRead, now } = this.#services;
     const { lastSources } = this.#stored.read();
@@ -141,7 +142,7 @@ export class PracticeServer implements ExamServer {
     return undefined;
   }
 
-  /** A class's exam withholds them while it runs. This skips a mission that has left the course. */
+  /** Loads the tasks' missions, except those that have left the course. A class's running exam can withhold them. */
   #loadMissions(tasks: readonly PracticeTask[]): Promise<Failure> {
     const { pool, loadMission } = this.#services;
     const sources = tasks.filter(({ kind }) => kind === "mission").map(({ source }) => source);
@@ -157,7 +158,7 @@ export class PracticeServer implements ExamServer {
     );
   }
 
-  #standing(): ExamStanding {
+  #computeStanding(): ExamStanding {
     const { title, pool } = this.#services;
     const now = this.#services.now();
     const { sitting } = this.#stored.read();

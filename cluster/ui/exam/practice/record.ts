@@ -9,6 +9,7 @@ import {
 import type { Run } from "../../store/attempt-repository";
 import type { PracticeTask } from "./draw";
 
+/** One attempt at a practice exam. Its times are in ms since 1970. */
 export interface PracticeSitting {
   readonly id: string;
   readonly startedAt: number;
@@ -23,7 +24,7 @@ export interface PracticeSitting {
 
 export interface PracticeRecord {
   readonly sitting?: PracticeSitting | undefined;
-  /** The sources of the previous sitting's tasks, which the next one avoids. */
+  /** The ids of the missions and question generators in the previous sitting. The next one prefers others. */
   readonly lastSources: readonly string[];
 }
 
@@ -46,8 +47,8 @@ export function withAnswers(
   return latest;
 }
 
-/** Two versions of a sitting as one. */
-function joined(one: PracticeSitting, other: PracticeSitting): PracticeSitting {
+/** Merges two versions of a sitting. The earlier end counts, and the later version of each answer and run. */
+function mergeSittings(one: PracticeSitting, other: PracticeSitting): PracticeSitting {
   const runs = { ...one.runs };
   for (const [id, added] of Object.entries(other.runs))
     runs[id] = added.reduce(withRun, runs[id] ?? []);
@@ -61,8 +62,11 @@ function joined(one: PracticeSitting, other: PracticeSitting): PracticeSitting {
 }
 
 /**
- * A learner's practice exam, among their items. Another tab, a guest or a work file can add a version
- * of the sitting, which is joined with it, or another sitting. The newest sitting is shown first.
+ * Stores a learner's practice exam in their work items, which are texts that are saved by key. Each
+ * sitting is one JSON text, and `practicedKey` holds `lastSources`, separated by commas.
+ *
+ * Another tab, a guest's work or an imported work file can add another sitting, or another version of
+ * the same one. `read` returns the newest sitting, with all its versions merged.
  */
 export class StoredPractice {
   readonly #items: WorkItems;
@@ -84,6 +88,7 @@ export class StoredPractice {
     });
   }
 
+  /** Whether the browser has failed to store a sitting, which will then be lost when the page closes. */
   get isInMemory(): boolean {
     return Object.keys(itemsUnder(itemPrefix.practice, this.#items.state().problems)).length > 0;
   }
@@ -94,7 +99,7 @@ export class StoredPractice {
       .map((text) => JSON.parse(text) as PracticeSitting)
       .sort((a, b) => b.startedAt - a.startedAt);
     return {
-      sitting: newest && others.filter(({ id }) => id === newest.id).reduce(joined, newest),
+      sitting: newest && others.filter(({ id }) => id === newest.id).reduce(mergeSittings, newest),
       lastSources: texts[practicedKey]?.split(",") ?? [],
     };
   }
@@ -102,11 +107,12 @@ export class StoredPractice {
   /** Replaces every version of the record that {@link read} returns. */
   write({ sitting, lastSources }: PracticeRecord): void {
     const { texts } = this.#items.state();
-    const replaced = [practicedKey, itemPrefix.practice + (this.read().sitting?.id ?? "")].flatMap(
-      (key) => [key, ...backupNames(key, texts)],
-    );
+    const replacedKeys = [
+      practicedKey,
+      itemPrefix.practice + (this.read().sitting?.id ?? ""),
+    ].flatMap((key) => [key, ...backupNames(key, texts)]);
     this.#items.set({
-      ...Object.fromEntries(replaced.map((key) => [key, null])),
+      ...Object.fromEntries(replacedKeys.map((key) => [key, null])),
       [practicedKey]: lastSources.join() || null,
       ...(sitting && { [itemPrefix.practice + sitting.id]: JSON.stringify(sitting) }),
     });

@@ -36,13 +36,18 @@ export function DiagnosisForm({ store, state, locale, variant, onClose }: Props)
   const name = useId();
   const { diagnosis, awaitsDiagnosis } = state.status?.grade ?? {};
   const [cause, setCause] = useState(diagnosis?.cause);
-  const [picked, pick] = useState(diagnosis?.line ?? "");
+  const [pickedLine, setPickedLine] = useState(diagnosis?.line ?? "");
   const needsLine = cause !== undefined && cause !== unknownCause;
-  const line = needsLine ? picked : "";
-  function choose(id: string, chosen: string, isDraft = true): void {
+  const line = needsLine ? pickedLine : "";
+  function choose(id: string, chosenLine: string, isDraft = true): void {
     setCause(id);
-    pick(chosen);
-    store.send({ type: "diagnose", cause: id, line: id === unknownCause ? "" : chosen, isDraft });
+    setPickedLine(chosenLine);
+    store.send({
+      type: "diagnose",
+      cause: id,
+      line: id === unknownCause ? "" : chosenLine,
+      isDraft,
+    });
   }
   const outputs = useOutputs({ store, state });
   const choices = [
@@ -62,7 +67,7 @@ export function DiagnosisForm({ store, state, locale, variant, onClose }: Props)
               type="radio"
               name={name}
               checked={id === cause}
-              onChange={() => choose(id, picked)}
+              onChange={() => choose(id, pickedLine)}
             />
             <span>{inlineMarkup(label)}</span>
           </label>
@@ -74,7 +79,7 @@ export function DiagnosisForm({ store, state, locale, variant, onClose }: Props)
           <LinePicker
             outputs={outputs}
             line={line}
-            onPick={(chosen) => choose(cause, chosen)}
+            onPick={(chosenLine) => choose(cause, chosenLine)}
             locale={locale}
           />
           {line ? (
@@ -93,7 +98,7 @@ export function DiagnosisForm({ store, state, locale, variant, onClose }: Props)
           kind="primary"
           disabled={cause === undefined}
           onClick={() => {
-            if (awaitsDiagnosis && cause !== undefined) choose(cause, picked, false);
+            if (awaitsDiagnosis && cause !== undefined) choose(cause, pickedLine, false);
             onClose();
           }}
         >

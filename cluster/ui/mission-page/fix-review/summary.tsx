@@ -7,7 +7,7 @@ import styles from "./fix-review.module.css";
 import { fixReviewWords } from "./words";
 
 interface Props extends Omit<PanelProps, "store"> {
-  /** The model's commands. Empty where the site withholds them. */
+  /** The commands of the mission's solution. Empty where the site withholds them. */
   readonly solution: readonly string[];
 }
 
@@ -29,11 +29,11 @@ export function FixReviewSummary({
     ],
     [words.hints, notes.hints],
   ] as const;
-  const own = [
+  const studentChanges = [
     ...summary.changes,
     ...Object.keys(deployed).map((lab) => `${words.source}: ${lab}`),
   ];
-  const model = solution.flatMap((line) =>
+  const solutionChanges = solution.flatMap((line) =>
     line === fixCommand ? words.source : isChange(line) ? line : [],
   );
   return (
@@ -78,12 +78,12 @@ export function FixReviewSummary({
           </ul>
         </>
       )}
-      {model.length > 0 && (
+      {solutionChanges.length > 0 && (
         <>
-          <h3>{words.yours(own.length)}</h3>
-          <pre translate="no">{own.join("\n")}</pre>
-          <h3>{words.model(model.length)}</h3>
-          <pre translate="no">{model.join("\n")}</pre>
+          <h3>{words.yours(studentChanges.length)}</h3>
+          <pre translate="no">{studentChanges.join("\n")}</pre>
+          <h3>{words.model(solutionChanges.length)}</h3>
+          <pre translate="no">{solutionChanges.join("\n")}</pre>
         </>
       )}
     </section>
