@@ -40,32 +40,32 @@ export { chineseAdvice } from "./issues/advice-zh";
 export { byPlace, formatIssue, type ContentIssue } from "./issues/issue";
 export type * from "./model/types";
 
-let opened = processState.preview?.store;
+let openedStore = processState.preview?.store;
 
 /**
  * Opens the built content in production, and the source files in development. The branch is decided while
  * bundling, so that the production server carries no compiler.
  */
 function open(): Promise<ContentStore> {
-  return (opened ??=
+  return (openedStore ??=
     process.env.NODE_ENV === "production"
       ? import("./store/built").then((built) => built.openBuilt())
       : import("./store/development").then((development) => development.openForNextDev()));
 }
 
 /** A page asks for content many times, and looks for edits only the first time. */
-const refreshed = cache(async () => {
+const getRefreshedStore = cache(async () => {
   const content = await open();
   return { content, revision: content.refresh?.() ?? 0 };
 });
 
-async function store(): Promise<ContentStore> {
-  return (await refreshed()).content;
+async function getStore(): Promise<ContentStore> {
+  return (await getRefreshedStore()).content;
 }
 
 /** For authors: the revision that the content of this request has at least. */
 export async function getRevision(): Promise<number> {
-  return (await refreshed()).revision;
+  return (await getRefreshedStore()).revision;
 }
 
 /** Pages cache data by the course's object, so each course is converted only once. */
@@ -76,7 +76,7 @@ const offeredCourses = new WeakMap<Course, Course>();
  * Tracks lose the steps that need a reference solution which the site withholds.
  */
 export async function getCourse(locale: Locale): Promise<Course> {
-  const course = await (await store()).course(await courseLocale(locale));
+  const course = await (await getStore()).course(await courseLocale(locale));
   const policy = chooseReferencePolicy(course);
   if (policy === "always") return course;
   const missions = await getMissions();
@@ -87,16 +87,16 @@ export async function getCourse(locale: Locale): Promise<Course> {
 
 /** A lesson by its stable id; null when the course has no such lesson, or only plans it. */
 export const getLesson = cache(async (id: string, locale: Locale): Promise<Loaded<Lesson> | null> =>
-  (await store()).lesson(id, await courseLocale(locale)),
+  (await getStore()).lesson(id, await courseLocale(locale)),
 );
 
 export async function getGlossary(locale: Locale): Promise<readonly GlossaryEntry[]> {
-  return (await store()).glossary(await courseLocale(locale));
+  return (await getStore()).glossary(await courseLocale(locale));
 }
 
 /** Instructions and hints of a lab; null when there is no such lab. */
 export async function getLabTexts(lab: string, locale: Locale): Promise<Loaded<LabTexts> | null> {
-  return (await store()).labTexts(lab, await courseLocale(locale));
+  return (await getStore()).labTexts(lab, await courseLocale(locale));
 }
 
 /** The missions and try-its that anybody may play, in the order of the course. */
@@ -106,7 +106,7 @@ export async function getMissions(): Promise<readonly MissionListing[]> {
 
 /** Also has the missions for exams only, which no public page may name. */
 export async function getAllMissions(): Promise<readonly MissionListing[]> {
-  return (await store()).missions();
+  return (await getStore()).missions();
 }
 
 /** A mission's definition, its hints, or its solution and debrief; null when there is no such mission. */
@@ -114,35 +114,35 @@ export async function getMissionPart<P extends keyof MissionParts>(
   id: string,
   part: P,
 ): Promise<Loaded<MissionParts[P]> | null> {
-  return (await store()).missionPart(id, part);
+  return (await getStore()).missionPart(id, part);
 }
 
 /** All question generators, in the order of the course. Pages use lib/site/generators.ts, which applies the policy on references. */
 export async function getGenerators(): Promise<readonly CourseGenerator[]> {
-  return (await store()).generators();
+  return (await getStore()).generators();
 }
 
 /** A generator as an ES module; null when there is no such generator. */
 export async function getGeneratorScript(id: string): Promise<string | null> {
-  return (await store()).generatorScript(id);
+  return (await getStore()).generatorScript(id);
 }
 
 /** The quizzes' questions that an exam can ask. No public page may show those for exams only. */
 export async function getExamQuestions(): Promise<readonly ExamQuestion[]> {
-  return (await store()).examQuestions();
+  return (await getStore()).examQuestions();
 }
 
 /** A lesson laid out for its author; null in production, and when there is no such lesson. */
 export async function getProof(lesson: string): Promise<Proof | null> {
-  return (await store()).proof?.(lesson) ?? null;
+  return (await getStore()).proof?.(lesson) ?? null;
 }
 
 /** The URL path of the folder with a language's search index. */
 export async function getSearchFolder(locale: Locale): Promise<string> {
-  return (await store()).searchFolder(await courseLocale(locale));
+  return (await getStore()).searchFolder(await courseLocale(locale));
 }
 
 /** A file of the search index in development; undefined in production, and for an unknown name. */
 export async function getLiveSearchFile(locale: Locale, name: string): Promise<unknown> {
-  return (await store()).searchFile?.(locale, name);
+  return (await getStore()).searchFile?.(locale, name);
 }

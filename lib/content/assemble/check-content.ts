@@ -54,12 +54,12 @@ export async function checkContent(
   const checkedLabs = new Set<string>();
   const overview = await readOverview(files, project, only.length === 0);
   const issues = new Set(overview.issues);
-  const read = new Set([manifestFile, glossaryFile, ...(await files.list("content"))]);
+  const readFiles = new Set([manifestFile, glossaryFile, ...(await files.list("content"))]);
   const { search } = overview;
   const built = new Map(overview.built);
   const images = [...overview.images];
-  const labsGiven = JSON.stringify([digestKnownIds(project.known), render.version]);
-  function add(file: string, page: Page<unknown>): void {
+  const labCacheKey = JSON.stringify([digestKnownIds(project.known), render.version]);
+  function addPage(file: string, page: Page<unknown>): void {
     page.issues.forEach((issue) => issues.add(issue));
     images.push(...page.images);
     if (page.value) built.set(file, page.value);
@@ -70,28 +70,28 @@ export async function checkContent(
       const page = await project.reuseWithLesson(
         id,
         `page ${id} ${locale}`,
-        (files) => lessonPage(files, project, id, locale, render),
+        (files) => buildLessonPage(files, project, id, locale, render),
         render.version ?? "",
       );
-      add(builtFile.lesson(id, locale), page);
+      addPage(builtFile.lesson(id, locale), page);
     }
     for (const lab of labs) {
       for (const kind of ["instructions", "hints"])
         for (const { file } of await findTextFiles(files, `labs/${lab}/${kind}`, locale))
-          read.add(file);
-      const finished = prebuilt(lab, locale);
-      if (finished) {
-        built.set(builtFile.labTexts(lab, locale), finished);
+          readFiles.add(file);
+      const prebuiltTexts = prebuilt(lab, locale);
+      if (prebuiltTexts) {
+        built.set(builtFile.labTexts(lab, locale), prebuiltTexts);
         continue;
       }
       checkedLabs.add(lab);
       const page = await reuseSaved(
         files,
         `lab-page ${lab} ${locale}`,
-        (files) => labPage(files, project.known, lab, locale, render),
-        labsGiven,
+        (files) => buildLabPage(files, project.known, lab, locale, render),
+        labCacheKey,
       );
-      add(builtFile.labTexts(lab, locale), page);
+      addPage(builtFile.labTexts(lab, locale), page);
     }
   }
   for (const issue of await checkCode(files, checkedLabs)) issues.add(issue);
@@ -106,10 +106,10 @@ export async function checkContent(
     checked.issues.forEach((issue) => issues.add(issue));
   }
   const sorted = distinctIssues(issues).sort(byPlace);
-  return { issues: sorted, files: [...read].filter(project.part), built, search, images };
+  return { issues: sorted, files: [...readFiles].filter(project.part), built, search, images };
 }
 
-async function lessonPage(
+async function buildLessonPage(
   files: ContentFiles,
   { lessons, languages }: Project,
   id: string,
@@ -125,7 +125,7 @@ async function lessonPage(
   return { value: lesson.value, images, issues };
 }
 
-async function labPage(
+async function buildLabPage(
   files: ContentFiles,
   known: KnownIds,
   lab: string,

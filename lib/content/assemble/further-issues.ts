@@ -11,8 +11,10 @@ export function findFurtherIssues(
   id: string,
 ): ContentIssue[] {
   const entry = manifest.modules.flatMap((module) => module.lessons).find((each) => each.id === id);
-  const ofLessons = new Set([...lessons.values()].flatMap((folder) => folder.issues));
-  const isOwn = ({ file }: ContentIssue) => file.startsWith(`content/${entry?.path}/`);
+  const folderIssues = new Set([...lessons.values()].flatMap((folder) => folder.issues));
+  const isInLessonFolder = ({ file }: ContentIssue) => file.startsWith(`content/${entry?.path}/`);
   const stopsCourse = ({ level, file }: ContentIssue) => level === "error" && !isTextFile(file);
-  return issues.filter((issue) => !ofLessons.has(issue) && (isOwn(issue) || stopsCourse(issue)));
+  return issues.filter(
+    (issue) => !folderIssues.has(issue) && (isInLessonFolder(issue) || stopsCourse(issue)),
+  );
 }

@@ -55,7 +55,7 @@ export async function readOverview(
   );
   for (const { entry, script } of generators)
     built.set(builtFile.generatorScript(entry.id), script);
-  const ofMissions = project.missions.flatMap(({ bundled = [] }) => bundled);
-  const images = [...Object.values(project.images), ...ofMissions];
+  const missionFiles = project.missions.flatMap(({ bundled = [] }) => bundled);
+  const images = [...Object.values(project.images), ...missionFiles];
   return { issues, built, search, generators, images };
 }

@@ -50,14 +50,14 @@ export async function proofread(
   if (!entry || entry.planned) return null;
   const { labs } = entry;
   const { languages } = project;
-  const found = [
+  const lessonIssues = [
     ...(project.lessons.get(lesson)?.issues ?? []),
     ...findFurtherIssues(project, lesson),
   ];
   for (const lab of labs)
     for (const locale of languages)
-      found.push(...((await readLabTexts(files, lab, locale, project.known))?.issues ?? []));
-  const issues = distinctIssues(found);
+      lessonIssues.push(...((await readLabTexts(files, lab, locale, project.known))?.issues ?? []));
+  const issues = distinctIssues(lessonIssues);
   const folders = [
     `content/${entry.path}`,
     ...labs.flatMap((lab) => [`labs/${lab}/instructions`, `labs/${lab}/hints`]),
@@ -67,14 +67,16 @@ export async function proofread(
       languages.includes(locale) ? sectionsOf(files, folder, locale, project.known, issues) : [];
     return { folder, sections: { en: await read("en"), zh: await read("zh") } };
   });
-  const all = await Promise.all(texts);
-  const passages = all.flatMap(({ sections }) => Object.values(sections).flat(2));
-  const placed = new Set(passages.flatMap((passage) => passage.issues));
+  const allTexts = await Promise.all(texts);
+  const passages = allTexts.flatMap(({ sections }) => Object.values(sections).flat(2));
+  const issuesInPassages = new Set(passages.flatMap((passage) => passage.issues));
   return {
     labs,
     languages,
-    issues: issues.filter((issue) => !localeOfText(issue.file) && !placed.has(issue)),
-    texts: all.filter(({ sections }) => languages.some((locale) => sections[locale].length > 0)),
+    issues: issues.filter((issue) => !localeOfText(issue.file) && !issuesInPassages.has(issue)),
+    texts: allTexts.filter(({ sections }) =>
+      languages.some((locale) => sections[locale].length > 0),
+    ),
   };
 }
 
@@ -83,17 +85,17 @@ async function sectionsOf(
   folder: string,
   locale: Locale,
   known: KnownIds,
-  all: readonly ContentIssue[],
+  allIssues: readonly ContentIssue[],
 ): Promise<Passage[][]> {
   const [written] = await findTextFiles(files, folder, locale);
   if (!written) return [];
   const { file, source } = written;
-  const within = (from: number, to: number) =>
-    all.filter((issue) => issue.file === file && issue.line >= from && issue.line < to);
+  const issuesBetween = (from: number, to: number) =>
+    allIssues.filter((issue) => issue.file === file && issue.line >= from && issue.line < to);
   const isLesson = folder.startsWith("content/");
   const dialect = isLesson ? await readCourseDialect(files) : undefined;
   const { document, published } = await readWholeLesson(files, file, source, dialect);
-  if (!document) return [[{ line: 1, text: source, issues: within(1, Infinity) }]];
+  if (!document) return [[{ line: 1, text: source, issues: issuesBetween(1, Infinity) }]];
   const { images } = await readImages(files, file, document.tree);
   const links = resolveLinks(document, known);
   const attachments = isLesson ? (await readAttachments(files, document, links)).attachments : {};
@@ -103,7 +105,7 @@ async function sectionsOf(
     ...Object.values(attachments),
   ]);
 
-  const lines = (text: string, from: number, to: number) =>
+  const sliceLines = (text: string, from: number, to: number) =>
     text
       .split("\n")
       .slice(from - 1, to - 1)
@@ -113,24 +115,25 @@ async function sectionsOf(
     to: nodes[index + 1]?.position?.start.line ?? Infinity,
     heading: node.type === "heading" && node.depth === 2,
   }));
-  const flagged = blocks.map(({ from, to }) => within(from, to).length > 0);
-  const starts = blocks.filter(
-    ({ heading }, index) => index === 0 || heading || flagged[index] || flagged[index - 1],
+  const hasIssues = blocks.map(({ from, to }) => issuesBetween(from, to).length > 0);
+  // A block with issues is a passage of its own. The other blocks are joined, up to the next ## heading.
+  const passageStarts = blocks.filter(
+    ({ heading }, index) => index === 0 || heading || hasIssues[index] || hasIssues[index - 1],
   );
 
   const bodyLine = blocks[0]?.from ?? Infinity;
   const frontMatter = {
     line: 0,
-    text: lines(source, 1, bodyLine).trim(),
-    issues: within(1, bodyLine),
+    text: sliceLines(source, 1, bodyLine).trim(),
+    issues: issuesBetween(1, bodyLine),
   };
   const sections: Passage[][] = [[frontMatter]];
-  for (const [index, { from, heading }] of starts.entries()) {
-    const to = starts[index + 1]?.from ?? Infinity;
+  for (const [index, { from, heading }] of passageStarts.entries()) {
+    const to = passageStarts[index + 1]?.from ?? Infinity;
     // The blocks of an included text all have the line of its tag.
     if (from === to) continue;
-    const issues = within(from, to);
-    const raw = lines(source, from, to).trimEnd();
+    const issues = issuesBetween(from, to);
+    const raw = sliceLines(source, from, to).trimEnd();
     const tree = passageOf(document.tree, from, to);
     const text = issues.some(cannotBeShown)
       ? raw

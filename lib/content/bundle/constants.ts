@@ -17,7 +17,7 @@ import {
 } from "../mdx/javascript";
 
 /**
- * Changes the nodes.
+ * Inlines the values by changing `nodes` in place.
  * @returns the source of the exports that the nodes now refer to
  */
 export function inlineConstants(nodes: readonly RootContent[], frontMatter: unknown): string {
@@ -45,6 +45,7 @@ export function inlineConstants(nodes: readonly RootContent[], frontMatter: unkn
       const key = readKey(node.property, node.computed);
       if (constants.has(name) && !locals.includes(name) && !child.parent.shorthand)
         values.set(node, constants.get(name));
+      // A missing key counts as undefined, but an inherited one, such as `toString`, is left alone.
       else if (isObject(object) && key && (Object.hasOwn(object, key) || !(key in object)))
         values.set(node, object[key]);
     }

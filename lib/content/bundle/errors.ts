@@ -1,4 +1,4 @@
-/** Tells the errors that only a server has from those that every reader would get. */
+/** Distinguishes errors that occur only on a server from those that would also occur in every browser. */
 import { errorAt, warningAt, type ContentIssue } from "../issues/issue";
 import type { Place } from "../mdx/elements";
 import { componentDocs } from "../schema/components";

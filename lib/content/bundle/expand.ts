@@ -37,7 +37,8 @@ interface ValueSite extends NodePlacement, ComputedValue {
   readonly isInIsland: boolean;
 }
 
-const longestPath = 100;
+/** An included text that is nested deeper than this is taken to include itself. */
+const maxPathLength = 100;
 const urlProps = ["src", "href"];
 /** The minified source of a function that does nothing. */
 const emptyFunction =
@@ -53,7 +54,7 @@ export class Expansion {
   readonly #main: TextCode;
   readonly #bundle: BundleOutput;
   /** A piece gets an empty array as its children. It stands for the nodes that are written there. */
-  readonly #written = new Map<unknown, (isInIsland: boolean) => Nodes[]>();
+  readonly #childExpanders = new Map<unknown, (isInIsland: boolean) => Nodes[]>();
 
   constructor(main: TextCode, bundle: BundleOutput) {
     this.#main = main;
@@ -114,7 +115,7 @@ export class Expansion {
     if (!scope.pieces)
       return [this.#createIsland(this.#expandChildren(node, scope, true), site, site.path)];
     const children: never[] = [];
-    this.#written.set(children, (isInside) => this.#expandChildren(node, scope, isInside));
+    this.#childExpanders.set(children, (isInside) => this.#expandChildren(node, scope, isInside));
     try {
       const value = scope.pieces[index]!(children);
       if (value === undefined && "value" in node) this.#warnIfField(node.value.trim(), origin);
@@ -140,8 +141,8 @@ export class Expansion {
 
   #convert(value: unknown, site: ValueSite): Nodes[] {
     const { isInIsland, position, origin } = site;
-    const written = this.#written.get(value);
-    if (written) return written(isInIsland);
+    const expandWritten = this.#childExpanders.get(value);
+    if (expandWritten) return expandWritten(isInIsland);
     if (typeof value === "string" || (!isInIsland && /number|bigint/.test(typeof value)))
       return [{ type: "text", value: String(value), position, data: { isVerbatim: true, origin } }];
     if (isValidElement<Props>(value)) return this.#convertElement(value, site);
@@ -170,11 +171,11 @@ export class Expansion {
     if (isTextElement(element) && !replacesHtml) return this.#include(element, site);
     if ((element.type as unknown) === Symbol.for("react.fragment")) return convertChildren(false);
     if (name !== undefined) {
-      const own = /^(?:img|a)$/.test(name) ? this.#nameAssets(props, site) : props;
+      const linkedProps = /^(?:img|a)$/.test(name) ? this.#nameAssets(props, site) : props;
       // An asset's URL differs between a server and an export.
-      const isStatic = isData(own) && !JSON.stringify(own).includes(bundlesFolder);
+      const isStatic = isData(linkedProps) && !JSON.stringify(linkedProps).includes(bundlesFolder);
       if (isStatic || !isHtmlName(name)) {
-        const node = createElementNode(name, own, convertChildren(false), site);
+        const node = createElementNode(name, linkedProps, convertChildren(false), site);
         rebaseNode(node, site.origin, this.#main.file);
         return [node];
       }
@@ -190,7 +191,7 @@ export class Expansion {
 
   #include(element: TextElement, site: ValueSite): Nodes[] {
     const text = this.#bundle.included.get(element.type.textFile);
-    if (!text || site.path.length > longestPath)
+    if (!text || site.path.length > maxPathLength)
       throw new Error(`${element.type.textFile} includes itself`);
     // A text that includes itself twice would otherwise never reach the end.
     if (this.issues.some(({ message }) => message.includes("includes itself"))) return [];
@@ -213,7 +214,7 @@ export class Expansion {
 
   /** Whether a value has Markdown or a built-in component in it, which only the server renders. */
   #needsServer(value: unknown): boolean {
-    if (this.#written.has(value) || isTextElement(value)) return true;
+    if (this.#childExpanders.has(value) || isTextElement(value)) return true;
     if (Array.isArray(value)) return value.some((item) => this.#needsServer(item));
     if (!isValidElement<Props>(value)) return false;
     const isBuiltIn = typeof value.type !== "string" && getName(value) !== undefined;

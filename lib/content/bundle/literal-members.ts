@@ -27,7 +27,7 @@ export function isPlainLiteral(
   return node?.type === "Literal" && !("regex" in node) && !("bigint" in node);
 }
 
-/** Changes the nodes. */
+/** Inlines the members by changing the statements and the prose in place. */
 export function inlineMembers(
   statements: readonly Statement[],
   prose: readonly RootContent[],
@@ -79,6 +79,7 @@ function listMembers(tree: { readonly type: string }, path: string): [string, un
   return [...values].flatMap(([key, value]) => listMembers(value, extendPath(path, key)));
 }
 
+/** A dot inside a key becomes NUL, so that dots in a path only separate keys. */
 const extendPath = (path: string, key: string): string => `${path}.${key.replaceAll(".", "\0")}`;
 
 /** Each use of a variable, with as much of its path as is written out. */
@@ -98,7 +99,7 @@ function listUses(tree: unknown, members: Members): Use[] {
   return [...uses.values()];
 }
 
-/** The nodes in what an assignment, an increment or `delete` changes. */
+/** The nodes inside the target of an assignment, an increment or `delete`. */
 function listTargets(tree: unknown): Set<SyntaxNode> {
   const targets = listNodes(tree).flatMap(({ node }) => {
     if (/^(?:AssignmentExpression|For(?:In|Of)Statement)$/.test(String(node.type)))

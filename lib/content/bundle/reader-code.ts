@@ -27,7 +27,7 @@ export class ReaderCode {
   readonly #texts: ReadonlyMap<TextCode, BundledText>;
   #definitions: ReadonlyMap<string, readonly unknown[]> | undefined;
   /** The bundle's variables that are known not to depend on the reader. */
-  readonly #fixed = new Set<string>();
+  readonly #readerIndependent = new Set<string>();
 
   /** @param code the bundle of all the text's code */
   constructor(code: string, texts: ReadonlyMap<TextCode, BundledText>) {
@@ -60,12 +60,18 @@ export class ReaderCode {
       for (const child of listNodes(tree)) {
         if (readsEnvironment(child)) return true;
         const name = nameOf(child.node);
-        if (!isVariable(child) || isTag(child) || seen.has(name) || this.#fixed.has(name)) continue;
+        if (
+          !isVariable(child) ||
+          isTag(child) ||
+          seen.has(name) ||
+          this.#readerIndependent.has(name)
+        )
+          continue;
         seen.add(name);
         this.#definitions ??= findDefinitions(this.#code);
         trees.push(...(this.#definitions.get(name) ?? []));
       }
-    for (const name of seen) this.#fixed.add(name);
+    for (const name of seen) this.#readerIndependent.add(name);
     return false;
   }
 }

@@ -66,7 +66,7 @@ export function hasCodeOrHtml(file: string, tree: Root): boolean {
   return hasHtml || hasCode(findCode(file, tree));
 }
 
-/** @param written is not changed */
+/** Runs a text's code, and returns a tree with the results. It doesn't change `written`. */
 export async function runCode(
   files: ContentFiles,
   file: string,
@@ -79,14 +79,15 @@ export async function runCode(
   const result = hasCode(text)
     ? await bundleAndExpand(files, text, options)
     : hideOnly(text, options);
-  const ofHtml = result.tree ? adaptHtml(result.tree, file) : [];
+  const htmlIssues = result.tree ? adaptHtml(result.tree, file) : [];
   if (result.tree) wrapIslandLines(result.tree);
   return {
     ...result,
-    issues: distinctIssues([...result.issues, ...ofHtml, ...checkTagCase(text)]),
+    issues: distinctIssues([...result.issues, ...htmlIssues, ...checkTagCase(text)]),
   };
 }
 
+/** Handles a text that has HTML but no code: it only applies the rules for hidden elements and classes. */
 function hideOnly({ file, tree: written }: TextCode, { dialect }: CodeOptions): CodeResult {
   const tree = structuredClone(written);
   const issues = [...hideElements(tree, { file, dialect }), ...checkUtilityClasses(tree, file, "")];
@@ -100,8 +101,8 @@ async function bundleAndExpand(
 ): Promise<CodeResult> {
   // Most commands never bundle a text, and the container image has no esbuild.
   const { bundleText } = await import("./bundle");
-  const { output, inputs, issues: ofBundler } = await bundleText(files, text, examOnly);
-  const issues = [...ofBundler];
+  const { output, inputs, issues: bundlerIssues } = await bundleText(files, text, examOnly);
+  const issues = [...bundlerIssues];
   const failure = { issues, inputs, published: [] };
   if (!output) return failure;
 
@@ -132,8 +133,14 @@ async function bundleAndExpand(
     const result = await bundleText(files, text, examOnly, planned.plan);
     script = result.output;
     if (!script) return { ...failure, issues: [...issues, ...result.issues] };
-    const trial = { file: text.file, script, css, locales: evaluated ? locales : [], layout };
-    issues.push(...(await checkServerRender(layout ? [layout] : findIslands(tree), trial)));
+    const renderOptions = {
+      file: text.file,
+      script,
+      css,
+      locales: evaluated ? locales : [],
+      layout,
+    };
+    issues.push(...(await checkServerRender(layout ? [layout] : findIslands(tree), renderOptions)));
   }
   issues.push(
     ...checkUtilityClasses(layout ? { ...tree, children: [layout] } : tree, text.file, css),
@@ -172,8 +179,8 @@ function publishBundle(
   script: BundleOutput | undefined,
   examOnly: boolean,
 ): { bundle: TextBundle; published: PublicFile[] } {
-  const named = css + (script?.code ?? "");
-  const published = assets.filter(({ address }) => named.includes(getBundleId(address)));
+  const publishedSource = css + (script?.code ?? "");
+  const published = assets.filter(({ address }) => publishedSource.includes(getBundleId(address)));
   const styles = css ? createAddress(css, ".css", examOnly) : undefined;
   if (styles) published.push({ file, address: styles, content: Buffer.from(css) });
   if (!script) return { bundle: { styles }, published };

@@ -74,37 +74,40 @@ function addEffects(
   const assignable = listVariables(
     statements.flatMap((one) => listDeclarators(one, /let|var/)).map(({ id }) => id),
   );
-  const own = imports.filter(({ importer }) => importer === text.file);
+  const textImports = imports.filter(({ importer }) => importer === text.file);
   const importOf = (name: string): Import | undefined =>
-    own.find((one) => listImportedNames(one.name, text).flat().includes(name));
+    textImports.find((one) => listImportedNames(one.name, text).flat().includes(name));
   /** Whether the script has a variable's value, perhaps through another file. */
   function isInScript(name: string, used: ReadonlySet<string>): boolean {
-    const unused = own.filter((one) => !isUsed(one.name, text, used));
+    const unused = textImports.filter((one) => !isUsed(one.name, text, used));
     const files = findImportedFiles(imports, unused, [text.file]);
     return used.has(name) || files.has(importOf(name)?.file ?? "");
   }
 
   const used = new Set(needed);
+  /** Whether the script has this variable, and an effect could change its value. */
   const isShared = (name: string): boolean =>
     (typeof values.get(name) === "object" || assignable.includes(name)) && isInScript(name, used);
+  /** Whether this is imported data that only an effect would put into the script. */
   const isExposed = (name: string): boolean =>
     importOf(name) !== undefined &&
     values.has(name) &&
     isData(values.get(name)) &&
     !isInScript(name, needed);
-  const waiting = listEffects(text, values).map((effect) => ({
+  const pendingEffects = listEffects(text, values).map((effect) => ({
     ...effect,
     variables: [...findUsedNames(text, effect.names)],
   }));
   const issues: ContentIssue[] = [];
   // One effect may make another necessary.
-  const findNext = () => waiting.findIndex((one) => one.isCertain || one.variables.some(isShared));
+  const findNext = () =>
+    pendingEffects.findIndex((one) => one.isCertain || one.variables.some(isShared));
   for (let index = findNext(); index >= 0; index = findNext()) {
-    const { names, line, variables } = waiting.splice(index, 1)[0]!;
+    const { names, line, variables } = pendingEffects.splice(index, 1)[0]!;
     for (const name of variables) used.add(name);
-    const data = variables.filter(isExposed).join(", ");
-    const message = `nothing reads ${names.join(", ")}, so its code also runs in the browser, and readers can download ${data}. Remove the definition if you don't need its effect`;
-    if (data) issues.push(warningAt("mdx-import", text.file, line, message));
+    const exposedNames = variables.filter(isExposed).join(", ");
+    const message = `nothing reads ${names.join(", ")}, so its code also runs in the browser, and readers can download ${exposedNames}. Remove the definition if you don't need its effect`;
+    if (exposedNames) issues.push(warningAt("mdx-import", text.file, line, message));
   }
   return { used, issues };
 }

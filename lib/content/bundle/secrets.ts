@@ -1,5 +1,6 @@
 /** Readers can download whatever a text imports. These rules prevent accidents, not attacks. */
 
+/** Patterns for paths, each with the words for what such a file would reveal. */
 const secrets: readonly (readonly [RegExp, string])[] = [
   [/(?:^|\/)\.env(?:\.[^/]*)?$/i, "the site's settings"],
   [/^(?:\.\.\/)*data\/|(?:^|\/)secrets\.json$|\.(?:db(?:-wal)?|backup)$/i, "the site's data"],
@@ -30,6 +31,7 @@ export function findSecret(
 ): string | undefined {
   if (isSolution(file) && !areSolutionsPublic)
     return "a withheld solution (all count as withheld, unless course.yaml has `references: always` and REFERENCES does not override it)";
+  // A lesson's generators and missions are secret, except from a text inside that same folder.
   const [folder = "", lesson = "", mission] =
     /^(.+)\/(?:generators|missions\/([^/]+))\//.exec(file) ?? [];
   if (lessonFolders.includes(lesson) && !text.startsWith(folder))

@@ -29,15 +29,17 @@ export function checkAnchors(lessons: ReadonlyMap<string, LessonFolder>): Conten
         // A lesson that is only planned, or that cannot be read, has no headings to compare with.
         const target = lesson?.documents[document.locale];
         if (!target || heading === undefined || (heading === quizSection && lesson.quiz)) continue;
-        const found = findAnchor(target.outline, heading);
+        const anchor = findAnchor(target.outline, heading);
         // The link keeps its fragment, and a browser shows the top of the page for an unknown one.
-        if (found === topSection || found === unescape(heading)) continue;
+        if (anchor === topSection || anchor === unescape(heading)) continue;
         // Translations need not have the same headings.
-        const isInOther = Object.values(lesson.documents).some(({ outline }) =>
+        const isInOtherLanguage = Object.values(lesson.documents).some(({ outline }) =>
           outline.headings.some((each) => each.id === unescape(heading)),
         );
-        const isMistake = url === node.url && heading !== quizSection && !found && !isInOther;
-        const message = `lesson "${id}" has no heading "${unescape(heading)}"${found ? `. Write #${found}` : ""}`;
+        // Only a link that its author wrote as `lesson:`, and that fits no heading at all, is an error.
+        const isMistake =
+          url === node.url && heading !== quizSection && !anchor && !isInOtherLanguage;
+        const message = `lesson "${id}" has no heading "${unescape(heading)}"${anchor ? `. Write #${anchor}` : ""}`;
         const report = isMistake ? errorAt : warningAt;
         const { file, line } = placeOf(node, document.file);
         issues.push(report("reference-unknown", file, line, message));

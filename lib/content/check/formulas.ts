@@ -50,6 +50,7 @@ export async function checkFormulas(
 /** The properties that hold prose. Others hold ids and shell commands. */
 const shownProperties = ["title", "caption", "label"];
 
+/** An unescaped `$$` or `\begin{…}`. In a text node, it is the start of a formula that was not parsed. */
 const unclosed = /(?<!\\)(?:\$\$|\\begin\{[^{}]*\})/;
 
 function oneLine(text: string): string {

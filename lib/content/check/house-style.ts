@@ -72,16 +72,16 @@ function checkHeading(
 ): ContentIssue[] {
   const text = headingText(heading);
   const { written } = headingId(heading);
-  const level = (message: string) => [errorAt("heading-level", file, line, message)];
-  const id = (message: string) => [errorAt("heading-id", file, line, message)];
+  const levelError = (message: string) => [errorAt("heading-level", file, line, message)];
+  const idError = (message: string) => [errorAt("heading-id", file, line, message)];
   if (heading.depth !== 2 && heading.depth !== 3)
-    return level(`"${text}" is a level ${heading.depth} heading. Use ## or ###`);
-  if (!hasSection) return level(`"${text}" is a ### heading with no ## heading above it`);
+    return levelError(`"${text}" is a level ${heading.depth} heading. Use ## or ###`);
+  if (!hasSection) return levelError(`"${text}" is a ### heading with no ## heading above it`);
   if (written === null)
-    return id(`heading "${text}" has no id. End the line with one, such as {#my-id}`);
+    return idError(`heading "${text}" has no id. End the line with one, such as {#my-id}`);
   return idPattern.test(written)
     ? []
-    : id(`{#${written}} is not a valid id. Use lower-case words joined by hyphens`);
+    : idError(`{#${written}} is not a valid id. Use lower-case words joined by hyphens`);
 }
 
 function checkCode({ lang, meta }: Code, file: string, line: number): ContentIssue[] {

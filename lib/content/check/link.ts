@@ -65,10 +65,11 @@ export function checkIslandUrls(
   known: KnownIds,
   line: number,
 ): ContentIssue[] {
-  const local = island.data?.markup?.urls.filter(
+  // Fragments, the site's own assets and external URLs need no check.
+  const localUrls = island.data?.markup?.urls.filter(
     (url) => !/^(?:#|\/\/|\/_reconcile\/|(?!lesson:|lab:)[a-z][a-z\d+.-]*:)/i.test(url),
   );
-  return (local ?? []).flatMap((url) => {
+  return (localUrls ?? []).flatMap((url) => {
     const target = targetOf(url, document, known);
     if (target.url === url && !target.problem) return [];
     const message = `this component refers to "${url}", which is no lesson, lab or mission of this course. Use lesson:<id> or lab:<id>, or import the file to get its URL`;
@@ -77,12 +78,13 @@ export function checkIslandUrls(
 }
 
 function targetOf(url: string, { file, outline }: MdxDocument, known: KnownIds): Target {
-  const dead = (problem: string): Target => ({ url: null, problem });
+  const deadLink = (problem: string): Target => ({ url: null, problem });
+  // A URL is split into its target and its fragment, and below the target into its scheme and the rest.
   const [, target = "", fragment] = /^([^#]*)(?:#(.*))?$/s.exec(url) ?? [];
   if (target === "") {
     const id = findAnchor(outline, fragment ?? "");
     if (id === undefined)
-      return dead(`the link target #${fragment} does not match any heading on this page`);
+      return deadLink(`the link target #${fragment} does not match any heading on this page`);
     return { url: fragment === undefined ? null : `#${id}` };
   }
   const [, scheme, id = ""] = /^([a-z][a-z\d+.-]*):(.*)$/i.exec(target) ?? [];
@@ -95,9 +97,9 @@ function targetOf(url: string, { file, outline }: MdxDocument, known: KnownIds):
   if (url.startsWith("//")) return { url: `https:${url}` };
   if (/^(?:mailto|tel|ftps?):./i.test(url)) return { url };
   if (/^https?:\/\/[^/\s]/i.test(url)) {
-    const sign = /[，。、；！？]/.exec(url)?.[0];
-    const problem = `invalid link target "${url}". It has "${sign}", so it has probably swallowed part of the sentence`;
-    return sign ? { url, problem } : { url };
+    const punctuation = /[，。、；！？]/.exec(url)?.[0];
+    const problem = `invalid link target "${url}". It has "${punctuation}", so it has probably swallowed part of the sentence`;
+    return punctuation ? { url, problem } : { url };
   }
   if (!scheme) {
     const place = unescape(target.replace(/\?.*/, "")).replaceAll("\\", "/");
@@ -105,7 +107,7 @@ function targetOf(url: string, { file, outline }: MdxDocument, known: KnownIds):
     const lesson = lessonAt(place, path.dirname(file), known);
     if (lesson) return { url: `lesson:${lesson}${fragment ? `#${fragment}` : ""}` };
   }
-  return dead(
+  return deadLink(
     `the link to "${url}" leads to no page of this course, so it is shown as plain text. Use the path of another lesson's text or of a file in this lesson's folder, lesson:<id>, lab:<id> or a full https:// URL`,
   );
 }
@@ -142,14 +144,14 @@ export function checkBareAddress(
   const [words] = link.children;
   const next = parent?.children[parent.children.findIndex((child) => child === link) + 1];
   if (words?.type !== "text" || words.value !== link.url || next?.type !== "text") return [];
-  const [goesOn] = /^\p{Script=Han}+/u.exec(next.value) ?? [];
-  if (!goesOn || !/[/=?#&_-]$/.test(link.url)) return [];
+  const [followingChinese] = /^\p{Script=Han}+/u.exec(next.value) ?? [];
+  if (!followingChinese || !/[/=?#&_-]$/.test(link.url)) return [];
   return [
     warningAt(
       "markup-literal",
       file,
       line,
-      `it is unclear whether "${goesOn}" is part of the URL. If not, add a space before it. If so, write a link: [text](${link.url}${goesOn})`,
+      `it is unclear whether "${followingChinese}" is part of the URL. If not, add a space before it. If so, write a link: [text](${link.url}${followingChinese})`,
     ),
   ];
 }

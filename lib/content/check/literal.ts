@@ -2,11 +2,11 @@ import type { Parents, Text } from "mdast";
 import { errorAt, warningAt, type ContentIssue } from "../issues/issue";
 import { calloutKinds } from "../mdx/shorthand";
 
-const han = "\\p{Script=Han}\\u2018-\\u201d\\u3000-\\u303f\\uff00-\\uffef";
+const chineseRanges = "\\p{Script=Han}\\u2018-\\u201d\\u3000-\\u303f\\uff00-\\uffef";
 
 /** Emphasis markers that were not parsed: a pair of `**`, and `*` or `_` next to Chinese text. */
 const emphasis = new RegExp(
-  `\\*\\*[^*\\s\\d][^*]*\\*\\*|\\*[^*\\s][^*]*[${han}][^*]*\\*|[${han}]_+[^_\\s]+_|_[^_\\s]+_+[${han}]`,
+  `\\*\\*[^*\\s\\d][^*]*\\*\\*|\\*[^*\\s][^*]*[${chineseRanges}][^*]*\\*|[${chineseRanges}]_+[^_\\s]+_|_[^_\\s]+_+[${chineseRanges}]`,
   "u",
 );
 
@@ -17,7 +17,7 @@ const emphasisMessage = (mark: string): string =>
   `"${mark}" is shown as plain text, because emphasis cannot start or end inside a word, or between a word and punctuation. Use ** and move the punctuation outside it`;
 
 /** Markup that was not parsed, often because of Chinese punctuation or a missing space. `first`: only at the start of a paragraph. */
-const others: readonly {
+const unparsedMarkup: readonly {
   readonly sign: RegExp;
   readonly first?: boolean;
   readonly says: string;
@@ -58,7 +58,7 @@ const others: readonly {
   },
   { sign: /^#{1,6}[^#\s\d]/, first: true, says: "is not a valid heading. Add a space after the #" },
   {
-    sign: new RegExp(`^(?:[-+]|\\d+\\.)[${han}]`, "u"),
+    sign: new RegExp(`^(?:[-+]|\\d+\\.)[${chineseRanges}]`, "u"),
     first: true,
     says: "is not a valid list item. Add a space after the list marker",
   },
@@ -75,9 +75,9 @@ export function checkLiteral(
   const mark = emphasis.exec(node.value)?.[0];
   if (mark) issues.push(warningAt("emphasis-literal", file, line, emphasisMessage(mark)));
   const first = parent?.type === "paragraph" && parent.children[0] === node;
-  for (const { sign, first: onlyFirst, says } of others) {
-    const found = onlyFirst && !first ? undefined : sign.exec(node.value)?.[0];
-    if (found) issues.push(warningAt("markup-literal", file, line, `"${found}" ${says}`));
+  for (const { sign, first: onlyFirst, says } of unparsedMarkup) {
+    const markup = onlyFirst && !first ? undefined : sign.exec(node.value)?.[0];
+    if (markup) issues.push(warningAt("markup-literal", file, line, `"${markup}" ${says}`));
   }
   return issues;
 }

@@ -9,26 +9,29 @@ import { findDiagnosisProblems } from "./mission-diagnosis";
 
 type Path = readonly PropertyKey[];
 
-const ownNames = [
+const missionNames = [
   ...new Set(missionFunctions.map((signature) => signature.replace(/\(.*/, "()"))),
   ...Object.keys(missionVariables),
 ];
 
 let environment: Environment | undefined;
 
-/** Only checks types, so its functions do nothing. */
+/** Creates a CEL environment for checking types, so its functions do nothing. */
 function newEnvironment(): Environment {
-  const made = new Environment({ enableOptionalTypes: true, homogeneousAggregateLiterals: false });
-  for (const [name, type] of Object.entries(missionVariables)) made.registerVariable(name, type);
-  for (const signature of missionFunctions) made.registerFunction(signature, () => undefined);
-  return made;
+  const created = new Environment({
+    enableOptionalTypes: true,
+    homogeneousAggregateLiterals: false,
+  });
+  for (const [name, type] of Object.entries(missionVariables)) created.registerVariable(name, type);
+  for (const signature of missionFunctions) created.registerFunction(signature, () => undefined);
+  return created;
 }
 
 function expressionProblem(source: string, traffic: readonly string[]): string | undefined {
   const { error, type } = (environment ??= newEnvironment()).check(
     source.replace(placeholder, "1"),
   );
-  if (error) return `${error.summary}. Besides CEL's own, you can use: ${ownNames.join(", ")}`;
+  if (error) return `${error.summary}. Besides CEL's own, you can use: ${missionNames.join(", ")}`;
   if (type !== "bool" && type !== "dyn") return `must be true or false, but is of type ${type}`;
   for (const [, name = "", field] of source.matchAll(/\btraffic\.(\w+)(?:\.(\w+))?/g)) {
     if (!traffic.includes(name)) return `\`traffic\` has no entry "${name}"`;
@@ -66,7 +69,7 @@ export function unknownParameters(text: string, known: readonly string[]): strin
     );
 }
 
-/** Parameters are drawn in order, the mission's before its causes', so a value can use only earlier ones. */
+/** Finds uses of parameters that have no value yet. They are drawn in order, the mission's before its causes'. */
 function laterParameters(mission: MissionFile): (readonly [Path, string])[] {
   return [mission, ...mission.causes].flatMap(({ parameters }, i) => {
     const cause = mission.causes[i - 1];
@@ -74,28 +77,32 @@ function laterParameters(mission: MissionFile): (readonly [Path, string])[] {
     const drawn = cause ? Object.keys(mission.parameters) : [];
     return Object.entries(parameters).flatMap(([name, value]) => {
       const path = [...(cause ? ["causes", i - 1] : []), "parameters", name];
-      const later = [...JSON.stringify(value).matchAll(placeholder)].filter(
+      const undrawn = [...JSON.stringify(value).matchAll(placeholder)].filter(
         ([, used = ""]) => known.includes(used) && !drawn.includes(used),
       );
       drawn.push(name);
-      return later.map(([written]) => [path, written] as const);
+      return undrawn.map(([written]) => [path, written] as const);
     });
   });
 }
 
+/**
+ * Matches the dotted path of each field that holds a duration. Names below `files` and `parameters`
+ * don't count.
+ */
 const durationPath =
   /^(settle|patience|prevention\.watch)$|^(?!.*\b(files|parameters)\.).*\.(at|every|for|grace|within)$/;
 
 /** Checks a duration such as `((delay))s` with each value that the parameter can have. */
 function durationProblem(text: string, mission: MissionFile): string | undefined {
   const [, name = "", unit] = /^\(\((\w+)\)\)(\w+)$/.exec(text) ?? [];
-  const wrong = [mission, ...mission.causes]
+  const invalidValue = [mission, ...mission.causes]
     .flatMap(({ parameters }) => (Object.hasOwn(parameters, name) ? [parameters[name]].flat() : []))
     .map((value) => String(typeof value === "object" ? value.from : value))
     .find((value) => !/^\d[\dhm]*$/.test(value.replace(placeholder, "1")));
-  return wrong === undefined
+  return invalidValue === undefined
     ? undefined
-    : `"${wrong}${unit}" is not a duration. Give ((${name})) only whole numbers`;
+    : `"${invalidValue}${unit}" is not a duration. Give ((${name})) only whole numbers`;
 }
 
 function preventionProblems(mission: MissionFile): (readonly [Path, string])[] {
@@ -199,6 +206,7 @@ export function checkMission(
     for (const [path, text] of strings) {
       for (const message of unknownParameters(text, known))
         issues.push(errorAt("reference-unknown", file, lineOf(path), message));
+      // These fields hold CEL. `stringsIn` also lists each key, which equals the last part of its path.
       const isExpression =
         /(^(goals|rules|review\.checks)\.\d+\.check|events\.\d+\.when|^prevention\.outage)$/.test(
           path.join("."),

@@ -37,14 +37,15 @@ function problemOf(prediction: Prediction): string | undefined {
 }
 
 function layoutProblem({ element, question, result, run, tryIt }: Prediction): string | undefined {
-  let hidden: string | undefined;
+  let forbidden: string | undefined;
   visit(element, (node) => {
-    if (node.type === "heading") hidden ??= "a heading";
+    if (node.type === "heading") forbidden ??= "a heading";
     // A link can lead into a fold, so a fold may only be in the question, which is never hidden.
-    if (isElement(node, "Fold") && !question.includes(node)) hidden ??= "a <Fold> after its result";
-    if (node !== element && isElement(node, "Predict", "Cluster")) hidden ??= `a <${node.name}>`;
+    if (isElement(node, "Fold") && !question.includes(node))
+      forbidden ??= "a <Fold> after its result";
+    if (node !== element && isElement(node, "Predict", "Cluster")) forbidden ??= `a <${node.name}>`;
   });
-  if (hidden) return `it cannot contain ${hidden}. Put that after </Predict>`;
+  if (forbidden) return `it cannot contain ${forbidden}. Put that after </Predict>`;
   if (!result)
     return run === undefined
       ? 'it needs a ```console block with the commands to run, or run="…" and a ```text block'
@@ -102,10 +103,10 @@ function replyProblem({ kind, replies, values }: Prediction): string | undefined
 
 /** A stored answer has to mean the same in both languages. */
 export function comparePredictions(source: MdxDocument, translation: MdxDocument): ContentIssue[] {
-  const [originals, own] = [predictionsIn(source.tree), predictionsIn(translation.tree)];
+  const [originals, translated] = [predictionsIn(source.tree), predictionsIn(translation.tree)];
   const { file } = translation;
   const missing = originals
-    .filter(({ id }) => !own.some((one) => one.id === id))
+    .filter(({ id }) => !translated.some((one) => one.id === id))
     .map(({ id, line }) => {
       const message = `prediction "${id}" (${source.file}:${line}) is not translated`;
       // A translation may still lack whole sections.
@@ -115,15 +116,16 @@ export function comparePredictions(source: MdxDocument, translation: MdxDocument
         ? errorAt("translation-order", file, 1, message)
         : warningAt("translation-missing", file, 1, message);
     });
-  const different = own.flatMap((prediction) => {
+  const different = translated.flatMap((prediction) => {
     const original = originals.find(({ id }) => id === prediction.id);
     if (prediction.hasExpression || original?.hasExpression) return [];
-    const theirs = original && sharedFields(original);
+    const originalFields = original && sharedFields(original);
     const [field] =
-      Object.entries(sharedFields(prediction)).find(([name, value]) => theirs?.[name] !== value) ??
-      [];
+      Object.entries(sharedFields(prediction)).find(
+        ([name, value]) => originalFields?.[name] !== value,
+      ) ?? [];
     if (!field) return [];
-    const problem = theirs ? `must have the same ${field} as in` : "does not exist in";
+    const problem = originalFields ? `must have the same ${field} as in` : "does not exist in";
     const message = `prediction "${prediction.id}" ${problem} ${source.file}`;
     return errorAt("translation-order", file, prediction.line, message);
   });
@@ -132,6 +134,7 @@ export function comparePredictions(source: MdxDocument, translation: MdxDocument
 
 function sharedFields(prediction: Prediction): Record<string, unknown> {
   const { kind, answer, tolerance, pick, run, values, result } = prediction;
+  // A comment at the end of a command may be translated, so it is removed.
   const commands = parseTranscript(result?.value ?? "")
     .map(({ command }) => command.replace(/\s+#[^'"]*$/, ""))
     .join("\n");

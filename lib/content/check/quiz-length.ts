@@ -11,7 +11,10 @@ const fewCharacters = 8;
 /** Readers do not see the target of a link or an image. */
 const shownLength = (text: string): number => text.replace(/\]\([^)]*\)/g, "").length;
 
-function lengths({ options }: Question, locale: Locale): { right: number; wrong: number } {
+function longestOptionLengths(
+  { options }: Question,
+  locale: Locale,
+): { right: number; wrong: number } {
   const longest = (correct: boolean) =>
     Math.max(
       ...options.map((one) => (!!one.correct === correct ? shownLength(one.text[locale]) : 0)),
@@ -25,25 +28,26 @@ export function checkAnswerLengths(
   file: string,
   lineOf: (path: readonly PropertyKey[]) => number,
 ): ContentIssue[] {
-  const single = questions.filter(({ kind }) => kind !== "multiple");
-  const issues = single.flatMap((question) => {
-    const telling = locales
-      .map((locale) => lengths(question, locale))
+  const singleChoice = questions.filter(({ kind }) => kind !== "multiple");
+  const issues = singleChoice.flatMap((question) => {
+    const guessable = locales
+      .map((locale) => longestOptionLengths(question, locale))
       .find(({ right, wrong }) => right > Math.max(wrong * longestRatio, wrong + fewCharacters));
-    if (!telling) return [];
-    const message = `"${question.id}" can be guessed: the right answer has ${telling.right} characters, and the longest wrong one ${telling.wrong}. Shorten it, or add detail to the wrong ones`;
+    if (!guessable) return [];
+    const message = `"${question.id}" can be guessed: the right answer has ${guessable.right} characters, and the longest wrong one ${guessable.wrong}. Shorten it, or add detail to the wrong ones`;
     const line = lineOf(["questions", questions.indexOf(question), "id"]);
     return [warningAt("quiz-guessable", file, line, message)];
   });
-  const longest = Math.max(
+  const longestIsRightCount = Math.max(
     ...locales.map(
       (locale) =>
-        single.map((one) => lengths(one, locale)).filter(({ right, wrong }) => right > wrong)
-          .length,
+        singleChoice
+          .map((one) => longestOptionLengths(one, locale))
+          .filter(({ right, wrong }) => right > wrong).length,
     ),
   );
-  if (longest >= 3 && longest > single.length / 2) {
-    const message = `the right answer is the longest option in ${longest} of ${single.length} questions. Reword some of them`;
+  if (longestIsRightCount >= 3 && longestIsRightCount > singleChoice.length / 2) {
+    const message = `the right answer is the longest option in ${longestIsRightCount} of ${singleChoice.length} questions. Reword some of them`;
     issues.push(warningAt("quiz-guessable", file, 1, message));
   }
   return issues;

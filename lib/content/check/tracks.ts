@@ -65,8 +65,8 @@ function checkFormerSteps(
   { id, steps, formerSteps }: ManifestTrack,
   lessons: readonly CourseLesson[],
 ): ContentIssue[] {
-  const listKeys = (some: readonly StepEntry[]): string[] =>
-    stepsFor("en", some, lessons).flatMap((step) => stepKeysOf(step, lessons));
+  const listKeys = (entries: readonly StepEntry[]): string[] =>
+    stepsFor("en", entries, lessons).flatMap((step) => stepKeysOf(step, lessons));
   const beforeEnd = listKeys(steps).slice(0, -1);
   const isDoneEarly = formerSteps
     .map(listKeys)
@@ -76,7 +76,7 @@ function checkFormerSteps(
   return [warningAt("track-finished-early", manifestFile, steps.at(-1)?.line ?? 1, message)];
 }
 
-const similar = (typed: string, among: readonly { id: string }[]) =>
+const suggestId = (typed: string, among: readonly { id: string }[]) =>
   didYouMean(
     typed,
     among.map(({ id }) => id),
@@ -91,7 +91,7 @@ function stepProblems(
 ): Problem[] {
   const problems: Problem[] = [];
   const unknown = (name: string): Problem[] => [["reference-unknown", `the course has no ${name}`]];
-  const visit = (name: string, needs: readonly string[]) => {
+  const addStep = (name: string, needs: readonly string[]) => {
     if (earlier.has(name)) problems.push(["id-duplicate", `${name} is listed twice`]);
     for (const need of needs.filter((each) => !earlier.has(each)))
       problems.push(["track-prerequisite", `${name} assumes ${need}. Add that as an earlier step`]);
@@ -102,19 +102,19 @@ function stepProblems(
   if (step.lesson) {
     const lesson = lessons.find(({ id }) => id === step.lesson);
     if (!lesson)
-      return unknown(`written ${lessonName(step.lesson)}${similar(step.lesson, lessons)}`);
-    visit(lessonName(lesson.id), lesson.assumes.map(lessonName));
+      return unknown(`written ${lessonName(step.lesson)}${suggestId(step.lesson, lessons)}`);
+    addStep(lessonName(lesson.id), lesson.assumes.map(lessonName));
   } else if (step.mission) {
     const name = `mission "${step.mission}"`;
     const missions = lessons.flatMap((lesson) => lesson.missions);
     if (!missions.some(({ id }) => id === step.mission))
-      return unknown(name + similar(step.mission, missions));
-    visit(name, []);
+      return unknown(name + suggestId(step.mission, missions));
+    addStep(name, []);
   } else {
     const labs = lessons.flatMap((lesson) => lesson.labs);
-    const named = step.lab ?? step["break-it"] ?? "";
-    const lab = labs.find(({ id }) => id === named);
-    if (!lab) return unknown(`lab "${named}"${similar(named, labs)}`);
+    const labId = step.lab ?? step["break-it"] ?? "";
+    const lab = labs.find(({ id }) => id === labId);
+    if (!lab) return unknown(`lab "${labId}"${suggestId(labId, labs)}`);
     const ids = lab.stages.map(({ id }) => id);
     const stageName = (id: string) => `stage "${id}" of lab "${lab.id}"`;
     if (step["break-it"]) {
@@ -124,14 +124,14 @@ function stepProblems(
       const [closest = []] = lab.breakIt.stagesByBug
         .map((stages) => stages.map(stageName).filter((stage) => !earlier.has(stage)))
         .sort((a, b) => a.length - b.length);
-      visit(name, closest.slice(-1));
+      addStep(name, closest.slice(-1));
       return problems;
     }
     const missing = step.stages?.find((id) => !ids.includes(id));
     if (missing !== undefined)
       return unknown(`${stageName(missing)}. Its stages are ${ids.join(", ")}`);
     for (const stage of stagesOfStep(lab, step, earlierSteps)) {
-      visit(stageName(stage.id), lab.assumes.map(lessonName));
+      addStep(stageName(stage.id), lab.assumes.map(lessonName));
       if (problems.length > 0) break;
     }
   }

@@ -11,35 +11,44 @@ export function pairHeadings(
   source: LessonDocument,
   translation: LessonDocument,
 ): Map<string, string> {
-  const [theirs, ours] = [source.outline.headings, translation.outline.headings];
+  const [sourceHeadings, translatedHeadings] = [
+    source.outline.headings,
+    translation.outline.headings,
+  ];
   return new Map(
-    ours.flatMap(({ id, isGenerated }, index) => {
-      const other = theirs.length === ours.length ? theirs[index] : undefined;
+    translatedHeadings.flatMap(({ id, isGenerated }, index) => {
+      const other =
+        sourceHeadings.length === translatedHeadings.length ? sourceHeadings[index] : undefined;
       if (other && (isGenerated || other.isGenerated)) return [[id, other.id] as const];
-      return theirs.some((heading) => heading.id === id) ? [[id, id] as const] : [];
+      return sourceHeadings.some((heading) => heading.id === id) ? [[id, id] as const] : [];
     }),
   );
 }
 
 /** The ways in which a translation's headings differ from its source's. */
 function headingDifferences(source: LessonDocument, translation: LessonDocument): ContentIssue[] {
-  const [theirs, ours] = [source.outline.headings, translation.outline.headings];
+  const [sourceHeadings, translatedHeadings] = [
+    source.outline.headings,
+    translation.outline.headings,
+  ];
   const differs = (line: number, message: string) => [
     warningAt("translation-order", translation.file, line, message),
   ];
-  if ([...theirs, ...ours].some(({ isGenerated }) => isGenerated)) {
-    const message = `this text has ${ours.length} headings and folds, and ${source.file} has ${theirs.length}, so their sections cannot be paired. Make them agree, or give each heading the same {#id} in both`;
-    return theirs.length === ours.length ? [] : differs(1, message);
+  if ([...sourceHeadings, ...translatedHeadings].some(({ isGenerated }) => isGenerated)) {
+    const message = `this text has ${translatedHeadings.length} headings and folds, and ${source.file} has ${sourceHeadings.length}, so their sections cannot be paired. Make them agree, or give each heading the same {#id} in both`;
+    return sourceHeadings.length === translatedHeadings.length ? [] : differs(1, message);
   }
-  const order = theirs.map(({ id }) => id).filter((id) => ours.some((own) => own.id === id));
-  return ours.flatMap(({ id, line, level, isFold }, index) => {
-    const original = theirs.find((other) => other.id === id);
+  const order = sourceHeadings
+    .map(({ id }) => id)
+    .filter((id) => translatedHeadings.some((own) => own.id === id));
+  return translatedHeadings.flatMap(({ id, line, level, isFold }, index) => {
+    const original = sourceHeadings.find((other) => other.id === id);
     if (!original) return differs(line, `heading "${id}" does not exist in ${source.file}`);
     if (original.level !== level || original.isFold !== isFold) {
       const kind = original.isFold ? "a <Fold>" : `level ${original.level}`;
       return differs(line, `heading "${id}" must be ${kind}, as in ${source.file}`);
     }
-    return order[index] !== id && order.length === ours.length
+    return order[index] !== id && order.length === translatedHeadings.length
       ? differs(line, `heading "${id}" is out of order: ${source.file} has "${order[index]}" here`)
       : [];
   });
@@ -56,7 +65,10 @@ export function compareTranslation(
   const issues: ContentIssue[] = comparePredictions(source, translation);
   const { file, frontMatter } = translation;
   const counterparts = pairHeadings(source, translation);
-  const [theirs, ours] = [source.outline.headings, translation.outline.headings];
+  const [sourceHeadings, translatedHeadings] = [
+    source.outline.headings,
+    translation.outline.headings,
+  ];
   const stamped = frontMatter.translated !== undefined;
   // Stamps are optional for a lesson that does not say when it was last checked.
   const isTracked = stamped || frontMatter.updated !== undefined;
@@ -64,9 +76,9 @@ export function compareTranslation(
 
   // Only ids that the two texts share show which sections are missing.
   const sharesIds =
-    ![...theirs, ...ours].some(({ isGenerated }) => isGenerated) &&
-    (isTracked || counterparts.size === ours.length);
-  const missing = sharesIds ? theirs.filter(({ id }) => !counterparts.has(id)) : [];
+    ![...sourceHeadings, ...translatedHeadings].some(({ isGenerated }) => isGenerated) &&
+    (isTracked || counterparts.size === translatedHeadings.length);
+  const missing = sharesIds ? sourceHeadings.filter(({ id }) => !counterparts.has(id)) : [];
   for (const heading of missing) {
     issues.push(
       warningAt(
@@ -88,12 +100,13 @@ export function compareTranslation(
       ),
     );
 
-  const absent = new Set(missing.map(({ id }) => id));
+  const missingIds = new Set(missing.map(({ id }) => id));
   const stale = Object.entries(isTracked ? source.stamps : {})
-    .filter(([id, hash]) => !absent.has(id) && frontMatter.translated?.[id] !== hash)
+    .filter(([id, hash]) => !missingIds.has(id) && frontMatter.translated?.[id] !== hash)
     .map(([id]) => id);
   for (const id of stamped ? stale : []) {
-    const line = ours.find((heading) => counterparts.get(heading.id) === id)?.line ?? 1;
+    const line =
+      translatedHeadings.find((heading) => counterparts.get(heading.id) === id)?.line ?? 1;
     issues.push(
       warningAt(
         "translation-stale",

@@ -49,10 +49,10 @@ export const codeBlocks: RehypeShikiCoreOptions = {
         if (kind && kind !== "foreground") node.properties.class = `tok-${kind}`;
       },
       line(node, line) {
-        if (meta(this.options.meta).marks.has(line)) node.properties["data-marked"] = "";
+        if (parseMeta(this.options.meta).marks.has(line)) node.properties["data-marked"] = "";
       },
       pre(node) {
-        const { title, firstLine, replay } = meta(this.options.meta);
+        const { title, firstLine, replay } = parseMeta(this.options.meta);
         const steps = this.options.lang === "console" ? parseTranscript(this.source) : [];
         node.properties = {
           "data-language": languageLabel(this.options.lang),
@@ -64,7 +64,7 @@ export const codeBlocks: RehypeShikiCoreOptions = {
           ...(firstLine === null ? {} : { "data-numbered": String(firstLine) }),
         };
         markCommands(node, steps);
-        if (firstLine !== null) number(node, firstLine);
+        if (firstLine !== null) numberLines(node, firstLine);
         node.children = node.children.map((code) =>
           code.type === "element" ? asHtml(code) : code,
         );
@@ -73,7 +73,7 @@ export const codeBlocks: RehypeShikiCoreOptions = {
   ],
 };
 
-function meta(given: { __raw?: string } | undefined): CodeMeta {
+function parseMeta(given: { __raw?: string } | undefined): CodeMeta {
   return parseCodeMeta(given?.__raw ?? "");
 }
 
@@ -128,7 +128,7 @@ function markCommands(pre: Element, steps: readonly TranscriptStep[]): void {
 }
 
 /** Numbers are attributes, drawn by the style sheet: they are neither selected nor copied. */
-function number(pre: Element, first: number): void {
+function numberLines(pre: Element, first: number): void {
   linesOf(pre).forEach((line, index) => {
     line.properties["data-line"] = String(first + index);
   });

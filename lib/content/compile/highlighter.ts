@@ -38,19 +38,19 @@ const grammars: Readonly<Record<Highlighted, () => LanguageInput>> = {
 };
 
 const labels = new Map<string, string>();
-let made: Promise<HighlighterCore> | undefined;
-const loaded = new Map<string, Promise<void>>();
+let sharedHighlighter: Promise<HighlighterCore> | undefined;
+const languageLoads = new Map<string, Promise<void>>();
 
-/** One per process; each language is loaded when a text first has it, since all of them take long to load. */
+/** Returns the process's highlighter. It loads each language on first use, because loading all of them is slow. */
 export async function highlighterFor(languages: Iterable<string>): Promise<HighlighterCore> {
-  const highlighter = await (made ??= createHighlighterCore({
+  const highlighter = await (sharedHighlighter ??= createHighlighterCore({
     themes: [theme],
     langs: [],
     engine: createOnigurumaEngine(import("shiki/wasm")),
   }));
   for (const language of languages) {
-    if (!loaded.has(language)) loaded.set(language, load(highlighter, language));
-    await loaded.get(language);
+    if (!languageLoads.has(language)) languageLoads.set(language, load(highlighter, language));
+    await languageLoads.get(language);
   }
   return highlighter;
 }

@@ -53,6 +53,10 @@ export function isOfLeftOutLesson(file: string, listed: ReadonlySet<string>): bo
   return builtInLessons.has(lesson) && !listed.has(lesson);
 }
 
+/**
+ * Resolves the folders of moved lessons, and removes what refers to built-in content that the course
+ * leaves out.
+ */
 function adapt(
   manifest: CourseManifest,
   contentFiles: readonly string[],
@@ -117,17 +121,20 @@ function adaptPath(
   if (combined) {
     // The steps have their lines in the generated course.yaml, so an error points to where the author's path begins.
     const line = combined.source.split("\n").findIndex((text) => text.startsWith("path:")) + 1;
-    const moved = (steps: Path["start"]) => steps.map((step) => ({ ...step, line: line || 1 }));
-    return { start: moved(path.start), order: moved(path.order) };
+    const withAuthorLine = (steps: Path["start"]) =>
+      steps.map((step) => ({ ...step, line: line || 1 }));
+    return { start: withAuthorLine(path.start), order: withAuthorLine(path.order) };
   }
   // In a checkout, the built-in path stays in course.yaml when lessons are deleted from it.
   // Like a track, it is dropped if too little of it remains.
   const isBuiltIn = path.start.some(({ lesson = "" }) => builtInLessons.has(lesson));
   if (isWhole || !isBuiltIn) return path;
   const keep = (steps: Path["start"]) => steps.filter((step) => !isLeftOut(step));
-  const kept = { start: keep(path.start), order: keep(path.order), adapted: true };
-  const sizeOf = (some: Path) => some.start.length + some.order.length;
-  return sizeOf(kept) >= sizeOf(path) * leastShareOfTrack ? kept : { start: [], order: [] };
+  const remaining = { start: keep(path.start), order: keep(path.order), adapted: true };
+  const sizeOf = (candidate: Path) => candidate.start.length + candidate.order.length;
+  return sizeOf(remaining) >= sizeOf(path) * leastShareOfTrack
+    ? remaining
+    : { start: [], order: [] };
 }
 
 function adaptTracks(
@@ -137,30 +144,33 @@ function adaptTracks(
 ): CourseManifest["tracks"] {
   return tracks.flatMap((track) => {
     const lines = combined?.trackLines[track.id];
-    const all = combined
+    const allSteps = combined
       ? track.steps.map((step, s) => ({ ...step, line: lines?.[s] ?? 1 }))
       : track.steps;
     const hasOwnSteps = !builtInTracks.includes(track.id) || Boolean(lines?.length);
     // A remix's course.yaml is generated, so these problems point to the author's last step.
     const line = lines?.at(-1) ?? 1;
-    const moved = combined && {
+    const relocatedFields = combined && {
       formerSteps: track.formerSteps.map((steps) => steps.map((step) => ({ ...step, line }))),
       ...(track.ending && { ending: { ...track.ending, line } }),
     };
-    if (hasOwnSteps || (isWhole && !combined)) return { ...track, steps: all, ...moved };
-    const steps = all.filter((step) => !isLeftOut(step));
+    if (hasOwnSteps || (isWhole && !combined))
+      return { ...track, steps: allSteps, ...relocatedFields };
+    const steps = allSteps.filter((step) => !isLeftOut(step));
     // A track that the author has asked for by its id stays as long as it has a step.
     // Its former versions count too, so that an upgrade takes no track away from a course.
     const isOffered =
       lines !== undefined ||
-      [all, ...track.formerSteps].some((version) => keepsEnoughSteps(version, isLeftOut));
+      [allSteps, ...track.formerSteps].some((version) => keepsEnoughSteps(version, isLeftOut));
     return isOffered && steps.length > 0 ? { ...track, steps, adapted: true } : [];
   });
 }
 
 /** A built-in track needs most of its steps, and its last lab, which is the goal that it describes. */
 function keepsEnoughSteps(steps: readonly StepEntry[], isLeftOut: LeftOut["isLeftOut"]): boolean {
-  const kept = steps.filter((step) => !isLeftOut(step));
+  const remaining = steps.filter((step) => !isLeftOut(step));
   const goal = steps.findLast(({ lab }) => lab);
-  return kept.length >= steps.length * leastShareOfTrack && (!goal || kept.includes(goal));
+  return (
+    remaining.length >= steps.length * leastShareOfTrack && (!goal || remaining.includes(goal))
+  );
 }

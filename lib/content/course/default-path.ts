@@ -26,6 +26,7 @@ const firstRunMinutes = 30;
 const moreMinutesPerRun = 4;
 /** A run that would take longer is interrupted, even by a lesson that comes early. */
 const maxRunMinutes = 140;
+/** Another lesson is normally read only while at most this many lessons that were read still have stages left. */
 const lessonsAhead = 1;
 
 /** The lessons that can be suggested as a next step. */
@@ -59,42 +60,48 @@ export function defaultPath(course: Course): string[] {
   const path = new Set(keysOf(course.path?.start));
   const stages = stagesOf(order.flatMap((key) => lessonOf(lessons, key) ?? []));
   const breaks = breaksOf(lessons, order);
-  const isOpen = ({ key }: Stage | Break) => !path.has(key);
-  const isReady = (step: Break) => isOpen(step) && step.needs.every((key) => path.has(key));
+  const isUnplaced = ({ key }: Stage | Break) => !path.has(key);
+  const isReady = (step: Break) => isUnplaced(step) && step.needs.every((key) => path.has(key));
   const readyMission = () => breaks.find((step) => !step.isLesson && isReady(step));
 
-  let run = 0;
+  // A run is a series of lab stages with no lesson or mission between them.
+  let runMinutes = 0;
   let longestRun = firstRunMinutes;
-  function take(key: string): void {
+  function addBreak(key: string): void {
     path.add(key);
-    if (run > 0) longestRun += moreMinutesPerRun;
-    run = 0;
+    if (runMinutes > 0) longestRun += moreMinutesPerRun;
+    runMinutes = 0;
   }
   for (const [index, stage] of stages.entries()) {
-    if (!isOpen(stage)) continue;
-    const closing = run > 0 && !path.has(stage.lesson) && readyMission();
-    if (closing) take(closing.key);
+    if (!isUnplaced(stage)) continue;
+    const missionBeforeLesson = runMinutes > 0 && !path.has(stage.lesson) && readyMission();
+    if (missionBeforeLesson) addBreak(missionBeforeLesson.key);
     // Lessons without a lab may come before this stage's lesson.
     const untilLesson = breaks.slice(0, breaks.findIndex(({ key }) => key === stage.lesson) + 1);
-    for (const step of untilLesson) if (step.isLesson && isOpen(step)) take(step.key);
+    for (const step of untilLesson) if (step.isLesson && isUnplaced(step)) addBreak(step.key);
 
-    const left = stages.slice(index).filter(isOpen);
-    const minutesLeft = left.reduce((sum, { minutes }) => sum + minutes, run);
-    const evenRun = minutesLeft / Math.max(breaks.filter(isOpen).length, 1);
-    const goal = Math.max(firstRunMinutes, Math.min(evenRun, longestRun));
+    const remainingStages = stages.slice(index).filter(isUnplaced);
+    const minutesLeft = remainingStages.reduce((sum, { minutes }) => sum + minutes, runMinutes);
+    const evenRun = minutesLeft / Math.max(breaks.filter(isUnplaced).length, 1);
+    const targetMinutes = Math.max(firstRunMinutes, Math.min(evenRun, longestRun));
     // The end of a lab is a good place for a break, even if it comes early.
-    const isDue = stage.isFirst ? run > goal / 2 : run + stage.minutes / 2 > goal;
-    const isTooLong = run + stage.minutes > maxRunMinutes;
-    if (run > 0 && (isDue || isTooLong)) {
+    const isDue = stage.isFirst
+      ? runMinutes > targetMinutes / 2
+      : runMinutes + stage.minutes / 2 > targetMinutes;
+    const isTooLong = runMinutes + stage.minutes > maxRunMinutes;
+    if (runMinutes > 0 && (isDue || isTooLong)) {
       // A lesson should still be fresh when its lab begins, so it is not read much earlier.
-      const waiting = new Set(left.flatMap(({ lesson }) => (path.has(lesson) ? [lesson] : [])));
-      const mayRead = waiting.size <= lessonsAhead || run > goal || isTooLong;
+      const readLessonsWithStagesLeft = new Set(
+        remainingStages.flatMap(({ lesson }) => (path.has(lesson) ? [lesson] : [])),
+      );
+      const mayRead =
+        readLessonsWithStagesLeft.size <= lessonsAhead || runMinutes > targetMinutes || isTooLong;
       const lesson = mayRead ? breaks.find(isReady) : undefined;
       const step = readyMission() ?? lesson;
-      if (step) take(step.key);
+      if (step) addBreak(step.key);
     }
     path.add(stage.key);
-    run += stage.minutes;
+    runMinutes += stage.minutes;
   }
   for (const { key } of breaks) path.add(key);
   return [...path];
@@ -106,13 +113,15 @@ export function defaultPath(course: Course): string[] {
  */
 export function lessonOfMission(course: Course, mission: string): string | undefined {
   const lessons = readyLessons(course);
-  const own = lessons.find(({ missions }) => missions.some(({ id }) => id === mission))?.id;
+  const ownLesson = lessons.find(({ missions }) => missions.some(({ id }) => id === mission))?.id;
   const start = course.path?.start ?? [];
   const place = start.findIndex(({ kind, id }) => kind === "mission" && id === mission);
-  const read = start
+  const lessonsBefore = start
     .slice(0, Math.max(place, 0))
     .filter(({ kind, id }) => kind === "lesson" && lessons.some((lesson) => lesson.id === id));
-  return read.some(({ id }) => id === own) ? own : (read.at(-1)?.id ?? own);
+  return lessonsBefore.some(({ id }) => id === ownLesson)
+    ? ownLesson
+    : (lessonsBefore.at(-1)?.id ?? ownLesson);
 }
 
 const lessonOf = (lessons: readonly CourseLesson[], key: string) =>
@@ -123,11 +132,12 @@ const lessonOf = (lessons: readonly CourseLesson[], key: string) =>
  * contents. The lessons that it or its labs assume move ahead of it.
  */
 function studyOrder(lessons: readonly CourseLesson[], listed: readonly string[]): string[] {
-  const wished = [...listed];
+  const preferredOrder = [...listed];
   let previous = "";
   for (const { id } of lessons) {
     const key = stepKey("lesson", id);
-    if (!wished.includes(key)) wished.splice(wished.indexOf(previous) + 1, 0, key);
+    if (!preferredOrder.includes(key))
+      preferredOrder.splice(preferredOrder.indexOf(previous) + 1, 0, key);
     previous = key;
   }
   const seen = new Set<string>();
@@ -138,7 +148,7 @@ function studyOrder(lessons: readonly CourseLesson[], listed: readonly string[])
     const assumed = lesson ? [lesson, ...lesson.labs].flatMap(({ assumes }) => assumes) : [];
     return [...assumed.flatMap((id) => withAssumed(stepKey("lesson", id))), key];
   }
-  return wished.flatMap(withAssumed);
+  return preferredOrder.flatMap(withAssumed);
 }
 
 function stagesOf(lessons: readonly CourseLesson[]): Stage[] {

@@ -39,14 +39,14 @@ export async function listLabs(files: ContentFiles): Promise<ReadonlySet<string>
   const all = await files.list("labs", 2);
   // Only a folder with a solution and no other sign of its form needs a deeper look.
   const folders = new Set(all.flatMap((file) => /^labs\/[^/]+(?=\/)/.exec(file) ?? []));
-  const unsure = [...folders].filter(
+  const foldersToInspect = [...folders].filter(
     (folder) => !all.includes(`${folder}/lab.ts`) && !all.includes(`${folder}/tests.ts`),
   );
-  const deeper = unsure.map(async (folder) => {
+  const deeperListings = foldersToInspect.map(async (folder) => {
     const solution = await files.list(`${folder}/solution`);
     return solution.length > 0 ? files.list(folder) : [];
   });
-  return new Set(findLabIds([...all, ...(await Promise.all(deeper)).flat()]));
+  return new Set(findLabIds([...all, ...(await Promise.all(deeperListings)).flat()]));
 }
 
 /** Adds each lab that no lesson lists to the lessons that its lab.ts names, as the first release allowed. */

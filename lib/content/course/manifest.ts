@@ -90,28 +90,30 @@ function incompleteEntries(
   { modules, tracks = [] }: z.output<typeof courseSchema>,
   lineOf: ParsedYaml<unknown>["lineOf"],
 ): ContentIssue[] {
-  const needs = (path: readonly PropertyKey[], fields: string) =>
+  const missingFieldsError = (path: readonly PropertyKey[], fields: string) =>
     errorAt(
       "field-invalid",
       manifestFile,
       lineOf(path),
       `this entry needs ${fields}. Only a course in its own folder inherits them from the built-in course`,
     );
-  if (!modules) return [needs([], "modules")];
+  if (!modules) return [missingFieldsError([], "modules")];
   return [
     ...modules.flatMap(({ id, title, summary, lessons }, m) =>
       title && lessons && (summary || !Object.hasOwn(builtInModules, id))
         ? []
-        : needs(["modules", m], "title, summary and lessons"),
+        : missingFieldsError(["modules", m], "title, summary and lessons"),
     ),
     ...tracks.flatMap(({ title, audience, steps }, t) =>
-      title && audience && steps ? [] : needs(["tracks", t], "title, audience and steps"),
+      title && audience && steps
+        ? []
+        : missingFieldsError(["tracks", t], "title, audience and steps"),
     ),
   ];
 }
 
 /** The id takes the place of an inherited text, for the commands that edit a course's own folder. */
-const named = (id: string) => ({ en: id, zh: id });
+const idAsText = (id: string) => ({ en: id, zh: id });
 
 function toManifest(
   course: z.output<typeof courseSchema>,
@@ -130,7 +132,7 @@ function toManifest(
     ...(course.report && { report: course.report }),
     modules: (course.modules ?? []).map((module) => ({
       id: module.id,
-      title: module.title ?? named(module.id),
+      title: module.title ?? idAsText(module.id),
       summary: module.summary ?? { en: "", zh: "" },
       lessons: (module.lessons ?? builtInLessonsOf(module.id)).map((lesson) => ({
         id: lesson.id,
@@ -160,8 +162,8 @@ function listTracks(
     const lineIn = (...path: PropertyKey[]): number => lineOf(["tracks", t, ...path]);
     return {
       id,
-      title: title ?? named(id),
-      audience: audience ?? named(id),
+      title: title ?? idAsText(id),
+      audience: audience ?? idAsText(id),
       steps: steps.map((step, s) => ({ ...step, line: lineIn("steps", s) })),
       formerSteps: formerLists.filter((list) => list.id === id).map((list) => list.steps),
       ...(ending && { ending: { ...ending, line: lineIn("ending") } }),

@@ -56,8 +56,10 @@ export function parseMdxText(
   source: string,
   generatesIds = false,
 ): Parsed<MdxDocument> {
-  const garbled = checkEncoding(file, source);
-  return garbled ? { issues: [garbled] } : withOutline(file, parseTree(file, source), generatesIds);
+  const encodingIssue = checkEncoding(file, source);
+  return encodingIssue
+    ? { issues: [encodingIssue] }
+    : withOutline(file, parseTree(file, source), generatesIds);
 }
 
 /** Like {@link parseMdxText}, and runs the text's code. */
@@ -66,8 +68,8 @@ export async function readMdxText(
   file: string,
   source: string,
 ): Promise<Parsed<MdxDocument> & ImportedFiles> {
-  const garbled = checkEncoding(file, source);
-  if (garbled) return { issues: [garbled], ...noImports };
+  const encodingIssue = checkEncoding(file, source);
+  if (encodingIssue) return { issues: [encodingIssue], ...noImports };
   const run = await withCodeRun(files, file, await parseOnce(files, file, source));
   const { document, issues } = withOutline(file, run, false);
   return { ...run, document, issues };
@@ -132,7 +134,10 @@ async function readParts(
   return withText(head, await parseOnce(files, file, head.body, head.dialect));
 }
 
-const latest = new Map<string, { source: string; courseDialect?: Dialect; parsed: ParsedLesson }>();
+const parsedByFile = new Map<
+  string,
+  { source: string; courseDialect?: Dialect; parsed: ParsedLesson }
+>();
 
 /** Reads a lesson in one language, and runs its code. An unchanged text without code is reused. */
 export async function readLessonText(
@@ -142,15 +147,15 @@ export async function readLessonText(
   source: string,
 ): Promise<ParsedLesson & Partial<ImportedFiles>> {
   const courseDialect = await readCourseDialect(files);
-  const known = latest.get(file);
-  if (known?.source === source && known.courseDialect === courseDialect) return known.parsed;
+  const cached = parsedByFile.get(file);
+  if (cached?.source === source && cached.courseDialect === courseDialect) return cached.parsed;
   const parts = await readParts(files, file, source, courseDialect);
   if (parts.document && hasCodeOrHtml(file, parts.document.tree)) {
     const { document, issues, ...imported } = await withCodeRun(files, file, parts);
     return { ...toLesson(file, locale, { ...parts, document, issues: [...issues] }), ...imported };
   }
   const parsed = toLesson(file, locale, parts);
-  latest.set(file, { source, courseDialect, parsed });
+  parsedByFile.set(file, { source, courseDialect, parsed });
   return parsed;
 }
 

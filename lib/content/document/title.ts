@@ -15,9 +15,9 @@ export interface Title {
 /**
  * Finds a lesson's title, and takes its heading out of the tree. A heading in the middle of the text
  * stays there, because it also begins a section.
- * @param stated the title in the front matter
+ * @param statedTitle the title in the front matter
  */
-export function takeTitle(tree: Root, stated: string | undefined): Title {
+export function takeTitle(tree: Root, statedTitle: string | undefined): Title {
   const found: { heading: Heading; parent: Parents; isAtTop: boolean }[] = [];
   let isAtTop = true;
   visit(tree, (node, _index, parent) => {
@@ -29,20 +29,22 @@ export function takeTitle(tree: Root, stated: string | undefined): Title {
     return SKIP;
   });
   const [first, ...others] = found;
-  if (!first) return { text: stated };
+  if (!first) return { text: statedTitle };
   const { heading, parent } = first;
-  const words = curlyQuotes(titleIn(heading));
+  const headingWords = curlyQuotes(titleIn(heading));
   const isOnlyH1 = heading.depth === 1 && others.every((other) => other.heading.depth > 1);
   const isSection = heading.depth > 1 && writtenId(heading) !== undefined;
-  const isTitle = stated === undefined || (letters(stated) === letters(words) && !isSection);
-  if (!isTitle || !(first.isAtTop || isOnlyH1)) return { text: stated ?? words };
+  const isTitle =
+    statedTitle === undefined ||
+    (normalizeTitle(statedTitle) === normalizeTitle(headingWords) && !isSection);
+  if (!isTitle || !(first.isAtTop || isOnlyH1)) return { text: statedTitle ?? headingWords };
   const { index } = headingId(heading);
   const children = heading.children.filter((child, at) => at !== index && staysInText(child));
-  const rest =
+  const leftoverParagraph =
     children.length > 0 ? [{ type: "paragraph", children, position: heading.position }] : [];
   const siblings = parent.children as Nodes[];
-  siblings.splice(siblings.indexOf(heading), 1, ...(rest as Nodes[]));
-  return { text: stated ?? words, heading };
+  siblings.splice(siblings.indexOf(heading), 1, ...(leftoverParagraph as Nodes[]));
+  return { text: statedTitle ?? headingWords, heading };
 }
 
 /** A README centers its title with such an element. A heading in a fold or a list is never the title. */
@@ -70,4 +72,5 @@ function titleIn(heading: Heading): string {
 }
 
 /** Titles that differ only in case and punctuation are the same. C, C++ and C# are not. */
-const letters = (title: string): string => title.toLowerCase().replace(/[^\p{L}\p{N}+#]/gu, "");
+const normalizeTitle = (title: string): string =>
+  title.toLowerCase().replace(/[^\p{L}\p{N}+#]/gu, "");

@@ -50,12 +50,12 @@ export class FileCache {
     const snapshot = new FileSnapshot(path.join(/* turbopackIgnore: true */ this.root, name));
     const { bytes } = snapshot;
     let text: string | null = null;
-    let ofBytes: string | undefined;
+    let cachedDigest: string | undefined;
     entry = {
       name,
       place: { file: name },
       bytes,
-      digest: () => (ofBytes ??= bytes ? digestOf(bytes) : "missing"),
+      digest: () => (cachedDigest ??= bytes ? digestOf(bytes) : "missing"),
       hasChangedSince: (time) => snapshot.wasSavedSince(time) || !snapshot.isCurrent(),
       text: () => (text ??= bytes && decodeText(bytes)),
       isStale: false,
@@ -72,12 +72,12 @@ export class FileCache {
     const list = () => listFiles(this.root, name, depth);
     const files = list();
     const names = files.join("\0");
-    let ofNames: string | undefined;
+    let cachedDigest: string | undefined;
     entry = {
       name,
       place: { folder: name, depth },
       files,
-      digest: () => (ofNames ??= digestOf(names)),
+      digest: () => (cachedDigest ??= digestOf(names)),
       // Computations get a listing only from this cache, so they have all seen this version.
       hasChangedSince: () => false,
       isStale: false,

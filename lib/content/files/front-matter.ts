@@ -9,12 +9,13 @@ export interface SplitSource {
   readonly body: string;
 }
 
-const field = /^\s*(?:\{|["']?[\p{L}\d_][\p{L}\d_ .-]*["']?\s*[:：=])/u;
+/** A line that starts a YAML, TOML or JSON field, such as `title:`, `title =` or `{`. */
+const fieldLine = /^\s*(?:\{|["']?[\p{L}\d_][\p{L}\d_ .-]*["']?\s*[:：=])/u;
 
 /** Whether the lines are text between two horizontal rules, which must not be dropped as front matter. */
-function isText(lines: readonly string[]): boolean {
-  const hasFields = lines.some((line) => field.test(line));
-  const hasProse = lines.some((line) => /^[^\s#[\]{}-]/.test(line) && !field.test(line));
+function isProseBetweenRules(lines: readonly string[]): boolean {
+  const hasFields = lines.some((line) => fieldLine.test(line));
+  const hasProse = lines.some((line) => /^[^\s#[\]{}-]/.test(line) && !fieldLine.test(line));
   const beginsWithBlankLine = lines[0]?.trim() === "" && lines.some((line) => line.trim());
   return beginsWithBlankLine ? hasProse || !hasFields : hasProse && !hasFields;
 }
@@ -27,7 +28,7 @@ export function splitFrontMatter(source: string): SplitSource {
   const closing = fence === "---" ? ["---", "..."] : fence === "+++" ? ["+++"] : [];
   const end = lines.findIndex((line, index) => index > start && closing.includes(line.trimEnd()));
   const inside = lines.slice(start + 1, end);
-  if (end < 0 || isText(inside)) return { yaml: null, yamlLine: 1, body: source };
+  if (end < 0 || isProseBetweenRules(inside)) return { yaml: null, yamlLine: 1, body: source };
   return {
     ...(fence === "---" ? { yaml: inside.join("\n") } : { yaml: null, toml: inside.join("\n") }),
     yamlLine: start + 2,

@@ -5,7 +5,7 @@ import type { ContentFiles } from "./files";
 /**
  * Returns `compute(files)`, or its last result in this process, if no file that it read has changed.
  * @param name identifies the computation
- * @param given stands for everything besides files that the result depends on
+ * @param given a key for the inputs that are not files. Another key computes the result again
  * @param compute must read only through the files that it is passed
  */
 export function reuse<T>(
@@ -55,8 +55,10 @@ export async function dependOn(
 ): Promise<void> {
   if (!files?.reuse) return;
   // The lock file or the course's record stands for packages, and a plugin's modules are not files.
-  const own = inputs.filter((input) => !/(?:^|\/)node_modules\/|^[\w()-]+:|^</.test(input));
-  for (const input of own) await files.readBytes(input.replace(/\?raw$| with \{.*$/, ""));
+  const projectFiles = inputs.filter(
+    (input) => !/(?:^|\/)node_modules\/|^[\w()-]+:|^</.test(input),
+  );
+  for (const input of projectFiles) await files.readBytes(input.replace(/\?raw$| with \{.*$/, ""));
 }
 
 /** Makes a function run once for each object. An unchanged text keeps its objects across edits. */

@@ -6,6 +6,7 @@ import type { SavedResults } from "./saved-results";
 type Compute<T> = (files: ContentFiles) => Promise<T>;
 
 class Result {
+  /** A key for the inputs that are not files. See `reuse`. */
   readonly given: string;
   readonly value: Promise<unknown>;
   readonly sources = new Set<Source>();
@@ -43,21 +44,21 @@ export function reusingFiles(cache: FileCache, saved?: SavedResults): ContentFil
   const results = new Map<string, Result>();
 
   function recordingIn(parent?: Result): ContentFiles {
-    function used<T extends Source>(source: T): T {
+    function recordSource<T extends Source>(source: T): T {
       parent?.sources.add(source);
       return source;
     }
     return {
-      read: async (file) => used(cache.file(file)).text(),
-      readBytes: async (file) => used(cache.file(file)).bytes,
-      list: async (folder, depth) => used(cache.listing(folder, depth)).files,
+      read: async (file) => recordSource(cache.file(file)).text(),
+      readBytes: async (file) => recordSource(cache.file(file)).bytes,
+      list: async (folder, depth) => recordSource(cache.listing(folder, depth)).files,
       reuse<T>(name: string, compute: Compute<T>, given: string, canSave?: (value: T) => boolean) {
         let result = results.get(name);
         if (result?.given !== given || result.isStale) {
-          result = new Result(given, (own) =>
+          result = new Result(given, (newResult) =>
             saved && canSave
-              ? loadOrCompute(saved, name, own, compute, canSave)
-              : compute(recordingIn(own)),
+              ? loadOrCompute(saved, name, newResult, compute, canSave)
+              : compute(recordingIn(newResult)),
           );
           results.set(name, result);
         }
@@ -70,8 +71,8 @@ export function reusingFiles(cache: FileCache, saved?: SavedResults): ContentFil
         const id = saved.idOf(kind, compiler, key);
         saved.markUsed([id]);
         parent?.savedIds.add(id);
-        const earlier = saved.load(id) ?? (fallback ? saved.load(id, fallback) : undefined);
-        if (earlier) return earlier.value as T;
+        const savedResult = saved.load(id) ?? (fallback ? saved.load(id, fallback) : undefined);
+        if (savedResult) return savedResult.value as T;
         const value = await compute();
         saved.save(id, { value, inputs: [], parts: [] });
         return value;
@@ -89,13 +90,13 @@ export function reusingFiles(cache: FileCache, saved?: SavedResults): ContentFil
     const id = saved.idOf(name, saved.options.checker, result.given);
     saved.markUsed([id]);
     result.savedIds.add(id);
-    const earlier = saved.options.checksAll ? undefined : saved.load(id);
-    if (earlier?.inputs.every(([place, digest]) => cache.source(place).digest() === digest)) {
-      for (const [place] of earlier.inputs) result.sources.add(cache.source(place));
-      for (const part of earlier.parts) result.savedIds.add(part);
-      saved.markUsed(earlier.parts);
+    const savedResult = saved.options.checksAll ? undefined : saved.load(id);
+    if (savedResult?.inputs.every(([place, digest]) => cache.source(place).digest() === digest)) {
+      for (const [place] of savedResult.inputs) result.sources.add(cache.source(place));
+      for (const part of savedResult.parts) result.savedIds.add(part);
+      saved.markUsed(savedResult.parts);
       saved.hasReusedCheck = true;
-      return earlier.value as T;
+      return savedResult.value as T;
     }
 
     const started = Date.now();

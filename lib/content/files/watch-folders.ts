@@ -1,30 +1,30 @@
 import { type FSWatcher, lstatSync, readdirSync, watch } from "node:fs";
 import path from "node:path";
 
-/** An editor's save is a burst of events. */
+/** An editor's save is a burst of events, so the callback waits for this many ms without one. */
 const quietMs = 20;
 /** On Linux, Node's recursive watcher loses a file once an editor has replaced it. */
 const recursive = process.platform !== "linux";
 
 /**
- * Calls `look` whenever a file below the folders may have changed: after change events, and also at
+ * Calls `checkForChanges` whenever a file below the folders may have changed: after change events, and also at
  * an interval, because a folder that is mounted into a container may send none.
  * @returns a function that stops it
  */
 export function watchFolders(
   folders: readonly string[],
   intervalMs: number,
-  look: () => void,
+  checkForChanges: () => void,
 ): () => void {
   const watchers = new Map<string, FSWatcher>();
-  let soon: NodeJS.Timeout | undefined;
+  let debounceTimer: NodeJS.Timeout | undefined;
 
   function add(folder: string): void {
     try {
       const watcher = watch(/* turbopackIgnore: true */ folder, { recursive }, (event, name) => {
         if (!recursive && event === "rename" && name) addIfFolder(folder, name);
-        clearTimeout(soon);
-        soon = setTimeout(look, quietMs);
+        clearTimeout(debounceTimer);
+        debounceTimer = setTimeout(checkForChanges, quietMs);
       });
       watchers.get(folder)?.close();
       watchers.set(
@@ -50,10 +50,10 @@ export function watchFolders(
   }
 
   folders.forEach(add);
-  const regularly = setInterval(look, intervalMs);
+  const pollTimer = setInterval(checkForChanges, intervalMs);
   return () => {
-    clearInterval(regularly);
-    clearTimeout(soon);
+    clearInterval(pollTimer);
+    clearTimeout(debounceTimer);
     for (const watcher of watchers.values()) watcher.close();
   };
 }

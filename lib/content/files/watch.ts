@@ -32,15 +32,16 @@ export class WatchedContent {
   /** Looks for edits now, and tells the open pages if there are any. */
   refresh(): void {
     const changed = this.files.refresh();
+    // Reading the file puts it into the cache, so that the next refresh notices its change.
     this.files.file(labsRebuiltFile);
     // A lab's manifest is written before its bundles, so pages wait for the end of the build.
-    if (changed.some((name) => !name.startsWith("build/labs/"))) this.#tell();
+    if (changed.some((name) => !name.startsWith("build/labs/"))) this.#notifyListeners();
   }
 
   /** Makes the open pages refresh, whether or not a file has changed. */
   announce(): void {
     this.files.refresh();
-    this.#tell();
+    this.#notifyListeners();
   }
 
   /** Calls back after each new revision. Returns a function that unsubscribes. */
@@ -60,7 +61,7 @@ export class WatchedContent {
     };
   }
 
-  #tell(): void {
+  #notifyListeners(): void {
     this.#revision += 1;
     for (const listener of this.#listeners) listener();
   }

@@ -95,7 +95,7 @@ export function isEvidentFormula(
   hasBackslashFormulas: boolean,
 ): boolean {
   const written = source.slice(start, end);
-  if (/^\$[$`]/.test(written) || command.test(written)) return true;
+  if (/^\$[$`]/.test(written) || texCommand.test(written)) return true;
   if (written.startsWith("\\"))
     return hasBackslashFormulas && !/^..[a-z][a-z\d]\w+\\.$/i.test(written);
   const tex = written.slice(1, -1);
@@ -106,7 +106,7 @@ export function isEvidentFormula(
   return !isTwoVariables && (!joinsWords || texSign.test(tex));
 }
 
-const command = /\\[a-zA-Z]/;
+const texCommand = /\\[a-zA-Z]/;
 /** A command, a superscript, a subscript or an equation. */
 const texSign = /\\[a-zA-Z]|(?<!\\)[\^_=]/;
 const danglingOperator = /[-+*/,.:;=_^|(<>"'~–—]\s*$/;
@@ -118,6 +118,7 @@ function outsideBraces(tex: string): string {
   return flatter === tex ? tex.replace(/\\[a-zA-Z]+/g, " ") : outsideBraces(flatter);
 }
 
+/** The words of prose in some TeX. Function names such as `log`, and differentials such as `dx`, don't count. */
 function wordsIn(tex: string): string[] {
   const words = outsideBraces(tex).match(/(?<![\d_^])\b[a-zA-Z]{2,}|\p{Script=Han}+/gu) ?? [];
   return words.filter((word) => !/^(?:log|lg|ln|exp|sin|cos|tan|min|max|mod|d[a-z])$/.test(word));
@@ -141,8 +142,9 @@ function isDoubleDollarFormula({ tex, before }: Found): boolean {
   return !isPadded || /^[ \t]*\r?\n/.test(tex) || texSign.test(tex) || wordsIn(tex).length < 3;
 }
 
+/** Whether the text between two single dollars is TeX, and not part of prices or shell variables. */
 function isDollarFormula({ tex, before, after }: Found): boolean {
-  const hasCommand = command.test(tex);
+  const hasCommand = texCommand.test(tex);
   // US$5, 5$, and the second half of an unclosed $$.
   if (/[a-zA-Z\d$]/.test(before) && !/^[\\^_]/.test(tex)) return false;
   if (hasCommand && !/\s$/.test(tex)) return true;
@@ -150,6 +152,7 @@ function isDollarFormula({ tex, before, after }: Found): boolean {
   // $?, $#, a price's punctuation, and the target of a link.
   if (!hasCommand && /^[?#@!,.;:)"'].|\]\(|\*\*|<\/|[。、；“”]/.test(tex)) return false;
   const words = wordsIn(tex);
+  // With a space inside a delimiter, as in `$5 and $6`, it needs more evidence of being TeX.
   if (/^\s|\s$/.test(tex)) {
     if (hasCommand) return true;
     if (danglingOperator.test(tex) || /^(?:[\d.,]+|[A-Z_]{2,}|\{\w+\})\s+$/.test(tex)) return false;
@@ -174,7 +177,7 @@ function canTouchNextWord(tex: string, after: string): boolean {
 
 /** Some editors escape every parenthesis, as in `f\(x\)` and `\(optional\)`. */
 function isParenthesesFormula({ tex, before, after, source }: Found): boolean {
-  if (command.test(tex)) return true;
+  if (texCommand.test(tex)) return true;
   if (/[a-zA-Z\d]/.test(before)) return false;
   // Pandoc escapes the label in "(a) First part".
   if (/^[a-h]$/.test(tex) && /^\n?$/.test(before) && /^ [A-Z]/.test(after)) return false;
@@ -186,7 +189,7 @@ function isParenthesesFormula({ tex, before, after, source }: Found): boolean {
 
 /** `\[1\]` and `a\[i\]` are escaped brackets. */
 function isBracketsFormula({ tex, before }: Found): boolean {
-  if (command.test(tex) || /^[ \t]*\r?\n/.test(tex)) return true;
+  if (texCommand.test(tex) || /^[ \t]*\r?\n/.test(tex)) return true;
   if (/[\w\]]/.test(before) || /^\^|^\s*[\dxX]*\s*$/.test(tex)) return false;
   const isPadded = /^\s[^]*\s$/.test(tex);
   return texSign.test(tex) ? isPadded || wordsIn(tex).length === 0 : isPadded && !wordsIn(tex)[0];

@@ -11,12 +11,15 @@ export function placeFormulas() {
     if (typeset.size === 0) return;
     visit(tree, (node, index, parent) => {
       if (isFormula(node) && parent && index !== undefined)
-        (parent.children as Nodes[])[index] = placed(node, typeset.get(node) ?? {});
+        (parent.children as Nodes[])[index] = createReplacement(node, typeset.get(node) ?? {});
     });
   };
 }
 
-function placed({ type, value, position }: Formula, { output, problem }: Typesetting): Nodes {
+function createReplacement(
+  { type, value, position }: Formula,
+  { output, problem }: Typesetting,
+): Nodes {
   if (problem !== undefined)
     return type === "math"
       ? { type: "code", lang: "text", meta: 'title="TeX"', value, position }

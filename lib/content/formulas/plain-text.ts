@@ -12,29 +12,32 @@ const symbols = new Map(
     .match(/\S+ \S+/g)!
     .map((pair) => pair.split(" ") as [string, string]),
 );
-const layout =
+/** TeX commands that affect only the appearance, and are left out. */
+const layoutCommand =
   /^(?:text|math|operatorname|left|right|[bB]ig|boldsymbol|displaystyle|limits|q?quad)/;
 const scripts: Readonly<Record<string, string>> = { "^": "⁰¹²³⁴⁵⁶⁷⁸⁹", _: "₀₁₂₃₄₅₆₇₈₉" };
 
 /** A formula as one line of text, for places without typesetting: titles, contents and search. */
 export function plainFormula(tex: string): string {
-  const grouped = (part: string): string => (/^\\?\w+$/.test(part) ? part : `(${part})`);
+  const parenthesize = (part: string): string => (/^\\?\w+$/.test(part) ? part : `(${part})`);
+  // The steps, in order: turn spacing and environments into spaces, write fractions as a/b, raise or lower
+  // digits, parenthesize longer scripts and roots, replace commands, remove escapes and braces, and tidy up.
   return tex
     .replace(/\\(?:begin|end|label)\{[^{}]*\}|\\[\\,;:! ]|(?<!\\)[&~]/g, " ")
     .replace(
       /\\[dt]?frac\{([^{}]*)\}\{([^{}]*)\}/g,
-      (_, above: string, below: string) => `${grouped(above)}/${grouped(below)}`,
+      (_, above: string, below: string) => `${parenthesize(above)}/${parenthesize(below)}`,
     )
     .replace(/([\^_])(\d|\{\d+\})/g, (_, sign: string, digits: string) =>
       digits.replace(/\d/g, (digit) => scripts[sign]?.[Number(digit)] ?? digit),
     )
     .replace(
       /([\^_]|\\sqrt)\{([^{}]*)\}/g,
-      (_, sign: string, part: string) => `${sign}{${grouped(part)}}`,
+      (_, sign: string, part: string) => `${sign}{${parenthesize(part)}}`,
     )
     .replace(
       /\\([a-zA-Z]+)/g,
-      (_, name: string) => symbols.get(name) ?? (layout.test(name) ? "" : ` ${name} `),
+      (_, name: string) => symbols.get(name) ?? (layoutCommand.test(name) ? "" : ` ${name} `),
     )
     .replace(/\\([^])|[{}]/g, "$1")
     .replaceAll("'", "′")

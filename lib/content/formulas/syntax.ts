@@ -46,34 +46,34 @@ type Finder = (context: TokenizeContext) => FormulaSpan | undefined;
 export function remarkFormulas(this: Processor, { accepts }: FormulaOptions = {}): void {
   // The tokenizer sees one character at a time, but only the text ahead shows what a `$` means.
   let source = "";
-  const declined = new Map<number, number>();
+  const declinedSpans = new Map<number, number>();
   const parse = this.parser;
   if (!parse) throw new Error("remarkFormulas must be used after remark-parse");
   this.parser = (text, file) => {
     source = text.replace(/^\uFEFF/, "");
-    declined.clear();
+    declinedSpans.clear();
     return parse(text, file);
   };
 
-  const inText: Finder = (context) => {
+  const findInline: Finder = (context) => {
     const start = context.now().offset;
-    for (const [from, to] of declined) if (start >= from && start < to) return undefined;
+    for (const [from, to] of declinedSpans) if (start >= from && start < to) return undefined;
     const span = formulaAt(source, start);
     if (!span || !accepts || accepts(source, start, span.end)) return span;
-    declined.set(start, span.end);
+    declinedSpans.set(start, span.end);
     return undefined;
   };
-  const asBlock: Finder = (context) => {
+  const findBlock: Finder = (context) => {
     const start = context.now().offset;
     if (context.interrupt && closesFormula(source, start)) return undefined;
-    const span = inText(context);
+    const span = findInline(context);
     if (!span?.canDisplay) return undefined;
     const startsSentence = /^[^\n]*$/.test(source.slice(start, span.end));
     return startsSentence && /^[ \t]*\S/.test(source.slice(span.end)) ? undefined : span;
   };
 
-  const text = construct("formulaText", inText);
-  const block = { ...construct("formulaBlock", asBlock), concrete: true };
+  const text = construct("formulaText", findInline);
+  const block = { ...construct("formulaBlock", findBlock), concrete: true };
   const data = this.data();
   (data.micromarkExtensions ??= []).push({
     text: { [dollar]: text, [backslash]: text },
@@ -82,7 +82,9 @@ export function remarkFormulas(this: Processor, { accepts }: FormulaOptions = {}
   (data.fromMarkdownExtensions ??= []).push(toNodes);
 }
 
+/** The character codes of `$` and `\`. */
 const [dollar, backslash] = [36, 92];
+/** micromark gives line endings the codes -5 to -3, a tab -2, and a tab's virtual spaces -1. */
 const isLineEnding = (code: Code): boolean => code !== null && code < -2;
 
 /** Whether a `$$` at the start of a line closes a formula that began inside a line above. */

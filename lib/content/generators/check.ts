@@ -26,7 +26,7 @@ export async function checkGenerators(
 /** A generator runs in the browser, which has neither a Markdown parser nor KaTeX. */
 function checkMarkup(generated: Generated, file: string): ContentIssue[] {
   const texts = textsOf(generated).flatMap(({ en, zh }) => [en, zh]);
-  if (texts.some((text) => /\[.*\]\(.+\)/.test(prose(text)))) {
+  if (texts.some((text) => /\[.*\]\(.+\)/.test(removeCode(text)))) {
     const message =
       "a generated question shows images and links as source. Write such a question in quiz.yaml";
     return [warningAt("markup-literal", file, 1, message)];
@@ -66,15 +66,15 @@ export function findQuestionProblem(
   for (const part of given)
     if ("rows" in part && part.rows.some((row) => row.length !== part.columns.length))
       return `a row of the table "${part.caption.en}" does not have one cell for each column`;
-  const needed = [prompt, ...options.map(({ text }) => text)];
-  needed.push(...Object.values(generated.solution.reasons));
+  const requiredTexts = [prompt, ...options.map(({ text }) => text)];
+  requiredTexts.push(...Object.values(generated.solution.reasons));
   for (const language of languages) {
-    if (needed.some((text) => text[language].trim() === ""))
+    if (requiredTexts.some((text) => text[language].trim() === ""))
       return "the prompt, an option or a reason is empty";
     const texts = options.map(({ text }) => text[language]);
     const repeated = texts.find((text, index) => texts.indexOf(text) < index);
     if (repeated) return `two options have the text "${repeated}"`;
-    const broken = textsOf(generated).find((text) => missingValue.test(prose(text[language])));
+    const broken = textsOf(generated).find((text) => missingValue.test(removeCode(text[language])));
     if (broken) return `a text has a missing value: "${broken[language]}"`;
   }
   return undefined;
@@ -83,7 +83,7 @@ export function findQuestionProblem(
 const missingValue = /\bundefined\b|\bNaN\b|\[object Object\]/;
 
 /** A question about code may mean `undefined`, so code is left out. */
-const prose = (text: string): string => text.replace(/`[^`]*`/g, "");
+const removeCode = (text: string): string => text.replace(/`[^`]*`/g, "");
 
 /** All texts of a question and its solution. */
 export function textsOf({ question, solution }: Generated): Text[] {

@@ -14,6 +14,8 @@ const conceals = (style: string): boolean =>
 
 /** @param css the text's style sheets. Only the classes at the end of a selector are compared */
 export function createConcealmentTest(css: string): IsConcealed {
+  // The steps: drop the conditional at-rules, split the rest into selectors and styles, and keep the classes
+  // of the selectors whose style conceals.
   const unconditional = css.replace(
     /@(?:media|container|keyframes)[^{]*\{(?:[^{}]*\{[^{}]*\})*\s*\}/g,
     "",

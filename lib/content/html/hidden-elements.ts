@@ -21,7 +21,7 @@ export interface HidingContext {
 
 /** These work while they are hidden, for example through a label or a script. */
 const workingTags = /^(?:svg|input|audio|video|canvas|style)$/;
-/** Such code can reach an element without naming it. */
+/** Matches code that walks the DOM, and so can reach an element without naming it. */
 const domWalk =
   /\.(?:(?:next|previous)(?:Element)?Sibling|(?:first|last)(?:Element)?Child|childNodes|(?:current|parentElement|parentNode|[tT]arget)\??\.children)\b|\[hidden\]/;
 
@@ -60,6 +60,7 @@ export function hideElements(tree: Root, context: HidingContext): ContentIssue[]
     }
     const attributes = readAttributes(node);
     const [styleMeaning] = hidingStyles(attributes) ?? [];
+    // White text on the page's own background is a spoiler, which readers reveal by selecting it.
     const isWhite = styleMeaning === "spoiler" && !isStyled && !attributes.class;
     if (isWhite || isConcealed(node.name!, attributes))
       node.data = { ...node.data, isUnshown: true };
@@ -68,10 +69,12 @@ export function hideElements(tree: Root, context: HidingContext): ContentIssue[]
     const classes = listPlainClasses(attributes, parent);
     const isInvisible = styleMeaning === "hidden" && node.data?.isUnshown;
     const isPrivate = isInvisible || node.name === "template" || meaningOf(classes) === "private";
+    // Code may show an element that is hidden by a style or is a template. A private class is different: only
+    // code that names the element's id keeps it.
     const mayBeRevealed = isPrivate && meaningOf(classes) !== "private";
-    const isNamed = isPrivate && isNamedIn(code, attributes.id);
-    const isSelected = isNamed || (mayBeRevealed && selectsClass(code, attributes.class));
-    if (isPrivate && !isSelected) {
+    const isIdInCode = isPrivate && isNamedIn(code, attributes.id);
+    const isUsedByCode = isIdInCode || (mayBeRevealed && selectsClass(code, attributes.class));
+    if (isPrivate && !isUsedByCode) {
       if (!mayBeRevealed || !domWalk.test(code)) return leaveOut(node);
       warn(
         node,
@@ -81,15 +84,15 @@ export function hideElements(tree: Root, context: HidingContext): ContentIssue[]
     hideChildren(node, isStyled || Boolean(attributes.style ?? attributes.class));
     if (mayBeRevealed || meaningOf(classes) !== "fold" || node.name === "details") return [node];
     const title = typeTitle(classes, { isChinese: localeOfText(file) === "zh" });
-    const isPart = /^(?:t[dh]|li)$/.test(node.name!);
+    const isCellOrItem = /^(?:t[dh]|li)$/.test(node.name!);
     const fold = element(
       "Fold",
       { id: `folded-element-${++folds}`, title },
-      isPart ? node.children : [node],
+      isCellOrItem ? node.children : [node],
       node,
     );
     fold.data = { origin: node.data?.origin, isConverted: true, isAnswer: true };
-    return [isPart ? ({ ...node, children: [fold] } as Nodes) : fold];
+    return [isCellOrItem ? ({ ...node, children: [fold] } as Nodes) : fold];
   }
 
   function hideChildren(node: Nodes, isStyled: boolean): void {

@@ -14,9 +14,11 @@ import {
   type JsxElement,
 } from "../mdx/elements";
 
+/** The elements that cannot contain a paragraph. */
 const phrasingParent = /^(?:p|span|summary|h[1-6]|button|label|a|b|i|em|strong|small|text|option)$/;
 const tableParts = ["caption", "colgroup", "thead", "tbody", "tfoot", "tr", "th", "td"];
 
+/** Whether the node is an HTML element, other than the few inline ones that are used as they are. */
 export function needsAdapting(node: Nodes): boolean {
   if (!isJsx(node) || node.name === null) return false;
   return isHtmlName(node.name) && !/^(?:kbd|sup|sub|br|abbr|ruby|rt)$/.test(node.name);

@@ -8,7 +8,8 @@ import { readStyleElements } from "./hidden-elements";
 export const tailwindAdvice =
   "Tailwind is not run here. Compile the style sheet with Tailwind's command line, and import the result";
 
-const utility =
+/** Matches Tailwind's most common utility classes, such as `mt-4` and `text-red-500`. */
+const tailwindClass =
   /^(?:(?:[mp][trblxy]?|gap|space-[xy]|grid-cols)-\d+|(?:text|bg|border)-[a-z]+-\d00|text-(?:xs|sm|lg|\d?xl)|rounded-(?:sm|md|lg|\d?xl|full)|items-center|justify-between|font-(?:semi)?bold|w-full)$/;
 
 /** The line of the first rule in a style sheet that only Tailwind understands. */
@@ -28,7 +29,7 @@ export function checkUtilityClasses(
   visit(tree, (node) => {
     if (!isJsx(node)) return undefined;
     const classes = node.data?.markup?.classes ?? String(readProps(node).className).split(/\s+/);
-    const name = classes.find((each) => utility.test(each) && !css.includes(`.${each}`));
+    const name = classes.find((each) => tailwindClass.test(each) && !css.includes(`.${each}`));
     if (!name) return undefined;
     const { file, line } = placeOf(node, textFile);
     const message = `no imported style sheet has the class "${name}". ${tailwindAdvice}`;

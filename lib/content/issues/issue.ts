@@ -114,7 +114,7 @@ export function distinctIssues(issues: Iterable<ContentIssue>): ContentIssue[] {
   return [...new Map([...issues].map((issue) => [formatIssue(issue), issue])).values()];
 }
 
-const unshown = new Set<IssueCode>([
+const renderBlockingCodes = new Set<IssueCode>([
   "mdx-syntax",
   "mdx-expression",
   "mdx-import",
@@ -124,7 +124,7 @@ const unshown = new Set<IssueCode>([
 
 /** Whether the issue keeps a text from rendering. With any other issue, the preview still shows the text. */
 export function cannotBeShown({ code }: ContentIssue): boolean {
-  return unshown.has(code);
+  return renderBlockingCodes.has(code);
 }
 
 /** Formats an issue as one line that a terminal can link: `content/a/en.mdx:12 error heading-id …`. */
@@ -134,6 +134,7 @@ export function formatIssue(issue: ContentIssue): string {
 
 /** Formats issues for the author of a course in these languages. */
 export function formatIssues(issues: readonly ContentIssue[], languages: Languages): string {
+  // A course without English also gets Chinese advice, once after each run of issues with the same code.
   const lines = issues.flatMap((issue, index) =>
     languages.includes("en") || issues[index + 1]?.code === issue.code
       ? [formatIssue(issue)]

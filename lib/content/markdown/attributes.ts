@@ -19,13 +19,14 @@ export function inlineAttributes(
   const isAttached =
     !!previous && /^(?:image|link|inlineCode|emphasis|strong|\w+Reference)$/.test(previous.type);
   const isSpan = previous?.type === "text" && previous.value.endsWith("]");
-  const isMeant = !!(mark.groups.colon ?? id) || classes.length > 0;
+  // A colon, an id or a class shows that the braces are not just text.
+  const isClearlyAttributes = !!(mark.groups.colon ?? id) || classes.length > 0;
 
   // Every dialect has a heading's id and an image's size.
-  const isOwn =
+  const isInEveryDialect =
     classes.length === 0 &&
     (previous?.type === "image" || (endsHeading && !!id && !mark.groups.colon));
-  if (!isOwn && !builder.reading.has("attributes")) {
+  if (!isInEveryDialect && !builder.reading.has("attributes")) {
     if (isAttached || hidesContent(meaningOf(classes)))
       builder.reading.applies("attributes", mark, mark.value);
     return [text(mark.value, mark)];
@@ -39,15 +40,16 @@ export function inlineAttributes(
     before.length = 0;
     return [];
   }
-  if (endsHeading && (isMeant || words.includes("-"))) return id ? [idComment(id, mark)] : [];
+  if (endsHeading && (isClearlyAttributes || words.includes("-")))
+    return id ? [idComment(id, mark)] : [];
   if (previous?.type === "image") setSize(previous, Object.fromEntries(named));
   if (
     previous?.type === "image" ||
-    (isAttached && (isMeant || previous.type === "link")) ||
+    (isAttached && (isClearlyAttributes || previous.type === "link")) ||
     (mark.groups.colon && !builder.reading.dialect)
   )
     return id ? [anchor(id, mark)] : [];
-  if (isMeant && (isSpan || classes.length > 0))
+  if (isClearlyAttributes && (isSpan || classes.length > 0))
     builder.reading.warn(
       mark,
       `the attributes ${quoted(mark.value)} are not supported here, and are shown as text`,

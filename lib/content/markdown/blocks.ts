@@ -1,4 +1,4 @@
-/** Reads a parsed tree from top to bottom, and puts what stands between two marks into a container. */
+/** Reads a parsed tree from top to bottom, and puts the nodes between two marks into a container. */
 import type { Code, Root } from "mdast";
 import { blockAttributes, inlineAttributes } from "./attributes";
 import {
@@ -100,12 +100,13 @@ class BlockReader implements Builder {
 
   read(items: Item[], parent?: Item): Item[] {
     if (++this.#depth > deepestNesting) throw new RangeError("nested too deeply");
-    const outer = this.#strays;
+    const outerStrays = this.#strays;
     const strays: Item[] = [];
+    // The queue is reversed, so its next node is the last. `frames` is the stack of open containers.
     const queue = items.toReversed();
     const frames: Frame[] = [{ items: [] }];
-    const top = (): Item[] => frames.at(-1)?.items ?? [];
-    const next = (nodes: readonly Item[]): void =>
+    const currentItems = (): Item[] => frames.at(-1)?.items ?? [];
+    const readNext = (nodes: readonly Item[]): void =>
       nodes.toReversed().forEach((node) => queue.push(node));
     const close = (closing?: Closing): void => {
       const { opening, items: content = [], sharedEnd } = frames.pop() ?? {};
@@ -113,11 +114,12 @@ class BlockReader implements Builder {
       const isShared = !closing && opening?.mayShareEnd && sharedEnd !== undefined;
       const after = isShared ? content.splice(sharedEnd) : [];
       const end = isShared ? content.findLast((node) => node.position) : closing;
-      for (const node of opening?.build(readHtml(content, this), end) ?? []) top().push(node);
+      for (const node of opening?.build(readHtml(content, this), end) ?? [])
+        currentItems().push(node);
       const outside = frames.at(-1);
       if (end && outside && outside.opening?.key === opening?.key)
         outside.sharedEnd ??= outside.items.length;
-      for (const node of after) top().push(node);
+      for (const node of after) currentItems().push(node);
     };
     const openTags = new Map<string, number>();
 
@@ -135,23 +137,23 @@ class BlockReader implements Builder {
         }
       } else if (node.type === "html" && !countTag(node.value, openTags) && this.#depth > 1)
         strays.push(node);
-      else top().push(node);
+      else currentItems().push(node);
     };
 
     let above: Item | undefined;
     for (let node = queue.pop(); node; above = node, node = queue.pop()) {
-      const follows =
+      const followsMark =
         above?.type === "mark" &&
         isAdjacent(above, node) &&
         (above.rule !== "removedComment" || (node.type === "code" && node.value.startsWith("<")));
       this.#strays = [];
       if (
         this.#isIndented(node) &&
-        (follows ||
+        (followsMark ||
           (this.reading.has("definition-lists") && endsWithDefinition(above)) ||
           frames.some(({ opening }) => opening?.mayIndent))
       ) {
-        next(this.reading.fragment(node.value, lineOf(node), { hasIndentedCode: false }));
+        readNext(this.reading.fragment(node.value, lineOf(node), { hasIndentedCode: false }));
       } else if (
         isMark(node, "line") ||
         (node.type === "paragraph" && this.#isLoose(node, above))
@@ -159,35 +161,35 @@ class BlockReader implements Builder {
         // The tags in these lines can open and close elements around other blocks.
         const end = withChildren({ ...lineEnd, position: node.position }, []);
         if (!isMark(above, "lineEnd") || !isAdjacent(above, node)) add(gap);
-        next([...restoreMultiplicationSigns(childrenOf(node), this.reading), end]);
+        readNext([...restoreMultiplicationSigns(childrenOf(node), this.reading), end]);
       } else if (isMark(node, "lineEnd")) {
         const below = queue.at(-1);
         const continues =
           isAdjacent(node, below) && (isMark(below, "line") || below?.type === "paragraph");
         add(continues ? text("\n") : gap);
       } else if (isMark(node, "indented")) {
-        this.#indented(node, queue).forEach(add);
+        this.#readIndentedBlock(node, queue).forEach(add);
       } else if (isMark(node, "blockAttributes")) {
         const isAbove =
           isAdjacent(above, node) && (above?.type !== "mark" || above.rule === "lineEnd");
         const below = !isAbove && isAdjacent(node, queue.at(-1)) ? this.read(queue.splice(-1)) : [];
-        const block = isAbove ? takeBlock(top(), this) : takeBlock(below, this);
+        const block = isAbove ? takeBlock(currentItems(), this) : takeBlock(below, this);
         [...below, ...blockAttributes(node, block, this)].forEach(add);
       } else if (isMark(node, "attributes")) {
         const endsHeading = parent?.type === "heading" && queue.length < 2 && queue.every(isBlank);
-        inlineAttributes(node, top(), endsHeading, this).forEach(add);
-      } else this.#node(node).forEach(add);
+        inlineAttributes(node, currentItems(), endsHeading, this).forEach(add);
+      } else this.#readNode(node).forEach(add);
       this.#strays.forEach(add);
     }
     while (frames.length > 1) close();
-    const result = readHtml(top(), this);
-    this.#strays = outer;
-    for (const stray of strays) outer.push(stray);
+    const result = readHtml(currentItems(), this);
+    this.#strays = outerStrays;
+    for (const stray of strays) outerStrays.push(stray);
     this.#depth--;
     return result;
   }
 
-  #node(node: Item): Item[] {
+  #readNode(node: Item): Item[] {
     if (node.type === "mark")
       return (rules as Record<string, Rule>)[node.rule]?.read?.(node, this) ?? [];
     if (node.type === "html") return readTag(node, this);
@@ -207,7 +209,7 @@ class BlockReader implements Builder {
   }
 
   /** Reads one of MkDocs' blocks, and takes its indented content from the queue. */
-  #indented(mark: Mark, queue: Item[]): Item[] {
+  #readIndentedBlock(mark: Mark, queue: Item[]): Item[] {
     const { fence = "", rest = "" } = mark.groups;
     const column = mark.position?.start.column ?? 1;
     const content: Item[] = [];

@@ -111,7 +111,7 @@ export function parseWithoutComments(
     }
     const last = comments.at(-1)?.[1] ?? 0;
     if (pass === 10) {
-      const line = firstLine + newlines(text.slice(0, last));
+      const line = firstLine + countNewlines(text.slice(0, last));
       reading.refuse(line, "too many comments have an unmatched backtick. Remove the backticks");
       comments.push([last, text.length]);
     }
@@ -119,7 +119,10 @@ export function parseWithoutComments(
       .map(
         ([start, end], index) =>
           text.slice(comments[index - 1]?.[1] ?? 0, start) +
-          blank(text.slice(start, end), leavesBlankLines(text, start, end, reading) ? " " : filler),
+          blankOut(
+            text.slice(start, end),
+            leavesBlankLines(text, start, end, reading) ? " " : filler,
+          ),
       )
       .join("")
       .concat(text.slice(comments.at(-1)?.[1]));
@@ -127,7 +130,7 @@ export function parseWithoutComments(
 }
 
 /** Keeps each line's indentation and `>`, so that the list or quote around the comment continues. */
-function blank(comment: string, character: string): string {
+function blankOut(comment: string, character: string): string {
   return comment.replace(
     /^([ \t>]*)(.*)/gm,
     (_line, start: string, rest: string) => start + character.repeat(rest.length),
@@ -140,18 +143,18 @@ function leavesBlankLines(text: string, start: number, end: number, reading: Rea
   return isTemplate && (text[start - 1] ?? "\n") === "\n" && (text[end] ?? "\n") === "\n";
 }
 
-const newlines = (text: string): number => text.split("\n").length - 1;
+const countNewlines = (text: string): number => text.split("\n").length - 1;
 
 function findComments(text: string, firstLine: number, tree: Root, reading: Reading): Range[] {
-  const known = reading.isMdx ? [obsidian] : syntaxes;
-  const opener = new RegExp(known.map(({ open }) => `(${open.source})`).join("|"), "g");
+  const activeSyntaxes = reading.isMdx ? [obsidian] : syntaxes;
+  const opener = new RegExp(activeSyntaxes.map(({ open }) => `(${open.source})`).join("|"), "g");
   const found: Range[] = [];
   let literals: ReturnType<typeof literalRanges> | undefined;
-  let [line, counted] = [firstLine, 0];
+  let [line, countedUpTo] = [firstLine, 0];
   for (let match; (match = opener.exec(text));) {
     const start = match.index;
     const literalAt = (literals ??= literalRanges(tree, text));
-    const syntax = known[match.slice(1).findIndex(Boolean)] ?? obsidian;
+    const syntax = activeSyntaxes[match.slice(1).findIndex(Boolean)] ?? obsidian;
     const literal = literalAt(start);
     const isInFormula =
       literal?.kind === "formula" &&
@@ -163,8 +166,8 @@ function findComments(text: string, firstLine: number, tree: Root, reading: Read
     if (syntax === obsidian && isProse(text, start, isCode)) continue;
     hexoTab.lastIndex = start;
     if (reading.has("other-tools") && reading.closes("tabs") && hexoTab.test(text)) continue;
-    line += newlines(text.slice(counted, start));
-    counted = start;
+    line += countNewlines(text.slice(countedUpTo, start));
+    countedUpTo = start;
     if (syntax.needs && !reading.applies(syntax.needs, line, match[0])) continue;
 
     syntax.close.lastIndex = opener.lastIndex;
@@ -179,7 +182,7 @@ function findComments(text: string, firstLine: number, tree: Root, reading: Read
     else if (syntax === obsidian && (reading.isMdx || isAmbiguousComment(text, start, end)))
       reading.warn(
         line,
-        `the text from %% to the %% in line ${line + newlines(text.slice(start, end))} is a private comment, and is hidden. If it is not a comment, write \\%\\%`,
+        `the text from %% to the %% in line ${line + countNewlines(text.slice(start, end))} is a private comment, and is hidden. If it is not a comment, write \\%\\%`,
       );
     else if (/^<!-- ?@include:/.test(text.slice(start, end)))
       reading.warn(line, "the file that @include names is not included. Copy its text here");
@@ -252,7 +255,8 @@ function literalRanges(tree: Root, text: string) {
     }
   };
   walk(tree);
-  const owner = new Int32Array(text.length + 1).fill(-1);
-  ranges.forEach(({ start, end }, index) => owner.fill(index, start, end));
-  return (offset: number) => ranges[owner[offset] ?? -1];
+  // For each offset, this holds the index of the last range that covers it, or -1.
+  const rangeIndexAt = new Int32Array(text.length + 1).fill(-1);
+  ranges.forEach(({ start, end }, index) => rangeIndexAt.fill(index, start, end));
+  return (offset: number) => ranges[rangeIndexAt[offset] ?? -1];
 }

@@ -90,7 +90,8 @@ export interface Container extends Placed {
   readonly isCallout?: boolean;
 }
 
-const property =
+/** Matches `key=value` with or without quotes, a quoted string, or a word that may start with `.` or `#`. */
+const argumentPattern =
   /([\w-]+)=(?:"([^"]*)"|'([^']*)'|([^\s}]+))|"([^"]*)"|'([^']*)'|([.#]?[^\s{}"'=]+)/g;
 
 /** Reads arguments such as `info "Title"` or `{.tip #id collapse="true"}`. */
@@ -99,7 +100,7 @@ export function argumentsOf(written: string) {
   const [words, strings, classes]: [string[], string[], string[]] = [[], [], []];
   for (const [, key, double, single, bare, string, other, word] of written
     .slice(0, 2000)
-    .matchAll(property)) {
+    .matchAll(argumentPattern)) {
     if (key) named.set(key.toLowerCase(), double ?? single ?? bare ?? "");
     else if (word === undefined) strings.push(string ?? other ?? "");
     else if (word.startsWith("#")) named.set("id", word.slice(1));
@@ -125,7 +126,7 @@ const optionNames = {
 
 export const knownOptions: readonly string[] = Object.values(optionNames).flat();
 
-/** Adds what a block's named options say about its type, title and folding. */
+/** Applies a block's named options to its type, title and folding. */
 export function withOptions(container: Container, named: ReadonlyMap<string, string>): Container {
   const valuesOf = (keys: readonly string[]) => keys.flatMap((key) => named.get(key) ?? []);
   const kinds =

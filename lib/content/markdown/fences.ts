@@ -14,6 +14,10 @@ import { imageOf } from "./links";
 import { gap, type Item } from "./nodes";
 import { lineOf } from "./reading";
 
+/**
+ * The options at the top of a block: YAML between two lines of ---, or lines such as `:key: value` and
+ * `#| key: value`.
+ */
 const optionLines = /^(?:---\n(?:.*\n){0,20}?---(?:\n|$)|(?:(?:[ \t]*:|#\| *)[\w-]+:.*(?:\n|$))+)/;
 const admonitionOptions = /^(?:(?:title|collapse|icon|color):.*(?:\n|$))+/;
 /** Matches the flags with which mdoc, tut, Documenter, MDN and Pandoc keep code off the page. */
@@ -23,6 +27,7 @@ export const hiddenFlag =
 export function readFence(code: Code, builder: Builder): Item[] {
   const { reading } = builder;
   const info = `${code.lang ?? ""} ${code.meta ?? ""}`.trim();
+  // The info string is either `{directive options} argument`, or a bare name such as `ad-note`.
   const [, directive, inBraces = "", admonition, after = ""] =
     /^(?:\{([a-z][\w:-]*)([^}]*)\}|(ad-[\w-]+|spoiler|mdx-code-block|comment)(?!\S))(.*)/i.exec(
       info,
@@ -37,15 +42,15 @@ export function readFence(code: Code, builder: Builder): Item[] {
         : "other-tools";
   if (!reading.applies(extension, code, info)) return [code];
 
-  const head = (admonition ? admonitionOptions : optionLines).exec(code.value)?.[0] ?? "";
+  const optionsText = (admonition ? admonitionOptions : optionLines).exec(code.value)?.[0] ?? "";
   const named = new Map([
     ...argumentsOf(inBraces.replaceAll(",", " ").replaceAll(" = ", "=")).named,
-    ...optionsOf(head),
+    ...optionsOf(optionsText),
   ]);
-  const [body, argument] = [code.value.slice(head.length), after.trim()];
+  const [body, argument] = [code.value.slice(optionsText.length), after.trim()];
   const at = { position: code.position, value: info };
   const markdown = (): Item[] =>
-    builder.read(reading.fragment(body, lineOf(code) + head.split("\n").length));
+    builder.read(reading.fragment(body, lineOf(code) + optionsText.split("\n").length));
 
   // Two directives enclose the cells of a solution.
   if (name === "solution-start")

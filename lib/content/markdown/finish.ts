@@ -29,7 +29,7 @@ declare module "mdast" {
 /** Matches syntax that only HackMD has. It shows every line ending as a line break. */
 const hackMd = /^::: ?spoiler\b|^###### tags: |\{%hackmd |\/\/hackmd\.io\/_uploads\//m;
 
-/** The line with which a text asks for the same. The import adds it to Obsidian's notes. */
+/** With this line, a text asks to show its line endings as line breaks. The import adds it to Obsidian's notes. */
 export const lineBreaksComment = "<!-- breaks: true -->";
 
 /** Matches the URL of an image that GitHub or MkDocs shows only in a dark theme. */
@@ -41,10 +41,10 @@ export function finishTree(read: Root, reading: Reading): Root {
   const tree = layOut(read)[0] as Root;
   const footnotes = new Set<string>();
   visit(tree, "footnoteReference", ({ identifier }) => void footnotes.add(identifier));
-  const taken = new Set(reading.source.match(/folded-\d+/g));
+  const takenFoldIds = new Set(reading.source.match(/folded-\d+/g));
   const twins = darkTwins(tree);
   let folds = 0;
-  const keepsLines =
+  const keepsLineBreaks =
     !reading.isMdx &&
     ((reading.has("other-tools") && hackMd.test(reading.source)) ||
       reading.source.split("\n").includes(lineBreaksComment));
@@ -62,7 +62,7 @@ export function finishTree(read: Root, reading: Reading): Root {
       node.value = node.value.replaceAll(filler, "");
     if (!("children" in node)) return;
     if (node.type !== "mark" && isElement(node, "Fold") && node.data?.isConverted) {
-      while (taken.has(`folded-${++folds}`));
+      while (takenFoldIds.has(`folded-${++folds}`));
       node.attributes.unshift({ type: "mdxJsxAttribute", name: "id", value: `folded-${folds}` });
     }
     const kept = childrenOf(node).flatMap((child): Item[] => {
@@ -85,7 +85,7 @@ export function finishTree(read: Root, reading: Reading): Root {
     (node.children as Item[]) = has("definition-lists")
       ? readDefinitionLists(joinTexts(kept))
       : joinTexts(kept);
-    if (keepsLines) (node.children as Item[]) = withLineBreaks(childrenOf(node));
+    if (keepsLineBreaks) (node.children as Item[]) = withLineBreaks(childrenOf(node));
     if (!reading.isMdx) continueNumbering(childrenOf(node));
     // A tight list would run two paragraphs of an item together.
     if (!reading.isMdx && node.type === "listItem")
@@ -102,15 +102,15 @@ export function finishTree(read: Root, reading: Reading): Root {
 
 /** Footnotes are listed at the end of the page, where no fold hides them. */
 function reportFoldedFootnotes(tree: Root, reading: Reading): void {
-  const [cited, citedOpenly] = [new Set<string>(), new Set<string>()];
+  const [citedInFolds, citedOpenly] = [new Set<string>(), new Set<string>()];
   visit(tree, (node) => {
     if (node.type === "footnoteReference") citedOpenly.add(node.identifier);
     if (!node.data?.isAnswer) return undefined;
-    visit(node, "footnoteReference", ({ identifier }) => void cited.add(identifier));
+    visit(node, "footnoteReference", ({ identifier }) => void citedInFolds.add(identifier));
     return SKIP;
   });
   visit(tree, "footnoteDefinition", (node) => {
-    if (cited.has(node.identifier) && !citedOpenly.has(node.identifier))
+    if (citedInFolds.has(node.identifier) && !citedOpenly.has(node.identifier))
       reading.warn(
         node,
         `the footnote [^${node.label}] is cited only in a closed fold, but is shown at the end of the page. If it gives an answer away, move its text into the fold`,
@@ -124,6 +124,7 @@ function darkTwins(tree: Root): Set<Image> {
   let unpaired: Image | undefined;
   visit(tree, "image", (image) => {
     const distance = (image.position?.start.offset ?? 0) - (unpaired?.position?.end.offset ?? 0);
+    // Two images count as side by side if fewer than 400 characters lie between them.
     const pair = unpaired && distance < 400 ? [unpaired, image] : [];
     const dark = pair.find(({ url }) => darkOnly.test(url));
     const isPair = dark && pair.some(({ url }) => lightOnly.test(url));

@@ -20,6 +20,7 @@ interface Field {
 }
 
 const ownKeys = Object.keys(frontMatterSchema.shape);
+/** Matches a value that starts like a YAML mapping: `key: …` or `{ key: …`. */
 const mapping = /^(?:\{ *)?[^\s"':-][^\s:]*:\s/;
 /**
  * Other tools use these keys for values of another type, such as `source: https://…`. An invalid
@@ -39,14 +40,16 @@ const lookalikes = /^(?:resources?|keyword|update|updated.+|sub.+)$/;
 /** Other tools write this for an empty field, and our reader would take it for a text. */
 const nullField = /^\w+: +(?:null|~) *$/m;
 const boldOrLink = /\*\*(\S.*?)\*\*|\[([^\]]*)\]\([^)]*\)/g;
+/** Matches the fields with which other tools keep a page unpublished. */
 const draft = /^(?:draft\s*[:=]\s*(?:true|yes)|publish(?:ed)?\s*[:=]\s*(?:false|no))\b/i;
 
 export function readFrontMatter(file: string, split: SplitSource): ReadFrontMatter {
   const { yaml, toml, yamlLine } = split;
-  const whole = yaml?.trim()
+  const parsedWhole = yaml?.trim()
     ? parseYaml(frontMatterSchema, yaml, { file, firstLine: yamlLine })
     : undefined;
-  if (whole?.value && !nullField.test(yaml ?? "")) return { ...whole, value: whole.value };
+  if (parsedWhole?.value && !nullField.test(yaml ?? ""))
+    return { ...parsedWhole, value: parsedWhole.value };
 
   // Each field is read by itself, so that one that we cannot read does not take the others with it.
   const fields = fieldsIn(yaml ?? toml ?? "", yamlLine);
@@ -56,8 +59,9 @@ export function readFrontMatter(file: string, split: SplitSource): ReadFrontMatt
     const warn = (message: string) =>
       issues.push(warningAt("field-invalid", file, field.line, message));
     const isOwn = ownKeys.includes(field.key);
-    const meant = isOwn || lookalikes.test(field.key) ? undefined : closestId(field.key, ownKeys);
-    if (meant) warn(`"${field.key}" is ignored. Did you mean "${meant}"?`);
+    const suggestedKey =
+      isOwn || lookalikes.test(field.key) ? undefined : closestId(field.key, ownKeys);
+    if (suggestedKey) warn(`"${field.key}" is ignored. Did you mean "${suggestedKey}"?`);
     if (draft.test(field.text))
       warn(
         `"${field.text.split("\n")[0]}" is ignored, and this lesson is published. To hold it back, move it out of content/ and remove it from course.yaml`,
@@ -95,19 +99,22 @@ function fromYaml({ key, text, line }: Field, file: string, issues: ContentIssue
     return parsed.value;
   }
   // The lines below a field's value may be comments.
-  const typed = text.replace(/^[^:：=]*.|\n#.*/g, "").trim();
-  if (unfilled.test(typed) || sharedKeys.get(key)?.test(typed) === false) return {};
-  const day = /^["']?(\d{4}-\d{2}-\d{2})[T ]/.exec(typed)?.[1];
+  const rawValue = text.replace(/^[^:：=]*.|\n#.*/g, "").trim();
+  if (unfilled.test(rawValue) || sharedKeys.get(key)?.test(rawValue) === false) return {};
+  const day = /^["']?(\d{4}-\d{2}-\d{2})[T ]/.exec(rawValue)?.[1];
   if (key === "updated" && day) return frontMatterSchema.safeParse({ updated: day }).data ?? {};
   // A title or a summary is shown as it was typed, whatever YAML or Markdown would make of it.
-  const isWords = key === "title" || key === "summary";
-  const words = isWords && parseYaml(z.object({ [key]: z.string() }), text, place).value?.[key];
+  const isProseField = key === "title" || key === "summary";
+  const words =
+    isProseField && parseYaml(z.object({ [key]: z.string() }), text, place).value?.[key];
   if (words) return { [key]: curlyQuotesAroundCode(words.replace(boldOrLink, "$1$2").trim()) };
-  const isKept = isWords && !typed.includes("\n");
-  const problems = parsed.issues.filter(({ code }) => !isKept || code === "yaml-syntax");
+  const keepsRawValue = isProseField && !rawValue.includes("\n");
+  const problems = parsed.issues.filter(({ code }) => !keepsRawValue || code === "yaml-syntax");
   for (const { code, line, message } of problems)
-    issues.push(warningAt(code, file, line, isKept ? message : `${message}. The field is ignored`));
-  return isKept ? { [key]: curlyQuotesAroundCode(typed) } : {};
+    issues.push(
+      warningAt(code, file, line, keepsRawValue ? message : `${message}. The field is ignored`),
+    );
+  return keepsRawValue ? { [key]: curlyQuotesAroundCode(rawValue) } : {};
 }
 
 function fromToml(toml: string, file: string, issues: ContentIssue[]): FrontMatter {

@@ -28,7 +28,7 @@ export function layOut(node: Item, parent?: Item, isInLink = false): Item[] {
   const hasBlocks = children.some(isBlock);
 
   if (isLink && isInLink) return children;
-  if (name === "listItem" && parent?.type !== "list") return paragraphs(children, node);
+  if (name === "listItem" && parent?.type !== "list") return wrapInParagraphs(children, node);
   if (/^(?:list|table|tableRow|thead|tbody|tfoot|tr)$/.test(name))
     return [
       withChildren(
@@ -37,7 +37,7 @@ export function layOut(node: Item, parent?: Item, isInLink = false): Item[] {
       ),
     ];
   if (/^(?:tableCell|td|th|caption|dt|dd)$/.test(name)) {
-    const blocks = paragraphs(children, node);
+    const blocks = wrapInParagraphs(children, node);
     const [only] = blocks;
     return [
       withChildren(
@@ -48,26 +48,26 @@ export function layOut(node: Item, parent?: Item, isInLink = false): Item[] {
   }
   if (name === "paragraph")
     return hasBlocks || children.every(isBlank)
-      ? paragraphs(children, node)
+      ? wrapInParagraphs(children, node)
       : [withChildren(node, children)];
   if (name === "heading") {
     const parts = children.flatMap((child) =>
       /^(?:paragraph|heading)$/.test(child.type) ? childrenOf(child) : [child],
     );
     return [
-      withChildren(node, trimmed(parts.filter((part) => !isBlock(part)))),
+      withChildren(node, trimInline(parts.filter((part) => !isBlock(part)))),
       ...parts.filter(isBlock),
     ];
   }
   if (name === "root" || isBlock(node)) {
-    const blocks = paragraphs(children, node);
+    const blocks = wrapInParagraphs(children, node);
     return name === "blockquote" && blocks.length === 0 ? [] : [withChildren(node, blocks)];
   }
   if (!hasBlocks) return [withChildren(node, children)];
   if (node.type === "mdxJsxTextElement")
-    return [withChildren({ ...node, type: "mdxJsxFlowElement" }, paragraphs(children, node))];
+    return [withChildren({ ...node, type: "mdxJsxFlowElement" }, wrapInParagraphs(children, node))];
   // Bold text or a link around several blocks moves into each of them.
-  return paragraphs(children, node).map((block) =>
+  return wrapInParagraphs(children, node).map((block) =>
     block.type === "paragraph" || block.type === "heading" ? wrapContent(block, node) : block,
   );
 }
@@ -82,11 +82,11 @@ function wrapContent(block: Item, wrapper: Item): Item {
 }
 
 /** Puts each run of inline nodes into a paragraph. */
-function paragraphs(nodes: readonly Item[], parent: Item): Item[] {
+function wrapInParagraphs(nodes: readonly Item[], parent: Item): Item[] {
   const blocks: Item[] = [];
   let run: Item[] = [];
   const endRun = (): void => {
-    const children = trimmed(run);
+    const children = trimInline(run);
     run = [];
     if (children.length === 0) return;
     const start = (children.find((child) => child.position) ?? parent).position?.start;
@@ -106,7 +106,7 @@ function paragraphs(nodes: readonly Item[], parent: Item): Item[] {
   return blocks;
 }
 
-function trimmed(nodes: readonly Item[]): Item[] {
+function trimInline(nodes: readonly Item[]): Item[] {
   const isShown = (node: Item): boolean => !isBlank(node) && node.type !== "break";
   const kept = nodes.slice(Math.max(0, nodes.findIndex(isShown)), nodes.findLastIndex(isShown) + 1);
   return kept.map((node, index) => {

@@ -16,7 +16,7 @@ interface Leftover {
   readonly only?: "md" | "mdx";
 }
 
-const fold = "Put the hidden text between <details> and </details>";
+const foldAdvice = "Put the hidden text between <details> and </details>";
 const inMarkdown = "It works in a .md file";
 const javaScript =
   /\nimport [^\n]{1,200} from ["'][^\n]*|\nexport (?:const|default|function) [^\n]*/g;
@@ -44,7 +44,7 @@ const leftovers: readonly Leftover[] = [
   {
     sign: /(?<=\s)\|\|[^\s|][^|\n]{0,500}\n[^|]{0,500}[^\s|]\|\||(?<=\s)>![^\s=][^!]{0,500}!</g,
     what: "a spoiler",
-    advice: fold,
+    advice: foldAdvice,
     hides: true,
   },
   {
@@ -57,7 +57,7 @@ const leftovers: readonly Leftover[] = [
   {
     sign: /(?<=[\n:：?？] ?)\|\| [^|\n]{1,500} \|\||\{\{(?:cloze |c\d+::)|\[\/(?:spoiler|details)\]|\n\+\+\+ (?=[^\s{])/g,
     what: "a spoiler or fold",
-    advice: fold,
+    advice: foldAdvice,
     hides: true,
   },
   {
@@ -207,7 +207,7 @@ const includeInCode = /^[ \t]*(?:\{\{ ?#\w*include |-{1,9}8<-{1,9} +["']|\{![^\n
 
 export function reportLeftovers(tree: Root, reading: Reading): void {
   const format = reading.isMdx ? "mdx" : "md";
-  const rows = leftovers.filter(({ only = format }) => only === format);
+  const applicable = leftovers.filter(({ only = format }) => only === format);
   for (const issue of reading.otherSyntax.values()) reading.issues.push(issue);
   visit(tree, "code", (node) => {
     const [written] = reading.isMdx ? [] : (includeInCode.exec(node.value) ?? []);
@@ -229,7 +229,7 @@ export function reportLeftovers(tree: Root, reading: Reading): void {
     const content = `${startsLine ? "\n" : "\ufffc"}${node.value}${after?.type === "inlineCode" ? "\ufffc" : ""}`;
     const firstLine = lineOf(node.position ? node : (parent ?? node)) - (startsLine ? 1 : 0);
 
-    for (const { sign, what, advice, hides } of rows) {
+    for (const { sign, what, advice, hides } of applicable) {
       // One finding of a kind is enough for a run of text.
       sign.lastIndex = 0;
       const match = sign.exec(content);

@@ -47,8 +47,13 @@ export function remarkMarks(this: Processor, rules: Readonly<Record<string, Mark
   (data.fromMarkdownExtensions ??= []).push(toNodes);
 }
 
+/** micromark gives line endings the codes -5 to -3. */
 const isLineEnding = (code: Code): boolean => code !== null && code < -2;
 
+/**
+ * Creates a rule's tokenizer. It matches the pattern first, and then consumes the match piece by
+ * piece. A `chunkText` piece is parsed as inline Markdown, and a `markText` piece is not.
+ */
 function construct(name: string, rule: MarkRule, source: () => string): Construct {
   const toLineEnd = rule.isBlock ? String.raw`[^\S\n]*(?=\n|$)` : "";
   const pattern = new RegExp(`(?:${rule.pattern.source})${toLineEnd}`, `dy${rule.pattern.flags}`);

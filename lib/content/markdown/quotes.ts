@@ -29,22 +29,29 @@ export function readQuote(quote: Blockquote, builder: Builder): Item[] | undefin
     );
   }
 
-  const [value, type = "", sign] =
+  // This matches `[!type]`, with Obsidian's optional `|metadata`, and `+` or `-` for an open or closed fold.
+  const [value, type = "", foldSign] =
     /^\[!([^\]|\n]{1,50})(?:\|[^\]\n]*)?\]([+-]?)[ \t]*/.exec(start.value) ?? [];
-  if (value === undefined || (isMdx && sign !== "-")) return undefined;
+  if (value === undefined || (isMdx && foldSign !== "-")) return undefined;
   const content = [text(start.value.slice(value.length), start), ...childrenOf(first).slice(1)];
-  const end = content.findIndex(
+  const lineEndIndex = content.findIndex(
     (node) => node.type === "break" || (node.type === "text" && node.value.includes("\n")),
   );
   const [title = []] = linesOf(content);
-  const isAlert = Object.hasOwn(calloutKinds, type.toUpperCase()) && !sign && title.every(isBlank);
+  const isAlert =
+    Object.hasOwn(calloutKinds, type.toUpperCase()) && !foldSign && title.every(isBlank);
   if (!isAlert && !reading.applies("callouts", quote, value)) return undefined;
-  const last = content[end];
+  const nodeWithLineEnd = content[lineEndIndex];
   const below =
-    last?.type === "text"
-      ? [text(last.value.slice(last.value.indexOf("\n") + 1), nextLine(last))]
+    nodeWithLineEnd?.type === "text"
+      ? [
+          text(
+            nodeWithLineEnd.value.slice(nodeWithLineEnd.value.indexOf("\n") + 1),
+            nextLine(nodeWithLineEnd),
+          ),
+        ]
       : [];
-  const body = last ? [...below, ...content.slice(end + 1)] : [];
+  const body = nodeWithLineEnd ? [...below, ...content.slice(lineEndIndex + 1)] : [];
   return builder.build(
     {
       position,
@@ -52,7 +59,7 @@ export function readQuote(quote: Blockquote, builder: Builder): Item[] | undefin
       names: [type.toLowerCase()],
       title: builder.read(title),
       isCallout: true,
-      isFolded: sign ? sign === "-" : undefined,
+      isFolded: foldSign ? foldSign === "-" : undefined,
     },
     builder.read([...body, gap, ...others]),
   );

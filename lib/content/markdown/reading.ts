@@ -25,7 +25,7 @@ export class Reading {
   declined: { extension: Extension; line: number; written: string }[] = [];
   readonly #lineStarts = [0];
   readonly #labels = new Set<string>();
-  readonly #closed: ReadonlySet<string | undefined>;
+  readonly #closedNames: ReadonlySet<string | undefined>;
   readonly #parse: Parser;
   readonly file: string;
   readonly source: string;
@@ -48,8 +48,9 @@ export class Reading {
     this.isChinese =
       !/(?:^|\/)en\.mdx?$/.test(file) && /zh\.mdx?$|\p{Script=Han}/u.test(source + file);
     for (const { index } of source.matchAll(/\n/g)) this.#lineStarts.push(index + 1);
+    // This finds the names in `</name`, `{{< /name` and `{% endname`.
     const closers = source.matchAll(/(?:<\/|\{\{[<%] *\/ *|\{%-? *end)([\w.-]+)/g);
-    this.#closed = new Set([...closers].map(([, name]) => name));
+    this.#closedNames = new Set([...closers].map(([, name]) => name));
     this.#parse = parserFor(this);
   }
 
@@ -90,7 +91,7 @@ export class Reading {
 
   /** Whether the file has a closing tag or shortcode of this name anywhere. */
   closes(name: string): boolean {
-    return this.#closed.has(name);
+    return this.#closedNames.has(name);
   }
 
   lineText(line: number): string {
@@ -111,14 +112,14 @@ export class Reading {
     // A reference is parsed as one only if the same text defines it.
     const used = [...part.matchAll(/\[([^[\]]+)\]/g)].map(([, label = ""]) => labelKey(label));
     const stubs = [...new Set(used)].filter((label) => this.#labels.has(label));
-    const above = stubs.length > 0 ? [...stubs.map((label) => `[${label}]: #`), "***"] : [];
-    const whole = [...above, part].join("\n");
-    const shift = firstLine - 1 - above.length;
+    const stubLines = stubs.length > 0 ? [...stubs.map((label) => `[${label}]: #`), "***"] : [];
+    const whole = [...stubLines, part].join("\n");
+    const shift = firstLine - 1 - stubLines.length;
     const tree = this.#parse(whole, shift + 1, hasIndentedCode);
-    tree.children = tree.children.filter((node) => lineOf(node) > above.length);
+    tree.children = tree.children.filter((node) => lineOf(node) > stubLines.length);
 
     const lengths = whole.split("\n").map(({ length }) => length);
-    const move = (point: { line: number; column: number }) => {
+    const toFilePosition = (point: { line: number; column: number }) => {
       const line = point.line + shift;
       const toEnd = (lengths[point.line - 1] ?? 0) - (point.column - 1) + after;
       const offset = this.#lineEnd(line) - toEnd;
@@ -126,7 +127,10 @@ export class Reading {
     };
     visit(tree, (node) => {
       this.#noteLabel(node);
-      node.position &&= { start: move(node.position.start), end: move(node.position.end) };
+      node.position &&= {
+        start: toFilePosition(node.position.start),
+        end: toFilePosition(node.position.end),
+      };
     });
     return tree.children;
   }

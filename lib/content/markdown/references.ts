@@ -41,6 +41,7 @@ export function noteUrl(
     });
 }
 
+/** Matches a link's URL at the start of a text: in angle brackets, or bare with balanced parentheses. */
 const destination = /^[\s>]*(<[^<>\n]*>|(?:\\.|[^\s()\\]|\((?:[^\s()]|\([^\s()]*\))*\))+)/d;
 
 /** Notes the URL of a link, image or definition in Markdown's own syntax. */

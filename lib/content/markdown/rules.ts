@@ -39,6 +39,7 @@ export interface Rule extends MarkRule {
 }
 
 const { raw } = String;
+// These are the sources of regular expressions, from which the rules below are assembled.
 const upTo = (start: string): string => raw`(?:(?!${start})[^]){0,2000}?`;
 const shortcode = raw`\{\{[<%]${upTo(raw`\{\{`)}[>%]\}\}|\{%${upTo(raw`\{%`)}%\}`;
 const braces = raw`\{(?:[^{}]|\{(?:[^{}]|\{[^{}]*\})*\})*\}`;
@@ -67,7 +68,7 @@ const mayBePrivate =
   /false|site\.|page\.|show|hid[de]|draft|staff|student|\bta\b|答|private|secret|speaker|instructor|teacher|encrypt|detail|spoil|collaps|dropdown|expand|toggle|accordion|solution|answer/i;
 
 /** A rule for PyMdown's marks around a few characters, which become an HTML element. */
-const styled = (first: string, pattern: RegExp, element: string): Rule => ({
+const createStyleRule = (first: string, pattern: RegExp, element: string): Rule => ({
   needs: "inline-styles",
   isQuiet: true,
   first,
@@ -75,7 +76,7 @@ const styled = (first: string, pattern: RegExp, element: string): Rule => ({
   read: (mark, builder) => [inline(element, builder.read(mark.children), mark)],
 });
 
-const nothing = (): Item[] => [gap];
+const leaveOut = (): Item[] => [gap];
 
 export const rules = {
   /** Docusaurus, VuePress, HackMD, Pandoc and MyST. `:::80` is an IPv6 address and port. */
@@ -86,7 +87,7 @@ export const rules = {
     pattern: new RegExp(
       raw`(?<fence>:{3,})(?![:\d*])(?<rest>.*)(?<options>(?:${startsOptions})(?:${anyOption})+)?`,
     ),
-    read: fenced,
+    read: readFencedContainer,
   },
   /** PyMdown's blocks. */
   slashes: {
@@ -97,7 +98,7 @@ export const rules = {
       /(?<fence>\/{3,})(?<rest> *[\w-]+(?: *\|.*)?|)(?<options>(?:\n[ \t>]* {4}(?:type|open|attrs|new|select):.*)*)/,
     // Rust and C# start their doc comments in the same way.
     accepts: ({ rest = "" }) => !rest || rest.includes("|") || !!meaningOf([rest.trim()]),
-    read: fenced,
+    read: readFencedContainer,
   },
   /** MkDocs' admonitions, folds and tabs, whose content is indented. */
   indented: {
@@ -113,13 +114,13 @@ export const rules = {
     isBlock: true,
     pattern: /\{:(?![:/])(?<rest>[^{}\n]*)\}/,
   },
-  removedComment: { first: filler, isBlock: true, pattern: /\u1680/, read: nothing },
+  removedComment: { first: filler, isBlock: true, pattern: /\u1680/, read: leaveOut },
   /** A link definition that serves as a comment. */
   definitionComment: {
     first: "[",
     isBlock: true,
     pattern: /\[(?:\/\/|comment|)\]: *(?:#|<>)(?: +\([^()]{0,2000}\)| .*|\(.*|)/i,
-    read: nothing,
+    read: leaveOut,
   },
   /** MyST's comment. A shell's prompt can look the same. */
   percentComment: {
@@ -141,14 +142,14 @@ export const rules = {
     first: "[@$",
     isBlock: true,
     pattern: /\[toc\]|\[\[_?toc_?\]\]|@\[toc\](?:\(.*\))?|\$\{toc\}/i,
-    read: nothing,
+    read: leaveOut,
   },
   themeImport: {
     needs: "theme-components",
     first: "i",
     isBlock: true,
     pattern: /import [\w\s{},]{1,500} from ["']@(?:theme|site|docusaurus|astrojs)\b.*/,
-    read: nothing,
+    read: leaveOut,
   },
   /** MyST's link target. */
   target: {
@@ -334,10 +335,10 @@ export const rules = {
       /(?<=\s)\^(?=[\d-]{0,40}[a-z]|\d{6})(?=[a-z]{0,40}[\d-])[a-z\d-]{4,40}(?=[ \t]*(?:\n|$))/i,
     read: () => [],
   },
-  subscript: styled("~", /(?<=\w)~(?<inner>[a-z\d+-]{1,12})~(?!~)/i, "sub"),
-  superscript: styled("^", /(?<=[\w)])\^(?<inner>[\w+-]{1,12})\^(?!\^)/, "sup"),
-  underline: styled("^", /\^\^(?<inner>[^\s^][^^\n]{0,200})(?<!\s)\^\^/, "ins"),
-  keys: styled("+", /(?<![\w+])\+\+(?<inner>[\w-]+(?:\+[\w-]+){0,4})\+\+(?![\w+])/, "kbd"),
+  subscript: createStyleRule("~", /(?<=\w)~(?<inner>[a-z\d+-]{1,12})~(?!~)/i, "sub"),
+  superscript: createStyleRule("^", /(?<=[\w)])\^(?<inner>[\w+-]{1,12})\^(?!\^)/, "sup"),
+  underline: createStyleRule("^", /\^\^(?<inner>[^\s^][^^\n]{0,200})(?<!\s)\^\^/, "ins"),
+  keys: createStyleRule("+", /(?<![\w+])\+\+(?<inner>[\w-]+(?:\+[\w-]+){0,4})\+\+(?![\w+])/, "kbd"),
 } satisfies Record<string, Rule>;
 
 /** Matches the end of a block, whose start has been reported already. */
@@ -363,13 +364,14 @@ export function rulesFor(
 }
 
 /** Reads `:::tip Title`, `:::tip[Title]`, `::: {.tip}`, `:::{tip} Title` and `/// tip | Title`. */
-function fenced(mark: Mark, builder: Builder): Item[] {
+function readFencedContainer(mark: Mark, builder: Builder): Item[] {
   const { fence = "", options = "" } = mark.groups;
   const rest = (mark.groups.rest ?? "")
     .slice(0, 2000)
     .trim()
     .replace(/ :{3,}$/, "");
   if (!rest) return [{ type: "closing", key: fence, value: fence, position: mark.position }];
+  // The line is split in three steps: a `{name}` or a first word, then a label, then a list of attributes.
   const [, name, after = ""] = /^(?:\{([\w:-]+)\}|)(.*)/.exec(rest) ?? [];
   const [, word = "", tail = ""] = name ? ["", name, after] : (/^([^\s[{|]*)(.*)/.exec(rest) ?? []);
   const [, label = "", list = ""] = /^(.*?)(\{ *(?:[.#]|\w+=|open\b).*\})?$/.exec(tail) ?? [];

@@ -33,6 +33,7 @@ function embeddedPage(name: string, argument: string): string | undefined {
 export function readShortcode(mark: Mark, builder: Builder): Item[] {
   const { reading } = builder;
   const isHugo = mark.value.startsWith("{{");
+  // `end` is the `/` or `end` of a closing tag, and `rest` has the arguments.
   const [, end, name = "", rest = ""] =
     /^\{\{?[<%]-?\s*(\/ *|end)?([\w./-]*)([^]*?)-?[>%]\}\}?$/.exec(mark.value) ?? [];
   const key = `{${name}`;
@@ -42,23 +43,24 @@ export function readShortcode(mark: Mark, builder: Builder): Item[] {
   const { named, words, strings } = argumentsOf(rest);
   const closing = isHugo ? `{{< /${name} >}}` : `{% end${name} %}`;
   // An image or video may enclose its caption.
-  const content = (): Item[] => {
+  const openIfClosed = (): Item[] => {
     const next = new RegExp(String.raw`[<%]-?\s*(/ *|end)?${name}\b`, "g");
     next.lastIndex = mark.position?.end.offset ?? 0;
     const isClosed = reading.closes(name) && next.exec(reading.source)?.[1];
     return isClosed ? [builder.open(key, closing, { ...mark, names: ["div"] })] : [];
   };
-  const [first = ""] = rest.trim().replace(/["']/g, "").split(/\s+/);
+  const [firstArgument = ""] = rest.trim().replace(/["']/g, "").split(/\s+/);
   // A Jekyll site defines its own figures, as in `{% include figure.html path="a.png" %}`.
-  const included =
-    name === "include" && /fig|img|image/.test(first)
+  const includedImages =
+    name === "include" && /fig|img|image/.test(firstArgument)
       ? [...named.values()].filter((value) => imageFile.test(value))
       : [];
-  const source = included[0] ?? named.get("src") ?? named.get("url");
-  const url = source ?? (rest.trim().match(/^["']/) ? strings[0] : first) ?? "";
+  const source = includedImages[0] ?? named.get("src") ?? named.get("url");
+  const url = source ?? (rest.trim().match(/^["']/) ? strings[0] : firstArgument) ?? "";
   const isImage = source !== undefined || imageFile.test(url);
   const isFigure =
-    included.length === 1 || (/^(?:figure|img|image|picture|asset_img)$/.test(name) && isImage);
+    includedImages.length === 1 ||
+    (/^(?:figure|img|image|picture|asset_img)$/.test(name) && isImage);
   // A theme may have its own name for a figure.
   const showsImage =
     reading.dialect && imageFile.test(source ?? "") && !meaningOf([name]) && !reading.closes(name);
@@ -71,17 +73,17 @@ export function readShortcode(mark: Mark, builder: Builder): Item[] {
       url,
       alt: named.get("alt") ?? caption,
     };
-    const below = builder.read(parseTitle(caption, mark, reading));
-    return [gap, imageOf(image, mark, reading), gap, ...below, gap, ...content()];
+    const captionNodes = builder.read(parseTitle(caption, mark, reading));
+    return [gap, imageOf(image, mark, reading), gap, ...captionNodes, gap, ...openIfClosed()];
   }
   const page = embeddedPage(name, named.get("id") ?? url);
   if (page) {
     reading.warn(mark, `${quoted(mark.value)} is not supported, and is replaced by a link`);
     const link: Item = { type: "link", url: page, children: [text(page)], position: mark.position };
-    return [gap, link, gap, ...content()];
+    return [gap, link, gap, ...openIfClosed()];
   }
   if (reading.dialect && /^(?:video|audio|file)$/.test(name) && isRelative(url))
-    return [gap, embedOf(url, mark, reading), gap, ...content()];
+    return [gap, embedOf(url, mark, reading), gap, ...openIfClosed()];
   if (reading.closes(name) && !rest.trimEnd().endsWith("/")) {
     const isStyle = (word: string): boolean =>
       /^(?:note|tip|warning)$/.test(meaningOf([word]) ?? "") ||

@@ -28,14 +28,16 @@ export function withoutSpeakerNotes(
   );
   const ends = [...breaks, lines.length];
   const isReveal = /<!-- *\.(?:slide|element):/.test(source);
-  const longest = ends.reduce(
+  const longestSlide = ends.reduce(
     (most, end, index) => Math.max(most, lines.slice(ends[index - 1], end).join("").length),
     0,
   );
   // A long part between two rules is a section of an ordinary text.
-  const maybeSlides = breaks.length > 0 && longest < 1500;
-  const markers = lines.filter((line, index) => noteMarker.test(line) && !isCode[index]).length;
-  const isDeck = maybeSlides && breaks.length > 1 && markers > 1 && 2 * markers > ends.length;
+  const maybeSlides = breaks.length > 0 && longestSlide < 1500;
+  const markerCount = lines.filter((line, index) => noteMarker.test(line) && !isCode[index]).length;
+  // A deck has several slides, and notes on more than half of them.
+  const isDeck =
+    maybeSlides && breaks.length > 1 && markerCount > 1 && 2 * markerCount > ends.length;
   // In prose, "Note:" alone on a line introduces a list or a block.
   const isBare = (index: number): boolean =>
     /^notes?:\s*$/i.test(lines[index] ?? "") && /^\p{L}/u.test(lines[index + 1] ?? "");
@@ -51,7 +53,7 @@ export function withoutSpeakerNotes(
     const hasHeading = notes.some((note, at) => /^#{1,6} /.test(note) && !isCode[index + at]);
     if (isNote && !isReveal && hasHeading) continue;
     if (isNote && !isReveal && !isDeck && !isBare(index)) {
-      if (longest < 600)
+      if (longestSlide < 600)
         reading.warn(
           index + 1,
           `"Note:" is shown as ordinary text. If it starts a slide's speaker notes, put them between <!-- and -->. If not, write **Note:**`,

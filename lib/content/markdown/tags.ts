@@ -58,18 +58,19 @@ export function readTag(tag: Placed & { value: string }, builder: Builder): Item
   const closing = (key: string): Item[] => [{ type: "closing", key, value, position }];
 
   if (isComponent(name) && (isTag || reading.lineText(lineOf(tag)).trim() === value))
-    return isEnd ? closing(`<${name}`) : component(tag, name, reading);
+    return isEnd ? closing(`<${name}`) : readComponent(tag, name, reading);
 
   if (
     comparison.test(value) ||
     (lower === "summary" && !isTag && !/<details/i.test(reading.source))
   )
     return [text(value, tag)];
-  const isBare = name === lower || /^(?:br|hr)$/.test(lower);
-  if (!isTag && !(isBare && standalone.test(lower) && !/\s\w/.test(value)))
+  const isWrittenLikeHtml = name === lower || /^(?:br|hr)$/.test(lower);
+  if (!isTag && !(isWrittenLikeHtml && standalone.test(lower) && !/\s\w/.test(value)))
     return [text(value, tag)];
-  if (droppedTags.has(lower)) return isEnd ? [] : dropped(tag, lower, reading);
+  if (droppedTags.has(lower)) return isEnd ? [] : dropElement(tag, lower, reading);
 
+  // Another tool's element has capitals or is not HTML, and has a closing tag.
   const isForeign = (name !== lower || !isHtml(lower)) && !isEmpty && isClosed;
   const hasComponents = reading.has("theme-components");
   const meaning = hasComponents ? meaningOf([name]) : undefined;
@@ -117,10 +118,10 @@ export function readTag(tag: Placed & { value: string }, builder: Builder): Item
 
 export function rawElement(mark: Mark, { reading }: Builder): Item[] {
   const name = mark.groups.element ?? "";
-  return name === "pre" ? [preformatted(mark)] : dropped(mark, name, reading);
+  return name === "pre" ? [preformatted(mark)] : dropElement(mark, name, reading);
 }
 
-function dropped(tag: Placed & { value: string }, name: string, reading: Reading): Item[] {
+function dropElement(tag: Placed & { value: string }, name: string, reading: Reading): Item[] {
   const isMedia = /^(?:iframe|video|audio|embed)$/.test(name);
   const found = isMedia ? /\ssrc=(?:"([^"]*)"|'([^']*)'|([^\s"'>]+))/.exec(tag.value) : null;
   const source = found?.slice(1).join("").replaceAll("&amp;", "&") ?? "";
@@ -139,7 +140,7 @@ const mdx = createProcessor();
 const inlineComponents = /^(?:Term|Choice|Reply|Mistake|Break)$/;
 
 /** MDX itself parses the tag, so that properties are the same in both formats. */
-function component(tag: Placed & { value: string }, name: string, reading: Reading): Item[] {
+function readComponent(tag: Placed & { value: string }, name: string, reading: Reading): Item[] {
   const report = (message: string): void => {
     reading.issues.push(errorAt("mdx-syntax", reading.file, lineOf(tag), message));
   };

@@ -25,7 +25,7 @@ export const attachmentsFolder = "/_reconcile/files";
 const video = /\.(?:mp4|m4v|webm|ogv|mov)$/i;
 const audio = /\.(?:mp3|m4a|ogg|oga|wav|flac)$/i;
 const viewable = /\.(?:pdf|png|jpe?g|gif|webp|avif)$/i;
-const data = /\.(?:txt|csv|json|ya?ml|toml|zip|gz|tgz|tar|(?:doc|ppt|xls)x?|od[tps])$/i;
+const dataFile = /\.(?:txt|csv|json|ya?ml|toml|zip|gz|tgz|tar|(?:doc|ppt|xls)x?|od[tps])$/i;
 
 /** Whether an image's URL names a video, a sound or a PDF, as in `![Demo](demo.mp4)`. */
 export function isEmbeddedFile(url: string): boolean {
@@ -106,7 +106,7 @@ async function attachmentIn(
 function publishedName(name: string, bytes: Uint8Array): string {
   // A browser takes a file of an unknown type for HTML if it starts with a tag.
   const isMarkup = /^\s*(?:<|$)/.test(new TextDecoder().decode(bytes.subarray(0, 1500)));
-  const isInert = !isMarkup && [video, audio, viewable, data].some((type) => type.test(name));
+  const isInert = !isMarkup && [video, audio, viewable, dataFile].some((type) => type.test(name));
   const extension = isInert ? path.extname(name) : "";
   // Apache also acts on the extensions in the middle of a name.
   const words = name.slice(0, name.length - extension.length).match(/\w+/g);
@@ -122,13 +122,13 @@ export function placeAttachments(attachments: TextAttachments) {
     }
     if (node.type !== "link" && node.type !== "image") return [node];
     if (Object.hasOwn(attachments, node.url) && mayBeAttachment(node))
-      return [shown(node, attachments[node.url]!)];
+      return [createAttachmentNode(node, attachments[node.url]!)];
     return node.type === "link" && node.data?.isEmbed ? [] : [node];
   }
   return (tree: Root): void => void place(tree);
 }
 
-function shown(node: Link | Image, { file, address }: PublicFile): Nodes {
+function createAttachmentNode(node: Link | Image, { file, address }: PublicFile): Nodes {
   const name = path.basename(file);
   const url = address + (/#[^/.]*$/.exec(node.url)?.[0] ?? "");
   const isEmbed = node.type === "image" || node.data?.isEmbed;
@@ -139,7 +139,7 @@ function shown(node: Link | Image, { file, address }: PublicFile): Nodes {
     return { type: "emphasis", children: [], data: { hName: player, hProperties } };
   }
   const children = isEmbed ? [{ type: "text", value: label } as const] : node.children;
-  const isOpened = player !== undefined || viewable.test(address);
-  const hProperties = isOpened ? {} : { download: name };
+  const opensInBrowser = player !== undefined || viewable.test(address);
+  const hProperties = opensInBrowser ? {} : { download: name };
   return { type: "link", url, title: node.title, children, data: { hProperties } };
 }

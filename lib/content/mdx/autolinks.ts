@@ -4,10 +4,10 @@ import { visit } from "unist-util-visit";
 const chinese = /[\p{Script=Han}\u2014\u2018-\u201d\u2026\u3000-\u303f\uff00-\uffef]/u;
 
 /**
- * Markdown lets a bare address run on to the next space; behind one in a Chinese sentence there is none. So it ends at the first
- * Chinese sign here, and is written out as `[address](address)`. One that has such signs in it is for the author to write so.
+ * In Markdown, a bare URL runs to the next space, but a Chinese sentence has no spaces. This ends such a URL at the
+ * first Chinese character, and rewrites it as `[url](url)`. An author must write a link for a URL that contains Chinese.
  *
- * @param parse how the text is read; it is read again only where an address ran on
+ * @param parse parses the text. It is called again only if a URL was rewritten
  */
 export function endAutolinks(
   body: string,
@@ -17,11 +17,11 @@ export function endAutolinks(
   const found: { at: number; address: string }[] = [];
   visit(tree, "link", ({ children, position, url }) => {
     const at = position?.start.offset;
-    // A link with words of its own has them behind a bracket.
+    // A link with its own text starts with a bracket, so its first child starts later.
     if (at === undefined || children[0]?.position?.start.offset !== at) return;
     const text = body.slice(at, position?.end.offset);
     const end = text.search(chinese);
-    if (end > 0 && url) found.push({ at, address: withoutTrail(text.slice(0, end)) });
+    if (end > 0 && url) found.push({ at, address: trimTrailingPunctuation(text.slice(0, end)) });
   });
   if (found.length === 0) return { body, tree };
   const written = found.reduceRight((text, { at, address }) => {
@@ -32,10 +32,11 @@ export function endAutolinks(
   return endAutolinks(written, parse);
 }
 
-/** Without what belongs to the sentence: a full stop, or the bracket around the address. */
-function withoutTrail(address: string): string {
+/** Removes the punctuation that belongs to the sentence, such as a period or the parenthesis around the URL. */
+function trimTrailingPunctuation(address: string): string {
   const shorter = address.replace(/[?!.,:;*_~'"]$/, "");
-  const closes = shorter.endsWith(")") && shorter.split(")").length > shorter.split("(").length;
-  if (closes) return withoutTrail(shorter.slice(0, -1));
-  return shorter === address ? address : withoutTrail(shorter);
+  const hasUnmatchedParenthesis =
+    shorter.endsWith(")") && shorter.split(")").length > shorter.split("(").length;
+  if (hasUnmatchedParenthesis) return trimTrailingPunctuation(shorter.slice(0, -1));
+  return shorter === address ? address : trimTrailingPunctuation(shorter);
 }

@@ -20,31 +20,31 @@ export function idOfHeading(node: Heading): string | null {
  * Gives an id to each heading that has none, or has one that is taken. It is the id that GitHub
  * would generate, with a further number if the page uses that for something else.
  * @param reserved ids that no heading may have
- * @returns the ids that differ from GitHub's, by GitHub's
+ * @returns a map from the preferred id to the actual one, where the two differ
  */
 export function generateHeadingIds(tree: Root, reserved: readonly string[]): Map<string, string> {
   const taken = new Set(reserved);
   const slugger = new GithubSlugger();
-  const wanted = new Map<Heading, string>();
+  const preferredIds = new Map<Heading, string>();
   visit(tree, (node) => {
     const id = writtenId(node);
     if (node.type === "heading" && (!id || taken.has(id))) {
       const text = headingText(node);
-      wanted.set(node, id ?? slugger.slug(slug(text) ? text : "section"));
+      preferredIds.set(node, id ?? slugger.slug(slug(text) ? text : "section"));
     }
     if (id) taken.add(id);
     if (node.type === "footnoteDefinition")
       taken.add(`fn-${node.identifier}`).add(`fnref-${node.identifier}`);
   });
   for (const id of pageIds) taken.add(id);
-  const allWanted = new Set(wanted.values());
+  const allPreferredIds = new Set(preferredIds.values());
   const renamed = new Map<string, string>();
-  for (const [node, usual] of wanted) {
-    let id = usual;
-    for (let number = 1; taken.has(id) || (id !== usual && allWanted.has(id)); number++)
-      id = `${usual}-${number}`;
+  for (const [node, preferredId] of preferredIds) {
+    let id = preferredId;
+    for (let number = 1; taken.has(id) || (id !== preferredId && allPreferredIds.has(id)); number++)
+      id = `${preferredId}-${number}`;
     taken.add(id);
-    if (id !== usual) renamed.set(usual, id);
+    if (id !== preferredId) renamed.set(preferredId, id);
     node.data = { ...node.data, hProperties: { ...node.data?.hProperties, id } };
   }
   return renamed;

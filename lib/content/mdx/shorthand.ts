@@ -4,7 +4,7 @@ import { codeLanguageOf } from "../schema/code";
 
 type JsxElement = Extract<Nodes, { type: "mdxJsxFlowElement" }>;
 
-/** GitHub's names for callouts, and what each is here. */
+/** GitHub's names for callouts, with our kind for each. */
 export const calloutKinds: Readonly<Record<string, "note" | "tip" | "warning">> = {
   NOTE: "note",
   TIP: "tip",
@@ -14,7 +14,7 @@ export const calloutKinds: Readonly<Record<string, "note" | "tip" | "warning">> 
 };
 
 /**
- * Remark plugin: what Markdown and GitHub let authors write in two ways becomes one, so that the check and the compiler know one.
+ * Remark plugin: normalizes syntax that has two spellings, so that the check and the compiler handle only one.
  * References (`[words][name]`) become links and images, `> [!NOTE]` a <Callout>, and a code block's `sh` is `bash`.
  */
 export function expandShorthand() {
@@ -56,7 +56,7 @@ function callout(quote: Blockquote): JsxElement | null {
   if (text.value.length > mark.length)
     rest.unshift({ ...text, value: text.value.slice(mark.length) });
   else if (rest[0]?.type === "break") rest.shift();
-  else if (rest.length > 0) return null; // Words stand behind the mark.
+  else if (rest.length > 0) return null; // Other text follows the marker on its line.
   return {
     type: "mdxJsxFlowElement",
     name: "Callout",

@@ -31,21 +31,23 @@ export function parseForgivingly(
   parse: (body: string) => Root,
 ): { body: string; tree?: Root; issues: readonly ContentIssue[] } {
   const issues: ContentIssue[] = [];
-  const taken = new Set<string>();
+  const escapedTags = new Set<string>();
   let text = body;
   for (let attempts = 0; attempts < 100; attempts++) {
     try {
       return { body: text, tree: parse(text), issues };
     } catch (error) {
       const { issue, at } = explain(file, text, error as ParserMessage);
-      const sign = at === undefined ? undefined : /^(?:\{+|<\/?(\w*)|)/.exec(text.slice(at));
+      const offending = at === undefined ? undefined : /^(?:\{+|<\/?(\w*)|)/.exec(text.slice(at));
       // Escaping an opening tag leaves its closing tag unmatched. Do not report that too.
-      const follows = text[(at ?? 0) + 1] === "/" && taken.has(sign?.[1] ?? "");
-      if (!follows) issues.push(issue);
-      if (at === undefined || !sign || text[at - 1] === "\\") break;
-      taken.add(sign[1] ?? "");
-      const escaped = sign[0].startsWith("{") ? sign[0].replaceAll("{", "\\{") : `\\${sign[0]}`;
-      text = text.slice(0, at) + escaped + text.slice(at + sign[0].length);
+      const isFollowUpError = text[(at ?? 0) + 1] === "/" && escapedTags.has(offending?.[1] ?? "");
+      if (!isFollowUpError) issues.push(issue);
+      if (at === undefined || !offending || text[at - 1] === "\\") break;
+      escapedTags.add(offending[1] ?? "");
+      const escaped = offending[0].startsWith("{")
+        ? offending[0].replaceAll("{", "\\{")
+        : `\\${offending[0]}`;
+      text = text.slice(0, at) + escaped + text.slice(at + offending[0].length);
     }
   }
   return { body: text, issues };

@@ -9,6 +9,8 @@ export interface TranscriptStep {
 
 /** Text before the first command belongs to no step. */
 export function parseTranscript(text: string): TranscriptStep[] {
+  // Group 1 is the command, with its lines that continue after a backslash. Group 2 is the output up to the
+  // next `$ `.
   return [...text.matchAll(/^\$ ((?:.*\\\n)*.*)((?:\n(?!\$ ).*)*)/gm)].map((match) => ({
     command: match[1] ?? "",
     output: (match[2] ?? "").slice(1),

@@ -6,8 +6,8 @@ import { plainText } from "../formulas/plain-text";
 import { expandShorthand } from "./shorthand";
 
 /**
- * Authors write `## Title {#id}`; braces are expressions in MDX, and `#id` is none. So the id is turned into a comment,
- * which MDX reads, on the same line. Code blocks are left alone.
+ * Authors write `## Title {#id}`, but MDX parses braces as JavaScript, and `#id` is not valid there. So this turns
+ * the id into an MDX comment on the same line. Code blocks are left alone.
  */
 export function markHeadingIds(body: string): string {
   let fence: string | null = null;

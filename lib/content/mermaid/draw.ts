@@ -8,7 +8,7 @@ export interface Drawing {
   readonly light: string;
   /** Absent if the author's colors work on one background only. */
   readonly dark?: string;
-  /** That background. */
+  /** The background that those colors need, if `dark` is absent. */
   readonly paper?: "light" | "dark";
   readonly width: number;
   /** The diagram's title and description, if it has any. */
@@ -51,20 +51,20 @@ const config: InitializeConfig = {
 async function draw(source: string): Promise<DiagramResult> {
   const { default: mermaid } = await import("mermaid");
   try {
-    const { config: own, diagramType } = await mermaid.parse(source);
+    const { config: authorConfig, diagramType } = await mermaid.parse(source);
     // A line at "today" would stay at the day of the build.
     const text = diagramType === "gantt" ? `${source}\ntodayMarker off` : source;
     const render = (overrides: InitializeConfig) =>
       mermaid.render(idPlaceholder, text, { config: { ...config, ...overrides } });
-    const hasPalette = own.themeVariables !== undefined;
+    const hasPalette = authorConfig.themeVariables !== undefined;
     // Without a palette of the author's, the reader's theme decides.
     const light = await render(hasPalette ? {} : { secure: ["theme"] });
-    const isDark = hasPalette && /dark/.test(own.theme ?? "");
+    const isDark = hasPalette && /dark/.test(authorConfig.theme ?? "");
     const colors =
       hasPalette || needsLightBackground(source)
         ? ({ paper: isDark ? "dark" : "light" } as const)
-        : { dark: selfContained((await render({ theme: "dark", secure: ["theme"] })).svg) };
-    const svg = selfContained(light.svg);
+        : { dark: removeLinksAndImages((await render({ theme: "dark", secure: ["theme"] })).svg) };
+    const svg = removeLinksAndImages(light.svg);
     const problems = light.warnings.flatMap((warning) => problemOf(warning, source));
     if (svg !== light.svg)
       problems.push({
@@ -88,7 +88,7 @@ async function draw(source: string): Promise<DiagramResult> {
 }
 
 /** An image would be requested from another server, and a link may lead nowhere in an export. */
-function selfContained(svg: string): string {
+function removeLinksAndImages(svg: string): string {
   return svg
     .replace(/<image\b(?![^>]*\shref="data:)[^>]*?(?:\/>|>[^]*?<\/image>)/g, "")
     .replace(/<a\s[^>]*>/g, "<g>")

@@ -4,6 +4,7 @@
  */
 export function needsLightBackground(source: string): boolean {
   const lines = source.split(/\n|;(?=\s)/).map((line) => line.trim());
+  // These are the ids of subgraphs and composite states, whose fill lies behind other nodes and arrows.
   const groups = lines.flatMap(
     (line) =>
       /^(?:subgraph\s+([^\s["]+)|state\s+(?:".*"\s+as\s+)?(\S+)\s*\{)/.exec(line)?.slice(1) ?? [],

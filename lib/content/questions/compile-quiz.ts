@@ -28,7 +28,7 @@ interface QuizFile {
   readonly lineOf: (path: readonly PropertyKey[]) => number;
 }
 
-/** A whole class fetches its papers, with their images, at the same moment. */
+/** In bytes. A whole class fetches its papers, with their images, at the same moment. */
 const largestImage = 2_000_000;
 
 /** Matches a line that is blank, or belongs to a code block, a list or a table. */
@@ -66,8 +66,9 @@ export async function compileQuiz(
       if (!hasFence && !isMarkdown(source)) continue;
       const language = written.only ?? locale;
       const line = lineOf([...field, language]);
-      const style = /: +([|>])[-+\d]*\s*(?:#.*)?$/.exec(lines[line - 1] ?? "")?.[1];
-      if (hasFence && (style === ">" || /```.+```/.test(source))) {
+      // YAML's `|` keeps a text's line breaks, and `>` folds them.
+      const blockStyle = /: +([|>])[-+\d]*\s*(?:#.*)?$/.exec(lines[line - 1] ?? "")?.[1];
+      if (hasFence && (blockStyle === ">" || /```.+```/.test(source))) {
         const message =
           "this code block has lost its line breaks. Write | after the field's colon, and put each ``` on its own line";
         issues.push(warningAt("markup-literal", file, line, message));
@@ -79,7 +80,7 @@ export async function compileQuiz(
       const asFile = { file: `${file}.md`, locale: language, source };
       const { value, ...found } = await compileQuestionText(files, asFile, known);
       for (const issue of found.issues)
-        issues.push({ ...issue, file, line: style === "|" ? line + issue.line : line });
+        issues.push({ ...issue, file, line: blockStyle === "|" ? line + issue.line : line });
       namedFiles.push(...found.named);
       shown.push(...Object.values(found.images));
       if (!value) continue;

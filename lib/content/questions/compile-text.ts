@@ -36,15 +36,18 @@ export async function compileQuestionText(
 ): Promise<CompiledText> {
   const body = escapeLeadingMarker(source);
   // In this dialect, other tools' syntax such as {{ name }} and %% stays text.
-  const { tree, issues: syntax } = parseMarkdown(file, body, "github");
-  const { images, named, issues: ofImages } = await readImages(files, file, tree);
+  const { tree, issues: syntaxIssues } = parseMarkdown(file, body, "github");
+  const { images, named, issues: imageIssues } = await readImages(files, file, tree);
   const unsupported = findUnsupported(file, tree);
   if (unsupported.length > 0) return { images: {}, named, issues: unsupported };
 
   const document = { file, body, tree, outline: outlineOf(tree, body, file) };
-  const ofText = checkText(document, { ...known, isStrict: undefined }, locale);
-  const ofFormulas = await checkFormulas(file, body, tree);
-  const issues = applyStrictRules([...syntax, ...ofImages, ...ofText, ...ofFormulas], undefined);
+  const textIssues = checkText(document, { ...known, isStrict: undefined }, locale);
+  const formulaIssues = await checkFormulas(file, body, tree);
+  const issues = applyStrictRules(
+    [...syntaxIssues, ...imageIssues, ...textIssues, ...formulaIssues],
+    undefined,
+  );
   if (hasErrors(issues)) return { images: {}, named, issues };
 
   const links = { ...resolveLinks(document, known) };

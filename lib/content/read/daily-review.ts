@@ -44,8 +44,10 @@ export function dailyReviewQuestionsOf(
     return { id, topic: sectionOf(one, document) ?? id };
   });
   const questions = (quiz?.questions ?? []).map(({ id, section, repeats }) => {
-    const twin = predictions.find((one) => repeats && one.id === storedPredictionId(repeats));
-    return { id, topic: twin?.topic ?? section ?? `question:${id}` };
+    const repeatedPrediction = predictions.find(
+      (one) => repeats && one.id === storedPredictionId(repeats),
+    );
+    return { id, topic: repeatedPrediction?.topic ?? section ?? `question:${id}` };
   });
   return [...questions, ...predictions];
 }
@@ -61,12 +63,12 @@ export async function dailyReviewMaterialOf(
   // A prediction's formula may use a command that an earlier one defines.
   const formulas = await typesetFormulas(tree);
   const predictions = predictionsWithRecap(tree).map((one) =>
-    standAlone(one, sectionOf(one, document), formulas),
+    toReviewPrediction(one, sectionOf(one, document), formulas),
   );
   return { sections, predictions };
 }
 
-function standAlone(
+function toReviewPrediction(
   prediction: Prediction,
   section: string | undefined,
   formulas: Formulas,

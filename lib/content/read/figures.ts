@@ -8,6 +8,7 @@ const legacyFile = "app/figures/index.ts";
 export async function readFigureNames(files: ContentFiles): Promise<ReadonlySet<string>> {
   const namesIn = async (file: string, entry: RegExp) =>
     [...((await files.read(file)) ?? "").matchAll(entry)].map((match) => match[1] ?? "");
+  // An entry looks like `name: { figure: … }`, or in the first release like `name: () => …`.
   return new Set([
     ...(await namesIn(figuresFile, /^\s*"?([a-z][a-z0-9-]*)"?:\s*\{[^{}]*\bfigure:/gm)),
     ...(await namesIn(legacyFile, /^\s*"?([a-z][a-z0-9-]*)"?:\s*\(\)\s*=>/gm)),

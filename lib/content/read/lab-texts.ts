@@ -35,17 +35,17 @@ export async function readLabTexts(
 ): Promise<LoadedLabTexts | null> {
   if (!known.labs.has(lab)) return null;
   const issues: ContentIssue[] = [];
-  const shown: PublicFile[] = [];
-  const load = async (
+  const publicFiles: PublicFile[] = [];
+  const compileText = async (
     { file, language }: { file: string; language: Locale },
     body: string,
   ): Promise<{ text: CompiledMdx; markdown: string } | null> => {
     const parsed = await readMdxText(files, file, body);
     issues.push(...applyStrictRules(parsed.issues, known.isStrict));
     if (!parsed.document) return null;
-    const { images, issues: unseen } = await readImages(files, file, parsed.document.tree);
-    const found = [...unseen, ...checkText(parsed.document, known, language)];
-    shown.push(...Object.values(images), ...parsed.published);
+    const { images, issues: imageIssues } = await readImages(files, file, parsed.document.tree);
+    const found = [...imageIssues, ...checkText(parsed.document, known, language)];
+    publicFiles.push(...Object.values(images), ...parsed.published);
     issues.push(...applyStrictRules(found, known.isStrict));
     issues.push(...(await checkTypesetting(parsed.document)));
     if (hasErrors(issues)) return null;
@@ -69,12 +69,12 @@ export async function readLabTexts(
   const manifest = await readBuiltLab(files, lab);
   const read = async (kind: "instructions" | "hints") => {
     const folder = `labs/${lab}/${kind}`;
-    const { written, issues: absent } = await readTextFiles(files, folder, (file) =>
+    const { written, issues: fileIssues } = await readTextFiles(files, folder, (file) =>
       errorAt("file-missing", mainFile, 1, `the lab needs a README.md, or ${file}`),
     );
     const isLeftOut = kind === "hints" && written.length === 0;
     // Earlier releases ignored an en.md beside en.mdx, so it must not stop the build.
-    for (const issue of isLeftOut ? [] : absent)
+    for (const issue of isLeftOut ? [] : fileIssues)
       issues.push(issue.code === "file-unexpected" ? { ...issue, level: "warning" } : issue);
     const found = written.find((each) => each.locale === locale) ?? written[0];
     if (!found) return { file: `${folder}/${locale}.mdx`, language: locale, text: "" };
@@ -86,10 +86,10 @@ export async function readLabTexts(
   };
 
   const instructions = await read("instructions");
-  const task = await load(instructions, instructions.text);
+  const task = await compileText(instructions, instructions.text);
   const hints = await read("hints");
-  const shared = findDefinitionLines(hints.file, hints.text);
-  const prose = hints.text.split("\n").filter((_line, index) => !shared.has(index));
+  const definitionLines = findDefinitionLines(hints.file, hints.text);
+  const prose = hints.text.split("\n").filter((_line, index) => !definitionLines.has(index));
   if (/^\s*(?!## )\S/.test(prose.join("\n").replace(/<!--[^]*?-->/g, "")))
     issues.push(
       errorAt(
@@ -99,23 +99,27 @@ export async function readLabTexts(
         "each hint must start with a ## heading. Text above the first one is not shown",
       ),
     );
-  const steps: LabTexts["hints"][number][] = [];
+  const compiledHints: LabTexts["hints"][number][] = [];
   const sections: string[] = [];
-  for (const { body, ...heading } of splitHints(hints.text, shared)) {
-    const step = await load(hints, body);
-    if (!step) continue;
-    steps.push({ ...step.text, ...heading });
-    sections.push(`## ${heading.title}\n\n${step.markdown}`);
+  for (const { body, ...heading } of splitHints(hints.text, definitionLines)) {
+    const hint = await compileText(hints, body);
+    if (!hint) continue;
+    compiledHints.push({ ...hint.text, ...heading });
+    sections.push(`## ${heading.title}\n\n${hint.markdown}`);
   }
   const markdown = { instructions: task?.markdown ?? "", hints: sections.join("\n") };
   const common = {
     issues,
-    images: shown,
+    images: publicFiles,
     files: { instructions: instructions.file, hints: hints.file },
   };
   return hasErrors(issues)
     ? { ok: false, ...common }
-    : { ok: true, value: { instructions: task?.text ?? null, hints: steps, markdown }, ...common };
+    : {
+        ok: true,
+        value: { instructions: task?.text ?? null, hints: compiledHints, markdown },
+        ...common,
+      };
 }
 
 /** The indexes of the lines that have imports and exports. */

@@ -11,7 +11,7 @@ import { toSyntaxIssue } from "../mdx/syntax";
 import type { Lesson, Loaded } from "../model/types";
 
 /**
- * Compiles a lesson in one language. What is wrong with the other language does not keep this one from being shown.
+ * Compiles a lesson in one language. Errors in the other language don't keep this one from being shown.
  * @param files the files of a computation that depends on the result
  */
 export async function assembleLesson(
@@ -25,10 +25,10 @@ export async function assembleLesson(
   const translation = folder.translations[locale];
   if (!document || !translation) return { ok: false, issues: folder.issues };
   const { title, summary = "", updated, objectives = [], sources } = document.frontMatter;
-  const own = folder.issues.filter(
+  const issuesOfText = folder.issues.filter(
     ({ file }) => file === document.file || folder.namedFiles.includes(file),
   );
-  if (own.some(cannotBeShown)) return { ok: false, issues: folder.issues };
+  if (issuesOfText.some(cannotBeShown)) return { ok: false, issues: folder.issues };
   try {
     const compiled = await compileMdx(
       document.body,
@@ -71,7 +71,7 @@ export async function assembleLesson(
   } catch (error) {
     return {
       ok: false,
-      issues: hasErrors(own)
+      issues: hasErrors(issuesOfText)
         ? folder.issues
         : [...folder.issues, toSyntaxIssue(document.file, document.body, error)],
     };

@@ -34,13 +34,13 @@ export const realOutageSection = "real-outage";
 export const causeSection = (cause: string): string => `cause-${cause}`;
 export const isHintSection = (id: string): boolean => /^hint(-|$)/.test(id);
 
-const latest = new Map<string, { source: string; parsed: ReturnType<typeof parseMdxText> }>();
+const parsedByFile = new Map<string, { source: string; parsed: ReturnType<typeof parseMdxText> }>();
 
 /** Under `npm run dev`, every edit reads all missions again. */
 function parseOnce(file: string, source: string): ReturnType<typeof parseMdxText> {
-  if (latest.get(file)?.source !== source)
-    latest.set(file, { source, parsed: parseMdxText(file, source, true) });
-  return latest.get(file)!.parsed;
+  if (parsedByFile.get(file)?.source !== source)
+    parsedByFile.set(file, { source, parsed: parseMdxText(file, source, true) });
+  return parsedByFile.get(file)!.parsed;
 }
 
 export async function readMissionText(
@@ -53,10 +53,10 @@ export async function readMissionText(
   if (!parsed.document) return { issues: parsed.issues };
   const code = await runMissionCode(files, parsed.document, mission.examOnly);
   const { document, inputs, published } = code;
-  const syntax = [...parsed.issues, ...code.issues];
-  if (hasErrors(code.issues)) return { issues: syntax, inputs };
+  const syntaxIssues = [...parsed.issues, ...code.issues];
+  if (hasErrors(code.issues)) return { issues: syntaxIssues, inputs };
   const issues = applyStrictRules(
-    [...syntax, ...checkText(document, known, locale)],
+    [...syntaxIssues, ...checkText(document, known, locale)],
     known.isStrict,
   );
   const links = resolveLinks(document, known);
@@ -124,15 +124,18 @@ export async function readMissionText(
 
 /** A text in the language `original`, for readers of `locale`: with a notice, and marked with its language. */
 export function asUntranslated(text: MissionText, original: Locale, locale: Locale): MissionText {
-  const marked = (markup: Markup): Markup =>
+  const markLanguage = (markup: Markup): Markup =>
     markup.map((node) =>
       typeof node === "string" ? node : { ...node, lang: languageTag[original] },
     );
   const notice = lessonMessages[locale].untranslated;
   return {
-    story: [{ tag: "p", children: [{ tag: "em", children: [notice] }] }, ...marked(text.story)],
+    story: [
+      { tag: "p", children: [{ tag: "em", children: [notice] }] },
+      ...markLanguage(text.story),
+    ],
     sections: new Map(
-      [...text.sections].map(([id, { title, body }]) => [id, { title, body: marked(body) }]),
+      [...text.sections].map(([id, { title, body }]) => [id, { title, body: markLanguage(body) }]),
     ),
   };
 }

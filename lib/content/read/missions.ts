@@ -107,6 +107,7 @@ export async function readMissions(
   );
   const lessonOf = ({ place }: MissionFolder) =>
     places.findIndex(({ lesson }) => lesson === place.lesson);
+  // Missions with an `order` come first. The others follow, easiest first.
   const rankOf = (one: MissionFolder) =>
     one.order ?? 1e6 + (one.ok ? difficulties.indexOf(one.value.mission.difficulty) : 0);
   return folders.sort((a, b) => lessonOf(a) - lessonOf(b) || rankOf(a) - rankOf(b));
@@ -146,15 +147,15 @@ async function readMission(
   const { file, folder } = place;
   const source = (await files.read(file)) ?? "";
   const parsed = parseYaml(missionSchema, source, { file });
-  const { value: written, issues: ofYaml, lineOf } = parsed;
+  const { value: written, issues: yamlIssues, lineOf } = parsed;
   const textLocales = written?.kind === "try-it" ? [] : locales;
   const found = {
     place,
     files: [file, ...textLocales.flatMap((one) => textFileNames(folder, one))],
   };
-  if (!written) return { ...found, ok: false, issues: ofYaml };
+  if (!written) return { ...found, ok: false, issues: yamlIssues };
   const issues = [
-    ...ofYaml,
+    ...yamlIssues,
     ...checkMission(written, file, lineOf),
     ...checkPlaceholders(file, source),
   ];
@@ -245,6 +246,8 @@ function toParts(
     en: en?.sections.get(name)?.body ?? [],
     zh: zh?.sections.get(name)?.body ?? [],
   });
+  // These three lines strip the listing's fields and the answers, and leave what the cluster needs to run the
+  // mission.
   const { title, summary = title, minutes, difficulty, order: _, prevention, ...rest } = written;
   const { solution, wrongFixes, rightFixes, why, expectedErrors, patience, ...setting } = rest;
   const { causes, decoys, outage, ...situation } = setting;

@@ -45,7 +45,7 @@ export interface Project {
   readonly issues: readonly ContentIssue[];
   /** The part of the course that `lessons` and `issues` cover. */
   readonly part: Part;
-  /** Like `reuseSaved`, for a result that also follows from one of the `lessons`. */
+  /** Like `reuseSaved`, for a result that also depends on one of the `lessons`. */
   readonly reuseWithLesson: <T extends { readonly issues: readonly ContentIssue[] }>(
     lesson: string,
     name: string,
@@ -95,13 +95,14 @@ export async function readProject(
   const contentFiles = await files.list("content");
   const part = partOf(entries, only);
   const knownDigest = digestKnownIds(known);
-  const givenOf = (entry: ManifestLesson) => JSON.stringify([entry, knownDigest, lineOf(entry.id)]);
-  const readLesson = (entry: ManifestLesson, through = files) =>
+  const cacheKeyOf = (entry: ManifestLesson) =>
+    JSON.stringify([entry, knownDigest, lineOf(entry.id)]);
+  const readLesson = (entry: ManifestLesson, sourceFiles = files) =>
     reuseSaved(
-      through,
+      sourceFiles,
       `lesson ${entry.id}`,
       (files) => readLessonFolder(files, entry, known, lineOf(entry.id)),
-      givenOf(entry),
+      cacheKeyOf(entry),
     );
   const reuseWithLesson: Project["reuseWithLesson"] = (lesson, name, compute, given) => {
     const entry = entries.findLast(({ id }) => id === lesson)!;
@@ -110,7 +111,7 @@ export async function readProject(
       if (files.reuse) await readLesson(entry, files);
       return compute(files);
     }
-    return reuseSaved(files, name, computeWithLesson, givenOf(entry) + given);
+    return reuseSaved(files, name, computeWithLesson, cacheKeyOf(entry) + given);
   };
   const lessons = new Map<string, LessonFolder>();
   for (const entry of entries) {
@@ -145,10 +146,10 @@ export async function readProject(
     issues.push(...checkExplanations(glossary.value, glossary.lines, lessons));
   if (parsed.value) {
     const named = [combinedFile, ...Object.values(images).map(({ file }) => file)];
-    const stray = await checkUnusedFiles(files, entries, lessons, missions, languages);
+    const unusedFileIssues = await checkUnusedFiles(files, entries, lessons, missions, languages);
     issues.push(
       ...(await checkUnlistedLabs(files, entries, known)),
-      ...applyStrictRules(stray, known.isStrict).filter(
+      ...applyStrictRules(unusedFileIssues, known.isStrict).filter(
         ({ file }) => !named.includes(file) && !isOfLeftOutLesson(file, known.lessons),
       ),
     );
@@ -253,12 +254,13 @@ async function checkUnusedFiles(
     expected.add(`content/${entry.path}/${predictionsFile}`);
   }
   for (const { namedFiles } of lessons.values()) for (const file of namedFiles) expected.add(file);
-  const found = await files.list("content");
-  for (const entry of entries) for (const file of generatorFiles(entry, found)) expected.add(file);
+  const contentFiles = await files.list("content");
+  for (const entry of entries)
+    for (const file of generatorFiles(entry, contentFiles)) expected.add(file);
   // A text in a language that the course leaves out may have images and attachments of its own.
   const withUnreadText = locales
     .filter((locale) => !languages.includes(locale))
-    .flatMap((locale) => found.filter((file) => localeOfText(file) === locale))
+    .flatMap((locale) => contentFiles.filter((file) => localeOfText(file) === locale))
     .map((file) => file.replace(/[^/]+$/, ""));
   const mayBeShown = (file: string) =>
     !isTextFile(file) &&
@@ -267,7 +269,7 @@ async function checkUnusedFiles(
   const isSharedCode = (file: string) =>
     /\.(?:m?[jt]s|json)$/.test(file) &&
     !entries.some((entry) => file.startsWith(`content/${entry.path}/`));
-  return found
+  return contentFiles
     .filter((file) => !expected.has(file) && !systemFile.test(file) && !mayBeShown(file))
     .filter((file) => !importableFile.test(file) && !file.startsWith(`${importedFolder}/`))
     .filter((file) => !isSharedCode(file))

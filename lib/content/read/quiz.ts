@@ -76,10 +76,11 @@ export function parseQuiz(
     );
     delete question.repeats;
   });
-  const guessable = checkAnswerLengths(parsed.value, file, lineOf);
-  return { value: parsed.value, issues: [...parsed.issues, ...unknown, ...guessable], lineOf };
+  const lengthIssues = checkAnswerLengths(parsed.value, file, lineOf);
+  return { value: parsed.value, issues: [...parsed.issues, ...unknown, ...lengthIssues], lineOf };
 }
 
+/** Matches an option such as "all of the above", which makes sense only in the written order. */
 export const refersToOthers =
   /\b(all|both|none|neither) of the above\b|以上(都|皆|全|均|选项|答案)/i;
 
@@ -87,7 +88,7 @@ const keepsOrder = (options: Quiz["questions"][number]["options"]): boolean =>
   options.some(({ text }) => refersToOthers.test(`${text.en} ${text.zh}`));
 
 /** The order depends only on ids, so it is the same in each language and on each visit. */
-function shuffled({ id, options }: Quiz["questions"][number], lesson: string) {
+function shuffleOptions({ id, options }: Quiz["questions"][number], lesson: string) {
   if (keepsOrder(options)) return options;
   const rank = (option: { id: string }) => hashText(`${lesson}/${id}/${option.id}`);
   return [...options].sort((a, b) => (rank(a) < rank(b) ? -1 : 1));
@@ -147,7 +148,7 @@ export function quizFor(
     ...(question.section && { section: question.section }),
     ...(question.repeats && { isRepeat: true }),
     ...(keepsOrder(question.options) && { keepsOrder: true }),
-    options: shuffled(question, lesson).map((option) => ({
+    options: shuffleOptions(question, lesson).map((option) => ({
       id: option.id,
       text: textInLocale(option.text, locale),
       correct: option.correct ?? false,

@@ -32,10 +32,11 @@ export async function scriptOf(
   if (setting.phone) checkGrid("phone", setting.phone, ids);
   setting.links.forEach((link, at) => checkEnds(["links", at], link, ids));
   const fixed = fixedOptions(setting, set);
-  const free = Object.entries(setting.controls)
+  const freeControls = Object.entries(setting.controls)
     .filter(([name]) => !Object.hasOwn(fixed, name))
     .sort(([a], [b]) => controlOrder.indexOf(a) - controlOrder.indexOf(b));
-  const combinations = free.reduce<number[][]>(
+  // Each combination has the index of one option for each control that is not fixed.
+  const combinations = freeControls.reduce<number[][]>(
     (all, [, { options }]) => all.flatMap((first) => options.map((_, index) => [...first, index])),
     [[]],
   );
@@ -47,7 +48,10 @@ export async function scriptOf(
 
   const runs = [];
   for (const chosen of combinations) {
-    const values = free.map(([name, { options }], at) => [name, options[chosen[at]!]!.value]);
+    const values = freeControls.map(([name, { options }], at) => [
+      name,
+      options[chosen[at]!]!.value,
+    ]);
     const choices: SceneChoices = { ...fixed, ...Object.fromEntries(values) };
     try {
       runs.push({ chosen, frames: framesOf(await steps(choices), ids) });
@@ -62,7 +66,7 @@ export async function scriptOf(
     phone: setting.phone ?? gridForPhone(setting.layout),
     places: Object.entries(setting.places).map(([id, place]) => ({ id, ...place })),
     links: setting.links,
-    controls: free.map(([, { label, options }]) => ({
+    controls: freeControls.map(([, { label, options }]) => ({
       label,
       options: options.map((option) => option.label),
     })),

@@ -1,4 +1,4 @@
-/** Languages of code blocks, what each is called on the page, and the other names under which authors know it. */
+/** The languages of code blocks. Each has its name on the page, followed by its aliases. */
 const languages = {
   go: ["Go", "golang"],
   ts: ["TypeScript", "typescript", "tsx", "mts"],
@@ -59,6 +59,7 @@ const lastMarkedLine = 10_000;
 
 /** Splits a fence's info string. Other tools allow `js{1,3}`, `{.python}`, `{r setup}` and `rust,ignore`. */
 export function splitCodeInfo(info: string): { language: string; meta: string } {
+  // The language is the first word, perhaps after `{` or `{.`, unless that word is the key of `key=value`.
   const [, name = "", meta = ""] =
     /^(?:(?:\{\s*\.?)?([\p{L}][\p{L}\d+#_-]*)(?![\p{L}\d_-]|=["'\w]))?(.*)$/su.exec(info) ?? [];
   return { language: codeLanguageOf(name), meta: meta.trim() };
@@ -72,26 +73,26 @@ export function parseCodeMeta(meta: string): CodeMeta {
 
 /** Rewrites the options of MkDocs, Docusaurus, Hugo, VitePress and Starlight. */
 function inOwnSyntax(meta: string): string {
-  const titled = /\b(?:title|filename)=(?:"([^"]+)"|'([^'"]+)'|([^\s"',}]+))/;
-  const title = titled.exec(meta)?.slice(1).join("");
-  const rest = meta.replace(titled, " ");
-  const numbered =
+  const titleOption = /\b(?:title|filename)=(?:"([^"]+)"|'([^'"]+)'|([^\s"',}]+))/;
+  const title = titleOption.exec(meta)?.slice(1).join("");
+  const rest = meta.replace(titleOption, " ");
+  const lineNumbersMatch =
     /(?:\b(?:lines|linenums|linenos|showLineNumbers)|:line-numbers)\b(?!=["'{]?false)(?:[={]["']?(\d+))?/.exec(
       rest,
     );
-  const firstLine = /\blinenostart=(\d+)/.exec(rest)?.[1] ?? numbered?.[1] ?? "1";
-  const marked =
+  const firstLine = /\blinenostart=(\d+)/.exec(rest)?.[1] ?? lineNumbersMatch?.[1] ?? "1";
+  const markedLinesMatch =
     /\bhl_lines=(?:\[([^\]]*)\]|["']([^"']*)["']|([\d-]+))|(?<!showLineNumbers|del=)\{([\d,\s-]+)\}/.exec(
       rest,
     );
-  const ranges = marked
+  const ranges = markedLinesMatch
     ?.slice(1)
     .join("")
     .match(/\d+(?:-\d+)?/g);
   return [
     title && `title="${title}"`,
     ranges && `{${ranges.join(",")}}`,
-    numbered && `lines=${firstLine}`,
+    lineNumbersMatch && `lines=${firstLine}`,
     /\breplay="(?:real|simulated|both)"/.exec(rest)?.[0],
   ].join(" ");
 }

@@ -4,6 +4,7 @@ const opener = /[\s([{—–/“‘（【《「『]/u;
 
 /** The state of a paragraph at the current position. */
 export interface QuoteContext {
+  /** The character before the text. After code it is "x", so that a quote closes as it does after a word. */
   last: string;
   /** The straight quotes that have opened a quotation which is not closed yet. */
   readonly open: Set<string>;
@@ -14,7 +15,7 @@ export function curlyQuotes(
   text: string,
   context: QuoteContext = { last: " ", open: new Set() },
 ): string {
-  const set = text.replace(/["']/g, (quote, index: number) => {
+  const curled = text.replace(/["']/g, (quote, index: number) => {
     const before = text[index - 1] ?? context.last;
     const after = text[index + 1] ?? "";
     const isOpen = context.open.has(quote);
@@ -28,7 +29,7 @@ export function curlyQuotes(
     return (quote === '"' ? "“”" : "‘’").charAt(opens ? 0 : 1);
   });
   context.last = text.at(-1) ?? context.last;
-  return set;
+  return curled;
 }
 
 /** Curls the quotes of a short text from YAML, except in `code` between backticks. */

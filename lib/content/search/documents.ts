@@ -51,6 +51,7 @@ export async function buildSearchSource(
         weight: weights.term,
       })),
   ];
+  // Each pair maps a term's other name to its name in this language, so that either one finds it.
   const translations = [...terms.values()]
     .flatMap((term) =>
       [
@@ -81,15 +82,18 @@ function lessonSections(
   const titles = lessons.flatMap(({ id }) =>
     (textOf(id, locale)?.outline.headings ?? []).map(({ text }) => text),
   );
-  // Such as a summary, which mentions everything and explains nothing.
+  // A heading that many lessons have, such as "Summary", mentions everything and explains nothing.
   const isRecurring = (title: string) => titles.filter((each) => each === title).length > 3;
   return lessons.flatMap((lesson) => {
-    const [own, translated] = [textOf(lesson.id, locale), other && textOf(lesson.id, other)];
-    return (own ? sectionsOfLesson(own.tree) : []).map(
+    const [lessonText, otherLanguageText] = [
+      textOf(lesson.id, locale),
+      other && textOf(lesson.id, other),
+    ];
+    return (lessonText ? sectionsOfLesson(lessonText.tree) : []).map(
       ({ id, title, text, literals }): SearchDocument => {
         const path = `/${locale}/learn/${lesson.id}${id ? `#${id}` : ""}`;
         const keywords = [
-          new Map(Object.entries(own?.frontMatter.keywords ?? {})).get(id ?? "top") ?? "",
+          new Map(Object.entries(lessonText?.frontMatter.keywords ?? {})).get(id ?? "top") ?? "",
           ...glossary.flatMap(({ term, explainedIn }) => (explainedIn?.path === path ? term : [])),
         ].join(", ");
         const common = {
@@ -103,7 +107,7 @@ function lessonSections(
               ...common,
               title: lesson.title,
               within: "",
-              otherTitle: translated?.frontMatter.title,
+              otherTitle: otherLanguageText?.frontMatter.title,
               text: `${lesson.summary} ${text}`,
               weight: weights.introduction,
             }
@@ -111,7 +115,7 @@ function lessonSections(
               ...common,
               title,
               within: lesson.title,
-              otherTitle: translated?.outline.headings.find((each) => each.id === id)?.text,
+              otherTitle: otherLanguageText?.outline.headings.find((each) => each.id === id)?.text,
               text,
               weight: isRecurring(title) ? weights.recurring : weights.section,
             };

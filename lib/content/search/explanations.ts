@@ -16,16 +16,16 @@ export function buildGlossary(project: Project, locale: Locale): GlossaryEntry[]
   });
   return project.glossary.terms.map((entry) => {
     const [lessonId, heading] = entry.explainedIn?.split("#") ?? [];
-    const marks = ({ terms }: PlainSection) => terms.includes(entry.id);
+    const marksTerm = ({ terms }: PlainSection) => terms.includes(entry.id);
     const lesson =
       lessons.find(({ id }) => id === lessonId) ??
-      mostMentions(
-        lessons.filter(({ sections }) => sections.some(marks)),
+      findLessonWithMostMentions(
+        lessons.filter(({ sections }) => sections.some(marksTerm)),
         entry.term[locale],
       );
     const section =
       lesson?.sections.find(({ id }) => lesson.id === lessonId && id === heading) ??
-      lesson?.sections.find(marks);
+      lesson?.sections.find(marksTerm);
     return {
       id: entry.id,
       term: entry.term[locale],
@@ -45,7 +45,7 @@ export function removeTermNote(term: Term["term"][Locale]): string {
   return term.replace(/\s*[(（].*/, "");
 }
 
-function mostMentions<Lesson extends { sections: readonly PlainSection[] }>(
+function findLessonWithMostMentions<Lesson extends { sections: readonly PlainSection[] }>(
   lessons: readonly Lesson[],
   term: string,
 ): Lesson | undefined {

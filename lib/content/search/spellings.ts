@@ -47,9 +47,9 @@ function characterForms(text: string): Record<string, string> {
   const countOf = (form: string) => counts.get(form) ?? 0;
   return Object.fromEntries(
     [...groups.values()].flatMap((forms) => {
-      const usual = forms.reduce((best, form) => (countOf(form) > countOf(best) ? form : best));
-      return counts.has(usual)
-        ? forms.flatMap((form) => (form === usual ? [] : [[form, usual]]))
+      const commonest = forms.reduce((best, form) => (countOf(form) > countOf(best) ? form : best));
+      return counts.has(commonest)
+        ? forms.flatMap((form) => (form === commonest ? [] : [[form, commonest]]))
         : [];
     }),
   );
@@ -69,15 +69,19 @@ function regionalWords(text: string, characters: Spellings["characters"]): Recor
   const words: Record<string, string> = {};
   for (const [regional, mainland] of entries) {
     if (!/^\p{Script=Han}{2,}$/u.test(regional)) continue;
-    const [respelled, usual] = [respell(regional), respell(mainland)];
-    const count = countOf(usual);
-    if (count === 0) continue;
-    const own = countOf(respelled);
+    const [respelled, mainlandForm] = [respell(regional), respell(mainland)];
+    const mainlandCount = countOf(mainlandForm);
+    if (mainlandCount === 0) continue;
+    const regionalCount = countOf(respelled);
     const earlier = words[regional];
-    if (count <= own * dominance || (earlier && countOf(earlier) >= count)) continue;
+    if (
+      mainlandCount <= regionalCount * dominance ||
+      (earlier && countOf(earlier) >= mainlandCount)
+    )
+      continue;
     // A word that the course has is never replaced when it is typed in the course's own characters.
-    if (own === 0) words[respelled] = usual;
-    if (regional !== respelled) words[regional] = usual;
+    if (regionalCount === 0) words[respelled] = mainlandForm;
+    if (regional !== respelled) words[regional] = mainlandForm;
   }
   return words;
 }

@@ -15,43 +15,43 @@ import type {
 
 /** Serves the content that scripts/build-tools/content.ts has compiled. Each file is read once. */
 export function openBuilt(): ContentStore {
-  const kept = new Map<string, Promise<unknown>>();
+  const readsByFile = new Map<string, Promise<unknown>>();
   const read = <T>(file: string): Promise<T | null> => {
-    const known = kept.get(file) ?? readBuilt(file);
-    kept.set(file, known);
+    const pendingRead = readsByFile.get(file) ?? readBuilt(file);
+    readsByFile.set(file, pendingRead);
     // A failed read is not cached, so the next request tries again. Nor is a missing file,
     // because requests for made-up ids would fill the memory.
-    known.then(
-      (value) => value ?? kept.delete(file),
-      () => kept.delete(file),
+    pendingRead.then(
+      (value) => value ?? readsByFile.delete(file),
+      () => readsByFile.delete(file),
     );
-    return known as Promise<T | null>;
+    return pendingRead as Promise<T | null>;
   };
-  const needed = async <T>(file: string): Promise<T> => {
+  const readRequired = async <T>(file: string): Promise<T> => {
     const value = await read<T>(file);
     if (value === null)
       throw new Error(`${file} is missing: run the build (npm start, or npm run assets)`);
     return value;
   };
   return {
-    course: (locale) => needed<Course>(builtFile.course(locale)),
-    glossary: (locale) => needed<GlossaryEntry[]>(builtFile.glossary(locale)),
+    course: (locale) => readRequired<Course>(builtFile.course(locale)),
+    glossary: (locale) => readRequired<GlossaryEntry[]>(builtFile.glossary(locale)),
     searchFolder: async (locale) =>
-      (await needed<Record<Locale, string>>(builtFile.search))[locale],
+      (await readRequired<Record<Locale, string>>(builtFile.search))[locale],
     async lesson(id, locale) {
       const value = isId(id) ? await read<Lesson>(builtFile.lesson(id, locale)) : null;
       return value && { ok: true, value, issues: [] };
     },
-    missions: () => needed<MissionListing[]>(builtFile.missions),
+    missions: () => readRequired<MissionListing[]>(builtFile.missions),
     async missionPart(id, part) {
       const value = isId(id)
         ? await read<MissionParts[typeof part]>(builtFile.missionPart(id, part))
         : null;
       return value && { ok: true, value, issues: [] };
     },
-    generators: () => needed<CourseGenerator[]>(builtFile.generators),
+    generators: () => readRequired<CourseGenerator[]>(builtFile.generators),
     generatorScript: async (id) => (isId(id) ? read<string>(builtFile.generatorScript(id)) : null),
-    examQuestions: () => needed<ExamQuestion[]>(builtFile.examQuestions),
+    examQuestions: () => readRequired<ExamQuestion[]>(builtFile.examQuestions),
     async labTexts(lab, locale) {
       const value = isId(lab) ? await read<LabTexts>(builtFile.labTexts(lab, locale)) : null;
       return value && { ok: true, value, issues: [] };
@@ -59,7 +59,7 @@ export function openBuilt(): ContentStore {
   };
 }
 
-/** Ids come out of addresses; one that is none must not become part of a path, nor fill the memory of what was read. */
+/** Ids come from URLs. An invalid one must not become part of a path, or a key in the cache. */
 function isId(id: string): boolean {
   return /^[a-z0-9-]{1,64}$/.test(id);
 }

@@ -32,13 +32,14 @@ export async function finishTour(recorded: RecordedTour): Promise<FinishedTour> 
   const { steps, files = {}, ...written } = recorded;
   const setting = parsed(settingSchema, written, "");
   steps.forEach(checkFailure);
-  const normal = steps.map((step) => stepOf(step, step.id));
-  const scene = await scriptOf({ setting, steps: async () => normal });
+  const normalSteps = steps.map((step) => stepOf(step, step.id));
+  const scene = await scriptOf({ setting, steps: async () => normalSteps });
+  // Each broken run adds only its last frame. Together they form an extra run of the scene.
   const failures: Frame<Text>[] = [];
   const places = Object.keys(setting.places);
-  const listed = steps.map(({ id, label, failure }, index) => {
+  const scriptSteps = steps.map(({ id, label, failure }, index) => {
     if (!failure) return { id, label: toText(label) };
-    const upToFailure = [...normal.slice(0, index + 1), stepOf(failure, id)];
+    const upToFailure = [...normalSteps.slice(0, index + 1), stepOf(failure, id)];
     failures.push(framesOf(upToFailure, places).at(-1)!);
     return { id, label: toText(label), failure: failures.length - 1 };
   });
@@ -46,7 +47,7 @@ export async function finishTour(recorded: RecordedTour): Promise<FinishedTour> 
     files,
     script: {
       scene: { ...scene, runs: [...scene.runs, { chosen: [], frames: failures }] },
-      steps: listed,
+      steps: scriptSteps,
     },
     steps: steps.map(({ id, failure, ...step }) => ({
       id,

@@ -11,8 +11,8 @@ import { loadModule } from "../files/load-module";
 import { dependOn } from "../files/reuse";
 import { projectRoot } from "../files/root";
 
-const sources = "cluster/tours";
-const built = "build/cluster";
+const toursFolder = "cluster/tours";
+const builtClusterFolder = "build/cluster";
 
 interface Cached {
   /** A digest of the code that made it. */
@@ -35,29 +35,35 @@ export function loadRecordedTour(
 
 /** Makes the running computation depend on all that a tour's run follows from. */
 export async function dependOnTours(files: ContentFiles): Promise<void> {
-  await dependOn(files, [...(await listSources(files)), `${built}/kit.json`, `${built}/worker.js`]);
+  await dependOn(files, [
+    ...(await listSources(files)),
+    `${builtClusterFolder}/kit.json`,
+    `${builtClusterFolder}/worker.js`,
+  ]);
 }
 
 async function listSources(files: ContentFiles): Promise<string[]> {
-  const all = await files.list(sources);
+  const all = await files.list(toursFolder);
   return all.filter((file) => !file.endsWith(".test.ts"));
 }
 
 async function cachedOrRun(name: string, root: string): Promise<RecordedTour> {
   const files = diskFiles(root);
-  const entry = `${sources}/${name}.ts`;
-  const own = await listSources(files);
-  if (!own.includes(entry)) throw new Error(`there is no file ${entry}`);
-  const kitText = await files.read(`${built}/kit.json`);
+  const entry = `${toursFolder}/${name}.ts`;
+  const sourceFiles = await listSources(files);
+  if (!sourceFiles.includes(entry)) throw new Error(`there is no file ${entry}`);
+  const kitText = await files.read(`${builtClusterFolder}/kit.json`);
   if (kitText === null) throw new Error("the cluster is not built. Run: npm run assets");
   const kit = JSON.parse(kitText) as { readonly table: unknown; readonly schemas: unknown };
 
   // The kit's version would not do, because it changes when a course's mission adds a bug.
-  const code = await Promise.all([...own, `${built}/worker.js`].map((file) => files.read(file)));
+  const code = await Promise.all(
+    [...sourceFiles, `${builtClusterFolder}/worker.js`].map((file) => files.read(file)),
+  );
   const inputs = createHash("sha256")
     .update(JSON.stringify([kit.table, kit.schemas, code]))
     .digest("hex");
-  const cacheFile = `${built}/tours/${name}.json`;
+  const cacheFile = `${builtClusterFolder}/tours/${name}.json`;
   const cached = JSON.parse((await files.read(cacheFile)) ?? "null") as Cached | null;
   if (cached?.inputs === inputs) return cached.tour;
 
