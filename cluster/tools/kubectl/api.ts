@@ -74,6 +74,7 @@ export class Api {
       ...(has("as") && { "impersonate-user": flag("as") }),
       ...(has("as-group") && { "impersonate-group": flags("as-group").join(", ") }),
     };
+    // As in real kubectl, `-v=6` and above print each request.
     this.#isVerbose = Number(flag("v")) >= 6;
     this.#timeout = duration(flag("request-timeout") ?? "0");
   }
@@ -123,6 +124,7 @@ export class Api {
       const { warning = "", "retry-after": retryAfter } = response.headers;
       if (this.#isVerbose)
         write(`${method} ${url} ${response.status} in ${Math.round(now() - start)} milliseconds\n`);
+      // A Warning header has the form `299 - "text"`. Each text is printed once.
       for (const [, text = ""] of warning.matchAll(/299 - ("(?:\\.|[^"\\])*")/g))
         if (!this.#warnings.has(text)) {
           this.#warnings.add(text);

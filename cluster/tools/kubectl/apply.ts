@@ -35,11 +35,11 @@ type Applied = readonly [result: Target, verb: string];
 /** The object with a copy of itself in an annotation, from which the next apply learns what was removed. */
 export function withLastApplied(object: KubernetesObject): KubernetesObject {
   const { [lastApplied]: _, ...others } = object.metadata?.annotations ?? {};
-  const annotated = (annotations: Record<string, string>) => ({
+  const withAnnotations = (annotations: Record<string, string>) => ({
     ...object,
     metadata: { ...object.metadata, annotations },
   });
-  return annotated({ ...others, [lastApplied]: `${toJson(annotated(others))}\n` });
+  return withAnnotations({ ...others, [lastApplied]: `${toJson(withAnnotations(others))}\n` });
 }
 
 function identityOf({ resource: { group, version, name: plural, kind }, name, namespace }: Target) {
@@ -49,12 +49,12 @@ function identityOf({ resource: { group, version, name: plural, kind }, name, na
 
 /** @param annotate returns the object as it is to be stored */
 async function applyOnClient(
-  usual: Invocation,
+  originalCall: Invocation,
   target: Target,
   annotate: typeof withLastApplied,
 ): Promise<Applied> {
-  const call = withFlags(usual, {
-    "field-manager": usual.flag("field-manager") ?? "kubectl-client-side-apply",
+  const call = withFlags(originalCall, {
+    "field-manager": originalCall.flag("field-manager") ?? "kubectl-client-side-apply",
   });
   const { resource, name, source } = target;
   const object = annotate(target.object);
@@ -98,15 +98,18 @@ function union(a: unknown, b: unknown): unknown {
 /** Hands the fields of earlier client-side applies to `manager`, so that it can remove them. Undefined if there are none. */
 function upgradedManagedFields({ metadata }: KubernetesObject, manager: string) {
   const entries = metadata?.managedFields ?? [];
-  const own = entries.find((one) => one.manager === manager && one.operation === "Apply");
-  const old = entries.filter(
+  const applyEntry = entries.find((one) => one.manager === manager && one.operation === "Apply");
+  const clientSideEntries = entries.filter(
     (one) => one.operation === "Update" && JSON.stringify(one).includes(`"f:${lastApplied}"`),
   );
-  if (!own || old.length === 0) return undefined;
-  const fieldsV1 = old.reduce<unknown>((all, one) => union(all, one.fieldsV1), own.fieldsV1);
+  if (!applyEntry || clientSideEntries.length === 0) return undefined;
+  const fieldsV1 = clientSideEntries.reduce<unknown>(
+    (all, one) => union(all, one.fieldsV1),
+    applyEntry.fieldsV1,
+  );
   return entries
-    .filter((one) => !old.includes(one))
-    .map((one) => (one === own ? { ...own, fieldsV1 } : one));
+    .filter((one) => !clientSideEntries.includes(one))
+    .map((one) => (one === applyEntry ? { ...applyEntry, fieldsV1 } : one));
 }
 
 async function applyOnServer(call: Invocation, target: Target): Promise<Applied> {
@@ -174,6 +177,7 @@ export async function apply(
     : applyOnClient(call, target, annotate);
 }
 
+/** The flags that `apply` and `diff` share, in the format of `Command.flags`. */
 export const applying = "filename|f= server-side force-conflicts";
 
 export const applyCommands: Commands = {

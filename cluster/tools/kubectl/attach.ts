@@ -5,6 +5,7 @@ import { canUseTty, connect } from "./remote-command";
 import { targets, type Target } from "./targets";
 import { poll } from "./waiting";
 
+/** The flags of the commands that attach to a container, in the format of `Command.flags`. */
 export const attaching = "stdin|i tty|t quiet|q pod-running-timeout=";
 
 export const containersOf = ({ spec }: Pod): Container[] =>
@@ -51,11 +52,11 @@ async function attach(
     query: isNew ? [["logs", "true"]] : [],
   });
   if (call.has("quiet") || !hasTty || pod.spec?.restartPolicy !== "Always") return;
-  const again = `'kubectl attach ${name} -c ${containerName} -i -t'`;
+  const attachCommand = `'kubectl attach ${name} -c ${containerName} -i -t'`;
   call.print(
     pod.spec.ephemeralContainers?.some((one) => one.name === containerName)
-      ? `Session ended, the ephemeral container will not be restarted but may be reattached using ${again} if it is still running`
-      : `Session ended, resume using ${again} command when the pod is running`,
+      ? `Session ended, the ephemeral container will not be restarted but may be reattached using ${attachCommand} if it is still running`
+      : `Session ended, resume using ${attachCommand} command when the pod is running`,
   );
 }
 

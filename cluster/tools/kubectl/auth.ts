@@ -4,7 +4,7 @@ import type { Commands, Invocation } from "./command";
 import { ExitError } from "./errors";
 import { alignColumns } from "./output";
 
-async function review<T>(
+async function createReview<T>(
   { api }: Invocation,
   group: string,
   kind: string,
@@ -15,15 +15,12 @@ async function review<T>(
   return (await api.json<{ status: T }>("POST", path, { body: { apiVersion, kind, spec } })).status;
 }
 
-const bracketed = (items: readonly string[] = []) => `[${items.join(" ")}]`;
+const formatList = (items: readonly string[] = []) => `[${items.join(" ")}]`;
 
 async function listRules(call: Invocation): Promise<void> {
-  const { resourceRules, nonResourceRules } = await review<Record<string, PolicyRule[] | null>>(
-    call,
-    "authorization",
-    "SelfSubjectRulesReview",
-    { namespace: call.namespace },
-  );
+  const { resourceRules, nonResourceRules } = await createReview<
+    Record<string, PolicyRule[] | null>
+  >(call, "authorization", "SelfSubjectRulesReview", { namespace: call.namespace });
   const rules = [...(resourceRules ?? []), ...(nonResourceRules ?? [])];
   call.print(alignColumns([ruleHeader, ...ruleRows(rules)]));
 }
@@ -35,20 +32,21 @@ export function ruleRows(rules: readonly PolicyRule[]): string[][] {
   const rows = rules.flatMap(
     ({ apiGroups = [], resources = [], nonResourceURLs = [], resourceNames, verbs }) => {
       const row = (group: string, name: string, cells: string[]) => ({
-        key: [verbs, [group], [name]].map((list) => bracketed(list)).join(),
-        cells: [...cells, bracketed(verbs)],
+        key: [verbs, [group], [name]].map((list) => formatList(list)).join(),
+        cells: [...cells, formatList(verbs)],
       });
       return [
         ...apiGroups.flatMap((group) =>
           resources.map((name) =>
             row(group, name, [
+              // The group goes before a subresource: `deployments.apps/scale`.
               name.replace(/^[^/]*/, `$&${group && `.${group}`}`),
               "[]",
-              bracketed(resourceNames),
+              formatList(resourceNames),
             ]),
           ),
         ),
-        ...nonResourceURLs.map((url) => row("", url, ["", bracketed([url]), "[]"])),
+        ...nonResourceURLs.map((url) => row("", url, ["", formatList([url]), "[]"])),
       ];
     },
   );
@@ -61,15 +59,15 @@ async function canI(call: Invocation): Promise<void> {
   if (call.has("list")) return listRules(call);
   const {
     api,
-    args: [verb, what],
+    args: [verb, subject],
     namespace,
     flag,
     print,
     warn,
   } = call;
-  if (!verb || !what)
+  if (!verb || !subject)
     throw new Error("you must specify two arguments: verb resource or verb resource/resourceName");
-  const [type = "", name] = what.split("/");
+  const [type = "", name] = subject.split("/");
   const [resource] = await api.resources((one) => isNamed(one, type));
   if (!resource && type && type !== "*")
     warn(`Warning: the server doesn't have a resource type '${type}'\n`);
@@ -88,8 +86,8 @@ async function canI(call: Invocation): Promise<void> {
           subresource: flag("subresource"),
         },
       }
-    : { nonResourceAttributes: { verb, path: what } };
-  const { allowed } = await review<{ allowed: boolean }>(
+    : { nonResourceAttributes: { verb, path: subject } };
+  const { allowed } = await createReview<{ allowed: boolean }>(
     call,
     "authorization",
     "SelfSubjectAccessReview",
@@ -111,7 +109,7 @@ export const authCommands: Commands = {
     usage: "",
     flags: "",
     async run(call) {
-      const { userInfo } = await review<{ userInfo: UserInfo }>(
+      const { userInfo } = await createReview<{ userInfo: UserInfo }>(
         call,
         "authentication",
         "SelfSubjectReview",
@@ -120,7 +118,7 @@ export const authCommands: Commands = {
         alignColumns([
           ["ATTRIBUTE", "VALUE"],
           ["Username", userInfo.username ?? ""],
-          ["Groups", bracketed(userInfo.groups)],
+          ["Groups", formatList(userInfo.groups)],
         ]),
       );
     },

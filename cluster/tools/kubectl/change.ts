@@ -41,8 +41,8 @@ export function splitChanges(
   { args }: Invocation,
   change = /=|-$/,
 ): [names: string[], changes: string[]] {
-  const at = args.findIndex((arg) => change.test(arg));
-  return at < 0 ? [[...args], []] : [args.slice(0, at), args.slice(at)];
+  const firstChange = args.findIndex((arg) => change.test(arg));
+  return firstChange < 0 ? [[...args], []] : [args.slice(0, firstChange), args.slice(firstChange)];
 }
 
 /** Splits `a=1 b-` into what is set and what is removed. */
@@ -68,9 +68,9 @@ function metadataCommand(field: "labels" | "annotations", summary: Command["summ
       await forEach(await targets(call, names), async (target) => {
         const old = target.object.metadata?.[field] ?? {};
         const changed = Object.keys(added).filter((key) => added[key] !== old[key]);
-        const taken = changed.find((key) => Object.hasOwn(old, key));
-        if (taken !== undefined && !call.has("overwrite")) {
-          const problem = `'${taken}' already has a value (${old[taken]})`;
+        const conflictingKey = changed.find((key) => Object.hasOwn(old, key));
+        if (conflictingKey !== undefined && !call.has("overwrite")) {
+          const problem = `'${conflictingKey}' already has a value (${old[conflictingKey]})`;
           throw new Error(
             isLabel
               ? `${problem}, and --overwrite is false`
@@ -84,6 +84,8 @@ function metadataCommand(field: "labels" | "annotations", summary: Command["summ
           changes.length > 0
             ? await patch(call, target, { metadata: { [field]: values } })
             : target;
+        // kubectl reports "labeled", "unlabeled" if it only removed labels, or "not labeled" if nothing
+        // changed.
         const prefix = changed.length > 0 ? "" : missing.length < removed.length ? "un" : "not ";
         if (call.has("list")) pairsOf(result.object.metadata?.[field]).forEach(call.print);
         else report(call, result, isLabel ? `${prefix}labeled` : "annotated");

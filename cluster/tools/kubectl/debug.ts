@@ -41,13 +41,13 @@ type Debugged = readonly [pod: Target, container: string | undefined];
 
 /** Kubernetes leaves the vowels out of generated names. */
 const nameCharacters = "bcdfghjklmnpqrstvwxz2456789";
-const suffix = ({ random }: Invocation): string =>
+const randomSuffix = ({ random }: Invocation): string =>
   Array.from({ length: 5 }, () => nameCharacters[random.int(0, nameCharacters.length - 1)]).join(
     "",
   );
 
-function containerName(call: Invocation): string {
-  const name = call.flag("container") ?? `debugger-${suffix(call)}`;
+function chooseContainerName(call: Invocation): string {
+  const name = call.flag("container") ?? `debugger-${randomSuffix(call)}`;
   if (!call.has("container") && !call.has("quiet"))
     call.print(`Defaulting debug container name to ${name}.`);
   return name;
@@ -57,8 +57,10 @@ function containerName(call: Invocation): string {
 function debugContainer(call: Invocation, base: Container, isForPod = true): Container {
   const { flag, has, rest } = call;
   const { securityContext, forPods } = profileOf(call);
-  const added = securityContext ?? (isForPod ? forPods : undefined);
-  const kept = /^(baseline|restricted)$/.test(flag("profile")!) ? undefined : base.securityContext;
+  const profileContext = securityContext ?? (isForPod ? forPods : undefined);
+  const keptContext = /^(baseline|restricted)$/.test(flag("profile")!)
+    ? undefined
+    : base.securityContext;
   return {
     terminationMessagePolicy: "File",
     ...base,
@@ -69,7 +71,7 @@ function debugContainer(call: Invocation, base: Container, isForPod = true): Con
     ...(has("image-pull-policy") && { imagePullPolicy: flag("image-pull-policy") }),
     stdin: has("stdin") || undefined,
     tty: has("tty") || undefined,
-    securityContext: (kept ?? added) && { ...kept, ...added },
+    securityContext: (keptContext ?? profileContext) && { ...keptContext, ...profileContext },
   } as Container;
 }
 
@@ -80,7 +82,7 @@ const createPod = async (call: Invocation, metadata: object, spec: object): Prom
   );
 
 async function addEphemeralContainer(call: Invocation, pod: Target<Pod>): Promise<Debugged> {
-  const name = containerName(call);
+  const name = chooseContainerName(call);
   const container = { ...debugContainer(call, { name }), targetContainerName: call.flag("target") };
   // The earlier containers are listed so that the new one comes last.
   const earlier = (pod.object.spec?.ephemeralContainers ?? []).filter((one) => one.name !== name);
@@ -95,8 +97,8 @@ async function copyPod(call: Invocation, original: Target<Pod>): Promise<Debugge
   // If only images change, no profile is applied, and the copy keeps even its labels.
   const hasProfile =
     has("image") || containersOf(original.object).some(({ name }) => name === flag("container"));
-  const keeps = (what: string) =>
-    !hasProfile || (isLegacy ? what !== "labels" : has(`keep-${what}`));
+  const keeps = (part: string) =>
+    !hasProfile || (isLegacy ? part !== "labels" : has(`keep-${part}`));
   const { metadata = {}, spec } = copyOf(original.object);
   const images = keyValues(call.list("set-image"));
   const containers = spec!.containers.map((one): Container => ({
@@ -110,7 +112,7 @@ async function copyPod(call: Invocation, original: Target<Pod>): Promise<Debugge
   let chosen = containersOf({ spec: { containers, initContainers } }).find(
     ({ name }) => name === flag("container"),
   );
-  if (!chosen && has("image")) containers.push((chosen = { name: containerName(call) }));
+  if (!chosen && has("image")) containers.push((chosen = { name: chooseContainerName(call) }));
   if (!chosen && !has("set-image"))
     throw new Error("you must specify image when creating new container");
   if (chosen) Object.assign(chosen, debugContainer(call, chosen));
@@ -139,7 +141,7 @@ async function copyPod(call: Invocation, original: Target<Pod>): Promise<Debugge
 
 async function debugNode(call: Invocation, node: Target): Promise<Debugged> {
   const name = call.flag("container") ?? "debugger";
-  const podName = `node-debugger-${node.name}-${suffix(call)}`;
+  const podName = `node-debugger-${node.name}-${randomSuffix(call)}`;
   if (!call.has("quiet"))
     call.print(`Creating debugging pod ${podName} with container ${name} on node ${node.name}.`);
   const { shares } = profileOf(call);

@@ -17,12 +17,12 @@ function comparedText(
 ): string {
   if (!object) return "";
   if (object.kind !== "Secret") return toYaml(visiblePart(call, object));
-  const [own, others] = [object, other].map(
+  const [ownData, otherData] = [object, other].map(
     (one) => (select(one, ".data")[0] ?? {}) as Record<string, string>,
   );
-  const data = Object.entries(own!).map(([key, value]) => [
+  const data = Object.entries(ownData!).map(([key, value]) => [
     key,
-    (others![key] ?? value) === value ? "***" : `*** (${side})`,
+    (otherData![key] ?? value) === value ? "***" : `*** (${side})`,
   ]);
   // The annotation of the last apply has the values too.
   const { [lastApplied]: _, ...rest } = object.metadata?.annotations ?? {};
@@ -32,7 +32,7 @@ function comparedText(
 }
 
 /** Unlike an apply, a diff leaves the annotation of the last apply as it is. */
-const unannotated = (object: KubernetesObject): KubernetesObject => ({
+const withoutNewAnnotation = (object: KubernetesObject): KubernetesObject => ({
   ...object,
   metadata: { annotations: {}, ...object.metadata },
 });
@@ -46,7 +46,7 @@ async function liveAndMerged(
 ): Promise<[KubernetesObject | undefined, KubernetesObject]> {
   for (let attempt = 1; ; attempt++) {
     const live = await getCurrentObject(call, target);
-    const [{ object }] = await apply(call, target, unannotated);
+    const [{ object }] = await apply(call, target, withoutNewAnnotation);
     const isSame = !live || live.metadata?.resourceVersion === object.metadata?.resourceVersion;
     if (isSame || attempt === maxAttempts) return [live, object];
   }

@@ -41,7 +41,7 @@ const eventCells: CellsOf = ({ cells, object }, columns) => {
   return cells.map((cell, i) => (columns[i]?.name === "Object" ? `${kind}/${name}` : cell));
 };
 
-function sorted<T extends { readonly object: unknown }>(
+function sortByFlag<T extends { readonly object: unknown }>(
   { flag }: Invocation,
   items: readonly T[],
 ): readonly T[] {
@@ -79,15 +79,15 @@ async function readEach(
   read: (reference: Reference) => Promise<unknown>,
   print: (isComplete: boolean) => void,
 ): Promise<void> {
-  let missing = wanted.length;
+  let missingCount = wanted.length;
   await forEach(wanted, (one) =>
     read(one).then(
-      () => missing--,
+      () => missingCount--,
       (error: unknown) => {
         if (!call.has("ignore-not-found") || !isNotFound(error)) throw error;
       },
     ),
-  ).finally(() => print(missing === 0));
+  ).finally(() => print(missingCount === 0));
 }
 
 /** Returns a function that prints the server's tables of one resource, with the header only once. */
@@ -98,15 +98,20 @@ function tablePrinter(
   cellsOf: CellsOf,
 ): (table: Table) => void {
   const widths: number[] = [];
-  const keys = call.list("label-columns");
+  const labelKeys = call.list("label-columns");
   return ({ columnDefinitions: columns, rows }) => {
     if (rows.length === 0) return;
-    const line = (namespace: string, cells: readonly string[], labels: readonly string[]) => [
+    // The last of `labels` is the LABELS column. The others are the columns of `--label-columns`.
+    const visibleCells = (
+      namespace: string,
+      cells: readonly string[],
+      labels: readonly string[],
+    ) => [
       ...(resource.namespaced && call.namespace === "" ? [namespace] : []),
       ...cells.filter((_, i) => columns[i]?.priority === 0 || call.has("output")),
       ...(call.has("show-labels") ? labels : labels.slice(0, -1)),
     ];
-    const lines = sorted(call, rows).map((row) => {
+    const lines = sortByFlag(call, rows).map((row) => {
       const { metadata } = row.object;
       const [kind, namespace] = [qualifiedKind(resource), metadata?.namespace ?? ""];
       const cells = cellsOf(row, columns).map((cell, i) => ({
@@ -115,10 +120,13 @@ function tablePrinter(
         isName: columns[i]?.format === "name",
         isWide: columns[i]?.priority !== 0,
       }));
-      const printed = line(
+      const printed = visibleCells(
         namespace,
         cells.map(({ cell, isName }) => (withKind && isName ? `${kind}/${cell}` : cell)),
-        [...keys.map((key) => metadata?.labels?.[key] ?? ""), joined(pairsOf(metadata?.labels))],
+        [
+          ...labelKeys.map((key) => metadata?.labels?.[key] ?? ""),
+          joined(pairsOf(metadata?.labels)),
+        ],
       );
       const shown = cells.filter(({ isWide }) => !isWide || call.has("output"));
       call.onPrinted?.({ row: { kind, namespace, columns: shown }, text: printed.join(" ") });
@@ -126,10 +134,10 @@ function tablePrinter(
     });
     if (widths.length === 0 && !call.has("no-headers"))
       lines.unshift(
-        line(
+        visibleCells(
           "NAMESPACE",
           columns.map(({ name }) => name.toUpperCase()),
-          [...keys.map((key) => key.replace(/^.*\//, "").toUpperCase()), "LABELS"],
+          [...labelKeys.map((key) => key.replace(/^.*\//, "").toUpperCase()), "LABELS"],
         ),
       );
     call.print(alignColumns(lines, 3, widths));
@@ -218,10 +226,10 @@ async function get(call: Invocation, cellsOf: CellsOf = ({ cells }) => cells): P
     return;
   }
   const wanted = await readReferences(call);
-  const only = wanted.length === 1 ? wanted[0] : undefined;
+  const onlyReference = wanted.length === 1 ? wanted[0] : undefined;
   if (call.has("watch") || call.has("watch-only")) {
-    if (!only) throw new Error("you may only specify a single resource type");
-    return watch(call, only, cellsOf);
+    if (!onlyReference) throw new Error("you may only specify a single resource type");
+    return watch(call, onlyReference, cellsOf);
   }
   if (wantsTable(call)) return printTables(call, wanted, cellsOf);
   const found: Target[][] = [];
@@ -231,7 +239,7 @@ async function get(call: Invocation, cellsOf: CellsOf = ({ cells }) => cells): P
     async (one) => found.push(await fetchAll(call, [one])),
     () => {
       if (found.length > 0)
-        printObjects(call, sorted(call, found.flat()), only?.name !== undefined);
+        printObjects(call, sortByFlag(call, found.flat()), onlyReference?.name !== undefined);
     },
   );
 }

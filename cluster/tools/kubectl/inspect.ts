@@ -23,7 +23,7 @@ function typeOf(schema: Schema): string {
   );
 }
 
-const paragraph = (text = "<empty>") =>
+const wrapParagraph = (text = "<empty>") =>
   text.replace(/\s+/g, " ").replace(/(.{1,74}|\S+)(?: |$)/g, "    $1\n");
 
 async function explain({ api, args, print }: Invocation): Promise<void> {
@@ -36,10 +36,10 @@ async function explain({ api, args, print }: Invocation): Promise<void> {
     "GET",
     `/openapi/v3/${groupPath({ group, version })}`,
   );
-  const inside = (schema: Schema) => resolve(schema.items ?? schema, schemas);
+  const resolveItems = (schema: Schema) => resolve(schema.items ?? schema, schemas);
   const field = path.reduce(
     (schema, name) => {
-      const next = propertyOf(inside(schema), name);
+      const next = propertyOf(resolveItems(schema), name);
       if (!next) throw new Error(`field "${name}" does not exist`);
       return next;
     },
@@ -47,15 +47,19 @@ async function explain({ api, args, print }: Invocation): Promise<void> {
   );
   print(`${group && `GROUP:      ${group}\n`}KIND:       ${kind}\nVERSION:    ${version}\n`);
   if (path.length > 0) print(`FIELD: ${path.at(-1)} <${typeOf(field)}>\n`);
-  print(`DESCRIPTION:\n${paragraph(field.description ?? inside(field).description)}`);
-  const { properties, required: mandatory = [] } = inside(field);
+  print(`DESCRIPTION:\n${wrapParagraph(field.description ?? resolveItems(field).description)}`);
+  const { properties, required: mandatory = [] } = resolveItems(field);
   if (properties) print("FIELDS:");
   for (const [name, one] of Object.entries(properties ?? {}))
     print(
-      `  ${name}\t<${typeOf(one)}>${mandatory.includes(name) ? " -required-" : ""}\n${paragraph(one.description ?? inside(one).description)}`,
+      `  ${name}\t<${typeOf(one)}>${mandatory.includes(name) ? " -required-" : ""}\n${wrapParagraph(one.description ?? resolveItems(one).description)}`,
     );
 }
 
+/**
+ * Parses the value of `kubectl wait --for`. The returned test gets undefined for an object that does not
+ * exist.
+ */
 function conditionOf(text: string): (object: object | undefined) => boolean {
   if (text === "delete") return (object) => object === undefined;
   if (text === "create") return (object) => object !== undefined;

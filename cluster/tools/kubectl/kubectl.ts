@@ -70,7 +70,7 @@ const aliases = new Map(
   }),
 );
 
-function whyMissing(name: string): Text {
+function missingCommandText(name: string): Text {
   if (["cp", "proxy"].includes(name))
     return {
       en: `"kubectl ${name}" isn't available, because the containers are simulated. Try "kubectl exec", "kubectl logs" or "curl SERVICE".`,
@@ -82,7 +82,7 @@ function whyMissing(name: string): Text {
   };
 }
 
-function whyUnknown(command: string, flag: string): Text {
+function unknownFlagText(command: string, flag: string): Text {
   return {
     en: `unknown flag: ${flag}. "kubectl ${command} --help" lists what this kubectl supports.`,
     zh: `不支持参数 ${flag}。运行 kubectl ${command} --help 查看这里支持的用法。`,
@@ -117,15 +117,17 @@ export class Kubectl {
   async run(argv: readonly string[], environment: Environment): Promise<void> {
     const { locale, write } = environment;
     const print = (line: string) => write(`${line}\n`);
-    const list = (some: readonly string[]) =>
-      print(alignColumns(some.map((one) => [`kubectl ${one}`, commands[one]!.summary[locale]])));
+    const printSummaries = (commandNames: readonly string[]) =>
+      print(
+        alignColumns(commandNames.map((one) => [`kubectl ${one}`, commands[one]!.summary[locale]])),
+      );
     const global = parseFlags(argv, globalFlags);
     const words = global.args.slice(global.args[0] === "help" ? 1 : 0);
-    if (words.length === 0) return list(names);
+    if (words.length === 0) return printSummaries(names);
     const { name, command, length, family } = lookUp(words);
     if (!command) {
-      if (words.length === length) return list(family);
-      throw new ExplainedError(whyMissing(words.slice(0, length + 1).join(" ")));
+      if (words.length === length) return printSummaries(family);
+      throw new ExplainedError(missingCommandText(words.slice(0, length + 1).join(" ")));
     }
     const spec = `${command.flags} ${globalFlags}`;
     if (global.values.has("help") || global.args[0] === "help") {
@@ -134,10 +136,10 @@ export class Kubectl {
         print(
           `  ${flag.short ? `-${flag.short},` : "   "} --${flag.name}${flag.takesValue ? "=…" : ""}`,
         );
-      return family.length > 0 ? list(family) : undefined;
+      return family.length > 0 ? printSummaries(family) : undefined;
     }
     const { args, values, rest, unknown } = parseFlags(argv, spec);
-    if (unknown[0]) throw new ExplainedError(whyUnknown(name, unknown[0]));
+    if (unknown[0]) throw new ExplainedError(unknownFlagText(name, unknown[0]));
     const defaults: Record<string, string | undefined> = {
       "field-manager": command.flags.includes("field-manager") ? `kubectl-${words[0]}` : undefined,
       output: values.has("template") ? "go-template" : undefined,

@@ -72,8 +72,8 @@ function objectsIn(document: unknown, source: string): KubernetesObject[] {
   return [document];
 }
 
-/** What copying from a web page or typing with an input method leaves in a manifest. */
-const slips: readonly (readonly [RegExp, Text])[] = [
+/** The stray characters that a web page or an input method leaves in a manifest, each with advice. */
+const commonTypos: readonly (readonly [RegExp, Text])[] = [
   [
     /^```/,
     { en: "is a Markdown code fence. Remove it.", zh: "是 Markdown 的代码块标记，请删除。" },
@@ -96,7 +96,7 @@ const slips: readonly (readonly [RegExp, Text])[] = [
 
 function parseError(message: string, text: string): Error {
   for (const [i, line] of text.split("\n").entries())
-    for (const [pattern, { en, zh }] of slips)
+    for (const [pattern, { en, zh }] of commonTypos)
       if (pattern.test(line))
         return new ExplainedError({
           en: `${message}\nLine ${i + 1} ${en}`,

@@ -81,6 +81,7 @@ async function evict(call: Invocation, pod: Target<Pod>): Promise<void> {
 }
 
 function withChange(taints: readonly Taint[], change: string, mayOverwrite: boolean): Taint[] {
+  // A change is `KEY[=VALUE][:EFFECT]`. A final `-` removes the taint.
   const [, key, value, effect, removes] =
     /^([^=:]+?)(?:=([^:]*))?(?::(NoSchedule|PreferNoSchedule|NoExecute))?(-)?$/.exec(change) ?? [];
   if (!key || (!effect && !removes))
@@ -124,25 +125,31 @@ export const nodeCommands: Commands = {
             labelSelector: call.flag("pod-selector"),
           })
         ).flatMap((pod) => (isMirrorPod(pod) ? [] : targetOf(resource, pod)));
-        const daemons = all.filter(
+        const daemonSetPods = all.filter(
           ({ object }) => !hasEnded(object) && getControllerOf(object)?.kind === "DaemonSet",
         );
-        const pods = all.filter((pod) => !daemons.includes(pod));
-        if (daemons.length > 0 && !call.has("ignore-daemonsets"))
+        const pods = all.filter((pod) => !daemonSetPods.includes(pod));
+        if (daemonSetPods.length > 0 && !call.has("ignore-daemonsets"))
           throw new Error(
-            `cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore): ${namesOf(daemons)}`,
+            `cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore): ${namesOf(daemonSetPods)}`,
           );
-        const protect = (flag: string, which: string, applies: (pod: Pod) => unknown) => {
+        const requireFlagFor = (
+          flag: string,
+          description: string,
+          applies: (pod: Pod) => unknown,
+        ) => {
           const names = namesOf(pods.filter(({ object }) => !hasEnded(object) && applies(object)));
           if (names && !call.has(flag))
-            throw new Error(`cannot delete Pods ${which} (use --${flag} to override): ${names}`);
+            throw new Error(
+              `cannot delete Pods ${description} (use --${flag} to override): ${names}`,
+            );
         };
-        protect("force", "that declare no controller", (pod) => !getControllerOf(pod));
-        protect("delete-emptydir-data", "with local storage", ({ spec }) =>
+        requireFlagFor("force", "that declare no controller", (pod) => !getControllerOf(pod));
+        requireFlagFor("delete-emptydir-data", "with local storage", ({ spec }) =>
           spec?.volumes?.some(({ emptyDir }) => emptyDir),
         );
-        if (daemons.length > 0)
-          call.warn(`Warning: ignoring DaemonSet-managed Pods: ${namesOf(daemons)}`);
+        if (daemonSetPods.length > 0)
+          call.warn(`Warning: ignoring DaemonSet-managed Pods: ${namesOf(daemonSetPods)}`);
         const remove = call.has("disable-eviction") ? deletePod : evict;
         if (dryRunOf(call) === "client")
           for (const { namespace, name } of pods)

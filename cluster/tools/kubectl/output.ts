@@ -6,6 +6,7 @@ import type { Invocation } from "./command";
 import { printTemplate } from "./go-template/print";
 import { readFile } from "./manifests";
 
+/** The flags that choose an output format, in the format of `Command.flags`. */
 export const printing = "output|o= template= show-managed-fields";
 
 /** Lines up cells. Pass the same `widths` again, and later rows line up with earlier ones. */
@@ -44,12 +45,12 @@ export function visiblePart({ has }: Invocation, object: KubernetesObject): Kube
 
 /** The Go template that `-o` and `--template` give. Undefined for any other format. */
 function templateOf(call: Invocation): string | undefined {
-  const [, format, given = ""] =
+  const [, format, inlineValue = ""] =
     /^(go-template|go-template-file|template|templatefile)(?:=(.*))?$/s.exec(
       call.flag("output") ?? "",
     ) ?? [];
   if (format === undefined) return undefined;
-  const value = call.flag("template") || given;
+  const value = call.flag("template") || inlineValue;
   if (!value) throw new Error("template format specified but no template given");
   return format.endsWith("file") ? readFile(call, value) : value;
 }
@@ -57,22 +58,25 @@ function templateOf(call: Invocation): string | undefined {
 /** Prints one object, or several as a List. */
 export function printObject(call: Invocation, found: KubernetesObject | KubernetesObject[]): void {
   const format = call.flag("output") ?? "";
-  const whole = (show: (object: KubernetesObject) => KubernetesObject) =>
+  const buildOutput = (transform: (object: KubernetesObject) => KubernetesObject) =>
     Array.isArray(found)
       ? {
           apiVersion: "v1",
           kind: "List",
           metadata: { resourceVersion: "" },
-          items: found.map(show),
+          items: found.map(transform),
         }
-      : show(found);
-  const visible = whole((object) => visiblePart(call, object));
+      : transform(found);
+  const visible = buildOutput((object) => visiblePart(call, object));
   const template = templateOf(call);
-  if (template !== undefined) printTemplate(call, template, toJson(whole((all) => all)));
+  if (template !== undefined)
+    printTemplate(call, template, toJson(buildOutput((object) => object)));
   else if (format === "json") call.print(toJson(visible, 4));
   else if (format === "yaml") call.write(toYaml(visible));
   else if (format.startsWith("jsonpath="))
-    call.write(render(JSON.parse(toJson(whole((all) => all))), format.slice("jsonpath=".length)));
+    call.write(
+      render(JSON.parse(toJson(buildOutput((object) => object))), format.slice("jsonpath=".length)),
+    );
   else
     throw new Error(
       `unable to match a printer suitable for the output format "${format}", allowed formats are: custom-columns,go-template,go-template-file,json,jsonpath,name,template,templatefile,wide,yaml`,

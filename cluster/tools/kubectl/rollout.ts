@@ -29,21 +29,21 @@ const changeCause = "kubernetes.io/change-cause";
 const isDeployment = ({ resource }: Workload) => resource.kind === "Deployment";
 
 const status: Action = (call, { path }) => {
-  let last = "";
+  let lastMessage = "";
   return poll(call, async () => {
     const { message, isDone } = rolloutProgress(await call.api.json("GET", path));
-    if (message !== last) call.print((last = message));
+    if (message !== lastMessage) call.print((lastMessage = message));
     return isDone || call.flag("watch") === "false";
   });
 };
 
 /** Oldest first. A Deployment keeps them in ReplicaSets, and the other kinds in ControllerRevisions. */
-async function revisions({ api }: Invocation, target: Workload): Promise<Revision[]> {
+async function listRevisions({ api }: Invocation, target: Workload): Promise<Revision[]> {
   const type = isDeployment(target) ? "replicasets" : "controllerrevisions";
-  const all = await api.list<ReplicaSet & Partial<ControllerRevision>>(
+  const allRevisions = await api.list<ReplicaSet & Partial<ControllerRevision>>(
     `/apis/apps/v1/namespaces/${target.namespace}/${type}`,
   );
-  return all
+  return allRevisions
     .filter((one) => isControlledBy(one, target.object))
     .map((one) => {
       const [stored] = select(one.data ?? one, ".spec.template") as (PodTemplateSpec & {
@@ -59,20 +59,20 @@ async function revisions({ api }: Invocation, target: Workload): Promise<Revisio
     .sort((a, b) => a.number - b.number);
 }
 
-function revision(all: readonly Revision[], number: number): Revision {
-  const found = all.find((one) => one.number === number);
+function findRevision(allRevisions: readonly Revision[], number: number): Revision {
+  const found = allRevisions.find((one) => one.number === number);
   if (!found) throw new Error(`unable to find specified revision ${number} in history`);
   return found;
 }
 
 const history: Action = async (call, target) => {
-  const all = await revisions(call, target);
+  const allRevisions = await listRevisions(call, target);
   const number = integer(call.flag("revision") ?? "0");
   if (number > 0)
     return call.print(
-      `${target.label} with revision #${number}\n${formatFields(templateFields(revision(all, number).template))}`,
+      `${target.label} with revision #${number}\n${formatFields(templateFields(findRevision(allRevisions, number).template))}`,
     );
-  const rows = all.map((one) => [String(one.number), one.cause ?? none]);
+  const rows = allRevisions.map((one) => [String(one.number), one.cause ?? none]);
   call.print(`${target.label}\n${alignColumns([["REVISION", "CHANGE-CAUSE"], ...rows], 2)}`);
 };
 
@@ -82,9 +82,9 @@ const undo: Action = async (call, target) => {
     throw new Error(
       "you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again",
     );
-  const all = await revisions(call, target);
+  const allRevisions = await listRevisions(call, target);
   const number = integer(call.flag("to-revision") ?? "0");
-  const wanted = number > 0 ? revision(all, number) : all.at(-2);
+  const wanted = number > 0 ? findRevision(allRevisions, number) : allRevisions.at(-2);
   if (!wanted)
     throw new Error(
       isDeployment(target)
@@ -109,16 +109,16 @@ const undo: Action = async (call, target) => {
   report(call, await patch(call, target, operations, jsonPatch), "rolled back");
 };
 
-const refusal = ({ resource, name }: Workload, problem: string) =>
+const workloadError = ({ resource, name }: Workload, problem: string) =>
   new Error(`${resource.name}.apps "${name}" ${problem}`);
 
 const setPaused =
   (paused: boolean): Action =>
   async (call, target) => {
     if (!isDeployment(target))
-      throw refusal(target, `${paused ? "pausing" : "resuming"} is not supported`);
+      throw workloadError(target, `${paused ? "pausing" : "resuming"} is not supported`);
     if ((target.object.spec?.paused ?? false) === paused)
-      throw refusal(target, `is ${paused ? "already" : "not"} paused`);
+      throw workloadError(target, `is ${paused ? "already" : "not"} paused`);
     report(
       call,
       await patch(call, target, { spec: { paused: paused || null } }),
@@ -128,7 +128,7 @@ const setPaused =
 
 const restart: Action = async (call, target) => {
   if (target.object.spec?.paused)
-    throw refusal(target, "can't restart paused deployment (run rollout resume first)");
+    throw workloadError(target, "can't restart paused deployment (run rollout resume first)");
   const annotations = { "kubectl.kubernetes.io/restartedAt": timestamp(call.now()) };
   report(
     call,

@@ -37,7 +37,7 @@ function podFrom(call: Invocation, name: string): object {
 }
 
 /** Attaches to a new pod. If the pod is never restarted, kubectl ends with its exit code. */
-async function attendTo(call: Invocation, target: Target<Pod>): Promise<void> {
+async function attachAndWait(call: Invocation, target: Target<Pod>): Promise<void> {
   const { namespace, name, object } = target;
   await attachWhenStarted(call, target, object.spec!.containers[0]!.name);
   if (object.spec?.restartPolicy !== "Never" || call.has("leave-stdin-open")) return;
@@ -63,7 +63,7 @@ async function run(call: Invocation): Promise<void> {
   const created = await create(call, await manifestTarget(call, pod));
   if (!attaches) return report(call, created, "created");
   try {
-    await attendTo(call, created);
+    await attachAndWait(call, created);
   } finally {
     if (call.has("rm")) {
       await call.api.send("DELETE", created.path, { body: { propagationPolicy: "Background" } });

@@ -21,14 +21,15 @@ export interface Target<T = KubernetesObject> extends Reference {
   readonly label: string;
 }
 
+/** The flags that select objects, in the format of `Command.flags`. */
 export const selecting = "selector|l= filename|f= all";
 
 export function targetOf<T extends KubernetesObject>(
   resource: Resource,
   object: T,
-  otherwise = "",
+  defaultNamespace = "",
 ): Target<T> {
-  const { name = "", namespace = otherwise } = object.metadata ?? {};
+  const { name = "", namespace = defaultNamespace } = object.metadata ?? {};
   return {
     resource,
     object,
@@ -59,13 +60,16 @@ export async function manifestTarget(
       `the namespace from the provided object "${namespace}" does not match the namespace "${call.namespace}". You must pass '--namespace=${namespace}' to perform this operation.`,
     );
   // Generated manifests get a namespace only on request, so that they can be applied anywhere.
-  const isPlaced = resource.namespaced && (source !== undefined || call.has("namespace"));
+  const getsNamespace = resource.namespaced && (source !== undefined || call.has("namespace"));
   const { namespace: _, ...metadata } = object.metadata ?? {};
-  const placed = {
+  const withNamespace = {
     ...object,
-    metadata: { ...metadata, ...(isPlaced && { namespace: namespace || call.namespace }) },
+    metadata: { ...metadata, ...(getsNamespace && { namespace: namespace || call.namespace }) },
   };
-  return { ...targetOf(resource, placed, resource.namespaced ? call.namespace : ""), source };
+  return {
+    ...targetOf(resource, withNamespace, resource.namespaced ? call.namespace : ""),
+    source,
+  };
 }
 
 /** Acts on each object in the files of `-f`, even if some fail. */
@@ -142,7 +146,7 @@ export async function fetchAll<T extends KubernetesObject>(
 }
 
 /** Changing all objects of a type takes `--all` or a selector. */
-async function select<T>(
+async function loadSelected<T>(
   call: Invocation,
   args: readonly string[],
   load: (wanted: Reference[]) => Promise<T[]>,
@@ -157,10 +161,10 @@ async function select<T>(
 
 /** The objects that a command changes. */
 export const targets = <T extends KubernetesObject>(call: Invocation, args = call.args) =>
-  select(call, args, (wanted) => fetchAll<T>(call, wanted));
+  loadSelected(call, args, (wanted) => fetchAll<T>(call, wanted));
 
 /** Like `targets`, but doesn't read the objects whose names are known. */
 export const namedReferences = (call: Invocation) =>
-  select<Reference>(call, call.args, async (wanted) =>
+  loadSelected<Reference>(call, call.args, async (wanted) =>
     wanted.every(({ name }) => name) ? wanted : fetchAll(call, wanted),
   );

@@ -14,7 +14,7 @@ interface Usage {
   readonly memory: number;
 }
 
-const total = (lists: readonly (ResourceList | undefined)[]): Usage => ({
+const sumUsage = (lists: readonly (ResourceList | undefined)[]): Usage => ({
   cpu: lists.reduce((sum, list) => sum + parseQuantity(list?.cpu ?? "0").milliValue(), 0),
   memory: lists.reduce((sum, list) => sum + parseQuantity(list?.memory ?? "0").value(), 0),
 });
@@ -42,9 +42,10 @@ function printRows(
   header: string[],
   rows: { cells: string[]; usage: Usage }[],
 ): void {
-  const by = call.flag("sort-by");
-  if (by === "cpu" || by === "memory") rows.sort((a, b) => b.usage[by] - a.usage[by]);
-  else if (by !== undefined) throw new Error("--sort-by accepts only cpu or memory");
+  const sortBy = call.flag("sort-by");
+  if (sortBy === "cpu" || sortBy === "memory")
+    rows.sort((a, b) => b.usage[sortBy] - a.usage[sortBy]);
+  else if (sortBy !== undefined) throw new Error("--sort-by accepts only cpu or memory");
   const lines = rows.map(({ cells }) => cells);
   call.print(alignColumns(call.has("no-headers") ? lines : [header, ...lines]));
 }
@@ -55,9 +56,9 @@ async function topPods(call: Invocation): Promise<void> {
   const byContainer = call.has("containers");
   const inNamespace = (namespace = "") => (call.namespace ? [] : [namespace]);
   const rows = pods.flatMap(({ metadata: { name = "", namespace } = {}, containers = [] }) =>
-    (byContainer ? containers.map((one) => [one]) : [containers]).map((some) => {
-      const usage = total(some.map((one) => one.usage));
-      const names = byContainer ? [name, some[0]!.name] : [name];
+    (byContainer ? containers.map((one) => [one]) : [containers]).map((rowContainers) => {
+      const usage = sumUsage(rowContainers.map((one) => one.usage));
+      const names = byContainer ? [name, rowContainers[0]!.name] : [name];
       return {
         usage,
         cells: [...inNamespace(namespace), ...names, cpuText(usage), memoryText(usage)],
@@ -77,7 +78,7 @@ async function topNodes(call: Invocation): Promise<void> {
     fieldSelector: call.args[0] && `metadata.name=${call.args[0]}`,
   });
   const rows = nodes.map(({ metadata: { name = "" } = {}, status }) => {
-    const [usage, allocatable] = [total([metrics.get(name)]), total([status?.allocatable])];
+    const [usage, allocatable] = [sumUsage([metrics.get(name)]), sumUsage([status?.allocatable])];
     const share = (key: keyof Usage) =>
       `${Math.floor((100 * usage[key]) / (allocatable[key] || Infinity))}%`;
     const cells = [cpuText(usage), share("cpu"), memoryText(usage), share("memory")];

@@ -62,7 +62,7 @@ export function resetNetwork(remote: Remote): void {
 
 const specOf = ({ chain, port }: Rule) => `${chain} -p tcp -m tcp --dport ${port} -j DROP`;
 
-function listing(chain: string, rules: readonly Rule[], isNumbered: boolean): string[] {
+function formatChain(chain: string, rules: readonly Rule[], isNumbered: boolean): string[] {
   const number = (text: unknown) => (isNumbered ? String(text).padEnd(5) : "");
   return [
     `Chain ${chain} (policy ACCEPT)`,
@@ -85,24 +85,24 @@ const iptables: MachineCommand = (call, remote) => {
   const [chain, position] = operands;
   if (chain && !chains.includes(chain))
     throw new sh.CommandError("No chain/target/match by that name.");
-  const named = chain ? [chain] : chains;
-  const possible = possibleRules(remote);
-  const active = possible.filter(
-    (rule) => named.includes(rule.chain) && isCut(remote, rule.targets),
+  const selectedChains = chain ? [chain] : chains;
+  const candidateRules = possibleRules(remote);
+  const active = candidateRules.filter(
+    (rule) => selectedChains.includes(rule.chain) && isCut(remote, rule.targets),
   );
   if (options.has("S"))
     return printLines(call, [
-      ...named.map((name) => `-P ${name} ACCEPT`),
+      ...selectedChains.map((name) => `-P ${name} ACCEPT`),
       ...active.map((rule) => `-A ${specOf(rule)}`),
     ]);
   if (options.has("L")) {
     const listOf = (name: string) =>
-      listing(
+      formatChain(
         name,
         active.filter((rule) => rule.chain === name),
         options.has("line-numbers"),
       );
-    return printLines(call, named.flatMap((name) => ["", ...listOf(name)]).slice(1));
+    return printLines(call, selectedChains.flatMap((name) => ["", ...listOf(name)]).slice(1));
   }
   if (options.has("F"))
     return setCut(
@@ -118,7 +118,7 @@ const iptables: MachineCommand = (call, remote) => {
     option("p") === "tcp" &&
     option("j") === "DROP";
   if (options.has("A") || options.has("I")) {
-    const rule = possible.find(isDescribed);
+    const rule = candidateRules.find(isDescribed);
     if (rule) return setCut(remote, rule.targets, true);
     // A list of the possible rules would give a mission's faulty rule away.
     throw new sh.NotSimulated(
@@ -146,8 +146,9 @@ const ip: MachineCommand = (call, remote) => {
     return printLines(call, routeLines(remote));
   const showsAddresses = object !== "" && "address".startsWith(object);
   const isLink = object !== "" && "link".startsWith(object);
-  const isSet = isLink && verb === "set" && rest.length === 2 && /^(up|down)$/.test(rest[1]!);
-  if (!isSet && !((isLink || showsAddresses) && isListing && rest.length < 2))
+  const setsLinkState =
+    isLink && verb === "set" && rest.length === 2 && /^(up|down)$/.test(rest[1]!);
+  if (!setsLinkState && !((isLink || showsAddresses) && isListing && rest.length < 2))
     throw new sh.NotSimulated(
       `ip ${call.args.join(" ")} (use ip link, ip addr, ip route or ip link set)`,
     );
@@ -164,7 +165,7 @@ const ip: MachineCommand = (call, remote) => {
   const [device, state] = rest;
   if (device && !links.some(({ name }) => name === device))
     throw new sh.CommandError(`Cannot find device "${device}"`);
-  if (isSet) {
+  if (setsLinkState) {
     if (device === "eth1") return setCut(remote, members, state === "down");
     if (state === "down")
       throw new sh.NotSimulated(`taking down ${device}, which would lock you out,`);
@@ -174,13 +175,13 @@ const ip: MachineCommand = (call, remote) => {
     if (device && device !== name) continue;
     const isLoopback = name === "lo";
     const flags = `<${isLoopback ? "LOOPBACK" : "BROADCAST,MULTICAST"}${isUp ? ",UP,LOWER_UP" : ""}>`;
-    const shown = isLoopback ? "UNKNOWN" : isUp ? "UP" : "DOWN";
+    const linkState = isLoopback ? "UNKNOWN" : isUp ? "UP" : "DOWN";
     printLines(
       call,
       isBrief
-        ? [`${name.padEnd(17)}${shown.padEnd(15)}${showsAddresses ? address : flags}`]
+        ? [`${name.padEnd(17)}${linkState.padEnd(15)}${showsAddresses ? address : flags}`]
         : [
-            `${i + 1}: ${name}: ${flags} mtu ${isLoopback ? 65536 : 1500} state ${shown}`,
+            `${i + 1}: ${name}: ${flags} mtu ${isLoopback ? 65536 : 1500} state ${linkState}`,
             ...(name === "eth1" ? ["    alias etcd network"] : []),
             ...(showsAddresses ? [`    inet ${address}`] : []),
           ],

@@ -34,17 +34,17 @@ function linesOf(rule: Rule): string[] {
   return peers.map((one) => `${localMatch(rule)} ${one}${ports} accept comment "${rule.policy}"`);
 }
 
-function listing({ isolated, rules }: FirewallStatus): string[] {
+function formatRuleset({ isolated, rules }: FirewallStatus): string[] {
   const chains = directions.flatMap((direction) => {
-    const own = <T extends Isolation>(entries: readonly T[]) =>
+    const inDirection = <T extends Isolation>(entries: readonly T[]) =>
       entries
         .filter((entry) => entry.direction === direction)
         .sort((a, b) => compareIPs(a.address, b.address));
     const lines = [
       "type filter hook forward priority filter; policy accept;",
       "ct state established,related accept",
-      ...own(rules).flatMap(linesOf),
-      ...own(isolated).map((entry) => `${localMatch(entry)} drop`),
+      ...inDirection(rules).flatMap(linesOf),
+      ...inDirection(isolated).map((entry) => `${localMatch(entry)} drop`),
     ];
     return [`  chain ${direction.toLowerCase()} {`, ...lines.map((line) => `    ${line}`), "  }"];
   });
@@ -58,6 +58,6 @@ export const nft: MachineCommand = (call, { live, machine, sh }) => {
   if (!live.cluster.machines.has(machine)) return;
   if (words === "list tables") return printLines(call, [table]);
   const status = live.network.firewalls.sync(machine);
-  printLines(call, listing(status));
+  printLines(call, formatRuleset(status));
   if (status.error) call.stderr(`The agent's last sync failed: ${status.error}\n`);
 };

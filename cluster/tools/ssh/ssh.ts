@@ -46,7 +46,7 @@ function hostOf(remote: Remote, { clock, network, terminal }: Call): Host {
   const manifests = live.machines.manifestsOf(machine, remote.origin, (path) => {
     throw new sh.NotSimulated(`a new or changed static pod (${manifestDirectory}${path})`);
   });
-  const own = Object.entries(machineCommands).map(([name, run]): [string, Command] => [
+  const wrappedCommands = Object.entries(machineCommands).map(([name, run]): [string, Command] => [
     name,
     (call) => {
       if (!live.machines.isOn(machine))
@@ -72,7 +72,11 @@ function hostOf(remote: Remote, { clock, network, terminal }: Call): Host {
       terminal?.onChange,
     ),
     env: new Map(Object.entries({ HOME: "/root", USER: "root" })),
-    terminal: { ...terminal!, jobs: undefined, commands: new Map([...terminal!.commands, ...own]) },
+    terminal: {
+      ...terminal!,
+      jobs: undefined,
+      commands: new Map([...terminal!.commands, ...wrappedCommands]),
+    },
   };
 }
 

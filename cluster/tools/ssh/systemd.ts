@@ -36,25 +36,33 @@ function journalOf(unit: string, { live, machine }: Remote): JournalLine[] {
     time,
     text: `${timestamp(time)} ${machine} ${program}: ${text}`,
   });
-  const containers = staticPodsOf(cluster, machine).flatMap((pod) =>
+  const containerLines = staticPodsOf(cluster, machine).flatMap((pod) =>
     (recorder.runs.get(pod.process) ?? []).flatMap(({ startedAt, finishedAt, exitCode }) => {
-      const which = `container ${pod.component} of pod kube-system/${podNameOf(pod)}`;
-      const exit = { time: finishedAt ?? 0, text: `warn ${which} exited with code ${exitCode}` };
-      return [{ time: startedAt, text: `info started ${which}` }, ...(exitCode ? [exit] : [])];
+      const containerLabel = `container ${pod.component} of pod kube-system/${podNameOf(pod)}`;
+      const exit = {
+        time: finishedAt ?? 0,
+        text: `warn ${containerLabel} exited with code ${exitCode}`,
+      };
+      return [
+        { time: startedAt, text: `info started ${containerLabel}` },
+        ...(exitCode ? [exit] : []),
+      ];
     }),
   );
-  const own = (unit === "kubelet" ? (recorder.runs.get(machine) ?? []) : []).flatMap(
+  const kubeletLines = (unit === "kubelet" ? (recorder.runs.get(machine) ?? []) : []).flatMap(
     ({ lines }) => lines,
   );
   return [
     ...(unit === "kubelet" ? machines.journalOf(machine) : []).map(({ time, text }) =>
       entry("systemd[1]", time, text),
     ),
-    ...[...containers, ...own].map((line) => entry(unit, line.time, logText(unit, line))),
+    ...[...containerLines, ...kubeletLines].map((line) =>
+      entry(unit, line.time, logText(unit, line)),
+    ),
   ].sort((a, b) => a.time - b.time);
 }
 
-function status(call: Call, unit: string, remote: Remote): void {
+function printStatus(call: Call, unit: string, remote: Remote): void {
   const isUp = isActive(unit, remote);
   const log = journalOf(unit, remote).slice(-10);
   printLines(call, [
@@ -100,7 +108,7 @@ const systemctl: MachineCommand = (call, remote) => {
   const isQuery = verb === "status" || verb === "is-active";
   const units = names.map((name) => unitOf(name, remote, isQuery ? 4 : 5));
   for (const unit of units) {
-    if (verb === "status") status(call, unit, remote);
+    if (verb === "status") printStatus(call, unit, remote);
     else if (isQuery) {
       if (!options.has("q")) printLines(call, [isActive(unit, remote) ? "active" : "inactive"]);
     } else if (unit === "kubelet") {
@@ -109,6 +117,7 @@ const systemctl: MachineCommand = (call, remote) => {
       // containerd is always up, and its containers would survive a restart.
     } else if (verb === "stop") throw new sh.NotSimulated("systemctl stop containerd");
   }
+  // systemctl exits with 3 if a unit is not active.
   return isQuery && !units.every((unit) => isActive(unit, remote)) ? 3 : 0;
 };
 
@@ -134,18 +143,18 @@ const journalctl: MachineCommand = async (call, remote) => {
       .sort((a, b) => a.time - b.time)
       .flatMap(({ time, text }) => (time >= since ? text : []));
   const [count = options.has("f") ? "10" : undefined] = options.get("n") ?? [];
-  let seen = read();
-  const shown = seen.slice(count ? Math.max(0, seen.length - remote.sh.numberOf(count)) : 0);
+  let entries = read();
+  const shown = entries.slice(count ? Math.max(0, entries.length - remote.sh.numberOf(count)) : 0);
   if (options.has("r")) shown.reverse();
-  printLines(call, seen.length > 0 ? shown : ["-- No entries --"]);
+  printLines(call, entries.length > 0 ? shown : ["-- No entries --"]);
   while (options.has("f") && remote.live.machines.isOn(remote.machine)) {
     await call.sleep(1_000);
-    const known = new Set(seen);
-    seen = read();
-    call.spend(seen.length);
+    const previousEntries = new Set(entries);
+    entries = read();
+    call.spend(entries.length);
     printLines(
       call,
-      seen.filter((line) => !known.has(line)),
+      entries.filter((line) => !previousEntries.has(line)),
     );
   }
 };

@@ -37,7 +37,7 @@ class ShellFiles extends Map<string, string> {
 
 /** One run of kubectl or of a tool that reaches the cluster. */
 export class Job {
-  /** Requests and skips under way. */
+  /** The number of requests and time skips under way. While there are any, virtual time passes even on a paused cluster. */
   urgent = 0;
   editor: { readonly draft: EditorText; close(saved: string | undefined): void } | undefined;
   /** Why its output could not be written. It still finishes its changes, but stops watching. */
@@ -74,7 +74,7 @@ export class Job {
       onPrinted,
     }: JobOptions,
   ): ToolContext {
-    const guarded = (write: (text: string) => void) => (text: string) => {
+    const guardWriter = (write: (text: string) => void) => (text: string) => {
       if (this.#isOver) return;
       onOutput(text);
       try {
@@ -84,7 +84,8 @@ export class Job {
         if (this.#watches.length > 0) this.#stopWatching();
       }
     };
-    const write = guarded(call.stdout);
+    const write = guardWriter(call.stdout);
+    // An `urgency` of 1 counts the wait in `urgent`, and 0 lets it take its normal time.
     const wait = async <T>(start: () => Promise<T>, urgency: number): Promise<T> => {
       if (this.#isOver) throw new Error("interrupted");
       this.urgent += urgency;
@@ -115,7 +116,7 @@ export class Job {
         if (close) this.#portClosers.push(close);
         return close !== undefined;
       },
-      warn: guarded((line) => call.stderr(`${line}\n`, true)),
+      warn: guardWriter((line) => call.stderr(`${line}\n`, true)),
       openEditor: hasEditor ? openEditor : undefined,
       files: new ShellFiles(call),
       print: (line) => write(`${line}\n`),

@@ -37,9 +37,9 @@ export interface ShellOptions {
   readonly tools?: Readonly<Record<string, Tool>>;
   /** Without it, no command can read what a person types. */
   readonly keyboard?: Keyboard;
-  /** Hears the output of kubectl and the other tools before any pipe does, with their arguments and input. */
-  readonly onToolOutput?: (text: string, given: readonly string[]) => void;
-  /** Hears the objects and rows behind the output of `kubectl get` and `describe`. */
+  /** Receives the output of kubectl and the other tools before any pipe does, with their arguments and input. */
+  readonly onToolOutput?: (text: string, argsAndInput: readonly string[]) => void;
+  /** Receives the objects and rows behind the output of `kubectl get` and `describe`. */
   readonly onPrinted?: Environment["onPrinted"];
 }
 
@@ -51,7 +51,7 @@ const isKubectl = (name: string | undefined) => name === "kubectl" || name === "
 /** How long the prompt waits for a new background job, in ms. A person would take longer to type the next line. */
 const jobHeadStart = 200;
 
-/** Runs command lines against a cluster, one at a time, in virtual time. The language and its utilities are the containers'. */
+/** Runs command lines against a cluster, one at a time, in virtual time. It uses the same shell and utilities as the containers. */
 export class Shell {
   readonly files: Map<string, string>;
   readonly kubeconfig: Environment["kubeconfig"];
@@ -68,7 +68,7 @@ export class Shell {
   readonly #onToolOutput: ShellOptions["onToolOutput"];
   readonly #onPrinted: ShellOptions["onPrinted"];
   readonly #ports = new ForwardedPorts();
-  readonly #background: Sh.JobTable;
+  readonly #backgroundJobs: Sh.JobTable;
   #isStartingJob = false;
   readonly #live: LiveCluster;
   readonly #locale: keyof Text;
@@ -79,7 +79,7 @@ export class Shell {
   readonly #jobs = new Set<Job>();
   #signals: Sh.Signals | undefined;
   /** Whether the last command reported its result with an exit code, and is no mistake in a mission's script. */
-  #isExcused = false;
+  #isExitCodeExpected = false;
 
   constructor(live: LiveCluster, locale: keyof Text, options: ShellOptions = {}) {
     this.files = options.files ?? new Map(Object.entries(manifests));
@@ -95,7 +95,7 @@ export class Shell {
     this.#onToolOutput = options.onToolOutput;
     this.#onPrinted = options.onPrinted;
     const sh = (this.#sh = live.shellModule);
-    this.#background = new sh.JobTable();
+    this.#backgroundJobs = new sh.JobTable();
     this.#host = {
       hostname: "terminal",
       clock: live.sim.clock,
@@ -184,7 +184,7 @@ export class Shell {
     }
     if (line !== typed) write(`${line}\n`);
     if (line.trim()) history.push(line.slice(0, 100_000));
-    const jobs = this.#background;
+    const jobs = this.#backgroundJobs;
     const earlier = jobs.listed.at(-1);
     const error = await this.run(line, write, writeError, observer);
     if (jobs.listed.some(({ pid, result }) => !result && pid > (earlier?.pid ?? 0))) {
@@ -210,16 +210,16 @@ export class Shell {
     const sh = this.#sh;
     const { clock } = this.#host;
     /** The last error is held back until something follows it, because it may be the line's result. */
-    let held = "";
-    const release = () => {
-      if (held) writeError(held);
-      held = "";
+    let heldError = "";
+    const flushError = () => {
+      if (heldError) writeError(heldError);
+      heldError = "";
     };
-    const stdout = (text: string) => void (text && (release(), write(text)));
+    const stdout = (text: string) => void (text && (flushError(), write(text)));
     const streams = {
       stdout,
       stderr: (text: string, isWarning = false) =>
-        isWarning ? stdout(text) : (release(), void (held = text)),
+        isWarning ? stdout(text) : (flushError(), void (heldError = text)),
       isTerminal: true,
       readLine: () =>
         Promise.reject(
@@ -227,9 +227,9 @@ export class Shell {
         ),
     };
     const onCommand = () => {
-      release();
+      flushError();
       // Later, only the line's background jobs call this.
-      if (this.#signals === signals) this.#isExcused = false;
+      if (this.#signals === signals) this.#isExitCodeExpected = false;
     };
     const terminal = {
       ...observer,
@@ -237,31 +237,32 @@ export class Shell {
       commands: this.#commands,
       pace: sh.terminalPace(clock),
       onCommand,
-      jobs: this.isInteractive ? this.#background : undefined,
+      jobs: this.isInteractive ? this.#backgroundJobs : undefined,
     };
     const signals = (this.#signals = new sh.Signals());
-    this.#isExcused = false;
+    this.#isExitCodeExpected = false;
     try {
       refuseStrangeSigns(sh.unquotedPartOf(line));
       const status = line.trim()
         ? await sh.runLine(line, { ...this.#host, terminal }, this.#state, streams, signals)
         : 0;
-      if (signals.isKilled) release();
-      else if (held || (status !== 0 && !this.#isExcused)) return held.replace(/\n$/, "");
+      if (signals.isKilled) flushError();
+      else if (heldError || (status !== 0 && !this.#isExitCodeExpected))
+        return heldError.replace(/\n$/, "");
       return undefined;
     } catch (error) {
-      release();
+      flushError();
       this.#state.status = 2;
       return errorText(error, this.#locale);
     } finally {
-      held = "";
+      heldError = "";
     }
   }
 
   async #runJob(name: string, call: Call, run: Tool["run"], stdin?: string): Promise<number> {
     const job = new Job();
-    const given = [...call.args, stdin ?? ""];
-    const onOutput = (text: string) => this.#onToolOutput?.(text, given);
+    const argsAndInput = [...call.args, stdin ?? ""];
+    const onOutput = (text: string) => this.#onToolOutput?.(text, argsAndInput);
     const options = {
       live: this.#live,
       locale: this.#locale,
@@ -278,7 +279,7 @@ export class Shell {
     let status;
     try {
       status = (await call.signals.during(job.run(start()))) ?? 0;
-      this.#isExcused = status !== 0;
+      this.#isExitCodeExpected = status !== 0;
     } catch (error) {
       if (call.signals.isKilled || error instanceof this.#sh.Interrupted) throw error;
       const text = errorText(error, this.#locale);

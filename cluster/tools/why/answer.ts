@@ -27,8 +27,8 @@ export function objectsOfType(
   { causes, resources }: Omit<Sources, "live" | "bundle">,
   type: string,
 ): TrackedObject[] {
-  const known = resources.find((one) => isNamed(one, type));
-  const path = known && [known.group, known.name].filter(Boolean).join("/");
+  const discovered = resources.find((one) => isNamed(one, type));
+  const path = discovered && [discovered.group, discovered.name].filter(Boolean).join("/");
   const word = type.toLowerCase().split(".")[0];
   return causes.ledger
     .all()
@@ -40,10 +40,12 @@ export function objectsOfType(
 function answerAboutRequest(sources: Sources, text: string): WhyResult {
   const { live, causes, bundle } = sources;
   const builder = new ExplanationBuilder(live, causes, bundle, "default");
+  // A request with a `reply` was sent to a Service or a pod. The others are kubectl's calls of the API
+  // server.
   const requests = [...causes.requests.values()].map(
     (one) => ("reply" in one && one.lastFailure) || one,
   );
-  const all = requests.map((request) =>
+  const candidates = requests.map((request) =>
     "reply" in request
       ? {
           request,
@@ -60,11 +62,13 @@ function answerAboutRequest(sources: Sources, text: string): WhyResult {
             (request.status !== 404 || request.request.method === "GET"),
         },
   );
-  const matching = all.filter(({ name }) => text.split(" ").every((word) => name.includes(word)));
+  const matching = candidates.filter(({ name }) =>
+    text.split(" ").every((word) => name.includes(word)),
+  );
   const failed = matching.filter((one) => one.hasFailed);
   // If the asker's last command failed, the question is not about what pods have sent since then.
-  const own = matching.findLast(({ actor }) => actor === "you");
-  const found = own?.hasFailed
+  const lastCommand = matching.findLast(({ actor }) => actor === "you");
+  const found = lastCommand?.hasFailed
     ? failed.findLast(({ actor }) => actor === "you" || actor === "terminal")
     : (failed.at(-1) ??
       matching.findLast(({ request }) => "reply" in request && isSlow(request)) ??
@@ -80,7 +84,7 @@ function answerAboutRequest(sources: Sources, text: string): WhyResult {
 }
 
 /** @param recorded the objects of the question's type, in all namespaces */
-function noRecord(
+function describeMissingRecord(
   builder: ExplanationBuilder,
   { type, name, namespace }: Extract<Question, { about: "object" }>,
   recorded: readonly TrackedObject[],
@@ -93,9 +97,13 @@ function noRecord(
       `There is no record of ${type}/${name} in the namespace ${namespace}. Another namespace has one: ${elsewhere}`,
       `命名空间 ${namespace} 里没有 ${type}/${name} 的记录，别的命名空间里有：${elsewhere}`,
     );
-  const containing = recorded.filter((one) => one.name.includes(name));
-  const here = recorded.filter((one) => exists(one) && (one.namespace || namespace) === namespace);
-  const labels = (containing.length > 0 ? containing : here).map((one) => builder.label(one));
+  const partialMatches = recorded.filter((one) => one.name.includes(name));
+  const inNamespace = recorded.filter(
+    (one) => exists(one) && (one.namespace || namespace) === namespace,
+  );
+  const labels = (partialMatches.length > 0 ? partialMatches : inNamespace).map((one) =>
+    builder.label(one),
+  );
   const names = formatNames(closestFirst(name, labels));
   return say(
     `There is no record of ${type}/${name}. It never existed, or was deleted so long ago that its history has been dropped.${names && ` There are records of: ${names}`}`,
@@ -108,9 +116,9 @@ export function answer(sources: Sources, question: Question): WhyResult {
   const { type, name, namespace, field, isHistory } = question;
   const builder = new ExplanationBuilder(sources.live, sources.causes, sources.bundle, namespace);
   const ofType = objectsOfType(sources, type);
-  const isHere = (one: TrackedObject) => !one.namespace || one.namespace === namespace;
-  const tracked = ofType.findLast((one) => one.name === name && isHere(one));
-  if (!tracked) return unanswerable(noRecord(builder, question, ofType));
+  const isInNamespace = (one: TrackedObject) => !one.namespace || one.namespace === namespace;
+  const tracked = ofType.findLast((one) => one.name === name && isInNamespace(one));
+  if (!tracked) return unanswerable(describeMissingRecord(builder, question, ofType));
   const line = questionLine(question);
   if (isHistory) return { explanation: historyOf(builder, line, tracked) };
   if (field === undefined) return { explanation: explainObject(builder, line, tracked) };

@@ -28,11 +28,12 @@ export function assemble(
 ): Explanation {
   const ordered = withCauses([...pendingSteps].sort((a, b) => a.time - b.time));
   const numberOf = (step: PendingStep) => ordered.indexOf(step) + 1;
-  const given = answers.filter((one) => !!one);
-  const relevant = withCauses(given).sort((a, b) => numberOf(a) - numberOf(b));
-  const certain = new Set(withCauses(given, ({ kind }) => kind !== "unknown"));
-  const starts = relevant.filter(({ kind, command }) => command && kind !== "action");
-  const roots = starts.flatMap((step): Root[] =>
+  const answerSteps = answers.filter((one) => !!one);
+  const relevant = withCauses(answerSteps).sort((a, b) => numberOf(a) - numberOf(b));
+  // A step is certain if an answer leads to it without passing through an unknown step.
+  const certain = new Set(withCauses(answerSteps, ({ kind }) => kind !== "unknown"));
+  const commandSteps = relevant.filter(({ kind, command }) => command && kind !== "action");
+  const roots = commandSteps.flatMap((step): Root[] =>
     (step.fields.size > 0 ? [...step.fields] : [undefined]).map((field) => ({
       step: numberOf(step),
       object: step.tracked && refOf(step.tracked),
@@ -41,16 +42,16 @@ export function assemble(
       isCertain: certain.has(step) && (field === undefined || step.certainFields.has(field)),
     })),
   );
-  const blamed = starts.filter((pending) =>
+  const blamed = commandSteps.filter((pending) =>
     roots.some(({ step, isCertain }) => isCertain && step === numberOf(pending)),
   );
-  const sameness = ({ command, tracked, certainFields }: PendingStep) =>
+  const duplicateKeyOf = ({ command, tracked, certainFields }: PendingStep) =>
     `${command} ${tracked?.uid} ${[...certainFields].join()}`;
-  const isDeepest = ({ kind, causes }: PendingStep) =>
+  const isDeepestFinding = ({ kind, causes }: PendingStep) =>
     kind === "finding" && withCauses([...causes]).every((one) => one.kind !== "finding");
-  const reasons = relevant.filter((one) => one.kind === "unknown" || isDeepest(one));
+  const reasons = relevant.filter((one) => one.kind === "unknown" || isDeepestFinding(one));
   // Where the chain is long, the headline's own causes bridge the gap to its beginning.
-  const next = given.flatMap(({ causes }) =>
+  const directCauses = answerSteps.flatMap(({ causes }) =>
     [...causes].filter(
       ({ kind }) => kind === "finding" || (kind === "action" && causes.size === 1),
     ),
@@ -59,7 +60,7 @@ export function assemble(
   const unexplained = relevant.filter(
     ({ kind, causes }) => kind === "finding" && [...causes].some((one) => one.kind === "unknown"),
   );
-  const bridge = [...next.slice(0, 3), ...unexplained.slice(0, 2)];
+  const bridge = [...directCauses.slice(0, 3), ...unexplained.slice(0, 2)];
   const steps = ordered.map((step) => stepOf(builder, bundle, step, numberOf));
   const texts = [
     headline,
@@ -72,7 +73,7 @@ export function assemble(
     object: tracked && refOf(tracked),
     summary: [
       ...new Map(texts.map((text) => [text.en, text])).values(),
-      ...[...groupedBy(blamed, sameness).values()]
+      ...[...groupedBy(blamed, duplicateKeyOf).values()]
         .map((group) => group.at(-1)!)
         .slice(-5)
         .map((step, i) => rootSentence(builder, step, numberOf(step), i > 0)),
@@ -87,7 +88,7 @@ export function assemble(
     isSilent:
       (!tracked || relevant.some(({ kind }) => kind === "unknown")) &&
       relevant.every(
-        (one) => one.kind === "unknown" || (given.includes(one) && one.kind !== "write"),
+        (one) => one.kind === "unknown" || (answerSteps.includes(one) && one.kind !== "write"),
       ),
   };
 }
@@ -135,7 +136,7 @@ function sourceLineOf(bundle: ClusterBundle, request: Request | undefined): Sour
  */
 function withCauses(
   pendingSteps: readonly PendingStep[],
-  isFollowed = (_draft: PendingStep) => true,
+  isFollowed = (_step: PendingStep) => true,
 ): PendingStep[] {
   const [visited, ordered] = [new Set<PendingStep>(), [] as PendingStep[]];
   const visit = (step: PendingStep): void => {

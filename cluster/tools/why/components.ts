@@ -1,11 +1,11 @@
-/** The names of those who write objects, and where the course explains them. */
+/** The names of the components and people that write objects, and where the course explains them. */
 import type { Text } from "@/lib/contract/text";
 import { homeOf } from "@/cluster/live/swappable-parts";
 import type { Step } from "./explanation";
 import type { Actor, Request } from "@/cluster/live/causes/facts";
 import { say } from "./words";
 
-/** `lesson#section` */
+/** The part of the course that explains each topic, as `lesson#section`. */
 export const lessons = {
   declare: "why-kubernetes#states",
   controller: "why-kubernetes#controller",
@@ -96,7 +96,7 @@ const controller = (kind: string, topic: Topic, zh = `${kind} 控制器`): Entry
   topic,
 ];
 
-const known: Readonly<Record<string, Entry>> = {
+const knownComponents: Readonly<Record<string, Entry>> = {
   DeploymentController: controller("Deployment", "replicaSets"),
   ReplicaSetController: controller("ReplicaSet", "controller"),
   ReplicationManager: controller("replication", "controller", "ReplicationController 控制器"),
@@ -150,6 +150,7 @@ export function componentOf(sender: Pick<Request, "process" | "controller" | "or
     const name = say(`The kubelet on ${process}`, `${process} 上的 kubelet`);
     return { id, process, name, topic: "kubelet" };
   }
-  const [name, topic] = known[id] ?? controller(id.replace(/Controller$/, ""), "controller");
+  const [name, topic] =
+    knownComponents[id] ?? controller(id.replace(/Controller$/, ""), "controller");
   return { id, process, name, topic };
 }

@@ -54,8 +54,11 @@ const diagnoses: Readonly<
   "policy/poddisruptionbudgets": diagnoseBudget,
 };
 
-/** The scheduler's choice, and the kubelet's steps. */
-function startOf(builder: ExplanationBuilder, pod: ObjectSnapshot<Pod>): Causes {
+/**
+ * Returns the last step of a pod's start, linked to the earlier ones: its binding, the image pull, Running
+ * and Ready.
+ */
+function tracePodStart(builder: ExplanationBuilder, pod: ObjectSnapshot<Pod>): Causes {
   const { tracked, version, object } = pod;
   const node = object.spec?.nodeName;
   if (!node) return [];
@@ -72,8 +75,11 @@ function startOf(builder: ExplanationBuilder, pod: ObjectSnapshot<Pod>): Causes 
   return [last];
 }
 
-/** An object that was left behind when its owner was deleted. */
-function orphaning(builder: ExplanationBuilder, item: ObjectSnapshot): PendingStep | undefined {
+/** Returns the write that removed the owner of an object or of its top owner, if there was one. */
+function traceOrphaning(
+  builder: ExplanationBuilder,
+  item: ObjectSnapshot,
+): PendingStep | undefined {
   let top: ObjectSnapshot | undefined = builder.topOwner(item);
   if (getControllerOf(top.object)) top = undefined;
   const setter = top && builder.setter(top.version, ".metadata.ownerReferences");
@@ -92,7 +98,7 @@ function stateOf(builder: ExplanationBuilder, { tracked, object }: ObjectSnapsho
 }
 
 /** A pod may look healthy only because the cluster has ignored a part of it, such as a mistyped command. */
-function notSimulated(builder: ExplanationBuilder, item: ObjectSnapshot): Text[] {
+function describeUnsimulatedParts(builder: ExplanationBuilder, item: ObjectSnapshot): Text[] {
   const { notes = [] } = (podOf(builder, item) ?? item).tracked;
   return notes
     .filter(({ reason }) => reason === "NotSimulated")
@@ -117,21 +123,24 @@ export function explainObject(
       `${label} 已经不存在，它在 ${time} 被删除。`,
     );
     const pod = tracked.resource === "pods" && builder.last(tracked);
-    const bare = say(
+    const noControllerNote = say(
       "It had no controller in its `ownerReferences`, so no workload replaces it.",
       "它的 `ownerReferences` 里没有控制器，所以不会有工作负载重新创建它。",
     );
-    const text = pod && !getControllerOf(pod.object) ? joinSentences(headline, bare) : headline;
+    const text =
+      pod && !getControllerOf(pod.object) ? joinSentences(headline, noControllerNote) : headline;
     return builder.finish(question, tracked, text, [removal, builder.deletion(tracked)]);
   }
   const isPod = tracked.resource === "pods";
-  const intent = item.version.text!.includes('"spec":')
+  const specWrite = item.version.text!.includes('"spec":')
     ? builder.setter(item.version, ".spec")
     : item.version;
-  const life = [
+  const historySteps = [
     creation,
-    orphaning(builder, item),
-    ...(isPod ? startOf(builder, item as ObjectSnapshot<Pod>) : [builder.write(intent, tracked)]),
+    traceOrphaning(builder, item),
+    ...(isPod
+      ? tracePodStart(builder, item as ObjectSnapshot<Pod>)
+      : [builder.write(specWrite, tracked)]),
   ];
   const diagnose = diagnoses[tracked.resource];
   const problem =
@@ -153,8 +162,8 @@ export function explainObject(
     tracked.resource === "batch/cronjobs"
       ? [comingRuns(builder, item as ObjectSnapshot<CronJob>)]
       : [];
-  const headline = joinSentences(state, ...schedule, ...notSimulated(builder, item));
-  const history = builder.finish(question, tracked, headline, life);
+  const headline = joinSentences(state, ...schedule, ...describeUnsimulatedParts(builder, item));
+  const history = builder.finish(question, tracked, headline, historySteps);
   if (isPod || !diagnose) return history;
   // The commands in the history of a workload would read like causes of a problem.
   return { ...history, summary: [headline], roots: [], isSilent: true };
@@ -191,16 +200,16 @@ export function explainField(
     version = before && builder.setter(before, path);
     if (version?.follows) writes.push(builder.field({ tracked, version }, path));
   }
-  const dropped = value === undefined ? explainPrunedField(builder, item, path) : [];
-  const is = exists(tracked) ? "is" : "was last";
+  const prunedSteps = value === undefined ? explainPrunedField(builder, item, path) : [];
+  const verb = exists(tracked) ? "is" : "was last";
   const headline: Text =
     value === undefined
-      ? say(`\`${field}\` of ${label} ${is} not set.`, `${label} 没有设置 \`${field}\`。`)
+      ? say(`\`${field}\` of ${label} ${verb} not set.`, `${label} 没有设置 \`${field}\`。`)
       : say(
-          `\`${field}\` of ${label} ${is} ${formatValue(value)}.`,
+          `\`${field}\` of ${label} ${verb} ${formatValue(value)}.`,
           `${label} 的 \`${field}\` 是 ${formatValue(value)}。`,
         );
-  if (dropped.length > 0) return builder.finish(question, tracked, headline, dropped);
+  if (prunedSteps.length > 0) return builder.finish(question, tracked, headline, prunedSteps);
   // The summary names the commands anyway, but not the components.
   const byComponent = writes[0]!.command ? undefined : writes[0];
   return builder.finish(question, tracked, headline, writes, byComponent);

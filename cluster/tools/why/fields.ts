@@ -7,7 +7,9 @@ export type Path = readonly string[];
 
 /** Undefined if the text is no path. It also accepts kubectl's JSONPath and the paths of apply conflicts. */
 export function parsePath(text: string): Path | undefined {
+  // This drops JSONPath's braces, and adds a missing leading dot.
   const plain = text.replace(/^\{(.*)\}$/, "$1").replace(/^(?=\w)/, ".");
+  // A segment is `.name`, in which a dot may be escaped, or `[key]`.
   const segments = plain.match(/\.(?:\\\.|[^.[\]])+|\[[^\]]+\]/g) ?? [];
   if (segments.length === 0 || segments.join("") !== plain) return undefined;
   return segments.map((one) =>
@@ -54,28 +56,35 @@ function childrenOf(value: Fields, isByName: boolean): Map<string, unknown> {
 
 export function changesBetween(before: unknown, after: unknown, field = ""): Change[] {
   if (noise.test(field) || JSON.stringify(before) === JSON.stringify(after)) return [];
-  const value = (one: unknown) => (one === undefined ? undefined : formatValue(one));
-  const whole = [{ field, before: value(before), after: value(after) }];
-  if (!isFields(before) || !isFields(after)) return whole;
+  const format = (one: unknown) => (one === undefined ? undefined : formatValue(one));
+  const wholeChange = [{ field, before: format(before), after: format(after) }];
+  if (!isFields(before) || !isFields(after)) return wholeChange;
   const lists = [before, after].filter((one) => Array.isArray(one)) as unknown as unknown[][];
   const isByName = lists.every((list) => {
     const names = list.map(nameOfItem);
     return !names.includes(undefined) && new Set(names).size === list.length;
   });
-  if (lists.length === 1) return whole;
+  if (lists.length === 1) return wholeChange;
   if (!isByName && lists[0]!.length !== lists[1]!.length) {
     // Indexes have shifted, so only the items that were removed or added count.
-    const only = (list: unknown[], other: unknown[], side: "before" | "after"): Change[] => {
-      const kept = new Set(other.map((item) => JSON.stringify(item)));
+    const itemsMissingFrom = (
+      list: unknown[],
+      other: unknown[],
+      side: "before" | "after",
+    ): Change[] => {
+      const otherItems = new Set(other.map((item) => JSON.stringify(item)));
       return list.flatMap((item, i) =>
-        kept.has(JSON.stringify(item))
+        otherItems.has(JSON.stringify(item))
           ? []
           : { field: `${field}[${i}]`, [side]: formatValue(item) },
       );
     };
     const [old = [], next = []] = lists;
-    const items = [...only(old, next, "before"), ...only(next, old, "after")];
-    return items.length > 0 ? items : whole;
+    const items = [
+      ...itemsMissingFrom(old, next, "before"),
+      ...itemsMissingFrom(next, old, "after"),
+    ];
+    return items.length > 0 ? items : wholeChange;
   }
   const [old, next] = [childrenOf(before, isByName), childrenOf(after, isByName)];
   return [...new Set([...old.keys(), ...next.keys()])].flatMap((key) =>

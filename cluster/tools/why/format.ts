@@ -27,10 +27,10 @@ function evidenceOf({ seen, wrote, causes }: Step, locale: keyof Text): string {
 }
 
 function linksOf({ lesson, source }: Step, locale: keyof Text): string {
-  const own = say("your code: ", "你的代码：")[locale];
+  const ownCodeLabel = say("your code: ", "你的代码：")[locale];
   return [
     lesson && `/${locale}/learn/${lesson.id}#${lesson.section}`,
-    source && `${source.isOwn ? own : ""}${source.file}:${source.line}`,
+    source && `${source.isOwn ? ownCodeLabel : ""}${source.file}:${source.line}`,
   ]
     .filter(Boolean)
     .join(" · ");
@@ -44,15 +44,18 @@ export interface Style {
 }
 
 /** Control characters in names and messages would otherwise reach the terminal. */
-const plain = (text: string) => text.replace(/\p{Cc}/gu, " ");
+const withoutControlCharacters = (text: string) => text.replace(/\p{Cc}/gu, " ");
 
 export function formatExplanation(
   { steps, summary, time: now }: Explanation,
   style: Style,
 ): string {
   const { locale, isHistory, hasColors } = style;
-  const color = (code: number, text: string) =>
-    hasColors ? `\x1b[${code}m${plain(text)}\x1b[0m` : plain(text);
+  // The codes are ANSI's: 1 is bold, 33 yellow, 36 cyan and 90 gray.
+  const colorize = (code: number, text: string) =>
+    hasColors
+      ? `\x1b[${code}m${withoutControlCharacters(text)}\x1b[0m`
+      : withoutControlCharacters(text);
   const width = String(steps.length).length;
   const indent = " ".repeat(width + 2);
   const lines = steps.flatMap((step) => {
@@ -72,11 +75,11 @@ export function formatExplanation(
       linksOf(isHistory ? { ...step, lesson: undefined } : step, locale),
     ];
     return [
-      `${String(number).padStart(width)}. ${color(kind === "write" || kind === "action" ? 36 : 33, `[${when}]`)} ${plain(text[locale])}`,
-      ...details.map((one) => indent + plain(one[locale])),
-      ...notes.filter(Boolean).map((one) => indent + color(90, one)),
+      `${String(number).padStart(width)}. ${colorize(kind === "write" || kind === "action" ? 36 : 33, `[${when}]`)} ${withoutControlCharacters(text[locale])}`,
+      ...details.map((one) => indent + withoutControlCharacters(one[locale])),
+      ...notes.filter(Boolean).map((one) => indent + colorize(90, one)),
     ];
   });
-  const short = summary.map((one) => `  ${plain(one[locale])}`);
-  return [...lines, "", color(1, words.inShort[locale]), ...short, ""].join("\n");
+  const summaryLines = summary.map((one) => `  ${withoutControlCharacters(one[locale])}`);
+  return [...lines, "", colorize(1, words.inShort[locale]), ...summaryLines, ""].join("\n");
 }

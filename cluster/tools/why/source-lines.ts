@@ -12,6 +12,10 @@ const plumbing = [
   /^labs\/(rest-client|informer|resync|workqueue)\//,
 ];
 
+/**
+ * Maps a position in compiled code to its source line. `lines` alternates offsets in the code and source
+ * lines.
+ */
 function lineIn({ code, lines }: Module, row: number, column: number): number | undefined {
   if (!lines || typeof code !== "string") return undefined;
   const offset = code

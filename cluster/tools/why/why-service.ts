@@ -38,16 +38,16 @@ export class WhyService {
   hasColors = false;
   readonly #live: LiveCluster;
   readonly #bundle: ClusterBundle;
-  readonly #around: Surroundings;
+  readonly #surroundings: Surroundings;
 
   constructor(live: LiveCluster, bundle: ClusterBundle, surroundings: Surroundings) {
     this.#live = live;
     this.#bundle = bundle;
-    this.#around = surroundings;
+    this.#surroundings = surroundings;
   }
 
   ask(question: Question): WhyResult {
-    const disclosure = this.#around.disclosure();
+    const disclosure = this.#surroundings.disclosure();
     if (disclosure === "withheld") return { refusal: disclosure, text: refusals[disclosure] };
     const result = this.#answer(question);
     if (disclosure === "open") return result;
@@ -63,7 +63,7 @@ export class WhyService {
         refusal: "unanswerable",
         text: say("This cluster does not record causes.", "这个集群没有记录因果关系。"),
       };
-    const resources = this.#around.resources();
+    const resources = this.#surroundings.resources();
     try {
       return answer({ live, causes: live.causes, bundle: this.#bundle, resources }, question);
     } catch (error) {
@@ -79,7 +79,7 @@ export class WhyService {
 
   /** Completions for a word such as `pod/we`. They name only objects that kubectl could list. */
   complete(word: string, namespace: string): string[] {
-    const [{ causes }, resources] = [this.#live, this.#around.resources()];
+    const [{ causes }, resources] = [this.#live, this.#surroundings.resources()];
     const [type = "", partial] = word.split("/");
     if (partial === undefined || !causes) return ["request", ...resources.map(({ name }) => name)];
     return objectsOfType({ causes, resources }, type)

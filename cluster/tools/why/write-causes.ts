@@ -16,8 +16,8 @@ import type { Causes, PendingStep, ExplanationBuilder } from "./explanation-buil
 import { say } from "./words";
 import { podsSeen, relevantReads } from "./write-words";
 
-/** The last write that changed what an object asks for. */
-function intentOf(
+/** Returns the write that began an object's deletion, or else the last one that changed its spec or its data. */
+function traceSpecChange(
   builder: ExplanationBuilder,
   { tracked, version, object }: ObjectSnapshot,
 ): PendingStep | undefined {
@@ -61,8 +61,10 @@ export function causesOfField(
   const [value, original] = [builder.value(version, path), valueAt(subject.object, source)];
   if (deepEqual(value, original) || typeof value === "object") {
     // A StatefulSet may make a pod from an older revision of its template.
-    const isKept = changesBetween(original, value).every(({ before }) => before === undefined);
-    if (isKept || Array.isArray(value)) return [builder.field(subject, source)];
+    const keepsTemplateValues = changesBetween(original, value).every(
+      ({ before }) => before === undefined,
+    );
+    if (keepsTemplateValues || Array.isArray(value)) return [builder.field(subject, source)];
   }
   const [field, owner] = [path.join(""), builder.label(subject.tracked)];
   const text = say(
@@ -99,20 +101,24 @@ function causesOfScaling(
     .all()
     .filter((one) => one.kind === "Pod" && one.versions.some(({ text }) => text?.includes(uid)));
   const earlier = earlierScaling(builder, task, pods);
-  const counts = (one: Version | undefined) => {
+  const isActiveReplica = (one: Version | undefined) => {
     const pod = builder.item<Pod>(one)?.object;
     return pod !== undefined && getControllerOf(pod)?.uid === uid && isActive(pod);
   };
   const sawActive = (one: Task, pod: TrackedObject) =>
-    podsSeen(builder, one).some((seen) => seen.tracked === pod && counts(seen.version));
+    podsSeen(builder, one).some((seen) => seen.tracked === pod && isActiveReplica(seen.version));
   // A change counts if this task had seen it, and the earlier one had not.
   const hadSeen = (one: Task, change: Version) =>
     task.writes.includes(change.revision)
       ? one === task
-      : change.revision <= one.revision && sawActive(one, change.tracked) === counts(change);
+      : change.revision <= one.revision &&
+        sawActive(one, change.tracked) === isActiveReplica(change);
   const changes = pods
     .flatMap(({ versions }) => versions)
-    .filter((one) => counts(one) !== isCreation && counts(previousOf(one)) === isCreation)
+    .filter(
+      (one) =>
+        isActiveReplica(one) !== isCreation && isActiveReplica(previousOf(one)) === isCreation,
+    )
     .filter((one) => one.revision < version.revision && !task.isPartial)
     .filter((one) => hadSeen(task, one) && !(earlier && hadSeen(earlier, one)))
     .filter((one) => {
@@ -125,24 +131,32 @@ function causesOfScaling(
     builder.write(one, one.tracked),
   );
   const intent = builder.setter(owner.version, ".spec");
-  const isNew = !intent || !earlier || intent.revision > (earlier.subject ?? 0);
+  const hasSpecChanged = !intent || !earlier || intent.revision > (earlier.subject ?? 0);
   const template =
     isCreation && builder.write(builder.setter(owner.version, ".spec.template"), owner.tracked);
-  return [template, (isNew || steps.length === 0) && intentOf(builder, owner), ...steps];
+  return [
+    template,
+    (hasSpecChanged || steps.length === 0) && traceSpecChange(builder, owner),
+    ...steps,
+  ];
 }
 
 /** What had changed in the objects that a controller read, since its previous write of the same object. */
-function newReads(builder: ExplanationBuilder, version: Version, request: Request): Causes {
+function traceChangedReads(
+  builder: ExplanationBuilder,
+  version: Version,
+  request: Request,
+): Causes {
   const earlier = version.tracked.versions.findLast(
     (one) =>
       one.revision < version.revision && builder.writer(one)?.controller === request.controller,
   );
-  const known = (earlier && builder.writer(earlier)?.task?.reads) ?? [];
+  const earlierReads = (earlier && builder.writer(earlier)?.task?.reads) ?? [];
   const reads = relevantReads(builder, request, version).filter(
     (one) => one.tracked !== version.tracked && one.version.revision !== request.task?.subject,
   );
-  const changed = reads.filter((one) => !known.includes(one.version.revision));
-  const gone = known
+  const changed = reads.filter((one) => !earlierReads.includes(one.version.revision));
+  const gone = earlierReads
     .flatMap((one) => builder.read(one)?.tracked ?? [])
     .filter((tracked) => {
       const last = latestOf(tracked);
@@ -153,21 +167,26 @@ function newReads(builder: ExplanationBuilder, version: Version, request: Reques
   return versions.slice(-3).map((one) => builder.write(one, one.tracked));
 }
 
+/** Finds why the garbage collector deleted or changed an object. */
 function causesOfCollection(
   builder: ExplanationBuilder,
   version: Version,
   { revision }: Request,
 ): Causes {
   const before = builder.item(previousOf(version));
-  const own = before?.object.metadata?.deletionTimestamp && builder.deletion(version.tracked);
-  if (own || !before) return [own || undefined];
+  const deletionStep =
+    before?.object.metadata?.deletionTimestamp && builder.deletion(version.tracked);
+  if (deletionStep || !before) return [deletionStep || undefined];
   // The references explain something only if a person has set them after the object was created.
   const setter = builder.setter(before.version, ".metadata.ownerReferences");
-  const isGiven = setter?.follows && builder.writer(setter)?.origin;
+  const isSetByPerson = setter?.follows && builder.writer(setter)?.origin;
   const owners = (before.object.metadata?.ownerReferences ?? []).map((reference) => {
     const owner = builder.ledger.withUid(reference.uid);
-    const then = builder.at(owner, revision)?.object;
-    if (owner) return (!then || !!then.metadata?.deletionTimestamp) && builder.deletion(owner);
+    const ownerAtRequest = builder.at(owner, revision)?.object;
+    if (owner)
+      return (
+        (!ownerAtRequest || !!ownerAtRequest.metadata?.deletionTimestamp) && builder.deletion(owner)
+      );
     const [label, missing] = [builder.label(version.tracked), builder.label(reference)];
     const text = say(
       `${label} named ${missing} with uid ${reference.uid} as its owner, and no object had that uid.`,
@@ -180,7 +199,7 @@ function causesOfCollection(
       topic: "garbage",
     });
   });
-  return [...owners, !!isGiven && builder.field(before, ".metadata.ownerReferences")];
+  return [...owners, !!isSetByPerson && builder.field(before, ".metadata.ownerReferences")];
 }
 
 function findCausesOfNodeProblem(
@@ -267,12 +286,14 @@ function causesOfTask(
       Number(builder.value(version, ".spec.replicas")) <
       Number(builder.value(previousOf(version), ".spec.replicas"));
     const hasWindow = isDown && builder.value(subject.version, ".spec.behavior") !== undefined;
-    const load = ".metadata.annotations[load.reconcile/cpu]";
-    const target = reads.find((one) => one.tracked === tracked && builder.value(one.version, load));
+    const loadField = ".metadata.annotations[load.reconcile/cpu]";
+    const target = reads.find(
+      (one) => one.tracked === tracked && builder.value(one.version, loadField),
+    );
     return [
-      intentOf(builder, subject),
+      traceSpecChange(builder, subject),
       hasWindow && builder.field(subject, ".spec.behavior.scaleDown"),
-      target && builder.field(target, load),
+      target && builder.field(target, loadField),
     ];
   }
   const isOwner =
@@ -283,8 +304,11 @@ function causesOfTask(
   if (isOwner && tracked.kind === "Pod") return causesOfScaling(builder, version, task, subject);
   if (isOwner && version.follows === 0)
     return [builder.write(builder.setter(subject.version, ".spec.template"), subject.tracked)];
-  const isReport = request.target.subresource === "status" || /^Endpoint/.test(tracked.kind);
-  return [intentOf(builder, subject), ...(isReport ? newReads(builder, version, request) : [])];
+  const isStatusReport = request.target.subresource === "status" || /^Endpoint/.test(tracked.kind);
+  return [
+    traceSpecChange(builder, subject),
+    ...(isStatusReport ? traceChangedReads(builder, version, request) : []),
+  ];
 }
 
 export function causesOfWrite(

@@ -34,7 +34,7 @@ async function rulesOf(call: Invocation): Promise<PolicyRule[]> {
   return nonResourceURLs.length > 0 ? [...rules, { nonResourceURLs, verbs }] : rules;
 }
 
-const role = (kind: string, flags = "") =>
+const roleCommand = (kind: string, flags = "") =>
   generator({
     apiVersion: `${apiGroup}/v1`,
     kind,
@@ -49,7 +49,7 @@ function serviceAccountSubject(text: string) {
   return { kind: "ServiceAccount", namespace, name };
 }
 
-const binding = (kind: string, flags = "") =>
+const bindingCommand = (kind: string, flags = "") =>
   generator({
     apiVersion: `${apiGroup}/v1`,
     kind,
@@ -100,8 +100,8 @@ export const accessCommands: Commands = {
     flags: "audience= duration= output|o=",
     run: createToken,
   },
-  "create role": role("Role"),
-  "create clusterrole": role("ClusterRole", "non-resource-url="),
-  "create rolebinding": binding("RoleBinding", "role="),
-  "create clusterrolebinding": binding("ClusterRoleBinding"),
+  "create role": roleCommand("Role"),
+  "create clusterrole": roleCommand("ClusterRole", "non-resource-url="),
+  "create rolebinding": bindingCommand("RoleBinding", "role="),
+  "create clusterrolebinding": bindingCommand("ClusterRoleBinding"),
 };

@@ -76,8 +76,8 @@ export function generator({
     flags: `${flags} ${writing}`,
     async run(call) {
       const name = onlyName(call);
-      const own: KubernetesObject = (await fields?.(call, name)) ?? {};
-      const object = { apiVersion, kind, ...own, metadata: { ...own.metadata, name } };
+      const generated: KubernetesObject = (await fields?.(call, name)) ?? {};
+      const object = { apiVersion, kind, ...generated, metadata: { ...generated.metadata, name } };
       const created = createObject(call, applyOverrides(call, object));
       await (failure ? created.catch(rethrowWithPrefix(failure)) : created);
     },

@@ -48,7 +48,7 @@ function serviceFor(call: Invocation, { resource: { kind, group }, object, name 
   };
 }
 
-const service = (type: string, flags = "", usage = "--tcp=PORT:TARGET_PORT") =>
+const serviceCommand = (type: string, flags = "", usage = "--tcp=PORT:TARGET_PORT") =>
   generator({
     apiVersion: "v1",
     kind: "Service",
@@ -95,6 +95,7 @@ function ingressSpec(call: Invocation) {
   const paths = new Map<string, object[]>();
   const hostsBySecret = new Map<string, string[]>();
   for (const rule of call.flags("rule")) {
+    // A rule is `HOST/PATH[*]=SERVICE:PORT[,tls[=SECRET]]`.
     const [, host = "", path, wildcard, backend = "", tls, secret = ""] =
       /^([\w*.-]*)(\/[^=]*?)(\*)?=([\w-]+:[\w-]+)(,tls(?:=([\w.-]+))?)?$/.exec(rule) ?? [];
     if (!path)
@@ -128,10 +129,14 @@ export const networkingCommands: Commands = {
         await createObject(call, serviceFor(call, target), "exposed");
     },
   },
-  "create service clusterip": service("ClusterIP", "clusterip="),
-  "create service nodeport": service("NodePort", "node-port="),
-  "create service loadbalancer": service("LoadBalancer"),
-  "create service externalname": service("ExternalName", "external-name=", "--external-name=HOST"),
+  "create service clusterip": serviceCommand("ClusterIP", "clusterip="),
+  "create service nodeport": serviceCommand("NodePort", "node-port="),
+  "create service loadbalancer": serviceCommand("LoadBalancer"),
+  "create service externalname": serviceCommand(
+    "ExternalName",
+    "external-name=",
+    "--external-name=HOST",
+  ),
   "create ingress": generator({
     apiVersion: "networking.k8s.io/v1",
     kind: "Ingress",

@@ -101,11 +101,10 @@ export const workloadCommands: Commands = {
     fields(call, app) {
       requireFlag(call, "image");
       const metadata = { labels: { app } };
-      const containers = call
-        .list("image")
-        .map((image) =>
-          container(call, image.replace(/^.*\/|[:@].*$/g, "").replace(/[_.]/g, "-"), image),
-        );
+      const containers = call.list("image").map((image) =>
+        // A container is named after its image, without the registry, the tag and the digest.
+        container(call, image.replace(/^.*\/|[:@].*$/g, "").replace(/[_.]/g, "-"), image),
+      );
       const replicas = integer(call.flag("replicas") ?? "1");
       return {
         metadata,

@@ -18,7 +18,7 @@ const describers: Describers = {
   ...configurationDescribers,
 };
 
-const anyKind = ({
+const describeAnyKind = ({
   metadata: _metadata,
   kind: _kind,
   apiVersion: _apiVersion,
@@ -44,7 +44,7 @@ async function describe(
     (count > 1 ? ` (x${count} over ${ageOf(firstTimestamp, call.now())})` : "");
   // A custom resource may have the same kind as a built-in one.
   const isBuiltIn = /^[^.]*$|\.k8s\.io$/.test(resource.group);
-  const describer = (isBuiltIn && describers[resource.kind]) || anyKind;
+  const describer = (isBuiltIn && describers[resource.kind]) || describeAnyKind;
   const owner = getControllerOf(object);
   return formatFields({
     Name: name,
@@ -68,8 +68,8 @@ async function describe(
   });
 }
 
-/** If no object has the name, those whose names start with it. */
-async function find(call: Invocation, reference: Reference): Promise<Target[]> {
+/** Fetches the object. If none has the name, it returns those whose names start with it. */
+async function findByNameOrPrefix(call: Invocation, reference: Reference): Promise<Target[]> {
   try {
     return await fetchAll(call, [reference]);
   } catch (error) {
@@ -88,7 +88,7 @@ export const describeCommands: Commands = {
     flags: "selector|l= filename|f= all-namespaces|A",
     async run(call) {
       const wanted = await readReferences(call);
-      const found = (await Promise.all(wanted.map((one) => find(call, one)))).flat();
+      const found = (await Promise.all(wanted.map((one) => findByNameOrPrefix(call, one)))).flat();
       for (const [i, target] of found.entries()) {
         const text = await describe(call, target);
         call.onPrinted?.({ object: target.object, text });

@@ -6,10 +6,10 @@ import type { Invocation } from "../command";
 import { isFunction } from "./functions";
 import { run } from "./run";
 
-/** The parser recurses for each of them, and the stack's size depends on the JavaScript engine. */
+/** The most blocks and parentheses in a template. The parser recurses for each, and the stack's size depends on the JavaScript engine. */
 const maxOpenings = 200;
 
-function parsed(text: string): Templates {
+function parseTemplate(text: string): Templates {
   if ((text.match(/\(|\{\{[-\s]*(?:if|with|range|block|else)\b/g) ?? []).length > maxOpenings)
     throw new Error(`more than ${maxOpenings} blocks and parentheses are not simulated`);
   const templates: Templates = new Map();
@@ -24,7 +24,7 @@ function parsed(text: string): Templates {
 /** Prints an object, which is given as JSON, through a Go template. */
 export function printTemplate({ write, spend }: Invocation, text: string, json: string): void {
   spend(text.length);
-  const templates = parsed(text);
+  const templates = parseTemplate(text);
   // The engine represents Go's integers as bigints.
   const object: unknown = JSON.parse(json, (_key, value: unknown) =>
     Number.isInteger(value) ? BigInt(value as number) : value,

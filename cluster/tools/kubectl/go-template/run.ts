@@ -16,13 +16,13 @@ import {
 import { isMap } from "@/labs/world/patch/strategic";
 import { functions } from "./functions";
 
-/** It keeps recursion far from the end of the stack, whose size depends on the JavaScript engine. */
+/** This limit keeps recursion far from the end of the stack, whose size depends on the JavaScript engine. */
 const maxDepth = 100;
 
 type Command = Pipeline["commands"][number];
 
 /** Returns a command that calls one of the functions that `run` adds. */
-const calling = (name: string, ...values: unknown[]): Command => [
+const callCommand = (name: string, ...values: unknown[]): Command => [
   { kind: "function", name, fields: [] },
   ...values.map((value): Operand => ({ kind: "literal", value, fields: [] })),
 ];
@@ -34,61 +34,64 @@ const pipelineOf = (where: string, command: Command): Pipeline => ({
   where,
 });
 
-function adaptedOperand(operand: Operand, where: string): Operand {
+function instrumentOperand(operand: Operand, where: string): Operand {
   const receiver: Operand = {
     ...operand,
-    ...(operand.kind === "group" && { pipeline: adaptedPipeline(operand.pipeline) }),
+    ...(operand.kind === "group" && { pipeline: instrumentPipeline(operand.pipeline) }),
     fields: [],
   };
   if (operand.fields.length === 0) return receiver;
-  const pipeline = pipelineOf(where, [...calling("$field", where, operand.fields), receiver]);
+  const pipeline = pipelineOf(where, [...callCommand("$field", where, operand.fields), receiver]);
   return { kind: "group", pipeline, fields: [] };
 }
 
 /** @param counter the function that counts the work which the pipeline's value will cause */
-function adaptedPipeline(pipeline: Pipeline, counter = "$value"): Pipeline {
-  const adapt = (operand: Operand) => adaptedOperand(operand, pipeline.where);
+function instrumentPipeline(pipeline: Pipeline, counter = "$value"): Pipeline {
+  const instrument = (operand: Operand) => instrumentOperand(operand, pipeline.where);
   const commands = pipeline.commands.map(([first, ...rest]): Command => [
-    adapt(first),
-    ...rest.map(adapt),
+    instrument(first),
+    ...rest.map(instrument),
   ]);
-  return { ...pipeline, commands: [...commands, calling(counter, commands.flat().length)] };
+  return { ...pipeline, commands: [...commands, callCommand(counter, commands.flat().length)] };
 }
 
 /** @param depth the number of blocks around the nodes, plus one for their template */
-function adapted(nodes: readonly Node[], depth: number): Node[] {
+function instrumentNodes(nodes: readonly Node[], depth: number): Node[] {
   const action = (command: Command): Node => ({
     kind: "action",
     pipeline: pipelineOf("output", command),
   });
-  const size = nodes.reduce((sum, one) => sum + (one.kind === "text" ? one.text.length : 0), 0);
-  const rest = nodes.flatMap((node): Node | Node[] => {
+  const textLength = nodes.reduce(
+    (sum, one) => sum + (one.kind === "text" ? one.text.length : 0),
+    0,
+  );
+  const instrumented = nodes.flatMap((node): Node | Node[] => {
     switch (node.kind) {
       case "action":
-        return { ...node, pipeline: adaptedPipeline(node.pipeline, "$printed") };
+        return { ...node, pipeline: instrumentPipeline(node.pipeline, "$printed") };
       case "template":
         return [
-          action(calling("$nest", depth)),
-          { ...node, ...(node.pipeline && { pipeline: adaptedPipeline(node.pipeline) }) },
-          action(calling("$nest", -depth)),
+          action(callCommand("$nest", depth)),
+          { ...node, ...(node.pipeline && { pipeline: instrumentPipeline(node.pipeline) }) },
+          action(callCommand("$nest", -depth)),
         ];
       case "if":
       case "with":
       case "range":
         return {
           kind: node.kind,
-          pipeline: adaptedPipeline(node.pipeline, node.kind === "range" ? "$items" : "$value"),
-          body: adapted(node.body, depth + 1),
-          otherwise: adapted(node.otherwise, depth + 1),
+          pipeline: instrumentPipeline(node.pipeline, node.kind === "range" ? "$items" : "$value"),
+          body: instrumentNodes(node.body, depth + 1),
+          otherwise: instrumentNodes(node.otherwise, depth + 1),
         };
       default:
         return node;
     }
   });
-  return [action(calling("$value", nodes.length + size / 5, "")), ...rest];
+  return [action(callCommand("$value", nodes.length + textLength / 5, "")), ...instrumented];
 }
 
-function field(where: unknown, names: unknown, receiver: unknown): unknown {
+function lookUpField(where: unknown, names: unknown, receiver: unknown): unknown {
   return (names as string[]).reduce((value: unknown, name) => {
     if (value === undefined) return undefined;
     if (isMap(value)) return Object.hasOwn(value, name) ? value[name] : undefined;
@@ -116,26 +119,29 @@ export function run(templates: Templates, dot: unknown, spend: (units: number) =
   const counter =
     (costOf: (value: unknown) => number): TemplateFunction =>
     (steps, value) => (spend(5 + 2 * Number(steps) + costOf(value)), value);
-  const counted = Object.entries(functions).map(([name, original]): [string, TemplateFunction] => [
-    name,
-    (...args) => {
-      if (name === "printf") {
-        // The shell forgives one overrun of any size after a request, so this takes two charges.
-        const half = extraWorkOf(args[0]) / 10;
-        spend(half);
-        spend(half);
-      }
-      // These two don't read the members of a collection.
-      const readsAll = name !== "index" && name !== "exists";
-      for (const arg of args) if (readsAll || typeof arg === "string") spend(show(arg).length / 5);
-      return original(...args);
-    },
-  ]);
+  const countingFunctions = Object.entries(functions).map(
+    ([name, original]): [string, TemplateFunction] => [
+      name,
+      (...args) => {
+        if (name === "printf") {
+          // The shell forgives one overrun of any size after a request, so this takes two charges.
+          const half = extraWorkOf(args[0]) / 10;
+          spend(half);
+          spend(half);
+        }
+        // These two don't read the members of a collection.
+        const readsAll = name !== "index" && name !== "exists";
+        for (const arg of args)
+          if (readsAll || typeof arg === "string") spend(show(arg).length / 5);
+        return original(...args);
+      },
+    ],
+  );
   return execute("output", dot, {
-    templates: new Map([...templates].map(([name, nodes]) => [name, adapted(nodes, 1)])),
+    templates: new Map([...templates].map(([name, nodes]) => [name, instrumentNodes(nodes, 1)])),
     functions: {
-      ...Object.fromEntries(counted),
-      $field: field,
+      ...Object.fromEntries(countingFunctions),
+      $field: lookUpField,
       $value: counter(() => 0),
       $printed: counter((value) => show(value).length / 5),
       $items: counter((value) =>

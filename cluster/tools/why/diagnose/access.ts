@@ -43,14 +43,16 @@ export function accessCauses(
     subresource,
     name,
   } as AuthorizerAttributes;
-  const [, home, account] = /^system:serviceaccount:([^:]+):(.+)$/.exec(username) ?? [];
-  const accountGroups = home ? ["system:serviceaccounts", `system:serviceaccounts:${home}`] : [];
+  const [, accountNamespace, account] = /^system:serviceaccount:([^:]+):(.+)$/.exec(username) ?? [];
+  const accountGroups = accountNamespace
+    ? ["system:serviceaccounts", `system:serviceaccounts:${accountNamespace}`]
+    : [];
   const user = {
     username,
     groups: [...(groups ? groups.split(", ") : accountGroups), "system:authenticated"],
   };
-  const right = `${verb} ${[resource, subresource].filter(Boolean).join("/")}`;
-  const everywhere = [
+  const permission = `${verb} ${[resource, subresource].filter(Boolean).join("/")}`;
+  const allGrants = [
     ...builder.list<RoleBinding>(`${rbac}/clusterrolebindings`),
     ...builder.list<RoleBinding>(`${rbac}/rolebindings`),
   ].map((binding) => {
@@ -65,12 +67,12 @@ export function accessCauses(
     const allows = role?.object.rules?.some((rule) => ruleAllows(rule, attributes)) ?? false;
     return { binding, wanted, role, subject, allows, label: builder.label(binding.tracked) };
   });
-  const grants = everywhere.filter(({ binding }) =>
+  const grants = allGrants.filter(({ binding }) =>
     ["", namespace].includes(binding.tracked.namespace),
   );
 
-  /** The roles from which an aggregated role gets the right. */
-  const aggregated = ({ object }: ObjectSnapshot<ClusterRole>) =>
+  /** Returns a finding for each role from which an aggregated role gets the permission. */
+  const explainAggregation = ({ object }: ObjectSnapshot<ClusterRole>) =>
     builder
       .list<ClusterRole>(`${rbac}/clusterroles`)
       .filter((one) =>
@@ -80,10 +82,10 @@ export function accessCauses(
       )
       .filter((one) => one.object.rules?.some((rule) => ruleAllows(rule, attributes)))
       .map((one) => {
-        const [label, whole] = [builder.label(one.tracked), object.metadata?.name];
+        const [label, aggregateName] = [builder.label(one.tracked), object.metadata?.name];
         const text = say(
-          `clusterrole/${whole} includes the rules of ${label}, because of that role's labels.`,
-          `由于 ${label} 带有的标签，它的规则被聚合进了 clusterrole/${whole}。`,
+          `clusterrole/${aggregateName} includes the rules of ${label}, because of that role's labels.`,
+          `由于 ${label} 带有的标签，它的规则被聚合进了 clusterrole/${aggregateName}。`,
         );
         return builder.finding(text, {
           tracked: one.tracked,
@@ -98,11 +100,11 @@ export function accessCauses(
       .map(({ binding, role, subject, label }) => {
         const [who, granted] = [`${subject!.kind} ${subject!.name}`, builder.label(role!.tracked)];
         const text = say(
-          `${label} gives ${granted} to ${who}, and that role may ${right}.`,
-          `${label} 把 ${granted} 授予了 ${who}，而这个角色可以 ${right}。`,
+          `${label} gives ${granted} to ${who}, and that role may ${permission}.`,
+          `${label} 把 ${granted} 授予了 ${who}，而这个角色可以 ${permission}。`,
         );
         const rules = role!.object.aggregationRule
-          ? aggregated(role!)
+          ? explainAggregation(role!)
           : [builder.field(role!, ".rules")];
         return builder.finding(text, {
           tracked: binding.tracked,
@@ -111,7 +113,9 @@ export function accessCauses(
         });
       });
 
-  const near = grants.flatMap(({ binding, wanted, role, subject, allows, label }) => {
+  // The request was refused. These bindings come close: their subject has the user's name but does not
+  // match, or their role is missing or lacks the rule.
+  const nearMisses = grants.flatMap(({ binding, wanted, role, subject, allows, label }) => {
     const extras = { tracked: binding.tracked, topic: "rbac" } as const;
     const namesake = binding.object.subjects?.find((one) => one.name === (account ?? username));
     if (!subject && namesake) {
@@ -131,8 +135,8 @@ export function accessCauses(
     if (!role) return explainMissingObject(builder, wanted, builder.field(binding, ".roleRef"));
     const granted = builder.label(role.tracked);
     const text = say(
-      `${label} binds the user to ${granted}, which has no rule to ${right} in the API group "${apiGroup}".`,
-      `${label} 把 ${granted} 授予了这个用户，但其中没有规则允许在 API 组“${apiGroup}”里 ${right}。`,
+      `${label} binds the user to ${granted}, which has no rule to ${permission} in the API group "${apiGroup}".`,
+      `${label} 把 ${granted} 授予了这个用户，但其中没有规则允许在 API 组“${apiGroup}”里 ${permission}。`,
     );
     return builder.finding(text, { ...extras, because: [builder.field(role, ".rules")] });
   });
@@ -142,12 +146,12 @@ export function accessCauses(
         "was at the cluster scope. A request for a resource that has no namespace, or for all namespaces, needs a ClusterRoleBinding.",
         "针对的是整个集群。访问不属于命名空间的资源，或者同时访问所有命名空间，都需要 ClusterRoleBinding。",
       );
-  const misplaced = everywhere
+  const inOtherNamespaces = allGrants
     .filter((one) => one.subject && one.allows && !grants.includes(one))
     .map(({ binding: { tracked }, label }) => {
       const text = say(
-        `${label} applies only inside the namespace ${tracked.namespace}, and the request to ${right} ${scope.en}`,
-        `${label} 只在命名空间 ${tracked.namespace} 里生效，而这个 ${right} 请求${scope.zh}`,
+        `${label} applies only inside the namespace ${tracked.namespace}, and the request to ${permission} ${scope.en}`,
+        `${label} 只在命名空间 ${tracked.namespace} 里生效，而这个 ${permission} 请求${scope.zh}`,
       );
       return builder.finding(text, {
         tracked,
@@ -155,26 +159,31 @@ export function accessCauses(
         topic: "rbac",
       });
     });
-  const none = say(
-    `No binding gives ${username} a role that may ${right} here.`,
-    `没有任何绑定授予 ${username} 在这里 ${right} 的权限。`,
+  const noBinding = say(
+    `No binding gives ${username} a role that may ${permission} here.`,
+    `没有任何绑定授予 ${username} 在这里 ${permission} 的权限。`,
   );
-  const found = [...misplaced, ...near];
+  const found = [...inOtherNamespaces, ...nearMisses];
   if (found.length > 0) return found.slice(0, 5);
-  const entitled = grants
+  const allowedAccounts = grants
     .filter(({ allows, binding }) => allows && !binding.tracked.name.startsWith("system:"))
     .flatMap(({ binding: { tracked, object } }) =>
       (object.subjects ?? []).filter(
-        (one) => one.kind === "ServiceAccount" && (one.namespace ?? tracked.namespace) === home,
+        (one) =>
+          one.kind === "ServiceAccount" &&
+          (one.namespace ?? tracked.namespace) === accountNamespace,
       ),
     );
-  const names = formatNames([...new Set(entitled.map((one) => one.name))]);
+  const names = formatNames([...new Set(allowedAccounts.map((one) => one.name))]);
   const pod =
     sender?.object.spec?.serviceAccountName === "default" && builder.label(sender.tracked);
-  const unnamed = say(
-    `${pod} runs as the ServiceAccount default, because its \`serviceAccountName\` names no other. These ServiceAccounts of its namespace may ${right}: ${names}.`,
-    `${pod} 没有用 \`serviceAccountName\` 指定别的 ServiceAccount，所以使用的是 default。同一命名空间里可以 ${right} 的 ServiceAccount 是：${names}。`,
+  const defaultAccountHint = say(
+    `${pod} runs as the ServiceAccount default, because its \`serviceAccountName\` names no other. These ServiceAccounts of its namespace may ${permission}: ${names}.`,
+    `${pod} 没有用 \`serviceAccountName\` 指定别的 ServiceAccount，所以使用的是 default。同一命名空间里可以 ${permission} 的 ServiceAccount 是：${names}。`,
   );
-  const text = pod && names && account === "default" ? joinSentences(none, unnamed) : none;
+  const text =
+    pod && names && account === "default"
+      ? joinSentences(noBinding, defaultAccountHint)
+      : noBinding;
   return [builder.finding(text, { topic: "rbac" })];
 }

@@ -22,7 +22,7 @@ function templateFields(
   builder: ExplanationBuilder,
   { request }: Exchange,
   field: string,
-  always = false,
+  includesUnset = false,
 ): Causes {
   const owner = builder.read(request.task?.subject);
   const containers = (builder.value(owner?.version, ".spec.template.spec.containers") ?? []) as {
@@ -32,7 +32,7 @@ function templateFields(
     .map(({ name }) => `.spec.template.spec.containers[${name}]${field}`)
     .map(
       (path) =>
-        (always || builder.value(owner?.version, path) !== undefined) &&
+        (includesUnset || builder.value(owner?.version, path) !== undefined) &&
         builder.field(owner!, path),
     );
 }
@@ -79,9 +79,9 @@ function quotaCauses(
   const pods = builder
     .list<Pod>("pods", tracked.namespace)
     .filter(({ object }) => !hasEnded(object));
-  const users =
+  const workloads =
     exchange.request.target.resource === "pods" ? pods.map((pod) => builder.topOwner(pod)) : [];
-  const groups = [...groupedBy(users, (one) => one.tracked.uid).values()].slice(0, 4);
+  const groups = [...groupedBy(workloads, (one) => one.tracked.uid).values()].slice(0, 4);
   const details = groups.map((group) => {
     const label = builder.label(group[0]!.tracked);
     return say(
@@ -204,12 +204,12 @@ export function admissionCauses(
   message: string,
 ): Causes | undefined {
   const { namespace } = exchange.request.target;
-  const home = builder.get("namespaces", "", namespace);
+  const namespaceObject = builder.get("namespaces", "", namespace);
   const [, failure, webhook] = /(failed calling|admission) webhook "([^"]+)"/.exec(message) ?? [];
   if (webhook) return webhookCauses(builder, webhook, failure !== "admission");
-  const [, how, name] = /(exceeded|failed) quota: ([^\s,:]+)/.exec(message) ?? [];
+  const [, quotaProblem, name] = /(exceeded|failed) quota: ([^\s,:]+)/.exec(message) ?? [];
   const quota = builder.get("resourcequotas", namespace, name);
-  if (quota && how === "exceeded")
+  if (quota && quotaProblem === "exceeded")
     return [
       ...quotaCauses(builder, quota, exchange),
       ...explainChargedDefaults(builder, exchange, message),
@@ -224,12 +224,13 @@ export function admissionCauses(
       ...builder.list("limitranges", namespace).map((one) => builder.field(one, ".spec.limits")),
       ...templateFields(builder, exchange, ".resources"),
     ];
-  if (home && message.includes("violates PodSecurity"))
+  if (namespaceObject && message.includes("violates PodSecurity"))
     return [
-      builder.field(home, ".metadata.labels[pod-security.kubernetes.io/enforce]"),
+      builder.field(namespaceObject, ".metadata.labels[pod-security.kubernetes.io/enforce]"),
       ...templateFields(builder, exchange, ".securityContext", true),
     ];
-  if (home && message.includes("is being terminated")) return [diagnoseDeletion(builder, home)];
+  if (namespaceObject && message.includes("is being terminated"))
+    return [diagnoseDeletion(builder, namespaceObject)];
   return (
     defaultLimitCauses(builder, exchange, message) ?? referenceCauses(builder, exchange, message)
   );

@@ -43,9 +43,9 @@ function diagnoseProbe(
   const isRefused = port && !container.command && note.message.includes("refused");
   const { httpGet, tcpSocket, grpc } = container[name];
   const probed = (httpGet ?? tcpSocket ?? grpc)?.port;
-  const closed = probed !== undefined && closedPort(builder, pod, probed, [container]);
+  const closedPortStep = probed !== undefined && closedPort(builder, pod, probed, [container]);
   const details =
-    isRefused && !closed
+    isRefused && !closedPortStep
       ? [
           say(
             `The program in ${container.image} listens on port ${port}, from ${seconds} seconds after its start.`,
@@ -53,7 +53,7 @@ function diagnoseProbe(
           ),
         ]
       : [];
-  const because = [builder.field(pod, `${field}.${name}`), closed];
+  const because = [builder.field(pod, `${field}.${name}`), closedPortStep];
   return builder.note(pod.tracked, note, pod.object.spec?.nodeName ?? "", {
     because,
     details,
@@ -62,7 +62,7 @@ function diagnoseProbe(
 }
 
 /** After a node has lost power, its runtime reports the exit code 255, or no longer knows the container. */
-function powerLoss(
+function explainPowerLoss(
   builder: ExplanationBuilder,
   subject: Subject,
   { exitCode, reason }: { readonly exitCode: number; readonly reason?: string },
@@ -75,10 +75,11 @@ function powerLoss(
   );
   if (!fault || (exitCode !== 255 && reason !== "ContainerStatusUnknown")) return undefined;
   const before = pod.tracked.versions.findLast((one) => one.time <= fault.time);
-  const then = builder.value(before, statusFieldOf(subject)) as ContainerStatus | undefined;
+  const statusAtFault = builder.value(before, statusFieldOf(subject)) as
+    ContainerStatus | undefined;
   // The run that has ended may have begun only after the node came back.
   const endedRun = status.restartCount - (status.state?.running ? 1 : 0);
-  if (!then?.state?.running || endedRun > then.restartCount) return undefined;
+  if (!statusAtFault?.state?.running || endedRun > statusAtFault.restartCount) return undefined;
   const text = say(
     `Node ${node} went down while the container was running, which ended the container.`,
     `容器运行期间，节点 ${node} 关机了，容器也随之终止。`,
@@ -86,7 +87,7 @@ function powerLoss(
   return builder.finding(text, { because: [builder.fault(fault)], topic: "exit" });
 }
 
-function ownRequests(
+function explainFailedRequests(
   builder: ExplanationBuilder,
   pod: ObjectSnapshot<Pod>,
 ): PendingStep | undefined {
@@ -98,21 +99,22 @@ function ownRequests(
   return because.length > 0 ? builder.unknown(text, undefined, { because }) : undefined;
 }
 
+/** Turns `.spec.containers[web]` into `.status.containerStatuses[web]`, and likewise for init containers. */
 const statusFieldOf = ({ field }: Subject) =>
   field.replace(/^\.spec\.(\w+)s/, ".status.$1Statuses");
 
-const startOf = (builder: ExplanationBuilder, subject: Subject): number =>
+const startTimeOf = (builder: ExplanationBuilder, subject: Subject): number =>
   builder.setter(subject.pod.version, `${statusFieldOf(subject)}.state`)?.time ?? 0;
 
 /** Explains a running container whose program does not listen yet. */
-function slowStart(builder: ExplanationBuilder, subject: Subject): PendingStep | undefined {
+function explainSlowStart(builder: ExplanationBuilder, subject: Subject): PendingStep | undefined {
   const { pod, container, status, field } = subject;
   const { listensAfter = 0 } = applicationOf(container.image ?? "") ?? {};
   const isStarting =
     status.state?.running &&
     !runOf(builder, pod, container.name).isScript &&
     Number.isFinite(listensAfter) &&
-    builder.moment.time - startOf(builder, subject) < listensAfter;
+    builder.moment.time - startTimeOf(builder, subject) < listensAfter;
   if (!isStarting) return undefined;
   const [label, seconds] = [builder.label(pod.tracked), listensAfter / 1_000];
   const state = say(
@@ -135,7 +137,7 @@ export function stillStarting(
   pod: ObjectSnapshot<Pod>,
 ): PendingStep | undefined {
   for (const subject of subjectsOf(pod)) {
-    const found = !subject.status.restartCount && slowStart(builder, subject);
+    const found = !subject.status.restartCount && explainSlowStart(builder, subject);
     if (found) return found;
   }
   return undefined;
@@ -173,7 +175,7 @@ export function diagnoseContainer(builder: ExplanationBuilder, subject: Subject)
     `${builder.label(tracked)} 的容器 ${container.name} `,
   ];
   const { time } = builder.moment;
-  const found = (
+  const report = (
     english: string,
     chinese: string,
     because: Causes,
@@ -196,7 +198,7 @@ export function diagnoseContainer(builder: ExplanationBuilder, subject: Subject)
       builder.field(pod, `${field}.image`),
       reason.includes("Never") && builder.field(pod, `${field}.imagePullPolicy`),
     ];
-    return found(
+    return report(
       `cannot start, because its node cannot get the image ${container.image}`,
       `无法启动，因为节点拿不到镜像 ${container.image}`,
       because,
@@ -205,15 +207,15 @@ export function diagnoseContainer(builder: ExplanationBuilder, subject: Subject)
     );
   }
   const ended = status.state?.terminated ?? status.lastState?.terminated;
-  const mount = latestNote(pod, (one) => one.reason === "FailedMount")?.message;
-  if (reason.includes("Config") || (!ended && reason && mount)) {
-    const text = reason.includes("Config") ? message : mount!;
+  const mountError = latestNote(pod, (one) => one.reason === "FailedMount")?.message;
+  if (reason.includes("Config") || (!ended && reason && mountError)) {
+    const text = reason.includes("Config") ? message : mountError!;
     const because = diagnoseSources(builder, subject, text);
     const fallback = () => {
       const setting = builder.field(pod, reason.includes("Config") ? field : ".spec.volumes");
       return [builder.finding(verbatim(text), { because: [setting] })];
     };
-    return found(
+    return report(
       "cannot start, because the kubelet cannot configure it",
       "无法启动，因为 kubelet 无法完成它的配置",
       because.some(Boolean) ? because : fallback(),
@@ -222,9 +224,11 @@ export function diagnoseContainer(builder: ExplanationBuilder, subject: Subject)
     );
   }
   if (ended) {
-    const which = status.state?.terminated ? "state" : "lastState";
-    const endedAt = builder.setter(pod.version, `${statusFieldOf(subject)}.${which}`)?.time ?? time;
+    const stateKey = status.state?.terminated ? "state" : "lastState";
+    const endedAt =
+      builder.setter(pod.version, `${statusFieldOf(subject)}.${stateKey}`)?.time ?? time;
     const isOOMKill = ended.reason === "OOMKilled";
+    // A container that the kubelet stops exits with 0, with 137 (SIGKILL) or with 143 (SIGTERM).
     const isKilled = !isOOMKill && [0, 137, 143].includes(ended.exitCode);
     const probe =
       isKilled &&
@@ -233,7 +237,7 @@ export function diagnoseContainer(builder: ExplanationBuilder, subject: Subject)
         .find(Boolean);
     const restarts = formatCount(status.restartCount, "restart");
     if (probe)
-      return found(
+      return report(
         `was killed by the kubelet, because a probe kept failing (${restarts} so far)`,
         `因为探针连续失败而被 kubelet 杀掉（已重启 ${status.restartCount} 次）`,
         [probe, explainCpuThrottling(builder, pod, field, ended.containerID)],
@@ -245,9 +249,9 @@ export function diagnoseContainer(builder: ExplanationBuilder, subject: Subject)
     const cause = () =>
       isOOMKill
         ? oomKill(builder, pod, field, ended.containerID, inputs)
-        : (powerLoss(builder, subject, ended, endedAt) ??
+        : (explainPowerLoss(builder, subject, ended, endedAt) ??
           ownExit(builder, subject, ended, endedAt));
-    const again =
+    const runsAgainText =
       status.state?.running && exists(tracked)
         ? say(
             ` at ${timeText(endedAt)}, and runs again`,
@@ -255,20 +259,20 @@ export function diagnoseContainer(builder: ExplanationBuilder, subject: Subject)
           )
         : verbatim("");
     if (isOOMKill || status.ready || !status.state?.running || time - endedAt < 60_000)
-      return found(
-        `exited with code ${ended.exitCode} (${ended.reason}, ${restarts} so far)${again.en}`,
-        `已退出，退出码为 ${ended.exitCode}（${ended.reason}，已重启 ${status.restartCount} 次）${again.zh}`,
+      return report(
+        `exited with code ${ended.exitCode} (${ended.reason}, ${restarts} so far)${runsAgainText.en}`,
+        `已退出，退出码为 ${ended.exitCode}（${ended.reason}，已重启 ${status.restartCount} 次）${runsAgainText.zh}`,
         [cause()],
         "exit",
         ended.message,
       );
   }
   if (status.state?.running && field.startsWith(".spec.init") && !container.restartPolicy)
-    return unfinishedInit(builder, subject, startOf(builder, subject));
-  const starting = !ended && slowStart(builder, subject);
+    return unfinishedInit(builder, subject, startTimeOf(builder, subject));
+  const starting = !ended && explainSlowStart(builder, subject);
   if (starting) return starting;
   if (status.state?.running && cgroupOf(builder, pod, status.containerID)?.isStarting)
-    return found(
+    return report(
       "is still starting",
       "还在启动",
       [explainCpuThrottling(builder, pod, field, status.containerID)],
@@ -281,13 +285,13 @@ export function diagnoseContainer(builder: ExplanationBuilder, subject: Subject)
     time,
   );
   if (probe)
-    return found(
+    return report(
       "runs, but is not ready, because its probe fails",
       "正在运行，但探针失败，所以未就绪",
-      [probe, ownRequests(builder, pod)],
+      [probe, explainFailedRequests(builder, pod)],
       "probes",
     );
-  return found(
+  return report(
     `is not ready yet${reason && ` (${reason})`}`,
     `还没有就绪${reason && `（${reason}）`}`,
     [noCause(builder, pod)],

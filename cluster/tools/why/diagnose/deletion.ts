@@ -13,26 +13,28 @@ function awaitedBy(
   { tracked }: ObjectSnapshot,
   finalizer: string,
 ): ObjectSnapshot[] | undefined {
-  const mention = (text: string) =>
+  const othersMentioning = (text: string) =>
     builder.mentioning(text).filter((one) => one.tracked !== tracked);
   if (finalizer === "foregroundDeletion" || finalizer === "orphan")
-    return mention(tracked.uid).filter(({ object }) =>
+    return othersMentioning(tracked.uid).filter(({ object }) =>
       object.metadata?.ownerReferences?.some(
         ({ uid, blockOwnerDeletion }) =>
           uid === tracked.uid && (blockOwnerDeletion || finalizer === "orphan"),
       ),
     );
   if (finalizer === "kubernetes.io/pvc-protection")
-    return mention(`"claimName":"${tracked.name}"`).filter(
+    return othersMentioning(`"claimName":"${tracked.name}"`).filter(
       (one) => one.tracked.kind === "Pod" && one.tracked.namespace === tracked.namespace,
     );
-  if (finalizer === "kubernetes.io/pv-protection") return mention(`"volumeName":"${tracked.name}"`);
+  if (finalizer === "kubernetes.io/pv-protection")
+    return othersMentioning(`"volumeName":"${tracked.name}"`);
   if (finalizer === "customresourcecleanup.apiextensions.k8s.io")
+    // The definition `widgets.example.com` has its objects under `example.com/widgets`.
     return builder.list(tracked.name.replace(/^([^.]+)\.(.*)$/, "$2/$1"));
   return /(^|\.)(kubernetes|k8s)\.io\/|^external-attacher\//.test(finalizer) ? [] : undefined;
 }
 
-function waitsFor(
+function explainWait(
   builder: ExplanationBuilder,
   item: ObjectSnapshot,
   others: readonly ObjectSnapshot[],
@@ -72,7 +74,7 @@ export function diagnoseDeletion(
   const label = builder.label(tracked);
   const reasons = finalizers.flatMap((finalizer) => {
     const others = awaitedBy(builder, item, finalizer);
-    if (others) return others.length > 0 ? waitsFor(builder, item, others, depth) : [];
+    if (others) return others.length > 0 ? explainWait(builder, item, others, depth) : [];
     const text = say(
       `${label} has the finalizer "${finalizer}". The API server keeps the object until that is removed, and none of the cluster's controllers removes it.`,
       `${label} 带有 finalizer“${finalizer}”。它被移除之前，API Server 会一直保留这个对象，而集群里没有控制器负责移除它。`,
@@ -86,8 +88,8 @@ export function diagnoseDeletion(
   const content = builder.ledger
     .all()
     .filter((one) => tracked.kind === "Namespace" && one.namespace === tracked.name);
-  const left = content.flatMap((one) => builder.at(one) ?? []);
-  if (left.length > 0) reasons.push(waitsFor(builder, item, left, depth));
+  const remaining = content.flatMap((one) => builder.at(one) ?? []);
+  if (remaining.length > 0) reasons.push(explainWait(builder, item, remaining, depth));
   const node =
     tracked.kind === "Pod" && deletionGracePeriodSeconds && (object as Pod).spec?.nodeName;
   if (node) {

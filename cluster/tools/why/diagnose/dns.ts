@@ -16,7 +16,7 @@ function configOf(
   return builder.get("configmaps", tracked.namespace, name);
 }
 
-function corefileOf(
+function traceCorefile(
   builder: ExplanationBuilder,
   server: ObjectSnapshot<Pod>,
 ): PendingStep | undefined {
@@ -24,7 +24,7 @@ function corefileOf(
   return config && builder.field(config, ".data.Corefile");
 }
 
-function cpuLimitOf(
+function explainCpuLimit(
   builder: ExplanationBuilder,
   server: ObjectSnapshot<Pod>,
 ): PendingStep | undefined {
@@ -40,7 +40,7 @@ function cpuLimitOf(
 }
 
 /** The changes that took a pod's service account out of a ClusterRoleBinding. */
-function lostBindings(
+function traceLostBindings(
   builder: ExplanationBuilder,
   { tracked, object }: ObjectSnapshot<Pod>,
 ): PendingStep[] {
@@ -60,7 +60,7 @@ function lostBindings(
 }
 
 /** A server whose informers fail logs that again and again, so its last lines show it. */
-function staleInformers(
+function explainStaleInformers(
   builder: ExplanationBuilder,
   server: ObjectSnapshot<Pod>,
 ): PendingStep | undefined {
@@ -80,8 +80,8 @@ function staleInformers(
     `${label} cannot read from the API server, so its records are not updated.`,
     `${label} 无法从 API Server 读取数据，所以它的记录不再更新。`,
   );
-  const known: Causes = line.includes("forbidden")
-    ? lostBindings(builder, server)
+  const knownCauses: Causes = line.includes("forbidden")
+    ? traceLostBindings(builder, server)
     : [outageAt(builder, moment.time) ?? listOverload(builder, causes.lists, moment.time)];
   const unknown = say(
     "The cluster has no record of why those reads fail.",
@@ -89,7 +89,7 @@ function staleInformers(
   );
   return builder.finding(text, {
     tracked: server.tracked,
-    because: known.some(Boolean) ? known : [builder.unknown(unknown)],
+    because: knownCauses.some(Boolean) ? knownCauses : [builder.unknown(unknown)],
     details: [verbatim(shortenText(line, 300))],
     topic: "dns",
   });
@@ -103,26 +103,26 @@ export function diagnoseDnsServer(
   const pod = builder.at<Pod>(builder.ledger.withUid(uid), revision);
   if (!pod) return undefined;
   const label = builder.label(pod.tracked);
-  const found = (en: string, zh: string, because: Causes) =>
+  const report = (en: string, zh: string, because: Causes) =>
     builder.finding(say(en, zh), { tracked: pod.tracked, because, topic: "dns" });
   if (problem === "overloaded")
-    return found(
+    return report(
       `${label} dropped the query, because it gets more queries than its CPU can answer.`,
       `${label} 丢弃了这次查询：它收到的查询超出了其 CPU 的处理能力。`,
-      [cpuLimitOf(builder, pod), ...lookupSources(builder)],
+      [explainCpuLimit(builder, pod), ...lookupSources(builder)],
     );
-  const stale = staleInformers(builder, pod);
+  const stale = explainStaleInformers(builder, pod);
   if (stale) return stale;
   return problem === "failed"
-    ? found(
+    ? report(
         `${label} answered SERVFAIL. Its Corefile decides where such a query goes, and its log has the error.`,
         `${label} 返回了 SERVFAIL。这类查询发往哪里由 Corefile 决定，具体的错误在它的日志里。`,
-        [corefileOf(builder, pod)],
+        [traceCorefile(builder, pod)],
       )
-    : found(
+    : report(
         `${label} gave no address, although the name exists. Its Corefile leaves the name out, or lets it cache an earlier denial.`,
         `这个名称存在，但 ${label} 没有返回地址。要么 Corefile 没有涵盖它，要么 Corefile 允许缓存早先的否定应答。`,
-        [corefileOf(builder, pod)],
+        [traceCorefile(builder, pod)],
       );
 }
 
@@ -144,7 +144,7 @@ export function wrongAddress(
     (JSON.stringify(builder.value(item.version, field)) ?? "")
       .match(/\d+(\.\d+){3}/g)
       ?.includes(ip);
-  const pins = [
+  const hardCodedIn = [
     ...(sender ? [[sender, ".spec.hostAliases"] as const] : []),
     ...builder.list("configmaps").map((one) => [one, ".data.Corefile"] as const),
   ].flatMap(([item, field]) => (hasAddress(item, field) ? builder.field(item, field) : []));
@@ -152,7 +152,7 @@ export function wrongAddress(
     "The cluster has no record of where that address came from. A cache may have kept an older one.",
     "集群没有记录这个地址的来源，它可能是缓存里的旧地址。",
   );
-  const because = pins.length > 0 ? pins : [builder.unknown(unknown)];
+  const because = hardCodedIn.length > 0 ? hardCodedIn : [builder.unknown(unknown)];
   return builder.finding(text, { tracked: service.tracked, because, topic: "dns" });
 }
 
@@ -164,9 +164,9 @@ export function slowLookup(
   sender: ObjectSnapshot<Pod> | undefined,
   unreached: () => Causes,
 ): PendingStep {
-  const own = (field: string) =>
+  const dnsConfigList = (field: string) =>
     (builder.value(sender?.version, `.spec.dnsConfig.${field}`) ?? []) as readonly string[];
-  const [nameservers, searches] = [own("nameservers"), own("searches")];
+  const [nameservers, searches] = [dnsConfigList("nameservers"), dnsConfigList("searches")];
   const server =
     obstacle.at === "dns-server" && builder.at<Pod>(builder.ledger.withUid(obstacle.uid), revision);
   const causes = (): Causes => {
@@ -179,13 +179,13 @@ export function slowLookup(
       return [builder.finding(text, { because, topic: "dns" })];
     }
     if (!server) return hasFailed ? unreached() : [];
-    if (!hasFailed) return [cpuLimitOf(builder, server), ...lookupSources(builder)];
+    if (!hasFailed) return [explainCpuLimit(builder, server), ...lookupSources(builder)];
     const isSearched = searches.some((domain) => name.endsWith(`.${domain.replace(/\.$/, "")}.`));
     return [
       isSearched && builder.field(sender!, ".spec.dnsConfig.searches"),
       obstacle.problem === "overloaded"
         ? diagnoseDnsServer(builder, obstacle, revision)
-        : corefileOf(builder, server),
+        : traceCorefile(builder, server),
     ];
   };
   const because = causes();

@@ -36,7 +36,7 @@ export function serviceAt(
 }
 
 /** kube-proxy's rules can be behind the Service's endpoints. */
-const staleRules = (builder: ExplanationBuilder, time: number) =>
+const explainStaleRules = (builder: ExplanationBuilder, time: number) =>
   faultsOn(
     builder,
     builder.live.cluster.processes.filter((one) => one.startsWith("kube-proxy")),
@@ -56,7 +56,7 @@ export function atRules(builder: ExplanationBuilder, visit: Visit, ip: string): 
   const service = serviceAt(builder, ip, visit.target.port);
   const problem = service && diagnoseService(builder, service);
   if (problem) return [problem];
-  const stale = staleRules(builder, visit.time);
+  const stale = explainStaleRules(builder, visit.time);
   const isInternal = service?.object.spec?.clusterIP === ip;
   const field = `${isInternal ? "internal" : "external"}TrafficPolicy` as const;
   if (stale.length > 0 || service?.object.spec?.[field] !== "Local") return stale;
@@ -69,7 +69,7 @@ export function atRules(builder: ExplanationBuilder, visit: Visit, ip: string): 
   return [builder.finding(text, { tracked: service.tracked, because, topic: "trafficPolicies" })];
 }
 
-function noSuchPort(
+function explainMissingPort(
   builder: ExplanationBuilder,
   service: ObjectSnapshot<Service>,
   port: number,
@@ -85,7 +85,7 @@ function noSuchPort(
 }
 
 /** The Service that last gave up a node port, because it was changed or deleted. */
-function formerHolder(builder: ExplanationBuilder, port: number): PendingStep | undefined {
+function explainFormerHolder(builder: ExplanationBuilder, port: number): PendingStep | undefined {
   const holds = (version: Version | undefined) =>
     builder.item<Service>(version)?.object.spec?.ports?.some(({ nodePort }) => nodePort === port);
   const [loss] = builder.ledger
@@ -110,24 +110,27 @@ function formerHolder(builder: ExplanationBuilder, port: number): PendingStep | 
   });
 }
 
-function noSuchNodePort(builder: ExplanationBuilder, port: number): PendingStep {
-  const open = builder
+function explainMissingNodePort(builder: ExplanationBuilder, port: number): PendingStep {
+  const nodePorts = builder
     .list<Service>("services")
     .flatMap(({ tracked, object }) =>
       (object.spec?.ports ?? []).flatMap(({ nodePort }) =>
         nodePort ? `${nodePort} (${builder.label(tracked)})` : [],
       ),
     );
-  const names = formatNames(open, 10);
+  const names = formatNames(nodePorts, 10);
   const text = say(
     `No Service has the node port ${port}. ${names ? `The node ports are: ${names}.` : "Only a Service of the type NodePort or LoadBalancer gets one."}`,
     `没有任何 Service 使用节点端口 ${port}。${names ? `现有的节点端口是：${names}。` : "只有 NodePort 和 LoadBalancer 类型的 Service 才有节点端口。"}`,
   );
-  return builder.finding(text, { because: [formerHolder(builder, port)], topic: "serviceTypes" });
+  return builder.finding(text, {
+    because: [explainFormerHolder(builder, port)],
+    topic: "serviceTypes",
+  });
 }
 
 /** Explains an IP address at which no pod runs. A pod or a Service may have had it. */
-function vacantAddress(
+function explainVacantAddress(
   builder: ExplanationBuilder,
   ip: string,
   service: ObjectSnapshot<Service> | undefined,
@@ -165,27 +168,27 @@ export function atEndpoint(
   const { port, datagram } = visit.target;
   const protocol = datagram ? "UDP" : "TCP";
   const [service, isNode] = [serviceAt(builder, ip, port), isNodeAddress(builder, ip)];
-  const numbered = (service?.object.spec?.ports ?? []).filter(
+  const portsWithNumber = (service?.object.spec?.ports ?? []).filter(
     (one) => (isNode ? one.nodePort : one.port) === port,
   );
-  const servicePort = numbered.find((one) => one.protocol === protocol);
+  const servicePort = portsWithNumber.find((one) => one.protocol === protocol);
   if (service && !servicePort)
     return [
-      numbered[0]
-        ? wrongProtocol(builder, service, numbered[0], protocol)
-        : noSuchPort(builder, service, port),
+      portsWithNumber[0]
+        ? wrongProtocol(builder, service, portsWithNumber[0], protocol)
+        : explainMissingPort(builder, service, port),
     ];
-  const item = builder.at<Pod>(builder.ledger.withUid(pod?.metadata?.uid), visit.revision);
-  if (!item) {
-    if (isNode && !service) return [noSuchNodePort(builder, port)];
-    const known = service
-      ? [diagnoseService(builder, service), ...staleRules(builder, visit.time)]
+  const targetPod = builder.at<Pod>(builder.ledger.withUid(pod?.metadata?.uid), visit.revision);
+  if (!targetPod) {
+    if (isNode && !service) return [explainMissingNodePort(builder, port)];
+    const knownCauses = service
+      ? [diagnoseService(builder, service), ...explainStaleRules(builder, visit.time)]
       : [];
     // The rules of a new Service may not have reached the node yet.
-    if (known.some(Boolean) || (service && endpoint.ip === ip)) return known;
-    return [vacantAddress(builder, endpoint.ip, service ?? named)];
+    if (knownCauses.some(Boolean) || (service && endpoint.ip === ip)) return knownCauses;
+    return [explainVacantAddress(builder, endpoint.ip, service ?? named)];
   }
-  const label = builder.label(item.tracked);
+  const label = builder.label(targetPod.tracked);
   const unknown = say(
     "The cluster has no record of why the pod did not accept it.",
     "集群没有记录这个 Pod 为什么不接受连接。",
@@ -193,17 +196,19 @@ export function atEndpoint(
   const reason =
     diagnoseNode(builder, pod?.spec?.nodeName ?? "") ??
     (service
-      ? diagnosePort(builder, service, servicePort!, item)
-      : named && untranslatedPort(builder, named, endpoint.port, item)) ??
-    closedPort(builder, item, endpoint.port) ??
-    stillStarting(builder, item) ??
-    diagnosePod(builder, item) ??
+      ? diagnosePort(builder, service, servicePort!, targetPod)
+      : named && untranslatedPort(builder, named, endpoint.port, targetPod)) ??
+    closedPort(builder, targetPod, endpoint.port) ??
+    stillStarting(builder, targetPod) ??
+    diagnosePod(builder, targetPod) ??
     builder.unknown(unknown);
   const text = say(
     `The request went to port ${endpoint.port} of ${label}, where nothing accepted it.`,
     `请求被发往 ${label} 的端口 ${endpoint.port}，但那里没有程序接受连接。`,
   );
-  return [builder.finding(text, { tracked: item.tracked, because: [reason], topic: "refused" })];
+  return [
+    builder.finding(text, { tracked: targetPod.tracked, because: [reason], topic: "refused" }),
+  ];
 }
 
 /** Explains a failed request to `localhost`, which never leaves its sender. */

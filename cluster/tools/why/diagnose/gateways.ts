@@ -16,13 +16,13 @@ const [classes, gateways, routes] = ["gatewayclasses", "gateways", "httproutes"]
   (resource) => `${gatewayGroup}/${resource}`,
 ) as [string, string, string];
 
-const failed = (conditions: readonly Condition[] = []) =>
+const findFailedCondition = (conditions: readonly Condition[] = []) =>
   conditions.find(({ type, status }) => status === "False" && type !== "Conflicted");
 
 const isOutdated = ({ object }: ObjectSnapshot, conditions: readonly Condition[] = []) =>
   conditions[0]?.observedGeneration !== object.metadata?.generation;
 
-function reported(
+function explainCondition(
   builder: ExplanationBuilder,
   { tracked }: ObjectSnapshot,
   condition: Condition,
@@ -36,7 +36,7 @@ function reported(
   return builder.finding(text, { tracked, because, topic: "gatewayStatus" });
 }
 
-function unprocessed(
+function explainUnprocessedSpec(
   builder: ExplanationBuilder,
   { tracked }: ObjectSnapshot,
   because: Causes,
@@ -69,10 +69,15 @@ export function diagnoseGateway(
       reference(),
     );
   if (isOutdated(gateway, status?.conditions))
-    return unprocessed(builder, gateway, [builder.field(gatewayClass, ".spec.controllerName")]);
-  const ofListeners = status?.listeners?.flatMap(({ conditions }) => conditions);
-  const condition = failed(status?.conditions) ?? failed(ofListeners);
-  return condition && reported(builder, gateway, condition, [builder.field(gateway, ".spec")]);
+    return explainUnprocessedSpec(builder, gateway, [
+      builder.field(gatewayClass, ".spec.controllerName"),
+    ]);
+  const listenerConditions = status?.listeners?.flatMap(({ conditions }) => conditions);
+  const condition =
+    findFailedCondition(status?.conditions) ?? findFailedCondition(listenerConditions);
+  return (
+    condition && explainCondition(builder, gateway, condition, [builder.field(gateway, ".spec")])
+  );
 }
 
 const backendsOf = ({ tracked, object }: ObjectSnapshot<HTTPRoute>) =>
@@ -82,9 +87,9 @@ const backendsOf = ({ tracked, object }: ObjectSnapshot<HTTPRoute>) =>
 
 /** The grants in the other namespaces that a route refers to. */
 function grantsFor(builder: ExplanationBuilder, route: ObjectSnapshot<HTTPRoute>): Causes {
-  const others = new Set(backendsOf(route).map(({ namespace }) => namespace));
-  others.delete(route.tracked.namespace);
-  return [...others]
+  const otherNamespaces = new Set(backendsOf(route).map(({ namespace }) => namespace));
+  otherNamespaces.delete(route.tracked.namespace);
+  return [...otherNamespaces]
     .flatMap((namespace) => builder.list(`${gatewayGroup}/referencegrants`, namespace))
     .slice(0, 4)
     .map((grant) => builder.field(grant, ".spec"));
@@ -120,13 +125,13 @@ function diagnoseParent(
         one.namespace === ref.namespace && one.name === name && one.sectionName === sectionName,
     ) ?? {};
   if (isOutdated(route, conditions))
-    return unprocessed(builder, route, [diagnoseGateway(builder, gateway)]);
-  const condition = failed(conditions);
+    return explainUnprocessedSpec(builder, route, [diagnoseGateway(builder, gateway)]);
+  const condition = findFailedCondition(conditions);
   if (!condition) return diagnoseGateway(builder, gateway) ?? diagnoseBackend(builder, route);
   const listeners = () => builder.field(gateway, ".spec.listeners");
   const labels = () => {
-    const home = builder.get("namespaces", "", route.tracked.namespace);
-    return home && builder.field(home, ".metadata.labels");
+    const routeNamespace = builder.get("namespaces", "", route.tracked.namespace);
+    return routeNamespace && builder.field(routeNamespace, ".metadata.labels");
   };
   const causes: Readonly<Record<string, () => Causes>> = {
     NoMatchingParent: () => [field(".spec.parentRefs"), listeners()],
@@ -134,7 +139,7 @@ function diagnoseParent(
     RefNotPermitted: () => [field(".spec.rules"), ...grantsFor(builder, route)],
     NoMatchingListenerHostname: () => [field(".spec.hostnames"), listeners()],
   };
-  return reported(
+  return explainCondition(
     builder,
     route,
     condition,
@@ -185,11 +190,15 @@ export function diagnosePassage(
     const service = builder.get<Service>("services", via.backend.namespace, via.backend.name);
     return [service && diagnoseService(builder, service)];
   }
-  const all = builder.list<HTTPRoute>(routes);
-  const matched = all.find(({ tracked }) => `${tracked.namespace}/${tracked.name}` === via.route);
+  const allRoutes = builder.list<HTTPRoute>(routes);
+  const matched = allRoutes.find(
+    ({ tracked }) => `${tracked.namespace}/${tracked.name}` === via.route,
+  );
   if (matched) return [diagnoseRoute(builder, matched) ?? builder.field(matched, ".spec.rules")];
   const [host, gateway] = [target.virtualHost, `gateway/${via.gateway}`];
-  const forHost = all.filter(({ object }) => hostnamesOf(object).some((one) => covers(one, host)));
+  const forHost = allRoutes.filter(({ object }) =>
+    hostnamesOf(object).some((one) => covers(one, host)),
+  );
   const text = say(
     `No route that is attached to ${gateway} matches ${host}${target.path}.`,
     `挂载到 ${gateway} 的路由都不匹配 ${host}${target.path}。`,

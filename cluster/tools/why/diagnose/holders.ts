@@ -41,7 +41,7 @@ const byWorkload = (builder: ExplanationBuilder, pods: readonly ObjectSnapshot<P
     nodes: formatNames([...new Set(group.map(({ object }) => object.spec?.nodeName ?? ""))].sort()),
   }));
 
-const sizeOf = (builder: ExplanationBuilder, owner: ObjectSnapshot): PendingStep =>
+const traceReplicaCount = (builder: ExplanationBuilder, owner: ObjectSnapshot): PendingStep =>
   builder.value(owner.version, ".spec.replicas")
     ? builder.field(owner, ".spec.replicas")
     : builder.creation(owner.tracked);
@@ -51,7 +51,10 @@ function amountText(resource: string, milli: number): string {
   return resource === "memory" ? `${Math.round(milli / 1_000 / 2 ** 20)}Mi` : `${milli / 1_000}`;
 }
 
-/** Nobody is named for a node that is too small for the pod even when it is empty. */
+/**
+ * Names the workloads that hold the most of a lacking resource: those with at least a quarter of the largest
+ * share. It skips a node that would be too small for the pod even if it were empty.
+ */
 export function resourceHolders(
   builder: ExplanationBuilder,
   pod: ObjectSnapshot<Pod>,
@@ -75,21 +78,24 @@ export function resourceHolders(
       .map(({ owner, pods, nodes: names, held }) => {
         const label = builder.label(owner.tracked);
         const [has, needs] = [held, requestOf(pod)].map((one) => amountText(resource, one));
-        const [own, theirs] = [pod, pods[0]!].map(({ object }) => object.spec?.priority ?? 0);
-        const isOutranked = owner.tracked !== builder.topOwner(pod).tracked && own! <= theirs!;
-        const rank = isOutranked
+        const [ownPriority, holderPriority] = [pod, pods[0]!].map(
+          ({ object }) => object.spec?.priority ?? 0,
+        );
+        const isOutranked =
+          owner.tracked !== builder.topOwner(pod).tracked && ownPriority! <= holderPriority!;
+        const priorityNote = isOutranked
           ? say(
-              ` It cannot preempt them, because its priority (${own}) is not above theirs (${theirs}).`,
-              `它的优先级（${own}）不高于这些 Pod（${theirs}），所以无法抢占它们。`,
+              ` It cannot preempt them, because its priority (${ownPriority}) is not above theirs (${holderPriority}).`,
+              `它的优先级（${ownPriority}）不高于这些 Pod（${holderPriority}），所以无法抢占它们。`,
             )
           : verbatim("");
         const text = say(
-          `${label} holds ${has} of ${resource} on ${names} with ${formatCount(pods.length, "pod")}. The pending pod requests ${needs}.${rank.en}`,
-          `${label} 的 ${pods.length} 个 Pod 在 ${names} 上占用了 ${has} 的 ${resource}，而等待中的 Pod 请求 ${needs}。${rank.zh}`,
+          `${label} holds ${has} of ${resource} on ${names} with ${formatCount(pods.length, "pod")}. The pending pod requests ${needs}.${priorityNote.en}`,
+          `${label} 的 ${pods.length} 个 Pod 在 ${names} 上占用了 ${has} 的 ${resource}，而等待中的 Pod 请求 ${needs}。${priorityNote.zh}`,
         );
         return builder.finding(text, {
           tracked: owner.tracked,
-          because: [sizeOf(builder, owner)],
+          because: [traceReplicaCount(builder, owner)],
           topic: "fit",
         });
       });
@@ -107,10 +113,12 @@ export function avoidedPods(
   const avoided = terms.flatMap(({ labelSelector, topologyKey, namespaces, namespaceSelector }) => {
     const domainOf = ({ object }: ObjectSnapshot<Node>) => object.metadata?.labels?.[topologyKey];
     const domains = nodes.flatMap((one) => domainOf(one) ?? []);
-    const near = builder.list<Node>("nodes").filter((one) => domains.includes(domainOf(one)!));
+    const nodesInDomains = builder
+      .list<Node>("nodes")
+      .filter((one) => domains.includes(domainOf(one)!));
     const scope = namespaces ?? (namespaceSelector ? [] : [pod.tracked.namespace]);
     const selector = labelSelectorAsSelector(labelSelector);
-    return podsOn(builder, near).filter(
+    return podsOn(builder, nodesInDomains).filter(
       ({ tracked, object }) =>
         scope.includes(tracked.namespace) && selector.matches(object.metadata?.labels ?? {}),
     );
@@ -123,7 +131,7 @@ export function avoidedPods(
         3,
       );
       const label = builder.label(owner.tracked);
-      const own =
+      const sameOwnerNote =
         owner.tracked === builder.topOwner(pod).tracked
           ? say(
               ` ${label} owns both them and the pending pod.`,
@@ -131,8 +139,8 @@ export function avoidedPods(
             )
           : verbatim("");
       const text = say(
-        `The pending pod's anti-affinity keeps it away from these pods on ${names}: ${others}.${own.en}`,
-        `等待中的 Pod 的反亲和性要求它避开 ${names} 上的这些 Pod：${others}。${own.zh}`,
+        `The pending pod's anti-affinity keeps it away from these pods on ${names}: ${others}.${sameOwnerNote.en}`,
+        `等待中的 Pod 的反亲和性要求它避开 ${names} 上的这些 Pod：${others}。${sameOwnerNote.zh}`,
       );
       return builder.finding(text, { tracked: owner.tracked, topic: "neighbors" });
     });
@@ -158,12 +166,15 @@ export function portHolders(
         `${label} holds the host port ${ports} on ${names}.`,
         `${label} 占用了 ${names} 上的主机端口 ${ports}。`,
       );
-      return builder.finding(text, { tracked: owner.tracked, because: [sizeOf(builder, owner)] });
+      return builder.finding(text, {
+        tracked: owner.tracked,
+        because: [traceReplicaCount(builder, owner)],
+      });
     });
 }
 
 /** The devices that pass the selectors, and the error of a selector that could not be evaluated. */
-function select(devices: readonly Device[], selectors: readonly DeviceSelector[] = []) {
+function selectDevices(devices: readonly Device[], selectors: readonly DeviceSelector[] = []) {
   try {
     const passes = (device: Device) =>
       selectors.every(({ cel }) => evaluateSelector(cel.expression, device));
@@ -208,7 +219,7 @@ function deviceHolders(
       const isPinned = pods[0]!.object.spec?.nodeSelector && free.length >= count;
       const cause = isPinned
         ? builder.field(pods[0]!, ".spec.nodeSelector")
-        : sizeOf(builder, owner);
+        : traceReplicaCount(builder, owner);
       return builder.finding(text, { tracked: owner.tracked, because: [cause], topic: "devices" });
     });
   const text = say(
@@ -237,7 +248,7 @@ function diagnoseRequest(
     return [builder.finding(text, { topic })];
   }
   const label = builder.label(deviceClass.tracked);
-  const ofClass = select(published, deviceClass.object.spec.selectors);
+  const ofClass = selectDevices(published, deviceClass.object.spec.selectors);
   if (ofClass.devices.length === 0) {
     const text = say(
       `${label} selects none of the ${formatCount(published.length, "published device")}.`,
@@ -253,10 +264,10 @@ function diagnoseRequest(
       }),
     ];
   }
-  const { devices, errors } = select(ofClass.devices, selectors);
+  const { devices, errors } = selectDevices(ofClass.devices, selectors);
   const perNode = groupedBy(devices, ({ slice }) => slice.spec.nodeName ?? "");
-  const shared = perNode.get("")?.length ?? 0;
-  if ([...perNode].some(([node, group]) => group.length + (node ? shared : 0) >= count))
+  const devicesOnAnyNode = perNode.get("")?.length ?? 0;
+  if ([...perNode].some(([node, group]) => group.length + (node ? devicesOnAnyNode : 0) >= count))
     return deviceHolders(builder, devices, count);
   const text =
     errors.length > 0

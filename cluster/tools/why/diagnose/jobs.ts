@@ -24,7 +24,7 @@ const hasFinished = (job: ObjectSnapshot<Job>) =>
   !!(conditionOf(job, "Complete") ?? conditionOf(job, "Failed"));
 
 /** A pod that is deleted before it has ended counts as failed, unless a policy ignores that. */
-function interruptions(
+function explainInterruptions(
   builder: ExplanationBuilder,
   job: ObjectSnapshot<Job>,
   failedAt: number,
@@ -35,12 +35,12 @@ function interruptions(
     .all()
     .filter(({ kind, versions }) => kind === "Pod" && versions[0]!.text?.includes(job.tracked.uid))
     .flatMap((tracked) => {
-      const marking = tracked.versions.find(marksDeletion);
+      const deletionWrite = tracked.versions.find(marksDeletion);
       const isInterrupted =
-        marking &&
-        marking.time <= failedAt &&
-        builder.writer(marking)?.controller !== "JobController" &&
-        /^(Pending|Running)$/.test(String(builder.value(marking, ".status.phase")));
+        deletionWrite &&
+        deletionWrite.time <= failedAt &&
+        builder.writer(deletionWrite)?.controller !== "JobController" &&
+        /^(Pending|Running)$/.test(String(builder.value(deletionWrite, ".status.phase")));
       return isInterrupted ? tracked : [];
     })
     .slice(-2)
@@ -59,17 +59,17 @@ function interruptions(
 }
 
 /** A Job that fails deletes its active pods, so this explains the last of them as it was before that. */
-function stoppedPod(builder: ExplanationBuilder, job: ObjectSnapshot<Job>): Causes {
-  const marking = builder.ledger
+function explainStoppedPod(builder: ExplanationBuilder, job: ObjectSnapshot<Job>): Causes {
+  const deletionWrite = builder.ledger
     .all()
     .filter(({ kind, versions }) => kind === "Pod" && versions[0]!.text?.includes(job.tracked.uid))
     .flatMap(({ versions }) => versions.find(marksDeletion) ?? [])
     .findLast((one) => builder.writer(one)?.controller === "JobController");
-  const pod = marking && builder.item<Pod>(previousOf(marking));
-  return (pod && builder.during(marking, () => [diagnosePod(builder, pod)])) ?? [];
+  const pod = deletionWrite && builder.item<Pod>(previousOf(deletionWrite));
+  return (pod && builder.during(deletionWrite, () => [diagnosePod(builder, pod)])) ?? [];
 }
 
-function failure(
+function explainFailure(
   builder: ExplanationBuilder,
   job: ObjectSnapshot<Job>,
   reason = "",
@@ -92,11 +92,11 @@ function failure(
   const failedAt = builder.setter(version, ".status.conditions[Failed]")?.time ?? Infinity;
   const because = [
     !!rule && builder.field(job, `.spec.${rule}`),
-    ...stoppedPod(builder, job),
+    ...explainStoppedPod(builder, job),
     // After its deadline, the Job stops its own pods.
     ...(reason === "DeadlineExceeded"
       ? []
-      : [...interruptions(builder, job, failedAt), ...obstaclesOf(builder, job as never)]),
+      : [...explainInterruptions(builder, job, failedAt), ...obstaclesOf(builder, job as never)]),
   ];
   const details = limit ? [] : [verbatim(message)];
   return builder.finding(text, { tracked, because, details, topic: "jobRetries" });
@@ -109,20 +109,20 @@ export function diagnoseJob(
   const { tracked, object } = job;
   if (conditionOf(job, "Complete")) return undefined;
   const failed = conditionOf(job, "Failed") ?? conditionOf(job, "FailureTarget");
-  if (failed) return failure(builder, job, failed.reason, failed.message);
+  if (failed) return explainFailure(builder, job, failed.reason, failed.message);
   const label = builder.label(tracked);
-  const unfinished = (en: string, zh: string, because: Causes) =>
+  const reportUnfinished = (en: string, zh: string, because: Causes) =>
     builder.finding(say(`${label} has not completed${en}.`, `${label} 没有完成${zh}。`), {
       tracked,
       because,
       topic: "jobs",
     });
   if (object.spec?.suspend)
-    return unfinished(", because it is suspended", "，因为它被挂起了", [
+    return reportUnfinished(", because it is suspended", "，因为它被挂起了", [
       builder.field(job, ".spec.suspend"),
     ]);
   if (object.spec?.parallelism === 0)
-    return unfinished(
+    return reportUnfinished(
       ", because its `parallelism` of 0 allows no pod to run",
       "，因为 `parallelism` 为 0，不允许运行任何 Pod",
       [builder.field(job, ".spec.parallelism")],
@@ -130,14 +130,14 @@ export function diagnoseJob(
   const obstacles = obstaclesOf(builder, job as never);
   const running = builder.ownedBy<Pod>(tracked, "pods").filter((pod) => isActive(pod.object));
   if (obstacles.some(Boolean) || !running[0])
-    return unfinished("", "", orStalled(builder, job, obstacles));
+    return reportUnfinished("", "", orStalled(builder, job, obstacles));
   const seconds = Math.round((builder.moment.time - running[0].tracked.versions[0]!.time) / 1_000);
   const podLabel = builder.label(running[0].tracked);
   const text = say(
     `${podLabel} was created ${formatCount(seconds, "second")} ago, and is still running. The cluster cannot see whether its program makes progress.`,
     `${podLabel} 创建于 ${seconds} 秒前，现在仍在运行。集群无法得知它的程序是否还有进展。`,
   );
-  return unfinished("", "", [
+  return reportUnfinished("", "", [
     builder.unknown(text, undefined, { because: inputsOfPod(builder, running[0]) }),
   ]);
 }
@@ -179,7 +179,7 @@ export function diagnoseCronJob(
   const { tracked, object } = cronJob;
   const { suspend, concurrencyPolicy, startingDeadlineSeconds, jobTemplate } = object.spec ?? {};
   const label = builder.label(tracked);
-  const found = (en: string, zh: string, because: Causes) =>
+  const report = (en: string, zh: string, because: Causes) =>
     builder.finding(say(`${label} ${en}.`, `${label} ${zh}。`), {
       tracked,
       because,
@@ -187,7 +187,7 @@ export function diagnoseCronJob(
     });
   const field = (name: string) => builder.field(cronJob, `.spec.${name}`);
   if (suspend)
-    return found("starts no Jobs, because it is suspended", "被挂起了，所以不会创建 Job", [
+    return report("starts no Jobs, because it is suspended", "被挂起了，所以不会创建 Job", [
       field("suspend"),
     ]);
   const jobs = builder.ownedBy<Job>(tracked, "batch/jobs");
@@ -195,8 +195,8 @@ export function diagnoseCronJob(
   const { missed } = runsOf(object, now);
   if (missed === undefined) return diagnoseLastRun(builder, cronJob, jobs);
   const due = dateAt(missed).toISOString().slice(11, 19);
-  const skipped = (en: string, zh: string, because: Causes) =>
-    found(
+  const reportSkipped = (en: string, zh: string, because: Causes) =>
+    report(
       `has not started the run that was due at ${due}${en}`,
       `没有启动原定于 ${due} 的那次运行${zh}`,
       because,
@@ -205,7 +205,7 @@ export function diagnoseCronJob(
     (job) => !hasFinished(job) && object.status?.active?.some(({ uid }) => uid === job.tracked.uid),
   );
   if (active && concurrencyPolicy === "Forbid")
-    return skipped(
+    return reportSkipped(
       `, because ${builder.label(active.tracked)} is still active and its \`concurrencyPolicy\` is Forbid`,
       `，因为 ${builder.label(active.tracked)} 还没有结束，而 \`concurrencyPolicy\` 是 Forbid`,
       [
@@ -215,14 +215,14 @@ export function diagnoseCronJob(
       ],
     );
   const obstacle = refusalFor(builder, cronJob) || explainStall(builder, "controller-manager");
-  if (obstacle) return skipped("", "", [obstacle]);
+  if (obstacle) return reportSkipped("", "", [obstacle]);
   if (startingDeadlineSeconds !== undefined && now - missed >= startingDeadlineSeconds * 1_000)
-    return skipped(
+    return reportSkipped(
       `, and skips it, because a run may start at most ${formatCount(startingDeadlineSeconds, "second")} late`,
       `，也不会再补上，因为每次运行最多只能推迟 ${startingDeadlineSeconds} 秒`,
       [field("startingDeadlineSeconds")],
     );
-  return skipped("", "", orStalled(builder, cronJob, []));
+  return reportSkipped("", "", orStalled(builder, cronJob, []));
 }
 
 /** A CronJob can keep its schedule while its Jobs fail, or are replaced before they finish. */
@@ -233,7 +233,7 @@ function diagnoseLastRun(
 ): PendingStep | undefined {
   const { tracked, object } = cronJob;
   const label = builder.label(tracked);
-  const found = (en: string, zh: string, because: Causes) =>
+  const report = (en: string, zh: string, because: Causes) =>
     builder.finding(
       say(`${label} starts its Jobs, but ${en}.`, `${label} 在按时创建 Job，但${zh}。`),
       {
@@ -255,7 +255,7 @@ function diagnoseLastRun(
     !exists(previous.tracked) &&
     builder.writer(latestOf(previous.tracked))?.controller === "CronJobController";
   if (object.spec?.concurrencyPolicy === "Replace" && isReplaced)
-    return found(
+    return report(
       `it replaced ${builder.label(previous.tracked)} before that had finished`,
       ` ${builder.label(previous.tracked)} 还没完成就被替换了`,
       [builder.field(cronJob, ".spec.concurrencyPolicy"), diagnoseJob(builder, latest)],
@@ -268,5 +268,5 @@ function diagnoseLastRun(
     builder.at<Job>(previous.tracked);
   const job = failed || latest;
   const name = builder.label(job.tracked);
-  return found(`${name} has not succeeded`, ` ${name} 还没有成功`, [diagnoseJob(builder, job)]);
+  return report(`${name} has not succeeded`, ` ${name} 还没有成功`, [diagnoseJob(builder, job)]);
 }

@@ -18,7 +18,7 @@ type Measured = Eviction["pods"][number];
 /** The number of pods that an explanation lists. */
 const shownPods = 5;
 
-const size = (bytes: number): string => `${Math.round(bytes / mebibyte)}Mi`;
+const formatMebibytes = (bytes: number): string => `${Math.round(bytes / mebibyte)}Mi`;
 const requestOf = (pod: Pod): number => podRequests(pod).memory?.value() ?? 0;
 const priorityOf = ({ spec }: Pod): number => spec?.priority ?? 0;
 const exceedsRequest = ({ pod, memory }: Measured): boolean => memory > requestOf(pod);
@@ -61,7 +61,7 @@ export function oomKill(
   if (!cgroup?.oomKill) return limit();
   const { scope, bytes, age, wasStarting } = cgroup.oomKill;
   const [used, seconds, extras] = [
-    size(bytes),
+    formatMebibytes(bytes),
     Math.round(age / 1_000),
     { tracked: pod.tracked, topic: "memory" } as const,
   ];
@@ -77,11 +77,11 @@ export function oomKill(
       because: [builder.field(pod, `${field}.resources`)],
     });
   }
-  const written = String(builder.value(pod.version, `${field}.resources.limits.memory`));
+  const limitText = String(builder.value(pod.version, `${field}.resources.limits.memory`));
   if (bytes < mebibyte) {
     const text = say(
-      `The memory limit of ${written} is less than 1Mi, in which no program can start. A plain number counts bytes, and the suffix m means thousandths of a byte. Mebibytes are written Mi.`,
-      `内存 limit 是 ${written}，还不到 1Mi，任何程序都无法启动。不带后缀的数字表示字节，后缀 m 表示千分之一字节，兆字节要写成 Mi。`,
+      `The memory limit of ${limitText} is less than 1Mi, in which no program can start. A plain number counts bytes, and the suffix m means thousandths of a byte. Mebibytes are written Mi.`,
+      `内存 limit 是 ${limitText}，还不到 1Mi，任何程序都无法启动。不带后缀的数字表示字节，后缀 m 表示千分之一字节，兆字节要写成 Mi。`,
     );
     return builder.finding(text, { ...extras, because: [limit()] });
   }
@@ -122,52 +122,56 @@ export function explainCpuThrottling(
   return builder.finding(text, { tracked: pod.tracked, because, topic: "cgroups" });
 }
 
-function rowOf({ pod, memory }: Measured): Text {
-  const [name, request, priority] = [pod.metadata?.name, size(requestOf(pod)), priorityOf(pod)];
+function describeUsage({ pod, memory }: Measured): Text {
+  const [name, request, priority] = [
+    pod.metadata?.name,
+    formatMebibytes(requestOf(pod)),
+    priorityOf(pod),
+  ];
   return say(
-    `${name} used ${size(memory)}, requested ${request}, and had priority ${priority}.`,
-    `${name} 用了 ${size(memory)}，request 是 ${request}，优先级是 ${priority}。`,
+    `${name} used ${formatMebibytes(memory)}, requested ${request}, and had priority ${priority}.`,
+    `${name} 用了 ${formatMebibytes(memory)}，request 是 ${request}，优先级是 ${priority}。`,
   );
 }
 
 /** The first of the kubelet's criteria that put the victim ahead of another pod. */
-function comparison(
+function explainRanking(
   builder: ExplanationBuilder,
   victim: Measured,
   other: Measured,
   time: number,
 ): PendingStep | undefined {
-  const [own, item] = [victim, other].map(({ pod }) =>
+  const [victimPod, rivalPod] = [victim, other].map(({ pod }) =>
     builder.last<Pod>(builder.ledger.withUid(pod.metadata?.uid)),
   );
-  if (!own || !item) return undefined;
-  const [label, rival] = [builder.label(own.tracked), builder.label(item.tracked)];
+  if (!victimPod || !rivalPod) return undefined;
+  const [label, rivalLabel] = [builder.label(victimPod.tracked), builder.label(rivalPod.tracked)];
   const requests = (pod: ObjectSnapshot<Pod>) =>
     (pod.object.spec?.containers ?? []).map(({ name }) =>
       builder.field(pod, `.spec.containers[${name}].resources.requests`),
     );
-  const found = (en: string, zh: string, because: Causes) =>
-    builder.finding(say(en, zh), { tracked: item.tracked, time, because, topic: "eviction" });
-  const priorityClass = () => builder.field(item, ".spec.priorityClassName");
+  const report = (en: string, zh: string, because: Causes) =>
+    builder.finding(say(en, zh), { tracked: rivalPod.tracked, time, because, topic: "eviction" });
+  const priorityClass = () => builder.field(rivalPod, ".spec.priorityClassName");
   if (isCritical(other.pod))
-    return found(
-      `${rival} is a critical pod, which the kubelet never evicts.`,
-      `${rival} 是关键 Pod，kubelet 从不驱逐它。`,
+    return report(
+      `${rivalLabel} is a critical pod, which the kubelet never evicts.`,
+      `${rivalLabel} 是关键 Pod，kubelet 从不驱逐它。`,
       [priorityClass()],
     );
   const [exceeds, rivalExceeds] = [exceedsRequest(victim), exceedsRequest(other)];
   if (exceeds && !rivalExceeds)
-    return found(
-      `${label} used more memory than it requested, and ${rival} did not. That counts before priority.`,
-      `${label} 的内存用量超过了 request，而 ${rival} 没有。kubelet 先看这一条，再看优先级。`,
-      [...requests(own), ...requests(item)],
+    return report(
+      `${label} used more memory than it requested, and ${rivalLabel} did not. That counts before priority.`,
+      `${label} 的内存用量超过了 request，而 ${rivalLabel} 没有。kubelet 先看这一条，再看优先级。`,
+      [...requests(victimPod), ...requests(rivalPod)],
     );
   const isTie = exceeds === rivalExceeds;
   if (isTie && priorityOf(other.pod) > priorityOf(victim.pod))
-    return found(
-      `${exceeds ? "Both pods" : "Neither pod"} used more memory than requested, and ${rival} has the higher priority.`,
-      `两个 Pod 的内存用量都${exceeds ? "超过了" : "没有超过"} request，而 ${rival} 的优先级更高。`,
-      [priorityClass(), ...requests(own)],
+    return report(
+      `${exceeds ? "Both pods" : "Neither pod"} used more memory than requested, and ${rivalLabel} has the higher priority.`,
+      `两个 Pod 的内存用量都${exceeds ? "超过了" : "没有超过"} request，而 ${rivalLabel} 的优先级更高。`,
+      [priorityClass(), ...requests(victimPod)],
     );
   const excessOf = ({ pod, memory }: Measured) => memory - requestOf(pod);
   if (
@@ -175,14 +179,14 @@ function comparison(
     priorityOf(other.pod) === priorityOf(victim.pod) &&
     excessOf(victim) >= excessOf(other)
   )
-    return found(
-      `Both pods have the same priority, and usage minus request was higher for ${label} than for ${rival}.`,
-      `两个 Pod 优先级相同，而 ${label} 的用量减去 request 之差比 ${rival} 的大。`,
-      requests(own),
+    return report(
+      `Both pods have the same priority, and usage minus request was higher for ${label} than for ${rivalLabel}.`,
+      `两个 Pod 优先级相同，而 ${label} 的用量减去 request 之差比 ${rivalLabel} 的大。`,
+      requests(victimPod),
     );
-  return found(
-    `By the rules of Kubernetes, ${rival} should have been evicted first. Check \`rankPods\` in the kubelet.`,
-    `按照 Kubernetes 的规则，应该先驱逐 ${rival}。请检查 kubelet 的 \`rankPods\`。`,
+  return report(
+    `By the rules of Kubernetes, ${rivalLabel} should have been evicted first. Check \`rankPods\` in the kubelet.`,
+    `按照 Kubernetes 的规则，应该先驱逐 ${rivalLabel}。请检查 kubelet 的 \`rankPods\`。`,
     [],
   );
 }
@@ -216,7 +220,7 @@ export function memoryShortage(
   const time = builder.setter(pod.version, ".status.reason")?.time ?? builder.moment.time;
   return builder.finding(text, {
     ...{ ...extras, time },
-    details: [message, ...[victim, ...others].slice(0, shownPods).map(rowOf)],
-    because: [others[0] && comparison(builder, victim, others[0], time)],
+    details: [message, ...[victim, ...others].slice(0, shownPods).map(describeUsage)],
+    because: [others[0] && explainRanking(builder, victim, others[0], time)],
   });
 }

@@ -9,18 +9,18 @@ import { pendingIngress, routedHosts } from "./ingresses";
 import { explainMissingObject, namespacesWith } from "./missing";
 import { podsOf, diagnoseService, explainUnpublishedPods } from "./services";
 
-/** The Service that a DNS name stands for, and the name of one of its pods. */
-export function parseName(builder: ExplanationBuilder, host: string, home: string) {
+/** Parses `[hostname.]service[.namespace][.svc[.cluster.local]]`. Returns undefined for any other name. */
+export function parseName(builder: ExplanationBuilder, host: string, defaultNamespace: string) {
   const labels = host.replace(/\.svc(\.cluster\.local)?\.?$/, "").split(".");
   const hasNamespace =
     labels.length > 2 ||
     (labels.length === 2 && (host.includes(".svc") || !!builder.get("namespaces", "", labels[1])));
-  const namespace = hasNamespace ? labels.pop()! : home;
-  const isOfPod =
+  const namespace = hasNamespace ? labels.pop()! : defaultNamespace;
+  const isServiceOrPodName =
     labels.length === 1 ||
     /-\d+$/.test(labels[0]!) ||
     !!builder.get("services", namespace, labels[1]);
-  return isOfPod && labels.length <= 2 && (hasNamespace || !host.includes(".svc"))
+  return isServiceOrPodName && labels.length <= 2 && (hasNamespace || !host.includes(".svc"))
     ? { kind: "Service", resource: "services", namespace, name: labels.pop()!, hostname: labels[0] }
     : undefined;
 }
@@ -39,7 +39,10 @@ export function deadAlias(
 }
 
 /** Explains a name that does not have the form of a Service's name, and lists the names that may have been meant. */
-function foreignName(builder: ExplanationBuilder, { target: { host }, from }: Visit): PendingStep {
+function explainForeignName(
+  builder: ExplanationBuilder,
+  { target: { host }, from }: Visit,
+): PendingStep {
   const routed = routedHosts(builder);
   const services = builder
     .list("services", undefined, host.split(".")[0])
@@ -62,7 +65,7 @@ function foreignName(builder: ExplanationBuilder, { target: { host }, from }: Vi
 
 type Name = NonNullable<ReturnType<typeof parseName>>;
 
-function missingService(
+function explainMissingService(
   builder: ExplanationBuilder,
   wanted: Name,
   sender: ObjectSnapshot<Pod> | undefined,
@@ -90,7 +93,7 @@ function missingService(
 }
 
 /** Explains a name such as `db-0.db`, if the Service selects no pod that has it. */
-function unknownHostname(
+function explainUnknownHostname(
   builder: ExplanationBuilder,
   service: ObjectSnapshot<Service>,
   hostname: string,
@@ -119,15 +122,15 @@ export function explainUnresolvedName(
 ): Causes {
   const wanted = parseName(builder, visit.target.host, visit.namespace);
   if (!wanted)
-    return [(!visit.from && pendingIngress(builder, visit)) || foreignName(builder, visit)];
+    return [(!visit.from && pendingIngress(builder, visit)) || explainForeignName(builder, visit)];
   const service = builder.get<Service>("services", wanted.namespace, wanted.name);
-  if (!service) return [missingService(builder, wanted, sender)];
+  if (!service) return [explainMissingService(builder, wanted, sender)];
   if (service.object.spec?.type === "ExternalName") return [deadAlias(builder, service)];
   const { hostname } = wanted;
   if (!hostname) return [diagnoseService(builder, service, sender)];
   const pod = podsOf(builder, service).find(
     ({ object: { spec } }) => spec?.hostname === hostname && spec.subdomain === wanted.name,
   );
-  if (!pod) return [unknownHostname(builder, service, hostname)];
+  if (!pod) return [explainUnknownHostname(builder, service, hostname)];
   return isReady(pod.object) ? [] : explainUnpublishedPods(builder, service, [pod], sender);
 }

@@ -8,7 +8,7 @@ import { formatCount, groupedBy, say, shortenText } from "../words";
 const period = 30_000;
 
 /** The groups of requests with one workload and one URL that make up a quarter of the load or more. */
-function heaviest(
+function findHeaviestGroups(
   builder: ExplanationBuilder,
   requests: readonly PodRequest[],
   weightOf: (requests: readonly PodRequest[]) => number,
@@ -30,7 +30,7 @@ function heaviest(
     });
 }
 
-const until = (requests: readonly PodRequest[], end: number) =>
+const inPeriodBefore = (requests: readonly PodRequest[], end: number) =>
   requests.filter(({ time }) => end - period <= time && time <= end);
 
 const bytesOf = (requests: readonly PodRequest[]) =>
@@ -43,26 +43,28 @@ export function listOverload(
   end: number,
 ): PendingStep | undefined {
   const { listRate = Infinity } = builder.live;
-  const latest = until(lists ?? [], end);
-  const busy = (1_000 * bytesOf(latest)) / listRate;
-  if (busy * 4 < period) return undefined;
-  const because = heaviest(builder, latest, bytesOf).map(({ owner, requests }) => {
-    const { path, query } = requests.at(-1)!.target;
-    const url = shortenText(query ? `${path}?${query}` : path, 120);
-    const [label, size] = [builder.label(owner.tracked), Math.round(bytesOf(requests) / 1_000)];
-    const text = say(
-      `${label} had fetched ${formatCount(requests.length, "list")} with ${size} kB in the last ${period / 1_000} seconds, such as \`${url}\`.`,
-      `此前 ${period / 1_000} 秒内，${label} 获取了 ${requests.length} 次列表，共 ${size} kB，例如 \`${url}\`。`,
-    );
-    const cause = builder.write(builder.setter(owner.version, ".spec"), owner.tracked);
-    return builder.finding(text, {
-      tracked: owner.tracked,
-      because: [cause],
-      topic: "flowControl",
-    });
-  });
+  const recentRequests = inPeriodBefore(lists ?? [], end);
+  const busyMs = (1_000 * bytesOf(recentRequests)) / listRate;
+  if (busyMs * 4 < period) return undefined;
+  const because = findHeaviestGroups(builder, recentRequests, bytesOf).map(
+    ({ owner, requests }) => {
+      const { path, query } = requests.at(-1)!.target;
+      const url = shortenText(query ? `${path}?${query}` : path, 120);
+      const [label, size] = [builder.label(owner.tracked), Math.round(bytesOf(requests) / 1_000)];
+      const text = say(
+        `${label} had fetched ${formatCount(requests.length, "list")} with ${size} kB in the last ${period / 1_000} seconds, such as \`${url}\`.`,
+        `此前 ${period / 1_000} 秒内，${label} 获取了 ${requests.length} 次列表，共 ${size} kB，例如 \`${url}\`。`,
+      );
+      const cause = builder.write(builder.setter(owner.version, ".spec"), owner.tracked);
+      return builder.finding(text, {
+        tracked: owner.tracked,
+        because: [cause],
+        topic: "flowControl",
+      });
+    },
+  );
   const state =
-    busy * 2 >= period
+    busyMs * 2 >= period
       ? say("was overloaded", "过载了")
       : say("was busy with lists", "正忙于处理列表");
   const text = say(
@@ -74,14 +76,14 @@ export function listOverload(
 
 /** The workloads that have caused most of the latest DNS lookups, if they repeat theirs often. */
 export function lookupSources(builder: ExplanationBuilder): PendingStep[] {
-  const latest = until(builder.causes.lookups, builder.moment.time);
-  return heaviest(builder, latest, ({ length }) => length)
+  const recentRequests = inPeriodBefore(builder.causes.lookups, builder.moment.time);
+  return findHeaviestGroups(builder, recentRequests, ({ length }) => length)
     .filter(({ requests }) => requests.length >= period / 1_000)
     .map(({ owner, requests }) => {
       const [label, { host }] = [builder.label(owner.tracked), requests[0]!.target];
       const text = say(
-        `${requests.length} of the latest ${latest.length} DNS lookups were from ${label}, for ${host}.`,
-        `最近的 ${latest.length} 次 DNS 查询中，有 ${requests.length} 次是 ${label} 在查询 ${host}。`,
+        `${requests.length} of the latest ${recentRequests.length} DNS lookups were from ${label}, for ${host}.`,
+        `最近的 ${recentRequests.length} 次 DNS 查询中，有 ${requests.length} 次是 ${label} 在查询 ${host}。`,
       );
       return builder.finding(text, { tracked: owner.tracked, topic: "dns" });
     });

@@ -15,7 +15,7 @@ import { explainUnscheduledPod } from "./scheduling";
 import { diagnoseClaims } from "./storage";
 
 /** Explains a pod in which some containers have finished, while the others keep running. */
-function lingering(
+function explainLingeringContainers(
   builder: ExplanationBuilder,
   pod: ObjectSnapshot<Pod>,
   finished: readonly ContainerStatus[],
@@ -49,58 +49,60 @@ export function diagnosePod(
       because,
       topic: "podStatus",
     });
-  const node = diagnoseNode(builder, spec.nodeName);
+  const nodeProblem = diagnoseNode(builder, spec.nodeName);
   if (
-    node &&
+    nodeProblem &&
     !builder.get("nodes", "", spec.nodeName) &&
     builder.value(tracked.versions[0], ".spec.nodeName")
   )
-    return notRunning([builder.link(node, [builder.field(pod, ".spec.nodeName")])]);
-  if (node)
+    return notRunning([builder.link(nodeProblem, [builder.field(pod, ".spec.nodeName")])]);
+  if (nodeProblem)
     return builder.finding(
       say(
         `${label} is on node ${spec.nodeName}, which does not respond.`,
         `${label} 所在的节点 ${spec.nodeName} 没有响应。`,
       ),
-      { tracked, because: [node, notEvicted(builder, pod)], topic: "lostNode" },
+      { tracked, because: [nodeProblem, notEvicted(builder, pod)], topic: "lostNode" },
     );
   if (isReady(object)) return earlierRestart(builder, pod);
-  const claims = diagnoseClaims(builder, pod);
-  if (claims.length > 0) return notRunning(claims);
+  const claimProblems = diagnoseClaims(builder, pod);
+  if (claimProblems.length > 0) return notRunning(claimProblems);
   // The kubelet stops the sidecars of a pod whose containers have all ended.
   const hasExited = status?.containerStatuses?.every(({ state }) => state?.terminated);
-  const init = status?.initContainerStatuses?.find(
+  const pendingInit = status?.initContainerStatuses?.find(
     (one) => !hasExited && !one.ready && one.state?.terminated?.exitCode !== 0,
   );
   const statuses = status?.containerStatuses ?? [];
   const finished = statuses.filter(
     ({ state }) => spec.restartPolicy !== "Always" && state?.terminated?.exitCode === 0,
   );
-  const unready = init ?? statuses.find((one) => !one.ready && !finished.includes(one));
+  const unready = pendingInit ?? statuses.find((one) => !one.ready && !finished.includes(one));
   if (!unready && finished.length > 0)
-    return finished.length < statuses.length ? lingering(builder, pod, finished) : undefined;
+    return finished.length < statuses.length
+      ? explainLingeringContainers(builder, pod, finished)
+      : undefined;
   const container = unready && containerOf(object, unready.name);
-  const field = `.spec.${init ? "initContainers" : "containers"}[${unready?.name}]`;
+  const field = `.spec.${pendingInit ? "initContainers" : "containers"}[${unready?.name}]`;
   if (container) return diagnoseContainer(builder, { pod, container, status: unready, field });
   if (status?.message) return notRunning([builder.finding(verbatim(status.message))]);
   if (spec.readinessGates?.length) return notRunning([builder.field(pod, ".spec.readinessGates")]);
   return notRunning([noCause(builder, pod)]);
 }
 
-/** Explains one pod for each different way in which these pods look unwell. */
+/** Groups the unhealthy pods by their symptoms, and explains one pod from each of the first three groups. */
 export function diagnosePods(
   builder: ExplanationBuilder,
   pods: readonly ObjectSnapshot<Pod>[],
 ): PendingStep[] {
   const faults = faultsAt(builder, builder.moment.time);
-  const isCutOff = (node = "") => faults.some(({ target }) => target === node);
-  const unwell = pods.filter(
+  const isCutOff = (nodeName = "") => faults.some(({ target }) => target === nodeName);
+  const unhealthy = pods.filter(
     ({ object }) =>
       !isReady(object) || isCutOff(object.spec?.nodeName) || object.metadata?.deletionTimestamp,
   );
-  const looks = ({ object: { metadata, spec, status } }: ObjectSnapshot<Pod>) =>
+  const symptomKeyOf = ({ object: { metadata, spec, status } }: ObjectSnapshot<Pod>) =>
     `${!!metadata?.deletionTimestamp} ${!!spec?.nodeName} ${status?.phase} ${metadata?.ownerReferences?.[0]?.uid}`;
-  return [...groupedBy(unwell, looks).values()]
+  return [...groupedBy(unhealthy, symptomKeyOf).values()]
     .slice(0, 3)
     .flatMap(([first]) => diagnosePod(builder, first!) ?? []);
 }

@@ -8,7 +8,7 @@ import { formatCount, say, joinSentences, shortenText } from "../words";
 import { inputsOf, runOf, sourcesOf, type Subject } from "./container-inputs";
 
 /** The last lines of a container's log, as one sentence. There is none for an empty log. */
-function logOf(
+function describeLogEnd(
   builder: ExplanationBuilder,
   { pod, container }: Subject,
   containerID?: string,
@@ -24,7 +24,7 @@ function logOf(
 }
 
 /** The Services whose variables the container's program uses. */
-function serviceLinks(builder: ExplanationBuilder, subject: Subject): PendingStep[] {
+function explainServiceLinks(builder: ExplanationBuilder, subject: Subject): PendingStep[] {
   const { pod, container } = subject;
   if (pod.object.spec?.enableServiceLinks === false) return [];
   const sources = sourcesOf(subject).flatMap(
@@ -50,7 +50,7 @@ function serviceLinks(builder: ExplanationBuilder, subject: Subject): PendingSte
 }
 
 /** The setting that makes a path read-only, if the last line of the log is a failure to write there. */
-function readOnlyPath(
+function explainReadOnlyPath(
   builder: ExplanationBuilder,
   subject: Subject,
   containerID?: string,
@@ -74,14 +74,14 @@ function readOnlyPath(
         `程序无法写入 ${path}，因为容器的根文件系统是只读的，而这个路径上没有挂载卷。`,
       );
   const setting = mount ? "volumeMounts" : "securityContext.readOnlyRootFilesystem";
-  return builder.finding(joinSentences(text, ...logOf(builder, subject, containerID)), {
+  return builder.finding(joinSentences(text, ...describeLogEnd(builder, subject, containerID)), {
     because: [builder.field(pod, `${field}.${setting}`)],
     topic: "exit",
   });
 }
 
 /** Explains a server that has exited because another container had bound its port. */
-function takenPort(
+function explainTakenPort(
   builder: ExplanationBuilder,
   subject: Subject,
   containerID?: string,
@@ -106,7 +106,7 @@ function takenPort(
 }
 
 /**
- * The cluster knows what a program was given, and not what it made of that.
+ * Explains a program that exited by itself. The cluster often knows only the program's inputs, and not why it exited.
  * @param time when it exited
  */
 export function ownExit(
@@ -116,11 +116,11 @@ export function ownExit(
   time: number,
 ): PendingStep {
   const { pod, container, field } = subject;
-  const readOnly = exitCode !== 0 && readOnlyPath(builder, subject, containerID);
+  const readOnly = exitCode !== 0 && explainReadOnlyPath(builder, subject, containerID);
   if (readOnly) return readOnly;
-  const conflict = takenPort(builder, subject, containerID);
+  const conflict = explainTakenPort(builder, subject, containerID);
   if (conflict) return conflict;
-  const log = logOf(builder, subject, containerID);
+  const log = describeLogEnd(builder, subject, containerID);
   // A server also exits with 0 when the kubelet stops it.
   const endsByItself =
     runOf(builder, pod, container.name, containerID).isScript ||
@@ -141,7 +141,7 @@ export function ownExit(
   );
   const because = [
     ...inputsOf(builder, subject),
-    ...serviceLinks(builder, subject),
+    ...explainServiceLinks(builder, subject),
     ...builder.failedVisitsFrom(pod, time),
   ];
   return builder.unknown(joinSentences(text, ...log), undefined, { because, topic: "exit" });
@@ -172,6 +172,6 @@ export function unfinishedInit(
     builder.field(pod, field),
     ...(requests.length > 0 ? requests : [builder.unknown(unknown)]),
   ];
-  const text = joinSentences(state, ...failing, ...logOf(builder, subject));
+  const text = joinSentences(state, ...failing, ...describeLogEnd(builder, subject));
   return builder.finding(text, { tracked: pod.tracked, because, topic: "podStatus" });
 }

@@ -20,7 +20,7 @@ import { diagnosePod } from "./pods";
 import { diagnoseBudget } from "./workloads";
 
 /** A request that takes longer than this many ms has waited for something. */
-const slow = 200;
+const slowRequestMs = 200;
 
 export function statusIn({
   error = "",
@@ -46,12 +46,12 @@ function conflictCauses(builder: ExplanationBuilder, exchange: Exchange): Causes
     parsePath(field) ? [parsePath(field)!] : [],
   );
   if (fields.length > 0) return fields.slice(0, 4).map((field) => builder.field(item, field));
-  const sent = /resourceVersion"?: ?["']?(\d+)/.exec(exchange.body ?? "")?.[1];
-  if (!sent) return [];
+  const sentVersion = /resourceVersion"?: ?["']?(\d+)/.exec(exchange.body ?? "")?.[1];
+  if (!sentVersion) return [];
   const label = builder.label(item.tracked);
   const text = say(
-    `The request was valid only for version ${sent} of ${label}, because it had that \`resourceVersion\`. The object was at version ${item.version.revision}.`,
-    `请求里带有 \`resourceVersion\`，所以只对 ${label} 的版本 ${sent} 有效，而对象当时已经是版本 ${item.version.revision}。`,
+    `The request was valid only for version ${sentVersion} of ${label}, because it had that \`resourceVersion\`. The object was at version ${item.version.revision}.`,
+    `请求里带有 \`resourceVersion\`，所以只对 ${label} 的版本 ${sentVersion} 有效，而对象当时已经是版本 ${item.version.revision}。`,
   );
   return [
     builder.finding(text, {
@@ -107,19 +107,19 @@ function congestionCauses(
   const faults = (kind: string) =>
     faultsAt(builder, request.time, [kind]).map((one) => builder.fault(one));
   const floods = faults("flood");
-  const others =
+  const otherCauses =
     floods.length > 0 ? [] : [...faults("slow-disk"), listOverload(builder, lists, endedAt)];
-  if (floods.length === 0 && status !== 429) return others;
+  if (floods.length === 0 && status !== 429) return otherCauses;
   const [schema, level] = [flowSchemaUid, priorityLevelUid].map((uid) =>
     builder.at(builder.ledger.withUid(uid), request.revision),
   );
   if (floods.length === 0)
-    return [explainThrottledRequest(builder, others, level && builder.label(level.tracked))];
+    return [explainThrottledRequest(builder, otherCauses, level && builder.label(level.tracked))];
   if (!schema || !level) return floods;
-  const [rule, queue] = [builder.label(schema.tracked), builder.label(level.tracked)];
+  const [schemaLabel, levelLabel] = [builder.label(schema.tracked), builder.label(level.tracked)];
   const text = say(
-    `${rule} put the request into ${queue} while the server was flooded.`,
-    `服务器正受到冲击，而 ${rule} 把这个请求归入了 ${queue}。`,
+    `${schemaLabel} put the request into ${levelLabel} while the server was flooded.`,
+    `服务器正受到冲击，而 ${schemaLabel} 把这个请求归入了 ${levelLabel}。`,
   );
   const fields = [
     builder.field(schema, ".spec.rules"),
@@ -168,7 +168,7 @@ function causesOf(
     return user && message.includes(" cannot ") ? accessCauses(builder, exchange) : undefined;
   if (status === 404) return notFoundCauses(builder, exchange);
   if (status >= 400) return undefined;
-  if (endedAt - request.time > slow) return congestionCauses(builder, exchange);
+  if (endedAt - request.time > slowRequestMs) return congestionCauses(builder, exchange);
   if (request.target.resource.endsWith("accessreviews")) {
     const text = say(
       "The answer to an access review is not recorded. Run the command itself with `--as`, and ask about that request.",
@@ -199,7 +199,7 @@ export function explainExchange(builder: ExplanationBuilder, exchange: Exchange)
   const { origin, method, target } = request;
   const { message = "" } = statusIn(exchange);
   const { name } = componentOf(request);
-  const what = [target.resource.split("/").at(-1), target.name].filter(Boolean).join("/");
+  const targetName = [target.resource.split("/").at(-1), target.name].filter(Boolean).join("/");
   const verb =
     method === "POST"
       ? say("create", "创建")
@@ -208,7 +208,10 @@ export function explainExchange(builder: ExplanationBuilder, exchange: Exchange)
         : say("update", "更新");
   const attempt = origin
     ? say(`${name.en} ran \`${origin.command}\`.`, `${name.zh}运行了 \`${origin.command}\`。`)
-    : say(`${name.en} tried to ${verb.en} ${what}.`, `${name.zh}尝试${verb.zh} ${what}。`);
+    : say(
+        `${name.en} tried to ${verb.en} ${targetName}.`,
+        `${name.zh}尝试${verb.zh} ${targetName}。`,
+      );
   const outcome = outcomeOf(exchange, shortenText(message.replace(/\s+/g, " "), 400));
   const step = builder.action(
     endedAt,

@@ -17,7 +17,7 @@ import { say } from "../words";
 import { diagnoseNode } from "./nodes";
 
 /** The writes that have taken a label or an annotation away from nodes. */
-function removals(
+function traceRemovals(
   builder: ExplanationBuilder,
   nodes: readonly ObjectSnapshot<Node>[],
   map: string,
@@ -39,16 +39,16 @@ function diagnoseSelector(
   nodes: readonly ObjectSnapshot<Node>[],
   isolated: readonly ObjectSnapshot<Node>[],
 ): Causes {
-  const all = nodes.map(({ object }) => object);
+  const nodeObjects = nodes.map(({ object }) => object);
   const label = builder.label(peer.tracked);
   return (["nodeSelector", "peerSelector"] as const).map((field) => {
     const text = peer.object.spec?.[field];
     if (!text) return undefined;
-    const isEmpty = nodesMatching(all, text).length === 0;
-    const lost = (parseSelector(text)?.keys ?? []).flatMap((key) =>
-      removals(builder, isEmpty ? nodes : isolated, "labels", key),
+    const isEmpty = nodesMatching(nodeObjects, text).length === 0;
+    const removedLabels = (parseSelector(text)?.keys ?? []).flatMap((key) =>
+      traceRemovals(builder, isEmpty ? nodes : isolated, "labels", key),
     );
-    if (!isEmpty && !lost.some(Boolean)) return undefined;
+    if (!isEmpty && !removedLabels.some(Boolean)) return undefined;
     const finding = isEmpty
       ? say(
           `The ${field} of ${label} matches no node: ${text}`,
@@ -58,7 +58,7 @@ function diagnoseSelector(
           `The ${field} of ${label} reads a label that was removed: ${text}`,
           `${label} 的 ${field} 用到了一个已被移除的标签：${text}`,
         );
-    const because = [builder.field(peer, `.spec.${field}`), ...lost];
+    const because = [builder.field(peer, `.spec.${field}`), ...removedLabels];
     return builder.finding(finding, { tracked: peer.tracked, because, topic: "routes" });
   });
 }
@@ -73,10 +73,10 @@ export function missingRoute(builder: ExplanationBuilder, from: string, to: stri
     peers: objectsOf(peers),
     configurations: objectsOf(configurations),
   });
-  const ends = nodes.filter(({ tracked }) => tracked.name === from || tracked.name === to);
-  const isolated = ends.filter(({ object }) => sessions.get(object)!.size === 0);
+  const endNodes = nodes.filter(({ tracked }) => tracked.name === from || tracked.name === to);
+  const isolated = endNodes.filter(({ object }) => sessions.get(object)!.size === 0);
   const neighbors = nodes.filter((node) =>
-    ends.some(({ object }) => sessions.get(object)!.has(node.object)),
+    endNodes.some(({ object }) => sessions.get(object)!.has(node.object)),
   );
   const noReflector = () =>
     builder.finding(
@@ -85,7 +85,7 @@ export function missingRoute(builder: ExplanationBuilder, from: string, to: stri
         `${from} 和 ${to} 的对等节点都没有注解 ${clusterIdAnnotation}，所以都不会转告路由。`,
       ),
       {
-        because: removals(builder, neighbors, "annotations", clusterIdAnnotation),
+        because: traceRemovals(builder, neighbors, "annotations", clusterIdAnnotation),
         topic: "routes",
       },
     );

@@ -37,7 +37,7 @@ function changedLabels(
 }
 
 /** The pods on these nodes whose anti-affinity selects the pod. */
-function repellers(
+function traceRepellingPods(
   builder: ExplanationBuilder,
   pod: ObjectSnapshot<Pod>,
   nodes: readonly ObjectSnapshot<Node>[],
@@ -55,7 +55,8 @@ function repellers(
     .map((one) => builder.field(one, ".spec.affinity.podAntiAffinity"));
 }
 
-function comparedBy(
+/** Returns the writes of the pod's and the nodes' fields that a plugin compares. */
+function traceComparedFields(
   builder: ExplanationBuilder,
   plugin: string,
   reason: string,
@@ -63,10 +64,10 @@ function comparedBy(
   nodes: readonly ObjectSnapshot<Node>[],
 ): Causes {
   const { spec } = pod.object;
-  const ifSet = (field: string) =>
+  const traceIfSet = (field: string) =>
     builder.value(pod.version, field) !== undefined && builder.field(pod, field);
   const ofContainers = (field: string) =>
-    (spec?.containers ?? []).map(({ name }) => ifSet(`.spec.containers[${name}]${field}`));
+    (spec?.containers ?? []).map(({ name }) => traceIfSet(`.spec.containers[${name}]${field}`));
   switch (plugin) {
     case "NodeUnschedulable":
       return nodes.map((node) => builder.field(node, ".spec.unschedulable"));
@@ -75,12 +76,12 @@ function comparedBy(
         ...nodes.map((node) => builder.field(node, ".spec.taints")),
         // Admission gives every pod two tolerations of its own.
         spec?.tolerations?.some(({ key }) => !key?.startsWith("node.kubernetes.io/")) &&
-          ifSet(".spec.tolerations"),
+          traceIfSet(".spec.tolerations"),
       ];
     case "NodeAffinity":
       return [
-        ifSet(".spec.nodeSelector"),
-        ifSet(".spec.affinity.nodeAffinity"),
+        traceIfSet(".spec.nodeSelector"),
+        traceIfSet(".spec.affinity.nodeAffinity"),
         ...nodes.flatMap((node) =>
           changedLabels(builder, node, Object.keys(spec?.nodeSelector ?? {})),
         ),
@@ -94,12 +95,12 @@ function comparedBy(
       const labels = reason.includes("label")
         ? nodes.flatMap((node) => changedLabels(builder, node, keys))
         : [];
-      return [ifSet(".spec.topologySpreadConstraints"), ...labels];
+      return [traceIfSet(".spec.topologySpreadConstraints"), ...labels];
     }
     case "InterPodAffinity":
       return reason.includes("existing pods")
-        ? repellers(builder, pod, nodes)
-        : [ifSet(".spec.affinity")];
+        ? traceRepellingPods(builder, pod, nodes)
+        : [traceIfSet(".spec.affinity")];
     default:
       return plugin.includes("Volume") ? diagnoseClaims(builder, pod) : [];
   }
@@ -131,14 +132,14 @@ export function explainRejectedNodes(
       const details = (plugin === "NodeResourcesFit" ? nodes.slice(0, 1) : []).map(
         ({ tracked, object }) => {
           const { cpu, memory, pods } = object.status?.allocatable ?? {};
-          const room = `cpu ${cpu}, memory ${memory}, pods ${pods}`;
+          const allocatableText = `cpu ${cpu}, memory ${memory}, pods ${pods}`;
           return say(
-            `All pods on ${tracked.name} together may request: ${room}`,
-            `${tracked.name} 上所有 Pod 合计最多可以请求：${room}`,
+            `All pods on ${tracked.name} together may request: ${allocatableText}`,
+            `${tracked.name} 上所有 Pod 合计最多可以请求：${allocatableText}`,
           );
         },
       );
-      const because = comparedBy(builder, plugin, reason, pod, nodes);
+      const because = traceComparedFields(builder, plugin, reason, pod, nodes);
       const component = componentOf({ process: "scheduler" });
       const extras = {
         tracked,
@@ -166,7 +167,7 @@ export function explainUnscheduledPod(
   const { tracked, object } = pod;
   const { schedulingGates = [], schedulerName } = object.spec ?? {};
   const label = builder.label(tracked);
-  const pending = (
+  const reportPending = (
     en: string,
     zh: string,
     because: Causes,
@@ -178,14 +179,14 @@ export function explainUnscheduledPod(
       { tracked, because, topic, decision },
     );
   if (schedulingGates.length > 0)
-    return pending(
+    return reportPending(
       "it has a scheduling gate",
       "它带有调度门控",
       [builder.field(pod, ".spec.schedulingGates")],
       "gates",
     );
   if (schedulerName !== "default-scheduler")
-    return pending(
+    return reportPending(
       `it waits for a scheduler named "${schedulerName}", and the default scheduler ignores it`,
       `它在等待名为“${schedulerName}”的调度器，默认调度器不会处理它`,
       [builder.field(pod, ".spec.schedulerName")],
@@ -197,7 +198,7 @@ export function explainUnscheduledPod(
     );
   });
   if (withoutClaim)
-    return pending(
+    return reportPending(
       `no ResourceClaim exists for its entry "${withoutClaim.name}"`,
       `它的条目“${withoutClaim.name}”还没有对应的 ResourceClaim`,
       [builder.field(pod, ".spec.resourceClaims")],
@@ -206,7 +207,7 @@ export function explainUnscheduledPod(
   const { decision } = tracked;
   const gang = diagnoseGang(builder, pod);
   if (gang?.isShort)
-    return pending("its gang is incomplete", "它所在的 gang 还没有凑齐", [gang.step]);
+    return reportPending("its gang is incomplete", "它所在的 gang 还没有凑齐", [gang.step]);
   const reasons =
     decision && !decision.chosen ? explainRejectedNodes(builder, tracked, decision) : [];
   const problem = explainStall(builder, "scheduler");
@@ -217,7 +218,7 @@ export function explainUnscheduledPod(
   const devices =
     lacksDevices || (reasons.length === 0 && !problem) ? diagnoseDevices(builder, pod) : [];
   if (devices.length > 0 || gang)
-    return pending(
+    return reportPending(
       gang ? "the scheduler has not placed it with its gang" : "its claim has no devices",
       gang ? "调度器还没能把它和所在的 gang 一起放下" : "它的 ResourceClaim 没有分配到设备",
       [...reasons, ...devices, gang?.step, problem],
@@ -225,10 +226,16 @@ export function explainUnscheduledPod(
       reasons.length > 0 ? decision : undefined,
     );
   if (reasons.length > 0)
-    return pending("no node fits it", "没有节点适合它", [...reasons, problem], "filter", decision);
+    return reportPending(
+      "no node fits it",
+      "没有节点适合它",
+      [...reasons, problem],
+      "filter",
+      decision,
+    );
   const message = object.status?.conditions?.find(({ type }) => type === "PodScheduled")?.message;
   const cause = problem ?? (message ? builder.finding(verbatim(message)) : noCause(builder, pod));
-  return pending("the scheduler has not assigned it to a node", "调度器还没有给它分配节点", [
+  return reportPending("the scheduler has not assigned it to a node", "调度器还没有给它分配节点", [
     cause,
   ]);
 }

@@ -28,20 +28,20 @@ export const podsOf = (
     .list<Pod>("pods", tracked.namespace)
     .filter((pod) => !hasEnded(pod.object) && selects(object, pod.object.metadata?.labels));
 
-function noPods(builder: ExplanationBuilder, service: ObjectSnapshot<Service>): Causes {
+function explainNoPods(builder: ExplanationBuilder, service: ObjectSnapshot<Service>): Causes {
   const { tracked, object } = service;
   const owner = ["apps/deployments", "apps/statefulsets", "apps/daemonsets"]
     .flatMap((resource) => builder.list<Deployment>(resource, tracked.namespace))
     .find((one) => selects(object, one.object.spec?.template?.metadata?.labels));
   if (owner) {
     const label = builder.label(owner.tracked);
-    const none = say(
+    const scaledToZeroText = say(
       `The pods of ${builder.label(tracked)} would come from ${label}, which is scaled to 0.`,
       `${builder.label(tracked)} 的 Pod 应该来自 ${label}，而后者的副本数是 0。`,
     );
     if (owner.object.spec?.replicas === 0)
       return [
-        builder.finding(none, {
+        builder.finding(scaledToZeroText, {
           tracked: owner.tracked,
           because: [builder.field(owner, ".spec.replicas")],
         }),
@@ -55,7 +55,7 @@ function noPods(builder: ExplanationBuilder, service: ObjectSnapshot<Service>): 
   const [label, selector] = [builder.label(tracked), labelsText(object.spec?.selector)];
   const pods = builder.list<Pod>("pods");
   const matching = pods.filter((pod) => selects(object, pod.object.metadata?.labels));
-  const found = (
+  const report = (
     en: string,
     zh: string,
     because: Causes = [builder.field(service, ".spec.selector")],
@@ -68,18 +68,18 @@ function noPods(builder: ExplanationBuilder, service: ObjectSnapshot<Service>): 
   const ended = matching.filter((pod) => pod.tracked.namespace === tracked.namespace);
   if (ended.length > 0) {
     const names = formatNames(ended.map((pod) => builder.label(pod.tracked)));
-    return found(
+    return report(
       `and the pods with those labels have ended: ${names}.`,
       `而带有这些标签的 Pod 都已经结束：${names}。`,
       diagnosePods(builder, ended),
     );
   }
   const elsewhere = formatNames([...new Set(matching.map((pod) => pod.tracked.namespace))]);
-  const present = pods
+  const existingLabels = pods
     .filter((pod) => pod.tracked.namespace === tracked.namespace)
     .map((pod) => `{${labelsText(pod.object.metadata?.labels)}}`);
-  const labels = formatNames(closestFirst(selector, [...new Set(present)]), 3);
-  return found(
+  const labels = formatNames(closestFirst(selector, [...new Set(existingLabels)]), 3);
+  return report(
     `and no pod in its namespace has those labels.${labels && ` The closest labels there are: ${labels}.`}${elsewhere && ` Pods in another namespace (${elsewhere}) have them, but a Service selects only in its own namespace.`}`,
     `而同一命名空间里没有 Pod 带有这些标签。${labels && `最接近的标签是：${labels}。`}${elsewhere && `命名空间 ${elsewhere} 里的 Pod 带有这些标签，但 Service 只能选中同一命名空间里的 Pod。`}`,
   );
@@ -97,11 +97,13 @@ export function diagnosePort(
     listensOn(builder, one, numberOf(one, port.targetPort ?? port.port));
   if (accepts(pod)) return undefined;
   const owner = builder.topOwner(pod).tracked;
-  const other = podsOf(builder, service).find(
+  const workingPod = podsOf(builder, service).find(
     (one) => isReady(one.object) && accepts(one) && builder.topOwner(one).tracked !== owner,
   );
-  if (!other) return wrongTargetPort(builder, service, port, pod);
-  const [label, good, stray] = [service, other, pod].map(({ tracked }) => builder.label(tracked));
+  if (!workingPod) return wrongTargetPort(builder, service, port, pod);
+  const [label, good, stray] = [service, workingPod, pod].map(({ tracked }) =>
+    builder.label(tracked),
+  );
   const text = say(
     `${label} selects ${good}, but also ${stray}, which does not listen on port ${port.targetPort}.`,
     `${label} 除了 ${good}，还选中了 ${stray}，而后者没有监听端口 ${port.targetPort}。`,
@@ -150,7 +152,7 @@ export function diagnoseService(
   const { tracked, object } = service;
   if (object.spec?.type === "ExternalName") return undefined;
   const label = builder.label(tracked);
-  const empty = (because: Causes) =>
+  const reportNoEndpoints = (because: Causes) =>
     builder.finding(say(`${label} has no ready endpoints.`, `${label} 没有就绪的端点。`), {
       tracked,
       because,
@@ -167,25 +169,27 @@ export function diagnoseService(
     );
     return hasEndpoints
       ? undefined
-      : empty([
+      : reportNoEndpoints([
           builder.finding(text, { tracked, because: [builder.field(service, ".spec.selector")] }),
         ]);
   }
   const pods = podsOf(builder, service);
-  if (pods.length === 0) return empty(noPods(builder, service));
+  if (pods.length === 0) return reportNoEndpoints(explainNoPods(builder, service));
   const isHeadless = object.spec?.clusterIP === "None";
   const ready = pods.filter((pod) => isReady(pod.object));
-  const owners = groupedBy(
+  const podsByOwner = groupedBy(
     ready.length > 0 ? ready : pods,
     (pod) => builder.topOwner(pod).tracked.uid,
   );
   // The clients of a headless Service choose the port themselves, but a pod without a named port is no endpoint.
-  const checks = (object.spec?.ports ?? [])
+  const portChecks = (object.spec?.ports ?? [])
     .filter(({ targetPort }) => !isHeadless || typeof targetPort === "string")
     .flatMap((port) =>
-      [...owners.values()].slice(0, 10).map(([pod]) => diagnosePort(builder, service, port, pod!)),
+      [...podsByOwner.values()]
+        .slice(0, 10)
+        .map(([pod]) => diagnosePort(builder, service, port, pod!)),
     );
-  const ports = checks.filter((one) => !!one);
+  const portProblems = portChecks.filter((one) => !!one);
   const expected = [
     ...endpointsByPorts(
       object,
@@ -193,21 +197,22 @@ export function diagnoseService(
     ).values(),
   ].flat();
   if (!expected.some(({ conditions }) => conditions?.ready))
-    return empty([
+    return reportNoEndpoints([
       ...(isHeadless && ready.length === 0
         ? explainUnpublishedPods(builder, service, pods, sender)
         : diagnosePods(builder, pods)),
-      ...ports,
+      ...portProblems,
     ]);
-  if (ports.length > 0) {
-    const which = ports.length < checks.length ? say("some of its", "部分") : say("its", "");
+  if (portProblems.length > 0) {
+    const which =
+      portProblems.length < portChecks.length ? say("some of its", "部分") : say("its", "");
     const text = say(
       `${label} selects pods, but ${which.en} requests cannot reach them.`,
       `${label} 选中了 Pod，但${which.zh}请求无法到达它们。`,
     );
-    return builder.finding(text, { tracked, because: ports, topic: "refused" });
+    return builder.finding(text, { tracked, because: portProblems, topic: "refused" });
   }
   return hasEndpoints
     ? undefined
-    : empty([explainStall(builder, "controller-manager") ?? noCause(builder, service)]);
+    : reportNoEndpoints([explainStall(builder, "controller-manager") ?? noCause(builder, service)]);
 }

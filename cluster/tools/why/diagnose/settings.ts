@@ -6,6 +6,7 @@ import type { PendingStep, ExplanationBuilder } from "../explanation-builder";
 import { say, formatValue } from "../words";
 import { sourcesOf } from "./container-inputs";
 
+/** The version of the pod that first reported the container's current run. */
 const startOf = (builder: ExplanationBuilder, { version }: ObjectSnapshot<Pod>, name: string) =>
   builder.setter(version, `.status.containerStatuses[${name}].containerID`) ?? version;
 
@@ -35,15 +36,16 @@ export function outdatedSettings(
     for (const wanted of sourcesOf({ pod, container, field: `.spec.containers[${name}]` })) {
       const isVolume = wanted.from.startsWith(".spec.volumes");
       const tracked = builder.ledger.find(wanted);
-      const [then, now] = [builder.at(tracked, revision), builder.at(tracked)];
-      if (!then || !now) continue;
+      const [atStart, current] = [builder.at(tracked, revision), builder.at(tracked)];
+      if (!atStart || !current) continue;
       const path = (isVolume ? subPathKeys(pod, container, wanted.from) : [wanted.key])
         .map((key) => (key ? `.data${segment(key)}` : ".data"))
         .find(
-          (one) => !deepEqual(builder.value(then.version, one), builder.value(now.version, one)),
+          (one) =>
+            !deepEqual(builder.value(atStart.version, one), builder.value(current.version, one)),
         );
       if (!path) continue;
-      const [label, podLabel] = [builder.label(now.tracked), builder.label(pod.tracked)];
+      const [label, podLabel] = [builder.label(current.tracked), builder.label(pod.tracked)];
       const copy = isVolume
         ? say("a `subPath` mount is", "`subPath` 挂载的文件")
         : say("variables are", "环境变量");
@@ -53,7 +55,7 @@ export function outdatedSettings(
       );
       return builder.finding(text, {
         tracked: pod.tracked,
-        because: [builder.field(now, path)],
+        because: [builder.field(current, path)],
         topic: "environment",
       });
     }
@@ -72,14 +74,15 @@ export function explainVariable(
   return containers.slice(0, 3).map((container) => {
     const field = `.spec.containers[${container.name}]`;
     const started = startOf(builder, pod, container.name);
-    const own = container.env?.findLast((one) => one.name === name);
+    const envEntry = container.env?.findLast((one) => one.name === name);
     const owner = builder.topOwner(pod);
     const inTemplate = `.spec.template${field}.env[${name}]`;
     const isRemoved =
       owner.tracked !== tracked &&
       builder.value(owner.version, inTemplate) === undefined &&
       !!builder.setter(owner.version, inTemplate)?.follows;
-    const offers = sourcesOf({ pod, container, field }).flatMap((wanted, i) => {
+    // These are the ConfigMaps and Secrets that could have supplied the variable, as they were at the start.
+    const candidates = sourcesOf({ pod, container, field }).flatMap((wanted, i) => {
       const isOwn = wanted.from === `${field}.env[${name}]`;
       const prefix = container.envFrom?.[i]?.prefix ?? "";
       if (!isOwn && !(wanted.from.endsWith("envFrom") && name.startsWith(prefix))) return [];
@@ -87,13 +90,15 @@ export function explainVariable(
       const path = `.data${segment(wanted.key ?? name.slice(prefix.length))}`;
       return source ? [{ source, path, isOwn, value: builder.value(source.version, path) }] : [];
     });
-    const winner = offers.findLast(({ isOwn, value }) => (own ? isOwn : value !== undefined));
+    const winner = candidates.findLast(({ isOwn, value }) =>
+      envEntry ? isOwn : value !== undefined,
+    );
     // A variable that was removed from `env` was never expected in the other sources.
-    const steps = (isRemoved && !own && !winner ? [] : offers).map((offer) => {
-      const { source, path, value } = offer;
+    const steps = (isRemoved && !envEntry && !winner ? [] : candidates).map((candidate) => {
+      const { source, path, value } = candidate;
       const label = builder.label(source.tracked);
-      const now = builder.at(source.tracked);
-      const isOutdated = now && builder.value(now.version, path) !== value;
+      const current = builder.at(source.tracked);
+      const isOutdated = current && builder.value(current.version, path) !== value;
       const keys = Object.keys(builder.value(source.version, ".data") ?? {}).join(", ");
       const text = isOutdated
         ? say(
@@ -105,34 +110,34 @@ export function explainVariable(
               `${label} has no key ${name}. Its keys are: ${keys}.`,
               `${label} 里没有键 ${name}，现有的键是：${keys}。`,
             )
-          : offer !== winner &&
+          : candidate !== winner &&
             say(
-              `${label} also sets ${name}, but ${own ? "`env`" : "a later entry of `envFrom`"} takes precedence.`,
-              `${label} 也设置了 ${name}，但${own ? " `env` " : " `envFrom` 里靠后的条目"}优先。`,
+              `${label} also sets ${name}, but ${envEntry ? "`env`" : "a later entry of `envFrom`"} takes precedence.`,
+              `${label} 也设置了 ${name}，但${envEntry ? " `env` " : " `envFrom` 里靠后的条目"}优先。`,
             );
-      const write = builder.field(isOutdated ? now : source, path);
+      const write = builder.field(isOutdated ? current : source, path);
       return text
         ? builder.finding(text, { tracked: source.tracked, because: [write], topic: "environment" })
         : write;
     });
     const from = winner ? builder.label(winner.source.tracked) : "`env`";
-    const value = winner?.source.tracked.kind === "ConfigMap" ? winner.value : own?.value;
+    const value = winner?.source.tracked.kind === "ConfigMap" ? winner.value : envEntry?.value;
     const setting = value === undefined ? name : `${name}=${formatValue(value)}`;
     const [en, zh] = [
       `Container ${container.name} of ${builder.label(tracked)}`,
       `${builder.label(tracked)} 的容器 ${container.name} `,
     ];
     const text =
-      own || winner
+      envEntry || winner
         ? say(`${en} gets ${setting} from ${from}.`, `${zh}从 ${from} 得到了 ${setting}。`)
         : say(
             `${en} gets no ${name} from \`env\` or \`envFrom\`.`,
             `${zh}没有从 \`env\` 或 \`envFrom\` 得到 ${name}。`,
           );
     const declared =
-      isRemoved && !own && !winner
+      isRemoved && !envEntry && !winner
         ? builder.field(owner, inTemplate)
-        : builder.field(pod, own ? `${field}.env[${name}]` : `${field}.envFrom`);
+        : builder.field(pod, envEntry ? `${field}.env[${name}]` : `${field}.envFrom`);
     return builder.finding(text, { tracked, because: [declared, ...steps], topic: "environment" });
   });
 }
@@ -145,14 +150,17 @@ interface Schema {
 }
 
 /** The path of the first property that a schema lacks, relative to the schema. */
-function lackedBy(schema: Schema | undefined, [first, ...rest]: Path): string | undefined {
+function findMissingProperty(
+  schema: Schema | undefined,
+  [first, ...rest]: Path,
+): string | undefined {
   if (!schema || !first || schema.additionalProperties) return undefined;
   const [step, next] = schema.items
     ? [".items", schema.items]
     : [`.properties${first}`, valueAt(schema.properties, [first]) as Schema | undefined];
   if (!next) return schema["x-kubernetes-preserve-unknown-fields"] ? undefined : step;
-  const lacked = lackedBy(next, rest);
-  return lacked && step + lacked;
+  const missingPath = findMissingProperty(next, rest);
+  return missingPath && step + missingPath;
 }
 
 /** The API server prunes an object with the schema of the version in which it is written, and of that in which it is stored. */
@@ -168,13 +176,14 @@ export function explainPrunedField(
     name,
   );
   if (!definition || /^(metadata|apiVersion|kind)$/.test(keyOf(path[0]!))) return [];
-  const written = JSON.stringify(object.metadata ?? {});
+  const metadataJson = JSON.stringify(object.metadata ?? {});
   return definition.object.spec.versions.flatMap((version) => {
     const isUsed =
       version.storage ||
-      written.includes(`"apiVersion":"${definition.object.spec.group}/${version.name}"`);
-    const lacked = isUsed && lackedBy(version.schema?.openAPIV3Schema as Schema, path);
-    if (!lacked) return [];
+      metadataJson.includes(`"apiVersion":"${definition.object.spec.group}/${version.name}"`);
+    const missingPath =
+      isUsed && findMissingProperty(version.schema?.openAPIV3Schema as Schema, path);
+    if (!missingPath) return [];
     const [label, field] = [builder.label(definition.tracked), path.join("")];
     const how = version.storage
       ? say("stores the object", "存储")
@@ -184,7 +193,10 @@ export function explainPrunedField(
       `API Server 会丢弃 \`${field}\`：它以 ${version.name} 版本${how.zh}这个对象，而 ${label} 中该版本的 schema 没有这个字段。`,
     );
     const because = [
-      builder.field(definition, `.spec.versions[${version.name}].schema.openAPIV3Schema${lacked}`),
+      builder.field(
+        definition,
+        `.spec.versions[${version.name}].schema.openAPIV3Schema${missingPath}`,
+      ),
     ];
     return builder.finding(text, { tracked: definition.tracked, because, topic: "pruning" });
   });

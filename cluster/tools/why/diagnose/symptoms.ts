@@ -38,7 +38,7 @@ function firstOf<T>(
   return undefined;
 }
 
-function throttledNow(
+function explainCurrentThrottling(
   builder: ExplanationBuilder,
   pod: ObjectSnapshot<Pod>,
 ): PendingStep | undefined {
@@ -97,8 +97,8 @@ const writtenClaimsOf = ({ object }: ObjectSnapshot<Pod>): string[] =>
     claim && !claim.readOnly ? claim.claimName : [],
   );
 
-/** Other pods that can write to a pod's volume. A deleted one runs on if its kubelet cannot hear of that. */
-function sharedVolume(
+/** Other pods that can write to a pod's volume. A deleted pod keeps running while its kubelet is down or cut off. */
+function explainSharedVolume(
   builder: ExplanationBuilder,
   pod: ObjectSnapshot<Pod>,
 ): PendingStep | undefined {
@@ -148,16 +148,16 @@ function sharedVolume(
       return builder.finding(text, { tracked, because: causes, topic: "fencing" });
     });
   if (because.length === 0) return undefined;
-  const own = builder.label(pod.tracked);
+  const podLabel = builder.label(pod.tracked);
   const text = say(
-    `${own} is not the only pod that can write to ${label}. The cluster cannot see whether their programs allow for that.`,
-    `能写入 ${label} 的不只是 ${own}。集群无法得知它们的程序是否允许这样。`,
+    `${podLabel} is not the only pod that can write to ${label}. The cluster cannot see whether their programs allow for that.`,
+    `能写入 ${label} 的不只是 ${podLabel}。集群无法得知它们的程序是否允许这样。`,
   );
   return builder.unknown(text, undefined, { because });
 }
 
 /** The nodes that a DaemonSet leaves out, which may well be intended. */
-function skippedNodes(
+function explainSkippedNodes(
   builder: ExplanationBuilder,
   set: ObjectSnapshot<Deployment>,
 ): PendingStep | undefined {
@@ -215,7 +215,7 @@ function skippedNodes(
   return builder.finding(text, { tracked: set.tracked, because, topic: "daemonSets" });
 }
 
-function autoscaling(
+function diagnoseAutoscalers(
   builder: ExplanationBuilder,
   { tracked }: ObjectSnapshot,
 ): PendingStep | undefined {
@@ -229,11 +229,11 @@ function autoscaling(
 }
 
 /** A pod that was lost in the last five minutes, other than by a rollout or by scaling. */
-function lostPod(
+function explainLostPod(
   builder: ExplanationBuilder,
   { tracked: workload }: ObjectSnapshot,
 ): PendingStep | undefined {
-  const marking = builder.ledger
+  const deletionWrite = builder.ledger
     .all()
     .filter(
       (tracked) =>
@@ -245,21 +245,27 @@ function lostPod(
     .findLast(
       (one) => !/^(Replica|StatefulSet|DaemonSet|Job)/.test(builder.writer(one)?.controller ?? ""),
     );
-  if (!marking) return undefined;
+  if (!deletionWrite) return undefined;
   const [label, pod, time] = [
     builder.label(workload),
-    builder.label(marking.tracked),
-    timeText(marking.time),
+    builder.label(deletionWrite.tracked),
+    timeText(deletionWrite.time),
   ];
   const text = say(
     `${label} has its pods now, but it lost ${pod} at ${time}.`,
     `${label} 现在不缺 Pod，但它在 ${time} 失去过 ${pod}。`,
   );
-  return builder.finding(text, { tracked: workload, because: [builder.deletion(marking.tracked)] });
+  return builder.finding(text, {
+    tracked: workload,
+    because: [builder.deletion(deletionWrite.tracked)],
+  });
 }
 
 /** A Deployment undoes a person's scaling of one of its ReplicaSets. */
-function scaledBack(builder: ExplanationBuilder, item: ObjectSnapshot): PendingStep | undefined {
+function explainUndoneScaling(
+  builder: ExplanationBuilder,
+  item: ObjectSnapshot,
+): PendingStep | undefined {
   const field = ".spec.replicas";
   const undoing = builder.setter(item.version, field);
   if (!undoing || builder.writer(undoing)?.controller !== "DeploymentController") return undefined;
@@ -279,7 +285,10 @@ function scaledBack(builder: ExplanationBuilder, item: ObjectSnapshot): PendingS
   return builder.finding(text, { tracked: item.tracked, because, topic: "replicaSets" });
 }
 
-function scaledToZero(builder: ExplanationBuilder, item: ObjectSnapshot): PendingStep | undefined {
+function explainZeroReplicas(
+  builder: ExplanationBuilder,
+  item: ObjectSnapshot,
+): PendingStep | undefined {
   if (builder.value(item.version, ".spec.replicas") !== 0) return undefined;
   const label = builder.label(item.tracked);
   const text = say(
@@ -323,16 +332,16 @@ export function symptomOf(
   return (
     firstOf(pods, (pod) => earlierRestart(builder, pod)) ??
     firstOf(pods, (pod) => failingLiveness(builder, pod)) ??
-    scaledBack(builder, item) ??
-    scaledToZero(builder, item) ??
-    firstOf(pods, (pod) => throttledNow(builder, pod)) ??
+    explainUndoneScaling(builder, item) ??
+    explainZeroReplicas(builder, item) ??
+    firstOf(pods, (pod) => explainCurrentThrottling(builder, pod)) ??
     explainProblemRequest(builder, item, pods) ??
     (tracked.kind === "DaemonSet"
-      ? skippedNodes(builder, item as ObjectSnapshot<Deployment>)
+      ? explainSkippedNodes(builder, item as ObjectSnapshot<Deployment>)
       : undefined) ??
-    autoscaling(builder, item) ??
-    firstOf(pods, (pod) => sharedVolume(builder, pod)) ??
+    diagnoseAutoscalers(builder, item) ??
+    firstOf(pods, (pod) => explainSharedVolume(builder, pod)) ??
     firstOf(pods, (pod) => outdatedSettings(builder, pod)) ??
-    (pods.length > 0 ? lostPod(builder, item) : undefined)
+    (pods.length > 0 ? explainLostPod(builder, item) : undefined)
   );
 }

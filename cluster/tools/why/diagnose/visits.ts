@@ -34,7 +34,7 @@ const outcomes: Readonly<Record<Failure, Text>> = {
   ),
 };
 
-function causesOf(
+function obstacleCauses(
   builder: ExplanationBuilder,
   visit: Visit,
   obstacle: Obstacle,
@@ -59,7 +59,9 @@ function causesOf(
     }
     case "dns-route": {
       const query = { ...visit, target: { ...visit.target, port: 53 } };
-      const because = obstacle.obstacle ? causesOf(builder, query, obstacle.obstacle, sender) : [];
+      const because = obstacle.obstacle
+        ? obstacleCauses(builder, query, obstacle.obstacle, sender)
+        : [];
       const text = say(
         `The query did not reach a name server at ${obstacle.server}.`,
         `查询没有到达 ${obstacle.server} 上的 DNS 服务器。`,
@@ -117,19 +119,19 @@ export function isMeantFor(
 }
 
 /** Why a pod's request got through to the pods of a Service. */
-function admission(
+function explainAllowedRequest(
   builder: ExplanationBuilder,
   visit: Visit,
   sender: ObjectSnapshot<Pod> | undefined,
 ): PendingStep | undefined {
   const service = serviceFor(builder, visit);
-  const ready = service && podsOf(builder, service).find(({ object }) => isReady(object));
+  const readyPod = service && podsOf(builder, service).find(({ object }) => isReady(object));
   const { port: called, path } = visit.target;
-  if (!sender || !ready || !path) return undefined;
+  if (!sender || !readyPod || !path) return undefined;
   const { targetPort = called } =
     service.object.spec?.ports?.find((one) => one.port === called) ?? {};
-  const port = numberOf(ready, targetPort) ?? called;
-  const [from, to] = [sender.object, ready.object].map((one) => ({
+  const port = numberOf(readyPod, targetPort) ?? called;
+  const [from, to] = [sender.object, readyPod.object].map((one) => ({
     ip: one.status?.podIP ?? "",
     pod: one,
   }));
@@ -142,7 +144,7 @@ function isForApiServer(builder: ExplanationBuilder, visit: Visit): boolean {
 }
 
 /** Why the API server did not serve a pod. */
-function atApiServer(
+function apiServerCauses(
   builder: ExplanationBuilder,
   visit: Visit,
   sender: ObjectSnapshot<Pod> | undefined,
@@ -155,7 +157,7 @@ function atApiServer(
 }
 
 /** Why RBAC refused a pod's request. The response names the user. */
-function forbidden(
+function forbiddenCauses(
   builder: ExplanationBuilder,
   visit: Visit,
   body: string,
@@ -168,7 +170,7 @@ function forbidden(
 }
 
 /** Why the ingress controller responded with an error of its own. @param upstream what stopped its request to the backend */
-function atIngress(
+function ingressCauses(
   builder: ExplanationBuilder,
   visit: Visit,
   upstream: Obstacle | undefined,
@@ -177,10 +179,10 @@ function atIngress(
   if (!backend) return [pendingIngress(builder, visit) ?? noRule(builder, visit)];
   if (!upstream || !backend.port) return [diagnoseBackend(builder, backend)];
   const forwarded = { ...visit, target: { ...visit.target, port: backend.port.port } };
-  return causesOf(builder, forwarded, upstream, undefined);
+  return obstacleCauses(builder, forwarded, upstream, undefined);
 }
 
-function reasonsFor(
+function visitCauses(
   builder: ExplanationBuilder,
   visit: Visit,
   sender: ObjectSnapshot<Pod> | undefined,
@@ -192,21 +194,22 @@ function reasonsFor(
     const { obstacle } = reply;
     const service = "ip" in obstacle && serviceFor(builder, visit);
     const misdirected = service && wrongAddress(builder, service, obstacle.ip, sender);
-    return misdirected ? [misdirected] : causesOf(builder, visit, obstacle, sender);
+    return misdirected ? [misdirected] : obstacleCauses(builder, visit, obstacle, sender);
   }
   if (
     isForApiServer(builder, visit) &&
     (reply.failure || reply.status === 429 || reply.status >= 500)
   )
-    return reply.failure === "api-server" ? [] : atApiServer(builder, visit, sender);
+    return reply.failure === "api-server" ? [] : apiServerCauses(builder, visit, sender);
   if (reply.failure) return [];
-  if (reply.isFromIngress) return atIngress(builder, visit, reply.upstream);
-  if (reply.upstream) return causesOf(builder, visit, reply.upstream, undefined);
-  if (reply.status === 403 && !reply.via) return forbidden(builder, visit, reply.body, sender);
+  if (reply.isFromIngress) return ingressCauses(builder, visit, reply.upstream);
+  if (reply.upstream) return obstacleCauses(builder, visit, reply.upstream, undefined);
+  if (reply.status === 403 && !reply.via)
+    return forbiddenCauses(builder, visit, reply.body, sender);
   if (reply.status >= 400) return reply.via ? diagnosePassage(builder, visit, reply.via) : [];
   const { delay } = reply;
-  if (!delay) return [admission(builder, visit, sender)];
-  const unreached = () => causesOf(builder, visit, delay.obstacle, sender);
+  if (!delay) return [explainAllowedRequest(builder, visit, sender)];
+  const unreached = () => obstacleCauses(builder, visit, delay.obstacle, sender);
   return [slowLookup(builder, visit, delay, sender, unreached)];
 }
 
@@ -230,7 +233,7 @@ export function explainVisit(builder: ExplanationBuilder, visit: Visit): Pending
     `The ${what.en} ${urlOf(visit)} from ${who.en} ${outcome.en}.`,
     `${who.zh.trimStart()}对 ${urlOf(visit)} 的${what.zh}${outcome.zh}。`,
   );
-  const because = builder.during(visit, () => reasonsFor(builder, visit, sender))!;
+  const because = builder.during(visit, () => visitCauses(builder, visit, sender))!;
   const isExplained = because.some(Boolean) || !hasFailed(visit) || reply.failure === "api-server";
   const unknown = reply.failure
     ? say("What stopped it was not recorded.", "阻止这次请求的原因没有被记录。")

@@ -18,7 +18,10 @@ import { explainMissingObject } from "./missing";
 import { noCause } from "./no-cause";
 import { diagnosePods } from "./pods";
 
-/** The reasons, or else the state of the controller manager. */
+/**
+ * Adds the reason why the controller manager is not working, if there is one. If no cause is known at all,
+ * it adds a step that says so.
+ */
 export function orStalled(
   builder: ExplanationBuilder,
   item: ObjectSnapshot,
@@ -28,8 +31,8 @@ export function orStalled(
   return [...reasons, problem ?? (!reasons.some(Boolean) && noCause(builder, item))];
 }
 
-/** The headline for a workload whose numbers look right. */
-const despiteCount = (label: string, ready: number): Text =>
+/** The headline for a workload that has the desired number of ready pods, and still has a problem. */
+const problemDespiteReadyPods = (label: string, ready: number): Text =>
   say(
     `${label} has ${formatCount(ready, "pod")} whose last reported status is ready, but there is a problem.`,
     `按最后上报的状态，${label} 有 ${ready} 个就绪的 Pod，但仍然存在问题。`,
@@ -41,14 +44,14 @@ export function obstaclesOf(
   owner: ObjectSnapshot<ReplicaSet>,
 ): Causes {
   const pods = builder.ownedBy<Pod>(owner.tracked, "pods");
-  const isShort =
+  const lacksPods =
     pods.filter(({ object }) => isActive(object)).length <
     (owner.object.spec?.replicas ?? Infinity);
-  const unwell = diagnosePods(builder, pods);
+  const podProblems = diagnosePods(builder, pods);
   const field = ".spec.podManagementPolicy";
-  const isOrdered =
+  const waitsForEarlierPods =
     pods.length < (owner.object.spec?.replicas ?? 1) &&
-    unwell.length > 0 &&
+    podProblems.length > 0 &&
     builder.value(owner.version, field) === "OrderedReady";
   const label = builder.label(owner.tracked);
   const text = say(
@@ -56,9 +59,9 @@ export function obstaclesOf(
     `${label} 要等前面的 Pod 全部就绪，才会创建下一个。`,
   );
   return [
-    isShort && refusalFor(builder, owner),
-    ...unwell,
-    isOrdered &&
+    lacksPods && refusalFor(builder, owner),
+    ...podProblems,
+    waitsForEarlierPods &&
       builder.finding(text, {
         tracked: owner.tracked,
         because: [builder.field(owner, field)],
@@ -73,7 +76,7 @@ export function diagnoseWorkload(
 ): PendingStep | undefined {
   const { tracked, version } = owner;
   const label = builder.label(tracked);
-  const wanted = Number(
+  const desired = Number(
     builder.value(version, ".spec.replicas") ??
       builder.value(version, ".status.desiredNumberScheduled") ??
       1,
@@ -82,13 +85,13 @@ export function diagnoseWorkload(
     .ownedBy<Pod>(tracked, "pods")
     .filter(({ object }) => isReady(object) && isActive(object)).length;
   const obstacles = obstaclesOf(builder, owner);
-  if (ready >= wanted && !obstacles.some(Boolean)) return undefined;
+  if (ready >= desired && !obstacles.some(Boolean)) return undefined;
   const text =
-    ready === wanted
-      ? despiteCount(label, ready)
+    ready === desired
+      ? problemDespiteReadyPods(label, ready)
       : say(
-          `${label} should have ${formatCount(wanted, "ready pod")}, and has ${ready}.`,
-          `${label} 应该有 ${wanted} 个就绪的 Pod，实际有 ${ready} 个。`,
+          `${label} should have ${formatCount(desired, "ready pod")}, and has ${ready}.`,
+          `${label} 应该有 ${desired} 个就绪的 Pod，实际有 ${ready} 个。`,
         );
   return builder.finding(text, {
     tracked,
@@ -102,49 +105,53 @@ export function diagnoseDeployment(
   deployment: ObjectSnapshot<Deployment>,
 ): PendingStep | undefined {
   const { tracked, object } = deployment;
-  const { replicas: wanted = 1, paused } = object.spec ?? {};
-  const sets = builder.ownedBy<ReplicaSet>(tracked, "apps/replicasets");
+  const { replicas: desired = 1, paused } = object.spec ?? {};
+  const replicaSets = builder.ownedBy<ReplicaSet>(tracked, "apps/replicasets");
   const newest = findNewReplicaSet(
     object,
-    sets.map((set) => set.object),
+    replicaSets.map((set) => set.object),
   );
-  const current = sets.find((set) => set.object === newest);
-  const readyIn = (set: ObjectSnapshot<ReplicaSet> | undefined) =>
+  const currentSet = replicaSets.find((set) => set.object === newest);
+  const countReadyPods = (set: ObjectSnapshot<ReplicaSet> | undefined) =>
     set
       ? builder
           .ownedBy<Pod>(set.tracked, "pods")
           .filter((pod) => isReady(pod.object) && isActive(pod.object)).length
       : 0;
-  const [updated, all] = [readyIn(current), sets.reduce((sum, set) => sum + readyIn(set), 0)];
+  const [updatedReady, totalReady] = [
+    countReadyPods(currentSet),
+    replicaSets.reduce((sum, set) => sum + countReadyPods(set), 0),
+  ];
   const label = builder.label(tracked);
-  const pause = say(
+  const pausedText = say(
     `The rollout of ${label} is paused, so changes to its template are not rolled out.`,
     `${label} 的发布已暂停，对模板的修改不会生效。`,
   );
   const obstacles = [
     paused &&
-      builder.finding(pause, {
+      builder.finding(pausedText, {
         tracked,
         because: [builder.field(deployment, ".spec.paused")],
         topic: "pause",
       }),
     refusalFor(builder, deployment),
-    ...(current ? [current] : sets).flatMap((set) => obstaclesOf(builder, set)),
+    ...(currentSet ? [currentSet] : replicaSets).flatMap((set) => obstaclesOf(builder, set)),
   ];
-  if (updated === wanted && all === wanted && !obstacles.some(Boolean)) return undefined;
-  const old =
-    all > updated
+  if (updatedReady === desired && totalReady === desired && !obstacles.some(Boolean))
+    return undefined;
+  const oldPodsNote =
+    totalReady > updatedReady
       ? say(
-          ` It also has ${all - updated} from an older template.`,
-          `另有 ${all - updated} 个来自旧模板。`,
+          ` It also has ${totalReady - updatedReady} from an older template.`,
+          `另有 ${totalReady - updatedReady} 个来自旧模板。`,
         )
       : verbatim("");
   const text =
-    updated === wanted && all === wanted
-      ? despiteCount(label, all)
+    updatedReady === desired && totalReady === desired
+      ? problemDespiteReadyPods(label, totalReady)
       : say(
-          `${label} should have ${formatCount(wanted, "ready pod")} from its current template, and has ${updated}.${old.en}`,
-          `${label} 应该有 ${wanted} 个使用当前模板且已就绪的 Pod，实际有 ${updated} 个。${old.zh}`,
+          `${label} should have ${formatCount(desired, "ready pod")} from its current template, and has ${updatedReady}.${oldPodsNote.en}`,
+          `${label} 应该有 ${desired} 个使用当前模板且已就绪的 Pod，实际有 ${updatedReady} 个。${oldPodsNote.zh}`,
         );
   return builder.finding(text, {
     tracked,
@@ -159,17 +166,17 @@ export function diagnoseAutoscaler(
 ): PendingStep | undefined {
   const { tracked, object } = hpa;
   const label = builder.label(tracked);
-  const condition = (type: string, status: string) =>
+  const findCondition = (type: string, status: string) =>
     object.status?.conditions?.find((one) => one.type === type && one.status === status);
   const { kind = "", name = "" } = object.spec?.scaleTargetRef ?? {};
-  const wanted = {
+  const targetRef = {
     kind,
     name,
     namespace: tracked.namespace,
     resource: `apps/${kind.toLowerCase()}s`,
   };
-  const target = builder.get<Deployment>(wanted.resource, tracked.namespace, name);
-  const found = (en: string, zh: string, because: Causes, message?: string) =>
+  const target = builder.get<Deployment>(targetRef.resource, tracked.namespace, name);
+  const report = (en: string, zh: string, because: Causes, message?: string) =>
     builder.finding(say(`${label} ${en}.`, `${label} ${zh}。`), {
       tracked,
       because,
@@ -177,22 +184,22 @@ export function diagnoseAutoscaler(
       details: message ? [verbatim(message)] : [],
     });
   if (!target)
-    return found("has nothing to scale", "没有可以伸缩的目标", [
-      explainMissingObject(builder, wanted, builder.field(hpa, ".spec.scaleTargetRef")),
+    return report("has nothing to scale", "没有可以伸缩的目标", [
+      explainMissingObject(builder, targetRef, builder.field(hpa, ".spec.scaleTargetRef")),
     ]);
-  const inactive = condition("ScalingActive", "False");
+  const inactive = findCondition("ScalingActive", "False");
   if (inactive) {
     const resource = /missing request for (\w+)/.exec(inactive.message ?? "")?.[1];
-    const lacking = (target.object.spec?.template?.spec?.containers ?? []).filter(
+    const containersWithoutRequest = (target.object.spec?.template?.spec?.containers ?? []).filter(
       ({ resources }) => resource && !resources?.requests?.[resource],
     );
-    const because = lacking.map((one) =>
+    const because = containersWithoutRequest.map((one) =>
       builder.field(
         target,
         `.spec.template.spec.containers[${one.name}].resources.requests.${resource}`,
       ),
     );
-    const other = () =>
+    const findOtherCause = () =>
       inactive.reason === "ScalingDisabled"
         ? builder.field(target, ".spec.replicas")
         : // Only ready pods report metrics.
@@ -200,19 +207,19 @@ export function diagnoseAutoscaler(
             kind === "Deployment" &&
             diagnoseDeployment(builder, target)) ||
           builder.field(hpa, ".spec.metrics");
-    return found(
+    return report(
       "cannot compute how many replicas are needed",
       "无法算出需要多少副本",
-      because.length > 0 ? because : [other()],
+      because.length > 0 ? because : [findOtherCause()],
       inactive.message ?? inactive.reason,
     );
   }
-  if (condition("ScalingLimited", "True")?.reason !== "TooManyReplicas")
+  if (findCondition("ScalingLimited", "True")?.reason !== "TooManyReplicas")
     return explainStall(builder, "controller-manager");
-  const most = object.spec?.maxReplicas;
-  return found(
-    `needs more replicas than its maximum of ${most}`,
-    `需要的副本数超过了上限 ${most}`,
+  const maxReplicas = object.spec?.maxReplicas;
+  return report(
+    `needs more replicas than its maximum of ${maxReplicas}`,
+    `需要的副本数超过了上限 ${maxReplicas}`,
     [builder.field(hpa, ".spec.maxReplicas")],
   );
 }
@@ -228,23 +235,24 @@ export function diagnoseBudget(
   const pods = builder
     .list<Pod>("pods", tracked.namespace)
     .filter((pod) => selector.matches(pod.object.metadata?.labels ?? {}));
-  const unwell = diagnosePods(builder, pods);
+  const podProblems = diagnosePods(builder, pods);
   const owner = pods[0] && builder.topOwner(pods[0]);
-  const limit =
+  const limitField =
     object.spec?.minAvailable === undefined ? ".spec.maxUnavailable" : ".spec.minAvailable";
   const label = builder.label(tracked);
   const text = say(
     `${label} allows no eviction. It requires ${formatCount(desiredHealthy, "healthy pod")}, and there are ${currentHealthy}.`,
     `${label} 不允许任何驱逐：它要求 ${desiredHealthy} 个健康的 Pod，而现在有 ${currentHealthy} 个。`,
   );
-  const size =
-    unwell.length === 0 &&
+  // If all pods are healthy, the workload has too few replicas for the budget.
+  const replicasWrite =
+    podProblems.length === 0 &&
     owner?.tracked.kind !== "Pod" &&
     owner &&
     builder.field(owner, ".spec.replicas");
   return builder.finding(text, {
     tracked,
-    because: [builder.field(budget, limit), size, ...unwell],
+    because: [builder.field(budget, limitField), replicasWrite, ...podProblems],
     topic: "budgets",
   });
 }
