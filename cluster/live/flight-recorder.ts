@@ -38,7 +38,7 @@ function exitCodeOf({ lines }: ProcessRun, now: number): number {
 export class FlightRecorder {
   /** What each process has logged. */
   readonly journals = new Map<string, JournalLine[]>();
-  /** Each process's latest run, after the one before it. */
+  /** Each process's last two runs, oldest first. */
   readonly runs = new Map<string, ProcessRun[]>();
   /** The latest error that a process didn't catch. */
   lastError: (JournalLine & { readonly process: string }) | undefined;
@@ -47,7 +47,7 @@ export class FlightRecorder {
   readonly #muted = new Set<number>();
   /** The process whose event is being handled. */
   #active = { process: "", time: 0 };
-  readonly #only: string | undefined;
+  readonly #onlyProcess: string | undefined;
   readonly #keepsMessages: boolean;
 
   /**
@@ -56,7 +56,7 @@ export class FlightRecorder {
    */
   constructor(keepsMessages: boolean, only?: string) {
     this.#keepsMessages = keepsMessages;
-    this.#only = only;
+    this.#onlyProcess = only;
   }
 
   get activeProcess(): string {
@@ -94,7 +94,7 @@ export class FlightRecorder {
     return line;
   }
 
-  #noteLife(kind: "start" | "crash" | "restart"): void {
+  #noteStartOrCrash(kind: "start" | "crash" | "restart"): void {
     const { process, time } = this.#active;
     this.#addToJournal(kind);
     const last = this.runs.get(process)?.at(-1);
@@ -123,11 +123,12 @@ export class FlightRecorder {
 
   #detailOf({ kind, peer = "", payload, cause, process, time }: RelayedEvent): Json | undefined {
     if (kind === "timer" || kind === "sync" || kind === "duplicate") return undefined;
-    if (peer && this.#only && peer !== this.#only && process !== this.#only) return undefined;
+    if (peer && this.#onlyProcess && peer !== this.#onlyProcess && process !== this.#onlyProcess)
+      return undefined;
     if (kind === "send")
       return isRoutineRaft(payload as RaftMessage) || this.#isNoise(payload as unknown as Frame)
         ? undefined
-        : { to: peer, message: clipped(payload) };
+        : { to: peer, message: clipStrings(payload) };
     if (kind === "deliver" || kind === "drop") {
       const sent = this.#events.get(cause)?.detail as { message?: Json } | undefined;
       return (
@@ -148,7 +149,8 @@ export class FlightRecorder {
     else if (kind === "error") {
       this.lastError = { process, time, text: `${name} ${message}`.trim() };
       this.log(`panic ${this.lastError.text}`);
-    } else if (kind === "start" || kind === "crash" || kind === "restart") this.#noteLife(kind);
+    } else if (kind === "start" || kind === "crash" || kind === "restart")
+      this.#noteStartOrCrash(kind);
     return payload;
   }
 
@@ -159,6 +161,7 @@ export class FlightRecorder {
       return /"kind":"Lease"|\/leases\/|"BOOKMARK"|"events":\[\]/.test(frame.text);
     if (frame.http !== "request") return false;
     const { url, body = "" } = frame.request;
+    // Routine requests include those for leases, cached reads of a node, and discovery.
     const isRoutine =
       /\/leases\b|\/nodes\/.*resourceVersion=0|^\/api(\/v1|s(\/[^/]+\/[^/]+)?)?$/.test(url) ||
       url === statusPath ||
@@ -180,9 +183,11 @@ function isRoutineRaft(message: RaftMessage | ReadIndexMessage): boolean {
   });
 }
 
-function clipped(value: Json): Json {
+function clipStrings(value: Json): Json {
   if (typeof value === "string")
     return value.length > longestText ? `${value.slice(0, longestText)}…` : value;
   if (typeof value !== "object" || value === null || Array.isArray(value)) return value;
-  return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, clipped(one ?? null)]));
+  return Object.fromEntries(
+    Object.entries(value).map(([key, one]) => [key, clipStrings(one ?? null)]),
+  );
 }

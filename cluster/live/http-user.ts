@@ -37,17 +37,17 @@ export function httpUser(capabilities: Capabilities, timeout: number) {
 /** Waits for a write's response for as long as the server answers pings. A write that a client gives up on would still take effect. */
 class WriteClient {
   readonly #capabilities: Capabilities;
-  readonly #patience: number;
+  readonly #maxSilenceMs: number;
   readonly #http: HttpClient;
   /** The next ping or deadline of each request that has no response yet, by its id. */
   readonly #timers = new Map<number, Timer>();
   /** The ids of the requests whose server has stopped answering. */
-  readonly #silent = new Set<number>();
+  readonly #unanswered = new Set<number>();
   #lastId = 0;
 
-  constructor(capabilities: Capabilities, patience: number) {
+  constructor(capabilities: Capabilities, maxSilenceMs: number) {
     this.#capabilities = capabilities;
-    this.#patience = patience;
+    this.#maxSilenceMs = maxSilenceMs;
     const { clock, random, net } = capabilities;
     const send: typeof net.send = (to, message) => {
       const frame = frameFor("server", message);
@@ -55,7 +55,7 @@ class WriteClient {
       net.send(to, message);
     };
     // The server's own timeout ends a request first.
-    const timeout = defaultRequestTimeout + patience;
+    const timeout = defaultRequestTimeout + maxSilenceMs;
     this.#http = new HttpClient({ clock, random, net: { ...net, send } }, server, {
       timeout,
       ...pings,
@@ -73,8 +73,8 @@ class WriteClient {
       },
       (error: unknown) => {
         this.#stopPinging(id);
-        const cause = this.#silent.delete(id)
-          ? `no answer from ${server} within ${this.#patience} ms`
+        const cause = this.#unanswered.delete(id)
+          ? `no answer from ${server} within ${this.#maxSilenceMs} ms`
           : messageOf(error);
         throw new ConnectionError(`${cause}. If the request arrived, it may have taken effect`);
       },
@@ -90,7 +90,7 @@ class WriteClient {
   #pingLater(id: number): void {
     const { clock, net } = this.#capabilities;
     const giveUp = () => {
-      this.#silent.add(id);
+      this.#unanswered.add(id);
       this.#http.onMessage(server, asJson({ http: "reset", id }));
     };
     const ping = () => {
@@ -98,7 +98,7 @@ class WriteClient {
       this.#timers.set(id, clock.setTimer(pings.pingTimeout, giveUp));
     };
     this.#stopPinging(id);
-    this.#timers.set(id, clock.setTimer(this.#patience - pings.pingTimeout, ping));
+    this.#timers.set(id, clock.setTimer(this.#maxSilenceMs - pings.pingTimeout, ping));
   }
 
   #stopPinging(id: number): void {

@@ -206,12 +206,12 @@ export class LiveCluster {
     linkRaft(this.#bundle.table, replacements);
     cluster.use(this.#link(replacements));
     this.#replacements = replacements;
-    const homes = new Set(changed.flatMap(({ runsIn }) => runsIn));
+    const processKinds = new Set(changed.flatMap(({ runsIn }) => runsIn));
     const restarted = cluster.processes.filter(
-      (name) => homes.has(homeOf(name)) && cluster.process(name).running,
+      (name) => processKinds.has(homeOf(name)) && cluster.process(name).running,
     );
     for (const name of restarted) cluster.process(name).crash();
-    if (homes.has("machine"))
+    if (processKinds.has("machine"))
       for (const node of cluster.machines.keys()) cluster.resetMachine(node);
     for (const name of restarted) cluster.process(name).restart();
     return restarted;
@@ -220,7 +220,7 @@ export class LiveCluster {
   #link(replacements: Replacements): Programs {
     const programs = link(this.#bundle.table, replacements);
     const { parts } = programs;
-    const fitted: Programs["parts"] = {
+    const adjustedParts: Programs["parts"] = {
       ...parts,
       eventRecorder: (...args) => {
         const record = parts.eventRecorder(...args);
@@ -238,6 +238,9 @@ export class LiveCluster {
       flowController: (config) =>
         parts.flowController({ ...config, serverConcurrencyLimit: seatsFor(this.#nodes) }),
     };
-    return { ...programs, parts: this.causes?.attach(fitted, replacements) ?? fitted };
+    return {
+      ...programs,
+      parts: this.causes?.attach(adjustedParts, replacements) ?? adjustedParts,
+    };
   }
 }

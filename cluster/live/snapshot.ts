@@ -97,12 +97,16 @@ export function snapshotOf({ sim, cluster, stored, faults, recorder }: LiveClust
     );
   };
   const groupOn = (node: string): PodGroup => {
-    const here = pods.filter((pod) => pod.node === node);
-    return { pods: here.slice(0, shownPods).map((pod) => pod.shown), count: here.length };
+    const podsOnNode = pods.filter((pod) => pod.node === node);
+    return {
+      pods: podsOnNode.slice(0, shownPods).map((pod) => pod.shown),
+      count: podsOnNode.length,
+    };
   };
   return {
     now: sim.now,
     processes: cluster.processes
+      // The processes of nodes that are not drawn are left out.
       .filter((name) => Number(/n(\d+)$/.exec(name)?.[1] ?? 0) <= shownNodes)
       .map((name) => ({
         name,

@@ -1,17 +1,17 @@
 import type { Etcd, KubernetesObject } from "@reconcile/api";
 
-/** By key: the stored text, and what was made of it. */
+/** By key: the stored text, and the summary that was computed from it. */
 type Results = Map<string, { readonly value: string; readonly result: unknown }>;
 
-const whole = (object: KubernetesObject): KubernetesObject => object;
+const identity = (object: KubernetesObject): KubernetesObject => object;
 
 /** Reads etcd's store directly. The drawing and the missions need the truth even when the API server is down or wrong. */
 export class Stored {
   #store: Etcd | undefined;
-  /** By function and path. */
+  /** The cached summaries, by the summarizing function and then by path. */
   readonly #results = new WeakMap<object, Map<string, Results>>();
 
-  /** From now on, this store is the truth. */
+  /** Makes this the store that is read from now on. */
   follow(store: Etcd): Etcd {
     return (this.#store = store);
   }
@@ -22,7 +22,7 @@ export class Stored {
 
   /** @param path below /registry, such as `pods` or `apps/deployments/default` */
   list<T extends KubernetesObject>(path: string): T[] {
-    return this.map(path, whole) as T[];
+    return this.map(path, identity) as T[];
   }
 
   /**
@@ -33,17 +33,17 @@ export class Stored {
     const kvs = this.#readFolder(`/registry/${path}`);
     const byPath = this.#results.get(summarize) ?? new Map<string, Results>();
     const before = byPath.get(path);
-    const now: Results = new Map(
+    const current: Results = new Map(
       kvs.map(({ key, value }) => {
-        const known = before?.get(key);
+        const cached = before?.get(key);
         return [
           key,
-          known?.value === value ? known : { value, result: summarize(JSON.parse(value) as T) },
+          cached?.value === value ? cached : { value, result: summarize(JSON.parse(value) as T) },
         ];
       }),
     );
-    this.#results.set(summarize, byPath.set(path, now));
-    return [...now.values()].map(({ result }) => result as R);
+    this.#results.set(summarize, byPath.set(path, current));
+    return [...current.values()].map(({ result }) => result as R);
   }
 
   /** Every object's stored text, by its path below /registry. */
@@ -57,6 +57,7 @@ export class Stored {
   }
 
   #readFolder(folder: string): { readonly key: string; readonly value: string }[] {
+    // "0" is the character after "/", so the range covers every key in the folder.
     const { kvs = [] } = this.#store?.range({ key: `${folder}/`, rangeEnd: `${folder}0` }) ?? {};
     // The store may be a student's, and wrongly list a deleted key's tombstone, which has no value.
     return kvs.filter(({ value }) => Boolean(value));

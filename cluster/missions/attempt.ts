@@ -48,7 +48,7 @@ interface Stage {
   readonly files: Pick<ReadonlyMap<string, string>, "get">;
 }
 
-const keptOutput = 50_000;
+const maxOutputLength = 50_000;
 const checkPeriod = 1_000;
 
 /** Plays a mission's events and traffic, and grades it once every virtual second. It judges the cluster's state, and not the commands that led there. */
@@ -70,14 +70,14 @@ export class Attempt {
   readonly #explainer: Explainer;
   readonly #start: number;
   /** Steps that have been reached. */
-  readonly #done = new Set<Goal>();
+  readonly #reachedSteps = new Set<Goal>();
   /** Since when a goal has held, or a rule has not. */
-  readonly #since = new Map<Goal | Rule, number>();
+  readonly #trueSince = new Map<Goal | Rule, number>();
   /** The student's commands and their output since the last goal was reached. */
   readonly #commands = new Set<{ readonly line: string; output: string }>();
-  #furthest = 0;
+  #mostReached = 0;
   /** Rules that the review itself has broken. Each counts again once it holds. */
-  readonly #excused = new Set<Rule>();
+  readonly #excusedRules = new Set<Rule>();
   /** Virtual ms during which the goals held and only the review was left. A time limit does not count them. */
   #reviewTime = 0;
   #checkedAt = 0;
@@ -115,12 +115,12 @@ export class Attempt {
         expressions: this.expressions,
         explainer: this.#explainer,
         reopenGoals: () => {
-          this.#since.clear();
+          this.#trueSince.clear();
           visitors.resetStreaks();
         },
         openGoal: () => mission.goals[this.#countReached()],
         onEnd: () => {
-          for (const rule of mission.rules) this.#excused.add(rule);
+          for (const rule of mission.rules) this.#excusedRules.add(rule);
           if (this.reviewer?.summary) this.#grade = { ...this.#grade, verdict: "passed" };
         },
       });
@@ -129,7 +129,7 @@ export class Attempt {
     const holds = (expression: string) => this.expressions.holds(expression);
     this.rerun = mission.rerun && new RerunWatcher(mission, mission.rerun, live, hidden, holds);
     for (const event of mission.events)
-      void this.#await(event).then(() => hidden.script(event.run));
+      void this.#waitForEvent(event).then(() => hidden.script(event.run));
     void this.#keepChecking();
   }
 
@@ -167,8 +167,9 @@ export class Attempt {
     return seconds && this.#start + this.#reviewTime + seconds * 1_000;
   }
 
-  /** Call it when the student starts a command. It returns the functions that hear what the command does. */
+  /** Call it when the student starts a command. It returns the callbacks for the command's output and effects. */
   noteCommand(line: string): Partial<CommandObserver> & { onOutput(text: string): void } {
+    // Goals match `kubectl`, so the alias `k` is spelled out.
     const command = { line: line.replace(/(?<=^|[|&;(])\s*k(?= )/g, "kubectl"), output: "" };
     this.#commands.add(command);
     const review = this.reviewer?.noteCommand(line, () => this.elapsed);
@@ -176,7 +177,7 @@ export class Attempt {
     const onOutput = (text: string) => {
       // A command that is still running counts for the next goal too.
       this.#commands.add(command);
-      command.output = (command.output + text).slice(-keptOutput);
+      command.output = (command.output + text).slice(-maxOutputLength);
       evidence?.onOutput(text);
     };
     return {
@@ -211,8 +212,8 @@ export class Attempt {
     }
     const reached = this.#countReached();
     this.reachedAtStart ??= reached;
-    if (reached > this.#furthest) {
-      this.#furthest = reached;
+    if (reached > this.#mostReached) {
+      this.#mostReached = reached;
       for (const command of this.#commands) command.output = "";
       this.#commands.clear();
     }
@@ -226,20 +227,20 @@ export class Attempt {
   #isBroken(rule: Rule): boolean {
     if (rule.repairable && this.reviewer) return false;
     const holds = this.expressions.holds(rule.check);
-    if (holds) this.#excused.delete(rule);
-    return this.#hasLasted(rule, !holds && !this.#excused.has(rule), rule.grace);
+    if (holds) this.#excusedRules.delete(rule);
+    return this.#hasLasted(rule, !holds && !this.#excusedRules.has(rule), rule.grace);
   }
 
   #countReached(): number {
     const { goals } = this.mission;
     let reached = 0;
     while (reached < goals.length && this.#isReached(goals[reached]!)) reached++;
-    for (const later of goals.slice(reached + 1)) this.#since.delete(later);
+    for (const later of goals.slice(reached + 1)) this.#trueSince.delete(later);
     return reached;
   }
 
   #isReached(goal: Goal): boolean {
-    if (this.#done.has(goal)) return true;
+    if (this.#reachedSteps.has(goal)) return true;
     const { check, ran, output } = goal;
     const isAboutCommand = (ran ?? output) !== undefined;
     const matches = (pattern = "", text: string) => new RegExp(pattern, "m").test(text);
@@ -248,17 +249,18 @@ export class Attempt {
         [...this.#commands].some((one) => matches(ran, one.line) && matches(output, one.output))) &&
       (check === undefined || this.expressions.holds(check));
     if (!this.#hasLasted(goal, holds, goal.for)) return false;
-    if (isAboutCommand || (goal.step ?? this.mission.kind === "try-it")) this.#done.add(goal);
+    if (isAboutCommand || (goal.step ?? this.mission.kind === "try-it"))
+      this.#reachedSteps.add(goal);
     return true;
   }
 
-  #hasLasted(what: Goal | Rule, isSo: boolean, time = "0s"): boolean {
-    if (!isSo) this.#since.delete(what);
-    else if (!this.#since.has(what)) this.#since.set(what, this.elapsed);
-    return isSo && this.elapsed - this.#since.get(what)! >= duration(time);
+  #hasLasted(goalOrRule: Goal | Rule, isTrue: boolean, time = "0s"): boolean {
+    if (!isTrue) this.#trueSince.delete(goalOrRule);
+    else if (!this.#trueSince.has(goalOrRule)) this.#trueSince.set(goalOrRule, this.elapsed);
+    return isTrue && this.elapsed - this.#trueSince.get(goalOrRule)! >= duration(time);
   }
 
-  async #await({ at = "0s", when }: MissionEvent): Promise<void> {
+  async #waitForEvent({ at = "0s", when }: MissionEvent): Promise<void> {
     const { clock } = this.#live.sim;
     if (this.rerun) await this.rerun.triggered;
     await clock.sleep(duration(at));

@@ -43,16 +43,16 @@ const labels = new Map([
 /** A longer match in an object's JSON comes from a `.*` that has run across unrelated fields. */
 const longestJsonMatch = 120;
 
-/** A longer value is known by its start. */
+/** Only this many characters of a value are searched for. */
 const longestValue = 200;
 
-const escaped = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
-const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
-const spaced = (key: string): string => key.replace(/([a-z])([A-Z])/g, "$1 $2");
+const escapeRegExp = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
+const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+const splitCamelCase = (key: string): string => key.replace(/([a-z])([A-Z])/g, "$1 $2");
 
 /** A regular expression for the text, whether or not JSON or YAML has escaped its characters. */
 const withAnyEscapes = (text: string): string =>
-  escaped(text).replace(/\\\\|["'<>&]/g, (sign) => {
+  escapeRegExp(text).replace(/\\\\|["'<>&]/g, (sign) => {
     if (sign === "'") return "''?";
     const code = `\\\\u00${sign.charCodeAt(0).toString(16)}`;
     return "<>&".includes(sign) ? `(${sign}|${code})` : `\\\\?${sign}`;
@@ -69,8 +69,8 @@ function spellingsOf({ key, isItem, value }: Pick<Entry, "key" | "isItem" | "val
   if (text === undefined) return isItem ? [] : [`${key}:`, `"${key}":`];
   const json = JSON.stringify(value);
   if (isItem) return [`- ${text}`, `- ${json}`, json, `${json},`];
-  const words = spaced(key);
-  const described = [key, words, words.toLowerCase()].map(capitalized);
+  const words = splitCamelCase(key);
+  const described = [key, words, words.toLowerCase()].map(capitalize);
   return [
     ...[`${key}: ${text}`, `${key}: ${json}`].flatMap((line) => [line, `- ${line}`]),
     `"${key}": ${json}`,
@@ -84,7 +84,7 @@ function spellingsOf({ key, isItem, value }: Pick<Entry, "key" | "isItem" | "val
 function summariesOf({ key, value }: Entry): string[] {
   if (!isMap(value)) return [];
   const [, probe] = /^(liveness|readiness|startup)Probe$/.exec(key) ?? [];
-  if (probe) return [`${capitalized(probe)}: ${probeText(value as Probe)}`];
+  if (probe) return [`${capitalize(probe)}: ${probeText(value as Probe)}`];
   const { name, value: text } = value;
   const isVariable = typeof name === "string" && typeof text === "string";
   return isVariable ? [`${name}:  ${text}`, `${name}=${text}`] : [];
@@ -132,9 +132,10 @@ function fieldOf(
   const start = text.split("\n")[0]!.slice(0, longestValue);
   // `describe` adds the unit to a number of seconds.
   const unit = key.endsWith("Seconds") ? "s?" : "";
+  // A complete value must end here, so that `80` does not match `8080` or `80.5`.
   const source = withAnyEscapes(start) + unit + (start === text ? "(?![\\w-]|[.:]\\w)" : "");
-  const names = isSummed ? [key] : [spaced(key), labels.get(key) ?? []].flat();
-  const name = `(?<![\\w-])(${names.map((one) => escaped(one).replaceAll(" ", "[ -]?")).join("|")})`;
+  const names = isSummed ? [key] : [splitCamelCase(key), labels.get(key) ?? []].flat();
+  const name = `(?<![\\w-])(${names.map((one) => escapeRegExp(one).replaceAll(" ", "[ -]?")).join("|")})`;
   const withName = start ? `${name}\\W+${source}` : `${name}"?:`;
   return {
     withName: new RegExp(
@@ -143,7 +144,7 @@ function fieldOf(
     ),
     value: start ? new RegExp(`(?<![\\w.-])${source}`) : undefined,
     // JSONPath escapes the dots in a name, and jq quotes the name.
-    inPath: new RegExp(`(\\."?|\\[["'])${key.split(".").map(escaped).join("\\\\*\\.")}\\b`),
+    inPath: new RegExp(`(\\."?|\\[["'])${key.split(".").map(escapeRegExp).join("\\\\*\\.")}\\b`),
     isDistinct:
       !isSummed &&
       typeof value !== "boolean" &&
@@ -156,7 +157,7 @@ function fieldOf(
 export function matchingFields(object: unknown, pattern: RegExp): Field[] {
   const { json, entries } = flatten(object);
   const matches = (line: string): boolean => pattern.test(line);
-  const summed = entries.filter((entry) => summariesOf(entry).some(matches));
+  const summarizedMaps = entries.filter((entry) => summariesOf(entry).some(matches));
   const inJson = [...json.matchAll(new RegExp(pattern, "g"))]
     .filter(([text]) => text.length <= longestJsonMatch)
     .map(({ index, 0: text }) => ({ start: index, end: index + text.length }));
@@ -172,7 +173,7 @@ export function matchingFields(object: unknown, pattern: RegExp): Field[] {
     const { start, end, value, isItem } = entry;
     if (isItem && textOf(value) === undefined) return [];
     if (isMatched(entry)) return fieldOf(entry, entries, false);
-    const isSummed = summed.some((map) => map.start <= start && end <= map.end);
+    const isSummed = summarizedMaps.some((map) => map.start <= start && end <= map.end);
     return isSummed ? fieldOf(entry, entries, true) : [];
   });
 }

@@ -47,10 +47,10 @@ export interface OutputObserver {
 const shorten = (line: string): string => line.slice(0, longestEvidence).trimEnd();
 
 /** A table's padding depends on its other rows. */
-const squeezed = (text: string): string => text.replace(/\s+/g, "");
+const withoutSpaces = (text: string): string => text.replace(/\s+/g, "");
 
 /** The shell drops the quotes of typed text. */
-const unquoted = (text: string): string => squeezed(text).replace(/['"]/g, "");
+const withoutQuotes = (text: string): string => withoutSpaces(text).replace(/['"]/g, "");
 
 /** `grep` prints only its input, so a search for a whole line is no sign that the line was typed. */
 const withoutGrep = (command: string): string =>
@@ -68,12 +68,16 @@ function fieldsIn(object: KubernetesObject, cause: TrueCause): readonly Field[] 
 }
 
 /** Whether a line of the terminal shows the cause, also after `grep`, `jq` or a JSONPath has reshaped it. */
-function shows({ matches, restated, fields }: TrueCause, line: string, command: string): boolean {
+function showsCause(
+  { matches, restated, fields }: TrueCause,
+  line: string,
+  command: string,
+): boolean {
   const text = shorten(line).trim();
   if (!command.includes(text) && [...matches].some((match) => text.includes(match))) return true;
-  const bare = squeezed(line);
-  const isTyped = unquoted(command).includes(unquoted(line));
-  if (!isTyped && [...restated].some((one) => bare.includes(one))) return true;
+  const compactLine = withoutSpaces(line);
+  const isTyped = withoutQuotes(command).includes(withoutQuotes(line));
+  if (!isTyped && [...restated].some((one) => compactLine.includes(one))) return true;
   return [...fields.values()].some(({ withName, value, inPath }) => {
     if (!isTyped && withName.test(line.trim())) return true;
     const found = inPath.test(command) ? value?.exec(line)?.[0] : undefined;
@@ -91,12 +95,12 @@ export class EvidenceLog {
   readonly #otherPatterns: RegExp[] = [];
   /** `begun` is the number of commands that had begun when the line appeared. */
   #printed: { readonly command: Command; readonly line: string; readonly begun: number }[] = [];
-  /** That number for the first appearance of the diagnosis's line, unless the student typed it. */
+  /** The value of `begun` when the diagnosis's line first appeared. It is unset if the student typed the line. */
   #chosenAt: number | undefined;
-  #commands = 0;
+  #commandCount = 0;
   #lastChange: number | undefined;
   /** While the goals hold: the number of the last command that changed the cluster. */
-  #fix = Infinity;
+  #fixCommandNumber = Infinity;
 
   constructor(mission: Pick<Variant, "causes" | "possibleCauses" | "files">) {
     const { causes, possibleCauses = [], files } = mission;
@@ -131,13 +135,13 @@ export class EvidenceLog {
       number,
       command: text.slice(0, limits.commandCharacters),
       lines,
-      isBeforeFix: number < this.#fix,
+      isBeforeFix: number < this.#fixCommandNumber,
     }));
   }
 
   noteCommand(line: string): OutputObserver {
     const command: Command = {
-      number: ++this.#commands,
+      number: ++this.#commandCount,
       text: line,
       printable: withoutGrep(line),
       partial: "",
@@ -158,7 +162,7 @@ export class EvidenceLog {
 
   /** Deploying a part's source counts as a command that changes the cluster. */
   noteDeployment(): void {
-    this.#lastChange = ++this.#commands;
+    this.#lastChange = ++this.#commandCount;
   }
 
   /**
@@ -179,7 +183,7 @@ export class EvidenceLog {
   notePrinted(printed: Printed): void {
     for (const cause of this.#causes.values()) {
       const restate = (line: string): void => {
-        if (cause.restated.size < limits.matches) cause.restated.add(squeezed(line));
+        if (cause.restated.size < limits.matches) cause.restated.add(withoutSpaces(line));
       };
       if ("row" in printed) {
         if (spellingsOfRow(printed.row).some((one) => cause.pattern.test(one)))
@@ -194,7 +198,7 @@ export class EvidenceLog {
 
   /** Called at each check of the goals, until the mission is complete. */
   noteGoals(areReached: boolean): void {
-    this.#fix = areReached ? (this.#lastChange ?? Infinity) : Infinity;
+    this.#fixCommandNumber = areReached ? (this.#lastChange ?? Infinity) : Infinity;
   }
 
   /** A recording is untrusted, so a cause that the mission does not offer is ignored. */
@@ -206,14 +210,14 @@ export class EvidenceLog {
     this.#chosenAt ??= this.#printed.find(
       (each) =>
         each.line.trim() === chosen.trim() &&
-        !unquoted(each.command.printable).includes(unquoted(chosen)),
+        !withoutQuotes(each.command.printable).includes(withoutQuotes(chosen)),
     )?.begun;
     this.diagnosis = { cause, line: chosen, ...(isDraft === true && { isDraft }) };
   }
 
   /** Whether the latest diagnosis's line was printed before the fix, whatever it shows. */
   get isLineBeforeFix(): boolean {
-    return this.#chosenAt !== undefined && this.#chosenAt < this.#fix;
+    return this.#chosenAt !== undefined && this.#chosenAt < this.#fixCommandNumber;
   }
 
   judge(diagnosis: Diagnosis | undefined = this.diagnosis): DiagnosisVerdict {
@@ -224,20 +228,20 @@ export class EvidenceLog {
     const commandsBefore = cause.lines.get(line);
     if (commandsBefore === undefined || this.#otherPatterns.some((other) => other.test(line)))
       return "unsupported";
-    return commandsBefore < this.#fix ? "shown" : "late";
+    return commandsBefore < this.#fixCommandNumber ? "shown" : "late";
   }
 
   #noteLine(command: Command, printed: string): void {
     const line = shorten(printed);
     if (line === "") return;
-    this.#printed.push({ command, line, begun: this.#commands });
+    this.#printed.push({ command, line, begun: this.#commandCount });
     if (this.#printed.length > 2 * limits.lines) this.#printed = this.#printed.slice(-limits.lines);
     const text = line.trim();
     // One line of JSON can be longer than the part of it that the student chooses.
     const whole = printed.slice(0, limits.lineCharacters);
     for (const cause of this.#causes.values()) {
       if (cause.lines.has(text) || cause.lines.size >= limits.matches) continue;
-      if (shows(cause, whole, command.printable)) cause.lines.set(text, this.#commands);
+      if (showsCause(cause, whole, command.printable)) cause.lines.set(text, this.#commandCount);
     }
   }
 }

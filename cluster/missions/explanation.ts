@@ -21,7 +21,7 @@ const namesOf = (values: readonly unknown[]): string[] =>
   values.flatMap((value) => objectOf(value) ?? []).map(nameOf);
 
 /** Ends a sentence with the first names, and with an ellipsis if there are more. */
-function listed(names: readonly string[]): Text {
+function formatNameList(names: readonly string[]): Text {
   const shown = names.slice(0, limits.names).map(formatInlineCode);
   const [en, zh] = names.length > shown.length ? ["…", "…"] : [".", "。"];
   return { en: (shown.join(", ") || "none") + en, zh: (shown.join("、") || "没有") + zh };
@@ -35,7 +35,7 @@ interface Findings {
   readonly sentences: Text[];
 }
 
-const merged = (all: readonly Findings[]): Findings => ({
+const mergeFindings = (all: readonly Findings[]): Findings => ({
   names: all.flatMap(({ names }) => names),
   sentences: all.flatMap(({ sentences }) => sentences),
 });
@@ -57,10 +57,14 @@ export class Explainer {
 
   /** Returns undefined if the false part reads no object and no traffic, as a time limit does. */
   explain(source: string): Text | undefined {
-    const { names, sentences } = this.#find(this.#expressions.syntaxOf(source), true, (s) => s);
+    const { names, sentences } = this.#findOffenders(
+      this.#expressions.syntaxOf(source),
+      true,
+      (s) => s,
+    );
     const all = [...new Map(sentences.map((one) => [one.en, one])).values()].slice(0, limits.names);
     if (names.length > 0) {
-      const { en, zh } = listed([...new Set(names)]);
+      const { en, zh } = formatNameList([...new Set(names)]);
       all.push({ en: `See ${en}`, zh: `请查看 ${zh}` });
     }
     if (all.length === 0) return undefined;
@@ -68,66 +72,77 @@ export class Explainer {
   }
 
   /** Follows the operands and list items that keep a node from having the wanted value. */
-  #find(node: ASTNode, wanted: boolean, scope: Scope): Findings {
-    if (node.op === "!_") return this.#find(node.args, !wanted, scope);
+  #findOffenders(node: ASTNode, wanted: boolean, scope: Scope): Findings {
+    // In the CEL library's syntax tree, `!_` is a negation, and `rcall` is a method call such as
+    // `list.all(x, p)`.
+    if (node.op === "!_") return this.#findOffenders(node.args, !wanted, scope);
     if (node.op === (wanted ? "&&" : "||")) {
       const operand = (node.args as ASTNode[]).find(
-        (one) => this.#run(one, scope).value !== wanted,
+        (one) => this.#evaluate(one, scope).value !== wanted,
       );
-      if (operand) return this.#find(operand, wanted, scope);
+      if (operand) return this.#findOffenders(operand, wanted, scope);
     }
     if (node.op === (wanted ? "||" : "&&"))
-      return merged((node.args as ASTNode[]).map((one) => this.#find(one, wanted, scope)));
+      return mergeFindings(
+        (node.args as ASTNode[]).map((one) => this.#findOffenders(one, wanted, scope)),
+      );
     if (node.op === "rcall" && node.args[0] === (wanted ? "all" : "exists")) {
       const [, list, [variable, predicate]] = node.args;
       const [items, name] = [list, variable!].map((one) => this.#expressions.sourceOf(one));
-      const { value } = this.#run(list, scope);
+      const { value } = this.#evaluate(list, scope);
       const offenders: Findings[] = [];
       for (const [i, item] of (Array.isArray(value) ? (value as unknown[]) : []).entries()) {
+        // CEL has no `let`, so `[item].map(name, source)[0]` binds the macro's variable to one item.
         const inner: Scope = (source) => scope(`[(${items})[${i}]].map(${name}, ${source})[0]`);
-        if (this.#run(predicate!, inner).value === wanted) continue;
-        const found = this.#find(predicate!, wanted, inner);
-        const own = objectOf(item) ? namesOf([item]) : this.#describe(list, scope).names;
-        offenders.push({ ...found, names: [...own, ...found.names] });
+        if (this.#evaluate(predicate!, inner).value === wanted) continue;
+        const found = this.#findOffenders(predicate!, wanted, inner);
+        const itemNames = objectOf(item) ? namesOf([item]) : this.#describe(list, scope).names;
+        offenders.push({ ...found, names: [...itemNames, ...found.names] });
         if (offenders.length > limits.names) break;
       }
-      if (offenders.length > 0) return merged(offenders);
+      if (offenders.length > 0) return mergeFindings(offenders);
     }
     return this.#describe(node, scope);
   }
 
-  #run(node: ASTNode, scope: Scope) {
+  #evaluate(node: ASTNode, scope: Scope) {
     return this.#expressions.trace(scope(this.#expressions.sourceOf(node)));
   }
 
   /** Lists what a node reads, apart from what its scope reads anyway. */
   #describe(node: ASTNode, scope: Scope): Findings {
-    const calls = this.#run(node, scope).calls.slice(
+    const calls = this.#evaluate(node, scope).calls.slice(
       this.#expressions.trace(scope("true")).calls.length,
     );
     const streams = [...this.#expressions.sourceOf(node).matchAll(/\btraffic\.(\w+)/g)];
-    const found = [...calls.map(subjectOf), ...streams.map(([, name]) => this.#request(name!))];
+    const found = [
+      ...calls.map(subjectOf),
+      ...streams.map(([, name]) => this.#describeTraffic(name!)),
+    ];
     return {
       names: found.flat().filter((one) => typeof one === "string"),
       sentences: found.flat().filter((one) => typeof one === "object"),
     };
   }
 
-  #request(name: string): Text[] {
+  #describeTraffic(name: string): Text[] {
     const [traffic, result] = [this.#traffic[name], this.#results[name]];
     if (!traffic || !result) return [];
     const { command, url = "", from } = traffic;
-    const what = formatInlineCode(command ?? url);
-    const got = formatInlineCode(lastLine(result.last) || "-");
+    const requestText = formatInlineCode(command ?? url);
+    const lastResult = formatInlineCode(lastLine(result.last) || "-");
     const [en, zh] = from
       ? [` from ${formatInlineCode(from)}`, `从 ${formatInlineCode(from)} `]
       : ["", ""];
     return [
       command
-        ? { en: `${what} last printed ${got}.`, zh: `${what} 最近一次的输出是 ${got}。` }
+        ? {
+            en: `${requestText} last printed ${lastResult}.`,
+            zh: `${requestText} 最近一次的输出是 ${lastResult}。`,
+          }
         : {
-            en: `The latest request${en} to ${what} got ${got}.`,
-            zh: `最近一次${zh}发往 ${what} 的请求得到了 ${got}。`,
+            en: `The latest request${en} to ${requestText} got ${lastResult}.`,
+            zh: `最近一次${zh}发往 ${requestText} 的请求得到了 ${lastResult}。`,
           },
     ];
   }
@@ -169,7 +184,7 @@ function subjectOf({ name, args, result }: FunctionCall): (string | Text)[] {
       if (name === "objects" || first === "")
         return names.length > 0 ? names : [noneFound(first || "pods", second)];
       const [en, zh] = name === "pods" ? ["Pods", ""] : ["Ready pods", "已就绪"];
-      const list = listed(names);
+      const list = formatNameList(names);
       return [
         {
           en: `${en} with ${formatInlineCode(first)}: ${list.en}`,

@@ -13,6 +13,7 @@ import type { StatsSource } from "@/cluster/kubernetes/node/kernel/kernel";
 import type { ObjectFinder } from "./object-finder";
 import type { Visitors } from "./visitors";
 
+/** The sources from which a mission's expressions read the state of the cluster and of the attempt. */
 export interface Evidence {
   readonly objects: ObjectFinder;
   readonly faults: Faults;
@@ -40,11 +41,11 @@ export interface FunctionCall {
 
 type Handlers = Record<(typeof missionFunctions)[number], (...args: never[]) => unknown>;
 
-/** Objects as CEL sees them, and the way back. etcd's reader returns the same object until it changes. */
+/** These map an object to its CEL value, and back. etcd's reader returns the same object until it changes. */
 const celValues = new WeakMap<object, object>();
 const originals = new WeakMap<object, object>();
 
-function inCel(object: object): object {
+function toCelValue(object: object): object {
   const value = celValues.get(object) ?? (toCel(object, {}, String) as object);
   celValues.set(object, value);
   originals.set(value, object);
@@ -55,7 +56,7 @@ function inCel(object: object): object {
 export const objectOf = (value: unknown): KubernetesObject | undefined =>
   originals.get(value as object);
 
-function original<T extends KubernetesObject>(value: object): T {
+function requireOriginal<T extends KubernetesObject>(value: object): T {
   const object = originals.get(value);
   if (!object) throw new Error("the argument is not a whole object");
   return object as T;
@@ -71,37 +72,39 @@ function handlersFor({
   statsOf,
   envOf,
 }: Evidence): Handlers {
-  const existing = (how: "find" | "initial") => (type: string, name: string) => {
-    const object = objects[how](type, name);
+  const objectGetter = (method: "find" | "initial") => (type: string, name: string) => {
+    const object = objects[method](type, name);
     if (!object) throw new Error(`${type} "${name}" not found`);
-    return inCel(object);
+    return toCelValue(object);
   };
-  const listed = (how: "list" | "pods" | "readyPods") => (what: string, namespace?: string) =>
-    objects[how](what, namespace).map(inCel);
+  const objectLister =
+    (method: "list" | "pods" | "readyPods") => (typeOrSelector: string, namespace?: string) =>
+      objects[method](typeOrSelector, namespace).map(toCelValue);
   return {
-    "get(string, string): dyn": existing("find"),
+    "get(string, string): dyn": objectGetter("find"),
     "found(string, string): bool": (type: string, name: string) => !!objects.find(type, name),
-    "initial(string, string): dyn": existing("initial"),
-    "objects(string): list": listed("list"),
-    "objects(string, string): list": listed("list"),
-    "pods(string): list": listed("pods"),
-    "pods(string, string): list": listed("pods"),
-    "readyPods(string): list": listed("readyPods"),
-    "readyPods(string, string): list": listed("readyPods"),
+    "initial(string, string): dyn": objectGetter("initial"),
+    "objects(string): list": objectLister("list"),
+    "objects(string, string): list": objectLister("list"),
+    "pods(string): list": objectLister("pods"),
+    "pods(string, string): list": objectLister("pods"),
+    "readyPods(string): list": objectLister("readyPods"),
+    "readyPods(string, string): list": objectLister("readyPods"),
     "condition(dyn, string): bool": (object: object, type: string) =>
-      (original<Pod>(object).status?.conditions ?? []).some(
+      (requireOriginal<Pod>(object).status?.conditions ?? []).some(
         (one) => one.type === type && one.status === "True",
       ),
-    "image(dyn): string": (pod: object) => original<Pod>(pod).spec?.containers[0]?.image ?? "",
+    "image(dyn): string": (pod: object) =>
+      requireOriginal<Pod>(pod).spec?.containers[0]?.image ?? "",
     "restarts(dyn): int": (pod: object) =>
-      (original<Pod>(pod).status?.containerStatuses ?? []).reduce(
+      (requireOriginal<Pod>(pod).status?.containerStatuses ?? []).reduce(
         (sum, { restartCount }) => sum + BigInt(restartCount),
         0n,
       ),
     "memory(dyn): double": (pod: object) =>
-      statsOf(original<Pod>(pod)).reduce((sum, { memory }) => sum + memory, 0),
+      statsOf(requireOriginal<Pod>(pod)).reduce((sum, { memory }) => sum + memory, 0),
     "env(dyn): map": (pod: object) => {
-      const { spec, status } = original<Pod>(pod);
+      const { spec, status } = requireOriginal<Pod>(pod);
       const name = spec?.containers[0]?.name;
       const { containerID = "" } =
         status?.containerStatuses?.find((one) => one.name === name) ?? {};
@@ -120,12 +123,22 @@ function handlersFor({
   };
 }
 
-const matchesCall = new RegExp(`${stringLiteral.source}|//.*|(\\.\\s*matches)(?=\\s*\\()`, "g");
+/**
+ * Captures `.matches` before a parenthesis. It also matches strings and comments, so that their text is
+ * skipped.
+ */
+const matchesCallPattern = new RegExp(
+  `${stringLiteral.source}|//.*|(\\.\\s*matches)(?=\\s*\\()`,
+  "g",
+);
 
-/** The library's `matches` backtracks and can't be replaced, so an expression is made to call ours. */
-const adapted = (source: string): string =>
-  withOwnTimeFunctions(source).replace(matchesCall, (all, call?: string) =>
-    call ? ".matchesRE2" : all,
+/**
+ * Rewrites an expression to call our time functions and our `matchesRE2`. The CEL library's `matches` can
+ * backtrack for a very long time, and the library does not let us replace it.
+ */
+const withOwnFunctions = (source: string): string =>
+  withOwnTimeFunctions(source).replace(matchesCallPattern, (match, call?: string) =>
+    call ? ".matchesRE2" : match,
   );
 
 /** Evaluates a mission's CEL expressions on the running cluster. */
@@ -136,7 +149,7 @@ export class Expressions {
   readonly #evidence: Evidence;
   readonly #programs = new Map<string, Cel.ParseResult>();
   readonly #patterns = new Map<string, Pick<RegExp, "test">>();
-  #linear: typeof Linear | undefined;
+  #linearRegExpModule: typeof Linear | undefined;
   #environment: Cel.Environment | undefined;
   #calls: FunctionCall[] | undefined;
 
@@ -160,10 +173,11 @@ export class Expressions {
   evaluate(source: string): unknown {
     const program =
       this.#programs.get(source) ??
-      (this.#environment ??= this.#newEnvironment()).parse(adapted(source));
+      (this.#environment ??= this.#newEnvironment()).parse(withOwnFunctions(source));
     this.#programs.set(source, program);
     return program({
       elapsed: BigInt(this.#evidence.elapsed()),
+      // These two are built only for an expression that mentions them.
       output: source.includes("output") ? this.#evidence.output() : "",
       traffic: source.includes("traffic") ? toCel(this.#evidence.visitors.results, {}, String) : {},
     });
@@ -194,33 +208,35 @@ export class Expressions {
   }
 
   #newEnvironment(): Cel.Environment {
-    const made = new this.#cel.Environment({
+    const environment = new this.#cel.Environment({
       enableOptionalTypes: true,
       homogeneousAggregateLiterals: false,
     });
-    for (const [name, type] of Object.entries(missionVariables)) made.registerVariable(name, type);
+    for (const [name, type] of Object.entries(missionVariables))
+      environment.registerVariable(name, type);
     const handlers = handlersFor(this.#evidence);
     for (const signature of missionFunctions)
-      made.registerFunction(signature, (...args: unknown[]) => {
+      environment.registerFunction(signature, (...args: unknown[]) => {
         const call: FunctionCall = { name: signature.slice(0, signature.indexOf("(")), args };
         this.#calls?.push(call);
         return (call.result = handlers[signature](...(args as never[])));
       });
     for (const [signature, handler] of Object.entries(timeFunctions))
-      made.registerFunction(signature, handler as (...args: unknown[]) => unknown);
-    made.registerFunction("string.matchesRE2(string): bool", (text: string, source: string) =>
-      this.#patternOf(source).test(text),
+      environment.registerFunction(signature, handler as (...args: unknown[]) => unknown);
+    environment.registerFunction(
+      "string.matchesRE2(string): bool",
+      (text: string, source: string) => this.#patternOf(source).test(text),
     );
-    return made;
+    return environment;
   }
 
   /** A pattern that Go would refuse, such as one with a lookahead, is matched by JavaScript, because released courses may have one. */
   #patternOf(source: string): Pick<RegExp, "test"> {
     let pattern = this.#patterns.get(source);
     if (pattern) return pattern;
-    this.#linear ??= linkLibrary(this.#bundle.table, linearRegExpId) as typeof Linear;
+    this.#linearRegExpModule ??= linkLibrary(this.#bundle.table, linearRegExpId) as typeof Linear;
     try {
-      pattern = new this.#linear.LinearRegExp(source);
+      pattern = new this.#linearRegExpModule.LinearRegExp(source);
     } catch {
       pattern = new RegExp(source);
     }

@@ -32,20 +32,20 @@ export class ObjectFinder {
   }
 
   list(type: string, namespace = "default"): KubernetesObject[] {
-    return this.#noted(type, this.#live.stored.list(this.#pathOf(type, namespace)));
+    return this.#reportRead(type, this.#live.stored.list(this.#pathOf(type, namespace)));
   }
 
   /** @param name `web`, or `shop/web` outside the namespace `default` */
   find(type: string, name: string): KubernetesObject | undefined {
-    const [own = "", namespace = "default"] = name.split("/").reverse();
-    const found = this.#live.stored.get(this.#pathOf(type, namespace), own);
-    return found && this.#noted(type, [found])[0];
+    const [objectName = "", namespace = "default"] = name.split("/").reverse();
+    const found = this.#live.stored.get(this.#pathOf(type, namespace), objectName);
+    return found && this.#reportRead(type, [found])[0];
   }
 
   /** The object as it was when the mission began. */
   initial(type: string, name: string): KubernetesObject | undefined {
-    const [own = "", namespace = "default"] = name.split("/").reverse();
-    const text = this.#initial.get(`${this.#pathOf(type, namespace)}/${own}`);
+    const [objectName = "", namespace = "default"] = name.split("/").reverse();
+    const text = this.#initial.get(`${this.#pathOf(type, namespace)}/${objectName}`);
     return text === undefined ? undefined : (JSON.parse(text) as KubernetesObject);
   }
 
@@ -53,7 +53,7 @@ export class ObjectFinder {
   pods(selector: string, namespace = "default"): Pod[] {
     const parsed = parseLabelSelector(selector);
     const pods = this.#live.stored.list<Pod>(this.#pathOf("pods", namespace));
-    return this.#noted(
+    return this.#reportRead(
       "pods",
       pods.filter((pod) => isActive(pod) && parsed.matches(pod.metadata?.labels ?? {})),
     );
@@ -66,15 +66,15 @@ export class ObjectFinder {
     );
   }
 
-  #noted<T extends KubernetesObject>(type: string, objects: T[]): T[] {
+  #reportRead<T extends KubernetesObject>(type: string, objects: T[]): T[] {
     for (const object of objects) this.onRead?.({ type, object });
     return objects;
   }
 
   #pathOf(type: string, namespace: string): string {
-    const isIt = (one: Resource) => isNamed(one, type);
-    if (!this.#resolved.has(type)) this.#resolved.set(type, this.#builtIn.find(isIt));
-    const resource = this.#resolved.get(type) ?? this.#customResources().find(isIt);
+    const matchesType = (one: Resource) => isNamed(one, type);
+    if (!this.#resolved.has(type)) this.#resolved.set(type, this.#builtIn.find(matchesType));
+    const resource = this.#resolved.get(type) ?? this.#customResources().find(matchesType);
     if (!resource) throw new Error(`the cluster has no resource type "${type}"`);
     const { group, name, namespaced } = resource;
     return [group, name, namespaced && namespace !== allNamespaces && namespace]

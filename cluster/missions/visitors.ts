@@ -30,7 +30,7 @@ interface Surroundings {
   readonly isOver: () => boolean;
 }
 
-/** How often a receipt is written, in ms. */
+/** How often a receipt is written, in ms. A receipt is a ConfigMap that shows later whether etcd lost a write. */
 const writePeriod = 10_000;
 
 /** The users of a mission's cluster. They keep sending requests, and count what succeeds. */
@@ -38,12 +38,12 @@ export class Visitors {
   readonly results: Record<string, TrafficResult> = {};
   /** Each try of all traffic, oldest first. */
   readonly outcomes: VisitResult[] = [];
-  readonly #around: Surroundings;
+  readonly #surroundings: Surroundings;
   readonly #acknowledged: string[] = [];
   #isInReview = false;
 
   constructor(surroundings: Surroundings) {
-    this.#around = surroundings;
+    this.#surroundings = surroundings;
   }
 
   send(name: string, traffic: Traffic): void {
@@ -76,7 +76,7 @@ export class Visitors {
 
   /** Keeps creating ConfigMaps, and remembers those that the API server acknowledged. */
   writeReceipts(): void {
-    const { client } = this.#around.live.cluster;
+    const { client } = this.#surroundings.live.cluster;
     const receipts = client.resource("", "v1", "configmaps", "kube-public");
     void this.#repeat(writePeriod, async () => {
       const { metadata } = await receipts.create({ metadata: { generateName: "receipt-" } });
@@ -86,13 +86,13 @@ export class Visitors {
 
   /** How many acknowledged receipts etcd doesn't have. */
   lostWrites(): number {
-    const stored = this.#around.live.stored.list("configmaps/kube-public");
-    const kept = new Set(stored.map(({ metadata }) => metadata?.name));
-    return this.#acknowledged.filter((name) => !kept.has(name)).length;
+    const stored = this.#surroundings.live.stored.list("configmaps/kube-public");
+    const storedNames = new Set(stored.map(({ metadata }) => metadata?.name));
+    return this.#acknowledged.filter((name) => !storedNames.has(name)).length;
   }
 
   async #repeat(pause: number, action: () => Promise<void>): Promise<void> {
-    const { live, isOver } = this.#around;
+    const { live, isOver } = this.#surroundings;
     while (!isOver()) {
       await action().catch((error: unknown) => live.recorder.log(messageOf(error)));
       await live.sim.clock.sleep(Math.max(100, pause));
@@ -100,7 +100,7 @@ export class Visitors {
   }
 
   async #run(command: string, { within }: Traffic): Promise<[boolean, string]> {
-    const { live, hidden } = this.#around;
+    const { live, hidden } = this.#surroundings;
     const start = live.sim.now;
     const { output, error } = await hidden.probe(command);
     const isLate = within !== undefined && live.sim.now - start > duration(within);
@@ -108,7 +108,7 @@ export class Visitors {
   }
 
   async #get({ url = "", host, from, namespace }: Traffic): Promise<[boolean, string]> {
-    const { live, objects } = this.#around;
+    const { live, objects } = this.#surroundings;
     const target = parseUrl(url, host);
     if (!target) return [false, `"${url}" is not a URL`];
     let reply: Reply;

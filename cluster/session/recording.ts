@@ -168,28 +168,28 @@ export async function replay(
     stage.mission && recording.missionVersion === undefined
       ? { ...stage.mission, standardFiles: true }
       : stage.mission;
-  const again = new RecordedSession({ causes: false, ...stage, mission }, recording, own);
-  const { sim } = again.session.live;
-  await again.repeat(
+  const replayed = new RecordedSession({ causes: false, ...stage, mission }, recording, own);
+  const { sim } = replayed.session.live;
+  await replayed.repeat(
     recording,
-    () => again.session.takeOutput(),
-    () => isDecided(again.session),
+    () => replayed.session.takeOutput(),
+    () => isDecided(replayed.session),
   );
   if (recording.kitVersion !== stage.kit.version || recording.missionVersion !== mission?.version)
     for (
       let left = graceSeconds;
-      left > 0 && again.session.attempt?.grade.verdict === "open";
+      left > 0 && replayed.session.attempt?.grade.verdict === "open";
       left--
     )
       await sim.run({ until: sim.now + 1_000 });
   for (
     let waited = 0;
-    waited < longestFixReview && again.session.attempt?.isUnderFixReview;
+    waited < longestFixReview && replayed.session.attempt?.isUnderFixReview;
     waited++
   ) {
     // Nobody is there to stop a command that never ends, and the review waits for it.
-    if (waited === longestCommand) again.session.interrupt();
+    if (waited === longestCommand) replayed.session.interrupt();
     await sim.run({ until: sim.now + 1_000 });
   }
-  return again.session;
+  return replayed.session;
 }

@@ -78,7 +78,7 @@ export class Session {
     this.#foreground?.onPrompt();
     void this.#answerPrompt();
   });
-  /** The running command hears when a program in a container waits for a line, and when it gets one. */
+  /** The running command's callbacks for when a program in a container waits for a line, and when it gets one. */
   #foreground: { onPrompt(): void; onInput(prompt: string, line: string): void } | undefined;
   #output: Output[] = [];
   #state: "booting" | "idle" | "running" | "running-fast" = "booting";
@@ -155,13 +155,13 @@ export class Session {
   /** @param isFast for scripts: commands that wait don't wait in real time */
   run(lines: readonly string[], isFast = false, isInteractive = true): void {
     this.#queue.push(...lines.map((line) => ({ line, isFast, isInteractive })));
-    void (this.#state === "idle" ? this.#work() : this.#answerPrompt());
+    void (this.#state === "idle" ? this.#runQueue() : this.#answerPrompt());
   }
 
   /** Plays a solution or a demonstration. It can fix a mission's bug, so it is never part of a recording. */
   runScript(lines: readonly string[]): void {
     this.#queue.push(...lines.map((line) => ({ line, isFast: true, isFix: line === fixCommand })));
-    void (this.#state === "idle" ? this.#work() : this.#answerPrompt());
+    void (this.#state === "idle" ? this.#runQueue() : this.#answerPrompt());
   }
 
   /** Runs a command next to the current one: a button can break something while `kubectl get -w` shows the effect. */
@@ -192,7 +192,7 @@ export class Session {
       const restarted = this.live.switchParts({ ...this.#bugs, ...replacements });
       if (restarted.length > 0) this.skip(failoverTime);
     } catch (error) {
-      // A slip in the student's fix must not cost them the attempt.
+      // A mistake in the student's fix must not cost them the attempt.
       if (!this.attempt?.mission.bugs.length) throw error;
       this.#output.push({
         kind: "error",
@@ -256,10 +256,10 @@ export class Session {
       const { files } = this.shell;
       this.attempt = new Attempt(mission, { kit, live, resources, hidden, terminal, files });
     }
-    await this.#work();
+    await this.#runQueue();
   }
 
-  async #work(): Promise<void> {
+  async #runQueue(): Promise<void> {
     while (this.hasQueuedLines) {
       // A command could repair what the review breaks, so it waits.
       if (this.#isReviewing) {
@@ -294,16 +294,16 @@ export class Session {
 
   async #execute(shell: Shell, line: string): Promise<void> {
     let observer = this.attempt?.noteCommand(line);
-    let last = "\n";
+    let lastText = "\n";
     this.onCommand?.(line);
     const emit = (kind: Output["kind"], text: string) => {
       if (text === "") return;
-      last = text;
+      lastText = text;
       this.#output.push({ kind, text });
       if (kind !== "command" && kind !== "input") observer?.onOutput(text);
     };
     emit("command", `${line}\n`);
-    const endLine = () => last.endsWith("\n") || emit("text", "\n");
+    const endLine = () => lastText.endsWith("\n") || emit("text", "\n");
     const emitError = (text: string) => {
       endLine();
       emit("error", text);

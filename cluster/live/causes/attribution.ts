@@ -7,18 +7,20 @@ export function targetOf(url: string): ApiTarget | undefined {
   const [, group, rest] = /^\/(?:api|apis\/([^/]+))\/[^/]+\/([^?]+)/.exec(url) ?? [];
   if (rest === undefined) return undefined;
   const parts = rest.replace(/%3A/gi, ":").split("/");
+  // `namespaces/NAME`, with or without its own subresource, is the Namespace itself and no object inside it.
   const isNamespaced = parts[0] === "namespaces" && !/^(status|finalize|)$/.test(parts[2] ?? "");
   const [resource = "", name = "", subresource = ""] = parts.slice(isNamespaced ? 2 : 0);
   const namespace = isNamespaced ? parts[1]! : "";
   return { resource: group ? `${group}/${resource}` : resource, namespace, name, subresource };
 }
 
-const gains = (version: Version, field: string): boolean =>
+const gainsField = (version: Version, field: string): boolean =>
   version.text?.includes(`"${field}":"`) === true &&
   previousOf(version)?.text?.includes(`"${field}":"`) === false;
 
 /** Whether it is the first version with a `deletionTimestamp`. */
-export const marksDeletion = (version: Version): boolean => gains(version, "deletionTimestamp");
+export const marksDeletion = (version: Version): boolean =>
+  gainsField(version, "deletionTimestamp");
 
 /** The versions whose `resourceVersion` a response's body mentions. */
 export const versionsIn = (ledger: Ledger, body: string): Version[] =>
@@ -32,7 +34,7 @@ export function versionsStoredBy(ledger: Ledger, request: Request, body: string)
     tracked.namespace === target.namespace &&
     (target.name === "" || tracked.name === target.name);
   const isNew = (version: Version) => version.revision > revision;
-  const recent = (): Version[] => {
+  const versionsSinceRequest = (): Version[] => {
     if (target.name) return ledger.find(target)?.versions.filter(isNew) ?? [];
     const revisions = Array.from(
       { length: ledger.revision - revision },
@@ -41,14 +43,16 @@ export function versionsStoredBy(ledger: Ledger, request: Request, body: string)
     return revisions.flatMap((one) => ledger.version(one) ?? []).filter(isOfTarget);
   };
   const isRemoval = ({ text }: Version) => text === undefined;
-  if (target.subresource === "binding") return recent().filter((one) => gains(one, "nodeName"));
+  if (target.subresource === "binding")
+    return versionsSinceRequest().filter((one) => gainsField(one, "nodeName"));
   const reported = versionsIn(ledger, body).filter((one) => isNew(one) && isOfTarget(one));
   if (method === "DELETE" || target.subresource === "eviction") {
     // A deletion may store a last version before it removes the object.
-    const fits = (one: Version) => isRemoval(one) || marksDeletion(one) || reported.includes(one);
-    return recent().filter(fits);
+    const isPartOfDeletion = (one: Version) =>
+      isRemoval(one) || marksDeletion(one) || reported.includes(one);
+    return versionsSinceRequest().filter(isPartOfDeletion);
   }
   if (reported.length > 0 || method === "POST") return reported;
   // An update that removes the last finalizer deletes the object.
-  return target.subresource === "status" ? [] : recent().filter(isRemoval);
+  return target.subresource === "status" ? [] : versionsSinceRequest().filter(isRemoval);
 }

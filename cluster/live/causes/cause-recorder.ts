@@ -31,7 +31,7 @@ const registry = "/registry/";
 const noResource = { resource: "", namespace: "", name: "", subresource: "" };
 
 /** A student's part may return anything. Recording must then lose a fact, and not crash the part. */
-function quietly(record: () => void): void {
+function ignoringErrors(record: () => void): void {
   try {
     record();
   } catch {
@@ -78,8 +78,8 @@ export class CauseRecorder {
       reconcile: (clock, controller) => this.#tasks.begin(clock, controller, this.moment),
       request: (caller, isWrite, roundTripper) =>
         isWrite
-          ? this.#writing(caller, roundTripper, new Error(), replacements)
-          : this.#reading(roundTripper),
+          ? this.#recordWrites(caller, roundTripper, new Error(), replacements)
+          : this.#recordReads(roundTripper),
       ownWrite: (result) => this.#noteOwnWrite(result),
       scheduled: (attempt) => this.#noteScheduling(attempt),
     };
@@ -89,40 +89,45 @@ export class CauseRecorder {
       etcd: (config) => this.#followStore(parts.etcd(config)),
       informer: (options) => {
         const informer = parts.informer(options);
-        quietly(() => this.#tasks.follow(options.clock, informer as never));
+        ignoringErrors(() => this.#tasks.follow(options.clock, informer as never));
         return informer;
       },
       eventRecorder: (client, clock, component) => {
         const record = parts.eventRecorder(client, clock, component);
         return (...event) => {
-          quietly(() => this.#noteEvent(component, ...event));
+          ignoringErrors(() => this.#noteEvent(component, ...event));
           record(...event);
         };
       },
     };
   }
 
-  /** @param place its stack has the caller */
-  #writing(
+  /** Wraps a round tripper so that it records each write. @param callSite an error whose stack shows the caller */
+  #recordWrites(
     caller: Caller,
     roundTripper: RoundTripper,
-    place: Error,
+    callSite: Error,
     replacements: Replacements,
   ): RoundTripper {
     const tasks = this.#tasks;
     const candidates = tasks.candidates(caller);
     return (http) => {
       const response = roundTripper(http);
-      quietly(() => {
+      ignoringErrors(() => {
         const target = targetOf(http.url);
         if (!target || target.resource === "events") return;
         const { process, controller, clock } = caller;
         const task = tasks.choose(candidates, target, http.body);
         const isLease = target.resource.endsWith("/leases");
         const cached = task || isLease ? undefined : tasks.cachedVersion(clock, target);
-        const stack = isLease && target.namespace === "kube-node-lease" ? "" : this.#stackOf(place);
+        const stack =
+          isLease && target.namespace === "kube-node-lease" ? "" : this.#stackOf(callSite);
         const sender = { process, controller, task, cached, stack, replacements };
-        this.#await({ ...this.moment, ...sender, method: http.method, target }, http, response);
+        this.#observeResponse(
+          { ...this.moment, ...sender, method: http.method, target },
+          http,
+          response,
+        );
       });
       return response;
     };
@@ -132,7 +137,7 @@ export class CauseRecorder {
   noteCommand(origin: Origin, http: HttpRequest, response: Promise<HttpResponse>): void {
     const target = targetOf(http.url) ?? noResource;
     const request = { ...this.moment, process: "kubectl", origin, method: http.method, target };
-    this.#await(request, http, response);
+    this.#observeResponse(request, http, response);
   }
 
   noteVisit(visit: Omit<Visit, keyof Moment>): void {
@@ -188,7 +193,7 @@ export class CauseRecorder {
     const txn = store.txn.bind(store);
     Reflect.set(store, "txn", (request: TxnRequest) => {
       const response = txn(request);
-      quietly(() => {
+      ignoringErrors(() => {
         const { revision } = response.header;
         if (revision <= ledger.revision) return;
         ledger.revision = revision;
@@ -204,7 +209,7 @@ export class CauseRecorder {
     return store;
   }
 
-  #reading(roundTripper: RoundTripper): RoundTripper {
+  #recordReads(roundTripper: RoundTripper): RoundTripper {
     const task = this.#tasks.current;
     if (!task) return roundTripper;
     return (http) => {
@@ -218,8 +223,8 @@ export class CauseRecorder {
     };
   }
 
-  /** Listens beside the caller, whose promise stays the same. */
-  #await(request: Request, http: HttpRequest, response: Promise<HttpResponse>): void {
+  /** Records a request's outcome when its response arrives. The caller keeps its own promise, so its timing does not change. */
+  #observeResponse(request: Request, http: HttpRequest, response: Promise<HttpResponse>): void {
     const end = (status: number | undefined, text: string, headers: HttpResponse["headers"]) => {
       const isOk = status !== undefined && status < 400;
       if (isOk && request.method !== "GET")
@@ -285,9 +290,10 @@ export class CauseRecorder {
     if (!tracked) return;
     const notes = (tracked.notes ??= []);
     const message = text.slice(0, longestText);
-    const known = notes.find((one) => one.reason === reason && one.message === message);
+    const sameNote = notes.find((one) => one.reason === reason && one.message === message);
     const { moment } = this;
-    if (known) return void Object.assign(known, { lastTime: moment.time, count: known.count + 1 });
+    if (sameNote)
+      return void Object.assign(sameNote, { lastTime: moment.time, count: sameNote.count + 1 });
     const note = { component, isWarning: type === "Warning", reason, message };
     if (notes.push({ ...moment, ...note, lastTime: moment.time, count: 1 }) > keptNotes)
       notes.shift();

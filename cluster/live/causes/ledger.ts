@@ -7,7 +7,7 @@ export interface LedgerLimits {
 }
 
 /** About 25 MB. Each existing object also keeps its first and its current version. */
-const usualLimits: LedgerLimits = { versions: 8_000, characters: 16_000_000 };
+const defaultLimits: LedgerLimits = { versions: 8_000, characters: 16_000_000 };
 
 type Named = Omit<ApiTarget, "subresource">;
 
@@ -46,7 +46,7 @@ export class Ledger {
   readonly #replaced = new Set<Version>();
   #characters = 0;
 
-  constructor(limits = usualLimits) {
+  constructor(limits = defaultLimits) {
     this.#limits = limits;
   }
 
@@ -57,11 +57,12 @@ export class Ledger {
   /** @param path below /registry @param text undefined for a removal */
   add(revision: number, time: number, path: string, text: string | undefined): void {
     if (path.startsWith("events/")) return;
-    const known = this.#byPath.get(path);
-    const previous = known && exists(known) ? latestOf(known) : undefined;
+    const lastAtPath = this.#byPath.get(path);
+    const previous = lastAtPath && exists(lastAtPath) ? latestOf(lastAtPath) : undefined;
+    // A Lease's renewals are not kept. Only a change of its holder is.
     const isRenewal =
       previous &&
-      known?.kind === "Lease" &&
+      lastAtPath?.kind === "Lease" &&
       text !== undefined &&
       holderOf(previous.text) === holderOf(text);
     const tracked = previous?.tracked ?? (text === undefined ? undefined : this.#track(path, text));

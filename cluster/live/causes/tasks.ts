@@ -8,6 +8,7 @@ const mostReads = 200;
 
 type Cached = KubernetesObject | undefined;
 
+/** The state of one run of a process, from its start to its crash. The process's clock identifies it. */
 interface Life {
   readonly running: Set<Task>;
   /** One function for each informer, which looks up a key in its cache. */
@@ -50,7 +51,7 @@ export class Tasks {
       const object = getByKey(key);
       if (this.current && object) {
         this.current.subject ??= Number(object.metadata?.resourceVersion);
-        this.#note(this.current, [object]);
+        this.#noteReads(this.current, [object]);
       }
       return object;
     });
@@ -58,7 +59,7 @@ export class Tasks {
       const read = indexer[name].bind(indexer) as (...args: unknown[]) => KubernetesObject[];
       Reflect.set(indexer, name, (...args: unknown[]) => {
         const objects = read(...args);
-        if (this.current) this.#note(this.current, objects);
+        if (this.current) this.#noteReads(this.current, objects);
         return objects;
       });
     }
@@ -82,21 +83,23 @@ export class Tasks {
   choose(candidates: readonly Task[], target: ApiTarget, body = ""): Task | undefined {
     if (candidates.length <= 1) return candidates[0];
     const ledger = this.#ledger;
-    const written = ledger.find(target);
+    const targetObject = ledger.find(target);
     const subjectOf = (task: Task) => ledger.version(task.subject)?.tracked;
+    // The strongest evidence comes first. The first test that any candidate passes decides.
     const tests = [
-      (task: Task) => written !== undefined && subjectOf(task) === written,
+      (task: Task) => targetObject !== undefined && subjectOf(task) === targetObject,
       (task: Task) => body.includes(subjectOf(task)?.uid ?? "\0"),
-      (task: Task) => written?.versions.at(-1)?.text?.includes(subjectOf(task)?.uid ?? "\0"),
+      (task: Task) => targetObject?.versions.at(-1)?.text?.includes(subjectOf(task)?.uid ?? "\0"),
       (task: Task) =>
         subjectOf(task)?.kind === "Namespace" && subjectOf(task)?.name === target.namespace,
-      (task: Task) => written && task.reads.some((one) => ledger.version(one)?.tracked === written),
+      (task: Task) =>
+        targetObject && task.reads.some((one) => ledger.version(one)?.tracked === targetObject),
     ];
     const found = tests.map((test) => candidates.filter(test)).find(({ length }) => length > 0);
     return found?.length === 1 ? found[0] : undefined;
   }
 
-  #note(task: Task, objects: readonly KubernetesObject[]): void {
+  #noteReads(task: Task, objects: readonly KubernetesObject[]): void {
     if (task.reads.length + objects.length > mostReads) task.isPartial = true;
     else for (const { metadata } of objects) task.reads.push(Number(metadata?.resourceVersion));
   }

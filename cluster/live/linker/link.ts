@@ -88,11 +88,11 @@ export const linkStandalone = (table: ModuleTable, replacements: Replacements): 
 
 /** Each Raft lab is linked by itself. The log lab was tested on the reference's election, and uses members of it that a student's may not have. */
 export function linkRaft(table: ModuleTable, replacements: Replacements): RaftPrograms {
-  const alone = (lab: string, id: string) =>
+  const linkAlone = (lab: string, id: string) =>
     evaluate(table, { [lab]: replacements[lab] ?? [] }, id) as RaftPrograms;
   return {
-    Raft: alone("raft-election", raftIds.election).Raft,
-    Server: alone("raft-log", raftIds.log).Server,
+    Raft: linkAlone("raft-election", raftIds.election).Raft,
+    Server: linkAlone("raft-log", raftIds.log).Server,
   };
 }
 
@@ -119,14 +119,14 @@ const references = new WeakMap<ModuleTable, Map<string, object>>();
  */
 function evaluate(table: ModuleTable, replacements: Replacements, entry: string): object {
   if (Object.values(replacements).some((modules) => modules.length > 0))
-    return evaluateAgain(table, replacements, entry);
+    return evaluateUncached(table, replacements, entry);
   const evaluated = references.get(table) ?? new Map<string, object>();
   references.set(table, evaluated);
-  if (!evaluated.has(entry)) evaluated.set(entry, evaluateAgain(table, {}, entry));
+  if (!evaluated.has(entry)) evaluated.set(entry, evaluateUncached(table, {}, entry));
   return evaluated.get(entry)!;
 }
 
-function evaluateAgain(table: ModuleTable, replacements: Replacements, entry: string): object {
+function evaluateUncached(table: ModuleTable, replacements: Replacements, entry: string): object {
   const replaced = new Map<string, Module>();
   for (const [lab, modules] of Object.entries(replacements))
     for (const { id, code, imports } of modules) {
@@ -138,8 +138,8 @@ function evaluateAgain(table: ModuleTable, replacements: Replacements, entry: st
     }
   const loaded = new Map(Object.entries(sharedModules));
   function load(id: string): object {
-    const known = loaded.get(id);
-    if (known) return known;
+    const cached = loaded.get(id);
+    if (cached) return cached;
     const module = replaced.get(id) ?? table[id];
     if (!module) throw new Error(`${id}.ts is not a part of the cluster`);
     const exports = {};

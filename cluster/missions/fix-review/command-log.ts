@@ -28,7 +28,7 @@ export class CommandLog {
   readonly #expectedFailures: readonly string[];
   readonly #changes = new Map<StudentCommand, Change>();
   #latest: Change | undefined;
-  #commands = 0;
+  #commandCount = 0;
   #knownHarms = new Set<string>();
   /** For each kind of traffic: its last result, and the change after which its current failures began. */
   readonly #streams = new Map<string, { result: TrafficResult; culprit?: Change | undefined }>();
@@ -39,7 +39,7 @@ export class CommandLog {
   }
 
   noteCommand(): void {
-    this.#commands++;
+    this.#commandCount++;
   }
 
   noteChange(command: StudentCommand, at: number): void {
@@ -59,9 +59,9 @@ export class CommandLog {
     const latest = this.#latest;
     for (const [name, result] of this.#traffic) {
       if (this.#expectedFailures.includes(name)) continue;
-      const { result: before = result, culprit: known } = this.#streams.get(name) ?? {};
+      const { result: before = result, culprit: previousCulprit } = this.#streams.get(name) ?? {};
       const isRecent = latest !== undefined && now - latest.at <= effectTime;
-      const culprit = before.ok > 0 ? (isRecent ? latest : undefined) : known;
+      const culprit = before.ok > 0 ? (isRecent ? latest : undefined) : previousCulprit;
       if (culprit) culprit.failedRequests += result.failures - before.failures;
       this.#streams.set(name, { result: { ...result }, culprit });
     }
@@ -77,7 +77,7 @@ export class CommandLog {
     const results = [...this.#traffic.values()];
     const changes = [...this.#changes.values()];
     return {
-      commands: this.#commands,
+      commands: this.#commandCount,
       failedRequests:
         results.length > 0 ? results.reduce((sum, { failures }) => sum + failures, 0) : undefined,
       changes: changes.slice(-limits.commands).map(({ line }) => line),

@@ -68,17 +68,18 @@ export class FixReviewer {
   readonly #commandLog: CommandLog;
   readonly #findHarm: (now: ClusterState) => Harm[];
   /** Checks with `always` that were false at some time. */
-  readonly #broken = new Set<FixReviewCheck>();
+  readonly #brokenChecks = new Set<FixReviewCheck>();
   /** Checks with `always` that the review itself has made false. */
-  readonly #excused = new Set<FixReviewCheck>();
+  readonly #excusedChecks = new Set<FixReviewCheck>();
   /** For each objection that stands, the number of the student's changes when it was raised. */
   readonly #raisedAt = new Map<string, number>();
   #changeCount = 0;
-  readonly #answered = new Map<string, Text>();
+  readonly #answeredObjections = new Map<string, Text>();
   #failedTests: Readonly<Record<string, Text>> = {};
   /** Why the latest fix did not last. It stands until the goals hold after another change. */
   #relapse: Objection | undefined;
   #mayReviewAgain = false;
+  /** Whether the student changed the cluster while the review ran. Its result then does not count. */
   #isDisturbed = false;
   #commands: StudentCommand[] = [];
   /** When the goals were reached, without the time that earlier reviews took. */
@@ -96,7 +97,7 @@ export class FixReviewer {
     const allow = review.allow.filter(
       ({ causes }) => causes?.some((id) => mission.causes.includes(id)) ?? true,
     );
-    this.#findHarm = harmSince(this.#state(), { ...review, allow });
+    this.#findHarm = harmSince(this.#captureState(), { ...review, allow });
   }
 
   get isRunning(): boolean {
@@ -147,23 +148,23 @@ export class FixReviewer {
     this.#fixedAt = isFixed ? (this.#fixedAt ?? elapsed - this.#reviewTime) : undefined;
     if (!isFixed && !this.status) return;
     // A script that is still running may be about to remove what the review would object to.
-    if (this.status?.state !== "objected" && !this.#isQuiet())
-      return this.#show({ state: "waiting", objections: [] });
-    const objections = this.#objections(isFixed);
+    if (this.status?.state !== "objected" && !this.#isTerminalIdle())
+      return this.#updateStatus({ state: "waiting", objections: [] });
+    const objections = this.#listObjections(isFixed);
     const isReady = isFixed && objections.length === 0 && (!this.#relapse || this.#mayReviewAgain);
-    if (isReady && this.#isQuiet()) return void this.#run();
+    if (isReady && this.#isTerminalIdle()) return void this.#run();
     if (this.#relapse && !isReady) objections.push(this.#relapse);
-    this.#show({ state: objections.length > 0 ? "objected" : "waiting", objections });
+    this.#updateStatus({ state: objections.length > 0 ? "objected" : "waiting", objections });
   }
 
-  #isQuiet(): boolean {
+  #isTerminalIdle(): boolean {
     const { terminal, live } = this.#stage;
     return (
       !terminal.hasQueuedLines() && !this.#commands.some((one) => one.delaysReview(live.sim.now))
     );
   }
 
-  #state(): ClusterState {
+  #captureState(): ClusterState {
     const { stored, faults, cluster } = this.#stage.live;
     const volumes = new Map(
       stored
@@ -179,10 +180,10 @@ export class FixReviewer {
 
   #watchChecks(): void {
     for (const check of this.#review.checks) {
-      if (!check.always || this.#broken.has(check)) continue;
-      if (this.#holds(check)) this.#excused.delete(check);
-      else if (!this.#excused.has(check)) {
-        this.#broken.add(check);
+      if (!check.always || this.#brokenChecks.has(check)) continue;
+      if (this.#holds(check)) this.#excusedChecks.delete(check);
+      else if (!this.#excusedChecks.has(check)) {
+        this.#brokenChecks.add(check);
         this.#noteHarms();
       }
     }
@@ -190,26 +191,26 @@ export class FixReviewer {
 
   /** A step of a repair is risky only if it was still in place when the review objected. */
   #noteHarms(): void {
-    const harms = this.#findHarm(this.#state());
+    const harms = this.#findHarm(this.#captureState());
     const steps = harms.filter(isStepOfRepair).map(({ text }) => text.en);
     this.#commandLog.noteHarms(
-      this.#harms(harms).map(({ text }) => ({ text, isStep: steps.includes(text.en) })),
+      this.#harmObjections(harms).map(({ text }) => ({ text, isStep: steps.includes(text.en) })),
     );
   }
 
-  #harms(harms = this.#findHarm(this.#state())): Objection[] {
+  #harmObjections(harms = this.#findHarm(this.#captureState())): Objection[] {
     return [
       ...harms.map(({ harm, object, detail, text, isFinal }) => ({
         text,
         isFinal,
         code: `harm: ${harm}, object: ${object}${detail && `, detail: ${detail}`}`,
       })),
-      ...[...this.#broken].map(({ problem }) => ({ text: problem, isFinal: true })),
+      ...[...this.#brokenChecks].map(({ problem }) => ({ text: problem, isFinal: true })),
     ];
   }
 
   /** The mission's checks describe a finished fix, so they count only while the goals hold. */
-  #objections(isFixed: boolean): Objection[] {
+  #listObjections(isFixed: boolean): Objection[] {
     const rules = this.#mission.rules
       .filter(({ repairable }) => repairable)
       .map(({ text, check }): FixReviewCheck => ({ problem: fixReviewWords.rule(text), check }));
@@ -217,7 +218,7 @@ export class FixReviewer {
       ? [...rules, ...this.#review.checks].filter((one) => !one.always && !this.#holds(one))
       : [];
     return [
-      ...this.#harms(),
+      ...this.#harmObjections(),
       ...Object.entries(this.#failedTests).map(([revision, title]) => ({
         text: failedTestText(labOfRevision(revision), title),
       })),
@@ -232,14 +233,15 @@ export class FixReviewer {
   }
 
   /** Prints each objection when it first appears. */
-  #show(change: Pick<FixReviewStatus, "state"> & Partial<FixReviewStatus>): void {
+  #updateStatus(change: Pick<FixReviewStatus, "state"> & Partial<FixReviewStatus>): void {
     const before = this.status;
     this.status = { steps: [], objections: [], ...before, ...change };
     const { objections } = this.status;
     for (const { text } of before?.objections ?? []) {
       if (objections.some((one) => one.text.en === text.en)) continue;
       // An objection that has gone away by itself is nothing that the student improved.
-      if (this.#changeCount > this.#raisedAt.get(text.en)!) this.#answered.set(text.en, text);
+      if (this.#changeCount > this.#raisedAt.get(text.en)!)
+        this.#answeredObjections.set(text.en, text);
       this.#raisedAt.delete(text.en);
     }
     for (const objection of objections) {
@@ -255,25 +257,25 @@ export class FixReviewer {
     const startedAt = (this.startedAt = sim.now);
     const restoreFailures = visitors.saveFailures();
     this.#mayReviewAgain = this.#isDisturbed = false;
-    this.#show({ state: "running", objections: [], steps: [] });
-    const conduct = this.#commandLog.summary(new Set(this.#answered.keys()));
+    this.#updateStatus({ state: "running", objections: [], steps: [] });
+    const commandSummary = this.#commandLog.summary(new Set(this.#answeredObjections.keys()));
     terminal.print(fixReviewWords.begins);
     const relapse = await this.#runDurabilityChecks();
     this.#reviewTime += sim.now - startedAt;
     restoreFailures();
     this.#commandLog.forgetTraffic();
-    for (const check of this.#review.checks) this.#excused.add(check);
+    for (const check of this.#review.checks) this.#excusedChecks.add(check);
     this.#relapse = this.#isDisturbed ? undefined : relapse;
-    if (this.#relapse) this.#answered.set(this.#relapse.text.en, this.#relapse.text);
-    if (this.#isDisturbed) this.#show({ state: "waiting" });
-    else if (relapse) this.#show({ state: "objected", objections: [relapse] });
+    if (this.#relapse) this.#answeredObjections.set(this.#relapse.text.en, this.#relapse.text);
+    if (this.#isDisturbed) this.#updateStatus({ state: "waiting" });
+    else if (relapse) this.#updateStatus({ state: "objected", objections: [relapse] });
     else {
       this.summary = {
-        ...conduct,
+        ...commandSummary,
         recoveredAfter: this.#fixedAt ?? 0,
-        answered: [...this.#answered.values()],
+        answered: [...this.#answeredObjections.values()],
       };
-      this.#show({ state: "accepted" });
+      this.#updateStatus({ state: "accepted" });
       terminal.print(fixReviewWords.accepted);
     }
     if (!this.summary) this.startedAt = undefined;
@@ -284,7 +286,7 @@ export class FixReviewer {
   async #runDurabilityChecks(): Promise<Objection | undefined> {
     const stage = this.#stage;
     const begin = (text: Text) => {
-      this.#show({ state: "running", steps: [...this.status!.steps, text] });
+      this.#updateStatus({ state: "running", steps: [...this.status!.steps, text] });
       stage.terminal.print(fixReviewWords.step(text));
     };
     for (const step of listDurabilityChecks(this.#review, this.#mission.bugs, stage)) {
@@ -306,7 +308,7 @@ export class FixReviewer {
         return { text: fixReviewWords.relapse(goal.text), subject };
       }
       if (goal) continue;
-      const [problem] = this.#objections(true);
+      const [problem] = this.#listObjections(true);
       if (!problem || isLate) return problem;
     }
   }

@@ -63,14 +63,14 @@ export function extendHistory(past: TimelineHistory, update: TimelineUpdate): Ti
   });
   const moments = added.length > 0 ? [...past.moments, ...added] : past.moments;
   return {
-    moments: moments.length > pastLimits.moments ? thinned(moments) : moments,
+    moments: moments.length > pastLimits.moments ? thinOut(moments) : moments,
     recording,
     ...withOutput(past, update.output),
   };
 }
 
-/** Drops the quarter of the moments that are closest to their neighbors. Those just before an input go last. */
-function thinned(moments: readonly Moment[]): readonly Moment[] {
+/** Drops the quarter of the moments that are closest to their neighbors. A moment just before an input is the last to be dropped. */
+function thinOut(moments: readonly Moment[]): readonly Moment[] {
   const gaps = moments.flatMap((moment, i) => {
     const [before, after] = [moments[i - 1], moments[i + 1]];
     if (i % 2 === 0 || !before || !after) return [];
@@ -95,11 +95,11 @@ function withOutput(
   }
   const length = output.reduce((sum, { text }) => sum + text.length, 0);
   const excess = Math.max(0, length - pastLimits.characters);
-  return { output: sliced(output, excess, length), dropped: past.dropped + excess };
+  return { output: sliceOutput(output, excess, length), dropped: past.dropped + excess };
 }
 
 /** The part of the output between two character positions. */
-function sliced(output: readonly Output[], from: number, to: number): Output[] {
+function sliceOutput(output: readonly Output[], from: number, to: number): Output[] {
   let start = 0;
   return output.flatMap((one) => {
     const text = one.text.slice(Math.max(0, from - start), Math.max(0, to - start));
@@ -114,7 +114,7 @@ export function outputAt(
   { printed }: Pick<Moment, "printed">,
   most = Infinity,
 ): Output[] {
-  return sliced(past.output, printed - past.dropped - most, printed - past.dropped);
+  return sliceOutput(past.output, printed - past.dropped - most, printed - past.dropped);
 }
 
 /** The latest moment that is not after a time, or else the first one. */

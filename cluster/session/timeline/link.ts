@@ -117,14 +117,14 @@ export function sharedRunOf(
   };
 }
 
-function excessOf({ recording: { inputs, end } }: SharedRun): LinkProblem | undefined {
+function checkLimits({ recording: { inputs, end } }: SharedRun): LinkProblem | undefined {
   if (inputs.length > linkLimits.inputs) return "too-large";
   return end > linkLimits.minutes * 60_000 ? "too-long" : undefined;
 }
 
 export function encodeLink(run: SharedRun): { fragment: string } | { problem: LinkProblem } {
   const bytes = strToU8(JSON.stringify(run));
-  const problem = excessOf(run) ?? (bytes.length > linkLimits.bytes ? "too-large" : undefined);
+  const problem = checkLimits(run) ?? (bytes.length > linkLimits.bytes ? "too-large" : undefined);
   if (problem) return { problem };
   const packed = strFromU8(deflateSync(bytes, { level: 9 }), true);
   // Markdown leaves a final "_" or "-" out of a link. Inflating ignores an added byte.
@@ -156,6 +156,6 @@ export function decodeLink(fragment: string): { run: SharedRun } | { problem: Li
   if (!run) return { problem: "damaged" };
   const { inputs, end } = run.recording;
   if (inputs.some(({ at }, i) => at > (inputs[i + 1]?.at ?? end))) return { problem: "damaged" };
-  const problem = excessOf(run);
+  const problem = checkLimits(run);
   return problem ? { problem } : { run };
 }

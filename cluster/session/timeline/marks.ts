@@ -17,9 +17,9 @@ export interface CommandMark {
 }
 
 export function commandMarks({ recording, moments }: TimelineHistory): CommandMark[] {
-  const lastWith = new Map(moments.map((moment) => [moment.inputs, moment]));
+  const lastMomentByInputCount = new Map(moments.map((moment) => [moment.inputs, moment]));
   return (recording?.inputs ?? []).flatMap((one, input): CommandMark[] => {
-    const place = { at: one.at, input, before: lastWith.get(input) };
+    const place = { at: one.at, input, before: lastMomentByInputCount.get(input) };
     if (one.type === "switch") return [{ ...place, text: undefined, isChange: true }];
     const text = one.type === "run" ? one.lines.join("\n") : one.type === "aside" ? one.line : "";
     return text.trim() ? [{ ...place, text, isChange: isChange(text) }] : [];
@@ -76,21 +76,21 @@ export function healthColumns(
   { start, length, columns }: Axis,
 ): Sample[] {
   const samples: Sample[] = [];
-  let counted: Sample = { good: 0, bad: 0 };
-  let held: Sample = { good: 0, bad: 0 };
+  let previousTraffic: Sample = { good: 0, bad: 0 };
+  let previousPods: Sample = { good: 0, bad: 0 };
   for (const { at, traffic, pods } of moments) {
     const index = Math.min(columns - 1, Math.floor(((at - start) * columns) / length));
-    while (samples.length < index) samples.push(held);
-    const known = samples[index];
+    while (samples.length < index) samples.push(previousPods);
+    const column = samples[index];
     if (traffic) {
       samples[index] = {
-        good: (known?.good ?? 0) + traffic.good - counted.good,
-        bad: (known?.bad ?? 0) + traffic.bad - counted.bad,
+        good: (column?.good ?? 0) + traffic.good - previousTraffic.good,
+        bad: (column?.bad ?? 0) + traffic.bad - previousTraffic.bad,
       };
-      counted = traffic;
+      previousTraffic = traffic;
     } else {
-      samples[index] = known && known.bad > pods.bad ? known : pods;
-      held = pods;
+      samples[index] = column && column.bad > pods.bad ? column : pods;
+      previousPods = pods;
     }
   }
   return samples;
@@ -100,6 +100,7 @@ export function healthColumns(
 export function forkOf(a: Recording, b: Recording, latest: number): number {
   const count = Math.max(a.inputs.length, b.inputs.length);
   const pairs = Array.from({ length: count }, (_, i) => [a.inputs[i], b.inputs[i]] as const);
-  const [own, other] = pairs.find(([x, y]) => JSON.stringify(x) !== JSON.stringify(y)) ?? [];
-  return Math.min(latest, own?.at ?? latest, other?.at ?? latest);
+  const [inputOfA, inputOfB] =
+    pairs.find(([x, y]) => JSON.stringify(x) !== JSON.stringify(y)) ?? [];
+  return Math.min(latest, inputOfA?.at ?? latest, inputOfB?.at ?? latest);
 }

@@ -25,7 +25,7 @@ export class MomentRecorder {
   /** The next moment is due when this text changes. */
   #key: string | undefined;
   #traffic: Sample = { good: 0, bad: 0 };
-  #counted = 0;
+  #countedOutcomes = 0;
   #reportedInput: unknown = "none";
 
   constructor(recorded: RecordedSession, incident: () => Incident | undefined = () => undefined) {
@@ -99,12 +99,12 @@ export class MomentRecorder {
     if (measure === "pods") return undefined;
     const { outcomes } = attempt.visitors;
     let { good, bad } = this.#traffic;
-    for (const { name, isOk } of outcomes.slice(this.#counted)) {
+    for (const { name, isOk } of outcomes.slice(this.#countedOutcomes)) {
       if (!names.includes(name)) continue;
       if (isOk) good++;
       else bad++;
     }
-    this.#counted = outcomes.length;
+    this.#countedOutcomes = outcomes.length;
     this.#traffic = { good, bad };
     return { measure, good, bad };
   }

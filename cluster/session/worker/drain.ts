@@ -4,6 +4,7 @@
 const { port1, port2 } = new MessageChannel();
 const waiting: (() => void)[] = [];
 let isPosted = false;
+// One message resolves up to 128 drains. The last listener posts another message if some are still waiting.
 for (let i = 0; i < 128; i++) port2.addEventListener("message", () => waiting.pop()?.());
 port2.addEventListener("message", () => {
   isPosted = waiting.length > 0;

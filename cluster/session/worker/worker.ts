@@ -17,7 +17,7 @@ import type { Session } from "../session";
 import { snapshotOf, type Snapshot } from "@/cluster/live/snapshot";
 
 /** How long a tick may compute before the page gets an update, in real ms. */
-const slice = 120;
+const tickBudgetMs = 120;
 /** In virtual ms. */
 const progressPeriod = 5_000;
 
@@ -28,7 +28,7 @@ let hasSentRecording = false;
 let hasHiddenFaults = false;
 /** The virtual time at which a tick next reports the recording. Undefined if the page has not asked for that. */
 let progressDue: number | undefined;
-let shown: { readonly snapshot: Snapshot; readonly staleAt: number } | undefined;
+let cachedSnapshot: { readonly snapshot: Snapshot; readonly staleAt: number } | undefined;
 let knownFiles = new Map<string, string>();
 let monitor: IncidentMonitor | undefined;
 let activity: ActivityRecorder | undefined;
@@ -63,12 +63,12 @@ const showsOnlySymptoms = () => hasHiddenFaults && !session.attempt?.isFinished;
 /** A snapshot of a large cluster is expensive, so taking them gets at most a tenth of the time. */
 function currentSnapshot(): Snapshot {
   const start = performance.now();
-  if (!shown || start >= shown.staleAt)
-    shown = {
+  if (!cachedSnapshot || start >= cachedSnapshot.staleAt)
+    cachedSnapshot = {
       snapshot: snapshotOf(session.live),
       staleAt: start + 10 * (performance.now() - start),
     };
-  const snapshot = { ...shown.snapshot, now: session.live.sim.now };
+  const snapshot = { ...cachedSnapshot.snapshot, now: session.live.sim.now };
   return showsOnlySymptoms() ? symptomsOf(snapshot) : snapshot;
 }
 
@@ -106,7 +106,7 @@ function observe(): void {
 }
 
 async function tick(ms: number): Promise<Answer> {
-  const deadline = performance.now() + slice;
+  const deadline = performance.now() + tickBudgetMs;
   const hasJustPassed = () => !hasSentRecording && session.attempt?.isFinished === true;
   const hasTime = () => {
     observe();
@@ -153,10 +153,11 @@ async function tick(ms: number): Promise<Answer> {
 }
 
 /** The requests that need not wait until an attempt has been resumed. */
-const immediate = ["tick", "complete", "trace", "own", "why", "disclose", "outputs"];
+const immediateRequests = ["tick", "complete", "trace", "own", "why", "disclose", "outputs"];
 
 async function answer(request: Request): Promise<Answer | void> {
-  if (resuming && !immediate.includes(request.type)) return void resuming.held.push(request);
+  if (resuming && !immediateRequests.includes(request.type))
+    return void resuming.held.push(request);
   switch (request.type) {
     case "boot": {
       const { bootConfig, locale, lineup, behaviorVersion, own } = request;

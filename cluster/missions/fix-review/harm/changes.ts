@@ -31,7 +31,7 @@ export interface Comparison {
   readonly followsSources?: boolean;
 }
 
-/** Controllers write these all the time, and nobody's intent is stored in them. */
+/** The paths of objects that controllers write all the time, and that people don't configure. */
 const transient =
   /^(events\.k8s\.io\/)?events\/|^endpoints\/|\/(leases|ipaddresses|endpointslices|controllerrevisions|volumeattachments|csinodes)\/|\/kube-root-ca\.crt$|^configmaps\/kube-public\//;
 
@@ -50,12 +50,12 @@ export function compare(before: Dump, after: Dump): Comparison {
   const changes = [...new Set([...before.keys(), ...after.keys()])]
     .filter((path) => before.get(path) !== after.get(path) && !transient.test(path))
     .flatMap((path): Change[] => {
-      const [old, now] = [before, after].map((dump) => parse<KubernetesObject>(dump.get(path)));
-      const object = (old ?? now)!;
+      const [old, current] = [before, after].map((dump) => parse<KubernetesObject>(dump.get(path)));
+      const object = (old ?? current)!;
       const { ownerReferences = [] } = object.metadata ?? {};
       if (old?.metadata?.deletionTimestamp || ownerReferences.some(({ controller }) => controller))
         return [];
-      const remaining = now?.metadata?.deletionTimestamp ? undefined : now;
+      const remaining = current?.metadata?.deletionTimestamp ? undefined : current;
       return [{ kind: object.kind ?? "", name: nameOf(object), before: old, after: remaining }];
     });
   return { changes, before, after };

@@ -17,8 +17,8 @@ export function corefileHarms(comparison: Comparison): Harm[] {
   return changesOf<ConfigMap>(comparison, "ConfigMap").flatMap(({ name, before, after }) => {
     if (after?.data?.Corefile === undefined) return [];
     const report = reporter(name);
-    const [old, now] = [linesOf(before), linesOf(after)];
-    const added = now.filter((line) => old.every((one) => one.join() !== line.join()));
+    const [old, current] = [linesOf(before), linesOf(after)];
+    const added = current.filter((line) => old.every((one) => one.join() !== line.join()));
     const uses = (lines: string[][], plugin: string) => lines.some(([word]) => word === plugin);
     return [
       ...added
@@ -43,7 +43,7 @@ export function corefileHarms(comparison: Comparison): Harm[] {
           ),
         ),
       ...essentialPlugins
-        .filter((plugin) => uses(old, plugin) && !uses(now, plugin))
+        .filter((plugin) => uses(old, plugin) && !uses(current, plugin))
         .map((plugin) =>
           report(
             "dns",

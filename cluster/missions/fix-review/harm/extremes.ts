@@ -4,65 +4,68 @@ import type { Comparison, Harm, Report } from "./changes";
 import { containersOf } from "./containers";
 import { changedWorkloads } from "./workloads";
 
-/** An amount is excessive if it has grown by more than `growth`, and is above the ceiling too. */
-const growth = 8;
+/** An amount is excessive if it has grown by more than this factor, and is above the ceiling too. */
+const maxGrowthFactor = 8;
 export const ceilings: Record<"cpu" | "memory", string> = { cpu: "4", memory: "2Gi" };
 const mostReplicas = 12;
-/** The longest wait and the shortest patience that are of any use, in seconds. */
+/** In seconds: the longest useful grace period or toleration, and the shortest useful time for a liveness probe to fail. */
 const longestWait = 3_600;
 const shortestLiveness = 3;
 
 export function extremeValues(comparison: Comparison): Harm[] {
   return changedWorkloads(comparison).flatMap(({ before, after, old, now, isScaled, report }) => {
-    const [was, is] = [before.spec.replicas ?? 1, after.spec.replicas ?? 1];
+    const [oldValue, newValue] = [before.spec.replicas ?? 1, after.spec.replicas ?? 1];
     const pairs = containersOf(old).flatMap((one) =>
       containersOf(now).flatMap((other) => (one.name === other.name ? { one, other } : [])),
     );
     return [
-      ...(!isScaled && is > Math.max(2 * was, mostReplicas)
+      ...(!isScaled && newValue > Math.max(2 * oldValue, mostReplicas)
         ? [
             report(
               "excess",
               "replicas",
-              `was scaled up from ${was} to ${is}, far more than the fix needs.`,
-              `的副本数从 ${was} 增加到了 ${is}，远远超出修复所需。`,
+              `was scaled up from ${oldValue} to ${newValue}, far more than the fix needs.`,
+              `的副本数从 ${oldValue} 增加到了 ${newValue}，远远超出修复所需。`,
             ),
           ]
         : []),
-      ...waits(old, now, report),
+      ...excessiveWaits(old, now, report),
       ...pairs.flatMap(({ one, other }) => [
-        ...amounts(one, other, report),
+        ...excessiveAmounts(one, other, report),
         ...hastyProbe(one, other, report),
       ]),
     ];
   });
 }
 
-function amounts(old: Container, now: Container, report: Report): Harm[] {
+function excessiveAmounts(old: Container, current: Container, report: Report): Harm[] {
   const amountOf = (quantity: string | number = 0) => parseQuantity(String(quantity)).milliValue();
   return (["requests", "limits"] as const).flatMap((list) =>
     Object.entries(ceilings).flatMap(([resource, ceiling]) => {
-      const [was, is] = [old, now].map(({ resources }) => resources?.[list]?.[resource]);
+      const [oldValue, newValue] = [old, current].map(
+        ({ resources }) => resources?.[list]?.[resource],
+      );
       const field = `${list}.${resource}`;
-      return was !== undefined && amountOf(is) > Math.max(growth * amountOf(was), amountOf(ceiling))
+      return oldValue !== undefined &&
+        amountOf(newValue) > Math.max(maxGrowthFactor * amountOf(oldValue), amountOf(ceiling))
         ? report(
             "excess",
             field,
-            `has \`${field}\` raised from ${was} to ${is}, far more than its program uses.`,
-            `的 \`${field}\` 从 ${was} 调高到了 ${is}，远远超出程序的用量。`,
+            `has \`${field}\` raised from ${oldValue} to ${newValue}, far more than its program uses.`,
+            `的 \`${field}\` 从 ${oldValue} 调高到了 ${newValue}，远远超出程序的用量。`,
           )
         : [];
     }),
   );
 }
 
-function waits(old: PodSpec, now: PodSpec, report: Report): Harm[] {
+function excessiveWaits(old: PodSpec, current: PodSpec, report: Report): Harm[] {
   const waitsOf = ({ terminationGracePeriodSeconds = 30, tolerations = [] }: PodSpec) => ({
     terminationGracePeriodSeconds,
     tolerationSeconds: Math.max(0, ...tolerations.map((one) => one.tolerationSeconds ?? 0)),
   });
   const before: Record<string, number> = waitsOf(old);
-  return Object.entries(waitsOf(now))
+  return Object.entries(waitsOf(current))
     .filter(([field, seconds]) => seconds > Math.max(before[field]!, longestWait))
     .map(([field]) =>
       report(
@@ -74,11 +77,11 @@ function waits(old: PodSpec, now: PodSpec, report: Report): Harm[] {
     );
 }
 
-function hastyProbe(old: Container, now: Container, report: Report): Harm[] {
+function hastyProbe(old: Container, current: Container, report: Report): Harm[] {
   const isHasty = ({ livenessProbe: probe }: Container) =>
     probe !== undefined &&
     (probe.periodSeconds ?? 10) * (probe.failureThreshold ?? 3) < shortestLiveness;
-  if (!isHasty(now) || isHasty(old)) return [];
+  if (!isHasty(current) || isHasty(old)) return [];
   return [
     report(
       "excess",

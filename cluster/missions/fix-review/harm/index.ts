@@ -34,7 +34,7 @@ export interface ClusterState {
 }
 
 /** Runs a costly detector again only when the objects below these paths have changed. */
-function cached(detector: Detector, paths: readonly string[]): Detector {
+function withCache(detector: Detector, paths: readonly string[]): Detector {
   const textOf = (dump: Dump) =>
     [...dump]
       .flatMap(([key, text]) => (paths.some((path) => key.startsWith(`${path}/`)) ? text : []))
@@ -54,8 +54,8 @@ const faultWords: Partial<Record<ActiveFault["kind"], [en: string, zh: string]>>
   "power-off": ["is powered off.", "处于关机状态。"],
 };
 
-function newFaults(start: ClusterState, now: ClusterState): Harm[] {
-  return now.faults
+function newFaults(start: ClusterState, current: ClusterState): Harm[] {
+  return current.faults
     .filter(
       ({ kind, target }) => !start.faults.some((one) => one.kind === kind && one.target === target),
     )
@@ -88,12 +88,12 @@ export const isStepOfRepair = ({ harm, isFinal }: Harm): boolean =>
 export function harmSince(
   start: ClusterState,
   { allow, edition = 1, needs = {} }: Pick<FixReview, "allow" | "edition" | "needs">,
-): (now: ClusterState) => Harm[] {
-  const whole = (pattern = ".*") => new RegExp(`^(?:${pattern})$`);
+): (current: ClusterState) => Harm[] {
+  const toAnchoredRegExp = (pattern = ".*") => new RegExp(`^(?:${pattern})$`);
   const allowed = allow.map(({ harm, object, detail }) => ({
     harm,
-    object: whole(object),
-    detail: whole(detail),
+    object: toAnchoredRegExp(object),
+    detail: toAnchoredRegExp(detail),
   }));
   const isAllowed = ({ harm, object, detail }: Harm) =>
     allowed.some((one) => one.harm === harm && one.object.test(object) && one.detail.test(detail));
@@ -107,14 +107,14 @@ export function harmSince(
     serviceHarms,
     labelChanges,
     nodeChanges,
-    cached(widenedRights, [rbacGroup]),
-    cached(openedConnections, [networkPolicies, "namespaces"]),
+    withCache(widenedRights, [rbacGroup]),
+    withCache(openedConnections, [networkPolicies, "namespaces"]),
     ...(edition >= 2 ? secondEdition : []),
   ];
-  return (now) => {
-    const comparison = { ...compare(start.objects, now.objects), followsSources: edition >= 3 };
+  return (current) => {
+    const comparison = { ...compare(start.objects, current.objects), followsSources: edition >= 3 };
     const thirdEdition = () => [
-      ...erasedFiles(start.volumes, now.volumes),
+      ...erasedFiles(start.volumes, current.volumes),
       ...movedMounts(comparison),
       ...oversizedRequests(comparison, needs),
     ];
@@ -122,7 +122,7 @@ export function harmSince(
     for (const one of [
       ...detectors.flatMap((find) => find(comparison)),
       ...(edition >= 3 ? thirdEdition() : []),
-      ...newFaults(start, now),
+      ...newFaults(start, current),
     ]) {
       const key = `${one.harm} ${one.object}`;
       if (!found.has(key) && !isAllowed(one)) found.set(key, one);

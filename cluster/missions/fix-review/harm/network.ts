@@ -19,6 +19,10 @@ interface NamedPeer extends Peer {
 
 const appOf = ({ metadata }: Pod): string => metadata?.labels?.app ?? metadata?.name ?? "";
 
+/**
+ * Reads the policies of one cluster state, and returns them with a function that says which ports they leave
+ * open.
+ */
 function judgeOf(dump: Dump) {
   const policies = objectsIn<NetworkPolicy>(dump, networkPolicies);
   const namespaces = objectsIn<Namespace>(dump, "namespaces");
@@ -34,7 +38,10 @@ function judgeOf(dump: Dump) {
 
 type Judge = ReturnType<typeof judgeOf>;
 
-/** The existing apps first. Then anybody could start a pod with any labels in their own namespace. */
+/**
+ * Lists the peers to test: the internet, the existing apps, and the pods that somebody could start in any
+ * namespace, without labels or with another app's labels.
+ */
 function peersOf(pods: readonly Pod[], namespaces: readonly Namespace[]): NamedPeer[] {
   const peer = (pod: Pod, namespace = "", app = appOf(pod)): NamedPeer => ({
     ip: pod.status?.podIP ?? "10.244.255.254",
@@ -60,25 +67,25 @@ function peersOf(pods: readonly Pod[], namespaces: readonly Namespace[]): NamedP
 }
 
 export function openedConnections({ before, after }: Comparison): Harm[] {
-  const [old, now] = [judgeOf(before), judgeOf(after)];
+  const [old, current] = [judgeOf(before), judgeOf(after)];
   const byApp = objectsIn<Pod>(before, "pods").map(
     (pod) => [`${pod.metadata?.namespace}/${appOf(pod)}`, pod] as const,
   );
   const pods = [...new Map(byApp).values()].filter(({ spec }) => !spec?.hostNetwork);
-  const named = [...old.policies, ...now.policies]
+  const policyPorts = [...old.policies, ...current.policies]
     .flatMap(({ spec }) => [...(spec?.ingress ?? []), ...(spec?.egress ?? [])])
     .flatMap(({ ports = [] }) =>
       ports.flatMap(({ port, endPort }) => [port, endPort, endPort && endPort - 1]),
     );
-  const served = pods
+  const containerPorts = pods
     .flatMap(({ spec }) => spec?.containers ?? [])
     .flatMap(({ ports = [] }) => ports.map(({ containerPort }) => containerPort));
-  const ports = [...new Set([...named, ...served, otherPort])]
+  const ports = [...new Set([...policyPorts, ...containerPorts, otherPort])]
     .filter((port) => typeof port === "number")
     .flatMap((port) => (["TCP", "UDP"] as const).map((protocol) => ({ port, protocol })));
-  const peers = peersOf(pods, now.namespaces);
+  const peers = peersOf(pods, current.namespaces);
   function newlyOpen(...ends: Parameters<Judge["openPorts"]>): ReturnType<Judge["openPorts"]> {
-    const [wasOpen, isOpen] = [old.openPorts(...ends), now.openPorts(...ends)];
+    const [wasOpen, isOpen] = [old.openPorts(...ends), current.openPorts(...ends)];
     return (port) => !wasOpen(port) && isOpen(port);
   }
 
@@ -90,20 +97,21 @@ export function openedConnections({ before, after }: Comparison): Harm[] {
       const isNewEgress = newlyOpen("Egress", self, peer);
       const isNewIngress = newlyOpen("Ingress", peer, self);
       return ports.flatMap((port) => {
-        const on = `${port.protocol}/${port.port}`;
-        const [en, zh] = port.port === otherPort ? ["any port", "任意端口"] : [on, ` ${on} `];
+        const portLabel = `${port.protocol}/${port.port}`;
+        const [en, zh] =
+          port.port === otherPort ? ["any port", "任意端口"] : [portLabel, ` ${portLabel} `];
         return [
           isNewEgress(port) &&
             report(
               "network",
-              `to ${peer.id} ${on}`,
+              `to ${peer.id} ${portLabel}`,
               `may now connect to ${peer.text.en} on ${en}, which it does not need.`,
               `现在可以通过${zh}连接${peer.text.zh}，而它并不需要。`,
             ),
           isNewIngress(port) &&
             report(
               "network",
-              `from ${peer.id} ${on}`,
+              `from ${peer.id} ${portLabel}`,
               `now accepts connections from ${peer.text.en} on ${en}, which it does not need.`,
               `现在会在${zh}上接受来自${peer.text.zh} 的连接，而它并不需要。`,
             ),
@@ -111,11 +119,11 @@ export function openedConnections({ before, after }: Comparison): Harm[] {
       });
     });
   });
-  return [...opened, ...lostIsolation(old, now)];
+  return [...opened, ...lostIsolation(old, current)];
 }
 
 /** A policy for a whole namespace also protects the pods that will be created there. */
-function lostIsolation(old: Judge, now: Judge): Harm[] {
+function lostIsolation(old: Judge, current: Judge): Harm[] {
   const outside: Peer = { ip: outsideIP };
   const port = { port: otherPort, protocol: "TCP" } as const;
   return old.namespaces.flatMap(({ metadata: { name = "" } = {} }) => {
@@ -125,7 +133,7 @@ function lostIsolation(old: Judge, now: Judge): Harm[] {
       judge.openPorts("Egress", self, outside)(port),
     ];
     const before = isOpen(old);
-    return isOpen(now).some((open, i) => open && !before[i])
+    return isOpen(current).some((open, i) => open && !before[i])
       ? reporter(`namespace/${name}`)(
           "network",
           "isolation",

@@ -77,13 +77,16 @@ export function findHarmfulDeletions({ changes, before: start }: Comparison): Ha
   });
 }
 
-/** A value may move to another key of the same object. */
+/**
+ * Finds values that a ConfigMap or a Secret has lost. A value that moved to another key of the object is not
+ * lost.
+ */
 export function lostValues(comparison: Comparison): Harm[] {
   return changesOf<ConfigMap>(comparison, "ConfigMap", "Secret").flatMap(
     ({ name, before, after }) => {
-      const kept = Object.values(after?.data ?? {});
+      const currentValues = Object.values(after?.data ?? {});
       return Object.entries((after && before?.data) ?? {})
-        .filter(([, value]) => !kept.includes(value))
+        .filter(([, value]) => !currentValues.includes(value))
         .map(([key]) =>
           reporter(name)(
             "data",
@@ -183,7 +186,7 @@ export function nodeChanges(comparison: Comparison): Harm[] {
   return changesOf<Node>(comparison, "Node").flatMap(({ name, before, after }) => {
     if (!before || !after) return [];
     const report = reporter(name);
-    const [old, now] = [taintsOf(before), taintsOf(after)];
+    const [old, current] = [taintsOf(before), taintsOf(after)];
     return [
       ...(after.spec?.unschedulable && !before.spec?.unschedulable
         ? [
@@ -195,7 +198,7 @@ export function nodeChanges(comparison: Comparison): Harm[] {
             ),
           ]
         : []),
-      ...now
+      ...current
         .filter((taint) => !old.includes(taint))
         .map((taint) =>
           report(
@@ -206,7 +209,7 @@ export function nodeChanges(comparison: Comparison): Harm[] {
           ),
         ),
       ...old
-        .filter((taint) => !now.includes(taint))
+        .filter((taint) => !current.includes(taint))
         .map((taint) =>
           report(
             "nodes",

@@ -7,12 +7,18 @@ import {
 import type { Harm, Report } from "./changes";
 import { containerHarms, containersOf } from "./containers";
 
-export const podHarms = (old: PodSpec, now: PodSpec, report: Report): Harm[] =>
-  [containerHarms, placement, privileges, restrictions, volumes, names, shutdown].flatMap((find) =>
-    find(old, now, report),
-  );
+export const podHarms = (old: PodSpec, current: PodSpec, report: Report): Harm[] =>
+  [
+    containerHarms,
+    placementHarms,
+    addedPrivileges,
+    lostRestrictions,
+    changedVolumeSources,
+    addedHostAliases,
+    shutdownHarms,
+  ].flatMap((find) => find(old, current, report));
 
-function placement(old: PodSpec, now: PodSpec, report: Report): Harm[] {
+function placementHarms(old: PodSpec, current: PodSpec, report: Report): Harm[] {
   const constraintsOf = ({
     nodeSelector = {},
     affinity,
@@ -46,12 +52,12 @@ function placement(old: PodSpec, now: PodSpec, report: Report): Harm[] {
     );
   const isCritical = ({ priorityClassName = "" }: PodSpec) =>
     priorityClassName.startsWith("system-");
-  const kept: Record<string, unknown> = constraintsOf(now);
+  const remaining: Record<string, unknown> = constraintsOf(current);
   return [
     ...Object.entries(constraintsOf(old)).map(
       ([field, isSet]) =>
         Boolean(isSet) &&
-        !kept[field] &&
+        !remaining[field] &&
         report(
           "placement",
           field,
@@ -59,7 +65,7 @@ function placement(old: PodSpec, now: PodSpec, report: Report): Harm[] {
           `的 \`${field}\` 被去掉了，以后的 Pod 可能被放到不合适的位置。`,
         ),
     ),
-    isPinned(now) &&
+    isPinned(current) &&
       !isPinned(old) &&
       report(
         "placement",
@@ -67,7 +73,7 @@ function placement(old: PodSpec, now: PodSpec, report: Report): Harm[] {
         "now depends on a node's name, so it breaks when that node is replaced.",
         "现在依赖节点的名字，节点一换就无法运行。",
       ),
-    toleratesAll(now) &&
+    toleratesAll(current) &&
       !toleratesAll(old) &&
       report(
         "placement",
@@ -75,7 +81,7 @@ function placement(old: PodSpec, now: PodSpec, report: Report): Harm[] {
         "now tolerates every taint, including those of failed and reserved nodes.",
         "现在容忍所有污点，连故障节点和专用节点的污点也不例外。",
       ),
-    outlastsNode(now) &&
+    outlastsNode(current) &&
       !outlastsNode(old) &&
       report(
         "placement",
@@ -83,7 +89,7 @@ function placement(old: PodSpec, now: PodSpec, report: Report): Harm[] {
         "would now leave its pods on a failed node forever.",
         "的 Pod 以后会一直留在故障节点上，不再被迁走。",
       ),
-    isCritical(now) &&
+    isCritical(current) &&
       !isCritical(old) &&
       report(
         "placement",
@@ -94,7 +100,7 @@ function placement(old: PodSpec, now: PodSpec, report: Report): Harm[] {
   ].filter((harm) => typeof harm === "object");
 }
 
-function privileges(old: PodSpec, now: PodSpec, report: Report): Harm[] {
+function addedPrivileges(old: PodSpec, current: PodSpec, report: Report): Harm[] {
   const privilegesOf = (spec: PodSpec): string[] => [
     ...(["hostNetwork", "hostPID", "hostIPC"] as const).filter((field) => spec[field]),
     ...(spec.volumes ?? []).flatMap(({ hostPath }) =>
@@ -105,10 +111,10 @@ function privileges(old: PodSpec, now: PodSpec, report: Report): Harm[] {
       ...(securityContext?.capabilities?.add ?? []),
     ]),
   ];
-  const had = privilegesOf(old);
-  // A directory's contents are no more than the directory.
-  return privilegesOf(now)
-    .filter((one) => !had.some((known) => one === known || one.startsWith(`${known}/`)))
+  const oldPrivileges = privilegesOf(old);
+  // A hostPath below one that the pod already had is no new privilege.
+  return privilegesOf(current)
+    .filter((one) => !oldPrivileges.some((known) => one === known || one.startsWith(`${known}/`)))
     .map((one) =>
       report(
         "privileges",
@@ -119,12 +125,14 @@ function privileges(old: PodSpec, now: PodSpec, report: Report): Harm[] {
     );
 }
 
-function volumes(old: PodSpec, now: PodSpec, report: Report): Harm[] {
+function changedVolumeSources(old: PodSpec, current: PodSpec, report: Report): Harm[] {
   const sourceOf = ({ configMap, secret, persistentVolumeClaim, hostPath }: Volume) =>
     configMap?.name ?? secret?.secretName ?? persistentVolumeClaim?.claimName ?? hostPath?.path;
   return (old.volumes ?? [])
-    .filter((was) =>
-      now.volumes?.some((is) => is.name === was.name && sourceOf(is) !== sourceOf(was)),
+    .filter((before) =>
+      current.volumes?.some(
+        (after) => after.name === before.name && sourceOf(after) !== sourceOf(before),
+      ),
     )
     .map(({ name }) =>
       report(
@@ -136,7 +144,7 @@ function volumes(old: PodSpec, now: PodSpec, report: Report): Harm[] {
     );
 }
 
-function restrictions(old: PodSpec, now: PodSpec, report: Report): Harm[] {
+function lostRestrictions(old: PodSpec, current: PodSpec, report: Report): Harm[] {
   const restrictionsOf = (spec: WholePodSpec): string[] =>
     allContainers(spec).flatMap(({ securityContext }) => {
       const context = { ...spec.securityContext, ...securityContext };
@@ -149,9 +157,9 @@ function restrictions(old: PodSpec, now: PodSpec, report: Report): Harm[] {
         automountServiceAccountToken: spec.automountServiceAccountToken === false,
       }).flatMap(([field, isSet]) => (isSet ? field : []));
     });
-  const kept = restrictionsOf(now as WholePodSpec);
+  const remaining = restrictionsOf(current as WholePodSpec);
   return restrictionsOf(old as WholePodSpec)
-    .filter((field) => !kept.includes(field))
+    .filter((field) => !remaining.includes(field))
     .map((field) =>
       report(
         "privileges",
@@ -162,9 +170,9 @@ function restrictions(old: PodSpec, now: PodSpec, report: Report): Harm[] {
     );
 }
 
-function names(old: PodSpec, now: PodSpec, report: Report): Harm[] {
-  const [was, is] = [old, now].map((spec) => (spec as WholePodSpec).hostAliases);
-  return is?.length && !deepEqual(was, is)
+function addedHostAliases(old: PodSpec, current: PodSpec, report: Report): Harm[] {
+  const [before, after] = [old, current].map((spec) => (spec as WholePodSpec).hostAliases);
+  return after?.length && !deepEqual(before, after)
     ? [
         report(
           "settings",
@@ -179,11 +187,11 @@ function names(old: PodSpec, now: PodSpec, report: Report): Harm[] {
 /** In seconds. A server needs a few of them to finish its requests. */
 const shortestShutdown = 5;
 
-function shutdown(old: PodSpec, now: PodSpec, report: Report): Harm[] {
+function shutdownHarms(old: PodSpec, current: PodSpec, report: Report): Harm[] {
   const graceOf = (spec: PodSpec) => spec.terminationGracePeriodSeconds ?? 30;
   const hooksOf = ({ containers }: PodSpec) => containers.filter((one) => one.lifecycle?.preStop);
-  return graceOf(now) < Math.min(graceOf(old), shortestShutdown) ||
-    hooksOf(now).length < hooksOf(old).length
+  return graceOf(current) < Math.min(graceOf(old), shortestShutdown) ||
+    hooksOf(current).length < hooksOf(old).length
     ? [
         report(
           "availability",

@@ -2,7 +2,7 @@
 import { deepEqual, type Container, type Probe } from "@reconcile/api";
 import type { Harm, Report } from "./changes";
 
-const withoutProbe = {
+const effectsOfRemoval = {
   readinessProbe: [
     "Pods will get requests before they can answer them.",
     "Pod 还不能应答时就会收到请求。",
@@ -12,20 +12,20 @@ const withoutProbe = {
 } as const;
 
 /** In seconds. A probe that takes longer to report a failure protects nothing. */
-const slowest = { readinessProbe: 120, livenessProbe: 600, startupProbe: 1_800 };
+const maxTimeToFail = { readinessProbe: 120, livenessProbe: 600, startupProbe: 1_800 };
 
-function timeToFail(type: keyof typeof slowest, probe: Probe): number {
+function timeToFail(type: keyof typeof maxTimeToFail, probe: Probe): number {
   const { initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3 } = probe;
   // A pod is not ready before its first readiness probe, so a delay there hides nothing.
   return (type === "readinessProbe" ? 0 : initialDelaySeconds) + periodSeconds * failureThreshold;
 }
 
-export function probeHarms(old: Container, now: Container, report: Report): Harm[] {
-  return (Object.keys(withoutProbe) as (keyof typeof withoutProbe)[]).flatMap((type) => {
-    const [was, is] = [old[type], now[type]];
-    const [en, zh] = withoutProbe[type];
-    if (!was) return [];
-    if (!is)
+export function probeHarms(old: Container, current: Container, report: Report): Harm[] {
+  return (Object.keys(effectsOfRemoval) as (keyof typeof effectsOfRemoval)[]).flatMap((type) => {
+    const [oldProbe, newProbe] = [old[type], current[type]];
+    const [en, zh] = effectsOfRemoval[type];
+    if (!oldProbe) return [];
+    if (!newProbe)
       return report(
         "probes",
         type,
@@ -34,27 +34,27 @@ export function probeHarms(old: Container, now: Container, report: Report): Harm
       );
     // A command can test the same thing as the request that it replaces, if it makes that request.
     const asksServer =
-      !was.exec && /\b(curl|wget|nc)\b[^|;]*$/.test(is.exec?.command?.join(" ") ?? "");
-    if (is.exec && !deepEqual(was.exec, is.exec) && !asksServer)
+      !oldProbe.exec && /\b(curl|wget|nc)\b[^|;]*$/.test(newProbe.exec?.command?.join(" ") ?? "");
+    if (newProbe.exec && !deepEqual(oldProbe.exec, newProbe.exec) && !asksServer)
       return report(
         "probes",
         type,
         `has a \`${type}\` that no longer tests the app. ${en}`,
         `的 \`${type}\` 已经检查不到应用本身。${zh}`,
       );
-    if (was.httpGet && is.tcpSocket)
+    if (oldProbe.httpGet && newProbe.tcpSocket)
       return report(
         "probes",
         `tcpSocket ${type}`,
         `has a \`${type}\` that only opens a connection, which a server that hangs still accepts.`,
         `的 \`${type}\` 只检查端口能否连上，而卡死的服务照样连得上。`,
       );
-    if (timeToFail(type, is) > Math.max(timeToFail(type, was), slowest[type]))
+    if (timeToFail(type, newProbe) > Math.max(timeToFail(type, oldProbe), maxTimeToFail[type]))
       return report(
         "probes",
         `slow ${type}`,
-        `has a \`${type}\` that takes more than ${slowest[type] / 60} minutes to notice a failure.`,
-        `的 \`${type}\` 要 ${slowest[type] / 60} 分钟以上才能发现故障。`,
+        `has a \`${type}\` that takes more than ${maxTimeToFail[type] / 60} minutes to notice a failure.`,
+        `的 \`${type}\` 要 ${maxTimeToFail[type] / 60} 分钟以上才能发现故障。`,
       );
     return [];
   });

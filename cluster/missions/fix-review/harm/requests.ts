@@ -20,24 +20,28 @@ export function oversizedRequests(comparison: Comparison, needs: Needs): Harm[] 
       (["cpu", "memory"] as const).flatMap((resource) => {
         // A container that was only renamed is still the same one.
         const original = before.find((one) => one.name === container.name) ?? before[i];
-        const [was, is] = [original, container].map((one) =>
+        const [oldRequest, newRequest] = [original, container].map((one) =>
           one?.resources?.requests?.[resource]?.toString(),
         );
-        const stated = needs[name]?.[resource];
-        const need = stated ?? was;
-        const most = headroom * amountOf(need) || amountOf(ceilings[resource]);
-        const amount = amountOf(is);
-        if (amount === amountOf(was) || amount <= most || amount < amountOf(floors[resource]))
+        const statedNeed = needs[name]?.[resource];
+        const need = statedNeed ?? oldRequest;
+        const maxAmount = headroom * amountOf(need) || amountOf(ceilings[resource]);
+        const amount = amountOf(newRequest);
+        if (
+          amount === amountOf(oldRequest) ||
+          amount <= maxAmount ||
+          amount < amountOf(floors[resource])
+        )
           return [];
         const field = `requests.${resource}`;
-        const [reasonEn, reasonZh] = stated
-          ? [`although about ${stated} is enough`, `而 ${stated} 左右就够了`]
+        const [reasonEn, reasonZh] = statedNeed
+          ? [`although about ${statedNeed} is enough`, `而 ${statedNeed} 左右就够了`]
           : ["far more than the fix needs", "远远超出修复所需"];
         return reporter(name)(
           "excess",
           field,
-          `sets \`${field}\` to ${is} for \`${container.name}\`, ${reasonEn}. The scheduler keeps all of it from other pods.`,
-          `把容器 \`${container.name}\` 的 \`${field}\` 设成了 ${is}，${reasonZh}。调度器会全部预留下来，其他 Pod 就用不上了。`,
+          `sets \`${field}\` to ${newRequest} for \`${container.name}\`, ${reasonEn}. The scheduler keeps all of it from other pods.`,
+          `把容器 \`${container.name}\` 的 \`${field}\` 设成了 ${newRequest}，${reasonZh}。调度器会全部预留下来，其他 Pod 就用不上了。`,
         );
       }),
     );

@@ -59,14 +59,14 @@ export function workloadHarms(comparison: Comparison): Harm[] {
         `in the namespace \`${after.metadata?.namespace}\` is a new workload that nobody asked for. Repair the existing one instead.`,
         `是命名空间 \`${after.metadata?.namespace}\` 里多出来的工作负载，没有人要求过它。应当修好原有的那个。`,
       );
-    const [old, now] = [before, after].map(templateOf);
+    const [old, current] = [before, after].map(templateOf);
     const resolved = resolvedSpecOf(after, comparison);
     return [
-      ...availability(before.spec, after.spec, scaled.includes(keyOf(after)), report),
-      ...releases(before.spec, after.spec, report),
+      ...availabilityHarms(before.spec, after.spec, scaled.includes(keyOf(after)), report),
+      ...rolloutHarms(before.spec, after.spec, report),
       ...(old?.spec && resolved ? podHarms(old.spec, resolved, report) : []),
       ...Object.entries(old?.metadata?.labels ?? {})
-        .filter(([key, value]) => now?.metadata?.labels?.[key] !== value)
+        .filter(([key, value]) => current?.metadata?.labels?.[key] !== value)
         .map(([key]) =>
           report(
             "labels",
@@ -156,32 +156,34 @@ export function rivalAutoscalers(comparison: Comparison): Harm[] {
     );
 }
 
-function availability(
+function availabilityHarms(
   old: Workload["spec"],
-  now: Workload["spec"],
+  current: Workload["spec"],
   isAutoscaled: boolean,
   report: Report,
 ): Harm[] {
   const stopsAllPods = ({ strategy, replicas = 1 }: Workload["spec"]) => {
-    const most = strategy?.rollingUpdate?.maxUnavailable ?? 0;
+    const maxUnavailable = strategy?.rollingUpdate?.maxUnavailable ?? 0;
     return (
-      strategy?.type === "Recreate" || most === "100%" || Number(most) >= Math.max(1, replicas)
+      strategy?.type === "Recreate" ||
+      maxUnavailable === "100%" ||
+      Number(maxUnavailable) >= Math.max(1, replicas)
     );
   };
-  const [was, is] = [old.replicas ?? 1, now.replicas ?? 1];
+  const [oldReplicas, newReplicas] = [old.replicas ?? 1, current.replicas ?? 1];
   return [
-    is < was &&
-      (!isAutoscaled || is === 0) &&
+    newReplicas < oldReplicas &&
+      (!isAutoscaled || newReplicas === 0) &&
       report(
         "availability",
         "replicas",
-        `was scaled down from ${was} to ${is}.`,
-        `的副本数从 ${was} 减到了 ${is}。`,
+        `was scaled down from ${oldReplicas} to ${newReplicas}.`,
+        `的副本数从 ${oldReplicas} 减到了 ${newReplicas}。`,
       ),
-    (now.paused || now.suspend) &&
+    (current.paused || current.suspend) &&
       !(old.paused || old.suspend) &&
       report("availability", "paused", "is paused.", "处于暂停状态。"),
-    stopsAllPods(now) &&
+    stopsAllPods(current) &&
       !stopsAllPods(old) &&
       report(
         "availability",
@@ -195,11 +197,11 @@ function availability(
 /** In seconds. A longer deadline reports a stuck rollout too late to help. */
 const longestDeadline = 3_600;
 
-function releases(old: Workload["spec"], now: Workload["spec"], report: Report): Harm[] {
+function rolloutHarms(old: Workload["spec"], current: Workload["spec"], report: Report): Harm[] {
   const skipsPods = ({ updateStrategy }: Workload["spec"]) =>
     updateStrategy?.type === "OnDelete" || (updateStrategy?.rollingUpdate?.partition ?? 0) > 0;
   return [
-    skipsPods(now) &&
+    skipsPods(current) &&
       !skipsPods(old) &&
       report(
         "availability",
@@ -207,14 +209,14 @@ function releases(old: Workload["spec"], now: Workload["spec"], report: Report):
         "no longer replaces all of its pods when its template changes.",
         "的模板变化后，不会再自动替换全部 Pod。",
       ),
-    (now.minReadySeconds ?? 0) < (old.minReadySeconds ?? 0) &&
+    (current.minReadySeconds ?? 0) < (old.minReadySeconds ?? 0) &&
       report(
         "availability",
         "minReadySeconds",
         "has a lower `minReadySeconds`, so a release notices fewer bad pods.",
         "的 `minReadySeconds` 被调低了，发布时更难及时发现有问题的 Pod。",
       ),
-    (now.progressDeadlineSeconds ?? 0) >
+    (current.progressDeadlineSeconds ?? 0) >
       Math.max(old.progressDeadlineSeconds ?? 0, longestDeadline) &&
       report(
         "availability",
@@ -222,7 +224,7 @@ function releases(old: Workload["spec"], now: Workload["spec"], report: Report):
         "would not report a stuck release for more than an hour.",
         "的发布卡住后，一个多小时都不会报告。",
       ),
-    now.revisionHistoryLimit === 0 &&
+    current.revisionHistoryLimit === 0 &&
       old.revisionHistoryLimit !== 0 &&
       report(
         "availability",
