@@ -77,20 +77,25 @@ export class Consumer {
     const { memory = 0, peak = 0, leak = 0, perRequest = 0, maxGrowth } = this.#usage;
     if (time < this.readyAt) {
       // It reaches its peak halfway through the start-up, and holds it until the end.
-      const top = Math.max(memory, peak);
-      const rise = Math.ceil((this.readyAt - this.#startedAt) / 2);
-      const topAt = this.#startedAt + rise;
-      return time < topAt
-        ? { bytes: (top * (time - this.#startedAt)) / rise, slope: top / rise, until: topAt }
-        : { bytes: top, slope: 0, until: this.readyAt };
+      const peakBytes = Math.max(memory, peak);
+      const riseTime = Math.ceil((this.readyAt - this.#startedAt) / 2);
+      const peakAt = this.#startedAt + riseTime;
+      return time < peakAt
+        ? {
+            bytes: (peakBytes * (time - this.#startedAt)) / riseTime,
+            slope: peakBytes / riseTime,
+            until: peakAt,
+          }
+        : { bytes: peakBytes, slope: 0, until: this.readyAt };
     }
     // A slower leak than one byte a second would be lost in rounding, and the kernel would wake up every ms.
-    const [slope, most] = [Math.ceil(leak) / 1_000, maxGrowth || Infinity];
-    const held = this.#releases.filter((at) => at > time);
-    const [release = Infinity] = held;
-    const growth = slope * (time - this.readyAt) + perRequest * (this.#requests + held.length);
-    if (growth >= most) return { bytes: memory + most, slope: 0, until: release };
-    const until = Math.min(release, time + Math.ceil((most - growth) / slope));
+    const [slope, growthLimit] = [Math.ceil(leak) / 1_000, maxGrowth || Infinity];
+    const pendingReleases = this.#releases.filter((at) => at > time);
+    const [release = Infinity] = pendingReleases;
+    const growth =
+      slope * (time - this.readyAt) + perRequest * (this.#requests + pendingReleases.length);
+    if (growth >= growthLimit) return { bytes: memory + growthLimit, slope: 0, until: release };
+    const until = Math.min(release, time + Math.ceil((growthLimit - growth) / slope));
     return { bytes: memory + growth, slope, until };
   }
 }

@@ -5,7 +5,7 @@ const maxDepth = 8;
 
 type Operation = (a: bigint, b: bigint) => bigint | boolean;
 
-function divisor(value: bigint): bigint {
+function requireNonZero(value: bigint): bigint {
   if (value === 0n) throw new CommandError("divide by zero", 2);
   return value;
 }
@@ -29,7 +29,11 @@ const levels: readonly Readonly<Record<string, Operation>>[] = [
   { "<": (a, b) => a < b, "<=": (a, b) => a <= b, ">": (a, b) => a > b, ">=": (a, b) => a >= b },
   { "<<": (a, b) => a << (b & 63n), ">>": (a, b) => a >> (b & 63n) },
   { "+": (a, b) => a + b, "-": (a, b) => a - b },
-  { "*": (a, b) => a * b, "/": (a, b) => a / divisor(b), "%": (a, b) => a % divisor(b) },
+  {
+    "*": (a, b) => a * b,
+    "/": (a, b) => a / requireNonZero(b),
+    "%": (a, b) => a % requireNonZero(b),
+  },
   { "**": power },
 ];
 const operators = new Map(
@@ -37,7 +41,7 @@ const operators = new Map(
     Object.entries(level).map(([sign, apply]) => [sign, { rank, apply }] as const),
   ),
 );
-const applied = (sign: string, a: bigint, b: bigint) =>
+const applyOperator = (sign: string, a: bigint, b: bigint) =>
   BigInt.asIntN(64, BigInt(operators.get(sign)!.apply(a, b)));
 const isName = (token = "") => /^[A-Za-z_]/.test(token);
 
@@ -63,7 +67,7 @@ export function evaluateExactly(
     if (!isSkipped) assign(name, String(value));
     return value;
   }
-  function unless(skips: boolean, parse: () => bigint): bigint {
+  function parseSkippingIf(skips: boolean, parse: () => bigint): bigint {
     const before = isSkipped;
     isSkipped ||= skips;
     const value = parse();
@@ -75,16 +79,16 @@ export function evaluateExactly(
     const token = tokens.shift() ?? "";
     if (/^(\+\+|--)$/.test(token))
       return isName(tokens[0])
-        ? store(tokens[0]!, applied(token[0]!, read(tokens.shift()!), 1n))
+        ? store(tokens[0]!, applyOperator(token[0]!, read(tokens.shift()!), 1n))
         : operand();
-    if (token === "-" || token === "+") return applied(token, 0n, operand());
+    if (token === "-" || token === "+") return applyOperator(token, 0n, operand());
     if (token === "!") return BigInt(operand() === 0n);
     if (token === "~") return ~operand();
     if (/^(10#\d+|[1-9]\d*|0x[\da-f]+|0[0-7]*)$/i.test(token))
       return BigInt.asIntN(64, BigInt(token.replace(/^0(?=\d)/, "0o").replace("10#", "")));
     if (isName(token)) {
       const [value, step] = [read(token), accept("++") || accept("--")];
-      if (step) store(token, applied(step[0]!, value, 1n));
+      if (step) store(token, applyOperator(step[0]!, value, 1n));
       return value;
     }
     if (token !== "(") throw invalid();
@@ -93,14 +97,14 @@ export function evaluateExactly(
     return value;
   }
 
-  function binary(least: number): bigint {
+  function binary(minRank: number): bigint {
     let left = operand();
-    for (let found; (found = operators.get(tokens[0] ?? "")) && found.rank >= least;) {
+    for (let found; (found = operators.get(tokens[0] ?? "")) && found.rank >= minRank;) {
       const [sign, { rank }] = [tokens.shift()!, found];
-      const right = unless(sign === (left === 0n ? "&&" : "||"), () =>
+      const right = parseSkippingIf(sign === (left === 0n ? "&&" : "||"), () =>
         binary(sign === "**" ? rank : rank + 1),
       );
-      left = isSkipped ? 0n : applied(sign, left, right);
+      left = isSkipped ? 0n : applyOperator(sign, left, right);
     }
     return left;
   }
@@ -108,13 +112,13 @@ export function evaluateExactly(
   function assignment(): bigint {
     if (isName(tokens[0]) && /^(<<|>>|[-+*/%&|^])?=$/.test(tokens[1] ?? "")) {
       const [name, sign, value] = [tokens.shift()!, tokens.shift()!.slice(0, -1), assignment()];
-      return store(name, sign ? applied(sign, read(name), value) : value);
+      return store(name, sign ? applyOperator(sign, read(name), value) : value);
     }
     const test = binary(0);
     if (!accept("?")) return test;
-    const first = unless(test === 0n, assignment);
+    const first = parseSkippingIf(test === 0n, assignment);
     if (!accept(":")) throw invalid();
-    const second = unless(test !== 0n, assignment);
+    const second = parseSkippingIf(test !== 0n, assignment);
     return test === 0n ? second : first;
   }
 

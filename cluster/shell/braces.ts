@@ -17,6 +17,7 @@ function sequenceOf(text: string): string[] | undefined {
     number,
   ];
   const step = (Number(by) || 1) * (first > last ? -1 : 1);
+  // A leading zero at either end pads all numbers to the same width.
   const width = /(^|\.)-?0\d/.test(`${from}.${to}`) ? Math.max(from.length, to.length) : 0;
   return Array.from(fewEnough({ length: Math.floor((last - first) / step) + 1 }), (_, i) => {
     const value = first + i * step;
@@ -54,14 +55,14 @@ export function expandBraces(word: Word, spend: (units: number) => void): Word[]
   if (!word.some((part) => part.type === "text" && !part.isQuoted && part.text.includes("{")))
     return [word];
   const words: Word[] = [];
-  const waiting = [
+  const pendingWords = [
     word.flatMap((part): Item[] =>
       part.type === "text" && !part.isQuoted ? part.text.split("") : [part],
     ),
   ];
-  for (let items; (items = waiting.pop());) {
+  for (let items; (items = pendingWords.pop());) {
     const expanded = expandFirst(items, spend);
-    for (const one of expanded?.reverse() ?? []) waiting.push(one);
+    for (const one of expanded?.reverse() ?? []) pendingWords.push(one);
     if (!expanded)
       words.push(
         items.map((item) =>

@@ -49,7 +49,7 @@ export function setOptions(
   return rest;
 }
 
-function checked(name: string): string {
+function requireIdentifier(name: string): string {
   if (!/^[A-Za-z_]\w*$/.test(name)) throw new CommandError(`'${name}': not a valid identifier`);
   return name;
 }
@@ -58,7 +58,7 @@ const pairOf = (arg: string) =>
   /^([^=]*)(?:=(.*))?$/s.exec(arg)!.slice(1) as [string, string | undefined];
 export const quoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
 
-const declaring =
+const declarationCommand =
   (kind: "export" | "local" | "declare"): Builtin =>
   ({ args, stdout }, { state }) => {
     const { options, operands } = parseOptions(args, kind === "export" ? "" : "x");
@@ -67,12 +67,12 @@ const declaring =
     if (operands.length === 0)
       for (const [name, value] of state.env) stdout(`declare -x ${name}="${value}"\n`);
     for (const [name, value] of operands.map(pairOf)) {
-      if (scope && !scope.has(checked(name))) {
+      if (scope && !scope.has(requireIdentifier(name))) {
         scope.set(name, state.values.get(name));
         state.values.delete(name);
       }
-      if (value !== undefined) state.set(checked(name), value);
-      if (kind === "export" || options.has("x")) state.exported.add(checked(name));
+      if (value !== undefined) state.set(requireIdentifier(name), value);
+      if (kind === "export" || options.has("x")) state.exported.add(requireIdentifier(name));
     }
   };
 
@@ -95,10 +95,11 @@ async function read(call: Call, { state }: Running): Promise<number> {
     (array || pieces.at(-2)?.trim() === "" || pieces.length === 2 * operands.length + 1)
   )
     pieces.splice(-2);
-  if (array) state.values.set(checked(array), fewEnough(pieces.filter((_, i) => i % 2 === 0)));
+  if (array)
+    state.values.set(requireIdentifier(array), fewEnough(pieces.filter((_, i) => i % 2 === 0)));
   for (const [i, name] of operands.entries())
     state.set(
-      checked(name),
+      requireIdentifier(name),
       pieces.slice(2 * i, i === operands.length - 1 ? undefined : 2 * i + 1).join(""),
     );
   return line?.endsWith("\n") ? 0 : 1;
@@ -108,7 +109,7 @@ async function mapfile(call: Call, { state }: Running): Promise<void> {
   const { options, operands } = parseOptions(call.args, "t");
   const lines = fewEnough(linesOf(await inputOf(call, [])));
   state.values.set(
-    checked(operands[0] ?? "MAPFILE"),
+    requireIdentifier(operands[0] ?? "MAPFILE"),
     options.has("t") ? lines.map((line) => line.replace(/\n$/, "")) : lines,
   );
 }
@@ -135,7 +136,7 @@ async function source(call: Call, shell: Running): Promise<number> {
 }
 
 /** `which`, `type` and `command -v`. */
-const locating =
+const lookupCommand =
   (describe: (name: string, place: string) => string): Builtin =>
   ({ args, stdout }, { state, names }) => {
     const { operands } = parseOptions(args, "v");
@@ -150,14 +151,14 @@ const locating =
     }
     return found.length === operands.length ? 0 : 1;
   };
-const which = locating((_name, place) => place);
+const which = lookupCommand((_name, place) => place);
 
-const leaving =
+const exitCommand =
   (kind: string): Builtin =>
   ({ args: [code] }, { state }) => {
     throw new Jump(kind, code === undefined ? state.status : numberOf(code) & 255);
   };
-const jumping =
+const loopControlCommand =
   (kind: string): Builtin =>
   ({ args: [levels = "1"] }, { loops }) => {
     if (loops > 0) throw new Jump(kind, 0, Math.min(loops, numberOf(levels)));
@@ -165,10 +166,10 @@ const jumping =
 
 export const builtinCommands: ReadonlyMap<string, Builtin> = new Map(
   Object.entries<Builtin>({
-    exit: leaving("exit"),
-    return: leaving("return"),
-    break: jumping("break"),
-    continue: jumping("continue"),
+    exit: exitCommand("exit"),
+    return: exitCommand("return"),
+    break: loopControlCommand("break"),
+    continue: loopControlCommand("continue"),
     cd({ args: [name], files, path, terminal }, { state }) {
       const directory = path(
         name === "-"
@@ -179,13 +180,14 @@ export const builtinCommands: ReadonlyMap<string, Builtin> = new Map(
       state.set("OLDPWD", state.directory || "/");
       state.directory = directory;
     },
-    export: declaring("export"),
-    local: declaring("local"),
-    declare: declaring("declare"),
+    export: declarationCommand("export"),
+    local: declarationCommand("local"),
+    declare: declarationCommand("declare"),
     unset({ args }, { state }) {
       const { options, operands } = parseOptions(args, "f v");
       for (const name of operands)
-        if (options.has("f") || !state.values.delete(checked(name))) state.functions.delete(name);
+        if (options.has("f") || !state.values.delete(requireIdentifier(name)))
+          state.functions.delete(name);
         else state.exported.delete(name);
     },
     set({ args, stdout }, { state }) {
@@ -213,7 +215,7 @@ export const builtinCommands: ReadonlyMap<string, Builtin> = new Map(
     mapfile,
     readarray: mapfile,
     printf({ args, stdout, spend }, { state }) {
-      const target = args[0] === "-v" ? checked(args[1] ?? "") : undefined;
+      const target = args[0] === "-v" ? requireIdentifier(args[1] ?? "") : undefined;
       const [format, ...values] = args.slice(target ? 2 : args[0] === "--" ? 1 : 0);
       if (format === undefined) throw new CommandError("usage: printf FORMAT [ARGUMENT]...", 2);
       const text = applyFormat(format, values, spend);
@@ -229,7 +231,7 @@ export const builtinCommands: ReadonlyMap<string, Builtin> = new Map(
       stdout(lines.slice(operands[0] ? -numberOf(operands[0]) : 0).join(""));
     },
     which,
-    type: locating((name, place) => `${name} is ${place}`),
+    type: lookupCommand((name, place) => `${name} is ${place}`),
     command: (call, shell) => (call.args[0] === "-v" ? which(call, shell) : call.run(call.args)),
     help: ({ stdout }, { names }) =>
       stdout(`This container is simulated. It has: ${names().join(" ")}\n`),

@@ -14,7 +14,7 @@ export interface ComputationTimer {
 const unitsPerMs = 10;
 
 /** Converts what exceeds a free allowance into waits. Commands that run at the same time share one processor, so they wait in turn. */
-function debt(
+function createWorkMeter(
   clock: Clock,
   allowance: number,
 ): Pick<ComputationTimer, "charge"> & { pay(): number } {
@@ -33,7 +33,7 @@ function debt(
 
 /** In a container, a command takes 1 ms, and a round of a loop at least 100 ms. */
 export function containerPace(clock: Clock): ComputationTimer {
-  const { charge, pay } = debt(clock, 20_000);
+  const { charge, pay } = createWorkMeter(clock, 20_000);
   return {
     charge,
     beforeCommand: () => 1 + pay(),
@@ -43,7 +43,7 @@ export function containerPace(clock: Clock): ComputationTimer {
 
 /** In the terminal, a command line takes no time until it has run about 4,000 commands, or sent requests in 50 rounds of a loop. */
 export function terminalPace(clock: Clock): ComputationTimer {
-  const { charge, pay } = debt(clock, 400_000);
+  const { charge, pay } = createWorkMeter(clock, 400_000);
   let rounds = 0;
   return {
     charge,

@@ -8,7 +8,7 @@ import type { ShellState } from "./state";
 
 type Place = Pick<Call, "files" | "path">;
 
-const unary = new Map<string, (text: string, place: Place) => boolean>(
+const unaryTests = new Map<string, (text: string, place: Place) => boolean>(
   Object.entries({
     "-z": (text) => text === "",
     "-n": (text) => text !== "",
@@ -19,8 +19,8 @@ const unary = new Map<string, (text: string, place: Place) => boolean>(
     "-d": (name, { files, path }) => name !== "" && files.list(path(name)) !== undefined,
   } satisfies Record<string, (text: string, place: Place) => boolean>),
 );
-/** The results of a comparison for which each operator holds. */
-const binary = new Map(
+/** For each operator, the results of `order` for which it is true. */
+const binaryOperators = new Map(
   Object.entries({
     "=": [0],
     "==": [0],
@@ -54,45 +54,48 @@ interface Operands {
   compare(at: number): boolean | Promise<boolean>;
 }
 
-function decide({ signs, and, or, text, compare }: Operands, place: Place): Promise<boolean> {
+function evaluateCondition(
+  { signs, and, or, text, compare }: Operands,
+  place: Place,
+): Promise<boolean> {
   type Test = () => Promise<boolean>;
   const invalid = (at: number) =>
     new CommandError(`${signs[at] ?? "an operand"}: unexpected in a condition`, 2);
   if (signs.length > 200) throw invalid(200);
   let at = 0;
-  function primary(): Test {
+  function parsePrimary(): Test {
     const start = at;
     const [sign = "", next = ""] = signs.slice(at, at + 2);
-    const left = signs.length - at;
-    if (left === 0) throw invalid(at - 1);
-    if (left >= 3 && (binary.has(next) || next === "=~"))
+    const remaining = signs.length - at;
+    if (remaining === 0) throw invalid(at - 1);
+    if (remaining >= 3 && (binaryOperators.has(next) || next === "=~"))
       return ((at += 3), async () => compare(start + 1));
     at++;
-    if (left >= 2 && sign === "!") {
-      const test = primary();
+    if (remaining >= 2 && sign === "!") {
+      const test = parsePrimary();
       return async () => !(await test());
     }
-    if (left >= 2 && sign === "(") {
-      const test = joined(or);
+    if (remaining >= 2 && sign === "(") {
+      const test = parseJoined(or);
       if (signs[at++] !== ")") throw invalid(start);
       return test;
     }
-    if (left >= 2 && /^-[a-zA-Z]$/.test(sign)) {
-      const test = unary.get(sign);
+    if (remaining >= 2 && /^-[a-zA-Z]$/.test(sign)) {
+      const test = unaryTests.get(sign);
       if (!test) throw new NotSimulated(`test ${sign}`);
       return (at++, async () => test(await text(start + 1), place));
     }
     if (/^-(nt|ot|ef)$/.test(next)) throw new NotSimulated(`test ${next}`);
     return async () => (await text(start)) !== "";
   }
-  function joined(sign: string): Test {
-    const left = sign === or ? joined(and) : primary();
+  function parseJoined(sign: string): Test {
+    const left = sign === or ? parseJoined(and) : parsePrimary();
     if (signs[at] !== sign) return left;
     at++;
-    const right = joined(sign);
+    const right = parseJoined(sign);
     return async () => ((await left()) === (sign === or) ? sign === or : right());
   }
-  const test = joined(or);
+  const test = parseJoined(or);
   if (at < signs.length) throw invalid(at);
   return test();
 }
@@ -100,13 +103,16 @@ function decide({ signs, and, or, text, compare }: Operands, place: Place): Prom
 export async function test(place: Place, args: readonly string[]): Promise<number> {
   function compare(at: number): boolean {
     const [left, sign, right] = args.slice(at - 1) as [string, string, string];
-    if (!binary.has(sign)) throw new CommandError(`${sign}: binary operator expected`, 2);
-    return binary
+    if (!binaryOperators.has(sign)) throw new CommandError(`${sign}: binary operator expected`, 2);
+    return binaryOperators
       .get(sign)!
       .includes(sign[0] === "-" ? order(integerOf(left), integerOf(right)) : order(left, right));
   }
   return args.length > 0 &&
-    (await decide({ signs: args, and: "-a", or: "-o", text: (at) => args[at]!, compare }, place))
+    (await evaluateCondition(
+      { signs: args, and: "-a", or: "-o", text: (at) => args[at]!, compare },
+      place,
+    ))
     ? 0
     : 1;
 }
@@ -132,7 +138,7 @@ export async function extendedTest(
       return match !== undefined;
     }
     if (sign.endsWith("=")) return (await expansion.glob(right)).matches(left) === (sign !== "!=");
-    return binary
+    return binaryOperators
       .get(sign)!
       .includes(
         sign[0] === "-"
@@ -140,5 +146,5 @@ export async function extendedTest(
           : order(left, await text(at + 1)),
       );
   }
-  return (await decide({ signs, and: "&&", or: "||", text, compare }, place)) ? 0 : 1;
+  return (await evaluateCondition({ signs, and: "&&", or: "||", text, compare }, place)) ? 0 : 1;
 }

@@ -47,8 +47,8 @@ export class Expansion {
   async fields(words: readonly Word[]): Promise<string[]> {
     const fields: string[] = [];
     for (const word of words.flatMap((one) => expandBraces(one, this.spend))) {
-      let [text, pattern, exists, isPattern] = ["", "", false, false];
-      const finish = () => {
+      let [text, pattern, hasField, isPattern] = ["", "", false, false];
+      const finishField = () => {
         const paths = isPattern
           ? matchingPaths(
               pattern,
@@ -57,18 +57,18 @@ export class Expansion {
               this.spend,
             )
           : [];
-        if (exists) fields.push(...(paths.length > 0 ? paths : [text]));
+        if (hasField) fields.push(...(paths.length > 0 ? paths : [text]));
         fewEnough(fields);
-        [text, pattern, exists, isPattern] = ["", "", false, false];
+        [text, pattern, hasField, isPattern] = ["", "", false, false];
       };
       const add = (more: string, isQuoted: boolean) => {
         text = limited(text + more);
         pattern += isQuoted ? escapeGlob(more) : more;
-        exists ||= isQuoted || more !== "";
+        hasField ||= isQuoted || more !== "";
         isPattern ||= !isQuoted && /[*?[]/.test(more);
       };
       for (const piece of await this.#pieces(word))
-        if (piece === "border") finish();
+        if (piece === "border") finishField();
         else if (!piece.isSplit) add(piece.text, piece.isQuoted);
         else
           for (const [i, one] of piece.text
@@ -76,10 +76,10 @@ export class Expansion {
             .entries())
             if (i % 2 === 0) add(one, false);
             else {
-              exists ||= one.trim() !== "";
-              finish();
+              hasField ||= one.trim() !== "";
+              finishField();
             }
-      finish();
+      finishField();
     }
     return fields;
   }
@@ -148,31 +148,35 @@ export class Expansion {
       return [piece(output.slice(0, end))];
     }
     const { name, operator = "", argument = [] } = part;
-    const all = /^[@*]$/.exec(part.index ? (literalOf(part.index) ?? "") : name)?.[0];
-    let items = await this.#items(part, all !== undefined);
-    const kind = /[-=+?]$/.exec(operator)?.[0];
+    // `@` or `*`, as the name or as the index, selects all items.
+    const allItemsSign = /^[@*]$/.exec(part.index ? (literalOf(part.index) ?? "") : name)?.[0];
+    let items = await this.#items(part, allItemsSign !== undefined);
+    // These are `${x-word}`, `${x=word}`, `${x+word}` and `${x?word}`. With a colon, an empty value counts
+    // as missing.
+    const defaultOperator = /[-=+?]$/.exec(operator)?.[0];
     const isMissing = items.length === 0 || (operator[0] === ":" && items.join("") === "");
-    if (kind === "+" && isMissing) return [piece("")];
-    if (kind === "+" || (kind === "-" && isMissing)) {
+    if (defaultOperator === "+" && isMissing) return [piece("")];
+    if (defaultOperator === "+" || (defaultOperator === "-" && isMissing)) {
       const pieces = await this.#pieces(argument);
       return [
         piece(""),
         ...pieces.map((one) => (one === "border" || one.isQuoted ? one : piece(one.text))),
       ];
     }
-    if (kind === "?" && isMissing)
+    if (defaultOperator === "?" && isMissing)
       throw new FatalError(
         `${name}: ${(await this.text(argument)) || "parameter null or not set"}`,
       );
-    if (kind === "=" && isMissing) this.#state.set(name, (items = [await this.text(argument)])[0]!);
-    if (items.length === 0 && !all && this.#state.options.has("nounset"))
+    if (defaultOperator === "=" && isMissing)
+      this.#state.set(name, (items = [await this.text(argument)])[0]!);
+    if (items.length === 0 && !allItemsSign && this.#state.options.has("nounset"))
       throw new FatalError(`${name}: unbound variable`);
     if (part.prefix === "#")
-      return [piece(String(all ? items.length : Array.from(items[0] ?? "").length))];
-    if (operator === ":" && all)
+      return [piece(String(allItemsSign ? items.length : Array.from(items[0] ?? "").length))];
+    if (operator === ":" && allItemsSign)
       items = (await this.#slicer(part))(part.index ? items : this.#state.parameters);
-    else if (operator && !kind) items = items.map(await this.#editor(part));
-    if (!all || (all === "*" && isQuoted))
+    else if (operator && !defaultOperator) items = items.map(await this.#editor(part));
+    if (!allItemsSign || (allItemsSign === "*" && isQuoted))
       return [piece(items.join(separatorsOf(this.#state)[0] ?? ""))];
     return items.flatMap((item, i): Piece[] => (i > 0 ? ["border", piece(item)] : [piece(item)]));
   }
@@ -235,23 +239,27 @@ export class Expansion {
           operator[0] === "^" ? part.toUpperCase() : part.toLowerCase(),
         );
     const glob = await this.glob(argument);
+    // An unquoted `&` stands for the match, so a quoted one is held as a NUL character meanwhile.
     const replacement = await this.text(second, (text) => text.replaceAll("&", "\0"));
-    const replaced = (match: string) =>
+    const replacementFor = (match: string) =>
       replacement.replace(/[&\0]/g, (sign) => (sign === "&" ? match : "&"));
-    const which = operator.length === 1 ? 0 : -1;
+    // `#` and `%` take the shortest match, and `##` and `%%` the longest.
+    const matchIndex = operator.length === 1 ? 0 : -1;
     return (text) => {
       if (/[#%]$/.test(operator)) {
-        const length = glob.lengths(text, operator.endsWith("#") ? 0 : "end").at(which);
+        const length = glob.lengths(text, operator.endsWith("#") ? 0 : "end").at(matchIndex);
         if (length === undefined) return text;
         const cut = text.length - length;
         return operator.endsWith("#")
-          ? replaced(text.slice(0, length)) + text.slice(length)
-          : text.slice(0, cut) + replaced(text.slice(cut));
+          ? replacementFor(text.slice(0, length)) + text.slice(length)
+          : text.slice(0, cut) + replacementFor(text.slice(cut));
       }
       let result = "";
       for (let at = 0; at < text.length;) {
         const length = glob.lengths(text, at).at(-1);
-        result = limited(result + (length ? replaced(text.slice(at, at + length)) : text[at]));
+        result = limited(
+          result + (length ? replacementFor(text.slice(at, at + length)) : text[at]),
+        );
         at += length || 1;
         if (length && operator === "/") return result + text.slice(at);
       }

@@ -2,7 +2,7 @@
 import type { FileSystem } from "./file-system";
 import { NotSimulated } from "./process";
 
-type Token = "*" | ((sign: string) => boolean);
+type Token = "*" | ((character: string) => boolean);
 
 const classes: Readonly<Record<string, RegExp>> = {
   alnum: /[A-Za-z\d]/,
@@ -33,16 +33,16 @@ function setOf(inside: string): Token {
     ...inside.slice(isNegated ? 1 : 0).matchAll(/\[:(\w+):\]|\\?([^])(?:-\\?([^]))?/g),
   ].map(([, name, from = "", to = from]) =>
     name
-      ? (sign: string) => characterClass(name).test(sign)
-      : (sign: string) => sign >= from && sign <= to,
+      ? (character: string) => characterClass(name).test(character)
+      : (character: string) => character >= from && character <= to,
   );
-  return (sign) => tests.some((test) => test(sign)) !== isNegated;
+  return (character) => tests.some((test) => test(character)) !== isNegated;
 }
 
 const tokensOf = (pattern: string): Token[] =>
   [...pattern.matchAll(/\*+|\?|\[([!^]?\]?(?:\[:\w+:\]|\\[^]|[^\]\\[]){0,200})\]|\\?([^])/g)].map(
     ([all, set, literal]) => {
-      if (literal !== undefined) return (sign) => sign === literal;
+      if (literal !== undefined) return (character) => character === literal;
       return all[0] === "*" ? "*" : all === "?" ? () => true : setOf(set!);
     },
   );
@@ -70,13 +70,13 @@ export class Glob {
       for (const state of states) if (tokens[state] === "*") states.add(state + 1);
       this.#spend(states.size);
       if (states.has(tokens.length)) lengths.push(length);
-      const sign = text[start === "end" ? text.length - 1 - length : start + length];
-      if (sign === undefined) break;
+      const character = text[start === "end" ? text.length - 1 - length : start + length];
+      if (character === undefined) break;
       const next = new Set<number>();
       for (const state of states) {
         const token = tokens[state];
         if (token === "*") next.add(state);
-        else if (token?.(sign)) next.add(state + 1);
+        else if (token?.(character)) next.add(state + 1);
       }
       states = next;
     }

@@ -145,9 +145,9 @@ export class Interpreter extends ShellProcess {
     } finally {
       expansion.close();
     }
-    const canFail = ["command", "|", "subshell", "[[", "(("].includes(script.type);
+    const triggersErrexit = ["command", "|", "subshell", "[[", "(("].includes(script.type);
     if (script.type === "command") this.state.values.set("PIPESTATUS", [String(status)]);
-    if (status !== 0 && this.state.options.has("errexit") && canFail && !isTested)
+    if (status !== 0 && this.state.options.has("errexit") && triggersErrexit && !isTested)
       throw new Jump("exit", status);
     return status;
   }
@@ -272,11 +272,13 @@ export class Interpreter extends ShellProcess {
       for (const assignment of assignments) await expansion.assign(assignment);
       return expansion.status ?? 0;
     }
-    const hidden = new Map(assignments.map(({ name }) => [name, state.values.get(name)]));
-    const temporary = [...hidden.keys()].filter((name) => !state.exported.has(name));
+    const shadowedValues = new Map(assignments.map(({ name }) => [name, state.values.get(name)]));
+    const temporarilyExported = [...shadowedValues.keys()].filter(
+      (name) => !state.exported.has(name),
+    );
     try {
       for (const assignment of assignments) await expansion.assign(assignment);
-      for (const name of temporary) state.exported.add(name);
+      for (const name of temporarilyExported) state.exported.add(name);
       if (alias !== undefined) {
         this.#aliases.add(first);
         return await this.source([alias, ...sources.slice(1)].join(" "), streams, isTested).finally(
@@ -289,8 +291,8 @@ export class Interpreter extends ShellProcess {
         ? this.#call(body, argv.slice(1), streams, isTested)
         : this.invoke(argv, streams));
     } finally {
-      state.restore(hidden);
-      for (const name of temporary) state.exported.delete(name);
+      state.restore(shadowedValues);
+      for (const name of temporarilyExported) state.exported.delete(name);
     }
   }
 
@@ -354,7 +356,7 @@ export class Interpreter extends ShellProcess {
       script.type === "redirect" &&
       script.redirects.some(({ operator, descriptor }) => operator[0] === ">" && descriptor !== "2")
     );
-    const own: Streams = {
+    const jobStreams: Streams = {
       stdout: streams.stdout,
       // A job's error is not the result of the line that started it.
       stderr: (text) => streams.stderr(text, true),
@@ -364,11 +366,11 @@ export class Interpreter extends ShellProcess {
     const { jobs, onJob } = this.host.terminal!;
     const { number, pid, ended } = jobs!.start(description, (signals) => {
       const shell = this.#child({ state, signals, isRepeated: true });
-      return shell.toEnd(() => shell.#run(script, own));
+      return shell.toEnd(() => shell.#run(script, jobStreams));
     });
     onJob?.(ended);
     this.state.lastJobPid = pid;
-    if (streams.isTerminal && this.options.depth === 0) own.stderr(`[${number}] ${pid}\n`);
+    if (streams.isTerminal && this.options.depth === 0) jobStreams.stderr(`[${number}] ${pid}\n`);
     return 0;
   }
 

@@ -96,7 +96,7 @@ export class JobTable {
 
 type JobCommand = (call: Call, table: JobTable, shell: ShellState) => number | Promise<number>;
 
-function named(table: JobTable, name: string, exitCode = 1): BackgroundJob {
+function requireJob(table: JobTable, name: string, exitCode = 1): BackgroundJob {
   const job = table.find(name);
   if (job) return job;
   throw new CommandError(
@@ -105,7 +105,7 @@ function named(table: JobTable, name: string, exitCode = 1): BackgroundJob {
   );
 }
 
-function end(job: BackgroundJob, [number, text]: readonly [number, string]): void {
+function endJob(job: BackgroundJob, [number, text]: readonly [number, string]): void {
   job.result ??= { status: 128 + number, text };
   job.signals.kill();
 }
@@ -113,11 +113,13 @@ function end(job: BackgroundJob, [number, text]: readonly [number, string]): voi
 const kill: JobCommand = ({ args, stderr }, table) => {
   const names = [...args];
   const option = /^-./.test(names[0] ?? "") ? names.shift()!.slice(1) : "TERM";
-  const given = (option === "s" ? (names.shift() ?? "") : option).toUpperCase().replace(/^SIG/, "");
+  const signalName = (option === "s" ? (names.shift() ?? "") : option)
+    .toUpperCase()
+    .replace(/^SIG/, "");
   const signal = Object.entries(fatalSignals).find(
-    ([name, [number]]) => given === name || given === String(number),
+    ([name, [number]]) => signalName === name || signalName === String(number),
   )?.[1];
-  if (!signal && given !== "0") throw new NotSimulated(`-${given}`);
+  if (!signal && signalName !== "0") throw new NotSimulated(`-${signalName}`);
   if (names.length === 0) throw new CommandError("usage: kill [-SIGNAL] PID|%JOB...", 2);
   let status = 0;
   for (const name of names) {
@@ -125,7 +127,7 @@ const kill: JobCommand = ({ args, stderr }, table) => {
     if (!job || job.result) {
       stderr(`kill: ${name[0] === "%" ? `${name}: no such job` : `(${name}) - No such process`}\n`);
       status = 1;
-    } else if (signal) end(job, signal);
+    } else if (signal) endJob(job, signal);
   }
   return status;
 };
@@ -134,7 +136,7 @@ const wait: JobCommand = async ({ args, signals }, table, shell) => {
   if (args[0]?.startsWith("-")) throw new NotSimulated(`option ${args[0]}`);
   const jobs =
     args.length > 0
-      ? args.map((name) => named(table, name, 127))
+      ? args.map((name) => requireJob(table, name, 127))
       : table.listed.filter(({ owner }) => owner === shell);
   await signals.during(Promise.all(jobs.map(({ ended }) => ended)));
   table.forget(jobs);
@@ -146,9 +148,9 @@ const jobs: JobCommand = ({ args, stdout }, table) => {
   const unknown = /[^-lpr]/.exec(flags);
   if (unknown) throw new NotSimulated(`option -${unknown[0]}`);
   const names = args.filter((arg) => arg[0] !== "-");
-  const shown = (names.length > 0 ? names.map((name) => named(table, name)) : table.listed).filter(
-    ({ result }) => !result || !flags.includes("r"),
-  );
+  const shown = (
+    names.length > 0 ? names.map((name) => requireJob(table, name)) : table.listed
+  ).filter(({ result }) => !result || !flags.includes("r"));
   stdout(
     flags.includes("p")
       ? shown.map(({ pid }) => `${pid}\n`).join("")
@@ -158,14 +160,14 @@ const jobs: JobCommand = ({ args, stdout }, table) => {
 };
 
 const fg: JobCommand = async ({ args: [name = "%%"], signals, stdout }, table) => {
-  const job = named(table, name);
+  const job = requireJob(table, name);
   stdout(`${job.source}\n`);
   try {
     await signals.during(job.ended);
     return job.result!.status;
   } finally {
     // Ctrl+C now reaches the job.
-    end(job, fatalSignals.INT!);
+    endJob(job, fatalSignals.INT!);
     table.forget([job]);
   }
 };

@@ -87,38 +87,38 @@ function targetOf(urls: readonly string[], headers?: readonly string[]): Target 
 }
 
 /** An overloaded API server responds late, and goes on with a request that its client has given up. */
-function giveUpAfter(call: Call, patience: number, reply: Promise<Reply>): Promise<Reply> {
-  const deadline = call.clock.sleep(patience).then((): Reply => ({ failure: "timeout" }));
+function giveUpAfter(call: Call, timeoutMs: number, reply: Promise<Reply>): Promise<Reply> {
+  const deadline = call.clock.sleep(timeoutMs).then((): Reply => ({ failure: "timeout" }));
   return call.signals.during(Promise.race([reply, deadline]));
 }
 
 /** @param timeout in seconds */
 async function send(call: Call, target: Target, timeout?: string): Promise<Reply> {
-  const patience = numberOf(timeout ?? "0") * 1_000 || defaultTimeout;
+  const timeoutMs = numberOf(timeout ?? "0") * 1_000 || defaultTimeout;
   const start = call.clock.now();
-  const pending = call.network.request(target, patience);
-  const reply = await (credentialsOf(target) ? giveUpAfter(call, patience, pending) : pending);
+  const pending = call.network.request(target, timeoutMs);
+  const reply = await (credentialsOf(target) ? giveUpAfter(call, timeoutMs, pending) : pending);
   if (reply.failure === "timeout" || reply.failure === "dns-timeout")
-    await waitOut(call, start, patience);
+    await waitOut(call, start, timeoutMs);
   if (reply.failure) explain(call, target.host);
   return reply;
 }
 
 /** Reads curl's `--resolve HOST:PORT:ADDRESS,…` entries. Returns the addresses by `HOST:PORT`. */
 function fixedAddressesOf(entries: readonly string[]): Map<string, string[]> | { invalid: string } {
-  const fixed = new Map<string, string[]>();
+  const fixedAddresses = new Map<string, string[]>();
   for (const entry of entries) {
     if (entry.startsWith("-")) {
-      fixed.delete(entry.slice(1).toLowerCase());
+      fixedAddresses.delete(entry.slice(1).toLowerCase());
       continue;
     }
     const [, host, port, list = ""] = /^\+?([^:]+):(\d{1,5}):(.+)$/.exec(entry) ?? [];
     if (/:.*:/.test(list)) throw new NotSimulated("an IPv6 address in --resolve");
     const addresses = list.split(",");
     if (host === undefined || !addresses.every(isIPv4)) return { invalid: entry };
-    fixed.set(`${host.toLowerCase()}:${Number(port)}`, addresses);
+    fixedAddresses.set(`${host.toLowerCase()}:${Number(port)}`, addresses);
   }
-  return fixed;
+  return fixedAddresses;
 }
 
 /** Tries the host's fixed addresses in order, or else its name. The Host header stays as it is. */
@@ -126,11 +126,12 @@ async function sendTo(
   call: Call,
   target: Target,
   timeout?: string,
-  fixed?: ReadonlyMap<string, readonly string[]>,
+  fixedAddresses?: ReadonlyMap<string, readonly string[]>,
 ): Promise<Reply> {
   const { host, port } = target;
   let reply = refused;
-  for (const address of fixed?.get(`${host}:${port}`) ?? fixed?.get(`*:${port}`) ?? [host]) {
+  for (const address of fixedAddresses?.get(`${host}:${port}`) ??
+    fixedAddresses?.get(`*:${port}`) ?? [host]) {
     reply = await send(call, { ...target, host: address }, timeout);
     if (reply.failure !== "refused" && reply.failure !== "timeout") break;
   }
@@ -144,11 +145,11 @@ async function follow(
   call: Call,
   first: Target,
   timeout?: string,
-  fixed?: ReadonlyMap<string, readonly string[]>,
+  fixedAddresses?: ReadonlyMap<string, readonly string[]>,
 ): Promise<[Target, Reply]> {
   let target = first;
   for (let count = 0; count <= mostRedirects; count++) {
-    const reply = await sendTo(call, target, timeout, fixed);
+    const reply = await sendTo(call, target, timeout, fixedAddresses);
     const next = !reply.failure && reply.location && parseUrl(reply.location);
     if (!next) return [target, reply];
     target = { ...next, headers: first.headers };
@@ -177,12 +178,12 @@ async function curl(call: Call): Promise<number> {
       call.stderr(`curl: (${code}) ${message}\n`);
     return code;
   };
-  const fixed = fixedAddressesOf(options.get("resolve") ?? []);
-  if ("invalid" in fixed)
-    return finish(49, `Could not parse CURLOPT_RESOLVE entry '${fixed.invalid}'`);
+  const fixedAddresses = fixedAddressesOf(options.get("resolve") ?? []);
+  if ("invalid" in fixedAddresses)
+    return finish(49, `Could not parse CURLOPT_RESOLVE entry '${fixedAddresses.invalid}'`);
   const [target, reply] = options.has("L")
-    ? await follow(call, first, timeout, fixed)
-    : [first, await sendTo(call, first, timeout, fixed)];
+    ? await follow(call, first, timeout, fixedAddresses)
+    : [first, await sendTo(call, first, timeout, fixedAddresses)];
   if (reply.failure) return finish(...curlError(reply.failure, target));
   const status = String(reply.status);
   if (reply.status >= 400 && options.has("f"))

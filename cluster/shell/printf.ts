@@ -5,33 +5,33 @@ import { CommandError, limited, NotSimulated } from "./process";
 const maxWidth = 10_000;
 
 /** As `toFixed`, but an exact tie goes to the even digit, as in C. */
-function fixed(value: number, digits: number): string {
+function formatFixed(value: number, digits: number): string {
   const exact = value.toFixed(Math.min(100, digits + 30));
-  const kept = exact.slice(0, exact.indexOf(".") + digits + 1).replace(/\.$/, "");
-  return /^50*$/.test(exact.slice(exact.indexOf(".") + digits + 1)) && /[02468]$/.test(kept)
-    ? kept
+  const truncated = exact.slice(0, exact.indexOf(".") + digits + 1).replace(/\.$/, "");
+  return /^50*$/.test(exact.slice(exact.indexOf(".") + digits + 1)) && /[02468]$/.test(truncated)
+    ? truncated
     : value.toFixed(digits);
 }
 
-const exponential = (value: number, digits: number) =>
+const formatExponential = (value: number, digits: number) =>
   value.toExponential(digits).replace(/(e[-+])(\d)$/, "$10$2");
 
 /** `%g`, for a value that is not negative. */
-function general(value: number, precision: number): string {
-  const exponent = Number(exponential(value, precision - 1).split("e")[1]);
+function formatGeneral(value: number, precision: number): string {
+  const exponent = Number(formatExponential(value, precision - 1).split("e")[1]);
   const text =
     exponent < -4 || exponent >= precision
-      ? exponential(value, precision - 1)
-      : fixed(value, precision - 1 - exponent);
+      ? formatExponential(value, precision - 1)
+      : formatFixed(value, precision - 1 - exponent);
   return text.includes(".") ? text.replace(/\.?0*(e|$)/, "$1") : text;
 }
 
 function digitsOf(value: number, kind: string, precision: number | undefined): string {
   if (!Number.isFinite(value)) return Number.isNaN(value) ? "nan" : "inf";
   const places = Math.min(60, precision ?? 6);
-  if (kind === "f") return fixed(value, places);
-  if (kind === "e") return exponential(value, places);
-  if (kind === "g") return general(value, places || 1);
+  if (kind === "f") return formatFixed(value, places);
+  if (kind === "e") return formatExponential(value, places);
+  if (kind === "g") return formatGeneral(value, places || 1);
   return BigInt(Math.trunc(value))
     .toString(kind === "x" ? 16 : kind === "o" ? 8 : 10)
     .padStart(precision ?? 0, "0");
@@ -46,11 +46,12 @@ export interface Arguments {
 export function format(template: string, values: Arguments): string {
   let length = 0;
   return template.replace(
+    // A conversion is `%[flags][width][.precision]kind`. The length modifiers `l` and `ll` are ignored.
     /%([-+ 0#]{0,5})(\d+|\*)?(?:\.(\d*|\*))?l{0,2}([^]?)/g,
-    (all, flags: string, width = "0", precision: string | undefined, kind: string) => {
+    (conversion, flags: string, width = "0", precision: string | undefined, kind: string) => {
       if (kind === "%") return "%";
       if (!/[diufeEgGxXoscbq]/.test(kind) || flags.includes("#"))
-        throw new NotSimulated(`the format ${all}`);
+        throw new NotSimulated(`the format ${conversion}`);
       const size = width === "*" ? values.number() : Number(width);
       const places =
         precision === undefined
@@ -69,7 +70,7 @@ export function format(template: string, values: Arguments): string {
             ? "-"
             : (/[+ ]/.exec(flags)?.[0] ?? "");
         if (sign === "-" && /[uxXo]/.test(kind))
-          throw new NotSimulated(`${all} of a negative number`);
+          throw new NotSimulated(`${conversion} of a negative number`);
         const digits = digitsOf(Math.abs(value), kind.toLowerCase(), places);
         text =
           sign +

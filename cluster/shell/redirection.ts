@@ -33,16 +33,16 @@ export async function withRedirects(
   redirects: readonly Redirect[],
   place: Place,
   expansion: Expansion,
-  given: Streams,
+  outerStreams: Streams,
   run: (streams: Streams) => Promise<number>,
 ): Promise<number> {
   let hasError = false;
-  const streams = { ...given };
+  const streams = { ...outerStreams };
   streams.stderr = (text, isWarning) => {
     hasError ||= !isWarning;
-    given.stderr(text, isWarning);
+    outerStreams.stderr(text, isWarning);
   };
-  const unopened: (() => unknown)[] = [];
+  const deferredOpens: (() => unknown)[] = [];
   for (const { operator, descriptor, target } of redirects) {
     if (operator.startsWith("<<")) {
       const text = (await expansion.text(target)) + (operator === "<<<" ? "\n" : "");
@@ -63,7 +63,7 @@ export async function withRedirects(
     const before = { ...streams };
     let writer: ((text: string) => void) | undefined;
     const open = () => (writer ??= writerTo(stream ?? name, operator === ">>", place, before));
-    if (place.terminal && !stream && place.files.read(place.path(name))) unopened.push(open);
+    if (place.terminal && !stream && place.files.read(place.path(name))) deferredOpens.push(open);
     else open();
     const write = (text: string) => open()(text);
     if (descriptor !== "2") streams.stdout = write;
@@ -71,6 +71,6 @@ export async function withRedirects(
       streams.stderr = write;
   }
   const status = await run(streams);
-  if (status === 0 || !hasError) for (const open of unopened) open();
+  if (status === 0 || !hasError) for (const open of deferredOpens) open();
   return status;
 }

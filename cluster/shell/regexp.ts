@@ -23,13 +23,15 @@ export const escapePattern = (text: string): string => text.replace(/[\\^$.*+?()
 export function translateRegExp(source: string, dialect: Dialect): string {
   if (dialect === "perl") return source;
   const isBasic = dialect === "basic";
+  // A token is a bracket expression, or one character with an optional backslash. Only awk has escapes in
+  // brackets.
   const tokens =
     dialect === "awk"
       ? /\[\^?\]?(?:\[:\w+:\]|\\[^]|[^\]\\[]|\[(?!:))*\]|\\?[^]/g
       : /\[\^?\]?(?:\[:\w+:\]|[^\][]|\[(?!:))*\]|\\?[^]/g;
   let isAtStart = true;
   return source.replace(tokens, (token, at: number) => {
-    const [wasAtStart, sign, isEscaped] = [
+    const [wasAtStart, character, isEscaped] = [
       isAtStart,
       token.at(-1)!,
       token.length === 2 && token[0] === "\\",
@@ -37,30 +39,34 @@ export function translateRegExp(source: string, dialect: Dialect): string {
     const rest = source.slice(at + token.length);
     isAtStart = false;
     if (token.length > 2) return dialect === "awk" ? token : token.replaceAll("\\", "\\\\");
-    if ("(){}|+?".includes(sign)) {
-      if (isEscaped !== isBasic) return `\\${sign}`;
-      if (sign === "(" && !isBasic && rest[0] === "?") throw new NotSimulated("(? in a pattern");
-      isAtStart = sign === "(" || sign === "|";
-      return sign === "{" && rest[0] === "," ? "{0" : sign;
+    if ("(){}|+?".includes(character)) {
+      // In the basic dialect, these are operators only when escaped. In the others, it is the reverse.
+      if (isEscaped !== isBasic) return `\\${character}`;
+      if (character === "(" && !isBasic && rest[0] === "?")
+        throw new NotSimulated("(? in a pattern");
+      isAtStart = character === "(" || character === "|";
+      return character === "{" && rest[0] === "," ? "{0" : character;
     }
     if (isEscaped) {
-      if (/[1-9]/.test(sign)) throw new NotSimulated(`the back-reference ${token}`);
-      if (dialect === "awk" && /[0abfvx]/.test(sign))
+      if (/[1-9]/.test(character)) throw new NotSimulated(`the back-reference ${token}`);
+      if (dialect === "awk" && /[0abfvx]/.test(character))
         throw new NotSimulated(`${token} in a pattern`);
-      if ("`'".includes(sign)) return sign === "`" ? "\\A" : "\\z";
+      if ("`'".includes(character)) return character === "`" ? "\\A" : "\\z";
       // RE2 only has \b, which means the same if a word is on the other side.
       const hasWord =
-        sign === "<" ? /^(\w|\[|\\?\(|\\w)/.test(rest) : /[\w\])*+}?]$/.test(source.slice(0, at));
-      if ("<>".includes(sign) && !hasWord)
+        character === "<"
+          ? /^(\w|\[|\\?\(|\\w)/.test(rest)
+          : /[\w\])*+}?]$/.test(source.slice(0, at));
+      if ("<>".includes(character) && !hasWord)
         throw new NotSimulated(`${token} that is not next to a word`);
-      if ("<>".includes(sign) || (sign === "y" && dialect === "awk")) return "\\b";
-      return /[wWsSbB]/.test(sign) || (dialect === "awk" && /[ntr]/.test(sign))
+      if ("<>".includes(character) || (character === "y" && dialect === "awk")) return "\\b";
+      return /[wWsSbB]/.test(character) || (dialect === "awk" && /[ntr]/.test(character))
         ? token
-        : escapePattern(sign);
+        : escapePattern(character);
     }
-    if (sign === "*" && wasAtStart) return isBasic ? "\\*" : "";
-    if (sign === "^") return (isAtStart = wasAtStart) || !isBasic ? sign : "\\^";
-    return sign === "$" && isBasic && !/^($|\\[)|])/.test(rest) ? "\\$" : sign;
+    if (character === "*" && wasAtStart) return isBasic ? "\\*" : "";
+    if (character === "^") return (isAtStart = wasAtStart) || !isBasic ? character : "\\^";
+    return character === "$" && isBasic && !/^($|\\[)|])/.test(rest) ? "\\$" : character;
   });
 }
 

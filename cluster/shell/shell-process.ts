@@ -47,6 +47,7 @@ export class ShellProcess {
       return await run();
     } catch (error) {
       if (error instanceof Jump) return error.exitCode;
+      // A shell reports a signal as 128 plus its number, and SIGPIPE is 13.
       if (error instanceof BrokenPipe) return 141;
       throw error;
     }

@@ -8,12 +8,13 @@ async function untilInterrupted(shell: Interpreter, run: () => Promise<number>):
   try {
     return await shell.toEnd(run);
   } catch (error) {
+    // A shell reports a signal as 128 plus its number, and SIGINT is 2.
     if (error instanceof Interrupted) return 130;
     throw error;
   }
 }
 
-const start = (host: Host, state: ShellState, signals: Signals) =>
+const createInterpreter = (host: Host, state: ShellState, signals: Signals) =>
   new Interpreter({
     host,
     state,
@@ -31,7 +32,11 @@ export function runProgram(
   streams: Streams,
   signals: Signals,
 ): Promise<number> {
-  const shell = start(host, new ShellState(host.env, absolutePath("", host.workingDir)), signals);
+  const shell = createInterpreter(
+    host,
+    new ShellState(host.env, absolutePath("", host.workingDir)),
+    signals,
+  );
   return untilInterrupted(shell, () => shell.invoke(argv, streams));
 }
 
@@ -43,6 +48,6 @@ export async function runLine(
   streams: Streams,
   signals: Signals,
 ): Promise<number> {
-  const shell = start(host, state, signals);
+  const shell = createInterpreter(host, state, signals);
   return (state.status = await untilInterrupted(shell, () => shell.source(line, streams)));
 }

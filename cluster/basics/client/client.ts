@@ -34,7 +34,7 @@ interface Probed extends Caller {
 
 const writeMethod = /^(create|update|updateStatus|patch|apply|delete|deleteCollection)$/;
 
-/** This lab's typed clients, on any transport. */
+/** The rest-client lab's typed clients, on any transport. */
 export class Clientset implements ClusterClient {
   readonly #config: Config;
   readonly #probed: Probed | undefined;
@@ -58,7 +58,7 @@ export class Clientset implements ClusterClient {
   }
 
   pods(namespace: string): ResourceClient<Pod> {
-    return this.#reporting((config) => new CoreV1Client(config).pods(namespace));
+    return this.#withProbe((config) => new CoreV1Client(config).pods(namespace));
   }
 
   namespaces(): ResourceClient<Namespace> {
@@ -66,7 +66,7 @@ export class Clientset implements ClusterClient {
   }
 
   nodes(): ResourceClient<Node> {
-    return this.#reporting((config) => new CoreV1Client(config).nodes());
+    return this.#withProbe((config) => new CoreV1Client(config).nodes());
   }
 
   replicaSets(namespace: string): ResourceClient<ReplicaSet> {
@@ -82,7 +82,7 @@ export class Clientset implements ClusterClient {
   }
 
   events(namespace: string): ResourceClient<Event> {
-    // The probe hears of events from their recorder.
+    // The event recorder reports events to the probe, so this client does not.
     return new ResourceClient<Event>(new RESTClient(this.#config, "", "v1"), "events", namespace);
   }
 
@@ -120,7 +120,7 @@ export class Clientset implements ClusterClient {
     resource: string,
     namespace: string | undefined,
   ): ResourceClient<T> {
-    return this.#reporting(
+    return this.#withProbe(
       (config) =>
         new ResourceClient<T>(new RESTClient(config, group, version), resource, namespace),
     );
@@ -213,7 +213,7 @@ export class Clientset implements ClusterClient {
   }
 
   /** With a probe, each get and each write uses a client of its own, which ties the request to its caller. */
-  #reporting<C extends object>(make: (config: Config) => C): C {
+  #withProbe<C extends object>(make: (config: Config) => C): C {
     if (!this.#probed) return make(this.#config);
     const get = (_: object, name: string) => {
       const isWrite = writeMethod.test(name);
@@ -241,7 +241,7 @@ export class RESTClusterClient extends Clientset {
     const { clock, name } = capabilities;
     const http = new HttpClient(capabilities, "apiserver", timeouts);
     const roundTripper: RoundTripper = (request) => http.roundTrip({ peer, ...request });
-    // The cluster's components are trusted to be as fast as they can be; the chain bounds them.
+    // A `qps` of -1 turns off the client's rate limit. The API server's handler chain limits the components instead.
     super({ roundTripper, clock, qps: -1 }, probe && { probe, clock, process: name });
     this.#http = http;
   }

@@ -27,7 +27,7 @@ export interface DiscoveredResource extends GroupVersionResource {
   readonly namespaced: boolean;
 }
 
-/** A component's way to the API server. Hand every message that the process gets to {@link onMessage}. */
+/** A component's client for the API server. Pass every message that the process gets to {@link onMessage}. */
 export interface ClusterClient {
   onMessage(from: string, message: Json): boolean;
   /** The same connection, for one of a process's controllers. A probe learns that its requests are that controller's. */
@@ -48,14 +48,14 @@ export interface ClusterClient {
   volumes(): ResourceInterface<PersistentVolume>;
   volumeAttachments(): ResourceInterface<VolumeAttachment>;
   leases(namespace: string): ResourceInterface<Lease>;
-  /** @param namespace `""`: of all; undefined for what lives in none */
+  /** @param namespace `""` for all namespaces, and undefined for a cluster-scoped resource */
   resource<T extends KubernetesObject>(
     group: string,
     version: string,
     resource: string,
     namespace: string | undefined,
   ): ResourceInterface<T>;
-  /** Every resource that lives in namespaces and can be deleted, as the server tells it. */
+  /** Every namespaced resource that can be deleted, according to discovery. */
   deletableNamespacedResources(): Promise<GroupVersionResource[]>;
   deletableResources(): Promise<DiscoveredResource[]>;
   /** Replaces a namespace's finalizers. */

@@ -8,7 +8,7 @@ import { metaNamespaceKeyFunc } from "@reconcile/api";
 import type { InformerFactory } from "./informer-factory";
 import type { ControllerTools } from "./parts";
 
-/** What a controller of the cluster is made with. */
+/** The dependencies that each controller of the cluster gets. */
 export interface ControllerContext {
   readonly clock: Clock;
   readonly log: Capabilities["log"];
@@ -16,7 +16,7 @@ export interface ControllerContext {
   readonly informers: InformerFactory;
 }
 
-/** The control loop: keys in, one reconcile after the other, and once more later if one fails. */
+/** The control loop: workers take keys from a queue and reconcile them. A key that fails is requeued with a delay. */
 export abstract class Controller {
   protected readonly context: ControllerContext;
   protected readonly queue: TypedRateLimitingInterface<string>;
@@ -26,7 +26,7 @@ export abstract class Controller {
     this.queue = context.parts.workQueue(context.clock);
   }
 
-  /** Makes the world agree with the object of that key. What it throws is tried again. */
+  /** Brings the actual state in line with the object that has this key. If it throws, the key is retried. */
   protected abstract reconcile(key: string): Promise<void>;
 
   async run(workers = 2): Promise<void> {

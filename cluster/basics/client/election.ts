@@ -14,7 +14,7 @@ export interface ElectionParts {
 export interface ElectionSettings {
   /** The Lease object that they compete for. */
   readonly lease: string;
-  /** Ends the process, which is then started anew. */
+  /** Ends the process, which is then restarted. */
   readonly exit: () => void;
 }
 
@@ -25,13 +25,13 @@ interface Component {
   readonly capabilities: Capabilities;
   readonly client: ClusterClient;
   readonly parts: ElectionParts;
-  /** Absent where it is the only one of its kind. */
+  /** Undefined if the component has only one replica. */
   readonly election: ElectionSettings | undefined;
 }
 
 /**
- * Does a component's work, once and for as long as it leads (app/controllermanager.go and app/server.go, leaderElectAndRun). One that has lost its lease ends: nothing that it
- * does in the background may go on beside the new leader.
+ * Does a component's work, once and for as long as it leads (app/controllermanager.go and app/server.go, leaderElectAndRun). A component that loses its lease exits, because nothing that it
+ * does in the background may continue beside the new leader.
  */
 export async function workAsLeader(
   { capabilities, client, parts, election }: Component,
@@ -47,7 +47,7 @@ export async function workAsLeader(
     lock: new LeaseLock({
       client: client.resource<Lease>("coordination.k8s.io", "v1", "leases", "kube-system"),
       name: election.lease,
-      // Another life of the same process is another candidate.
+      // A restarted process is a new candidate.
       identity: `${name}_${newUid(random)}`,
     }),
     callbacks: {

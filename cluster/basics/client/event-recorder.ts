@@ -10,7 +10,7 @@ export type RecordEvent = (
   message: string,
 ) => void;
 
-const remembered = 4_096;
+const maxRememberedEvents = 4_096;
 /** A repeated event is written at most this often, in ms. */
 const minInterval = 5_000;
 
@@ -20,21 +20,24 @@ export function newEventRecorder(
   clock: Clock,
   component: string,
 ): RecordEvent {
-  const seen = new Map<string, { readonly name: string; count: number; writtenAt: number }>();
+  const recentEvents = new Map<
+    string,
+    { readonly name: string; count: number; writtenAt: number }
+  >();
   let serial = 0;
   return ({ apiVersion, kind, metadata: { name, namespace, uid } = {} }, type, reason, message) => {
     const events = client.events(namespace ?? "default");
     const key = `${uid} ${reason} ${message}`;
     const now = clock.now();
     const lastTimestamp = timestamp(now);
-    const forget = () => seen.delete(key);
-    const known = seen.get(key);
-    if (known) {
-      const count = ++known.count;
-      if (now - known.writtenAt < minInterval) return;
-      known.writtenAt = now;
+    const forget = () => recentEvents.delete(key);
+    const earlierEvent = recentEvents.get(key);
+    if (earlierEvent) {
+      const count = ++earlierEvent.count;
+      if (now - earlierEvent.writtenAt < minInterval) return;
+      earlierEvent.writtenAt = now;
       events
-        .patch(known.name, "application/merge-patch+json", { count, lastTimestamp })
+        .patch(earlierEvent.name, "application/merge-patch+json", { count, lastTimestamp })
         .catch(forget);
       return;
     }
@@ -43,8 +46,8 @@ export function newEventRecorder(
       .toString(16)
       .padStart(14, "0");
     const metadata = { name: `${name}.${suffix}` };
-    if (seen.size >= remembered) seen.clear();
-    seen.set(key, { ...metadata, count: 1, writtenAt: now });
+    if (recentEvents.size >= maxRememberedEvents) recentEvents.clear();
+    recentEvents.set(key, { ...metadata, count: 1, writtenAt: now });
     events
       .create({
         ...{ metadata, type, reason, message, lastTimestamp },

@@ -7,14 +7,14 @@ import type {
 } from "@reconcile/api";
 import type { ControllerTools } from "./parts";
 
-/** One informer a resource, shared by all controllers of a process (client-go's SharedInformerFactory). */
+/** One informer for each resource, shared by all controllers of a process (client-go's SharedInformerFactory). */
 export class InformerFactory {
   readonly #informers = new Map<string, SharedIndexInformer<never>>();
   readonly #listeners = new Map<
     string,
     (informer: SharedIndexInformer<KubernetesObject>) => void
   >();
-  readonly #make: <T extends KubernetesObject>(
+  readonly #createInformer: <T extends KubernetesObject>(
     resource: string,
     listerWatcher: ListerWatcher<T>,
   ) => SharedIndexInformer<T>;
@@ -23,7 +23,7 @@ export class InformerFactory {
     { clock, random, log }: Pick<Capabilities, "clock" | "random" | "log">,
     parts: Pick<ControllerTools, "informer" | "indexers">,
   ) {
-    this.#make = (resource, listerWatcher) =>
+    this.#createInformer = (resource, listerWatcher) =>
       parts.informer({
         listerWatcher,
         clock,
@@ -37,16 +37,16 @@ export class InformerFactory {
       });
   }
 
-  /** @param resource names it, for as long as the process lives */
+  /** Returns the shared informer for a resource, and creates it on first use. @param resource its key in the factory */
   for<T extends KubernetesObject>(
     resource: string,
     listerWatcher: () => ListerWatcher<T>,
   ): SharedIndexInformer<T> {
-    const known = this.#informers.get(resource);
-    if (known !== undefined) return known as unknown as SharedIndexInformer<T>;
-    const made = this.#make(resource, listerWatcher());
-    this.#informers.set(resource, made as unknown as SharedIndexInformer<never>);
-    return made;
+    const existing = this.#informers.get(resource);
+    if (existing !== undefined) return existing as unknown as SharedIndexInformer<T>;
+    const informer = this.#createInformer(resource, listerWatcher());
+    this.#informers.set(resource, informer as unknown as SharedIndexInformer<never>);
+    return informer;
   }
 
   /** For a resource that is discovered after {@link run}. Nothing else waits for a new informer's first list. */
@@ -55,10 +55,10 @@ export class InformerFactory {
     listerWatcher: () => ListerWatcher<KubernetesObject>,
   ): SharedIndexInformer<KubernetesObject> {
     if (this.#informers.has(resource)) return this.for(resource, listerWatcher);
-    const made = this.#make(resource, listerWatcher());
-    this.#listeners.get(resource)?.(made);
-    void made.run();
-    return made;
+    const informer = this.#createInformer(resource, listerWatcher());
+    this.#listeners.get(resource)?.(informer);
+    void informer.run();
+    return informer;
   }
 
   /** Lets one controller listen to the informers that {@link running} starts for a resource. */
@@ -69,17 +69,17 @@ export class InformerFactory {
     this.#listeners.set(resource, listener);
   }
 
-  /** Runs all of them; resolves when all have ended. */
+  /** Runs all informers, and resolves when all have ended. */
   async run(): Promise<void> {
     await Promise.all([...this.#informers.values()].map((informer) => informer.run()));
   }
 
-  /** Whether all have what their first lists brought. */
+  /** Whether every informer has stored its first list. */
   hasSynced(): boolean {
     return [...this.#informers.values()].every((informer) => informer.hasSynced());
   }
 
-  /** Resolves once all have. */
+  /** Resolves once every informer has synced. */
   async waitForSync(clock: Clock): Promise<void> {
     while (!this.hasSynced()) await clock.sleep(100);
   }

@@ -2,8 +2,8 @@ import { isConflict, type Node, type NodeStatus } from "@reconcile/api";
 import type { ClusterClient } from "./cluster-client";
 
 /**
- * Changes a node's status, which several components write. `change` returns what is to be another, or undefined if nothing is. Returns the node as it is then. What
- * `change` has seen still holds when its change is written: if somebody was faster, it is asked again.
+ * Changes a node's status, which several components write. `change` returns the fields to replace, or undefined for none.
+ * After a conflict, it is called again with the newer node. Returns the resulting node.
  */
 export async function changeNodeStatus(
   client: ClusterClient,

@@ -19,7 +19,7 @@ export interface InformerOptions<T extends KubernetesObject> extends Pick<
   readonly indexers?: Indexers<T>;
 }
 
-/** What controllers need of client-go. Labs build these, so the world is handed them. */
+/** The parts of client-go that controllers use. They are passed in, because a student's lab can replace them. */
 export interface ControllerTools {
   readonly informer: <T extends KubernetesObject>(
     options: InformerOptions<T>,

@@ -27,6 +27,7 @@ import { nodeStatusText, podStatusText } from "./status";
 
 const role = computed<RoleBinding>("Role", ({ roleRef }) => `${roleRef.kind}/${roleRef.name}`);
 const accessModes = computed("Access Modes", (object) =>
+  // This abbreviates ReadWriteOnce to RWO, and ReadOnlyMany to ROX.
   select(object, ".spec.accessModes[*]").join(",").replace(/Many/g, "X").replace(/[a-z]/g, ""),
 );
 

@@ -14,8 +14,10 @@ export const computed = <T extends KubernetesObject>(
   name: string,
   cell: (object: T, now: number) => string,
 ): Column => ({ name, priority: 0, cell });
+/** A column with the values at a JSONPath. `otherwise` is shown if there are none. */
 export const at = (name: string, path: string, otherwise = none) =>
   computed(name, (object) => select(object, path).map(printValue).join(",") || otherwise);
+/** A column with the age of the timestamp at a JSONPath. */
 export const since = (name: string, path: string) =>
   computed(name, (object, now) => ageOf(select(object, path)[0] as string | undefined, now));
 export const wide = (...columns: Column[]) => columns.map((column) => ({ ...column, priority: 1 }));
@@ -47,11 +49,11 @@ export function customColumns(
   version: string,
   definition: CustomResourceDefinition,
 ): readonly Column[] {
-  const own = definition.spec.versions
+  const declaredColumns = definition.spec.versions
     .find((one) => one.name === version)
     ?.additionalPrinterColumns?.map(({ name, jsonPath, type, priority = 0 }) => ({
       ...(type === "date" ? since(name, jsonPath) : at(name, jsonPath, "")),
       priority,
     }));
-  return [name, ...(own ?? [age])];
+  return [name, ...(declaredColumns ?? [age])];
 }

@@ -1,6 +1,7 @@
 /** kubectl's dialect of JSONPath, which also selects the columns of custom resources (client-go/util/jsonpath). */
 
-const step = /^(?:(\.\.?)((?:\\.|[^.[\s])*)|\[\?\((.*?)\)\]|\[([^\]]*)\])/;
+/** One step of a path: `.name`, `..name`, a filter `[?(…)]`, or indexes and keys in `[…]`. */
+const stepPattern = /^(?:(\.\.?)((?:\\.|[^.[\s])*)|\[\?\((.*?)\)\]|\[([^\]]*)\])/;
 
 const childrenOf = (value: unknown): unknown[] =>
   typeof value === "object" && value !== null ? Object.values(value) : [];
@@ -9,7 +10,7 @@ const withDescendants = (value: unknown): unknown[] => [
   ...childrenOf(value).flatMap(withDescendants),
 ];
 
-function field(value: unknown, name: string): unknown[] {
+function selectField(value: unknown, name: string): unknown[] {
   if (name === "") return [value];
   if (name === "*") return childrenOf(value);
   const key = name.replace(/\\(.)/g, "$1");
@@ -18,8 +19,8 @@ function field(value: unknown, name: string): unknown[] {
     : [];
 }
 
-function subscript(value: unknown, text: string): unknown[] {
-  if (/^(['"]).*\1$/.test(text)) return field(value, text.slice(1, -1));
+function selectSubscript(value: unknown, text: string): unknown[] {
+  if (/^(['"]).*\1$/.test(text)) return selectField(value, text.slice(1, -1));
   if (text === "*") return childrenOf(value);
   if (!/^(-?\d+)?(:(-?\d+)?)?$/.test(text)) throw new Error(`invalid array index ${text}`);
   if (!Array.isArray(value)) return [];
@@ -28,7 +29,7 @@ function subscript(value: unknown, text: string): unknown[] {
   return value.slice(Number(from)).slice(0, 1);
 }
 
-function holds(item: unknown, filter: string): boolean {
+function matchesFilter(item: unknown, filter: string): boolean {
   const [, path = filter, operator, literal = ""] =
     /^(.*?)\s*([=!]=|[<>]=?)\s*(.*)$/.exec(filter) ?? [];
   const [found] = select(item, path);
@@ -45,12 +46,13 @@ function holds(item: unknown, filter: string): boolean {
 export function select(root: unknown, path: string): unknown[] {
   let values = [root];
   for (let rest = path.trim().replace(/^[$@]/, "").replace(/^\w/, ".$&"); rest !== "";) {
-    const [whole, dots, name, filter, indices = ""] = step.exec(rest) ?? [];
+    const [whole, dots, name, filter, indices = ""] = stepPattern.exec(rest) ?? [];
     if (!whole) throw new Error(`error parsing jsonpath ${path}, unexpected "${rest}"`);
     values = (dots === ".." ? values.flatMap(withDescendants) : values).flatMap((value) => {
-      if (name !== undefined) return field(value, name);
-      if (filter !== undefined) return childrenOf(value).filter((item) => holds(item, filter));
-      return indices.split(",").flatMap((index) => subscript(value, index.trim()));
+      if (name !== undefined) return selectField(value, name);
+      if (filter !== undefined)
+        return childrenOf(value).filter((item) => matchesFilter(item, filter));
+      return indices.split(",").flatMap((index) => selectSubscript(value, index.trim()));
     });
     rest = rest.slice(whole.length);
   }
@@ -66,10 +68,11 @@ export const printValue = (value: unknown) =>
 
 /** Fills in a template such as `{range .items[*]}{.metadata.name}{"\n"}{end}`. */
 export function render(root: unknown, template: string): string {
+  // Plain text is at the even indexes, and the actions in braces at the odd ones.
   const tokens = template.split(/(\{(?:"[^"]*"|[^}"])*\})/);
   if (tokens.some((token, i) => i % 2 === 0 && token.includes("{")))
     throw new Error(`error parsing jsonpath ${template}, unclosed action`);
-  const block = (value: unknown, from: number): { text: string; end: number } => {
+  const renderBlock = (value: unknown, from: number): { text: string; end: number } => {
     let text = "";
     for (let i = from; i < tokens.length; i++) {
       const action = tokens[i]!.slice(1, -1).trim();
@@ -78,8 +81,8 @@ export function render(root: unknown, template: string): string {
       else if (/^['"]/.test(action)) text += JSON.parse(`"${action.slice(1, -1)}"`);
       else if (action.startsWith("range ")) {
         for (const item of select(value, action.slice("range ".length)))
-          text += block(item, i + 1).text;
-        i = block(undefined, i + 1).end;
+          text += renderBlock(item, i + 1).text;
+        i = renderBlock(undefined, i + 1).end;
       } else
         text += select(action.startsWith("$") ? root : value, action)
           .map(printValue)
@@ -87,5 +90,5 @@ export function render(root: unknown, template: string): string {
     }
     return { text, end: tokens.length };
   };
-  return block(root, 0).text;
+  return renderBlock(root, 0).text;
 }

@@ -15,7 +15,7 @@ const linesOf = (text: string): string[] => text.match(/[^\n]*\n|[^\n]+/g) ?? []
 function changesBetween(a: string[], b: string[], comparator?: LineComparator): Change[] {
   const changes: Change[] = [];
   let [i, j, fromA, fromB] = [0, 0, 0, 0];
-  const finish = () => {
+  const flushChange = () => {
     if (i === fromA && j === fromB) return;
     changes.push({
       before: { at: fromA, lines: a.slice(fromA, i) },
@@ -23,16 +23,16 @@ function changesBetween(a: string[], b: string[], comparator?: LineComparator): 
     });
   };
   for (const { added, removed, count } of diffArrays(a, b, { comparator })) {
-    if (!added && !removed) finish();
+    if (!added && !removed) flushChange();
     if (!added) i += count;
     if (!removed) j += count;
     if (!added && !removed) [fromA, fromB] = [i, j];
   }
-  finish();
+  flushChange();
   return changes;
 }
 
-const marked = (mark: string, lines: readonly string[]): string =>
+const prefixLines = (mark: string, lines: readonly string[]): string =>
   lines
     .map((line) => mark + (line.endsWith("\n") ? line : `${line}\n\\ No newline at end of file\n`))
     .join("");
@@ -47,7 +47,7 @@ export function normalDiff(first: string, second: string, comparator?: LineCompa
     .map(({ before, after }) => {
       const letter = before.lines.length === 0 ? "a" : after.lines.length === 0 ? "d" : "c";
       const middle = letter === "c" ? "---\n" : "";
-      return `${range(before)}${letter}${range(after)}\n${marked("< ", before.lines)}${middle}${marked("> ", after.lines)}`;
+      return `${range(before)}${letter}${range(after)}\n${prefixLines("< ", before.lines)}${middle}${prefixLines("> ", after.lines)}`;
     })
     .join("");
 }
@@ -79,11 +79,11 @@ export function unifiedDiff(
       let text = `@@ -${range("before")} +${range("after")} @@\n`;
       let at = head.before.at - leading;
       for (const { before, after } of hunk) {
-        text += marked(" ", lines.slice(at, before.at));
-        text += marked("-", before.lines) + marked("+", after.lines);
+        text += prefixLines(" ", lines.slice(at, before.at));
+        text += prefixLines("-", before.lines) + prefixLines("+", after.lines);
         at = endOf(before);
       }
-      return text + marked(" ", lines.slice(at, at + trailing));
+      return text + prefixLines(" ", lines.slice(at, at + trailing));
     })
     .join("");
 }

@@ -56,7 +56,7 @@ function toJson(document: Document, lines: LineCounter, { onDuplicate }: YamlOpt
   const lineOf = (node: { range?: readonly number[] | null }) =>
     lines.linePos(node.range?.[0] ?? 0).line;
   const anchors = new Map<string, unknown>();
-  const open = new Set<unknown>();
+  const enclosingNodes = new Set<unknown>();
   let [aliasDepth, aliasedNodes] = [0, 0];
 
   function entriesOf(map: YAMLMap): Map<string, unknown> {
@@ -88,7 +88,7 @@ function toJson(document: Document, lines: LineCounter, { onDuplicate }: YamlOpt
   function aliasedValue(name: string): unknown {
     const node = anchors.get(name);
     if (!node) throw new Error(`yaml: unknown anchor '${name}' referenced`);
-    if (open.has(node)) throw new Error(`yaml: anchor '${name}' value contains itself`);
+    if (enclosingNodes.has(node)) throw new Error(`yaml: anchor '${name}' value contains itself`);
     aliasDepth++;
     const value = valueOf(node);
     aliasDepth--;
@@ -102,9 +102,9 @@ function toJson(document: Document, lines: LineCounter, { onDuplicate }: YamlOpt
     if (!isScalar(node) && !isSeq(node) && !isMap(node)) return null;
     if (node.anchor && aliasDepth === 0) anchors.set(node.anchor, node);
     if (isScalar(node)) return scalarValue(node);
-    open.add(node);
+    enclosingNodes.add(node);
     const value = isSeq(node) ? node.items.map(valueOf) : Object.fromEntries(entriesOf(node));
-    open.delete(node);
+    enclosingNodes.delete(node);
     return value;
   }
 

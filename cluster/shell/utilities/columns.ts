@@ -48,10 +48,10 @@ const characterSet = (written: string): string[] =>
     ...unescaped(written).matchAll(/\[:(\w+):\]|(\[.\*\d*\]|\[=.=\])|([ -~])-([ -~])|[^]/gu),
   ].flatMap(([all, name, other, from, to = ""]) => {
     if (other) throw new NotSimulated(other);
-    if (name) return ascii.filter((sign) => characterClass(name).test(sign));
+    if (name) return ascii.filter((character) => characterClass(name).test(character));
     if (from && from > to)
       throw new CommandError(`range-endpoints of '${all}' are in reverse collating sequence order`);
-    return from ? ascii.filter((sign) => sign >= from && sign <= to) : all;
+    return from ? ascii.filter((character) => character >= from && character <= to) : all;
   });
 
 function tr(call: Call): Promise<void> {
@@ -68,20 +68,24 @@ function tr(call: Call): Promise<void> {
     (deletes ? Boolean(second) !== squeezes : !second?.length && !squeezes)
   )
     throw new CommandError("usage: tr [-cds] SET1 [SET2]");
-  const places = new Map(first.map((sign, i) => [sign, i]));
-  const isInFirst = (sign: string) => places.has(sign) !== isComplement;
-  const repeated = new Set(second);
+  const indexInFirst = new Map(first.map((character, i) => [character, i]));
+  const isInFirst = (character: string) => indexInFirst.has(character) !== isComplement;
+  const secondSet = new Set(second);
   let previous = "";
   return eachLine(call, [], (line, ending) => {
     let output = "";
     call.spend(line.length / 2);
-    for (let sign of line + ending) {
-      if (deletes && isInFirst(sign)) continue;
-      if (second && !deletes && isInFirst(sign))
-        sign = second[places.get(sign) ?? Infinity] ?? second.at(-1)!;
-      if (squeezes && sign === previous && (second ? repeated.has(sign) : isInFirst(sign)))
+    for (let character of line + ending) {
+      if (deletes && isInFirst(character)) continue;
+      if (second && !deletes && isInFirst(character))
+        character = second[indexInFirst.get(character) ?? Infinity] ?? second.at(-1)!;
+      if (
+        squeezes &&
+        character === previous &&
+        (second ? secondSet.has(character) : isInFirst(character))
+      )
         continue;
-      output += previous = sign;
+      output += previous = character;
     }
     call.stdout(output);
   });

@@ -55,6 +55,7 @@ export function date({ args, clock, stdout, terminal }: Call): void {
       z: "+0000",
       "%": "%",
     },
+    // January 1, 1970 was a Thursday.
     a: "Thu Fri Sat Sun Mon Tue Wed".split(" ").at(Math.floor(s / 86_400) % 7),
     b: "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(" ")[Number(m) - 1],
   };

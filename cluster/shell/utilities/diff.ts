@@ -15,14 +15,14 @@ export async function diff(call: Call): Promise<number> {
     texts.push(isEmpty ? "" : await inputOf(call, [name], 2));
   }
   const [first = "", second = ""] = texts;
-  const essence = (line: string): string => {
+  const normalizeLine = (line: string): string => {
     const text = options.has("i") ? line.toLowerCase() : line;
     if (options.has("w")) return text.replace(/\s+/g, "");
     return options.has("b") ? text.replace(/\s+/g, " ").trimEnd() : text;
   };
   const isSame = (a: string, b: string): boolean => {
     call.spend(1 + (a.length + b.length) / 100);
-    return essence(a) === essence(b);
+    return normalizeLine(a) === normalizeLine(b);
   };
   const isUnified = options.has("u") || options.has("U");
   const context = Math.max(0, Math.floor(numberOf(options.get("U")?.[0] ?? "3")));

@@ -12,24 +12,24 @@ function ls(call: Call): void {
     // The terminal has GNU's ls, and a container has BusyBox's.
     if (!files.exists(path(name)))
       throw new CommandError(`${name}: No such file or directory`, call.terminal ? 2 : 1);
-    const inside = files.list(path(name));
-    if (inside && operands.length > 1) call.stdout(`${i > 0 ? "\n" : ""}${name}:\n`);
-    const shown = inside?.filter((one) => options.has("a") || options.has("A") || one[0] !== ".");
-    const long = (one: string) => {
-      const size = files.read(path(inside ? `${name}/${one}` : one))?.length;
+    const entries = files.list(path(name));
+    if (entries && operands.length > 1) call.stdout(`${i > 0 ? "\n" : ""}${name}:\n`);
+    const shown = entries?.filter((one) => options.has("a") || options.has("A") || one[0] !== ".");
+    const formatLong = (one: string) => {
+      const size = files.read(path(entries ? `${name}/${one}` : one))?.length;
       const mode = size === undefined ? "drwxr-xr-x" : "-rw-r--r--";
       return `${mode} 1 root root ${String(size ?? 4096).padStart(6)} ${one}`;
     };
     printLines(
       call,
-      (shown ?? [name]).map((one) => (options.has("l") ? long(one) : one)),
+      (shown ?? [name]).map((one) => (options.has("l") ? formatLong(one) : one)),
     );
   }
 }
 
 const baseOf = (name: string) => name.split("/").filter(Boolean).at(-1) ?? name.slice(0, 1);
 
-const copying =
+const copyCommand =
   (removesSource: boolean): Command =>
   (call) => {
     const { files, path } = call;
@@ -50,8 +50,8 @@ const copying =
 export const fileCommands: Readonly<Record<string, Command>> = {
   pwd: ({ path, stdout }) => stdout(`${path(".") || "/"}\n`),
   ls,
-  cp: copying(false),
-  mv: copying(true),
+  cp: copyCommand(false),
+  mv: copyCommand(true),
   tee(call) {
     const { options, operands } = parseOptions(call.args, "a|append");
     const writers = [

@@ -20,27 +20,28 @@ export async function grep(call: Call): Promise<number> {
   if (call.args.includes("--color=always")) throw new NotSimulated("--color=always");
   const { options, operands } = parseOptions(
     call.args.map((arg, i) =>
+      // `-3` is short for `-C3`, unless it is the value of the previous option.
       /^-[eABCm]?-?$/.test(call.args[i - 1] ?? "") ? arg : arg.replace(/^-(?=\d+$)/, "-C"),
     ),
     spec,
   );
-  const given =
+  const patternArgs =
     options.has("e") || options.has("f") ? (options.get("e") ?? []) : operands.splice(0, 1);
-  if (given.length === 0 && !options.has("f"))
+  if (patternArgs.length === 0 && !options.has("f"))
     throw new CommandError("usage: grep [OPTION]... PATTERN [FILE]...", 2);
   const sources = [
-    ...given.flatMap((one) => one.split("\n")),
+    ...patternArgs.flatMap((one) => one.split("\n")),
     ...(options.has("f") ? await allLines(call, options.get("f")!, 2) : []),
   ];
   const dialect = options.has("P") ? "perl" : options.has("E") ? "extended" : "basic";
-  const any = sources
+  const alternatives = sources
     .map((one) => (options.has("F") ? escapePattern(one) : translateRegExp(one, dialect)))
     .join("|");
   const source = options.has("x")
-    ? `^(?:${any})$`
+    ? `^(?:${alternatives})$`
     : options.has("w") && !options.has("o")
-      ? `(?:^|\\W)(?:${any})(?:\\W|$)`
-      : any;
+      ? `(?:^|\\W)(?:${alternatives})(?:\\W|$)`
+      : alternatives;
   const pattern = new Pattern(
     source,
     "perl",
@@ -48,13 +49,13 @@ export async function grep(call: Call): Promise<number> {
     options.has("i") ? "i" : "",
     dialect !== "perl",
   );
-  const count = (name: string, otherwise: string) =>
+  const numericOption = (name: string, otherwise: string) =>
     numberOf(options.get(name)?.at(-1) ?? otherwise);
   const context = options.get("C")?.at(-1) ?? "0";
-  const [after, before] = [count("A", context), count("B", context)];
+  const [after, before] = [numericOption("A", context), numericOption("B", context)];
   const hasGroups = ["A", "B", "C"].some((name) => options.has(name));
   const endsAtFirst = ["q", "l", "L"].some((name) => options.has(name));
-  const most = endsAtFirst ? 1 : options.has("m") ? count("m", "") : Infinity;
+  const maxMatches = endsAtFirst ? 1 : options.has("m") ? numericOption("m", "") : Infinity;
   const names = options.has("r")
     ? (operands.length > 0 ? operands : [""]).flatMap((name) => filesBelow(call, name))
     : operands;
@@ -64,18 +65,20 @@ export async function grep(call: Call): Promise<number> {
 
   async function search(name: string): Promise<void> {
     const label = name === "-" ? "(standard input)" : name;
-    let [number, matches, trailing, printed] = [0, 0, 0, -1];
-    const earlier: string[] = [];
-    function print(text: string, at: number, sign: string): void {
-      if (hasGroups && hasPrinted && at > printed + 1) call.stdout("--\n");
-      [printed, hasPrinted] = [at, true];
-      call.stdout(`${showsName ? label + sign : ""}${options.has("n") ? at + sign : ""}${text}\n`);
+    let [number, matches, trailingLeft, lastPrintedLine] = [0, 0, 0, -1];
+    const leadingLines: string[] = [];
+    function print(text: string, at: number, separator: string): void {
+      if (hasGroups && hasPrinted && at > lastPrintedLine + 1) call.stdout("--\n");
+      [lastPrintedLine, hasPrinted] = [at, true];
+      call.stdout(
+        `${showsName ? label + separator : ""}${options.has("n") ? at + separator : ""}${text}\n`,
+      );
     }
     function onLine(line: string): boolean {
       number++;
-      if (matches < most && (sources.length > 0 && pattern.test(line)) !== options.has("v")) {
+      if (matches < maxMatches && (sources.length > 0 && pattern.test(line)) !== options.has("v")) {
         matches++;
-        if (endsAtFirst || options.has("c")) return matches < most;
+        if (endsAtFirst || options.has("c")) return matches < maxMatches;
         if (options.has("o")) {
           for (const { start, end, groups } of pattern.findAll(line))
             if (
@@ -83,14 +86,15 @@ export async function grep(call: Call): Promise<number> {
               !(options.has("w") && /\w/.test(line.charAt(start - 1) + line.charAt(end)))
             )
               print(groups[0]!, number, ":");
-          return matches < most;
+          return matches < maxMatches;
         }
-        for (const [i, one] of earlier.entries()) print(one, number - earlier.length + i, "-");
+        for (const [i, one] of leadingLines.entries())
+          print(one, number - leadingLines.length + i, "-");
         print(line, number, ":");
-        [earlier.length, trailing] = [0, after];
-      } else if (trailing-- > 0) print(line, number, "-");
-      else if (earlier.push(line) > before) earlier.shift();
-      return matches < most || trailing > 0;
+        [leadingLines.length, trailingLeft] = [0, after];
+      } else if (trailingLeft-- > 0) print(line, number, "-");
+      else if (leadingLines.push(line) > before) leadingLines.shift();
+      return matches < maxMatches || trailingLeft > 0;
     }
     await eachLine(call, [name], onLine, 2);
     total += matches;

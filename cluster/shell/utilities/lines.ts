@@ -3,6 +3,7 @@ import { decodeBase64, encodeBase64, utf8Bytes } from "@/cluster/basics/serializ
 import { allLines, eachLine, inputOf, printLines } from "../input";
 import { CommandError, linesOf, numberOf, parseOptions, type Call, type Command } from "../process";
 
+/** Turns `-5` into `-n5`, unless it is the value of `-n` or `-c`. */
 const withLineCount = (args: readonly string[]) =>
   args.map((arg, i) => (/^-[nc]$/.test(args[i - 1] ?? "") ? arg : arg.replace(/^-(?=\d+$)/, "-n")));
 
@@ -40,8 +41,8 @@ async function tail(call: Call): Promise<void> {
     i === 0 ? arg.replace(/^(?=\+\d+$)/, "-n") : arg,
   );
   const { options, operands } = parseOptions(args, "n|lines= c|bytes= f|F");
-  const written = (options.get("c") ?? options.get("n"))?.at(-1) ?? "10";
-  const [count, isFromStart] = [Math.abs(numberOf(written)), written[0] === "+"];
+  const countText = (options.get("c") ?? options.get("n"))?.at(-1) ?? "10";
+  const [count, isFromStart] = [Math.abs(numberOf(countText)), countText[0] === "+"];
   const [name] = operands;
   const current = () => call.files.read(call.path(name!));
   const isFollowing = options.has("f") && name !== undefined;
@@ -153,12 +154,12 @@ export const lineCommands: Readonly<Record<string, Command>> = {
     );
   },
   envsubst(call) {
-    const [only] = parseOptions(call.args, "").operands;
+    const [shellFormat] = parseOptions(call.args, "").operands;
     const reference = /\$(?:([A-Za-z_]\w*)|\{([A-Za-z_]\w*)\})/g;
     const names =
-      only === undefined
+      shellFormat === undefined
         ? undefined
-        : [...only.matchAll(reference)].map(([, bare, braced]) => bare ?? braced);
+        : [...shellFormat.matchAll(reference)].map(([, bare, braced]) => bare ?? braced);
     const valueOf = (all: string, bare?: string, braced = bare) =>
       names?.includes(braced) === false ? all : (call.env.get(braced!) ?? "");
     return eachLine(call, [], (line, ending) =>

@@ -47,7 +47,7 @@ function parse(script: string, isExtended: boolean, spend: Call["spend"]): Instr
   let at = 0;
   /** The patterns so far, and those of the instruction that is being read. */
   const patterns: Pattern[] = [];
-  let firstOwn = 0;
+  let firstPatternOfInstruction = 0;
   const invalid = (why: string) => new CommandError(`-e expression #1, char ${at}: ${why}`);
   function take(pattern: RegExp): string | undefined {
     pattern.lastIndex = at;
@@ -55,7 +55,7 @@ function parse(script: string, isExtended: boolean, spend: Call["spend"]): Instr
     at += found?.length ?? 0;
     return found;
   }
-  function upTo(delimiter: string | undefined, isPattern = false): string {
+  function readUntil(delimiter: string | undefined, isPattern = false): string {
     let text = "";
     for (
       let piece;
@@ -67,13 +67,13 @@ function parse(script: string, isExtended: boolean, spend: Call["spend"]): Instr
     }
     return withCharacters(text);
   }
-  function compiled(source: string, flags: string): Pattern {
+  function compilePattern(source: string, flags: string): Pattern {
     if (source)
       patterns.push(
         new Pattern(source, isExtended ? "extended" : "basic", spend, /i/i.test(flags) ? "i" : ""),
       );
     // An empty pattern stands for the last one that was tried, which is only known here if there is no choice.
-    else if (patterns.length > 1 && patterns.length !== firstOwn + 1)
+    else if (patterns.length > 1 && patterns.length !== firstPatternOfInstruction + 1)
       throw new NotSimulated("an empty pattern after several others");
     const previous = patterns.at(-1);
     if (!previous) throw invalid("no previous regular expression");
@@ -81,20 +81,22 @@ function parse(script: string, isExtended: boolean, spend: Call["spend"]): Instr
   }
   function address(): Address | undefined {
     const delimiter = take(/\/|\\[^]/y)?.at(-1);
-    return delimiter ? compiled(upTo(delimiter, true), take(/I?/y)!) : take(/\+?\d+(~\d+)?|\$/y);
+    return delimiter
+      ? compilePattern(readUntil(delimiter, true), take(/I?/y)!)
+      : take(/\+?\d+(~\d+)?|\$/y);
   }
 
   const program: Instruction[] = [];
   const blocks: Instruction[] = [];
   while (take(/(?:[\s;]|#.*)*/y) !== undefined && at < script.length) {
-    firstOwn = patterns.length;
+    firstPatternOfInstruction = patterns.length;
     const from = address();
     if (take(/ *, *~/y)) throw new NotSimulated("ADDRESS,~N");
     const to = take(/ *, */y) && address();
     if (from === "0" && typeof to !== "object") throw invalid("invalid usage of line address 0");
     const isNegated = take(/ *!? */y)!.includes("!");
     const name = take(/[^]/y) ?? "";
-    const one: Instruction = {
+    const instruction: Instruction = {
       from,
       to,
       isNegated,
@@ -104,61 +106,69 @@ function parse(script: string, isExtended: boolean, spend: Call["spend"]): Instr
       target: Infinity,
       rangeStart: from === "0" ? 0 : undefined,
     };
-    if (name === "{") blocks.push(one);
+    if (name === "{") blocks.push(instruction);
     else if (name === "}") {
       if (blocks.length === 0) throw invalid("unexpected `}'");
       blocks.pop()!.target = program.length;
     } else if (name === "s" || name === "y") {
       const delimiter = take(/[^]/y);
-      const source = upTo(delimiter, name === "s");
-      one.text = upTo(delimiter);
-      one.flags = name === "y" ? source.replaceAll("\\\\", "\\") : take(/\w*/y)!;
-      if (name === "y") one.text = one.text.replaceAll("\\\\", "\\");
-      if (name === "s" && /(?<!\d)0+(?!\d)/.test(one.flags))
+      const source = readUntil(delimiter, name === "s");
+      instruction.text = readUntil(delimiter);
+      instruction.flags = name === "y" ? source.replaceAll("\\\\", "\\") : take(/\w*/y)!;
+      if (name === "y") instruction.text = instruction.text.replaceAll("\\\\", "\\");
+      if (name === "s" && /(?<!\d)0+(?!\d)/.test(instruction.flags))
         throw invalid("number option to `s' command may not be zero");
-      if (name === "y" && Array.from(one.flags).length !== Array.from(one.text).length)
+      if (
+        name === "y" &&
+        Array.from(instruction.flags).length !== Array.from(instruction.text).length
+      )
         throw invalid("strings for `y' command are different lengths");
-      if (name === "s" && /[mMew]/.test(one.flags)) throw new NotSimulated(`s///${one.flags}`);
-      if (name === "s" && /[^gpiI\d]/.test(one.flags)) throw invalid("unknown option to `s'");
-      if (name === "s") one.pattern = compiled(source, one.flags);
+      if (name === "s" && /[mMew]/.test(instruction.flags))
+        throw new NotSimulated(`s///${instruction.flags}`);
+      if (name === "s" && /[^gpiI\d]/.test(instruction.flags))
+        throw invalid("unknown option to `s'");
+      if (name === "s") instruction.pattern = compilePattern(source, instruction.flags);
     } else if (/[aic]/.test(name)) {
       take(/ *(\\\n|\\(?=[^\n]))?/y);
-      one.text = take(/(?:\\[^]|[^\n])*/y)!.replace(
+      instruction.text = take(/(?:\\[^]|[^\n])*/y)!.replace(
         /\\([^])/g,
         (_, sign: string) => ({ n: "\n", t: "\t" })[sign] ?? sign,
       );
-    } else if (/[:btTqQ]/.test(name)) one.text = take(/[^;\n}]*/y)!.trim();
+    } else if (/[:btTqQ]/.test(name)) instruction.text = take(/[^;\n}]*/y)!.trim();
     else if (/[rRwWelzF]/.test(name)) throw new NotSimulated(`the command ${name}`);
     else if (!/[pPdDnNgGhHx=]/.test(name))
       throw invalid(name ? `unknown command: \`${name}'` : "missing command");
     if (name !== "{" && take(/ *(?=[;\n}#]|$)/y) === undefined)
       throw invalid("extra characters after command");
-    program.push(one);
+    program.push(instruction);
   }
   if (blocks.length > 0) throw invalid("unmatched `{'");
-  for (const one of program.filter(({ name, text }) => /[btT]/.test(name) && text)) {
-    one.target = program.findIndex(({ name, text }) => name === ":" && text === one.text);
-    if (one.target < 0) throw invalid(`can't find label for jump to \`${one.text}'`);
+  for (const instruction of program.filter(({ name, text }) => /[btT]/.test(name) && text)) {
+    instruction.target = program.findIndex(
+      ({ name, text }) => name === ":" && text === instruction.text,
+    );
+    if (instruction.target < 0)
+      throw invalid(`can't find label for jump to \`${instruction.text}'`);
   }
   return program;
 }
 
 /** The replacement of `s`, with `&`, `\1`, and the changes of case `\U`, `\L`, `\u`, `\l` and `\E`. */
 function replacementFor(template: string, { groups }: Match): string {
-  let [mode, once] = ["E", ""];
-  const cased = (text: string, how: string) =>
+  let [mode, nextCharCase] = ["E", ""];
+  const changeCase = (text: string, how: string) =>
     /u/i.test(how) ? text.toUpperCase() : /l/i.test(how) ? text.toLowerCase() : text;
   return template.replace(/\\([^])|&|[^\\&]+/g, (all, sign: string = "") => {
     if (/[ULE]/.test(sign)) return ((mode = sign), "");
-    if (/[ul]/.test(sign)) return ((once = sign), "");
+    if (/[ul]/.test(sign)) return ((nextCharCase = sign), "");
     if (/\d/.test(sign) && Number(sign) >= groups.length)
       throw new CommandError(`invalid reference ${all} on \`s' command's RHS`);
-    const text = cased(
+    const text = changeCase(
       all === "&" || /\d/.test(sign) ? (groups[Number(sign)] ?? "") : sign || all,
       mode,
     );
-    const result = cased(text.slice(0, 1), once) + text.slice(1);
-    once = "";
+    const result = changeCase(text.slice(0, 1), nextCharCase) + text.slice(1);
+    nextCharCase = "";
     return result;
   });
 }
@@ -175,7 +185,7 @@ async function edit(
   write: (text: string) => void,
 ): Promise<number> {
   const read = readerOf(call, names, 2);
-  let [space, held, number, appended, hasReplaced, hasEnding, owesEnding] = [
+  let [patternSpace, holdSpace, lineNumber, appended, hasReplaced, hasEnding, needsLineBreak] = [
     "",
     "",
     0,
@@ -185,94 +195,102 @@ async function edit(
     false,
   ];
   /** The next line is only read ahead when `$` asks, so that a stream's lines are printed as they arrive. */
-  let ahead: Promise<string | undefined> | undefined;
-  const isLast = async () => (await (ahead ??= read())) === undefined;
+  let nextLine: Promise<string | undefined> | undefined;
+  const isLast = async () => (await (nextLine ??= read())) === undefined;
   function print(text: string, ends = true): void {
-    write((owesEnding ? "\n" : "") + text + (ends ? "\n" : ""));
-    owesEnding = !ends;
+    write((needsLineBreak ? "\n" : "") + text + (ends ? "\n" : ""));
+    needsLineBreak = !ends;
   }
-  async function next(keeps = false): Promise<boolean> {
+  async function readNextLine(keeps = false): Promise<boolean> {
     if (appended) print(chomp(appended));
-    const line = await (ahead ?? read());
-    [ahead, appended] = [undefined, ""];
+    const line = await (nextLine ?? read());
+    [nextLine, appended] = [undefined, ""];
     if (line === undefined) return false;
-    [space, hasEnding] = [limited((keeps ? `${space}\n` : "") + chomp(line)), line.endsWith("\n")];
-    number++;
+    [patternSpace, hasEnding] = [
+      limited((keeps ? `${patternSpace}\n` : "") + chomp(line)),
+      line.endsWith("\n"),
+    ];
+    lineNumber++;
     return true;
   }
   async function isAt(address: Address): Promise<boolean> {
-    if (typeof address !== "string") return address.test(space);
+    if (typeof address !== "string") return address.test(patternSpace);
     const [first = 0, step = 0] = address.split("~").map(Number);
     return address === "$"
       ? isLast()
       : step > 0
-        ? number >= first && (number - first) % step === 0
-        : number === first;
+        ? lineNumber >= first && (lineNumber - first) % step === 0
+        : lineNumber === first;
   }
-  async function applies(one: Instruction): Promise<boolean> {
-    const { from, to } = one;
+  async function applies(instruction: Instruction): Promise<boolean> {
+    const { from, to } = instruction;
     if (!from || !to) return !from || isAt(from);
-    const isStart = one.rangeStart === undefined;
+    const isStart = instruction.rangeStart === undefined;
     if (isStart && !(await isAt(from))) return false;
-    one.rangeStart ??= number;
+    instruction.rangeStart ??= lineNumber;
     const isEnd =
       typeof to === "string" && to !== "$"
-        ? number >= Number(to) + (to[0] === "+" ? one.rangeStart : 0)
+        ? lineNumber >= Number(to) + (to[0] === "+" ? instruction.rangeStart : 0)
         : (!isStart || to === "$") && (await isAt(to));
-    if (isEnd) one.rangeStart = undefined;
+    if (isEnd) instruction.rangeStart = undefined;
     return true;
   }
 
-  for (let keepsSpace = false; keepsSpace || (await next());) {
+  for (let keepsSpace = false; keepsSpace || (await readNextLine());) {
     let prints = !isQuiet;
     keepsSpace = hasReplaced = false;
     for (let i = 0; i < program.length; i++) {
-      const one = program[i]!;
-      const { name, text, flags } = one;
-      call.spend(3 + space.length / 100);
-      if ((await applies(one)) === one.isNegated) {
-        if (name === "{") i = one.target;
+      const instruction = program[i]!;
+      const { name, text, flags } = instruction;
+      call.spend(3 + patternSpace.length / 100);
+      if ((await applies(instruction)) === instruction.isNegated) {
+        if (name === "{") i = instruction.target;
         continue;
       }
       if (name === "s") {
         const first = Number(/\d+/.exec(flags)?.[0] ?? 1);
         let isChanged = false;
-        space = one.pattern!.replace(space, (match, n) =>
+        patternSpace = instruction.pattern!.replace(patternSpace, (match, n) =>
           n === first || (n > first && flags.includes("g"))
             ? ((isChanged = true), replacementFor(text, match))
             : undefined,
         );
         hasReplaced ||= isChanged;
-        if (isChanged && flags.includes("p")) print(space, hasEnding);
-      } else if (name === "y") space = transliterated(space, Array.from(flags), Array.from(text));
-      else if (name === "p") print(space, hasEnding);
-      else if (name === "P") print(space.split("\n", 1)[0]!);
-      else if (name === "=") print(String(number));
+        if (isChanged && flags.includes("p")) print(patternSpace, hasEnding);
+      } else if (name === "y")
+        patternSpace = transliterated(patternSpace, Array.from(flags), Array.from(text));
+      else if (name === "p") print(patternSpace, hasEnding);
+      else if (name === "P") print(patternSpace.split("\n", 1)[0]!);
+      else if (name === "=") print(String(lineNumber));
       else if (name === "i") print(text);
       else if (name === "a") appended = limited(`${appended}${text}\n`);
       else if (name === "h" || name === "H")
-        held = limited(name === "H" ? `${held}\n${space}` : space);
+        holdSpace = limited(name === "H" ? `${holdSpace}\n${patternSpace}` : patternSpace);
       else if (name === "g" || name === "G")
-        space = limited(name === "G" ? `${space}\n${held}` : held);
-      else if (name === "x") [space, held] = [held, space];
+        patternSpace = limited(name === "G" ? `${patternSpace}\n${holdSpace}` : holdSpace);
+      else if (name === "x") [patternSpace, holdSpace] = [holdSpace, patternSpace];
       else if (name === "c" || name === "d" || name === "D") {
-        if (name === "c" && one.rangeStart === undefined) print(text);
-        keepsSpace = name === "D" && space.includes("\n");
-        [space, prints, i] = [space.slice(space.indexOf("\n") + 1), false, Infinity];
+        if (name === "c" && instruction.rangeStart === undefined) print(text);
+        keepsSpace = name === "D" && patternSpace.includes("\n");
+        [patternSpace, prints, i] = [
+          patternSpace.slice(patternSpace.indexOf("\n") + 1),
+          false,
+          Infinity,
+        ];
       } else if (name === "n" || name === "N") {
         if (await isLast()) break;
-        if (name === "n" && prints) print(space);
-        await next(name === "N");
+        if (name === "n" && prints) print(patternSpace);
+        await readNextLine(name === "N");
       } else if (name === "q" || name === "Q") {
-        if (name === "q" && prints) print(space, hasEnding);
+        if (name === "q" && prints) print(patternSpace, hasEnding);
         if (name === "q" && appended) print(chomp(appended));
         return Number(text) || 0;
       } else if (name === "b" || name === "t" || name === "T") {
-        if (name === "b" || hasReplaced === (name === "t")) i = one.target;
+        if (name === "b" || hasReplaced === (name === "t")) i = instruction.target;
         hasReplaced &&= name === "b";
       }
     }
-    if (prints) print(space, hasEnding);
+    if (prints) print(patternSpace, hasEnding);
   }
   return 0;
 }

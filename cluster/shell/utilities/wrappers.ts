@@ -41,7 +41,7 @@ async function xargs(call: Call): Promise<number> {
     true,
   );
   const command = operands.length > 0 ? operands : ["echo"];
-  const [marker] = options.get("I") ?? [];
+  const [placeholder] = options.get("I") ?? [];
   const delimiter = options.has("0") ? "\0" : options.get("d")?.map((one) => unescaped(one))[0];
   const [maxWords, maxLines] = ["n", "L"].map((name) =>
     options.has(name) ? numberOf(options.get(name)![0]) : Infinity,
@@ -51,12 +51,14 @@ async function xargs(call: Call): Promise<number> {
   let [status, hasRun, lines, rest] = [0, false, 0, ""];
   const words: string[] = [];
   async function run(items: readonly string[]): Promise<void> {
-    const argv = marker
-      ? command.map((word) => word.split(marker).join(items[0]))
+    const argv = placeholder
+      ? command.map((word) => word.split(placeholder).join(items[0]))
       : [...command, ...items];
     if (options.has("t")) call.stderr(`${argv.join(" ")}\n`, true);
     const code = await call.run(argv, { readLine: linesFrom(""), isTerminal: false });
     status =
+      // As in GNU xargs: 127 if the command is not found, 124 if it exits with 255, 125 if SIGPIPE ends it,
+      // and otherwise 123. A status above 123 stops xargs.
       code === 0 ? status : code === 127 ? code : code === 255 ? 124 : code === 141 ? 125 : 123;
     [hasRun, lines] = [true, 0];
   }
@@ -66,15 +68,15 @@ async function xargs(call: Call): Promise<number> {
     isOver = line === undefined;
     const found = delimiter
       ? (rest + (line ?? "")).split(delimiter)
-      : wordsOf(chomp(line ?? ""), marker ? /\S.*/g : /(?:"[^"]*"|'[^']*'|\\.|\S)+/g);
+      : wordsOf(chomp(line ?? ""), placeholder ? /\S.*/g : /(?:"[^"]*"|'[^']*'|\\.|\S)+/g);
     if (delimiter && (!isOver || found.at(-1) === "")) rest = found.pop()!;
     words.push(...fewEnough(found));
-    const size = marker ? 1 : maxWords;
+    const size = placeholder ? 1 : maxWords;
     while (fewEnough(words).length >= size && status <= 123) await run(words.splice(0, size));
     if (words.length > 0 && status <= 123 && (isOver || (found.length > 0 && ++lines >= maxLines)))
       await run(words.splice(0));
   }
-  if (!hasRun && !marker && !options.has("r")) await run([]);
+  if (!hasRun && !placeholder && !options.has("r")) await run([]);
   return status;
 }
 

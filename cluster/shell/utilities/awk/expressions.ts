@@ -19,6 +19,7 @@ const arithmetic: Readonly<Record<string, (a: number, b: number) => number>> = {
   "%": (a, b) => a % divisor(b),
   "^": (a, b) => Number(pow(a, b)),
 };
+/** For each operator, the results of `order` for which it is true. */
 const comparisons: Readonly<Record<string, readonly number[]>> = {
   "<": [-1],
   "<=": [-1, 0],
@@ -29,14 +30,14 @@ const comparisons: Readonly<Record<string, readonly number[]>> = {
 };
 const keywords =
   /(?:if|else|while|for|do|in|break|continue|next|exit|return|delete|function|printf?|BEGIN|END)\b/y;
-const missing =
+const unsupportedNames =
   /(?:getline|system|close|gensub|strftime|systime|mktime|asorti?|s?rand|sin|cos|atan2|strtonum|patsplit|nextfile|switch|PROCINFO|ARG[CV]|OFMT|CONVFMT|FIELDWIDTHS|FPAT|RT|BEGINFILE|ENDFILE|ARGIND|typeof|isarray|and|x?or|compl|[lr]shift)\b/y;
 
-const placed = (place: NonNullable<Expression["place"]>): Expression => ({
+const assignableExpression = (place: NonNullable<Expression["place"]>): Expression => ({
   place,
   get: () => place().get(),
 });
-const calculated = (sign: string, a: Expression, b: Expression): Expression => ({
+const arithmeticExpression = (sign: string, a: Expression, b: Expression): Expression => ({
   get: () => arithmetic[sign]!(numberOf(a.get()), numberOf(b.get())),
 });
 export const awkString = (written: string): string => unescaped(written, '\\"/');
@@ -96,8 +97,10 @@ export abstract class ExpressionCompiler extends TokenReader {
   #assignment(target: Expression, sign: string, source: Expression): Expression {
     return {
       get() {
-        const [given, place] = [source.get(), target.place!()];
-        const value = sign ? arithmetic[sign]!(numberOf(place.get()), numberOf(given)) : given;
+        const [sourceValue, place] = [source.get(), target.place!()];
+        const value = sign
+          ? arithmetic[sign]!(numberOf(place.get()), numberOf(sourceValue))
+          : sourceValue;
         place.set(value);
         return value;
       },
@@ -167,7 +170,7 @@ export abstract class ExpressionCompiler extends TokenReader {
 
   #binary(signs: RegExp, operand: () => Expression): Expression {
     let left = operand();
-    for (let sign; (sign = this.take(signs));) left = calculated(sign, left, operand());
+    for (let sign; (sign = this.take(signs));) left = arithmeticExpression(sign, left, operand());
     return left;
   }
 
@@ -177,9 +180,9 @@ export abstract class ExpressionCompiler extends TokenReader {
     if (sign)
       return sign === "!"
         ? { get: () => Number(!isTrue(operand.get())) }
-        : calculated(sign, { get: () => 0 }, operand);
+        : arithmeticExpression(sign, { get: () => 0 }, operand);
     return this.take(/(\^|\*\*)(?!=)/y)
-      ? calculated(
+      ? arithmeticExpression(
           "^",
           operand,
           this.nested(() => this.#unary()),
@@ -194,7 +197,7 @@ export abstract class ExpressionCompiler extends TokenReader {
     if (!sign) return operand;
     if (!operand.place) this.unexpected();
     const changed = this.#assignment(operand, sign, { get: () => 1 });
-    return before ? changed : calculated(sign, changed, { get: () => -1 });
+    return before ? changed : arithmeticExpression(sign, changed, { get: () => -1 });
   }
 
   #primary(): Expression {
@@ -216,7 +219,7 @@ export abstract class ExpressionCompiler extends TokenReader {
       const index = this.nested(() =>
         this.peek(/\+\+|--/y) ? this.#increment() : this.#primary(),
       );
-      return placed(() => {
+      return assignableExpression(() => {
         const at = numberOf(index.get());
         return { get: () => runtime.field(at), set: (value) => runtime.setField(at, value) };
       });
@@ -225,14 +228,14 @@ export abstract class ExpressionCompiler extends TokenReader {
       const list = this.enclosed(/\)/y);
       return { list, get: () => list[0]?.get() ?? unset };
     }
-    if (this.peek(missing)) throw new NotSimulated(this.peek(missing)!);
+    if (this.peek(unsupportedNames)) throw new NotSimulated(this.peek(unsupportedNames)!);
     if (this.peek(keywords)) this.unexpected();
     const word = this.expect(/[A-Za-z_]\w*\(?/y);
     const name = word.replace("(", "");
-    const [least = 0, most = Infinity, builtin] = builtins.get(name) ?? [];
+    const [minArgs = 0, maxArgs = Infinity, builtin] = builtins.get(name) ?? [];
     if (builtin || name !== word) {
       const args = name !== word || this.take(/\(/y) ? this.enclosed(/\)/y) : [];
-      if (args.length < least || args.length > most)
+      if (args.length < minArgs || args.length > maxArgs)
         throw new NotSimulated(`${name}() with ${args.length} arguments`);
       return {
         get: () => (
@@ -244,14 +247,14 @@ export abstract class ExpressionCompiler extends TokenReader {
     if (!this.take(/\[/y))
       return {
         name,
-        ...placed(() => ({
+        ...assignableExpression(() => ({
           get: () => runtime.get(name),
           set: (value) => runtime.set(name, value),
         })),
       };
     const indexes = this.enclosed(/\]/y);
     if (this.peek(/\[/y)) throw new NotSimulated(`${name}[…][…]`);
-    return placed(() => {
+    return assignableExpression(() => {
       const [table, key] = [runtime.table(name), this.keyOf(indexes)];
       if (!table.has(key)) table.set(key, unset);
       return { get: () => table.get(key) ?? unset, set: (value) => void table.set(key, value) };

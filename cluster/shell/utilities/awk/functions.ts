@@ -19,7 +19,7 @@ export interface Expression {
 const text = (expression: Expression | undefined) => textOf(expression?.get() ?? unset);
 const number = (expression: Expression | undefined) => numberOf(expression?.get() ?? unset);
 /** awk counts characters, and JavaScript counts UTF-16 units. */
-const lengthOf = (whole: string): number => whole.replace(/[\udc00-\udfff]/g, "").length;
+const lengthOf = (source: string): number => source.replace(/[\udc00-\udfff]/g, "").length;
 export const patternOf = (runtime: Runtime, expression: Expression) =>
   runtime.pattern(expression.pattern ?? text(expression));
 
@@ -48,7 +48,7 @@ type Builtin = readonly [
   run: (args: readonly Expression[], runtime: Runtime) => Value,
 ];
 
-const substituting = (most: number): Builtin => [
+const substitutionBuiltin = (maxReplacements: number): Builtin => [
   2,
   3,
   ([pattern, replacement, target], runtime) => {
@@ -61,7 +61,7 @@ const substituting = (most: number): Builtin => [
     const result = patternOf(runtime, pattern!).replace(
       textOf(place.get()),
       ({ groups: [match = ""] }) =>
-        count < most
+        count < maxReplacements
           ? (count++, template.replace(/\\([\\&])|&/g, (_, sign?: string) => sign ?? match))
           : undefined,
     );
@@ -70,7 +70,7 @@ const substituting = (most: number): Builtin => [
   },
 ];
 
-/** Each function, after the numbers of arguments that it takes. */
+/** The built-in functions. Each entry has the fewest and the most arguments, and then the implementation. */
 export const builtins: ReadonlyMap<string, Builtin> = new Map(
   Object.entries<Builtin>({
     length: [
@@ -84,30 +84,30 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map(
     substr: [
       2,
       3,
-      ([whole, from, length]) => {
+      ([source, from, length]) => {
         const start = Math.max(0, Math.trunc(number(from)) - 1);
         const end = length ? start + Math.max(0, Math.trunc(number(length))) : undefined;
-        const all = text(whole);
-        return lengthOf(all) === all.length
-          ? all.slice(start, end)
-          : Array.from(all).slice(start, end).join("");
+        const subject = text(source);
+        return lengthOf(subject) === subject.length
+          ? subject.slice(start, end)
+          : Array.from(subject).slice(start, end).join("");
       },
     ],
     index: [
       2,
       2,
-      ([whole, part]) => {
-        const all = text(whole);
-        const at = all.indexOf(text(part));
-        return at < 0 ? 0 : lengthOf(all.slice(0, at)) + 1;
+      ([source, part]) => {
+        const subject = text(source);
+        const at = subject.indexOf(text(part));
+        return at < 0 ? 0 : lengthOf(subject.slice(0, at)) + 1;
       },
     ],
     split: [
       2,
       3,
-      ([whole, array, separator], runtime) => {
+      ([source, array, separator], runtime) => {
         const pieces = runtime.split(
-          text(whole),
+          text(source),
           separator?.pattern ?? textOf(separator?.get() ?? runtime.get("FS")),
           separator?.pattern !== undefined,
         );
@@ -117,15 +117,15 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map(
         return pieces.length;
       },
     ],
-    sub: substituting(1),
-    gsub: substituting(Infinity),
+    sub: substitutionBuiltin(1),
+    gsub: substitutionBuiltin(Infinity),
     match: [
       2,
       2,
-      ([whole, pattern], runtime) => {
-        const all = text(whole);
-        const found = patternOf(runtime, pattern!).find(all);
-        const start = found ? lengthOf(all.slice(0, found.start)) + 1 : 0;
+      ([source, pattern], runtime) => {
+        const subject = text(source);
+        const found = patternOf(runtime, pattern!).find(subject);
+        const start = found ? lengthOf(subject.slice(0, found.start)) + 1 : 0;
         runtime.set("RSTART", start);
         runtime.set("RLENGTH", found ? lengthOf(found.groups[0]!) : -1);
         return start;

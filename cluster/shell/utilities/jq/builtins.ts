@@ -39,17 +39,17 @@ import {
   type Spend,
 } from "./values";
 
-function expecting<T extends Json>(type: string): (value: Json | undefined) => T {
+function typeChecker<T extends Json>(type: string): (value: Json | undefined) => T {
   return (value = null) => {
     if (typeOf(value) !== type)
       throw new JqError(`${describeValue(value)} is not ${type === "array" ? "an" : "a"} ${type}`);
     return value as T;
   };
 }
-const [text, number, list] = [
-  expecting<string>("string"),
-  expecting<number>("number"),
-  expecting<Json[]>("array"),
+const [asString, asNumber, asArray] = [
+  typeChecker<string>("string"),
+  typeChecker<number>("number"),
+  typeChecker<Json[]>("array"),
 ];
 const object = (fields: Readonly<Record<string, Json>>) => new Map(Object.entries(fields));
 
@@ -80,21 +80,21 @@ function contains(a: Json, b: Json, spend: Spend, depth = 0): boolean {
 const patterns = new WeakMap<Context, Map<string, Pattern>>();
 
 function patternOf(source: Json | undefined, flags: Json | undefined, context: Context): Pattern {
-  const letters = text(flags ?? "").replace("g", "");
+  const letters = asString(flags ?? "").replace("g", "");
   if (/[^i]/.test(letters)) throw new NotSimulated(`the flags "${letters}"`);
   const known = patterns.get(context) ?? patterns.set(context, new Map()).get(context)!;
-  const key = `${letters}/${text(source)}`;
+  const key = `${letters}/${asString(source)}`;
   return (
     known.get(key) ??
-    known.set(key, new Pattern(text(source), "perl", context.spend, letters)).get(key)!
+    known.set(key, new Pattern(asString(source), "perl", context.spend, letters)).get(key)!
   );
 }
 
 /** In jq, `$` also matches before a final line break, which RE2 can't express. */
 function subjectOf(input: Json, source: Json | undefined): string {
-  if (text(input).endsWith("\n") && /(?<!\\)\$/.test(text(source)))
+  if (asString(input).endsWith("\n") && /(?<!\\)\$/.test(asString(source)))
     throw new NotSimulated("$ in a pattern for a text that ends with a line break");
-  return text(input);
+  return asString(input);
 }
 
 /** Offsets and lengths count code points. */
@@ -118,7 +118,9 @@ const sortedBy = (items: Json[], keys: Json[], spend: Spend) =>
   items.map((item, i) => [keys[i]!, item] as const).sort(([a], [b]) => compare(a, b, spend));
 
 /** The functions whose arguments are values, and that have one result. */
-const plain: Readonly<Record<string, (input: Json, args: Json[], context: Context) => Json>> = {
+const valueFunctions: Readonly<
+  Record<string, (input: Json, args: Json[], context: Context) => Json>
+> = {
   "not/0": (input) => !isTruthy(input),
   "type/0": typeOf,
   "length/0"(input) {
@@ -129,59 +131,63 @@ const plain: Readonly<Record<string, (input: Json, args: Json[], context: Contex
         ? Array.from(input).length
         : sizeOf(input);
   },
-  "utf8bytelength/0": (input) => utf8Bytes(text(input)).length,
+  "utf8bytelength/0": (input) => utf8Bytes(asString(input)).length,
   "keys/0": (input) => (isObject(input) ? sortedKeys(input) : keysOf(input)),
   "keys_unsorted/0": (input) => keysOf(input),
   "has/1": (input, [key]) =>
     isObject(input)
-      ? input.has(text(key))
-      : input !== null && number(key) >= 0 && number(key) < list(input).length,
+      ? input.has(asString(key))
+      : input !== null && asNumber(key) >= 0 && asNumber(key) < asArray(input).length,
   "contains/1": (input, [wanted], { spend }) => contains(input, wanted!, spend),
   "add/0": (input, _args, { spend }) =>
     entriesOf(input).reduce((sum: Json, [, value]) => operate("+", sum, value, spend), null),
   "tostring/0": (input, _args, { spend }) => toText(input, spend),
   "tojson/0": (input, _args, { spend }) => toJson(input, spend),
   "fromjson/0"(input, _args, { spend }) {
-    const values = fromJson(text(input), spend);
+    const values = fromJson(asString(input), spend);
     if (values.length !== 1) throw new JqError(`${describeValue(input)} is not one JSON value`);
     return values[0]!;
   },
   "tonumber/0"(input) {
-    if (typeof input !== "number" && !/^[-+]?(\d+(\.\d*)?|\.\d+)(e[-+]?\d+)?$/i.test(text(input)))
+    if (
+      typeof input !== "number" &&
+      !/^[-+]?(\d+(\.\d*)?|\.\d+)(e[-+]?\d+)?$/i.test(asString(input))
+    )
       throw new JqError(`${describeValue(input)} cannot be parsed as a number`);
     return Number(input);
   },
-  "ascii_downcase/0": (input) => text(input).replace(/[A-Z]+/g, (part) => part.toLowerCase()),
-  "ascii_upcase/0": (input) => text(input).replace(/[a-z]+/g, (part) => part.toUpperCase()),
-  "trim/0": (input) => text(input).trim(),
-  "startswith/1": (input, [part]) => text(input).startsWith(text(part)),
-  "endswith/1": (input, [part]) => text(input).endsWith(text(part)),
-  "split/1": (input, [separator], { spend }) => operate("/", text(input), text(separator), spend),
+  "ascii_downcase/0": (input) => asString(input).replace(/[A-Z]+/g, (part) => part.toLowerCase()),
+  "ascii_upcase/0": (input) => asString(input).replace(/[a-z]+/g, (part) => part.toUpperCase()),
+  "trim/0": (input) => asString(input).trim(),
+  "startswith/1": (input, [part]) => asString(input).startsWith(asString(part)),
+  "endswith/1": (input, [part]) => asString(input).endsWith(asString(part)),
+  "split/1": (input, [separator], { spend }) =>
+    operate("/", asString(input), asString(separator), spend),
   "split/2": (input, [source, flags], context) =>
-    patternOf(source, flags, context).split(text(input)),
+    patternOf(source, flags, context).split(asString(input)),
   "join/1": (input, [separator]) =>
     entriesOf(input).reduce(
       (joined, [, item], i) =>
         limited(
           joined +
-            (i > 0 ? text(separator) : "") +
-            (typeof item === "object" ? text(item ?? "") : String(item)),
+            (i > 0 ? asString(separator) : "") +
+            (typeof item === "object" ? asString(item ?? "") : String(item)),
         ),
       "",
     ),
-  "explode/0": (input) => Array.from(text(input), (sign) => sign.codePointAt(0)!),
+  "explode/0": (input) => Array.from(asString(input), (sign) => sign.codePointAt(0)!),
   "implode/0": (input) =>
-    list(input)
+    asArray(input)
       .map((code) =>
-        String.fromCodePoint(Math.min(0x10ffff, Math.max(0, Math.trunc(number(code))))),
+        String.fromCodePoint(Math.min(0x10ffff, Math.max(0, Math.trunc(asNumber(code))))),
       )
       .join(""),
   "indices/1"(input, [part = null], { spend }) {
     if (input === null) return null;
     const [items, wanted] =
       typeof input === "string"
-        ? [Array.from(input), Array.from(text(part))]
-        : [list(input), Array.isArray(part) ? part : [part]];
+        ? [Array.from(input), Array.from(asString(part))]
+        : [asArray(input), Array.isArray(part) ? part : [part]];
     return items.flatMap((_, at) =>
       wanted.length > 0 &&
       wanted.every((one, i) => at + i < items.length && compare(one, items[at + i]!, spend) === 0)
@@ -194,28 +200,30 @@ const plain: Readonly<Record<string, (input: Json, args: Json[], context: Contex
   "_matches/2"(input, [source, flags], context) {
     const pattern = patternOf(source, flags, context);
     const subject = subjectOf(input, source);
-    const matches = text(flags ?? "").includes("g")
+    const matches = asString(flags ?? "").includes("g")
       ? [...pattern.findAll(subject, true)]
       : [pattern.find(subject) ?? []].flat();
     context.spend((matches.length * subject.length) / 100);
     return matches.map((match) => matchOf(match, pattern, subject));
   },
-  "floor/0": (input) => Math.floor(number(input)),
-  "ceil/0": (input) => Math.ceil(number(input)),
-  "round/0": (input) => Math.sign(number(input)) * Math.round(Math.abs(number(input))),
-  "sqrt/0": (input) => Math.sqrt(number(input)),
-  "pow/2": (_input, [base, exponent]) => Number(pow(number(base), number(exponent))),
+  "floor/0": (input) => Math.floor(asNumber(input)),
+  "ceil/0": (input) => Math.ceil(asNumber(input)),
+  "round/0": (input) => Math.sign(asNumber(input)) * Math.round(Math.abs(asNumber(input))),
+  "sqrt/0": (input) => Math.sqrt(asNumber(input)),
+  "pow/2": (_input, [base, exponent]) => Number(pow(asNumber(base), asNumber(exponent))),
   "infinite/0": () => Infinity,
   "reverse/0": (input) =>
-    typeof input === "string" ? Array.from(input).reverse().join("") : reversed(list(input ?? [])),
+    typeof input === "string"
+      ? Array.from(input).reverse().join("")
+      : reversed(asArray(input ?? [])),
   "_sort/1": (input, [keys], { spend }) =>
     spellItems(
-      sortedBy(list(input), list(keys), spend).map(([, item]) => item),
-      list(input),
+      sortedBy(asArray(input), asArray(keys), spend).map(([, item]) => item),
+      asArray(input),
     ),
   "_group/1"(input, [keys], { spend }) {
     const groups: Json[][] = [];
-    for (const [i, [key, item]] of sortedBy(list(input), list(keys), spend).entries()) {
+    for (const [i, [key, item]] of sortedBy(asArray(input), asArray(keys), spend).entries()) {
       if (i === 0 || compare(key, groups.at(-1)![0]!, spend) !== 0) groups.push([key]);
       groups.at(-1)!.push(item);
     }
@@ -240,19 +248,22 @@ const plain: Readonly<Record<string, (input: Json, args: Json[], context: Contex
     }
     return result;
   },
-  "setpath/2": (input, [path, value], { spend }) => withPath(input, list(path), value, spend),
-  "delpaths/1": (input, [paths], { spend }) => withoutPaths(input, list(paths).map(list), spend),
+  "setpath/2": (input, [path, value], { spend }) => withPath(input, asArray(path), value, spend),
+  "delpaths/1": (input, [paths], { spend }) =>
+    withoutPaths(input, asArray(paths).map(asArray), spend),
   "error/1"(_input, [value = null]) {
     throw new JqError(value);
   },
   "env/0": (_input, _args, { env }) => env,
   "now/0": (_input, _args, context) => (context.now() - unixEpoch) / 1_000,
   "todate/0": (input) =>
-    timestamp(unixEpoch + Math.max(-1e10, Math.min(1e11, number(input))) * 1_000),
+    timestamp(unixEpoch + Math.max(-1e10, Math.min(1e11, asNumber(input))) * 1_000),
   "fromdate/0"(input) {
-    const time = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ$/.test(text(input)) ? timeOf(text(input)) : NaN;
+    const time = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ$/.test(asString(input))
+      ? timeOf(asString(input))
+      : NaN;
     if (Number.isNaN(time))
-      throw new JqError(`date "${text(input)}" does not match format "%Y-%m-%dT%H:%M:%SZ"`);
+      throw new JqError(`date "${asString(input)}" does not match format "%Y-%m-%dT%H:%M:%SZ"`);
     return (time - unixEpoch) / 1_000;
   },
 };
@@ -264,25 +275,25 @@ function keysOf(input: Json): Json[] {
 }
 
 /** The functions that take filters, track paths or have several results. */
-const streaming: Readonly<Record<string, Callable>> = {
+const filterFunctions: Readonly<Record<string, Callable>> = {
   "empty/0": () => {},
   "path/1": ([filter], input, _path, scope, emit) =>
     pathsOf(filter!, input, scope).forEach((path) => emit(path)),
   "getpath/1": ([filter], input, path, scope, emit) =>
     filter!(input, undefined, scope, (keys) => {
       let [value, at]: [Json, Path] = [input, path];
-      for (const key of list(keys)) [value, at] = [index(value, key), pathInto(at, value, key)];
+      for (const key of asArray(keys)) [value, at] = [index(value, key), pathInto(at, value, key)];
       emit(value, at);
     }),
   "limit/2"([count, filter], input, path, scope, emit) {
     for (const most of collectResults(count!, input, scope)) {
-      let left = number(most);
+      let left = asNumber(most);
       if (left > 0)
         until(filter!, input, path, scope, (value, at) => (emit(value, at), --left > 0));
     }
   },
   "range/3"(args, input, _path, scope, emit) {
-    const bounds: Filter = combineResults(args, (values) => values.map(number));
+    const bounds: Filter = combineResults(args, (values) => values.map(asNumber));
     for (const [from, to, by] of collectResults(bounds, input, scope) as [number, number, number][])
       for (let value = from; by > 0 ? value < to : by < 0 && value > to; value += by) {
         scope.context.spend(2);
@@ -309,7 +320,7 @@ const typeFilters = ["array", "object", "string", "number", "boolean", "null"].m
 );
 
 /** The functions that are written in jq. Each is compiled when a program first names it. */
-const derived = [
+const jqDefinitions = [
   ...typeFilters,
   "values: select(. != null)",
   'iterables: select(type == "array" or type == "object")',
@@ -391,17 +402,17 @@ function signatureOf(definition: string): string {
 export function builtinsFor(context: Context): (signature: string) => Callable | undefined {
   const compiled = new Map<string, Callable>();
   return function find(signature) {
-    const apply = plain[signature];
+    const apply = valueFunctions[signature];
     if (apply)
       return (args, ...rest) =>
         combineResults(
           args,
           (values, input) => (context.spend(sizeOf(input) / 10), apply(input, values, context)),
         )(...rest);
-    const known = streaming[signature] ?? compiled.get(signature);
+    const known = filterFunctions[signature] ?? compiled.get(signature);
     const source = known
       ? undefined
-      : derived.find(
+      : jqDefinitions.find(
           (one) => one.startsWith(signature.split("/")[0]!) && signatureOf(one) === signature,
         );
     if (source)

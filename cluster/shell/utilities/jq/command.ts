@@ -65,21 +65,21 @@ async function run(call: Call): Promise<number> {
   );
   if (options.get("indent")?.[0] === "0") throw new NotSimulated("--indent 0 (use -c)");
   const [source = ".", ...names] = operands;
-  const waiting: Json[] = [];
-  let read = 0;
-  const apply = compile(call, source, variables, () => waiting[read++]);
+  const queuedInputs: Json[] = [];
+  let nextInput = 0;
+  const apply = compile(call, source, variables, () => queuedInputs[nextInput++]);
   const indent = options.has("c")
     ? ""
     : options.has("tab")
       ? "\t"
       : " ".repeat(Math.max(0, Math.min(7, numberOf(options.get("indent")?.[0] ?? "2"))));
-  let [hasFailed, last] = [false, undefined as Json | undefined];
+  let [hasFailed, lastOutput] = [false, undefined as Json | undefined];
   function print(value: Json): void {
     const isRaw = typeof value === "string" && (options.has("r") || options.has("j"));
     const text = isRaw ? value : toJson(value, spend, indent, options.has("S"));
     spend(10 + text.length / 50);
     call.stdout(options.has("j") ? text : `${text}\n`);
-    last = value;
+    lastOutput = value;
   }
   function process(input: Json): void {
     try {
@@ -94,9 +94,9 @@ async function run(call: Call): Promise<number> {
   // Values are processed as they arrive, so that jq can follow a watch, unless the program may ask for later ones.
   const asksForInputs = /(?<![\w.$"])inputs?\b/.test(source);
   const onValue =
-    asksForInputs || options.has("s") ? (value: Json) => void waiting.push(value) : process;
+    asksForInputs || options.has("s") ? (value: Json) => void queuedInputs.push(value) : process;
   const reader = new JsonReader();
-  if (options.has("R") && options.has("s")) waiting.push(await inputOf(call, names, 2));
+  if (options.has("R") && options.has("s")) queuedInputs.push(await inputOf(call, names, 2));
   else if (asksForInputs || !options.has("n"))
     await eachLine(
       call,
@@ -110,10 +110,20 @@ async function run(call: Call): Promise<number> {
       `jq: keeping the digits of ${reader.rewrittenNumber} is not simulated, so it is read as ${Number(reader.rewrittenNumber)}\n`,
       true,
     );
-  if (options.has("s") && !options.has("R")) waiting.push(waiting.splice(0));
+  if (options.has("s") && !options.has("R")) queuedInputs.push(queuedInputs.splice(0));
   if (options.has("n")) process(null);
-  else while (read < waiting.length) process(waiting[read++]!);
-  return hasFailed ? 5 : !options.has("e") ? 0 : last === undefined ? 4 : isTruthy(last) ? 0 : 1;
+  else while (nextInput < queuedInputs.length) process(queuedInputs[nextInput++]!);
+  // jq exits with 5 after an error. With `-e`, it exits with 4 if there was no output, and with 1 if the
+  // last was false or null.
+  return hasFailed
+    ? 5
+    : !options.has("e")
+      ? 0
+      : lastOutput === undefined
+        ? 4
+        : isTruthy(lastOutput)
+          ? 0
+          : 1;
 }
 
 export const jq = (call: Call): Promise<number> =>

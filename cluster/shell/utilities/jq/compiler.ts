@@ -36,7 +36,7 @@ export type Dialect = "jq" | "yq";
 const asText = (value: Json): Json => (typeof value === "object" ? value : String(value));
 const identifier = /[A-Za-z_]\w*/y;
 const variable = /\$[A-Za-z_]\w*/y;
-const truth = (filter: Filter) => combineResults([filter], ([value]) => isTruthy(value!));
+const toBooleanFilter = (filter: Filter) => combineResults([filter], ([value]) => isTruthy(value!));
 
 /** Compiles a jq program to a filter. */
 export class Compiler extends TokenReader {
@@ -72,7 +72,7 @@ export class Compiler extends TokenReader {
     const signature = `${name}/${parameters.length}`;
     this.#names.push(signature);
     this.expect(/:/y);
-    const body = this.#within(
+    const body = this.#withNames(
       [...parameters, ...parameters.map((one) => `${one.replace("$", "")}/0`)],
       () => this.#pipe(),
     );
@@ -80,7 +80,7 @@ export class Compiler extends TokenReader {
     return defineFunction(signature, parameters, body);
   }
 
-  #within<T>(names: readonly string[], parse: () => T): T {
+  #withNames<T>(names: readonly string[], parse: () => T): T {
     const { length } = this.#names;
     this.#names.push(...names);
     const result = parse();
@@ -98,7 +98,7 @@ export class Compiler extends TokenReader {
   /** @param hasCommas false for the value of an object's entry */
   #pipe(hasCommas = true): Filter {
     return this.nested(() =>
-      this.#within([], () => {
+      this.#withNames([], () => {
         if (this.take(/def\b/y)) {
           const [define, rest] = [this.definition(), this.#pipe()];
           return (input, path, scope, emit) => rest(input, path, define(scope), emit);
@@ -132,16 +132,18 @@ export class Compiler extends TokenReader {
 
   #or(): Filter {
     let left = this.#and();
-    while (this.take(/or\b/y)) left = createIfFilter(left, constant(true), truth(this.#and()));
+    while (this.take(/or\b/y))
+      left = createIfFilter(left, constant(true), toBooleanFilter(this.#and()));
     return left;
   }
 
   #and(): Filter {
-    const product = () => this.#binary(/[*%](?!=)|\/(?![/=])/y, () => this.#bound());
+    const product = () => this.#binary(/[*%](?!=)|\/(?![/=])/y, () => this.#termOrBinding());
     const sum = () => (this.#isYq ? this.#yqArithmetic() : this.#binary(/[-+](?!=)/y, product));
     const comparison = () => this.#binary(/[=!]=|[<>]=?/y, sum);
     let left = comparison();
-    while (this.take(/and\b/y)) left = createIfFilter(left, truth(comparison()), constant(false));
+    while (this.take(/and\b/y))
+      left = createIfFilter(left, toBooleanFilter(comparison()), constant(false));
     return left;
   }
 
@@ -150,7 +152,7 @@ export class Compiler extends TokenReader {
     const signs = /[-+*%](?!=)|\/(?![/=])/y;
     let seen = "";
     return this.#binary(signs, () => {
-      const operand = this.#bound();
+      const operand = this.#termOrBinding();
       seen += this.peek(signs) ?? "";
       if (!/^(.?|\++|\*+)$/.test(seen))
         throw new NotSimulated("arithmetic in several steps without parentheses");
@@ -171,10 +173,10 @@ export class Compiler extends TokenReader {
   }
 
   /** A term, or `term as $x | body`. */
-  #bound(): Filter {
+  #termOrBinding(): Filter {
     const term = this.#term();
     if (!this.take(/as\b/y)) return term;
-    return this.#within([], () => {
+    return this.#withNames([], () => {
       const [bind, , body] = [this.#binder(), this.expect(/\|/y), this.#pipe()];
       return counted((input, path, scope, emit) =>
         term(input, spellingOf(path), scope, (value, at) =>
@@ -249,11 +251,11 @@ export class Compiler extends TokenReader {
       );
     if (this.peek(/["@]/y)) return this.#string();
     if (this.peek(variable)) return this.#variable();
-    if (this.take(/\(/y)) return this.#closed(/\)/y);
+    if (this.take(/\(/y)) return this.#pipeUntil(/\)/y);
     if (this.take(/\{/y)) return this.#object();
     if (this.take(/\[/y)) {
       if (this.take(/\]/y)) return constant([]);
-      const items = this.#closed(/\]/y);
+      const items = this.#pipeUntil(/\]/y);
       return counted((input, path, scope, emit) => emit(collectResults(items, input, scope, path)));
     }
     if (this.peek(/(?:then|elif|else|end|as|and|or|catch)\b/y)) this.unexpected();
@@ -271,7 +273,7 @@ export class Compiler extends TokenReader {
     );
   }
 
-  #closed(end: RegExp): Filter {
+  #pipeUntil(end: RegExp): Filter {
     const filter = this.#pipe();
     this.expect(end);
     return filter;
@@ -320,7 +322,7 @@ export class Compiler extends TokenReader {
           ? pieces[0]!
           : combineResults(pieces, (texts) => limited(texts.join("")));
       if (!this.takeHere(/\\\(/y)) this.unexpected();
-      pieces.push(formatted(this.#closed(/\)/y)));
+      pieces.push(formatted(this.#pipeUntil(/\)/y)));
     }
   }
 
@@ -341,7 +343,7 @@ export class Compiler extends TokenReader {
 
   #if(): Filter {
     const [test, first, next] = [
-      this.#closed(/then\b/y),
+      this.#pipeUntil(/then\b/y),
       this.#pipe(),
       this.expect(/(?:elif|else|end)\b/y),
     ];
@@ -351,14 +353,14 @@ export class Compiler extends TokenReader {
       next === "end"
         ? identity
         : next === "else"
-          ? this.#closed(/end\b/y)
+          ? this.#pipeUntil(/end\b/y)
           : this.nested(() => this.#if()),
     );
   }
 
   #fold(kind: string): Filter {
     const [source] = [this.#term(), this.expect(/as\b/y)];
-    return this.#within([], () => {
+    return this.#withNames([], () => {
       const [bind] = [this.#binder(), this.expect(/\(/y)];
       const [start, update, extract = identity] = this.#separated(/;/y, /\)/y, () => this.#pipe());
       if (!update) this.unexpected();

@@ -185,10 +185,10 @@ export const createAlternativeFilter = (left: Filter, right: Filter): Filter =>
     if (!hasValue) right(input, path, scope, emit);
   });
 
-export const createIfFilter = (test: Filter, first: Filter, second: Filter): Filter =>
+export const createIfFilter = (test: Filter, whenTrue: Filter, whenFalse: Filter): Filter =>
   counted((input, path, scope, emit) =>
     test(input, undefined, scope, (value) =>
-      (isTruthy(value) ? first : second)(input, path, scope, emit),
+      (isTruthy(value) ? whenTrue : whenFalse)(input, path, scope, emit),
     ),
   );
 
@@ -245,16 +245,16 @@ export function defineFunction(signature: string, parameters: readonly string[],
           );
         else bind(at + 1, inner);
       };
-      bind(0, { ...own, context: caller.context });
+      bind(0, { ...definitionScope, context: caller.context });
     };
-    const own = bindVariable(outer, { name: signature, run });
-    return own;
+    const definitionScope = bindVariable(outer, { name: signature, run });
+    return definitionScope;
   };
 }
 
 /** @param sign the operator without its `=`, such as `|` or `+` */
 export function createAssignmentFilter(left: Filter, sign: string, right: Filter): Filter {
-  const first = (old: Json, spelling: Spelling, scope: Scope) => {
+  const firstResult = (old: Json, spelling: Spelling, scope: Scope) => {
     let found: [Json, Spelling] | undefined;
     until(right, old, spelling, scope, (value, at) => ((found = [value, spellingOf(at)]), false));
     return found;
@@ -262,7 +262,9 @@ export function createAssignmentFilter(left: Filter, sign: string, right: Filter
   return counted((input, _path, scope, emit) => {
     if (sign === "|")
       return emit(
-        createUpdateFilter(left, input, scope, (old, spelling) => first(old, spelling, scope)),
+        createUpdateFilter(left, input, scope, (old, spelling) =>
+          firstResult(old, spelling, scope),
+        ),
       );
     right(input, undefined, scope, (value, at) =>
       emit(

@@ -70,18 +70,19 @@ export class YamlSource {
     if (typeof value !== "object" || value === null) return `${spelling ?? String(value)}\n`;
     const sharesKeys =
       isObject(value) && isMap(contents) && [...value.keys()].some((key) => contents.has(key));
-    const like = this.#nodes.get(value) ?? (sharesKeys || isSeq(contents) ? contents : null);
+    const originalNode =
+      this.#nodes.get(value) ?? (sharesKeys || isSeq(contents) ? contents : null);
     // In this schema every scalar is a string, so each is written exactly as it is given.
     const result = new Document(null, { schema: "failsafe" });
-    result.contents = this.#nodeOf(value, like);
-    if (like === contents) Object.assign(result, { commentBefore, comment });
+    result.contents = this.#nodeOf(value, originalNode);
+    if (originalNode === contents) Object.assign(result, { commentBefore, comment });
     const text = result.toString({
       indent,
       lineWidth: 0,
       singleQuote: null,
       flowCollectionPadding: false,
     });
-    return like === contents && directives?.docStart ? `---\n${text}` : text;
+    return originalNode === contents && directives?.docStart ? `---\n${text}` : text;
   }
 
   #jsonOf(value: unknown, node: unknown, depth: number): Json {
@@ -109,11 +110,11 @@ export class YamlSource {
 
   /** @param inPlace the input's node at the same place */
   #nodeOf(value: Json, inPlace: unknown, spelling?: Spelling): Node {
-    const like = this.#nodes.get(value) ?? inPlace;
+    const originalNode = this.#nodes.get(value) ?? inPlace;
     let node: Node;
     if (isObject(value)) {
       const pairs = new Map(
-        (isMap(like) ? like.items : []).map((pair) => [String(pair.key), pair]),
+        (isMap(originalNode) ? originalNode.items : []).map((pair) => [String(pair.key), pair]),
       );
       node = new YAMLMap();
       node.items = [...value].map(([name, item]) => {
@@ -128,24 +129,40 @@ export class YamlSource {
     } else if (Array.isArray(value)) {
       node = new YAMLSeq();
       node.items = value.map((item, i) =>
-        this.#nodeOf(item, isSeq(like) ? like.items[i] : null, spellingAt(value, i)),
+        this.#nodeOf(
+          item,
+          isSeq(originalNode) ? originalNode.items[i] : null,
+          spellingAt(value, i),
+        ),
       );
-    } else node = this.#scalarOf(value, like, spelling);
-    if (isScalar(like) || isMap(like) || isSeq(like))
-      Object.assign(node, { comment: like.comment, commentBefore: like.commentBefore });
-    if ((isMap(like) || isSeq(like)) && like.items.length > 0 && this.#keepsStyle)
-      Object.assign(node, { flow: like.flow });
+    } else node = this.#scalarOf(value, originalNode, spelling);
+    if (isScalar(originalNode) || isMap(originalNode) || isSeq(originalNode))
+      Object.assign(node, {
+        comment: originalNode.comment,
+        commentBefore: originalNode.commentBefore,
+      });
+    if (
+      (isMap(originalNode) || isSeq(originalNode)) &&
+      originalNode.items.length > 0 &&
+      this.#keepsStyle
+    )
+      Object.assign(node, { flow: originalNode.flow });
     return node;
   }
 
-  #scalarOf(value: string | number | boolean | null, like: unknown, spelling: Spelling): Scalar {
-    const isSame = isScalar(like) && like.value === value;
+  #scalarOf(
+    value: string | number | boolean | null,
+    originalNode: unknown,
+    spelling: Spelling,
+  ): Scalar {
+    const isSame = isScalar(originalNode) && originalNode.value === value;
     if (typeof value !== "string")
-      return new Scalar(spelling ?? (isSame && like.source === "" ? "" : String(value)));
+      return new Scalar(spelling ?? (isSame && originalNode.source === "" ? "" : String(value)));
     const node = new Scalar(value);
-    if (isScalar(like) && this.#keepsStyle && (isSame || like.type !== "PLAIN"))
-      return Object.assign(node, { type: like.type, tag: like.tag });
+    if (isScalar(originalNode) && this.#keepsStyle && (isSame || originalNode.type !== "PLAIN"))
+      return Object.assign(node, { type: originalNode.type, tag: originalNode.tag });
     if (looksTyped.test(value)) node.type = "QUOTE_DOUBLE";
+    // Without quotes, YAML would read these characters as syntax.
     else if (/^[\s,[\]{}#&*!|>'"%@`]|^[-?:]( |$)|: | #|[ :]$/.test(value) && !value.includes("\n"))
       node.type = "QUOTE_SINGLE";
     return node;

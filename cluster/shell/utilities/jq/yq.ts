@@ -15,7 +15,7 @@ import type { Spelling } from "./spellings";
 import { isTruthy, JqError, toJson, type Json } from "./values";
 import { YamlSource } from "./yaml-source";
 
-const renamed: Readonly<Record<string, string>> = {
+const jqEquivalents: Readonly<Record<string, string>> = {
   keys: "keys_unsorted",
   sub: "gsub",
   tostring:
@@ -25,9 +25,12 @@ const renamed: Readonly<Record<string, string>> = {
 /** Rewrites what yq writes differently from jq, outside strings. */
 const asJq = (expression: string) =>
   expression.replace(
+    // The alternatives are, in order: a string, which is skipped; `env(X)` and `strenv(X)`; a key with `-`
+    // or `/`; an index such as `.0`; a comparison or lookup with a wildcard; and the functions that differ
+    // from jq's.
     /"(?:\\.|[^"\\])*"|\b(str)?env\((\w+)\)|\.([A-Za-z_]\w*(?:[-/]\w+)+)|(?<=[\w\]])\.(\d+)\b(?<!\W\d+\.\d+)|(==|!=|(?<=[\w.\]])\[) *"([^"\\]*\*[^"\\]*)"|(?<![\w.$])(keys|tostring|sub|unique|group_by|unique_by|type|tojson|@json)\b(?! *:)/g,
     (
-      all,
+      match,
       isText?: string,
       variable?: string,
       key?: string,
@@ -40,8 +43,8 @@ const asJq = (expression: string) =>
         return isText
           ? `($ENV.${variable} // "")`
           : `($ENV.${variable} // error("value for env variable '${variable}' not provided in env()") | . as $text | try fromjson catch $text)`;
-      if (sign || (name && !renamed[name])) throw new NotSimulated(all);
-      return name ? renamed[name]! : key ? `."${key}"` : position ? `[${position}]` : all;
+      if (sign || (name && !jqEquivalents[name])) throw new NotSimulated(match);
+      return name ? jqEquivalents[name]! : key ? `."${key}"` : position ? `[${position}]` : match;
     },
   );
 
@@ -59,15 +62,15 @@ export async function yq(call: Call): Promise<number> {
   if (options.has("i") && names.length !== 1) throw new CommandError("-i needs exactly one file");
   const indent = Math.max(0, Math.min(8, numberOf(options.get("I")?.[0] ?? "2")));
   const apply = compile(call, asJq(expression), new Map(), () => undefined, "yq");
-  let [output, hasTruth] = ["", false];
+  let [output, hasTruthyResult] = ["", false];
   const sources: YamlSource[] = [];
-  let printed: YamlSource | undefined;
+  let lastPrintedSource: YamlSource | undefined;
 
   function print(value: Json, spelling: Spelling, source: YamlSource): void {
     const json = toJson(value, call.spend, " ".repeat(indent));
     const isYaml = format[0] === "y";
     call.spend(json.length);
-    if (isYaml && source.hasAliases && printed !== source && typeof value === "object")
+    if (isYaml && source.hasAliases && lastPrintedSource !== source && typeof value === "object")
       call.stderr("yq: keeping anchors is not simulated, so aliases are expanded\n", true);
     const text =
       typeof value === "string" && (isYaml || options.has("r"))
@@ -75,13 +78,14 @@ export async function yq(call: Call): Promise<number> {
         : isYaml
           ? source.write(value, spelling, Math.max(2, indent))
           : `${json}\n`;
-    const isSeparated = isYaml && printed && printed !== source && !options.has("N");
+    const isSeparated =
+      isYaml && lastPrintedSource && lastPrintedSource !== source && !options.has("N");
     output = limited(
       output +
         (isSeparated ? "---\n" : "") +
-        (printed || source !== sources[0] ? text.replace(/^---\n/, "") : text),
+        (lastPrintedSource || source !== sources[0] ? text.replace(/^---\n/, "") : text),
     );
-    [printed, hasTruth] = [source, hasTruth || isTruthy(value)];
+    [lastPrintedSource, hasTruthyResult] = [source, hasTruthyResult || isTruthy(value)];
   }
 
   try {
@@ -110,5 +114,5 @@ export async function yq(call: Call): Promise<number> {
   }
   if (options.has("i")) call.files.write(call.path(names[0]!), output);
   else call.stdout(output);
-  return options.has("e") && !hasTruth ? 1 : 0;
+  return options.has("e") && !hasTruthyResult ? 1 : 0;
 }
