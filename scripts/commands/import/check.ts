@@ -44,16 +44,19 @@ export async function checkPlan(
     for (const name of unused) written.delete(`${folder}/${name}`);
   }
   for (const file of shared.writes) written.set(file.path, file.content.read());
-  const ours = readTree(platform, courseParts);
+  const platformFiles = readTree(platform, courseParts);
 
-  async function checkCopies(some: readonly Copy[], own: Tree): Promise<ContentIssue[]> {
-    const site = combine(ours, own);
+  async function checkCopies(
+    copiesToCheck: readonly Copy[],
+    courseFiles: Tree,
+  ): Promise<ContentIssue[]> {
+    const site = combine(platformFiles, courseFiles);
     const record: Pick<CourseRecord, "folder"> = { folder: course.folder };
     site.set(courseRecordFile, Buffer.from(JSON.stringify(record)));
-    site.set(ownFilesRecord, Buffer.from(JSON.stringify([...own.keys()])));
-    const ids = [...new Set(some.map(({ id }) => id))];
+    site.set(ownFilesRecord, Buffer.from(JSON.stringify([...courseFiles.keys()])));
+    const ids = [...new Set(copiesToCheck.map(({ id }) => id))];
     const { issues } = await checkContent(memoryFiles(Object.fromEntries(site)), render, ids);
-    return moveToOriginals(issues, some, own, written);
+    return moveToOriginals(issues, copiesToCheck, courseFiles, written);
   }
 
   // The packages of a lesson that the instructor has edited are unknown.
@@ -61,12 +64,14 @@ export async function checkPlan(
     keepsCode &&
     converted !== undefined &&
     findMissingPackages(withImported(converted.needs), course.folder).length === 0;
-  const untriedIds = new Set(copies.filter((copy) => !canRun(copy)).map(({ id }) => id));
-  const tried = copies.filter(({ id }) => !untriedIds.has(id));
-  const untried = copies.filter(({ id }) => untriedIds.has(id));
+  const idsWithoutCode = new Set(copies.filter((copy) => !canRun(copy)).map(({ id }) => id));
+  const checkedWithCode = copies.filter(({ id }) => !idsWithoutCode.has(id));
+  const checkedWithoutCode = copies.filter(({ id }) => idsWithoutCode.has(id));
   return distinctIssues([
-    ...(tried.length > 0 ? await checkCopies(tried, written) : []),
-    ...(untried.length > 0 ? await checkCopies(untried, removeCode(written)) : []),
+    ...(checkedWithCode.length > 0 ? await checkCopies(checkedWithCode, written) : []),
+    ...(checkedWithoutCode.length > 0
+      ? await checkCopies(checkedWithoutCode, removeCode(written))
+      : []),
   ]);
 }
 

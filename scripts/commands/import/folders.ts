@@ -16,10 +16,11 @@ export function chooseFolders(typedIn: string, notesName: string, courseName: st
   if (!existsSync(notes)) throw new Refusal((messages) => messages.notFound(notes));
   if (existsSync(course) && !statSync(course).isDirectory())
     throw new Refusal((messages) => messages.notFolder(course));
-  const own = realPathOf(platform);
+  const platformFolder = realPathOf(platform);
   const isCourse = existsSync(path.join(course, "content", "course.yaml"));
-  const isBuiltIn = course === own || isWithin(path.join(own, "content"), course);
-  if (isBuiltIn || (courseName === undefined && !isCourse && isWithin(own, course)))
+  const isBuiltIn =
+    course === platformFolder || isWithin(path.join(platformFolder, "content"), course);
+  if (isBuiltIn || (courseName === undefined && !isCourse && isWithin(platformFolder, course)))
     throw new Refusal((messages) => messages.inPlatform);
   if (course === notes) throw new Refusal((messages) => messages.sameFolder(notes));
   if (isWithin(realPathOf(path.join(course, "content")), notes))

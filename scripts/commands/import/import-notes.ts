@@ -96,17 +96,17 @@ export async function importNotes(
   const source = openNotes(named, folder, options.from);
   let downloads = new Map<string, Download>();
   let keepsCode = true;
-  const planned = () => planImport(source, course, options.language, downloads, keepsCode);
+  const makePlan = () => planImport(source, course, options.language, downloads, keepsCode);
 
-  let plan = planned();
+  let plan = makePlan();
   const newCode = findNewCode(plan);
   if (newCode.length > 0 && !(await options.allowCode?.(newCode))) {
     keepsCode = false;
-    plan = planned();
+    plan = makePlan();
   }
   if (options.downloads) {
-    downloads = await downloadImages(plan.copies.flatMap(missingImages), options.downloads);
-    plan = planned();
+    downloads = await downloadImages(plan.copies.flatMap(listMissingImages), options.downloads);
+    plan = makePlan();
   }
   const checked = plan.copies.length > 0 ? await options.check?.(course, plan) : undefined;
   let issues: readonly ContentIssue[] = checked ?? [];
@@ -121,7 +121,7 @@ export async function importNotes(
       source.notes.set(file, { file, reason: "invalid", detail });
     }
     issues = issues.filter(({ file }) => !invalid.has(file));
-    plan = planned();
+    plan = makePlan();
   }
 
   const { copies, shared, modules, list, merged, language, languages } = plan;
@@ -134,14 +134,16 @@ export async function importNotes(
   const { repository, detected, site } = source;
   const settings = detected.sites.flatMap(({ unreadable = [] }) => unreadable);
   const files = [...new Set(modules.flatMap(({ file }) => file ?? []))];
-  const kept = keptLessons(copies, course, named).filter(({ file }) => !invalid.has(file));
+  const untouched = listUntouchedLessons(copies, course, named).filter(
+    ({ file }) => !invalid.has(file),
+  );
   const written = copies.flatMap(({ note, converted }) =>
     converted ? [{ note, converted, modules: withImported(converted.needs) }] : [],
   );
   const lostParts = written.flatMap(({ note, converted, modules }) =>
     findLostParts(note, converted.text, modules),
   );
-  const foreign = written.find(({ note }) => note.isJapaneseOrKorean)?.note;
+  const japaneseOrKoreanNote = written.find(({ note }) => note.isJapaneseOrKorean)?.note;
   return {
     root: repository.root,
     tool: { title: tools[detected.name].title, mark: detected.mark },
@@ -153,13 +155,19 @@ export async function importNotes(
         ? undefined
         : languages.find((each) => !course.languages.includes(each)),
     packages: findMissingPackages(modules, folder),
-    modules: importedModules(plan, course),
+    modules: listImportedModules(plan, course),
     pages: written.map(({ note, modules }) => ({
       file: note.file,
       imports: modules.flatMap(({ file }) => file?.original ?? []),
       missingPackages: findMissingPackages(modules, folder),
     })),
-    skipped: [...repository.skipped, ...site.skipped, ...plan.skipped, ...kept, ...shared.skipped],
+    skipped: [
+      ...repository.skipped,
+      ...site.skipped,
+      ...plan.skipped,
+      ...untouched,
+      ...shared.skipped,
+    ],
     unconverted: [
       ...settings.map((file) => ({ file, line: 1, kind: "settings" as const, detail: "" })),
       ...copies.flatMap(({ converted }) => converted?.unconverted ?? []),
@@ -172,7 +180,9 @@ export async function importNotes(
         source,
         files.map(({ original }) => original),
       ),
-      ...(foreign ? [{ kind: "language" as const, file: foreign.file }] : []),
+      ...(japaneseOrKoreanNote
+        ? [{ kind: "language" as const, file: japaneseOrKoreanNote.file }]
+        : []),
     ],
     issues,
   };
@@ -288,9 +298,9 @@ function newCourseList(
   languages: readonly Locale[],
 ): string {
   const titleIn = (language: Locale) => {
-    const [, own] =
+    const [, translatedTitle] =
       entriesAt(translations).find(([code]) => languageNamed(code) === language) ?? [];
-    return plainTitle(textAt(own) ?? title);
+    return plainTitle(textAt(translatedTitle) ?? title);
   };
   const inEach = (textIn: (language: Locale) => string) =>
     languages.length > 1
@@ -303,12 +313,12 @@ function newCourseList(
   return stringify({ languages, name: inEach(titleIn), home }, { lineWidth: 0 });
 }
 
-function missingImages({ note, converted, files }: Copy): string[] {
+function listMissingImages({ note, converted, files }: Copy): string[] {
   const urls = converted ? [...note.shown.image].filter(isRemote) : [];
   return urls.filter((url) => !copyAmong([...files.keys()], url));
 }
 
-function importedModules(
+function listImportedModules(
   { manifest, copies, language }: ReturnType<typeof planImport>,
   course: Course,
 ): Imported["modules"] {
@@ -316,12 +326,17 @@ function importedModules(
   const modules = (manifest?.modules ?? []).map(({ title, lessons }) => ({
     title: title[language],
     lessons: lessons.flatMap(({ id }): ImportedLesson[] => {
-      const own = byId.get(id);
-      if (!own) return [];
-      const hasChanged = own.some(({ writes }) => writes.length > 0);
+      const lessonCopies = byId.get(id);
+      if (!lessonCopies) return [];
+      const hasChanged = lessonCopies.some(({ writes }) => writes.length > 0);
       const state = !course.listed.has(id) ? "new" : hasChanged ? "updated" : "unchanged";
       return [
-        { id, title: own[0]!.note.title, languages: own.map((each) => each.language), state },
+        {
+          id,
+          title: lessonCopies[0]!.note.title,
+          languages: lessonCopies.map((each) => each.language),
+          state,
+        },
       ];
     }),
   }));
@@ -329,7 +344,7 @@ function importedModules(
 }
 
 /** The lessons that the import leaves as they are: the edited ones, and those whose notes are gone. */
-function keptLessons(copies: readonly Copy[], course: Course, named: string): Skipped[] {
+function listUntouchedLessons(copies: readonly Copy[], course: Course, named: string): Skipped[] {
   const current = new Set(copies.map(({ id, language }) => `${id} ${language}`));
   const withdrawn = course.record
     .filter(

@@ -60,8 +60,8 @@ export function listFindings(
   const messages = importMessages[language];
   const placeOf = (file: string, detail?: string) =>
     [nameOf(root, file), detail].filter(Boolean).join("  ");
-  const pagesWith = (some: readonly Finding[]) => {
-    const files = new Set(some.map(({ file }) => file));
+  const pagesWith = (group: readonly Finding[]) => {
+    const files = new Set(group.map(({ file }) => file));
     return findings.pages.filter(({ file, imports }) =>
       [file, ...imports].some((each) => files.has(each)),
     );
@@ -76,11 +76,11 @@ export function listFindings(
   };
 
   function describe(all: readonly Finding[], mostLines = limit): string[] {
-    return [...groupBy(all, ({ heading }) => heading)].map(([heading, same]) => {
-      const lines = listPlaces(same, same[0]!.isSerious ? undefined : mostLines, language);
-      const pages = pagesWith(same);
+    return [...groupBy(all, ({ heading }) => heading)].map(([heading, group]) => {
+      const lines = listPlaces(group, group[0]!.isSerious ? undefined : mostLines, language);
+      const pages = pagesWith(group);
       if (pages.length === 0)
-        return [messages.heading(heading, same.length), ...lines].join("\n  ");
+        return [messages.heading(heading, group.length), ...lines].join("\n  ");
       const isNamed = (file: string) => lines.some((line) => line.startsWith(nameOf(root, file)));
       if (!pages.every(({ file }) => isNamed(file))) lines.push(messages.pages(listPages(pages)));
       return [messages.pagesHeading(heading, pages.length), ...lines].join("\n  ");
@@ -178,9 +178,9 @@ function listPlaces(
       ? detail.replace(/(\{\{[<%]\s*[\w./-]+).*/, "$1")
       : `${place} ${detail}`,
   );
-  const lines = [...repeats.values()].map((same) => {
-    const { place, detail } = same[0]!;
-    const times = same.length > 1 && importMessages[language].times(same.length);
+  const lines = [...repeats.values()].map((group) => {
+    const { place, detail } = group[0]!;
+    const times = group.length > 1 && importMessages[language].times(group.length);
     return replaceControlCharacters([place, detail, times].filter(Boolean).join("  "));
   });
   return shortenList(lines, limit, language);

@@ -48,7 +48,7 @@ export function planCopies(
     const { file, text, isImported } = texts.get(language)!;
     return !code.keepsCode && isImported && file!.endsWith(".mdx") && findOwnCode(text).length > 0;
   };
-  const replaced = versions
+  const replacedLanguages = versions
     .map(({ language }) => language)
     .filter((language) => !isEdited(language) && !awaitsConsent(language));
   const recordedIn = (languages: readonly Locale[]) =>
@@ -56,18 +56,18 @@ export function planCopies(
       .entriesOf(id)
       .filter(({ language }) => languages.includes(language))
       .flatMap(({ files }) => Object.keys(files));
-  const present = course.namesIn(path.relative("content", folder), "file");
+  const existingNames = course.namesIn(path.relative("content", folder), "file");
   const names = new FileNames(
-    present.filter((name) => !recordedIn(replaced).includes(name)).map(inFolder),
+    existingNames.filter((name) => !recordedIn(replacedLanguages).includes(name)).map(inFolder),
   );
 
   const copies = versions.map(({ note, language }): Copy => {
     const place = { id, folder, note, language, unused: [] };
-    if (!replaced.includes(language))
+    if (!replacedLanguages.includes(language))
       return { ...place, files: new Map(), writes: [], awaitsConsent: !isEdited(language) };
     const context = { ...contextFor(language), code: { site: code, folder } };
     const download: LinkContext["download"] = (url) => {
-      const earlier = copyAmong(present, url);
+      const earlier = copyAmong(existingNames, url);
       return earlier
         ? { bytes: readFileSync(inFolder(earlier)), type: path.extname(earlier).slice(1) }
         : context.download(url);
@@ -86,7 +86,7 @@ export function planCopies(
   });
 
   const keptTexts = locales
-    .filter((language) => !replaced.includes(language))
+    .filter((language) => !replacedLanguages.includes(language))
     .map((language) => texts.get(language)!.text);
   const isUsed = (name: string) =>
     copies.some(({ files }) => files.has(name)) ||
@@ -95,7 +95,8 @@ export function planCopies(
   return copies.map((copy) => ({
     ...copy,
     unused: recordedIn(copy.converted ? [copy.language] : []).filter(
-      (name) => present.includes(name) && !isUsed(name) && course.isImported(id, inFolder(name)),
+      (name) =>
+        existingNames.includes(name) && !isUsed(name) && course.isImported(id, inFolder(name)),
     ),
   }));
 }
@@ -109,10 +110,10 @@ export function writeCopies(
   course: Course,
   copies: readonly Copy[],
   merged: Merged,
-  list: string,
+  manifestText: string,
   named: string,
 ): void {
-  const recordWith = (
+  const buildRecord = (
     entryOf: (copy: Copy, entry: RecordEntry, earlier?: RecordEntry) => RecordEntry,
   ) => {
     const entries = new Map(course.record.map((entry) => [`${entry.id} ${entry.language}`, entry]));
@@ -137,7 +138,7 @@ export function writeCopies(
   };
 
   // Until course.yaml has the new outline, the record must keep the old one.
-  const announced = recordWith((_copy, entry, earlier) => {
+  const announced = buildRecord((_copy, entry, earlier) => {
     const files = { ...earlier?.files };
     for (const [name, digests] of Object.entries(entry.files))
       files[name] = [...new Set([...(files[name] ?? []), ...digests])];
@@ -149,9 +150,9 @@ export function writeCopies(
       writeInCourse(course.folder, `${folder}/${name}`, files.get(name)!.read());
     for (const name of unused) rmSync(path.join(course.folder, folder, name), { force: true });
   }
-  if (list !== course.list) writeInCourse(course.folder, manifestFile, list);
+  if (manifestText !== course.list) writeInCourse(course.folder, manifestFile, manifestText);
   const byId = groupBy(
-    recordWith((_copy, entry) => entry),
+    buildRecord((_copy, entry) => entry),
     ({ id }) => id,
   );
   writeRecord(

@@ -49,7 +49,8 @@ export function lessonsOf(
   wanted: Locale | undefined,
 ): Lessons {
   const { notes, linked, skipped } = publishedNotes(site, reader);
-  // Such a note would be marked as English, which its English translation is already.
+  // An unmarked Japanese or Korean note would count as English. It is skipped if it has an English
+  // translation.
   const inEnglish = new Set(
     [...notes.values()].filter(({ mark }) => mark === "en").map(({ key }) => key),
   );
@@ -59,26 +60,26 @@ export function lessonsOf(
     skipped.push({ file, reason: "language" });
   }
   const all = [...notes.values()];
-  const first = all.filter(({ mark }) => mark === site.outlines[0]?.edition.mark);
-  const language = wanted ?? languageOf(first.length > 0 ? first : all);
+  const firstEditionNotes = all.filter(({ mark }) => mark === site.outlines[0]?.edition.mark);
+  const language = wanted ?? languageOf(firstEditionNotes.length > 0 ? firstEditionNotes : all);
   const lessonOf = pairUp(all, language, wanted);
 
   let modules: { name: string; titles: Partial<Record<Locale, string>>; lessons: Version[][] }[] =
     [];
   const placed = new Set<Version[]>();
-  const addGroups = (groups: readonly Group[], own: Locale) => {
-    const known = new Map(
+  const addGroups = (groups: readonly Group[], groupLanguage: Locale) => {
+    const moduleOfLesson = new Map(
       modules.flatMap((module) => module.lessons.map((lesson) => [lesson, module] as const)),
     );
-    const order = groups.map(({ name, title, notes: some }) => {
-      const lessons = some.map((note) => lessonOf.get(note)!);
-      const same =
-        lessons.map((lesson) => known.get(lesson)).find(Boolean) ??
+    const order = groups.map(({ name, title, notes: groupNotes }) => {
+      const lessons = groupNotes.map((note) => lessonOf.get(note)!);
+      const existingModule =
+        lessons.map((lesson) => moduleOfLesson.get(lesson)).find(Boolean) ??
         modules.find((each) => each.name === name);
-      const module = same ?? { name, titles: {}, lessons: [] };
-      module.titles[own] ??= plainTitle(title).trim() || name;
+      const module = existingModule ?? { name, titles: {}, lessons: [] };
+      module.titles[groupLanguage] ??= plainTitle(title).trim() || name;
       const fitting = lessons.filter(
-        (lesson) => !placed.has(lesson) || known.get(lesson) === module,
+        (lesson) => !placed.has(lesson) || moduleOfLesson.get(lesson) === module,
       );
       module.lessons = mergeOrders(module.lessons, fitting);
       lessons.forEach((lesson) => placed.add(lesson));
@@ -87,14 +88,21 @@ export function lessonsOf(
     modules = mergeOrders(modules, order).filter(({ lessons }) => lessons.length > 0);
   };
   for (const { entries, edition } of site.outlines) {
-    const own = edition.mark !== undefined && isLocale(edition.mark) ? edition.mark : language;
-    addGroups(groupsOf(entries, notes, collection, importMessages[own].moreLessons), own);
+    const groupLanguage =
+      edition.mark !== undefined && isLocale(edition.mark) ? edition.mark : language;
+    addGroups(
+      groupsOf(entries, notes, collection, importMessages[groupLanguage].moreLessons),
+      groupLanguage,
+    );
   }
   const others = linked.filter((note) => lessonOf.has(note) && !placed.has(lessonOf.get(note)!));
-  for (const [mark, some] of groupBy(others, (note) => note.mark)) {
-    const own = mark !== undefined && isLocale(mark) ? mark : language;
-    const sorted = some.sort((a, b) => byNaturalOrder(a.path, b.path));
-    addGroups([{ name: "other-pages", title: importMessages[own].otherPages, notes: sorted }], own);
+  for (const [mark, markedNotes] of groupBy(others, (note) => note.mark)) {
+    const groupLanguage = mark !== undefined && isLocale(mark) ? mark : language;
+    const sorted = markedNotes.sort((a, b) => byNaturalOrder(a.path, b.path));
+    addGroups(
+      [{ name: "other-pages", title: importMessages[groupLanguage].otherPages, notes: sorted }],
+      groupLanguage,
+    );
   }
   return { modules, language, skipped };
 }
@@ -112,10 +120,10 @@ function publishedNotes({ pages, outlines }: SitePages, reader: NoteReader) {
     }
   };
   outlines.forEach(({ entries }) => collect(entries));
-  const closed = outlines.filter(
+  const exhaustiveOutlines = outlines.filter(
     ({ isExhaustive, entries }) => isExhaustive && pagesIn(entries).length > 0,
   );
-  const withheld = new Set(closed.flatMap(({ edition }) => edition.pages));
+  const withheld = new Set(exhaustiveOutlines.flatMap(({ edition }) => edition.pages));
   const available = pages.filter((page) => labels.has(page) || !withheld.has(page));
   const versions = groupBy(available, ({ key }) => key);
   const byFile = new Map(available.map((page) => [page.file, page]));
@@ -129,7 +137,7 @@ function publishedNotes({ pages, outlines }: SitePages, reader: NoteReader) {
     else notes.set(page, read);
     for (const version of versions.get(page.key)!)
       if (version.mark !== page.mark) queue.add(version);
-    if ("reason" in read || closed.length > 0) continue;
+    if ("reason" in read || exhaustiveOutlines.length > 0) continue;
     for (const file of reader.linkedFrom(read)) if (byFile.has(file)) queue.add(byFile.get(file)!);
   }
   for (const page of pages)
@@ -144,18 +152,23 @@ function pairUp(
   main: Locale,
   wanted: Locale | undefined,
 ): Map<Note, Version[]> {
-  const other = (language: Locale): Locale => (language === "en" ? "zh" : "en");
+  const otherLanguage = (language: Locale): Locale => (language === "en" ? "zh" : "en");
   const markOf = ({ mark }: Note) => (mark !== undefined && isLocale(mark) ? mark : undefined);
   const lessons = new Map<Note, Version[]>();
-  for (const same of groupBy(notes, ({ key }) => key).values()) {
+  for (const notesOfPage of groupBy(notes, ({ key }) => key).values()) {
     const lesson: Version[] = [];
-    const twin = same.map(markOf).find(Boolean);
-    for (const note of same) {
-      const expected = markOf(note) ?? (twin ? other(twin) : main);
+    const markedLanguage = notesOfPage.map(markOf).find(Boolean);
+    for (const note of notesOfPage) {
+      const expected = markOf(note) ?? (markedLanguage ? otherLanguage(markedLanguage) : main);
       const { en, zh } = note.words;
-      const fits = expected === "zh" ? zh > 0 || en === 0 : zh <= en;
-      const isStated = markOf(note) ? same.length > 1 : wanted !== undefined && !twin;
-      const version = { note, language: isStated || fits ? expected : other(expected) };
+      const wordsMatchLanguage = expected === "zh" ? zh > 0 || en === 0 : zh <= en;
+      const isStated = markOf(note)
+        ? notesOfPage.length > 1
+        : wanted !== undefined && !markedLanguage;
+      const version = {
+        note,
+        language: isStated || wordsMatchLanguage ? expected : otherLanguage(expected),
+      };
       const isTranslation = lesson.every(
         (each) => each.language !== version.language && each.note.mark !== note.mark,
       );
@@ -193,8 +206,8 @@ function groupsOf(
 ): Group[] {
   const seen = new Set<Page>();
   function branchesOf({ page, children, title, name }: Entry): Branch[] {
-    const own = page && !seen.has(page) && seen.add(page) ? (notes.get(page) ?? []) : [];
-    const inner = [own, ...(children ?? []).map(branchesOf)].flat();
+    const ownNote = page && !seen.has(page) && seen.add(page) ? (notes.get(page) ?? []) : [];
+    const inner = [ownNote, ...(children ?? []).map(branchesOf)].flat();
     if (!children || inner.length === 0) return inner;
     const [first] = pagesIn([{ page, children }]);
     const shown =
@@ -214,31 +227,32 @@ function groupsOf(
     );
     const isWhole =
       titles.length > 0 && isInterrupted && branches.flatMap(notesIn).length <= longestModule;
-    let run: Group | undefined;
+    let currentGroup: Group | undefined;
     branches.forEach((branch, at) => {
       if ("children" in branch && isGroup(branch) && !isWhole) {
         const inner = [...titles, branch.title];
-        run = undefined;
+        currentGroup = undefined;
         return add(
           branch.children,
           isOnlyNumber(branch.name) && titles.length > 0 ? inner.join(" ") : branch.name,
           inner,
         );
       }
-      if (!run) {
+      if (!currentGroup) {
         const isAlone = branches[at + 1] === undefined || isGroup(branches[at + 1]!);
-        const own = at > 0 && isAlone ? [branch.title] : [];
-        const loose = at === 0 ? (collection.title ?? branch.title) : moreLessons;
-        const title = [...titles, ...own].slice(-2).join(" / ") || loose;
+        const ownTitle = at > 0 && isAlone ? [branch.title] : [];
+        const fallbackTitle = at === 0 ? (collection.title ?? branch.title) : moreLessons;
+        const title = [...titles, ...ownTitle].slice(-2).join(" / ") || fallbackTitle;
         groups.push(
-          (run = {
-            name: own[0] ?? (titles.length > 0 || (at === 0 && collection.title) ? name : title),
+          (currentGroup = {
+            name:
+              ownTitle[0] ?? (titles.length > 0 || (at === 0 && collection.title) ? name : title),
             title,
             notes: [],
           }),
         );
       }
-      run.notes.push(...notesIn(branch));
+      currentGroup.notes.push(...notesIn(branch));
     });
   }
 

@@ -25,7 +25,7 @@ export function matchEntries(
   const fileOf = (entry: RecordEntry) => path.resolve(course.folder, entry.note);
   const endsLike = (entry: RecordEntry, top: string, file: string) =>
     `/${entry.note}`.endsWith(`/${pathFrom(top, file)}`);
-  const isOurs = (entry: RecordEntry) =>
+  const belongsToImport = (entry: RecordEntry) =>
     isWithin(named, fileOf(entry)) || !existsSync(fileOf(entry));
   // The notes' folder, or the course, may have been moved.
   const hasPathOf = (entry: RecordEntry, file: string) =>
@@ -34,33 +34,36 @@ export function matchEntries(
 
   const byDigest = groupBy(course.record, ({ noteDigest }) => noteDigest);
   const hasLeft = (entry: RecordEntry) =>
-    isOurs(entry) || digestOf(readBytes(fileOf(entry)) ?? "") !== entry.noteDigest;
-  const identical: ((entry: RecordEntry, note: Note) => boolean)[] = [
+    belongsToImport(entry) || digestOf(readBytes(fileOf(entry)) ?? "") !== entry.noteDigest;
+  // First, unchanged notes are matched by their digest: those at the same path, then moved ones.
+  const identityTests: ((entry: RecordEntry, note: Note) => boolean)[] = [
     (entry, { file }) => hasPathOf(entry, file),
     (entry, { file }) => hasLeft(entry) || endsLike(entry, root, file),
   ];
-  for (const isSame of identical)
+  for (const isSame of identityTests)
     for (const note of notes)
       match(
         note,
         byDigest.get(note.digest)?.find((entry) => !taken.has(entry) && isSame(entry, note)),
       );
 
-  const ours = course.record.filter((entry) => taken.has(entry) || isOurs(entry));
-  const [free, changed] = [
-    ours.filter((entry) => !taken.has(entry)),
+  const ownEntries = course.record.filter((entry) => taken.has(entry) || belongsToImport(entry));
+  const [unmatchedEntries, unmatchedNotes] = [
+    ownEntries.filter((entry) => !taken.has(entry)),
     notes.filter((note) => !matched.has(note)),
   ];
-  if (free.length === 0 || changed.length === 0) return matched;
+  if (unmatchedEntries.length === 0 || unmatchedNotes.length === 0) return matched;
 
-  const texts = new Map(ours.map((entry) => [entry, course.textOf(entry)]));
-  const similarityOf = similarities(
+  // The remaining notes are matched by text, title and path. The pair with the best score goes
+  // first.
+  const texts = new Map(ownEntries.map((entry) => [entry, course.textOf(entry)]));
+  const similarityOf = createSimilarity(
     new Map([...texts].map(([entry, { text }]) => [entry, readFrontMatter(text).body])),
     new Map(notes.map((note) => [note, note.body])),
   );
-  const pairs = free.flatMap((entry) => {
+  const pairs = unmatchedEntries.flatMap((entry) => {
     const title = entry.title ?? titleIn(texts.get(entry)!.text);
-    return changed.flatMap((note) => {
+    return unmatchedNotes.flatMap((note) => {
       const similarity = similarityOf(entry, note);
       const hasPath = hasPathOf(entry, note.file);
       const isNamed = title !== undefined && !isOnlyNumber(title);
@@ -95,14 +98,17 @@ function titleIn(text: string): string | undefined {
  * Compares old texts with new ones, from 0 to 1, by their runs of three words. A run that several
  * old or several new texts have, such as a template's sentence, tells nothing.
  */
-function similarities<Old, New>(before: ReadonlyMap<Old, string>, after: ReadonlyMap<New, string>) {
-  const [olds, news] = [ownersOfRuns(before), ownersOfRuns(after)];
+function createSimilarity<Old, New>(
+  before: ReadonlyMap<Old, string>,
+  after: ReadonlyMap<New, string>,
+) {
+  const [oldOwners, newOwners] = [ownersOfRuns(before), ownersOfRuns(after)];
   const sizes = new Map<Old | New, number>();
   const shared = new Map<Old, Map<New, number>>();
   const count = <Key>(counts: Map<Key, number>, key: Key) =>
     counts.set(key, (counts.get(key) ?? 0) + 1);
-  for (const run of new Set([...olds.keys(), ...news.keys()])) {
-    const [old, current] = [olds.get(run), news.get(run)];
+  for (const run of new Set([...oldOwners.keys(), ...newOwners.keys()])) {
+    const [old, current] = [oldOwners.get(run), newOwners.get(run)];
     if (old === null || current === null) continue;
     for (const owner of [old, current]) if (owner !== undefined) count(sizes, owner);
     if (old !== undefined && current !== undefined)
@@ -118,6 +124,7 @@ function similarities<Old, New>(before: ReadonlyMap<Old, string>, after: Readonl
 function ownersOfRuns<Owner>(texts: ReadonlyMap<Owner, string>): Map<string, Owner | null> {
   const owners = new Map<string, Owner | null>();
   for (const [owner, text] of texts) {
+    // A word is one Chinese character, a run of other letters, or a number.
     const words =
       text
         .replace(/\]\([^)\n]*\)/g, " ")

@@ -43,88 +43,91 @@ export interface Merged {
 }
 
 export function mergeOutline(placement: Placement, repository: Repository, course: Course): Merged {
-  const last = new LastImport(course, repository);
-  const moduleIds = moduleIdsOf(placement.modules, last, course);
-  const fresh = placement.modules.map((module) => ({
+  const lastImport = new LastImport(course, repository);
+  const moduleIds = moduleIdsOf(placement.modules, lastImport, course);
+  const incomingModules = placement.modules.map((module) => ({
     id: moduleIds.get(module)!,
-    home: last.homeOf(moduleIds.get(module)!),
+    home: lastImport.homeOf(moduleIds.get(module)!),
     titles: titlesIn(module, placement.languages),
     lessons: module.lessons.map(({ id }) => id),
   }));
-  const freshIds = fresh.flatMap(({ lessons }) => lessons);
+  const incomingIds = incomingModules.flatMap(({ lessons }) => lessons);
   const isNew = (id: string) => !course.listed.has(id);
-  const inFresh = new Set(freshIds);
-  const isCovered = (id: string) => inFresh.has(id) && last.covers(id);
+  const incomingIdSet = new Set(incomingIds);
+  const isCovered = (id: string) => incomingIdSet.has(id) && lastImport.covers(id);
 
-  const following = new Set(
+  // The lessons and modules that the instructor has not moved take their new place from the notes.
+  const unmovedLessons = new Set(
     course.modules.flatMap((module) => {
-      const own = module.lessons
+      const importedLessons = module.lessons
         .map(({ id }) => id)
-        .filter((id) => isCovered(id) && last.homeOf(last.moduleOf(id)!) === module.id);
-      return last.orders.flatMap((order) =>
+        .filter((id) => isCovered(id) && lastImport.homeOf(lastImport.moduleOf(id)!) === module.id);
+      return lastImport.orders.flatMap((order) =>
         findLongestCommonSubsequence(
-          order.filter((id) => own.includes(id)),
-          own,
+          order.filter((id) => importedLessons.includes(id)),
+          importedLessons,
         ),
       );
     }),
   );
-  const current = course.modules.map(({ id }) => id);
-  const homes = groupBy(fresh, ({ home }) => home);
-  const covered = current.filter((id) => homes.has(id) && last.coversModule(id));
-  const followingModules = new Set(
-    last.orders.flatMap((order) => {
+  const currentModuleIds = course.modules.map(({ id }) => id);
+  const homes = groupBy(incomingModules, ({ home }) => home);
+  const covered = currentModuleIds.filter((id) => homes.has(id) && lastImport.coversModule(id));
+  const unmovedModules = new Set(
+    lastImport.orders.flatMap((order) => {
       const before = order
-        .filter((id) => inFresh.has(id))
-        .map((id) => last.homeOf(last.moduleOf(id)!));
+        .filter((id) => incomingIdSet.has(id))
+        .map((id) => lastImport.homeOf(lastImport.moduleOf(id)!));
       return findLongestCommonSubsequence([...new Set(before)], covered);
     }),
   );
   // A module whose earlier notes are all gone has no recorded place.
   for (const id of covered)
-    if (last.modules.get(id)?.every((entry) => !inFresh.has(entry.id))) followingModules.add(id);
+    if (lastImport.modules.get(id)?.every((entry) => !incomingIdSet.has(entry.id)))
+      unmovedModules.add(id);
 
   const titlesOf = new Map<string, Titles>();
   const modules = mergeOrder(
-    current,
+    currentModuleIds,
     [...homes.keys()],
-    (id) => followingModules.has(id),
-    (id) => !current.includes(id),
+    (id) => unmovedModules.has(id),
+    (id) => !currentModuleIds.includes(id),
   ).flatMap((id) => {
     const before =
       course.modules.find((module) => module.id === id)?.lessons.map((lesson) => lesson.id) ?? [];
     const wanted = (homes.get(id) ?? []).flatMap(({ lessons }) => lessons);
-    const lessons = mergeOrder(before, wanted, (each) => following.has(each), isNew);
-    const own = fresh.find((module) => module.id === id);
-    const [recorded, written] = [last.titlesOf(id), last.writtenTitlesOf(id)];
-    const stated = last.coversModule(id)
-      ? { ...recorded, ...own?.titles }
-      : { ...own?.titles, ...recorded };
-    if (own) titlesOf.set(id, stated);
+    const lessons = mergeOrder(before, wanted, (each) => unmovedLessons.has(each), isNew);
+    const incomingModule = incomingModules.find((module) => module.id === id);
+    const [recorded, written] = [lastImport.titlesOf(id), lastImport.writtenTitlesOf(id)];
+    const stated = lastImport.coversModule(id)
+      ? { ...recorded, ...incomingModule?.titles }
+      : { ...incomingModule?.titles, ...recorded };
+    if (incomingModule) titlesOf.set(id, stated);
     const changed = locales.filter(
-      (each) => own && written[each] === recorded[each] && stated[each] !== written[each],
+      (each) =>
+        incomingModule && written[each] === recorded[each] && stated[each] !== written[each],
     );
     const titles = {
       ...written,
       ...Object.fromEntries(changed.map((each) => [each, stated[each]])),
     };
-    return lessons.length > 0 || (before.length === 0 && !own)
+    return lessons.length > 0 || (before.length === 0 && !incomingModule)
       ? { id, lessons, titles: changed.length > 0 ? titles : undefined }
       : [];
   });
 
-  const covers = (id: string) => last.moduleOf(id) === undefined || last.covers(id);
+  const covers = (id: string) => lastImport.moduleOf(id) === undefined || lastImport.covers(id);
   return {
     modules,
     order: mergeOrder(
-      last.orders[0]!,
-      freshIds,
+      lastImport.orders[0]!,
+      incomingIds,
       isCovered,
-      (id) => last.moduleOf(id) === undefined,
+      (id) => lastImport.moduleOf(id) === undefined,
     ),
     moduleOf: new Map(
-      fresh.flatMap(({ id, lessons }) =>
-        lessons.map((each) => [each, covers(each) ? id : last.moduleOf(each)!]),
+      incomingModules.flatMap(({ id, lessons }) =>
+        lessons.map((each) => [each, covers(each) ? id : lastImport.moduleOf(each)!]),
       ),
     ),
     titlesOf,
@@ -133,30 +136,37 @@ export function mergeOutline(placement: Placement, repository: Repository, cours
 }
 
 function titlesIn({ titles }: PlacedModule, languages: readonly Locale[]): Titles {
-  const own = languages.flatMap((each) => (titles[each] ? [[each, titles[each]] as const] : []));
-  return own.length > 0 ? Object.fromEntries(own) : { [languages[0]!]: Object.values(titles)[0] };
+  const courseTitles = languages.flatMap((each) =>
+    titles[each] ? [[each, titles[each]] as const] : [],
+  );
+  return courseTitles.length > 0
+    ? Object.fromEntries(courseTitles)
+    : { [languages[0]!]: Object.values(titles)[0] };
 }
 
 /** A module keeps the id of the one that had its title, or most of its lessons. */
 function moduleIdsOf(
   modules: readonly PlacedModule[],
-  last: LastImport,
+  lastImport: LastImport,
   course: Course,
 ): Map<PlacedModule, string> {
   const pairs = modules.flatMap((module) => {
     const folder = path.posix.dirname(
       pathFrom(course.folder, module.lessons[0]!.versions[0]!.note.file),
     );
-    return [...last.modules].flatMap(([id, entries]) => {
-      const shared = module.lessons.filter((lesson) => last.moduleOf(lesson.id) === id).length;
-      const hasTitle = Object.values(last.titlesOf(id)).some((title) =>
+    return [...lastImport.modules].flatMap(([id, entries]) => {
+      const shared = module.lessons.filter(
+        (lesson) => lastImport.moduleOf(lesson.id) === id,
+      ).length;
+      const hasTitle = Object.values(lastImport.titlesOf(id)).some((title) =>
         Object.values(module.titles).includes(title),
       );
       const isNeighbor = entries.some(({ note }) => path.posix.dirname(note) === folder);
-      const isNamesake = hasTitle && (shared > 0 || last.coversModule(id));
+      const isNamesake = hasTitle && (shared > 0 || lastImport.coversModule(id));
       // A single new note joins the module of its folder's other notes.
+      // A shared title outweighs any number of shared lessons.
       const score =
-        (isNamesake ? 1e6 : 0) + shared + (isNeighbor && !last.coversModule(id) ? 0.5 : 0);
+        (isNamesake ? 1e6 : 0) + shared + (isNeighbor && !lastImport.coversModule(id) ? 0.5 : 0);
       return score > 0 ? { module, id, score } : [];
     });
   });
@@ -169,7 +179,7 @@ function moduleIdsOf(
     ...Object.keys(builtInModules),
     ...course.namesIn(".", "folder"),
     ...course.modules.map(({ id }) => id),
-    ...last.modules.keys(),
+    ...lastImport.modules.keys(),
   ]);
   for (const module of modules)
     if (!ids.has(module)) ids.set(module, claimId(taken, idFrom(module.name, "module")));
@@ -228,12 +238,12 @@ class LastImport {
     const homes = (this.modules.get(module) ?? []).flatMap(
       ({ id }) => this.#course.listed.get(id)?.module ?? [],
     );
-    const [most = []] = [...groupBy(homes, (home) => home).values()].sort(
+    const [largestGroup = []] = [...groupBy(homes, (home) => home).values()].sort(
       (a, b) => b.length - a.length,
     );
-    const [home = module] = most;
+    const [home = module] = largestGroup;
     // One lesson in another imported module has only been moved.
-    return most.length === 1 && this.modules.has(home) ? module : home;
+    return largestGroup.length === 1 && this.modules.has(home) ? module : home;
   }
 
   titlesOf(module: string): Titles {

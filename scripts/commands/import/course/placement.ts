@@ -37,7 +37,7 @@ export function placeLessons(
   course: Course,
 ): Placement {
   const all = modules.flatMap(({ lessons }) => lessons);
-  const earlier = matchEntries(
+  const recordEntries = matchEntries(
     all.flat().map(({ note }) => note),
     repository,
     course,
@@ -46,8 +46,12 @@ export function placeLessons(
   const knownIds = new Map(
     all.map((versions) => {
       // 1.0 made a lesson of each translation, and gave them all one language.
-      const fitting = versions.filter((each) => earlier.get(each.note)?.language === each.language);
-      const entry = [...fitting, ...versions].map(({ note }) => earlier.get(note)).find(Boolean);
+      const fitting = versions.filter(
+        (each) => recordEntries.get(each.note)?.language === each.language,
+      );
+      const entry = [...fitting, ...versions]
+        .map(({ note }) => recordEntries.get(note))
+        .find(Boolean);
       const original = entry ? undefined : versions.map(originalOf).find(Boolean);
       return [
         versions,
@@ -63,14 +67,14 @@ export function placeLessons(
   const isBilingual =
     [...knownIds.values()].some(({ isTranslated }) => isTranslated) ||
     locales.every((each) => marks.has(each));
-  const before = course.list === undefined ? [language] : course.languages;
+  const previousLanguages = course.list === undefined ? [language] : course.languages;
   // A language that was imported before, and that the course lacks, has been taken out on purpose.
   const isDropped = (each: Locale) =>
-    !before.includes(each) &&
+    !previousLanguages.includes(each) &&
     course.record.some(
       (entry) => entry.language === each && !entry.pending && course.list !== undefined,
     );
-  const languages = [...new Set([...before, ...(isBilingual ? locales : [])])].filter(
+  const languages = [...new Set([...previousLanguages, ...(isBilingual ? locales : [])])].filter(
     (each) => !isDropped(each),
   );
 
@@ -82,37 +86,45 @@ export function placeLessons(
       .filter((name) => name !== path.basename(importedFolder))
       .flatMap((name) => course.namesIn(name, "folder")),
   ]);
-  const usualIds = groupBy(all, ([first]) => usualId(first!.note));
+  const lessonsByDefaultId = groupBy(all, ([first]) => defaultIdOf(first!.note));
   const skipped: Skipped[] = [];
   const placed = new Map<string, Version[]>();
 
   function place(found: readonly Version[], module: string): PlacedLesson[] {
     const known = knownIds.get(found)!;
-    const versions = found.flatMap(({ note, language: own }): Version[] => {
-      const kept = known.isTranslated
-        ? own
-        : (earlier.get(note)?.language ?? (languages.includes(own) ? own : languages[0]!));
+    const versions = found.flatMap(({ note, language: noteLanguage }): Version[] => {
+      const lessonLanguage = known.isTranslated
+        ? noteLanguage
+        : (recordEntries.get(note)?.language ??
+          (languages.includes(noteLanguage) ? noteLanguage : languages[0]!));
       const reason =
         known.id && course.isRemoved(known.id)
           ? "removed"
-          : languages.includes(kept)
+          : languages.includes(lessonLanguage)
             ? undefined
             : "language";
       if (reason) skipped.push({ file: note.file, reason });
-      return reason ? [] : [{ note, language: kept }];
+      return reason ? [] : [{ note, language: lessonLanguage }];
     });
     if (versions.length === 0) return [];
     // A translation stays with its lesson, even if only one of the two notes has been renamed.
-    const same = known.id ? placed.get(known.id) : undefined;
-    if (same && versions.every((each) => same.every((other) => other.language !== each.language))) {
-      same.push(...versions);
+    const placedVersions = known.id ? placed.get(known.id) : undefined;
+    if (
+      placedVersions &&
+      versions.every((each) => placedVersions.every((other) => other.language !== each.language))
+    ) {
+      placedVersions.push(...versions);
       return [];
     }
-    const usual = usualId(found[0]!.note);
-    const qualified = idFrom(`${module} ${usual === module ? "intro" : usual}`, "lesson");
+    const defaultId = defaultIdOf(found[0]!.note);
+    const qualified = idFrom(`${module} ${defaultId === module ? "intro" : defaultId}`, "lesson");
     const id =
-      (same ? undefined : known.id) ??
-      claimId(taken, ...(usualIds.get(usual)!.length > 1 ? [] : [usual]), qualified);
+      (placedVersions ? undefined : known.id) ??
+      claimId(
+        taken,
+        ...(lessonsByDefaultId.get(defaultId)!.length > 1 ? [] : [defaultId]),
+        qualified,
+      );
     placed.set(id, versions);
     return [{ id, versions }];
   }
@@ -137,14 +149,18 @@ function originalsIn(
   const byPath = groupBy(untranslated, (each) => each.path);
   const originalOf = originalAmong([...byPath.keys()]);
   return ({ note, language }) => {
-    const own = withoutMark(top, note.file);
-    const found = byPath.get(originalOf(own.path) ?? "");
-    return found?.find(({ entry, mark }) => entry.language !== language && mark !== own.mark)
+    const unmarked = withoutMark(top, note.file);
+    const found = byPath.get(originalOf(unmarked.path) ?? "");
+    return found?.find(({ entry, mark }) => entry.language !== language && mark !== unmarked.mark)
       ?.entry;
   };
 }
 
-function usualId({ path: file, title }: Note): string {
+/**
+ * The id from the file's name, or from its folder's for an index. If that name says nothing, the
+ * title is used.
+ */
+function defaultIdOf({ path: file, title }: Note): string {
   const isIndex = isIndexName(stemOf(file));
   const id = idFrom(isIndex ? path.basename(path.dirname(file)) : stemOf(file), "lesson");
   const isGeneric =

@@ -48,15 +48,15 @@ export class SharedFiles {
   constructor(course: Course, top: string, texts: readonly string[]) {
     const record = readRecord(course.folder);
     const topOf = (entry: Entry) => path.resolve(course.folder, entry.top);
-    const same = record.find((entry) => isWithin(topOf(entry), top));
-    const moved = record.find(({ name }) =>
+    const entryOfRepository = record.find((entry) => isWithin(topOf(entry), top));
+    const entryUsedByTexts = record.find(({ name }) =>
       texts.some((text) => text.includes(`${path.basename(importedFolder)}/${name}/`)),
     );
     const taken = new Set(course.namesIn(path.basename(importedFolder), "folder"));
     for (const { name } of record) taken.add(name);
-    const fresh = { name: claimId(taken, idFrom(path.basename(top), "module")), files: {} };
-    const { name, files } = moved ?? fresh;
-    this.#entry = same ?? { name, top: pathFrom(course.folder, top), files };
+    const newEntry = { name: claimId(taken, idFrom(path.basename(top), "module")), files: {} };
+    const { name, files } = entryUsedByTexts ?? newEntry;
+    this.#entry = entryOfRepository ?? { name, top: pathFrom(course.folder, top), files };
     this.#others = record.filter(({ name }) => name !== this.#entry.name);
     this.#course = course;
     this.#folder = `${importedFolder}/${this.#entry.name}`;
@@ -138,7 +138,7 @@ export class SharedFiles {
   /** The record announces the files before they are written, so the next import finishes an interrupted one. */
   write({ writes }: SharedPlan): void {
     if (writes.length === 0) return;
-    this.#record(
+    this.#updateRecord(
       writes.map(({ path: file, content }) => [file, [...this.#digestsOf(file), content.digest]]),
     );
     // The course's own .gitignore names these folders wherever they are.
@@ -151,13 +151,13 @@ export class SharedFiles {
   finish({ writes, unused }: SharedPlan): void {
     for (const file of unused) rmSync(path.join(this.#course.folder, file), { force: true });
     if (writes.length + Object.keys(this.#entry.files).length === 0) return;
-    this.#record([
+    this.#updateRecord([
       ...writes.map(({ path: file, content }) => [file, [content.digest]] as const),
       ...unused.map((file) => [file, []] as const),
     ]);
   }
 
-  #record(changes: readonly (readonly [file: string, digests: readonly string[]])[]): void {
+  #updateRecord(changes: readonly (readonly [file: string, digests: readonly string[]])[]): void {
     const changed = changes.map(
       ([file, digests]) => [file.slice(this.#folder.length + 1), digests] as const,
     );
@@ -184,6 +184,7 @@ function readRecord(course: string): Entry[] {
 /** The files that a text, script or style sheet may name by their paths. */
 function findNamedFiles(file: string, content: Buffer): string[] {
   if (!/\.(?:mdx?|css|ya?ml|[cm]?[jt]sx?)$/.test(file)) return [];
+  // The pattern matches paths that begin with `./`, `../` or `@/`.
   const names = String(content).match(/(?<![\w./])(?:\.\.?|@)\/[\p{L}\p{N}._/-]+/gu) ?? [];
   return names.flatMap((name) =>
     candidatesOf(

@@ -9,8 +9,10 @@ import { repairMdx, unfence } from "./parse";
 import type { Project } from "./project";
 import { simplifyMdx } from "./simplify";
 
-const definition =
+/** Matches an import or an export. The import of Docusaurus' tabs does not count. */
+const importOrExport =
   /^import\s+(?:[\w$]+[\s,]+)?(?:[{*][^"']*)?(?:from\s*)?["'](?!@theme\/Tab)|^export (?:const|default|function) /m;
+/** Matches a component other than tabs and details, `={require(…)}`, or `{frontMatter.…}`. */
 const otherJavaScript =
   /<(?!Tab|Details)[A-Z][\w.]*(?:\s[^<>]*)?\/>|<\/(?!Tab|Details)[A-Z]|=\{require\(|\{\s*frontMatter\./;
 
@@ -27,7 +29,7 @@ export function toMdx(
   const { file } = template.page;
   const prose = dialect === "docusaurus" ? withoutCodeBlocks(unfence(body)) : "";
   const mustBeMdx =
-    /\.mdx$/i.test(file) || definition.test(prose) || (isPartial && dialect === "docusaurus");
+    /\.mdx$/i.test(file) || importOrExport.test(prose) || (isPartial && dialect === "docusaurus");
   if (!mustBeMdx && !otherJavaScript.test(prose)) return undefined;
   const firstLine = template.page.text.split("\n").length - template.page.body.split("\n").length;
   const repaired = repairMdx(file, body);
@@ -41,6 +43,8 @@ const shortTimeZone = /(?<=\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d ?[-+])\d:\d\d/g;
 
 /** The fields of a note's front matter that its lesson's code reads, with their types. */
 export function findUsedFields({ text, fields }: NoteFile, body: string): Settings {
+  // A match has the field's name for `frontmatter.name`. It has none if the code uses the whole
+  // object, and then every field counts as used.
   const uses = [...withoutCodeBlocks(body).matchAll(/\bfrontmatter(?:\??\.(\w+)|(?=\s*[}),;[]))/g)];
   if (uses.length === 0) return {};
   const isUsed = ([key]: [string, unknown]) => uses.some(([, name = key]) => name === key);

@@ -38,6 +38,7 @@ export interface LinkedText extends Exports {
 
 type Attribute = JsxElement["attributes"][number];
 
+/** The names that any expression in a text may use without declaring them. */
 const textGlobal = /^(?:props|frontmatter|window|document|location|navigator|\w+Storage)$/;
 /** Only such code can use a browser's other globals. In prose, `{name}` would fail the build. */
 const browserCode = /^on[A-Z]|=>|\b(?:function|typeof)\b/;
@@ -174,7 +175,7 @@ class TextLinking {
     const role = roleOfTag(name, this.#roles);
     const isHtml = name === "" || isHtmlName(name);
     const variable = isHtml ? "" : name.split(".")[0]!;
-    const isOwn = !isHtml && !role && this.#declared.has(variable);
+    const isOwnComponent = !isHtml && !role && this.#declared.has(variable);
     const problems = node.attributes.map((each) => this.#findAttributeProblem(each));
 
     if (isActiveElement(node) && !this.#loader.keepsCode) {
@@ -183,10 +184,15 @@ class TextLinking {
       return false;
     }
     const isKnown =
-      isHtml || role !== undefined || isOwn || isBuiltIn(node) || this.#loader.isGlobal(variable);
-    const ofSource = problems.find((problem, at) => problem && isSource(node.attributes[at]!));
+      isHtml ||
+      role !== undefined ||
+      isOwnComponent ||
+      isBuiltIn(node) ||
+      this.#loader.isGlobal(variable);
+    const sourceProblem = problems.find((problem, at) => problem && isSource(node.attributes[at]!));
     const problem = isKnown
-      ? (this.#linking.lostVariables.get(variable) ?? (isOwn ? problems.find(Boolean) : ofSource))
+      ? (this.#linking.lostVariables.get(variable) ??
+        (isOwnComponent ? problems.find(Boolean) : sourceProblem))
       : ({ kind: "unsupported", detail: "" } as const);
     const hiding = this.#findLostHiding(node, problem ? problems.map(() => problem) : problems);
     if (hiding) {
@@ -201,7 +207,7 @@ class TextLinking {
     }
 
     this.#used.add(variable);
-    node.attributes.forEach((each, at) => this.#visitAttribute(each, problems[at], isOwn));
+    node.attributes.forEach((each, at) => this.#visitAttribute(each, problems[at], isOwnComponent));
     return true;
   }
 
@@ -230,15 +236,19 @@ class TextLinking {
     return isExpression(attribute) ? this.#findProblem(spanOf(attribute), false) : undefined;
   }
 
-  #visitAttribute(attribute: Attribute, problem: Problem | undefined, isOwn: boolean): void {
+  #visitAttribute(
+    attribute: Attribute,
+    problem: Problem | undefined,
+    isOwnComponent: boolean,
+  ): void {
     const { start, end } = spanOf(attribute);
     if (problem) {
       this.#report({ start, end }, this.#source.slice(start, end), problem);
       const spaces = /[ \t]*$/.exec(this.#source.slice(Math.max(start - 20, 0), start))![0];
       this.#edits.push({ start: start - spaces.length, end, text: "" });
     } else if (isExpression(attribute)) {
-      this.#keep({ start, end }, isCodeAttribute(attribute), isOwn);
-    } else if (isOwn && "name" in attribute && typeof attribute.value === "string") {
+      this.#keep({ start, end }, isCodeAttribute(attribute), isOwnComponent);
+    } else if (isOwnComponent && "name" in attribute && typeof attribute.value === "string") {
       const quote = start + this.#source.slice(start, end).search(/["']/);
       const string = { text: attribute.value, start: quote, end, key: attribute.name };
       const strings = [{ ...string, isAttribute: true }];

@@ -75,6 +75,7 @@ export class Linking {
         const problem = problemOf(loader.load(module!.text), inner);
         if (problem) this.lostVariables.set(outer, problem);
       }
+    // Losing one statement can break others, so this repeats until no more are lost.
     while (statements.filter((each) => this.#loseIfBroken(each)).length > 0);
   }
 
@@ -120,20 +121,21 @@ export class Linking {
     const lost = new Map<string, Problem>();
     let unlisted: Problem | undefined;
     for (const statement of this.#statements) {
-      const whole = this.lostStatements.get(statement);
+      const statementProblem = this.lostStatements.get(statement);
       for (const name of statement.exports) {
         const binding = statement.bindings.find(({ outer }) => outer === name);
-        const problem = whole ?? (binding && this.#problemOfBinding(statement, binding));
+        const problem = statementProblem ?? (binding && this.#problemOfBinding(statement, binding));
         if (problem) lost.set(name, problem);
         else exports.add(name);
       }
-      if (statement.uses.has("module") || statement.uses.has("exports")) unlisted ??= whole;
+      if (statement.uses.has("module") || statement.uses.has("exports"))
+        unlisted ??= statementProblem;
       if (statement.kind !== "all") continue;
       const inner = this.#loader.load(statement.module!.text);
       for (const name of inner.exports ?? []) if (name !== "default") exports.add(name);
       for (const [name, problem] of inner.lost ?? [])
         if (name !== "default") lost.set(name, problem);
-      unlisted ??= whole ?? inner.unlisted;
+      unlisted ??= statementProblem ?? inner.unlisted;
     }
     return { exports, lost, unlisted };
   }

@@ -38,13 +38,16 @@ export function repairMdx(
   const parse = (source: string) => parseForgivingly(file, source, parseNote);
   if (parse(text).issues.length === 0) return { body: text };
 
+  // MDX needs `<br />` for `<br>`, and likewise for the other void elements.
   text = replaceInProse(text, /<(?:br|hr|wbr|img|input|source)\b[^<>]*(?<!\/)>/g, (tag) =>
     tag.replace(/\s*>$/, " />"),
   );
+  // MDX has no autolinks such as `<https://…>`.
   text = replaceInProse(text, /(?<!\]\()<https?:\/\/[^\s<>]+>/g, (link) => {
     const url = link.slice(1, -1);
     return `[${url}](${url})`;
   });
+  // A class or id after a directive, as in `:::tip{.wide}`, is dropped.
   text = replaceInProse(text, /(?<=^[ \t>]*:{3,}[a-z].*)\{[.#].*\}$/gm, () => "");
   const { body, tree, issues } = parse(text);
   const countEscapes = (source: string) => source.match(mustNotEscape)?.length ?? 0;

@@ -51,17 +51,18 @@ export class Project {
   /** The paths that a relative name or an alias may mean. */
   placesOf(name: string, from: string): string[] {
     if (/^\.\.?(?:\/|$)/.test(name)) return [path.join(path.dirname(from), name)];
-    const stated = this.#foldersAbove(from)
+    const declaredPlaces = this.#foldersAbove(from)
       .flatMap((folder) => this.#aliasesIn(folder))
       .flatMap((alias) => expandAlias(alias, name));
-    // A bundler's settings may define these, and are code.
-    const usual = /^(?:@site\/|[@~]?\/|[@~$](?=\w))(.+)/.exec(name)?.[1];
-    if (!usual || this.versionOf(name, from) !== undefined) return stated;
+    // Aliases such as `@site/`, `@/` and `~/` may be defined in a bundler's settings, which are code
+    // that the import does not run. So their usual targets are tried too.
+    const pathAfterAlias = /^(?:@site\/|[@~]?\/|[@~$](?=\w))(.+)/.exec(name)?.[1];
+    if (!pathAfterAlias || this.versionOf(name, from) !== undefined) return declaredPlaces;
     const folders = name.startsWith("@site/") ? [""] : ["src", "", "public"];
     const sites = this.sitesOf(from);
     return [
-      ...stated,
-      ...sites.flatMap((site) => folders.map((each) => path.join(site, each, usual))),
+      ...declaredPlaces,
+      ...sites.flatMap((site) => folders.map((each) => path.join(site, each, pathAfterAlias))),
     ];
   }
 

@@ -14,6 +14,7 @@ import { spanOf } from "./edits";
 import { parseNote } from "./parse";
 
 export interface Links {
+  /** The places in the source that hold the URLs in `shown`, so that the import can rewrite them. */
   readonly references: readonly Reference[];
   /** The URLs of the images and links that readers see. */
   readonly shown: Readonly<Record<"image" | "link", ReadonlySet<string>>>;
@@ -21,9 +22,11 @@ export interface Links {
 
 export interface ReadText extends Links {
   readonly tree: Root;
+  /** Whether the text has only imports, exports and expressions that are not scripts. */
   readonly isEmpty: boolean;
 }
 
+/** The HTML tags whose URL counts as a link. The URL of `<img>` counts as an image. */
 const linkTag = /^(?:a|video|audio|source|iframe|embed|object)$/;
 const urlAttributes = ["src", "img", "href", "to", "data"];
 
@@ -37,7 +40,8 @@ export function readMdx(body: string, dialect: Dialect): ReadText {
     for (const url of urlAttributes.flatMap((name) => propertyOf(node, name) ?? []))
       shown[node.name === "img" ? "image" : "link"].add(url);
   });
-  // The reader's tree lacks private text, and has other offsets.
+  // `tree` lacks private text, and its offsets differ from those of `body`. So the references are
+  // found in a second parse, and only those whose URL is shown are kept.
   const isShown = ({ target }: Reference) => shown.image.has(target) || shown.link.has(target);
   const isEmpty = tree.children.every(
     (node) => node.type === "mdxjsEsm" || (node.type === "mdxFlowExpression" && !isScript(node)),
@@ -45,6 +49,7 @@ export function readMdx(body: string, dialect: Dialect): ReadText {
   return { tree, isEmpty, shown, references: findReferences(body).filter(isShown) };
 }
 
+/** Finds every link and image in Markdown syntax or in a JSX attribute, in source order. */
 function findReferences(source: string): Reference[] {
   const tree = parseNote(source);
   const roles = findRoles(tree);
@@ -73,7 +78,7 @@ function findReferences(source: string): Reference[] {
   return references.sort((a, b) => a.start - b.start);
 }
 
-/** A page of Next states its title in `export const metadata`, which stands for front matter. */
+/** Reads `export const metadata` (or `meta`), which a Next.js page has in place of front matter. */
 export function readMetadata(tree: Root): Settings {
   const statements = findDefinitions(tree).flatMap(({ data }) => data?.estree?.body ?? []);
   const variables = statements.flatMap((statement) =>
@@ -82,7 +87,9 @@ export function readMetadata(tree: Root): Settings {
       ? statement.declaration.declarations
       : [],
   );
-  const found = variables.find(({ id }) => "name" in id && /^meta(?:data)?$/.test(id.name));
-  const metadata = literalOf(found?.init);
+  const metadataVariable = variables.find(
+    ({ id }) => "name" in id && /^meta(?:data)?$/.test(id.name),
+  );
+  const metadata = literalOf(metadataVariable?.init);
   return isSettings(metadata) ? metadata : {};
 }

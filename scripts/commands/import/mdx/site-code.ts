@@ -97,9 +97,10 @@ export class SiteCode {
     if (siteModules.has(name)) return describeSiteModule(name);
     const file = providedByPage.test(name) ? undefined : project.findFile(name, importer.file);
     const isText = file !== undefined && noteExtension.test(file) && !isRawImport(written);
-    const isTools =
+    const isToolModule =
       !file && !name.startsWith("@site/") && !name.startsWith(".") && isSiteModule(name);
-    if (isTools || (!file && isBuiltin(name))) return this.#refuse("unsupported", name, importer);
+    if (isToolModule || (!file && isBuiltin(name)))
+      return this.#refuse("unsupported", name, importer);
     const isUnsupported =
       file && endingOfCopy(file, isRawImport(written), importer.note) === undefined;
     if (!keepsCode && !isText && !isUnsupported) return { problem: noConsent };
@@ -236,6 +237,7 @@ export class SiteCode {
     const needs: Module[] = [];
     const unconverted: Unconverted[] = [];
     const text = source.replace(styleReference, (whole, ...parts: (string | number)[]) => {
+      // `parts` has the pattern's three groups, and then the offset of the match.
       const name = parts.slice(0, 3).find(Boolean) as string | undefined;
       if (!name || /^(?:[a-z]+:|\/\/|#)/i.test(name)) return whole;
       const plain = name.replace(/[?#].*|^~(?=\w)/g, "");

@@ -15,8 +15,10 @@ export interface ForeignFrontMatter {
   readonly body: string;
 }
 
+/** Matches YAML between `---` lines (the second may be `...`), or TOML between `+++` lines. */
 const frontMatter =
   /^\s*(?:---[ \t]*\n(?<yaml>(?:.*\n)*?)(?:---|\.\.\.)|\+\+\+[ \t]*\n(?<toml>(?:.*\n)*?)\+\+\+)[ \t]*(?=\n|$)/;
+/** Matches `name: value` or `name = value`. The groups are the name, the quote and the value. */
 const fieldLine = /^([\p{L}\d_-]+)[ \t]*[:：=][ \t]*(["']?)(.*?)\2[ \t]*(?: #.*)?$/gmu;
 
 export function readFrontMatter(text: string): ForeignFrontMatter {

@@ -7,7 +7,8 @@ const english = "en(?:[-_](?:us|gb))?|english|英文";
 const chinese = "zh(?:[-_](?:cn|hans|hans-cn))?|cn|chs|chinese|中文|简体中文";
 const others =
   "zh[-_](?:tw|hk|hant)|tw|(?:ar|bn|de|el|es|fa|fr|he|hi|hu|id|it|ja|jp|ko|kr|nl|pl|pt|ro|ru|sv|th|tr|uk|vi)(?:[-_][a-z]{2})?";
-const marked = new RegExp(`^(?:(.+?)[._-])??(${english}|${chinese}|${others})$`, "i");
+/** Matches a name that is a language or ends in one. The groups are the rest of the name and the language. */
+const markedName = new RegExp(`^(?:(.+?)[._-])??(${english}|${chinese}|${others})$`, "i");
 
 /** `en` or `zh` for the languages that a course can have. Any other keeps its code. */
 export function languageNamed(code: string): string {
@@ -29,7 +30,7 @@ export function withoutMark(
   const extension = noteExtension.exec(file)?.[0] ?? "";
   const names = path.relative(top, file.slice(0, file.length - extension.length)).split(path.sep);
   const marks = names.map((name, at) => {
-    const [, rest = "", code] = marked.exec(name) ?? [];
+    const [, rest = "", code] = markedName.exec(name) ?? [];
     // A note that is named `en.md` is one language of its folder's page.
     const kept = rest || (extension && at === names.length - 1 ? "index" : "");
     return code && isMark(languageNamed(code)) ? { kept, mark: languageNamed(code) } : undefined;
@@ -59,16 +60,16 @@ export function unmarkAll(
   for (const [mark, all] of groupBy(guesses, (guess) => guess.mark)) {
     const paired = all.filter((guess) => versions.get(guess.path)!.length > 1);
     // Any folder may have a README.
-    const telling = paired.filter(
+    const pairedPages = paired.filter(
       ({ file }) => !/^(?:readme|_?index)\.\w+$/i.test(path.basename(file)),
     );
-    const isOurs = mark === "en" || mark === "zh";
+    const isCourseLanguage = mark === "en" || mark === "zh";
     const isInFolder = ({ file }: { file: string }) =>
       path.relative(top, path.dirname(file)).split(path.sep).map(languageNamed).includes(mark!);
-    const counts = isOurs
+    const isLanguageMark = isCourseLanguage
       ? paired.length > 0 || all.some(isInFolder)
-      : telling.length > 0 && paired.length * 2 > all.length;
-    if (mark && counts) marks.add(mark);
+      : pairedPages.length > 0 && paired.length * 2 > all.length;
+    if (mark && isLanguageMark) marks.add(mark);
   }
   return new Map(files.map((file) => [file, withoutMark(top, file, (mark) => marks.has(mark))]));
 }
@@ -78,10 +79,11 @@ export function unmarkAll(
  * so `01-时钟.md` finds `01-clocks.md`, unless another page of that folder has that number.
  */
 export function originalAmong(paths: readonly string[]): (file: string) => string | undefined {
-  const numbered = (file: string) => file.replace(/(?<=[/\\]\d+(?:\.\d+)*)(?!\.?\d)[^/\\]+/g, "");
-  const [all, byNumbers] = [new Set(paths), groupBy(paths, numbered)];
+  const keepOnlyNumbers = (file: string) =>
+    file.replace(/(?<=[/\\]\d+(?:\.\d+)*)(?!\.?\d)[^/\\]+/g, "");
+  const [all, byNumbers] = [new Set(paths), groupBy(paths, keepOnlyNumbers)];
   return (file) => {
-    const [only, other] = byNumbers.get(numbered(file)) ?? [];
+    const [only, other] = byNumbers.get(keepOnlyNumbers(file)) ?? [];
     return all.has(file) ? file : other ? undefined : only;
   };
 }

@@ -18,24 +18,30 @@ const chineseNumber = new RegExp(
   "gu",
 );
 
-function numberOf(written: string): number {
+/** Reads both 二十三 and 二三 as 23. */
+function parseChineseNumber(written: string): number {
   let [total, digit] = [0, 0];
-  for (const sign of written) {
-    const unit = { 十: 10, 百: 100 }[sign];
+  for (const character of written) {
+    const unit = { 十: 10, 百: 100 }[character];
     if (unit) [total, digit] = [total + (digit || 1) * unit, 0];
-    else digit = digit * 10 + Math.max(digits.indexOf(sign), 0);
+    else digit = digit * 10 + Math.max(digits.indexOf(character), 0);
   }
   return total + digit;
 }
 
-function withDigits(name: string): string {
-  return name.normalize("NFKC").replace(chineseNumber, (written) => String(numberOf(written)));
+function replaceChineseNumbers(name: string): string {
+  return name
+    .normalize("NFKC")
+    .replace(chineseNumber, (written) => String(parseChineseNumber(written)));
 }
 
 const collator = new Intl.Collator("zh", { numeric: true, sensitivity: "base" });
 
+/** Normalizes a name for the collator, so that only its words and numbers decide the order. */
 function sortKey(name: string): string {
-  return withDigits(name)
+  // The parts 上, 中 and 下 become 0, 1 and 2. A leading 第 is dropped. Each run of spaces and
+  // punctuation becomes one space, which is dropped between a word and its number.
+  return replaceChineseNumbers(name)
     .replace(/(?<=^|\P{L})[上中下](?=篇|\P{L}|$)/gu, (part) => String("上中下".indexOf(part)))
     .replace(/^第\s*/, "")
     .replace(/[\s\p{P}]+/gu, " ")
@@ -50,7 +56,7 @@ export function byNaturalOrder(a: string, b: string): number {
 /** Sorts as most site generators do, by character codes, but with numbers by their value. */
 export function byCharacterCodes(a: string, b: string): number {
   const [first = "", second = ""] = [a, b].map((name) =>
-    withDigits(name).replace(/\d+/g, (number) => number.padStart(12, "0")),
+    replaceChineseNumbers(name).replace(/\d+/g, (number) => number.padStart(12, "0")),
   );
   return first < second ? -1 : Number(first > second);
 }
@@ -80,16 +86,21 @@ export const plainTitle = (title: string): string => title.replace(/\*{2,}|(?<=\
 /** Whether a name, such as `Ch01` or `第三讲`, is only a number. */
 export function isOnlyNumber(name: string): boolean {
   return /^(?:第|ch|chap|chapter|lec|lecture|lesson|l|week|part|unit)?[\s_-]*[\d.-]+\s*[章讲节课周篇]?$/i.test(
-    withDigits(name),
+    replaceChineseNumbers(name),
   );
 }
 
 const longestId = 48;
 
-/** A valid id for a name, in pinyin if it is Chinese. `kind` begins an id that has no word. */
+/**
+ * Makes a valid id from a name, in pinyin if it is Chinese. An id that would not begin with a letter
+ * gets `kind` as its prefix.
+ */
 export function idFrom(name: string, kind: "lesson" | "module"): string {
+  // `第3章 时钟` becomes `3 时钟`, loses its order prefix, and is spelled in pinyin. Accents and
+  // apostrophes are then dropped, and the runs of ASCII letters and digits are the words.
   const words = withoutOrderPrefix(
-    withDigits(name).replace(/^第\s*(\d+)\s*(?:部分|[章讲节课周篇])[\s:]*/, "$1 "),
+    replaceChineseNumbers(name).replace(/^第\s*(\d+)\s*(?:部分|[章讲节课周篇])[\s:]*/, "$1 "),
   )
     .replace(/\p{Script=Han}+/gu, (han) => ` ${pinyin(han, { toneType: "none", v: true })} `)
     .normalize("NFKD")
@@ -99,6 +110,7 @@ export function idFrom(name: string, kind: "lesson" | "module"): string {
     .match(/[a-z0-9]+/g);
   const id = [...(/^[a-z]/.test(words?.[0] ?? "") ? [] : [kind]), ...(words ?? [])].join("-");
   if (id.length <= longestId) return id;
+  // A long id is cut at the end of a word.
   return id.slice(0, longestId + 1).replace(/-[^-]*$/, "");
 }
 
@@ -115,7 +127,10 @@ export function claimId(taken: Set<string>, ...candidates: readonly string[]): s
   return id;
 }
 
-/** A text without case, spaces and punctuation, in which tools differ when they make an anchor. */
+/**
+ * Keeps only a text's letters and digits, in lower case. Tools differ in the rest when they make an
+ * anchor.
+ */
 export function lettersOf(text: string): string {
   return text
     .normalize("NFKC")

@@ -51,13 +51,16 @@ export class Repository {
     const above = foldersUpTo("", root).filter(
       (folder) => folder === root || !isWithin(folder, homedir()),
     );
-    const having = (name: string) => above.find((folder) => existsSync(path.join(folder, name)));
-    const top = having(".obsidian") ?? having(".git") ?? above.find(isSite);
+    const findFolderWith = (name: string) =>
+      above.find((folder) => existsSync(path.join(folder, name)));
+    const top = findFolderWith(".obsidian") ?? findFolderWith(".git") ?? above.find(isSite);
     [this.named, this.root, this.top, this.#course] = [named, root, top ?? root, course];
     this.imagesTop = top ?? above.slice(0, 3).at(-1) ?? root;
 
     // A vault may be a folder of a git repository, whose rules then apply to it.
-    const outermost = above.findLast((each) => each === this.top || each === having(".git"))!;
+    const outermost = above.findLast(
+      (each) => each === this.top || each === findFolderWith(".git"),
+    )!;
     this.#ruleTops = [outermost];
     // The user wants the folder that they name, even if a .gitignore above it has it.
     for (const folder of foldersUpTo(outermost, root).reverse())

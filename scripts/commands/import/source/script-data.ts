@@ -44,11 +44,12 @@ export function readScriptData(file: string | undefined, top: string): unknown {
 type Values = Record<string, unknown>;
 type Helper = (...values: unknown[]) => unknown;
 
-const valuesOn = (outer: Values | null): Values => Object.create(outer) as Values;
+/** Creates an object that inherits from `outer`. It serves as a scope, or as one of the script's objects. */
+const createScope = (outer: Values | null): Values => Object.create(outer) as Values;
 const isScalar = (value: unknown) => typeof value === "string" || typeof value === "number";
 
 /** The tools' functions that return the settings which they are given, such as `defineConfig`. */
-const wrapper =
+const configWrapper =
   /^(?:define|with)[A-Z]|Theme$|^starlight$|^(?:|array|object)(?:sidebar|navbar)(?:Config)?$/i;
 
 class ScriptReader {
@@ -66,16 +67,16 @@ class ScriptReader {
     if (/\.(?:json|ya?ml)$/.test(file)) return { default: readSettings(file) ?? unreadable };
     const known = this.#modules.get(file);
     if (known) return known;
-    const exported = valuesOn(null);
+    const exported = createScope(null);
     this.#modules.set(file, exported);
-    const exports = valuesOn(null);
-    const scope = Object.assign(valuesOn(null), {
+    const exports = createScope(null);
+    const scope = Object.assign(createScope(null), {
       undefined,
       exports,
-      module: Object.assign(valuesOn(null), { exports }),
+      module: Object.assign(createScope(null), { exports }),
       __dirname: path.dirname(file),
     });
-    for (const node of statementsIn(file)) this.#topLevel(node, scope, exported);
+    for (const node of statementsIn(file)) this.#runTopLevel(node, scope, exported);
     if (Object.keys(exported).length === 0) exported.default = scope.module.exports;
     return exported;
   }
@@ -96,10 +97,10 @@ class ScriptReader {
     return this.load(isLocal ? scriptAt(path.join(String(scope.__dirname), name)) : undefined);
   }
 
-  #topLevel(node: AnyNode, scope: Values, exported: Values): void {
+  #runTopLevel(node: AnyNode, scope: Values, exported: Values): void {
     const from = () => this.#import("source" in node && nameOf(node.source), scope);
     const exportOf = (module: Values, name: string) =>
-      name in module ? module[name] : (member(module.default, name) ?? unreadable);
+      name in module ? module[name] : (readMember(module.default, name) ?? unreadable);
     if (node.type === "ImportDeclaration")
       for (const each of node.specifiers)
         scope[each.local.name] =
@@ -108,7 +109,7 @@ class ScriptReader {
             : exportOf(from(), each.type === "ImportSpecifier" ? nameOf(each.imported) : "default");
     else if (node.type === "ExportAllDeclaration") Object.assign(exported, from());
     else if (node.type === "ExportDefaultDeclaration")
-      exported.default = this.#value(node.declaration, scope);
+      exported.default = this.#evaluate(node.declaration, scope);
     else if (node.type === "ExportNamedDeclaration") {
       const before = new Set(Object.keys(scope));
       if (node.declaration) this.#run([node.declaration], scope);
@@ -126,15 +127,15 @@ class ScriptReader {
     for (const node of nodes) {
       if (node.type === "VariableDeclaration")
         for (const { id, init } of node.declarations)
-          this.#bind(id, this.#value(init, scope), scope);
+          this.#bind(id, this.#evaluate(init, scope), scope);
       else if (node.type === "FunctionDeclaration")
-        scope[nameOf(node.id)] = this.#helper(node, scope);
+        scope[nameOf(node.id)] = this.#createFunction(node, scope);
       else if (node.type === "ExpressionStatement") {
-        if (this.#value(node.expression, scope) === unreadable) markChanged(node, scope);
+        if (this.#evaluate(node.expression, scope) === unreadable) markChanged(node, scope);
       } else if (node.type === "ReturnStatement")
-        return { result: this.#value(node.argument, scope) };
+        return { result: this.#evaluate(node.argument, scope) };
       else if (node.type === "BlockStatement" || node.type === "IfStatement") {
-        const chosen = node.type === "IfStatement" ? this.#branch(node, scope) : node;
+        const chosen = node.type === "IfStatement" ? this.#chooseBranch(node, scope) : node;
         if (chosen === unreadable) return { result: unreadable };
         const body = chosen?.type === "BlockStatement" ? chosen.body : chosen ? [chosen] : [];
         const end = this.#run(body, scope);
@@ -144,26 +145,26 @@ class ScriptReader {
     return undefined;
   }
 
-  #branch(node: Extract<AnyNode, { consequent: AnyNode }>, scope: Values) {
-    const test = this.#value(node.test, scope);
+  #chooseBranch(node: Extract<AnyNode, { consequent: AnyNode }>, scope: Values) {
+    const test = this.#evaluate(node.test, scope);
     return test === unreadable ? unreadable : test ? node.consequent : node.alternate;
   }
 
   #bind(target: AnyNode | null, value: unknown, scope: Values): void {
     if (target?.type === "Identifier") scope[target.name] = value;
     else if (target?.type === "AssignmentPattern")
-      this.#bind(target.left, value ?? this.#value(target.right, scope), scope);
+      this.#bind(target.left, value ?? this.#evaluate(target.right, scope), scope);
     else if (target?.type === "ArrayPattern")
-      target.elements.forEach((each, at) => this.#bind(each, member(value, String(at)), scope));
+      target.elements.forEach((each, at) => this.#bind(each, readMember(value, String(at)), scope));
     else if (target?.type === "ObjectPattern")
       for (const each of target.properties)
         if (each.type === "Property")
-          this.#bind(each.value, member(value, nameOf(each.key)), scope);
+          this.#bind(each.value, readMember(value, nameOf(each.key)), scope);
   }
 
-  #helper({ params, body }: FunctionNode, outer: Values): Helper {
+  #createFunction({ params, body }: FunctionNode, outer: Values): Helper {
     return (...values) => {
-      const scope = valuesOn(outer);
+      const scope = createScope(outer);
       params.forEach((each, at) =>
         each.type === "RestElement"
           ? this.#bind(each.argument, values.slice(at), scope)
@@ -171,35 +172,35 @@ class ScriptReader {
       );
       return body.type === "BlockStatement"
         ? this.#run(body.body, scope)?.result
-        : this.#value(body, scope);
+        : this.#evaluate(body, scope);
     };
   }
 
-  #value(node: AnyNode | null | undefined, scope: Values): unknown {
-    const value = node ? this.#expression(node, scope) : undefined;
+  #evaluate(node: AnyNode | null | undefined, scope: Values): unknown {
+    const value = node ? this.#evaluateExpression(node, scope) : undefined;
     this.#spend(Array.isArray(value) ? value.length + 1 : 1);
     return value;
   }
 
-  #expression(node: AnyNode, scope: Values): unknown {
-    const valueOf = (inner: AnyNode | null | undefined) => this.#value(inner, scope);
+  #evaluateExpression(node: AnyNode, scope: Values): unknown {
+    const valueOf = (inner: AnyNode | null | undefined) => this.#evaluate(inner, scope);
     const keyOf = (key: AnyNode, isComputed: boolean) =>
-      isComputed ? joined([valueOf(key)]) : nameOf(key);
+      isComputed ? joinScalars([valueOf(key)]) : nameOf(key);
     switch (node.type) {
       case "Literal":
         return node.regex ? unreadable : node.value;
       case "Identifier":
         return node.name in scope ? scope[node.name] : unreadable;
       case "TemplateLiteral":
-        return joined(
+        return joinScalars(
           node.quasis.flatMap(({ value, tail }, at) =>
             tail ? [value.cooked] : [value.cooked, valueOf(node.expressions[at])],
           ),
         );
       case "ArrayExpression":
-        return this.#list(node.elements, scope);
+        return this.#evaluateList(node.elements, scope);
       case "ObjectExpression": {
-        const object = valuesOn(null);
+        const object = createScope(null);
         for (const each of node.properties) {
           const value = valueOf(each.type === "Property" ? each.value : each.argument);
           if (each.type === "Property") object[String(keyOf(each.key, each.computed))] = value;
@@ -208,7 +209,7 @@ class ScriptReader {
         return object;
       }
       case "MemberExpression":
-        return member(valueOf(node.object), keyOf(node.property, node.computed));
+        return readMember(valueOf(node.object), keyOf(node.property, node.computed));
       case "AssignmentExpression": {
         const { left, operator } = node;
         const value = operator === "=" ? valueOf(node.right) : unreadable;
@@ -225,7 +226,7 @@ class ScriptReader {
         if (node.operator !== "+") return unreadable;
         return typeof left === "number" && typeof right === "number"
           ? left + right
-          : joined([left, right]);
+          : joinScalars([left, right]);
       }
       case "LogicalExpression": {
         const left = valueOf(node.left);
@@ -233,13 +234,13 @@ class ScriptReader {
         return left === unreadable || isDecided[node.operator] ? left : valueOf(node.right);
       }
       case "ConditionalExpression": {
-        const chosen = this.#branch(node, scope);
+        const chosen = this.#chooseBranch(node, scope);
         return chosen === unreadable ? unreadable : valueOf(chosen);
       }
       case "ArrowFunctionExpression":
       case "FunctionExpression":
       case "FunctionDeclaration":
-        return this.#helper(node, scope);
+        return this.#createFunction(node, scope);
       case "AwaitExpression":
         return valueOf(node.argument);
       case "ChainExpression":
@@ -251,30 +252,30 @@ class ScriptReader {
     }
   }
 
-  #list(nodes: readonly (AnyNode | null)[], scope: Values): unknown[] {
+  #evaluateList(nodes: readonly (AnyNode | null)[], scope: Values): unknown[] {
     return nodes.flatMap((node) =>
       node?.type === "SpreadElement"
-        ? this.#value(node.argument, scope)
-        : [this.#value(node, scope)],
+        ? this.#evaluate(node.argument, scope)
+        : [this.#evaluate(node, scope)],
     );
   }
 
   #call({ callee, arguments: written }: CallExpression, scope: Values): unknown {
-    const values = this.#list(written, scope);
+    const values = this.#evaluateList(written, scope);
     const [first] = values;
     const isMethod = callee.type === "MemberExpression";
-    const owner = isMethod ? this.#value(callee.object, scope) : undefined;
+    const owner = isMethod ? this.#evaluate(callee.object, scope) : undefined;
     const name = nameOf(isMethod ? callee.property : callee);
-    const helper = isMethod ? member(owner, name) : this.#value(callee, scope);
+    const helper = isMethod ? readMember(owner, name) : this.#evaluate(callee, scope);
     if (typeof helper === "function") return (helper as Helper)(...values);
-    if (Array.isArray(owner)) return listMethod(owner, name, values);
+    if (Array.isArray(owner)) return callArrayMethod(owner, name, values);
     // A title may be JSX, of which only the text matters.
     if (name === "createElement") return values.slice(2).filter(isScalar).join("");
     if (name === "require") return this.#import(first, scope).default;
     if (/^(?:resolve|join)$/.test(name) && values.every((each) => typeof each === "string"))
       return path.join(...values);
-    if (name === "assign") return Object.assign(valuesOn(null), ...values.filter(isSettings));
-    return wrapper.test(name) ? first : unreadable;
+    if (name === "assign") return Object.assign(createScope(null), ...values.filter(isSettings));
+    return configWrapper.test(name) ? first : unreadable;
   }
 }
 
@@ -296,7 +297,7 @@ function statementsIn(file: string): AnyNode[] {
   }
 }
 
-/** Code that cannot be followed may extend or reorder a list, which is then not the real one. */
+/** Marks a list as partly unreadable if code that cannot be followed may extend or reorder it. */
 function markChanged(node: unknown, scope: Values): void {
   if (typeof node !== "object" || node === null) return;
   const { object, property } = node as { object?: AnyNode; property?: AnyNode };
@@ -311,22 +312,22 @@ function nameOf(node: unknown): string {
   return name ?? String(value);
 }
 
-function joined(parts: readonly unknown[], separator = ""): string | typeof unreadable {
+function joinScalars(parts: readonly unknown[], separator = ""): string | typeof unreadable {
   return parts.every(isScalar) ? parts.join(separator) : unreadable;
 }
 
-function member(owner: unknown, key: string | symbol): unknown {
+function readMember(owner: unknown, key: string | symbol): unknown {
   if (owner === unreadable || key === unreadable) return unreadable;
   if (typeof owner !== "object" || owner === null) return undefined;
   return Object.hasOwn(owner, key) ? (owner as Values)[key as string] : undefined;
 }
 
-function listMethod(list: unknown[], name: string, values: readonly unknown[]): unknown {
+function callArrayMethod(list: unknown[], name: string, values: readonly unknown[]): unknown {
   const [first] = values;
   if (name === "push") return list.push(...values);
   if (name === "concat") return list.concat(...values);
   if (name === "flat") return list.flat();
-  if (name === "join") return joined(list, typeof first === "string" ? first : ",");
+  if (name === "join") return joinScalars(list, typeof first === "string" ? first : ",");
   if (typeof first !== "function" || !/^(?:map|flatMap|forEach|filter)$/.test(name))
     return unreadable;
   const results = list.map((item, at) => (first as Helper)(item, at));

@@ -31,6 +31,7 @@ export class FileNames {
 
   /** The name needs no escapes in a URL, and is valid on every file system. */
   claim(original: string, { digest }: LessonFile): string {
+    // The name is split before its extension, which may be double, as in `.tar.gz`.
     const [, start = "", ending = ""] =
       /^(.+?)((?:\.tar)?\.\w+)?$/s.exec(path.basename(original)) ?? [];
     const stem =

@@ -52,11 +52,11 @@ export interface Converted {
   readonly exported: Exports;
 }
 
-export function convertNote(written: Note, context: LinkContext): Converted {
+export function convertNote(sourceNote: Note, context: LinkContext): Converted {
   const { note, needs, ...exported } =
-    written.format === "mdx"
-      ? linkNote(written, context, convertNote)
-      : { note: written, needs: [] };
+    sourceNote.format === "mdx"
+      ? linkNote(sourceNote, context, convertNote)
+      : { note: sourceNote, needs: [] };
   const links = new Links(note, context);
   let [body, copied] = ["", 0];
   for (const reference of note.references) {
@@ -108,18 +108,19 @@ class Links {
           !isEmbeddedFile(target) &&
           (kind === "image" || shown.image.has(target));
     if (isExternal(reference))
-      return isImage && isRemote(target) ? this.#remoteImage(reference) : undefined;
+      return isImage && isRemote(target) ? this.#copyRemoteImage(reference) : undefined;
 
     const found = this.#context.targets.find(this.#note, reference);
     if (!found) {
+      // The pattern matches any extension other than a page's.
       const isFile = isImage || /\.(?!mdx?$|html?$)[a-z]\w{0,4}$/i.test(name);
       return this.#report(reference, isFile ? "file-missing" : "link-missing");
     }
     const isPage = noteExtension.test(found.file) || kindOf(found.file) === "folder";
     const url =
       isPage && !isImage
-        ? this.#link(reference, found.file)
-        : this.#copy(reference, found.file, isImage);
+        ? this.#rewriteLink(reference, found.file)
+        : this.#copyAttachment(reference, found.file, isImage);
     if (url === undefined) return undefined;
     if (found.isGuess)
       this.#report(
@@ -134,7 +135,7 @@ class Links {
     return url + ((isImage ? lightOnly : /#page=\d+$/).exec(target)?.[0] ?? "");
   }
 
-  #copy(reference: Reference, file: string, isImage: boolean): string | undefined {
+  #copyAttachment(reference: Reference, file: string, isImage: boolean): string | undefined {
     if (kindOf(file) !== "file" || (isImage && !imageFile.test(file)) || noteExtension.test(file))
       return this.#report(reference, "file-missing");
     const refusal = this.#context.repository.refusalOf(file, imageFile.test(file));
@@ -147,7 +148,7 @@ class Links {
     );
   }
 
-  #remoteImage(reference: Reference): string | undefined {
+  #copyRemoteImage(reference: Reference): string | undefined {
     const image = this.#context.download(reference.target);
     if (image === undefined) return this.#report(reference, "image-remote");
     if (typeof image === "string") return this.#report(reference, "download", `  ${image}`);
@@ -164,15 +165,15 @@ class Links {
     return name;
   }
 
-  #link(reference: Reference, file: string): string | undefined {
+  #rewriteLink(reference: Reference, file: string): string | undefined {
     const lesson = this.#context.lessonOf(file);
     // A partial's headings become those of the lesson, where the check looks for them.
     if (!lesson && reference.target.startsWith("#")) return undefined;
-    const own = realpathSync(this.#note.file);
+    const notePath = realpathSync(this.#note.file);
     // An outer folder stands for its first lesson, which is of no use in that lesson itself.
     const leadsBack =
-      file !== path.dirname(own) &&
-      lesson?.id === this.#context.lessonOf(own)?.id &&
+      file !== path.dirname(notePath) &&
+      lesson?.id === this.#context.lessonOf(notePath)?.id &&
       kindOf(file) === "folder";
     if (!lesson || leadsBack) return this.#report(reference, "link-not-imported");
     if (reference.kind === "embed") this.#report(reference, "embed");

@@ -13,13 +13,14 @@ export interface LiquidSettings {
   readonly tag?: (name: string, rest: string, written: string) => string | undefined;
 }
 
-const block = (name: string) =>
+const blockPattern = (name: string) =>
   String.raw`\{%-?\s*${name}\s*-?%\}(?<${name}>[^]*?)\{%-?\s*end${name}\s*-?%\}`;
 /** A condition that has no other condition in it, and no `elsif`. */
 const condition = String.raw`\{%-?\s*(?<keyword>if|unless)\s(?<test>[^%]*?)-?%\}(?<branches>(?:(?!\{%-?\s*(?:if|unless|els?if|for)\b)[^])*?)\{%-?\s*end\k<keyword>\s*-?%\}`;
+/** Matches a raw block, a comment block, a condition, any other `{% tag %}`, or `{{ output }}`. */
 const directive = new RegExp(
   // `{%-` also removes the white space before it.
-  String.raw`(?:(?<!\s)\s+(?=\{%-\s*comment))?(?:${block("raw")}|${block("comment")}|${condition}` +
+  String.raw`(?:(?<!\s)\s+(?=\{%-\s*comment))?(?:${blockPattern("raw")}|${blockPattern("comment")}|${condition}` +
     String.raw`|\{%-?\s*(?<tag>[\w-]+)(?<rest>(?:(?!\{%)[^]){0,2000}?)-?%\}|\{\{-?(?<output>[^{}\n]+?)-?\}\})`,
   "g",
 );
@@ -29,14 +30,14 @@ export function expandLiquid(text: string, template: Template, settings: LiquidS
   const expand = (inner: string, more: Settings = {}) =>
     expandLiquid(inner, template, { ...settings, variables: { ...variables, ...more } });
 
-  function tagOf(name: string, rest: string, written: string): string | undefined {
+  function expandTag(name: string, rest: string, written: string): string | undefined {
     const [, assigned, expression = ""] = /^\s*(\w+)\s*=(.*)/s.exec(rest) ?? [];
     if (/^(?:assign|set)$/.test(name) && assigned) {
       variables[assigned] = valueOf(expression, variables);
       return variables[assigned] === undefined ? undefined : "";
     }
-    const own = settings.tag?.(name, rest, written);
-    if (own !== undefined || !name.startsWith("include")) return own;
+    const toolResult = settings.tag?.(name, rest, written);
+    if (toolResult !== undefined || !name.startsWith("include")) return toolResult;
     const { 0: file = "", ...named } = argumentsIn(expand(rest));
     const include = Object.fromEntries(
       Object.entries(named).map(([key, value = ""]) => [
@@ -69,7 +70,8 @@ export function expandLiquid(text: string, template: Template, settings: LiquidS
     if (tag === "set" && isInCode) return template.report("template", written);
     if (tag)
       return (
-        tagOf(tag, rest, written) ?? (isInCode ? template.report("template", written) : undefined)
+        expandTag(tag, rest, written) ??
+        (isInCode ? template.report("template", written) : undefined)
       );
     if (!belongsToSite(output, variables)) return undefined;
     const value = textAt(valueOf(output, variables));
@@ -94,6 +96,7 @@ function belongsToSite(expression: string, variables: Settings): boolean {
   return operands.some(([, name = ""]) => Object.hasOwn(variables, name));
 }
 
+/** Whether an expression reads a member of one of the tool's objects, as `site.title` does. */
 function isKnown(expression: string, variables: Settings): boolean {
   return isSettings(variables[/^\s*(\w+)\./.exec(expression)?.[1] ?? ""]);
 }

@@ -70,7 +70,7 @@ export function readNote(
   const { file, site, encoding } = page;
   const template = new Template(page, repository);
   let body = site.expand?.(page.body, template) ?? page.body;
-  body += mediaLinks(body, template);
+  body += createMediaLinks(body, template);
   for (const name of shownFields) if (getSetting(page.fields, name)) template.report("field", name);
   if (isTooLong(body)) return { file, reason: "large" };
 
@@ -88,14 +88,14 @@ export function readNote(
   const hasJoinedLines = texts.some((text) => text.includes("\n"));
 
   const name = stemOf(page.path);
-  const stated = textAt(fields, "title");
+  const statedTitle = textAt(fields, "title");
   const description = textAt(fields, "description") ?? textAt(fields, "summary");
-  const heading = stated ? undefined : titleHeadingOf(tree, name, dialect === "obsidian");
+  const heading = statedTitle ? undefined : titleHeadingOf(tree, name, dialect === "obsidian");
   // A heading that contains the navigation's label is the same title in full.
   const hasTitleHeading =
     heading !== undefined &&
     lettersOf(heading).includes(lettersOf(withoutOrderPrefix(label ?? "")));
-  const title = stated ?? (hasTitleHeading ? heading : label) ?? titleOfFile(page);
+  const title = statedTitle ?? (hasTitleHeading ? heading : label) ?? titleOfFile(page);
   const repeatsTitle = heading && !hasTitleHeading && lettersOf(title).includes(lettersOf(heading));
   if (repeatsTitle && !isPartial)
     body = body.replace(/^\s*# .*/, (line) => (lettersOf(line) === lettersOf(heading) ? "" : line));
@@ -147,7 +147,7 @@ function anchorsIn(tree: Root, anchorsOf: (headings: readonly string[]) => reado
 }
 
 /** A site's layout shows the video or slides that the front matter names. The lesson links to them. */
-function mediaLinks(body: string, template: Template): string {
+function createMediaLinks(body: string, template: Template): string {
   const textsIn = (value: unknown): string[] =>
     Array.isArray(value) || isSettings(value)
       ? Object.values(value).flatMap(textsIn)
@@ -192,6 +192,7 @@ function titleHeadingOf(tree: Root, name: string, isInVault: boolean): string | 
   if (isInVault) return isH1 && peers.length === 0 && textAbove === "" ? text : undefined;
   const isFirstSection =
     /^(?:[01一][\s.、]|(?:intro(?:duction)?|overview|前言|引言|概述|简介)$)/i.test(text);
+  // A heading below a longer text is not taken for the title.
   return textAbove.length < 200 && (peers.length === 0 || (isH1 && !isFirstSection))
     ? text
     : undefined;

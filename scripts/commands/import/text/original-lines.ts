@@ -7,19 +7,21 @@ import { diffLines } from "diff";
 export function originalLines(original: string, converted: string): (line: number) => number {
   let origins: number[] | undefined;
   function compare(): number[] {
-    const found: number[] = [];
-    let [next, removed] = [1, 0];
+    const lineNumbers: number[] = [];
+    let [nextOriginalLine, removedCount] = [1, 0];
     const changes = diffLines(original, converted, { stripTrailingCr: true, maxEditLength: 5000 });
     for (const { added, removed: isRemoved, count } of changes ?? []) {
       // Only one of the texts has front matter, so the first change is aligned at its end.
-      const offset = found.length === 0 ? removed - count : 0;
-      const within = (at: number) => Math.max(Math.min(at + offset, removed - 1), 0);
+      const offset = lineNumbers.length === 0 ? removedCount - count : 0;
+      const offsetInRemoved = (at: number) => Math.max(Math.min(at + offset, removedCount - 1), 0);
       for (let at = 0; at < count && !isRemoved; at++)
-        found.push(added ? next - removed + within(at) : next + at);
-      if (!added) next += count;
-      removed = isRemoved ? count : 0;
+        lineNumbers.push(
+          added ? nextOriginalLine - removedCount + offsetInRemoved(at) : nextOriginalLine + at,
+        );
+      if (!added) nextOriginalLine += count;
+      removedCount = isRemoved ? count : 0;
     }
-    return found;
+    return lineNumbers;
   }
   return (line) => (origins ??= compare())[line - 1] ?? line;
 }

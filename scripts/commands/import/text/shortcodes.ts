@@ -20,10 +20,13 @@ export function isEnabled(
 ): boolean | undefined {
   const enabled = textsAt(parameters, "enabledModule").flatMap((each) => each.split(/\s+/));
   if (enabled.length === 0) return undefined;
-  const isOne = modules.flatMap((each) => each.split(/\s+/)).some((each) => enabled.includes(each));
-  return isOne === (name === "onlyWhen");
+  const isAnyEnabled = modules
+    .flatMap((each) => each.split(/\s+/))
+    .some((each) => enabled.includes(each));
+  return isAnyEnabled === (name === "onlyWhen");
 }
 
+/** Matches `{{< name … >}}` and `{{% name … %}}`. The name `/*` marks a shortcode that is shown as text. */
 const shortcode = /\{\{[<%]\s*(?<name>\/\*|[\w./-]+)(?<rest>(?:(?!\{\{[<%])[^]){0,2000}?)[>%]\}\}/g;
 /** The innermost pair of docsy-plus' conditions. */
 const condition =
@@ -42,7 +45,9 @@ export function expandShortcodes(source: string, template: Template, site: HugoS
       return isShown === undefined ? undefined : isShown ? inner : "";
     });
   }
-  const closed = new Set([...text.matchAll(/\{\{[<%]\s*\/\s*([\w./-]+)/g)].map(([, name]) => name));
+  const pairedNames = new Set(
+    [...text.matchAll(/\{\{[<%]\s*\/\s*([\w./-]+)/g)].map(([, name]) => name),
+  );
   const parameter = (name = "") =>
     [template.page.fields, getSetting(template.page.fields, "params"), site.parameters]
       .map((each) => textAt(each, ...name.split(".")))
@@ -54,26 +59,29 @@ export function expandShortcodes(source: string, template: Template, site: HugoS
     ({ written, groups: { name = "", rest = "" }, isInCode }) => {
       if (name === "/*") return literal(written.replace(/\/\*([^]*)\*\//, "$1"), isInCode);
       if (name.startsWith("/")) return undefined;
-      const named = argumentsIn(rest);
-      const file = named.file ?? named.path ?? named.src ?? named[0];
+      const namedArguments = argumentsIn(rest);
+      const file =
+        namedArguments.file ?? namedArguments.path ?? namedArguments.src ?? namedArguments[0];
       const folders = [template.folder, site.folder, site.content];
 
-      if (name === "param") return parameter(named[0]) ?? template.report("template", written);
+      if (name === "param")
+        return parameter(namedArguments[0]) ?? template.report("template", written);
       if (/^(?:rel)?ref$/.test(name) && file) return referenceTo(file, template).url;
-      const linked = name === "link" && file && !closed.has(name) && referenceTo(file, template);
+      const linked =
+        name === "link" && file && !pairedNames.has(name) && referenceTo(file, template);
       if (linked && linked.title) return `[${linked.title}](${linked.url})`;
-      if (!closed.has(name)) {
+      if (!pairedNames.has(name)) {
         const layout = template.repository.ifPublic(layoutOf(site.folder, name));
-        const own = layout && simpleShortcode(layout, named, parameter);
-        if (own !== undefined) return own;
+        const output = layout && simpleShortcode(layout, namedArguments, parameter);
+        if (output !== undefined) return output;
         if (
           file &&
           /include|read-?file|code|snippet|^(?:embed-?)?file|example/i.test(name) &&
           !/^\w+:/.test(file)
         ) {
           const isText = noteExtension.test(file) || !path.extname(file) || file.endsWith(".html");
-          if (!isInCode && (!isText || isOn(named.code)))
-            return `\n${template.includeAsCode(written, file, folders, named.lang ?? named.language)}\n`;
+          if (!isInCode && (!isText || isOn(namedArguments.code)))
+            return `\n${template.includeAsCode(written, file, folders, namedArguments.lang ?? namedArguments.language)}\n`;
           const files = folders.flatMap((folder) => [
             path.join(folder, file),
             path.join(folder, `${file}.md`),
@@ -116,15 +124,16 @@ function layoutOf(site: string, name: string): string | undefined {
 /** The output of a site's own shortcode, if its template only prints arguments and parameters. */
 function simpleShortcode(
   layout: string,
-  named: Record<string, string | undefined>,
+  namedArguments: Record<string, string | undefined>,
   parameter: (name: string) => string | undefined,
 ): string | undefined {
+  // The pattern matches `{{ .Get "name" }}`, and a parameter such as `{{ .Site.Params.key }}`.
   const action =
     /\{\{-?\s*(?:\.Get\s+"?([\w-]+)"?|(?:\$?(?:\.Page)?\.Site|site|\.Page)\.Params\.([\w.]+))\s*-?\}\}/g;
   const output = textOfFile(layout)
     .trim()
     .replace(action, (all, argument?: string, key?: string) =>
-      argument ? (named[argument] ?? "") : (parameter(key!) ?? all),
+      argument ? (namedArguments[argument] ?? "") : (parameter(key!) ?? all),
     );
   return output.includes("{{") ? undefined : output;
 }

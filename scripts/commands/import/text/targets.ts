@@ -87,14 +87,14 @@ export class Targets {
       );
 
     const first = <T>(find: (name: string) => T | undefined) => names.map(find).find(Boolean);
-    const byPath = first((name) => this.#byPath(note, name));
+    const byPath = first((name) => this.#findByPath(note, name));
     // As in Obsidian, the end of a path is enough, and the nearest file wins.
     const byEnding = () => first((name) => this.#repository.endingWith(name, note.file)[0]);
     // A wikilink means a note, even if a folder has the same name.
     const found =
       (byPath && kindOf(byPath) === "file" ? byPath : undefined) ??
       (isWikilink(reference) ? byEnding() : undefined) ??
-      first((name) => this.#byRoute(note, name)) ??
+      first((name) => this.#findByRoute(note, name)) ??
       byPath ??
       (note.dialect === "obsidian" ? byEnding() : undefined);
     if (found) return { file: realpathSync(found) };
@@ -105,7 +105,7 @@ export class Targets {
     return mayGuess ? { file: realpathSync(only), isGuess: true } : undefined;
   }
 
-  #byPath({ file: from, path: place, site }: Note, name: string): string | undefined {
+  #findByPath({ file: from, path: place, site }: Note, name: string): string | undefined {
     const { root, imagesTop } = this.#repository;
     const [, prefix, rest = name] = /^(\/|@site\/)(.*)/.exec(name) ?? [];
     const roots = [
@@ -130,17 +130,17 @@ export class Targets {
         ...["md", "mdx"].map((type) => each.replace(/(\.html?|[/\\])?$/, `.${type}`)),
         each,
       ]) {
-        const found = this.#onDisk(file);
+        const found = this.#findOnDisk(file);
         if (found) return found;
       }
     return undefined;
   }
 
   /** The file with this path, however its names are spelled. */
-  #onDisk(file: string): string | undefined {
+  #findOnDisk(file: string): string | undefined {
     const [folder, name] = [path.dirname(file), path.basename(file)];
     if (folder === file || isWithin(file, this.#repository.root)) return file;
-    const parent = this.#onDisk(folder);
+    const parent = this.#findOnDisk(folder);
     const names = parent ? this.#list(parent) : [];
     const match = names.includes(name)
       ? name
@@ -158,15 +158,17 @@ export class Targets {
     return this.#listings.get(folder)!;
   }
 
-  #byRoute(note: Note, name: string): string | undefined {
-    const only = (found: readonly { readonly page: SitePage }[] = []) =>
+  #findByRoute(note: Note, name: string): string | undefined {
+    const uniqueFile = (found: readonly { readonly page: SitePage }[] = []) =>
       new Set(found.map(({ page }) => page.key)).size === 1 ? found[0]?.page.file : undefined;
-    const among = (bases: readonly string[], rest: string) =>
-      bases.map((base) => only(this.#routes.get(routeOf(path.join(base, rest))))).find(Boolean);
+    const findBelow = (bases: readonly string[], rest: string) =>
+      bases
+        .map((base) => uniqueFile(this.#routes.get(routeOf(path.join(base, rest)))))
+        .find(Boolean);
     if (!name.startsWith("/")) {
-      const own = [note.file, note.path, ...urlsOf(note)];
-      return among(
-        own.flatMap((each) => [path.dirname(each), each.replace(noteExtension, "")]),
+      const notePaths = [note.file, note.path, ...urlsOf(note)];
+      return findBelow(
+        notePaths.flatMap((each) => [path.dirname(each), each.replace(noteExtension, "")]),
         name,
       );
     }
@@ -177,12 +179,14 @@ export class Targets {
     ];
     const wanted = routeOf(name);
     const byEnding = () =>
-      only([...this.#routes].flatMap(([route, pages]) => (route.endsWith(wanted) ? pages : [])));
+      uniqueFile(
+        [...this.#routes].flatMap(([route, pages]) => (route.endsWith(wanted) ? pages : [])),
+      );
     // A site's URLs may begin with a folder or a language that its sources don't have.
     return (
-      among(roots, name) ??
+      findBelow(roots, name) ??
       (wanted ? byEnding() : undefined) ??
-      among(roots, name.replace(/^\/[^/]+(?=\/.)/, ""))
+      findBelow(roots, name.replace(/^\/[^/]+(?=\/.)/, ""))
     );
   }
 }

@@ -25,7 +25,7 @@ export class Template {
   readonly repository: Repository;
   readonly unconverted: Unconverted[] = [];
   /** The page's file, and the included files that are being expanded. */
-  readonly #open: string[];
+  readonly #fileStack: string[];
   readonly #reportedUpTo = new Map<string, number>();
   #includes = 0;
   #characters = 0;
@@ -33,12 +33,12 @@ export class Template {
   constructor(page: Page, repository: Repository) {
     this.page = page;
     this.repository = repository;
-    this.#open = [page.file];
+    this.#fileStack = [page.file];
   }
 
   /** The folder of the file that is being expanded. */
   get folder(): string {
-    return path.dirname(this.#open.at(-1)!);
+    return path.dirname(this.#fileStack.at(-1)!);
   }
 
   /**
@@ -54,7 +54,7 @@ export class Template {
     if (!file) return this.report("file-missing", directive, "");
     const refusal = this.repository.refusalOf(file);
     if (refusal) return this.report(refusal, directive, "");
-    const isEndless = this.#open.length > 10 || this.#includes++ > mostIncludes;
+    const isEndless = this.#fileStack.length > 10 || this.#includes++ > mostIncludes;
     if (isEndless || this.#characters > mostCharacters)
       return this.report("template", directive, "");
 
@@ -66,9 +66,9 @@ export class Template {
     const text = select ? select(whole) : whole;
     if (text === undefined) return this.report("template", directive, "");
     this.#characters += text.length;
-    this.#open.push(file);
+    this.#fileStack.push(file);
     const expanded = expand ? expand(text, this) : text;
-    this.#open.pop();
+    this.#fileStack.pop();
     return expanded.replace(/^\n+|\n+$/g, "");
   }
 
@@ -107,8 +107,10 @@ export interface Directive {
   readonly isInCode: boolean;
 }
 
+/** Matches a fenced code block, also in a quote or a list. An unclosed one ends with the text. */
 const fenced =
   /^[ \t>]*(?:[-*+] +|\d+[.)] +)?(`{3,}(?=[^`\n]*$)|~{3,})[^]*?(?:\n[ \t>]*\1[`~]*[ \t]*$|(?![^]))/;
+/** Matches a fenced block, inline code, or a comment of HTML, MDX or Obsidian (the group `comment`). */
 const codeOrComment = new RegExp(
   `${fenced.source}|(?<!\`)(\`+)(?!\`).*?(?<!\`)\\2(?!\`)|(?<comment><!--[^]*?-->|\\{/\\*[^]*?\\*/\\}|(?<!\\w)%%[^]*?%%)`,
   "gm",
@@ -140,9 +142,9 @@ export function replaceDirectives(
   let [result, copied, next] = ["", 0, 0];
   for (const { 0: written, groups = {}, index } of text.matchAll(pattern)) {
     while (ranges[next] && ranges[next]!.index + ranges[next]![0].length <= index) next++;
-    const around = ranges[next] && ranges[next]!.index < index ? ranges[next] : undefined;
-    if (around?.groups?.comment) continue;
-    const replacement = replace({ written, groups, isInCode: around !== undefined });
+    const enclosingRange = ranges[next] && ranges[next]!.index < index ? ranges[next] : undefined;
+    if (enclosingRange?.groups?.comment) continue;
+    const replacement = replace({ written, groups, isInCode: enclosingRange !== undefined });
     if (replacement === undefined) continue;
     const before = text.slice(text.lastIndexOf("\n", index - 1) + 1, index);
     const indentation = written.includes("\n") ? "" : /^[ \t>]*/.exec(before)![0];
@@ -198,7 +200,10 @@ export function argumentsIn(written: string): Record<string, string | undefined>
   );
 }
 
-/** Text that a template shows literally must not be read as a template's tag afterwards. */
+/**
+ * Escapes the template tags in text that is to be shown literally, so that they are not read as tags
+ * later.
+ */
 export function literal(text: string, isInCode: boolean): string {
   if (isInCode) return text;
   return replaceDirectives(text, /\{\{?[%<#]/g, (tag) =>

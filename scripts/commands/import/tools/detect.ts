@@ -50,6 +50,7 @@ export interface Detected {
 export function detectTool(repository: Repository, wanted?: ToolName): Detected {
   const { top, root, notes } = repository;
   const above = foldersUpTo(top, root);
+  // A site may also be up to three folders below the named one.
   const below = new Set(
     notes.flatMap((file) => foldersUpTo(root, path.dirname(file)).slice(-4, -1).reverse()),
   );
@@ -69,14 +70,16 @@ export function detectTool(repository: Repository, wanted?: ToolName): Detected 
 
   const keyOf = (file: string) => withoutMark(top, file, () => true).path;
   const found = candidates.find(({ folder, site }) => {
-    const homes = site.pageFolders.map((each) => keyOf(each.folder));
-    const count = notes.filter((file) => homes.some((home) => isWithin(home, keyOf(file)))).length;
+    const pageFolderKeys = site.pageFolders.map((each) => keyOf(each.folder));
+    const count = notes.filter((file) =>
+      pageFolderKeys.some((home) => isWithin(home, keyOf(file))),
+    ).length;
     // A site further down may be only an example among the notes. Its translations count for it.
     const inSite = notes.filter((file) => isWithin(keyOf(folder), keyOf(file))).length;
     return count > 0 && (above.includes(folder) || Math.max(count, inSite) * 2 >= notes.length);
   });
   const name =
-    wanted ?? (found && found.name !== "plain" ? found.name : guessedFromSyntax(repository));
+    wanted ?? (found && found.name !== "plain" ? found.name : guessFromSyntax(repository));
   if (found?.name === name) {
     const translations = candidates.filter(
       (each) => each !== found && each.name === name && keyOf(each.folder) === keyOf(found.folder),
@@ -93,13 +96,13 @@ export function detectTool(repository: Repository, wanted?: ToolName): Detected 
     ? site.pageFolders
     : [{ folder, mountedAt: site.pageFolders[0]?.folder }];
   // A site among the notes still decides which of its own pages are private.
-  const inner = wanted
+  const nestedSites = wanted
     ? []
     : candidates.filter((each) => each.name !== "plain" && !above.includes(each.folder));
   const findRule =
     (kind: "excludedBy" | "hiddenBy") =>
     (file: string, fields: Settings): string | undefined =>
-      [site, ...inner.filter((each) => isWithin(each.folder, file)).map((each) => each.site)]
+      [site, ...nestedSites.filter((each) => isWithin(each.folder, file)).map((each) => each.site)]
         .map((each) => each[kind]?.(file, fields))
         .find(Boolean);
   const rules = { excludedBy: findRule("excludedBy"), hiddenBy: findRule("hiddenBy") };
@@ -107,10 +110,11 @@ export function detectTool(repository: Repository, wanted?: ToolName): Detected 
 }
 
 /** A vault is often shared without its `.obsidian`, and GitBook needs no settings. */
-function guessedFromSyntax(repository: Repository): ToolName {
+function guessFromSyntax(repository: Repository): ToolName {
   for (const file of repository.notes) {
     const prose = textOfFile(file).replace(/(`{3,}|~{3,})[^]*?\1|`[^`\n]*`/g, "");
     if (/^\{% (?:hint|tabs|code|embed|content-ref)\b.*%\}$/m.test(prose)) return "gitbook";
+    // The pattern matches `[[name]]` and `![[name]]`, with an optional `#heading` or `|label`.
     for (const [, embed, name = ""] of prose.matchAll(
       /(!?)\[\[([^\s[\]|#][^[\]|#\n]*?)\\?(?:[|#][^[\]\n]*)?\]\](?!\()/g,
     )) {

@@ -44,8 +44,8 @@ function docsOf(site: string, config: unknown, top: string): Docs[] {
       return name.test(textAt(used) ?? "") ? [options] : [];
     });
   const presets = optionsIn("presets", /classic/).map((preset) => getSetting(preset, "docs") ?? {});
-  const all = [...presets, ...optionsIn("plugins", /content-docs$/)];
-  return (all.length > 0 ? all : [{}]).filter(Boolean).map((options) => {
+  const docsInstances = [...presets, ...optionsIn("plugins", /content-docs$/)];
+  return (docsInstances.length > 0 ? docsInstances : [{}]).filter(Boolean).map((options) => {
     const id = textAt(options, "id");
     const sidebarPath = textAt(options, "sidebarPath") ?? (id ? undefined : "sidebars");
     const sidebarsFile = sidebarPath && scriptAt(path.resolve(site, sidebarPath));
@@ -138,7 +138,7 @@ function sidebarsIn(
   }
 
   const translations = entriesAt(labels).filter(([key]) => key.includes(".category."));
-  const translated = (entries: readonly Entry[]): Entry[] =>
+  const translateTitles = (entries: readonly Entry[]): Entry[] =>
     entries.map((entry) => {
       if (!entry.children) return entry;
       const [, label] =
@@ -146,7 +146,7 @@ function sidebarsIn(
       return {
         ...entry,
         title: textAt(label, "message") ?? entry.title,
-        children: translated(entry.children),
+        children: translateTitles(entry.children),
       };
     });
 
@@ -157,7 +157,9 @@ function sidebarsIn(
     return { title, tab: tab < 0 ? navbar.length : tab, children: entriesOf(items) };
   });
   sidebars.sort((a, b) => a.tab - b.tab);
-  return translated(sidebars.length > 1 ? sidebars : (sidebars[0]?.children ?? generated(".")));
+  return translateTitles(
+    sidebars.length > 1 ? sidebars : (sidebars[0]?.children ?? generated(".")),
+  );
 }
 
 export const docusaurus: Tool = {
@@ -167,14 +169,14 @@ export const docusaurus: Tool = {
   open(folder, { top }) {
     const file = markIn(folder);
     const config = readScriptData(file, top);
-    const all = docsOf(folder, config, top);
+    const docsInstances = docsOf(folder, config, top);
     const locales =
       kindOf(folder, "i18n") === "folder" ? readdirSync(path.join(folder, "i18n")).sort() : [];
     const navbar = listAt(config, "themeConfig", "navbar", "items").flatMap((item) => [
       item,
       ...listAt(item, "items"),
     ]);
-    const pageFolders = all.flatMap((docs) => [
+    const pageFolders = docsInstances.flatMap((docs) => [
       { docs, folder: docs.folder },
       ...locales.map((locale) => ({
         docs,
@@ -183,21 +185,25 @@ export const docusaurus: Tool = {
         language: locale,
       })),
     ]);
-    const stated = getSetting(config, "i18n", "locales");
-    const built = stated && !isPartlyUnreadable(stated) ? textsAt(stated) : locales;
+    const statedLocales = getSetting(config, "i18n", "locales");
+    const builtLocales =
+      statedLocales && !isPartlyUnreadable(statedLocales) ? textsAt(statedLocales) : locales;
     const homeOf = (each: string) => pageFolders.findLast((pages) => isWithin(pages.folder, each));
     const statics = textsAt(config, "staticDirectories");
     return {
       title: textAt(config, "title"),
       pageFolders,
       disabledLanguages: locales.filter(
-        (each) => !built.map(languageNamed).includes(languageNamed(each)),
+        (each) => !builtLocales.map(languageNamed).includes(languageNamed(each)),
       ),
       unreadable: [
-        ...(file && (config === unreadable || all.some((docs) => docs.hasUnreadableOptions))
+        ...(file &&
+        (config === unreadable || docsInstances.some((docs) => docs.hasUnreadableOptions))
           ? [file]
           : []),
-        ...all.flatMap((docs) => (isPartlyUnreadable(docs.sidebars) ? docs.sidebarsFile! : [])),
+        ...docsInstances.flatMap((docs) =>
+          isPartlyUnreadable(docs.sidebars) ? docs.sidebarsFile! : [],
+        ),
       ],
       excludedBy(each) {
         const home = homeOf(each);
@@ -220,7 +226,7 @@ export const docusaurus: Tool = {
       },
       outline(edition) {
         const locale = locales.find((each) => languageNamed(each) === edition.mark);
-        const groups = all.map((docs) => {
+        const groups = docsInstances.map((docs) => {
           const labels = locale && readSettings(`${translationsOf(folder, locale, docs)}.json`);
           const name = path.basename(docs.folder);
           return {
@@ -234,20 +240,20 @@ export const docusaurus: Tool = {
             ...(groups.length === 1 ? groups[0]!.children : groups),
             ...navbar.map((item) => ({ link: textAt(item, "href") })),
           ],
-          from: all.find(({ sidebars }) => entriesAt(sidebars).length > 0)?.sidebarsFile,
+          from: docsInstances.find(({ sidebars }) => entriesAt(sidebars).length > 0)?.sidebarsFile,
         };
       },
       urlsOf: (page) =>
-        all
+        docsInstances
           .filter((docs) => isWithin(docs.folder, page.path))
           .map((docs) => {
             const [id, slug] = [idOf(docs, page), textAt(page.fields, "slug")];
-            const own =
+            const slugPath =
               slug && path.posix.join(slug.startsWith("/") ? "" : path.posix.dirname(id), slug);
             return path.posix.join(
               "/",
               docs.route,
-              own ?? id.replace(/(?<![^/])([^/]+)\/\1$/, "$1"),
+              slugPath ?? id.replace(/(?<![^/])([^/]+)\/\1$/, "$1"),
             );
           }),
       baseUrl: textAt(config, "baseUrl"),

@@ -75,22 +75,25 @@ function folderItem(
   isTop = false,
 ): FolderItem {
   const name = path.basename(folder);
-  const below = groupBy(pages, (page) => /^[^/]*(?=\/)/.exec(pathFrom(folder, page.path))?.[0]);
-  const own = below.get(undefined) ?? [];
-  const names = [...below.keys()].filter((each) => each !== undefined);
+  const pagesBySubfolder = groupBy(
+    pages,
+    (page) => /^[^/]*(?=\/)/.exec(pathFrom(folder, page.path))?.[0],
+  );
+  const directPages = pagesBySubfolder.get(undefined) ?? [];
+  const names = [...pagesBySubfolder.keys()].filter((each) => each !== undefined);
   const index =
-    own.find((page) => isIndexName(stemOf(page.path))) ??
-    own.find((page) => rules.namesakeIsIndex && !isTop && stemOf(page.path) === name);
+    directPages.find((page) => isIndexName(stemOf(page.path))) ??
+    directPages.find((page) => rules.namesakeIsIndex && !isTop && stemOf(page.path) === name);
 
   const folders = names.map((each) =>
-    folderItem(path.join(folder, each), below.get(each)!, rules, names),
+    folderItem(path.join(folder, each), pagesBySubfolder.get(each)!, rules, names),
   );
   const hasOnlyIndex = ({ children = [] }: FolderItem) =>
     children.length === 1 && isIndexName(stemOf(children[0]?.page?.path ?? ""));
   const areFoldersPages =
     rules.indexNamesFolder || (folders.length > 1 && folders.every(hasOnlyIndex));
   const items: FolderItem[] = [
-    ...own.map((page) => {
+    ...directPages.map((page) => {
       const { fields } = page;
       return { page, name: path.basename(page.path), fields, position: positionIn(fields) };
     }),
@@ -113,16 +116,18 @@ function folderItem(
 
   // Docusaurus describes a folder in `_category_`, and Hugo in `_index.md`.
   const category = readSettings(categoryFileIn(folder));
-  const describing = rules.indexNamesFolder || stemOf(index?.path ?? "") === "_index";
-  const fields = describing || own.length === 1 ? index?.fields : undefined;
-  const stated =
-    arranged.title ?? textAt(category, "label") ?? (describing ? titleIn(fields) : undefined);
+  const isDescribedByIndex = rules.indexNamesFolder || stemOf(index?.path ?? "") === "_index";
+  const fields = isDescribedByIndex || directPages.length === 1 ? index?.fields : undefined;
+  const statedTitle =
+    arranged.title ??
+    textAt(category, "label") ??
+    (isDescribedByIndex ? titleIn(fields) : undefined);
   const isNamedByIndex = index && (rules.indexNamesFolder || isOnlyNumber(name));
   return {
     name,
     fields,
     position: numberAt(category, "position") ?? positionIn(fields),
-    title: stated ?? (isNamedByIndex ? undefined : titleFromName(name, neighbors)),
+    title: statedTitle ?? (isNamedByIndex ? undefined : titleFromName(name, neighbors)),
     children: (arranged.children ?? []).flatMap((item) =>
       item.children && wrapperFolder.test(item.name ?? "") && !titleIn(getSetting(item, "fields"))
         ? item.children

@@ -28,21 +28,21 @@ import type { PageFolder, Tool } from "./tool";
 const namesOf = (stem: string) => ["toml", "yaml", "yml", "json"].map((type) => `${stem}.${type}`);
 
 function markIn(folder: string): string | undefined {
-  const own = firstFile(
+  const hugoConfig = firstFile(
     folder,
     ["hugo", "config/_default/hugo", "config/_default/config"].flatMap(namesOf),
   );
-  const shared = own ? undefined : firstFile(folder, namesOf("config"));
+  const genericConfig = hugoConfig ? undefined : firstFile(folder, namesOf("config"));
   const isHugos =
-    shared &&
-    (kindOf(folder, "content") || /^\W*(?:baseURL|contentDir)\b/im.test(textOfFile(shared)));
-  return own ?? (isHugos ? shared : undefined);
+    genericConfig &&
+    (kindOf(folder, "content") || /^\W*(?:baseURL|contentDir)\b/im.test(textOfFile(genericConfig)));
+  return hugoConfig ?? (isHugos ? genericConfig : undefined);
 }
 
-function merged(a: unknown, b: unknown): unknown {
+function mergeSettings(a: unknown, b: unknown): unknown {
   if (!isSettings(a) || !isSettings(b)) return b ?? a;
   return Object.fromEntries(
-    Object.keys({ ...a, ...b }).map((key) => [key, merged(a[key], b[key])]),
+    Object.keys({ ...a, ...b }).map((key) => [key, mergeSettings(a[key], b[key])]),
   );
 }
 
@@ -55,8 +55,8 @@ function configFiles(folder: string): { file: string; settings: unknown }[] {
       .filter((each) => /^\w+\.(?:toml|ya?ml|json)$/.test(each))
       .map((each) => path.join(config, each));
   });
-  const main = firstFile(folder, ["hugo", "config"].flatMap(namesOf));
-  return [...(main ? [main] : []), ...inFolders].map((file) => {
+  const mainFile = firstFile(folder, ["hugo", "config"].flatMap(namesOf));
+  return [...(mainFile ? [mainFile] : []), ...inFolders].map((file) => {
     const [key, settings] = [path.parse(file).name, readSettings(file)];
     const isRoot = /^(?:hugo|config)$/.test(key) || getSetting(settings, key) !== undefined;
     return { file, settings: isRoot || !settings ? settings : { [key]: settings } };
@@ -105,15 +105,16 @@ export const hugo: Tool = {
   markIn,
   open(folder, repository) {
     const files = configFiles(folder);
-    const settingsIn = (some: typeof files) => some.map((each) => each.settings).reduce(merged, {});
+    const settingsIn = (configs: typeof files) =>
+      configs.map((each) => each.settings).reduce(mergeSettings, {});
     const config = settingsIn(files);
     const variables = settingsIn(files.filter(({ file }) => repository.ifPublic(file)));
     const languages = entriesAt(config, "languages");
-    const main = textAt(config, "defaultContentLanguage") ?? "en";
+    const defaultLanguage = textAt(config, "defaultContentLanguage") ?? "en";
     const contentOf = (settings: unknown) => textAt(settings, "contentDir");
     const content = path.join(
       folder,
-      contentOf(getSetting(config, "languages", main)) ?? contentOf(config) ?? "content",
+      contentOf(getSetting(config, "languages", defaultLanguage)) ?? contentOf(config) ?? "content",
     );
     const mounts = listAt(config, "module", "mounts").flatMap((mount) => {
       const [source, target = ""] = [textAt(mount, "source"), textAt(mount, "target")];
@@ -131,19 +132,19 @@ export const hugo: Tool = {
       };
     });
     const translations = languages.flatMap(([language, settings]): PageFolder[] => {
-      const own = contentOf(settings);
-      return own && language !== main
-        ? [{ folder: path.join(folder, own), mountedAt: content, language }]
+      const contentDir = contentOf(settings);
+      return contentDir && language !== defaultLanguage
+        ? [{ folder: path.join(folder, contentDir), mountedAt: content, language }]
         : [];
     });
     const pageFolders = [{ folder: content }, ...translations, ...mounts];
     const isIgnored = matchesExpressions(textsAt(config, "ignoreFiles"));
     const parametersFor = (mark: string | undefined) => {
-      const [, own] =
+      const [, languageSettings] =
         entriesAt(variables, "languages").find(
-          ([code]) => languageNamed(code) === (mark ?? languageNamed(main)),
+          ([code]) => languageNamed(code) === (mark ?? languageNamed(defaultLanguage)),
         ) ?? [];
-      return merged(getSetting(variables, "params"), getSetting(own, "params"));
+      return mergeSettings(getSetting(variables, "params"), getSetting(languageSettings, "params"));
     };
 
     const homeOf = (file: string) =>
@@ -189,7 +190,7 @@ export const hugo: Tool = {
     }
 
     return {
-      title: textAt(config, "title") ?? textAt(config, "languages", main, "title"),
+      title: textAt(config, "title") ?? textAt(config, "languages", defaultLanguage, "title"),
       pageFolders,
       languages: languages.map(([code]) => code),
       disabledLanguages: [

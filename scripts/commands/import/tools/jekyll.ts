@@ -52,22 +52,22 @@ function byParents(pages: readonly Page[]): Entry[] {
   const children = groupBy(pages, parentOf);
   const rankOf = ({ fields }: Page) => numberAt(fields, "nav_order") ?? Infinity;
   const nameOf = (page: Page) => textAt(page.fields, "nav_order") ?? titleOf(page) ?? page.path;
-  const below = (parent?: Page): Entry[] | undefined =>
+  const entriesBelow = (parent?: Page): Entry[] | undefined =>
     children
       .get(parent)
       ?.sort((a, b) => rankOf(a) - rankOf(b) || byNaturalOrder(nameOf(a), nameOf(b)))
-      .map((page) => ({ page, children: below(page) }));
-  return below() ?? [];
+      .map((page) => ({ page, children: entriesBelow(page) }));
+  return entriesBelow() ?? [];
 }
 
 /** Themes differ in their keys, so any mapping with a URL is a page, and any list in it has its children. */
 function navigationIn(data: unknown, find: (url: string) => Page | undefined): Entry[] {
   if (Array.isArray(data)) return data.flatMap((item) => navigationIn(item, find));
   if (typeof data === "string") return [{ page: find(data) }];
-  const first = (...keys: string[]) => keys.map((key) => textAt(data, key)).find(Boolean);
+  const firstTextOf = (...keys: string[]) => keys.map((key) => textAt(data, key)).find(Boolean);
   const [title, url] = [
-    first("title", "name", "text", "page", "label"),
-    first("url", "link", "path", "href"),
+    firstTextOf("title", "name", "text", "page", "label"),
+    firstTextOf("url", "link", "path", "href"),
   ];
   const children = entriesAt(data).flatMap(([, value]) =>
     typeof value === "object" ? navigationIn(value, find) : [],
@@ -154,13 +154,13 @@ export const jekyll: Tool = {
         slug: name,
         path: inSite.replace(/^.*?_[^/]+\//, ""),
       };
-      const usual =
+      const defaultPermalink =
         collection === "posts" ? "/:categories/:year/:month/:day/:title" : "/:collection/:path";
       const patterns = [
         textAt(fields, "permalink"),
         collection && textAt(config, "collections", collection, "permalink"),
         collection === "posts" && textAt(config, "permalink"),
-        collection && usual,
+        collection && defaultPermalink,
       ];
       return [...patterns, ...textsAt(fields, "redirect_from")].flatMap((pattern) =>
         pattern
@@ -169,7 +169,7 @@ export const jekyll: Tool = {
       );
     }
 
-    function listedIn(edition: Edition) {
+    function findNavigation(edition: Edition) {
       const plainUrl = (url: string) =>
         path.posix.join("/", url.replace(/(?:\.html)?(?:#.*)?$/, ""), "/");
       const byUrl = new Map(
@@ -206,6 +206,7 @@ export const jekyll: Tool = {
     }
 
     function compare(a: FolderItem, b: FolderItem): number {
+      // Dated pages come first, then undated pages, then folders.
       const timeOrLast = ({ fields, name, page }: FolderItem) =>
         page ? timeOf(fields, name) || 1e15 : 2e15;
       return timeOrLast(a) - timeOrLast(b) || byNaturalOrder(a.name, b.name);
@@ -221,6 +222,7 @@ export const jekyll: Tool = {
         const ofDefaults = unpublishedBy(withDefaults(each, fields));
         if (ofDefaults) return `defaults, ${ofDefaults}`;
         if (isIncluded(name)) return undefined;
+        // Jekyll skips names that begin with # or ~, and those in a collection that begin with _.
         if (/(?:^|\/)[#~]|(?:^|\/)_[^/]+\/(?:.*\/)?_(?!posts\/)/.test(name)) return "_*, #*, ~*";
         if (isExcluded(name)) return "exclude";
         if (
@@ -245,7 +247,7 @@ export const jekyll: Tool = {
         )
           return { entries: byParents(pages) };
         return (
-          listedIn(edition) ??
+          findNavigation(edition) ??
           outlineByIndex(source, edition, listsIn(source, edition), { compare, arrange })
         );
       },

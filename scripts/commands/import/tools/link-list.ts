@@ -56,21 +56,21 @@ export function readLinkList(file: string, find: (link: string) => Page | undefi
     });
   }
 
-  const open = [{ depth: 0, children: [] as Entry[] }];
+  const openGroups = [{ depth: 0, children: [] as Entry[] }];
   const blocks = markdown.parse(source).children;
   for (const block of blocks) {
     if (block.type === "thematicBreak")
-      open.length = open.at(-1)!.children.length > 0 ? 1 : open.length;
-    else if (block.type !== "heading") open.at(-1)!.children.push(...entriesIn(block));
+      openGroups.length = openGroups.at(-1)!.children.length > 0 ? 1 : openGroups.length;
+    else if (block.type !== "heading") openGroups.at(-1)!.children.push(...entriesIn(block));
     // The first heading is the title of the list itself.
     else if (block !== blocks[0] || block.depth > 1) {
-      while (open.at(-1)!.depth >= block.depth) open.pop();
+      while (openGroups.at(-1)!.depth >= block.depth) openGroups.pop();
       const children = linksIn(block);
-      open.at(-1)!.children.push({ title: textOf(block), children });
-      open.push({ depth: block.depth, children });
+      openGroups.at(-1)!.children.push({ title: textOf(block), children });
+      openGroups.push({ depth: block.depth, children });
     }
   }
-  return open[0]!.children;
+  return openGroups[0]!.children;
 }
 
 /**
@@ -93,20 +93,24 @@ export function outlineByIndex(
     const found = readLinkList(from, find);
     const entries = path.basename(from) === "_sidebar.md" ? found : withoutLabels(found);
     const listed = new Set(pagesIn(entries));
+    // A list counts only if it links to more than half of the pages.
     if (listed.size < 2 || listed.size * 2 <= all.length || !isList(from, listed.size)) continue;
     const index = all.filter((page) => page.file === from);
     const lastIn = new Map([...listed].map((page) => [path.dirname(page.path), page]));
-    const others = groupBy(
+    const unlistedAfter = groupBy(
       all.filter((page) => !listed.has(page) && page.file !== from),
       (page) => lastIn.get(path.dirname(page.path)),
     );
-    const completed = (some: readonly Entry[]): Entry[] =>
-      some.flatMap((entry) => [
-        { ...entry, children: entry.children && completed(entry.children) },
-        ...((entry.page && others.get(entry.page)) ?? []).map((page) => ({ page })),
+    const addUnlistedPages = (siblings: readonly Entry[]): Entry[] =>
+      siblings.flatMap((entry) => [
+        { ...entry, children: entry.children && addUnlistedPages(entry.children) },
+        ...((entry.page && unlistedAfter.get(entry.page)) ?? []).map((page) => ({ page })),
       ]);
-    const rest = folderOutline(folder, others.get(undefined) ?? [], rules);
-    return { from, entries: [...index.map((page) => ({ page })), ...completed(entries), ...rest] };
+    const rest = folderOutline(folder, unlistedAfter.get(undefined) ?? [], rules);
+    return {
+      from,
+      entries: [...index.map((page) => ({ page })), ...addUnlistedPages(entries), ...rest],
+    };
   }
   return { entries: byFolders };
 }

@@ -32,11 +32,11 @@ function readConfig(
   read = readSettings,
   depth = 0,
 ): Settings | undefined {
-  const own = read(file);
-  const parent = textAt(own, "INHERIT");
-  if (!isSettings(own)) return undefined;
-  if (!file || !parent || depth > 5) return own;
-  return { ...readConfig(path.join(path.dirname(file), parent), read, depth + 1), ...own };
+  const settings = read(file);
+  const parent = textAt(settings, "INHERIT");
+  if (!isSettings(settings)) return undefined;
+  if (!file || !parent || depth > 5) return settings;
+  return { ...readConfig(path.join(path.dirname(file), parent), read, depth + 1), ...settings };
 }
 
 /** The options of a plugin or Markdown extension. Undefined if the site does not use it. */
@@ -106,7 +106,12 @@ function folderRules(edition: Edition): FolderRules {
   };
 }
 
+/** Matches the markers `--8<-- [start:name]` and `--8<-- [end:name]`. */
 const section = /-{1,9}8<-{1,9}\s+\[\s*(?:start|(?<end>end))\s*:\s*(?<name>[\w-]+)\s*\]/;
+/**
+ * Matches `--8<-- "file"` (`one`), a block of files between two such marks (`many`), and `{!file!}`
+ * (`other`).
+ */
 const snippet =
   /(?<=^[ \t>]*)(?<escape>;*)(?:-{1,9}8<-{1,9}[ \t]+["'](?<one>.+)["']|-{1,9}8<-{1,9}[ \t]*\n(?<many>[^]*?)\n[ \t>]*-{1,9}8<-{1,9})[ \t]*$|\{!>?\s*(?<other>[^\s!]+)\s*!\}/gm;
 
@@ -137,9 +142,9 @@ function anchorsOf(headings: readonly string[]): string[] {
   const taken = new Set([""]);
   return headings.map((heading) => {
     const words = heading.normalize("NFKD").replace(/[^\w -]/g, "");
-    const usual = words.trim().toLowerCase().replace(/[ -]+/g, "-");
-    let id = usual;
-    for (let count = 1; taken.has(id); count++) id = `${usual}_${count}`;
+    const baseId = words.trim().toLowerCase().replace(/[ -]+/g, "-");
+    let id = baseId;
+    for (let count = 1; taken.has(id); count++) id = `${baseId}_${count}`;
     taken.add(id);
     return id;
   });
@@ -165,24 +170,26 @@ export const mkdocs: Tool = {
       })),
     ];
     const codeOf = (language: unknown) => textAt(language, "locale") ?? "";
-    const main =
+    const defaultLanguage =
       textAt(i18n, "default_language") ??
       codeOf(languages.find((each) => isOn(getSetting(each, "default"))));
 
     const rules = ["exclude_docs", "draft_docs"].map(
       (name) => [name, ignoreRules(textsAt(config, name).join("\n"))] as const,
     );
-    const excluded = (kind: string) => [
+    const listExclusions = (kind: string) => [
       ...["exclude", "excluder"].flatMap((name) => textsAt(plugin(name), kind)),
       ...textsAt(plugin("file-filter"), `exclude_${kind}`),
     ];
     // In the plugins' globs, a * also matches slashes.
-    const globs = excluded("glob");
+    const globs = listExclusions("glob");
     const matchesGlob = matchesGlobs([
       ...globs,
       ...globs.map((glob) => glob.replace(/^\*/, "**/*")),
     ]);
-    const matchesRegex = matchesExpressions(excluded("regex").map((source) => `^(?:${source})`));
+    const matchesRegex = matchesExpressions(
+      listExclusions("regex").map((source) => `^(?:${source})`),
+    );
     const notInNav = ignoreRules(textsAt(config, "not_in_nav").join("\n"));
     const navTargets = JSON.stringify(getSetting(config, "nav") ?? []);
 
@@ -192,8 +199,8 @@ export const mkdocs: Tool = {
     ].map((name) => path.join(folder, name));
     const snippets = expandSnippets([...snippetFolders, folder, docs]);
     const hasVariables = Boolean(plugin("macros") ?? plugin("markdownextradata"));
-    const shown = readConfig(file, (each) => readSettings(repository.ifPublic(each)));
-    const extra = Object.fromEntries(entriesAt(shown, "extra"));
+    const publicConfig = readConfig(file, (each) => readSettings(repository.ifPublic(each)));
+    const extra = Object.fromEntries(entriesAt(publicConfig, "extra"));
 
     return {
       title: textAt(config, "site_name"),
@@ -205,7 +212,7 @@ export const mkdocs: Tool = {
         if (!isWithin(docs, each)) return undefined;
         const name = pathFrom(docs, each);
         if (name.startsWith("templates/")) return "templates/";
-        const hasTag = textsAt(fields, "tags").some((tag) => excluded("tag").includes(tag));
+        const hasTag = textsAt(fields, "tags").some((tag) => listExclusions("tag").includes(tag));
         if (matchesGlob(name) || matchesRegex(name) || hasTag) return "exclude";
         const rule = rules.find(([, ignored]) => isIgnoredBy(ignored, name))?.[0];
         if (rule || !noteExtension.test(each)) return rule;
@@ -233,7 +240,9 @@ export const mkdocs: Tool = {
         if (!nav) return summaryOutline(docs, edition) ?? { entries: byFolder(docs) };
 
         const hasOwnLabels =
-          !edition.mark || edition.mark === languageNamed(main) || getSetting(language, "nav");
+          !edition.mark ||
+          edition.mark === languageNamed(defaultLanguage) ||
+          getSetting(language, "nav");
         const read = (rest: readonly Entry[]) =>
           readNav(
             nav,
@@ -264,7 +273,7 @@ export const mkdocs: Tool = {
           ...extra,
           ...fields,
           extra,
-          config: shown,
+          config: publicConfig,
           page: { ...fields, meta: fields },
         };
         const includes = path.join(folder, textAt(plugin("macros"), "include_dir") ?? ".");

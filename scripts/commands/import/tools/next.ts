@@ -50,8 +50,8 @@ export function openNext(folder: string, extensions: readonly string[] = []) {
   const [apps, pages] = [routeFolders(folder, ["app"]), routeFolders(folder, ["pages"])];
   const excludedBy: Site["excludedBy"] = (file) => {
     if (!noteExtension.test(file) || !isWithin(folder, file)) return undefined;
-    const [app, other] = [apps, pages].map((some) =>
-      some.find((each) => isWithin(each.folder, file)),
+    const [app, pagesFolder] = [apps, pages].map((folders) =>
+      folders.find((each) => isWithin(each.folder, file)),
     );
     if (app && isShownByScript(app.folder, file)) return undefined;
     // A site's own code often reads its pages from `_posts`.
@@ -60,7 +60,7 @@ export function openNext(folder: string, extensions: readonly string[] = []) {
     const name = path.basename(file);
     if (app && !/^page\.(?:page\.)?mdx?$/.test(name)) return "app/**/page.*";
     const isRoute = extensions.length === 0 || extensions.some((each) => name.endsWith(`.${each}`));
-    return (app ?? other) && !isRoute ? "pageExtensions" : housekeepingIn(folder, file);
+    return (app ?? pagesFolder) && !isRoute ? "pageExtensions" : housekeepingIn(folder, file);
   };
   return { placeOf, excludedBy, filesAt: (url: string) => [path.join(folder, "public", url)] };
 }

@@ -18,7 +18,7 @@ import { plainOutline } from "./plain";
 import type { Tool } from "./tool";
 
 /** Selects the section below a heading, or the paragraph that ends with `^id`. */
-function partNamed(name: string) {
+function selectPart(name: string) {
   return (whole: string): string | undefined => {
     // A comment may span the part's border, and must not lose one of its ends.
     const text = removeComments(readFrontMatter(whole).body);
@@ -29,6 +29,7 @@ function partNamed(name: string) {
         ?.trimEnd()
         .slice(0, -name.length);
     const headings: { index: number; depth: number; title: string }[] = [];
+    // A NUL is put before each heading outside code, so that the text can be split there.
     const marked = replaceDirectives(text, /^#{1,6} .*/gm, ({ written, isInCode }) => {
       if (!isInCode)
         headings.push({ index: headings.length, depth: written.indexOf(" "), title: written });
@@ -54,7 +55,7 @@ function expandEmbeds(isUnpublished: (file: string) => boolean): Expand {
         const [file = ""] = template.repository.endingWith(name.trim(), template.page.file);
         if (isInCode || !noteExtension.test(file) || file.includes(".excalidraw")) return undefined;
         if (isUnpublished(file)) return template.report("file-private", written, "");
-        const select = part && partNamed(part.split("#").at(-1)!);
+        const select = part && selectPart(part.split("#").at(-1)!);
         return template.include(written, [file], { ...(select && { select }), expand });
       },
     );
@@ -98,7 +99,7 @@ export const obsidian: Tool = {
     const daily = textAt(settingsOf("daily-notes.json"), "folder")?.replace(/^\/|\/$/g, "");
     const namedPath = pathFrom(folder, named) + (named === root ? "/" : "");
     // These notes are left out unless the user names them. Their attachments may belong to any note.
-    const asides = [
+    const ignoreFilters = [
       ...(daily ? [{ rule: "daily notes", filter: `${daily}/` }] : []),
       ...textsAt(settingsOf("app.json"), "userIgnoreFilters").map((filter) => ({
         rule: "Excluded files",
@@ -112,7 +113,8 @@ export const obsidian: Tool = {
         if (file.endsWith(".excalidraw.md")) return "Excalidraw";
         if (isUnpublished(file)) return "publish.json";
         if (!noteExtension.test(file)) return undefined;
-        return asides.find(({ filter }) => matchesFilter(filter, pathFrom(folder, file)))?.rule;
+        return ignoreFilters.find(({ filter }) => matchesFilter(filter, pathFrom(folder, file)))
+          ?.rule;
       },
       hiddenBy,
       outline: (edition) => plainOutline(isWithin(folder, root) ? root : folder, edition),

@@ -66,14 +66,14 @@ type Place = Pick<SitePage, "site" | "path" | "key" | "mark">;
 function locate({ notes, root }: Repository, { sites, folder }: Detected): Map<string, Place> {
   const outer = isWithin(root, folder) ? root : folder;
   const unmarked = (file: string) => withoutMark(outer, file, () => true);
-  const homes = sites
+  const pageFolders = sites
     .flatMap((site) =>
       site.pageFolders.map((each) => ({ ...each, site, top: each.mountedAt ?? each.folder })),
     )
     .sort((a, b) => b.folder.length - a.folder.length);
 
   const mounted = notes.flatMap((file) => {
-    const home = homes.find((each) => isWithin(each.folder, file));
+    const home = pageFolders.find((each) => isWithin(each.folder, file));
     if (home) {
       const mark = home.language ? languageNamed(home.language) : unmarked(home.folder).mark;
       const inner = path.sep + path.relative(home.folder, file);
@@ -81,7 +81,8 @@ function locate({ notes, root }: Repository, { sites, folder }: Detected): Map<s
     }
     // A translation may be beside the site's folder, as `docs-zh/` is beside `docs/`.
     const { path: plain, mark } = unmarked(file);
-    const original = mark && homes.find((each) => isWithin(unmarked(each.folder).path, plain));
+    const original =
+      mark && pageFolders.find((each) => isWithin(unmarked(each.folder).path, plain));
     if (!original) return [];
     const place = path.join(original.top, path.relative(unmarked(original.folder).path, plain));
     return { file, home: original, mark, place };
@@ -97,9 +98,11 @@ function locate({ notes, root }: Repository, { sites, folder }: Detected): Map<s
       declared,
     );
     for (const { file, place, mark } of files) {
-      const own = marks.get(place)!;
-      const key = path.join(unmarked(top).path, path.relative(top, own.path)).replace(/\.\w+$/, "");
-      places.set(file, { site, path: own.path, key, mark: own.mark ?? mark });
+      const unmarkedPlace = marks.get(place)!;
+      const key = path
+        .join(unmarked(top).path, path.relative(top, unmarkedPlace.path))
+        .replace(/\.\w+$/, "");
+      places.set(file, { site, path: unmarkedPlace.path, key, mark: unmarkedPlace.mark ?? mark });
     }
   }
   return places;
@@ -128,27 +131,29 @@ function outlinesOf(
     root,
     ...sites.flatMap(({ pageFolders }) => pageFolders.map((each) => each.mountedAt ?? each.folder)),
   ];
-  const byFolders = (some: readonly Page[]) => {
-    const fitting = tops.filter((top) => some.every((page) => isWithin(top, page.path)));
+  const byFolders = (editionPages: readonly Page[]) => {
+    const fitting = tops.filter((top) => editionPages.every((page) => isWithin(top, page.path)));
     return folderOutline(
       fitting.sort((a, b) => b.length - a.length)[0] ?? path.parse(root).root,
-      some,
+      editionPages,
     );
   };
   const outlines = sites.flatMap((site) => {
-    const own = pages.filter((page) => page.site === site);
-    return [...groupBy(own, ({ mark }) => mark).values()].map((some) => {
-      const edition = new Edition(some);
+    const sitePages = pages.filter((page) => page.site === site);
+    return [...groupBy(sitePages, ({ mark }) => mark).values()].map((editionPages) => {
+      const edition = new Edition(editionPages);
       const outline = site.outline(edition);
       const listed = new Set(pagesIn(outline.entries));
       // The part of the navigation that could not be read may list the other pages.
       const others =
         site.unreadable?.length && !outline.isExhaustive
-          ? some.filter((page) => !listed.has(page))
+          ? editionPages.filter((page) => !listed.has(page))
           : [];
       return { ...outline, entries: [...outline.entries, ...byFolders(others)], edition };
     });
   });
+  // The main language has the most listed pages. They count double for an unmarked language, and
+  // double for an order from a file. English wins a tie.
   const weightOf = ({ entries, edition, from }: EditionOutline) =>
     new Set(pagesIn(entries)).size * (edition.mark ? 1 : 2) * (from ? 2 : 1) +
     (edition.mark === "en" ? 0.5 : 0);

@@ -28,8 +28,8 @@ export function summaryOutline(
   name = "SUMMARY.md",
 ): Outline | undefined {
   const first = edition.pages[0]?.file ?? folder;
-  const own = edition.mark ? foldersUpTo(folder, path.dirname(first)).reverse() : [];
-  const files = [folder, ...own.filter((each) => isWithin(folder, each))].flatMap(
+  const translationFolders = edition.mark ? foldersUpTo(folder, path.dirname(first)).reverse() : [];
+  const files = [folder, ...translationFolders.filter((each) => isWithin(folder, each))].flatMap(
     (each) => firstFile(each, [name]) ?? [],
   );
   const outlines = files.map((from) => ({

@@ -53,7 +53,10 @@ const linkOf = (item: unknown) => textAt(item, "link") ?? textAt(item, "path");
 const titleOf = (item: unknown) =>
   (textAt(item, "text") ?? textAt(item, "title"))?.replace(/<[^>]*>/g, "");
 const itemsOf = (item: unknown) => getSetting(item, "items") ?? getSetting(item, "children");
-const withInner = (item: unknown): unknown[] => [item, ...listAt(itemsOf(item)).flatMap(withInner)];
+const flattenItems = (item: unknown): unknown[] => [
+  item,
+  ...listAt(itemsOf(item)).flatMap(flattenItems),
+];
 
 function themeOutline(
   theme: unknown,
@@ -61,12 +64,12 @@ function themeOutline(
   edition: Edition,
   fileOf: (link: string) => string,
 ): Entry[] {
-  const joined = (prefix: string, link: string) =>
+  const joinLink = (prefix: string, link: string) =>
     link.startsWith("/") ? link : path.posix.join(prefix, link);
   function pageOf(prefix: string, link: string | undefined) {
     if (link === undefined || /^\w+:/.test(link)) return undefined;
     // VitePress puts a group's base even before a link that begins with a slash.
-    const links = [path.posix.join(prefix, link), joined(prefix, link)];
+    const links = [path.posix.join(prefix, link), joinLink(prefix, link)];
     return (
       links.map((each) => edition.find(source, fileOf(each))).find(Boolean) ??
       edition.pages.find(({ fields }) => textAt(fields, "permalink") === link)
@@ -84,7 +87,7 @@ function themeOutline(
       if (typeof item === "string") return [{ page: pageOf(outer, item) }];
       if (Array.isArray(item))
         return [{ page: pageOf(outer, textAt(item[0])), title: textAt(item[1]) }];
-      const prefix = joined(outer, textAt(item, "base") ?? textAt(item, "prefix") ?? ".");
+      const prefix = joinLink(outer, textAt(item, "base") ?? textAt(item, "prefix") ?? ".");
       const page = pageOf(prefix, linkOf(item)) ?? pageOf(outer, linkOf(item));
       const [title, inner] = [titleOf(item), itemsOf(item)];
       const children = inner === undefined ? [] : entriesOf(inner, prefix);
@@ -95,7 +98,7 @@ function themeOutline(
 
   const sidebar = getSetting(theme, "sidebar");
   const nav = listAt(getSetting(theme, "nav") ?? getSetting(theme, "navbar"));
-  const tabs = nav.flatMap(withInner);
+  const tabs = nav.flatMap(flattenItems);
   const sections = entriesAt(sidebar).map(([key, items]) => {
     const prefix = path.posix.join("/", key);
     const tab = tabs.findIndex((each) =>
@@ -132,10 +135,15 @@ function themeOutline(
 const regionMarker = /#(?<end>end)?region\b\s*(?<name>[\w-]*)/;
 const directive = new RegExp(
   [
+    // <!-- @include: page.md#section{from,to} -->
     /<!--\s*@include:\s*(?<page>[^#{\n]+?)(?:#(?<section>[\w-]+))?(?:\{(?<from>\d*)[,-](?<to>\d*)\})?\s*-->/,
+    // <<< snippet.ts#part {1,2 language} [title]
     /(?<=^[ \t>]*)<<< *(?<snippet>[^\s#{[]+)(?:#(?<part>[\w-]+))? *(?:\{[\d,-]* *(?<language>[a-z]\w*)?[^}\n]*\})? *(?:\[(?<title>.*)\])?[ \t]*$/,
+    // @[code{first-last} type](file)
     /(?<=^[ \t>]*)@\[code(?:\{(?<first>\d*)-(?<last>\d*)\})? *(?<type>\w+)?[^\]\n]*\]\((?<code>.+)\)/,
+    // {{ $frontmatter.field }}
     /\{\{\s*\$(?:page\.)?frontmatter\.(?<field>[\w.]+)\s*\}\}/,
+    // :src="withBase('url')"
     /(?<=\s):(?<attribute>src|href)="\$?withBase\('(?<url>[^'\n]+)'\)"/,
   ]
     .map(({ source }) => source)
@@ -175,7 +183,7 @@ function expandIn(source: string): Expand {
 }
 
 /** A plugin of VuePress reads `H~2~O` and `x^2^`, if the settings have `sub: true` and `sup: true`. */
-function withScripts(text: string, settings: string): string {
+function convertSubAndSup(text: string, settings: string): string {
   return replaceDirectives(
     text,
     /(?<=\w)(?<sign>[~^])(?<inner>[\w+-]+)\k<sign>/g,
@@ -285,7 +293,7 @@ export const vitepress: Tool = {
         path.join(source, "public", url),
         path.join(folder, ".vuepress", "public", url),
       ],
-      expand: (text, template) => withScripts(expandIn(source)(text, template), settings),
+      expand: (text, template) => convertSubAndSup(expandIn(source)(text, template), settings),
     };
   },
 };
