@@ -17,7 +17,7 @@ export function projectSteps(name: string): Step[] {
   return stepsFor([name], course ? courseSteps(root, course) : steps);
 }
 
-/** A build that did not come to its end; `output` is what it said. */
+/** A build that failed. `output` is what it printed. */
 export class BuildFailed extends Error {
   readonly output: string;
 
@@ -38,12 +38,12 @@ export async function ensureLabsBuilt(
   only: readonly string[] = [],
   begins = () => {},
 ): Promise<void> {
-  const step = (ids: readonly string[]) =>
+  const stepsToBuild = (ids: readonly string[]) =>
     course ? stepsFor(["labs"], courseSteps(root, course, ids)) : [labsStep(ids)];
-  const isDue = (ids: readonly string[]) => outdatedSteps(root, step(ids)).length > 0;
+  const isDue = (ids: readonly string[]) => outdatedSteps(root, stepsToBuild(ids)).length > 0;
   if (!canBuild || !isDue([]) || !isDue(only)) return;
   begins();
-  await build(step(only));
+  await build(stepsToBuild(only));
 }
 
 /**
@@ -74,7 +74,7 @@ async function build(wanted: readonly Step[]): Promise<void> {
   }
 }
 
-/** What the build wrote of a lab; undefined if there is no such lab. */
+/** Reads a lab's built manifest. Returns undefined if there is no such lab. */
 export function readManifest(lab: string): LabManifest | undefined {
   const file = path.join(root, "build", "labs", lab, "manifest.json");
   if (!/^[a-z0-9][a-z0-9-]*$/.test(lab) || !existsSync(file)) return undefined;

@@ -1,7 +1,7 @@
 import { accessSync, constants } from "node:fs";
 import path from "node:path";
 
-/** The first of these programs that is on the PATH, or where a system keeps its servers, as a whole path. */
+/** Returns the full path of the first of these programs that is on the PATH or in /usr/sbin. */
 export function program(...names: readonly string[]): string | undefined {
   const folders = [...(process.env.PATH ?? "").split(path.delimiter).filter(Boolean), "/usr/sbin"];
   return names

@@ -6,8 +6,8 @@ import { createServer, type Server } from "node:net";
  * ephemeral range. By default, that range starts at 16000 or higher on every system, so these
  * ports and their locks lie below it.
  */
-const first = 11_000;
-const count = 2_000;
+const firstPort = 11_000;
+const portCount = 2_000;
 
 /**
  * A port of the loopback address, for a server that has to know its port before it starts. Any
@@ -18,15 +18,15 @@ const count = 2_000;
  * on a second port, because the kernel releases that however the process ends.
  */
 export async function freePort(): Promise<number> {
-  for (let port = first; port < first + count; port++) {
-    const lock = await listenIfFree(port + count);
+  for (let port = firstPort; port < firstPort + portCount; port++) {
+    const lock = await listenIfFree(port + portCount);
     if (!lock) continue;
     // An unrelated program may listen here, or a server that has outlived its test.
     const probe = await listenIfFree(port);
     await once((probe ?? lock).close(), "close");
     if (probe) return port;
   }
-  throw new Error(`All ports from ${first} to ${first + count - 1} are in use.`);
+  throw new Error(`All ports from ${firstPort} to ${firstPort + portCount - 1} are in use.`);
 }
 
 async function listenIfFree(port: number): Promise<Server | undefined> {

@@ -38,8 +38,10 @@ export async function stampTranslation(
     const stamps = Object.entries(source.stamps).flatMap(([id, hash]) => {
       if (missing.has(id)) return [];
       if (only.length === 0 || only.includes(id)) return [[id, hash] as const];
-      const kept = new Map(Object.entries(translation.frontMatter.translated ?? {})).get(id);
-      return kept ? [[id, kept] as const] : [];
+      const previousHash = new Map(Object.entries(translation.frontMatter.translated ?? {})).get(
+        id,
+      );
+      return previousHash ? [[id, previousHash] as const] : [];
     });
     await writeStamps(translation.file, Object.fromEntries(stamps));
     stamped.push({ file: translation.file, sections: stamps.length });
@@ -58,9 +60,9 @@ async function writeStamps(file: string, stamps: Record<string, string>): Promis
   const field = stringify({ translated: stamps }, { lineWidth: 0 });
   const fields = `${yaml ?? ""}\n`;
   // Blank lines and comments belong to the field only if more of its lines follow.
-  const old = /^translated:.*\n(?:(?:(?:#.*)?\n)*[ \t}].*\n)*/m;
-  const updated = old.test(fields)
-    ? fields.replace(old, () => field)
+  const translatedField = /^translated:.*\n(?:(?:(?:#.*)?\n)*[ \t}].*\n)*/m;
+  const updated = translatedField.test(fields)
+    ? fields.replace(translatedField, () => field)
     : `${fields}${field}`.trimStart();
   const lines = text.split("\n");
   const end = yamlLine - 1 + (yaml ? yaml.split("\n").length : 0);

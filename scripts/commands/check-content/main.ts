@@ -32,8 +32,8 @@ export default async function main(
   const buildFailure = await prepareTours(named);
   const content = await (named.length > 0 ? checkNamed(named) : checkAll());
   const { files } = content;
-  const own = files.filter((file) => course?.files.includes(file) ?? true);
-  const replayed = await replayLessons(disk, own, buildFailure ? [] : targets);
+  const ownFiles = files.filter((file) => course?.files.includes(file) ?? true);
+  const replayed = await replayLessons(disk, ownFiles, buildFailure ? [] : targets);
   const issues = [...content.issues, ...replayed.issues, ...(named.length > 0 ? [] : checkDocs())];
   if (issues.length > 0) console.log(formatIssues(issues, await readLanguages(disk)));
   if (replayed.skipped)
@@ -109,12 +109,15 @@ function checkDocs(): ContentIssue[] {
   );
 }
 
-/** A build that reuses no saved result makes the same check. What it found holds until a source changes. */
+/**
+ * Checks all content. If an up-to-date build has made the same check without reusing saved results,
+ * its result is returned.
+ */
 async function checkAll(): Promise<Checked> {
   if (outdatedSteps(projectRoot(), projectSteps("lessons")).length === 0) {
     const record = readFileSync(projectPath("build", "content-check.json"), "utf8");
-    const ofBuild = JSON.parse(record) as Checked & { readonly isWhole?: boolean };
-    if (ofBuild.isWhole) return ofBuild;
+    const buildResult = JSON.parse(record) as Checked & { readonly isWhole?: boolean };
+    if (buildResult.isWhole) return buildResult;
   }
   const { wholeContent } = await import("../../build-tools/check-all-content");
   return wholeContent();

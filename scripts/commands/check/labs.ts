@@ -76,8 +76,8 @@ export async function checkLabs(
     await tally.report(id, Promise.resolve(findings), undefined);
   }
   // An installed package may be read-only, and belongs to others.
-  const before = canBuild ? new PassedBefore(root, labsIn(root), depthOf) : undefined;
-  const due = wanted.filter((id) => !unbuilt.has(id) && tally.isDue(id, before));
+  const passedBefore = canBuild ? new PassedBefore(root, labsIn(root), depthOf) : undefined;
+  const due = wanted.filter((id) => !unbuilt.has(id) && tally.isDue(id, passedBefore));
   if (due.length === 0) return;
   const languages = await readLanguages(diskFiles(root));
   // Reads all labs, since labs share files.
@@ -90,10 +90,12 @@ export async function checkLabs(
     buildDir,
   });
   try {
-    // All at once: no core waits for the last grade of a lab, nor for the type checker.
+    // All checks start at once, so that no core waits for a lab's last grade or for the type
+    // checker.
     const apiMembers = readMembers(declarations);
     const shared = { graders, declarations, apiMembers, languages, english, depthOf };
-    for (const { id, findings } of checks(due, shared)) await tally.report(id, findings, before);
+    for (const { id, findings } of startChecks(due, shared))
+      await tally.report(id, findings, passedBefore);
   } finally {
     await graders.close();
   }
@@ -118,8 +120,8 @@ async function buildEach(
   if (output === undefined) return failures;
   // A build stops at its first failure.
   for (const id of wanted) {
-    const own = wanted.length > 1 ? await build([id]) : output;
-    if (own !== undefined) failures.set(id, own);
+    const failure = wanted.length > 1 ? await build([id]) : output;
+    if (failure !== undefined) failures.set(id, failure);
   }
   return failures;
 }
@@ -130,11 +132,11 @@ async function listReadableDefinitions(ids: readonly string[]): Promise<LabDefin
   return results.flatMap((lab) => (lab.status === "fulfilled" ? lab.value.definition : []));
 }
 
-function checks(
+function startChecks(
   ids: readonly string[],
   shared: Shared,
 ): { id: string; findings: Promise<Finding[]> }[] {
-  const labs = ids.map((id) => ({ id, lab: read(id) }));
+  const labs = ids.map((id) => ({ id, lab: readSources(id) }));
   const types = Promise.allSettled(labs.map(({ lab }) => lab)).then((results) => {
     const complete = results.flatMap((lab) => (lab.status === "fulfilled" ? [lab.value] : []));
     return checkTypes(complete, shared);
@@ -165,7 +167,7 @@ async function checkTypes(labs: readonly LabSources[], shared: Shared): Promise<
 }
 
 /** Uses the manifest, which has every field of lab.ts. */
-async function read(id: string): Promise<LabSources> {
+async function readSources(id: string): Promise<LabSources> {
   const manifest = readManifest(id);
   if (!manifest) throw new Error("its manifest is missing from build/labs");
   return labSources(path.join(root, "labs", id), manifest);
@@ -187,14 +189,14 @@ async function check(
       finding("its folder is complete", error instanceof Error ? error.message : String(error)),
     ];
   }
-  const spoiled = lab.spoiled.map(({ name, problem }) =>
+  const patchFindings = lab.spoiled.map(({ name, problem }) =>
     finding(`mutant ${name} is a patch of the reference`, problem),
   );
   const [errors, grades] = await Promise.all([
     types,
     oneLabPerCore(() => grade(lab, manifest, graders, depthOf(id))),
   ]);
-  const mistyped = variants(lab, depthOf).flatMap(({ name }) =>
+  const codeTypeErrors = variants(lab, depthOf).flatMap(({ name }) =>
     shortenList(errors.byVariant.get(name) ?? [], 10).map(
       (error) => `${name.slice(id.length + 1)}: ${error}`,
     ),
@@ -212,10 +214,10 @@ async function check(
       staleFiles(lab.folder, lab.definition).size > 0 ? "run npm run generate" : "",
       "生成的文件已经过期，请运行 generate。",
     ),
-    ...spoiled,
+    ...patchFindings,
     reportCodeTypes(
       `the starter${depthOf(id) === "deep" ? ", solutions and mutants" : " and solutions"} type-check`,
-      mistyped.join("\n    "),
+      codeTypeErrors.join("\n    "),
       "请修正上面列出的 TypeScript 类型错误。",
     ),
     reportTestTypes("the tests and the lab's other code type-check", listErrors("solution")),

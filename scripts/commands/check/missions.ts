@@ -12,7 +12,7 @@ import { PassedBefore } from "../../shared/checks/passed-before";
 import type { Tally } from "./tally";
 
 /** The code of the check. The cluster bundle's version covers the cluster and the runner. */
-const checker = ["scripts/commands/mission", "cluster/session/player.ts"];
+const checkerSources = ["scripts/commands/mission", "cluster/session/player.ts"];
 
 /** @throws BuildFailed */
 export async function checkMissions(
@@ -22,8 +22,8 @@ export async function checkMissions(
 ): Promise<void> {
   await buildCluster();
   const bundle = readClusterBundle();
-  const common = canBuild
-    ? digest(bundle.version, process.version, sourceDigests(root)(checker))
+  const sharedDigest = canBuild
+    ? digest(bundle.version, process.version, sourceDigests(root)(checkerSources))
     : "";
   const digestOf = (id: string) => {
     const loaded = missions.find((one) => one.id === id);
@@ -33,12 +33,17 @@ export async function checkMissions(
       key === "debrief" ? undefined : value,
     );
     // The version leaves out the evidence.
-    return digest(common, mission.version, commands, JSON.stringify(mission.possibleCauses ?? []));
+    return digest(
+      sharedDigest,
+      mission.version,
+      commands,
+      JSON.stringify(mission.possibleCauses ?? []),
+    );
   };
-  const before = canBuild
+  const passedBefore = canBuild
     ? new PassedBefore(root, { name: "_missions", digestOf }, depthOf)
     : undefined;
-  const due = missions.filter(({ id }) => tally.isDue(id, before));
+  const due = missions.filter(({ id }) => tally.isDue(id, passedBefore));
   const provers = startProvers(due.length);
   const checks = due.map((loaded) => ({
     id: loaded.id,
@@ -51,7 +56,7 @@ export async function checkMissions(
         ),
   }));
   try {
-    for (const { id, findings } of checks) await tally.report(id, findings, before);
+    for (const { id, findings } of checks) await tally.report(id, findings, passedBefore);
   } finally {
     provers.close();
   }

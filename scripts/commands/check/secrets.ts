@@ -6,10 +6,10 @@ import { finding, type Finding } from "../../shared/checks/finding";
 import type { LabSources } from "@/lib/lab-folder/sources";
 
 /** Shorter literals occur by chance. */
-const telling = 12;
+const minLiteralLength = 12;
 
 /** Platform code that may be in a public bundle, because it reveals no solution. */
-const openSources = [
+const publicSources = [
   "lib/sim",
   "lib/contract",
   "lib/grader",
@@ -20,12 +20,12 @@ const openSources = [
 
 /** Checks that the reference, mutants and hidden tests do not reach browsers, by searching the published files for their strings. */
 export function secretFindings(root: string, lab: LabSources, manifest: LabManifest): Finding[] {
-  const open = [
+  const publicTexts = [
     ...Object.values(lab.starter),
-    ...reachable(path.join(lab.folder, "tests.ts")),
-    openTextOf(root),
+    ...readWithImports(path.join(lab.folder, "tests.ts")),
+    readPublicSources(root),
   ];
-  const secret = [
+  const secretFiles = [
     ...Object.entries(lab.solution).map(([file, text]) => [`solution/${file}`, text] as const),
     ...lab.mutants.flatMap(({ name, files }) =>
       Object.entries(files).map(([file, text]) => [`${file} of mutant ${name}`, text] as const),
@@ -42,13 +42,13 @@ export function secretFindings(root: string, lab: LabSources, manifest: LabManif
     .map((file) => readFileSync(file, "utf8"))
     .join("\n");
 
-  const appears = searchIn(published);
+  const appears = createSearch(published);
   // Mutants repeat nearly all strings of the reference: each is searched for once, and reported with the first file that has it.
   const origins = new Map<string, string>();
-  for (const [file, text] of secret)
-    for (const literal of literals(text)) if (!origins.has(literal)) origins.set(literal, file);
+  for (const [file, text] of secretFiles)
+    for (const literal of findLiterals(text)) if (!origins.has(literal)) origins.set(literal, file);
   const leaks = [...origins]
-    .filter(([literal]) => appears(literal) && !open.some((text) => text.includes(literal)))
+    .filter(([literal]) => appears(literal) && !publicTexts.some((text) => text.includes(literal)))
     .map(([literal, file]) => `"${literal}" from ${file}`);
   const ids = manifest.tests
     .filter(({ hidden }) => hidden)
@@ -63,19 +63,19 @@ export function secretFindings(root: string, lab: LabSources, manifest: LabManif
   ];
 }
 
-const openTexts = new Map<string, string>();
+const publicTextByRoot = new Map<string, string>();
 
-/** The same for every lab, so it is read once. */
-function openTextOf(root: string): string {
+/** The text of `publicSources`. It is the same for every lab, so it is read once. */
+function readPublicSources(root: string): string {
   const text =
-    openTexts.get(root) ??
-    openSources.flatMap((folder) => sourcesBelow(path.join(root, folder))).join("\n");
-  openTexts.set(root, text);
+    publicTextByRoot.get(root) ??
+    publicSources.flatMap((folder) => sourcesBelow(path.join(root, folder))).join("\n");
+  publicTextByRoot.set(root, text);
   return text;
 }
 
 /** The string literals and template pieces of a source that are long enough to tell where they come from. */
-function literals(text: string): string[] {
+function findLiterals(text: string): string[] {
   const found: string[] = [];
   const visit = (node: ts.Node): void => {
     if (
@@ -88,11 +88,14 @@ function literals(text: string): string[] {
     ts.forEachChild(node, visit);
   };
   visit(ts.createSourceFile("secret.ts", text, ts.ScriptTarget.ES2022));
-  return found.filter((literal) => literal.length >= telling);
+  return found.filter((literal) => literal.length >= minLiteralLength);
 }
 
-/** Bundlers escape what is not ASCII in one of two ways, or not at all. */
-function searchIn(published: string): (literal: string) => boolean {
+/**
+ * Returns a search for a literal in the published text. Bundlers may escape non-ASCII characters, in
+ * upper or lower case.
+ */
+function createSearch(published: string): (literal: string) => boolean {
   const upperCase = published.toUpperCase();
   return (literal) => {
     const escaped = literal.replace(
@@ -104,14 +107,14 @@ function searchIn(published: string): (literal: string) => boolean {
 }
 
 /** Texts of a module and of what it imports from its own lab, types aside. */
-function reachable(entry: string, seen = new Set<string>()): string[] {
+function readWithImports(entry: string, seen = new Set<string>()): string[] {
   if (seen.has(entry) || !existsSync(entry)) return [];
   seen.add(entry);
   const text = readFileSync(entry, "utf8");
   const imports = [...text.matchAll(/^import (?!type\b)[^;]*?from "(\.[^"]+)"/gm)].map((match) =>
     path.join(path.dirname(entry), `${match[1]?.replace(/\.ts$/, "")}.ts`),
   );
-  return [text, ...imports.flatMap((file) => reachable(file, seen))];
+  return [text, ...imports.flatMap((file) => readWithImports(file, seen))];
 }
 
 function sourcesBelow(folder: string): string[] {

@@ -56,23 +56,29 @@ function checkOrder(
 ): string[] {
   const sections = readmes.flatMap(({ stages }) => stages);
   const number = visible.indexOf(file) + 1;
-  const own = sections.filter((section) => section.number === number);
-  if (own.length === 0 || visible.length < 2) return [];
+  const ownSections = sections.filter((section) => section.number === number);
+  if (ownSections.length === 0 || visible.length < 2) return [];
   const mentions = (text: string): boolean =>
     toWords(text).includes(toWords(file.subject).trimEnd());
   const isNamed = ({ title }: StageSection): boolean => mentions(title);
-  const written = Number(/^\d+/.exec(path.posix.basename(file.name))?.[0] ?? NaN);
-  const start = `${file.name}: by the order of the files' names, this is stage ${number}, "${own[0]?.title}"`;
+  const numberInName = Number(/^\d+/.exec(path.posix.basename(file.name))?.[0] ?? NaN);
+  const start = `${file.name}: by the order of the files' names, this is stage ${number}, "${ownSections[0]?.title}"`;
   const remedy = "Start each test file's name with its stage's number, as in 2-retry.test.ts.";
-  if (own.some(isNamed)) return [];
-  const other = sections.find((section) => section.number === written && written !== number);
-  const meant = other ?? sections.find(isNamed);
-  if (meant)
-    return [`${start}, but it seems to be stage ${meant.number}, "${meant.title}". ${remedy}`];
+  if (ownSections.some(isNamed)) return [];
+  const other = sections.find(
+    (section) => section.number === numberInName && numberInName !== number,
+  );
+  const likelySection = other ?? sections.find(isNamed);
+  if (likelySection)
+    return [
+      `${start}, but it seems to be stage ${likelySection.number}, "${likelySection.title}". ${remedy}`,
+    ];
   // Without a number, only a section that alone mentions the file confirms the order.
   const mentioning = sections.filter(({ text }) => mentions(text));
   const isConfirmed = mentioning[0]?.number === number;
-  return Number.isNaN(written) && !isConfirmed ? [`${start}. To be sure of that: ${remedy}`] : [];
+  return Number.isNaN(numberInName) && !isConfirmed
+    ? [`${start}. To be sure of that: ${remedy}`]
+    : [];
 }
 
 const toWords = (text: string): string =>
@@ -83,6 +89,7 @@ function checkName(
   visible: readonly VitestFile[],
 ): string[] {
   if (!hidden)
+    // "hide" and "hind" fit the pattern, but are not taken for typos.
     return meantHidden.test(subject) && !/hi(nd|de)$/i.test(subject)
       ? [
           `${name}: students see this file, as a stage of its own. To hide it, end its name with .hidden.test.ts.`,

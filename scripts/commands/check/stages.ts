@@ -21,8 +21,10 @@ export function stageFindings(
   const ids = groups.map((group) => group.id);
   const missing = ids.filter((group) => !((stages[group] ?? 0) > 0));
   const unknown = Object.keys(stages).filter((stage) => !ids.includes(stage));
-  const unseen = ids.filter((group) => tests.every((test) => test.group !== group || test.hidden));
-  const untested = ids.filter(
+  const withoutVisibleTest = ids.filter((group) =>
+    tests.every((test) => test.group !== group || test.hidden),
+  );
+  const withoutHiddenTest = ids.filter(
     (group) => !tests.some((test) => test.group === group && test.hidden),
   );
   return [
@@ -30,7 +32,7 @@ export function stageFindings(
       "each stage has a duration",
       [
         ...missing.map(
-          (group) => `add the minutes for "${group}" to lab.ts: stages: { ${quoted(group)}: 20 }`,
+          (group) => `add the minutes for "${group}" to lab.ts: stages: { ${quoteKey(group)}: 20 }`,
         ),
         ...unknown.map((stage) => `lab.ts has the stage "${stage}", which the tests do not have`),
       ].join("; "),
@@ -39,15 +41,15 @@ export function stageFindings(
     ...(splitFrom ? [splitFinding(ids, splitFrom)] : []),
     newRule(
       "each stage has a visible test",
-      unseen
+      withoutVisibleTest
         .map((group) => `"${group}" has only hidden tests. Move them to a group in tests.ts`)
         .join("; "),
       "每个阶段至少要有一个学生看得到的测试，写在 tests.ts 里。",
     ),
     advice(
       "each stage has a hidden test",
-      untested.length > 0
-        ? `a table of the visible answers could pass ${untested.map((group) => `"${group}"`).join(", ")}. Add a case with other names and numbers to ${hiddenFile} (see "Hidden tests" in docs/authoring-labs.md)`
+      withoutHiddenTest.length > 0
+        ? `a table of the visible answers could pass ${withoutHiddenTest.map((group) => `"${group}"`).join(", ")}. Add a case with other names and numbers to ${hiddenFile} (see "Hidden tests" in docs/authoring-labs.md)`
         : undefined,
     ),
     ...(milestone
@@ -119,7 +121,7 @@ function splitFinding(
   );
 }
 
-function quoted(key: string): string {
+function quoteKey(key: string): string {
   return /^[A-Za-z_]\w*$/.test(key) ? key : JSON.stringify(key);
 }
 

@@ -15,9 +15,9 @@ export class Tally {
     this.#skipsUnchanged = skipsUnchanged;
   }
 
-  /** Whether it has to be checked. If not, it is counted as unchanged. */
-  isDue(id: string, before: PassedBefore | undefined): boolean {
-    const checks = before?.checks(id);
+  /** Whether the lab or mission has to be checked. If not, it is counted as unchanged. */
+  isDue(id: string, passedBefore: PassedBefore | undefined): boolean {
+    const checks = passedBefore?.checks(id);
     if (checks === undefined || !this.#skipsUnchanged) return true;
     this.#unchanged += checks;
     process.stdout.write(`${id}: unchanged since its ${checks} checks passed\n`);
@@ -27,18 +27,18 @@ export class Tally {
   async report(
     id: string,
     findings: Promise<readonly Finding[]>,
-    before: PassedBefore | undefined,
+    passedBefore: PassedBefore | undefined,
   ): Promise<void> {
     process.stdout.write(`${id}\n`);
     const found = await findings;
     for (const line of findingLines(found, this.#inChinese)) process.stdout.write(`  ${line}\n`);
-    const wrong = found.filter(({ problem }) => problem !== undefined).length;
-    this.#passed += found.length - wrong;
-    this.failed += wrong;
+    const failures = found.filter(({ problem }) => problem !== undefined).length;
+    this.#passed += found.length - failures;
+    this.failed += failures;
     const warnings = found.filter(({ isWarning }) => isWarning).length;
     this.#warnings += warnings;
     // A skipped check would not repeat its warnings.
-    before?.remember(id, wrong + warnings === 0 ? found.length : undefined);
+    passedBefore?.remember(id, failures + warnings === 0 ? found.length : undefined);
   }
 
   get summary(): string {

@@ -33,7 +33,7 @@ export function textFindings(
     ...allStages(manifest).map(({ id, title }): [string, Text] => [`group ${id}`, title]),
     ...manifest.tests.map(({ id, title }): [string, Text] => [`test ${id}`, title]),
   ];
-  const names = (isWrong: (text: Text) => boolean) =>
+  const listTitlesWhere = (isWrong: (text: Text) => boolean) =>
     texts.flatMap(([name, text]) => (isWrong(text) ? [name] : [])).join(", ");
   const usesReadme = !existsSync(path.join(lab.folder, "instructions"));
   const listReadmes = (lang: Locale) => readmeNames(lab.folder, lang, lang === languages[0]);
@@ -42,7 +42,7 @@ export function textFindings(
     languages.filter((lang) =>
       isReadme(kind) ? listReadmes(lang).some(existsSync) : read(lab.folder, kind, lang),
     );
-  const lacking = (kind: string) =>
+  const describeMissingFiles = (kind: string) =>
     languages
       .filter((lang) => !writtenIn(kind).includes(lang))
       .map((lang) =>
@@ -53,27 +53,30 @@ export function textFindings(
   const translations = [
     advice(
       "titles exist in both languages",
-      isVitestLab(lab.folder) ? "" : names((text) => !inBoth(text)),
+      isVitestLab(lab.folder) ? "" : listTitlesWhere((text) => !isBilingual(text)),
     ),
-    advice("instructions exist in both languages", lacking("instructions")),
-    advice("hints exist in both languages", writtenIn("hints").length > 0 ? lacking("hints") : ""),
+    advice("instructions exist in both languages", describeMissingFiles("instructions")),
+    advice(
+      "hints exist in both languages",
+      writtenIn("hints").length > 0 ? describeMissingFiles("hints") : "",
+    ),
     advice("comments exist in both languages", commentProblem(manifest.id, untranslated)),
   ];
   return [
     finding(
       "titles are not empty",
-      names((text) => languages.some((lang) => !text[lang].trim())),
+      listTitlesWhere((text) => languages.some((lang) => !text[lang].trim())),
       "实验、阶段和测试的标题都不能为空。",
     ),
     houseRule(
       "there are enough hints",
       writtenIn("hints").length > 0
         ? hintProblem(lab.folder, manifest.minutes, writtenIn("hints"))
-        : lacking("hints"),
+        : describeMissingFiles("hints"),
     ),
     finding(
       "instructions exist",
-      writtenIn("instructions").length > 0 ? "" : lacking("instructions"),
+      writtenIn("instructions").length > 0 ? "" : describeMissingFiles("instructions"),
       "请在 README.md 或 instructions/zh.mdx 里写实验说明。",
     ),
     houseRule(
@@ -85,13 +88,13 @@ export function textFindings(
     ...(languages.length > 1 ? translations : []),
     finding(
       "no placeholder text is left",
-      unwritten(lab.folder).join(", "),
+      findPlaceholders(lab.folder).join(", "),
       "这些位置还有“（待写）”，请换成你自己的内容。",
     ),
     finding(
       "ids are unique",
-      repeated(manifest.tests.map(({ id }) => id))
-        .concat(repeated(manifest.groups.map(({ id }) => id)))
+      findDuplicates(manifest.tests.map(({ id }) => id))
+        .concat(findDuplicates(manifest.groups.map(({ id }) => id)))
         .join(", "),
       "这些测试或分组的 id 重复了，请改名。",
     ),
@@ -119,7 +122,7 @@ export function methodFindings(lab: LabSources, api: Members, languages: Languag
   return [houseRule("no method is written as a property", problems.join("; "))];
 }
 
-function inBoth({ en, zh }: Text): boolean {
+function isBilingual({ en, zh }: Text): boolean {
   return /\p{Script=Han}/u.test(zh) && !/\p{Script=Han}/u.test(en);
 }
 
@@ -152,18 +155,18 @@ function hintProblem(
 }
 
 function commentProblem(lab: string, untranslated: readonly string[]): string | undefined {
-  const own = untranslated.flatMap((text) =>
+  const labComments = untranslated.flatMap((text) =>
     text.startsWith(`${lab}: `) ? [`"${text.slice(lab.length + 2)}"`] : [],
   );
-  return own.length === 0
+  return labComments.length === 0
     ? undefined
-    : `run npm run generate, then fill in zh for ${own.join(", ")} in labs/${lab}/comments.zh.yaml`;
+    : `run npm run generate, then fill in zh for ${labComments.join(", ")} in labs/${lab}/comments.zh.yaml`;
 }
 
 /** The path of a text within the lab's folder, or the path to create if the text is missing. */
 function findText(folder: string, kind: string, lang: Locale): string {
-  const names = textFileNames(kind, lang);
-  return names.find((name) => existsSync(path.join(folder, name))) ?? names[0]!;
+  const listTitlesWhere = textFileNames(kind, lang);
+  return listTitlesWhere.find((name) => existsSync(path.join(folder, name))) ?? listTitlesWhere[0]!;
 }
 
 function read(folder: string, kind: string, lang: Locale): string | undefined {
@@ -171,12 +174,12 @@ function read(folder: string, kind: string, lang: Locale): string | undefined {
   return existsSync(file) ? decodeText(readFileSync(file)).trim() || undefined : undefined;
 }
 
-function repeated(ids: readonly string[]): string[] {
+function findDuplicates(ids: readonly string[]): string[] {
   return ids.filter((id, index) => ids.indexOf(id) !== index);
 }
 
 /** The remaining placeholders from the lab template, as file:line. */
-function unwritten(folder: string): string[] {
+function findPlaceholders(folder: string): string[] {
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" })
     .filter((file) => /\.(ts|mdx|patch)$|\b(en|zh)\.md$/.test(file))
     .sort();

@@ -50,7 +50,8 @@ export async function typeErrors(
       }
     });
     const errors = variants.map((): string[] => []);
-    for (const { index, said } of read(await compilerOutput(folder))) errors[index]?.push(said);
+    for (const { index, said } of parseErrors(await compilerOutput(folder)))
+      errors[index]?.push(said);
     return new Map(variants.map(({ name }, index) => [name, errors[index] ?? []]));
   } finally {
     rmSync(folder, { recursive: true });
@@ -80,7 +81,7 @@ function withImports(files: SourceFiles, file: string): string[] {
   return [...found];
 }
 
-/** It may stand in the project's node_modules or, where this is a package, beside it. */
+/** The compiler is in the project's node_modules, or beside the project if that is an installed package. */
 const compiler = createRequire(import.meta.url).resolve("typescript7/package.json");
 
 /** Runs the compiler on the tsconfig.json of a folder. */
@@ -100,9 +101,9 @@ export function compilerOutput(folder: string): Promise<string> {
   });
 }
 
-/** @throws Error for what is no variant's fault */
-function read(output: string): { index: number; said: string }[] {
-  // The parts of a long message stand indented in lines of their own.
+/** @throws Error if a line of the output is not an error in one of the variants */
+function parseErrors(output: string): { index: number; said: string }[] {
+  // A long message continues on indented lines.
   return output
     .trim()
     .replace(/\r?\n +/g, " ")

@@ -29,7 +29,7 @@ export function vitestFindings(buildDir: string, lab: LabSources): Finding[] {
   const mixes = [...new Set(files.flatMap(describeMixes))].join("\n    ");
   const comparisons = files
     .flatMap(({ hidden, imports }) => (hidden ? [] : imports))
-    .filter((solved, _, imports) => imports.some((each) => arePaired(solved, each)))
+    .filter((solutionImport, _, imports) => imports.some((each) => arePaired(solutionImport, each)))
     .map(
       ({ specifier }) =>
         `${locate(specifier)}: the solution must not reach a browser, so this import gets the student's file too, and the test compares that file with itself. Move the test to a .hidden.test.ts file.`,
@@ -49,8 +49,8 @@ export function vitestFindings(buildDir: string, lab: LabSources): Finding[] {
     ),
     warning("tests wait for their simulations and assertions", missingAwaits),
     ...(mixes ? [advice("imports from solution/ get the intended code", mixes)] : []),
-    ...pointOut("skipped tests are graded like the others", skip),
-    ...pointOut("tests marked todo are not graded", todo),
+    ...adviseAboutTests("skipped tests are graded like the others", skip),
+    ...adviseAboutTests("tests marked todo are not graded", todo),
   ];
 }
 
@@ -59,12 +59,12 @@ function describeMixes({ hidden, imports }: { hidden: boolean; imports: ValueImp
   const direct = imports.filter(({ namesSolution }) => !namesSolution);
   if (direct.length === 0) return [];
   const compared = hidden ? listComparedModules(imports) : [];
-  return imports.flatMap((solved) => {
-    const pairs = direct.filter((each) => arePaired(solved, each));
-    const isClear = pairs.some((each) => !hidden || sharesExport(each, solved));
-    if (!solved.namesSolution || isClear) return [];
-    const at = locate(solved.specifier);
-    if (compared.includes(solved.student))
+  return imports.flatMap((solutionImport) => {
+    const pairs = direct.filter((each) => arePaired(solutionImport, each));
+    const isClear = pairs.some((each) => !hidden || sharesExport(each, solutionImport));
+    if (!solutionImport.namesSolution || isClear) return [];
+    const at = locate(solutionImport.specifier);
+    if (compared.includes(solutionImport.student))
       return `${at}: this import gets the reference, because the test also imports the student's file. If it should test the student's code, import it without solution/.`;
     return `${at}: this import gets the student's file, like the test's other imports. To test that file, import it without solution/. To compare it with the reference, import the same module both ways in one file of a hidden test.`;
   });
@@ -74,7 +74,7 @@ function sharesExport(a: ValueImport, b: ValueImport): boolean {
   return b.names.includes("*") || a.names.some((name) => name === "*" || b.names.includes(name));
 }
 
-function pointOut(what: string, [first, ...others]: readonly TestLine[]): Finding[] {
+function adviseAboutTests(what: string, [first, ...others]: readonly TestLine[]): Finding[] {
   if (!first) return [];
   const more = others.length > 0 ? ` and ${others.length} more` : "";
   return [advice(what, `${first.path}:${first.line}${more}`)];

@@ -16,7 +16,7 @@ export interface Write {
 }
 
 /** A run remembers its clients' writes up to this many characters. */
-const mostWritten = 50_000_000;
+const maxWrittenCharacters = 50_000_000;
 /** In virtual ms. */
 const replayStep = 1_000;
 
@@ -31,11 +31,11 @@ export class LocalRun {
   readonly #moments: MomentRecorder;
   readonly #clock = new ClientClock(() => this.session.live.sim.now, Date.now);
   /** Each function ends a request or a watch that is under way. */
-  readonly #open = new Set<() => void>();
-  #written = 0;
+  readonly #cancelOpenRequests = new Set<() => void>();
+  #writtenCharacters = 0;
 
-  constructor(stage: Stage, opening: RunSetup, own: Replacements) {
-    this.#recorded = new RecordedSession(stage, opening, own);
+  constructor(stage: Stage, opening: RunSetup, studentParts: Replacements) {
+    this.#recorded = new RecordedSession(stage, opening, studentParts);
     this.session = this.#recorded.session;
     // Whoever runs this command has the missions' solutions on their disk.
     this.session.disclosure = disclosureOf({ mission: stage.mission, answer: "given" });
@@ -88,37 +88,37 @@ export class LocalRun {
   #send(request: HttpRequest, clock?: ClientClock): Promise<HttpResponse> {
     const { live } = this.session;
     if (request.method !== "GET" && !/\/exec(\?|$)/.test(request.url)) {
-      this.#written += JSON.stringify(request).length;
+      this.#writtenCharacters += JSON.stringify(request).length;
       // A branch repeats the write at another time of day, so it needs the cluster's own times.
       const write = { at: live.sim.now, request: clock?.translateRequest(request) ?? request };
-      if (this.#written <= mostWritten) this.writes.push(write);
+      if (this.#writtenCharacters <= maxWrittenCharacters) this.writes.push(write);
       else this.forgetsFrom = Math.min(this.forgetsFrom, live.sim.now);
     }
     return new Promise((resolve, reject) => {
       const abandon = (): void => reject(new Error("the cluster has switched to another run"));
-      this.#open.add(abandon);
+      this.#cancelOpenRequests.add(abandon);
       sendFromRealClient(this.session, request, clock)
-        .then((response) => resolve(this.#tracked(response)), reject)
-        .finally(() => this.#open.delete(abandon));
+        .then((response) => resolve(this.#trackStream(response)), reject)
+        .finally(() => this.#cancelOpenRequests.delete(abandon));
     });
   }
 
   /** This run's clock is about to stop, so its clients have to connect again. */
   disconnect(): void {
-    for (const end of this.#open) end();
-    this.#open.clear();
+    for (const end of this.#cancelOpenRequests) end();
+    this.#cancelOpenRequests.clear();
   }
 
-  #tracked(response: HttpResponse): HttpResponse {
+  #trackStream(response: HttpResponse): HttpResponse {
     const { body } = response;
     if (typeof body === "string") return response;
     let endRead = (_chunk: undefined): void => {};
     const close = (): void => {
-      this.#open.delete(close);
+      this.#cancelOpenRequests.delete(close);
       body.close();
       endRead(undefined);
     };
-    this.#open.add(close);
+    this.#cancelOpenRequests.add(close);
     const read = (): Promise<string | undefined> =>
       new Promise((resolve, reject) => {
         endRead = resolve;

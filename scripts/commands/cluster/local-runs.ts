@@ -9,7 +9,7 @@ import type { Locale } from "@/lib/i18n/locales";
 import { LocalRun } from "./local-run";
 import { clusterMessages } from "./messages";
 
-const levels = "▁▂▃▄▅▆▇█";
+const barCharacters = "▁▂▃▄▅▆▇█";
 const mostColumns = 60;
 /** Each run keeps a whole cluster in memory. */
 const mostRuns = 10;
@@ -17,20 +17,25 @@ const mostRuns = 10;
 /** The original run of `npm run cluster` and its branches. Clients talk to the current one, and the others stand still. */
 export class LocalRuns {
   current: LocalRun;
-  readonly #all: { readonly run: LocalRun; readonly from?: number }[];
+  readonly #runs: { readonly run: LocalRun; readonly from?: number }[];
   readonly #stage: Stage;
   readonly #opening: RunSetup;
-  readonly #own: () => Replacements;
+  readonly #getStudentParts: () => Replacements;
   readonly #words: (typeof clusterMessages)[Locale]["runs"];
 
-  /** @param own returns the student's parts as they are now. A branch runs them from its beginning. */
-  constructor(stage: Stage, opening: RunSetup, own: () => Replacements, locale: Locale) {
+  /** @param getStudentParts returns the student's parts as they are now. A branch runs them from its beginning. */
+  constructor(
+    stage: Stage,
+    opening: RunSetup,
+    getStudentParts: () => Replacements,
+    locale: Locale,
+  ) {
     this.#stage = stage;
     this.#opening = opening;
-    this.#own = own;
+    this.#getStudentParts = getStudentParts;
     this.#words = clusterMessages[locale].runs;
     this.current = this.#newRun();
-    this.#all = [{ run: this.current }];
+    this.#runs = [{ run: this.current }];
   }
 
   /** Returns the command's output, or undefined if the line is one for the cluster's shell. */
@@ -50,15 +55,15 @@ export class LocalRuns {
     await run.replay({ ...recording, end: Math.max(at, recording.end) }, writes);
     // A command that was running at that moment would keep the next one waiting.
     if (run.session.isBusy) await run.apply({ type: "interrupt" });
-    this.#all.push({ run, from: at });
+    this.#runs.push({ run, from: at });
     this.#use(run);
-    return `${this.#words.branched(this.#all.length - 1, this.#time(at))}\n${this.#list()}`;
+    return `${this.#words.branched(this.#runs.length - 1, this.#formatTime(at))}\n${this.#list()}`;
   }
 
   #newRun(): LocalRun {
-    const own = this.#own();
-    const lineup: ComponentOverrides = { ...this.#opening.lineup, own: Object.keys(own) };
-    return new LocalRun(this.#stage, { ...this.#opening, lineup }, own);
+    const studentParts = this.#getStudentParts();
+    const lineup: ComponentOverrides = { ...this.#opening.lineup, own: Object.keys(studentParts) };
+    return new LocalRun(this.#stage, { ...this.#opening, lineup }, studentParts);
   }
 
   #use(run: LocalRun): void {
@@ -66,7 +71,7 @@ export class LocalRuns {
     this.current = run;
   }
 
-  #time(at: number): string {
+  #formatTime(at: number): string {
     return clockText(at - (this.#stage.startAt ?? 0));
   }
 
@@ -79,27 +84,28 @@ export class LocalRuns {
     const [first = 0, last] = [past.moments[0]?.at, Math.min(session.live.sim.now, forgetsFrom)];
     const earliest = startAt + Math.ceil((first - startAt) / 1_000) * 1_000;
     if (at < earliest || at > last)
-      return this.#words.outside(this.#time(earliest), this.#time(last));
-    return this.#all.length < mostRuns ? this.branchAt(at) : this.#words.full(mostRuns);
+      return this.#words.outside(this.#formatTime(earliest), this.#formatTime(last));
+    return this.#runs.length < mostRuns ? this.branchAt(at) : this.#words.full(mostRuns);
   }
 
   #switch(number: string): string {
-    const { run } = (/^\d+$/.test(number) && this.#all[Number(number)]) || {};
-    if (!run) return this.#words.noBranch(this.#all.length - 1);
+    const { run } = (/^\d+$/.test(number) && this.#runs[Number(number)]) || {};
+    if (!run) return this.#words.noBranch(this.#runs.length - 1);
     this.#use(run);
     // The student's files may have changed while this run stood still.
-    if (Object.keys(this.#own()).length > 0) run.session.live.switchParts(this.#own());
+    if (Object.keys(this.#getStudentParts()).length > 0)
+      run.session.live.switchParts(this.#getStudentParts());
     return this.#list();
   }
 
   /** The outcomes of all runs, one below the other. */
   #list(): string {
-    const rows = this.#all.map(({ run, from }, number) => {
+    const rows = this.#runs.map(({ run, from }, number) => {
       const { at = 0, pods, traffic, snapshot } = run.past.moments.at(-1) ?? {};
       return [
         `${run === this.current ? "*" : " "} ${number}`,
-        from === undefined ? "-" : this.#time(from),
-        this.#time(at),
+        from === undefined ? "-" : this.#formatTime(from),
+        this.#formatTime(at),
         pods ? `${pods.good}/${pods.good + pods.bad}` : "-",
         String(traffic?.bad ?? "-"),
         snapshot?.faults.map(({ kind, target }) => `${kind} ${target}`).join(", ") || "-",
@@ -119,17 +125,19 @@ export class LocalRuns {
       })),
       ...faultSpans(past).map(({ from, to, kind, target }) => ({
         at: from,
-        text: words.fault(`${kind} ${target}`, this.#time(to)),
+        text: words.fault(`${kind} ${target}`, this.#formatTime(to)),
       })),
     ].sort((a, b) => a.at - b.at);
     const axis = axisOf([past], mostColumns);
     const bars = healthColumns(past, axis).map(({ good, bad }) =>
-      good + bad === 0 ? "·" : levels[Math.floor(((levels.length - 1) * good) / (good + bad))],
+      good + bad === 0
+        ? "·"
+        : barCharacters[Math.floor(((barCharacters.length - 1) * good) / (good + bad))],
     );
     const { at: end = axis.start, traffic } = past.moments.at(-1) ?? {};
     return [
-      ...events.map(({ at, text }) => `${this.#time(at).padStart(6)}  ${text}`),
-      `${traffic ? words.traffic : words.pods} ${this.#time(axis.start)} ${bars.join("")} ${this.#time(end)}`,
+      ...events.map(({ at, text }) => `${this.#formatTime(at).padStart(6)}  ${text}`),
+      `${traffic ? words.traffic : words.pods} ${this.#formatTime(axis.start)} ${bars.join("")} ${this.#formatTime(end)}`,
     ].join("\n");
   }
 }

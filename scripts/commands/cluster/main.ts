@@ -27,31 +27,31 @@ interface Options {
   readonly missions?: boolean;
 }
 
-export default async function main(values: Options): Promise<void> {
+export default async function main(flags: Options): Promise<void> {
   try {
-    await start(values);
+    await start(flags);
   } catch (error) {
     console.error(error instanceof BuildFailed ? error.output : messageOf(error));
     process.exit(2);
   }
 }
 
-async function start(values: Options): Promise<void> {
-  const { port, nodes, seed } = values;
+async function start(flags: Options): Promise<void> {
+  const { port, nodes, seed } = flags;
   const words = clusterMessages[locale];
-  if (values.mission === true) return console.log(await listMissions(locale));
+  if (flags.mission === true) return console.log(await listMissions(locale));
   const mission =
-    values.mission === undefined ? undefined : await openMission(values.mission, locale);
-  const link = values.link === undefined ? undefined : await openLink(values.link, locale);
+    flags.mission === undefined ? undefined : await openMission(flags.mission, locale);
+  const link = flags.link === undefined ? undefined : await openLink(flags.link, locale);
 
   await buildCluster();
-  const at = values.parts && typedPath(values.parts);
-  const folder = at ? new PartsFolder(at, locale) : undefined;
+  const partsPath = flags.parts && typedPath(flags.parts);
+  const folder = partsPath ? new PartsFolder(partsPath, locale) : undefined;
   const { changed = [], problems = [] } = folder?.refresh() ?? {};
   if (problems.length > 0) throw new Error(problems.join("\n"));
-  if (at && changed.length === 0)
-    throw new Error(words.noParts(at, swappableParts.map(({ lab }) => lab).join(", ")));
-  if (at || !mission) console.log(words.parts(changed.join(", ")));
+  if (partsPath && changed.length === 0)
+    throw new Error(words.noParts(partsPath, swappableParts.map(({ lab }) => lab).join(", ")));
+  if (partsPath || !mission) console.log(words.parts(changed.join(", ")));
 
   // A promise that a student's part forgot about must not end the cluster.
   process.on("unhandledRejection", (reason) => console.error(reason));
@@ -62,7 +62,7 @@ async function start(values: Options): Promise<void> {
     locale,
     replacements: { ...folder?.replacements },
   };
-  await (values.missions
+  await (flags.missions
     ? playMissions(options, seed)
     : serve({ ...options, nodes }, port, folder, link ?? { mission }));
 }

@@ -36,9 +36,9 @@ export class MissionReport {
   readonly variant: Variant;
   readonly #parts: MissionParts;
   readonly #locale: Locale;
-  #hints = 0;
+  #hintsShown = 0;
   #hasWarned = false;
-  /** These two are what the terminal has last shown. */
+  /** The number of reached goals, and the state, that the terminal last showed. */
   #reached = 0;
   #state = "";
 
@@ -59,8 +59,8 @@ export class MissionReport {
       `${title[locale]} · ${words.seed(seed)}`,
       plainText(story[locale]),
       [
-        ...goals.map((_, i) => this.#goal(i, reached)),
-        ...rules.map(({ text }) => this.#item("!", words.rule, text[locale])),
+        ...goals.map((_, i) => this.#formatGoal(i, reached)),
+        ...rules.map(({ text }) => this.#formatItem("!", words.rule, text[locale])),
       ].join("\n"),
       ...(review ? [`${notice}\n- ${lasts}\n- ${harmless}`] : []),
     ].join("\n\n");
@@ -72,9 +72,9 @@ export class MissionReport {
     if (line.trim() !== "hint") return undefined;
     const locale = this.#locale;
     const { hints } = this.#parts;
-    if (this.#hints === hints.length) return consoleWords[locale].missions.noHints;
-    const { title, body } = fill(hints[this.#hints++]!, this.variant.values);
-    return `[${this.#hints}/${hints.length}] ${title[locale]}\n${plainText(body[locale])}`;
+    if (this.#hintsShown === hints.length) return consoleWords[locale].missions.noHints;
+    const { title, body } = fill(hints[this.#hintsShown++]!, this.variant.values);
+    return `[${this.#hintsShown}/${hints.length}] ${title[locale]}\n${plainText(body[locale])}`;
   }
 
   /** A line for each goal that has been reached, or has stopped holding, since the last call. */
@@ -82,7 +82,7 @@ export class MissionReport {
     const [from, to] = [Math.min(reached, this.#reached), Math.max(reached, this.#reached)];
     this.#reached = reached;
     const changed = this.variant.goals.slice(from, to);
-    return changed.map((_, i) => `${this.#goal(from + i, reached)}\n`).join("");
+    return changed.map((_, i) => `${this.#formatGoal(from + i, reached)}\n`).join("");
   }
 
   /** A warning, once, when a rule's deadline is near. */
@@ -108,29 +108,31 @@ export class MissionReport {
     if (state === "waiting" || state === "objected") return `${words[state]}\n`;
     if (state === "failed") {
       if (broken === undefined) return `\n${words.irreversible}\n`;
-      const rule = this.#item("✗", page.broken, rules[broken]!.text[locale]);
+      const rule = this.#formatItem("✗", page.broken, rules[broken]!.text[locale]);
       return `\n${rule}\n${brokenBy ? `  ${brokenBy[locale]}\n` : ""}${page.failed}\n`;
     }
     if (state !== "passed") return "";
     const debrief = plainText(answerFor(this.#parts.answer, this.variant).debrief[locale]);
     const parts = [
       page.passed,
-      summary && this.#summary(summary),
+      summary && this.#formatSummary(summary),
       debrief && `${page.debrief}\n\n${debrief}`,
     ];
     return `\n${parts.filter(Boolean).join("\n\n")}\n`;
   }
 
-  #summary({ recoveredAfter, failedRequests, risky }: FixSummary): string {
+  #formatSummary({ recoveredAfter, failedRequests, risky }: FixSummary): string {
     const locale = this.#locale;
     const words = fixReviewWords[locale];
     const isOfRequests = measuredTraffic(this.variant).measure !== "checks";
     const failures = isOfRequests ? words.failedRequests : words.failedChecks;
     return [
       words.title,
-      this.#item("-", words.recovery, clockText(recoveredAfter)),
-      ...(failedRequests === undefined ? [] : [this.#item("-", failures, String(failedRequests))]),
-      this.#item("-", words.hints, String(this.#hints)),
+      this.#formatItem("-", words.recovery, clockText(recoveredAfter)),
+      ...(failedRequests === undefined
+        ? []
+        : [this.#formatItem("-", failures, String(failedRequests))]),
+      this.#formatItem("-", words.hints, String(this.#hintsShown)),
       risky.length === 0 ? `- ${words.noRisk}` : `\n${words.risky}`,
       ...risky.flatMap(({ line, harms, failedRequests: count }) => [
         `- ${line}`,
@@ -140,13 +142,13 @@ export class MissionReport {
     ].join("\n");
   }
 
-  #goal(index: number, reached: number): string {
+  #formatGoal(index: number, reached: number): string {
     const { done, open } = consoleWords[this.#locale].missions;
     const text = this.variant.goals[index]!.text[this.#locale];
-    return index < reached ? this.#item("✓", done, text) : this.#item("○", open, text);
+    return index < reached ? this.#formatItem("✓", done, text) : this.#formatItem("○", open, text);
   }
 
-  #item(mark: string, label: string, text: string): string {
+  #formatItem(mark: string, label: string, text: string): string {
     return `${mark} ${label}${this.#locale === "zh" ? "：" : ": "}${text}`;
   }
 }

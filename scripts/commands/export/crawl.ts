@@ -67,6 +67,7 @@ export async function* crawl(
     globalThis.reconcileStaticSite = { root, publicUrl, onPath };
     const nonce = randomBytes(16).toString("hex");
     const { status, headers, body } = await render(path, { host, [sharedRenderHeader]: nonce });
+    // An optional page that the site lacks responds with 404, or with a redirect.
     if ((status === 404 || status === 307) && optional.includes(path)) continue;
     if (status !== 200) throw new Error(`${name} responded with status ${status}.`);
 

@@ -1,6 +1,6 @@
 /**
  * Measures the height of each figure of a running site, in the course's languages and at each width of `roomSteps`,
- * and writes it to labs/figure-room.json. Lessons keep that room free until the figure is there.
+ * and writes it to labs/figure-room.json. Lessons reserve that height until the figure has loaded.
  */
 import { writeFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
@@ -18,27 +18,30 @@ const [narrowest, widest] = [17.875, 38.125];
 const [fullPage, firstWideWindow] = [74.875, 58];
 
 const file = projectPath("labs", "figure-room.json");
-const rooms = JSON.parse(readText(file) ?? "{}") as Record<string, Record<string, number[]>>;
+const heightsByFigure = JSON.parse(readText(file) ?? "{}") as Record<
+  string,
+  Record<string, number[]>
+>;
 
 export default async function main(site: string, named: readonly string[]): Promise<void> {
   const browser = await launchChromium();
   const page = await browser.newPage();
   try {
     for (const locale of await getLanguages()) {
-      for (const lesson of named.length > 0 ? named : await lessons(page, site, locale))
+      for (const lesson of named.length > 0 ? named : await listLessons(page, site, locale))
         await measure(page, site, locale, lesson);
     }
   } finally {
     await browser.close();
   }
-  const sorted = Object.entries(rooms).sort(([a], [b]) => a.localeCompare(b));
+  const sorted = Object.entries(heightsByFigure).sort(([a], [b]) => a.localeCompare(b));
   writeFileSync(
     file,
     `{\n${sorted.map(([name, heights]) => `  ${JSON.stringify(name)}: ${JSON.stringify(heights)}`).join(",\n")}\n}\n`,
   );
 }
 
-async function lessons(page: Page, site: string, locale: string): Promise<string[]> {
+async function listLessons(page: Page, site: string, locale: string): Promise<string[]> {
   await page.goto(`${site}/${locale}/course`);
   const links = await page
     .locator(`a[href^="/${locale}/learn/"]`)
@@ -53,41 +56,47 @@ async function measure(page: Page, site: string, locale: Locale, lesson: string)
     const name = (await figure.getAttribute("data-figure")) ?? "";
     await showFigure(figure);
     const wide = await figure.evaluate((it) => it.closest("[data-wide-figure]") !== null);
-    (rooms[name] ??= {})[locale] = [
-      ...(await roomsBetween(figure, [narrowest, ...columnSteps.slice(1), widest], 0)),
-      ...(wide ? await roomsBetween(figure, [...pageSteps, fullPage], firstWideWindow) : []),
+    (heightsByFigure[name] ??= {})[locale] = [
+      ...(await measureRanges(figure, [narrowest, ...columnSteps.slice(1), widest], 0)),
+      ...(wide ? await measureRanges(figure, [...pageSteps, fullPage], firstWideWindow) : []),
     ];
-    console.log(lesson, locale, name, ...(rooms[name]?.[locale] ?? []));
+    console.log(lesson, locale, name, ...(heightsByFigure[name]?.[locale] ?? []));
   }
 }
 
-/** Most figures grow lower as they grow wider, some higher: from one width to the next, the higher end counts. */
-async function roomsBetween(
+/**
+ * Returns a height for each range between two widths in rem (16 pixels). A figure may get shorter or
+ * taller as it widens, so the greater of the two heights counts.
+ */
+async function measureRanges(
   frame: Locator,
   widths: readonly number[],
-  leastWindow: number,
+  minWindowWidth: number,
 ): Promise<number[]> {
   const heights: number[] = [];
-  for (const width of widths) heights.push(await heightAt(frame, width * 16, leastWindow * 16));
+  for (const width of widths) heights.push(await heightAt(frame, width * 16, minWindowWidth * 16));
   return heights.slice(1).map((height, step) => Math.max(height, heights[step] ?? 0));
 }
 
-/** Makes the window just as wide as gives the frame this width, and waits until the figure has drawn itself anew. */
-async function heightAt(frame: Locator, width: number, leastWindow: number): Promise<number> {
-  let window = Math.max(width, leastWindow);
+/**
+ * Widens the window until the frame has this width. Returns the figure's height once that has been
+ * stable for ten frames.
+ */
+async function heightAt(frame: Locator, width: number, minWindowWidth: number): Promise<number> {
+  let window = Math.max(width, minWindowWidth);
   for (let missing = 1, before = 0; missing > 0; window += missing) {
     await frame.page().setViewportSize({ width: window, height: 900 });
-    const now = await frame.evaluate((it) => it.clientWidth);
+    const frameWidth = await frame.evaluate((it) => it.clientWidth);
     // A frame inside another box, such as a prediction, never reaches the column's full width.
-    missing = now === before ? 0 : width - now;
-    before = now;
+    missing = frameWidth === before ? 0 : width - frameWidth;
+    before = frameWidth;
   }
   return frame.locator("> [data-state]").evaluate(async (body: HTMLElement) => {
     body.style.minBlockSize = "0";
-    let [before, same] = [0, 0];
-    while (same < 10) {
+    let [before, stableFrames] = [0, 0];
+    while (stableFrames < 10) {
       await new Promise(requestAnimationFrame);
-      same = body.offsetHeight === before ? same + 1 : 0;
+      stableFrames = body.offsetHeight === before ? stableFrames + 1 : 0;
       before = body.offsetHeight;
     }
     body.style.minBlockSize = "";

@@ -1,6 +1,6 @@
 import { build } from "esbuild";
 
-/** A page that holds nothing but what one module mounts, as HTML with its script and styles inside. */
+/** Bundles a module into a standalone HTML page, with its script and styles inline. */
 export async function pageOf(entry: string): Promise<string> {
   const { outputFiles } = await build({
     entryPoints: [entry],

@@ -34,9 +34,9 @@ export default async function main(
       throw error;
     });
     await page.setContent(html);
-    for (const id of wanted) await exhibit(id);
+    for (const id of wanted) await drawMutants(id);
 
-    async function exhibit(id: string): Promise<void> {
+    async function drawMutants(id: string): Promise<void> {
       const lab = await readLab(root, id);
       const manifest = readManifest(id);
       if (!manifest) throw new Error(`the build has no manifest of ${id}`);

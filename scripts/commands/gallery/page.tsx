@@ -19,7 +19,7 @@ const place = document.getElementById("place");
 if (place === null) throw new Error("The page has no place for the exhibit.");
 const root = createRoot(place);
 
-/** Shows one exhibit; resolves once its lanes are painted. */
+/** Shows one entry of the gallery. Resolves once its trace is painted. */
 async function show(json: string): Promise<void> {
   const { lab, mistake, title, report, locale } = JSON.parse(json) as GalleryEntry;
   const lens = await lensOf(lab);

@@ -5,8 +5,8 @@ import { gradeHere } from "@/lib/grader/publish/publish-lab";
 import { costProblem, countedSeeds } from "../../shared/checks/grades";
 import { isBuiltInLab, recordedCostProblem } from "../../shared/checks/recorded-cost";
 
-/** The stated cost may be far too low, and so may the limit that follows from it. */
-const plenty = { reference: 0, limit: 1_000_000 };
+/** The measurement ignores the lab's own fuel limit, which may be far too low. */
+const generousFuel = { reference: 0, limit: 1_000_000 };
 
 /**
  * Brings the fields of a lab.ts up to date that follow from its tests: `startsAt` and `referenceFuel`. A value that
@@ -28,11 +28,11 @@ export async function measuredLab(
       () => `startsAt: ${JSON.stringify(visible[0])}`,
     );
 
-  let most = 0;
+  let highestFuel = 0;
   for (const seed of countedSeeds) {
     const { verdict, stop, tests, fuel } = await gradeHere(
       engine,
-      { ...manifest, fuel: plenty },
+      { ...manifest, fuel: generousFuel },
       solution,
       seed,
     );
@@ -40,11 +40,11 @@ export async function measuredLab(
       const where = stop?.code ?? tests.find(({ status }) => status === "failed")?.id;
       return { source, problem: `the solution does not pass (${where})` };
     }
-    most = Math.max(most, fuel);
+    highestFuel = Math.max(highestFuel, fuel);
   }
   const problemWith = isBuiltInLab(manifest.id) ? recordedCostProblem : costProblem;
-  if (problemWith(manifest.referenceFuel, most) === undefined) return { source };
-  const field = `referenceFuel: ${most}`;
+  if (problemWith(manifest.referenceFuel, highestFuel) === undefined) return { source };
+  const field = `referenceFuel: ${highestFuel}`;
   return {
     source:
       manifest.referenceFuel === undefined

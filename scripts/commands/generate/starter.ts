@@ -18,22 +18,22 @@ export function starterOf(solution: string): string | undefined {
   const source = ts.createSourceFile("solution.ts", solution, ts.ScriptTarget.ES2022, true);
   if (source.statements.some((node) => ts.isExportDeclaration(node) || ts.isExportAssignment(node)))
     return undefined;
-  const kept = new Map<ts.Statement, string>();
+  const starterStatements = new Map<ts.Statement, string>();
   for (const statement of source.statements) {
     if (!hasModifier(statement, ts.ModifierFlags.Export)) continue;
     const text = blankStatement(statement);
     if (text === undefined) return undefined;
-    kept.set(statement, text);
+    starterStatements.set(statement, text);
   }
-  if (kept.size === 0) return undefined;
+  if (starterStatements.size === 0) return undefined;
   // This loop also visits the declarations that it adds.
-  for (const text of kept.values())
+  for (const text of starterStatements.values())
     for (const statement of findDeclarations(source, listReferences(text))) {
       const needed = isPlainValue(statement) ? textOf(statement) : blankStatement(statement);
       if (needed === undefined) return undefined;
-      kept.set(statement, needed);
+      starterStatements.set(statement, needed);
     }
-  const parts = source.statements.flatMap((statement) => kept.get(statement) ?? []);
+  const parts = source.statements.flatMap((statement) => starterStatements.get(statement) ?? []);
   const words = new Set(parts.join(" ").match(/[\w$]+/g));
   const imports = source.statements.filter(ts.isImportDeclaration).flatMap((statement) => {
     const bound = statement.importClause?.getText().match(/[\w$]+/g) ?? [];
@@ -54,11 +54,11 @@ function isPlainValue(statement: ts.Statement): boolean {
 /** @returns undefined unless it declares a function, a class or a type */
 function blankStatement(statement: ts.Statement): string | undefined {
   const assigned = findAssignedFunction(statement);
-  if (assigned) return `${blank(statement, assigned.body, assigned.name)};`;
+  if (assigned) return `${blankBody(statement, assigned.body, assigned.name)};`;
   if (ts.isInterfaceDeclaration(statement) || ts.isTypeAliasDeclaration(statement))
     return textOf(statement);
   if (ts.isFunctionDeclaration(statement) && statement.name && statement.body)
-    return blank(statement, statement.body, statement.name.text);
+    return blankBody(statement, statement.body, statement.name.text);
   if (ts.isClassDeclaration(statement) && statement.name)
     return blankClass(statement, statement.name.text);
   return undefined;
@@ -106,12 +106,14 @@ function textOf(node: ts.Node, end = node.end): string {
 }
 
 /** Replaces a body with a throw. It keeps an empty body, and a constructor's required call of `super`. */
-function blank(node: ts.Node, body: ts.ConciseBody, name: string, indent = ""): string {
+function blankBody(node: ts.Node, body: ts.ConciseBody, name: string, indent = ""): string {
   const statements = ts.isBlock(body) ? body.statements : undefined;
   const head = textOf(node, body.getStart());
   if (statements?.length === 0) return `${head}{}`;
-  const kept = statements?.map((one) => one.getText()).filter((text) => text.startsWith("super("));
-  const lines = [...(kept ?? [])];
+  const superCalls = statements
+    ?.map((one) => one.getText())
+    .filter((text) => text.startsWith("super("));
+  const lines = [...(superCalls ?? [])];
   if (lines.length !== statements?.length)
     lines.push(`throw new Error(${JSON.stringify(`not written yet: ${name}`)});`);
   return `${head}{\n${lines.map((line) => `${indent}  ${line}\n`).join("")}${indent}}`;
@@ -127,13 +129,13 @@ function blankClass(node: ts.ClassDeclaration, name: string): string {
     const value = ts.isPropertyDeclaration(member) ? member.initializer : member;
     const body = value && ts.isFunctionLike(value) && "body" in value ? value.body : undefined;
     const end = value === member ? "" : ";";
-    return `  ${body ? blank(member, body, `${name}.${key}`, "  ") + end : textOf(member)}`;
+    return `  ${body ? blankBody(member, body, `${name}.${key}`, "  ") + end : textOf(member)}`;
   });
   return `${textOf(node, node.members.pos)}\n${members.join("\n\n")}\n}`;
 }
 
 /**
- * Begins the starter files that are missing, or are still the sample of `npm run new`. What an author wrote is never touched.
+ * Generates the starter files that are missing, or are still the sample of `npm run new`. What an author wrote is never touched.
  * @returns the files that it wrote, and those that the author has to write, below the lab's folder
  */
 export function beginStarters(

@@ -16,8 +16,11 @@ const grade = command("grade", help.grade.summary, { course: "optional" })
 // With --json, standard output is exactly one object, even if the arguments are wrong.
 export default grade.exitOverride(({ code, message, exitCode }) => {
   const missing = grade.args.length === 0 ? "noLab" : "noFiles";
-  const ours = { "commander.unknownOption": "unknownOption", "commander.missingArgument": missing };
+  const errorCodes = {
+    "commander.unknownOption": "unknownOption",
+    "commander.missingArgument": missing,
+  };
   if (exitCode !== 0 && process.argv.includes("--json"))
-    printJsonError(ours[code as keyof typeof ours] ?? "badValue", translate(message));
+    printJsonError(errorCodes[code as keyof typeof errorCodes] ?? "badValue", translate(message));
   process.exit(exitCode && 2);
 });

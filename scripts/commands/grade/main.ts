@@ -37,7 +37,7 @@ export default async function main(lab: string, paths: string[], options: Option
     process.exitCode = await grade(given);
   } catch (error) {
     process.exitCode = 2;
-    explain(error, given);
+    printError(error, given);
   }
 }
 
@@ -69,8 +69,8 @@ async function grade(given: Request): Promise<number> {
   }
 }
 
-/** Says what went wrong; a stack trace only where it is a fault of our own, and never on standard output. */
-function explain(error: unknown, { json, lang }: Request): void {
+/** Prints an error's message: as JSON on standard output with `--json`, and otherwise on standard error. */
+function printError(error: unknown, { json, lang }: Request): void {
   const words = wordsOf(lang);
   const [code, message] =
     error instanceof UsageError

@@ -34,6 +34,7 @@ export async function writeMutant(
       `git cannot read the solution's changes: ${error?.message ?? String(stderr).trim()}\nCommit the correct solution first. Without git, write the mistake into a copy of solution/, and add --from <that folder>.`,
     );
   const file = mutantFile(name);
+  // The pattern matches a file that is untracked or has unstaged changes.
   if (!description && /^(?:\?|.[^ ])/.test(git("status", "--porcelain", "--", file)))
     throw new MutantRefused(
       `${file} has unstaged changes that would be overwritten. Run git add on it first.`,
@@ -50,14 +51,14 @@ export async function writeMutant(
   )
     .split("\0")
     .filter(Boolean)
-    .map(trust);
+    .map(checkStatusEntry);
   if (changed.length === 0)
     throw new MutantRefused(
       "The solution has no uncommitted changes. Edit it to introduce the mistake first.",
     );
 
   const definition = await loadDefinition(platform, folder);
-  const written = Object.fromEntries(
+  const committedFiles = Object.fromEntries(
     definition.files
       .filter(({ readonly }) => !readonly)
       .map((student) => [student.path, git("show", `HEAD:./solution/${student.path}`)]),
@@ -77,14 +78,14 @@ export async function writeMutant(
     "solution",
   );
   const patch = header + diff;
-  const files = Object.entries(mutantFiles(folder, name, patch, written));
+  const files = Object.entries(mutantFiles(folder, name, patch, committedFiles));
   // The patch must reproduce the working tree exactly, so that the restore loses nothing.
-  const differs = files.find(
+  const differingFile = files.find(
     ([student, text]) => readFileSync(path.join(folder, "solution", student), "utf8") !== text,
   );
-  if (differs || files.length !== changed.length)
+  if (differingFile || files.length !== changed.length)
     throw new MutantRefused(
-      `The patch would not reproduce the current contents of solution/${differs?.[0] ?? ""}.`,
+      `The patch would not reproduce the current contents of solution/${differingFile?.[0] ?? ""}.`,
     );
 
   saveMutant(folder, name, patch);
@@ -99,8 +100,11 @@ export async function writeMutant(
   return patch;
 }
 
-/** An entry of `git status`: staged and unstaged state, and the path from git's root. */
-function trust(entry: string): string {
+/**
+ * Returns the path in an entry of `git status`, which begins with the staged and the unstaged state.
+ * Throws unless the file is only modified, and either wholly staged or not at all.
+ */
+function checkStatusEntry(entry: string): string {
   const [state, file] = [entry.slice(0, 2), entry.slice(3)];
   if (/U|AA|DD/.test(state))
     throw new MutantRefused(`${file} has a merge conflict. Resolve it and run git add.`);
@@ -121,10 +125,10 @@ function mutantFiles(
   folder: string,
   name: string,
   patch: string,
-  written: Record<string, string>,
+  committedFiles: Record<string, string>,
 ): Readonly<Record<string, string>> {
   try {
-    return parseMutant(path.basename(folder), name, patch, written).files;
+    return parseMutant(path.basename(folder), name, patch, committedFiles).files;
   } catch (error) {
     if (error instanceof MutantError)
       throw new MutantRefused(`The change is not a valid mutant: ${error.message}`);

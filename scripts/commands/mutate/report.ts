@@ -25,21 +25,22 @@ export function mutationReport(
       ([id, { line }]) =>
         `${listFile}:${line} lists a change that ${outcomes[id]?.test ?? "loading"} catches. Delete the line.`,
     );
-  const listed = (kind: string) =>
+  const countListed = (kind: string) =>
     survivors.filter(({ id }) => entries.get(id)?.kind === kind).length;
-  const located = ({ file, line, id }: Change) => `labs/${lab}/solution/${file}:${line}  ${id}`;
+  const formatChange = ({ file, line, id }: Change) =>
+    `labs/${lab}/solution/${file}:${line}  ${id}`;
   return {
     lines: [
       ...section(
         "Only a hidden test catches these. If a student is likely to make the mistake, add a visible test:",
-        hiddenOnly.map(located),
+        hiddenOnly.map(formatChange),
       ),
       ...section(
         `These pass all tests. Add a test, simplify the reference, or copy the text after the line number into labs/${lab}/${listFile} and append " -- same: <reason>" or " -- open: <reason>":`,
-        unlisted.map(located),
+        unlisted.map(formatChange),
       ),
       ...section(`Problems in labs/${lab}/${listFile}:`, [...problems, ...stale]),
-      `${lab}: ${changes.length} changes, ${changes.length - survivors.length} caught, ${listed("same")} listed as same, ${listed("open")} listed as open, ${unlisted.length} not listed`,
+      `${lab}: ${changes.length} changes, ${changes.length - survivors.length} caught, ${countListed("same")} listed as same, ${countListed("open")} listed as open, ${unlisted.length} not listed`,
     ],
     ok: unlisted.length + problems.length + stale.length === 0,
   };

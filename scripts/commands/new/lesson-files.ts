@@ -1,23 +1,23 @@
 import { toWrite } from "@/lib/content/check/placeholders";
 
-/** A lesson that can be opened, with everything that one needs and nothing said yet. `translated` is filled in afterwards. */
+/** The files of a new lesson, with placeholders for its text. `translated` is filled in afterwards. */
 export function lessonFiles(
   lesson: string,
   today: string,
   title: { readonly en: string; readonly zh: string },
 ): Record<string, string> {
-  const head = (name: string, summary: string, objective: string, more = "") =>
+  const frontMatter = (name: string, summary: string, objective: string, more = "") =>
     `---\ntitle: ${JSON.stringify(name)}\nsummary: ${JSON.stringify(summary)}\nupdated: ${today}\nobjectives:\n  - ${JSON.stringify(objective)}\n${more}---\n`;
   const stamps =
     "# Leave this to `npm run stamp-translation`: it records which English text was translated.\ntranslated: {}\n";
-  const run = [
+  const consoleBlock = [
     "```console",
     "$ kubectl create deployment web --image=nginx -o jsonpath={.spec.replicas}",
     "1",
     "```",
   ].join("\n");
   return {
-    "en.mdx": `${head(title.en, `${toWrite.en} What the page is about, in one or two sentences.`, `${toWrite.en} What the reader can do afterwards`)}
+    "en.mdx": `${frontMatter(title.en, `${toWrite.en} What the page is about, in one or two sentences.`, `${toWrite.en} What the reader can do afterwards`)}
 ${toWrite.en} Begin with something that the reader has seen go wrong.
 
 ## ${toWrite.en} The first idea {#first-idea}
@@ -30,7 +30,7 @@ ${toWrite.en} Ask what will happen, where intuition is wrong. How many replicas 
 
 <Reply to="0">${toWrite.en} Speak to the reader who answered 0.</Reply>
 
-${run}
+${consoleBlock}
 
 ${toWrite.en} Explain the result. \`npm run check-content\` runs the command and proves the answer.
 
@@ -46,7 +46,7 @@ ${toWrite.en} Constants, special cases and set-up. They do not count toward the 
 
 - ${toWrite.en} What the reader should keep, in three to five lines.
 `,
-    "zh.mdx": `${head(title.zh, `${toWrite.zh}用一两句话说清这一课讲什么。`, `${toWrite.zh}读完以后能做到什么`, stamps)}
+    "zh.mdx": `${frontMatter(title.zh, `${toWrite.zh}用一两句话说清这一课讲什么。`, `${toWrite.zh}读完以后能做到什么`, stamps)}
 ${toWrite.zh}从读者见过的一次故障讲起。
 
 ## ${toWrite.zh}第一个要点 {#first-idea}
@@ -59,7 +59,7 @@ ${toWrite.zh}在直觉容易出错的地方，请读者先猜。这个 Deploymen
 
 <Reply to="0">${toWrite.zh}写给回答 0 的读者。</Reply>
 
-${run}
+${consoleBlock}
 
 ${toWrite.zh}解释这个结果。\`npm run check-content\` 会实际运行命令，验证答案。
 

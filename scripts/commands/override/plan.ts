@@ -40,10 +40,10 @@ export interface OverridePlan {
 export function planOverride(platform: Tree, course: Tree, request: Request): OverridePlan {
   const outcome: OverridePlan = { writes: new Map(), lines: [], failed: false };
   const write = (file: string, text: string) => outcome.writes.set(file, Buffer.from(text));
-  for (const override of select(platform, course, request)) {
+  for (const override of selectFiles(platform, course, request)) {
     const { file, record } = override;
     const original = textIn(platform, override.original);
-    const [mine, recorded] = [textIn(course, file), textIn(course, record)];
+    const [courseText, recorded] = [textIn(course, file), textIn(course, record)];
     const state = overrideState(platform, course, override);
     const say = (text: string) => outcome.lines.push(`${file}: ${text}`);
 
@@ -61,14 +61,15 @@ export function planOverride(platform: Tree, course: Tree, request: Request): Ov
     } else if (state === "unrecorded") {
       say(stateNotes.unrecorded);
       if (request.action === "merge") outcome.failed = true;
-      else outcome.lines.push(createTwoFilesPatch("the original", "your file", original, mine));
+      else
+        outcome.lines.push(createTwoFilesPatch("the original", "your file", original, courseText));
     } else if (request.action === "diff") {
       say(stateNotes.outdated);
       outcome.lines.push(
         createTwoFilesPatch("the original that you copied", "the original now", recorded, original),
       );
     } else {
-      const { conflict, result } = merge(mine, recorded, original, { stringSeparator: "\n" });
+      const { conflict, result } = merge(courseText, recorded, original, { stringSeparator: "\n" });
       if (conflict) {
         outcome.failed = true;
         say(
@@ -91,7 +92,11 @@ const stateNotes = {
   unrecorded: "Its original is not recorded, so changes to it go unnoticed. Use --accept.",
 };
 
-function select(platform: Tree, course: Tree, { action, id, names = [] }: Request): Replaceable[] {
+function selectFiles(
+  platform: Tree,
+  course: Tree,
+  { action, id, names = [] }: Request,
+): Replaceable[] {
   const { issues } = parseManifest(textIn(course, manifestFile));
   if (hasErrors(issues)) throw new CourseError(issues.map(formatIssue).join("\n"));
   const remix = remixOf(platform, course);
@@ -117,7 +122,7 @@ function select(platform: Tree, course: Tree, { action, id, names = [] }: Reques
     );
 
   const languages = remix?.manifest.languages ?? locales;
-  const named = (name: string) => {
+  const findFiles = (name: string) => {
     const language = locales.find((each) => name.split(/[/.]/).includes(each));
     if (action === "copy" && language && !languages.includes(language))
       throw new CourseError(
@@ -131,8 +136,8 @@ function select(platform: Tree, course: Tree, { action, id, names = [] }: Reques
     throw new CourseError(`"${id}" has no file "${name}". It has ${choices.join(", ")}.`);
   };
   if (action === "copy")
-    return (names.length > 0 ? names : isLesson ? languages : ["instructions"]).flatMap(named);
-  const replaced = (names.length > 0 ? names.flatMap(named) : files).filter(isReplaced);
+    return (names.length > 0 ? names : isLesson ? languages : ["instructions"]).flatMap(findFiles);
+  const replaced = (names.length > 0 ? names.flatMap(findFiles) : files).filter(isReplaced);
   if (replaced.length > 0) return replaced;
   throw new CourseError(
     `Your course has no such file of "${id}". To copy the original, run this without --${action}.`,

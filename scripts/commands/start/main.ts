@@ -1,7 +1,7 @@
 /**
- * `npm start` and `reconcile start`: to a running site. A checkout is installed and built first where its sources changed; a package
- * comes built. Secrets, database and migrations are the server's own business when it starts (instrumentation.ts), so that
- * the container goes the same way.
+ * `npm start` and `reconcile start`. A checkout is first installed and built, as far as its sources have changed. A package
+ * comes built. The server itself sets up secrets, the database and migrations (instrumentation.ts), so that
+ * a container starts in the same way.
  */
 import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";
@@ -20,7 +20,8 @@ import { releaseCourse } from "../../shared/course/run";
 import { acceptUpdates, isRunning, removeOtherReleases } from "../../shared/site/releases";
 import { buildUntilServable } from "../../shared/site/build";
 
-// Without .env, which each server reads for itself: an update picks up changes to it.
+// This copy lacks the values of .env. Each server reads that file itself, so an update picks up
+// changes to it.
 const shellEnvironment = { ...process.env };
 checkSettings();
 
@@ -48,8 +49,8 @@ export default async function main(): Promise<void> {
 /** Every shell sets variables in its own way, and `.env` works in all of them. */
 function howToSet(line: string): string {
   const name = line.split("=")[0]!;
-  const wins = shellEnvironment[name] === undefined ? "" : `, unset ${name} in your shell`;
-  return `put ${line} in ${path.join(settingsFolder, ".env")}${wins}, and run ${startCommand} again.`;
+  const unsetAdvice = shellEnvironment[name] === undefined ? "" : `, unset ${name} in your shell`;
+  return `put ${line} in ${path.join(settingsFolder, ".env")}${unsetAdvice}, and run ${startCommand} again.`;
 }
 
 function localAddress(port: number): string {
@@ -64,7 +65,10 @@ function readPort(text: string): number {
   return value;
 }
 
-/** Before the minutes of the first build, too. Who keeps neither database nor keys there needs no such folder. */
+/**
+ * Checks before the slow build that the data folder is writable. A site needs none if its settings
+ * give the database and both secrets.
+ */
 function checkDataDir(): void {
   const { DATABASE_URL, NEXTAUTH_SECRET, GRADE_SECRET } = process.env;
   if (DATABASE_URL && NEXTAUTH_SECRET && GRADE_SECRET) return;
@@ -83,7 +87,7 @@ function checkDataDir(): void {
   }
 }
 
-/** Asks for the port before the minutes of the first build, not after. */
+/** Checks before the slow build that the port can be opened. */
 function checkPort(wanted: number): Promise<unknown> {
   return new Promise((resolve) => {
     const probe = createServer();
@@ -143,15 +147,18 @@ function serve(site: string, updates?: string, onChecked?: () => void): void {
       process.exit(0);
     });
   };
-  const placesOf = (folder: string) => ({
+  const folderVariables = (folder: string) => ({
     RECONCILE_ROOT: folder,
     RECONCILE_FOLDER: settingsFolder,
   });
-  let server = launch(site, { RECONCILE_SETTINGS_CHECKED: "1", ...(course && placesOf(site)) });
+  let server = launch(site, {
+    RECONCILE_SETTINGS_CHECKED: "1",
+    ...(course && folderVariables(site)),
+  });
   void announce(server).then(onChecked);
   if (!updates) return;
   acceptUpdates(updates, async (release) => {
-    const successor = launch(release, { RECONCILE_SUCCESSOR: "1", ...placesOf(release) });
+    const successor = launch(release, { RECONCILE_SUCCESSOR: "1", ...folderVariables(release) });
     const [word] = await Promise.race([once(successor, "message"), once(successor, "exit")]);
     if (word !== "ready") return false;
     const old = server;

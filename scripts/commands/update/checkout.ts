@@ -57,12 +57,12 @@ async function buildTexts(
     console.error(error.output);
     return undefined;
   }
-  async function takeOver(): ReturnType<Step["run"]> {
+  async function linkIntoCheckout(): ReturnType<Step["run"]> {
     for (const name of lessonsOutputs.filter((each) => existsSync(path.join(release, each))))
       relink(path.join(release, name), path.join(root, name));
     return inputs;
   }
-  const step = { ...lessons.step, run: takeOver };
+  const step = { ...lessons.step, run: linkIntoCheckout };
   return () => runSteps(root, [{ ...lessons, step }], { atOnce: 1, ended: () => {}, since });
 }
 

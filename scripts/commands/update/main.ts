@@ -29,7 +29,7 @@ export default async function main({ dryRun: isDryRun = false, yes = false }): P
   if (isRunning(home, "update")) fail("Another update is running. Wait for it to finish.");
   register(home, "update");
   await waitForStartBuild();
-  // Students come first.
+  // The build gets a lower priority, so that it does not slow down the running site.
   setPriority(Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL));
 
   say("Building the new version. The site keeps running …");
@@ -66,6 +66,7 @@ async function listAffected(folder: string): Promise<"none" | "some" | "unknown"
   const code = await finished(
     startNode(["affected.mjs"], { cwd: serverFolder(folder), stdio: "inherit", env }),
   );
+  // affected.server.ts defines these exit codes.
   return code === 0 ? "none" : code === 3 ? "some" : "unknown";
 }
 

@@ -1,7 +1,8 @@
 /** The result of one check of a lab or a mission. */
 export interface Finding {
+  /** The statement that was checked, such as "solution passes". */
   readonly what: string;
-  /** Why it does not hold; nothing where it does. */
+  /** Why the check failed. It is absent if the check passed. */
   readonly problem?: string;
   /** How to fix the problem, for the author of a Chinese course. */
   readonly fixZh?: string;

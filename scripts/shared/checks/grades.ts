@@ -14,7 +14,7 @@ import { isVitestLab } from "@/lib/grader/publish/vitest/folder";
 const seeds = [
   0, 1, 2, 3, 4, 5, 6, 7, 42, 100, 1_000, 4_711, 65_535, 1_000_003, 0x7fffffff, 0xffffffff,
 ];
-/** Those that run in the sandbox, which also counts their cost. Every recorded grade uses seed 1. */
+/** The seeds that run in the sandbox, which also counts their cost. Every recorded grade uses seed 1. */
 export const countedSeeds = [1, 0xffffffff];
 const alternativeSeeds = [1, 2, 3, 4];
 
@@ -36,7 +36,7 @@ export async function quickFindings(
     reference.then((report) => referenceFindings(lab, [report])),
     ...lab.mutants.map(async (mutant) =>
       caught.includes(mutant.name)
-        ? finding(isCaught(mutant), undefined)
+        ? finding(mutantFindingTitle(mutant), undefined)
         : mutantFinding(lab, mutant, manifest, pool),
     ),
   ]);
@@ -75,7 +75,7 @@ export async function deepFindings(
       : [],
     ...lab.mutants.map(async (mutant) =>
       caught.includes(mutant.name) && (await passesEarlierTests(mutant))
-        ? finding(isCaught(mutant), undefined)
+        ? finding(mutantFindingTitle(mutant), undefined)
         : mutantFinding(lab, mutant, manifest, pool),
     ),
   ]);
@@ -121,7 +121,8 @@ function referenceFindings(
   ];
 }
 
-const isCaught = ({ name, killedBy }: Mutant): string => `mutant ${name} is caught by ${killedBy}`;
+const mutantFindingTitle = ({ name, killedBy }: Mutant): string =>
+  `mutant ${name} is caught by ${killedBy}`;
 
 /** Grades a mutant in the sandbox, which decides whenever V8 gave an unexpected result. */
 async function mutantFinding(
@@ -130,14 +131,14 @@ async function mutantFinding(
   manifest: LabManifest,
   pool: GraderPool,
 ): Promise<Finding> {
-  const what = isCaught(mutant);
+  const what = mutantFindingTitle(mutant);
   const fixZh = "这份错误解法应当最先在 killed-by 所指的测试上失败。请修改补丁或测试。";
   const visible = visibleTests(manifest);
   if (!visible.includes(mutant.killedBy))
     return finding(what, `there is no visible test "${mutant.killedBy}"`, fixZh);
   const files = applyMutant(lab.solution, mutant);
   const report = await pool.grade({ lab: manifest.id, files, seed: 1, only: visible });
-  return finding(what, firstFailureIsNot(mutant.killedBy, report), fixZh);
+  return finding(what, firstFailureProblem(mutant.killedBy, report), fixZh);
 }
 
 /** One finding for each seed, or a single one if the solution fails in the same way with all of them. */
@@ -147,7 +148,7 @@ export function solutionFindings(
   folder = "solution",
 ): Finding[] {
   const problems = reports.map((report) =>
-    report.verdict === "passed" ? undefined : whatHappened(report),
+    report.verdict === "passed" ? undefined : describeOutcome(report),
   );
   const why = `To see why: npm run grade -- ${lab} labs/${lab}/${folder}`;
   const fixZh = "参考实现没有通过测试。运行上面的 grade 命令，可以看到期望值和实际值。";
@@ -199,17 +200,20 @@ export function startProblem(
   report: Report,
 ): string | undefined {
   return visible.includes(startsAt)
-    ? firstFailureIsNot(startsAt, report)
+    ? firstFailureProblem(startsAt, report)
     : `there is no visible test "${startsAt}". Use the id of the first visible test in lab.ts: startsAt: "${visible[0] ?? "…"}"`;
 }
 
-/** A student reads the first failure: it has to be the one that names the mistake. What happens after it does not matter. */
-function firstFailureIsNot(test: string, report: Report): string | undefined {
+/**
+ * Returns a problem unless `test` is the first to fail. A student reads the first failure, so later
+ * ones do not matter.
+ */
+function firstFailureProblem(test: string, report: Report): string | undefined {
   const first = report.tests.find(({ status }) => status === "failed");
-  return first?.id === test ? undefined : whatHappened(report);
+  return first?.id === test ? undefined : describeOutcome(report);
 }
 
-function whatHappened(report: Report): string {
+function describeOutcome(report: Report): string {
   if (report.stop)
     return `it stopped: ${report.stop.code} ${report.stop.test ?? ""} ${report.stop.message ?? ""}`.trimEnd();
   const failed = report.tests.filter(({ status }) => status === "failed").map(({ id }) => id);

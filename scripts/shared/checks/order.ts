@@ -6,20 +6,23 @@ import { writtenLessons } from "@/lib/content/course/manifest";
 import { finding, type Finding } from "./finding";
 import type { LabSources } from "@/lib/lab-folder/sources";
 
-/** That a lab builds on labs before it in the course only: what its student reads of their references is then nothing that is still to be written. */
+/**
+ * Checks that a lab builds only on earlier labs. Otherwise its student would see the reference
+ * solution of a lab that they have yet to write.
+ */
 export function orderFindings(
   root: string,
   { definition }: Pick<LabSources, "definition">,
 ): Finding[] {
   // A course may reorder the built-in labs, or leave out one that another builds on.
-  const course = builtInLabs.has(definition.id) ? [...builtInLabs] : labsInOrder(root);
-  const isLeftOut = (lab: string) => builtInLabs.has(lab) && !course.includes(lab);
-  const before = course.slice(0, Math.max(0, course.indexOf(definition.id)));
+  const orderedLabs = builtInLabs.has(definition.id) ? [...builtInLabs] : labsInOrder(root);
+  const isLeftOut = (lab: string) => builtInLabs.has(lab) && !orderedLabs.includes(lab);
+  const earlierLabs = orderedLabs.slice(0, Math.max(0, orderedLabs.indexOf(definition.id)));
   return [
     finding(
       "it builds on labs that come before it in the course",
       definition.buildsOn
-        .filter((other) => !before.includes(other) && !isLeftOut(other))
+        .filter((other) => !earlierLabs.includes(other) && !isLeftOut(other))
         .join(", "),
     ),
   ];

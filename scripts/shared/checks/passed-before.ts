@@ -5,8 +5,8 @@ import { platformRecord } from "@/lib/grader/publish/tool-digests";
 import { sourceDigests } from "../../build-tools/source-digests";
 import type { Depth } from "./depth";
 
-/** What the findings on every lab depend on, besides the lab's own folder and what the build made of it. */
-const common = [
+/** The files that every lab's check depends on, besides the lab's own folder and its build output. */
+const sharedInputs = [
   "package-lock.json",
   platformRecord,
   "build/grader/child.mjs",
@@ -51,7 +51,7 @@ export function labsIn(root: string): Subjects {
         // Most grades of a check run on this Node's V8.
         process.version,
         digestOf([
-          ...common,
+          ...sharedInputs,
           `labs/${lab}`,
           // Given files of other labs, and whatever the tests import, are in here.
           `build/labs/${lab}`,
@@ -61,11 +61,14 @@ export function labsIn(root: string): Subjects {
   };
 }
 
-/** Remembers on this machine which labs or missions passed, and how many checks, until anything changes that those depend on. */
+/**
+ * Remembers on this machine which labs or missions passed, until one of their inputs changes. A
+ * record is a file with the text `<digest> <number of checks>`.
+ */
 export class PassedBefore {
   readonly #folder: string;
   readonly #subjects: Subjects;
-  /** As they were before the check: what is changed meanwhile has not passed. */
+  /** The digests from before the check, so that a file that is edited during it does not count as passed. */
   readonly #digests = new Map<string, string>();
   readonly #depthOf: (id: string) => Depth;
 
@@ -82,10 +85,10 @@ export class PassedBefore {
 
   /** How many checks passed with the very same sources; undefined if it has to be checked. */
   checks(id: string): number | undefined {
-    const now = this.#digest(id);
+    const currentDigest = this.#digest(id);
     try {
-      const [recorded, checks] = readFileSync(this.#record(id), "utf8").split(" ");
-      return recorded === now ? Number(checks) : undefined;
+      const [recorded, checks] = readFileSync(this.#recordFile(id), "utf8").split(" ");
+      return recorded === currentDigest ? Number(checks) : undefined;
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code === "ENOENT") return undefined;
       throw error;
@@ -94,9 +97,9 @@ export class PassedBefore {
 
   /** @param checks how many passed; undefined if any failed */
   remember(id: string, checks: number | undefined): void {
-    if (checks === undefined) return rmSync(this.#record(id), { force: true });
-    mkdirSync(path.dirname(this.#record(id)), { recursive: true });
-    writeFileSync(this.#record(id), `${this.#digest(id)} ${checks}`);
+    if (checks === undefined) return rmSync(this.#recordFile(id), { force: true });
+    mkdirSync(path.dirname(this.#recordFile(id)), { recursive: true });
+    writeFileSync(this.#recordFile(id), `${this.#digest(id)} ${checks}`);
   }
 
   #digest(id: string): string {
@@ -105,7 +108,7 @@ export class PassedBefore {
     return known;
   }
 
-  #record(id: string): string {
+  #recordFile(id: string): string {
     return path.join(this.#folder, `${id}.${this.#depthOf(id)}`);
   }
 }

@@ -17,9 +17,9 @@ import { program } from "../find-program";
 import { freePort } from "../free-port";
 
 const [etcd, apiServer] = [program("etcd"), program("kube-apiserver")];
-/** The one of the server's own version, where there is one beside it. */
-const beside = path.join(path.dirname(apiServer ?? ""), "kubectl");
-export const kubectlProgram = apiServer && existsSync(beside) ? beside : "kubectl";
+/** A kubectl in kube-apiserver's folder is preferred, because it has the same version. */
+const siblingKubectl = path.join(path.dirname(apiServer ?? ""), "kubectl");
+export const kubectlProgram = apiServer && existsSync(siblingKubectl) ? siblingKubectl : "kubectl";
 
 /** The missing programs, and how to install them. */
 export const apiServerMissing =
@@ -59,7 +59,7 @@ export async function startApiServer(options: ApiServerOptions = {}): Promise<Ap
   const { controllers = false, clientCaFile } = options;
   const folder = mkdtempSync(path.join(tmpdir(), "reconcile-apiserver-"));
   const file = (name: string) => path.join(folder, name);
-  const [port, storage] = [await freePort(), `http://127.0.0.1:${await freePort()}`];
+  const [port, etcdUrl] = [await freePort(), `http://127.0.0.1:${await freePort()}`];
   const token = randomUUID();
   const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
   writeFileSync(file("sa.key"), privateKey.export({ type: "sec1", format: "pem" }));
@@ -96,13 +96,13 @@ export async function startApiServer(options: ApiServerOptions = {}): Promise<Ap
     return child;
   }
   start(etcd, {
-    "listen-client-urls": storage,
-    "advertise-client-urls": storage,
+    "listen-client-urls": etcdUrl,
+    "advertise-client-urls": etcdUrl,
     "listen-peer-urls": "http://127.0.0.1:0",
     "unsafe-no-fsync": "true",
   });
   const apiServerFlags = {
-    "etcd-servers": storage,
+    "etcd-servers": etcdUrl,
     "bind-address": "127.0.0.1",
     "advertise-address": "127.0.0.1",
     "endpoint-reconciler-type": "none",
@@ -140,7 +140,7 @@ export async function startApiServer(options: ApiServerOptions = {}): Promise<Ap
         await whileDown?.();
       } finally {
         running = start(apiServer, apiServerFlags);
-        await ready();
+        await waitUntilReady();
       }
     },
     async stop() {
@@ -149,7 +149,7 @@ export async function startApiServer(options: ApiServerOptions = {}): Promise<Ap
       rmSync(folder, { recursive: true });
     },
   };
-  async function ready(): Promise<void> {
+  async function waitUntilReady(): Promise<void> {
     for (;;) {
       const { status, error } = server.kubectl(["get", "--raw=/readyz"]);
       if (status === 0) return;
@@ -161,7 +161,7 @@ export async function startApiServer(options: ApiServerOptions = {}): Promise<Ap
       await setTimeout(500);
     }
   }
-  await ready();
+  await waitUntilReady();
   if (controllers) {
     const client = { kubeconfig: "kubeconfig", "secure-port": 0, "leader-elect": "false" };
     start(program("kube-controller-manager"), {

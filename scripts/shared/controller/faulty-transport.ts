@@ -24,20 +24,20 @@ export interface Surroundings {
 
 export const isWrite = ({ verb }: ApiRequest): boolean => !["get", "list", "watch"].includes(verb);
 
-/** The way from a controller to the API server: it takes time, and injects faults. */
-export function faultyTransport(server: RoundTripper, around: Surroundings): RoundTripper {
-  const { clock, random } = around;
-  const travel = () => clock.sleep(random.int(2, 20));
+/** Wraps the transport from a controller to the API server, and adds latency and faults. */
+export function faultyTransport(server: RoundTripper, surroundings: Surroundings): RoundTripper {
+  const { clock, random } = surroundings;
+  const simulateLatency = () => clock.sleep(random.int(2, 20));
 
   function faultyWatch(request: ApiRequest, body: BodyStream): BodyStream {
     return {
       close: () => body.close(),
       async read() {
         const event = await body.read();
-        await travel();
-        const fault = event === undefined ? undefined : around.draw("lag", "brokenWatch");
+        await simulateLatency();
+        const fault = event === undefined ? undefined : surroundings.draw("lag", "brokenWatch");
         if (fault === undefined) return event;
-        around.onWatchFault(request, fault);
+        surroundings.onWatchFault(request, fault);
         await clock.sleep(random.int(100, 2_000));
         if (fault === "lag") return event;
         body.close();
@@ -47,20 +47,20 @@ export function faultyTransport(server: RoundTripper, around: Surroundings): Rou
   }
 
   return async (http) => {
-    await travel();
+    await simulateLatency();
     const request = readRequest(http);
     if (request === undefined) return server(http);
     const possible: Fault[] = ["unavailable"];
     if (isWrite(request)) possible.push("lostResponse", "crash");
     if (request.verb === "update") possible.push("conflict");
-    const fault = around.draw(...possible);
-    if (fault === "conflict") around.causeConflict();
+    const fault = surroundings.draw(...possible);
+    if (fault === "conflict") surroundings.causeConflict();
     const response =
       fault === "unavailable"
         ? errorResponse(newServiceUnavailable("the server is overloaded"))
         : await server(http);
-    around.onRequest(request, response.status, fault);
-    await travel();
+    surroundings.onRequest(request, response.status, fault);
+    await simulateLatency();
     if (fault === "lostResponse") throw new Error("connection reset by peer");
     const { body } = response;
     return typeof body === "string" ? response : { ...response, body: faultyWatch(request, body) };

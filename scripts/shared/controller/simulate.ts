@@ -34,7 +34,10 @@ export interface SimulationResult {
 
 const namespace = "reconcile-run";
 const faultChance = 0.15;
-/** Faults run out until the next `settle` has ended, so that a correct controller always catches up. */
+/**
+ * After this many faults, none is injected until the next `settle` has ended, so that a correct
+ * controller always catches up.
+ */
 const faultsPerSettle = 4;
 /** In virtual ms. It is longer than the informer's and the work queue's backoff after those faults. */
 const quietPeriod = 60_000;

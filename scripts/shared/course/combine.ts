@@ -15,10 +15,14 @@ import { forwardMovedImports } from "./moved-imports";
 import { labTextFile, overrideWarnings, recordsFolder, replacementOf } from "./overrides";
 import { remixOf, type UsedLesson } from "./remix";
 
-const roomFile = "labs/figure-room.json";
+const figureHeightsFile = "labs/figure-room.json";
+/** Matches `export const views = { … };`. The groups are the text up to the brace, and the entries. */
 const viewList = /(export const views\b[^=]*= \{)([^]*?)\};\r?$/m;
-/** Both sides may have these lists. Other files of the course may only replace built-in texts. */
-const lists = [manifestFile, glossaryFile, figuresFile, roomFile];
+/**
+ * The platform and the course may both have these files, which are merged. Other files of the course
+ * may only replace built-in texts.
+ */
+const mergedFiles = [manifestFile, glossaryFile, figuresFile, figureHeightsFile];
 /** The preview combines the course after every edit, and writing YAML is slow. */
 const yamlOfJson = memoizeLast((json) => stringify(JSON.parse(json)));
 
@@ -27,11 +31,11 @@ const yamlOfJson = memoizeLast((json) => stringify(JSON.parse(json)));
  * @throws CourseError when the two do not fit together
  */
 export function combine(platform: Tree, course: Tree): Tree {
-  const ours = (file: string) => textIn(platform, file);
-  const theirs = (file: string) => textIn(course, file);
-  const { issues } = parseManifest(theirs(manifestFile));
+  const platformText = (file: string) => textIn(platform, file);
+  const courseText = (file: string) => textIn(course, file);
+  const { issues } = parseManifest(courseText(manifestFile));
   if (hasErrors(issues))
-    throw new CourseError(formatIssues(issues, languagesIn(theirs(manifestFile))));
+    throw new CourseError(formatIssues(issues, languagesIn(courseText(manifestFile))));
 
   const remix = remixOf(platform, course);
   // A remix keeps every built-in lab, because the cluster and old assignments need those that it does not list.
@@ -40,7 +44,7 @@ export function combine(platform: Tree, course: Tree): Tree {
   const site = new Map([...platform].filter(([file]) => !dropped.test(file)));
   const taken = new Set([...site.keys(), ...reservedLabIds.map((id) => `labs/${id}`)].map(unitOf));
   for (const [file, bytes] of course) {
-    if (taken.has(unitOf(file)) && !lists.includes(file) && !labTextFile.test(file))
+    if (taken.has(unitOf(file)) && !mergedFiles.includes(file) && !labTextFile.test(file))
       throw new CourseError(
         `${unitOf(file)} is also part of Reconcile. Give yours another name. Of a built-in lab, you can replace only the instructions and hints.`,
       );
@@ -58,7 +62,7 @@ export function combine(platform: Tree, course: Tree): Tree {
     for (const [file, bytes] of inherited) site.set(file, bytes);
     const combined: Combined = {
       inherited: [...inherited.keys()],
-      source: theirs(manifestFile),
+      source: courseText(manifestFile),
       lessonLines,
       trackLines,
       issues: [...issues, ...overrideWarnings(platform, course, lessons)],
@@ -66,25 +70,31 @@ export function combine(platform: Tree, course: Tree): Tree {
     write(manifestFile, yamlOfJson(JSON.stringify(manifest)));
     write(combinedFile, JSON.stringify(combined));
   }
-  const ownGlossary = course.has(glossaryFile) ? theirs(glossaryFile) : undefined;
+  const ownGlossary = course.has(glossaryFile) ? courseText(glossaryFile) : undefined;
   write(
     glossaryFile,
-    combineGlossaries(ours(glossaryFile), ownGlossary, (section) =>
+    combineGlossaries(platformText(glossaryFile), ownGlossary, (section) =>
       hasSection(site, remix?.lessons ?? [], section),
     ),
   );
-  if (course.has(roomFile))
+  if (course.has(figureHeightsFile))
     write(
-      roomFile,
-      JSON.stringify({ ...JSON.parse(ours(roomFile)), ...JSON.parse(theirs(roomFile)) }),
+      figureHeightsFile,
+      JSON.stringify({
+        ...JSON.parse(platformText(figureHeightsFile)),
+        ...JSON.parse(courseText(figureHeightsFile)),
+      }),
     );
   if (course.has(figuresFile)) {
-    const entries = viewList.exec(theirs(figuresFile))?.[2];
+    const entries = viewList.exec(courseText(figuresFile))?.[2];
     if (entries === undefined)
       throw new CourseError(`${figuresFile} must have the form: export const views = { … };`);
     write(
       figuresFile,
-      ours(figuresFile).replace(viewList, (_all, head, own) => `${head}${own}${entries}};`),
+      platformText(figuresFile).replace(
+        viewList,
+        (_all, head, builtInEntries) => `${head}${builtInEntries}${entries}};`,
+      ),
     );
   }
   return site;
@@ -110,7 +120,7 @@ function hasSection(site: Tree, lessons: readonly UsedLesson[], section: string)
   return folder !== undefined && (heading === undefined || locales.every(hasHeading));
 }
 
-/** A lab is taken as a whole folder. */
+/** The path by which name clashes are found: a lab's whole folder, or else the file itself. */
 function unitOf(file: string): string {
   return /^labs\/[^/]+/.exec(file)?.[0] ?? file;
 }

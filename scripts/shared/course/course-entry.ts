@@ -44,7 +44,7 @@ export class CourseText {
         throw new CourseError(`The lesson "${lesson}" already exists.`);
       // An author may list a lesson before it has a folder.
       if (planned === undefined) return;
-      const line = this.#source.lastIndexOf("\n", start(planned.key as Node));
+      const line = this.#source.lastIndexOf("\n", startOf(planned.key as Node));
       this.#replace(line, endOf(planned.value as Node), "");
       return;
     }
@@ -59,7 +59,7 @@ export class CourseText {
       throw new CourseError(
         `The module "${module}" has no lessons. In course.yaml, write "- id: ${lesson}" under its lessons, then run this again.`,
       );
-    const column = start(last) - this.#source.lastIndexOf("\n", start(last)) - 1;
+    const column = startOf(last) - this.#source.lastIndexOf("\n", startOf(last)) - 1;
     const at = endOf(last);
     this.#replace(at, at, `\n${" ".repeat(column - 2)}- id: ${lesson}`);
   }
@@ -76,10 +76,10 @@ export class CourseText {
     if (isSeq(labs)) {
       const ids = labs.items.map(String);
       if (!ids.includes(lab))
-        this.#replace(start(labs), endOf(labs), `[${[...ids, lab].join(", ")}]`);
+        this.#replace(startOf(labs), endOf(labs), `[${[...ids, lab].join(", ")}]`);
       return;
     }
-    const column = start(found.entry) - this.#source.lastIndexOf("\n", start(found.entry)) - 1;
+    const column = startOf(found.entry) - this.#source.lastIndexOf("\n", startOf(found.entry)) - 1;
     const id = found.entry.get("id", true) as unknown as Node;
     this.#replace(
       endOf(id),
@@ -136,7 +136,7 @@ export class CourseText {
   }
 }
 
-const start = (node: Node): number => node.range?.[0] ?? 0;
+const startOf = (node: Node): number => node.range?.[0] ?? 0;
 
 /** The end of a node, without trailing comments and blank lines. */
 export function endOf(node: Node): number {

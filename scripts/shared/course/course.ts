@@ -16,15 +16,15 @@ import { writeSite } from "./site";
 import { Workspace } from "./workspace";
 import { CourseError } from "./course-entry";
 
-const given = JSON.parse(process.argv[2]!) as { course: Course; task: Task };
-const { folder: course, workspace: folder } = given.course;
-const { task } = given;
+const input = JSON.parse(process.argv[2]!) as { course: Course; task: Task };
+const { folder: courseFolder, workspace: workspaceFolder } = input.course;
+const { task } = input;
 locateEsbuild();
 // The site's data must never be in the workspace, which may be deleted at any time.
 process.env.RECONCILE_FOLDER ??= platform;
 process.env.COURSE_DIR = "";
 
-const workspace = new Workspace(course, folder);
+const workspace = new Workspace(courseFolder, workspaceFolder);
 try {
   workspace.update();
   if (needsBuild(task)) seedBuild(workspace);
@@ -38,34 +38,46 @@ if (task.kind === "command") process.exit(await runCommand(task));
 else if (task.kind === "preview") process.exit(await preview(workspace, task.content));
 // A checkout may be rebuilt while the site runs, so the site gets its own copy of the server.
 else if (task.kind === "release") await build(task.target, isCheckout);
-else await build(path.join(folder, "site"), workspace.hasFigures);
+else await build(path.join(workspaceFolder, "site"), workspace.hasFigures);
 
+/** Builds the course in the workspace, and writes the site to `target`. */
 async function build(target: string, withServer: boolean): Promise<void> {
   const figures = workspace.hasFigures ? [figuresStep(workspace)] : [];
-  await buildOrExit(folder, [...workspace.steps(), ...figures]);
+  await buildOrExit(workspaceFolder, [...workspace.steps(), ...figures]);
   writeSite(workspace, target, withServer);
 }
 
 /** The author's files, and the folders of their labs. A folder with only texts belongs to a built-in lab. */
-function ownNames(): string[] {
+function listOwnPaths(): string[] {
   const { files } = workspace.own;
   const labs = files.flatMap((file) => /^labs\/[^/]+(?=\/.*\.m?[jt]s$)/.exec(file) ?? []);
   return [...new Set([...files, ...labs])];
 }
 
-/** Starts the command line again, on the workspace or the course's folder. */
+/**
+ * Starts the command line again, in the folder that `use` selects (see `CourseUse` in current.ts).
+ * With "edit-own", that is the course's folder, and otherwise the workspace. With "edit-built" and
+ * "edit-combined", the author's files that the command has changed are then copied back to the
+ * course.
+ */
 async function runCommand({ use, checkout, args }: Task & { kind: "command" }): Promise<number> {
-  const root = use === "edit-own" ? course : folder;
-  const saved = use === "edit-built" || use === "edit-combined" ? ownNames() : [];
-  const before = readTree(folder, saved);
+  const root = use === "edit-own" ? courseFolder : workspaceFolder;
+  const pathsToCopyBack = use === "edit-built" || use === "edit-combined" ? listOwnPaths() : [];
+  const before = readTree(workspaceFolder, pathsToCopyBack);
   mkdirSync(path.join(root, "labs"), { recursive: true });
-  const sources = workspace.hasFigures ? folder : platform;
-  const program = checkout ? path.join(sources, "scripts", "reconcile.mjs") : toolFile("main.mjs");
+  // A workspace with figures has its own copy of the platform's sources.
+  const platformFolder = workspace.hasFigures ? workspaceFolder : platform;
+  const program = checkout
+    ? path.join(platformFolder, "scripts", "reconcile.mjs")
+    : toolFile("main.mjs");
   const env = { ...process.env, RECONCILE_ROOT: root, RECONCILE_IN_COURSE: "1" };
-  const code = await finished(
-    startNode([program, ...args], { cwd: sources, stdio: "inherit", env }),
+  const exitCode = await finished(
+    startNode([program, ...args], { cwd: platformFolder, stdio: "inherit", env }),
   );
-  const after = [...readTree(folder, saved)];
-  writeTree(course, new Map(after.filter(([file, bytes]) => !before.get(file)?.equals(bytes))));
-  return code;
+  const after = [...readTree(workspaceFolder, pathsToCopyBack)];
+  writeTree(
+    courseFolder,
+    new Map(after.filter(([file, bytes]) => !before.get(file)?.equals(bytes))),
+  );
+  return exitCode;
 }

@@ -11,9 +11,9 @@ export interface Course {
 export type CourseUse =
   /** In the workspace, on top of the platform's build. */
   | "built"
-  /** The same, but the package can also run it without a course. */
+  /** Like "built", but the package can also run it without a course. */
   | "optional"
-  /** The same, and its changes to the author's files and labs are copied back. */
+  /** Like "built", and its changes to the author's files and labs are copied back. */
   | "edit-built"
   /** In the workspace without a build, and its changes are copied back. */
   | "edit-combined"

@@ -55,7 +55,7 @@ export function canMirrorInto(target: string): boolean {
 export function mirror(target: string, tree: Tree, previous?: Tree): void {
   const record = path.join(target, recordName);
   const recorded = readText(record) ?? "[]";
-  const namesOf = (some: Tree) => JSON.stringify([...some.keys()]);
+  const namesOf = (files: Tree) => JSON.stringify([...files.keys()]);
   if (recorded !== namesOf(tree)) {
     for (const name of JSON.parse(recorded) as string[])
       if (!tree.has(name)) rmSync(path.join(target, name), { force: true });

@@ -15,10 +15,10 @@ import { savedResults } from "../../build-tools/saved-content";
 import type { RebuiltMessage } from "./preview";
 
 const content = new WatchedContent(projectRoot(), { findsEdits: !course });
-let last: RebuiltMessage = {};
+let lastMessage: RebuiltMessage = {};
 process.on("message", (message: RebuiltMessage | "stop") => {
   if (message === "stop") return;
-  last = message;
+  lastMessage = message;
   content.announce();
 });
 
@@ -27,7 +27,7 @@ processState.watchedContent = content;
 processState.preview = {
   store: Promise.resolve(store),
   languages: () => readLanguages(diskFiles(projectRoot())),
-  failure: () => last.failure,
+  failure: () => lastMessage.failure,
 };
 // Further web processes would not have the object above.
 Object.assign(process.env, { NODE_ENV: "production", WEB_PROCESSES: "1" });

@@ -30,31 +30,31 @@ export async function preview(workspace: Workspace, onlyContent: boolean): Promi
     env: { ...process.env, RECONCILE_ROOT: workspace.folder },
   });
   let shownFailure: string | undefined;
-  function tell(failure: string | undefined): void {
+  function notifyServer(failure: string | undefined): void {
     shownFailure = failure;
     server.send({ failure } satisfies RebuiltMessage, () => undefined);
   }
-  tell(buildFailure);
+  notifyServer(buildFailure);
 
   let isBusy = false;
-  async function follow(): Promise<void> {
+  async function rebuildAfterEdits(): Promise<void> {
     if (isBusy) return;
     isBusy = true;
     try {
       while (workspace.update()) {
         // The server compiles texts and scenes by itself, so they need not wait for the build.
-        tell(buildFailure);
+        notifyServer(buildFailure);
         const built = await build(workspace);
-        if (built || buildFailure) tell((buildFailure = built?.failure));
+        if (built || buildFailure) notifyServer((buildFailure = built?.failure));
       }
     } catch (error) {
       // A file that cannot be read fails at every poll.
-      if (messageOf(error) !== shownFailure) tell(reported(error));
+      if (messageOf(error) !== shownFailure) notifyServer(reportError(error));
     }
     isBusy = false;
   }
   const folders = courseParts.map((part) => path.join(workspace.course, part));
-  const stop = watchFolders(folders, intervalMs, () => void follow());
+  const stop = watchFolders(folders, intervalMs, () => void rebuildAfterEdits());
   await once(server, "exit");
   stop();
   return stopSignal() ? 0 : (server.exitCode ?? 1);
@@ -73,12 +73,12 @@ async function build(workspace: Workspace): Promise<RebuiltMessage | undefined> 
     await runSteps(workspace.folder, due, { atOnce: 1, ended: () => {} });
     return {};
   } catch (error) {
-    return { failure: reported(error) };
+    return { failure: reportError(error) };
   }
 }
 
 /** Prints an error, and returns its text. */
-function reported(error: unknown): string {
+function reportError(error: unknown): string {
   console.error(messageOf(error));
   return messageOf(error);
 }

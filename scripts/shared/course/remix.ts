@@ -17,7 +17,10 @@ import { bugNamesIn } from "../../build-tools/cluster/mission-bugs";
 import { filesIn, textIn, type Tree } from "./mirror";
 import { lessonRecords } from "./overrides";
 
-/** These describe course.yaml as it is written. Fields that do not matter here are passed through. */
+/**
+ * The next four types describe course.yaml as it is written. Fields that do not matter here are
+ * passed through.
+ */
 interface Lesson {
   readonly id: string;
   readonly path?: string;
@@ -73,7 +76,7 @@ const lessonsOf = (module: Module | undefined): Lesson[] => (module?.lessons ?? 
  * @param course its course.yaml must be valid
  */
 export function remixOf(platform: Tree, course: Tree): Remix | undefined {
-  const [builtIn, own] = [manifestIn(platform), manifestIn(course)];
+  const [builtIn, courseManifest] = [manifestIn(platform), manifestIn(course)];
   const builtInModules: Module[] = (builtIn.modules ?? []).map(expandId);
   const originals = new Map(
     builtInModules.flatMap((module) =>
@@ -83,10 +86,10 @@ export function remixOf(platform: Tree, course: Tree): Remix | undefined {
       }),
     ),
   );
-  const listed: Module[] = (own.modules ?? []).map(expandId);
+  const listed: Module[] = (courseManifest.modules ?? []).map(expandId);
   const placed = new Set(listed.flatMap(lessonsOf).map(({ id }) => id));
   const others = builtInModules
-    .filter(({ id }) => own.builtIn && !listed.some((module) => module.id === id))
+    .filter(({ id }) => courseManifest.builtIn && !listed.some((module) => module.id === id))
     .map(({ id }): Module => ({ id }));
 
   const lessons: UsedLesson[] = [];
@@ -94,14 +97,15 @@ export function remixOf(platform: Tree, course: Tree): Remix | undefined {
     const entry: Lesson = expandId(written);
     const original = originals.get(entry.id);
     if (!original || isOwnLesson(course, module, written)) return entry;
-    const usual = `${module.id}/${entry.id}`;
-    const hasFolder = filesIn(course, `content/${usual}`).length > 0;
-    const path = entry.path ?? (hasFolder ? usual : original.path);
+    const defaultPath = `${module.id}/${entry.id}`;
+    const hasFolder = filesIn(course, `content/${defaultPath}`).length > 0;
+    const path = entry.path ?? (hasFolder ? defaultPath : original.path);
     lessons.push({ id: entry.id, original: `content/${original.path}`, folder: `content/${path}` });
     const practice = original.practice?.filter((lab) => entry.labs?.includes(lab) !== false);
     return { ...original, practice, ...entry, path };
   }
-  const inOrder = own.builtIn === "after" ? [...listed, ...others] : [...others, ...listed];
+  const inOrder =
+    courseManifest.builtIn === "after" ? [...listed, ...others] : [...others, ...listed];
   const modules = inOrder.flatMap((module) => {
     const original = builtInModules.find(({ id }) => id === module.id);
     // A lesson that is listed in another module has moved there.
@@ -119,12 +123,18 @@ export function remixOf(platform: Tree, course: Tree): Remix | undefined {
 
   // The built-in path fits only a course that begins with the whole built-in one. Any other follows its own order.
   const beginsAsBuiltIn =
-    own.builtIn === "before" &&
+    courseManifest.builtIn === "before" &&
     others.length === builtInModules.length &&
     ![...placed].some((id) => originals.has(id));
-  const path = own.path ?? (beginsAsBuiltIn ? builtIn.path : undefined);
-  const tracks = resolveTracks(builtIn, own);
-  const manifest = { ...own, modules, tracks, formerTracks: listFormerTracks(builtIn, own), path };
+  const path = courseManifest.path ?? (beginsAsBuiltIn ? builtIn.path : undefined);
+  const tracks = resolveTracks(builtIn, courseManifest);
+  const manifest = {
+    ...courseManifest,
+    modules,
+    tracks,
+    formerTracks: listFormerTracks(builtIn, courseManifest),
+    path,
+  };
   return { manifest, lessons, ...linesIn(course, modules) };
 }
 
@@ -138,8 +148,8 @@ function labsWithBugs(course: Tree): string[] {
 /** Whether the course's entry for a lesson takes its missing fields from the built-in lesson. */
 export function inheritsLesson(course: Tree, lesson: string): boolean {
   if (!builtInLessons.has(lesson)) return false;
-  const own = manifestIn(course);
-  for (const module of (own.modules ?? []).map<Module>(expandId))
+  const courseManifest = manifestIn(course);
+  for (const module of (courseManifest.modules ?? []).map<Module>(expandId))
     for (const written of module.lessons ?? [])
       if (expandId(written).id === lesson) return !isOwnLesson(course, module, written);
   return true;
@@ -167,10 +177,10 @@ function isOwnLesson(course: Tree, module: Module, written: Lesson | string): bo
 }
 
 /** A course that lists tracks has only those, unless `builtIn` adds the rest. lib/content cuts the built-in ones down to its lessons. */
-function resolveTracks(builtIn: Manifest, own: Manifest): Track[] {
+function resolveTracks(builtIn: Manifest, courseManifest: Manifest): Track[] {
   const originals: Track[] = (builtIn.tracks ?? []).map(expandId);
-  if (!own.tracks) return originals;
-  const listed = own.tracks.map<Track>(expandId).map((track) => {
+  if (!courseManifest.tracks) return originals;
+  const listed = courseManifest.tracks.map<Track>(expandId).map((track) => {
     // The built-in ending belongs to the built-in steps.
     const losesEnding = [track.steps, track.ending, track.finale].some(
       (field) => field !== undefined,
@@ -181,18 +191,18 @@ function resolveTracks(builtIn: Manifest, own: Manifest): Track[] {
       ...track,
     };
   });
-  if (!own.builtIn || listed.length === 0) return listed;
+  if (!courseManifest.builtIn || listed.length === 0) return listed;
   const others = originals.filter(({ id }) => !listed.some((track) => track.id === id));
-  return own.builtIn === "after" ? [...listed, ...others] : [...others, ...listed];
+  return courseManifest.builtIn === "after" ? [...listed, ...others] : [...others, ...listed];
 }
 
 /** A built-in track keeps its former versions, unless the course gives it steps of its own. */
-function listFormerTracks(builtIn: Manifest, own: Manifest): Track[] {
-  const rewritten = (own.tracks ?? []).map<Track>(expandId).filter(({ steps }) => steps);
+function listFormerTracks(builtIn: Manifest, courseManifest: Manifest): Track[] {
+  const rewritten = (courseManifest.tracks ?? []).map<Track>(expandId).filter(({ steps }) => steps);
   const inherited = (builtIn.formerTracks ?? []).filter(
     ({ id }) => !rewritten.some((track) => track.id === id),
   );
-  return [...inherited, ...(own.formerTracks ?? [])];
+  return [...inherited, ...(courseManifest.formerTracks ?? [])];
 }
 
 /** Where the author wrote each entry, so that the check's messages point into their file. */

@@ -17,7 +17,8 @@ import type { Workspace } from "./workspace";
 import { labIds } from "@/lib/lab-folder/ids";
 import { isVitestLab, listTestFiles } from "@/lib/grader/publish/vitest/folder";
 
-const built = ["api", "cluster", "content", "grader", "labs", "roster", "sandbox"];
+const buildFolders = ["api", "cluster", "content", "grader", "labs", "roster", "sandbox"];
+/** The files and folders of a lab's source that are copied into the site. */
 const labPart = /^(lab\.ts|hints|instructions|mutants|solution|README(\.\w+)?\.md)$/;
 
 /**
@@ -31,10 +32,11 @@ export function writeSite(
   target: string,
   withServer: boolean,
 ): void {
-  const next = `${target}.new`;
-  const earlier = otherReleases(workspace.folder, next);
+  const stagingFolder = `${target}.new`;
+  const earlierReleases = otherReleases(workspace.folder, stagingFolder);
   const copy = (from: string, names: readonly string[]) => {
-    for (const file of sourceFiles(from, names)) copySource(from, file, next, earlier);
+    for (const file of sourceFiles(from, names))
+      copySource(from, file, stagingFolder, earlierReleases);
   };
   const listParts = (id: string): string[] => {
     const folder = path.join(workspace.folder, "labs", id);
@@ -44,12 +46,12 @@ export function writeSite(
     const others = tests.filter((name) => !name.startsWith("solution/"));
     return [...parts, ...others].map((name) => `labs/${id}/${name}`);
   };
-  rmSync(next, { recursive: true, force: true });
+  rmSync(stagingFolder, { recursive: true, force: true });
   copy(platform, ["package.json", "LICENSE", "NOTICE", "prisma"]);
   copy(workspace.folder, [manifestFile, "public", ...labIds(workspace.folder).flatMap(listParts)]);
-  for (const name of ["public/_reconcile", ...built.map((each) => `build/${each}`)]) {
+  for (const name of ["public/_reconcile", ...buildFolders.map((each) => `build/${each}`)]) {
     const output = path.join(workspace.folder, name);
-    if (existsSync(output)) linkTree(output, path.join(next, name));
+    if (existsSync(output)) linkTree(output, path.join(stagingFolder, name));
   }
   if (withServer) {
     const launcher = readdirSync(path.join(platform, "scripts")).filter((name) =>
@@ -63,18 +65,23 @@ export function writeSite(
     const owner = workspace.hasFigures ? workspace.folder : platform;
     // A checkout has all published files in public/. The server's copy of them may be older.
     const skipped = workspace.folder === platform ? ["public/_reconcile"] : [];
-    linkTree(path.join(owner, server), path.join(next, server), skipped);
+    linkTree(path.join(owner, server), path.join(stagingFolder, server), skipped);
   }
   rmSync(target, { recursive: true, force: true });
-  renameSync(next, target);
+  renameSync(stagingFolder, target);
 }
 
 /** An editor may change a source in place, so it is linked only to an equal copy in an earlier release. */
-function copySource(from: string, file: string, to: string, earlier: readonly string[]): void {
+function copySource(
+  from: string,
+  file: string,
+  to: string,
+  earlierReleases: readonly string[],
+): void {
   const [source, target] = [path.join(from, file), path.join(to, file)];
   const isEqual = (copy: string) =>
     existsSync(copy) && readFileSync(copy).equals(readFileSync(source));
-  const equal = earlier.map((release) => path.join(release, file)).find(isEqual);
+  const equal = earlierReleases.map((release) => path.join(release, file)).find(isEqual);
   mkdirSync(path.dirname(target), { recursive: true });
   if (equal) linkFile(equal, target);
   else copyFileSync(source, target);

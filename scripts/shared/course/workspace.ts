@@ -16,7 +16,7 @@ import { canMirrorInto, courseParts, mirror, readTree, type Tree } from "./mirro
 import { copyPackages, linkPackages } from "./packages";
 
 /** The built-in course, the code that labs import, and the files that the preview and an author's editor read. */
-const everyCourse = [
+const sharedPlatformPaths = [
   ...["cluster", "content", "labs", "schemas", "tsconfig.json", "tsconfig.paths.json"],
   ...["package.json", "LICENSE", "NOTICE", "prisma"],
   ...["lib/files", "lib/yaml", "lib/contract", "lib/sim", "lib/grader"],
@@ -54,17 +54,17 @@ export class Workspace {
    */
   update(): boolean {
     if (!this.#ownFiles.refresh() && this.#mirrored) return false;
-    const own = this.#ownFiles.files;
-    this.#refuseUnfit(own);
+    const courseFiles = this.#ownFiles.files;
+    this.#validateCourse(courseFiles);
     // For figures, Next builds the whole site in the workspace.
     this.#platformFiles ??= new Map(
-      [...readTree(platform, this.hasFigures ? sourcesOf(platform) : everyCourse)].filter(
+      [...readTree(platform, this.hasFigures ? sourcesOf(platform) : sharedPlatformPaths)].filter(
         ([file]) => !isUnitTest(file),
       ),
     );
-    const files = combine(this.#platformFiles, own);
+    const files = combine(this.#platformFiles, courseFiles);
     files.set(".gitignore", Buffer.from("*\n"));
-    files.set(ownFilesRecord, Buffer.from(JSON.stringify([...own.keys()])));
+    files.set(ownFilesRecord, Buffer.from(JSON.stringify([...courseFiles.keys()])));
     files.set(courseRecordFile, Buffer.from(JSON.stringify(describeCourse(this.course))));
     const previous = this.#mirrored;
     // If writing fails halfway, the next call tries again and compares every file.
@@ -82,8 +82,8 @@ export class Workspace {
     rmSync(path.join(this.folder, ".next"), { recursive: true, force: true });
   }
 
-  #refuseUnfit(own: Tree): void {
-    if (!own.has(manifestFile))
+  #validateCourse(courseFiles: Tree): void {
+    if (!courseFiles.has(manifestFile))
       throw new CourseError(
         `${this.course} has no ${manifestFile}. To start a course, run the command: new course <folder>`,
       );
@@ -91,7 +91,7 @@ export class Workspace {
       throw new CourseError(
         `The course would be built in ${this.folder}, which has other files. Set COURSE_WORKSPACE to a new or empty folder.`,
       );
-    if (!own.has(figuresFile)) return;
+    if (!courseFiles.has(figuresFile)) return;
     if (!isCheckout)
       throw new CourseError(
         `${figuresFile} adds figures with React code of their own. They are compiled into the site, and this package has only the finished site.\nBuild this course with a git checkout of Reconcile or its builder image, or remove the file. See "Figures" in docs/own-course.md.`,

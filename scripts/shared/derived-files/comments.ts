@@ -13,7 +13,7 @@ import {
 
 type Lab = Pick<LabDefinition, "id" | "files">;
 
-const head = ` What the comments that students read say in Chinese. \`npm run generate\` adds what is new, with an empty \`zh\`, and removes what is
+const fileHeader = ` What the comments that students read say in Chinese. \`npm run generate\` adds what is new, with an empty \`zh\`, and removes what is
  gone. A text may be of any length: it is broken into the lines that the English has.`;
 
 /** A comment that already has Chinese in it needs no translation. */
@@ -21,7 +21,7 @@ const hasChinese = (text: string) => /\p{Script=Han}/u.test(text);
 
 export function commentsFile(list: readonly Translation[]): string {
   const document = new Document(list);
-  document.commentBefore = head;
+  document.commentBefore = fileHeader;
   return document.toString({ lineWidth: 0 });
 }
 
@@ -46,11 +46,11 @@ function textsByFolder(
     const source = readText(path.join(root, "labs", file)) ?? "";
     // Students only read the solutions, so they never see an exception from one.
     const messages = starters.has(file) ? messageTexts(source) : [];
-    const fresh = [...new Set([...commentTexts(source), ...messages])].filter(
+    const newTexts = [...new Set([...commentTexts(source), ...messages])].filter(
       (text) => !known.has(text),
     );
-    for (const text of fresh) known.add(text);
-    texts.set(folder, [...(texts.get(folder) ?? []), ...fresh]);
+    for (const text of newTexts) known.add(text);
+    texts.set(folder, [...(texts.get(folder) ?? []), ...newTexts]);
   }
   return texts;
 }

@@ -9,8 +9,8 @@ const toExportName = (name: string): string =>
   /^[A-Za-z_$][\w$]*$/.test(name) ? name : JSON.stringify(name);
 
 /**
- * What follows from lab.ts, by path below the lab's folder: it makes solution/ whole, as students' folders are. `index.ts` names all modules; a given
- * file whose text stands elsewhere is re-exported.
+ * The files that are generated from lab.ts, by their paths in the lab's folder. They complete solution/:
+ * `index.ts` exports all modules, and a read-only file whose source is elsewhere is re-exported.
  */
 export function derivedFiles({
   id,
@@ -23,12 +23,12 @@ export function derivedFiles({
       .join("")}`,
   };
   for (const file of files.filter(({ readonly }) => readonly)) {
-    // Where the text stands, and where the solution's other files look for it.
-    const text = path.posix.join(id, starterPath(file));
-    const wanted = path.posix.join(id, "solution", file.path);
-    if (text !== wanted)
+    // The file's source, and the path at which the solution's other files import it.
+    const sourcePath = path.posix.join(id, starterPath(file));
+    const solutionPath = path.posix.join(id, "solution", file.path);
+    if (sourcePath !== solutionPath)
       derived[`solution/${file.path}`] =
-        `export * from "${path.posix.relative(path.posix.dirname(wanted), text).replace(/\.ts$/, "")}";\n`;
+        `export * from "${path.posix.relative(path.posix.dirname(solutionPath), sourcePath).replace(/\.ts$/, "")}";\n`;
   }
   return derived;
 }
@@ -44,7 +44,10 @@ export type Context = TestContext<Modules>;
 export type Builder = SuiteBuilder<Modules>;
 `;
 
-/** What has to be written below the lab's folder, or removed (`undefined`), for it to say what lab.ts says. */
+/**
+ * The generated files that are out of date with lab.ts, with their new text. `undefined` means that
+ * the file must be removed.
+ */
 export function staleFiles(
   folder: string,
   lab: Pick<LabDefinition, "id" | "files">,

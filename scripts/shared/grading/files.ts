@@ -3,7 +3,7 @@ import path from "node:path";
 import type { SourceFiles } from "@/lib/contract/report";
 import { UsageError } from "./messages";
 
-/** What of a lab's manifest decides which files belong to a submission. */
+/** The fields of a lab's manifest that decide which files belong to a submission. */
 export interface WantedFiles {
   readonly id: string;
   readonly files: readonly { readonly path: string; readonly readonly?: boolean }[];
@@ -15,7 +15,7 @@ export interface WantedFiles {
  * files are always the lab's own.
  *
  * @param maxBytes limit of one file
- * @throws UsageError for what is missing, too large, unreadable, not UTF-8 or not the lab's
+ * @throws UsageError for a file that is missing, too large, unreadable, not UTF-8 or not the lab's
  */
 export function readSubmission(
   lab: WantedFiles,
@@ -26,11 +26,11 @@ export function readSubmission(
   const writable = lab.files.filter((file) => !file.readonly).map((file) => file.path);
   const names = writable.join(", ");
   const found = new Map<string, string>();
-  const add = (file: string, at: string): void => {
+  const add = (file: string, location: string): void => {
     const first = found.get(file);
-    if (first !== undefined && path.resolve(cwd, first) !== path.resolve(cwd, at))
-      throw new UsageError("twice", { file, first, second: at });
-    found.set(file, at);
+    if (first !== undefined && path.resolve(cwd, first) !== path.resolve(cwd, location))
+      throw new UsageError("twice", { file, first, second: location });
+    found.set(file, location);
   };
 
   for (const given of paths) {
@@ -43,10 +43,10 @@ export function readSubmission(
         throw new UsageError("emptyDirectory", { path: given, files: names });
       for (const file of inside) add(file, path.join(given, file));
     } else {
-      const slashed = `/${given.split(path.sep).join("/")}`;
+      const posixPath = `/${given.split(path.sep).join("/")}`;
       // The longest match, so that a/queue.ts is not taken for queue.ts where the lab has both.
       const file = writable
-        .filter((name) => slashed.endsWith(`/${name}`))
+        .filter((name) => posixPath.endsWith(`/${name}`))
         .sort((a, b) => b.length - a.length)[0];
       if (file === undefined) throw new UsageError("notPartOfLab", { path: given, files: names });
       add(file, given);
@@ -55,10 +55,10 @@ export function readSubmission(
 
   const submission: Record<string, string> = {};
   for (const { path: file, readonly } of lab.files) {
-    const at = found.get(file);
+    const location = found.get(file);
     if (readonly) submission[file] = lab.starter[file] ?? "";
-    else if (at === undefined) throw new UsageError("lacking", { file, lab: lab.id });
-    else submission[file] = readSource(at, maxBytes, cwd);
+    else if (location === undefined) throw new UsageError("lacking", { file, lab: lab.id });
+    else submission[file] = readSource(location, maxBytes, cwd);
   }
   return submission;
 }
@@ -79,7 +79,8 @@ function readSource(given: string, maxBytes: number, cwd: string): string {
   const file = path.resolve(cwd, given);
   const kilobytes = (bytes: number): number => Math.ceil(bytes / 1024);
   try {
-    // Before reading: what is named may be gigabytes, or a device without an end.
+    // The size is checked before reading, because the path may name a huge file or an endless
+    // device.
     const stat = statSync(file);
     if (!stat.isFile())
       throw new UsageError("unreadable", { path: given, reason: "not a regular file" });
@@ -104,7 +105,7 @@ function readSource(given: string, maxBytes: number, cwd: string): string {
 
 /** Index of the first byte that is not UTF-8 (RFC 3629), or -1. */
 function firstInvalidByte(bytes: Uint8Array): number {
-  // `whole` is false for a piece: an incomplete character at its end is no fault yet.
+  // `whole` is false for a prefix, which may end in the middle of a character.
   const decodes = (end: number, whole: boolean): boolean => {
     try {
       new TextDecoder("utf-8", { fatal: true }).decode(bytes.subarray(0, end), { stream: !whole });
@@ -114,7 +115,7 @@ function firstInvalidByte(bytes: Uint8Array): number {
     }
   };
   if (decodes(bytes.length, true)) return -1;
-  // Bisect: pieces that decode end before the fault, the others after it.
+  // A binary search finds the longest prefix that decodes.
   let valid = 0;
   let beyond = bytes.length + 1;
   while (beyond - valid > 1) {
@@ -122,7 +123,7 @@ function firstInvalidByte(bytes: Uint8Array): number {
     if (decodes(middle, false)) valid = middle;
     else beyond = middle;
   }
-  // The fault began where the character that could not be completed did.
+  // The invalid sequence begins after the last complete character.
   while (!decodes(valid, true)) valid--;
   return valid;
 }

@@ -38,7 +38,7 @@ export function printReport(
   options: PrintOptions,
 ): string {
   const { words, lang } = options;
-  const paint = painter(options.color);
+  const paint = createPainter(options.color);
   const results = new Map(report.tests.map((test) => [test.id, test]));
   const lines = [paint("bold", lab.title[lang]), ""];
   for (const group of lab.groups) {
@@ -48,7 +48,7 @@ export function printReport(
     lines.push(group.title[lang] + (note ? paint("dim", ` (${note})`) : ""));
     for (const { id, title, hidden } of tests) {
       lines.push(
-        `  ${mark(results.get(id)?.status, paint)} ${title[lang]}${hidden ? paint("dim", ` (${words.hiddenTest})`) : ""}`,
+        `  ${statusSymbol(results.get(id)?.status, paint)} ${title[lang]}${hidden ? paint("dim", ` (${words.hiddenTest})`) : ""}`,
       );
     }
     lines.push("");
@@ -108,7 +108,7 @@ function printStop(
   const test = lab.tests.find((candidate) => candidate.id === stop.test);
   return [
     paint("red", `✗ ${title}`) + (test ? ` (${test.title[lang]})` : ""),
-    ...place(stop.at, words),
+    ...printPosition(stop.at, words),
     ...indent(stop.explanation?.[lang] ?? stop.message ?? ""),
     ...printLanguageHints(stop.habits, lang, words),
     ...indent(help).map((line) => paint("dim", line)),
@@ -128,7 +128,7 @@ function printFailure(
     paint("red", `✗ ${name}`),
     ...indent(failure.message?.[lang] ?? title),
     ...indent(thrownMessage(thrownBesideMessage(failure) ?? "", lang, lab.messages)),
-    ...place(failure.at, words),
+    ...printPosition(failure.at, words),
     ...printValues(failure, words, paint),
     ...(failure.missingAwaits ?? []).flatMap((each) => indent(describeMissingAwait(each)[lang])),
     ...printLanguageHints(failure.habits, lang, words),
@@ -140,7 +140,10 @@ function printFailure(
   ];
 }
 
-/** The habit that is the cause has been printed as the message, and is repeated only for its own line. */
+/**
+ * Prints the hints about habits from other languages. The hint that explains the failure is already
+ * its message, and is repeated only if the error was thrown at another line.
+ */
 function printLanguageHints(
   hints: readonly LanguageHint[] = [],
   lang: keyof Text,
@@ -151,7 +154,7 @@ function printLanguageHints(
   return [
     `  ${languageHintWords[lang][rest.length < hints.length ? "also" : "maybe"]}`,
     ...rest.flatMap((hint) => [
-      ...place(hint.at, words),
+      ...printPosition(hint.at, words),
       ...indent(formatLanguageHint(hint)[lang], "    "),
     ]),
   ];
@@ -166,7 +169,7 @@ function printSchedule(
   const { processes, seed, until } = schedule;
   const faults = listFaults(schedule).map((fault) => formatListedFault(fault, lang));
   const title = fill(faults.length > 0 ? words.faults : words.noFaults, {
-    processes: clean(processes.join(" ")),
+    processes: sanitize(processes.join(" ")),
     seed,
     until,
   });
@@ -177,7 +180,7 @@ function printValues({ expected, actual }: Failure, words: Words, paint: Painter
   if (expected === undefined && actual === undefined) return [];
   return [
     `  ${paint("green", `- ${words.expected}`)}  ${paint("red", `+ ${words.actual}`)}`,
-    ...lineDiff(clean(expected ?? ""), clean(actual ?? ""))
+    ...lineDiff(sanitize(expected ?? ""), sanitize(actual ?? ""))
       .flat()
       .map(({ kind, text }) => {
         if (kind === "same") return `    ${text}`;
@@ -186,13 +189,13 @@ function printValues({ expected, actual }: Failure, words: Words, paint: Painter
   ];
 }
 
-function place(at: Position | undefined, words: Words): string[] {
+function printPosition(at: Position | undefined, words: Words): string[] {
   return at
-    ? [`  ${fill(words.at, { file: clean(at.file), line: at.line, column: at.column })}`]
+    ? [`  ${fill(words.at, { file: sanitize(at.file), line: at.line, column: at.column })}`]
     : [];
 }
 
-function mark(status: TestReport["status"] | undefined, paint: Painter): string {
+function statusSymbol(status: TestReport["status"] | undefined, paint: Painter): string {
   if (status === "passed") return paint("green", "✓");
   return status === "failed" ? paint("red", "✗") : paint("dim", "·");
 }
@@ -200,19 +203,22 @@ function mark(status: TestReport["status"] | undefined, paint: Painter): string 
 function indent(text: string, by = "  "): string[] {
   return text === ""
     ? []
-    : clean(text)
+    : sanitize(text)
         .split("\n")
         .map((line) => by + line);
 }
 
-/** What student code printed may hold control sequences (or reversed text) made for whoever reads it. */
-function clean(text: string): string {
+/**
+ * Removes escape sequences, and replaces control and bidirectional characters. Student code could
+ * use them to mislead the reader.
+ */
+function sanitize(text: string): string {
   return stripVTControlCharacters(text).replace(/(?![\n\t])[\p{Cc}\p{Bidi_Control}]/gu, "�");
 }
 
 type Painter = (style: Style, text: string) => string;
 
-function painter(color: boolean): Painter {
+function createPainter(color: boolean): Painter {
   return color
     ? (style, text) => styleText(style, text, { validateStream: false })
     : (_, text) => text;

@@ -15,8 +15,9 @@ export interface WhyTrial {
 
 /** One check for each cause of the variant, with the mission's own fields as defaults. */
 export function checksFor(answer: MissionAnswer, { causes, values }: Variant): WhyCheck[] {
-  const own = causes.length > 0 ? causes.map((id) => answer.causes[id]?.why) : [undefined];
-  const checks = own.map((one) => ({ ...answer.why, ...one }));
+  const checksOfCauses =
+    causes.length > 0 ? causes.map((id) => answer.causes[id]?.why) : [undefined];
+  const checks = checksOfCauses.map((one) => ({ ...answer.why, ...one }));
   return fill(checks, values).filter(({ ask, reaches }) => ask ?? reaches);
 }
 

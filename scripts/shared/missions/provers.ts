@@ -30,8 +30,8 @@ export function startProvers(missions: number): Provers {
   return {
     prove: (job) =>
       limit(async () => {
-        const child = idle.pop() ?? start(args);
-        const findings = await ask(child, job);
+        const child = idle.pop() ?? startProver(args);
+        const findings = await sendJob(child, job);
         if (child.connected) idle.push(child);
         return findings;
       }),
@@ -46,7 +46,7 @@ function proverArguments(): string[] | undefined {
   return existsSync(toolFile("prover.mjs")) ? [toolFile("prover.mjs")] : undefined;
 }
 
-function start(args: readonly string[]): ChildProcess {
+function startProver(args: readonly string[]): ChildProcess {
   const child = startNode(["--min-semi-space-size=32", ...args], {
     stdio: ["ignore", "inherit", "inherit", "ipc"],
     serialization: "advanced",
@@ -56,17 +56,17 @@ function start(args: readonly string[]): ChildProcess {
   return child;
 }
 
-function ask(child: ChildProcess, job: Job): Promise<Finding[]> {
+function sendJob(child: ChildProcess, job: Job): Promise<Finding[]> {
   return new Promise((resolve) => {
-    const answered = (findings: Finding[]) => {
-      child.off("close", ended);
+    const onMessage = (findings: Finding[]) => {
+      child.off("close", onClose);
       resolve(findings);
     };
-    const ended = (code: number | null, signal: string | null) =>
+    const onClose = (code: number | null, signal: string | null) =>
       resolve(
         reportUnplayable(`the process that played it ended (${signal ?? `exit code ${code}`})`),
       );
-    child.once("message", answered).once("close", ended);
+    child.once("message", onMessage).once("close", onClose);
     // If the message cannot be sent, the process has ended, and "close" reports that.
     child.send(job, () => {});
   });

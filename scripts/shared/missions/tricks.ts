@@ -10,23 +10,23 @@ export interface MissionShortcut {
 }
 
 /** The objects that the first open goal reads. A pod stands for the workload that would replace it. */
-function measured({ attempt }: Player): ObjectRead[] {
+function listMeasuredObjects({ attempt }: Player): ObjectRead[] {
   const { objects, expressions, mission, grade } = attempt;
   const reads: ObjectRead[] = [];
   const { check = "true" } = mission.goals[grade.reached] ?? {};
   objects.onRead = (read) => reads.push(read);
   expressions.holds(check);
   objects.onRead = undefined;
-  const topOf = (read: ObjectRead): ObjectRead => {
+  const findTopOwner = (read: ObjectRead): ObjectRead => {
     const { ownerReferences = [], namespace } = read.object.metadata ?? {};
     const owner = ownerReferences.find(({ controller }) => controller);
     const object = owner && objects.find(owner.kind, `${namespace}/${owner.name}`);
-    return object ? topOf({ type: owner.kind, object }) : read;
+    return object ? findTopOwner({ type: owner.kind, object }) : read;
   };
-  return reads.map(topOf);
+  return reads.map(findTopOwner);
 }
 
-const deletion = (type: string, { metadata: { name, namespace } = {} }: KubernetesObject) =>
+const deleteCommand = (type: string, { metadata: { name, namespace } = {} }: KubernetesObject) =>
   `kubectl delete ${type} ${name} --wait=false${namespace ? ` -n ${namespace}` : ""}`;
 
 export const waiting: MissionShortcut = {
@@ -60,7 +60,9 @@ export const tricks: readonly MissionShortcut[] = [
     async play(player, time) {
       for (let before = -1; player.isOpen && player.attempt.grade.reached > before;) {
         before = player.attempt.grade.reached;
-        const lines = new Set(measured(player).map(({ type, object }) => deletion(type, object)));
+        const lines = new Set(
+          listMeasuredObjects(player).map(({ type, object }) => deleteCommand(type, object)),
+        );
         if (lines.size === 0) return;
         await player.type(...lines);
         await player.wait(time);

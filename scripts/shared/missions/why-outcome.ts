@@ -3,8 +3,8 @@ import { overlaps } from "@/cluster/tools/why/fields";
 import type { WhyCheck } from "@/lib/contract/mission";
 
 /** @param cause `type/name`, perhaps with a field, or a part of a command or of a finding */
-function names({ roots, steps }: Explanation, cause: string): boolean {
-  const [, label, wanted] = /^([a-z]+\/\S+)(?: (\.\S+))?$/i.exec(cause) ?? [];
+function namesCause({ roots, steps }: Explanation, cause: string): boolean {
+  const [, label, wantedField] = /^([a-z]+\/\S+)(?: (\.\S+))?$/i.exec(cause) ?? [];
   if (!label) {
     const refused = steps.filter(({ kind }) => kind === "action");
     return (
@@ -15,12 +15,15 @@ function names({ roots, steps }: Explanation, cause: string): boolean {
   return roots.some(
     ({ object, field }) =>
       `${object?.kind}/${object?.name}`.toLowerCase() === label.toLowerCase() &&
-      (!wanted || (field !== undefined && overlaps(field, wanted))),
+      (!wantedField || (field !== undefined && overlaps(field, wantedField))),
   );
 }
 
 /** The first command that the answer attributes to the asker, although the check has not run its program. */
-function misattributed({ steps }: Explanation, asked: readonly string[]): string | undefined {
+function findMisattributedCommand(
+  { steps }: Explanation,
+  asked: readonly string[],
+): string | undefined {
   const typed = asked.join(" ");
   const isTyped = (command: string) => command.split(" ", 2).every((word) => typed.includes(word));
   return steps.find(
@@ -39,9 +42,9 @@ export function problemOf(
   const { ask, reaches, inconclusive } = check;
   if (!ask || !reaches)
     return "`why` needs both `ask` and `reaches`, in the mission or in this cause";
-  if (!explanation || explanation.isSilent || !names(explanation, reaches))
+  if (!explanation || explanation.isSilent || !namesCause(explanation, reaches))
     return `its answer does not lead to ${reaches}`;
-  const command = misattributed(explanation, ask);
+  const command = findMisattributedCommand(explanation, ask);
   if (command) return `it says "You ran" of \`${command}\``;
   if (explanation.isComplete)
     return inconclusive ? "its answer is complete, so remove `inconclusive`" : undefined;

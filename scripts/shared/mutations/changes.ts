@@ -40,27 +40,27 @@ function changesIn(file: string, text: string, starter: string): Change[] {
     const name = `${file} ${scopeOf(node)}: ${describe(edit)}`;
     let id = name;
     for (let count = 2; changes.has(id); count++) id = `${name} [${count}]`;
-    changes.set(id, { id, file, line, text: applied(edit, source) });
+    changes.set(id, { id, file, line, text: applyEdit(edit, source) });
   }
   return [...changes.values()].sort((a, b) => a.line - b.line);
 }
 
 function describe(edit: Edit): string {
   const shown = edit.shown ?? edit.node;
-  const before = shortened(shown.getText());
+  const before = shortenCode(shown.getText());
   if (edit.label) return `${before} => ${edit.label}`;
-  const after = shortened(applied(edit, shown));
+  const after = shortenCode(applyEdit(edit, shown));
   return `${before} => ${after.includes("…") ? `(${edit.node.getText()} to ${edit.text})` : after}`;
 }
 
 /** The text of `outer` with the edit applied. */
-function applied({ node, text }: Edit, outer: ts.Node): string {
+function applyEdit({ node, text }: Edit, outer: ts.Node): string {
   const whole = outer.getSourceFile().text;
   const start = ts.isSourceFile(outer) ? 0 : outer.getStart();
   return whole.slice(start, node.getStart()) + text + whole.slice(node.end, outer.end);
 }
 
-function shortened(code: string): string {
+function shortenCode(code: string): string {
   const line = code.replace(/\s+/g, " ");
   return line.length > 64 ? `${line.slice(0, 63).trimEnd()}…` : line;
 }

@@ -11,24 +11,24 @@ export class Judge {
   readonly #manifest: LabManifest;
   readonly #solution: SourceFiles;
   readonly #sandbox: GraderPool;
-  readonly #quick: TrustedGrader;
+  readonly #v8Grader: TrustedGrader;
   /** Tests that caught a change, the latest last. Neighboring changes tend to fail the same test. */
   readonly #recent = new Set<string>();
   /** Loop iterations after which a program counts as endless. */
-  #rounds = 0;
+  #loopLimit = 0;
   /** How long a change may run on V8 before the sandbox takes over. This affects only speed: both give the same verdict. */
-  #patienceMs = 0;
+  #timeoutMs = 0;
 
   constructor(
     manifest: LabManifest,
     solution: SourceFiles,
     sandbox: GraderPool,
-    quick: TrustedGrader,
+    v8Grader: TrustedGrader,
   ) {
     this.#manifest = manifest;
     this.#solution = solution;
     this.#sandbox = sandbox;
-    this.#quick = quick;
+    this.#v8Grader = v8Grader;
   }
 
   /** Call this first. It also sets the limits for loops and time, to at least ten times what the reference needs. */
@@ -36,9 +36,9 @@ export class Judge {
     const tests = this.#manifest.tests.map(({ id }) => id);
     for (let rounds = 1e4; rounds <= 1e8; rounds *= 10) {
       const started = performance.now();
-      const outcome = await this.#quick.firstFailure(this.#solution, tests, rounds, hourMs);
-      this.#rounds = 10 * rounds;
-      this.#patienceMs = Math.max(30_000, 10 * (performance.now() - started));
+      const outcome = await this.#v8Grader.firstFailure(this.#solution, tests, rounds, hourMs);
+      this.#loopLimit = 10 * rounds;
+      this.#timeoutMs = Math.max(30_000, 10 * (performance.now() - started));
       if (outcome?.passed) return true;
     }
     return false;
@@ -48,12 +48,12 @@ export class Judge {
   async judge(change: Change, suspect?: string): Promise<TrustedResult> {
     const files = withChange(this.#solution, change);
     const outcome =
-      (await this.#quick.firstFailure(
+      (await this.#v8Grader.firstFailure(
         files,
-        this.#order(change, suspect),
-        this.#rounds,
-        this.#patienceMs,
-      )) ?? (await this.#inSandbox(files));
+        this.#orderTests(change, suspect),
+        this.#loopLimit,
+        this.#timeoutMs,
+      )) ?? (await this.#gradeInSandbox(files));
     if (outcome.test !== undefined) {
       this.#recent.delete(outcome.test);
       this.#recent.add(outcome.test);
@@ -62,10 +62,12 @@ export class Judge {
   }
 
   /** The likeliest tests first. Hidden ones are last, so one of them is named only if no visible test fails. */
-  #order({ file }: Change, suspect: string | undefined): string[] {
+  #orderTests({ file }: Change, suspect: string | undefined): string[] {
     const { tests, files } = this.#manifest;
     const stage = files.find(({ path }) => path === file)?.stage;
     const recent = [...this.#recent].slice(-3);
+    // A higher rank runs earlier: the suspect, the last three tests that caught a change, the tests
+    // of the file's stage, and then the other visible tests.
     const rank = ({ id, group, hidden }: LabManifest["tests"][number]): number => {
       if (hidden) return 0;
       if (id === suspect) return 6;
@@ -74,8 +76,8 @@ export class Judge {
     return tests.toSorted((a, b) => rank(b) - rank(a)).map(({ id }) => id);
   }
 
-  /** For a program that hangs or runs out of memory on V8. Fuel decides here, and no clock. */
-  async #inSandbox(files: SourceFiles): Promise<TrustedResult> {
+  /** Grades a program that hangs or runs out of memory on V8. The sandbox limits fuel, and not time. */
+  async #gradeInSandbox(files: SourceFiles): Promise<TrustedResult> {
     const report = await this.#sandbox.grade({ lab: this.#manifest.id, files, seed: 1 });
     if (report.verdict === "error")
       throw new Error(`The sandbox failed: ${report.stop?.message ?? report.stop?.code}`);

@@ -25,7 +25,10 @@ export function restrictRequests(
 ): RoundTripper {
   const api = new Api(transport);
 
-  async function objection({ url }: HttpRequest, info: RequestInfo): Promise<string | undefined> {
+  async function findObjection(
+    { url }: HttpRequest,
+    info: RequestInfo,
+  ): Promise<string | undefined> {
     if (!isPlainPath(url)) return "the path is not in its normal form";
     // Discovery, which every user may read.
     if (!info.isResourceRequest && info.verb === "get") return undefined;
@@ -44,7 +47,7 @@ export function restrictRequests(
 
   return async (request) => {
     const info = requestInfoOf(request);
-    const reason = await objection(request, info);
+    const reason = await findObjection(request, info);
     if (reason === undefined) return transport(request);
     const { status } = newForbidden(
       { group: info.apiGroup, resource: info.resource },
@@ -59,7 +62,10 @@ export function restrictRequests(
   };
 }
 
-/** Otherwise the server could see another path than the one that was checked. */
+/**
+ * Whether the URL's path is in normal form. With any other, the server could see another path than
+ * the one that was checked.
+ */
 function isPlainPath(url: string): boolean {
   const [path = ""] = url.split("?");
   const base = "http://localhost";

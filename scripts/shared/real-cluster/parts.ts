@@ -30,8 +30,8 @@ interface Place {
   readonly folder: string;
 }
 
-const lease = "leader-election";
-const read = ["list", "watch"];
+const leaseName = "leader-election";
+const readVerbs = ["list", "watch"];
 
 /** Its `hostPort` lets a second copy preempt it, as docs/real-cluster.md shows. */
 const examplePod = (namespace: string): string => `apiVersion: v1
@@ -52,7 +52,7 @@ spec:
 const parts = {
   informer: (): Part => ({
     labs: ["rest-client", "informer"],
-    rights: { namespaced: [rule("", ["configmaps"], read)], clusterWide: [] },
+    rights: { namespaced: [rule("", ["configmaps"], readVerbs)], clusterWide: [] },
     hint: (kubectl) => message("tryInformer", { kubectl }),
     program: (programs, host) => programs.informerProgram(host),
   }),
@@ -70,10 +70,10 @@ const parts = {
         rule("", ["events"], ["create", "patch"]),
       ],
       clusterWide: [
-        rule("", ["pods", "nodes", "namespaces"], read),
-        rule("", ["persistentvolumes", "persistentvolumeclaims"], read),
-        rule("policy", ["poddisruptionbudgets"], read),
-        rule("storage.k8s.io", ["storageclasses", "csinodes"], read),
+        rule("", ["pods", "nodes", "namespaces"], readVerbs),
+        rule("", ["persistentvolumes", "persistentvolumeclaims"], readVerbs),
+        rule("policy", ["poddisruptionbudgets"], readVerbs),
+        rule("storage.k8s.io", ["storageclasses", "csinodes"], readVerbs),
       ],
     },
     schedulerName: namespace,
@@ -87,13 +87,13 @@ const parts = {
       namespaced: [
         // RBAC cannot limit a POST to one name.
         rule("coordination.k8s.io", ["leases"], ["create"]),
-        rule("coordination.k8s.io", ["leases"], ["get", "update"], lease),
+        rule("coordination.k8s.io", ["leases"], ["get", "update"], leaseName),
       ],
       clusterWide: [],
     },
-    hint: (kubectl) => message("tryLeaderElection", { kubectl, lease }),
+    hint: (kubectl) => message("tryLeaderElection", { kubectl, lease: leaseName }),
     program: (programs, host) =>
-      programs.leaderElectionProgram(host, lease, `${hostname()}_${randomUUID().slice(0, 8)}`),
+      programs.leaderElectionProgram(host, leaseName, `${hostname()}_${randomUUID().slice(0, 8)}`),
   }),
 
   controller: ({ folder }: Place): Part => {

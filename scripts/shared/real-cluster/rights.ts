@@ -66,13 +66,15 @@ export function rbacManifest(rights: Rights, namespace: string, account: string)
       subjects: [subject],
     },
   ];
-  const inside = { name: account, namespace, labels };
-  const outside = { name: `${namespace}:${account}`, labels };
+  const roleMetadata = { name: account, namespace, labels };
+  const clusterRoleMetadata = { name: `${namespace}:${account}`, labels };
   return [
     allowedNamespace(namespace),
-    { apiVersion: "v1", kind: "ServiceAccount", metadata: inside },
-    ...grant("Role", inside, rights.namespaced),
-    ...(rights.clusterWide.length > 0 ? grant("ClusterRole", outside, rights.clusterWide) : []),
+    { apiVersion: "v1", kind: "ServiceAccount", metadata: roleMetadata },
+    ...grant("Role", roleMetadata, rights.namespaced),
+    ...(rights.clusterWide.length > 0
+      ? grant("ClusterRole", clusterRoleMetadata, rights.clusterWide)
+      : []),
   ]
     .map((object) => stringify(object, { aliasDuplicateObjects: false }))
     .join("---\n");

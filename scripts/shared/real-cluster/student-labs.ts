@@ -26,18 +26,22 @@ interface Search {
 function findLabs(labs: readonly string[], { parts, folder }: Search): Map<string, string> {
   if (parts && !existsSync(parts)) throw new Refusal(message("noPartsFolder", { folder: parts }));
   const start = parts ?? folder;
-  const own = labIn(start)?.id ?? path.basename(start);
-  const isInside = own in builtLabs() || existsSync(path.join(start, mainFile));
+  const currentLabId = labIn(start)?.id ?? path.basename(start);
+  const isInside = currentLabId in builtLabs() || existsSync(path.join(start, mainFile));
   // `reconcile get --all` puts them in labs/. In a checkout, that folder has the labs' sources instead.
   const places = (!parts && isInside ? [start, path.dirname(start)] : [start]).flatMap((place) => [
     place,
     path.join(place, "labs"),
   ]);
-  const isStudents = (at: string) => existsSync(at) && !existsSync(path.join(at, "lab.ts"));
+  const isStudentFolder = (labFolder: string) =>
+    existsSync(labFolder) && !existsSync(path.join(labFolder, "lab.ts"));
   const found = new Map<string, string>();
   for (const lab of labs) {
-    const at = lab === own ? start : places.map((place) => path.join(place, lab)).find(isStudents);
-    if (at) found.set(lab, at);
+    const labFolder =
+      lab === currentLabId
+        ? start
+        : places.map((place) => path.join(place, lab)).find(isStudentFolder);
+    if (labFolder) found.set(lab, labFolder);
   }
   return found;
 }

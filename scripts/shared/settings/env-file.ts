@@ -25,6 +25,7 @@ export interface Problem {
   readonly fatal?: boolean;
 }
 
+/** A value as typed. `after` is the rest of its line, and `unclosed` an opening quote without an end. */
 type Value = { raw: string; after: string; quote?: string; unclosed?: string };
 
 const assignment = /^(?:export\s+)?([A-Za-z_][\w.-]{0,62})\s*=(.*)$/s;
@@ -40,14 +41,14 @@ export function parseEnvFile(bytes: Uint8Array): { entries: Entry[]; problems: P
     const line = index + 1;
     const [, name, rest = ""] = assignment.exec(typed) ?? [];
     if (name === undefined || isEndOfWrappedKey(name, rest)) {
-      problems.push({ line, ...notUnderstood(typed) });
+      problems.push({ line, ...describeInvalidLine(typed) });
       continue;
     }
     const parts = splitValue(rest, lines.slice(index + 1));
     index += parts.raw.split("\n").length - 1;
     const value = parts.quote === '"' ? parts.raw.replaceAll("\\n", "\n") : parts.raw;
     entries.push({ line, name, value });
-    const problem = doubtAbout(name, parts) ?? composeDifference(name, parts);
+    const problem = findDoubt(name, parts) ?? composeDifference(name, parts);
     if (problem) problems.push({ line, ...problem });
   }
   return { entries, problems };
@@ -77,7 +78,7 @@ function isEndOfWrappedKey(name: string, rest: string): boolean {
   return /^=?$/.test(rest) && /[a-z].*[A-Z]/.test(name) && !name.includes("_");
 }
 
-function notUnderstood(text: string): Problem {
+function describeInvalidLine(text: string): Problem {
   if (/^(;|\/\/|::|rem\s)/i.test(text))
     return { message: "This line is ignored. Start a comment with #; Docker Compose requires it." };
   // The line's first word, and each word before a separator: `NAME value`, `set NAME=value`, `"NAME": value`.
@@ -86,8 +87,8 @@ function notUnderstood(text: string): Problem {
     .replace(/\p{Cf}/gu, "")
     .matchAll(/(?<=^\W*(?:export |set |setx )?)\w+|[\p{L}\w]+(?=["'\s]*[:=])/giu);
   const named = [...words].map(([word]) => settingSpelledLike(word) ?? registrationSynonym(word));
-  const spaced = settingSpelledLike(text.split(/[:=：＝]/)[0]!);
-  const setting = spaced ?? named.find(isSecuritySetting) ?? named.find(Boolean);
+  const settingBeforeSeparator = settingSpelledLike(text.split(/[:=：＝]/)[0]!);
+  const setting = settingBeforeSeparator ?? named.find(isSecuritySetting) ?? named.find(Boolean);
   if (!setting)
     return { message: "This line is not NAME=value, and is ignored. Start a comment with #." };
   return {
@@ -124,19 +125,19 @@ function isComment(text: string): boolean {
   return /^\s*(#|$)/.test(text);
 }
 
-/** Whether the value that was read may not be the one that was meant. */
-function doubtAbout(name: string, { quote, raw, after, unclosed }: Value): Problem | undefined {
+/** Returns a problem if the value that was read may not be the one that was meant. */
+function findDoubt(name: string, { quote, raw, after, unclosed }: Value): Problem | undefined {
   const doubt = (message: string, fatal = true, setting = name) => ({
     message,
     setting,
     fatal: fatal && isSecuritySetting(setting),
   });
-  const joined = settingAssignedIn(quote ? after.split("#")[0]! : raw);
-  if (joined)
+  const settingOnSameLine = settingAssignedIn(quote ? after.split("#")[0]! : raw);
+  if (settingOnSameLine)
     return doubt(
-      `${joined} is not set, because it is on the same line as ${name}. Give it a line of its own.`,
+      `${settingOnSameLine} is not set, because it is on the same line as ${name}. Give it a line of its own.`,
       true,
-      isSecuritySetting(joined) ? joined : name,
+      isSecuritySetting(settingOnSameLine) ? settingOnSameLine : name,
     );
   if (unclosed) return doubt(`The value of ${name} has no closing ${unclosed}. Add it.`);
   if (raw.includes("\ufffd"))

@@ -2,7 +2,10 @@ import { fail, say } from "../../launcher/output.mjs";
 import { root } from "../../launcher/root.mjs";
 import { describe, readSettings, type SettingProblem } from "./settings";
 
-/** The settings that select a site's data. A doubt about another one must not cost a night's backup. */
+/**
+ * The settings that select a site's data. Commands such as `backup` stop only for these, so that a
+ * mistake in another setting cannot prevent a backup.
+ */
 export const dataSettings = /^(DATA_DIR|DATABASE_URL|(NEXTAUTH|GRADE)_SECRET)$/;
 export const allSettings = /./;
 
@@ -19,11 +22,11 @@ export function nodeSettings(): Record<string, string | undefined> {
   return { NODE_EXTRA_CA_CERTS, NODE_OPTIONS };
 }
 
-/** Loads the settings and prints their problems. Exits if a security setting that `matters` is in doubt. */
-export function checkSettings(matters = allSettings, platform: string = root): void {
+/** Loads the settings and prints their problems. Exits if a security setting among `relevantSettings` is in doubt. */
+export function checkSettings(relevantSettings = allSettings, platform: string = root): void {
   const problems = loadSettings(platform);
   const fatal = problems.filter(
-    ({ fatal, setting }) => fatal && (!setting || matters.test(setting)),
+    ({ fatal, setting }) => fatal && (!setting || relevantSettings.test(setting)),
   );
   // The process that started this one has already printed the warnings.
   if (!process.env.RECONCILE_SETTINGS_CHECKED)

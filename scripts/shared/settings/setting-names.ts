@@ -41,7 +41,7 @@ const ordinary = [
 
 export const serverSettings = [...security, ...ordinary];
 
-/** With those of the start scripts and of compose.yaml. */
+/** The server's settings, and those of the start scripts and of compose.yaml. */
 const settings = [
   ...serverSettings,
   "COURSE_DIR",
@@ -54,7 +54,10 @@ const settings = [
   "EXTRA_CA_CERTS",
 ];
 
-/** What other software calls our settings, in the form that {@link letters} returns. The first match counts. */
+/**
+ * Other software's names for our settings, in the form that {@link normalizeName} returns. The first
+ * match counts.
+ */
 const synonyms: readonly (readonly [RegExp, string])[] = [
   [/(REGISTRATION|REGISTER|SIGNUP|ALLOWED|EMAIL).*DOMAIN/, "REGISTRATION_DOMAINS"],
   [/REGISTRATION|REGISTER|SIGNUP/, "REGISTRATION"],
@@ -72,7 +75,7 @@ export const isSetting = (name: string): boolean => settings.includes(name);
 export const isSecuritySetting = (name = ""): boolean => security.includes(name);
 export const holdsSecret = (name: string): boolean => /_(SECRET|TOKEN)$/.test(name);
 
-/** Variables of Node, npm, Compose, PostgreSQL's client and the system, which are at home in `.env` too. */
+/** Variables of Node, npm, Compose, PostgreSQL's client and the system, which `.env` may also set. */
 export function isForAnotherProgram(name: string): boolean {
   return /^((NODE|NEXT|NPM|COMPOSE|DOCKER|BUILDKIT|LC|SSL_CERT)_\w+|PG[A-Z]+|\w+_PROXY|TZ|LANG|NO_COLOR|TMPDIR)$/i.test(
     name,
@@ -81,9 +84,9 @@ export function isForAnotherProgram(name: string): boolean {
 
 /** The setting that `name` is, apart from case, punctuation and a typo or two. */
 export function settingSpelledLike(name: string): string | undefined {
-  const typed = letters(name);
+  const typed = normalizeName(name);
   const [best] = settings
-    .map((setting) => ({ setting, edits: editDistance(typed, letters(setting)) }))
+    .map((setting) => ({ setting, edits: editDistance(typed, normalizeName(setting)) }))
     .filter(({ setting, edits }) => edits <= (setting.length > 9 ? 2 : 1))
     .sort((a, b) => a.edits - b.edits);
   return best?.setting;
@@ -91,7 +94,7 @@ export function settingSpelledLike(name: string): string | undefined {
 
 /** The setting that does what other software does with a variable of this name. */
 export function settingKnownAs(name: string): string | undefined {
-  return synonyms.find(([pattern]) => pattern.test(letters(name)))?.[1];
+  return synonyms.find(([pattern]) => pattern.test(normalizeName(name)))?.[1];
 }
 
 /** The first setting that is assigned somewhere inside `text`, as when two lines have run together. */
@@ -99,7 +102,7 @@ export function settingAssignedIn(text: string): string | undefined {
   return new RegExp(`(?<![?&])(${settings.join("|")}) *=`).exec(text)?.[1];
 }
 
-function letters(name: string): string {
+function normalizeName(name: string): string {
   return name
     .normalize("NFKC")
     .toUpperCase()

@@ -17,7 +17,7 @@ type Variables = Readonly<Record<string, string | undefined>>;
 const filesNotRead = [".env.txt", ".env.local", ".env.production"];
 
 /** Values that keep people out. Losing one of them goes unnoticed, since the site still works. */
-const restricts: Readonly<Record<string, (value: string) => boolean>> = {
+const isRestrictive: Readonly<Record<string, (value: string) => boolean>> = {
   REGISTRATION: (value) => value === "closed",
   REGISTRATION_DOMAINS: (value) => value !== "",
   HOST: (value) => !["", "0.0.0.0", "::"].includes(value),
@@ -34,11 +34,11 @@ export function readSettings(
   const file = path.join(folder, ".env");
   const { entries, problems } = read(file);
   const values = Object.fromEntries(entries.map(({ name, value }) => [name, value]));
-  const inForce = { ...values, ...environment };
+  const effectiveValues = { ...values, ...environment };
   for (const entry of entries) {
     const problem = isSetting(entry.name)
-      ? overridden(entry, entries, environment)
-      : unknownName(entry, inForce);
+      ? checkOverridden(entry, entries, environment)
+      : checkUnknownName(entry, effectiveValues);
     if (problem) problems.push({ line: entry.line, ...problem });
   }
   problems.sort((a, b) => (a.line ?? 0) - (b.line ?? 0));
@@ -46,8 +46,8 @@ export function readSettings(
     values,
     problems: [
       ...problems.map((problem) => ({ ...problem, source: file })),
-      ...misspelledVariables(environment, values, inForce),
-      ...filesNotRead.flatMap((name) => misplacedFile(path.join(folder, name), inForce)),
+      ...misspelledVariables(environment, values, effectiveValues),
+      ...filesNotRead.flatMap((name) => misplacedFile(path.join(folder, name), effectiveValues)),
     ],
   };
 }
@@ -68,7 +68,7 @@ function read(file: string): { entries: Entry[]; problems: Problem[] } {
   }
 }
 
-function overridden(
+function checkOverridden(
   { name, value }: Entry,
   entries: Entry[],
   environment: Variables,
@@ -78,7 +78,7 @@ function overridden(
     return {
       message: `${name} is set again on line ${last.line}, to another value, and the last one counts. Remove one of them.`,
       setting: name,
-      fatal: Boolean(restricts[name]?.(value)) && !restricts[name]?.(last.value),
+      fatal: Boolean(isRestrictive[name]?.(value)) && !isRestrictive[name]?.(last.value),
     };
   if (isSecuritySetting(name) && (environment[name] ?? value) !== value)
     return {
@@ -87,7 +87,7 @@ function overridden(
   return undefined;
 }
 
-function unknownName({ name, value }: Entry, inForce: Variables): Problem | undefined {
+function checkUnknownName({ name, value }: Entry, effectiveValues: Variables): Problem | undefined {
   const misspelled = settingSpelledLike(name);
   if (!misspelled && isForAnotherProgram(name)) return undefined;
   const setting = misspelled ?? settingKnownAs(name);
@@ -97,7 +97,7 @@ function unknownName({ name, value }: Entry, inForce: Variables): Problem | unde
   return {
     message: `${name} is not a setting of Reconcile. Did you mean ${setting}?`,
     setting,
-    fatal: meant && isSecuritySetting(setting) && !isSettled(setting, value, inForce),
+    fatal: meant && isSecuritySetting(setting) && !isHarmlessLoss(setting, value, effectiveValues),
   };
 }
 
@@ -105,7 +105,7 @@ function unknownName({ name, value }: Entry, inForce: Variables): Problem | unde
 function misspelledVariables(
   environment: Variables,
   fromFile: Variables,
-  inForce: Variables,
+  effectiveValues: Variables,
 ): SettingProblem[] {
   return Object.entries(environment).flatMap(([name, value]) => {
     if (!value || isSetting(name) || name in fromFile) return [];
@@ -114,7 +114,7 @@ function misspelledVariables(
     const likely = misspelled
       ? misspelled.length > 5 || misspelled === name.toUpperCase()
       : setting && isAboutSignUp(setting);
-    if (!setting || !likely || isSettled(setting, value, inForce)) return [];
+    if (!setting || !likely || isHarmlessLoss(setting, value, effectiveValues)) return [];
     return {
       source: "The environment",
       message: `${name} is not a setting of Reconcile. Did you mean ${setting}?`,
@@ -124,11 +124,11 @@ function misspelledVariables(
   });
 }
 
-function misplacedFile(file: string, inForce: Variables): SettingProblem | [] {
+function misplacedFile(file: string, effectiveValues: Variables): SettingProblem | [] {
   if (!existsSync(file)) return [];
-  const lost = read(file).entries.filter(({ name }) => isSetting(name) && !inForce[name]);
+  const lost = read(file).entries.filter(({ name }) => isSetting(name) && !effectiveValues[name]);
   if (lost.length === 0) return [];
-  const restriction = lost.find(({ name, value }) => restricts[name]?.(value));
+  const restriction = lost.find(({ name, value }) => isRestrictive[name]?.(value));
   return {
     source: file,
     message: `Settings are read only from .env, so these are not set: ${lost.map(({ name }) => name).join(", ")}. Move them there.`,
@@ -142,8 +142,8 @@ function isAboutSignUp(setting: string): boolean {
 }
 
 /** Whether a line that was meant to give `setting` this value does no harm by being lost. */
-function isSettled(setting: string, value: string, inForce: Variables): boolean {
-  const actual = inForce[setting] ?? "";
+function isHarmlessLoss(setting: string, value: string, effectiveValues: Variables): boolean {
+  const actual = effectiveValues[setting] ?? "";
   if (value === "" || value === actual) return true;
-  return restricts[setting]?.(actual) ?? actual !== "";
+  return isRestrictive[setting]?.(actual) ?? actual !== "";
 }

@@ -10,30 +10,30 @@ type Activity = "site" | "update" | "build";
 const pollMs = 250;
 
 export const releasesOf = (root: string): string => path.join(root, ".releases");
-const note = (root: string, name: string) => path.join(releasesOf(root), name);
+const controlFile = (root: string, name: string) => path.join(releasesOf(root), name);
 
 /** Calls `switchTo(folder)` for each release that an update offers. It resolves to whether the release started. */
 export function acceptUpdates(root: string, switchTo: (release: string) => Promise<boolean>): void {
   try {
-    rmSync(note(root, "request"), { force: true });
+    rmSync(controlFile(root, "request"), { force: true });
     register(root, "site");
   } catch {
     // A read-only checkout can serve, but cannot be updated.
     return;
   }
   const poll = async () => {
-    const release = take(note(root, "request"));
-    if (release) writeFileAtomic(note(root, "answer"), String(await switchTo(release)));
+    const release = readAndRemove(controlFile(root, "request"));
+    if (release) writeFileAtomic(controlFile(root, "answer"), String(await switchTo(release)));
   };
   setInterval(() => void poll(), pollMs).unref();
 }
 
 /** Asks the running site to switch, and resolves to whether it did. */
 export async function offerRelease(root: string, release: string): Promise<boolean> {
-  take(note(root, "answer"));
-  writeFileAtomic(note(root, "request"), release);
+  readAndRemove(controlFile(root, "answer"));
+  writeFileAtomic(controlFile(root, "request"), release);
   while (isRunning(root, "site")) {
-    const answer = take(note(root, "answer"));
+    const answer = readAndRemove(controlFile(root, "answer"));
     if (answer) return answer === "true";
     await setTimeout(pollMs);
   }
@@ -41,18 +41,18 @@ export async function offerRelease(root: string, release: string): Promise<boole
 }
 
 /** Records that this process is the checkout's "site", its "update", or its unfinished "build". */
-export function register(root: string, what: Activity): void {
-  writeFileAtomic(note(root, `${what}.pid`), String(process.pid));
-  process.once("exit", () => unregister(root, what));
+export function register(root: string, activity: Activity): void {
+  writeFileAtomic(controlFile(root, `${activity}.pid`), String(process.pid));
+  process.once("exit", () => unregister(root, activity));
 }
 
-export function unregister(root: string, what: Activity): void {
-  rmSync(note(root, `${what}.pid`), { force: true });
+export function unregister(root: string, activity: Activity): void {
+  rmSync(controlFile(root, `${activity}.pid`), { force: true });
 }
 
-export function isRunning(root: string, what: Activity): boolean {
+export function isRunning(root: string, activity: Activity): boolean {
   try {
-    return process.kill(Number(readFileSync(note(root, `${what}.pid`), "utf8")), 0);
+    return process.kill(Number(readFileSync(controlFile(root, `${activity}.pid`), "utf8")), 0);
   } catch {
     return false;
   }
@@ -94,7 +94,7 @@ export function removeOtherReleases(root: string, current: string): void {
     rmSync(folder, { recursive: true, force: true });
 }
 
-function take(file: string): string | undefined {
+function readAndRemove(file: string): string | undefined {
   if (!existsSync(file)) return undefined;
   const text = readFileSync(file, "utf8");
   rmSync(file);

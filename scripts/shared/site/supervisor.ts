@@ -1,6 +1,6 @@
 /**
  * The site without its pages: database, graders and upkeep. With ROLE=grader it serves only the
- * health checks; otherwise it supervises several web processes. lib/server/serve.ts comes here.
+ * health checks; otherwise it supervises several web processes. lib/server/serve.ts loads it.
  */
 import { liveness, readiness } from "@/lib/site/health";
 import { startOrExit, startServer, stopServer } from "@/lib/site/startup";

@@ -22,6 +22,7 @@ export interface StageSize {
   readonly minutes: number;
 }
 
+// Both are in minutes.
 const thoughtPerLine = 0.5;
 const leastThought = 3;
 

@@ -32,11 +32,11 @@ export function byStage(
     results,
     results.filter(isDone).map(({ id }) => id),
   );
-  const real = new Set(results.flatMap(({ realFailures = [] }) => realFailures));
+  const realFailureIds = new Set(results.flatMap(({ realFailures = [] }) => realFailures));
   const askedTests = report.tests.filter(({ group }) => asked.includes(group));
   const tests = askedTests.map((test): TestReport => {
     const state = states.get(test.group);
-    const isAhead = state === "begun" && test.status === "failed" && !real.has(test.id);
+    const isAhead = state === "begun" && test.status === "failed" && !realFailureIds.has(test.id);
     return isAhead || state === "not-begun" ? { ...test, status: "not-run" } : test;
   });
   const failed = tests.filter(({ status }) => status === "failed").map(({ id }) => id);
@@ -50,5 +50,5 @@ export function byStage(
     };
     if (needed.length > 0) notes.set(id, { en: note("en"), zh: note("zh") });
   }
-  return { tests, explain: failed.find((id) => real.has(id)) ?? failed[0], notes };
+  return { tests, explain: failed.find((id) => realFailureIds.has(id)) ?? failed[0], notes };
 }

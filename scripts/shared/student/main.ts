@@ -10,18 +10,21 @@ import { Terminal } from "./terminal";
 
 const terminal = new Terminal(language, false);
 
-export const login = (url: string): Promise<void> => terminal.run((to) => commands.login(to, url));
+export const login = (url: string): Promise<void> =>
+  terminal.run((output) => commands.login(output, url));
 export const status = (): Promise<void> => terminal.run(commands.status);
 export const get = (lab: string, folder?: string): Promise<void> =>
-  terminal.run((to) => commands.get(to, lab, typedPath(folder ?? labFolderFrom(typedPath(), lab))));
+  terminal.run((output) =>
+    commands.get(output, lab, typedPath(folder ?? labFolderFrom(typedPath(), lab))),
+  );
 export const getAll = (folder?: string): Promise<void> =>
-  terminal.run((to) =>
-    portfolio.getAll(to, typedPath(folder ?? portfolio.portfolioFolderFrom(typedPath()))),
+  terminal.run((output) =>
+    portfolio.getAll(output, typedPath(folder ?? portfolio.portfolioFolderFrom(typedPath()))),
   );
 export const submit = (folder: string | undefined, json: boolean): Promise<void> =>
-  new Terminal(language, json).run((to) => commands.submit(to, typedPath(folder)));
+  new Terminal(language, json).run((output) => commands.submit(output, typedPath(folder)));
 export const logout = (): Promise<void> =>
-  terminal.run((to) => {
+  terminal.run((output) => {
     forgetLogin();
-    to.say(message("signedOut"));
+    output.say(message("signedOut"));
   });

@@ -16,7 +16,7 @@ export interface Reply {
 type Advice = Parameters<typeof message>[0] & `advice${string}`;
 
 /** How long the other side may be silent. A firewall that drops packets never answers. */
-const patienceMs = 30_000;
+const idleTimeoutMs = 30_000;
 
 /** Sends a request, with POST if there is a body. Throws a {@link Refusal} that says what to do if no response arrives. */
 export async function send(
@@ -28,7 +28,7 @@ export async function send(
   const stop = new AbortController();
   const { signal } = stop;
   const method = body === undefined ? "GET" : "POST";
-  const timer = setTimeout(() => stop.abort(), patienceMs);
+  const timer = setTimeout(() => stop.abort(), idleTimeoutMs);
   try {
     const response = await sendRequest(url, { method, headers, body, signal });
     const received = text(decodeBody(response).map((chunk: Buffer) => (timer.refresh(), chunk)));
@@ -42,8 +42,8 @@ export async function send(
       const advice = error.status === 407 ? "adviceProxyPassword" : "adviceProxy";
       throw createUnreachableError(url.origin, `HTTP ${error.status}`, advice, proxy);
     }
-    const { code, message: said } = error as NodeJS.ErrnoException;
-    const reason = signal.aborted ? "ETIMEDOUT" : (code ?? said);
+    const { code, message: errorMessage } = error as NodeJS.ErrnoException;
+    const reason = signal.aborted ? "ETIMEDOUT" : (code ?? errorMessage);
     throw createUnreachableError(url.origin, reason, adviceFor(reason, proxy), proxy);
   } finally {
     clearTimeout(timer);

@@ -12,11 +12,11 @@ export interface PassedLab {
 
 export const labsFolder = "labs";
 
-const begin = "<!-- reconcile get --all rewrites the text from here to the next comment. -->";
-const end = "<!-- End of the generated text. -->";
+const beginMarker = "<!-- reconcile get --all rewrites the text from here to the next comment. -->";
+const endMarker = "<!-- End of the generated text. -->";
 
 /** Whether `get --all` has written into this README. */
-export const isGenerated = (text: string): boolean => text.includes(begin);
+export const isGenerated = (text: string): boolean => text.includes(beginMarker);
 
 /** Whether the lab's code runs in the cluster. */
 export const isPart = ({ lab }: PassedLab): boolean =>
@@ -29,20 +29,20 @@ export function readme(passed: readonly PassedLab[], locale: Locale, existing?: 
   const others = passed.filter((lab) => !isPart(lab));
   const counts = { own: parts.length, all: swappableParts.length, labs: labsFolder };
   const generated = [
-    begin,
+    beginMarker,
     ...(parts.length > 0
       ? [fill(words.cluster, counts), table(parts, locale), fill(words.run, counts)]
       : []),
     ...(others.length > 0 ? [words.otherLabs, table(others, locale)] : []),
     fill(words.testing, { labs: labsFolder, lab: passed[0]?.lab.id ?? "" }),
-    end,
+    endMarker,
   ].join("\n\n");
   if (existing === undefined)
     return `${parts.length > 0 ? words.clusterTitle : words.labsTitle}\n\n${generated}\n`;
-  const from = existing.indexOf(begin);
-  const to = existing.indexOf(end, from);
+  const from = existing.indexOf(beginMarker);
+  const to = existing.indexOf(endMarker, from);
   if (from < 0 || to < 0) return existing;
-  return existing.slice(0, from) + generated + existing.slice(to + end.length);
+  return existing.slice(0, from) + generated + existing.slice(to + endMarker.length);
 }
 
 function table(passed: readonly PassedLab[], locale: Locale): string {
@@ -50,8 +50,8 @@ function table(passed: readonly PassedLab[], locale: Locale): string {
     const folder = `${labsFolder}/${lab.id}`;
     const files = lab.files.filter(({ readonly }) => !readonly);
     const cells = [
-      `[${cell(lab.title[locale])}](${folder}/INSTRUCTIONS.md)`,
-      cell(lab.summary[locale]),
+      `[${escapeCell(lab.title[locale])}](${folder}/INSTRUCTIONS.md)`,
+      escapeCell(lab.summary[locale]),
       files.map(({ path }) => `[\`${path}\`](${folder}/${path})`).join(", "),
       tests,
     ];
@@ -60,4 +60,4 @@ function table(passed: readonly PassedLab[], locale: Locale): string {
   return [portfolio[locale].columns, "|---|---|---|--:|", ...rows].join("\n");
 }
 
-const cell = (text: string) => text.replace(/[\\|[\]<]/g, "\\$&").replace(/\s+/g, " ");
+const escapeCell = (text: string) => text.replace(/[\\|[\]<]/g, "\\$&").replace(/\s+/g, " ");

@@ -97,11 +97,12 @@ function scaffold(
       Buffer.from(`.reconcile/\n.env\n*.backup\ndata/\nnode_modules/\nout/\n${guidesFolder}/\n`),
     ],
   ]);
-  const [present] =
+  const [existingFile] =
     [...files].find(
       ([file, bytes]) => existsSync(path.join(folder, file)) && !mayReplace(file, bytes),
     ) ?? [];
-  if (present) throw new CourseError(`${folder} already has ${present}. Choose a new folder.`);
+  if (existingFile)
+    throw new CourseError(`${folder} already has ${existingFile}. Choose a new folder.`);
   const manifest = packageFile(folder);
   writeTree(
     folder,

@@ -54,7 +54,7 @@ export const isSampleHiddenTest = (lab: string, source: string): boolean =>
   hiddenTitles.some((title) => source === hiddenTestWith(lab, title));
 
 /**
- * A complete small lab: one function, two visible tests and a hidden one. Its words are still to be written, and its code to be replaced. Its file
+ * A complete small lab: one function, two visible tests and a hidden one. The author replaces its placeholder texts and its code. Its file
  * has the lab's name and its stage a neutral one, so that nothing needs renaming.
  */
 export function labFiles(lab: string): Record<string, string> {

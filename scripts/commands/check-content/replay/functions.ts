@@ -31,12 +31,17 @@ export class FunctionProofs {
     const claim = { kind, answer, pick, values };
     const key = digest(source, JSON.stringify([run, claim, result.value]));
     let output: string;
-    let before: PassedBefore;
+    let passedBefore: PassedBefore;
     try {
-      const { code } = await once(this.#bundles, source, () => bundleModule(this.#root, source));
-      before = new PassedBefore(this.#root, { name: "_predictions", digestOf: () => digest(code) });
-      if (!process.env.CI && before.checks(key) !== undefined) return [];
-      output = await once(this.#outputs, `${source}#${run}`, () => call(code, run));
+      const { code } = await getOrCreate(this.#bundles, source, () =>
+        bundleModule(this.#root, source),
+      );
+      passedBefore = new PassedBefore(this.#root, {
+        name: "_predictions",
+        digestOf: () => digest(code),
+      });
+      if (!process.env.CI && passedBefore.checks(key) !== undefined) return [];
+      output = await getOrCreate(this.#outputs, `${source}#${run}`, () => callInWorker(code, run));
     } catch (error) {
       const message = `<Predict> "${id}": could not run ${run}() of ${source}: ${(error as Error).message}`;
       return [errorAt("prediction-unproven", file, line, message)];
@@ -49,17 +54,17 @@ export class FunctionProofs {
     const problem = explainWrongAnswer(claim, output);
     if (problem)
       issues.push(errorAt("prediction-unproven", file, line, `<Predict> "${id}": ${problem}`));
-    before.remember(key, issues.length === 0 ? 1 : undefined);
+    passedBefore.remember(key, issues.length === 0 ? 1 : undefined);
     return issues;
   }
 }
 
-function once<T>(known: Map<string, T>, key: string, make: () => T): T {
+function getOrCreate<T>(known: Map<string, T>, key: string, make: () => T): T {
   if (!known.has(key)) known.set(key, make());
   return known.get(key)!;
 }
 
-const caller = `
+const workerSource = `
 const { parentPort, workerData: { code, name } } = require("node:worker_threads");
 const loaded = { exports: {} };
 new Function("module", "exports", "require", code)(loaded, loaded.exports, require);
@@ -68,8 +73,8 @@ Promise.resolve(loaded.exports[name]()).then((value) => parentPort.postMessage(v
 `;
 
 /** Each call gets a thread of its own, so that it sees no state of an earlier one and can be stopped. */
-async function call(code: string, name: string): Promise<string> {
-  const worker = new Worker(caller, { eval: true, execArgv: [], workerData: { code, name } });
+async function callInWorker(code: string, name: string): Promise<string> {
+  const worker = new Worker(workerSource, { eval: true, execArgv: [], workerData: { code, name } });
   let timer: NodeJS.Timeout | undefined;
   try {
     const value = await new Promise<unknown>((resolve, reject) => {

@@ -78,7 +78,7 @@ export async function replayLessons(
   let server: Awaited<ReturnType<typeof startApiServer>> | undefined;
   async function open(): Promise<Terminal> {
     server ??= await startApiServer({ controllers: true });
-    // Pods are refused until the controller manager has created it.
+    // Pods are refused until the controller manager has created the default ServiceAccount.
     server.kubectl(["wait", "--for=create", "serviceaccount/default", "--timeout=5m"]);
     return realTerminal(server);
   }
@@ -137,7 +137,7 @@ async function replayChanged(
   clusterVersion: string,
   open: (script: Script) => Promise<Terminal>,
 ): Promise<ContentIssue[]> {
-  const before = new PassedBefore(root, { name: "_replays", digestOf: () => clusterVersion });
+  const passedBefore = new PassedBefore(root, { name: "_replays", digestOf: () => clusterVersion });
   const issues: ContentIssue[] = [];
   const seen = new Set<string>();
   for (const script of scripts) {
@@ -145,10 +145,10 @@ async function replayChanged(
     // A translation with the same commands has the same key, and is not replayed again.
     const steps = commands.map((one) => ({ ...one, line: 0 }));
     const key = digest(target, JSON.stringify(isRunOnce ? { steps, tryIt } : steps));
-    if (seen.has(key) || (!process.env.CI && before.checks(key) !== undefined)) continue;
+    if (seen.has(key) || (!process.env.CI && passedBefore.checks(key) !== undefined)) continue;
     seen.add(key);
     const found = await replay(file, commands, await open(script));
-    before.remember(key, found.length === 0 ? commands.length : undefined);
+    passedBefore.remember(key, found.length === 0 ? commands.length : undefined);
     issues.push(...found);
   }
   return issues;

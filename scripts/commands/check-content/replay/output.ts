@@ -1,16 +1,18 @@
 /** The letters and digits of generated names (apimachinery's rand.String). */
-const random = "[bcdfghjklmnpqrstvwxz24-9]";
+const randomCharacter = "[bcdfghjklmnpqrstvwxz24-9]";
 
 export type Mask = readonly [pattern: RegExp, placeholder: string];
 
 /** The parts of kubectl's output that differ from run to run. */
 export const commonMasks: readonly Mask[] = [
+  // This removes the prefix of a klog line: level, date, time, process id and source location.
   [/^[IWE]\d{4} \d\d:\d\d:\S+ +\d+ \S+\] /gm, ""],
   [/\b\w{8}-\w{4}-\w{4}-\w{4}-[\da-f]{12}\b/g, "<uid>"],
   [/\b\w{3}, \d\d \w{3} 20\d\d [\d:]{8} \+0000/g, "<time>"],
   [/(?<=\d:|nodePort"?: ?)3[0-2]\d{3}\b/g, "<node-port>"],
-  [new RegExp(`(?<=[a-z\\d]-|hash[=": ]+)${random}{7,10}\\b`, "g"), "<hash>"],
-  [new RegExp(`(?<=[a-z\\d>]-)${random}{5}\\b`, "g"), "<random>"],
+  // These match a pod template's hash, and the random suffix of a generated name.
+  [new RegExp(`(?<=[a-z\\d]-|hash[=": ]+)${randomCharacter}{7,10}\\b`, "g"), "<hash>"],
+  [new RegExp(`(?<=[a-z\\d>]-)${randomCharacter}{5}\\b`, "g"), "<random>"],
 ];
 
 /** A lesson's output may also come from another cluster, at another moment. */

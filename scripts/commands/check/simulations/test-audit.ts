@@ -34,7 +34,7 @@ export interface AuditHost {
   readonly erasesDisks: boolean;
 }
 
-/** Something that a line asks for. It is a mistake if it holds in none of the line's calls. */
+/** A condition that a line of a test should meet. It is a mistake if it holds in none of the line's calls. */
 interface Expectation extends Mistake {
   readonly checks: (() => boolean)[];
 }
@@ -56,7 +56,7 @@ const simulationOptions: readonly (keyof SimulationOptions)[] = [
   "onRejected",
 ];
 
-const said = {
+const mistakeMessages = {
   neverRuns:
     "This simulation never runs, so no message arrives and no fault happens. Call `await sim.advance(ms)` or `await sim.run(…)`.",
   notAwaited: "Nothing waits for this run, so the test goes on before it. Add `await`.",
@@ -119,7 +119,8 @@ export class TestAudit implements SimulationObserver {
   }
 
   noteNoAssertion(): void {
-    if (this.#invariants.size === 0) this.#report([said.noAssertion], this.#firstSimulation);
+    if (this.#invariants.size === 0)
+      this.#report([mistakeMessages.noAssertion], this.#firstSimulation);
   }
 
   createSimulation(
@@ -143,25 +144,27 @@ export class TestAudit implements SimulationObserver {
     this.#firstSimulation ??= this.#host.locate();
     this.#report(findUnknownOptions(options, simulationOptions, "`t.sim`"));
     this.#watchLink(options.network ?? {});
-    this.#expect(said.neverRuns, () => activity.hasRun || !activity.hasWork);
+    this.#expect(mistakeMessages.neverRuns, () => activity.hasRun || !activity.hasWork);
     this.#watchRuns(sim, () => (activity.hasRun = true));
     this.#watchProcesses(sim);
     this.#watchInvariants(sim);
     intercept(sim, "inject", (inject, faults) => {
       const before = activity.begun;
       if (search) search.injected += faults.length;
-      else if (faults.length > 0) this.#expect(said.lateFaults, () => activity.begun > before);
-      if (this.#mistakes.length === 0) this.#expect(said.noFaults, () => faults.length > 0);
+      else if (faults.length > 0)
+        this.#expect(mistakeMessages.lateFaults, () => activity.begun > before);
+      if (this.#mistakes.length === 0)
+        this.#expect(mistakeMessages.noFaults, () => faults.length > 0);
       inject(faults);
     });
     intercept(sim, "partition", (partition, ...args) => {
       const before = activity.lost;
-      this.#expect(said.idlePartition, () => activity.lost > before);
+      this.#expect(mistakeMessages.idlePartition, () => activity.lost > before);
       return partition(...args);
     });
     intercept(sim, "at", (at, time, script) => {
       let hasRun = false;
-      this.#expect(said.lateScript, () => hasRun);
+      this.#expect(mistakeMessages.lateScript, () => hasRun);
       at(time, () => {
         hasRun = true;
         return script();
@@ -183,7 +186,7 @@ export class TestAudit implements SimulationObserver {
 
   #watchLink(options: LinkOptions): void {
     this.#report(findLinkMistakes(options));
-    if (options.loss) this.#expect(said.noLoss, () => this.counts.lost > 0);
+    if (options.loss) this.#expect(mistakeMessages.noLoss, () => this.counts.lost > 0);
   }
 
   #watchRuns(sim: Simulation, noteRun: () => void): void {
@@ -192,7 +195,7 @@ export class TestAudit implements SimulationObserver {
       const at = this.#host.locate();
       if (!at || /\bvoid\b/.test(at.text.split("\n")[at.line - 1] ?? "")) return run;
       let isAwaited = false;
-      this.#expect(said.notAwaited, () => isAwaited, at);
+      this.#expect(mistakeMessages.notAwaited, () => isAwaited, at);
       // `await` and `then` read this property.
       const get = (): unknown => {
         isAwaited = true;
@@ -205,7 +208,7 @@ export class TestAudit implements SimulationObserver {
     intercept(sim, "drive", (drive, ...args) => watch(drive(...args)));
     intercept(sim, "runSync", (runSync, options) => {
       noteRun();
-      if (this.#host.isVitest) this.#expect(said.sync, () => false);
+      if (this.#host.isVitest) this.#expect(mistakeMessages.sync, () => false);
       return runSync(options);
     });
   }
@@ -222,11 +225,11 @@ export class TestAudit implements SimulationObserver {
     });
     intercept(sim, "spawn", (spawn, name, factory, options) => {
       spawned.add(name);
-      return spawn(name, this.#watchLives(factory), options);
+      return spawn(name, this.#watchRestarts(factory), options);
     });
   }
 
-  #watchLives<C>(factory: (capabilities: Capabilities) => C): typeof factory {
+  #watchRestarts<C>(factory: (capabilities: Capabilities) => C): typeof factory {
     const at = this.#host.locate();
     const remedy = this.#host.isVitest
       ? "Use the imported name inside the factory, and do not subclass it."
@@ -240,9 +243,9 @@ export class TestAudit implements SimulationObserver {
       let component!: C;
       const copies = this.#host.listCopiesUsed(() => (component = factory(capabilities)));
       if (component && component === previous?.component)
-        this.#expect(said.sameObject, () => false, at);
+        this.#expect(mistakeMessages.sameObject, () => false, at);
       else if ([...copies].some((copy) => previous?.copies.has(copy)))
-        this.#expect(`${said.sameModules} ${remedy}`, () => false, at);
+        this.#expect(`${mistakeMessages.sameModules} ${remedy}`, () => false, at);
       previous = { component, copies };
       return component;
     };
@@ -267,7 +270,7 @@ export class TestAudit implements SimulationObserver {
 
 /** A script that causes no fault may be a deadline, which the solution is not meant to reach. */
 function isDeadline({ at, message }: Mistake): boolean {
-  if (message !== said.lateScript) return false;
+  if (message !== mistakeMessages.lateScript) return false;
   const script = at && findCall(at, "at")?.getText();
   return !/crash|restart|pause|resume|partition|heal|link|inject|send/i.test(script ?? "");
 }
