@@ -1,12 +1,12 @@
 /**
- * Preloaded into the children of scripts/launcher/children.mjs: when the process that started this one is gone, this one's group is told to
- * end. From a thread of its own, since a build waits for its steps without listening.
+ * Preloaded into the children of scripts/launcher/children.mjs: when the parent process is gone, it sends SIGTERM to this process's
+ * group. It polls from a worker thread, because a build may block the main thread.
  * The path must not change: a running site of an earlier release uses it to start the server of an update.
  */
 import { isMainThread, Worker } from "node:worker_threads";
 
 const parent = Number(process.env.RECONCILE_PARENT);
-// Not for what this process starts in turn.
+// This process's own children must not inherit the variable.
 delete process.env.RECONCILE_PARENT;
 
 // On Windows the parent's id never changes, and Node itself ends a process together with its parent.

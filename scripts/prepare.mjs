@@ -1,6 +1,6 @@
 /**
  * npm runs this in every checkout after an install, and before it packs one: for `npm pack`, and for whoever installs from git.
- * Only a package must be built by then; npm says where a package comes from, and says nothing in a checkout.
+ * Only a package needs a build. npm sets npm_package_resolved for a package, and not in a checkout.
  */
 import { ensureInstalled } from "./launcher/install.mjs";
 import { checkNode, handOver } from "./launcher/launch.mjs";

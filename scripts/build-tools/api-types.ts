@@ -1,7 +1,7 @@
 /**
- * Writes build/api/reconcile-api.d.ts: all that a student's code may name besides the language itself, as one text that an
- * editor or a compiler takes without any other file. It declares the module `@reconcile/api` and a lab's globals. Editors fetch
- * the same text, with its comments in their reader's language, under a digest of it (public/_reconcile/api), which build/api/index.json
+ * Writes build/api/reconcile-api.d.ts: the declarations of the module `@reconcile/api` and of a lab's globals, in one file
+ * that needs no other. Editors fetch a copy with comments in the reader's language from
+ * public/_reconcile/api. Each copy is named after its digest, and build/api/index.json lists those
  * names.
  */
 import { existsSync, readdirSync, rmSync } from "node:fs";

@@ -14,7 +14,7 @@ await runOrExit(root, first);
 if (later.length > 0) {
   process.send?.("servable");
   await once(process, "message");
-  // Visitors come first.
+  // The rest gets a lower priority, so that it does not slow down the running site.
   setPriority(Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL));
   await runOrExit(root, later, {
     heading: "Building the rest while the site runs",

@@ -1,4 +1,7 @@
-/** Builds what the capstone's cluster runs on: build/cluster for `npm run cluster`, public/_reconcile/cluster for the page, and the server's replay. */
+/**
+ * Builds the capstone's cluster: build/cluster for `npm run cluster`, public/_reconcile/cluster for
+ * the page, and the server's replay.
+ */
 import path from "node:path";
 import * as api from "@reconcile/api";
 import { bundle } from "@/lib/config/bundle.mjs";

@@ -1,6 +1,6 @@
 /**
- * Builds what grades labs: build/grader (the server's child process) and build/labs/<id> (each lab's bundles and manifest). Only
- * what has changed. Solutions and hidden tests stay in build/, which no web server serves.
+ * Builds the grader and the labs: build/grader (the server's child process) and build/labs/<id> (each lab's bundles and manifest). Only
+ * changed parts are rebuilt. Solutions and hidden tests stay in build/, which no web server serves.
  */
 import { existsSync, readdirSync, rmSync } from "node:fs";
 import { availableParallelism } from "node:os";
@@ -23,8 +23,8 @@ const buildDir = path.join(root, "build");
  * @throws LabError for a lab that cannot be published
  */
 export async function buildLabs(only: readonly string[] = []): Promise<string[]> {
-  const said: string[] = [];
-  if (!course && (await bundleChild(root, buildDir))) said.push("grader/child.mjs");
+  const builtNames: string[] = [];
+  if (!course && (await bundleChild(root, buildDir))) builtNames.push("grader/child.mjs");
   const labs = labIds(root);
   const wanted = (only.length > 0 ? only : labs).filter(isOwnLab);
   // esbuild bundles the next labs on other cores while this process reads the last one.
@@ -41,12 +41,12 @@ export async function buildLabs(only: readonly string[] = []): Promise<string[]>
     availableParallelism(),
   );
   const rebuilt = published.filter(({ fresh }) => fresh).map(({ id }) => `labs/${id}`);
-  said.push(...rebuilt.sort());
+  builtNames.push(...rebuilt.sort());
   writeComparisons(root, wanted);
   await pLimit(availableParallelism()).map(wanted, (id) => writeBreakIt(root, id));
   const built = path.join(buildDir, "labs");
   for (const id of existsSync(built) ? readdirSync(built) : []) {
     if (!labs.includes(id)) rmSync(path.join(built, id), { recursive: true, force: true });
   }
-  return said;
+  return builtNames;
 }

@@ -53,7 +53,7 @@ const vendoredFolder = "dist/compiled";
 export function licenseSection(root: string, shipped: ShippedPackage): string {
   const folder = path.join(root, shipped.folder);
   const read = (file: string) => readFileSync(path.join(folder, file), "utf8").trim();
-  const own = readdirSync(folder, { withFileTypes: true })
+  const ownTexts = readdirSync(folder, { withFileTypes: true })
     .filter((file) => file.isFile() && licenseFile.test(file.name))
     .map((file) => read(file.name));
   const vendored = vendoredLicenses(folder).map((file) => `--- ${file}\n\n${read(file)}`);
@@ -63,8 +63,8 @@ export function licenseSection(root: string, shipped: ShippedPackage): string {
   );
   const title = `${shipped.name} ${shipped.version} (${shipped.license ?? "no license declared"})`;
   // A file that only names a license lacks its disclaimer of warranty.
-  const isWhole = own.some((text) => /warrant/i.test(text));
-  const texts = isWhole ? own : [...own, ...declaredLicense(root, shipped)];
+  const isWhole = ownTexts.some((text) => /warrant/i.test(text));
+  const texts = isWhole ? ownTexts : [...ownTexts, ...declaredLicense(root, shipped)];
   return `${[title, ...texts, ...parts, ...vendored].join("\n\n")}\n`;
 }
 

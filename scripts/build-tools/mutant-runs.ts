@@ -4,7 +4,8 @@ import { digest, readText, writeFileAtomic } from "@/lib/files";
 import type { LabSources } from "@/lib/lab-folder/sources";
 import { knownMistakes, type MutantRuns } from "./known-mistakes";
 
-const recipe = ["scripts/build-tools/known-mistakes.ts", "lib/contract/known-mistakes.ts"];
+/** A change to these files invalidates the cache. */
+const runnerSources = ["scripts/build-tools/known-mistakes.ts", "lib/contract/known-mistakes.ts"];
 
 /**
  * How each mutant of a lab does on its test. The hints and the check both need that, so the
@@ -17,7 +18,7 @@ export async function mutantRuns(
   { mayWrite = true } = {},
 ): Promise<MutantRuns> {
   const inputs = digest(
-    ...recipe.map((file) => readText(path.join(buildDir, "..", file)) ?? ""),
+    ...runnerSources.map((file) => readText(path.join(buildDir, "..", file)) ?? ""),
     JSON.stringify([manifest.version, lab.starter, lab.solution, lab.mutants]),
   );
   const file = path.join(buildDir, "mistakes", `${manifest.id}.json`);

@@ -1,6 +1,6 @@
 /**
- * Builds labs, their types and what browsers get of them, once its parent says so; it has loaded by then all that this takes. Run by
- * watch-labs.ts. A process for each time: a lab's definition, once imported, would not be read again.
+ * Rebuilds the labs, their types and their browser files when its parent, watch-labs.ts, sends a message. Its modules
+ * are loaded by then. Each rebuild needs a new process, because an imported lab definition is never read again.
  */
 import path from "node:path";
 import { labsRebuiltFile } from "@/lib/content/files/watch";
@@ -16,7 +16,7 @@ process.once("message", () => {
   forgetSteps(root);
   void buildLabs()
     .then(async () => {
-      // First what the open page is waiting for.
+      // The sandbox is built first, because an open page is waiting for it.
       await buildSandbox({ keepOld: true });
       writeFileAtomic(path.join(root, labsRebuiltFile), new Date().toISOString());
       buildApiTypes({ keepOld: true });

@@ -11,7 +11,7 @@ import { finished, startNode } from "../launcher/children.mjs";
  */
 export const roomForGarbage = ["--min-semi-space-size=64", "--max-semi-space-size=64"];
 
-/** A command that ended badly; `output` is what it said. */
+/** A command that failed. `output` is what it printed. */
 export class CommandFailed extends Error {
   readonly output: string;
 
@@ -36,12 +36,12 @@ export async function runNode(
     stdio: ["ignore", "pipe", "pipe"],
     env: { ...process.env, NEXT_TELEMETRY_DISABLED: "1", ...env },
   });
-  const [code, said, complained] = await Promise.all([
+  const [code, stdout, stderr] = await Promise.all([
     finished(child),
     text(child.stdout),
     text(child.stderr),
   ]);
-  if (code !== 0) throw new CommandFailed(args.join(" "), `${said}${complained}`.trim());
+  if (code !== 0) throw new CommandFailed(args.join(" "), `${stdout}${stderr}`.trim());
 }
 
 /**

@@ -7,7 +7,7 @@ import { sourceDigests } from "./source-digests";
 /** One part of the build. */
 export interface Step {
   readonly name: string;
-  /** For people who wait for it. */
+  /** The name that the progress output shows. */
   readonly title: string;
   /** Names of the steps before it in the list whose results it reads. */
   readonly after: readonly string[];
@@ -36,13 +36,13 @@ export function outdatedSteps(root: string, steps: readonly Step[]): OutdatedSte
   const digestOf = sourceDigests(root);
   const digests = new Map<string, string>();
   return steps.flatMap((step) => {
-    const last = readRecord(root, step.name);
+    const lastRecord = readRecord(root, step.name);
     const reads = digestOf(step.reads, step.without);
     // The results of other steps follow from those steps' sources.
     const earlier = step.after.map((name) => digests.get(name) ?? "");
-    digests.set(step.name, digest(reads, digestOf(last.bundled), ...earlier));
+    digests.set(step.name, digest(reads, digestOf(lastRecord.bundled), ...earlier));
     const done =
-      last.digest === digests.get(step.name) &&
+      lastRecord.digest === digests.get(step.name) &&
       step.makes.every((made) => existsSync(path.join(root, made)));
     return done ? [] : [{ step, digest: reads }];
   });
@@ -91,10 +91,10 @@ export async function runSteps(
     ended(step, Date.now() - started);
   };
   while (waiting.size > 0 || running.size > 0) {
-    const undone = new Set([...[...waiting].map(({ step }) => step.name), ...running.keys()]);
+    const unfinished = new Set([...[...waiting].map(({ step }) => step.name), ...running.keys()]);
     for (const next of waiting) {
       if (running.size >= atOnce) break;
-      if (next.step.after.some((name) => undone.has(name))) continue;
+      if (next.step.after.some((name) => unfinished.has(name))) continue;
       waiting.delete(next);
       running.set(next.step.name, run(next));
     }
@@ -102,7 +102,7 @@ export async function runSteps(
   }
 }
 
-/** Makes the next build do every step anew: for whoever writes results of single steps by other ways. */
+/** Makes the next build run every step. Code that writes a step's results outside the build must call this. */
 export function forgetSteps(root: string): void {
   rmSync(path.dirname(recordOf(root, "any")), { recursive: true, force: true });
 }
@@ -125,13 +125,13 @@ function writeRecord(
     .filter((file) => !isOutput(file) && existsSync(path.join(root, file)))
     .sort();
   const earlier = step.after.map((name) => readRecord(root, name).digest);
-  const all = digest(reads, sourceDigests(root)(bundled), ...earlier);
+  const sourcesDigest = digest(reads, sourceDigests(root)(bundled), ...earlier);
   // A file that was saved meanwhile may be newer than what the bundler read, so the step stays due.
   const times = bundled.map((file) => Math.floor(statSync(path.join(root, file)).mtimeMs));
   const wasSaved = times.some((time) => time > started && time <= Date.now());
   writeFileAtomic(
     recordOf(root, step.name),
-    [wasSaved ? "unfinished" : all, ...bundled].join("\n"),
+    [wasSaved ? "unfinished" : sourcesDigest, ...bundled].join("\n"),
   );
 }
 

@@ -5,19 +5,22 @@ import { runCompiler } from "./run-node";
 import type { Step } from "./run-steps";
 import { root } from "../launcher/root.mjs";
 
-/** What every step depends on: versions of the libraries, and how imports are resolved. */
-const project = ["package.json", "package-lock.json", "tsconfig.json", "tsconfig.paths.json"];
+/** The files that fix the libraries' versions and how imports are resolved. */
+const projectFiles = ["package.json", "package-lock.json", "tsconfig.json", "tsconfig.paths.json"];
 /** A digest of this folder is part of each version that the build publishes. */
-const compiler = "lib/grader/compile";
+const compilerFolder = "lib/grader/compile";
 const notInBundles = /\.(mdx|patch)$|\/(en|zh)\.md$|\/survivors\.txt$/;
 
-/** The build. Of those that could begin, the first in the list does: the longest way to the end comes first. */
+/**
+ * The steps of the build. Of the steps that are ready, the first in this list starts, so the longest
+ * chain comes first.
+ */
 export const steps: readonly Step[] = [
   {
     name: "database",
     title: "database client",
     after: [],
-    reads: [...project, "prisma"],
+    reads: [...projectFiles, "prisma"],
     makes: ["lib/db/generated/sqlite", "lib/db/generated/postgresql"],
     run: createScriptRunner("prisma.ts"),
   },
@@ -28,7 +31,7 @@ export const steps: readonly Step[] = [
     after: ["database"],
     // Next does not say which files it has bundled.
     reads: [
-      ...project,
+      ...projectFiles,
       "app",
       "cluster",
       "labs",
@@ -54,7 +57,7 @@ export const steps: readonly Step[] = [
     name: "types",
     title: "types for the editor",
     after: [],
-    reads: [...project, "labs/api", "lib/sim"],
+    reads: [...projectFiles, "labs/api", "lib/sim"],
     makes: ["build/api/index.json", "public/_reconcile/api"],
     run: createScriptRunner("api-types.ts"),
   },
@@ -71,8 +74,8 @@ export const steps: readonly Step[] = [
     title: "the capstone's cluster",
     after: [],
     reads: [
-      ...project,
-      compiler,
+      ...projectFiles,
+      compilerFolder,
       "labs",
       "cluster/kubernetes/apiserver/openapi/kubernetes-types.json",
       // Naming them changes the digest when a mission gets another bug, but not when its text changes.
@@ -117,7 +120,7 @@ export const steps: readonly Step[] = [
     name: "editor",
     title: "editor",
     after: [],
-    reads: project,
+    reads: projectFiles,
     makes: ["public/_reconcile/monaco"],
     run: createScriptRunner("editor.ts"),
   },
@@ -125,7 +128,7 @@ export const steps: readonly Step[] = [
     name: "formulas",
     title: "fonts for formulas",
     after: [],
-    reads: project,
+    reads: projectFiles,
     makes: ["public/_reconcile/formulas"],
     run: createScriptRunner("formula-styles.ts"),
   },
@@ -133,7 +136,7 @@ export const steps: readonly Step[] = [
     name: "roster",
     title: "roster reader",
     after: [],
-    reads: project,
+    reads: projectFiles,
     makes: ["build/roster/reader.mjs"],
     run: createScriptRunner("roster-reader.ts"),
   },
@@ -141,7 +144,7 @@ export const steps: readonly Step[] = [
     name: "highlighter",
     title: "highlighter for students' code",
     after: [],
-    reads: project,
+    reads: projectFiles,
     makes: ["build/grader/highlighter.mjs"],
     run: createScriptRunner("highlighter.ts"),
   },
@@ -149,7 +152,7 @@ export const steps: readonly Step[] = [
     name: "tools",
     title: "tools for courses",
     after: [],
-    reads: [...project, compiler],
+    reads: [...projectFiles, compilerFolder],
     makes: ["build/tools/digests.json"],
     run: createScriptRunner("tools.ts"),
     canWait: true,
@@ -158,7 +161,7 @@ export const steps: readonly Step[] = [
     name: "student",
     title: "package for students",
     after: ["labs"],
-    reads: [...project, "scripts/launcher", "scripts/reconcile.mjs"],
+    reads: [...projectFiles, "scripts/launcher", "scripts/reconcile.mjs"],
     makes: [studentPackagePath],
     run: createScriptRunner("student-package.ts"),
     canWait: true,
@@ -198,14 +201,14 @@ export function labsStep(only: readonly string[] = []): Step {
     name: "labs",
     title: "labs and the server's grader",
     after: [],
-    reads: [...project, compiler, "labs", ...named],
+    reads: [...projectFiles, compilerFolder, "labs", ...named],
     without: notInBundles,
     makes: ["build/labs", "build/grader/child.mjs"],
     run: createScriptRunner("labs-step.ts", ...only),
   };
 }
 
-/** Some of the steps, with all that they come after. */
+/** The named steps, and all the steps that they depend on. */
 export function stepsFor(names: readonly string[], all = steps): Step[] {
   const wanted = new Set(names);
   for (const { name, after } of [...all].reverse()) {

@@ -41,9 +41,9 @@ const shippedFolders = [
 const notShipped =
   /\.(type-)?test\.|\/(testing|__fixtures__)[/.]|^lib\/grader\/(publish\/engine|under-vitest)\//;
 /** The build copies files from these, and no source imports them. */
-const copied = ["monaco-editor", "@kubernetes/client-node"];
+const copiedPackages = ["monaco-editor", "@kubernetes/client-node"];
 /** The native libraries of sharp, which web.ts removes from the server. */
-const removed = /^@img\//;
+const removedPackages = /^@img\//;
 /** A style sheet names a font by its path. */
 const urlPattern = /url\("[./]*node_modules\/((?:@[\w.-]+\/)?[\w.-]+)/g;
 const importPattern =
@@ -61,7 +61,7 @@ export function shippedPackages(root: string): ShippedPackage[] {
     if (!entry)
       return from ? visit(name, from.replace(/\/?node_modules\/(@[^/]+\/)?[^/]+$/, "")) : undefined;
     const id = `${entry.name ?? name}@${entry.version}`;
-    if (removed.test(name) || found.has(id) || !existsSync(path.join(root, folder))) return;
+    if (removedPackages.test(name) || found.has(id) || !existsSync(path.join(root, folder))) return;
     found.set(id, {
       name: entry.name ?? name,
       version: entry.version,
@@ -73,7 +73,7 @@ export function shippedPackages(root: string): ShippedPackage[] {
   };
   for (const name of [
     ...Object.keys(packages[""]?.dependencies ?? {}),
-    ...copied,
+    ...copiedPackages,
     ...importedPackages(root),
   ])
     visit(name, "");

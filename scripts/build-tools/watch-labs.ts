@@ -14,44 +14,47 @@ const isLabSource = (file: string) => /\.([cm]?[jt]s|json|yaml)$|README[.\w]*\.m
 const labs = new WatchedTree(root, ["labs"], isLabSource);
 const platform = new WatchedTree(root, platformFolders, isSource);
 
-let running = false;
-let again = false;
-let ready = nextBuilder();
+let isRebuilding = false;
+let hasPendingChanges = false;
+let builder = startBuilder();
 
 for (const tree of [labs, platform]) tree.refresh();
 const folders = ["labs", ...platformFolders].map((folder) => path.join(root, folder));
 watchFolders(folders, intervalMs, () => {
   const [inLabs, inPlatform] = [labs, platform].map((tree) => tree.hasChanged());
-  if (inPlatform) renew();
+  if (inPlatform) replaceBuilder();
   if (inLabs || inPlatform) rebuild();
 });
 
-/** One rebuild at a time; changes during it cause one more. The next builder loads while nothing is to be done. */
+/**
+ * Runs one rebuild at a time. Changes during a rebuild cause one more. The next builder is started
+ * early, so that it loads while idle.
+ */
 function rebuild(): void {
-  if (running) {
-    again = true;
+  if (isRebuilding) {
+    hasPendingChanges = true;
     return;
   }
-  running = true;
-  ready.once("exit", () => {
-    running = false;
-    ready = nextBuilder();
-    if (again) {
-      again = false;
+  isRebuilding = true;
+  builder.once("exit", () => {
+    isRebuilding = false;
+    builder = startBuilder();
+    if (hasPendingChanges) {
+      hasPendingChanges = false;
       rebuild();
     }
   });
-  ready.send("build");
+  builder.send("build");
 }
 
 /** Replaces the waiting builder, which has loaded code that has changed since. */
-function renew(): void {
-  if (running) return;
-  ready.kill();
-  ready = nextBuilder();
+function replaceBuilder(): void {
+  if (isRebuilding) return;
+  builder.kill();
+  builder = startBuilder();
 }
 
-function nextBuilder(): ChildProcess {
+function startBuilder(): ChildProcess {
   return fork(path.join(import.meta.dirname, "rebuild-labs.ts"), {
     cwd: root,
     execArgv: ["--import", "tsx"],

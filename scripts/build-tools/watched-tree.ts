@@ -6,13 +6,13 @@ import { sourceFiles } from "./project-files";
 export class WatchedTree {
   readonly #root: string;
   readonly #names: readonly string[];
-  readonly #matters: (file: string) => boolean;
+  readonly #isWatched: (file: string) => boolean;
   #snapshots: Map<string, FileSnapshot> | undefined;
 
-  constructor(root: string, names: readonly string[], matters = (_file: string) => true) {
+  constructor(root: string, names: readonly string[], isWatched = (_file: string) => true) {
     this.#root = root;
     this.#names = names;
-    this.#matters = matters;
+    this.#isWatched = isWatched;
   }
 
   /** As of the last {@link refresh}. A file keeps its buffer while it is unchanged. */
@@ -25,14 +25,16 @@ export class WatchedTree {
   refresh(): boolean {
     const before = this.#snapshots;
     this.#snapshots = undefined;
-    const now = new Map<string, FileSnapshot>();
+    const current = new Map<string, FileSnapshot>();
     const listed = sourceFiles(this.#root, this.#names, { hidden: false });
-    for (const file of listed.filter(this.#matters)) {
+    for (const file of listed.filter(this.#isWatched)) {
       const known = before?.get(file);
-      now.set(file, known?.isCurrent() ? known : new FileSnapshot(path.join(this.#root, file)));
+      current.set(file, known?.isCurrent() ? known : new FileSnapshot(path.join(this.#root, file)));
     }
-    this.#snapshots = now;
-    return before?.size !== now.size || [...now].some(([file, one]) => before.get(file) !== one);
+    this.#snapshots = current;
+    return (
+      before?.size !== current.size || [...current].some(([file, one]) => before.get(file) !== one)
+    );
   }
 
   /** Like {@link refresh}, but it waits out a file that cannot be read, such as a locked one. */

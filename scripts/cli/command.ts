@@ -43,29 +43,31 @@ export function command(
     .configureOutput({ outputError: (error, write) => write(`${translate(error)}${hint()}\n`) })
     .exitOverride(({ exitCode }) => process.exit(exitCode && 2))
     .hook("preAction", () =>
-      provide(name, typeof needs === "function" ? needs(self.opts()) : needs),
+      prepareNeeds(name, typeof needs === "function" ? needs(self.opts()) : needs),
     );
 }
 
-function provide(name: string, { settings, course, checkout }: Needs): Promise<void> | void {
+function prepareNeeds(name: string, { settings, course, checkout }: Needs): Promise<void> | void {
   if (checkout && !isCheckout)
     fail(`${name} needs a git checkout of Reconcile, for its development tools.`);
   const shell = { ...process.env };
   if (settings) checkSettings(settings);
   else if (settings !== false) loadSettings();
   // A site's commands do their work in child processes, which get these anyway.
-  const isLate = Object.entries(nodeSettings()).some(([key, value]) => value !== shell[key]);
-  if (isLate && course !== "site") return restart(shell);
+  const hasNewNodeSettings = Object.entries(nodeSettings()).some(
+    ([key, value]) => value !== shell[key],
+  );
+  if (hasNewNodeSettings && course !== "site") return restart(shell);
   if (!course || process.env.RECONCILE_IN_COURSE) return;
-  const own = currentCourse();
-  if (!own && !isCheckout && course !== "optional")
+  const ownCourse = currentCourse();
+  if (!ownCourse && !isCheckout && course !== "optional")
     fail(
       `${name} works on a course of your own, and this folder has no content/course.yaml.\nGo to your course's folder, or create one: ${startCommand} new course <folder>`,
     );
-  if (!own || course === "site") return;
+  if (!ownCourse || course === "site") return;
   const task = { kind: "command", use: course, checkout, args: process.argv.slice(2) } as const;
   return import("../shared/course/run").then(async ({ runForCourse }) =>
-    process.exit(await runForCourse(own, task)),
+    process.exit(await runForCourse(ownCourse, task)),
   );
 }
 

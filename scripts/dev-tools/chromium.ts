@@ -5,13 +5,22 @@ import { isExecutable } from "../shared/find-program";
 import { root } from "../launcher/root.mjs";
 import { chromiumFlags } from "./chromium-flags";
 
-/** Without a window's own interface, which a whole browser draws for each page though nobody sees it, a page costs a third. */
-const shell = "chromium-headless-shell";
-const names = [shell, "chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
+/**
+ * The headless shell is preferred: it draws no window, so a page costs a third of what it does in a
+ * full browser.
+ */
+const headlessShell = "chromium-headless-shell";
+const names = [
+  headlessShell,
+  "chromium",
+  "chromium-browser",
+  "google-chrome",
+  "google-chrome-stable",
+];
 const onWindows = ["Google/Chrome/Application/chrome.exe", "Microsoft/Edge/Application/msedge.exe"];
 
 /**
- * The path of a Chromium to test with: what CHROMIUM_PATH names, one on the PATH or in its usual places, Playwright's
+ * The path of a Chromium to test with: the one that CHROMIUM_PATH names, one on the PATH or in its usual places, Playwright's
  * own, or one installed now (through apt where this is Debian and we are root, else through Playwright).
  *
  * @throws Error that says what to do, when there is none and none can be installed
@@ -23,14 +32,14 @@ export function findChromium(): string {
       throw new Error(`CHROMIUM_PATH names ${named}, which is not an executable file.`);
     return named;
   }
-  const found = installed();
+  const found = findInstalled();
   if (found) return found;
   console.error("  No Chromium found; installing one …");
   const attempts: [string, string[]][] =
     process.getuid?.() === 0 && isOnPath("apt-get")
       ? [
           ["apt-get", ["update", "-qq"]],
-          ["apt-get", ["install", "-y", "-qq", shell]],
+          ["apt-get", ["install", "-y", "-qq", headlessShell]],
           ["apt-get", ["install", "-y", "-qq", "chromium"]],
         ]
       : [
@@ -43,20 +52,20 @@ export function findChromium(): string {
             ],
           ],
         ];
-  let now: string | undefined;
+  let afterInstall: string | undefined;
   for (const [command, args] of attempts) {
     spawnSync(command, args, {
       stdio: ["ignore", "ignore", "inherit"],
       env: { ...process.env, DEBIAN_FRONTEND: "noninteractive" },
     });
-    now = installed();
-    if (now) break;
+    afterInstall = findInstalled();
+    if (afterInstall) break;
   }
-  if (!now)
+  if (!afterInstall)
     throw new Error(
       "The browser tests need a Chromium. Install one (Debian: apt-get install chromium) or set the environment variable CHROMIUM_PATH to its path.",
     );
-  return now;
+  return afterInstall;
 }
 
 /** Starts that Chromium with the flags for tests. */
@@ -64,7 +73,7 @@ export function launchChromium(): Promise<Browser> {
   return chromium.launch({ executablePath: findChromium(), args: chromiumFlags });
 }
 
-function installed(): string | undefined {
+function findInstalled(): string | undefined {
   const candidates = [
     ...names.flatMap((name) => pathFolders().map((folder) => path.join(folder, name))),
     "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",

@@ -1,7 +1,7 @@
 /**
- * npm run new-migration -- <name>: writes what prisma/schema.prisma says beyond the newest migration as a new one for
- * each provider; prisma/migrations/schema.prisma is the model as the newest one left it. PostgreSQL's half starts a
- * throw-away server, so its package must be installed.
+ * npm run new-migration -- <name>: writes the changes in prisma/schema.prisma as a new migration for
+ * each provider. prisma/migrations/schema.prisma is the schema as of the newest migration. PostgreSQL's SQL needs a
+ * temporary server, so its package must be installed.
  */
 import { copyFileSync, mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
@@ -33,11 +33,12 @@ async function sqlFor(provider: Provider): Promise<string> {
   }
 }
 
-// All is known before anything is written: a migration for one provider only would be half a change.
-const written = await Promise.all(
+// All SQL is generated before any is written, so that a failure cannot leave a migration for only
+// one provider.
+const migrations = await Promise.all(
   providers.map(async (provider) => ({ provider, sql: await sqlFor(provider) })),
 );
-for (const { provider, sql } of written) {
+for (const { provider, sql } of migrations) {
   if (sql === "") {
     console.log(`${provider}: nothing to do`);
     continue;

@@ -83,15 +83,15 @@ if (!kubeconfig || !program) throw new Error("usage: record-types.ts KUBECONFIG 
 const published = publishedSchemas(kubeconfig);
 const messages = embeddedMessages(readFileSync(program));
 
-const plain = (name: string) => name.replace(/\W/g, "").toLowerCase();
+const normalizeName = (name: string) => name.replace(/\W/g, "").toLowerCase();
 
 /** The path to a JSON field. It is longer than one if JSON inlines the struct that has the field. */
 function fieldsTo(name: string, message: string, json: Schemas): FieldDescriptorProto[] {
   const { field: fields = [] } = messages.get(message) ?? {};
-  const own = fields.find((one) => plain(one.name) === plain(name));
-  if (own) return [own];
-  const named = Object.keys(json).map(plain);
-  for (const inlined of fields.filter((one) => !named.includes(plain(one.name)))) {
+  const directField = fields.find((one) => normalizeName(one.name) === normalizeName(name));
+  if (directField) return [directField];
+  const named = Object.keys(json).map(normalizeName);
+  for (const inlined of fields.filter((one) => !named.includes(normalizeName(one.name)))) {
     const rest = fieldsTo(name, inlined.typeName, json);
     if (rest.length > 0) return [inlined, ...rest];
   }

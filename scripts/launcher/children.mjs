@@ -1,6 +1,6 @@
 /**
- * Child processes that end with this one, whatever ends it: a signal to this process alone, to npm, or to the whole group; or a
- * kill that leaves it no time. Each child leads a process group of its own, so that its own children are reached as well.
+ * Child processes that end with this one, whether by a signal to this process alone, to npm or to the whole group, or by
+ * SIGKILL. Each child leads a process group of its own, so that its own children are reached as well.
  *
  * Windows has neither groups nor signals: `kill` ends a process on the spot. There the console itself passes Ctrl+C to every
  * process, a server is asked to stop by a message, and Node ends all children when their parent exits.
@@ -14,9 +14,10 @@ const windows = process.platform === "win32";
 /** Windows reports Ctrl+Break as SIGBREAK, and a closed console window as SIGHUP. */
 const stopSignals = ["SIGINT", "SIGTERM", ...(windows ? ["SIGBREAK", "SIGHUP"] : [])];
 const guard = pathToFileURL(path.join(import.meta.dirname, "..", "end-with-parent.mjs")).href;
-/** Before an install or a build that was asked to end is ended, in ms. */
-const patienceMs = 5_000;
+/** How long an install or a build may take to stop before it is killed. */
+const gracePeriodMs = 5_000;
 const running = new Set();
+/** The children that were passed to {@link finished}. */
 const tasks = new Set();
 let stoppedBy;
 
@@ -27,7 +28,7 @@ export function stopSignal() {
 
 /** Starts a command. Signals to this process are passed on to it and to all that it started. */
 export function startChild(command, args, options = {}) {
-  listen();
+  listenForSignals();
   const child = spawn(command, args, { detached: !windows, ...options });
   running.add(child);
   child.once("exit", () => running.delete(child));
@@ -56,7 +57,10 @@ export function stopChild(child) {
   else if (child.connected) child.send("stop", () => undefined);
 }
 
-/** Resolves to the exit code of a child that has work to do; if this process was asked to end meanwhile, it ends then. */
+/**
+ * Resolves to a child's exit code. If this process got a stop signal meanwhile, it exits when the
+ * child does.
+ */
 export function finished(child) {
   tasks.add(child);
   return new Promise((resolve) => {
@@ -76,13 +80,13 @@ export function moveToBackground(child) {
   tasks.delete(child);
 }
 
-/** What shells expect of a command that a signal cut short. */
+/** The exit code that shells expect after a signal: 128 plus the number of SIGINT or SIGTERM. */
 function exitCode() {
   return stoppedBy === "SIGINT" ? 130 : 143;
 }
 
 let listening = false;
-function listen() {
+function listenForSignals() {
   if (listening) return;
   listening = true;
   for (const signal of stopSignals) process.on(signal, () => stopChildren(signal));
@@ -90,14 +94,14 @@ function listen() {
 }
 
 function stopChildren(signal) {
-  // Ctrl+C and npm may both say it; the first one counts.
+  // Both the terminal and npm may send a signal. Only the first counts.
   if (stoppedBy) return;
   stoppedBy = signal;
   if (running.size === 0) process.exit(exitCode());
   for (const child of running) signalChild(child, signal);
   setTimeout(() => {
     for (const child of tasks) signalChild(child, "SIGKILL");
-  }, patienceMs).unref();
+  }, gracePeriodMs).unref();
 }
 
 /** Sends a signal to a child and to all that it started. */
@@ -111,7 +115,10 @@ export function signalChild(child, signal) {
 }
 
 let watchesNpm = false;
-/** npm passes a signal to the shell that it started, not to us behind it, and a killed npm tells nobody. */
+/**
+ * Ends this process when npm does. It polls, because npm signals only the shell that it started, and
+ * a killed npm signals nobody.
+ */
 export function endWithNpm() {
   if (watchesNpm || !process.env.npm_lifecycle_event) return;
   watchesNpm = true;
@@ -125,7 +132,10 @@ export function endWithNpm() {
   }, 250).unref();
 }
 
-/** From Linux's /proc; undefined elsewhere, where the shell does not stay between npm and its command. */
+/**
+ * Reads a process's parent from Linux's /proc. It is undefined on other systems, where no shell
+ * stays between npm and its command.
+ */
 function parentOf(pid) {
   const stat = read(`/proc/${pid}/stat`);
   return stat && Number(stat.slice(stat.lastIndexOf(")") + 2).split(" ")[1]);

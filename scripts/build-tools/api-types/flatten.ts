@@ -8,14 +8,14 @@ const emitOptions: ts.CompilerOptions = {
   strict: true,
   verbatimModuleSyntax: true,
   declaration: true,
-  // Each file for itself: what is exported says its type.
+  // Each file is compiled alone, so every export needs an explicit type.
   isolatedDeclarations: true,
 };
 
 /**
- * Collects what `entry` exports into one run of declarations, with their comments, in the order in which `entry` names the
- * files; and the types that those mention, wherever they are. Whatever is left of a file in its declarations must be exported:
- * an error names the place of what is not, and of a name that two files declare.
+ * Joins the declarations of `entry` and of the files that it imports, with their comments, in the order of the
+ * imports. Throws an error that names the file if a declaration is not exported,
+ * or if two files declare the same name.
  */
 export function flattenDeclarations({ root, entry }: { root: string; entry: string }): string {
   const declared = new Map<string, string>();
@@ -27,7 +27,7 @@ export function flattenDeclarations({ root, entry }: { root: string; entry: stri
     if (texts.has(file)) return;
     texts.set(file, "");
     const source = declarationsOf(file);
-    const own = source.statements.map((statement) => {
+    const statementTexts = source.statements.map((statement) => {
       if (!ts.isImportDeclaration(statement) && !ts.isExportDeclaration(statement))
         return publicText(statement, source, file);
       const specifier = statement.moduleSpecifier;
@@ -35,7 +35,7 @@ export function flattenDeclarations({ root, entry }: { root: string; entry: stri
         visit(resolve(specifier.text, file));
       return "";
     });
-    texts.set(file, own.join(""));
+    texts.set(file, statementTexts.join(""));
   }
 
   function publicText(statement: ts.Statement, source: ts.SourceFile, file: string): string {

@@ -12,14 +12,17 @@ export function callLines(
   erasedMap: string,
   start: number,
 ): number[] {
-  const [last, first] = [minified.map, erasedMap].map((map) => new SourceMap(JSON.parse(map)));
+  const [minifyMap, eraseMap] = [minified.map, erasedMap].map(
+    (map) => new SourceMap(JSON.parse(map)),
+  );
   const pairs: number[] = [];
   let lineStart = start;
   for (const [row, text] of minified.code.split("\n").entries()) {
+    // The pattern matches the name in `name(`, and in `(0, module.name)(`.
     for (const { index } of text.matchAll(/[\w$#]+(?=\)?\()/g)) {
-      const erased = last!.findEntry(row, index) as Partial<SourceMapping>;
+      const erased = minifyMap!.findEntry(row, index) as Partial<SourceMapping>;
       if (erased.originalLine === undefined) continue;
-      const source = first!.findEntry(erased.originalLine, erased.originalColumn ?? 0);
+      const source = eraseMap!.findEntry(erased.originalLine, erased.originalColumn ?? 0);
       const line = ((source as Partial<SourceMapping>).originalLine ?? -1) + 1;
       if (line > 0 && line !== pairs.at(-1)) pairs.push(lineStart + index, line);
     }

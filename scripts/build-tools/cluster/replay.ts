@@ -6,7 +6,7 @@ import { bundleLab } from "@/lib/grader/publish/bundle-lab";
 import { writeFileAtomic } from "@/lib/files";
 import { withoutOwnPrograms } from "./cluster-bundle";
 
-/** Only people read them. */
+/** Drops the schemas' descriptions, which a replay does not need. */
 const withoutDescriptions = (key: string, value: unknown) =>
   key === "description" && typeof value === "string" ? undefined : value;
 

@@ -2,10 +2,10 @@ import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import type { Schema, Schemas } from "@/cluster/kubernetes/apiserver/openapi/schema";
 
-const unescaped = (text: string | undefined) => text?.replace(/\\(.)/g, "$1");
+const removeBackslashes = (text: string | undefined) => text?.replace(/\\(.)/g, "$1");
 
 /** Adds the descriptions in the official JavaScript client's model of a type (Apache-2.0), if it has one. */
-function described(models: string, name: string, schema: Schema): Schema {
+function addDescriptions(models: string, name: string, schema: Schema): Schema {
   const [group, version, type] = name
     .split(".")
     .slice(-3)
@@ -15,16 +15,17 @@ function described(models: string, name: string, schema: Schema): Schema {
     .find(existsSync);
   if (!file || !schema.properties) return schema;
   const text = readFileSync(file, "utf8");
+  // In the model, a field's description is the last line of the comment above its quoted name.
   const fields = new Map(
     [...text.matchAll(/\* (.*)\n\s*\*\/\n\s*'_?(\w+)'/g)].map(([, words, field]) => [field, words]),
   );
   return {
     ...schema,
-    description: unescaped(/\* (.*)\n\*\/\nexport/.exec(text)?.[1]),
+    description: removeBackslashes(/\* (.*)\n\*\/\nexport/.exec(text)?.[1]),
     properties: Object.fromEntries(
       Object.entries(schema.properties).map(([field, facts]) => [
         field,
-        { ...facts, description: unescaped(fields.get(field)) },
+        { ...facts, description: removeBackslashes(fields.get(field)) },
       ]),
     ),
   };
@@ -37,7 +38,7 @@ export function readSchemas(root: string): Schemas {
   return Object.fromEntries(
     Object.entries(JSON.parse(readFileSync(file, "utf8")) as Schemas).map(([name, schema]) => [
       name,
-      described(models, name, schema),
+      addDescriptions(models, name, schema),
     ]),
   );
 }

@@ -5,9 +5,10 @@ import { publicImports, releasedImports } from "./public-imports.mjs";
 import { survivesTranslation } from "./translation.mjs";
 import { windowsRules } from "./windows.mjs";
 
-const ofNavigator =
+// Browsers offer these members only in a secure context: on https or localhost.
+const secureNavigatorMembers =
   /^(bluetooth|canShare|clearAppBadge|clipboard|credentials|deviceMemory|geolocation|getBattery|gpu|hid|keyboard|locks|login|mediaDevices|registerProtocolHandler|requestMediaKeySystemAccess|requestMIDIAccess|serial|serviceWorker|setAppBadge|share|storage|storageBuckets|usb|userAgentData|virtualKeyboard|wakeLock|xr)$/;
-const ofAnything =
+const otherSecureMembers =
   /^(audioWorklet|cookieStore|getCoalescedEvents|measureUserAgentSpecificMemory|randomUUID|setSinkId|showDirectoryPicker|showOpenFilePicker|showSaveFilePicker|subtle)$/;
 
 export default {
@@ -20,14 +21,14 @@ export default {
     "released-imports": releasedImports,
     "survives-translation": survivesTranslation,
     ...windowsRules,
-    // A classroom opens the site as http://192.168…. What a page can do without, it may use after asking whether it is there:
-    // such a place disables the rule for its line and says so.
+    // A classroom may open the site as http://192.168…. A page may still use an optional feature after testing for it.
+    // Such a line disables this rule, and says why.
     "works-over-http": forbid(
       [
-        `MemberExpression[property.name=${ofNavigator}]:matches([object.name="navigator"], [object.property.name="navigator"])`,
-        `VariableDeclarator:matches([init.name="navigator"], [init.property.name="navigator"]) > ObjectPattern > Property[key.name=${ofNavigator}]`,
-        `MemberExpression[property.name=${ofAnything}]`,
-        `ObjectPattern > Property[key.name=${ofAnything}]`,
+        `MemberExpression[property.name=${secureNavigatorMembers}]:matches([object.name="navigator"], [object.property.name="navigator"])`,
+        `VariableDeclarator:matches([init.name="navigator"], [init.property.name="navigator"]) > ObjectPattern > Property[key.name=${secureNavigatorMembers}]`,
+        `MemberExpression[property.name=${otherSecureMembers}]`,
+        `ObjectPattern > Property[key.name=${otherSecureMembers}]`,
       ],
       "Browsers offer this on https and localhost only. lib/browser has what works everywhere (randomId, copyText).",
     ),

@@ -34,13 +34,13 @@ export interface CheckoutChecks extends Checks {
 /** `npm test` plays one in this many missions, always the same ones. */
 const quickMissionShare = 10;
 
-const each = (kind: Kind, files: readonly string[]): Check[] =>
+const createChecks = (kind: Kind, files: readonly string[]): Check[] =>
   files.map((file) => ({ kind, file }));
 
 export function findChecks(root: string): CheckoutChecks {
   const files = sourceFiles(root);
   const matching = (pattern: RegExp) => files.filter((file) => pattern.test(file));
-  const tests = (runner: "unit" | "e2e", pattern: RegExp): Checks => {
+  const findTests = (runner: "unit" | "e2e", pattern: RegExp): Checks => {
     const all = matching(pattern);
     const quick = all.filter((file) => !isSlowFile(file));
     const marked = quick.filter((file) =>
@@ -48,38 +48,38 @@ export function findChecks(root: string): CheckoutChecks {
     );
     const repeated = all.filter((file) => otherNodePaths.some((start) => file.startsWith(start)));
     return {
-      quick: each(`${runner}-quick`, quick),
+      quick: createChecks(`${runner}-quick`, quick),
       slow: [
         ...all.filter(isSlowFile).map((file): Check => {
           return { kind: file.includes(".browser.") ? "unit-browser" : runner, file };
         }),
-        ...each(`${runner}-marked`, marked),
-        ...each(`${runner}-other-node`, repeated),
+        ...createChecks(`${runner}-marked`, marked),
+        ...createChecks(`${runner}-other-node`, repeated),
       ],
     };
   };
-  const unit = tests("unit", /\.test\.tsx?$/);
-  const e2e = tests("e2e", /^tests\/e2e\/.*\.spec\.ts$/);
+  const unit = findTests("unit", /\.test\.tsx?$/);
+  const e2e = findTests("e2e", /^tests\/e2e\/.*\.spec\.ts$/);
   const missions = matching(/^content\/.*\/missions\/[^/]+\/mission\.yaml$/);
   const sample = missions.filter((_, index) => index % quickMissionShare === 0);
-  const whole = ["assets", "types", "lint", "content", "build"] as const;
+  const checkoutKinds = ["assets", "types", "lint", "content", "build"] as const;
   const conformance: Check[] = [{ kind: "conformance" }];
   const hasData = expectsData(root);
   return {
     withoutData: hasData ? [] : conformance,
     quick: [
-      ...whole.map((kind) => ({ kind })),
+      ...checkoutKinds.map((kind) => ({ kind })),
       ...(hasData ? conformance : []),
       { kind: "labs-quick" },
-      ...each("missions-quick", sample),
+      ...createChecks("missions-quick", sample),
       ...unit.quick,
       ...e2e.quick,
     ],
     slow: [
       { kind: "format" },
       { kind: "replays" },
-      ...each("labs-deep", matching(/^labs\/[^/]+\/lab\.ts$/)),
-      ...each("missions-deep", missions),
+      ...createChecks("labs-deep", matching(/^labs\/[^/]+\/lab\.ts$/)),
+      ...createChecks("missions-deep", missions),
       ...unit.slow,
       ...e2e.slow,
     ],

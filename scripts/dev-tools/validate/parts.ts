@@ -33,7 +33,7 @@ type MakeParts = (...args: Parameters<MakePart>) => Part | Part[];
 type Tests = "all" | "marked" | "unmarked";
 
 const node = process.execPath;
-const local = (file: string) => path.join(root, "node_modules", file);
+const inNodeModules = (file: string) => path.join(root, "node_modules", file);
 const progressReporter = "./scripts/dev-tools/validate/progress-reporter.ts";
 const titlePatterns = { marked: slowMark, unmarked: quickTitlePattern };
 
@@ -45,7 +45,13 @@ function vitest(tests: Tests, binary = node): MakePart {
       : tests === "marked";
   return (files, results) => ({
     command: [
-      ...[binary, local("vitest/vitest.mjs"), "run", "--reporter=default", "--reporter=json"],
+      ...[
+        binary,
+        inNodeModules("vitest/vitest.mjs"),
+        "run",
+        "--reporter=default",
+        "--reporter=json",
+      ],
       ...[`--reporter=${progressReporter}`, `--outputFile.json=${results}.json`],
       ...(tests === "marked" ? [`--testNamePattern=${slowMark}`] : []),
       // Without paths, Vitest's configuration selects the quick tests.
@@ -59,7 +65,7 @@ function vitest(tests: Tests, binary = node): MakePart {
 function playwright(tests: Tests, binary = node): MakePart {
   return (files, results) => ({
     command: [
-      ...[binary, local("@playwright/test/cli.js"), "test"],
+      ...[binary, inNodeModules("@playwright/test/cli.js"), "test"],
       // Playwright empties the output folder, so each part has its own.
       ...[`--reporter=list,json,${progressReporter}`, `--output=${results}`],
       ...(tests === "all" ? [] : [`--grep=${titlePatterns[tests]}`]),
@@ -91,7 +97,7 @@ const reconcile = (...args: string[]): Part => ({
 });
 
 /** A part whose output ends with `N passed, N failed`. */
-const counted = (part: Part): Part => ({
+const withCountLine = (part: Part): Part => ({
   ...part,
   count: parseCountLine,
   inBackground: true,
@@ -100,14 +106,19 @@ const counted = (part: Part): Part => ({
 function check(...flags: string[]): MakePart {
   const idOf = (file: string) => path.basename(path.dirname(file));
   return (files) => ({
-    ...counted(reconcile("check", ...flags, ...files.map(idOf))),
+    ...withCountLine(reconcile("check", ...flags, ...files.map(idOf))),
     failures: failedFindings,
   });
 }
 
 const format: MakePart = () => ({
   command: [
-    ...[node, ...shortLivedFlags, "--min-semi-space-size=64", local("prettier/bin/prettier.cjs")],
+    ...[
+      node,
+      ...shortLivedFlags,
+      "--min-semi-space-size=64",
+      inNodeModules("prettier/bin/prettier.cjs"),
+    ],
     ...["--check", "--log-level=warn", "."],
     ...["--cache", "--cache-strategy=content", "--cache-location=build/prettier.cache"],
   ],
@@ -118,11 +129,12 @@ const format: MakePart = () => ({
 const makers: Readonly<Record<Kind, MakeParts>> = {
   format,
   assets: () => reconcile("build", "--assets"),
-  types: () => ({ command: [node, local("typescript7/bin/tsc"), "--noEmit"] }),
-  lint: () => ({ command: [node, local("oxlint/bin/oxlint")], inBackground: true }),
-  content: () => counted(reconcile("check-content", "--replay=none")),
-  replays: () => counted(reconcile("check-content")),
-  conformance: () => counted({ command: [node, "--import", "tsx", "tests/conformance/run.ts"] }),
+  types: () => ({ command: [node, inNodeModules("typescript7/bin/tsc"), "--noEmit"] }),
+  lint: () => ({ command: [node, inNodeModules("oxlint/bin/oxlint")], inBackground: true }),
+  content: () => withCountLine(reconcile("check-content", "--replay=none")),
+  replays: () => withCountLine(reconcile("check-content")),
+  conformance: () =>
+    withCountLine({ command: [node, "--import", "tsx", "tests/conformance/run.ts"] }),
   "missions-quick": check("--quick"),
   "missions-deep": check(),
   "labs-deep": check(),
@@ -154,9 +166,9 @@ export function partsOf(
   resultsOf: (kind: Kind) => string,
 ): (Part & { kind: Kind })[] {
   return kinds.flatMap((kind) => {
-    const own = checks.filter((one) => one.kind === kind);
-    const files = own.flatMap(({ file }) => file ?? []);
-    if (own.length === 0) return [];
+    const checksOfKind = checks.filter((one) => one.kind === kind);
+    const files = checksOfKind.flatMap(({ file }) => file ?? []);
+    if (checksOfKind.length === 0) return [];
     return [makers[kind](files, resultsOf(kind))].flat().map((part) => ({ kind, ...part }));
   });
 }

@@ -26,10 +26,10 @@ export interface RunOptions {
 }
 
 /** A command that was interrupted gets this many ms to close its browsers and servers. */
-const patience = 10_000;
+const gracePeriodMs = 10_000;
 
 /** Node cannot ask for the processor time of a child, but a POSIX shell can. */
-function wrapped(command: readonly string[], inBackground: boolean): readonly string[] {
+function wrapWithTimes(command: readonly string[], inBackground: boolean): readonly string[] {
   if (process.platform === "win32") return command;
   // The trap makes the shell wait for an interrupted command.
   const script = 'trap : INT TERM; "$@" 3>&-; code=$?; LC_ALL=C; times >&3; exit $code';
@@ -50,7 +50,7 @@ export async function runCommand(
   command: readonly string[],
   { cwd, env, log, inBackground, signal }: RunOptions,
 ): Promise<CommandResult> {
-  const [program = "", ...args] = wrapped(command, inBackground);
+  const [program = "", ...args] = wrapWithTimes(command, inBackground);
   const started = performance.now();
   const file = openSync(log, "w");
   const stdio = ["ignore", file, file, "pipe"];
@@ -65,7 +65,7 @@ export async function runCommand(
   const stop = () => {
     outputAtStop = readLog();
     signalChild(child, "SIGINT");
-    killer = setTimeout(() => signalChild(child, "SIGKILL"), patience);
+    killer = setTimeout(() => signalChild(child, "SIGKILL"), gracePeriodMs);
   };
   signal.addEventListener("abort", stop);
   const ended = await new Promise<number | null | Error>((resolve) =>

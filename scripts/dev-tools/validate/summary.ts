@@ -47,8 +47,8 @@ export function summarize(
 ): { lines: string[]; failed: number } {
   const sum = (of: (result: Result) => number) => results.reduce((n, each) => n + of(each), 0);
   const cpuSeconds = sum((result) => result.cpuSeconds ?? 0);
-  const cpu = cpuSeconds > 0 ? `, and ${minutes(cpuSeconds)} of processor time` : "";
-  const lines = [`The run took ${minutes(seconds)}${cpu}.`];
+  const cpu = cpuSeconds > 0 ? `, and ${formatMinutes(cpuSeconds)} of processor time` : "";
+  const lines = [`The run took ${formatMinutes(seconds)}${cpu}.`];
   if (hasBudget)
     lines.push(
       `That is ${Math.round((100 * seconds) / 60 / budgetMinutes)}% of CI's budget of ${budgetMinutes} min, which must also cover the installation.`,
@@ -56,7 +56,7 @@ export function summarize(
   if (wasStopped) lines.push("It reached its time limit, so the remaining parts did not run.");
   if (left.length > 0) lines.push(`Not run (npm test -- <name>): ${left.join(", ")}`);
   const skips = results.flatMap(({ counts }) => counts.skips ?? []);
-  if (skips.length > 0) lines.push("Skipped:", ...reasons(skips));
+  if (skips.length > 0) lines.push("Skipped:", ...formatSkipReasons(skips));
   const unchanged = sum(({ counts }) => counts.unchanged ?? 0);
   if (unchanged > 0)
     lines.push(
@@ -70,10 +70,10 @@ export function summarize(
   return { lines, failed };
 }
 
-const minutes = (seconds: number): string => `${(seconds / 60).toFixed(1)} min`;
+const formatMinutes = (seconds: number): string => `${(seconds / 60).toFixed(1)} min`;
 
 /** A test that needs a program ends its name with ": skipped, X is not installed here (how to get it)". */
-function reasons(skips: readonly Skip[]): string[] {
+function formatSkipReasons(skips: readonly Skip[]): string[] {
   const counts = new Map<string, number>();
   for (const { file, text } of skips) {
     const program = /(?:^|skipped, )([^:]* not installed here \([^)]*\))/.exec(text)?.[1];
