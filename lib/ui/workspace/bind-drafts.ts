@@ -11,27 +11,29 @@ export function bindDrafts(
   files: FileStore,
   onLoaded: (found: boolean) => void,
 ): () => void {
+  // Only changes in the state "open" are saved. "taking" lasts while a received text is shown.
   let state: "loading" | "taking" | "open" | "gone" = "loading";
-  let replacement = files.replaced();
+  let seenReplacement = files.replaced();
   let { removed } = files.changes();
 
-  function take(text: SourceFiles): void {
-    const before = state;
+  function showReceived(text: SourceFiles): void {
+    const previousState = state;
     // A received text is not an edit, even if it is adapted to this version of the lab.
     state = "taking";
     files.open({ files: text, starter: drafts.starter() });
-    state = before;
+    state = previousState;
   }
   const unsubscribe = [
-    drafts.subscribe((text) => text && take(text)),
+    drafts.subscribe((text) => text && showReceived(text)),
     files.subscribe(() => {
-      const last = files.replaced();
+      const latestReplacement = files.replaced();
       const why =
-        last !== replacement && (last?.why === "reset" || last?.why === "restore")
-          ? last.why
+        latestReplacement !== seenReplacement &&
+        (latestReplacement?.why === "reset" || latestReplacement?.why === "restore")
+          ? latestReplacement.why
           : undefined;
-      replacement = last;
-      // A reason keeps the files that the student has dismissed in the history.
+      seenReplacement = latestReplacement;
+      // Saving with a reason puts a copy in the history, so dismissed files can be restored.
       const dropsFiles = !sameFiles(removed, files.changes().removed);
       ({ removed } = files.changes());
       if (state !== "open") return;
@@ -41,7 +43,7 @@ export function bindDrafts(
   ];
   void drafts.load().then((text) => {
     if (state === "gone") return;
-    if (text) take(text);
+    if (text) showReceived(text);
     state = "open";
     onLoaded(text !== undefined);
   });

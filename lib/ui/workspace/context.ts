@@ -81,12 +81,12 @@ export interface WorkspaceValue extends Navigation, PaneControl {
   readonly submission: SubmissionControl;
   readonly submit: () => void;
   readonly drafts: DraftControl;
-  /** Writes the code down at once, and says where to. */
+  /** Saves the code at once, and tells the student where it was saved. */
   readonly save: () => void;
-  /** What `save` has to say, for a moment. */
+  /** The message of the last `save`. It is cleared after a few seconds. */
   readonly saveNote: string | undefined;
   readonly format: () => void;
-  /** Puts other texts in the place of these files; what was there can be brought back. */
+  /** Replaces the text of these files. The student can undo that. */
   readonly replaceFiles: (files: SourceFiles, why: "reset" | "restore") => void;
   readonly toggleTab: () => void;
   /** Says something to screen readers when they are idle. */

@@ -7,6 +7,6 @@ export function download(path: string, content: string | Blob): void {
     download: path.split("/").at(-1),
   });
   link.click();
-  // The browser has to begin before the address ends.
+  // The URL must stay valid until the browser has started the download.
   setTimeout(() => URL.revokeObjectURL(url), 60_000);
 }

@@ -17,7 +17,7 @@ import { StarterNotice } from "./starter-notice";
 import { SubmittedCode } from "./submitted-code";
 import { Icon } from "../primitives/icon";
 
-/** The files as tabs, the editor, and what is wrong with the code. */
+/** The pane with the file tabs, the editor and the list of problems. */
 export function EditorPane() {
   const t = useTranslations("workspace");
   const { activePath, openFile } = useWorkspace();
@@ -52,7 +52,7 @@ export function EditorPane() {
   );
 }
 
-/** After a reset, or when an earlier version was restored: the way back. */
+/** Offers to undo a reset, or the restoring of an earlier version. */
 function ResetBar() {
   const t = useTranslations("workspace.reset");
   const { files, announce } = useWorkspace();

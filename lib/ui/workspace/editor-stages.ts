@@ -93,10 +93,10 @@ function listUnwritten(lab: Lab, text: SourceFiles): readonly string[] {
 }
 
 /** Whether the server has failed a stage that passes in a browser's run of the same code, or the reverse. */
-export function isOverruled(here: FinishedRun, server: FinishedRun): boolean {
-  if (here.report.labVersion !== server.report.labVersion) return false;
-  if (!sameProgram(here.files, server.files)) return false;
-  if (here.report.verdict !== server.report.verdict) return true;
-  const passing = listPassingStages(server.report);
-  return listVisiblyPassedStages(here.report).some((id) => !passing.includes(id));
+export function isOverruled(browserRun: FinishedRun, serverRun: FinishedRun): boolean {
+  if (browserRun.report.labVersion !== serverRun.report.labVersion) return false;
+  if (!sameProgram(browserRun.files, serverRun.files)) return false;
+  if (browserRun.report.verdict !== serverRun.report.verdict) return true;
+  const passing = listPassingStages(serverRun.report);
+  return listVisiblyPassedStages(browserRun.report).some((id) => !passing.includes(id));
 }

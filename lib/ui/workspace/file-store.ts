@@ -11,7 +11,7 @@ import type { DraftText } from "@/lib/contract/work";
 
 export type ReplaceReason = "reset" | "format" | "restore" | "elsewhere";
 
-/** What was replaced as a whole and may be brought back. */
+/** The last replacement of whole files, which can be undone. */
 export interface Replaced {
   readonly why: ReplaceReason;
   readonly before: SourceFiles;
@@ -31,14 +31,14 @@ export interface FileStore {
   dismissChanges(): void;
   /** The paths in these versions that are not given files, including those that the lab no longer has. */
   ownPaths(...versions: SourceFiles[]): string[];
-  /** One file, as somebody types. */
+  /** Changes one file while the student types. */
   edit(path: string, text: string): void;
   /** Several files at once. What they replace can be brought back with {@link undo} until the next replacement. */
   replace(files: SourceFiles, why: ReplaceReason): void;
   /** Brings back what the last replacement took away. */
   undo(): void;
   replaced(): Replaced | undefined;
-  /** The replacement stands; nothing is offered any more. */
+  /** Accepts the last replacement, so that its undo is no longer offered. */
   settle(): void;
   subscribe(listener: () => void): () => void;
 }
@@ -46,37 +46,37 @@ export interface FileStore {
 const noChanges: StarterChanges = { removed: {}, earlier: {} };
 
 /** Editors and storage agree on one line ending, so that the same text is the same text everywhere. */
-function unixLines(text: string): string {
+function toUnixLines(text: string): string {
   return text.replace(/\r\n?/g, "\n");
 }
 
 /**
- * The text of a lab's files while somebody works on them: the one truth that editors, runs and drafts look at. Only
+ * Holds the current text of a lab's files. Editors, runs and drafts all read it from here. Only
  * files that `starter` names exist; read-only ones always hold the starter's text, whatever an older draft says.
  *
  * @param given texts to show of read-only files
- * @param prints identify the stored files that were never edited, which get today's text in the reader's language
+ * @param starterHashes identify the stored files that were never edited, which get today's text in the reader's language
  */
 export function createFileStore(
   starter: SourceFiles,
   readonly: ReadonlySet<string>,
   given: SourceFiles = {},
-  prints: StarterHashes = {},
+  starterHashes: StarterHashes = {},
 ): FileStore {
   const listeners = new Listeners();
-  const today = fit({});
-  let files = today;
+  const currentStarter = fit({});
+  let files = currentStarter;
   let changes = noChanges;
   /** The starter of the draft that was opened. */
   let openedStarter: SourceFiles = {};
   let replaced: Replaced | undefined;
 
   function fit(from: SourceFiles): SourceFiles {
-    const edited = editedFiles({ files: from }, prints);
+    const edited = editedFiles({ files: from }, starterHashes);
     return Object.fromEntries(
       Object.entries(starter).map(([path, text]) => [
         path,
-        unixLines(readonly.has(path) ? text : (edited[path] ?? text)),
+        toUnixLines(readonly.has(path) ? text : (edited[path] ?? text)),
       ]),
     );
   }
@@ -85,7 +85,7 @@ export function createFileStore(
     files = next;
     replaced = nextReplaced;
     // A file that was reset has the new starter.
-    const earlier = filterFiles(changes.earlier, (path) => files[path] !== today[path]);
+    const earlier = filterFiles(changes.earlier, (path) => files[path] !== currentStarter[path]);
     if (!sameFiles(earlier, changes.earlier)) changes = { ...changes, earlier };
     listeners.notify();
   }
@@ -99,13 +99,13 @@ export function createFileStore(
       if (!sameFiles(files, next)) files = next;
       replaced = undefined;
       openedStarter = draft.starter ?? {};
-      changes = starterChanges(draft, today, readonly, prints);
+      changes = starterChanges(draft, currentStarter, readonly, starterHashes);
       listeners.notify();
     },
     draft: () => ({
       files: { ...files, ...changes.removed },
       starter: {
-        ...filterFiles(today, (path) => !readonly.has(path)),
+        ...filterFiles(currentStarter, (path) => !readonly.has(path)),
         ...changes.earlier,
         ...Object.fromEntries(
           Object.keys(changes.removed).map((path) => [path, openedStarter[path] ?? ""]),
@@ -121,7 +121,7 @@ export function createFileStore(
       [...new Set(versions.flatMap(Object.keys))].filter((path) => !readonly.has(path)),
     edit(path, text) {
       if (files[path] === undefined || readonly.has(path)) return;
-      set({ ...files, [path]: unixLines(text) }, replaced);
+      set({ ...files, [path]: toUnixLines(text) }, replaced);
     },
     replace(next, why) {
       const fitted = fit(next);

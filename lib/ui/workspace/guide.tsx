@@ -17,7 +17,7 @@ import { stageHeading } from "./use-go-to-stage";
 import { Icon } from "../primitives/icon";
 import { Link } from "../primitives/link";
 
-/** What stands beside the code, rendered on the server. */
+/** The instructions, hints and lesson that are shown beside the code, rendered on the server. */
 export interface GuideContents {
   readonly instructions: ReactNode;
   /** The task's prerequisites. Shown above the introduction. */

@@ -13,7 +13,7 @@ import { useKeys } from "./use-keyboard";
 import styles from "./workspace.module.css";
 import { Icon } from "../primitives/icon";
 
-/** The lab's title, where its text is saved, and the two things one does with it. */
+/** The lab's title, its save status, and the Run and Submit buttons. */
 export function Header() {
   const t = useTranslations("workspace");
   const { lab, say, run, submit, submission, position, trackStep, stages, next } = useWorkspace();

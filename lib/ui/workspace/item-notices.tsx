@@ -21,7 +21,7 @@ export function CodeNotices({
   const { unsaved, otherVersion } = messages[locale];
   const { texts, problems } = useItems(items);
   const problem = problems[key];
-  const [other] = backupNames(key, texts);
+  const [backupKey] = backupNames(key, texts);
   return (
     <>
       {problem && (
@@ -29,16 +29,18 @@ export function CodeNotices({
           {unsaved[problem]}
         </div>
       )}
-      {other !== undefined && (
+      {backupKey !== undefined && (
         <div role="status" className={styles.notice} data-tone="info">
           <span>{otherVersion.text}</span>
           <Button
             size="small"
-            onClick={() => items.set({ [key]: texts[other] ?? null, [other]: texts[key] ?? null })}
+            onClick={() =>
+              items.set({ [key]: texts[backupKey] ?? null, [backupKey]: texts[key] ?? null })
+            }
           >
             {otherVersion.swap}
           </Button>
-          <Button size="small" onClick={() => items.set({ [other]: null })}>
+          <Button size="small" onClick={() => items.set({ [backupKey]: null })}>
             {otherVersion.discard}
           </Button>
         </div>

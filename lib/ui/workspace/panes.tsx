@@ -25,10 +25,10 @@ function Arranged({
 }: PanesProps & { readonly layout: Layout }): ReactNode {
   const { run } = useWorkspace();
   const [homes] = useState(() => ({
-    instructions: home(),
-    editor: home(),
-    results: home(),
-    dock: home(),
+    instructions: createHome(),
+    editor: createHome(),
+    results: createHome(),
+    dock: createHome(),
   }));
   const slots = Object.fromEntries(
     paneNames.map((name) => [name, <Slot key={name} home={homes[name]} />]),
@@ -47,7 +47,7 @@ function Arranged({
   );
 }
 
-function home(): HTMLElement {
+function createHome(): HTMLElement {
   const element = document.createElement("div");
   element.className = styles.slot ?? "";
   return element;
@@ -55,12 +55,12 @@ function home(): HTMLElement {
 
 /** The place of a pane's element in an arrangement. */
 function Slot({ home }: { readonly home: HTMLElement }) {
-  const place = useRef<HTMLDivElement>(null);
-  useLayoutEffect(() => place.current?.append(home), [home]);
-  return <div ref={place} className={styles.slot} />;
+  const slot = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => slot.current?.append(home), [home]);
+  return <div ref={slot} className={styles.slot} />;
 }
 
-/** What the server sends: the instructions can be read before anything has loaded. */
+/** The server-rendered layout. Its instructions can be read before any script has loaded. */
 function Waiting({ contents: { instructions, editor }, guideTabs }: PanesProps): ReactNode {
   return (
     <div className={styles.waiting}>

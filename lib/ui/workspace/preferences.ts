@@ -8,7 +8,7 @@ const phone = "(pointer: coarse) and (max-width: 559px), (pointer: coarse) and (
 
 const schema = z.object({
   editor: z.enum(["monaco", "plain"]).catch("monaco"),
-  /** Whether Tab leaves the editor. A text area keeps to the page's custom unless told otherwise; Monaco indents. */
+  /** Whether Tab moves the focus. By default it does in the plain editor, and indents in Monaco. */
   tabLeaves: z
     .object({ monaco: z.boolean(), plain: z.boolean() })
     .catch({ monaco: false, plain: true }),

@@ -21,7 +21,7 @@ export function Divider({
   return <Separator aria-label={label} disabled={disabled} className={styles.divider} />;
 }
 
-const renamed = (layout: Layout, rename: (pane: string) => string): Layout =>
+const renamePanes = (layout: Layout, rename: (pane: string) => string): Layout =>
   Object.fromEntries(Object.entries(layout).map(([pane, size]) => [rename(pane), size]));
 
 /**
@@ -41,34 +41,34 @@ export function RememberedGroup({
   panePrefix?: string;
   sizes: Readonly<Record<string, number>>;
 } & Pick<GroupProps, "children" | "className" | "disabled" | "orientation">) {
-  const [storage] = useState(quietStorage);
+  const [storage] = useState(getStorageOrFallback);
   const { defaultLayout, onLayoutChanged } = useDefaultLayout({
     id: `reconcile.workspace.${id}`,
     storage,
     onlySaveAfterUserInteractions: true,
   });
   const panels = useGroupRef();
-  const wanted = useMemo(
-    () => renamed(defaultLayout ?? sizes, (pane) => panePrefix + pane),
+  const wantedLayout = useMemo(
+    () => renamePanes(defaultLayout ?? sizes, (pane) => panePrefix + pane),
     [defaultLayout, sizes, panePrefix],
   );
   const arrangement = JSON.stringify([id, sizes]);
-  const arranged = useRef(arrangement);
+  const appliedArrangement = useRef(arrangement);
   useLayoutEffect(() => {
-    if (arranged.current === arrangement) return;
-    arranged.current = arrangement;
+    if (appliedArrangement.current === arrangement) return;
+    appliedArrangement.current = arrangement;
     // The group knows its new pane with the next frame.
-    requestAnimationFrame(() => panels.current?.setLayout(wanted));
-  }, [arrangement, wanted, panels]);
+    requestAnimationFrame(() => panels.current?.setLayout(wantedLayout));
+  }, [arrangement, wantedLayout, panels]);
   return (
     <Group
       className={styles.group}
       id={group}
       groupRef={panels}
-      defaultLayout={wanted}
+      defaultLayout={wantedLayout}
       onLayoutChanged={(layout, { isUserInteraction, requestedLayout = layout }) =>
         onLayoutChanged(
-          renamed(requestedLayout, (pane) => pane.slice(panePrefix.length)),
+          renamePanes(requestedLayout, (pane) => pane.slice(panePrefix.length)),
           { isUserInteraction },
         )
       }
@@ -78,15 +78,15 @@ export function RememberedGroup({
 }
 
 /** localStorage where the browser allows it; where not, sizes last as long as the page. */
-function quietStorage(): Pick<Storage, "getItem" | "setItem"> {
+function getStorageOrFallback(): Pick<Storage, "getItem" | "setItem"> {
   try {
     localStorage.getItem("reconcile");
     return localStorage;
   } catch {
-    const kept = new Map<string, string>();
+    const sizesInMemory = new Map<string, string>();
     return {
-      getItem: (key) => kept.get(key) ?? null,
-      setItem: (key, value) => void kept.set(key, value),
+      getItem: (key) => sizesInMemory.get(key) ?? null,
+      setItem: (key, value) => void sizesInMemory.set(key, value),
     };
   }
 }

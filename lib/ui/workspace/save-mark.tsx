@@ -36,7 +36,7 @@ const gradedLooks = {
   failed: { word: "gradedFailed", icon: CircleX, tone: "fail" },
 } as const;
 
-/** Where the newest text is, always in view; pressing it says what that means. */
+/** Shows where the latest edit is saved. Pressing it opens an explanation. */
 export function SaveMark() {
   const t = useTranslations("workspace.save");
   const tools = useTranslations("workspace.tools");

@@ -9,7 +9,10 @@ import { download } from "./download";
 import styles from "./save-notice.module.css";
 import { useDraftStatus } from "./use-drafts";
 
-/** What keeps the text from being where its writer expects it. Nobody is interrupted in typing: it is said, and stays until it is over. */
+/**
+ * Explains why the code is not saved as expected. It never interrupts typing, and stays until the
+ * problem is over.
+ */
 export function SaveNotice() {
   const t = useTranslations("workspace.save");
   const locale = useLocale() === "zh" ? "zh" : "en";
@@ -54,7 +57,7 @@ export function SaveNotice() {
   return null;
 }
 
-/** One's own files, each as a file: it needs neither the server nor storage. */
+/** A download button for each editable file. It needs neither the server nor storage. */
 function Downloads() {
   const t = useTranslations("workspace.save");
   const { lab, files, isReadonly } = useWorkspace();

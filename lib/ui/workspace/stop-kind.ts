@@ -1,6 +1,9 @@
 import type { Stop } from "@/lib/contract/report";
 
-/** Families of reasons why a run ended early; each has its own mark, word and colour, so that nobody mistakes ours for theirs. */
+/**
+ * Groups the reasons why a run ended early. Each kind has its own icon and label, so that students
+ * don't mistake a fault of the platform ("ours") for their own.
+ */
 export type StopKind = "compile" | "run" | "time" | "limit" | "ours" | "busy" | "stopped";
 
 const kinds: Record<Stop["code"], StopKind> = {

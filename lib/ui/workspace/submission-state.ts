@@ -3,7 +3,9 @@ import { sameProgram } from "@/lib/contract/stage-code";
 import type { Submission, SubmissionProblem } from "@/lib/contract/work";
 import type { SubmissionWithFiles } from "./types";
 
-/** A way to the record: offered, sent, stored and waited for, graded. `files` are those that were sent. */
+/**
+ * The phases of a submission. "stored" covers waiting and graded. `files` are those that were sent.
+ */
 type Progress =
   | { readonly phase: "none" }
   | { readonly phase: "sending"; readonly files: SourceFiles }
@@ -69,13 +71,13 @@ function advanceSubmission(state: SubmissionState, event: SubmissionEvent): Subm
         ? { phase: "stored", files: event.files, submission: event.submission }
         : state;
     case "news":
-      return news(state, event.submission);
+      return applyUpdate(state, event.submission);
   }
 }
 
-function news(state: SubmissionState, submission: Submission): SubmissionState {
+function applyUpdate(state: SubmissionState, submission: Submission): SubmissionState {
   if (state.phase === "sending") return { phase: "stored", files: state.files, submission };
   if (state.phase !== "stored" || state.submission.id !== submission.id) return state;
-  // Events may arrive out of order or twice (two ways bring them): a verdict is never taken back.
+  // Updates may arrive out of order or twice, so a verdict is never replaced.
   return state.submission.state === "graded" ? state : { ...state, submission };
 }

@@ -9,21 +9,21 @@ import { createStored, useStored } from "./stored";
 /** Id of the lab that a guest left to sign in, after pressing Submit. */
 export const leftToSignIn = createStored("reconcile.left-to-sign-in", "", String);
 
-/** Back from signing in: that has not submitted anything. */
+/** Reminds a student who has just signed in that their code is not submitted yet. */
 export function SubmitReminder() {
   const t = useTranslations("workspace");
   const { lab, viewer, submission } = useWorkspace();
-  const [left, setLeft] = useStored(leftToSignIn);
-  const isDue = viewer.signedIn && left === lab.id;
+  const [leftLabId, setLeftLabId] = useStored(leftToSignIn);
+  const isDue = viewer.signedIn && leftLabId === lab.id;
   const isSent = submission.state.phase === "sending";
   useEffect(() => {
-    if (isDue && isSent) setLeft("");
-  }, [isDue, isSent, setLeft]);
+    if (isDue && isSent) setLeftLabId("");
+  }, [isDue, isSent, setLeftLabId]);
   if (!isDue) return null;
   return (
     <div role="status" className={styles.notice} data-tone="info">
       <span>{t("submit.reminder")}</span>
-      <Button size="small" kind="quiet" onClick={() => setLeft("")}>
+      <Button size="small" kind="quiet" onClick={() => setLeftLabId("")}>
         {t("close")}
       </Button>
     </div>

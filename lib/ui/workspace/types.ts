@@ -22,7 +22,7 @@ export interface WorkspaceLab {
   readonly id: string;
   readonly version: string;
   readonly title: Text;
-  /** Said after a pass. */
+  /** Describes what the student has built. It is shown after a pass. */
   readonly built?: Text | undefined;
   readonly minutes: number;
   /** Minutes of each stage, by its group's id. */
@@ -38,7 +38,7 @@ export interface WorkspaceLab {
   readonly starterHashes?: readonly string[] | undefined;
   /** The same for today's starter only. */
   readonly currentHashes?: readonly string[] | undefined;
-  /** What its files throw, for a page that is not in English. */
+  /** Translations of the errors that its files throw, for a page that is not in English. */
   readonly messages?: readonly LabMessage[] | undefined;
   /** What a run may cost on the server. */
   readonly fuel: { readonly limit: number };
@@ -147,9 +147,9 @@ export interface Viewer {
   readonly signInHref: string;
 }
 
-/** Everything that the workspace does to the outside. */
+/** The workspace's access to the outside: running, storing and submitting code. */
 export interface WorkspaceServices {
-  /** Brings what reads the lab's traces, if it has such a lens. */
+  /** Loads the lab's lens, if it has one. A lens interprets its traces for the trace viewer. */
   readonly loadLens?: LoadLens;
   readonly runner: Runner;
   readonly debugging: DebuggingServices;

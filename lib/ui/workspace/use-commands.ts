@@ -8,33 +8,33 @@ import { presentPanes } from "./use-panes";
  * Carries out the workspace's key presses, before the editor sees them (Ctrl+Enter would add a line there). It listens
  * on the page as a whole, so that they work wherever the focus is; an open dialog keeps its keys to itself.
  */
-export function useCommands(value: WorkspaceValue): void {
+export function useCommands(workspace: WorkspaceValue): void {
   const mac = useIsMac();
   useEffect(() => {
     function onKeyDown(event: KeyboardEvent): void {
       const command = commandOf(event, isTypingTarget(event.target), mac);
-      if (!command || !applies(command, value)) return;
+      if (!command || !applies(command, workspace)) return;
       event.stopPropagation();
       // The browser gets this key. On Linux, the editor would take it to format the code.
       if (command === "developer-tools") return;
       event.preventDefault();
-      if (command === "save") value.save();
-      else if (command === "run") value.run.start();
-      else if (command === "stop") value.run.stop();
-      else if (command === "values") value.values.showAtCursor();
-      else if (command === "format") value.format();
-      else if (command === "toggle-tab") value.toggleTab();
-      else if (command === "open-file") openFileList(value);
-      else if (command === "back") value.back?.();
-      else if (command === "forward") value.forward?.();
-      else if (command === "help") value.showDialog("shortcuts");
-      else if (command === "maximize-pane") value.toggleMaximized(focusedPane() ?? "editor");
-      else if (command === "collapse-pane") collapseFocusedPane(value);
-      else focusPane(nextPane(command === "next-pane" ? 1 : -1, value), value);
+      if (command === "save") workspace.save();
+      else if (command === "run") workspace.run.start();
+      else if (command === "stop") workspace.run.stop();
+      else if (command === "values") workspace.values.showAtCursor();
+      else if (command === "format") workspace.format();
+      else if (command === "toggle-tab") workspace.toggleTab();
+      else if (command === "open-file") openFileList(workspace);
+      else if (command === "back") workspace.back?.();
+      else if (command === "forward") workspace.forward?.();
+      else if (command === "help") workspace.showDialog("shortcuts");
+      else if (command === "maximize-pane") workspace.toggleMaximized(focusedPane() ?? "editor");
+      else if (command === "collapse-pane") collapseFocusedPane(workspace);
+      else focusPane(nextPane(command === "next-pane" ? 1 : -1, workspace), workspace);
     }
     window.addEventListener("keydown", onKeyDown, { capture: true });
     return () => window.removeEventListener("keydown", onKeyDown, { capture: true });
-  }, [value, mac]);
+  }, [workspace, mac]);
 }
 
 function applies(command: Command, { dialog }: WorkspaceValue): boolean {
@@ -59,12 +59,16 @@ function focusedPane(): PaneName | undefined {
   );
 }
 
-function nextPane(step: 1 | -1, value: WorkspaceValue): PaneName {
-  const panes = presentPanes(value);
+function nextPane(step: 1 | -1, workspace: WorkspaceValue): PaneName {
+  const panes = presentPanes(workspace);
   const focused = focusedPane();
-  const here = focused ? panes.indexOf(focused) : -1;
+  const focusedIndex = focused ? panes.indexOf(focused) : -1;
   const next =
-    here < 0 ? (step > 0 ? 0 : panes.length - 1) : (here + step + panes.length) % panes.length;
+    focusedIndex < 0
+      ? step > 0
+        ? 0
+        : panes.length - 1
+      : (focusedIndex + step + panes.length) % panes.length;
   return panes[next] ?? "instructions";
 }
 
@@ -74,12 +78,12 @@ function collapseFocusedPane({ dock, collapse }: WorkspaceValue): void {
   else if (pane && pane !== "editor") collapse(pane);
 }
 
-function focusPane(pane: PaneName, value: WorkspaceValue): void {
-  value.showPane(pane);
-  // On a narrow screen the pane comes into being visible with the next frame.
+function focusPane(pane: PaneName, workspace: WorkspaceValue): void {
+  workspace.showPane(pane);
+  // On a narrow screen, the pane becomes visible only in the next frame.
   requestAnimationFrame(() =>
-    pane === "editor" && value.editorRef.current
-      ? value.editorRef.current.focus()
+    pane === "editor" && workspace.editorRef.current
+      ? workspace.editorRef.current.focus()
       : document.getElementById(`workspace-${pane}`)?.focus(),
   );
 }

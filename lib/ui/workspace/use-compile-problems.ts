@@ -31,18 +31,20 @@ export function useCompileProblems(
   useEffect(() => {
     if (!ready) return;
     let timer: ReturnType<typeof setTimeout> | undefined;
-    let gone = false;
+    let isStopped = false;
     const check = async (): Promise<void> => {
       const text = files.get();
       const found = await runner.check(text);
-      // An answer about an older text is no answer.
-      if (gone || files.get() !== text) return;
-      const now = found && { ...found, files: text };
-      setChecked((before) => (before && now && isClean(before) && isClean(now) ? before : now));
+      // The result is discarded if the files have changed in the meantime.
+      if (isStopped || files.get() !== text) return;
+      const latest = found && { ...found, files: text };
+      setChecked((before) =>
+        before && latest && isClean(before) && isClean(latest) ? before : latest,
+      );
     };
     runner.warm();
     void check();
-    const compile = compileAhead(async (text) => gone || runner.check(text), files);
+    const compile = compileAhead(async (text) => isStopped || runner.check(text), files);
     const unsubscribe = files.subscribe(() => {
       void compile();
       clearTimeout(timer);
@@ -52,7 +54,7 @@ export function useCompileProblems(
     const checkAgain = (): void => void check();
     window.addEventListener("online", checkAgain);
     return () => {
-      gone = true;
+      isStopped = true;
       window.removeEventListener("online", checkAgain);
       clearTimeout(timer);
       unsubscribe();
@@ -79,14 +81,18 @@ export function compileAhead(
   };
 }
 
-/** As entries of the list of problems. `explained`: only what the lab says in its own words; the full editor finds the rest by itself. Language hints have entries of their own. */
+/**
+ * Converts the compiler's stops to entries of the problem list. Language hints have entries of
+ * their own.
+ * @param onlyExplained keeps only those with an explanation, because the full editor finds the rest
+ */
 export function asProblems(
   stops: readonly Stop[],
   say: (text: Text) => string,
-  explained: boolean,
+  onlyExplained: boolean,
 ): readonly Problem[] {
   return stops.flatMap(({ at, explanation, message = "", habits }): Problem[] =>
-    at && (explanation || !explained) && !causeOf({ habits })
+    at && (explanation || !onlyExplained) && !causeOf({ habits })
       ? [{ ...at, severity: "error", message: explanation ? say(explanation) : message }]
       : [],
   );

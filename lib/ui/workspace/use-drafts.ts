@@ -4,7 +4,7 @@ import type { Drafts, DraftStatus } from "@/lib/contract/work";
 import { bindDrafts } from "./bind-drafts";
 import type { FileStore } from "./file-store";
 
-const nothingYet: DraftStatus = { state: "device" };
+const initialStatus: DraftStatus = { state: "device" };
 
 export interface DraftControl {
   /** False until the stored draft is in the editor: before that nothing may be typed, or it would be lost. */
@@ -20,30 +20,39 @@ export function useDrafts(drafts: Drafts, files: FileStore): DraftControl {
   return { loaded: found !== undefined, isNew: found === false };
 }
 
-/** Where the newest text is. It changes twice with every edit, so only the parts that show it should ask. */
+/**
+ * The draft's save status. It changes twice with every edit, so only the components that show it
+ * should use this hook.
+ */
 export function useDraftStatus(drafts: Drafts): DraftStatus {
   const subscribe = useCallback(
     (listener: () => void) => drafts.subscribe(() => listener()),
     [drafts],
   );
   // The store may make a new object at each call; React wants the same one while nothing has changed.
-  const shown = useRef(nothingYet);
+  const lastStatus = useRef(initialStatus);
   const read = useCallback(() => {
-    const now = drafts.status();
-    if (!sameStatus(shown.current, now)) shown.current = now;
-    return shown.current;
+    const latest = drafts.status();
+    if (!sameStatus(lastStatus.current, latest)) lastStatus.current = latest;
+    return lastStatus.current;
   }, [drafts]);
-  return useSyncExternalStore(subscribe, read, () => nothingYet);
+  return useSyncExternalStore(subscribe, read, () => initialStatus);
 }
 
 function sameStatus(a: DraftStatus, b: DraftStatus): boolean {
-  const same = <T extends object>(
+  const haveSameFields = <T extends object>(
     one: T | undefined,
     other: T | undefined,
     keys: readonly (keyof T)[],
   ) => one === other || (!!one && !!other && keys.every((key) => one[key] === other[key]));
   return (
-    same(a, b, ["state", "isEmpty", "problem", "link", "reason"]) &&
-    same(a.conflict, b.conflict, ["here", "hereSavedAt", "there", "thereSavedAt", "thereBrowser"])
+    haveSameFields(a, b, ["state", "isEmpty", "problem", "link", "reason"]) &&
+    haveSameFields(a.conflict, b.conflict, [
+      "here",
+      "hereSavedAt",
+      "there",
+      "thereSavedAt",
+      "thereBrowser",
+    ])
   );
 }

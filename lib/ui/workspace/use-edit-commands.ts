@@ -15,7 +15,7 @@ interface Input {
   readonly goTo: (at: Position) => void;
 }
 
-/** What acts on the code as a whole: save, format, reset, and what the Tab key does. */
+/** The commands for the code as a whole: save, format, replace, and switching what Tab does. */
 export function useEditCommands({ files, drafts, readonlyPaths, announce, goTo }: Input) {
   const t = useTranslations("workspace");
 
@@ -74,9 +74,12 @@ export function useEditCommands({ files, drafts, readonlyPaths, announce, goTo }
   }, [drafts, announce, t]);
 
   const toggleTab = useCallback(() => {
-    const now = editorPreferences.get();
-    const leaves = !now.tabLeaves[now.editor];
-    editorPreferences.set({ ...now, tabLeaves: { ...now.tabLeaves, [now.editor]: leaves } });
+    const preferences = editorPreferences.get();
+    const leaves = !preferences.tabLeaves[preferences.editor];
+    editorPreferences.set({
+      ...preferences,
+      tabLeaves: { ...preferences.tabLeaves, [preferences.editor]: leaves },
+    });
     announce(t(leaves ? "edit.tabNowMoves" : "edit.tabNowIndents"));
   }, [announce, t]);
 

@@ -4,12 +4,12 @@ import { useMediaQuery } from "./use-media-query";
 import { isComposing } from "@/lib/ui/primitives/composing";
 import { shortcutKey } from "@/lib/ui/primitives/shortcut-key";
 
-const never = () => () => {};
+const subscribeToNothing = () => () => {};
 
 /** Whether the reader's keyboard has a command key. False until hydration is over. */
 export function useIsMac(): boolean {
   return useSyncExternalStore(
-    never,
+    subscribeToNothing,
     () => /Mac|iPhone|iPad/.test(navigator.platform),
     () => false,
   );
@@ -37,7 +37,7 @@ export function useKeys(): (...names: string[]) => string {
   return (...names) => keyNames(mac, ...names);
 }
 
-/** The key that switches what Tab does; a Mac keeps Ctrl+M for the Enter key of old. */
+/** The key that switches what Tab does. On a Mac, Ctrl+M is taken: it means Enter. */
 export function useTabKey(): string {
   const mac = useIsMac();
   return mac ? keyNames(mac, "Ctrl", "Shift", "M") : keyNames(mac, "Ctrl", "M");
@@ -91,7 +91,7 @@ export function commandOf(event: Press, typing: boolean, mac: boolean): Command 
   if (isComposing(event)) return undefined;
   const key = shortcutKey(event);
   const mod = mac ? event.metaKey : event.ctrlKey;
-  // Everybody who writes presses it; the browser would answer with a dialog that saves the web page.
+  // People press this out of habit, and the browser would offer to save the web page.
   if (key === "s" && mod && !event.shiftKey && !event.altKey) return "save";
   if (key === "Enter" && mod && !event.altKey) return event.shiftKey ? "stop" : "run";
   if (key === "p" && mod && !event.shiftKey && !event.altKey) return "open-file";

@@ -55,7 +55,7 @@ export function useNavigation(
   const isLabFile = (path: string) => lab.files.some((file) => file.path === path);
   const recentPaths = recent.filter((path) => showsLibraries || isLabFile(path));
   const activePath = recentPaths[0] ?? (isLabFile(lastFile) ? lastFile : lab.files[0]?.path) ?? "";
-  const here = (): Position => ({
+  const getCursorPosition = (): Position => ({
     file: activePath,
     line: 1,
     column: 1,
@@ -70,15 +70,18 @@ export function useNavigation(
   function jump(path: string, at?: Target): void {
     // Without an editor, this is the page choosing where to start.
     if (editorRef.current && (path !== activePath || at?.focus))
-      setHistory({ back: [...history.back, here()], forward: [] });
+      setHistory({ back: [...history.back, getCursorPosition()], forward: [] });
     show(path, at);
   }
-  function travel(from: "back" | "forward", to: "back" | "forward"): (() => void) | undefined {
+  function createHistoryMove(
+    from: "back" | "forward",
+    to: "back" | "forward",
+  ): (() => void) | undefined {
     const place = history[from].findLast(({ file }) => showsLibraries || isLabFile(file));
     if (!place) return undefined;
     return () => {
       const rest = history[from].slice(0, history[from].indexOf(place));
-      setHistory({ ...history, [from]: rest, [to]: [...history[to], here()] });
+      setHistory({ ...history, [from]: rest, [to]: [...history[to], getCursorPosition()] });
       show(place.file, { ...place, focus: true });
     };
   }
@@ -92,8 +95,8 @@ export function useNavigation(
       showPane("editor");
       jump(at.file, { ...at, focus: true });
     },
-    back: travel("back", "forward"),
-    forward: travel("forward", "back"),
+    back: createHistoryMove("back", "forward"),
+    forward: createHistoryMove("forward", "back"),
     target,
     reachTarget: () => setTarget(undefined),
     editorRef,

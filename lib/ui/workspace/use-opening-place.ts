@@ -33,10 +33,15 @@ export function useOpeningPlace(
   const open = useEffectEvent((id: string) => {
     isFirstVisit.current ??= !hasLastFile;
     const start = stageStart(lab, files.get(), id);
-    const place = (of?: string): number => lab.groups.findIndex((group) => group.id === of);
-    const ofOpenFile = place(lab.files.find(({ path }) => path === activePath)?.stage);
+    const indexOfStage = (stageId?: string): number =>
+      lab.groups.findIndex((group) => group.id === stageId);
+    const openFileStageIndex = indexOfStage(
+      lab.files.find(({ path }) => path === activePath)?.stage,
+    );
     const isLeftOver =
-      ofOpenFile >= 0 && ofOpenFile < place(id) && unwrittenStages(lab, files.get()).includes(id);
+      openFileStageIndex >= 0 &&
+      openFileStageIndex < indexOfStage(id) &&
+      unwrittenStages(lab, files.get()).includes(id);
     const mayLeaveFile = isFirstVisit.current || isLeftOver;
     if (start && !hasActed.current && (mayLeaveFile || start.file === activePath))
       openFile(start.file, "line" in start ? start : undefined);

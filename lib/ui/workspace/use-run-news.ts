@@ -35,18 +35,18 @@ export function useRunNews({ lab, run, submission, stages, announce }: News): vo
 
   useEffect(() => {
     if (run.phase === "running") awaitsResult.current = true;
-    const news = newsOf(run);
+    const news = findRunOutcome(run);
     if (!news || !awaitsResult.current) return;
     awaitsResult.current = false;
-    announce(news === "cancelled" ? t("run.cancelled") : summary(news) + scoreSummary(news));
+    announce(news === "cancelled" ? t("run.cancelled") : summarizeRun(news) + summarizeScore(news));
 
-    function scoreSummary({ report }: FinishedRun): string {
+    function summarizeScore({ report }: FinishedRun): string {
       if (!report.openProblem) return "";
       const [score, text] = [scoreOf(report), scoreWords[locale]];
       return ` ${score ? text.summary(formatScore(score.own.total), formatLead(leadOf(score))) : text.noScore}`;
     }
 
-    function summary(last: FinishedRun): string {
+    function summarizeRun(last: FinishedRun): string {
       const view = viewReport(lab, last);
       const { stop } = view;
       if (stop) return t("results.announceStopped", { reason: words(`stop.${stop.code}.title`) });
@@ -67,17 +67,17 @@ export function useRunNews({ lab, run, submission, stages, announce }: News): vo
     }
   }, [run, isRejected, lab, locale, announce, t, words]);
 
-  const waited = useRef(false);
+  const awaitsGrade = useRef(false);
   useEffect(() => {
     if (submission.phase === "problem") return announce(t(`submit.problem.${submission.problem}`));
-    if (submission.phase === "sending") waited.current = true;
+    if (submission.phase === "sending") awaitsGrade.current = true;
     if (submission.phase !== "stored") return;
     if (submission.submission.state !== "graded") {
-      waited.current = true;
+      awaitsGrade.current = true;
       if ("delayed" in submission.submission)
         announce(`${t("submit.delayed")}. ${t("submit.delayedHelp")}`);
-    } else if (waited.current) {
-      waited.current = false;
+    } else if (awaitsGrade.current) {
+      awaitsGrade.current = false;
       if (grade?.submission !== submission.submission) return announce(t("submit.error"));
       if (grade.verdict.isWholeLab) return announce(t("submit.passed"));
       const { title, details } = describeVerdict(grade.verdict, lab.groups, locale);
@@ -86,7 +86,7 @@ export function useRunNews({ lab, run, submission, stages, announce }: News): vo
   }, [submission, grade, lab, locale, announce, t]);
 }
 
-function newsOf(run: RunState): FinishedRun | "cancelled" | undefined {
+function findRunOutcome(run: RunState): FinishedRun | "cancelled" | undefined {
   if (run.phase === "cancelled") return "cancelled";
   return run.phase === "reported" ? run.last : undefined;
 }

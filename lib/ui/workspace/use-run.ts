@@ -45,7 +45,7 @@ const quickMs = 150;
 /** A blocked database delays the results by no more than this. */
 const storingMs = 5_000;
 
-interface Started {
+interface StartedRun {
   readonly id: number;
   readonly abort: AbortController;
   /** Enters the running state, unless that has happened. */
@@ -62,54 +62,58 @@ export function useRun(
   offersNext = true,
 ): Run {
   const [state, dispatch] = useReducer(runReducer, { phase: "idle" });
-  const current = useRef<Started>(null);
+  const latestRun = useRef<StartedRun>(null);
   const [early] = useState(createEarlyStore);
   const [isDownloading, setDownloading] = useState(false);
   const [evidence, setEvidence] = useState<readonly Evidence[]>();
-  const [fresh] = useState(() => createStored(`reconcile.fresh.${lab.id}`, false, Boolean));
-  const [isFresh, setFresh] = useStored(fresh);
-  /** The same for a run that ends before the records have been read. */
-  const evidenceSoon = useRef<Promise<readonly Evidence[]>>(undefined);
+  const [freshFlag] = useState(() => createStored(`reconcile.fresh.${lab.id}`, false, Boolean));
+  const [isFresh, setFresh] = useStored(freshFlag);
+  /** `evidence` as a promise, for a run that ends before the records have been read. */
+  const evidencePromise = useRef<Promise<readonly Evidence[]>>(undefined);
 
   useEffect(() => {
-    let gone = false;
-    evidenceSoon.current = runs.load().then((kept) => {
-      if (gone) return kept.evidence;
-      if (kept.last)
-        dispatch({ type: "restored", run: { ...kept.last, files: files.fit(kept.last.files) } });
-      setEvidence(kept.evidence);
-      return kept.evidence;
+    let isUnmounted = false;
+    evidencePromise.current = runs.load().then((stored) => {
+      if (isUnmounted) return stored.evidence;
+      if (stored.last)
+        dispatch({
+          type: "restored",
+          run: { ...stored.last, files: files.fit(stored.last.files) },
+        });
+      setEvidence(stored.evidence);
+      return stored.evidence;
     });
     return () => {
-      gone = true;
+      isUnmounted = true;
     };
   }, [runs, files]);
 
   const reportedFiles = state.phase === "reported" ? state.last.files : undefined;
-  const unanswered = isFresh ? lastRun(state) : undefined;
+  // The last run, as long as the student has not moved on from its results.
+  const freshRun = isFresh ? lastRun(state) : undefined;
   const start = useCallback(
     (seed?: number, { firstStage, scoring, known = [], openStage }: RunOptions = {}) => {
-      current.current?.finish?.();
-      current.current?.abort.abort();
+      latestRun.current?.finish?.();
+      latestRun.current?.abort.abort();
       early.set(undefined);
       setDownloading(false);
-      const id = (current.current?.id ?? 0) + 1;
+      const id = (latestRun.current?.id ?? 0) + 1;
       let isShown = false;
-      const mine: Started = {
+      const thisRun: StartedRun = {
         id,
         abort: new AbortController(),
         show() {
-          if (!isShown && !mine.abort.signal.aborted) dispatch({ type: "start", id });
+          if (!isShown && !thisRun.abort.signal.aborted) dispatch({ type: "start", id });
           isShown = true;
         },
       };
-      current.current = mine;
+      latestRun.current = thisRun;
       const text = files.get();
       const isUnchanged = reportedFiles !== undefined && sameFiles(reportedFiles, text);
       // Without an edit the results will look the same, so the running state is the only sign that anything happened.
-      if (reportedFiles && !isUnchanged) setTimeout(mine.show, quickMs);
-      else mine.show();
-      const { signal } = mine.abort;
+      if (reportedFiles && !isUnchanged) setTimeout(thisRun.show, quickMs);
+      else thisRun.show();
+      const { signal } = thisRun.abort;
       const onResult = (result: EarlyResult): void => {
         if (!signal.aborted) early.set(result);
       };
@@ -130,51 +134,58 @@ export function useRun(
             : report,
         )
         .then(async (report) => {
-          const recorded = (await evidenceSoon.current) ?? [];
-          const computeWith = (own: readonly Evidence[]) =>
-            computeStatus({ stages: lab.groups, version: lab.version }, [...known, ...own]);
-          const before = computeWith(recorded).done;
+          const recorded = (await evidencePromise.current) ?? [];
+          const computeStatusWith = (browserEvidence: readonly Evidence[]) =>
+            computeStatus({ stages: lab.groups, version: lab.version }, [
+              ...known,
+              ...browserEvidence,
+            ]);
+          const before = computeStatusWith(recorded).done;
           if (signal.aborted) {
-            const wasStopped = current.current === mine && report.stop?.code === "cancelled";
+            const wasStopped = latestRun.current === thisRun && report.stop?.code === "cancelled";
             if (wasStopped)
               dispatch({ type: "finished", id, run: { report, files: text, before } });
             return;
           }
           // The same code finishes the same stage again, until the student moves on.
-          const isRepeat = unanswered && !report.stop && sameProgram(text, unanswered.files);
-          const found = readEvidence(report, { source: "browser", at: Date.now() }, lab.groups);
-          const all = summarizeEvidence([...recorded, ...found]);
-          const { outdated } = computeWith(all);
+          const isRepeat = freshRun && !report.stop && sameProgram(text, freshRun.files);
+          const newEvidence = readEvidence(
+            report,
+            { source: "browser", at: Date.now() },
+            lab.groups,
+          );
+          const allEvidence = summarizeEvidence([...recorded, ...newEvidence]);
+          const { outdated } = computeStatusWith(allEvidence);
           const run = {
             report,
             files: text,
-            before: isRepeat ? unanswered.before : before,
+            before: isRepeat ? freshRun.before : before,
             outdated,
             openStage,
           };
-          evidenceSoon.current = Promise.resolve(all);
-          const storing = runs.keep(run, found);
-          mine.finish = () => {
-            mine.finish = undefined;
-            mine.show();
+          evidencePromise.current = Promise.resolve(allEvidence);
+          const storing = runs.keep(run, newEvidence);
+          thisRun.finish = () => {
+            thisRun.finish = undefined;
+            thisRun.show();
             dispatch({ type: "finished", id, run });
             early.set(undefined);
-            setEvidence(all);
+            setEvidence(allEvidence);
             setFresh(offersNext);
           };
           // A student may leave as soon as they see a new success, so it is stored first.
-          if (all.length > recorded.length) {
+          if (allEvidence.length > recorded.length) {
             const timeout = new Promise((resolve) => setTimeout(resolve, storingMs));
             await Promise.race([storing, timeout]);
           }
-          mine.finish?.();
+          thisRun.finish?.();
         });
     },
-    [lab, runner, runs, files, offersNext, setFresh, reportedFiles, unanswered, early],
+    [lab, runner, runs, files, offersNext, setFresh, reportedFiles, freshRun, early],
   );
 
   const stop = useCallback(() => {
-    const running = current.current;
+    const running = latestRun.current;
     if (!running) return;
     if (running.finish) return running.finish();
     running.show();
@@ -185,6 +196,6 @@ export function useRun(
 
   const moveOn = useCallback(() => setFresh(false), [setFresh]);
 
-  useEffect(() => () => current.current?.abort.abort(), []);
+  useEffect(() => () => latestRun.current?.abort.abort(), []);
   return { state, isDownloading, early, evidence, isFresh, moveOn, start, stop };
 }

@@ -20,13 +20,13 @@ export function useSubmission(
 
   useEffect(() => {
     if (!signedIn) return;
-    let gone = false;
+    let isUnmounted = false;
     void submissions.latest().then((latest) => {
-      if (gone) return;
+      if (isUnmounted) return;
       for (const found of latest) dispatch({ type: "found", ...found, files: fit(found.files) });
     });
     return () => {
-      gone = true;
+      isUnmounted = true;
     };
   }, [submissions, signedIn, fit, restoreCount]);
 

@@ -18,13 +18,13 @@ export function useTaskPage(
   hasRun: boolean,
 ): readonly [string, (page: string) => void] {
   const failing = lab.tests.find(({ id }) => id === view?.firstFailure?.id)?.group;
-  const atWork = failing && !done.has(failing) ? failing : (current ?? lab.groups.at(-1))?.id;
+  const activeStage = failing && !done.has(failing) ? failing : (current ?? lab.groups.at(-1))?.id;
   const [chosen, choose] = useState<string>();
-  const [seen, setSeen] = useState(atWork);
-  if (seen !== atWork) {
-    setSeen(atWork);
+  const [seenStage, setSeenStage] = useState(activeStage);
+  if (seenStage !== activeStage) {
+    setSeenStage(activeStage);
     // Stored progress arrives late, and must not replace the stage that a link has opened.
     if (hasRun) choose(undefined);
   }
-  return [chosen ?? atWork ?? overview, choose];
+  return [chosen ?? activeStage ?? overview, choose];
 }

@@ -108,11 +108,11 @@ export function useWorkspaceValue(
     { wanted: wantsMonaco, ready: drafts.loaded, readonly: readonlyPaths },
     setProblems,
   );
-  const last = lastRun(run.state);
-  const panes = usePanes(last !== undefined || submission.state.judged !== undefined);
+  const latestRun = lastRun(run.state);
+  const panes = usePanes(latestRun !== undefined || submission.state.judged !== undefined);
   const { showPane } = panes;
   const dock = useDock(panes);
-  const view = useMemo(() => last && viewReport(lab, last), [lab, last]);
+  const view = useMemo(() => latestRun && viewReport(lab, latestRun), [lab, latestRun]);
   const marks = useMemo(
     () => (view ? failureMarks(view, view.stop, (text) => text[locale]) : []),
     [view, locale],
@@ -124,18 +124,18 @@ export function useWorkspaceValue(
     hasEditor,
   );
   const awaitsTypes = monaco.phase === "ready" && !monaco.hasCheckedTypes;
-  const found = checked.problems;
+  const compileProblems = checked.problems;
   const hints = useLanguageHints(monaco, { ...checked, locale, primer: setup.primer }, problems);
   useEffect(() => {
     if (monaco.phase === "ready")
       showProblems(
         monaco.api,
         lab.files.map((file) => file.path),
-        asProblems(found, (text) => text[locale], true),
+        asProblems(compileProblems, (text) => text[locale], true),
       );
-  }, [monaco, lab, found, locale]);
+  }, [monaco, lab, compileProblems, locale]);
   const hasPassed = stages.status.pass !== undefined;
-  const demonstration = useDemonstration(services, last?.files, view, hasPassed);
+  const demonstration = useDemonstration(services, latestRun?.files, view, hasPassed);
   useRunNews({ lab, run: run.state, submission: submission.state, stages, announce });
 
   const navigation = useNavigation(lab, showPane, monaco.phase === "ready");
@@ -168,11 +168,11 @@ export function useWorkspaceValue(
     listStageFiles(lab, taskPage).includes(navigation.activePath);
   const openStage =
     isAtStage && lab.groups.some(({ id }) => id === taskPage) ? taskPage : undefined;
-  // What was pressed before the stored draft was there; it is done with that draft, not dropped.
-  const wish = useRef<"run" | "submit">(undefined);
+  // Run or Submit, if pressed before the stored draft has loaded. It is carried out afterward.
+  const pendingAction = useRef<"run" | "submit">(undefined);
   const start = useCallback(
     (seed?: number, scoreSeed?: number) => {
-      if (!drafts.loaded) return void (wish.current = "run");
+      if (!drafts.loaded) return void (pendingAction.current = "run");
       showPane("results");
       setHasRun(true);
       announce(t("run.started"));
@@ -194,20 +194,20 @@ export function useWorkspaceValue(
   );
 
   const submit = useCallback(() => {
-    if (!drafts.loaded) return void (wish.current = "submit");
+    if (!drafts.loaded) return void (pendingAction.current = "submit");
     if (!viewer.signedIn) return showDialog("guest");
     // The hash of a whole run of these very files; the server compares it with its own.
-    const comparable = last?.files === files.get() && !last.report.stop;
+    const comparable = latestRun?.files === files.get() && !latestRun.report.stop;
     announce(t("submit.announce"));
     showPane("results");
-    submission.send(files.get(), comparable ? last?.report.traceHash : undefined);
-  }, [drafts.loaded, viewer.signedIn, last, files, submission, showPane, announce, t]);
+    submission.send(files.get(), comparable ? latestRun?.report.traceHash : undefined);
+  }, [drafts.loaded, viewer.signedIn, latestRun, files, submission, showPane, announce, t]);
 
   useEffect(() => {
-    if (!drafts.loaded || !wish.current) return;
-    const wished = wish.current;
-    wish.current = undefined;
-    if (wished === "run") start();
+    if (!drafts.loaded || !pendingAction.current) return;
+    const action = pendingAction.current;
+    pendingAction.current = undefined;
+    if (action === "run") start();
     else submit();
   }, [drafts.loaded, start, submit]);
 
@@ -242,7 +242,7 @@ export function useWorkspaceValue(
     problems: withLanguageHints(
       problems.length > 0 || monaco.phase === "ready"
         ? problems
-        : plainProblems(found, run.state, (text) => text[locale]),
+        : plainProblems(compileProblems, run.state, (text) => text[locale]),
       hints,
       locale,
     ),

@@ -1,18 +1,19 @@
 import type { SourceFiles } from "@/lib/contract/report";
 import type { DraftConflict, KeptCopy } from "@/lib/contract/work";
 
-/** How many lines of a text another one lacks, wherever they stand. */
+/** Counts the non-blank lines of `text` that `other` lacks, ignoring their order. */
 export function linesOnlyIn(text: string, other: string): number {
-  const there = new Map<string, number>();
-  for (const line of other.split("\n")) there.set(line, (there.get(line) ?? 0) + 1);
+  const unmatchedCounts = new Map<string, number>();
+  for (const line of other.split("\n"))
+    unmatchedCounts.set(line, (unmatchedCounts.get(line) ?? 0) + 1);
   return text.split("\n").filter((line) => {
-    const left = there.get(line) ?? 0;
-    if (left > 0) there.set(line, left - 1);
-    return left === 0 && line.trim() !== "";
+    const remaining = unmatchedCounts.get(line) ?? 0;
+    if (remaining > 0) unmatchedCounts.set(line, remaining - 1);
+    return remaining === 0 && line.trim() !== "";
   }).length;
 }
 
-/** The same of all files. */
+/** Sums {@link linesOnlyIn} over all files. */
 export function filesOnlyIn(files: SourceFiles, other: SourceFiles): number {
   return Object.entries(files).reduce(
     (sum, [path, text]) => sum + linesOnlyIn(text, other[path] ?? ""),
@@ -51,7 +52,7 @@ export function betterVersion({
   return thereSavedAt > hereSavedAt ? "there" : "here";
 }
 
-/** After so long without typing, a text is one that somebody may remember. */
+/** After a pause in typing of this many ms, a copy counts as a version and not as a mere step. */
 const pauseMs = 60_000;
 
 export interface Version extends KeptCopy {
@@ -59,7 +60,7 @@ export interface Version extends KeptCopy {
   readonly step: boolean;
 }
 
-/** Copies, newest first, as versions; the text that is in the editor now is none of them. */
+/** Turns copies, newest first, into versions. Those equal to the editor's text are left out. */
 export function versionsOf(
   copies: readonly KeptCopy[],
   isNow: (files: SourceFiles) => boolean,

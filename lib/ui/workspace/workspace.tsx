@@ -25,7 +25,10 @@ import { presentPanes } from "./use-panes";
 import { useWorkspaceValue, type WorkspaceInput } from "./use-workspace-value";
 import styles from "./workspace.module.css";
 
-/** A lab's workspace: instructions, code and results. What it does to the outside is handed in as `services`. */
+/**
+ * A lab's workspace: instructions, code and results. It runs, stores and submits through
+ * `services`.
+ */
 export function Workspace({
   guide,
   ...input

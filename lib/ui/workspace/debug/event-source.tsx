@@ -18,14 +18,16 @@ export function EventSource({ at, ranWith }: Props): ReactNode {
   const t = useTranslations("workspace");
   const { files } = useWorkspace();
   const text = useFiles(files)[at.file] ?? "";
-  const now = useMemo(() => followLine(at, ranWith, text), [at, ranWith, text]);
+  const currentPosition = useMemo(() => followLine(at, ranWith, text), [at, ranWith, text]);
   const place = t("results.place", { file: at.file, line: at.line });
   return (
     <div className={styles.eventSource} data-event-source>
-      {now && <Place at={now} />}
+      {currentPosition && <Place at={currentPosition} />}
       <code translate="no">{ranWith.split("\n")[at.line - 1]?.trim()}</code>
-      {!now && <p>{t("trace.lineChanged", { place })}</p>}
-      {now && now.line !== at.line && <p>{t("trace.lineMoved", { line: at.line })}</p>}
+      {!currentPosition && <p>{t("trace.lineChanged", { place })}</p>}
+      {currentPosition && currentPosition.line !== at.line && (
+        <p>{t("trace.lineMoved", { line: at.line })}</p>
+      )}
     </div>
   );
 }

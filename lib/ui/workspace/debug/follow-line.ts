@@ -1,7 +1,7 @@
 import type { Position } from "@/lib/contract/report";
 import { lineDiff } from "../results/line-diff";
 
-const unindented = (text: string): string => text.replace(/^[ \t]+|[ \t]+$/gm, "");
+const trimLines = (text: string): string => text.replace(/^[ \t]+|[ \t]+$/gm, "");
 
 /**
  * Returns a line's new number after its file has been edited.
@@ -9,13 +9,14 @@ const unindented = (text: string): string => text.replace(/^[ \t]+|[ \t]+$/gm, "
  */
 export function followLine(at: Position, before: string, after: string): Position | undefined {
   if (before === after) return at;
-  let [old, line] = [0, 0];
-  for (const { kind } of lineDiff(unindented(before), unindented(after)).flat()) {
-    if (kind !== "expected") line += 1;
-    if (kind === "actual" || ++old < at.line) continue;
+  let [oldLine, newLine] = [0, 0];
+  // In the diff, "expected" is a line that only `before` has, and "actual" one only in `after`.
+  for (const { kind } of lineDiff(trimLines(before), trimLines(after)).flat()) {
+    if (kind !== "expected") newLine += 1;
+    if (kind === "actual" || ++oldLine < at.line) continue;
     if (kind === "expected") return undefined;
-    const text = after.split("\n")[line - 1] ?? "";
-    return { file: at.file, line, column: text.search(/\S|$/) + 1 };
+    const text = after.split("\n")[newLine - 1] ?? "";
+    return { file: at.file, line: newLine, column: text.search(/\S|$/) + 1 };
   }
   return undefined;
 }

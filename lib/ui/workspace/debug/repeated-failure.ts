@@ -23,7 +23,7 @@ export function expectsTrace(result: TestReport, tests: readonly TestReport[]): 
  * earlier version of the lab. Texts that an engine wrote are not compared, because they differ.
  */
 export function isSameFailure(first: TestReport, second: TestReport): boolean {
-  const outline = ({ failure, seed, virtualMs }: TestReport): string =>
+  const summarize = ({ failure, seed, virtualMs }: TestReport): string =>
     JSON.stringify([
       failure?.code,
       failure?.code === "threw" || failure?.message?.en,
@@ -32,11 +32,13 @@ export function isSameFailure(first: TestReport, second: TestReport): boolean {
       seed,
       virtualMs,
     ]);
-  return outline(first) === outline(second) && (!first.trace || agree(first.trace, second.trace));
+  return (
+    summarize(first) === summarize(second) && (!first.trace || endAlike(first.trace, second.trace))
+  );
 }
 
 /** Whether one trace is the end of the other. A report keeps as much of the end as it has room for. */
-function agree({ events }: Trace, other: Trace | undefined): boolean {
+function endAlike({ events }: Trace, other: Trace | undefined): boolean {
   if (!other) return false;
   const shared = Math.min(events.length, other.events.length);
   return events.slice(events.length - shared).every(({ id, time, process, kind, cause }, index) => {

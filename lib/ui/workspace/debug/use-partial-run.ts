@@ -38,13 +38,15 @@ export function usePartialRun(): PartialRunControl {
     setCurrent(started);
     void services.runner
       .run(started.files, { only: selection.tests, debug, signal })
-      .then((report) => setCurrent((now) => (now === started ? { ...started, report } : now)));
+      .then((report) =>
+        setCurrent((shownRun) => (shownRun === started ? { ...started, report } : shownRun)),
+      );
   }
 
-  // A full run or a submission takes the pane back.
-  const [seen, setSeen] = useState(run.state);
-  const isNewRun = run.state !== seen && run.state.phase !== "cancelled";
-  if (run.state !== seen) setSeen(run.state);
+  // A full run or a submission closes the partial run.
+  const [seenRunState, setSeen] = useState(run.state);
+  const isNewRun = run.state !== seenRunState && run.state.phase !== "cancelled";
+  if (run.state !== seenRunState) setSeen(run.state);
   if (current && (isNewRun || submission.state.phase === "sending")) setCurrent(undefined);
 
   const isOpen = current !== undefined;

@@ -59,15 +59,15 @@ export function useTracedFailure(
       [debugging, isWanted, files, result, seed],
     ),
   );
-  const again = useMemo(
+  const matchingRepeat = useMemo(
     () => (repeated && isSameFailure(result, repeated) ? repeated : undefined),
     [result, repeated],
   );
-  const lines = useMemo(() => again && linesByEvent(again), [again]);
+  const lines = useMemo(() => matchingRepeat && linesByEvent(matchingRepeat), [matchingRepeat]);
 
-  const note = (text: ReactNode): ReactNode => <p className={styles.traceNote}>{text}</p>;
+  const renderNote = (text: ReactNode): ReactNode => <p className={styles.traceNote}>{text}</p>;
   const problem = mustAsk ? (
-    note(
+    renderNote(
       <>
         {t("wouldPause")}{" "}
         <Button size="small" onClick={() => allowPause(result)}>
@@ -78,17 +78,17 @@ export function useTracedFailure(
   ) : failure ? (
     <PartFailure retry={failure.retry} />
   ) : (
-    repeated && !again && note(t("differs"))
+    repeated && !matchingRepeat && renderNote(t("differs"))
   );
   const isExpected = isMissing && expectsTrace(result, tests);
   return {
-    traced: (isMissing && again) || result,
-    isAwaited: isExpected && !again,
+    traced: (isMissing && matchingRepeat) || result,
+    isAwaited: isExpected && !matchingRepeat,
     obstacle: isExpected && problem,
     sourceOf(event) {
       const at = lines?.get(event.id);
       return at && <EventSource at={at} ranWith={files?.[at.file] ?? ""} />;
     },
-    noSource: problem || note(t(lines ? "noLine" : "findingLines")),
+    noSource: problem || renderNote(t(lines ? "noLine" : "findingLines")),
   };
 }

@@ -20,9 +20,9 @@ interface Sides {
   readonly rightName: string;
   /** The files to compare. By default, those that the student can edit and that both sides have. */
   readonly paths?: readonly string[];
-  /** Said of a file that is the same on both sides. */
+  /** The note shown for a file that is the same on both sides. */
   readonly same: string;
-  /** Tells which file is looked at. */
+  /** Called when the reader selects another file. */
   readonly onPath?: (path: string) => void;
 }
 
@@ -41,7 +41,7 @@ export function Comparison({
   const paths =
     given ?? Object.keys(left).filter((path) => !isReadonly(path) && right[path] !== undefined);
   const [path, setPath] = useState(paths.includes(activePath) ? activePath : (paths[0] ?? ""));
-  const [mine, theirs] = [left[path] ?? "", right[path] ?? ""];
+  const [leftText, rightText] = [left[path] ?? "", right[path] ?? ""];
   return (
     <Tabs.Root
       value={path}
@@ -60,15 +60,15 @@ export function Comparison({
         ))}
       </Tabs.List>
       <Tabs.Panel value={path}>
-        {mine === theirs && <p className={styles.note}>{same}</p>}
+        {leftText === rightText && <p className={styles.note}>{same}</p>}
         <div className={styles.sides} data-stacked={monaco.phase !== "ready"}>
           <span>{leftName}</span>
           <span>{rightName}</span>
         </div>
         {monaco.phase === "ready" ? (
-          <SideBySide api={monaco.api} path={path} left={mine} right={theirs} />
+          <SideBySide api={monaco.api} path={path} left={leftText} right={rightText} />
         ) : (
-          <LineByLine left={mine} right={theirs} leftName={leftName} rightName={rightName} />
+          <LineByLine left={leftText} right={rightText} leftName={leftName} rightName={rightName} />
         )}
       </Tabs.Panel>
     </Tabs.Root>
@@ -82,10 +82,10 @@ function SideBySide({
   right,
 }: { api: MonacoApi } & Record<"path" | "left" | "right", string>) {
   const [{ fontSize, wrap }] = useStored(editorPreferences);
-  const place = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    if (!place.current) return;
-    const editor = api.editor.createDiffEditor(place.current, {
+    if (!container.current) return;
+    const editor = api.editor.createDiffEditor(container.current, {
       ...editorOptions({ label: path, readonly: true, fontSize, wrap }),
       originalAriaLabel: path,
       modifiedAriaLabel: path,
@@ -97,10 +97,11 @@ function SideBySide({
       ignoreTrimWhitespace: false,
       hideUnchangedRegions: { enabled: true },
     });
-    // Not files of the project: they would be checked, and their names would clash with the student's.
-    const model = (text: string, side: string) =>
+    // These models have a URI scheme of their own. As project files they would be type-checked, and
+    // their names would clash with the student's.
+    const createModel = (text: string, side: string) =>
       api.editor.createModel(text, "typescript", api.Uri.parse(`compare-${side}:///${path}`));
-    const models = { original: model(left, "left"), modified: model(right, "right") };
+    const models = { original: createModel(left, "left"), modified: createModel(right, "right") };
     const diff = editor.createViewModel(models);
     editor.setModel(diff);
     return () => {
@@ -110,7 +111,7 @@ function SideBySide({
       for (const each of Object.values(models)) each.dispose();
     };
   }, [api, path, left, right, fontSize, wrap]);
-  return <div ref={place} className={`${styles.diff} monaco-component`} />;
+  return <div ref={container} className={`${styles.diff} monaco-component`} />;
 }
 
 const signs = { same: "", expected: "−", actual: "+" };

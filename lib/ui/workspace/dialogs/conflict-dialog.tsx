@@ -16,6 +16,7 @@ export function ConflictDialog() {
   const { services, files: store, dialog, showDialog } = useWorkspace();
   const { conflict } = useDraftStatus(services.drafts);
   if (!conflict) return null;
+  // `here` is this browser's version, and `there` is the one that conflicts with it.
   const { here, there, hereSavedAt, thereSavedAt, thereBrowser } = conflict;
   const kind = conflict.isFromGuest ? "guestConflict" : "conflict";
   const better = betterVersion(conflict);

@@ -6,11 +6,11 @@ import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { useWorkspace } from "../context";
 import { leftToSignIn } from "../submit-reminder";
 
-/** A guest wants to submit: what an account is for, and that nothing is lost on the way. */
+/** Shown when a guest presses Submit. It explains why they need an account. */
 export function GuestDialog() {
   const t = useTranslations("workspace");
   const { lab, dialog, showDialog, viewer } = useWorkspace();
-  const leave = () => leftToSignIn.set(lab.id);
+  const rememberLab = () => leftToSignIn.set(lab.id);
   return (
     <Dialog
       title={t("submit.guestTitle")}
@@ -21,10 +21,10 @@ export function GuestDialog() {
       actions={
         <>
           <DialogClose render={<Button kind="quiet">{t("submit.notNow")}</Button>} />
-          <LinkButton href={viewer.signInHref} onClick={leave}>
+          <LinkButton href={viewer.signInHref} onClick={rememberLab}>
             {t("submit.signIn")}
           </LinkButton>
-          <LinkButton kind="primary" href={viewer.signUpHref} onClick={leave}>
+          <LinkButton kind="primary" href={viewer.signUpHref} onClick={rememberLab}>
             {t("submit.signUp")}
           </LinkButton>
         </>

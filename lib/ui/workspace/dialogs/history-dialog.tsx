@@ -13,7 +13,7 @@ import { differingLines, type Version, versionsOf } from "../versions";
 import { Comparison } from "./comparison";
 import styles from "./versions.module.css";
 
-/** The lab's earlier versions: when, why and where each was written, how it differs from now, and the way back to it. */
+/** Lists the earlier versions of the code, compares one with the editor's, and can restore it. */
 export function HistoryDialog() {
   const t = useTranslations("workspace");
   const { dialog, showDialog } = useWorkspace();
@@ -31,20 +31,20 @@ export function HistoryDialog() {
   );
 }
 
-/** Made anew each time the dialog opens. */
+/** This is mounted each time the dialog opens, so it loads the history again. */
 function Versions() {
   const t = useTranslations("workspace.history");
   const { services, files } = useWorkspace();
-  const now = useFiles(files);
+  const currentFiles = useFiles(files);
   const [history, setHistory] = useState<DraftHistory>();
   const [openedAt] = useState(() => Date.now());
-  const [steps, showSteps] = useState(false);
+  const [showsSteps, showSteps] = useState(false);
   const [chosen, choose] = useState<Version>();
   useEffect(() => {
-    let gone = false;
-    void services.drafts.history().then((found) => gone || setHistory(found));
+    let isUnmounted = false;
+    void services.drafts.history().then((found) => isUnmounted || setHistory(found));
     return () => {
-      gone = true;
+      isUnmounted = true;
     };
   }, [services]);
 
@@ -54,10 +54,13 @@ function Versions() {
         {t("loading")}
       </p>
     );
-  const fitted = history.copies.map((copy) => ({ ...copy, files: { ...now, ...copy.files } }));
-  const versions = versionsOf(fitted, (text) => sameFiles(text, now), openedAt);
-  const shown = versions.filter((version) => steps || !version.step);
-  const current =
+  const completedCopies = history.copies.map((copy) => ({
+    ...copy,
+    files: { ...currentFiles, ...copy.files },
+  }));
+  const versions = versionsOf(completedCopies, (text) => sameFiles(text, currentFiles), openedAt);
+  const shown = versions.filter((version) => showsSteps || !version.step);
+  const selected =
     shown.find((version) => version.savedAt === chosen?.savedAt && version.why === chosen.why) ??
     shown[0];
   return (
@@ -77,7 +80,7 @@ function Versions() {
                 <Choice
                   key={`${version.savedAt} ${version.why}`}
                   version={version}
-                  checked={version === current}
+                  checked={version === selected}
                   onChoose={() => choose(version)}
                 />
               ))}
@@ -86,14 +89,16 @@ function Versions() {
               <label className={styles.steps}>
                 <input
                   type="checkbox"
-                  checked={steps}
+                  checked={showsSteps}
                   onChange={(event) => showSteps(event.target.checked)}
                 />{" "}
                 {t("steps")}
               </label>
             )}
           </div>
-          {current && <Difference key={`${current.savedAt} ${current.why}`} version={current} />}
+          {selected && (
+            <Difference key={`${selected.savedAt} ${selected.why}`} version={selected} />
+          )}
         </div>
       )}
     </>
@@ -110,22 +115,22 @@ function Choice({
   onChoose: () => void;
 }) {
   const t = useTranslations("workspace.history");
-  const moment = useMoment();
-  const now = useFiles(useWorkspace().files);
+  const formatMoment = useMoment();
+  const currentFiles = useFiles(useWorkspace().files);
   const { savedAt, why, step, browser, files } = version;
-  // What was handed in is the server's: it does not know from where.
+  // A submitted version comes from the server, which does not know its browser.
   const where =
     browser === undefined ? t("thisBrowser") : browser || (why !== "submitted" && t("otherDevice"));
   return (
     <label className={styles.version}>
       <input type="radio" name="version" checked={checked} onChange={onChoose} />
       <span>
-        <strong>{moment(savedAt, step)}</strong>{" "}
+        <strong>{formatMoment(savedAt, step)}</strong>{" "}
         {t(`why.${why === "edit" && !step ? "pause" : why}`)}
       </span>
       <span className={styles.detail}>
         {where && `${where} · `}
-        {t("differs", { count: differingLines(files, now) })}
+        {t("differs", { count: differingLines(files, currentFiles) })}
       </span>
     </label>
   );
@@ -134,12 +139,17 @@ function Choice({
 function Difference({ version }: { version: Version }) {
   const t = useTranslations("workspace.history");
   const { files, isReadonly, activePath, replaceFiles, showDialog } = useWorkspace();
-  const now = useFiles(files);
-  const moment = useMoment();
-  const own = Object.keys(now).filter((path) => !isReadonly(path));
-  const [path, setPath] = useState(own.includes(activePath) ? activePath : (own[0] ?? ""));
+  const currentFiles = useFiles(files);
+  const formatMoment = useMoment();
+  const editablePaths = Object.keys(currentFiles).filter((path) => !isReadonly(path));
+  const [path, setPath] = useState(
+    editablePaths.includes(activePath) ? activePath : (editablePaths[0] ?? ""),
+  );
   const locale = useLocale();
-  const former = filterFiles(version.files, (each, text) => isReadonly(each) && text !== now[each]);
+  const formerFiles = filterFiles(
+    version.files,
+    (each, text) => isReadonly(each) && text !== currentFiles[each],
+  );
   const restore = (paths: readonly string[]) => {
     replaceFiles(
       Object.fromEntries(paths.map((each) => [each, version.files[each] ?? ""])),
@@ -150,27 +160,30 @@ function Difference({ version }: { version: Version }) {
   return (
     <div className={styles.difference}>
       <Comparison
-        left={now}
+        left={currentFiles}
         right={version.files}
         leftName={t("now")}
-        rightName={t("then", { when: moment(version.savedAt, version.step) })}
+        rightName={t("then", { when: formatMoment(version.savedAt, version.step) })}
         same={t("same")}
         onPath={setPath}
       />
-      {Object.keys(former).length > 0 && (
+      {Object.keys(formerFiles).length > 0 && (
         <div>
           <p className={styles.note}>{t("former")}</p>
-          <FormerFiles files={former} locale={locale} />
+          <FormerFiles files={formerFiles} locale={locale} />
         </div>
       )}
       <div className={styles.actions}>
         <DialogClose render={<Button kind="quiet">{t("cancel")}</Button>} />
-        {own.length > 1 && (
-          <Button disabled={version.files[path] === now[path]} onClick={() => restore([path])}>
+        {editablePaths.length > 1 && (
+          <Button
+            disabled={version.files[path] === currentFiles[path]}
+            onClick={() => restore([path])}
+          >
             {t("restoreFile", { file: path })}
           </Button>
         )}
-        <Button kind="primary" onClick={() => restore(own)}>
+        <Button kind="primary" onClick={() => restore(editablePaths)}>
           {t("restoreAll")}
         </Button>
       </div>

@@ -24,22 +24,22 @@ export function ResetDialog() {
   );
 }
 
-/** Made anew each time the dialog opens. */
+/** This is mounted each time the dialog opens, which resets the selection. */
 function Choice() {
   const t = useTranslations("workspace.reset");
   const { lab, files, isReadonly, activePath, replaceFiles, showDialog } = useWorkspace();
-  const now = useFiles(files);
-  const own = lab.files
+  const currentFiles = useFiles(files);
+  const editableFiles = lab.files
     .filter(({ path }) => !isReadonly(path))
     .map(({ path }) => {
-      const [text, first] = [now[path] ?? "", lab.starter[path] ?? ""];
+      const [text, starterText] = [currentFiles[path] ?? "", lab.starter[path] ?? ""];
       return {
         path,
-        changed: text !== first,
-        lines: Math.max(linesOnlyIn(text, first), linesOnlyIn(first, text)),
+        changed: text !== starterText,
+        lines: Math.max(linesOnlyIn(text, starterText), linesOnlyIn(starterText, text)),
       };
     });
-  const changed = own.filter((file) => file.changed).map(({ path }) => path);
+  const changed = editableFiles.filter((file) => file.changed).map(({ path }) => path);
   const [chosen, choose] = useState<readonly string[]>(
     changed.includes(activePath) ? [activePath] : changed.slice(0, 1),
   );
@@ -54,7 +54,7 @@ function Choice() {
     <>
       <fieldset className={styles.files}>
         <legend>{t("files")}</legend>
-        {own.map((file) => (
+        {editableFiles.map((file) => (
           <label key={file.path} className={styles.file} data-off={!file.changed}>
             <input
               type="checkbox"

@@ -13,7 +13,7 @@ import {
 import { useStored } from "../stored";
 import styles from "./dialogs.module.css";
 
-/** How one likes to edit; it holds for every lab in this browser. */
+/** The editor's settings. They apply to every lab in this browser. */
 export function SettingsDialog() {
   const t = useTranslations("workspace.settings");
   const { dialog, showDialog } = useWorkspace();

@@ -20,7 +20,7 @@ interface Props {
 export function TestSource({ result, run: { files, seed } }: Props): ReactNode {
   const t = useTranslations("workspace.debug");
   const { debugging } = useWorkspace().services;
-  // That run would pause a second time after each of the student's own.
+  // With a `debugger` statement in the code, the extra run would pause again, so it is skipped.
   const wouldPause = hasDebuggerStatement(files);
   const { value: found, failure } = useLoaded(
     useCallback(async () => {

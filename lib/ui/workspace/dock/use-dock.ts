@@ -44,7 +44,9 @@ export function useDock({ showPane, maximized, toggleMaximized }: PaneControl): 
       const hasRun = (test: string): boolean =>
         run.stop?.test === test ||
         run.tests.some(({ id, status }) => id === test && status !== "not-run");
-      setShown((now) => (now && hasRun(now.test) ? { ...now, run, at: undefined } : now));
+      setShown((docked) =>
+        docked && hasRun(docked.test) ? { ...docked, run, at: undefined } : docked,
+      );
     }, []),
     close() {
       setShown(undefined);

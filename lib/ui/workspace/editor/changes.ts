@@ -1,6 +1,6 @@
 import { diffArrays } from "diff";
 
-/** `text` takes the place of what stands between two offsets of the old text. */
+/** An edit that replaces the old text between the offsets `from` and `to` with `text`. */
 export interface Change {
   readonly from: number;
   readonly to: number;
@@ -8,16 +8,16 @@ export interface Change {
 }
 
 /** Texts that differ in more lines than this count as one change: to compare them closely would hold up typing. */
-const mostLines = 500;
+const maxDiffLines = 500;
 
 /**
- * What turns one text into the other, in order and as small as lines allow, so that an editor that is told them keeps its cursor
- * and its undo.
+ * Returns the edits that turn one text into the other, in order. They are kept small, so that an
+ * editor that applies them keeps its cursor and its undo history.
  */
 export function changesBetween(before: string, after: string): Change[] {
   if (before === after) return [];
-  const parts = diffArrays(linesOf(before), linesOf(after), { maxEditLength: mostLines });
-  if (!parts) return trimmed(0, before, after);
+  const parts = diffArrays(splitLines(before), splitLines(after), { maxEditLength: maxDiffLines });
+  if (!parts) return trimReplacement(0, before, after);
   const changes: Change[] = [];
   let at = 0;
   parts.forEach((part, index) => {
@@ -25,7 +25,7 @@ export function changesBetween(before: string, after: string): Change[] {
     if (part.added && parts[index - 1]?.removed) return;
     const next = parts[index + 1];
     if (part.added) changes.push({ from: at, to: at, text: part.value.join("") });
-    if (part.removed) changes.push(...replaced(at, part.value, next?.added ? next.value : []));
+    if (part.removed) changes.push(...replaceLines(at, part.value, next?.added ? next.value : []));
     if (!part.added) at += part.value.join("").length;
   });
   return changes;
@@ -44,24 +44,24 @@ export function movedBy(changes: readonly Change[], offset: number): number {
   return moved;
 }
 
-/** With their line ends, so that joined they are the text. */
-function linesOf(text: string): string[] {
+/** Splits a text into lines that keep their line endings. */
+function splitLines(text: string): string[] {
   return text.match(/[^\n]*\n|[^\n]+$/g) ?? [];
 }
 
-/** As many lines as before were changed one by one, as formatting does; others as a whole. */
-function replaced(at: number, old: readonly string[], lines: readonly string[]): Change[] {
-  if (old.length !== lines.length) return trimmed(at, old.join(""), lines.join(""));
+/** Replaces line by line if the number of lines is unchanged, and otherwise as one block. */
+function replaceLines(at: number, old: readonly string[], lines: readonly string[]): Change[] {
+  if (old.length !== lines.length) return trimReplacement(at, old.join(""), lines.join(""));
   let from = at;
   return old.flatMap((line, index) => {
-    const change = trimmed(from, line, lines[index] ?? "");
+    const change = trimReplacement(from, line, lines[index] ?? "");
     from += line.length;
     return change;
   });
 }
 
-/** One replacement without what both texts begin and end with. */
-function trimmed(at: number, old: string, text: string): Change[] {
+/** Returns the replacement of `old` by `text`, without their common prefix and suffix. */
+function trimReplacement(at: number, old: string, text: string): Change[] {
   if (old === text) return [];
   const shorter = Math.min(old.length, text.length);
   let start = 0;

@@ -15,7 +15,7 @@ import { PlainEditor } from "./plain-editor";
 import { useEditorLabel } from "./use-editor-label";
 
 /**
- * The editor of the reader's choice; the plain one where the full one cannot be had.
+ * Shows the editor that the reader chose, or the plain one if the full one fails to load.
  *
  * The full editor is Monaco, because CodeMirror has no TypeScript service. Monaco works poorly
  * with many screen readers and phones, so the plain editor has the same commands.
@@ -65,7 +65,7 @@ export function CodeEditor() {
 /** How long the editor may load before the plain one is offered, in ms. */
 const offerAfterMs = 4_000;
 
-/** No clock gives the full editor up: on a slow link it is still on its way. */
+/** Loading never times out, because a slow connection may still deliver the full editor. */
 function Loading() {
   const t = useTranslations("workspace.edit");
   const { monaco, drafts, editorRef } = useWorkspace();

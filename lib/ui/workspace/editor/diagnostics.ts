@@ -4,10 +4,10 @@ import { uriOf } from "./models";
 import type { MonacoApi } from "./themes";
 import type { Mark, Problem } from "./types";
 
-/** Marks of the graders' compiler, apart from those of the TypeScript worker. */
-const compiler = "compiler";
+/** The owner of the markers from the graders' compiler. It tells them from TypeScript's. */
+const compilerOwner = "compiler";
 
-/** Underlines what the graders' compiler says, from its place to the end of the word or sign there. */
+/** Underlines each problem from the graders' compiler, to the end of the word or sign there. */
 export function showProblems(
   api: MonacoApi,
   paths: readonly string[],
@@ -18,7 +18,7 @@ export function showProblems(
     if (!model) continue;
     api.editor.setModelMarkers(
       model,
-      compiler,
+      compilerOwner,
       problems
         .filter(({ file }) => file === path)
         .map(({ line, column, message }) => {
@@ -42,19 +42,26 @@ export function showProblems(
   }
 }
 
-/** Of what is found on one line, the sentence that names the cause: the TypeScript worker's "Invalid character" says no more. */
+/**
+ * Drops the other markers on a line that has one from the graders' compiler. That one names the
+ * cause, and TypeScript's "Invalid character" adds nothing.
+ */
 export function withoutEchoes<M extends Pick<monaco.editor.IMarker, "owner" | "startLineNumber">>(
   markers: readonly M[],
 ): readonly M[] {
   const explained = new Set(
-    markers.filter(({ owner }) => owner === compiler).map(({ startLineNumber }) => startLineNumber),
+    markers
+      .filter(({ owner }) => owner === compilerOwner)
+      .map(({ startLineNumber }) => startLineNumber),
   );
   return markers.filter(
-    ({ owner, startLineNumber }) => owner === compiler || !explained.has(startLineNumber),
+    ({ owner, startLineNumber }) => owner === compilerOwner || !explained.has(startLineNumber),
   );
 }
 
-/** Reports what is found in the given files, now and after each change. Returns the way out. */
+/**
+ * Reports the problems in these files, now and after each change. Returns a function that stops it.
+ */
 export function watchProblems(
   api: MonacoApi,
   paths: readonly string[],
@@ -64,7 +71,7 @@ export function watchProblems(
     report(
       paths.flatMap((path) =>
         withoutEchoes(api.editor.getModelMarkers({ resource: uriOf(api, path) })).flatMap(
-          (marker) => (marker.owner === languageHintsOwner ? [] : problem(api, path, marker)),
+          (marker) => (marker.owner === languageHintsOwner ? [] : toProblems(api, path, marker)),
         ),
       ),
     );
@@ -73,7 +80,7 @@ export function watchProblems(
   return () => subscription.dispose();
 }
 
-function problem(api: MonacoApi, path: string, marker: monaco.editor.IMarker): Problem[] {
+function toProblems(api: MonacoApi, path: string, marker: monaco.editor.IMarker): Problem[] {
   const severity = {
     [api.MarkerSeverity.Error]: "error",
     [api.MarkerSeverity.Warning]: "warning",
@@ -93,7 +100,10 @@ function problem(api: MonacoApi, path: string, marker: monaco.editor.IMarker): P
     : [];
 }
 
-/** Marks the lines that failures point at, in the text and in the margin. Returns the way out. */
+/**
+ * Marks the lines that failures point at, in the text and in the margin. Returns a function that
+ * removes the marks.
+ */
 export function showMarks(
   api: MonacoApi,
   marks: readonly Mark[],

@@ -38,6 +38,7 @@ export async function checkLanguage(
   const explained = diagnostics.map((diagnostic) => {
     const { code, start = 0, length = 0 } = diagnostic;
     if (!unknownName.has(code)) return diagnostic;
+    // The text before a property's name, with its dot, such as "Math." or ").".
     const owner = /(?:\w+|[)\]?!\s])\.$/.exec(file.text.slice(Math.max(0, start - 20), start))?.[0];
     if (code === 2339 && !owner) return diagnostic;
     const why = explainUnavailable((owner ?? "") + file.text.slice(start, start + length));
@@ -54,6 +55,7 @@ export async function checkLanguage(
       const why = error ?? (feature && explainMissingFeature(feature));
       if (!why) return [];
       const place = { file: undefined, start, length: word.length };
+      // In TypeScript's DiagnosticCategory, 1 is an error and 0 is a warning.
       return [{ ...place, code: 0, category: error ? 1 : 0, messageText: why[locale] }];
     });
   return [...explained, ...(await Promise.all(marked)).flat()];
@@ -67,11 +69,13 @@ async function builtInPaths(file: CheckedFile, word: string, start: number): Pro
   if (/\btypeof\s+$/.test(before)) return [];
   const [definition] = (await file.definitionsAt(start)) ?? [];
   if (!definition?.fileName.endsWith(".d.ts")) return [];
+  // `new Date(x)` is fine. Only `new Date()` without an argument reads the clock.
   if (word === "Date" && /\bnew\s+$/.test(before))
     return /^\s*\(\s*[^\s)]|^\(\s*$/.test(after) ? [] : ["new Date()"];
   if (word === "Date" || word === "Function") return /^\s*\(/.test(after) ? [`${word}()`] : [];
   const container = (definition.containerName ?? "").replace(/^(__)?global\.?/, "");
   if (container === "") return [word];
+  // TypeScript's interfaces have names such as "ReadonlyArray" and "ArrayConstructor" for Array.
   const owner = container.replace(/^Readonly|\B(Constructor|Object)$/, "");
   return [`${owner}.${word}`, `${owner}.prototype.${word}`];
 }

@@ -25,8 +25,9 @@ export function keepConfirmedHints(
 }
 
 /**
- * The problem list, with the habits first. Errors that follow from a habit are left out: those on
- * its line, and after a habit of syntax all the rest, because the parser has lost its place.
+ * The problem list, with the language hints first. Each hint names a habit from Python or Go.
+ * Errors that follow from a habit are left out: those on its line, and after a habit of syntax all
+ * later ones in its file, because the parser has lost its place.
  */
 export function withLanguageHints(
   problems: readonly Problem[],
@@ -34,7 +35,7 @@ export function withLanguageHints(
   locale: Locale,
 ): readonly Problem[] {
   if (hints.length === 0) return problems;
-  const follows = ({ file, line }: Problem): boolean =>
+  const isCausedByHint = ({ file, line }: Problem): boolean =>
     hints.some(
       ({ habit: { kind, at } }) =>
         at.file === file &&
@@ -47,6 +48,6 @@ export function withLanguageHints(
       message: formatLanguageHint(habit)[locale],
       habit,
     })),
-    ...problems.filter((problem) => !follows(problem)),
+    ...problems.filter((problem) => !isCausedByHint(problem)),
   ];
 }

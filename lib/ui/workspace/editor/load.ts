@@ -6,8 +6,8 @@ import { timerTypes } from "@/lib/contract/language/timers";
 let loading: Promise<MonacoApi> | undefined;
 
 /**
- * Loads Monaco from this server, once a page, and sets TypeScript up as the graders have it. Rejects where a part of
- * it cannot be had; a later call tries again.
+ * Loads Monaco from this server, once per page, and configures TypeScript like the graders. Rejects
+ * if any part fails to load. A later call tries again.
  */
 export function loadMonaco(setup: EditorSetup, locale: string): Promise<MonacoApi> {
   loading ??= load(setup, locale).catch((error: unknown) => {

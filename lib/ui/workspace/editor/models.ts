@@ -22,9 +22,9 @@ export function loadLibrary(api: MonacoApi, path: string): void {
 }
 
 /**
- * One model a file, all alive while the editor is, so that imports between files resolve. Text goes both ways between
- * models and store; a replacement arrives in the model as small edits, so that the cursor stays at its word and the editor's
- * own undo still reaches past it. Returns the way out.
+ * Creates a Monaco model for every file, so that imports between files resolve, and keeps models
+ * and store in sync. A replaced text reaches its model as small edits, which preserves the cursor
+ * and the undo history. Returns a function that disposes of the models.
  */
 export function bindModels(
   api: MonacoApi,
@@ -42,12 +42,12 @@ export function bindModels(
   const { typescriptDefaults } = api.typescript;
   typescriptDefaults.setDiagnosticsOptions(typescriptDefaults.getDiagnosticsOptions());
 
-  function pull(): void {
+  function syncModels(): void {
     for (const { path, model } of models) {
       const before = model.getValue(api.editor.EndOfLinePreference.LF);
       const changes = changesBetween(before, files.shown(path));
       if (changes.length === 0) continue;
-      const place = (offset: number) => {
+      const toPosition = (offset: number) => {
         const { line, column } = positionOf(before, offset);
         return new api.Position(line, column);
       };
@@ -55,7 +55,7 @@ export function bindModels(
       model.pushEditOperations(
         [],
         changes.map(({ from, to, text }) => ({
-          range: api.Range.fromPositions(place(from), place(to)),
+          range: api.Range.fromPositions(toPosition(from), toPosition(to)),
           text,
         })),
         () => null,
@@ -63,12 +63,12 @@ export function bindModels(
       model.pushStackElement();
     }
   }
-  pull();
-  const unsubscribe = files.subscribe(pull);
+  syncModels();
+  const unsubscribe = files.subscribe(syncModels);
   const listeners = models.map(({ path, model }) =>
     model.onDidChangeContent(() => {
       // Renaming a symbol edits every file that uses it. A given file is changed back.
-      if (readonly.has(path)) queueMicrotask(pull);
+      if (readonly.has(path)) queueMicrotask(syncModels);
       else files.edit(path, model.getValue(api.editor.EndOfLinePreference.LF));
     }),
   );

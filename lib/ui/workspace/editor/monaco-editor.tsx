@@ -92,7 +92,7 @@ export function MonacoEditor({ api, path, label, readonly, ref, previewRef, onSh
     if (!wasRunning.current) editor?.trigger("run", "hideSuggestWidget", {});
     wasRunning.current = run.state.phase === "running";
   }, [editor, run.state]);
-  // Where Tab goes is one switch for all editors of a page; it is set where the option is read, not where an editor is made.
+  // All editors of a page share this option, so it is updated here and not passed at creation.
   useEffect(
     () => editor?.updateOptions({ tabFocusMode: preferences.tabLeaves.monaco }),
     [editor, preferences.tabLeaves.monaco],
@@ -131,22 +131,22 @@ function replacePreview(editor: monaco.editor.IStandaloneCodeEditor, preview: HT
 }
 
 /** Options that editor and comparison share. */
-export function editorOptions(own: {
+export function editorOptions(settings: {
   label: string;
   readonly: boolean;
   fontSize: number;
   wrap: boolean;
 }): monaco.editor.IStandaloneEditorConstructionOptions {
-  const still = matchMedia("(prefers-reduced-motion: reduce)").matches;
+  const reducesMotion = matchMedia("(prefers-reduced-motion: reduce)").matches;
   return {
-    ariaLabel: own.label,
-    readOnly: own.readonly,
-    domReadOnly: own.readonly,
+    ariaLabel: settings.label,
+    readOnly: settings.readonly,
+    domReadOnly: settings.readonly,
     fontFamily: getComputedStyle(document.documentElement).getPropertyValue("--font-mono"),
-    fontSize: own.fontSize,
-    lineHeight: lineHeightOf(own.fontSize),
+    fontSize: settings.fontSize,
+    lineHeight: lineHeightOf(settings.fontSize),
     fontLigatures: false,
-    wordWrap: own.wrap ? "on" : "off",
+    wordWrap: settings.wrap ? "on" : "off",
     wordWrapBreakAfterCharacters: wrapsAfter,
     wordWrapBreakBeforeCharacters: wrapsBefore,
     automaticLayout: true,
@@ -160,8 +160,8 @@ export function editorOptions(own: {
     renderLineHighlight: "line",
     overviewRulerBorder: false,
     smoothScrolling: false,
-    cursorBlinking: still ? "solid" : "blink",
-    // Chinese comments are no disguise.
+    cursorBlinking: reducesMotion ? "solid" : "blink",
+    // Monaco would otherwise flag Chinese punctuation as look-alike characters.
     unicodeHighlight: { ambiguousCharacters: false },
     quickSuggestionsDelay: 80,
     // "Paste as" puts text in a while later: a run that was started at once would miss it, and whoever goes on typing would lose it.

@@ -48,7 +48,7 @@ export function PlainFile({
   const composing = useRef(false);
   const history = useRef(new TextHistory(""));
 
-  const onHistory = useEffectEvent(travel);
+  const onHistory = useEffectEvent(undoOrRedo);
   useLayoutEffect(() => {
     const field = area.current;
     if (!field) return;
@@ -59,11 +59,12 @@ export function PlainFile({
       event.preventDefault();
       onHistory(event.inputType);
     };
-    // React has no such event: it is what a browser's own menu, or a shaken phone, sends.
+    // React does not expose this event. The browser's Undo menu item and shaking a phone send it.
     field.addEventListener("beforeinput", onBeforeInput);
     return () => field.removeEventListener("beforeinput", onBeforeInput);
   }, [files, path]);
-  // What comes from elsewhere while the area is out of reach (another file, pane or a dialog is in front) is written when it is back.
+  // An outside change that arrives while the area is hidden or behind a dialog is written when the
+  // area is shown again.
   useEffect(() => {
     const field = area.current;
     if (!field || covered) return;
@@ -76,19 +77,19 @@ export function PlainFile({
       else history.current.record(written);
     };
     write();
-    const seen = new ResizeObserver(write);
-    seen.observe(field);
-    return () => seen.disconnect();
+    const sizeObserver = new ResizeObserver(write);
+    sizeObserver.observe(field);
+    return () => sizeObserver.disconnect();
   }, [text, covered, files]);
 
-  /** As if somebody had typed it. */
+  /** Applies an edit to the text area and the store, as if the student had typed it. */
   function edit(edited: Edited): void {
     if (!area.current) return;
     writeText(area.current, edited.text, edited);
     files.edit(path, edited.text);
   }
-  function travel(where: "historyUndo" | "historyRedo"): void {
-    const step = where === "historyUndo" ? history.current.undo() : history.current.redo();
+  function undoOrRedo(direction: "historyUndo" | "historyRedo"): void {
+    const step = direction === "historyUndo" ? history.current.undo() : history.current.redo();
     if (step) edit(step);
   }
 
@@ -116,10 +117,10 @@ export function PlainFile({
   function onKeyDown(event: React.KeyboardEvent<HTMLTextAreaElement>): void {
     if (readonly || isComposing(event)) return;
     const field = event.currentTarget;
-    const back = historyKey(event, mac);
-    if (back) {
+    const historyCommand = historyKey(event, mac);
+    if (historyCommand) {
       event.preventDefault();
-      travel(back);
+      undoOrRedo(historyCommand);
       return;
     }
     if (/^(Arrow|Home|End|Page)/.test(event.key)) history.current.close();
@@ -166,7 +167,10 @@ export function PlainFile({
   );
 }
 
-/** What a key does to the text: Tab, and the keys of other editors that a browser answers in ways of its own, such as ⌘[ with the page before. */
+/**
+ * Returns the edit for Tab, or for a shortcut to comment or indent. A browser would otherwise use
+ * some of these keys itself: ⌘[ goes to the previous page.
+ */
 function keyEdit(
   event: React.KeyboardEvent,
   mac: boolean,

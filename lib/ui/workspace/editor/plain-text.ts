@@ -19,41 +19,43 @@ export interface Edited {
   readonly end: number;
 }
 
-const step = "  ";
+const indentUnit = "  ";
 
 /** What the Tab key does to a text: indents at the cursor, or shifts the selected lines right (left with `back`). */
 export function indent(text: string, start: number, end: number, back: boolean): Edited {
   if (start === end && !back)
     return {
-      text: text.slice(0, start) + step + text.slice(end),
-      start: start + step.length,
-      end: start + step.length,
+      text: text.slice(0, start) + indentUnit + text.slice(end),
+      start: start + indentUnit.length,
+      end: start + indentUnit.length,
     };
   return shift(text, start, end, back);
 }
 
 /** Shifts each selected line, or the cursor's, right (left with `back`). */
 export function shift(text: string, start: number, end: number, back: boolean): Edited {
-  return onLines(text, start, end, (lines) =>
-    lines.map((line) => (back ? line.replace(/^ {1,2}/, "") : line === "" ? line : step + line)),
+  return changeLines(text, start, end, (lines) =>
+    lines.map((line) =>
+      back ? line.replace(/^ {1,2}/, "") : line === "" ? line : indentUnit + line,
+    ),
   );
 }
 
 /** Makes the selected lines comments, or code again where all of them are comments. */
 export function toggleComment(text: string, start: number, end: number): Edited {
-  return onLines(text, start, end, (lines) => {
-    const filled = lines.filter((line) => line.trim() !== "");
-    if (filled.every((line) => /^\s*\/\//.test(line)))
+  return changeLines(text, start, end, (lines) => {
+    const nonBlankLines = lines.filter((line) => line.trim() !== "");
+    if (nonBlankLines.every((line) => /^\s*\/\//.test(line)))
       return lines.map((line) => line.replace(/^(\s*)\/\/ ?/, "$1"));
-    const margin = Math.min(...filled.map((line) => line.length - line.trimStart().length));
+    const margin = Math.min(...nonBlankLines.map((line) => line.length - line.trimStart().length));
     return lines.map((line) =>
       line.trim() === "" ? line : `${line.slice(0, margin)}// ${line.slice(margin)}`,
     );
   });
 }
 
-/** Changes whole lines, those that the selection touches; it stays on the same words. */
-function onLines(
+/** Changes the lines that the selection touches, and keeps the same words selected. */
+function changeLines(
   text: string,
   start: number,
   end: number,
@@ -67,11 +69,11 @@ function onLines(
   const lines = before.split("\n");
   const changed = change(lines);
   const block = changed.join("\n");
-  const first = (changed[0]?.length ?? 0) - (lines[0]?.length ?? 0);
-  const begin = Math.max(from, start + first);
+  const firstLineGrowth = (changed[0]?.length ?? 0) - (lines[0]?.length ?? 0);
+  const newStart = Math.max(from, start + firstLineGrowth);
   return {
     text: text.slice(0, from) + block + text.slice(to),
-    start: begin,
-    end: Math.max(begin, from + block.length - (to - end)),
+    start: newStart,
+    end: Math.max(newStart, from + block.length - (to - end)),
   };
 }

@@ -1,17 +1,17 @@
 import { shortcutKey } from "@/lib/ui/primitives/shortcut-key";
 import type { Edited } from "./plain-text";
 
-const mostSteps = 500;
+const maxSteps = 500;
 
 /**
- * The undo of one text area. A browser's own is shared by all fields of a page, so that it would take back words in a file that is not
- * even in front, and it forgets what it had when the page writes into a field.
+ * The undo history of one text area. The browser's own is shared by all fields of a page, so it
+ * could undo edits in a hidden file. It is also lost when the page writes into a field.
  */
 export class TextHistory {
   #steps: Edited[];
-  #at = 0;
-  /** What the last change was, while the next one may join it. */
-  #open: string | undefined;
+  #index = 0;
+  /** The kind of the last change, while a further change of that kind would join its step. */
+  #mergeableKind: string | undefined;
 
   constructor(text: string) {
     this.#steps = [{ text, start: 0, end: 0 }];
@@ -22,36 +22,36 @@ export class TextHistory {
     return this.#steps.length === 1;
   }
 
-  /** @param kind of letters that are typed or deleted one after another: one undo takes back a word of them */
+  /** @param kind consecutive changes of one kind are merged, so one undo takes back a word */
   record(next: Edited, kind?: string): void {
-    const last = this.#steps[this.#at];
+    const last = this.#steps[this.#index];
     if (!last || next.text === last.text) return;
-    this.#steps.length = this.#at + 1;
-    if (kind !== undefined && kind === this.#open) this.#steps[this.#at] = next;
+    this.#steps.length = this.#index + 1;
+    if (kind !== undefined && kind === this.#mergeableKind) this.#steps[this.#index] = next;
     else this.#steps.push(next);
-    if (this.#steps.length > mostSteps) this.#steps.shift();
-    this.#at = this.#steps.length - 1;
+    if (this.#steps.length > maxSteps) this.#steps.shift();
+    this.#index = this.#steps.length - 1;
     const endsWord = /\s/.test(next.text[next.start - 1] ?? "");
-    this.#open = endsWord && kind === "insertText" ? undefined : kind;
+    this.#mergeableKind = endsWord && kind === "insertText" ? undefined : kind;
   }
 
   /** The next change begins a step of its own. */
   close(): void {
-    this.#open = undefined;
+    this.#mergeableKind = undefined;
   }
 
   undo(): Edited | undefined {
-    return this.#go(-1);
+    return this.#move(-1);
   }
 
   redo(): Edited | undefined {
-    return this.#go(1);
+    return this.#move(1);
   }
 
-  #go(by: 1 | -1): Edited | undefined {
-    this.#open = undefined;
-    const step = this.#steps[this.#at + by];
-    if (step) this.#at += by;
+  #move(by: 1 | -1): Edited | undefined {
+    this.#mergeableKind = undefined;
+    const step = this.#steps[this.#index + by];
+    if (step) this.#index += by;
     return step;
   }
 }

@@ -5,8 +5,11 @@ export type MonacoApi = typeof monaco;
 /** Name of the theme made of the page's current tokens. */
 export const themeName = "reconcile";
 
-/** Reads tokens as Monaco wants colours: six hexadecimal digits. A build may have shortened them ("#fff"); a canvas spells any colour out. */
-function tokenReader(): (name: string) => string {
+/**
+ * Returns a function that reads a CSS color variable as six hexadecimal digits, which Monaco needs.
+ * A build may shorten a color to "#fff", and a canvas expands it again.
+ */
+function createTokenReader(): (name: string) => string {
   const style = getComputedStyle(document.documentElement);
   const canvas = document.createElement("canvas").getContext("2d");
   return (name) => {
@@ -19,7 +22,7 @@ function tokenReader(): (name: string) => string {
 
 /** Defines and sets Monaco's theme from the page's tokens: call it again when the page changes between light and dark. */
 function applyTheme(api: MonacoApi): void {
-  const token = tokenReader();
+  const token = createTokenReader();
   const dark = document.documentElement.dataset.theme === "dark";
   // Chinese has no italics; a browser would only slant it.
   const isChinese = document.documentElement.lang.startsWith("zh");
@@ -92,7 +95,7 @@ function applyTheme(api: MonacoApi): void {
   api.editor.setTheme(themeName);
 }
 
-/** Follows the page's theme. Returns the way out. */
+/** Follows the page's theme. Returns a function that stops following it. */
 export function followTheme(api: MonacoApi): () => void {
   applyTheme(api);
   const observer = new MutationObserver(() => applyTheme(api));

@@ -23,8 +23,8 @@ export function useUndo(
     history.current.record({ text, start: text.length, end: text.length });
   }, [text]);
 
-  function travel(where: "historyUndo" | "historyRedo"): void {
-    const step = where === "historyUndo" ? history.current?.undo() : history.current?.redo();
+  function undoOrRedo(direction: "historyUndo" | "historyRedo"): void {
+    const step = direction === "historyUndo" ? history.current?.undo() : history.current?.redo();
     if (!step || !field.current) return;
     writeText(field.current, step.text, step);
     setText(step.text);
@@ -35,7 +35,7 @@ export function useUndo(
     const { inputType } = event as InputEvent;
     if (inputType !== "historyUndo" && inputType !== "historyRedo") return;
     event.preventDefault();
-    travel(inputType);
+    undoOrRedo(inputType);
   });
   useEffect(() => {
     const element = field.current;
@@ -53,10 +53,10 @@ export function useUndo(
       setText(target.value);
     },
     onKeyDown(event: React.KeyboardEvent): void {
-      const where = !isComposing(event) && historyKey(event, mac);
-      if (!where) return;
+      const direction = !isComposing(event) && historyKey(event, mac);
+      if (!direction) return;
       event.preventDefault();
-      travel(where);
+      undoOrRedo(direction);
     },
   };
 }

@@ -7,7 +7,7 @@ import { useWorkspace } from "../context";
 import { useItems } from "../use-items";
 
 /** An experiment that is under way. It is a stored item, so a reload loses neither part. */
-interface Begun {
+interface BegunExperiment {
   readonly passingFiles: SourceFiles;
   /** The index of the option that the student chose. */
   readonly prediction: number;
@@ -15,7 +15,7 @@ interface Begun {
 
 export interface ExperimentControl {
   readonly experiment: Experiment | undefined;
-  readonly begun: Begun | undefined;
+  readonly begun: BegunExperiment | undefined;
   begin(prediction: number): void;
   /** Ends it, and leaves the editor's code as it is. */
   end(): void;
@@ -46,9 +46,9 @@ export function useExperiment(): ExperimentControl {
 }
 
 /** An item can come from a work file, which anybody can edit. */
-function parseBegun(text: string | undefined): Begun | undefined {
+function parseBegun(text: string | undefined): BegunExperiment | undefined {
   try {
-    const begun = JSON.parse(text ?? "") as Begun;
+    const begun = JSON.parse(text ?? "") as BegunExperiment;
     const areTexts = Object.values(begun.passingFiles).every((file) => typeof file === "string");
     return areTexts ? begun : undefined;
   } catch {

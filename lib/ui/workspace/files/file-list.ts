@@ -20,14 +20,14 @@ export function fileGroups(
   lab: Pick<WorkspaceLab, "files" | "groups" | "openProblem">,
   libraries: readonly string[],
 ): FileGroup[] {
-  const own = allStages(lab).map(({ id, title }) => ({
+  const filesByStage = allStages(lab).map(({ id, title }) => ({
     stage: title,
     items: lab.files.flatMap(({ path, readonly, stage = lab.groups[0]?.id }) =>
       !readonly && stage === id ? [path] : [],
     ),
   }));
   const given = lab.files.flatMap(({ path, readonly }) => (readonly ? [path] : []));
-  return [...own, { items: [...given.toSorted(), ...libraries] }].filter(
+  return [...filesByStage, { items: [...given.toSorted(), ...libraries] }].filter(
     ({ items }) => items.length > 0,
   );
 }
@@ -35,24 +35,26 @@ export function fileGroups(
 /** The files whose names contain the query. If there are none, those that have its letters in order: "spod" finds sync_pod.ts. */
 export function findFiles(paths: readonly string[], query: string): string[] {
   const wanted = query.toLowerCase().replaceAll(" ", "");
-  const named = (matches: (name: string) => boolean) =>
+  const filterByName = (matches: (name: string) => boolean) =>
     paths.filter((path) => matches(fileName(path).toLowerCase()));
-  const containing = named((name) => name.includes(wanted));
+  const containing = filterByName((name) => name.includes(wanted));
   if (containing.length > 0) return containing;
-  return named((name) => {
-    let at = 0;
-    for (const letter of name) if (letter === wanted[at]) at += 1;
-    return at === wanted.length;
+  return filterByName((name) => {
+    let matchedLetters = 0;
+    for (const letter of name) if (letter === wanted[matchedLetters]) matchedLetters += 1;
+    return matchedLetters === wanted.length;
   });
 }
 
 /** How many tabs fit beside the instructions on a laptop. */
-const room = 5;
+const maxTabs = 5;
 
 /** The files that have a tab: the student's own if they leave room for one more, and the most recently opened. */
 export function tabPaths(files: WorkspaceLab["files"], recent: readonly string[]): string[] {
-  const own = files.flatMap(({ path, readonly }) => (readonly ? [] : [path]));
-  const shown = [...new Set([...(own.length < room ? own : []), ...recent])].slice(0, room);
+  const editablePaths = files.flatMap(({ path, readonly }) => (readonly ? [] : [path]));
+  const shown = [
+    ...new Set([...(editablePaths.length < maxTabs ? editablePaths : []), ...recent]),
+  ].slice(0, maxTabs);
   // In a fixed order, so that choosing a tab does not move it.
   const order = [...files.map(({ path }) => path), ...shown.toSorted()];
   return shown.toSorted((a, b) => order.indexOf(a) - order.indexOf(b));

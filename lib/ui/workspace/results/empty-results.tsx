@@ -4,7 +4,7 @@ import { useWorkspace } from "../context";
 import { useHasKeyboard, useKeys } from "../use-keyboard";
 import styles from "./results.module.css";
 
-/** Before the first run: what there is to see, and how to get it. */
+/** Shown before the first run: how to run the tests, and the lab's stages. */
 export function EmptyResults() {
   const t = useTranslations("workspace.results");
   const minutes = useTranslations("workspace.labs");

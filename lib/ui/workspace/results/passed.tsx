@@ -21,7 +21,7 @@ export function usePassWords(): { readonly title: string; readonly open: string 
   return useWorkspace().lab.isBreakIt ? passed : { title: t("title"), open: t("open") };
 }
 
-/** After a pass: what the student has built, and the ways on. */
+/** After a pass: what the student has built, and the next steps. */
 export function Passed({ onServer }: { readonly onServer: boolean }) {
   const t = useTranslations("workspace");
   const words = usePassWords();

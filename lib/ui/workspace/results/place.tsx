@@ -7,7 +7,7 @@ import { Icon } from "../../primitives/icon";
 import { useWorkspace } from "../context";
 import styles from "./results.module.css";
 
-/** A place in the student's code, and the way there. */
+/** A button that goes to a position in the student's code. */
 export function Place({ at }: { readonly at: Position }) {
   const t = useTranslations("workspace.results");
   const { goTo } = useWorkspace();

@@ -15,7 +15,7 @@ import { StopNotice } from "./stop-notice";
 import { SubmitNotice } from "./submit-stages";
 import { featureFailure, putFailureFirst, type ShownRun, viewReport } from "./view";
 
-/** A report: why it ended early, and each behaviour with its tests. */
+/** Shows a report: its notices, such as why it ended early, and each stage with its tests. */
 export function ReportResults({
   run,
   onServer,
@@ -28,16 +28,17 @@ export function ReportResults({
 }) {
   const t = useTranslations("workspace.results");
   const stage = useTranslations("workspace.stage");
-  const { lab, stages, assignments, run: control } = useWorkspace();
+  const { lab, stages, assignments, run: runControl } = useWorkspace();
   const { report } = run;
   const featured = effect?.kind === "shown" ? effect.test.id : undefined;
   const view = featureFailure(viewReport(lab, run), featured);
   const allPass = report.verdict === "passed" && !onServer;
-  const isNews = control.isFresh && !onServer && !stages.rejected.includes(view.finished?.id ?? "");
+  const announcesStage =
+    runControl.isFresh && !onServer && !stages.rejected.includes(view.finished?.id ?? "");
   // After an update, the added stage is the next step, and not the next lesson.
   const lacksStage = onServer && stages.grade?.passing.length !== lab.groups.length;
   const showsPass = report.verdict === "passed" && stages.rejected.length === 0 && !lacksStage;
-  const finished = isNews ? view.finished : undefined;
+  const finished = announcesStage ? view.finished : undefined;
   // While a stage of the assignment fails, that failure comes first.
   const { toSubmit } = stages;
   const isGoalReady =

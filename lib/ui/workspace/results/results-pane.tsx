@@ -24,7 +24,7 @@ import { SubmitNotice } from "./submit-stages";
 import { useNewsInView } from "./use-news-in-view";
 import { type ShownRun, viewReport } from "./view";
 
-/** What the newest run said, here or on the server. */
+/** Shows the results of the newest run, from this browser or from the server. */
 export function ResultsPane() {
   const t = useTranslations("workspace");
   const {
@@ -35,9 +35,9 @@ export function ResultsPane() {
     isAtOpenProblem,
   } = useWorkspace();
   const stored = submission.state.phase === "stored" ? submission.state : undefined;
-  const here = lastRun(run.state);
+  const browserRun = lastRun(run.state);
   // An earlier submission's report is shown only while it rejects the current code.
-  const graded: ShownRun | undefined =
+  const serverRun: ShownRun | undefined =
     grade && (grade.submission === stored?.submission || rejected.length > 0)
       ? {
           report: grade.submission.report,
@@ -48,14 +48,14 @@ export function ResultsPane() {
           isGrade: true,
         }
       : undefined;
-  const source = useReportSource(here, graded);
+  const source = useReportSource(browserRun, serverRun);
   const onServer = source.value === "server";
-  const shown = onServer ? graded : here;
-  const name = shown && `${source.value} ${shown.report.seed} ${shown.report.traceHash}`;
+  const shown = onServer ? serverRun : browserRun;
+  const reportKey = shown && `${source.value} ${shown.report.seed} ${shown.report.traceHash}`;
   const view = shown && viewReport(lab, shown);
   const effect = useEffectOfRun(shown, view);
-  // What the server says, and why a run ended early, stands at the top.
-  const plain =
+  // The server's verdict and the reason for a stop are at the top, so the pane stays there.
+  const opensAtFailure =
     view !== undefined &&
     !onServer &&
     !isAtOpenProblem &&
@@ -64,12 +64,14 @@ export function ResultsPane() {
     run.state.phase === "reported";
   const partial = usePartialRun();
   const tools = useToolsValue(partial, shown, view?.stop);
-  const failedInPart = partial.current?.debug
+  const partialFailure = partial.current?.debug
     ? undefined
     : partial.current?.report?.tests.find(({ status }) => status === "failed");
-  const news = partial.current ?? (run.state.phase === "running" ? undefined : shown?.report);
-  const failure = plain && !partial.current ? view.firstFailure?.id : failedInPart?.id;
-  const scroll = useNewsInView(news, failure);
+  const newestResult =
+    partial.current ?? (run.state.phase === "running" ? undefined : shown?.report);
+  const failureToShow =
+    opensAtFailure && !partial.current ? view.firstFailure?.id : partialFailure?.id;
+  const scroll = useNewsInView(newestResult, failureToShow);
 
   const openProblem = <OpenProblem report={shown?.report} onServer={onServer} />;
 
@@ -86,7 +88,7 @@ export function ResultsPane() {
       </h2>
       <header className={head.head}>
         {!partial.current && shown && <Progress run={shown} />}
-        {here && graded && <SourceSwitch {...source} />}
+        {browserRun && serverRun && <SourceSwitch {...source} />}
         {!partial.current && <RunBar shownFiles={shown?.files} />}
       </header>
       <div ref={scroll} className={styles.scroll}>
@@ -97,10 +99,10 @@ export function ResultsPane() {
             <>
               <CancelledRun />
               <Preview />
-              <SubmissionNotice here={here} offersNext={onServer} />
+              <SubmissionNotice here={browserRun} offersNext={onServer} />
               {isAtOpenProblem && openProblem}
               {shown && (
-                <ReportResults key={name} run={shown} onServer={onServer} effect={effect} />
+                <ReportResults key={reportKey} run={shown} onServer={onServer} effect={effect} />
               )}
               {!shown && run.state.phase !== "running" && (
                 <>

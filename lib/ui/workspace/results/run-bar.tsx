@@ -12,8 +12,11 @@ import { useFiles, useWorkspace } from "../context";
 import { useEarlyResult } from "../early-store";
 import styles from "./results-head.module.css";
 
-/** After this long even an endless loop has been stopped, unless the computer has little time for it. Milliseconds of real time. */
-const usual = 8_000;
+/**
+ * A run that lasts this many ms gets a note. By then even an endless loop has been stopped, unless
+ * the computer is busy.
+ */
+const slowRunMs = 8_000;
 
 /** A download that ends within this many ms is not mentioned. */
 const quickDownloadMs = 1_000;
@@ -74,7 +77,7 @@ function Running({
         )}
         {isDownloading && <WaitNote afterMs={quickDownloadMs} text={t("downloading")} />}
         {!isDownloading && !mayPause && !isStaticSite() && (
-          <WaitNote afterMs={usual} text={t("long")} />
+          <WaitNote afterMs={slowRunMs} text={t("long")} />
         )}
       </div>
     </div>

@@ -22,22 +22,25 @@ interface Choice {
  * about the same code, the server's is shown.
  */
 export function useReportSource(
-  here: FinishedRun | undefined,
-  server: FinishedRun | undefined,
+  browserRun: FinishedRun | undefined,
+  serverRun: FinishedRun | undefined,
 ): Choice {
   const { files, isAtOpenProblem } = useWorkspace();
-  const [seen, setSeen] = useState({ here: here?.report, server: server?.report });
-  const [value, choose] = useState<ReportSource>(server && !here ? "server" : "here");
-  if (seen.here !== here?.report || seen.server !== server?.report) {
-    setSeen({ here: here?.report, server: server?.report });
+  const [seenReports, setSeen] = useState({ here: browserRun?.report, server: serverRun?.report });
+  const [value, choose] = useState<ReportSource>(serverRun && !browserRun ? "server" : "here");
+  if (seenReports.here !== browserRun?.report || seenReports.server !== serverRun?.report) {
+    setSeen({ here: browserRun?.report, server: serverRun?.report });
     const isCurrent = (run: FinishedRun | undefined): boolean =>
       run !== undefined && sameFiles(run.files, files.get());
     const showsServer =
-      isCurrent(here) === isCurrent(server) ? seen.server !== server?.report : isCurrent(server);
-    const overrules = here && server && !isAtOpenProblem && isOverruled(here, server);
-    choose((showsServer || overrules) && server ? "server" : "here");
+      isCurrent(browserRun) === isCurrent(serverRun)
+        ? seenReports.server !== serverRun?.report
+        : isCurrent(serverRun);
+    const overrules =
+      browserRun && serverRun && !isAtOpenProblem && isOverruled(browserRun, serverRun);
+    choose((showsServer || overrules) && serverRun ? "server" : "here");
   }
-  return { value: value === "server" && !server ? "here" : value, choose };
+  return { value: value === "server" && !serverRun ? "here" : value, choose };
 }
 
 export function SourceSwitch({ value, choose }: Choice) {

@@ -17,10 +17,10 @@ import { ContinueButton } from "./continue-button";
 import styles from "./results.module.css";
 import { SubmitNotice } from "./submit-stages";
 
-const unbroken = (text: ReactNode) => <span className={styles.unbroken}>{text}</span>;
+const keepOnOneLine = (text: ReactNode) => <span className={styles.unbroken}>{text}</span>;
 
 /** A stage's title, with no line break inside "Stage 3:" or inside a Chinese word. */
-function titled(chunks: ReactNode): ReactNode {
+function renderStageTitle(chunks: ReactNode): ReactNode {
   const title = Children.toArray(chunks)
     .filter((chunk) => typeof chunk === "string")
     .join("");
@@ -28,7 +28,7 @@ function titled(chunks: ReactNode): ReactNode {
   if (name === title) return title;
   return (
     <>
-      {unbroken(title.slice(0, name.length + 1))}
+      {keepOnOneLine(title.slice(0, name.length + 1))}
       <span className={styles.wholeWords}>{title.slice(name.length + 1)}</span>
     </>
   );
@@ -39,22 +39,24 @@ interface Props {
   readonly next: string;
 }
 
-/** A run has just finished a stage: a good place to stop, and the way on. */
+/** Shown when a run has just finished a stage. It offers the next stage or step. */
 export function StageFinished({ id, next }: Props) {
   const t = useTranslations("workspace.stage");
-  const { lab, say, stages, trackStep, next: onward } = useWorkspace();
+  const { lab, say, stages, trackStep, next: nextAction } = useWorkspace();
   const title = (stage: string) => {
     const found = lab.groups.find((group) => group.id === stage);
     return found ? say(found.title) : stage;
   };
   const ids = lab.groups.map((group) => group.id);
   const isEarlier = ids.indexOf(next) < ids.indexOf(id);
-  const reached = lab.milestone?.stage === id ? lab.milestone : undefined;
-  const built = reached && <p className={styles.next}>{inlineMarkup(say(reached.built))}</p>;
-  const buttons = (action: NextAction | undefined) => (
+  const reachedMilestone = lab.milestone?.stage === id ? lab.milestone : undefined;
+  const built = reachedMilestone && (
+    <p className={styles.next}>{inlineMarkup(say(reachedMilestone.built))}</p>
+  );
+  const renderButtons = (action: NextAction | undefined) => (
     <div className={styles.ways}>
       {action && <NextButtons size="small" next={action} />}
-      {(reached || trackStep?.isDone) && <ExperimentButton />}
+      {(reachedMilestone || trackStep?.isDone) && <ExperimentButton />}
       <ContinueButton stage={next} isMain={!action} isEarlier={isEarlier} />
     </div>
   );
@@ -64,12 +66,12 @@ export function StageFinished({ id, next }: Props) {
         <ContinueButton stage={next} isMain={false} isEarlier={isEarlier} />
       </SubmitNotice>
     );
-  if (onward && trackStep?.isDone && isAsked(lab, id)) {
+  if (nextAction && trackStep?.isDone && isAsked(lab, id)) {
     // The next step comes first, so that no long text can push it out of view.
-    const { finished, ...action } = onward;
+    const { finished, ...action } = nextAction;
     return (
       <Notice tone="ok" title={finished ?? t("stepDone", { number: trackStep.number })}>
-        <div className={styles.leading}>{buttons(action)}</div>
+        <div className={styles.leading}>{renderButtons(action)}</div>
         {built}
         <SavedNote />
         <Demonstration />
@@ -77,13 +79,13 @@ export function StageFinished({ id, next }: Props) {
     );
   }
   // A milestone is no place to stop if the student's track or class goes further.
-  const mayStop = onward || (reached && !trackStep && !stages.goal.assignment);
+  const mayStop = nextAction || (reachedMilestone && !trackStep && !stages.goal.assignment);
   return (
     <Notice
       tone="ok"
       title={
-        reached
-          ? t("reached", { title: say(reached.title) })
+        reachedMilestone
+          ? t("reached", { title: say(reachedMilestone.title) })
           : t("done", { stage: stageName(title(id)) })
       }
     >
@@ -92,12 +94,12 @@ export function StageFinished({ id, next }: Props) {
         {t.rich(mayStop ? "stopOrGoOn" : "next", {
           title: title(next),
           minutes: lab.stages[next] ?? 0,
-          whole: unbroken,
-          stage: titled,
+          whole: keepOnOneLine,
+          stage: renderStageTitle,
         })}
       </p>
       {id === lab.groups[0]?.id && <SavedNote />}
-      {buttons(onward)}
+      {renderButtons(nextAction)}
       <Demonstration />
     </Notice>
   );

@@ -12,16 +12,18 @@ import { GradeNotice } from "./grade-notice";
 import styles from "./results.module.css";
 import { findDivergentTests } from "./view";
 
-/** After this long a wait is named as such. Milliseconds of real time. */
-const usual = 20_000;
+/** After this many ms, the notice says that grading is taking longer than usual. */
+const slowWaitMs = 20_000;
 
 interface Props {
+  /** The last run in this browser. A warning appears if the server judged its tests differently. */
   readonly here: FinishedRun | undefined;
+  /** Whether a passing grade comes with buttons for the next step. */
   readonly offersNext: boolean;
 }
 
-/** How the submission for the record fares. */
-export function SubmissionNotice({ here, offersNext }: Props) {
+/** Shows the state of the latest submission: being sent, waiting, graded, or failed. */
+export function SubmissionNotice({ here: browserRun, offersNext }: Props) {
   const t = useTranslations("workspace");
   const {
     submission: { state, send },
@@ -52,10 +54,10 @@ export function SubmissionNotice({ here, offersNext }: Props) {
     );
 
   const { report } = state.submission;
-  const different =
-    here !== undefined &&
-    sameFiles(here.files, state.files) &&
-    findDivergentTests(here.report, report).length > 0;
+  const hasDivergentTests =
+    browserRun !== undefined &&
+    sameFiles(browserRun.files, state.files) &&
+    findDivergentTests(browserRun.report, report).length > 0;
   // If the newest submission could not be graded, an earlier rejection of the same code stands.
   const showsGrade = grade && (report.verdict !== "error" || rejected.length > 0);
   return (
@@ -69,7 +71,7 @@ export function SubmissionNotice({ here, offersNext }: Props) {
           </Button>
         </Notice>
       )}
-      {different && (
+      {hasDivergentTests && (
         <Notice tone="warn" title={t("results.divergence")}>
           {t("results.divergenceHelp")}
         </Notice>
@@ -83,15 +85,16 @@ function Waiting({
   place = 1,
 }: {
   readonly state: "queued" | "running";
+  /** The submission's position in the grading queue, from 1. */
   readonly place: number | undefined;
 }) {
   const t = useTranslations("workspace.submit");
   const { progressHref } = useWorkspace();
-  const long = useElapsed(usual);
+  const isSlow = useElapsed(slowWaitMs);
   return (
     <div className={styles.bar}>
       <StatusMark status={state}>{place > 1 ? t("place", { place }) : t(state)}</StatusMark>
-      {long && (
+      {isSlow && (
         <p>
           {t("slow")} <Link href={progressHref}>{t("progressLink")}</Link>
         </p>

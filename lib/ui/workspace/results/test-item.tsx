@@ -28,13 +28,13 @@ interface Props {
   readonly isWaiting?: boolean | undefined;
 }
 
-/** One test: its title and how it went; what there is to know of it opens beneath. */
+/** One test's title and status. Its details expand below it. */
 export function TestItem({ test, open, isWaiting }: Props) {
   const words = useTranslations("grading");
   const stage = useTranslations("workspace.stage");
   const { say } = useWorkspace();
   // Details are made when they are looked at: a lab may have dozens of failures, each with a trace.
-  const [shown, setShown] = useState<boolean>();
+  const [isExpanded, setExpanded] = useState<boolean>();
   const title = (
     <>
       <Icon of={icons[test.status]} size={16} className={styles.testIcon} />
@@ -57,18 +57,18 @@ export function TestItem({ test, open, isWaiting }: Props) {
     </>
   );
   const { result } = test;
-  const details = result && (result.failure || (result.status === "passed" && !test.hidden));
+  const hasDetails = result && (result.failure || (result.status === "passed" && !test.hidden));
   return (
     <li className={styles.test} data-status={test.status} data-test={test.id}>
-      {!details ? (
+      {!hasDetails ? (
         <div className={styles.testHead}>{title}</div>
       ) : (
-        <details open={open} onToggle={(event) => setShown(event.currentTarget.open)}>
+        <details open={open} onToggle={(event) => setExpanded(event.currentTarget.open)}>
           <summary className={styles.testHead}>
             {title}
             <Icon of={ChevronRight} size={16} className={styles.chevron} />
           </summary>
-          {(shown ?? open) && (
+          {(isExpanded ?? open) && (
             <div className={detailStyles.details}>
               {result.failure && (
                 <Boundary input={result}>

@@ -23,7 +23,7 @@ export function useNewsInView(
     // After a reload the pane gets its width a frame later, and every line wraps anew. The picture loads later too.
     // So follow their sizes until the reader takes over.
     const sizes = new ResizeObserver(show);
-    for (const part of [element, testIn(element, firstFailure)]) if (part) sizes.observe(part);
+    for (const part of [element, findTestRow(element, firstFailure)]) if (part) sizes.observe(part);
     const listening = new AbortController();
     const stop = () => {
       sizes.disconnect();
@@ -36,7 +36,7 @@ export function useNewsInView(
   return pane;
 }
 
-function testIn(pane: HTMLElement, id: string | undefined): HTMLElement | undefined {
+function findTestRow(pane: HTMLElement, id: string | undefined): HTMLElement | undefined {
   return [...pane.querySelectorAll<HTMLElement>("[data-test]")].find(
     ({ dataset }) => dataset.test === id,
   );
@@ -49,17 +49,17 @@ function headingHeight(test: HTMLElement): number {
 
 function bringIntoView(element: HTMLElement, firstFailure: string | undefined): void {
   element.scrollTop = 0;
-  const test = testIn(element, firstFailure);
+  const test = findTestRow(element, firstFailure);
   if (!test) return;
-  const seen = element.getBoundingClientRect();
+  const paneRect = element.getBoundingClientRect();
   const { bottom } = test.getBoundingClientRect();
-  if (bottom <= seen.bottom) return;
+  if (bottom <= paneRect.bottom) return;
   const stage = test.closest("[data-state]") ?? test;
   // The tests that pass are news too: they stay in view if the failure fits below them.
   const stageTop = stage.getBoundingClientRect().top;
   const top =
-    bottom - stageTop <= seen.height
+    bottom - stageTop <= paneRect.height
       ? stageTop
       : test.getBoundingClientRect().top - headingHeight(test);
-  element.scrollTop = top - seen.top;
+  element.scrollTop = top - paneRect.top;
 }

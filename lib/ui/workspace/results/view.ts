@@ -67,7 +67,7 @@ export interface ReportView {
   readonly elsewhere: number;
 }
 
-interface Titles extends StagedLab {
+interface TitledLab extends StagedLab {
   readonly groups: readonly { readonly id: string; readonly title: Text }[];
   readonly tests: readonly TestTitle[];
   readonly askedStages?: readonly string[] | undefined;
@@ -79,32 +79,32 @@ export interface ShownRun extends FinishedRun {
 }
 
 /** The ids of the stages whose failures are the student's concern: those of their goals, or all once they work on another. */
-function listConcerns(lab: Titles, { openStage }: ShownRun): string[] {
+function listConcerns(lab: TitledLab, { openStage }: ShownRun): string[] {
   const ids = lab.groups.map(({ id }) => id);
   const hasGoneOn = openStage !== undefined && !isAsked(lab, openStage);
   return ids.filter((id) => hasGoneOn || isAsked(lab, id));
 }
 
 /** A report with the lab's titles: every visible test has its place, also those that never ran. */
-export function viewReport(lab: Titles, run: ShownRun): ReportView {
+export function viewReport(lab: TitledLab, run: ShownRun): ReportView {
   const { report, files, outdated = [] } = run;
   const concerns = listConcerns(lab, run);
-  const before = run.before.filter((id) => concerns.includes(id));
+  const doneBefore = run.before.filter((id) => concerns.includes(id));
   const stop = findStop(report, concerns);
   const stoppedTests = listTestStops(report).map(({ test }) => test);
   const results = new Map(report.tests.map((test) => [test.id, test]));
-  const ran = (id: string) => (results.get(id)?.status ?? "not-run") !== "not-run";
-  const shown = lab.tests.filter((test) => !test.hidden || ran(test.id));
+  const hasRun = (id: string) => (results.get(id)?.status ?? "not-run") !== "not-run";
+  const listedTests = lab.tests.filter((test) => !test.hidden || hasRun(test.id));
   // Stages that nobody has asked for are judged as if they came last.
   const stages = inGoalOrder(lab.groups, lab)
     .map((group) => ({
       ...group,
-      tests: shown
+      tests: listedTests
         .filter((test) => test.group === group.id)
-        .map((test) => view(test, results.get(test.id))),
+        .map((test) => toTestView(test, results.get(test.id))),
     }))
     .filter((group) => group.tests.length > 0);
-  const judged = stageResults(
+  const stageOutcomes = stageResults(
     lab,
     files,
     stages.map(({ id, tests }) => ({ id, tests: tests.map((test) => test.result) })),
@@ -112,24 +112,24 @@ export function viewReport(lab: Titles, run: ShownRun): ReportView {
     concerns.includes(stage.id) || isDone(stage) ? stage : { id: stage.id, tests: [] },
   );
   const { states, finished } = stagesOf(
-    judged,
-    before,
+    stageOutcomes,
+    doneBefore,
     (id) => !stop && (!concerns.includes(id) || isUnstarted(lab, files, id)),
   );
   // A mistake that ends the run early, or breaks earlier stages (a missing import does), does not take back the stage that the student had reached.
-  const isSetBack = stop !== undefined || before.some((id) => states.get(id) === "at-work");
-  const reached =
+  const isSetBack = stop !== undefined || doneBefore.some((id) => states.get(id) === "at-work");
+  const reachedStage =
     isSetBack &&
     stages.find(
-      ({ id }) => concerns.includes(id) && !before.includes(id) && states.get(id) !== "done",
+      ({ id }) => concerns.includes(id) && !doneBefore.includes(id) && states.get(id) !== "done",
     );
   // Where the code did not even load, nothing speaks against the earlier stages.
-  const hasNotRun = !lab.tests.some(({ id }) => ran(id)) && !stop?.test;
+  const hasNotRun = !lab.tests.some(({ id }) => hasRun(id)) && !stop?.test;
   const stateOf = (stage: (typeof stages)[number]): StageState => {
     const found = states.get(stage.id) ?? "not-begun";
     if (!concerns.includes(stage.id)) return found === "done" ? found : "not-begun";
-    if (reached && hasNotRun && found === "at-work" && stage !== reached) return "begun";
-    if (stage !== reached) return found;
+    if (reachedStage && hasNotRun && found === "at-work" && stage !== reachedStage) return "begun";
+    if (stage !== reachedStage) return found;
     return hasNotRun ? "at-work" : found === "not-begun" ? "begun" : found;
   };
   const unwritten = unwrittenStages(lab, files);
@@ -137,16 +137,16 @@ export function viewReport(lab: Titles, run: ShownRun): ReportView {
     const state = stateOf(group);
     const tests =
       state === "not-begun"
-        ? notBegun(group.tests)
-        : state === "begun" && !before.includes(group.id)
-          ? group.tests.map((test) => ahead(test, judged[index]))
+        ? markNotBegun(group.tests)
+        : state === "begun" && !doneBefore.includes(group.id)
+          ? group.tests.map((test) => viewLaterStageTest(test, stageOutcomes[index]))
           : group.tests;
     const fails = tests.some(({ status }) => status === "failed");
     const failsNewTests = fails && outdated.includes(group.id);
-    const isBroken = fails && before.includes(group.id) && !failsNewTests;
+    const isBroken = fails && doneBefore.includes(group.id) && !failsNewTests;
     const isKept =
       stop !== undefined &&
-      before.includes(group.id) &&
+      doneBefore.includes(group.id) &&
       !fails &&
       state !== "done" &&
       !tests.some(({ id }) => stoppedTests.includes(id));
@@ -158,12 +158,12 @@ export function viewReport(lab: Titles, run: ShownRun): ReportView {
     const flags = { isBroken, failsNewTests, isKept, isWaiting, isOptional };
     return { ...group, ...flags, state, needs, tests, passed };
   });
-  const all = groups.flatMap((group) => (group.isOptional ? [] : group.tests));
-  const real = new Set(judged.flatMap(({ realFailures = [] }) => realFailures));
-  const failures = all.filter(({ status }) => status === "failed");
+  const countedTests = groups.flatMap((group) => (group.isOptional ? [] : group.tests));
+  const realFailureIds = new Set(stageOutcomes.flatMap(({ realFailures = [] }) => realFailures));
+  const failures = countedTests.filter(({ status }) => status === "failed");
   // A failure in a stage that passed before is real too, unless its code is unwritten again.
   const isReal = ({ id, result }: TestView) =>
-    real.has(id) || (result && before.includes(result.group) && !stubBehind(result));
+    realFailureIds.has(id) || (result && doneBefore.includes(result.group) && !stubBehind(result));
   const firstFailure = finished ? undefined : (failures.find(isReal) ?? failures[0]);
   const current =
     groups.find(
@@ -173,16 +173,17 @@ export function viewReport(lab: Titles, run: ShownRun): ReportView {
     groups: lab.groups.flatMap(({ id }) => groups.filter((group) => group.id === id)),
     finished,
     stop,
-    passed: countPassed(all),
-    total: all.length,
+    passed: countPassed(countedTests),
+    total: countedTests.length,
     ...(current && { current }),
     ...(firstFailure && { firstFailure }),
-    elsewhere: lab.tests.filter((test) => !shown.includes(test) && concerns.includes(test.group))
-      .length,
+    elsewhere: lab.tests.filter(
+      (test) => !listedTests.includes(test) && concerns.includes(test.group),
+    ).length,
   };
 }
 
-function view(test: TestTitle, result: TestReport | undefined): TestView {
+function toTestView(test: TestTitle, result: TestReport | undefined): TestView {
   return {
     id: test.id,
     title: test.title,
@@ -192,8 +193,11 @@ function view(test: TestTitle, result: TestReport | undefined): TestView {
   };
 }
 
-/** All grey. Where some pass, the student may be working ahead in an earlier stage's file, so the failures can still be opened. */
-function notBegun(tests: readonly TestView[]): TestView[] {
+/**
+ * Marks every test as not begun. If some pass, the student may be working ahead in an earlier
+ * stage's file, so the results are kept and the failures can still be opened.
+ */
+function markNotBegun(tests: readonly TestView[]): TestView[] {
   const somePass = countPassed(tests) > 0;
   return tests.map(({ result, ...test }) => ({
     ...test,
@@ -203,7 +207,7 @@ function notBegun(tests: readonly TestView[]): TestView[] {
 }
 
 /** A test of a later stage that the student has started. It counts as failed only if their code is the cause. */
-function ahead(test: TestView, stage: StageResult | undefined): TestView {
+function viewLaterStageTest(test: TestView, stage: StageResult | undefined): TestView {
   if (test.status !== "failed" || stage?.realFailures?.includes(test.id)) return test;
   const needs = stage?.needs?.get(test.id);
   return { ...test, status: "not-begun", ...(needs && { needs }) };
@@ -217,12 +221,18 @@ function countPassed(tests: readonly TestView[]): number {
  * Ids of the tests that two reports of the same files judge differently. There should never be one. A test that one of them never
  * came to (in a browser: every hidden one) was not judged there.
  */
-export function findDivergentTests(here: Report, server: Report): readonly string[] {
-  if (here.labVersion !== server.labVersion || here.seed !== server.seed) return [];
-  const judged = ({ tests }: Report) => tests.filter((test) => test.status !== "not-run");
-  const there = new Map(judged(server).map((test) => [test.id, test.status]));
-  return judged(here)
-    .filter((test) => there.has(test.id) && there.get(test.id) !== test.status)
+export function findDivergentTests(browserReport: Report, serverReport: Report): readonly string[] {
+  if (
+    browserReport.labVersion !== serverReport.labVersion ||
+    browserReport.seed !== serverReport.seed
+  )
+    return [];
+  const listJudgedTests = ({ tests }: Report) => tests.filter((test) => test.status !== "not-run");
+  const serverStatuses = new Map(
+    listJudgedTests(serverReport).map((test) => [test.id, test.status]),
+  );
+  return listJudgedTests(browserReport)
+    .filter((test) => serverStatuses.has(test.id) && serverStatuses.get(test.id) !== test.status)
     .map((test) => test.id);
 }
 
