@@ -19,7 +19,7 @@ function copySelection(text: string): boolean {
   field.readOnly = true;
   field.setAttribute("aria-hidden", "true");
   Object.assign(field.style, { position: "fixed", top: "0", opacity: "0" });
-  // Beside the focused element: a dialog lets no focus out.
+  // The field goes beside the focused element, because a modal dialog traps the focus.
   (focused?.parentElement ?? document.body).append(field);
   try {
     field.select();

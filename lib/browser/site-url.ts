@@ -42,6 +42,7 @@ export function relativeUrl(path: string): string {
 /** A path's URL relative to the root of a static site, where each page is a folder with an index.html. */
 export function fromRoot(path: string): string {
   const [, pathname = "", rest = ""] = /^\/([^?#]*)(.*)$/s.exec(path) ?? [];
+  // A page's last segment has no dot. Paths that start with "_" are assets.
   const isPage = !pathname.startsWith("_") && /(^|\/)[^./]+$/.test(pathname);
   return `${pathname}${isPage ? "/" : ""}${rest}`;
 }
@@ -68,19 +69,23 @@ export function storageName(name: string): string {
  */
 function storageFolder(base: string): string {
   if (base === "/") return base;
-  const usual = usualSpelling(base);
+  const canonical = canonicalizePath(base);
   try {
-    const used = Object.keys(localStorage)
+    const foldersWithWork = Object.keys(localStorage)
       .flatMap((key) => /^(\/.*?\/):reconcile/.exec(key)?.[1] ?? [])
-      .filter((folder) => usualSpelling(folder) === usual);
-    return [base, usual, ...used.sort()].find((folder) => used.includes(folder)) ?? usual;
+      .filter((folder) => canonicalizePath(folder) === canonical);
+    return (
+      [base, canonical, ...foldersWithWork.sort()].find((folder) =>
+        foldersWithWork.includes(folder),
+      ) ?? canonical
+    );
   } catch {
-    return usual;
+    return canonical;
   }
 }
 
 /** A path without repeated slashes, and with only the percent-encoding that `encodeURI` would add. */
-function usualSpelling(path: string): string {
+function canonicalizePath(path: string): string {
   const single = path.replace(/\/+/g, "/");
   try {
     return encodeURI(decodeURIComponent(single).normalize());

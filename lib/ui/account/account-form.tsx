@@ -13,14 +13,14 @@ export interface AccountFormProps {
   locale: Locale;
   submit: (fields: Readonly<Record<string, string>>) => Promise<FormResult>;
   submitLabel: string;
-  /** Said when it worked; leave out where the page changes then. */
+  /** The success message. Leave it out if success leads to another page. */
   doneText?: string;
   kind?: "primary" | "secondary" | "danger";
   /** The fields. `errorOf` gives the words for a field, if the last refusal was about it. */
   children: (errorOf: (field: string) => string | undefined) => ReactNode;
 }
 
-/** Fields, one button, and what came of it, announced. A refusal about a field moves the focus there. */
+/** A form with one submit button. It announces the result, and focuses a field that was refused. */
 export function AccountForm({
   locale,
   submit,

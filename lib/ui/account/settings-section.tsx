@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import styles from "./account.module.css";
 
-/** A subject of the settings: its name beside what can be set. */
+/** A section of the settings page, with its title beside its controls. */
 export function SettingsSection({
   id,
   title,

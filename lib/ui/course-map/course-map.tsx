@@ -4,7 +4,7 @@ import { Wire } from "./wire";
 
 export interface CourseMapText {
   planned: string;
-  /** What travels along the arrows. */
+  /** The labels of the arrows. */
   apply: string;
   watch: string;
   store: string;
@@ -33,7 +33,7 @@ export interface CourseMapProps extends RegionOptions {
   text: CourseMapText;
 }
 
-/** The drawing of the machine needs all of its regions. */
+/** "The machine" is the map's drawing of a Kubernetes cluster. It needs all of its regions. */
 export function showsMachine(modules: readonly { id: string }[]): boolean {
   return regions.every((region) => modules.some(({ id }) => id === region));
 }
@@ -41,23 +41,23 @@ export function showsMachine(modules: readonly { id: string }[]): boolean {
 /** The course's map: the machine if the course has all its regions, and a grid of the modules that have no place in it. */
 export function CourseMap(props: CourseMapProps) {
   const { modules, text, ...options } = props;
-  const grid = (some: readonly CourseMapModule[]) =>
-    some.length > 0 && (
+  const renderGrid = (gridModules: readonly CourseMapModule[]) =>
+    gridModules.length > 0 && (
       <div className={styles.grid}>
-        {some.map((module) => (
+        {gridModules.map((module) => (
           <Region key={module.id} module={module} planned={text.planned} {...options} />
         ))}
       </div>
     );
-  if (!showsMachine(modules)) return grid(modules);
+  if (!showsMachine(modules)) return renderGrid(modules);
   const isRegion = ({ id }: CourseMapModule) =>
     [...regions, ...bands].some((region) => region === id);
   const first = modules.findIndex(isRegion);
   return (
     <div className={styles.stack}>
-      {grid(modules.slice(0, first))}
+      {renderGrid(modules.slice(0, first))}
       <Machine {...props} />
-      {grid(modules.slice(first).filter((module) => !isRegion(module)))}
+      {renderGrid(modules.slice(first).filter((module) => !isRegion(module)))}
     </div>
   );
 }
@@ -68,36 +68,36 @@ export function CourseMap(props: CourseMapProps) {
  * stand below each other in that order. To a screen reader it is headings and lists.
  */
 function Machine({ modules, text, ...options }: CourseMapProps) {
-  const region = (id: (typeof regions | typeof bands)[number]) => {
+  const renderRegion = (id: (typeof regions | typeof bands)[number]) => {
     const module = modules.find((candidate) => candidate.id === id);
     return module && <Region module={module} planned={text.planned} {...options} />;
   };
   return (
     <div className={styles.map}>
-      <div className={styles.orientation}>{region("orientation")}</div>
+      <div className={styles.orientation}>{renderRegion("orientation")}</div>
       <Wire kind="apply" label={text.apply} />
       <div className={styles.cluster}>
-        <div className={styles.capstone}>{region("capstone")}</div>
-        <div className={styles.apiServer}>{region("api-server")}</div>
+        <div className={styles.capstone}>{renderRegion("capstone")}</div>
+        <div className={styles.apiServer}>{renderRegion("api-server")}</div>
         <Wire kind="store" label={text.store} />
-        <div className={styles.state}>{region("state")}</div>
+        <div className={styles.state}>{renderRegion("state")}</div>
         <Wire kind="watch" label={text.watch} />
-        <div className={styles.clientGo}>{region("client-go")}</div>
+        <div className={styles.clientGo}>{renderRegion("client-go")}</div>
         <Wire kind="toControllers" />
-        <div className={styles.controllers}>{region("controllers")}</div>
+        <div className={styles.controllers}>{renderRegion("controllers")}</div>
         <Wire kind="toScheduler" />
-        <div className={styles.scheduler}>{region("scheduler")}</div>
+        <div className={styles.scheduler}>{renderRegion("scheduler")}</div>
         <Wire kind="toNode" />
-        <div className={styles.node}>{region("node")}</div>
+        <div className={styles.node}>{renderRegion("node")}</div>
         {bands.map((id) => (
           <div key={id} className={styles.band}>
-            {region(id)}
+            {renderRegion(id)}
           </div>
         ))}
       </div>
       <Wire kind="observe" label={text.observe} />
-      <div className={styles.operations}>{region("operations")}</div>
-      <div className={styles.community}>{region("community")}</div>
+      <div className={styles.operations}>{renderRegion("operations")}</div>
+      <div className={styles.community}>{renderRegion("community")}</div>
     </div>
   );
 }

@@ -13,7 +13,7 @@ export interface LessonDone {
   stages: { done: number; all: number };
 }
 
-/** Signs of what was done of a lesson; nothing where nothing was. */
+/** Status marks for the reader's progress in a lesson. An untouched lesson has none. */
 export function LessonMark({
   done,
   text,

@@ -34,16 +34,16 @@ export function Exercise({ view, name, items, grader, locale, stops }: ExerciseP
   const words = messages[locale];
   const saved = useSavedExercise(items, name, view.starter);
   const { files, isLoaded, isSolved, itemKey } = saved;
-  const { text, phase, last, start, stop } = useExercise(saved, view, grader);
+  const { text, phase, last: lastRun, start, stop } = useExercise(saved, view, grader);
   const mac = useIsMac();
   const keys = useKeys();
   const titleId = useId();
   const taskId = useId();
 
   const isRunning = phase === "loading" || phase === "running";
-  const isStale = last !== undefined && last.text !== text;
+  const isStale = lastRun !== undefined && lastRun.text !== text;
   const canUndo = files.replaced() !== undefined && [view.starter, view.answer].includes(text);
-  const news = {
+  const statusByPhase = {
     idle: isStale ? words.stale : "",
     loading: words.firstRun,
     running: words.running,
@@ -52,7 +52,7 @@ export function Exercise({ view, name, items, grader, locale, stops }: ExerciseP
 
   const values = useLessonValues({
     inspect: grader.inspect,
-    test: last?.test,
+    test: lastRun?.test,
     file: exerciseFile,
     isStale,
     onRun: start,
@@ -94,7 +94,7 @@ export function Exercise({ view, name, items, grader, locale, stops }: ExerciseP
           readonly={!isLoaded}
           describedBy={taskId}
           marks={values.marks}
-          markedLine={isStale ? undefined : last?.result.at?.line}
+          markedLine={isStale ? undefined : lastRun?.result.at?.line}
         />
       </div>
       <CodeNotices items={items} itemKey={itemKey} locale={locale} />
@@ -110,7 +110,7 @@ export function Exercise({ view, name, items, grader, locale, stops }: ExerciseP
         >
           <Icon of={isRunning ? Square : Play} /> {isRunning ? words.stop : words.run}
         </Button>
-        <p role="status">{news[phase]}</p>
+        <p role="status">{statusByPhase[phase]}</p>
         <noscript>{words.noScript}</noscript>
         {(canUndo || text !== view.starter) && (
           <Button
@@ -123,10 +123,10 @@ export function Exercise({ view, name, items, grader, locale, stops }: ExerciseP
         )}
       </div>
       <div aria-live="polite">
-        {last && (
+        {lastRun && (
           <ExerciseResult
-            key={last.number}
-            run={last}
+            key={lastRun.number}
+            run={lastRun}
             mistakes={view.mistakes}
             locale={locale}
             stops={stops}
@@ -134,8 +134,8 @@ export function Exercise({ view, name, items, grader, locale, stops }: ExerciseP
         )}
       </div>
       {values.panel}
-      {last && <Timeline key={last.number} spans={last.result.spans} locale={locale} />}
-      <Checks script={view.checks} results={last?.result.checks ?? []} locale={locale} />
+      {lastRun && <Timeline key={lastRun.number} spans={lastRun.result.spans} locale={locale} />}
+      <Checks script={view.checks} results={lastRun?.result.checks ?? []} locale={locale} />
       <details className={styles.answer}>
         <summary>{words.showAnswer}</summary>
         {view.shownAnswer}

@@ -28,16 +28,17 @@ const at = (x: number, server: number): Point => ({ x, y: lane(server) });
 const [left, right, width, height] = [44, 460, 464, 252];
 
 /** n1 asks all others; n2's vote comes to it twice. */
-const asked = [at(126, 2), at(142, 3), at(158, 4), at(174, 5)].map((to, place) => ({
+const voteRequests = [at(126, 2), at(142, 3), at(158, 4), at(174, 5)].map((to, place) => ({
   from: at(84 + place * 7, 1),
   to,
 }));
-const voted = { from: at(156, 2), to: at(208, 1) };
-const again = { from: at(262, 2), to: at(332, 1) };
+const firstVote = { from: at(156, 2), to: at(208, 1) };
+const duplicateVote = { from: at(262, 2), to: at(332, 1) };
 
 /**
- * A failed test as its student sees it: what is wrong in words and values, and the run as lanes with messages. It is the test of the lab
- * on Raft's elections that catches who counts messages in the place of servers.
+ * A drawing of a failed test as a student sees it: the message, the values, and the run as lanes.
+ * The test is the Raft election lab's, which catches code that counts vote messages instead of
+ * distinct voters.
  */
 export function FailureFigure({ text }: { readonly text: FailureText }) {
   return (
@@ -65,8 +66,8 @@ export function FailureFigure({ text }: { readonly text: FailureText }) {
         role="img"
         aria-label={text.description}
       >
-        <Span from={92} to={again.to.x} tone={styles.warn} label={text.candidate} />
-        <Span from={again.to.x} to={right} tone={styles.accent} label={text.leader} />
+        <Span from={92} to={duplicateVote.to.x} tone={styles.warn} label={text.candidate} />
+        <Span from={duplicateVote.to.x} to={right} tone={styles.accent} label={text.leader} />
         {servers.map((name, index) => (
           <g key={name}>
             <text x={12} y={lane(index + 1) + 4} className={styles.name}>
@@ -81,17 +82,17 @@ export function FailureFigure({ text }: { readonly text: FailureText }) {
             />
           </g>
         ))}
-        {asked.map((message) => (
+        {voteRequests.map((message) => (
           <Arrow key={message.to.y} {...message} />
         ))}
         <text x={182} y={lane(4) + 25} className={styles.word}>
           {text.ask}
         </text>
-        <Arrow {...voted} label={text.vote} />
-        <Arrow {...again} label={text.vote} />
-        <circle cx={again.to.x} cy={again.to.y} r={8} className={styles.ring} />
-        <path d={`M ${again.to.x} 22 V ${height - 2}`} className={styles.cursor} />
-        <text x={again.to.x - 9} y={height - 8} className={styles.broken}>
+        <Arrow {...firstVote} label={text.vote} />
+        <Arrow {...duplicateVote} label={text.vote} />
+        <circle cx={duplicateVote.to.x} cy={duplicateVote.to.y} r={8} className={styles.ring} />
+        <path d={`M ${duplicateVote.to.x} 22 V ${height - 2}`} className={styles.cursor} />
+        <text x={duplicateVote.to.x - 9} y={height - 8} className={styles.broken}>
           {text.broken}
         </text>
       </svg>
@@ -130,7 +131,7 @@ function Arrow({
   readonly to: Point;
   readonly label?: string;
 }) {
-  const turn = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
+  const degrees = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
   return (
     <g>
       <line x1={from.x} y1={from.y} x2={to.x} y2={to.y} className={styles.message} />
@@ -138,7 +139,7 @@ function Arrow({
       <path
         d="M 0 0 L -8 -3.5 V 3.5 Z"
         className={styles.end}
-        transform={`translate(${to.x} ${to.y}) rotate(${turn.toFixed(1)})`}
+        transform={`translate(${to.x} ${to.y}) rotate(${degrees.toFixed(1)})`}
       />
       {label !== undefined && (
         <text x={from.x - 4} y={from.y + 18} className={styles.word}>

@@ -30,8 +30,8 @@ export function createHost(locale: Locale): HostModules {
 
   function withUrls(create: (...values: never[]) => unknown) {
     return (type: unknown, props: Props | null, ...others: unknown[]): unknown => {
-      const own = typeof type === "string" && props ? resolveProps(props) : props;
-      return create(...([type, own, ...others] as never[]));
+      const resolvedProps = typeof type === "string" && props ? resolveProps(props) : props;
+      return create(...([type, resolvedProps, ...others] as never[]));
     };
   }
 

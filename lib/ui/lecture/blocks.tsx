@@ -64,6 +64,8 @@ export function linesOf(block: Block): number {
 /** A paragraph's last sentence, with its markup. */
 export function lastSentenceOf(paragraph: Block): Block {
   const parts = Children.toArray(paragraph.props.children);
+  // Matches through the last sentence end: ".", "!" or "?" before a space and no lowercase letter,
+  // or Chinese end punctuation. A closing quote or bracket may follow the mark.
   const upToLastStop = /^.*(?:[.!?]["”)]?\s+(?![a-z])|[。！？][”）]?)/s;
   const at = parts.findLastIndex((part) => typeof part === "string" && upToLastStop.test(part));
   if (at < 0) return paragraph;

@@ -22,13 +22,13 @@ export function usePosition(
   useEffect(() => {
     function follow(): void {
       const fragment = location.hash.slice(1);
-      const named = /^\d*$/.test(fragment)
+      const linkedIndex = /^\d*$/.test(fragment)
         ? Math.max(0, Math.min(Number(fragment), ids.length) - 1)
-        : ids.findIndex((own) => own.some((id) => encodeURI(id) === fragment));
-      setPosition((now) =>
-        now && (named < 0 || named === now.at) && now.at < ids.length
-          ? now
-          : { at: Math.max(0, named), isFromBehind: false },
+        : ids.findIndex((screenIds) => screenIds.some((id) => encodeURI(id) === fragment));
+      setPosition((current) =>
+        current && (linkedIndex < 0 || linkedIndex === current.at) && current.at < ids.length
+          ? current
+          : { at: Math.max(0, linkedIndex), isFromBehind: false },
       );
     }
     follow();

@@ -18,22 +18,22 @@ export interface ContentsEntry {
 export function Contents({ label, entries }: { label: string; entries: readonly ContentsEntry[] }) {
   const [current, setCurrent] = useState<string | null>(null);
   useEffect(() => {
-    const listed = entries.map(({ id }) => id);
+    const headingIds = entries.map(({ id }) => id);
     let frame = 0;
-    const look = () => {
+    const updateCurrent = () => {
       frame = 0;
-      setCurrent(headingInView(document, listed));
+      setCurrent(headingInView(document, headingIds));
     };
-    const later = () => {
-      frame ||= requestAnimationFrame(look);
+    const scheduleUpdate = () => {
+      frame ||= requestAnimationFrame(updateCurrent);
     };
-    later();
-    addEventListener("scroll", later, { passive: true });
-    addEventListener("resize", later);
+    scheduleUpdate();
+    addEventListener("scroll", scheduleUpdate, { passive: true });
+    addEventListener("resize", scheduleUpdate);
     return () => {
       cancelAnimationFrame(frame);
-      removeEventListener("scroll", later);
-      removeEventListener("resize", later);
+      removeEventListener("scroll", scheduleUpdate);
+      removeEventListener("resize", scheduleUpdate);
     };
   }, [entries]);
   return (

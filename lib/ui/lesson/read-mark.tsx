@@ -9,10 +9,10 @@ export interface ReadStore {
   markRead(): Promise<void>;
 }
 
-/** Nobody reads faster than four times the minutes that a lesson is said to take; many know a part of it. */
-const fastest = 4;
-/** A quick scroll to the foot and back is no reading. */
-const momentMs = 1_500;
+/** A lesson counts as read after a quarter of its minutes, because many readers know part of it. */
+const maxSpeedFactor = 4;
+/** The reader must stay at the end for this long, so that a quick scroll does not count. */
+const minDwellMs = 1_500;
 
 /**
  * At the end of a lesson: records that it was read when the reader has come here and the lesson was on the screen for long enough, or when
@@ -29,17 +29,17 @@ export function ReadMark({
   strings: { mark: string; done: string; failed: string };
 }) {
   const [state, setState] = useState<"open" | "read" | "failed">("open");
-  const place = useRef<HTMLDivElement>(null);
+  const endMarker = useRef<HTMLDivElement>(null);
 
   useEffect(() => {
-    let gone = false;
+    let isUnmounted = false;
     let timer: ReturnType<typeof setTimeout> | undefined;
     const settle = (next: "read" | "failed") => {
-      if (!gone) setState(next);
+      if (!isUnmounted) setState(next);
     };
     const onScreen = new TimeOnScreen();
     let atEnd = false;
-    const look = () => {
+    const scheduleMark = () => {
       clearTimeout(timer);
       if (!atEnd || document.hidden) return;
       timer = setTimeout(
@@ -48,31 +48,31 @@ export function ReadMark({
             () => settle("read"),
             () => settle("failed"),
           ),
-        Math.max(momentMs, (minutes * 60_000) / fastest - onScreen.ms),
+        Math.max(minDwellMs, (minutes * 60_000) / maxSpeedFactor - onScreen.ms),
       );
     };
-    const seen = new IntersectionObserver((entries) => {
-      // A busy page hears of several changes at once.
+    const endObserver = new IntersectionObserver((entries) => {
+      // A busy page gets several entries at once, and the last is the newest.
       atEnd = entries.at(-1)?.isIntersecting ?? false;
-      look();
+      scheduleMark();
     });
-    const changed = () => {
+    const onVisibilityChange = () => {
       onScreen.changed();
-      look();
+      scheduleMark();
     };
-    document.addEventListener("visibilitychange", changed);
+    document.addEventListener("visibilitychange", onVisibilityChange);
     store.isRead().then(
       (read) => {
         if (read) settle("read");
-        else if (!gone && place.current) seen.observe(place.current);
+        else if (!isUnmounted && endMarker.current) endObserver.observe(endMarker.current);
       },
       () => undefined, // No storage: the button is still there, and says so when pressed.
     );
     return () => {
-      gone = true;
+      isUnmounted = true;
       clearTimeout(timer);
-      seen.disconnect();
-      document.removeEventListener("visibilitychange", changed);
+      endObserver.disconnect();
+      document.removeEventListener("visibilitychange", onVisibilityChange);
     };
   }, [store, minutes]);
 
@@ -82,7 +82,7 @@ export function ReadMark({
       () => setState("failed"),
     );
   return (
-    <div ref={place} className={styles.place}>
+    <div ref={endMarker} className={styles.place}>
       {state !== "read" && (
         <button type="button" className={styles.mark} onClick={() => void mark()}>
           {strings.mark}

@@ -71,16 +71,19 @@ export interface MdxContext {
   readonly belowHeading: (id: string) => ReactNode;
 }
 
-function player(Tag: "video" | "audio") {
+function createPlayer(Tag: "video" | "audio") {
   return function Player({ src, ...rest }: { src: string }) {
     return <Tag src={siteUrl(src)} {...rest} />;
   };
 }
 
-/** What texts may name, each under the name of its element or component. Keep in step with lib/content/schema/components.ts. */
+/**
+ * The elements and components that a lesson may use, by name. Keep in step with
+ * lib/content/schema/components.ts.
+ */
 export function mdxComponents(context: MdxContext): Readonly<Record<string, ComponentType<never>>> {
   const { strings } = context;
-  const heading = (Tag: "h2" | "h3" | "h4" | "h5" | "h6") =>
+  const createHeading = (Tag: "h2" | "h3" | "h4" | "h5" | "h6") =>
     function Heading({ id, children, className }: ComponentProps<"h2">) {
       // A lab's headings have no ids.
       if (!id && Tag > "h3") return <Tag>{children}</Tag>;
@@ -103,21 +106,21 @@ export function mdxComponents(context: MdxContext): Readonly<Record<string, Comp
       );
     };
   return {
-    h2: heading("h2"),
-    h3: heading("h3"),
-    h4: heading("h4"),
-    h5: heading("h5"),
-    h6: heading("h6"),
+    h2: createHeading("h2"),
+    h3: createHeading("h3"),
+    h4: createHeading("h4"),
+    h5: createHeading("h5"),
+    h6: createHeading("h6"),
     a: ({ href = "", children, ...rest }: ComponentProps<"a">) => {
-      const address = context.href(href);
-      if (address === null) return <>{children}</>;
+      const resolvedHref = context.href(href);
+      if (resolvedHref === null) return <>{children}</>;
       // An attachment is a file, which the site's own navigation cannot open.
-      return /^\/(?!_)/.test(address) ? (
-        <Link {...rest} href={address}>
+      return /^\/(?!_)/.test(resolvedHref) ? (
+        <Link {...rest} href={resolvedHref}>
           {children}
         </Link>
       ) : (
-        <a {...rest} href={siteUrl(address)}>
+        <a {...rest} href={siteUrl(resolvedHref)}>
           {children}
         </a>
       );
@@ -125,8 +128,8 @@ export function mdxComponents(context: MdxContext): Readonly<Record<string, Comp
     img: ({ src = "", alt, ...rest }: ComponentProps<"img"> & { src?: string }) => (
       <img src={siteUrl(src)} alt={alt} {...rest} />
     ),
-    video: player("video"),
-    audio: player("audio"),
+    video: createPlayer("video"),
+    audio: createPlayer("audio"),
     MissingImage: ({ children }: { children: ReactNode }) => (
       <span className={styles.missing}>
         <Icon of={ImageOff} size={15} /> {strings.missingImage} {children}

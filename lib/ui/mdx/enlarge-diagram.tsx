@@ -16,8 +16,12 @@ interface Props {
   readonly strings: MdxMessages["enlarge"];
 }
 
-const step = 1.4;
-const zoomKeys: Readonly<Record<string, number>> = { "+": step, "=": step, "-": 1 / step };
+const zoomFactor = 1.4;
+const zoomKeys: Readonly<Record<string, number>> = {
+  "+": zoomFactor,
+  "=": zoomFactor,
+  "-": 1 / zoomFactor,
+};
 
 /**
  * A button that shows the diagram beside it in the whole window, where it can be zoomed and scrolled.
@@ -32,16 +36,20 @@ export default function EnlargeDiagram({ width, paper, strings }: Props) {
   function resize(widthFor: (current: number) => number): void {
     const box = view.current!;
     const drawing = box.firstElementChild as HTMLElement;
-    const old = drawing.getBoundingClientRect();
-    const whole = 0.96 * Math.min(box.clientWidth, (box.clientHeight * old.width) / old.height);
-    const next = Math.min(Math.max(widthFor(old.width), whole), 4 * Math.max(whole, width));
+    const oldRect = drawing.getBoundingClientRect();
+    const fittingWidth =
+      0.96 * Math.min(box.clientWidth, (box.clientHeight * oldRect.width) / oldRect.height);
+    const next = Math.min(
+      Math.max(widthFor(oldRect.width), fittingWidth),
+      4 * Math.max(fittingWidth, width),
+    );
     // The point in the middle of the window stays there.
-    const across = (box.scrollLeft + box.clientWidth / 2) / box.scrollWidth;
-    const down = (box.scrollTop + box.clientHeight / 2) / box.scrollHeight;
+    const centerShareX = (box.scrollLeft + box.clientWidth / 2) / box.scrollWidth;
+    const centerShareY = (box.scrollTop + box.clientHeight / 2) / box.scrollHeight;
     drawing.style.inlineSize = `${next}px`;
     box.scrollTo(
-      across * box.scrollWidth - box.clientWidth / 2,
-      down * box.scrollHeight - box.clientHeight / 2,
+      centerShareX * box.scrollWidth - box.clientWidth / 2,
+      centerShareY * box.scrollHeight - box.clientHeight / 2,
     );
   }
   const zoom = (factor: number): void => resize((current) => current * factor);
@@ -74,8 +82,8 @@ export default function EnlargeDiagram({ width, paper, strings }: Props) {
         onClose={() => view.current?.replaceChildren()}
       >
         <div className={styles.tools}>
-          <Tool label={strings.zoomOut} icon={ZoomOut} onClick={() => zoom(1 / step)} />
-          <Tool label={strings.zoomIn} icon={ZoomIn} onClick={() => zoom(step)} />
+          <Tool label={strings.zoomOut} icon={ZoomOut} onClick={() => zoom(1 / zoomFactor)} />
+          <Tool label={strings.zoomIn} icon={ZoomIn} onClick={() => zoom(zoomFactor)} />
           <Tool label={strings.close} icon={X} onClick={() => dialog.current?.close()} />
         </div>
         <div

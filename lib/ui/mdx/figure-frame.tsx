@@ -7,7 +7,7 @@ export interface FigureFrameProps {
   /** Its name in labs/views.ts. */
   readonly name: string;
   readonly caption: string;
-  /** The figure in words, and what that part is called. */
+  /** The figure's text alternative. `textLabel` is its heading. */
   readonly text: ReactNode;
   readonly textLabel: string;
   /** `waiting` and `failed`: the words are shown; `running`: they can be unfolded. */
@@ -20,8 +20,8 @@ export interface FigureFrameProps {
 }
 
 /**
- * What every interactive figure stands in: its caption, the figure, and its text alternative. It is as high before the figure has
- * loaded as afterwards, so that nothing below it moves: not the line one reads, and not the heading that a link led to.
+ * The frame of every interactive figure, with its caption and text alternative. It reserves the
+ * figure's height before that loads, so that the text below does not move.
  */
 export function FigureFrame({
   name,

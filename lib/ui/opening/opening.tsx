@@ -46,7 +46,10 @@ export interface OpeningProps {
   readonly figure: ReactNode;
 }
 
-/** A lab's first stage at the top of its lesson. Draft, runs and stage marks are the lab's own, so the work goes on there. */
+/**
+ * A lab's first stage, at the top of its lesson. It shares the lab's draft, runs and finished
+ * stages, so the work continues in the lab.
+ */
 export function Opening({
   lab,
   services,
@@ -61,14 +64,14 @@ export function Opening({
 }: OpeningProps) {
   const path = lab.files[0]?.path ?? "";
   const { files, drafts, run, start } = useWork(lab, services);
-  const saved = useDraftStatus(services.drafts);
+  const draftStatus = useDraftStatus(services.drafts);
   const text = useFiles(files);
   const mac = useIsMac();
   const keys = useKeys();
   const taskId = useId();
 
-  const last = lastRun(run.state);
-  const report = last?.report;
+  const latestRun = lastRun(run.state);
+  const report = latestRun?.report;
   const tests = lab.tests
     .filter(({ group, hidden }) => group === lab.groups[0]?.id && !hidden)
     .map(({ id, title }): ShownTest => {
@@ -83,30 +86,38 @@ export function Opening({
   const passed = new Set(
     report?.tests.flatMap(({ id, status }) => (status === "passed" ? [id] : [])),
   );
-  const count = tests.filter(({ id }) => passed.has(id)).length;
-  const isDone = count === tests.length;
+  const passedCount = tests.filter(({ id }) => passed.has(id)).length;
+  const isDone = passedCount === tests.length;
   const status = computeStatus({ stages: lab.groups }, run.evidence ?? []);
-  const isFurther = status.done.some((id) => id !== lab.groups[0]?.id);
+  const hasLaterStages = status.done.some((id) => id !== lab.groups[0]?.id);
 
   // A typing error stops the run before its tests. That is no reason to go back to the first step.
-  const open = steps.find(({ test }) => !passed.has(test)) ?? steps.at(-1);
-  const stuck = tests.find(({ id }) => id === open?.test)?.failure;
-  const why = stuck?.message?.[locale];
-  const [{ step, firstWhy }, setStep] = useState({ step: open, firstWhy: why });
-  if (!report?.stop && step !== open) setStep({ step: open, firstWhy: why });
+  const firstUnpassedStep = steps.find(({ test }) => !passed.has(test)) ?? steps.at(-1);
+  const stepFailure = tests.find(({ id }) => id === firstUnpassedStep?.test)?.failure;
+  const stepMessage = stepFailure?.message?.[locale];
+  const [{ step, firstWhy }, setStep] = useState({
+    step: firstUnpassedStep,
+    firstWhy: stepMessage,
+  });
+  if (!report?.stop && step !== firstUnpassedStep)
+    setStep({ step: firstUnpassedStep, firstWhy: stepMessage });
   // A step that now fails for another reason is partly done, so its test says better what is left.
-  const left = why !== firstWhy && !stuck?.at ? why : undefined;
+  const remainingWork = stepMessage !== firstWhy && !stepFailure?.at ? stepMessage : undefined;
 
   const running = run.state.phase === "running";
-  const isCurrent = last !== undefined && sameFiles(last.files, text);
+  const isCurrent = latestRun !== undefined && sameFiles(latestRun.files, text);
   const failure = tests.find(({ status }) => status === "failed")?.failure;
   const trouble = report?.stop ?? failure;
   const at = trouble && (causeOf(trouble)?.at ?? trouble.at ?? trouble.habits?.[0]?.at);
-  const counted = (text: string) => fill(text, { passed: count, total: tests.length });
+  const fillCounts = (text: string) => fill(text, { passed: passedCount, total: tests.length });
   // Some tests pass on the starter, so success begins with the first step's.
-  const isGoing = !report?.stop && passed.has(steps[0]?.test ?? "");
-  const news =
-    running || !last || report?.stop ? "" : isCurrent ? counted(words.progress) : words.stale;
+  const hasProgress = !report?.stop && passed.has(steps[0]?.test ?? "");
+  const statusText =
+    running || !latestRun || report?.stop
+      ? ""
+      : isCurrent
+        ? fillCounts(words.progress)
+        : words.stale;
 
   const shownTest = tests.find(({ status }) => status === "failed") ?? tests.at(-1);
   const result = report?.stop
@@ -114,8 +125,13 @@ export function Opening({
     : report?.tests.find(({ id }) => id === shownTest?.id);
   const values = useLessonValues({
     inspect: services.debugging.inspect,
-    test: last &&
-      result && { files: last.files, seed: last.report.seed, stop: last.report.stop, result },
+    test: latestRun &&
+      result && {
+        files: latestRun.files,
+        seed: latestRun.report.seed,
+        stop: latestRun.report.stop,
+        result,
+      },
     title: tests.find(({ id }) => id === result?.id)?.title,
     file: path,
     isStale: !isCurrent,
@@ -142,7 +158,7 @@ export function Opening({
               <p>
                 <b>{words.stageDone}</b>
                 {locale !== "zh" && " "}
-                {next?.finished ?? (isFurther ? words.further : done)}
+                {next?.finished ?? (hasLaterStages ? words.further : done)}
               </p>
               <LinkButton kind="primary" data-next-step="" href={next?.href ?? labHref}>
                 {next?.label ?? words.goOn} <Icon of={ArrowRight} />
@@ -150,9 +166,9 @@ export function Opening({
             </>
           ) : (
             <p>
-              {isGoing && <b className={styles.going}>{counted(words.going)}</b>}
-              {isGoing && locale !== "zh" && " "}
-              {isGoing && left ? <FailureMessage text={left} /> : step?.task}
+              {hasProgress && <b className={styles.going}>{fillCounts(words.going)}</b>}
+              {hasProgress && locale !== "zh" && " "}
+              {hasProgress && remainingWork ? <FailureMessage text={remainingWork} /> : step?.task}
             </p>
           )}
         </div>
@@ -161,7 +177,7 @@ export function Opening({
             files={files}
             path={path}
             label={words.code}
-            readonly={!drafts.loaded || saved.conflict !== undefined}
+            readonly={!drafts.loaded || draftStatus.conflict !== undefined}
             describedBy={taskId}
             marks={values.marks}
             markedLine={isCurrent && at?.file === path ? at.line : undefined}
@@ -178,10 +194,10 @@ export function Opening({
             <Icon of={running ? Square : Play} /> {running ? words.cancel : words.run}
           </Button>
           <p className={styles.news}>
-            <span role="status" className={isGoing && isCurrent ? styles.going : undefined}>
-              {news}
+            <span role="status" className={hasProgress && isCurrent ? styles.going : undefined}>
+              {statusText}
             </span>
-            {!last && <span className={styles.here}>{words.here}</span>}
+            {!latestRun && <span className={styles.here}>{words.here}</span>}
           </p>
           {(!isDone || next) && <Link href={labHref}>{isDone ? words.goOn : words.toLab}</Link>}
         </div>
@@ -190,8 +206,8 @@ export function Opening({
           <AtLine failure={failure} {...{ locale, words, primer }} />
         )}
         {values.panel}
-        {saved.conflict && <p className={styles.problem}>{words.conflict}</p>}
-        {saved.state === "failed" && <p className={styles.problem}>{words.unsaved}</p>}
+        {draftStatus.conflict && <p className={styles.problem}>{words.conflict}</p>}
+        {draftStatus.state === "failed" && <p className={styles.problem}>{words.unsaved}</p>}
         <noscript>
           <p className={styles.problem}>{words.noScript}</p>
         </noscript>
@@ -224,16 +240,16 @@ function useWork(lab: WorkspaceLab, services: WorkspaceServices) {
     ),
   );
   const drafts = useDrafts(services.drafts, files);
-  // The link to the lab is the way on, so the lab does not offer it again.
+  // This page links to the lab as the next step, so the lab must not offer the next stage again.
   const run = useRun(lab, services, files, false);
   // Run may be pressed before the draft is there. It then runs the draft, not the starter.
-  const wished = useRef(false);
+  const isRunPending = useRef(false);
   const startRun = run.start;
   useEffect(() => {
-    if (!drafts.loaded || !wished.current) return;
-    wished.current = false;
+    if (!drafts.loaded || !isRunPending.current) return;
+    isRunPending.current = false;
     startRun();
   }, [drafts.loaded, startRun]);
-  const start = () => (drafts.loaded ? startRun() : void (wished.current = true));
+  const start = () => (drafts.loaded ? startRun() : void (isRunPending.current = true));
   return { files, drafts, run, start };
 }

@@ -30,7 +30,7 @@ const icons = { passed: CircleCheck, failed: CircleX, "not-run": CircleDashed };
 
 /** The stage's tests. The first one that fails says why, unless it points at a line: see {@link AtLine}. */
 export function Tests({ tests, ...language }: Language & { readonly tests: readonly ShownTest[] }) {
-  const first = tests.find(({ status }) => status === "failed");
+  const firstFailed = tests.find(({ status }) => status === "failed");
   return (
     <div className={styles.results} data-stuck={tests[0]?.status === "failed" || undefined}>
       <p className={styles.testsTitle}>{language.words.tests}</p>
@@ -41,7 +41,7 @@ export function Tests({ tests, ...language }: Language & { readonly tests: reado
             <span>
               {test.title} <VisuallyHidden>({language.words.status[test.status]})</VisuallyHidden>
             </span>
-            {test === first && test.failure && !test.failure.at && (
+            {test === firstFailed && test.failure && !test.failure.at && (
               <Why failure={test.failure} {...language} />
             )}
           </li>
@@ -105,7 +105,7 @@ export function AtLine({
             <FailureMessage text={failure.message?.[locale] ?? words.failure[failure.code].title} />
           </b>
           {thrown && <code translate="no">{engineMessage(thrown, locale)}</code>}
-          <span>{place(at, words)}</span>
+          <span>{formatPosition(at, words)}</span>
         </>
       )}
       <MissingAwaitList {...{ missingAwaits, locale }} />
@@ -122,7 +122,7 @@ export function Stopped({ stop, locale, words, primer }: BelowEditor & { readonl
     <div role="alert" className={styles.problem}>
       <b>{words.stop[stop.code].title}</b>
       {message && <code translate="no">{message}</code>}
-      {stop.at && !cause && <span>{place(stop.at, words)}</span>}
+      {stop.at && !cause && <span>{formatPosition(stop.at, words)}</span>}
       <LanguageHintList habits={stop.habits} locale={locale} primer={primer} />
       {/* Its help speaks of other files' results, which are not shown here. */}
       {stop.code !== "compile-error" && (
@@ -134,6 +134,6 @@ export function Stopped({ stop, locale, words, primer }: BelowEditor & { readonl
   );
 }
 
-function place({ file, line }: Position, words: OpeningMessages): string {
+function formatPosition({ file, line }: Position, words: OpeningMessages): string {
   return fill(words.place, { file, line });
 }

@@ -31,7 +31,7 @@ export function Prediction({ store, isFinal, ...view }: Props) {
   const name = useId();
   const [draft, setDraft] = useState("");
   // It is undefined until the reader answers, and empty if they skip.
-  const [given, setGiven] = useState<string>();
+  const [givenAnswer, setGivenAnswer] = useState<string>();
   const [reminder, setReminder] = useState("");
   const root = useRef<HTMLDivElement>(null);
   const outcome = useRef<HTMLDetailsElement>(null);
@@ -44,7 +44,7 @@ export function Prediction({ store, isFinal, ...view }: Props) {
     const wasSkipped = outcome.current?.open === true;
     const restore = (stored?: string): void => {
       // An answer that was given meanwhile is newer. An early skip is not, because the stored answer was not shown yet.
-      setGiven((current) => current ?? stored ?? (wasSkipped ? "" : undefined));
+      setGivenAnswer((current) => current ?? stored ?? (wasSkipped ? "" : undefined));
       if (wasSkipped && stored === undefined && !hasAnswered.current)
         store?.save("", false).catch(() => setReminder(strings.notKept));
     };
@@ -56,10 +56,11 @@ export function Prediction({ store, isFinal, ...view }: Props) {
     async function reloadAnswer(): Promise<void> {
       const stored = await store?.load().catch(() => undefined);
       // An answer that was given meanwhile is newer.
-      if (stored !== undefined) setGiven((current) => (current === given ? stored : current));
+      if (stored !== undefined)
+        setGivenAnswer((current) => (current === givenAnswer ? stored : current));
     }
     return onPageRestored(() => void reloadAnswer());
-  }, [store, given]);
+  }, [store, givenAnswer]);
 
   function isComplete(answer: string): boolean {
     if (kind === "number") return numberIn(answer) !== undefined;
@@ -70,7 +71,7 @@ export function Prediction({ store, isFinal, ...view }: Props) {
   }
   function reveal(answer: string): void {
     hasAnswered.current = true;
-    setGiven(answer);
+    setGivenAnswer(answer);
     setReminder("");
     store?.save(answer, isRight(view, answer)).catch(() => setReminder(strings.notKept));
     // The control that had the focus goes away. The verdict takes it, and is read out.
@@ -81,24 +82,24 @@ export function Prediction({ store, isFinal, ...view }: Props) {
     if (isComplete(draft)) reveal(draft);
     else setReminder(strings.how);
   }
-  function again(): void {
-    setGiven(undefined);
+  function reset(): void {
+    setGivenAnswer(undefined);
     setDraft("");
     focus("input");
   }
 
-  const isOpen = given !== undefined;
+  const isOpen = givenAnswer !== undefined;
   // A stored answer may name choices that the lesson no longer has.
-  const answer = given && isComplete(given) ? given : "";
+  const answer = givenAnswer && isComplete(givenAnswer) ? givenAnswer : "";
   const shown = isOpen ? answer : draft;
   const picked = kind === "order" ? valuesIn(shown).filter(Boolean) : [shown];
-  const toggled = (value: string) =>
+  const togglePicked = (value: string) =>
     picked.includes(value) ? picked.filter((each) => each !== value) : [...picked, value];
   const verdict = answer ? (isRight(view, answer) ? "right" : "wrong") : "skipped";
   const reply = answer && view.replies.find(({ to }) => replyFits(view, to, answer))?.text;
-  const control = { form: `${name}form`, disabled: isOpen };
-  const typed = {
-    ...control,
+  const controlProps = { form: `${name}form`, disabled: isOpen };
+  const textInputProps = {
+    ...controlProps,
     "aria-labelledby": `${name}how ${name}unit`,
     autoCapitalize: "off",
     autoComplete: "off",
@@ -134,11 +135,13 @@ export function Prediction({ store, isFinal, ...view }: Props) {
             <div key={value}>
               <label className={styles.choice}>
                 <input
-                  {...control}
+                  {...controlProps}
                   type={kind === "order" ? "checkbox" : "radio"}
                   name={name}
                   checked={picked.includes(value)}
-                  onChange={() => setDraft(kind === "order" ? toggled(value).join(", ") : value)}
+                  onChange={() =>
+                    setDraft(kind === "order" ? togglePicked(value).join(", ") : value)
+                  }
                 />
                 {kind === "order" && <b aria-live="polite">{picked.indexOf(value) + 1 || ""}</b>}
                 <span>{label}</span>
@@ -149,18 +152,18 @@ export function Prediction({ store, isFinal, ...view }: Props) {
             <p className={styles.typed}>
               {kind === "number" ? (
                 <NumberInput
-                  {...typed}
+                  {...textInputProps}
                   min={Number(view.answer) < 0 ? -Infinity : 0}
                   decimals={Infinity}
                 />
               ) : (
-                <input {...typed} />
+                <input {...textInputProps} />
               )}
               <span id={`${name}unit`}>{unit}</span>
             </p>
           )}
         </div>
-        <form id={control.form} className={styles.actions} onSubmit={submit}>
+        <form id={controlProps.form} className={styles.actions} onSubmit={submit}>
           {!isOpen && (
             <button className={buttonClass({ kind: "primary" })}>{strings.submit}</button>
           )}
@@ -189,7 +192,7 @@ export function Prediction({ store, isFinal, ...view }: Props) {
         </div>
         {view.outcome}
         {!isFinal && (
-          <button type="button" className={styles.again} onClick={again}>
+          <button type="button" className={styles.again} onClick={reset}>
             {strings.again}
           </button>
         )}

@@ -7,7 +7,7 @@ interface SearchInputProps extends Omit<ComponentProps<"input">, "value" | "onCh
   readonly onSearch: (text: string) => void;
 }
 
-/** A field that looks for what is in it at each letter, but not for the half of a word that an input method is still composing. */
+/** A field that searches on every keystroke, except while an input method is composing a word. */
 export function SearchInput({ value, onSearch, ...rest }: SearchInputProps) {
   const [composed, setComposed] = useState<string>();
   const search = (text: string) => {

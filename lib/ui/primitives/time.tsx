@@ -2,7 +2,10 @@
 
 import { useHydrated } from "./use-hydrated";
 
-/** A moment by the reader's own clock. The server does not know their zone: what it writes says UTC, until the page has come alive. */
+/**
+ * A time in the reader's time zone. The server does not know that zone, so it shows UTC until
+ * hydration.
+ */
 export function Time({
   at,
   language,
@@ -13,16 +16,16 @@ export function Time({
   language: string;
   className?: string;
 }) {
-  const here = useHydrated();
+  const isHydrated = useHydrated();
   const format = new Intl.DateTimeFormat(language, {
     dateStyle: "medium",
     timeStyle: "short",
-    ...(!here && { timeZone: "UTC" }),
+    ...(!isHydrated && { timeZone: "UTC" }),
   });
   return (
     <time className={className} dateTime={new Date(at).toISOString()}>
       {format.format(at)}
-      {!here && " UTC"}
+      {!isHydrated && " UTC"}
     </time>
   );
 }

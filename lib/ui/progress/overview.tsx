@@ -36,10 +36,10 @@ export function Overview({
   const lessons = modules.flatMap((module) => module.lessons);
   const scores = lessons
     .filter(({ questions }) => questions > 0)
-    .map((one) => quizScore(one, done));
+    .map((lesson) => quizScore(lesson, done));
   const questions = scores.reduce((sum, { all }) => sum + all, 0);
   const right = scores.reduce((sum, score) => sum + score.right, 0);
-  const of = (count: number, all: number) => fill(text.summary.of, { done: count, all });
+  const formatCount = (count: number, all: number) => fill(text.summary.of, { done: count, all });
   const underWay = labsIn(modules)
     .map((lab) => ({ lab, status: computeLabStatus(lab, done.evidence) }))
     .filter(({ status }) => !status.pass)
@@ -56,7 +56,7 @@ export function Overview({
     label: text.summary.quizzes,
     value: right,
     max: questions,
-    text: of(right, questions),
+    text: formatCount(right, questions),
   };
   const bars = [...underWay, quizzes].filter(({ value }) => value > 0);
   return (

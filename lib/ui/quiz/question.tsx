@@ -32,10 +32,10 @@ export function Question({
   const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set());
   const [reminder, setReminder] = useState(false);
   const verdict = useRef<HTMLParagraphElement>(null);
-  const first = useRef<HTMLInputElement>(null);
+  const firstInput = useRef<HTMLInputElement>(null);
   const picked = answered ?? chosen;
   // After an exam, an instructor can accept several options of a question that allows one choice.
-  const right = question.several
+  const isRight = question.several
     ? isCorrect(question.options, picked)
     : question.options.some(({ id, correct }) => correct && picked.has(id));
   const showsKey = answered !== null && !hidesKey;
@@ -56,7 +56,7 @@ export function Question({
   const retry = () => {
     setChosen(new Set());
     onRetry?.();
-    requestAnimationFrame(() => first.current?.focus());
+    requestAnimationFrame(() => firstInput.current?.focus());
   };
 
   return (
@@ -68,16 +68,16 @@ export function Question({
       {question.several && <p className={styles.hint}>{strings.several}</p>}
       <ul className={styles.options}>
         {question.options.map((option, index) => {
-          const picks = picked.has(option.id);
+          const isPicked = picked.has(option.id);
           const state = !showsKey
             ? undefined
             : option.correct
               ? "right"
-              : picks
+              : isPicked
                 ? "wrong"
                 : "other";
           const word = option.correct
-            ? picks || !question.several
+            ? isPicked || !question.several
               ? strings.optionRight
               : strings.missed
             : strings.optionWrong;
@@ -85,11 +85,11 @@ export function Question({
             <li key={option.id} className={classNames(styles.option, state && styles[state])}>
               <label className={styles.label}>
                 <input
-                  ref={index === 0 ? first : undefined}
+                  ref={index === 0 ? firstInput : undefined}
                   type={question.several ? "checkbox" : "radio"}
                   name={name}
                   value={option.id}
-                  checked={picks}
+                  checked={isPicked}
                   disabled={answered !== null}
                   onChange={() => toggle(option.id)}
                   aria-labelledby={`${name}_${option.id}`}
@@ -119,10 +119,10 @@ export function Question({
               tabIndex={-1}
               className={classNames(
                 styles.verdict,
-                right ? styles.verdictRight : styles.verdictWrong,
+                isRight ? styles.verdictRight : styles.verdictWrong,
               )}
             >
-              {right ? strings.right : strings.wrong}
+              {isRight ? strings.right : strings.wrong}
             </p>
             {onRetry && (
               <button type="button" className={styles.again} onClick={retry}>

@@ -20,17 +20,17 @@ export function Quiz({
 }) {
   const [answers, setAnswers] = useState<ReadonlyMap<string, ReadonlySet<string>>>(new Map());
   const [shownRepeats, showRepeats] = useState<readonly string[]>([]);
-  const [notKept, setNotKept] = useState(false);
+  const [hasStorageFailed, setStorageFailed] = useState(false);
   const restoreCount = useRestoreCount();
   /** The ids of the questions that the reader has answered or reopened since loading began. */
   const changedIds = useRef(new Set<string>());
 
   useEffect(() => {
-    let gone = false;
+    let isStale = false;
     changedIds.current.clear();
     store.load().then(
       (stored) => {
-        if (gone) return;
+        if (isStale) return;
         showRepeats(
           questions.flatMap(({ id, isRepeat }) => (isRepeat && stored.has(id) ? id : [])),
         );
@@ -43,17 +43,17 @@ export function Quiz({
           return new Map([...current, ...known]);
         });
       },
-      () => setNotKept(true),
+      () => setStorageFailed(true),
     );
     return () => {
-      gone = true;
+      isStale = true;
     };
   }, [questions, store, restoreCount]);
 
   const answer = (question: string, chosen: ReadonlySet<string>, correct: boolean) => {
     changedIds.current.add(question);
     setAnswers((current) => new Map(current).set(question, chosen));
-    store.save(question, [...chosen], correct).catch(() => setNotKept(true));
+    store.save(question, [...chosen], correct).catch(() => setStorageFailed(true));
   };
   const retry = (question: string) => {
     changedIds.current.add(question);
@@ -84,7 +84,7 @@ export function Quiz({
       <p role="status" className={styles.score}>
         {answers.size === shown.length ? fill(strings.score, { correct, total: shown.length }) : ""}
       </p>
-      {notKept && <p className={styles.notKept}>{strings.notKept}</p>}
+      {hasStorageFailed && <p className={styles.notKept}>{strings.notKept}</p>}
     </div>
   );
 }

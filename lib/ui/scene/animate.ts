@@ -20,19 +20,22 @@ export function animateItems(
 ): void {
   const timing = { duration: moveTime, easing };
   for (const { from, to, changed } of moves) {
-    const now = after.get(spotKey(to));
-    if (!now) continue;
-    const old = from && before.get(spotKey(from))?.box;
+    const target = after.get(spotKey(to));
+    if (!target) continue;
+    const oldBox = from && before.get(spotKey(from))?.box;
     // The browser restarts from the item's real position if the reader steps quickly.
-    now.element.getAnimations().forEach((animation) => animation.cancel());
-    if (!old) {
-      now.element.animate({ opacity: [0, 1], scale: [0.5, 1] }, timing);
+    target.element.getAnimations().forEach((animation) => animation.cancel());
+    if (!oldBox) {
+      target.element.animate({ opacity: [0, 1], scale: [0.5, 1] }, timing);
       continue;
     }
-    const [x, y] = [center(old).x - center(now.box).x, center(old).y - center(now.box).y];
+    const [x, y] = [
+      center(oldBox).x - center(target.box).x,
+      center(oldBox).y - center(target.box).y,
+    ];
     if (x !== 0 || y !== 0)
-      now.element.animate({ translate: [`${x}px ${y}px`, "0 0"], zIndex: [3, 3] }, timing);
-    if (changed) now.element.animate({ scale: [1, 1.12, 1] }, timing);
+      target.element.animate({ translate: [`${x}px ${y}px`, "0 0"], zIndex: [3, 3] }, timing);
+    if (changed) target.element.animate({ scale: [1, 1.12, 1] }, timing);
   }
   for (const spot of gone) {
     const old = before.get(spotKey(spot));
@@ -44,15 +47,15 @@ export function animateItems(
 
 /** Moves a message's label from the sender to the receiver, and then shows it where it rests. */
 export function animateMessage(label: HTMLElement, line: Line, rest: Box, lost: boolean): void {
-  const at = (part: number) => {
+  const translateAt = (part: number) => {
     const { x, y } = getPointAlong(line, part);
     return `${x - center(rest).x}px ${y - center(rest).y}px`;
   };
-  const end = at(lost ? 0.5 : 1);
+  const end = translateAt(lost ? 0.5 : 1);
   label.animate(
     [
-      { translate: at(0), opacity: 0, scale: 0.6 },
-      { translate: at(0), opacity: 1, scale: 1, offset: 0.1, easing },
+      { translate: translateAt(0), opacity: 0, scale: 0.6 },
+      { translate: translateAt(0), opacity: 1, scale: 1, offset: 0.1, easing },
       { translate: end, opacity: 1, scale: 1, offset: 0.55 },
       { translate: end, opacity: 0, scale: 0.6, offset: 0.68 },
       { translate: "0 0", opacity: 0, scale: 1, offset: 0.75 },

@@ -36,15 +36,15 @@ export function getPointAlong({ start, end }: Line, part: number): Point {
  * @param shift moves the line sideways, so that a request and its response do not cover each other
  */
 export function lineBetween(from: Box, to: Box, shift = 0): Line {
-  const x = overlap(from.x, from.width, to.x, to.width);
-  const y = overlap(from.y, from.height, to.y, to.height);
+  const x = findSharedMiddle(from.x, from.width, to.x, to.width);
+  const y = findSharedMiddle(from.y, from.height, to.y, to.height);
   const aim = (box: Box): Point => ({ x: x ?? center(box).x, y: y ?? center(box).y });
   const [a, b] = [aim(from), aim(to)];
   const length = lengthOf({ start: a, end: b }) || 1;
   const side = { x: ((b.y - a.y) / length) * shift, y: ((a.x - b.x) / length) * shift };
   const start = { x: a.x + side.x, y: a.y + side.y };
   const end = { x: b.x + side.x, y: b.y + side.y };
-  return { start: exit(from, start, end), end: exit(to, end, start) };
+  return { start: findExitPoint(from, start, end), end: findExitPoint(to, end, start) };
 }
 
 /** The area that two boxes have in common. */
@@ -87,20 +87,20 @@ export function labelBox(
 }
 
 /** The middle of the range that two ranges share, if it is wide enough for a line. */
-function overlap(a: number, aSize: number, b: number, bSize: number): number | undefined {
+function findSharedMiddle(a: number, aSize: number, b: number, bSize: number): number | undefined {
   const [low, high] = [Math.max(a, b), Math.min(a + aSize, b + bSize)];
   return high - low > 24 ? (low + high) / 2 : undefined;
 }
 
 /** Where the line from `inside` to `toward` leaves a box. */
-function exit(box: Box, inside: Point, toward: Point): Point {
-  const part = (at: number, to: number, low: number, size: number) =>
+function findExitPoint(box: Box, inside: Point, toward: Point): Point {
+  const shareToEdge = (at: number, to: number, low: number, size: number) =>
     at === to ? Infinity : ((to > at ? low + size + clearance : low - clearance) - at) / (to - at);
   return getPointAlong(
     { start: inside, end: toward },
     Math.min(
-      part(inside.x, toward.x, box.x, box.width),
-      part(inside.y, toward.y, box.y, box.height),
+      shareToEdge(inside.x, toward.x, box.x, box.width),
+      shareToEdge(inside.y, toward.y, box.y, box.height),
     ),
   );
 }

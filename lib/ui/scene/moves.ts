@@ -23,25 +23,33 @@ export interface Moves {
 
 /** Works out where each item of a frame comes from. */
 export function movesBetween(before: Frame, after: Frame): Moves {
-  const find = (frame: Frame, place: string, id: string): ScriptItem | undefined =>
+  const findItem = (frame: Frame, place: string, id: string): ScriptItem | undefined =>
     frame.places[place]?.items.find((item) => item.id === id);
-  const old = spotsOf(before);
-  const left = old.filter(({ place, item }) => !find(after, place, item.id));
+  const oldSpots = spotsOf(before);
+  const vacatedSpots = oldSpots.filter(({ place, item }) => !findItem(after, place, item.id));
 
   const moves = spotsOf(after).map(({ place, item }): Move => {
     const to = { place, item: item.id };
-    const same = find(before, place, item.id);
-    if (same)
-      return { to, from: to, changed: same.label !== item.label || same.tone !== item.tone };
-    const twins = (spots: typeof old) =>
+    const itemBefore = findItem(before, place, item.id);
+    if (itemBefore)
+      return {
+        to,
+        from: to,
+        changed: itemBefore.label !== item.label || itemBefore.tone !== item.tone,
+      };
+    // An item that is new in its place comes from a place that it has left, or else from the sender
+    // of a message to this place, or else from any place that has it.
+    const findSameItems = (spots: typeof oldSpots) =>
       spots.filter((it) => it.item.id === item.id && it.place === (item.from ?? it.place));
     const sender = after.send?.find((message) => message.to === place && !message.lost)?.from;
-    const twin =
-      twins(left)[0] ?? twins(old).find((it) => it.place === sender) ?? twins(old).at(-1);
-    if (twin) return { to, from: { place: twin.place, item: item.id }, changed: false };
+    const origin =
+      findSameItems(vacatedSpots)[0] ??
+      findSameItems(oldSpots).find((it) => it.place === sender) ??
+      findSameItems(oldSpots).at(-1);
+    if (origin) return { to, from: { place: origin.place, item: item.id }, changed: false };
     return { to, ...(item.from && { from: { place: item.from } }), changed: false };
   });
-  const gone = left
+  const gone = vacatedSpots
     .map(({ place, item }) => ({ place, item: item.id }))
     .filter(
       ({ place, item }) => !moves.some(({ from }) => from?.place === place && from.item === item),

@@ -39,9 +39,9 @@ export function MovingPicture({ script, frame, previous }: MovingPictureProps) {
       return drawn.current.spots;
     };
     const before = drawn.current;
-    const now = measure();
+    const newSpots = measure();
     if (before && before.frame !== shown && !prefersStillness())
-      animateItems(element, movesBetween(before.frame, shown), before.spots, now);
+      animateItems(element, movesBetween(before.frame, shown), before.spots, newSpots);
     const resizing = new ResizeObserver(measure);
     resizing.observe(element);
     return () => resizing.disconnect();

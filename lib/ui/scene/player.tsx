@@ -15,7 +15,7 @@ export interface PlayerProps {
 /** Plays a scene. It starts by itself in the middle of the window, and waits while it is elsewhere, until the reader takes over. */
 export function Player({ script, strings }: PlayerProps) {
   const root = useRef<HTMLDivElement>(null);
-  const touched = useRef(false);
+  const hasReaderActed = useRef(false);
   const [position, setPosition] = useState<Position & { forward?: boolean }>(startOf(script));
   const frames = framesAt(script, position);
   const frame = frames[position.step]!;
@@ -23,26 +23,27 @@ export function Player({ script, strings }: PlayerProps) {
 
   useEffect(() => {
     if (!root.current || prefersStillness()) return;
-    const middle = new IntersectionObserver(
+    const middleObserver = new IntersectionObserver(
       (entries) => {
         const inView = entries.at(-1)?.isIntersecting ?? false;
-        if (!touched.current) setPosition((now) => ({ ...now, playing: inView }));
+        if (!hasReaderActed.current) setPosition((current) => ({ ...current, playing: inView }));
       },
       { rootMargin: "-40% 0px -45%" },
     );
-    middle.observe(root.current);
-    return () => middle.disconnect();
+    middleObserver.observe(root.current);
+    return () => middleObserver.disconnect();
   }, []);
 
   useEffect(() => {
     if (!playing) return;
-    const advance = () => setPosition((now) => ({ ...now, step: now.step + 1, forward: true }));
+    const advance = () =>
+      setPosition((current) => ({ ...current, step: current.step + 1, forward: true }));
     const timer = setTimeout(advance, durationOf(frame));
     return () => clearTimeout(timer);
   }, [playing, frame]);
 
   const change = (to: Position) => {
-    touched.current = true;
+    hasReaderActed.current = true;
     const sameRun = to.chosen === position.chosen;
     setPosition({
       ...to,

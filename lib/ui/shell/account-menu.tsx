@@ -3,10 +3,13 @@ import { classNames } from "../primitives/class-names";
 import { Disclosure } from "./disclosure";
 import styles from "./header.module.css";
 
-/** Of the element with the account's name: a script of the page fills it in before the first paint. */
+/** The id of the element with the account's name. A script fills it in before the first paint. */
 export const accountNameId = "account-name";
 
-/** What somebody who is signed in opens in the header. Hidden, like the way in for guests, by `data-account` on the root element. */
+/**
+ * The header's menu for a signed-in user. `data-account` on the root element decides whether it or
+ * the guests' sign-in link is shown.
+ */
 export function AccountMenu({
   label,
   name,

@@ -3,7 +3,10 @@
 import { useEffect, useRef, type ComponentProps } from "react";
 import { isComposing } from "../primitives/composing";
 
-/** A native `details` that also closes on Escape, on a press elsewhere and on following a link in it. Works without script, less politely. */
+/**
+ * A native `details` that also closes on Escape, on a press elsewhere and on following a link in
+ * it. Without script, only its summary closes it.
+ */
 export function Disclosure(props: ComponentProps<"details">) {
   const ref = useRef<HTMLDetailsElement>(null);
   useEffect(() => {
@@ -12,8 +15,8 @@ export function Disclosure(props: ComponentProps<"details">) {
     const close = (event: Event) => {
       if (!details.open || (event instanceof KeyboardEvent && isComposing(event))) return;
       const inside = event.target instanceof Node && details.contains(event.target);
-      const follows = inside && event.target instanceof Element && event.target.closest("a");
-      if (event instanceof KeyboardEvent ? event.key === "Escape" : !inside || follows) {
+      const clickedLink = inside && event.target instanceof Element && event.target.closest("a");
+      if (event instanceof KeyboardEvent ? event.key === "Escape" : !inside || clickedLink) {
         details.open = false;
         if (event instanceof KeyboardEvent && inside) details.querySelector("summary")?.focus();
       }

@@ -5,7 +5,7 @@ import type { MouseEvent, ReactNode } from "react";
 import { Link } from "../primitives/link";
 import { runFragment } from "./run-fragment";
 
-const entrance = /^\/[^/]+\/sign-(in|up)$/;
+const signInOrUpPath = /^\/[^/]+\/sign-(in|up)$/;
 
 /** Leads to the sign-in page, and from there back to the page one is reading. */
 export function SignInLink({
@@ -18,22 +18,23 @@ export function SignInLink({
   children: ReactNode;
 }) {
   const pathname = usePathname();
-  const back = (page: string) => `${href}?next=${encodeURIComponent(page)}`;
-  // What the address says besides the page is known only in the browser. Between signing in and up the way back is kept.
-  const complete = (event: MouseEvent<HTMLAnchorElement>) => {
+  const withReturnTo = (page: string) => `${href}?next=${encodeURIComponent(page)}`;
+  // Only the browser knows the URL's query and fragment. The sign-in and sign-up pages pass their
+  // own `next` on.
+  const completeHref = (event: MouseEvent<HTMLAnchorElement>) => {
     const run = runFragment();
-    const signIn = entrance.test(pathname)
+    const signIn = signInOrUpPath.test(pathname)
       ? `${href}${location.search}`
-      : back(`${pathname}${location.search}${run ? "" : location.hash}`);
+      : withReturnTo(`${pathname}${location.search}${run ? "" : location.hash}`);
     event.currentTarget.href = signIn + run;
   };
   return (
     <Link
-      href={entrance.test(pathname) ? href : back(pathname)}
+      href={signInOrUpPath.test(pathname) ? href : withReturnTo(pathname)}
       className={className}
-      onClickCapture={complete}
-      onAuxClick={complete}
-      onContextMenu={complete}
+      onClickCapture={completeHref}
+      onAuxClick={completeHref}
+      onContextMenu={completeHref}
     >
       {children}
     </Link>

@@ -2,18 +2,18 @@ export const themeChoices = ["system", "light", "dark"] as const;
 export type ThemeChoice = (typeof themeChoices)[number];
 
 /** Keeps the choice for a year. Absent means "system". */
-const cookie = "theme";
+const cookieName = "theme";
 
 /** What was chosen. Where the browser keeps no cookies, the root element remembers it for as long as the page is open. */
 export function themeChoice(): ThemeChoice {
-  const kept =
-    new RegExp(`(?:^|; )${cookie}=([^;]*)`).exec(document.cookie)?.[1] ??
+  const stored =
+    new RegExp(`(?:^|; )${cookieName}=([^;]*)`).exec(document.cookie)?.[1] ??
     document.documentElement.dataset.themeChoice;
-  return themeChoices.find((choice) => choice === kept) ?? "system";
+  return themeChoices.find((choice) => choice === stored) ?? "system";
 }
 
 export function keepTheme(choice: ThemeChoice): void {
-  document.cookie = `${cookie}=${choice}; path=/; max-age=31536000; samesite=lax`;
+  document.cookie = `${cookieName}=${choice}; path=/; max-age=31536000; samesite=lax`;
   document.documentElement.dataset.themeChoice = choice;
 }
 
@@ -32,4 +32,4 @@ export function settleTheme(): void {
 }
 
 /** The same as `settleTheme`, for the head: it runs before the first paint and before any module has loaded. */
-export const themeScript = `{const{dataset:d}=document.documentElement,c=/(?:^|; )${cookie}=(light|dark)(?:;|$)/.exec(document.cookie)?.[1];d.themeChoice=c??"system";d.theme=c&&!matchMedia("(forced-colors: active)").matches?c:matchMedia("(prefers-color-scheme: dark)").matches?"dark":"light"}`;
+export const themeScript = `{const{dataset:d}=document.documentElement,c=/(?:^|; )${cookieName}=(light|dark)(?:;|$)/.exec(document.cookie)?.[1];d.themeChoice=c??"system";d.theme=c&&!matchMedia("(forced-colors: active)").matches?c:matchMedia("(prefers-color-scheme: dark)").matches?"dark":"light"}`;

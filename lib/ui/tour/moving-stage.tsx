@@ -16,10 +16,10 @@ export function MovingStage(props: TourProps) {
     const holder = root.current?.closest<HTMLElement>("[data-stage]");
     if (!holder) return;
     const update = (to: Reading) =>
-      setReading((now) =>
-        now.step === to.step && now.isOpen === to.isOpen
-          ? now
-          : { ...to, isForward: to.step >= now.step },
+      setReading((current) =>
+        current.step === to.step && current.isOpen === to.isOpen
+          ? current
+          : { ...to, isForward: to.step >= current.step },
       );
     return followReader(holder, update);
   }, []);

@@ -30,7 +30,7 @@ interface Point {
 }
 
 /** In units of the drawing, which are CSS pixels at the usual size of text. */
-const widest = 520;
+const maxWidth = 520;
 const height = 300;
 const lineHeight = 14;
 
@@ -38,8 +38,8 @@ interface Layout {
   readonly width: number;
   readonly node: { readonly width: number; readonly height: number };
 }
-/** So many messages under way are named; more would hide each other. */
-const mostWords = 8;
+/** Messages in flight get labels only up to this number, because more would hide each other. */
+const maxLabeledMessages = 8;
 
 /**
  * Processes in a ring and the messages under way between them: a part for lenses' pictures. It marks by itself what is down, paused
@@ -55,7 +55,7 @@ export function ClusterPicture({
 }: ClusterPictureProps) {
   const words = traceMessages[locale];
   const box = useRef<HTMLDivElement>(null);
-  const width = Math.min(widest, Math.max(260, useMeasure(box)?.width ?? widest));
+  const width = Math.min(maxWidth, Math.max(260, useMeasure(box)?.width ?? maxWidth));
   const looks = processes.map((name) => ({
     name,
     look: look(name, moment.states.get(name), moment),
@@ -68,22 +68,25 @@ export function ClusterPicture({
         ? words.states.paused
         : undefined;
   const { colon, comma, semicolon } = punctuation[locale];
-  const told = looks
+  const description = looks
     .map(
       ({ name, look: { label, note } }) =>
         `${name}${colon}${[status(name), label, note].filter(Boolean).join(comma)}`,
     )
     .join(semicolon);
-  const roomiest = Math.min(132, width * 0.34);
+  const maxNodeWidth = Math.min(132, width * 0.34);
   const linesOf = ({ name, look: { label, note } }: (typeof looks)[number]) =>
     [status(name) ?? label, status(name) === undefined ? note : label].flatMap((line) =>
-      line === undefined || line === "" ? [] : wrap(line, roomiest - 12),
+      line === undefined || line === "" ? [] : wrap(line, maxNodeWidth - 12),
     );
   const lines = new Map(looks.map((each) => [each.name, linesOf(each)]));
-  const all = [...lines.values()];
+  const linesOfAllNodes = [...lines.values()];
   const node = {
-    width: Math.min(roomiest, Math.max(84, ...all.flat().map((line) => widthOf(line) + 16))),
-    height: 24 + lineHeight * Math.max(1, ...all.map((each) => each.length)),
+    width: Math.min(
+      maxNodeWidth,
+      Math.max(84, ...linesOfAllNodes.flat().map((line) => widthOf(line) + 16)),
+    ),
+    height: 24 + lineHeight * Math.max(1, ...linesOfAllNodes.map((each) => each.length)),
   };
   const layout: Layout = { width, node };
   const places = new Map(
@@ -99,7 +102,7 @@ export function ClusterPicture({
         style={{ inlineSize: `${width / 16}rem`, blockSize: `${height / 16}rem` }}
         className={styles.cluster}
         role="img"
-        aria-label={told}
+        aria-label={description}
       >
         {cutsOf(moment, processes).map(([a, b]) => (
           <Cut key={`${a} ${b}`} from={places.get(a)!} to={places.get(b)!} />
@@ -112,7 +115,9 @@ export function ClusterPicture({
             from={places.get(flight.from)!}
             to={places.get(flight.to)!}
             layout={layout}
-            word={flights.length <= mostWords ? message?.(flight.message, locale) : undefined}
+            word={
+              flights.length <= maxLabeledMessages ? message?.(flight.message, locale) : undefined
+            }
           />
         ))}
         {looks.map(({ name, look: shown, was }) => (
@@ -144,7 +149,7 @@ function widthOf(text: string): number {
   return [...text].reduce((sum, letter) => sum + (letter > "\u2e80" ? 11.5 : 6.1), 0);
 }
 
-/** A line in two where it is too long and says two things. */
+/** Splits a line that is too long at its first " · ", if it has one. */
 function wrap(text: string, room: number): string[] {
   const parts = text.split(" · ");
   return widthOf(text) <= room || parts.length === 1
@@ -193,10 +198,11 @@ interface MessageProps {
 function Message({ flight, time, from, to, layout, word }: MessageProps) {
   const length = Math.hypot(to.x - from.x, to.y - from.y);
   const [ux, uy] = [(to.x - from.x) / length, (to.y - from.y) / length];
-  const whole = flight.arrivesAt - flight.sentAt;
-  const share = whole > 0 && whole < Infinity ? Math.min(1, (time - flight.sentAt) / whole) : 0.5;
+  const travelMs = flight.arrivesAt - flight.sentAt;
+  const share =
+    travelMs > 0 && travelMs < Infinity ? Math.min(1, (time - flight.sentAt) / travelMs) : 0.5;
   // From edge to edge of the boxes, and to the right of the line, so that what comes back does not cover it.
-  const room = edge(layout, ux, uy);
+  const room = distanceToEdge(layout, ux, uy);
   const [start, end] = [room, length - room];
   const along = start + share * (end - start);
   const point = (distance: number): Point => ({
@@ -225,7 +231,7 @@ function Message({ flight, time, from, to, layout, word }: MessageProps) {
 }
 
 /** How far it is from the middle of a box to its edge, in a direction. */
-function edge({ node }: Layout, ux: number, uy: number): number {
+function distanceToEdge({ node }: Layout, ux: number, uy: number): number {
   return (
     Math.min(
       node.width / 2 / Math.max(1e-6, Math.abs(ux)),

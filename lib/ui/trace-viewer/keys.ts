@@ -7,7 +7,7 @@ import type { Player } from "./use-player";
 import type { RunView } from "./use-run-view";
 import type { Zoom } from "./zoom";
 
-/** What the keys do while the lanes have the focus; returns whether a key was one of theirs. */
+/** Returns the key handler for the lanes. The handler returns whether it used the key. */
 export function keysOf(
   model: TraceModel,
   run: RunView,
@@ -17,16 +17,16 @@ export function keysOf(
 ): (event: KeyboardEvent) => boolean {
   const { at, moveTo, step, selection } = run;
   const lane = model.lane[at] ?? 0;
-  const to = (index: number | undefined) => {
+  const moveIfDefined = (index: number | undefined) => {
     if (index !== undefined) moveTo(index);
   };
-  /** To the event of the next lane, in that direction, that is nearest to this one in order. */
-  const across = (by: number) => {
+  /** Moves to the nearest event, by index, of the next lane in that direction that has events. */
+  const moveToAdjacentLane = (by: number) => {
     for (let next = lane + by; next >= 0 && next < model.lanes.length; next += by) {
-      const there = selection.list.filter((index) => model.lane[index] === next);
-      if (there.length > 0)
+      const eventsInLane = selection.list.filter((index) => model.lane[index] === next);
+      if (eventsInLane.length > 0)
         return moveTo(
-          there.reduce((best, index) =>
+          eventsInLane.reduce((best, index) =>
             Math.abs(index - at) < Math.abs(best - at) ? index : best,
           ),
         );
@@ -37,15 +37,15 @@ export function keysOf(
     ArrowRight: () => step(1),
     "Shift ArrowLeft": () => step(-1, lane),
     "Shift ArrowRight": () => step(1, lane),
-    ArrowUp: () => across(-1),
-    ArrowDown: () => across(1),
+    ArrowUp: () => moveToAdjacentLane(-1),
+    ArrowDown: () => moveToAdjacentLane(1),
     PageUp: () => step(-20),
     PageDown: () => step(20),
-    Home: () => to(selection.list[0]),
-    End: () => to(selection.list.at(-1)),
-    f: () => to(focus),
-    c: () => to(causesOf(model, at, 1)[0]),
-    e: () => to(effectsOf(model, at, 1)[0]),
+    Home: () => moveIfDefined(selection.list[0]),
+    End: () => moveIfDefined(selection.list.at(-1)),
+    f: () => moveIfDefined(focus),
+    c: () => moveIfDefined(causesOf(model, at, 1)[0]),
+    e: () => moveIfDefined(effectsOf(model, at, 1)[0]),
     p: () => run.setPinned(run.pinned === at ? undefined : at),
     "+": zoom.in,
     "=": zoom.in,

@@ -24,7 +24,10 @@ export interface Flight {
   readonly lost: boolean;
 }
 
-/** What is the case at one moment of a run. `time` is virtual and may lie between two events; `event` is the latest by then. */
+/**
+ * The state of a run at one moment. `time` is virtual and may lie between two events. `event` is
+ * the latest by then.
+ */
 export interface Moment {
   readonly time: number;
   readonly event: TraceEvent | undefined;

@@ -27,24 +27,29 @@ export interface EventSources {
 }
 
 interface RunPictureProps {
-  /** Brings what reads the lab's traces. The same function each time, or it is asked again. */
+  /** Loads the lab's lens, which interprets its traces. A different function causes a new load. */
   readonly loadLens: LoadLens | undefined;
   /** The test's title. */
   readonly test: string;
   readonly result: Pick<TestReport, "failure" | "trace" | "traceFocus" | "schedule">;
   /** Whether the result's trace is still being recorded. */
   readonly isAwaited?: boolean;
-  /** Set where the reader has not asked for it. It is then left out if it would only list objects. */
+  /**
+   * Set if the reader has not asked for the picture. A trace with nothing to draw is then hidden.
+   */
   readonly isOptional?: boolean;
   readonly sources?: EventSources;
   /** Shows the large viewer elsewhere, at an event. By default, it opens in a dialog. */
   readonly onEnlarge?: (at: number) => void;
   readonly locale: Locale;
-  /** What is said before the viewer and its own words are there. */
+  /** The texts that are needed before the viewer, which has its own, has loaded. */
   readonly words: RunPictureMessages;
 }
 
-/** The run of a failed test as a picture, small beside its words and large on demand; it opens on the event that broke the rule. */
+/**
+ * A small picture of a failed test's trace, which the reader can enlarge to the full viewer. It
+ * opens on the event that broke the rule.
+ */
 export function RunPicture({
   loadLens,
   test,
@@ -56,25 +61,33 @@ export function RunPicture({
   locale,
   words,
 }: RunPictureProps) {
-  // The event on which the dialog opens, while it is open.
-  const [enlarged, setEnlarged] = useState<number>();
+  // The dialog opens on the event with this index. It is undefined while the dialog is closed.
+  const [dialogEventIndex, setDialogEventIndex] = useState<number>();
   const { trace, traceFocus: focus, schedule } = result;
-  const some = trace !== undefined && trace.events.length > 0;
-  const { value: loaded, failure } = useViewerParts(loadLens, some || isAwaited);
+  const hasEvents = trace !== undefined && trace.events.length > 0;
+  const { value: viewerParts, failure: loadFailure } = useViewerParts(
+    loadLens,
+    hasEvents || isAwaited,
+  );
 
-  if (!some && !isAwaited) return null;
-  if (isOptional && some && !hasDrawing(trace, loaded?.lens, locale)) return null;
-  if (failure) return <PartFailure retry={failure.retry} />;
-  if (loaded === undefined || !some) return <p className={styles.loading}>{words.loading}</p>;
-  const { Summary, Failure, Viewer, lens } = loaded;
-  const common = { trace, focus, locale, lens, schedule };
+  if (!hasEvents && !isAwaited) return null;
+  if (isOptional && hasEvents && !hasDrawing(trace, viewerParts?.lens, locale)) return null;
+  if (loadFailure) return <PartFailure retry={loadFailure.retry} />;
+  if (viewerParts === undefined || !hasEvents)
+    return <p className={styles.loading}>{words.loading}</p>;
+  const { Summary, Failure, Viewer, lens } = viewerParts;
+  const viewerProps = { trace, focus, locale, lens, schedule };
   return (
     <div
       className={styles.picture}
       data-optional={isOptional || undefined}
       onFocus={() => sources?.want()}
     >
-      <Summary {...common} onEnlarge={onEnlarge ?? setEnlarged} renderSource={sources?.render} />
+      <Summary
+        {...viewerProps}
+        onEnlarge={onEnlarge ?? setDialogEventIndex}
+        renderSource={sources?.render}
+      />
       <Dialog
         title={
           <>
@@ -83,13 +96,13 @@ export function RunPicture({
         }
         closeLabel={words.close}
         full
-        open={enlarged !== undefined}
+        open={dialogEventIndex !== undefined}
         onOpenChange={(open) => {
-          if (!open) setEnlarged(undefined);
+          if (!open) setDialogEventIndex(undefined);
         }}
       >
         {result.failure && <Failure failure={result.failure} locale={locale} />}
-        {enlarged !== undefined && <Viewer {...common} openAt={enlarged} />}
+        {dialogEventIndex !== undefined && <Viewer {...viewerProps} openAt={dialogEventIndex} />}
       </Dialog>
     </div>
   );

@@ -35,7 +35,7 @@ export const RunSummary = perTrace(Summary);
 
 function Summary({
   trace,
-  focus: reported,
+  focus: reportedFocus,
   locale,
   lens,
   schedule,
@@ -45,8 +45,8 @@ function Summary({
   const words = traceMessages[locale];
   const model = useMemo(() => modelOf(trace), [trace]);
   const { focus, focusIsEnd } = useMemo(
-    () => focusOf(trace, reported, lens),
-    [trace, reported, lens],
+    () => focusOf(trace, reportedFocus, lens),
+    [trace, reportedFocus, lens],
   );
   const view = useRunView(
     model,
@@ -58,15 +58,15 @@ function Summary({
   const run = useStopping(view, player);
   const { at, time } = useThrottled(run.at, run.time);
   // A lens finds the first wrong step, but the failure's message is about how the run ended. The picture has to agree with the message.
-  const showsEnd = lens?.pictureAtEnd === true && focus !== reported;
-  const shown = showsEnd ? model.size - 1 : at;
+  const showsEnd = lens?.pictureAtEnd === true && focus !== reportedFocus;
+  const picturedIndex = showsEnd ? model.size - 1 : at;
   const moment = useMemo(
-    () => momentAt(model, shown, showsEnd ? undefined : time),
-    [model, shown, showsEnd, time],
+    () => momentAt(model, picturedIndex, showsEnd ? undefined : time),
+    [model, picturedIndex, showsEnd, time],
   );
   const before = useMemo(
-    () => (shown > 0 ? momentAt(model, shown - 1) : undefined),
-    [model, shown],
+    () => (picturedIndex > 0 ? momentAt(model, picturedIndex - 1) : undefined),
+    [model, picturedIndex],
   );
   const card = { model, at, locale, lens, focus, focusIsEnd, compact: true, onGo: run.moveTo };
   const hasTimeline = !isSynchronous(trace);
@@ -74,11 +74,11 @@ function Summary({
   const isEnd = focusIsEnd || focus === undefined;
   // The failure's message already quotes the exception that ended the run.
   const isThrow = at === focus && trace.events[at]?.kind === "error";
-  const enlarge = useRef<HTMLButtonElement>(null);
+  const enlargeButton = useRef<HTMLButtonElement>(null);
   const buttons = (
     <div className={styles.bar}>
       <Button
-        ref={enlarge}
+        ref={enlargeButton}
         size="small"
         onClick={() => {
           player.stop();
@@ -93,8 +93,8 @@ function Summary({
           kind="quiet"
           onClick={() => {
             run.moveTo(focus);
-            // This button is about to go.
-            enlarge.current?.focus();
+            // This button disappears now, so the focus must move.
+            enlargeButton.current?.focus();
           }}
         >
           <Icon of={Flag} size={16} /> {focusIsEnd ? words.play.end : words.play.failure}

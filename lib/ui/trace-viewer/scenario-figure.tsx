@@ -13,7 +13,7 @@ import { scheduleAction } from "./scenario/actions";
 import { Running, type Tab } from "./scenario/running";
 import styles from "./scenario/scenario.module.css";
 
-/** A prepared course of things: where a reader may begin, or only look on. */
+/** A prepared sequence of actions. The reader can watch it, or add actions of their own. */
 export interface Story {
   readonly id: string;
   readonly title: Text;
@@ -62,28 +62,28 @@ export function ScenarioFigure(props: ScenarioFigureProps) {
   const [storyId, choose] = useState(stories[0].id);
   const story = stories.find(({ id }) => id === storyId) ?? stories[0];
   const [plan, setPlan] = useState<Plan>(() => planOf(stories[0]));
-  const [told, setTold] = useState<Told | "failed">();
+  const [recorded, setRecorded] = useState<RecordedRun | "failed">();
   const [tab, setTab] = useState<Tab>("actions");
   const [tabsSlot, setTabsSlot] = useState<HTMLElement | null>(null);
 
   useEffect(() => {
-    let gone = false;
-    const tell = async () => {
+    let isStale = false;
+    const record = async () => {
       try {
         const trace = await run(plan.actions, limit);
-        if (!gone) setTold({ model: modelOf(trace), plan });
+        if (!isStale) setRecorded({ model: modelOf(trace), plan });
       } catch {
-        if (!gone) setTold("failed");
+        if (!isStale) setRecorded("failed");
       }
     };
-    void tell();
+    void record();
     return () => {
-      gone = true;
+      isStale = true;
     };
   }, [run, plan, limit]);
 
   const restart = (from: Story) => setPlan(planOf(from));
-  if (told === undefined)
+  if (recorded === undefined)
     return (
       <p role="status" className={styles.waiting}>
         {words.waiting}
@@ -109,14 +109,14 @@ export function ScenarioFigure(props: ScenarioFigureProps) {
   );
   return (
     <FigureLayout split="half" panel={panel}>
-      {told === "failed" ? (
+      {recorded === "failed" ? (
         <p role="alert">{words.broken}</p>
       ) : (
         <Running
           {...props}
-          key={told.plan.number}
-          model={told.model}
-          startAt={told.plan.startAt}
+          key={recorded.plan.number}
+          model={recorded.model}
+          startAt={recorded.plan.startAt}
           speed={speed}
           limit={limit}
           tabsSlot={tabsSlot}
@@ -135,9 +135,9 @@ export function ScenarioFigure(props: ScenarioFigureProps) {
   );
 }
 
-/** What is to be run, and where the reader then stands. */
+/** The actions to simulate, and the virtual time at which the reader then starts. */
 interface Plan {
-  /** A new one for each beginning; the reader's actions keep it, and go on where they are. */
+  /** It changes when a story is chosen or reset, but not when the reader adds an action. */
   readonly number: number;
   readonly actions: readonly ScenarioAction[];
   readonly startAt: number;
@@ -145,13 +145,13 @@ interface Plan {
   readonly own: boolean;
 }
 
-interface Told {
+interface RecordedRun {
   readonly model: TraceModel;
   readonly plan: Plan;
 }
 
-let plans = 0;
+let nextPlanNumber = 0;
 
 function planOf({ actions, startAt = 0 }: Story): Plan {
-  return { number: plans++, actions, startAt, own: false };
+  return { number: nextPlanNumber++, actions, startAt, own: false };
 }

@@ -55,7 +55,7 @@ export const TraceViewer = perTrace(Viewer);
 
 function Viewer({
   trace,
-  focus: reported,
+  focus: reportedFocus,
   locale,
   lens,
   schedule,
@@ -65,8 +65,8 @@ function Viewer({
   const words = traceMessages[locale];
   const model = useMemo(() => modelOf(trace), [trace]);
   const { focus, focusIsEnd } = useMemo(
-    () => focusOf(trace, reported, lens),
-    [trace, reported, lens],
+    () => focusOf(trace, reportedFocus, lens),
+    [trace, reportedFocus, lens],
   );
   const view = useRunView(
     model,
@@ -75,13 +75,13 @@ function Viewer({
     lens,
   );
   const player = usePlayer(model, view, { by: "events", rate: 3 });
-  // Whoever takes the run in hand stops the player.
+  // Choosing an event by hand stops the player.
   const run = useStopping(view, player);
   const [shown, setShown] = useState<"lanes" | "table">("lanes");
   const [filtering, setFiltering] = useState(false);
   const filterId = useId();
   const zoom = zoomOf(run, run.width);
-  // The lanes follow every frame; what is told beside them, as fast as one can read.
+  // The lanes update in every frame. The text beside them is throttled.
   const { at, time } = useThrottled(run.at, run.time);
   const { pinned } = run;
   const moment = useMemo(() => momentAt(model, at, time), [model, at, time]);

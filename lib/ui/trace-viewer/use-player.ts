@@ -24,16 +24,16 @@ export interface Player {
   readonly setPace: (pace: PlaybackSpeed) => void;
 }
 
-/** Plays a run from where the reader is to its end (a virtual time); from there it begins anew. */
+/** Plays a run from where the reader is to its end (a virtual time); at the end it starts over. */
 export function usePlayer(
   model: TraceModel,
   run: RunView,
-  opening: PlaybackSpeed,
+  initialPace: PlaybackSpeed,
   end = model.end,
 ): Player {
   const [playing, setPlaying] = useState(false);
-  const [pace, setPace] = useState<PlaybackSpeed>(opening);
-  // What a frame needs of the newest render; the loop itself starts anew only when it is told to.
+  const [pace, setPace] = useState<PlaybackSpeed>(initialPace);
+  // Frames read the latest render's run from here, so that the loop need not restart.
   const latest = useRef(run);
   useEffect(() => {
     latest.current = run;
@@ -42,27 +42,31 @@ export function usePlayer(
   useEffect(() => {
     if (!playing) return;
     let frame = 0;
-    let before: number | undefined;
+    let lastFrameTime: number | undefined;
     let clock = latest.current.time;
-    let due = 0;
+    let eventsDue = 0;
     const tick = (now: number) => {
       const {
         at,
         moveTo,
         selection: { list },
       } = latest.current;
-      const passed = before === undefined ? 0 : Math.min(200, now - before) / 1000;
-      before = now;
+      const elapsedSeconds =
+        lastFrameTime === undefined ? 0 : Math.min(200, now - lastFrameTime) / 1000;
+      lastFrameTime = now;
       const last = list.at(-1) ?? -1;
       if (pace.by === "events") {
-        due += passed * pace.rate;
-        if (due >= 1) {
-          const next = Math.min(bisectLeft(list, at + 1) + Math.floor(due) - 1, list.length - 1);
-          due %= 1;
+        eventsDue += elapsedSeconds * pace.rate;
+        if (eventsDue >= 1) {
+          const next = Math.min(
+            bisectLeft(list, at + 1) + Math.floor(eventsDue) - 1,
+            list.length - 1,
+          );
+          eventsDue %= 1;
           if (list[next] !== undefined) moveTo(list[next]);
         }
       } else {
-        clock = Math.min(clock + passed * pace.rate, end);
+        clock = Math.min(clock + elapsedSeconds * pace.rate, end);
         const reached = list[lastAtMost(list, lastAtMost(model.time, clock))];
         moveTo(Math.max(at, reached ?? at), clock);
       }
@@ -86,20 +90,20 @@ export function usePlayer(
   return { playing, toggle, stop, pace, setPace };
 }
 
-/** The same run in a reader's hands: to choose an event stops the player. */
+/** Returns the same run, with a `moveTo` that also stops the player. */
 export function useStopping(run: RunView, { stop }: Player): RunView {
   const { moveTo } = run;
-  const choose = useRef(moveTo);
+  const latestMoveTo = useRef(moveTo);
   useEffect(() => {
-    choose.current = moveTo;
+    latestMoveTo.current = moveTo;
   });
-  // Always the same function, so that what is told beside the lanes need not be made anew.
-  const stopping = useCallback(
+  // The function keeps its identity, so that memoized parts beside the lanes don't render again.
+  const stopAndMoveTo = useCallback(
     (index: number) => {
       stop();
-      choose.current(index);
+      latestMoveTo.current(index);
     },
     [stop],
   );
-  return { ...run, moveTo: stopping };
+  return { ...run, moveTo: stopAndMoveTo };
 }

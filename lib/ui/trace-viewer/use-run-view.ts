@@ -25,7 +25,7 @@ export interface RunView {
   readonly time: number;
   /** Chooses an event and brings it into view. */
   readonly moveTo: (index: number, time?: number) => void;
-  /** Goes on by so many of the events that the filter lets through, in one lane if told so. */
+  /** Moves by this many of the events that pass the filter, within one lane if that is given. */
   readonly step: (by: number, lane?: number) => void;
   readonly filter: Filter;
   readonly setFilter: (filter: Filter) => void;
@@ -53,7 +53,7 @@ export function useRunView(
   lens: TraceLens | undefined,
 ): RunView {
   const [kind, setKind] = useState<ScaleKind>(opening.scale);
-  const [stored, setView] = useState<View>();
+  const [movedView, setView] = useState<View>();
   const [width, setWidth] = useState(0);
   const [place, setPlace] = useState<{ readonly at: number; readonly time: number | undefined }>({
     at: opening.at,
@@ -67,17 +67,17 @@ export function useRunView(
   const scale = useMemo(() => scaleOf(model, kind, until), [model, kind, until]);
   const view = useMemo(() => {
     if (width <= 0) return undefined;
-    if (stored !== undefined) return clamp(stored, scale, width);
-    const suited =
+    if (movedView !== undefined) return clamp(movedView, scale, width);
+    const openingScale =
       zoom === undefined || scale.kind === "order" ? scale : { ...scale, comfort: zoom };
-    return openOn(suited, width, scale.at[Math.max(0, at)] ?? 0);
+    return openOn(openingScale, width, scale.at[Math.max(0, at)] ?? 0);
     // The opening depends on where the reader is only until the view has been moved.
-  }, [stored, scale, width, at, zoom]);
+  }, [movedView, scale, width, at, zoom]);
 
-  const wanted = useDeferredValue(filter);
+  const deferredFilter = useDeferredValue(filter);
   const selection = useMemo(
-    () => select(model, wanted, (index) => describeEvent(model, index, locale, lens)),
-    [model, wanted, locale, lens],
+    () => select(model, deferredFilter, (index) => describeEvent(model, index, locale, lens)),
+    [model, deferredFilter, locale, lens],
   );
 
   const moveTo = useCallback(

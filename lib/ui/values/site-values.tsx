@@ -18,7 +18,10 @@ interface Props {
   readonly words: ValueWords;
 }
 
-/** The visits of one part of a line, such as its statement or a callback in it. */
+/**
+ * Lists the visits of a site. A site is a part of a line, such as its statement or a callback in
+ * it, and a visit is one time that it ran.
+ */
 export function SiteValues({ inspector, survey, picked, code, footer, words }: Props): ReactNode {
   const [chosen, choose] = useState<string>();
   // The student follows one process from line to line.

@@ -30,8 +30,8 @@ export function SiteVisits(props: Props): ReactNode {
   const [starts, setStarts] = useState<readonly number[]>([]);
   /** The rank of the visit that gets the focus as soon as it is listed. */
   const [wanted, setWanted] = useState<{ readonly rank: number }>();
-  const ofSite = answer?.watch.site === site.id ? answer : undefined;
-  const processes = ofSite?.totals?.processes;
+  const siteAnswer = answer?.watch.site === site.id ? answer : undefined;
+  const processes = siteAnswer?.totals?.processes;
   const total = process === undefined ? site.visits : countVisits(processes, process);
   const { id } = site;
   const hasRun = site.visits !== 0;
@@ -39,25 +39,25 @@ export function SiteVisits(props: Props): ReactNode {
     if (hasRun) inspector.watch({ site: id, process, total, starts });
   }, [inspector, hasRun, id, process, total, starts]);
 
-  const own = ofSite?.watch.process === process ? ofSite : undefined;
-  const visits = own?.observations.filter((each) => each.type === "visit") ?? [];
+  const processAnswer = siteAnswer?.watch.process === process ? siteAnswer : undefined;
+  const visits = processAnswer?.observations.filter((each) => each.type === "visit") ?? [];
   const list = useRef<HTMLDivElement>(null);
   const isListed = (rank: number): boolean => visits.some((visit) => visit.rank === rank);
-  const reached = wanted && isListed(wanted.rank) ? wanted : undefined;
+  const listedWanted = wanted && isListed(wanted.rank) ? wanted : undefined;
   const focused = useRef<typeof wanted>(undefined);
   useEffect(() => {
-    if (!reached || reached === focused.current) return;
-    focused.current = reached;
-    const visit = list.current?.querySelector<HTMLElement>(`[data-rank="${reached.rank}"]`);
+    if (!listedWanted || listedWanted === focused.current) return;
+    focused.current = listedWanted;
+    const visit = list.current?.querySelector<HTMLElement>(`[data-rank="${listedWanted.rank}"]`);
     visit?.focus({ preventScroll: true });
     list.current?.scrollTo({ top: visit?.offsetTop });
-  }, [reached]);
+  }, [listedWanted]);
 
   function showBatch(start: number, rank = start): void {
     if (!isListed(rank)) setStarts([...starts, start]);
     setWanted({ rank });
   }
-  function narrow(to: string | undefined): void {
+  function filterByProcess(to: string | undefined): void {
     onProcess(to);
     setStarts([]);
     setWanted(undefined);
@@ -71,18 +71,18 @@ export function SiteVisits(props: Props): ReactNode {
     setWanted({ rank: number });
   }
   function describeCount(): string {
-    if (site.visits === undefined) return own?.report ? words.killed : words.recording;
+    if (site.visits === undefined) return processAnswer?.report ? words.killed : words.recording;
     if (site.visits === 0) return words.neverRan;
     if (process !== undefined && total !== undefined) return words.ofAll(total, site.visits);
     return site.kind === "condition" ? words.checked(site.visits) : words.ran(site.visits);
   }
 
-  const isWaiting = own?.watch.starts?.length !== starts.length;
+  const isWaiting = processAnswer?.watch.starts?.length !== starts.length;
   return (
     <>
       <div className={styles.count}>
         <p role="status">{describeCount()}</p>
-        {hasRun && <ProcessFilter {...{ processes, process, words }} onChange={narrow} />}
+        {hasRun && <ProcessFilter {...{ processes, process, words }} onChange={filterByProcess} />}
         {site.visits !== undefined && site.visits > fewVisits && (
           <VisitFinder
             max={site.visits}

@@ -13,7 +13,7 @@ interface Noted extends Box {
   readonly note?: string;
 }
 
-/** Something that runs. */
+/** A process, drawn as a rounded box. */
 export function Process({ x, y, w, h, ...names }: Noted) {
   return (
     <g>
@@ -23,7 +23,7 @@ export function Process({ x, y, w, h, ...names }: Noted) {
   );
 }
 
-/** Something that keeps: a cylinder. */
+/** A data store, drawn as a cylinder. */
 export function Store({ x, y, w, h, ...names }: Noted) {
   const [left, top, width, height] = [Number(x), Number(y), Number(w), Number(h)];
   const lid = Math.min(10, height / 5);
@@ -40,7 +40,7 @@ export function Store({ x, y, w, h, ...names }: Noted) {
   );
 }
 
-/** Things in order: a bar with a slot for each, some of them empty. */
+/** A queue, drawn as a bar with a slot for each comma-separated item. Items may be empty. */
 export function Queue({ x, y, w, h, items = "", label }: Box & { readonly items?: string }) {
   const [left, top, width, height] = [Number(x), Number(y), Number(w), Number(h)];
   const slots = items.split(",").map((item) => item.trim());
@@ -81,7 +81,7 @@ export function Queue({ x, y, w, h, items = "", label }: Box & { readonly items?
   );
 }
 
-/** Something that goes from one to another: an arrow, its words above its middle. */
+/** A message, drawn as an arrow with its label above the middle. */
 export function Message({
   x1,
   y1,

@@ -36,9 +36,9 @@ export interface LanesProps {
   readonly lens: TraceLens | undefined;
   readonly focus: number | undefined;
   readonly compact: boolean;
-  /** Virtual time that a running simulation has got to; nothing is drawn beyond. */
+  /** The virtual time that a running simulation has reached. Nothing later is drawn. */
   readonly horizon?: number;
-  /** Keys that the surroundings understand; returns whether the key was one of them. */
+  /** Lets the parent handle a key. Returns whether it did. */
   readonly onKey: (event: React.KeyboardEvent) => boolean;
   readonly describedBy?: string;
 }
@@ -63,8 +63,8 @@ export function Lanes({
 }: LanesProps) {
   const words = traceMessages[locale];
   const box = useRef<HTMLDivElement>(null);
-  const ground = useRef<HTMLCanvasElement>(null);
-  const overlay = useRef<HTMLCanvasElement>(null);
+  const baseCanvas = useRef<HTMLCanvasElement>(null);
+  const overlayCanvas = useRef<HTMLCanvasElement>(null);
   const measure = useMeasure(box);
   const palette = usePalette(box);
   const [scroll, setScroll] = useState(0);
@@ -80,7 +80,7 @@ export function Lanes({
     [model, locale, lens],
   );
   const longestName = useMemo(
-    () => (palette === undefined ? 0 : nameWidth(names, palette, measure?.unit ?? 1)),
+    () => (palette === undefined ? 0 : measureLongestName(names, palette, measure?.unit ?? 1)),
     [names, palette, measure?.unit],
   );
   const plan = useMemo(
@@ -169,8 +169,8 @@ export function Lanes({
           },
     [painting, at, time, pinned, hovered, names],
   );
-  useCanvas(ground, plan?.width ?? 0, height, paintBase);
-  useCanvas(overlay, plan?.width ?? 0, height, paintPointers);
+  useCanvas(baseCanvas, plan?.width ?? 0, height, paintBase);
+  useCanvas(overlayCanvas, plan?.width ?? 0, height, paintPointers);
   const pointer = usePointer(box, painting, run, setHovered);
 
   return (
@@ -199,12 +199,12 @@ export function Lanes({
       <div className={styles.content} style={{ blockSize: plan?.height }}>
         <div className={styles.stage} style={{ blockSize: height }}>
           <canvas
-            ref={ground}
+            ref={baseCanvas}
             className={styles.canvas}
             style={{ inlineSize: plan?.width, blockSize: height }}
           />
           <canvas
-            ref={overlay}
+            ref={overlayCanvas}
             className={styles.canvas}
             style={{ inlineSize: plan?.width, blockSize: height }}
           />
@@ -221,7 +221,7 @@ export function Lanes({
   );
 }
 
-/** What is under the pointer, in words. The event card says the same of the chosen event. */
+/** A tooltip that describes the event under the pointer. */
 function Hint({
   painting,
   index,
@@ -244,7 +244,7 @@ function Hint({
   );
 }
 
-function nameWidth(names: readonly LaneName[], palette: Palette, unit: number): number {
+function measureLongestName(names: readonly LaneName[], palette: Palette, unit: number): number {
   const ctx = document.createElement("canvas").getContext("2d");
   if (ctx === null) return 100;
   return Math.max(

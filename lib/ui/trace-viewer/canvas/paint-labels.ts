@@ -27,18 +27,18 @@ interface Row extends Segment {
 /** Above an arrow, or below it. */
 type Side = -1 | 1;
 
-const mostLabels = 60;
-/** Less of a message's words says nothing. Status codes have three. */
-const fewestLetters = 3;
+const maxLabels = 60;
+/** A label that is shorter than this is left out. HTTP status codes have three characters. */
+const minLetters = 3;
 /** A label that nearly fits is set narrower, down to this share of its width. */
-const narrowest = 0.85;
+const minWidthShare = 0.85;
 /** Pixels from an arrow to the middle of its label's letters. */
-const aside = 7;
+const labelOffset = 7;
 const letterHeight = 10;
 
-/** What the messages say, along their arrows, where there is room. */
+/** Paints each message's label along its arrow, where there is room. */
 export function paintLabels(ctx: Context, painting: PaintState, lines: readonly Line[]): void {
-  if (lines.length > mostLabels) return;
+  if (lines.length > maxLabels) return;
   const { palette, plan, model, horizon } = painting;
   ctx.font = `${10.5 * plan.unit}px ${palette.sans}`;
   ctx.textBaseline = "middle";
@@ -49,8 +49,8 @@ export function paintLabels(ctx: Context, painting: PaintState, lines: readonly 
   const placed: Row[] = [];
   for (const line of lines) {
     const send = model.arrows.from[line.arrow]!;
-    const isToCome = horizon !== undefined && painting.scale.at[send]! > horizon;
-    if (send < 0 || isToCome || model.arrows.copy[line.arrow] === 1 || line.x1 - line.x0 < 20)
+    const isInFuture = horizon !== undefined && painting.scale.at[send]! > horizon;
+    if (send < 0 || isInFuture || model.arrows.copy[line.arrow] === 1 || line.x1 - line.x0 < 20)
       continue;
     paintLabel(ctx, painting, line, painting.wordOf(send), lines, placed);
   }
@@ -68,9 +68,9 @@ function paintLabel(
   const angle = Math.atan2(y1 - y0, x1 - x0);
   const room = Math.hypot(x1 - x0, y1 - y0) - 12 * plan.unit;
   const middle = { x: (x0 + x1) / 2, y: (y0 + y1) / 2 };
-  const offset = aside * plan.unit;
+  const offset = labelOffset * plan.unit;
   const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
-  const row = (text: string, side: Side, slide: number): Row => {
+  const placeRow = (text: string, side: Side, slide: number): Row => {
     const width = Math.min(ctx.measureText(text).width, room);
     const start = (slide * (room - width) - width) / 2;
     const x = middle.x + start * cos - side * offset * sin;
@@ -80,8 +80,8 @@ function paintLabel(
   const [first, second] = labelRows(ctx, label, room, true);
   if (first === undefined) return;
   const choices = [
-    ...(second === undefined ? [] : [[row(first, -1, 0), row(second, 1, 0)]]),
-    ...[0, -1, 1].flatMap((slide) => [[row(first, -1, slide)], [row(first, 1, slide)]]),
+    ...(second === undefined ? [] : [[placeRow(first, -1, 0), placeRow(second, 1, 0)]]),
+    ...[0, -1, 1].flatMap((slide) => [[placeRow(first, -1, slide)], [placeRow(first, 1, slide)]]),
   ].filter((rows) =>
     rows.every(
       (each) =>
@@ -110,31 +110,34 @@ function paintLabel(
   ctx.restore();
 }
 
-/** A label in whole words, if that can be: all of it, or its first word, with the rest in a second row where `hasTwoRows`. */
+/**
+ * Returns the rows of a label: all of it if it fits, or else its first word, with the rest in a
+ * second row if `hasTwoRows`. If the first word does not fit, the label is cut off.
+ */
 export function labelRows(
   ctx: Parameters<typeof fitText>[0],
   label: string,
   room: number,
   hasTwoRows: boolean,
 ): string[] {
-  const fits = (text: string) => ctx.measureText(text).width * narrowest <= room;
-  if (fits(label)) return label.length < fewestLetters ? [] : [label];
+  const fits = (text: string) => ctx.measureText(text).width * minWidthShare <= room;
+  if (fits(label)) return label.length < minLetters ? [] : [label];
   const [first = "", ...others] = label.split(" ");
   const rest = others.join(" ");
-  if (first.length >= fewestLetters && fits(first))
+  if (first.length >= minLetters && fits(first))
     return hasTwoRows && fits(rest) ? [first, rest] : [first];
   const cut = fitText(ctx, label, room);
-  return cut.length < fewestLetters ? [] : [cut];
+  return cut.length < minLetters ? [] : [cut];
 }
 
 /** The shortest distance between two segments; 0 where they cross. */
 export function measureDistance(a: Segment, b: Segment): number {
   if (straddles(a, b) && straddles(b, a)) return 0;
   return Math.min(
-    distance(a.x0, a.y0, b),
-    distance(a.x1, a.y1, b),
-    distance(b.x0, b.y0, a),
-    distance(b.x1, b.y1, a),
+    distanceToSegment(a.x0, a.y0, b),
+    distanceToSegment(a.x1, a.y1, b),
+    distanceToSegment(b.x0, b.y0, a),
+    distanceToSegment(b.x1, b.y1, a),
   );
 }
 
@@ -144,7 +147,7 @@ function straddles(a: Segment, b: Segment): boolean {
   return side(a.x0, a.y0) * side(a.x1, a.y1) < 0;
 }
 
-function distance(x: number, y: number, { x0, y0, x1, y1 }: Segment): number {
+function distanceToSegment(x: number, y: number, { x0, y0, x1, y1 }: Segment): number {
   const [dx, dy] = [x1 - x0, y1 - y0];
   const along = ((x - x0) * dx + (y - y0) * dy) / (dx * dx + dy * dy || 1);
   const share = Math.max(0, Math.min(along, 1));

@@ -10,7 +10,7 @@ import { eventsInView, type PaintState, x, y } from "./painting";
 
 type Context = CanvasRenderingContext2D;
 
-/** What lies beneath messages and marks: faults, spans of the lens, the lanes themselves. */
+/** Paints the background of the messages and marks: faults, the lens's spans, and the lanes. */
 export function paintGround(ctx: Context, painting: PaintState): void {
   const { plan, palette, model, height } = painting;
   ctx.clearRect(0, 0, plan.width, height);
@@ -47,8 +47,8 @@ export function paintClipped(
   ctx.restore();
 }
 
-/** Left and right edge of a stretch, no further out than the plot. */
-function edges(painting: PaintState, { from, to }: EventRange): readonly [number, number] {
+/** The left and right pixel of a range of events, clamped to the plot. */
+function findEdges(painting: PaintState, { from, to }: EventRange): readonly [number, number] {
   const { plan, model, scale, view, horizon } = painting;
   const end =
     to >= model.size
@@ -60,25 +60,26 @@ function edges(painting: PaintState, { from, to }: EventRange): readonly [number
   ];
 }
 
-/** The lanes that a fault concerns, tinted while it lasts; of a partition the two sides in two ways. */
+/** Tints the lanes that a fault affects while it lasts. One side of a partition is also hatched. */
 function paintShades(ctx: Context, painting: PaintState): void {
   const { model, plan, palette } = painting;
   const half = plan.laneHeight / 2;
   for (const span of model.faults) {
-    const [left, right] = edges(painting, span);
+    const [left, right] = findEdges(painting, span);
     if (right <= plan.left || left >= plan.width) continue;
-    const named = processesOf(span.fault);
-    const aside = span.fault.kind === "partition" ? new Set(span.fault.from) : undefined;
+    const affected = processesOf(span.fault);
+    const firstSide = span.fault.kind === "partition" ? new Set(span.fault.from) : undefined;
     model.lanes.forEach((name, lane) => {
       const middle = laneY(plan, lane, painting.scroll);
-      if (Number.isNaN(middle) || name === "" || (named.length > 0 && !named.includes(name)))
+      if (Number.isNaN(middle) || name === "" || (affected.length > 0 && !affected.includes(name)))
         return;
       const top = plan.head + plan.rows[lane]! * plan.laneHeight - painting.scroll;
       ctx.fillStyle = palette.of["warn-soft"];
       ctx.globalAlpha = 0.75;
       ctx.fillRect(left, top, right - left, plan.laneHeight);
       ctx.globalAlpha = 1;
-      if (aside?.has(name) === true) hatch(ctx, left, top, right - left, half * 2, palette.of.warn);
+      if (firstSide?.has(name) === true)
+        hatch(ctx, left, top, right - left, half * 2, palette.of.warn);
     });
     ctx.fillStyle = palette.of.warn;
     for (const edge of [left, right])
@@ -132,20 +133,20 @@ function paintSpans(ctx: Context, painting: PaintState): void {
     if (right <= plan.left || left >= plan.width || right <= left) continue;
     const top = plan.head + plan.rows[lane]! * plan.laneHeight - painting.scroll + inset;
     const [fill, edge] = toneColours[span.tone];
-    const tall = plan.laneHeight - inset * 2;
-    const seen = Math.max(left, plan.left - 8);
+    const barHeight = plan.laneHeight - inset * 2;
+    const visibleLeft = Math.max(left, plan.left - 8);
     ctx.fillStyle = palette.of[fill];
     ctx.beginPath();
-    ctx.roundRect(seen, top, Math.min(right, plan.width + 8) - seen, tall, 4);
+    ctx.roundRect(visibleLeft, top, Math.min(right, plan.width + 8) - visibleLeft, barHeight, 4);
     ctx.fill();
     ctx.fillStyle = palette.of[edge];
-    if (left > plan.left - 8) ctx.fillRect(left, top + 2, 2, tall - 4);
-    const text = Math.max(left, plan.left) + 7;
-    const room = Math.min(right, plan.width) - text - 4;
+    if (left > plan.left - 8) ctx.fillRect(left, top + 2, 2, barHeight - 4);
+    const textLeft = Math.max(left, plan.left) + 7;
+    const room = Math.min(right, plan.width) - textLeft - 4;
     if (room > 18) {
       ctx.fillStyle = palette.of["ink-2"];
-      const down = isTall && lane === lowest ? tall - 13 * plan.unit : 3 * plan.unit;
-      ctx.fillText(fitText(ctx, span.label, room), text, top + down);
+      const down = isTall && lane === lowest ? barHeight - 13 * plan.unit : 3 * plan.unit;
+      ctx.fillText(fitText(ctx, span.label, room), textLeft, top + down);
     }
   }
 }
@@ -156,28 +157,28 @@ function paintLane(ctx: Context, painting: PaintState, lane: number): void {
   const at = y(painting, lane);
   if (Number.isNaN(at) || at < plan.head - plan.laneHeight || at > height + plan.laneHeight) return;
   const { born, down, paused } = model.downtimes[lane]!;
-  const [start, end] = edges(painting, { from: born, to: model.size });
+  const [start, end] = findEdges(painting, { from: born, to: model.size });
   ctx.lineWidth = 1.5;
   ctx.strokeStyle = palette.of["line-strong"];
   let from = start;
   for (const stretch of down) {
-    const [left, right] = edges(painting, stretch);
-    line(ctx, from, Math.max(from, left), at, []);
-    line(ctx, left, right, at, [1, 5]);
+    const [left, right] = findEdges(painting, stretch);
+    strokeLine(ctx, from, Math.max(from, left), at, []);
+    strokeLine(ctx, left, right, at, [1, 5]);
     from = Math.max(from, right);
   }
-  line(ctx, from, Math.max(from, end), at, []);
+  strokeLine(ctx, from, Math.max(from, end), at, []);
   for (const stretch of paused) {
-    const [left, right] = edges(painting, stretch);
+    const [left, right] = findEdges(painting, stretch);
     if (right <= left) continue;
     ctx.fillStyle = palette.of["surface-1"];
     ctx.fillRect(left, at - 2.5, right - left, 5);
-    line(ctx, left, right, at - 2.5, []);
-    line(ctx, left, right, at + 2.5, []);
+    strokeLine(ctx, left, right, at - 2.5, []);
+    strokeLine(ctx, left, right, at + 2.5, []);
   }
 }
 
-function line(ctx: Context, from: number, to: number, at: number, dash: number[]): void {
+function strokeLine(ctx: Context, from: number, to: number, at: number, dash: number[]): void {
   if (to <= from) return;
   ctx.setLineDash(dash);
   ctx.beginPath();
@@ -187,34 +188,34 @@ function line(ctx: Context, from: number, to: number, at: number, dash: number[]
   ctx.setLineDash([]);
 }
 
-/** A bar for each fault in force, with a word on who is concerned. */
+/** Paints a bar for each fault, labeled with the processes that it affects. */
 function paintTrack(ctx: Context, painting: PaintState): void {
   const { model, plan, palette, locale } = painting;
-  const tall = plan.trackRow - 3;
+  const barHeight = plan.trackRow - 3;
   ctx.font = `500 ${11 * plan.unit}px ${palette.sans}`;
   ctx.textBaseline = "middle";
   for (const span of model.faults) {
-    const [left, right] = edges(painting, span);
+    const [left, right] = findEdges(painting, span);
     if (right <= plan.left || left >= plan.width) continue;
     const middle = trackY(plan, span.row);
     ctx.fillStyle = palette.of["warn-soft"];
     ctx.strokeStyle = palette.of.warn;
     ctx.lineWidth = 1;
     ctx.beginPath();
-    ctx.roundRect(left + 0.5, middle - tall / 2, Math.max(2, right - left - 1), tall, 3);
+    ctx.roundRect(left + 0.5, middle - barHeight / 2, Math.max(2, right - left - 1), barHeight, 3);
     ctx.fill();
     ctx.stroke();
-    const text = Math.max(left, plan.left) + 16 * plan.unit;
-    const room = Math.min(right, plan.width) - text - 4;
+    const textLeft = Math.max(left, plan.left) + 16 * plan.unit;
+    const room = Math.min(right, plan.width) - textLeft - 4;
     if (room > 14) {
       ctx.fillStyle = palette.of["ink-1"];
-      ctx.fillText(fitText(ctx, faultLabel(span.fault, locale), room), text, middle + 0.5);
+      ctx.fillText(fitText(ctx, faultLabel(span.fault, locale), room), textLeft, middle + 0.5);
     }
   }
 }
 
 /** The marks of the axis that are in view: their pixel and their time. */
-function marksOf(painting: PaintState): { readonly at: number; readonly time: number }[] {
+function listTicks(painting: PaintState): { readonly at: number; readonly time: number }[] {
   const { plan, view, scale, model } = painting;
   const [first, last] = eventsInView(painting);
   return ticksOf(
@@ -234,7 +235,7 @@ export function paintAxis(ctx: Context, painting: PaintState): void {
   ctx.fillStyle = palette.of.line;
   paintClipped(ctx, plan.left, 0, plan.width - plan.left, height, () => {
     ctx.globalAlpha = 0.6;
-    for (const { at } of marksOf(painting)) ctx.fillRect(at - 0.5, plan.axis - 3, 1, height);
+    for (const { at } of listTicks(painting)) ctx.fillRect(at - 0.5, plan.axis - 3, 1, height);
   });
   ctx.fillRect(0, plan.axis - 0.5, plan.width, 1);
 }
@@ -248,12 +249,12 @@ export function paintTimes(ctx: Context, painting: PaintState, badges: readonly 
   ctx.font = `${11 * plan.unit}px ${palette.sans}`;
   ctx.textBaseline = "middle";
   ctx.fillStyle = palette.of["fig-time"];
-  let free = plan.left;
-  for (const { at, time } of marksOf(painting)) {
+  let nextFreeX = plan.left;
+  for (const { at, time } of listTicks(painting)) {
     const label = ms(Math.round(time * 10) / 10, locale);
     const half = ctx.measureText(label).width / 2;
-    if (at - half < free) continue;
-    free = at + half + 10;
+    if (at - half < nextFreeX) continue;
+    nextFreeX = at + half + 10;
     if (!badges.some(([left, right]) => at + half + 4 > left && at - half - 4 < right))
       ctx.fillText(label, at - half, plan.axis / 2);
   }

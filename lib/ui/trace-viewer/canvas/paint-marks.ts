@@ -7,13 +7,13 @@ import { eventsInView, point, type PaintState, x, y } from "./painting";
 type Context = CanvasRenderingContext2D;
 
 /** Closer together than this many pixels on average, events are drawn as bars whose height is their number; only landmarks keep their shape. */
-const closest = 1.6;
+const minEventSpacing = 1.6;
 /** Pixels that two equal landmarks of a lane must be apart for both to be drawn. */
-const apart = 8;
+const minLandmarkSpacing = 8;
 
 export function paintMarks(ctx: Context, painting: PaintState): void {
   const [first, last] = eventsInView(painting);
-  if (last - first > (painting.plan.width - painting.plan.left) / closest) {
+  if (last - first > (painting.plan.width - painting.plan.left) / minEventSpacing) {
     paintBars(ctx, painting, first, last);
     paintLandmarks(ctx, painting, first, last);
     return;
@@ -27,17 +27,22 @@ export function paintMarks(ctx: Context, painting: PaintState): void {
 
 function paintLandmarks(ctx: Context, painting: PaintState, first: number, last: number): void {
   const { landmarks, lane, kind } = painting.model;
-  const drawn = new Map<number, number>();
+  const lastDrawnX = new Map<number, number>();
   for (
     let place = bisectLeft(landmarks, first);
     place < landmarks.length && landmarks[place]! <= last;
     place++
   ) {
     const index = landmarks[place]!;
+    // One key for each pair of lane and kind. There are fewer than 32 kinds.
     const slot = lane[index]! * 32 + kind[index]!;
     const at = x(painting, index);
-    if (painting.shown[index] === 0 || at - (drawn.get(slot) ?? -Infinity) < apart) continue;
-    drawn.set(slot, at);
+    if (
+      painting.shown[index] === 0 ||
+      at - (lastDrawnX.get(slot) ?? -Infinity) < minLandmarkSpacing
+    )
+      continue;
+    lastDrawnX.set(slot, at);
     paintMark(ctx, painting, index);
   }
   if (painting.focus !== undefined && painting.shown[painting.focus] === 1)
@@ -79,23 +84,24 @@ function paintMark(ctx: Context, painting: PaintState, index: number): void {
   ctx.restore();
 }
 
-const column = 3;
+/** The width of one bar in pixels. */
+const columnWidth = 3;
 
 function paintBars(ctx: Context, painting: PaintState, first: number, last: number): void {
   const { plan, model, palette, scale, view } = painting;
-  const columns = Math.ceil((plan.width - plan.left) / column) + 1;
+  const columns = Math.ceil((plan.width - plan.left) / columnWidth) + 1;
   const counts = new Float32Array(columns * model.lanes.length);
-  let most = 1;
+  let maxCount = 1;
   const { at: places } = scale;
   const offset = view.from;
-  const perColumn = view.zoom / column;
+  const perColumn = view.zoom / columnWidth;
   for (let index = first; index <= last; index++) {
     if (painting.shown[index] === 0) continue;
     const at = Math.floor((places[index]! - offset) * perColumn);
     if (at < 0 || at >= columns) continue;
     const slot = model.lane[index]! * columns + at;
     counts[slot]! += 1;
-    if (counts[slot]! > most) most = counts[slot]!;
+    if (counts[slot]! > maxCount) maxCount = counts[slot]!;
   }
   ctx.fillStyle = palette.of["fig-process"];
   const tallest = plan.laneHeight * 0.3;
@@ -105,8 +111,13 @@ function paintBars(ctx: Context, painting: PaintState, first: number, last: numb
     for (let at = 0; at < columns; at++) {
       const count = counts[lane * columns + at]!;
       if (count === 0) continue;
-      const tall = 1.5 + tallest * (Math.log1p(count) / Math.log1p(most));
-      ctx.fillRect(plan.left + at * column, middle - tall, column - 0.5, tall * 2);
+      const halfHeight = 1.5 + tallest * (Math.log1p(count) / Math.log1p(maxCount));
+      ctx.fillRect(
+        plan.left + at * columnWidth,
+        middle - halfHeight,
+        columnWidth - 0.5,
+        halfHeight * 2,
+      );
     }
   });
 }

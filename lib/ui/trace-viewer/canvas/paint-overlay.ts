@@ -18,7 +18,7 @@ export interface Pointers {
   readonly hovered: number;
 }
 
-/** So many steps back from the chosen event are drawn. */
+/** The most causes, and the most effects, of the chosen event that are drawn. */
 const chainLength = 24;
 
 /** What changes while scrubbing: the cursor, the chosen event with what led to it, the pinned moment, the broken rule. */
@@ -31,11 +31,11 @@ export function paintOverlay(
   ctx.clearRect(0, 0, plan.width, height);
   paintClipped(ctx, plan.left, 0, plan.width - plan.left, height, () => {
     if (painting.focus !== undefined)
-      upright(ctx, painting, painting.scale.at[painting.focus]!, palette.of.fail, [4, 3]);
+      paintVerticalLine(ctx, painting, painting.scale.at[painting.focus]!, palette.of.fail, [4, 3]);
     const pin =
       pinned === undefined
         ? undefined
-        : upright(
+        : paintVerticalLine(
             ctx,
             painting,
             painting.scale.at[pinned] ?? painting.scale.start,
@@ -49,7 +49,7 @@ export function paintOverlay(
       (at >= 0 && model.time[at] === time
         ? painting.scale.at[at]!
         : placeOfTime(model, painting.scale, time));
-    const cursor = upright(
+    const cursor = paintVerticalLine(
       ctx,
       painting,
       place,
@@ -74,22 +74,24 @@ export function paintOverlay(
     plan.width - plan.left + 10,
     height - plan.axis,
     () => {
-      if (hovered >= 0 && hovered !== at) ring(ctx, painting, hovered, palette.of["ink-2"], 1.25);
-      if (painting.focus !== undefined) ring(ctx, painting, painting.focus, palette.of.fail, 2, 11);
-      if (at >= 0) ring(ctx, painting, at, palette.of.accent, 2);
+      if (hovered >= 0 && hovered !== at)
+        paintRing(ctx, painting, hovered, palette.of["ink-2"], 1.25);
+      if (painting.focus !== undefined)
+        paintRing(ctx, painting, painting.focus, palette.of.fail, 2, 11);
+      if (at >= 0) paintRing(ctx, painting, at, palette.of.accent, 2);
     },
   );
 }
 
 /** A line through all lanes at one place, and its time on the axis. */
-function upright(
+function paintVerticalLine(
   ctx: Context,
   painting: PaintState,
   place: number,
   colour: string,
   dash: number[],
   label?: string,
-  ink?: string,
+  textColour?: string,
 ): Badge | undefined {
   const { plan, view, palette, height } = painting;
   const at = xOf(plan, view, place);
@@ -102,21 +104,21 @@ function upright(
   ctx.lineTo(at, height);
   ctx.stroke();
   ctx.setLineDash([]);
-  if (label === undefined || ink === undefined) return undefined;
+  if (label === undefined || textColour === undefined) return undefined;
   ctx.font = `600 ${11 * plan.unit}px ${palette.sans}`;
-  const wide = ctx.measureText(label).width + 10;
-  const left = Math.max(plan.left, Math.min(at - wide / 2, plan.width - wide));
+  const badgeWidth = ctx.measureText(label).width + 10;
+  const left = Math.max(plan.left, Math.min(at - badgeWidth / 2, plan.width - badgeWidth));
   ctx.fillStyle = colour;
   ctx.beginPath();
-  ctx.roundRect(left, 2, wide, plan.axis - 4, 3);
+  ctx.roundRect(left, 2, badgeWidth, plan.axis - 4, 3);
   ctx.fill();
-  ctx.fillStyle = ink;
+  ctx.fillStyle = textColour;
   ctx.textBaseline = "middle";
   ctx.fillText(label, left + 5, plan.axis / 2);
-  return [left, left + wide];
+  return [left, left + badgeWidth];
 }
 
-function ring(
+function paintRing(
   ctx: Context,
   painting: PaintState,
   index: number,
@@ -133,26 +135,26 @@ function ring(
   ctx.stroke();
 }
 
-/** The way that led to an event, and the first steps from it. */
+/** Highlights the chain of causes that led to an event, and its direct effects. */
 function paintChain(ctx: Context, painting: PaintState, index: number): void {
   ctx.strokeStyle = painting.palette.of.accent;
   ctx.lineWidth = 2.25;
   ctx.beginPath();
   let after = index;
   for (const before of causesOf(painting.model, index, chainLength)) {
-    link(ctx, painting, before, after);
+    traceLink(ctx, painting, before, after);
     after = before;
   }
   ctx.stroke();
   ctx.globalAlpha = 0.55;
   ctx.beginPath();
   for (const effect of effectsOf(painting.model, index, chainLength))
-    link(ctx, painting, index, effect);
+    traceLink(ctx, painting, index, effect);
   ctx.stroke();
   ctx.globalAlpha = 1;
 }
 
-function link(ctx: Context, painting: PaintState, before: number, after: number): void {
+function traceLink(ctx: Context, painting: PaintState, before: number, after: number): void {
   // A fault's bar already joins its start and its end, and a line would strike through its label.
   if (kinds[painting.model.kind[after]!] === "heal") return;
   const [a, b] = [point(painting, before), point(painting, after)];

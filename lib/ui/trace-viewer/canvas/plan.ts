@@ -4,12 +4,17 @@ import type { Scale } from "../model/scale";
 import type { TraceModel } from "../model/trace-model";
 import type { View } from "../model/view";
 
-/** Where lanes lie, in CSS pixels. Made anew when the size, the shown processes or the reader's font size change; never while scrubbing. */
+/**
+ * The layout of the lanes, in CSS pixels. It is recomputed when the size, the shown processes or
+ * the reader's font size change, but never while scrubbing.
+ */
 export interface Plan {
   readonly width: number;
   /** Left edge of the plot. The names of the lanes stand before it, where no arrow runs. */
   readonly left: number;
+  /** The height of the time axis. */
   readonly axis: number;
+  /** The height of one row of the fault track, which is between the axis and the lanes. */
   readonly trackRow: number;
   /** Height of axis and fault track together: what stays in place while lanes scroll. */
   readonly head: number;
@@ -31,11 +36,11 @@ export interface PlanInput {
   readonly longestName: number;
 }
 
-/** So many lanes fit a compact viewer at their full height, which gives the arrows' words more room. */
-const fewLanes = 3;
-/** The height of so few lanes in a full viewer. It leaves room for words below the marks of states. */
+/** Up to this many lanes get extra height, which gives the arrows' labels more room. */
+const maxTallLanes = 3;
+/** The height of such a lane in a full viewer. It leaves room for labels below the state marks. */
 export const tallLane = 72;
-const mostTrackRows = 4;
+const maxTrackRows = 4;
 
 export function planOf(
   model: TraceModel,
@@ -43,11 +48,11 @@ export function planOf(
 ): Plan {
   const axis = 22 * unit;
   const trackRow = 18 * unit;
-  const trackRows = Math.min(model.faultRows, mostTrackRows);
+  const trackRows = Math.min(model.faultRows, maxTrackRows);
   const head = axis + trackRows * trackRow + (trackRows > 0 ? 4 : 0);
-  const omitted = compact && onlyStages(model) ? "" : undefined;
+  const omitted = compact && hasOnlySetupEvents(model) ? "" : undefined;
   const lanes = model.lanes.filter((name) => name !== omitted).length;
-  const laneHeight = (lanes > fewLanes ? (compact ? 44 : 54) : compact ? 54 : tallLane) * unit;
+  const laneHeight = (lanes > maxTallLanes ? (compact ? 44 : 54) : compact ? 54 : tallLane) * unit;
   let row = 0;
   const rows = model.lanes.map((name) => (hidden.has(name) || name === omitted ? -1 : row++));
   return {
@@ -63,14 +68,14 @@ export function planOf(
   };
 }
 
-/** Kinds of events that only stage a run. Faults have a track of their own. */
-const staging: ReadonlySet<string> = new Set(["note", "timer", "fault", "heal"]);
+/** The kinds of events that only set up a run. Faults have a track of their own. */
+const setupKinds: ReadonlySet<string> = new Set(["note", "timer", "fault", "heal"]);
 
 /** Whether the simulation's own lane holds nothing else. In the short stretch that a compact viewer shows, it would be empty. */
-function onlyStages({ lanes, trace }: TraceModel): boolean {
+function hasOnlySetupEvents({ lanes, trace }: TraceModel): boolean {
   return (
     lanes.length > 1 &&
-    trace.events.every(({ process, kind }) => process !== "" || staging.has(kind))
+    trace.events.every(({ process, kind }) => process !== "" || setupKinds.has(kind))
   );
 }
 
@@ -82,7 +87,7 @@ export function laneY(plan: Plan, lane: number, scroll: number): number {
 
 /** Middle of a row of the fault track. */
 export function trackY(plan: Plan, row: number): number {
-  return plan.axis + (Math.min(row, mostTrackRows - 1) + 0.5) * plan.trackRow;
+  return plan.axis + (Math.min(row, maxTrackRows - 1) + 0.5) * plan.trackRow;
 }
 
 export function xOf(plan: Plan, view: View, at: number): number {
@@ -94,7 +99,7 @@ export function placeAt(plan: Plan, view: View, x: number): number {
   return view.from + (x - plan.left) / view.zoom;
 }
 
-/** How far from its sender's lane towards its receiver's a message that never leaves is drawn, and one that is lost on arrival. */
+/** The share of the way to its receiver at which a lost message's arrow ends. */
 const lostAt = { atOnce: 0.42, onArrival: 0.86 };
 
 /** How far along its way a message ends: 1 where it arrives. */
@@ -102,7 +107,10 @@ export function reach(end: number): number {
   return end === End.lostAtOnce ? lostAt.atOnce : end === End.lostOnArrival ? lostAt.onArrival : 1;
 }
 
-/** Where an event's mark stands; y is NaN if its lane is hidden. States hang below the lane's line, what is said stands above it, a loss where the message ends. */
+/**
+ * The position of an event's mark. y is NaN if its lane is hidden. States are below the lane's
+ * line, logs and notes above it, and a loss is where the message's arrow ends.
+ */
 export function pointOf(
   model: TraceModel,
   scale: Scale,

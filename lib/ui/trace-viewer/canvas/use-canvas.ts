@@ -14,15 +14,15 @@ export function useMeasure(box: RefObject<HTMLElement | null>): Measure | undefi
   useLayoutEffect(() => {
     const element = box.current;
     if (element === null) return;
-    const look = () =>
+    const updateMeasure = () =>
       setMeasure({
         width: element.clientWidth,
         height: element.clientHeight,
         unit: Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16,
       });
-    const observer = new ResizeObserver(look);
+    const observer = new ResizeObserver(updateMeasure);
     observer.observe(element);
-    look();
+    updateMeasure();
     return () => observer.disconnect();
   }, [box]);
   return measure;
@@ -32,9 +32,9 @@ export function useMeasure(box: RefObject<HTMLElement | null>): Measure | undefi
 export function usePalette(box: RefObject<HTMLElement | null>): Palette | undefined {
   const [palette, setPalette] = useState<Palette>();
   useLayoutEffect(() => {
-    let gone = false;
+    let isUnmounted = false;
     const read = () => {
-      if (!gone && box.current !== null) setPalette(readPalette(box.current));
+      if (!isUnmounted && box.current !== null) setPalette(readPalette(box.current));
     };
     const observer = new MutationObserver(read);
     observer.observe(document.documentElement, {
@@ -44,39 +44,39 @@ export function usePalette(box: RefObject<HTMLElement | null>): Palette | undefi
     read();
     void document.fonts.ready.then(read);
     return () => {
-      gone = true;
+      isUnmounted = true;
       observer.disconnect();
     };
   }, [box]);
   return palette;
 }
 
-/** Paints a canvas at most once a frame, whenever `paint` is another one. Its backing store follows the screen's pixels. */
+/** Paints a canvas at most once a frame, whenever `paint` changes. Its backing store follows the screen's pixels. */
 export function useCanvas(
   canvas: RefObject<HTMLCanvasElement | null>,
   width: number,
   height: number,
   paint: ((ctx: CanvasRenderingContext2D) => void) | undefined,
 ): void {
-  const waiting = useRef(0);
+  const pendingFrame = useRef(0);
   const newest = useRef({ width, height, paint });
   // A boundary sees only exceptions that are thrown while React renders.
   const [thrown, setThrown] = useState<{ readonly error: unknown }>();
   if (thrown) throw thrown.error;
   useEffect(() => {
     newest.current = { width, height, paint };
-    if (waiting.current !== 0 || paint === undefined) return;
-    waiting.current = requestAnimationFrame(() => {
-      waiting.current = 0;
+    if (pendingFrame.current !== 0 || paint === undefined) return;
+    pendingFrame.current = requestAnimationFrame(() => {
+      pendingFrame.current = 0;
       const element = canvas.current;
       const ctx = element?.getContext("2d");
       if (!element || !ctx) return;
       // The size may have changed again since this frame was requested.
       const { width, height, paint } = newest.current;
       const ratio = window.devicePixelRatio;
-      const [wide, tall] = [Math.round(width * ratio), Math.round(height * ratio)];
-      if (element.width !== wide || element.height !== tall)
-        [element.width, element.height] = [wide, tall];
+      const [pixelWidth, pixelHeight] = [Math.round(width * ratio), Math.round(height * ratio)];
+      if (element.width !== pixelWidth || element.height !== pixelHeight)
+        [element.width, element.height] = [pixelWidth, pixelHeight];
       ctx.setTransform(ratio, 0, 0, ratio, 0, 0);
       try {
         paint?.(ctx);
@@ -87,8 +87,8 @@ export function useCanvas(
   }, [canvas, width, height, paint]);
   useEffect(
     () => () => {
-      cancelAnimationFrame(waiting.current);
-      waiting.current = 0;
+      cancelAnimationFrame(pendingFrame.current);
+      pendingFrame.current = 0;
     },
     [],
   );

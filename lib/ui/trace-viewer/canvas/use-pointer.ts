@@ -6,8 +6,8 @@ import type { RunView } from "../use-run-view";
 import { placeAt } from "./plan";
 import { eventAt, type PaintState } from "./painting";
 
-/** Pixels that a press may wander and still be a press. */
-const still = 4;
+/** A press that moves more than this many pixels becomes a drag. */
+const pressTolerance = 4;
 
 interface Drag {
   readonly kind: "scrub" | "press" | "pan";
@@ -26,7 +26,7 @@ export function usePointer(
   hover: (index: number) => void,
 ) {
   const drag = useRef<Drag>(undefined);
-  const fingers = useRef(new Map<number, number>());
+  const xByPointer = useRef(new Map<number, number>());
   const latest = useRef({ painting, run });
   useEffect(() => {
     latest.current = { painting, run };
@@ -37,24 +37,24 @@ export function usePointer(
     // Not through React, which listens passively: the browser would zoom the page as well.
     const onWheel = (event: WheelEvent) => {
       const {
-        painting: now,
+        painting: currentPainting,
         run: { setView },
       } = latest.current;
-      if (now === undefined || element === null) return;
-      const width = now.plan.width - now.plan.left;
+      if (currentPainting === undefined || element === null) return;
+      const width = currentPainting.plan.width - currentPainting.plan.left;
       const sideways = event.shiftKey && event.deltaX === 0 ? event.deltaY : event.deltaX;
       if (event.ctrlKey || event.metaKey) {
         setView(
           zoomAt(
-            now.view,
-            now.scale,
+            currentPainting.view,
+            currentPainting.scale,
             width,
             Math.exp(-event.deltaY * 0.004),
-            event.clientX - element.getBoundingClientRect().left - now.plan.left,
+            event.clientX - element.getBoundingClientRect().left - currentPainting.plan.left,
           ),
         );
       } else if (Math.abs(sideways) > Math.abs(event.shiftKey ? 0 : event.deltaY))
-        setView(panBy(now.view, now.scale, width, sideways));
+        setView(panBy(currentPainting.view, currentPainting.scale, width, sideways));
       else return;
       event.preventDefault();
     };
@@ -63,7 +63,7 @@ export function usePointer(
   }, [box]);
 
   if (painting === undefined) return {};
-  const place = (event: PointerEvent) => {
+  const toCanvasPoint = (event: PointerEvent) => {
     const frame = event.currentTarget.getBoundingClientRect();
     return { x: event.clientX - frame.left, y: event.clientY - frame.top };
   };
@@ -78,52 +78,58 @@ export function usePointer(
   return {
     onPointerDown(event: PointerEvent) {
       if (event.button !== 0) return;
-      const at = place(event);
-      fingers.current.set(event.pointerId, at.x);
+      const at = toCanvasPoint(event);
+      xByPointer.current.set(event.pointerId, at.x);
       const onAxis = at.y < painting.plan.axis;
       drag.current = { kind: onAxis ? "scrub" : "press", ...at };
       event.currentTarget.setPointerCapture(event.pointerId);
       if (onAxis) scrub(at.x);
     },
     onPointerMove(event: PointerEvent) {
-      const at = place(event);
-      const held = drag.current;
-      if (held === undefined) return hover(eventAt(painting, at.x, at.y, 10));
-      const before = fingers.current.get(event.pointerId) ?? at.x;
+      const at = toCanvasPoint(event);
+      const currentDrag = drag.current;
+      if (currentDrag === undefined) return hover(eventAt(painting, at.x, at.y, 10));
+      const previousX = xByPointer.current.get(event.pointerId) ?? at.x;
       const width = painting.plan.width - painting.plan.left;
-      if (fingers.current.size === 2) {
-        const other = [...fingers.current].find(([id]) => id !== event.pointerId)?.[1] ?? at.x;
-        const factor = Math.max(8, Math.abs(at.x - other)) / Math.max(8, Math.abs(before - other));
+      if (xByPointer.current.size === 2) {
+        const otherFingerX =
+          [...xByPointer.current].find(([id]) => id !== event.pointerId)?.[1] ?? at.x;
+        const factor =
+          Math.max(8, Math.abs(at.x - otherFingerX)) /
+          Math.max(8, Math.abs(previousX - otherFingerX));
         run.setView(
           zoomAt(
             painting.view,
             painting.scale,
             width,
             factor,
-            (at.x + other) / 2 - painting.plan.left,
+            (at.x + otherFingerX) / 2 - painting.plan.left,
           ),
         );
-        drag.current = { ...held, kind: "pan" };
-      } else if (held.kind === "scrub") scrub(at.x);
-      else if (held.kind === "pan" || Math.hypot(at.x - held.x, at.y - held.y) > still) {
-        drag.current = { ...held, kind: "pan" };
+        drag.current = { ...currentDrag, kind: "pan" };
+      } else if (currentDrag.kind === "scrub") scrub(at.x);
+      else if (
+        currentDrag.kind === "pan" ||
+        Math.hypot(at.x - currentDrag.x, at.y - currentDrag.y) > pressTolerance
+      ) {
+        drag.current = { ...currentDrag, kind: "pan" };
         hover(-1);
-        run.setView(panBy(painting.view, painting.scale, width, before - at.x));
+        run.setView(panBy(painting.view, painting.scale, width, previousX - at.x));
       }
-      fingers.current.set(event.pointerId, at.x);
+      xByPointer.current.set(event.pointerId, at.x);
     },
     onPointerUp(event: PointerEvent) {
-      const at = place(event);
+      const at = toCanvasPoint(event);
       if (drag.current?.kind === "press") {
         const index = eventAt(painting, at.x, at.y, 24);
         if (index >= 0) run.moveTo(index);
         else scrub(at.x);
       }
-      fingers.current.delete(event.pointerId);
-      if (fingers.current.size === 0) drag.current = undefined;
+      xByPointer.current.delete(event.pointerId);
+      if (xByPointer.current.size === 0) drag.current = undefined;
     },
     onPointerCancel(event: PointerEvent) {
-      fingers.current.delete(event.pointerId);
+      xByPointer.current.delete(event.pointerId);
       drag.current = undefined;
     },
     onPointerLeave: () => hover(-1),

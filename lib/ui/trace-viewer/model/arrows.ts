@@ -25,7 +25,7 @@ export interface Arrows {
 
 const arrowBlock = 64;
 
-interface Draft {
+interface ArrowDraft {
   from: number;
   to: number;
   fromLane: number;
@@ -41,10 +41,10 @@ export function arrowsOf(
 ): Arrows {
   const { events } = trace;
   const lane = (name: unknown) => (typeof name === "string" ? (laneByName.get(name) ?? -1) : -1);
-  const drafts: Draft[] = [];
-  const bySource = new Map<number, Draft>();
-  const open = (index: number, source: number, copy: number) => {
-    const draft: Draft = {
+  const drafts: ArrowDraft[] = [];
+  const bySource = new Map<number, ArrowDraft>();
+  const openArrow = (index: number, source: number, copy: number) => {
+    const draft: ArrowDraft = {
       from: source,
       to: -1,
       fromLane: lane(events[source]!.process),
@@ -56,13 +56,16 @@ export function arrowsOf(
     drafts.push(draft);
   };
   events.forEach((event, index) => {
-    if (event.kind === "send") open(index, index, 0);
-    else if (event.kind === "duplicate") open(index, cause[index]! >= 0 ? cause[index]! : index, 1);
+    if (event.kind === "send") openArrow(index, index, 0);
+    else if (event.kind === "duplicate")
+      openArrow(index, cause[index]! >= 0 ? cause[index]! : index, 1);
     else if (event.kind === "deliver" || event.kind === "drop") {
       const source = field(event.detail, "from");
       const known =
         bySource.get(cause[index]!) ??
-        (event.kind === "drop" ? heldBack(drafts, lane(source), lane(event.process)) : undefined);
+        (event.kind === "drop"
+          ? findHeldBack(drafts, lane(source), lane(event.process))
+          : undefined);
       const draft =
         known?.to === -1
           ? known
@@ -84,31 +87,35 @@ export function arrowsOf(
         event.kind === "deliver" ? End.arrived : atOnce ? End.lostAtOnce : End.lostOnArrival;
     }
   });
-  drafts.sort((a, b) => begin(a) - begin(b));
-  return columns(drafts, events.length);
+  drafts.sort((a, b) => firstEventOf(a) - firstEventOf(b));
+  return toColumns(drafts, events.length);
 }
 
 /** A message that waited for a paused process which then crashed: its loss is caused by the crash, and names only the sender. */
-function heldBack(drafts: readonly Draft[], fromLane: number, toLane: number): Draft | undefined {
+function findHeldBack(
+  drafts: readonly ArrowDraft[],
+  fromLane: number,
+  toLane: number,
+): ArrowDraft | undefined {
   return drafts.find(
     (draft) => draft.to === -1 && draft.fromLane === fromLane && draft.toLane === toLane,
   );
 }
 
-function begin(draft: Draft): number {
+function firstEventOf(draft: ArrowDraft): number {
   return draft.from >= 0 ? draft.from : draft.to;
 }
 
-function columns(drafts: readonly Draft[], events: number): Arrows {
+function toColumns(drafts: readonly ArrowDraft[], eventCount: number): Arrows {
   const blockEnd = new Int32Array(Math.ceil(drafts.length / arrowBlock)).fill(-1);
   drafts.forEach((draft, index) => {
     const block = Math.floor(index / arrowBlock);
-    blockEnd[block] = Math.max(blockEnd[block]!, draft.to >= 0 ? draft.to : events);
+    blockEnd[block] = Math.max(blockEnd[block]!, draft.to >= 0 ? draft.to : eventCount);
   });
-  const column = (of: keyof Draft) => Int32Array.from(drafts, (draft) => draft[of]);
+  const column = (of: keyof ArrowDraft) => Int32Array.from(drafts, (draft) => draft[of]);
   return {
     size: drafts.length,
-    begin: Int32Array.from(drafts, begin),
+    begin: Int32Array.from(drafts, firstEventOf),
     from: column("from"),
     to: column("to"),
     fromLane: column("fromLane"),

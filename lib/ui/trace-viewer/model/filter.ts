@@ -1,7 +1,7 @@
 import { type Family, familyNames, familyOf, kinds } from "./kinds";
 import type { TraceModel } from "./trace-model";
 
-/** What a reader wants to see. Hidden things are named, so that a new process or kind is seen. */
+/** A reader's filter. It lists what is hidden, so a new process or kind is shown by default. */
 export interface Filter {
   readonly hiddenProcesses: ReadonlySet<string>;
   readonly hiddenFamilies: ReadonlySet<Family>;
@@ -46,16 +46,21 @@ export function select(
   const list: number[] = [];
   for (let index = 0; index < model.size; index++) {
     // Faults are above the lanes and belong to none.
-    const placed =
+    const isLaneShown =
       laneShown[model.lane[index]!]! || familyOf(kinds[model.kind[index]!]!) === "fault";
-    if (!placed || !kindShown[model.kind[index]!]! || !holds(words, model, index, textOf)) continue;
+    if (
+      !isLaneShown ||
+      !kindShown[model.kind[index]!]! ||
+      !containsWords(words, model, index, textOf)
+    )
+      continue;
     shown[index] = 1;
     list.push(index);
   }
   return { shown, list: Int32Array.from(list) };
 }
 
-function holds(
+function containsWords(
   words: readonly string[],
   model: TraceModel,
   index: number,

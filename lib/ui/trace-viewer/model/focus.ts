@@ -16,7 +16,7 @@ export function focusOf(trace: Trace, reported: number | undefined, lens?: Trace
   return { focus: found ?? reported, focusIsEnd: isEnd && found === undefined };
 }
 
-/** A lens reads what a student's code has done, and may stumble over it. */
+/** A lens reads data from a student's code, so it may throw. */
 function lensFocus(trace: Trace, lens: TraceLens | undefined): number | undefined {
   try {
     return lens?.focus?.(trace);

@@ -29,7 +29,7 @@ export function familyOf(kind: TraceKind): Family {
   return familyOfKind.get(kind) ?? "said";
 }
 
-/** What is worth seeing from afar: drawn one by one, however far the picture is zoomed out. */
+/** Landmarks are the events that are drawn one by one, however far the picture is zoomed out. */
 const landmarks: ReadonlySet<string> = new Set(["crash", "restart", "violation", "error"]);
 
 export function isLandmark(kind: string): boolean {

@@ -7,8 +7,8 @@ import { lastAtMost } from "./search";
 import type { TraceModel } from "./trace-model";
 
 /**
- * What is the case just after an event (-1: before the first), or at a later time before the next one. Costs a few binary searches
- * a process, however long the trace is.
+ * The state of the run just after an event (-1: before the first), or at a later time before the
+ * next one. It costs a few binary searches per process, however long the trace is.
  */
 export function momentAt(
   model: TraceModel,
@@ -46,7 +46,8 @@ function stateAt(model: TraceModel, lane: number, index: number): Json | undefin
 function flightOf(model: TraceModel, arrow: number, index: number): Flight | undefined {
   const { from, to, fromLane, toLane, end } = model.arrows;
   const [send, arrival] = [from[arrow]!, to[arrow]!];
-  // What the end of the trace leaves open, and what never left.
+  // A message is not in flight if its sending is missing or still to come, if it ends at this event
+  // or was lost at once, or if its receiver has no lane.
   if (
     send < 0 ||
     send > index ||

@@ -5,7 +5,10 @@ import type { TraceModel } from "./trace-model";
 /** `time`: distances are durations. `order`: each event has room, and silences are shortened. */
 export type ScaleKind = "time" | "order";
 
-/** Where events stand, in units of its own, never falling: virtual milliseconds, or about one an event. */
+/**
+ * Positions events along the axis, in ascending order. A unit is a virtual millisecond on a scale
+ * of time, and about one event on a scale of order.
+ */
 export interface Scale {
   readonly kind: ScaleKind;
   readonly at: Float64Array;
@@ -22,7 +25,7 @@ export function scaleOf(model: TraceModel, kind: ScaleKind, until = model.end): 
 
 function timeScale(model: TraceModel, until: number): Scale {
   const span = Math.max(1, model.end - model.start);
-  // About so many pixels an event, were they spread evenly.
+  // `comfort` gives each event 14 pixels, if the events are spread evenly.
   return {
     kind: "time",
     at: model.time,
@@ -56,14 +59,14 @@ function orderScale(model: TraceModel): Scale {
     const step =
       gap > 0
         ? Math.min(5, 1 + Math.log2(1 + gap / typical))
-        : (steps.get(kinds[model.kind[index]!]!) ?? 0.7);
+        : (shortSteps.get(kinds[model.kind[index]!]!) ?? 0.7);
     at[index] = at[index - 1]! + step;
   }
   return { kind: "order", at, start: 0, end: Math.max(1, at[size - 1] ?? 1), comfort: 20 };
 }
 
-/** What goes with the event before it stands close to it. */
-const steps: ReadonlyMap<string, number> = new Map([
+/** These kinds belong to the event before them, so they are placed closer to it. */
+const shortSteps: ReadonlyMap<string, number> = new Map([
   ["state", 0.35],
   ["drop", 0.35],
   ["duplicate", 0.35],
@@ -106,9 +109,9 @@ export function ticksOf(
   }
   const ticks: Tick[] = [];
   for (let index = Math.max(0, first); index <= last; index++) {
-    const moment = index === 0 || model.time[index] !== model.time[index - 1];
+    const startsMoment = index === 0 || model.time[index] !== model.time[index - 1];
     const before = ticks.at(-1);
-    if (moment && (before === undefined || scale.at[index]! - before.at >= spacing))
+    if (startsMoment && (before === undefined || scale.at[index]! - before.at >= spacing))
       ticks.push({ time: model.time[index]!, at: scale.at[index]! });
   }
   return ticks;

@@ -2,7 +2,10 @@ import type { Locale } from "@/lib/i18n/locales";
 import type { Trace } from "@/lib/sim";
 import type { LaneSpan, TraceLens } from "../lens";
 
-/** A lens reads what a student's code has said; one that stumbles shades nothing. */
+/**
+ * The lens's shaded spans. A lens reads data from a student's code, so it may throw. Then there are
+ * none.
+ */
 export function spansOf(
   trace: Trace,
   lens: TraceLens | undefined,

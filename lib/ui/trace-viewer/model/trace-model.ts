@@ -14,7 +14,7 @@ export interface FaultSpan {
 }
 
 /**
- * A trace prepared for drawing and asking: made once, all else is looked up in it. Events go by their index in `trace.events`.
+ * A trace, indexed once for drawing and lookups. Events are identified by their index in `trace.events`.
  * Times never run backwards in it, and a cause always lies before its effect, whatever a report says.
  */
 export interface TraceModel {
@@ -28,11 +28,13 @@ export interface TraceModel {
   readonly kind: Uint8Array;
   /** Index of the causing event, or -1. */
   readonly cause: Int32Array;
-  /** Linked lists of what an event caused: the first, and of each the next; -1 ends. */
+  /**
+   * Linked lists of each event's effects: its first effect, and each effect's next. -1 ends a list.
+   */
   readonly firstEffect: Int32Array;
   readonly nextEffect: Int32Array;
   readonly arrows: Arrows;
-  /** Of each event the message that ends with it, or -1. */
+  /** For each event, the index of the arrow that ends with it, or -1. */
   readonly arrowAt: Int32Array;
   /** Of each lane: when its process was down or paused. */
   readonly downtimes: readonly Downtime[];

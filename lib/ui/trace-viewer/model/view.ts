@@ -8,25 +8,29 @@ export interface View {
 
 /** Pixels left free beside the first and the last event. */
 export const margin = 16;
-const closest = 400;
+/** The highest zoom, as a multiple of the scale's `comfort`. */
+const maxZoomFactor = 400;
 
-/** All of it, in a plot so many pixels wide. */
+/** The view that shows the whole scale in a plot of this width, in pixels. */
 export function fit(scale: Scale, width: number): View {
   const zoom = Math.max(1e-9, (width - 2 * margin) / (scale.end - scale.start));
   return { from: scale.start - margin / zoom, zoom };
 }
 
-/** Keeps a view within its scale: never farther than all of it, never past an end. */
+/** Keeps a view from zooming out beyond the whole scale, or moving past one of its ends. */
 export function clamp(view: View, scale: Scale, width: number): View {
-  const least = fit(scale, width).zoom;
-  const zoom = Math.min(Math.max(view.zoom, least), Math.max(least, scale.comfort * closest));
+  const minZoom = fit(scale, width).zoom;
+  const zoom = Math.min(
+    Math.max(view.zoom, minZoom),
+    Math.max(minZoom, scale.comfort * maxZoomFactor),
+  );
   const lowest = scale.start - margin / zoom;
   const highest = scale.end - (width - margin) / zoom;
-  return kept(view, Math.max(lowest, Math.min(view.from, highest)), zoom);
+  return reuseIfUnchanged(view, Math.max(lowest, Math.min(view.from, highest)), zoom);
 }
 
-/** The same object where nothing has changed that could be seen: what has been painted of it stays. */
-function kept(view: View, from: number, zoom: number): View {
+/** Returns `view` itself if the change would be invisible, so that nothing is repainted. */
+function reuseIfUnchanged(view: View, from: number, zoom: number): View {
   return Math.abs(from - view.from) * zoom < 1e-3 && Math.abs(zoom / view.zoom - 1) < 1e-9
     ? view
     : { from, zoom };
@@ -55,18 +59,21 @@ export function reveal(view: View, scale: Scale, width: number, at: number): Vie
   const wanted =
     at < view.from + room ? at - room : at > view.from + span - room ? at - span + room : view.from;
   const { from, zoom } = clamp({ from: wanted, zoom: view.zoom }, scale, width);
-  return kept(view, from, zoom);
+  return reuseIfUnchanged(view, from, zoom);
 }
 
-/** The same for readers who do not want things to move: it turns a page when the place is out of view, and stands still before. */
+/** Like {@link reveal}, for reduced motion: the view moves only once the place is out of it. */
 export function followByPage(view: View, scale: Scale, width: number, at: number): View {
   const span = width / view.zoom;
   if (at >= view.from && at <= view.from + span) return view;
   const { from, zoom } = clamp({ from: at - span / 4, zoom: view.zoom }, scale, width);
-  return kept(view, from, zoom);
+  return reuseIfUnchanged(view, from, zoom);
 }
 
-/** Single events can be read, and the given place stands at two thirds of the width: most of what is seen led to it. */
+/**
+ * The first view. It is zoomed in enough to read single events, and has the given place at two
+ * thirds of its width, so that it mostly shows what led there.
+ */
 export function openOn(scale: Scale, width: number, at: number): View {
   const zoom = Math.max(scale.comfort, fit(scale, width).zoom);
   return clamp({ from: at - (width * 2) / 3 / zoom, zoom }, scale, width);

@@ -11,7 +11,7 @@ import { describeEvent } from "../words/describe-event";
 interface AnnouncerProps {
   readonly model: TraceModel;
   readonly at: number;
-  /** While a run is played nothing is said; where it stops is. */
+  /** Set while the run is playing. Only the event at which it stops is announced. */
   readonly quiet: boolean;
   readonly locale: Locale;
   readonly lens: TraceLens | undefined;
@@ -19,23 +19,23 @@ interface AnnouncerProps {
 }
 
 /**
- * Tells a screen reader which event has been chosen, once it has been for a moment: buttons and links change it from afar. While the
- * lanes have the focus their own value says the same.
+ * Announces the chosen event to screen readers, once it has stayed the same for a moment. It is
+ * silent while the lanes have the focus, because their slider value says the same.
  */
 export function Announcer({ model, at, quiet, locale, lens, until }: AnnouncerProps) {
-  const [said, setSaid] = useState("");
-  const opened = useRef(at);
+  const [announcement, setAnnouncement] = useState("");
+  const initialEvent = useRef(at);
   useEffect(() => {
-    if (quiet || at === opened.current || document.activeElement?.role === "slider") return;
-    const soon = setTimeout(() => {
-      opened.current = -1;
-      setSaid(
+    if (quiet || at === initialEvent.current || document.activeElement?.role === "slider") return;
+    const timer = setTimeout(() => {
+      initialEvent.current = -1;
+      setAnnouncement(
         model.size === 0
           ? ""
           : `${ms(model.time[at]!, locale)}${punctuation[locale].colon}${describeEvent(model, at, locale, lens, until)}`,
       );
     }, 250);
-    return () => clearTimeout(soon);
+    return () => clearTimeout(timer);
   }, [model, at, quiet, locale, lens, until]);
-  return <VisuallyHidden role="status">{said}</VisuallyHidden>;
+  return <VisuallyHidden role="status">{announcement}</VisuallyHidden>;
 }

@@ -45,31 +45,35 @@ export function EventTable({
 }: EventTableProps) {
   const words = traceMessages[locale];
   const { at } = run;
-  const length = lastAtMost(run.selection.list, lastAtMost(model.time, until)) + 1;
-  const home = Math.floor(
-    Math.min(Math.max(0, length - 1), bisectLeft(run.selection.list, at)) / pageSize,
+  const listedCount = lastAtMost(run.selection.list, lastAtMost(model.time, until)) + 1;
+  const chosenPage = Math.floor(
+    Math.min(Math.max(0, listedCount - 1), bisectLeft(run.selection.list, at)) / pageSize,
   );
-  const [browsed, setBrowsed] = useState({ home, page: home });
-  const last = Math.max(0, Math.ceil(length / pageSize) - 1);
-  const page = Math.min(last, browsed.home === home ? browsed.page : home);
+  const [browsed, setBrowsed] = useState({ home: chosenPage, page: chosenPage });
+  const lastPage = Math.max(0, Math.ceil(listedCount / pageSize) - 1);
+  const page = Math.min(lastPage, browsed.home === chosenPage ? browsed.page : chosenPage);
   const rows = [
-    ...run.selection.list.slice(page * pageSize, Math.min(length, (page + 1) * pageSize)),
+    ...run.selection.list.slice(page * pageSize, Math.min(listedCount, (page + 1) * pageSize)),
   ];
-  const turn = (by: number) => setBrowsed({ home, page: Math.min(last, Math.max(0, page + by)) });
+  const turnPage = (by: number) =>
+    setBrowsed({ home: chosenPage, page: Math.min(lastPage, Math.max(0, page + by)) });
   const caption = words.tableHead.caption(
-    number(length === 0 ? 0 : page * pageSize + 1, locale),
+    number(listedCount === 0 ? 0 : page * pageSize + 1, locale),
     number(page * pageSize + rows.length, locale),
-    number(length, locale),
+    number(listedCount, locale),
   );
 
-  const chosen = useRef<HTMLTableRowElement>(null);
+  const chosenRow = useRef<HTMLTableRowElement>(null);
   // Only the table scrolls, and only to a row that is out of sight.
   useEffect(() => {
-    const pane = chosen.current?.closest(`.${styles.tableScroll}`);
-    if (!chosen.current || !pane) return;
-    const [row, seen] = [chosen.current.getBoundingClientRect(), pane.getBoundingClientRect()];
-    if (row.top < seen.top || row.bottom > seen.bottom)
-      pane.scrollTop += row.top - seen.top - seen.height / 2;
+    const pane = chosenRow.current?.closest(`.${styles.tableScroll}`);
+    if (!chosenRow.current || !pane) return;
+    const [row, paneRect] = [
+      chosenRow.current.getBoundingClientRect(),
+      pane.getBoundingClientRect(),
+    ];
+    if (row.top < paneRect.top || row.bottom > paneRect.bottom)
+      pane.scrollTop += row.top - paneRect.top - paneRect.height / 2;
   }, [at, page]);
   return (
     <div className={styles.tablePart}>
@@ -90,7 +94,7 @@ export function EventTable({
               return (
                 <tr
                   key={index}
-                  ref={index === at ? chosen : undefined}
+                  ref={index === at ? chosenRow : undefined}
                   data-chosen={index === at}
                   data-focus={broken}
                   aria-current={index === at ? "true" : undefined}
@@ -127,12 +131,12 @@ export function EventTable({
           </tbody>
         </table>
       </Scrollable>
-      {last > 0 && (
+      {lastPage > 0 && (
         <div className={styles.pages}>
-          <Button size="small" aria-disabled={page === 0} onClick={() => turn(-1)}>
+          <Button size="small" aria-disabled={page === 0} onClick={() => turnPage(-1)}>
             {words.tableHead.previous}
           </Button>
-          <Button size="small" aria-disabled={page === last} onClick={() => turn(1)}>
+          <Button size="small" aria-disabled={page === lastPage} onClick={() => turnPage(1)}>
             {words.tableHead.next}
           </Button>
         </div>

@@ -4,10 +4,10 @@ import type { Json } from "@/lib/sim";
 import { formatBriefly, number } from "../words/format";
 import styles from "./parts.module.css";
 
-const mostFields = 24;
-/** Characters of a value that stands in one line. */
-const oneLine = 44;
-const mostLines = 12;
+const maxFields = 24;
+/** A nested value of up to this many characters is shown on one line. */
+const maxOneLineLength = 44;
+const maxLines = 12;
 
 interface JsonViewProps {
   readonly value: Json;
@@ -28,7 +28,7 @@ export function JsonView({ value, locale, changed, changedWord }: JsonViewProps)
   const fields = Object.entries(value);
   return (
     <dl className={styles.fields}>
-      {fields.slice(0, mostFields).map(([name, item]) => (
+      {fields.slice(0, maxFields).map(([name, item]) => (
         <div key={name} data-changed={changed?.has(name) ?? false}>
           <dt>{name}</dt>
           <dd>
@@ -39,11 +39,9 @@ export function JsonView({ value, locale, changed, changedWord }: JsonViewProps)
           </dd>
         </div>
       ))}
-      {fields.length > mostFields && (
+      {fields.length > maxFields && (
         <div>
-          <dt>
-            {traceMessages[locale].states.clipped(number(fields.length - mostFields, locale))}
-          </dt>
+          <dt>{traceMessages[locale].states.clipped(number(fields.length - maxFields, locale))}</dt>
         </div>
       )}
     </dl>
@@ -54,22 +52,22 @@ function Value({ value, locale }: { readonly value: Json; readonly locale: Local
   if (value === null || value === "" || (Array.isArray(value) && value.length === 0))
     return <code translate="no">–</code>;
   const text = formatBriefly(value, 200);
-  if (typeof value !== "object" || text.length <= oneLine)
+  if (typeof value !== "object" || text.length <= maxOneLineLength)
     return <code translate="no">{text}</code>;
   const parts = Array.isArray(value)
     ? value.map((item: Json) => formatBriefly(item, 200))
     : Object.entries(value).map(([name, item]) => `${name}: ${formatBriefly(item as Json, 200)}`);
-  // What is added to a list is at its end, as a rule.
-  const left = Math.max(0, parts.length - mostLines);
+  // New items are usually at the end of a list, so the first ones are omitted.
+  const omittedCount = Math.max(0, parts.length - maxLines);
   return (
     <>
-      {left > 0 && (
+      {omittedCount > 0 && (
         <span className={styles.quiet}>
-          {traceMessages[locale].states.clipped(number(left, locale))}
+          {traceMessages[locale].states.clipped(number(omittedCount, locale))}
         </span>
       )}
       <ul className={styles.lines}>
-        {parts.slice(left).map((part, index) => (
+        {parts.slice(omittedCount).map((part, index) => (
           <li key={index}>
             <code translate="no">{part}</code>
           </li>

@@ -7,8 +7,8 @@ import type { TraceModel } from "../model/trace-model";
 import type { RunView } from "../use-run-view";
 import styles from "./parts.module.css";
 
-const tall = 30;
-const column = 2;
+const stripHeight = 30;
+const columnWidth = 2;
 
 /**
  * The whole run in a strip: how much happened when, faults, crashes and broken rules, and what part the lanes show. A drag along it
@@ -24,8 +24,8 @@ export function Overview({
   readonly focus: number | undefined;
 }) {
   const box = useRef<HTMLDivElement>(null);
-  const ground = useRef<HTMLCanvasElement>(null);
-  const overlay = useRef<HTMLCanvasElement>(null);
+  const baseCanvas = useRef<HTMLCanvasElement>(null);
+  const overlayCanvas = useRef<HTMLCanvasElement>(null);
   const measure = useMeasure(box);
   const palette = usePalette(box);
   const { scale, selection, view, at, pinned } = run;
@@ -39,26 +39,28 @@ export function Overview({
         : (ctx: CanvasRenderingContext2D) => {
             const x = (index: number) =>
               2 + ((scale.at[Math.min(index, model.size - 1)] ?? scale.start) - scale.start) * zoom;
-            ctx.clearRect(0, 0, width, tall);
+            ctx.clearRect(0, 0, width, stripHeight);
             ctx.fillStyle = palette.of["warn-soft"];
             for (const fault of model.faults)
-              ctx.fillRect(x(fault.from), 0, Math.max(2, x(fault.to) - x(fault.from)), tall);
-            const counts = new Uint32Array(Math.ceil(width / column) + 1);
-            let most = 1;
+              ctx.fillRect(x(fault.from), 0, Math.max(2, x(fault.to) - x(fault.from)), stripHeight);
+            const counts = new Uint32Array(Math.ceil(width / columnWidth) + 1);
+            let maxCount = 1;
             for (const index of selection.list)
-              most = Math.max(most, ++counts[Math.floor(x(index) / column)]!);
+              maxCount = Math.max(maxCount, ++counts[Math.floor(x(index) / columnWidth)]!);
             ctx.fillStyle = palette.of["line-strong"];
             counts.forEach((count, slot) => {
               const bar =
-                count === 0 ? 0 : 2 + (tall - 12) * (Math.log1p(count) / Math.log1p(most));
-              ctx.fillRect(slot * column, tall - bar, column - 0.5, bar);
+                count === 0
+                  ? 0
+                  : 2 + (stripHeight - 12) * (Math.log1p(count) / Math.log1p(maxCount));
+              ctx.fillRect(slot * columnWidth, stripHeight - bar, columnWidth - 0.5, bar);
             });
             ctx.fillStyle = palette.of.fail;
             for (const index of model.landmarks) {
               if (selection.shown[index] === 1 && kinds[model.kind[index]!] !== "restart")
                 ctx.fillRect(x(index) - 1, 0, 2, 6);
             }
-            if (focus !== undefined) ctx.fillRect(x(focus) - 1, 0, 2, tall);
+            if (focus !== undefined) ctx.fillRect(x(focus) - 1, 0, 2, stripHeight);
           },
     [palette, width, zoom, scale, model, selection, focus],
   );
@@ -68,30 +70,30 @@ export function Overview({
       palette === undefined || width <= 0 || view === undefined
         ? undefined
         : (ctx: CanvasRenderingContext2D) => {
-            ctx.clearRect(0, 0, width, tall);
-            const place = (value: number) => 2 + (value - scale.start) * zoom;
+            ctx.clearRect(0, 0, width, stripHeight);
+            const toPixel = (value: number) => 2 + (value - scale.start) * zoom;
             const plotWidth = run.width;
             const [left, right] = [
-              Math.max(0.5, place(view.from)),
-              Math.min(width - 0.5, place(view.from + plotWidth / view.zoom)),
+              Math.max(0.5, toPixel(view.from)),
+              Math.min(width - 0.5, toPixel(view.from + plotWidth / view.zoom)),
             ];
             ctx.fillStyle = palette.of.accent;
             ctx.globalAlpha = 0.1;
-            ctx.fillRect(left, 0, right - left, tall);
+            ctx.fillRect(left, 0, right - left, stripHeight);
             ctx.globalAlpha = 1;
             ctx.strokeStyle = palette.of.accent;
             ctx.lineWidth = 1;
-            ctx.strokeRect(left, 0.5, right - left, tall - 1);
-            ctx.fillRect(place(scale.at[at] ?? scale.start) - 1, 0, 2, tall);
+            ctx.strokeRect(left, 0.5, right - left, stripHeight - 1);
+            ctx.fillRect(toPixel(scale.at[at] ?? scale.start) - 1, 0, 2, stripHeight);
             ctx.fillStyle = palette.of.warn;
             if (pinned !== undefined)
-              ctx.fillRect(place(scale.at[pinned] ?? scale.start) - 1, 0, 2, tall);
+              ctx.fillRect(toPixel(scale.at[pinned] ?? scale.start) - 1, 0, 2, stripHeight);
           },
     [palette, width, zoom, scale, view, run.width, at, pinned],
   );
 
-  useCanvas(ground, width, tall, paintGround);
-  useCanvas(overlay, width, tall, paintOverlay);
+  useCanvas(baseCanvas, width, stripHeight, paintGround);
+  useCanvas(overlayCanvas, width, stripHeight, paintOverlay);
 
   const scrub = (event: PointerEvent<HTMLDivElement>) => {
     const place =
@@ -113,8 +115,8 @@ export function Overview({
         if (event.buttons === 1) scrub(event);
       }}
     >
-      <canvas ref={ground} style={{ inlineSize: width, blockSize: tall }} />
-      <canvas ref={overlay} style={{ inlineSize: width, blockSize: tall }} />
+      <canvas ref={baseCanvas} style={{ inlineSize: width, blockSize: stripHeight }} />
+      <canvas ref={overlayCanvas} style={{ inlineSize: width, blockSize: stripHeight }} />
     </div>
   );
 }

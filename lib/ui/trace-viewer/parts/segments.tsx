@@ -12,7 +12,7 @@ interface SegmentsProps<T extends string> {
   readonly className?: string;
 }
 
-/** One of a few, side by side: native radio buttons. */
+/** A segmented control, made of native radio buttons. */
 export function Segments<T extends string>({
   label,
   value,

@@ -36,13 +36,15 @@ export const States = memo(function States({
 }: StatesProps) {
   const words = traceMessages[locale];
   // Those that never show a state have nothing to say here, unless they are down or paused.
-  const silent = (name: string, lane: number) =>
+  const hasNothingToShow = (name: string, lane: number) =>
     model.states[lane]!.length === 0 && !moment.down.has(name) && !moment.paused.has(name);
-  const shown = model.lanes.filter((name, lane) => !hidden.has(name) && !silent(name, lane));
+  const shown = model.lanes.filter(
+    (name, lane) => !hidden.has(name) && !hasNothingToShow(name, lane),
+  );
   if (shown.length === 0) return null;
-  // What is noted of the whole simulation was caused by somebody.
+  // An event of the simulation itself counts as one of the process that caused it.
   const { event } = moment;
-  const current =
+  const currentProcess =
     event === undefined
       ? undefined
       : event.process || model.trace.events.find((other) => other.id === event.cause)?.process;
@@ -61,12 +63,12 @@ export const States = memo(function States({
             <li
               key={name}
               className={styles.state}
-              data-current={name === current}
+              data-current={name === currentProcess}
               data-down={moment.down.has(name)}
             >
               <div className={styles.stateHead}>
                 <ProcessName process={name} locale={locale} lens={lens} />{" "}
-                <Running moment={moment} name={name} locale={locale} />
+                <DowntimeBadge moment={moment} name={name} locale={locale} />
               </div>
               {state === undefined ? (
                 <p className={styles.quiet}>{words.states.none}</p>
@@ -88,7 +90,7 @@ export const States = memo(function States({
   );
 });
 
-function Running({
+function DowntimeBadge({
   moment,
   name,
   locale,

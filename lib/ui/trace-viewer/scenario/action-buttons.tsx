@@ -34,17 +34,17 @@ export function ActionButtons({
   const words = traceMessages[locale].scenario;
   const [chosen, choose] = useState<ReadonlySet<string>>(new Set());
   const group = processes.filter((name) => chosen.has(name));
-  const cuts = faults.includes("cut") && processes.length > 1;
-  const button = (label: string, action: UnscheduledAction, about = label) => {
-    const can = !over && isActionPossible(action, moment, processes);
+  const offersCut = faults.includes("cut") && processes.length > 1;
+  const button = (label: string, action: UnscheduledAction, ariaLabel = label) => {
+    const isPossible = !over && isActionPossible(action, moment, processes);
     return (
       <Button
         key={label}
         size="small"
-        aria-label={about}
-        aria-disabled={!can}
+        aria-label={ariaLabel}
+        aria-disabled={!isPossible}
         onClick={() => {
-          if (can) onDo(action);
+          if (isPossible) onDo(action);
         }}
       >
         {label}
@@ -53,8 +53,8 @@ export function ActionButtons({
   };
   const { colon, list } = punctuation[locale];
   const shared = buttons.filter((each) => each.for === undefined);
-  const own = (name: string) => buttons.filter((each) => each.for?.includes(name) === true);
-  const rows = processes.filter((name) => faults.length > 0 || own(name).length > 0);
+  const buttonsFor = (name: string) => buttons.filter((each) => each.for?.includes(name) === true);
+  const rows = processes.filter((name) => faults.length > 0 || buttonsFor(name).length > 0);
   return (
     <fieldset className={styles.actionButtons}>
       <legend>
@@ -62,7 +62,7 @@ export function ActionButtons({
       </legend>
       {rows.map((name) => (
         <div key={name} className={styles.deedRow} role="group" aria-label={name}>
-          {cuts ? (
+          {offersCut ? (
             <label className={styles.choice}>
               <input
                 type="checkbox"
@@ -107,7 +107,7 @@ export function ActionButtons({
                     { kind: "pause", process: name },
                     `${name}${colon}${words.pause}`,
                   ))}
-            {own(name).map((each) =>
+            {buttonsFor(name).map((each) =>
               button(
                 each.label[locale],
                 { kind: "custom", id: each.id, process: name },
@@ -117,19 +117,19 @@ export function ActionButtons({
           </div>
         </div>
       ))}
-      {(cuts || shared.length > 0) && (
+      {(offersCut || shared.length > 0) && (
         <div className={styles.shared}>
-          {cuts &&
+          {offersCut &&
             button(
               words.cut,
               { kind: "cut", group },
               `${words.cut}${colon}${group.length === 0 ? words.chooseFirst : group.join(list)}`,
             )}
-          {cuts && button(words.heal, { kind: "heal" })}
+          {offersCut && button(words.heal, { kind: "heal" })}
           {shared.map((each) => button(each.label[locale], { kind: "custom", id: each.id }))}
         </div>
       )}
-      {cuts && group.length === 0 && <p className={styles.quiet}>{words.chooseFirst}</p>}
+      {offersCut && group.length === 0 && <p className={styles.quiet}>{words.chooseFirst}</p>}
     </fieldset>
   );
 }

@@ -8,8 +8,8 @@ type Timeless<A> = A extends unknown ? Omit<A, "at"> : never;
 export type UnscheduledAction = Timeless<ScenarioAction>;
 
 /**
- * The reader's action at a moment, in the place of whatever was to be done later. It happens at the next whole millisecond: what has been
- * seen of this one stays as it was.
+ * Adds the reader's action, and drops those that were scheduled for later. It happens at the next
+ * whole millisecond, so that what the reader has already seen stays the same.
  */
 export function scheduleAction(
   actions: readonly ScenarioAction[],

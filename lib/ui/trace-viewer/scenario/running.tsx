@@ -51,7 +51,7 @@ const allFaults = ["crash", "pause", "cut"] as const;
 /** Pixels that the lanes move in a second of play. */
 const pixelsASecond = 90;
 
-/** A run that goes on as the reader watches: it is known to its end, and shown up to where the reader has got to. */
+/** Plays a scenario. The whole run is computed ahead, and shown as far as the reader has got. */
 export function Running({
   model,
   startAt,
@@ -91,9 +91,9 @@ export function Running({
   const [reached, setReached] = useState(startAt);
   const { moveTo } = run;
   // A reader's action makes another run, the same up to that moment: go on from there.
-  const [told, setTold] = useState({ model, startAt });
-  if (told.model !== model) {
-    setTold({ model, startAt });
+  const [seen, setSeen] = useState({ model, startAt });
+  if (seen.model !== model) {
+    setSeen({ model, startAt });
     setReached(startAt);
     moveTo(indexAt(model, startAt), startAt);
   } else if (run.time > reached) setReached(run.time);
@@ -101,22 +101,25 @@ export function Running({
   const { at, time } = useThrottled(run.at, run.time);
   const moment = useMemo(() => momentAt(model, at, time), [model, at, time]);
   const before = useMemo(() => (at > 0 ? momentAt(model, at - 1) : undefined), [model, at]);
-  const now = useMemo(() => momentAt(model, indexAt(model, run.time), run.time), [model, run.time]);
-  const held = useStopping(run, player);
+  const unthrottledMoment = useMemo(
+    () => momentAt(model, indexAt(model, run.time), run.time),
+    [model, run.time],
+  );
+  const manualRun = useStopping(run, player);
   const zoom = zoomOf(run, run.width);
-  const over = run.time >= limit;
-  const named = processes ?? model.trace.processes;
+  const isOver = run.time >= limit;
+  const processNames = processes ?? model.trace.processes;
 
   const lanes = (
     <Lanes
       model={model}
-      run={held}
+      run={manualRun}
       locale={locale}
       lens={lens}
       focus={undefined}
       compact
       horizon={reached}
-      onKey={keysOf(model, held, player, zoom, undefined)}
+      onKey={keysOf(model, manualRun, player, zoom, undefined)}
     />
   );
   const { Picture } = lens ?? {};
@@ -126,7 +129,7 @@ export function Running({
     ["table", words.table],
     ["states", words.states.label],
   ];
-  const tabbed = (
+  const tabPanel = (
     <>
       <div className={styles.record}>
         <Segments label={words.view} value={tab} options={tabs} onChange={onTab} />
@@ -135,12 +138,12 @@ export function Running({
       <Scrollable className={styles.tab} label={tabs.find(([id]) => id === tab)?.[1] ?? ""}>
         {tab === "actions" && (
           <ActionButtons
-            processes={named}
+            processes={processNames}
             faults={faults}
             buttons={buttons}
-            moment={now}
+            moment={unthrottledMoment}
             locale={locale}
-            over={over}
+            over={isOver}
             onDo={(action) => onDo(action, run.time)}
           />
         )}
@@ -148,7 +151,7 @@ export function Running({
         {tab === "table" && (
           <EventTable
             model={model}
-            run={held}
+            run={manualRun}
             locale={locale}
             lens={lens}
             focus={undefined}
@@ -175,7 +178,7 @@ export function Running({
             focusIsEnd
             compact
             until={reached}
-            onGo={held.moveTo}
+            onGo={manualRun.moveTo}
           />
         )}
       </Scrollable>
@@ -193,7 +196,7 @@ export function Running({
         <Button
           kind="primary"
           size="small"
-          data-go={player.playing || over ? undefined : "next"}
+          data-go={player.playing || isOver ? undefined : "next"}
           onClick={player.toggle}
         >
           <Icon of={player.playing ? Pause : Play} size={16} />{" "}
@@ -235,10 +238,10 @@ export function Running({
         </Button>
         <PaceChoice player={player} paces={paces} usual={speed} locale={locale} />
         <output className={styles.time} aria-live="off">
-          {over ? words.scenario.atEnd : words.scenario.time} {ms(Math.floor(run.time), locale)}
+          {isOver ? words.scenario.atEnd : words.scenario.time} {ms(Math.floor(run.time), locale)}
         </output>
       </div>
-      {tabsSlot && createPortal(tabbed, tabsSlot)}
+      {tabsSlot && createPortal(tabPanel, tabsSlot)}
       <Announcer
         model={model}
         at={run.at}

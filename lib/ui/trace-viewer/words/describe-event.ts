@@ -12,7 +12,9 @@ import { formatBriefly, ms } from "./format";
 import { nameFields, nameOf, nameProcess } from "./name-fields";
 import { tellState } from "./tell-state";
 
-/** What names a message where the lens does not: the field that says which kind it is, or the whole in short. */
+/**
+ * A message's label: the lens's, or else the field that names its kind, or else its shortened JSON.
+ */
 export function messageWord(
   message: Json | undefined,
   locale: Locale,
@@ -20,9 +22,9 @@ export function messageWord(
   room = 28,
 ): string {
   if (message === undefined || message === null) return eventMessages[locale].tell.message;
-  const said = lensWord(() => lens?.message?.(message, locale));
-  if (said !== undefined && said !== "")
-    return said.length > room ? `${said.slice(0, room - 1)}…` : said;
+  const lensText = askLens(() => lens?.message?.(message, locale));
+  if (lensText !== undefined && lensText !== "")
+    return lensText.length > room ? `${lensText.slice(0, room - 1)}…` : lensText;
   for (const name of ["type", "kind", "method", "op"]) {
     const value = field(message, name);
     if (typeof value === "string" && value !== "") return formatBriefly(value, room);
@@ -30,8 +32,10 @@ export function messageWord(
   return formatBriefly(message, room);
 }
 
-/** A lens reads what a student's code has sent; one that stumbles, or takes what it finds there for a text, says nothing. */
-function lensWord(ask: () => unknown): string | undefined {
+/**
+ * A lens reads data from a student's code. If it throws or returns no string, this is undefined.
+ */
+function askLens(ask: () => unknown): string | undefined {
   try {
     const word = ask();
     return typeof word === "string" ? word : undefined;
@@ -48,12 +52,12 @@ export function describeEvent(
   lens?: TraceLens,
   until = Infinity,
 ): string {
-  const told = sentence(model, index, locale, lens, until);
+  const text = buildSentence(model, index, locale, lens, until);
   // Chinese sentences set a name off with spaces, which is right for Latin names only.
-  return locale === "zh" ? told.replace(/(\p{sc=Han}) (?=\p{sc=Han})/gu, "$1") : told;
+  return locale === "zh" ? text.replace(/(\p{sc=Han}) (?=\p{sc=Han})/gu, "$1") : text;
 }
 
-function sentence(
+function buildSentence(
   model: TraceModel,
   index: number,
   locale: Locale,
@@ -63,9 +67,9 @@ function sentence(
   const words = eventMessages[locale].tell;
   const event = model.trace.events[index]!;
   const { detail, kind } = event;
-  const name = (process: string) => nameProcess(process, locale, lens);
-  const process = name(event.process);
-  const from = name(textField(detail, "from"));
+  const translateName = (process: string) => nameProcess(process, locale, lens);
+  const process = translateName(event.process);
+  const from = translateName(textField(detail, "from"));
   switch (kind) {
     case "start":
       return words.start(process);
@@ -76,18 +80,18 @@ function sentence(
     case "resume":
       return words.resume(process);
     case "crash":
-      return words.crash(process, count(field(detail, "unsynced")));
+      return words.crash(process, toCount(field(detail, "unsynced")));
     case "send":
       return (isAnswer(field(detail, "message")) ? words.answer : words.send)(
         process,
-        name(textField(detail, "to")),
+        translateName(textField(detail, "to")),
         messageWord(field(detail, "message"), locale, lens),
-        fate(model, index, locale, until),
+        describeFate(model, index, locale, until),
       );
     case "duplicate":
-      return words.duplicate(process, name(textField(detail, "to")));
+      return words.duplicate(process, translateName(textField(detail, "to")));
     case "deliver": {
-      const sent = source(model, index);
+      const sent = findSendIndex(model, index);
       const age = sent < 0 ? 0 : model.time[index]! - model.time[sent]!;
       return (isAnswer(sentMessage(model, sent)) ? words.deliverAnswer : words.deliver)(
         process,
@@ -97,7 +101,7 @@ function sentence(
       );
     }
     case "drop": {
-      const what = messageWord(sentMessage(model, source(model, index)), locale, lens);
+      const what = messageWord(sentMessage(model, findSendIndex(model, index)), locale, lens);
       const reason = field(detail, "reason");
       return (
         reason === "partition" ? words.partition : reason === "down" ? words.down : words.loss
@@ -106,7 +110,7 @@ function sentence(
     case "timer":
       return words.timer(process, textField(detail, "name"));
     case "sync":
-      return words.sync(process, count(field(detail, "keys")));
+      return words.sync(process, toCount(field(detail, "keys")));
     case "fault":
     case "heal": {
       const fault = faultOf(detail);
@@ -115,7 +119,7 @@ function sentence(
     case "state": {
       const before = stateBefore(model, index);
       return (
-        lensWord(() => lens?.state?.(event.process, detail, before, locale)) ??
+        askLens(() => lens?.state?.(event.process, detail, before, locale)) ??
         tellState(
           process,
           nameFields(detail, locale, lens),
@@ -126,8 +130,8 @@ function sentence(
     }
     case "log": {
       const fields = field(detail, "fields");
-      const said = `${textField(detail, "message")}${fields === undefined ? "" : ` ${formatBriefly(fields, 120)}`}`;
-      return (field(detail, "level") === "warn" ? words.warns : words.said)(process, said);
+      const logText = `${textField(detail, "message")}${fields === undefined ? "" : ` ${formatBriefly(fields, 120)}`}`;
+      return (field(detail, "level") === "warn" ? words.warns : words.said)(process, logText);
     }
     case "error": {
       const message = textField(detail, "message");
@@ -170,13 +174,13 @@ function stateBefore(model: TraceModel, index: number): Json | undefined {
 }
 
 /** Index of the sending of what was delivered or lost at an event; -1 if it is not in the trace. */
-function source(model: TraceModel, index: number): number {
+function findSendIndex(model: TraceModel, index: number): number {
   const arrow = model.arrowAt[index]!;
   return arrow < 0 ? -1 : model.arrows.from[arrow]!;
 }
 
-/** What becomes of a message, told with its sending. */
-function fate(model: TraceModel, send: number, locale: Locale, until: number): string {
+/** Says whether and when a message arrives, for the sentence about its sending. */
+function describeFate(model: TraceModel, send: number, locale: Locale, until: number): string {
   const { begin, from, to, end, size, copy } = model.arrows;
   const words = eventMessages[locale].tell;
   for (let arrow = bisectLeft(begin, send); arrow < size && begin[arrow] === send; arrow++) {
@@ -190,6 +194,6 @@ function fate(model: TraceModel, send: number, locale: Locale, until: number): s
   return "";
 }
 
-function count(value: Json | undefined): number {
+function toCount(value: Json | undefined): number {
   return typeof value === "number" ? value : 0;
 }

@@ -10,7 +10,7 @@ export function nameFields<State extends Json | undefined>(
   lens: TraceLens | undefined,
 ): State {
   const names = lens?.translations?.[locale];
-  return names ? (renamed(state, new Map(Object.entries(names))) as State) : state;
+  return names ? (renameKeys(state, new Map(Object.entries(names))) as State) : state;
 }
 
 /** What the lens calls an invariant or a process in the reader's language. */
@@ -24,10 +24,10 @@ export function nameProcess(process: string, locale: Locale, lens: TraceLens | u
   return process === "" ? traceMessages[locale].whole : nameOf(process, locale, lens);
 }
 
-function renamed(value: unknown, names: ReadonlyMap<string, string>): unknown {
+function renameKeys(value: unknown, names: ReadonlyMap<string, string>): unknown {
   if (typeof value !== "object" || value === null) return value;
-  if (Array.isArray(value)) return value.map((item) => renamed(item, names));
+  if (Array.isArray(value)) return value.map((item) => renameKeys(item, names));
   return Object.fromEntries(
-    Object.entries(value).map(([name, item]) => [names.get(name) ?? name, renamed(item, names)]),
+    Object.entries(value).map(([name, item]) => [names.get(name) ?? name, renameKeys(item, names)]),
   );
 }

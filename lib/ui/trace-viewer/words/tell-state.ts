@@ -4,9 +4,9 @@ import type { Json } from "@/lib/sim";
 import { objectOf } from "../read-json";
 import { formatBriefly } from "./format";
 
-/** Characters of a state that is told as a whole; of a longer one, what has changed. */
-const whole = 90;
-const room = 160;
+/** A state of up to this many characters is shown whole. A longer one shows only its changes. */
+const maxWholeLength = 90;
+const maxLength = 160;
 
 /** A process's new state as a sentence: as a whole where it is short, else what is different from before, with `…` for the rest. */
 export function tellState(
@@ -17,19 +17,24 @@ export function tellState(
 ): string {
   const words = eventMessages[locale].tell;
   if (state === null) return words.noState(process);
-  const all = formatBriefly(state, room);
-  const [now, then] = [objectOf(state), objectOf(before)];
-  if (all.length <= whole || now === undefined || then === undefined)
-    return words.state(process, all);
-  const changed = Object.entries(now).filter(([name, value]) => !same(value, then[name]));
-  const gone = Object.keys(then).filter((name) => !(name in now));
-  if (changed.length + gone.length === 0) return words.sameState(process);
-  const told = [
-    ...changed.map(([name, value]) => `${name}: ${tellField(value, then[name])}`),
-    ...gone.map((name) => `${name}: –`),
+  const wholeText = formatBriefly(state, maxLength);
+  const [fields, previousFields] = [objectOf(state), objectOf(before)];
+  if (wholeText.length <= maxWholeLength || fields === undefined || previousFields === undefined)
+    return words.state(process, wholeText);
+  const changed = Object.entries(fields).filter(
+    ([name, value]) => !isSameJson(value, previousFields[name]),
+  );
+  const removed = Object.keys(previousFields).filter((name) => !(name in fields));
+  if (changed.length + removed.length === 0) return words.sameState(process);
+  const changesText = [
+    ...changed.map(([name, value]) => `${name}: ${tellField(value, previousFields[name])}`),
+    ...removed.map((name) => `${name}: –`),
   ].join(", ");
-  const kept = Object.keys(now).length > changed.length;
-  return words.state(process, kept ? `{ … ${formatBriefly(told, room)} }` : all);
+  const hasUnchangedFields = Object.keys(fields).length > changed.length;
+  return words.state(
+    process,
+    hasUnchangedFields ? `{ … ${formatBriefly(changesText, maxLength)} }` : wholeText,
+  );
 }
 
 /** A field's value; of a list that has only grown, its new items. */
@@ -39,14 +44,14 @@ function tellField(value: Json | undefined, before: Json | undefined): string {
     Array.isArray(before) &&
     before.length > 0 &&
     value.length > before.length &&
-    same(value.slice(0, before.length), before);
-  if (grown) return `[… ${formatBriefly(value.slice(before.length), room).slice(1)}`;
+    isSameJson(value.slice(0, before.length), before);
+  if (grown) return `[… ${formatBriefly(value.slice(before.length), maxLength).slice(1)}`;
   // In a list a text keeps the quotes that it needs.
   return typeof value === "string"
-    ? formatBriefly([value], room).slice(1).replace(/\]$/, "")
-    : formatBriefly(value, room);
+    ? formatBriefly([value], maxLength).slice(1).replace(/\]$/, "")
+    : formatBriefly(value, maxLength);
 }
 
-function same(a: Json | undefined, b: Json | undefined): boolean {
+function isSameJson(a: Json | undefined, b: Json | undefined): boolean {
   return a === b || JSON.stringify(a) === JSON.stringify(b);
 }
