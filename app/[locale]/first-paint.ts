@@ -3,7 +3,8 @@ import { readerKey, trackKey } from "@/lib/progress/client/reader";
 import { accountNameId } from "@/lib/ui/shell/account-menu";
 import { themeScript } from "@/lib/ui/theme/theme";
 
-// Pages are the same for everybody. These scripts of theirs run before anything is drawn, so that nothing jumps afterwards.
+// Every visitor gets the same HTML. These inline scripts adapt it to the visitor before the first
+// paint, so that nothing jumps afterward. In them, `d` is the root element's dataset.
 
 /** Sets `s` to the session and `r` to the stored reader. A static site has no session, and its keys start with its folder, `p`. */
 const readReader = `const x=globalThis.reconcileStaticSite,f=x?new URL(x.root,location.href).pathname:"/",p=f==="/"?"":f+":",s=x?"":/(?:^|; )${readerCookieName}=([^;]+)/.exec(document.cookie)?.[1]??"";let r;try{r=JSON.parse(localStorage.getItem(p+"${readerKey}"))}catch{}`;
@@ -19,5 +20,5 @@ const markTrack = `const t=()=>{try{d.track=localStorage.getItem(p+"${trackKey}"
 
 export const headScript = `${themeScript}{const d=document.documentElement.dataset;${readReader}${markTrack}${markAccount}${markReturning}}`;
 
-/** After the account's menu, which does not know its name yet. */
+/** Fills in the account's name. It is placed right after the menu, which is rendered without it. */
 export const nameScript = `document.getElementById("${accountNameId}").textContent=document.documentElement.dataset.account??""`;

@@ -4,7 +4,10 @@ import { useLayoutEffect, type ReactNode } from "react";
 import { useViewer } from "@/lib/progress/client/use-reader";
 import { AccountMenu } from "@/lib/ui/shell/account-menu";
 
-/** The menu of whoever is signed in. The page is the same for everybody: until this runs, the scripts of `first-paint.ts` decide what is seen. */
+/**
+ * The signed-in user's menu. The page is the same for everybody, so until this runs, the scripts in
+ * `first-paint.ts` decide whether the menu is shown.
+ */
 export function Account({
   label,
   icon,

@@ -13,16 +13,16 @@ import { signInWith } from "./sign-in.client";
 interface Props {
   locale: Locale;
   providers: readonly { id: string; label: string }[];
-  /** Where to come back to. */
+  /** The page to return to after signing in. */
   next: string;
-  /** To be done first, such as asking that the sign-in be connected to this account. */
+  /** Runs before the sign-in, for example to link the provider to the current account. */
   before?: () => Promise<FormResult>;
 }
 
 export function ProviderButtons({ locale, providers, next, before }: Props) {
   const [state, setState] = useState<FormState & { id?: string }>({ kind: "idle" });
   useEffect(() => onPageRestored(() => setState({ kind: "idle" })), []);
-  const go = async (id: string) => {
+  const startSignIn = async (id: string) => {
     setState({ kind: "busy", id });
     const prepared = (await before?.()) ?? { ok: true };
     const outcome = prepared.ok ? await signInWith(id, next) : prepared;
@@ -42,7 +42,7 @@ export function ProviderButtons({ locale, providers, next, before }: Props) {
           key={id}
           busy={state.kind === "busy" && state.id === id}
           onClick={() => {
-            go(id).catch(() => setState({ kind: "refused", problem: "offline" }));
+            startSignIn(id).catch(() => setState({ kind: "refused", problem: "offline" }));
           }}
         >
           {label}

@@ -5,7 +5,7 @@ import { Component, useEffect, useLayoutEffect, useRef } from "react";
 import { markPlace } from "@/lib/ui/shell/reading-place";
 
 /** Where the author was in a text before the last refresh. */
-interface Before {
+interface SavedPlace {
   readonly path: string;
   readonly article: Element;
   readonly goBack: () => void;
@@ -17,15 +17,15 @@ interface Before {
  */
 export function ContentRefresh({ revision }: { revision: number }) {
   const router = useRouter();
-  const requested = useRef(revision);
-  const before = useRef<Before>(undefined);
+  const requestedRevision = useRef(revision);
+  const savedPlace = useRef<SavedPlace>(undefined);
   useEffect(() => {
     const changes = new EventSource("/api/dev/content");
     changes.addEventListener("revision", ({ data }) => {
-      if (Number(data) === requested.current) return;
-      requested.current = Number(data);
+      if (Number(data) === requestedRevision.current) return;
+      requestedRevision.current = Number(data);
       const article = document.querySelector("article");
-      if (article) before.current = { path: location.pathname, article, goBack: markPlace() };
+      if (article) savedPlace.current = { path: location.pathname, article, goBack: markPlace() };
       router.refresh();
     });
     return () => changes.close();
@@ -33,8 +33,8 @@ export function ContentRefresh({ revision }: { revision: number }) {
   // An error replaces the text with a short page. Its repair brings the author back to their place.
   useLayoutEffect(() => {
     const article = document.querySelector("article");
-    if (!article || !before.current) return;
-    const { path, article: earlier, goBack } = before.current;
+    if (!article || !savedPlace.current) return;
+    const { path, article: earlier, goBack } = savedPlace.current;
     if (path === location.pathname && article !== earlier) goBack();
   }, [revision]);
   return <KeepTextStill revision={revision} />;

@@ -21,7 +21,10 @@ interface LazyFigureProps {
   readonly children: ReactNode;
 }
 
-/** Loads an interactive figure when the reader comes within a screen of it. Until then, and where it fails, its words stand there. */
+/**
+ * Loads an interactive figure when the reader comes within a screen of it. Until then, and if
+ * loading fails, its text alternative is shown.
+ */
 export function LazyFigure({
   name,
   caption,

@@ -16,7 +16,7 @@ interface Props {
   readonly children: ReactNode;
 }
 
-/** An interactive figure, with its room kept free. */
+/** An interactive figure, with its height reserved until it loads. */
 export function TextFigure(props: Props) {
   const { figureText, figureLoading } = messages[props.locale].lesson.mdx;
   return (

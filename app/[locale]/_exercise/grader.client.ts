@@ -8,16 +8,16 @@ export interface ExerciseUrls extends Pick<BrowserGraderOptions, "bundleUrl" | "
   readonly labUrl: string;
 }
 
-let opened: Promise<BrowserGrader> | undefined;
+let sharedGrader: Promise<BrowserGrader> | undefined;
 let hasRun = false;
-let users = 0;
+let mountedExercises = 0;
 
 /** One grader serves all exercises of a page, because its compiler is slow to load. It ends with the last of them. */
 export function useSharedGrader(urls: ExerciseUrls): ExerciseGrader {
   useEffect(() => {
-    users++;
+    mountedExercises++;
     return () => {
-      if (--users === 0) close();
+      if (--mountedExercises === 0) close();
     };
   }, []);
   return {
@@ -34,8 +34,8 @@ export function useSharedGrader(urls: ExerciseUrls): ExerciseGrader {
 }
 
 function open(urls: ExerciseUrls): Promise<BrowserGrader> {
-  return (opened ??= load(urls).catch((error: unknown) => {
-    opened = undefined;
+  return (sharedGrader ??= load(urls).catch((error: unknown) => {
+    sharedGrader = undefined;
     throw error;
   }));
 }
@@ -47,8 +47,8 @@ async function load({ labUrl, ...urls }: ExerciseUrls): Promise<BrowserGrader> {
 }
 
 function close(): void {
-  void opened?.then((grader) => grader.dispose(), ignore);
-  opened = undefined;
+  void sharedGrader?.then((grader) => grader.dispose(), ignore);
+  sharedGrader = undefined;
   hasRun = false;
 }
 

@@ -7,7 +7,10 @@ import type { Door } from "@/lib/ui/home/doors";
 /** The lesson that shows the whole system. */
 export const tour = "kubectl-apply";
 
-/** The ways into a course. A door is left out if the course has nothing behind it. */
+/**
+ * A door is a card on the home page that leads into the course: to a lesson, a mission or a lab. It
+ * is left out if the course has none of that kind.
+ */
 export function doorsOf(course: Course, locale: Locale): Door[] {
   const text = messages[locale].doors;
   const lessons = readyLessons(course).filter(({ optional }) => !optional);

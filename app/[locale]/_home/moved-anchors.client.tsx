@@ -4,7 +4,7 @@ import { useEffect } from "react";
 import { siteUrl } from "@/lib/browser/site-url";
 
 /** The sections that released versions had on the home page. */
-const moved = /^(map|contents|tracks|(module|title|region)-.+)$/;
+const movedSectionId = /^(map|contents|tracks|(module|title|region)-.+)$/;
 
 interface Props {
   readonly to: string;
@@ -16,11 +16,11 @@ interface Props {
 export function MovedAnchors({ to, modules }: Props) {
   useEffect(() => {
     const follow = () => {
-      const old = location.hash.slice(1);
+      const fragment = location.hash.slice(1);
       // A module may have the id of an element on this page, such as the skip link's target.
-      if (document.getElementById(old)) return;
-      const id = modules.includes(old) ? `module-${old}` : old;
-      if (moved.test(id)) location.replace(`${siteUrl(to)}#${id}`);
+      if (document.getElementById(fragment)) return;
+      const id = modules.includes(fragment) ? `module-${fragment}` : fragment;
+      if (movedSectionId.test(id)) location.replace(`${siteUrl(to)}#${id}`);
     };
     follow();
     window.addEventListener("hashchange", follow);

@@ -9,7 +9,10 @@ import { listAssignedGoals } from "../classes/_parts/assigned-goals";
 import { listGoalSources } from "./lab-goals";
 import { studyPlan } from "./study-plan";
 
-/** All that asks the viewer for stages of a lab. Only their browser knows which track they follow. */
+/**
+ * Loads the sources of the viewer's goals in a lab: assignments, tracks and the default path. Only
+ * their browser knows which track they follow.
+ */
 export async function loadGoalSources(
   viewer: Viewer,
   lab: Pick<LabManifest, "id" | "groups">,

@@ -20,13 +20,13 @@ interface Props {
   compact?: boolean;
 }
 
-/** What the reader has done of a lesson. */
+/** Marks the reader's progress in a lesson and its labs. */
 export function LiveLessonMark({ lesson, ...rest }: Props) {
   const read = useReader().lessons.includes(lesson);
   return <Marks read={read} {...rest} />;
 }
 
-/** How far the reader is with a lab. */
+/** Marks the reader's progress in a lab. */
 export function LabMark({ locale, lab }: { locale: Locale; lab: MarkedLab }) {
   return <Marks locale={locale} labs={[lab]} read={false} />;
 }

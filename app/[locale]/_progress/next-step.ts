@@ -257,11 +257,11 @@ function nextOnRoute(
   const wanted = open.filter((step) => !isKnown(step));
   // A learner who has jumped ahead goes on from there, for as long as there are steps that they are ready for.
   const place = latest ? findPlace(latest, route, done) : 0;
-  const ahead = wanted.find((step) => {
+  const readyStep = wanted.find((step) => {
     const index = route.indexOf(step);
     return index === place || (index > place && needsOf(step, route).every(isKnown));
   });
-  return ahead ?? wanted[0] ?? open[0];
+  return readyStep ?? wanted[0] ?? open[0];
 }
 
 /** The path offers a lesson's missions between the stages of its lab, so the search begins at the lesson. */
@@ -273,24 +273,28 @@ function findPlaceOnTrack(latest: Step, route: readonly Step[], done: ReadonlySe
   const index = route.indexOf(latest);
   if (latest.kind !== "lab") return index;
   const isInLab = (step?: Step): boolean => step?.kind === "lab" && step.id === latest.id;
-  const before = earlier(latest, route).findLast((step) => !isInLab(step));
+  const before = listStepsBefore(latest, route).findLast((step) => !isInLab(step));
   if (!before) return 0;
   // A track may return to a lab. Stages that were finished ahead of time don't move the learner there.
-  const former = earlier(before, route).findLast((step) => isInLab(step) && done.has(step));
-  const isAheadOfTime = former && !done.has(before) && !isInLab(route[index + 1]);
-  if (isAheadOfTime) return findPlaceOnTrack(former, route, done);
+  const earlierStageInLab = listStepsBefore(before, route).findLast(
+    (step) => isInLab(step) && done.has(step),
+  );
+  const isAheadOfTime = earlierStageInLab && !done.has(before) && !isInLab(route[index + 1]);
+  if (isAheadOfTime) return findPlaceOnTrack(earlierStageInLab, route, done);
   return route.indexOf(before) + (before === lessonBefore(latest, route) ? 0 : 1);
 }
 
-const earlier = (step: Step, route: readonly Step[]) => route.slice(0, route.indexOf(step));
+const listStepsBefore = (step: Step, route: readonly Step[]) => route.slice(0, route.indexOf(step));
 
 /** The lesson of a stage or mission, if the route has it before that step. */
 const lessonBefore = (step: Step, route: readonly Step[]) =>
-  earlier(step, route).find(({ kind, lesson }) => kind === "lesson" && lesson === step.lesson);
+  listStepsBefore(step, route).find(
+    ({ kind, lesson }) => kind === "lesson" && lesson === step.lesson,
+  );
 
 /** The earlier steps of the route that a step builds on directly. */
 function needsOf(step: Step, route: readonly Step[]): Step[] {
-  const before = earlier(step, route);
+  const before = listStepsBefore(step, route);
   const lessons = before.filter(({ kind }) => kind === "lesson");
   if (step.kind === "lesson")
     return lessons.filter(

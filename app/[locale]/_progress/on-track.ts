@@ -21,7 +21,7 @@ import { stepLink } from "./step-link";
 import { computeTrackStatus } from "./track-status";
 
 /** The lesson, lab, mission or exercise whose page is open. */
-type Here = Pick<StepReference, "kind" | "id">;
+type OpenPage = Pick<StepReference, "kind" | "id">;
 
 /** The steps of the chosen track. Each is a lesson, a mission, an exercise, or some stages of a lab. */
 function trackSteps(plan: StudyPlan, learner: Learner): Step[][] {
@@ -29,8 +29,8 @@ function trackSteps(plan: StudyPlan, learner: Learner): Step[][] {
   return steps.map((indexes) => stepsAt(plan, indexes));
 }
 
-const isAt = (parts: readonly Step[], here: Here): boolean =>
-  parts.some(({ kind, id }) => kind === here.kind && id === here.id);
+const isAt = (parts: readonly Step[], openPage: OpenPage): boolean =>
+  parts.some(({ kind, id }) => kind === openPage.kind && id === openPage.id);
 
 const areDone = (parts: readonly Step[], learner: Learner): boolean =>
   parts.every((part) => isDone(part, learner));
@@ -50,13 +50,14 @@ function linkToEnd(plan: StudyPlan, learner: Learner): NextAction {
 export function trackEnding(
   plan: StudyPlan,
   learner: Learner,
-  here?: Here,
+  openPage?: OpenPage,
 ): NextAction | undefined {
   const track = chosenTrack(plan, learner);
   if (!track) return undefined;
   const { isFinished, firstLeft } = computeTrackStatus(plan, learner, learner.track);
   if (!isFinished) return undefined;
-  if (here && !trackSteps(plan, learner).some((parts) => isAt(parts, here))) return undefined;
+  if (openPage && !trackSteps(plan, learner).some((parts) => isAt(parts, openPage)))
+    return undefined;
   const { words } = plan;
   const main = linkToEnd(plan, learner);
   const toNew = firstLeft && {
@@ -71,11 +72,15 @@ export function trackEnding(
 }
 
 /** The next step or the track's ending. The last step leads to the ending, also if earlier steps are left. */
-export function nextAction(plan: StudyPlan, learner: Learner, here?: Here): NextAction | undefined {
-  const finished = trackEnding(plan, learner, here);
+export function nextAction(
+  plan: StudyPlan,
+  learner: Learner,
+  openPage?: OpenPage,
+): NextAction | undefined {
+  const finished = trackEnding(plan, learner, openPage);
   if (finished) return finished;
   const last = trackSteps(plan, learner).at(-1) ?? [];
-  if (here && isAt(last, here) && areDone(last, learner)) return linkToEnd(plan, learner);
+  if (openPage && isAt(last, openPage) && areDone(last, learner)) return linkToEnd(plan, learner);
   const link = stepLink(plan, nextStep(plan, learner));
   const ending = chosenTrack(plan, learner)?.ending;
   return link && link.href === ending?.href ? { ...link, label: ending.label } : link;

@@ -9,9 +9,9 @@ export function stepLink(
   wording?: "anotherMission" | "tryMission",
 ): StepLink | undefined {
   if (!step) return undefined;
-  const usual = step.isBegun ? words.finishReading : words.next[step.kind];
+  const defaultLabel = step.isBegun ? words.finishReading : words.next[step.kind];
   return {
     href: step.href,
-    label: fill(wording ? words[wording] : usual, { name: step.name }),
+    label: fill(wording ? words[wording] : defaultLabel, { name: step.name }),
   };
 }

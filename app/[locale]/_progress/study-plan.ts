@@ -32,8 +32,8 @@ export function planWithFormerSteps(course: Course, locale: Locale): StudyPlan {
 }
 
 function getPlans(course: Course, locale: Locale): Record<"plain" | "withFormerSteps", StudyPlan> {
-  const known = plans.get(course);
-  if (known?.plain.locale === locale) return known;
+  const cached = plans.get(course);
+  if (cached?.plain.locale === locale) return cached;
   const onTracks = course.tracks.flatMap(({ steps, formerSteps = [] }) => [
     ...steps,
     ...formerSteps.flat(),
@@ -45,9 +45,9 @@ function getPlans(course: Course, locale: Locale): Record<"plain" | "withFormerS
     words: messages[locale],
     lessons: lessons.map((lesson) => planLesson(lesson, locale, exercises)),
   };
-  const all = stepsOf(outline).map(({ key }) => key);
-  const route = (keys: readonly string[]) => keys.map((key) => all.indexOf(key));
-  const indexesOf = (step: StepReference) => route(stepKeysOf(step, lessons));
+  const allKeys = stepsOf(outline).map(({ key }) => key);
+  const toIndexes = (keys: readonly string[]) => keys.map((key) => allKeys.indexOf(key));
+  const indexesOf = (step: StepReference) => toIndexes(stepKeysOf(step, lessons));
   const planTrack = ({ title, steps, ending }: Track): PlanTrack => ({
     title,
     steps: steps.map(indexesOf),
@@ -57,7 +57,7 @@ function getPlans(course: Course, locale: Locale): Record<"plain" | "withFormerS
     ...planTrack(track),
     formerSteps: track.formerSteps?.map((steps) => steps.flatMap(indexesOf)) ?? [],
   });
-  const path = route(defaultPath(course));
+  const path = toIndexes(defaultPath(course));
   const planWith = (convert: (track: Track) => PlanTrack): StudyPlan => {
     const tracks = course.tracks.map((track) => [track.id, convert(track)]);
     return { ...outline, path, tracks: Object.fromEntries(tracks) };

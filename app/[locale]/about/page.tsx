@@ -19,7 +19,7 @@ export default async function AboutPage({ params }: LocaleProps) {
   const text = messages[locale].about;
   const course = await getCourse(locale);
   const { name, home } = course;
-  const { here, labs } = isStaticSite() ? staticSite[locale] : text;
+  const { here: aboutThisSite, labs } = isStaticSite() ? staticSite[locale] : text;
   const licence = await readFile(
     path.join(/* turbopackIgnore: true */ projectRoot(), "LICENSE"),
     "utf8",
@@ -29,7 +29,7 @@ export default async function AboutPage({ params }: LocaleProps) {
       <h1>{text.title}</h1>
       {name && home && <p>{home.lead}</p>}
       <p>{name ? fill(text.builtWith, { name }) : text.what}</p>
-      <p>{here}</p>
+      <p>{aboutThisSite}</p>
       {courseHas(course).labs && <p>{labs}</p>}
       <p>{text.trademark}</p>
       <h2>{text.licence}</h2>

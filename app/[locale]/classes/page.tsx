@@ -16,28 +16,28 @@ export const generateMetadata = createTitleMetadata((t) => t.title);
 
 export default async function ClassesPage(props: PageProps) {
   const { t, locale, viewer } = await openSignedIn(props);
-  const seats = await listMemberships(database(), viewer);
+  const memberships = await listMemberships(database(), viewer);
   const orphans = viewer.role === "admin" ? await listOrphans(database(), viewer) : [];
   const base = `/${locale}/classes`;
   return (
     <Page>
       <h1>{t.title}</h1>
       <SettingsSection id="yours" title={t.list.yours}>
-        {seats.length === 0 && <p>{t.list.none}</p>}
+        {memberships.length === 0 && <p>{t.list.none}</p>}
         <ul className={styles.list}>
-          {seats.map((seat) => (
-            <li key={seat.id}>
-              <Link href={`${base}/${seat.classId}`}>{seat.class.name}</Link>
+          {memberships.map((membership) => (
+            <li key={membership.id}>
+              <Link href={`${base}/${membership.classId}`}>{membership.class.name}</Link>
               <small>
-                {t.role[roleIn(seat)]}
-                {seat.class.archivedAt && ` · ${t.archived}`}
+                {t.role[roleIn(membership)]}
+                {membership.class.archivedAt && ` · ${t.archived}`}
               </small>
-              {seat.role === "assistant" && (
+              {membership.role === "assistant" && (
                 <ActionDialog
                   locale={locale}
-                  url={`/api/classes/${seat.classId}/leave`}
+                  url={`/api/classes/${membership.classId}/leave`}
                   label={t.student.leave}
-                  subject={seat.class.name}
+                  subject={membership.class.name}
                   description={grades[locale].left.staffText}
                   kind="danger"
                 />

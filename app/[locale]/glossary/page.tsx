@@ -14,26 +14,29 @@ export const generateMetadata = localizedMetadata((locale) => {
 export default async function GlossaryPage({ params }: LocaleProps) {
   const locale = await pageLocale(params);
   const text = messages[locale].site.glossary;
-  const other = (await getLanguages()).find((each) => each !== locale) ?? locale;
-  const [own, translated] = await Promise.all([getGlossary(locale), getGlossary(other)]);
+  const otherLocale = (await getLanguages()).find((each) => each !== locale) ?? locale;
+  const [entries, otherEntries] = await Promise.all([
+    getGlossary(locale),
+    getGlossary(otherLocale),
+  ]);
   const { compare } = new Intl.Collator(languageTag[locale]);
   return (
     <Page>
       <h1>{text.title}</h1>
       <p>{text.lead}</p>
       <dl className={styles.terms}>
-        {own
+        {entries
           .toSorted((a, b) => compare(a.term, b.term))
           .map(({ id, term, definition, explainedIn }) => {
             // A course of one's own inherits built-in terms that it may never use.
             if (!explainedIn) return null;
-            const counterpart = translated.find((each) => each.id === id)?.term ?? term;
+            const counterpart = otherEntries.find((each) => each.id === id)?.term ?? term;
             return (
               <div key={id} id={id}>
                 <dt>
                   {term}{" "}
                   {counterpart.toLowerCase() !== term.toLowerCase() && (
-                    <small lang={languageTag[other]}>{counterpart}</small>
+                    <small lang={languageTag[otherLocale]}>{counterpart}</small>
                   )}
                 </dt>
                 <dd>

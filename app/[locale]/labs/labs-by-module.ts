@@ -21,14 +21,14 @@ export function labsByModule(
   course: Pick<Course, "modules">,
   labs: readonly LabManifest[],
 ): ModuleOfLabs[] {
-  const belongs = labs.map((lab) => ({ lab, lessons: lessonsOf(course, lab.id) }));
+  const labsWithLessons = labs.map((lab) => ({ lab, lessons: lessonsOf(course, lab.id) }));
   return course.modules
     .map(({ id, title, lessons }) => ({
       id,
       title,
       labs: lessons.flatMap((lesson) =>
         lesson.labs.flatMap(({ id: lab }) =>
-          belongs.filter((one) => one.lab.id === lab && one.lessons[0] === lesson.id),
+          labsWithLessons.filter((one) => one.lab.id === lab && one.lessons[0] === lesson.id),
         ),
       ),
     }))

@@ -44,18 +44,20 @@ export default async function LabsPage({ params }: LocaleProps) {
     const split = milestoneMinutes(lab);
     return split ? fill(words.split, split) : fill(words.minutes, { minutes: lab.minutes });
   };
-  const practice = labsOf(readyLessons(course)).flatMap(({ id, isPractice }) =>
+  const practiceLabIds = labsOf(readyLessons(course)).flatMap(({ id, isPractice }) =>
     isPractice ? id : [],
   );
   const cluster = clusterListing(locale);
-  const last = course.modules.find(({ lessons }) =>
+  const clusterModule = course.modules.find(({ lessons }) =>
     lessons.some(({ id }) => id === cluster.lesson),
   );
   return (
     <Page>
       <h1>{words.title}</h1>
       <p className={styles.lead}>{words.lead}</p>
-      {practice.length > 0 && <p className={styles.note}>{trackMessages[locale].aboutPractice}</p>}
+      {practiceLabIds.length > 0 && (
+        <p className={styles.note}>{trackMessages[locale].aboutPractice}</p>
+      )}
       {primer && (
         <p>
           <Link href={primer}>{words.primer}</Link>
@@ -72,7 +74,7 @@ export default async function LabsPage({ params }: LocaleProps) {
                 </h3>
                 <p>{lab.summary[locale]}</p>
                 <p className={styles.facts}>
-                  {practice.includes(lab.id) && (
+                  {practiceLabIds.includes(lab.id) && (
                     <strong>{trackMessages[locale].practice} · </strong>
                   )}
                   {minutesOf(lab)} · {words.tests(lab.tests.length)}{" "}
@@ -97,9 +99,9 @@ export default async function LabsPage({ params }: LocaleProps) {
           </ul>
         </section>
       ))}
-      {last && (
-        <section className={styles.module} aria-label={last.title}>
-          <h2>{last.title}</h2>
+      {clusterModule && (
+        <section className={styles.module} aria-label={clusterModule.title}>
+          <h2>{clusterModule.title}</h2>
           <ul className={styles.labs}>
             <li className={styles.lab}>
               <h3>

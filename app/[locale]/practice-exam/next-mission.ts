@@ -10,8 +10,9 @@ export function missionAfter(
   missions: readonly Suggestion[],
 ): Suggestion | undefined {
   const share = score / maximum;
-  const wanted = share >= 0.85 ? 2 : share >= 0.5 ? 1 : 0;
+  // An index into `difficulties`. A better score calls for a harder mission.
+  const wantedLevel = share >= 0.85 ? 2 : share >= 0.5 ? 1 : 0;
   const distance = ({ difficulty }: Suggestion) =>
-    Math.abs(difficulties.indexOf(difficulty) - wanted);
+    Math.abs(difficulties.indexOf(difficulty) - wantedLevel);
   return missions.toSorted((a, b) => distance(a) - distance(b))[0];
 }

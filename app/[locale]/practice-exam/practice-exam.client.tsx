@@ -35,7 +35,7 @@ interface Props {
 
 export function PracticeExam({ locale, pool, setup, suggestions }: Props) {
   const { title } = examWords[locale].practice;
-  const [given] = useState(() => {
+  const [stableProps] = useState(() => {
     const services = createServices(setup.urls);
     const server = new PracticeServer({
       title,
@@ -69,7 +69,7 @@ export function PracticeExam({ locale, pool, setup, suggestions }: Props) {
   }
   return (
     <WhyLinks urls={setup.urls} locale={locale}>
-      <ExamPage {...given} {...{ locale, title, back, afterResults }} isPractice />
+      <ExamPage {...stableProps} {...{ locale, title, back, afterResults }} isPractice />
     </WhyLinks>
   );
 }

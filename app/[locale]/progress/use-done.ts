@@ -5,9 +5,9 @@ import { useReader } from "@/lib/progress/client/use-reader";
 import { useRestoreCount } from "@/lib/ui/loading/use-restore-count";
 import { countAnswers, type LearnerProgress, type ProgressModule } from "@/lib/ui/progress/done";
 
-type Here = Omit<LearnerProgress, "evidence"> & { readonly kept: boolean };
+type BrowserProgress = Omit<LearnerProgress, "evidence"> & { readonly kept: boolean };
 
-interface Known {
+interface MergedProgress {
   readonly done: LearnerProgress;
   /** Whether the browser refuses to store anything. */
   readonly isMemoryOnly: boolean;
@@ -17,26 +17,26 @@ interface Known {
 export function useDone(
   modules: readonly ProgressModule[],
   account: LearnerProgress | null,
-): Known {
+): MergedProgress {
   const { lessons: read, evidence } = useReader();
-  const [here, setHere] = useState<Here | null>(null);
+  const [inBrowser, setInBrowser] = useState<BrowserProgress | null>(null);
   const restoreCount = useRestoreCount();
   useEffect(() => {
-    let gone = false;
+    let isStale = false;
     const lessons = modules.flatMap((module) => module.lessons.map(({ id }) => id));
-    void doneHere(lessons).then((found) => gone || setHere(found));
+    void loadBrowserProgress(lessons).then((found) => isStale || setInBrowser(found));
     return () => {
-      gone = true;
+      isStale = true;
     };
   }, [modules, restoreCount]);
   return {
-    // The summary from the last page lights the map at once, while the records are being read.
-    done: together(account, { ...(here ?? { read, quizzes: {} }), evidence }),
-    isMemoryOnly: here?.kept === false,
+    // Until the records have been read, the map uses the summary that the last page stored.
+    done: mergeProgress(account, { ...(inBrowser ?? { read, quizzes: {} }), evidence }),
+    isMemoryOnly: inBrowser?.kept === false,
   };
 }
 
-async function doneHere(lessons: readonly string[]): Promise<Here> {
+async function loadBrowserProgress(lessons: readonly string[]): Promise<BrowserProgress> {
   const progress = await readerProgress();
   const [read, storage] = await Promise.all([progress.lessonsRead(), progress.storage()]);
   const answers = await Promise.all(
@@ -51,14 +51,17 @@ async function doneHere(lessons: readonly string[]): Promise<Here> {
   };
 }
 
-function together(account: LearnerProgress | null, here: LearnerProgress): LearnerProgress {
+function mergeProgress(
+  account: LearnerProgress | null,
+  inBrowser: LearnerProgress,
+): LearnerProgress {
   return {
-    read: [...(account?.read ?? []), ...here.read],
+    read: [...(account?.read ?? []), ...inBrowser.read],
     // The browser has the account's answers too, and newer ones.
-    quizzes: { ...account?.quizzes, ...here.quizzes },
+    quizzes: { ...account?.quizzes, ...inBrowser.quizzes },
     evidence: groupEvidence([
       ...Object.entries(account?.evidence ?? {}),
-      ...Object.entries(here.evidence),
+      ...Object.entries(inBrowser.evidence),
     ]),
   };
 }

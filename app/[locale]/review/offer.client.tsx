@@ -19,21 +19,21 @@ export function DailyReviewOffer({ locale }: { readonly locale: Locale }): React
   const [found, setFound] = useState<{ owner: string | undefined; card: ReactNode }>();
   useEffect(() => {
     let isCurrent = true;
-    function look(): void {
+    function updateOffer(): void {
       if (document.hidden) return;
       findOffer(locale).then(
         (card) => isCurrent && setFound({ owner, card }),
         () => undefined, // The home page works without the offer.
       );
     }
-    look();
+    updateOffer();
     // A phone keeps a tab open for days.
-    document.addEventListener("visibilitychange", look);
-    window.addEventListener("online", look);
+    document.addEventListener("visibilitychange", updateOffer);
+    window.addEventListener("online", updateOffer);
     return () => {
       isCurrent = false;
-      document.removeEventListener("visibilitychange", look);
-      window.removeEventListener("online", look);
+      document.removeEventListener("visibilitychange", updateOffer);
+      window.removeEventListener("online", updateOffer);
     };
   }, [locale, owner]);
   return found?.owner === owner ? found?.card : null;

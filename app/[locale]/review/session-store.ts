@@ -14,7 +14,7 @@ export interface SessionState {
 }
 
 /** "Next" waits this many ms for other devices' answers. */
-const syncPatience = 1_500;
+const syncTimeoutMs = 1_500;
 
 /** Leads a page through today's session. If another tab or device answers the item on screen, the page moves on. */
 export class SessionStore extends Store<SessionState> {
@@ -34,10 +34,10 @@ export class SessionStore extends Store<SessionState> {
     const stopped = new AbortController();
     const { signal } = stopped;
     const channel = (this.#channel = new BroadcastChannel(storageName("reconcile-review")));
-    const comeBack = () => document.hidden || void this.#refresh(true);
+    const onReturn = () => document.hidden || void this.#refresh(true);
     channel.addEventListener("message", () => void this.#refresh(false));
-    document.addEventListener("visibilitychange", comeBack, { signal });
-    window.addEventListener("focus", comeBack, { signal });
+    document.addEventListener("visibilitychange", onReturn, { signal });
+    window.addEventListener("focus", onReturn, { signal });
     void this.load();
     return () => {
       stopped.abort();
@@ -70,7 +70,7 @@ export class SessionStore extends Store<SessionState> {
 
   async next(): Promise<void> {
     await this.#saving;
-    await Promise.race([this.#syncing, new Promise((go) => setTimeout(go, syncPatience))]);
+    await Promise.race([this.#syncing, new Promise((go) => setTimeout(go, syncTimeoutMs))]);
     this.#set({ hasMoved: true });
     await this.load();
   }

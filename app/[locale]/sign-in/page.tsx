@@ -18,7 +18,10 @@ interface Props extends LocaleProps {
   searchParams: Promise<Record<string, string | string[] | undefined>>;
 }
 
-/** next-auth says where to lead back to with a whole address; only its path is of interest, and it is one of this site. */
+/**
+ * next-auth's `callbackUrl` is an absolute URL. Only its path and query are used, so the redirect
+ * stays on this site.
+ */
 function pathOf(address: string | string[] | undefined): string | undefined {
   if (typeof address !== "string" || !URL.canParse(address)) return undefined;
   const { pathname, search } = new URL(address);

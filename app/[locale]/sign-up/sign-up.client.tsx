@@ -16,7 +16,7 @@ export function SignUp({ locale, next }: { locale: Locale; next: string }) {
         const created = await send("POST", "/api/account", { ...account, locale });
         if (!created.ok) return created;
         const signedIn = await confirmSession().catch((): FormResult => ({ ok: true }));
-        // The account is there in any case; the sign-in page says what keeps its owner out.
+        // The account exists either way. If signing in failed, the sign-in page says why.
         if (signedIn.ok) goBack();
         else
           location.assign(

@@ -2,7 +2,9 @@ import { database } from "@/lib/db";
 import { getPasses, getProgress, listDrafts } from "@/lib/progress";
 import { query } from "@/lib/site/json-route";
 
-/** Who is asking and what they have done: all that a page which is the same for everybody has to learn of its reader. */
+/**
+ * The viewer and their progress. Pages are the same for everybody, so they fetch these from here.
+ */
 export const GET = query(async ({ viewer }) => {
   return {
     viewer: { id: viewer.id, name: viewer.name || viewer.email },

@@ -17,7 +17,7 @@ export default async function UsersPage(props: AdminProps) {
   const { locale, language, viewer, words, q, page } = await adminVisit(props);
   const text = words.users;
   const account = accountText(locale);
-  const here = `/${locale}/admin/users`;
+  const listPath = `/${locale}/admin/users`;
   const { items, more } = await findUsers(database(), viewer, q, page);
   return (
     <AdminPage locale={locale} current="users">
@@ -32,7 +32,7 @@ export default async function UsersPage(props: AdminProps) {
         items={items}
         empty={text.none}
         columns={{
-          [account.email]: ({ id, email }) => <Link href={`${here}/${id}`}>{email}</Link>,
+          [account.email]: ({ id, email }) => <Link href={`${listPath}/${id}`}>{email}</Link>,
           [account.name]: ({ name }) => name,
           [text.role]: ({ role }) => text.roles[role],
           [text.state]: ({ disabled }) =>
@@ -44,7 +44,7 @@ export default async function UsersPage(props: AdminProps) {
         locale={locale}
         page={page}
         more={more}
-        href={(to) => `${here}?q=${encodeURIComponent(q)}&page=${to}`}
+        href={(to) => `${listPath}?q=${encodeURIComponent(q)}&page=${to}`}
       />
       <SettingsSection id="add" title={text.add}>
         <p>{text.addLead}</p>

@@ -54,7 +54,7 @@ export function describeResult(
       t.work.stageCount(stageCount.passed, stageCount.total),
     attempts > 0 && t.work.tries(attempts),
   ];
-  const unscored: Partial<Record<Status, string>> = {
+  const textByStatus: Partial<Record<Status, string>> = {
     excused: grades[page.locale].table.excusedMark,
     review: "?",
     started: stageCount ? `${stageCount.passed}/${stageCount.total}` : "…",
@@ -63,7 +63,7 @@ export function describeResult(
     overdue: "✕",
     unavailable: "–",
   };
-  const text = scored ? String(Math.round(result.score * 10) / 10) : (unscored[status] ?? "✓");
+  const text = scored ? String(Math.round(result.score * 10) / 10) : (textByStatus[status] ?? "✓");
   const overridden = result.basis === "override";
   const marks = [
     overridden && "*",
@@ -93,7 +93,7 @@ export function Legend({
   const results = book.rows.flatMap((row) =>
     columns.flatMap((each) => findResult(row, each) ?? []),
   );
-  const has = (status: Status) => results.some((each) => each.status === status);
+  const hasStatus = (status: Status) => results.some((each) => each.status === status);
   const hasScore = (look: CellAppearance) =>
     results.some((each) => each.counts && chooseLook(each) === look);
   const hasTick = results.some((each) => each.status === "done" && !each.counts);
@@ -101,13 +101,13 @@ export function Legend({
     [hasScore("full"), "full", "10", table.full],
     [hasScore("partial"), "partial", "7", table.partial],
     [hasTick, "partial", "✓", table.notCounted],
-    [has("late"), "late", "8", t.status.late],
-    [has("overdue"), "overdue", "0", t.status.overdue],
-    [has("started"), "started", "2/5", table.started],
-    [has("review"), "review", "?", t.status.review],
-    [has("excused"), "excused", table.excusedMark, t.status.excused],
-    [has("open"), "open", "·", t.status.open],
-    [has("unavailable"), "unavailable", "–", t.status.unavailable],
+    [hasStatus("late"), "late", "8", t.status.late],
+    [hasStatus("overdue"), "overdue", "0", t.status.overdue],
+    [hasStatus("started"), "started", "2/5", table.started],
+    [hasStatus("review"), "review", "?", t.status.review],
+    [hasStatus("excused"), "excused", table.excusedMark, t.status.excused],
+    [hasStatus("open"), "open", "·", t.status.open],
+    [hasStatus("unavailable"), "unavailable", "–", t.status.unavailable],
     [results.some((each) => each.basis === "override"), "override", "9*", t.work.overridden],
     [results.some((each) => each.stuck), "open", "!", t.work.stuck],
     [results.some((each) => each.mostlyReference), "reference", "≈", t.work.mostlyReference],

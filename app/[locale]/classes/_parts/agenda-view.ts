@@ -8,7 +8,10 @@ import * as messages from "@/lib/i18n/messages/classes";
 import { getShownStatus, markOf } from "./marks";
 import { clockOf } from "./messages";
 
-/** An agenda in words, so that the home page needs no messages in its script. */
+/**
+ * Renders a student's agenda to texts on the server, so that the home page's script needs no
+ * messages.
+ */
 export function agendaView({ classes, work: all, unread }: Agenda, locale: Locale) {
   const t = messages[locale];
   const work = all.filter(({ assignment }) => isOpen(assignment, Date.now()));
@@ -18,7 +21,7 @@ export function agendaView({ classes, work: all, unread }: Agenda, locale: Local
     ...unfinished.filter(({ result }) => result.status === "overdue").slice(-3),
     ...unfinished.filter(({ result }) => result.status !== "overdue").slice(0, 5),
   ];
-  const perAttempt = new Map(
+  const unreadByPage = new Map(
     unread.map((each) => [`/${locale}/classes/${each.classId}${commentPath(each)}`, each]),
   );
   return {
@@ -27,7 +30,7 @@ export function agendaView({ classes, work: all, unread }: Agenda, locale: Local
       work.length > 0 ? t.agenda.progress(work.length - unfinished.length, work.length) : "",
     calendar: all.some(({ result }) => result.dueAt !== null) ? t.agenda.calendar : "",
     classes: classes.map(({ id, name }) => ({ name, href: `/${locale}/classes/${id}` })),
-    comments: [...perAttempt].map(([href, { id, author, isReply }]) => ({
+    comments: [...unreadByPage].map(([href, { id, author, isReply }]) => ({
       href: `${href}#${id}`,
       text: t.agenda[isReply ? "reply" : "comment"](author.name),
     })),

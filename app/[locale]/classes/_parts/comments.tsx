@@ -9,6 +9,9 @@ import { ActionDialog } from "./forms.client";
 import { MarkRead } from "./live.client";
 import type { ClassPage } from "./open-page";
 
+/**
+ * Whether the other side (students for the staff, and the reverse) has written an unread comment.
+ */
 export const hasUnread = ({ staff }: ClassPage, comments: readonly Comment[]): boolean =>
   comments.some(({ readAt, isByStudent }) => !readAt && isByStudent === staff);
 

@@ -9,17 +9,17 @@ import styles from "./classes.module.css";
 import type { Option } from "./options";
 import { DraftContext, useDraftField } from "./use-draft";
 
-interface KeptProps {
+interface DraftProps {
   value?: string;
   defaultValue?: undefined;
   onChange?: (event: { currentTarget: { value: string } }) => void;
 }
 
 /** The props that tie an uncontrolled field to its form's draft, if the form keeps one. */
-function useKept(
+function useDraftProps(
   name: string | undefined,
   control: { value?: unknown; defaultValue?: unknown; onChange?: unknown },
-): KeptProps {
+): DraftProps {
   const { key } = useContext(DraftContext);
   const [value, setValue] = useDraftField(name ?? "", String(control.defaultValue ?? ""));
   if (key === undefined || !name || control.value !== undefined || control.onChange) return {};
@@ -38,10 +38,10 @@ type InputProps = ComponentProps<typeof TextInput> & {
 };
 
 export function Input({ name, label, hint, note, ...control }: InputProps) {
-  const kept = useKept(name, control);
+  const draftProps = useDraftProps(name, control);
   return (
     <Field name={name} label={label} hint={hint} note={note}>
-      <TextInput autoComplete="off" {...control} {...kept} />
+      <TextInput autoComplete="off" {...control} {...draftProps} />
     </Field>
   );
 }
@@ -50,10 +50,10 @@ type NumberFieldProps = NumberInputProps &
   Pick<InputProps, "name" | "label" | "hint" | "note"> & { max: number };
 
 export function NumberField({ name, label, hint, note, ...control }: NumberFieldProps): ReactNode {
-  const kept = useKept(name, control);
+  const draftProps = useDraftProps(name, control);
   return (
     <Field name={name} label={label} hint={hint} note={note}>
-      <TextInput render={<NumberInput {...control} {...kept} />} />
+      <TextInput render={<NumberInput {...control} {...draftProps} />} />
     </Field>
   );
 }
@@ -100,13 +100,13 @@ interface ChoiceProps extends ComponentProps<"select"> {
 /** A native select: it copes with hundreds of options, and works before the script has loaded. */
 export function Choice({ label, options, ...select }: ChoiceProps) {
   const id = useId();
-  const kept = useKept(select.name, select);
+  const draftProps = useDraftProps(select.name, select);
   return (
     <div className={field.field}>
       <label htmlFor={id} className={field.label}>
         {label}
       </label>
-      <select id={id} className={field.control} {...select} {...kept}>
+      <select id={id} className={field.control} {...select} {...draftProps}>
         {options.map((option) => (
           <option key={option.value} value={option.value}>
             {option.label}

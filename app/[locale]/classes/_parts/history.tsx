@@ -29,7 +29,7 @@ export async function loadNamer({ scope, locale }: ClassPage): Promise<(stored: 
 }
 
 /** A whole term can be assigned at once, and one entry can change everybody's score. */
-const mostListed = 5;
+const maxListed = 5;
 
 /** An entry in a student's record has only that student's scores, and can be undone there. */
 export async function HistoryTable({
@@ -40,10 +40,10 @@ export async function HistoryTable({
   const { t, locale, time } = page;
   const words = messages[locale];
   const { adjust } = grades[locale];
-  const only = record
+  const scoreFilter = record
     ? { memberId: record.student.id }
     : { changeIds: changes.map(({ id }) => id) };
-  const scores = group(await listScoreChanges(page.scope, only), ({ changeId }) => changeId);
+  const scores = group(await listScoreChanges(page.scope, scoreFilter), ({ changeId }) => changeId);
   const nameOf = await loadNamer(page);
   return (
     <DataTable
@@ -53,9 +53,9 @@ export async function HistoryTable({
     >
       {changes.map((change) => {
         const { id, kind, values, member, titles, reason, author, createdAt } = change;
-        const listed = titles.slice(0, mostListed).map(nameOf);
-        const moved = scores.get(id) ?? [];
-        const shown = record ? moved : moved.slice(0, mostListed);
+        const listedTitles = titles.slice(0, maxListed).map(nameOf);
+        const changedScores = scores.get(id) ?? [];
+        const shownScores = record ? changedScores : changedScores.slice(0, maxListed);
         const reasons = new Set([reason, ...change.adjustments.map((each) => each.reason)]);
         const hasAuthor = kind !== "account-deleted" && !kind.startsWith("lms-");
         return (
@@ -73,25 +73,25 @@ export async function HistoryTable({
             <td className={styles.text}>
               {[
                 !record && member && page.nameOf({ id: change.memberId ?? "", name: member }),
-                ...listed,
+                ...listedTitles,
               ]
                 .filter(Boolean)
                 .join(" · ")}
-              {titles.length > mostListed && (
-                <small>{forms[locale].more(titles.length - mostListed)}</small>
+              {titles.length > maxListed && (
+                <small>{forms[locale].more(titles.length - maxListed)}</small>
               )}
             </td>
             <td>
-              {shown.map((score) => (
+              {shownScores.map((score) => (
                 <p key={score.id}>
                   {!record && !member && `${page.nameOf(score.member)} · `}
-                  {listed.join() !== nameOf(score.title) && `${nameOf(score.title)} · `}
+                  {listedTitles.join() !== nameOf(score.title) && `${nameOf(score.title)} · `}
                   <ScoreMove page={page} score={score} />
                 </p>
               ))}
-              {shown.length < moved.length && (
+              {shownScores.length < changedScores.length && (
                 <Link href={`${page.base}/history?entry=${id}`}>
-                  {words.allScores(moved.length)}
+                  {words.allScores(changedScores.length)}
                 </Link>
               )}
               {kind === "import-marks" && !record && (
@@ -105,7 +105,7 @@ export async function HistoryTable({
                   page={page}
                   adjustment={adjustment}
                   record={record}
-                  showsValue={moved.length === 0}
+                  showsValue={changedScores.length === 0}
                   showsTitle={titles.length === 0}
                 />
               ))}

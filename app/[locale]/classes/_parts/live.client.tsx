@@ -6,7 +6,7 @@ import type { Locale } from "@/lib/i18n/locales";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import { send } from "./forms.client";
 
-/** Refreshes the page for as long as it is part of it. */
+/** Shows a status line, and refreshes the page every 3 seconds while it is mounted. */
 export function Pending({ children }: { children: string }) {
   const router = useRouter();
   const [refreshing, startRefresh] = useTransition();
@@ -24,7 +24,7 @@ export function Pending({ children }: { children: string }) {
   );
 }
 
-/** If this fails, the comments simply stay unread. */
+/** Marks the page's comments as read. If the request fails, they simply stay unread. */
 export function MarkRead({
   locale,
   url,

@@ -26,7 +26,7 @@ export function getShownStatus(assignment: Assignment, { status }: Result): Stat
   return status === "overdue" && !hasScore(assignment) ? "open" : status;
 }
 
-/** What is special about a result, in words. */
+/** The notes on a result, such as an override, a hold or an extension. */
 export function flagsOf({ t, time }: ClassPage, result: Result): string[] {
   const flags = (["stuck", "extended", "regraded", "mostlyReference", "openedReference"] as const)
     // A make-up also moves the due date, but it has a flag of its own.

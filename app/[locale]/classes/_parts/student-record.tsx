@@ -36,7 +36,9 @@ interface Props {
   record: RecordData;
 }
 
-/** One page for the student and their instructors, so that students see what is seen of them. */
+/**
+ * A student's record. They see the same page as their instructors, so they know what is visible.
+ */
 export function StudentRecord({ page, record, notice }: Props & { notice?: ReactNode }) {
   const { t, locale, staff, time } = page;
   const { student, comments } = record;

@@ -26,8 +26,8 @@ export default async function ConnectPage(props: PageProps) {
       </Page>
     );
   const options = (await listMemberships(database(), viewer))
-    .filter((seat) => seat.role === "instructor" && !seat.class.archivedAt)
-    .map((seat) => ({ value: seat.classId, label: seat.class.name }));
+    .filter((membership) => membership.role === "instructor" && !membership.class.archivedAt)
+    .map((membership) => ({ value: membership.classId, label: membership.class.name }));
   const form = {
     locale,
     url: "/api/lti/connect",

@@ -16,14 +16,20 @@ interface Props {
 /** The lab's step on the reader's track. If a track has several steps in the lab, only the browser knows which one applies. */
 export function LabPosition({ positions, track, step }: Props): ReactNode {
   if (useHydrated()) {
-    const own = positions.filter((each) => each.track === track && each.number === step);
-    return <TrackPosition positions={own} isCompact />;
+    const currentPositions = positions.filter(
+      (each) => each.track === track && each.number === step,
+    );
+    return <TrackPosition positions={currentPositions} isCompact />;
   }
   const byTrack = [...new Set(positions.map((each) => each.track))].map((id) =>
     positions.filter((each) => each.track === id),
   );
-  const certain = byTrack.flatMap((some) => (some.length === 1 ? some : []));
-  const uncertain = byTrack.flatMap((some) => (some.length > 1 ? some.slice(-1) : []));
+  const certain = byTrack.flatMap((trackPositions) =>
+    trackPositions.length === 1 ? trackPositions : [],
+  );
+  const uncertain = byTrack.flatMap((trackPositions) =>
+    trackPositions.length > 1 ? trackPositions.slice(-1) : [],
+  );
   return (
     <>
       <TrackPosition positions={certain} isCompact />

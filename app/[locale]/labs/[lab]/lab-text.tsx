@@ -14,7 +14,7 @@ interface Props {
   readonly stages?: WorkspaceLab["groups"];
 }
 
-/** A text that stands beside the editor. */
+/** Renders a text that is shown beside the editor: the instructions, a hint or the lesson. */
 export function LabText({ text, locale, stages }: Props): ReactNode {
   return (
     <>

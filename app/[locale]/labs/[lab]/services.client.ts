@@ -36,8 +36,9 @@ interface Options {
 }
 
 /**
- * The workspace's services in this browser. What holds on to something (frames, channels, timers) is made when it is first
- * needed and ended by what `start` returns; after that it can be made anew, as React's strict mode asks for.
+ * The workspace's services in this browser. Those that hold resources (frames, channels, timers)
+ * are created on first use, and closed by the function that `start` returns. They can then be
+ * created again, as React's strict mode requires.
  */
 export function createServices({
   lab,
@@ -46,17 +47,17 @@ export function createServices({
   inCluster,
   locale,
 }: Options): WorkspaceServices & { start(): () => void } {
-  const running = once<BrowserGrader>(() => createBrowserGrader({ lab, ...grader }));
-  const drafts = once(() => readersDrafts(lab.id));
+  const lazyGrader = createLazy<BrowserGrader>(() => createBrowserGrader({ lab, ...grader }));
+  const drafts = createLazy(() => readersDrafts(lab.id));
   return {
     loadLens: () => lensOf(lab.id),
     runner: {
-      warm: () => running.get().warm(),
-      check: (files) => running.get().check(files),
-      run: (files, options) => running.get().run(files, options),
+      warm: () => lazyGrader.get().warm(),
+      check: (files) => lazyGrader.get().check(files),
+      run: (files, options) => lazyGrader.get().run(files, options),
     },
-    debugging: createDebugging(lab, grader, running.get),
-    drafts: throughout(drafts.get),
+    debugging: createDebugging(lab, grader, lazyGrader.get),
+    drafts: delegateDrafts(drafts.get),
     items: pageItems,
     runs: runsOf(lab),
     submissions: submissionsOf(lab),
@@ -67,27 +68,27 @@ export function createServices({
       noteReader({ askedAt: 0 });
       void exchangedRecords().catch(() => undefined);
       return () => {
-        running.end((it) => it.dispose());
+        lazyGrader.end((it) => it.dispose());
         drafts.end((it) => it.close());
       };
     },
   };
 }
 
-/** Something made at its first use, and anew at the first use after its end. */
-function once<T>(make: () => T): { get(): T; end(close: (it: T) => void): void } {
-  let made: { readonly it: T } | undefined;
+/** Creates a value on the first `get`, and again on the first `get` after `end`. */
+function createLazy<T>(make: () => T): { get(): T; end(close: (it: T) => void): void } {
+  let instance: { readonly it: T } | undefined;
   return {
-    get: () => (made ??= { it: make() }).it,
+    get: () => (instance ??= { it: make() }).it,
     end(close) {
-      if (made) close(made.it);
-      made = undefined;
+      if (instance) close(instance.it);
+      instance = undefined;
     },
   };
 }
 
-/** The drafts of `get` at each call: they are made anew after their end. */
-function throughout(get: () => Drafts): Drafts {
+/** Forwards each call to the current drafts, because those are recreated after they are closed. */
+function delegateDrafts(get: () => Drafts): Drafts {
   return {
     load: () => get().load(),
     save: (...edit) => get().save(...edit),

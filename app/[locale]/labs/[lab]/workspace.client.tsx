@@ -66,7 +66,7 @@ export function LabWorkspace({
   const step = nextStep(plan, learner);
   const isInThisLab = step?.kind === "lab" && step.id === lab.id;
   // The path's next step may be one for beginners. A lesson's last mission is its hardest.
-  const hardest = stepsOf(plan).findLast(
+  const hardestMission = stepsOf(plan).findLast(
     (one) =>
       one.kind === "mission" &&
       one.lesson.labs.some(({ id }) => id === lab.id) &&
@@ -79,10 +79,11 @@ export function LabWorkspace({
   const isPracticing =
     goals[0].kind === "lab" &&
     stepsOf(plan).some((one) => one.kind === "lab" && one.id === lab.id && !isDone(one, learner));
-  const onward = (isInThisLab || isPracticing) && !action?.finished ? undefined : action;
+  const nextOnRoute = (isInThisLab || isPracticing) && !action?.finished ? undefined : action;
   // The default path would lead a class's student to work that they were not given.
-  const next = reader.assignments && !trackStep ? linkToClass(reader.assignments, locale) : onward;
-  const afterScore = stepLink(plan, hardest, "tryMission") ?? next;
+  const next =
+    reader.assignments && !trackStep ? linkToClass(reader.assignments, locale) : nextOnRoute;
+  const afterScore = stepLink(plan, hardestMission, "tryMission") ?? next;
   useEffect(() => services.start(), [services]);
   return (
     <Workspace

@@ -23,7 +23,7 @@ export function AssignedClient({
   url,
   ...props
 }: AssignedPageProps & { readonly setup: ClusterSetup }) {
-  const [given] = useState(() => ({
+  const [stableProps] = useState(() => ({
     // A refresh of the page brings a new object, which would restart the cluster.
     mission: props.mission,
     services: createServices(setup.urls),
@@ -36,7 +36,7 @@ export function AssignedClient({
   useClassRoute(url, props.owner);
   return (
     <WhyLinks urls={setup.urls} locale={props.locale}>
-      <AssignedMissionPage {...props} {...given} />
+      <AssignedMissionPage {...props} {...stableProps} />
     </WhyLinks>
   );
 }

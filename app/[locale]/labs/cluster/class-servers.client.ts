@@ -5,39 +5,39 @@ import type { Text } from "@/lib/contract/text";
 import type { Locale } from "@/lib/i18n/locales";
 import { call } from "@/lib/progress/client/http";
 
-async function ask<T>(
+async function request<T>(
   locale: Locale,
   method: "GET" | "POST" | "PUT" | "DELETE",
   url: string,
   body?: object,
 ): Promise<Reply<T>> {
-  const answer = await call<T>((...args) => fetch(...args), method, url, body, {
+  const response = await call<T>((...args) => fetch(...args), method, url, body, {
     patienceMs: 30_000,
   });
-  if (answer.kind === "ok") return answer;
-  if (answer.kind === "offline") return "offline";
-  const { code = "", message }: { code?: string; message?: Text } = answer.body;
+  if (response.kind === "ok") return response;
+  if (response.kind === "offline") return "offline";
+  const { code = "", message }: { code?: string; message?: Text } = response.body;
   // Without a message, the response is from a proxy that can't reach the server.
   if (!message) return "offline";
-  const isTemporary = [401, 429].includes(answer.status) || answer.status >= 500;
+  const isTemporary = [401, 429].includes(response.status) || response.status >= 500;
   return { code, message: message[locale], isTemporary };
 }
 
 export function assignmentServer(url: string, locale: Locale): AssignmentServer {
   return {
-    standing: () => ask(locale, "GET", url),
-    start: (key) => ask(locale, "POST", url, { key }),
-    save: (run) => ask(locale, "PUT", url, run),
+    standing: () => request(locale, "GET", url),
+    start: (key) => request(locale, "POST", url, { key }),
+    save: (run) => request(locale, "PUT", url, run),
   };
 }
 
 export function examServer(url: string, locale: Locale): ExamServer {
   return {
-    standing: () => ask(locale, "GET", url),
-    start: (roomCode) => ask(locale, "POST", url, { roomCode }),
-    save: (work) => ask(locale, "PUT", url, work),
-    discard: () => ask(locale, "DELETE", url, {}),
-    results: () => ask(locale, "GET", `${url}/review`),
+    standing: () => request(locale, "GET", url),
+    start: (roomCode) => request(locale, "POST", url, { roomCode }),
+    save: (work) => request(locale, "PUT", url, work),
+    discard: () => request(locale, "DELETE", url, {}),
+    results: () => request(locale, "GET", `${url}/review`),
     task: (id) => assignmentServer(`${url}/tasks/${id}`, locale),
   };
 }

@@ -33,14 +33,14 @@ function useFormerWork({ formerPage, locale }: Pick<Props, "formerPage" | "local
 export function ExamClient({ setup, url, formerPage, ...props }: Props) {
   useClassRoute(url);
   const hasFormerWork = useFormerWork({ formerPage, locale: props.locale });
-  const [given] = useState(() => ({
+  const [stableProps] = useState(() => ({
     services: createServices(setup.urls),
     source: createSourceServices(setup.urls, setup.source, props.locale),
     server: examServer(url, props.locale),
   }));
   return (
     <WhyLinks urls={setup.urls} locale={props.locale}>
-      <ExamPage key={String(hasFormerWork)} {...props} {...given} />
+      <ExamPage key={String(hasFormerWork)} {...props} {...stableProps} />
     </WhyLinks>
   );
 }

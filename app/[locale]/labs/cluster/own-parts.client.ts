@@ -50,19 +50,19 @@ export async function ownParts(
 ): Promise<OwnParts> {
   const progress = await knownProgress().catch(() => null);
   const { evidence } = currentReader();
-  const wanted = labs.filter((lab) => evidenceOf(evidence, lab).length > 0);
-  const own: Record<string, CompileResult["modules"]> = {};
+  const startedLabs = labs.filter((lab) => evidenceOf(evidence, lab).length > 0);
+  const ownModules: Record<string, CompileResult["modules"]> = {};
   const sources: Record<string, SourceFiles> = {};
   const origins: Record<string, CodeOrigin> = {};
   const withoutCode = new Set<string>();
-  if (progress && wanted.length > 0) {
+  if (progress && startedLabs.length > 0) {
     const compiler = openWorker(urls.frame, urls.compiler);
-    const known = fetch(`${urls.assets}/labs.json`).then(
+    const labsById = fetch(`${urls.assets}/labs.json`).then(
       (response) => response.json() as Promise<Record<string, PartLab>>,
     );
     await Promise.allSettled(
-      wanted.map(async (id) => {
-        const lab = (await known)[id];
+      startedLabs.map(async (id) => {
+        const lab = (await labsById)[id];
         if (!lab) return;
         const { pass, done } = computeLabStatus({ id, stages: lab.groups }, evidence);
         const search = { progress, id, lab, urls, done, onTrack: trackStages?.[id] };
@@ -74,10 +74,10 @@ export async function ownParts(
           if (!files) continue;
           const result = await compiler.call<CompileResult>({ lab: { ...lab, rounds }, files });
           if (typeof result === "string" || !result.ok) continue;
-          own[id] = result.modules.filter(({ path }) =>
+          ownModules[id] = result.modules.filter(({ path }) =>
             finished ? finished.includes(path) : !(path in lab.starter),
           );
-          const texts = own[id].map(({ path }) => [path, files[path] ?? ""] as const);
+          const texts = ownModules[id].map(({ path }) => [path, files[path] ?? ""] as const);
           sources[id] = finished
             ? packPartialSolution({ own: finished, files })
             : Object.fromEntries(texts);
@@ -88,8 +88,8 @@ export async function ownParts(
     );
     compiler.close();
   }
-  const unavailable = wanted.filter((lab) => !(lab in own) && !withoutCode.has(lab));
-  return { own, files: sources, unavailable, origins };
+  const unavailable = startedLabs.filter((lab) => !(lab in ownModules) && !withoutCode.has(lab));
+  return { own: ownModules, files: sources, unavailable, origins };
 }
 
 interface Search {

@@ -21,16 +21,21 @@ export interface ClusterUrls extends SandboxUrls {
   readonly lessons: Readonly<Record<string, string>>;
 }
 
-async function verify(id: string, files: SourceFiles, report: (news: Verification) => void) {
+async function submitForVerification(
+  id: string,
+  files: SourceFiles,
+  report: (verification: Verification) => void,
+) {
   const lab = missionLab(id);
-  const hear = (news: Verification) => {
-    if (news.state === "graded") noteGrade(lab, news.report);
-    report(news);
+  const onUpdate = (verification: Verification) => {
+    if (verification.state === "graded") noteGrade(lab, verification.report);
+    report(verification);
   };
   const submissions = labSubmissions({ lab, labVersion: "", seed: 1 });
   const answer = await submissions.submit(files);
-  hear(answer);
-  if (answer.state === "queued" || answer.state === "running") submissions.watch(answer.id, hear);
+  onUpdate(answer);
+  if (answer.state === "queued" || answer.state === "running")
+    submissions.watch(answer.id, onUpdate);
 }
 
 /** @param options a mission has no partial solutions, because the server replays it with whole labs only */
@@ -52,6 +57,6 @@ export function createServices(
         .catch(() => undefined),
     isGuest: () => currentReader().viewer === null,
     isVerified: (id) => findMissionPass(id, currentReader().evidence) === "verified",
-    verify: (...args) => void verify(...args),
+    verify: (...args) => void submitForVerification(...args),
   };
 }

@@ -15,7 +15,7 @@ export function renderLabCards({
   locale,
   lesson,
   labs,
-  closing = false,
+  closing: isAtLessonEnd = false,
 }: {
   locale: Locale;
   lesson: string;
@@ -24,14 +24,14 @@ export function renderLabCards({
 }): { id: string; card: ReactNode }[] {
   const words = messages[locale].lesson.lab;
   const cluster = clusterListing(locale);
-  const heading = closing ? words.closing : words.heading;
+  const heading = isAtLessonEnd ? words.closing : words.heading;
   function minutesOf(
     lab: Pick<CourseLab, "minutes"> & Partial<Pick<CourseLab, "split" | "stages">>,
   ): string {
     if (lab.split) return fill(words.split, lab.split);
     const [first, ...later] = lab.stages ?? [];
     // Beside the lesson's first sentence, the length of a whole lab would put readers off.
-    return !closing && first && later.length > 0
+    return !isAtLessonEnd && first && later.length > 0
       ? fill(words.staged, { count: later.length + 1, minutes: first.minutes })
       : fill(words.minutes, { minutes: lab.minutes });
   }

@@ -14,7 +14,7 @@ export function LessonRead({
   minutes: number;
   strings: { mark: string; done: string; failed: string };
 }) {
-  // The quiz can mark the lesson too. A new store makes the mark look again.
+  // The quiz can mark the lesson too. A new store makes ReadMark check again.
   const isKnownAsRead = useReader().lessons.includes(lesson);
   const store = useMemo<ReadStore>(
     () => ({

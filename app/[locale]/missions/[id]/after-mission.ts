@@ -6,12 +6,13 @@ type Mission = Pick<CourseMission, "id" | "difficulty" | "needsCode">;
 
 /** The missions that are as hard as this one or one level harder, and need code only if it does. */
 export function fittingMissions(missions: readonly Mission[], id: string): string[] {
-  const own = missions.find((mission) => mission.id === id);
-  if (!own) return [];
-  const levels = difficulties.slice(difficulties.indexOf(own.difficulty)).slice(0, 2);
+  const current = missions.find((mission) => mission.id === id);
+  if (!current) return [];
+  const levels = difficulties.slice(difficulties.indexOf(current.difficulty)).slice(0, 2);
   return missions
     .filter(
-      ({ difficulty, needsCode }) => levels.includes(difficulty) && (own.needsCode || !needsCode),
+      ({ difficulty, needsCode }) =>
+        levels.includes(difficulty) && (current.needsCode || !needsCode),
     )
     .map((mission) => mission.id);
 }

@@ -29,7 +29,7 @@ interface Props {
 
 export function PracticeMission({ mission, setup, labs, plan, fitting, position }: Props) {
   const { locale } = plan;
-  const [given] = useState(() => ({
+  const [stableProps] = useState(() => ({
     services: createServices(setup.urls),
     source: createSourceServices(setup.urls, setup.source, locale),
     storage: attemptStorage(mission.id, openRecords),
@@ -42,13 +42,13 @@ export function PracticeMission({ mission, setup, labs, plan, fitting, position 
   );
   const next = { step, mission: stepLink(plan, another, "anotherMission") };
   const fragment = useRunFragment();
-  const { services, source } = given;
+  const { services, source } = stableProps;
   return (
     <WhyLinks urls={setup.urls} locale={locale}>
       {fragment ? (
         <SharedRunPage key={fragment} {...{ locale, fragment, services, source, mission, labs }} />
       ) : (
-        <MissionConsole {...given} {...{ locale, mission, labs, next, isFirst, position }} />
+        <MissionConsole {...stableProps} {...{ locale, mission, labs, next, isFirst, position }} />
       )}
     </WhyLinks>
   );

@@ -3,7 +3,7 @@ import * as z from "zod";
 import { linkCookie } from "@/lib/site/link-cookie";
 import { mutation } from "@/lib/site/json-route";
 
-/** For the next minutes a sign-in at another provider is connected to this account. */
+/** For the next five minutes, a sign-in with another provider is linked to this account. */
 export const POST = mutation(z.object({}), async ({ viewer }) => {
   (await cookies()).set(linkCookie, viewer.id, {
     httpOnly: true,

@@ -18,7 +18,7 @@ export const GET = query(async ({ viewer, request, param }) => {
   return json({ draft, tag, now: Date.now() }, 200, draft ? { etag: `"${draft.revision}"` } : {});
 });
 
-const save = z.object({
+const saveSchema = z.object({
   files: filesSchema,
   device: z.string().min(1).max(64),
   lineage: lineageSchema.optional(),
@@ -26,16 +26,20 @@ const save = z.object({
   why: z.enum(["edit", "reset", "conflict", "restore"]).optional(),
 });
 
-/** Saves on top of the revision that If-Match names ("0": none yet). 412 with the account's text when it has moved on. */
-export const PUT = mutation(save, async ({ viewer, request, body, param }) => {
+/**
+ * Saves the draft if its revision is still the one in If-Match ("0" for no draft yet). Otherwise it
+ * responds with 412 and the account's current draft.
+ */
+export const PUT = mutation(saveSchema, async ({ viewer, request, body, param }) => {
   const lab = await requireDraftId(param("lab"));
-  const base = /^"(\d{1,9})"$/.exec(request.headers.get("if-match") ?? "")?.[1];
-  if (base === undefined) throw new Problem("bad-request", { expected: 'If-Match: "<revision>"' });
+  const baseRevision = /^"(\d{1,9})"$/.exec(request.headers.get("if-match") ?? "")?.[1];
+  if (baseRevision === undefined)
+    throw new Problem("bad-request", { expected: 'If-Match: "<revision>"' });
   countHere(limits.draft, viewer.id);
   const { why, ...rest } = body;
   const saved = await saveDraft(database(), viewer, {
     lab,
-    base: Number(base),
+    base: Number(baseRevision),
     ...rest,
     browser: browserOf(request),
     ...(why && { why }),

@@ -9,6 +9,7 @@ import { DataTable } from "../../_parts/data-table";
 import type { ClassPage } from "../../_parts/open-page";
 import { paginate } from "../../_parts/pager";
 
+/** Cuts a text after 200 characters. */
 const excerpt = (text: string): string => text.replace(/^(.{200}).+$/su, "$1…");
 
 interface Props {

@@ -91,19 +91,19 @@ export default async function PeoplePage(props: PageProps<"id">) {
   );
 }
 
-function Heading({ page, of, title }: { page: ClassPage; of: Role; title: string }) {
+function Heading({ page, of: groupRole, title }: { page: ClassPage; of: Role; title: string }) {
   const { t } = page;
   return (
     <div className={styles.bar}>
       <h2>{title}</h2>
       {page.editable && (
         <ActionDialog
-          {...page.action("invite", { role: of })}
-          label={t.people.add[of]}
+          {...page.action("invite", { role: groupRole })}
+          label={t.people.add[groupRole]}
           description={t.people.addText}
           look={{ size: "small" }}
         >
-          <PersonFields page={page} of={of} />
+          <PersonFields page={page} of={groupRole} />
         </ActionDialog>
       )}
     </div>
@@ -112,7 +112,7 @@ function Heading({ page, of, title }: { page: ClassPage; of: Role; title: string
 
 function Members({
   page,
-  of,
+  of: groupRole,
   members,
   joinUrl,
 }: {
@@ -123,10 +123,10 @@ function Members({
 }) {
   const { t, editable } = page;
   const { left } = grades[page.locale];
-  const students = of === "student";
+  const students = groupRole === "student";
   return (
     <DataTable
-      label={t.people[`${of}s`]}
+      label={t.people[`${groupRole}s`]}
       head={[
         t.person.name,
         t.person.email,
@@ -190,7 +190,7 @@ function Members({
                 description={member.role === "student" ? t.people.editText : undefined}
                 submit={t.save}
               >
-                <PersonFields page={page} of={of} member={member} />
+                <PersonFields page={page} of={groupRole} member={member} />
               </ActionDialog>
               <ActionDialog
                 {...page.action("remove-member", { memberId: member.id })}
@@ -208,7 +208,15 @@ function Members({
   );
 }
 
-function PersonFields({ page: { t }, of, member }: { page: ClassPage; of: Role; member?: Member }) {
+function PersonFields({
+  page: { t },
+  of: groupRole,
+  member,
+}: {
+  page: ClassPage;
+  of: Role;
+  member?: Member;
+}) {
   return (
     <>
       <Input
@@ -225,7 +233,7 @@ function PersonFields({ page: { t }, of, member }: { page: ClassPage; of: Role; 
         note={t.optional}
         defaultValue={member?.email}
       />
-      {of === "student" &&
+      {groupRole === "student" &&
         (["studentNumber", "section"] as const).map((name) => (
           <Input
             key={name}

@@ -75,7 +75,7 @@ export function draftOf(
   const weekday = Number(settings.weekday);
   const periods = periodsOf({ start: settings.start, weeks, every, weekday });
   const followsSyllabus = topics.length === weeks;
-  const split = followsSyllabus
+  const periodByLesson = followsSyllabus
     ? lessons.map(([first]) => Math.floor(((first?.week ?? 1) - 1) / every))
     : spread(
         lessons.map((items) => totalsOf(items).minutes),
@@ -89,7 +89,7 @@ export function draftOf(
   const rows = lessons.flatMap((items, index) =>
     items.map((each): PlanRow => {
       const edit = edits[each.item];
-      const period = Math.min(edit?.period ?? split[index] ?? 0, periods.length - 1);
+      const period = Math.min(edit?.period ?? periodByLesson[index] ?? 0, periods.length - 1);
       return { ...each, points: each.points?.toString(), ...edit, period };
     }),
   );
@@ -105,13 +105,14 @@ export function draftOf(
 export function totalsOf(
   rows: readonly { minutes: number; points?: string | number; skipped?: boolean }[],
 ): { minutes: number; points: number } {
-  const kept = rows.filter(({ skipped }) => !skipped);
+  const included = rows.filter(({ skipped }) => !skipped);
   return {
-    minutes: kept.reduce((sum, { minutes }) => sum + minutes, 0),
-    points: kept.reduce((sum, { points }) => sum + Number(points ?? 0), 0),
+    minutes: included.reduce((sum, { minutes }) => sum + minutes, 0),
+    points: included.reduce((sum, { points }) => sum + Number(points ?? 0), 0),
   };
 }
 
+/** Rounds to a tenth of an hour. */
 export const toHours = (minutes: number): number => Math.round(minutes / 6) / 10;
 
 type NewAssignment = TermsFields & Record<"item" | "section", string>;

@@ -61,16 +61,28 @@ export function Planner(props: PlannerProps) {
   const t = messages[locale];
   const syllabusWords = syllabusMessages[locale];
   const hydrated = useHydrated();
-  const kept = useFormDraft(props.draftKey);
-  const [chosenIds, setChosenIds] = useDraftField<string[]>("modules", [], kept);
+  const storedDraft = useFormDraft(props.draftKey);
+  const [chosenIds, setChosenIds] = useDraftField<string[]>("modules", [], storedDraft);
   const chosen = new Set(chosenIds);
   const setChosen = (ids: ReadonlySet<string>) => setChosenIds([...ids]);
-  const [sourceId, setSourceId] = useDraftField<string>("source", "", kept);
-  const [uploaded, setUploaded] = useDraftField<PlanSyllabus | null>("uploaded", null, kept);
-  const [missions, setMissions] = useDraftField<boolean>("missions", false, kept);
-  const [reading, setReading] = useDraftField<boolean>("reading", false, kept);
-  const [edits, setEdits] = useDraftField<Record<string, RowEdit>>("edits", {}, kept);
-  const [dueDates, setDueDates] = useDraftField<Record<string, string>>("dueDates", {}, kept);
+  const [sourceId, setSourceId] = useDraftField<string>("source", "", storedDraft);
+  const [uploaded, setUploaded] = useDraftField<PlanSyllabus | null>("uploaded", null, storedDraft);
+  const [includesMissions, setIncludesMissions] = useDraftField<boolean>(
+    "missions",
+    false,
+    storedDraft,
+  );
+  const [includesReading, setIncludesReading] = useDraftField<boolean>(
+    "reading",
+    false,
+    storedDraft,
+  );
+  const [edits, setEdits] = useDraftField<Record<string, RowEdit>>("edits", {}, storedDraft);
+  const [dueDates, setDueDates] = useDraftField<Record<string, string>>(
+    "dueDates",
+    {},
+    storedDraft,
+  );
   const defaults: Settings = {
     start: props.start,
     weeks: "12",
@@ -83,7 +95,7 @@ export function Planner(props: PlannerProps) {
     withholdReference: "false",
     section: "",
   };
-  const [settings, setSettings] = useDraftField("settings", defaults, kept);
+  const [settings, setSettings] = useDraftField("settings", defaults, storedDraft);
 
   const { section } = settings;
   const assignedItems = assigned
@@ -93,7 +105,7 @@ export function Planner(props: PlannerProps) {
   const syllabus = syllabuses.find(({ id }) => id === sourceId);
   const source = syllabus ?? tracks.find(({ id }) => id === sourceId);
   const isWanted = ({ item, points }: PlanItem) =>
-    (reading || points !== undefined) && (source || missions || !isMission(item));
+    (includesReading || points !== undefined) && (source || includesMissions || !isMission(item));
   const selectWork = (all: PlanModule["lessons"]) =>
     leaveOutAssigned(all, assignedItems, assignable, locale)
       .map((items) => items.filter(isWanted))
@@ -106,29 +118,29 @@ export function Planner(props: PlannerProps) {
   const assignments = assignmentsOf(periods, settings);
   const { minutes, points } = totalsOf(periods.flatMap(({ rows }) => rows));
   const weeks = periods.at(-1)?.lastWeek ?? 1;
-  const unassignedReading = reading
+  const unassignedReading = includesReading
     ? 0
     : totalsOf(offered.flat().filter((each) => each.points === undefined)).minutes;
-  const idle = periods.filter(({ rows }) => rows.every(({ skipped }) => skipped));
+  const emptyPeriods = periods.filter(({ rows }) => rows.every(({ skipped }) => skipped));
   const summary = [
     t.summary(toHours(minutes), toHours(minutes / weeks), points),
     unassignedReading > 0 && t.moreReading(toHours(unassignedReading)),
-    idle.length > 0 && t.idle(idle.length, periods.length),
+    emptyPeriods.length > 0 && t.idle(emptyPeriods.length, periods.length),
     syllabus && syllabus.topics.length !== weeks && syllabusWords.spread(syllabus.topics.length),
   ];
   const moduleIds = modules.map(({ id }) => id);
 
   /** A syllabus brings its own weeks, reading and points, which earlier edits would hide. */
-  function follow({ id, topics }: PlanSyllabus): void {
+  function applySyllabus({ id, topics }: PlanSyllabus): void {
     setSourceId(id);
-    setReading(true);
+    setIncludesReading(true);
     setEdits({});
     setSettings({ ...settings, weeks: String(topics.length) });
   }
 
   function chooseSource(id: string): void {
     const next = syllabuses.find((each) => each.id === id);
-    if (next) follow(next);
+    if (next) applySyllabus(next);
     else setSourceId(id);
   }
 
@@ -136,7 +148,7 @@ export function Planner(props: PlannerProps) {
     <ActionForm
       locale={locale}
       url={props.url}
-      draft={kept}
+      draft={storedDraft}
       next={props.next}
       values={{ assignments }}
       submit={t.submit(assignments.length)}
@@ -167,7 +179,7 @@ export function Planner(props: PlannerProps) {
             assignable={assignable}
             onLoad={(loaded) => {
               setUploaded(loaded);
-              follow(loaded);
+              applySyllabus(loaded);
             }}
           />
           {!source && (
@@ -191,13 +203,13 @@ export function Planner(props: PlannerProps) {
                 ))}
               </div>
               {props.has.missions && (
-                <Checkbox checked={missions} onChange={setMissions}>
+                <Checkbox checked={includesMissions} onChange={setIncludesMissions}>
                   {t.missions}
                 </Checkbox>
               )}
             </>
           )}
-          <Checkbox checked={reading} onChange={setReading}>
+          <Checkbox checked={includesReading} onChange={setIncludesReading}>
             {t.lessons}
           </Checkbox>
         </fieldset>
@@ -218,7 +230,7 @@ export function Planner(props: PlannerProps) {
           locale={locale}
           periods={periods}
           onEdit={(item, edit) => setEdits({ ...edits, [item]: { ...edits[item], ...edit } })}
-          onDue={(usual, due) => setDueDates({ ...dueDates, [usual]: due })}
+          onDue={(defaultDue, due) => setDueDates({ ...dueDates, [defaultDue]: due })}
         />
       )}
       {assignments.length > 0 && (

@@ -19,7 +19,7 @@ interface Props {
 }
 
 /** Undefined if the browser cannot fetch the script. */
-const fileFormat = () => import("./syllabus-file").catch(() => undefined);
+const loadFileFormat = () => import("./syllabus-file").catch(() => undefined);
 
 export function SyllabusUpload({
   locale,
@@ -36,7 +36,7 @@ export function SyllabusUpload({
     const file = input.files?.[0];
     if (!file) return;
     latest.current = file;
-    const format = await fileFormat();
+    const format = await loadFileFormat();
     let result: PlanSyllabus | string = t.errors.offline;
     try {
       if (format) result = await format.loadSyllabus(file, assignable, locale);
@@ -120,7 +120,7 @@ export function SyllabusDownload({
   const [isOffline, setIsOffline] = useState(false);
 
   async function save(): Promise<void> {
-    const format = await fileFormat();
+    const format = await loadFileFormat();
     setIsOffline(!format);
     if (format) download("syllabus.yaml", format.formatSyllabus(syllabusOf(periods, assignable)));
   }

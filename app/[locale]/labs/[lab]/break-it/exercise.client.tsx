@@ -48,7 +48,7 @@ interface Props extends Pick<BreakItWorkspaceProps, "locale" | "grader" | "setup
   readonly children: ReactNode;
 }
 
-const own = "own";
+const ownBugValue = "own";
 
 const neverChanges = () => () => {};
 const bugInUrl = (): string | null => new URLSearchParams(location.search).get("bug");
@@ -57,8 +57,8 @@ function useStudent({ parent, locale }: Props, isOnTrack: boolean): Student {
   const { viewer, evidence } = useReader();
   const status = computeLabStatus(parent, evidence);
   // Outside a track, an assignment changes nothing about the offered bugs.
-  const asker = isOnTrack ? viewer?.id : undefined;
-  const { assignments } = useAssignments(breakItId(parent.id), locale, asker);
+  const assignmentViewerId = isOnTrack ? viewer?.id : undefined;
+  const { assignments } = useAssignments(breakItId(parent.id), locale, assignmentViewerId);
   const hasMilestone = parent.basics !== undefined && areFinished(status, parent.basics);
   return { status, isOnTrack, hasMilestone, isAssigned: assignments !== undefined };
 }
@@ -84,13 +84,14 @@ export function BreakItExercise(props: Props): ReactNode {
   const student = useStudent(props, isOnTrack);
   // The stored value names the reader who has agreed, because several may share a browser.
   const [stored] = useState(() => createStored(`reconcile.break-it.${parent.id}`, "", String));
-  const [agreed, agree] = useStored(stored);
-  const reader = viewer?.id ?? "guest";
+  const [agreedReader, agree] = useStored(stored);
+  const readerId = viewer?.id ?? "guest";
   const isReaderKnown = viewer !== undefined;
-  const hasStarted = isReaderKnown && (agreed === reader || passOf(parent.id) === "verified");
-  const linked = useSyncExternalStore(neverChanges, bugInUrl, () => null);
-  const [picked, pick] = useState<string>();
-  const chosen = props.bugs.find(({ number }) => String(number) === (picked ?? linked));
+  const hasStarted =
+    isReaderKnown && (agreedReader === readerId || passOf(parent.id) === "verified");
+  const linkedBug = useSyncExternalStore(neverChanges, bugInUrl, () => null);
+  const [pickedBug, pick] = useState<string>();
+  const chosen = props.bugs.find(({ number }) => String(number) === (pickedBug ?? linkedBug));
   const { bugs, hasOwn } = offerBugs(props.bugs, student, chosen);
   const url = chosen?.url ?? (hasOwn ? props.ownUrl : bugs[0]?.url);
   const [loaded, retry] = useFaultyVersion(hasStarted ? url : undefined);
@@ -102,7 +103,11 @@ export function BreakItExercise(props: Props): ReactNode {
 
   function choose(value: string): void {
     pick(value);
-    history.replaceState(history.state, "", value === own ? location.pathname : `?bug=${value}`);
+    history.replaceState(
+      history.state,
+      "",
+      value === ownBugValue ? location.pathname : `?bug=${value}`,
+    );
   }
 
   if (typeof loaded !== "object") {
@@ -111,7 +116,7 @@ export function BreakItExercise(props: Props): ReactNode {
       <StartPage
         {...{ locale, title, parent, positions, isOnTrack, next }}
         state={url === undefined ? "early" : (loaded ?? waiting)}
-        onStart={isReaderKnown ? () => agree(reader) : undefined}
+        onStart={isReaderKnown ? () => agree(readerId) : undefined}
         skipHref={trackStep && findSkipTarget(plan, learner, trackStep.number)}
         onRetry={retry}
       />
@@ -120,11 +125,11 @@ export function BreakItExercise(props: Props): ReactNode {
 
   const isExposed = (bug?: number) => passOf(breakItId(parent.id, bug)) !== undefined;
   const option = (name: string, bug?: number) => ({
-    value: String(bug ?? own),
+    value: String(bug ?? ownBugValue),
     label: isExposed(bug) ? words.bugs.exposed(name) : name,
   });
-  const left = bugs.filter(({ number }) => number !== loaded.bug && !isExposed(number));
-  const another = left.find(({ number }) => number > (loaded.bug ?? 0)) ?? left[0];
+  const unexposed = bugs.filter(({ number }) => number !== loaded.bug && !isExposed(number));
+  const another = unexposed.find(({ number }) => number > (loaded.bug ?? 0)) ?? unexposed[0];
   const { nextBug, others } = challenges[locale].breakIt;
   const nextSteps = (
     <>
@@ -159,12 +164,12 @@ export function BreakItExercise(props: Props): ReactNode {
     ...((viewer && hasOwn) || isOwn ? [option(words.bugs.own)] : []),
     ...bugs.map(({ number }) => option(words.bugs.numbered(number), number)),
   ];
-  const hidden = listHiddenFiles(props.stagesByFile, loaded, student);
+  const hiddenFiles = listHiddenFiles(props.stagesByFile, loaded, student);
   return (
     <main id={mainId} tabIndex={-1} className={labStyles.page}>
       <BreakItWorkspace
-        key={[loaded.lab.id, ...hidden].join()}
-        lab={removeFiles(loaded.lab, hidden)}
+        key={[loaded.lab.id, ...hiddenFiles].join()}
+        lab={removeFiles(loaded.lab, hiddenFiles)}
         parentId={parent.id}
         locale={locale}
         grader={props.grader}
@@ -177,7 +182,7 @@ export function BreakItExercise(props: Props): ReactNode {
         <Select
           label={words.bugs.label}
           options={options}
-          value={String(loaded.bug ?? own)}
+          value={String(loaded.bug ?? ownBugValue)}
           onValueChange={choose}
         />
         <p className={styles.note}>

@@ -68,7 +68,7 @@ function Card({
   );
 }
 
-/** By what they show. Anybody may ask for one, so none is drawn twice. */
+/** The images, keyed by their content. Anybody may request one, so none is drawn twice. */
 const images = new Map<string, Promise<ArrayBuffer>>();
 
 /** A PNG with the mission's title, or with its id if the title is not in Latin letters. */

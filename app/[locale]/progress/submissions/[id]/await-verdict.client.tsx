@@ -4,7 +4,7 @@ import { useRouter } from "next/navigation";
 import { useEffect, type ReactNode } from "react";
 import { watchSubmission } from "@/lib/progress/client/submissions";
 
-/** Stands where the report will be, and has the page shown anew when it is there, or when the server failed and will try again. */
+/** A placeholder for the report. It refreshes the page when grading ends or is delayed. */
 export function AwaitVerdict({ id, children }: { id: string; children: ReactNode }) {
   const router = useRouter();
   useEffect(

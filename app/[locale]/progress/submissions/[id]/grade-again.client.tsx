@@ -17,11 +17,13 @@ interface Props {
   problems: Readonly<Record<SubmissionProblem, string>>;
 }
 
-/** Hands the same files in again, after the server could not grade them, and shows the submission that they are then. */
+/**
+ * Submits the same files again after the server failed to grade them, and opens that submission.
+ */
 export function GradeAgain({ locale, lab, files, label, problems }: Props) {
   const router = useRouter();
   const [state, setState] = useState<"idle" | "sending" | SubmissionProblem>("idle");
-  async function again(): Promise<void> {
+  async function resubmit(): Promise<void> {
     setState("sending");
     const answer = await labSubmissions({ lab, labVersion: "", seed: 1 }).submit(files);
     if (answer.state === "refused") return setState(answer.problem);
@@ -31,7 +33,7 @@ export function GradeAgain({ locale, lab, files, label, problems }: Props) {
   }
   return (
     <>
-      <Button size="small" busy={state === "sending"} onClick={() => void again()}>
+      <Button size="small" busy={state === "sending"} onClick={() => void resubmit()}>
         {label}
       </Button>
       <span role="status">{state !== "idle" && state !== "sending" && problems[state]}</span>

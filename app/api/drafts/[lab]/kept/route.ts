@@ -6,19 +6,19 @@ import { mutation, json, query } from "@/lib/site/json-route";
 import { requireDraftId } from "@/lib/site/require-lab";
 import { browserOf } from "../../browser-of";
 
-/** Texts of the lab as they once were, newest first. */
+/** Lists the stored copies of the lab's earlier drafts, newest first. */
 export const GET = query(async ({ viewer, param }) => {
   return { kept: await listKept(database(), viewer, param("lab")) };
 });
 
-const keep = z.object({
+const copySchema = z.object({
   files: filesSchema,
   why: z.enum(["edit", "reset", "conflict", "merge", "restore"]),
   device: z.string().min(1).max(64),
 });
 
 /** Keeps a copy of a text that is about to be replaced. */
-export const POST = mutation(keep, async ({ viewer, request, body, param }) => {
+export const POST = mutation(copySchema, async ({ viewer, request, body, param }) => {
   const lab = await requireDraftId(param("lab"));
   countHere(limits.draft, viewer.id);
   await keepDraft(database(), viewer, { lab, ...body, browser: browserOf(request) });

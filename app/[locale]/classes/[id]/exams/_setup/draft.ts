@@ -56,8 +56,8 @@ export interface ExamFormState {
 }
 
 /** A question is worth less because it can be guessed. */
-const usualPoints: Record<TaskKind, string> = { mission: "40", question: "10" };
-const usualTaskCount = 4;
+const defaultPoints: Record<TaskKind, string> = { mission: "40", question: "10" };
+const defaultTaskCount = 4;
 
 /** The count while it is being typed, within the limits that the field enforces on saving. */
 export const countAsked = ({ count }: DraftTask): number =>
@@ -105,15 +105,15 @@ export function suitableEntries(modules: readonly ExamModule[], kind: TaskKind):
 
 export function newTask(kind: TaskKind, entries: readonly PoolEntry[]): DraftTask {
   const pool = entries.slice(0, examLimits.pool).map(({ id }) => id);
-  return { kind, points: usualPoints[kind], pool };
+  return { kind, points: defaultPoints[kind], pool };
 }
 
 /** Splits the entries into pools that don't overlap. Entries of similar length share a pool, so that the draw is fair. */
 function splitMissions(entries: readonly PoolEntry[], count: number): DraftTask[] {
   const sorted = entries.toSorted((a, b) => a.minutes - b.minutes);
-  const edge = (index: number) => Math.ceil((index * sorted.length) / count);
+  const poolStart = (index: number) => Math.ceil((index * sorted.length) / count);
   return Array.from({ length: count }, (_, index) =>
-    newTask("mission", sorted.slice(edge(index), edge(index + 1))),
+    newTask("mission", sorted.slice(poolStart(index), poolStart(index + 1))),
   );
 }
 
@@ -121,9 +121,9 @@ function splitMissions(entries: readonly PoolEntry[], count: number): DraftTask[
 export function proposeTasks(modules: readonly ExamModule[]): DraftTask[] {
   const missions = suitableEntries(modules, "mission");
   const questions = suitableEntries(modules, "question");
-  const wanted = Math.max(usualTaskCount / 2, usualTaskCount - questions.length);
+  const wanted = Math.max(defaultTaskCount / 2, defaultTaskCount - questions.length);
   const missionCount = Math.min(missions.length, wanted);
-  const questionCount = Math.min(questions.length, usualTaskCount - missionCount);
+  const questionCount = Math.min(questions.length, defaultTaskCount - missionCount);
   const tasks = splitMissions(missions, missionCount);
   if (questionCount > 0)
     tasks.push({ ...newTask("question", questions), count: String(questionCount) });
@@ -146,9 +146,11 @@ export function tasksWithoutDiagnosis(
   tasks: readonly DraftTask[],
   modules: readonly ExamModule[],
 ): number[] {
-  const plain = entriesOf(modules).filter((it) => it.kind === "mission" && !it.hasDiagnosis);
+  const missionsWithoutDiagnosis = entriesOf(modules).filter(
+    (it) => it.kind === "mission" && !it.hasDiagnosis,
+  );
   return expandTasks(tasks).flatMap((task, index) =>
-    plain.some((it) => isInPool(task, it)) ? index + 1 : [],
+    missionsWithoutDiagnosis.some((it) => isInPool(task, it)) ? index + 1 : [],
   );
 }
 

@@ -54,29 +54,31 @@ export function ExamForm(props: Props): ReactNode {
   const { setup, size } = messages[locale];
   const isNew = !initial.tasks;
   const hydrated = useHydrated();
-  const kept = useFormDraft(form.draftKey);
-  const [draft, setDraft] = useDraftField("exam", initial, kept);
+  const storedDraft = useFormDraft(form.draftKey);
+  const [draft, setDraft] = useDraftField("exam", initial, storedDraft);
   // The selected lessons follow the opening time until the instructor changes them or a task.
-  const [picked, setPicked] = useDraftField(
+  const [pickedLessons, setPickedLessons] = useDraftField(
     "lessons",
     initial.tasks && [...lessonsOf(initial.tasks, modules)],
-    kept,
+    storedDraft,
   );
-  const pick = (lessons: ReadonlySet<string>) => setPicked([...lessons]);
+  const pick = (lessons: ReadonlySet<string>) => setPickedLessons([...lessons]);
   const change = (part: Partial<ExamFormState>) => setDraft({ ...draft, ...part });
 
   const openings = draft.times.map(({ opens }) => opens).filter(Boolean);
-  const chosen = picked ? new Set(picked) : lessonsDueBy(modules, openings.toSorted()[0] ?? "");
-  const covered = narrowedTo(modules, chosen);
-  const tasks = draft.tasks ?? proposeTasks(covered);
-  const asked = expandTasks(tasks);
-  const points = asked.reduce((sum, task) => sum + Number(task.points), 0);
+  const coveredLessons = pickedLessons
+    ? new Set(pickedLessons)
+    : lessonsDueBy(modules, openings.toSorted()[0] ?? "");
+  const coveredModules = narrowedTo(modules, coveredLessons);
+  const tasks = draft.tasks ?? proposeTasks(coveredModules);
+  const askedTasks = expandTasks(tasks);
+  const points = askedTasks.reduce((sum, task) => sum + Number(task.points), 0);
   const minutes = longestDraw(tasks, modules);
   const undiagnosed = isLocked ? [] : tasksWithoutDiagnosis(tasks, modules);
 
   if (modules.length === 0 && isNew) return <Notice tone="info">{setup.noSources}</Notice>;
   return (
-    <ActionForm {...form} draft={kept} values={{ ...values, ...requestOf(draft, tasks) }}>
+    <ActionForm {...form} draft={storedDraft} values={{ ...values, ...requestOf(draft, tasks) }}>
       <div className={shared.sides}>
         <fieldset className={shared.group} disabled={!hydrated}>
           <legend>
@@ -117,7 +119,12 @@ export function ExamForm(props: Props): ReactNode {
             {isNew && entriesOf(modules).some(({ lastDue }) => lastDue) && (
               <p className={shared.note}>{setup.modulesHint}</p>
             )}
-            <ModuleList locale={locale} modules={modules} lessons={chosen} onChange={pick} />
+            <ModuleList
+              locale={locale}
+              modules={modules}
+              lessons={coveredLessons}
+              onChange={pick}
+            />
             {draft.tasks && <p className={shared.note}>{setup.editedHint}</p>}
           </fieldset>
         )}
@@ -129,17 +136,17 @@ export function ExamForm(props: Props): ReactNode {
           <p role="status" className={shared.lead}>
             {tasks.length === 0
               ? setup.empty
-              : `${size(asked.length, points)} · ${setup.duration(minutes)}`}
+              : `${size(askedTasks.length, points)} · ${setup.duration(minutes)}`}
           </p>
           <TaskList
             locale={locale}
             words={words}
             modules={modules}
-            covered={covered}
+            covered={coveredModules}
             tasks={tasks}
             isEdited={draft.tasks !== undefined}
             onChange={(edited) => {
-              pick(chosen);
+              pick(coveredLessons);
               change({ tasks: edited });
             }}
           />

@@ -23,13 +23,13 @@ export async function LineReview({ page, exam }: ExamProps): Promise<ReactNode> 
   const missions = await Promise.all(
     lines.map(async (each) => scope.examContent?.mission(each.mission)),
   );
-  const open = lines.filter(({ isAccepted }) => !isAccepted).length;
+  const unacceptedCount = lines.filter(({ isAccepted }) => !isAccepted).length;
   return (
     <details open={exam.isClosed} className={shared.block}>
-      <summary>{words.title(open)}</summary>
+      <summary>{words.title(unacceptedCount)}</summary>
       <p className={shared.note}>{words.note}</p>
       <DataTable
-        label={words.title(open)}
+        label={words.title(unacceptedCount)}
         head={[words.line, words.cause, students.title, t.actions]}
       >
         {lines.map((line, index) => {
@@ -48,7 +48,7 @@ export async function LineReview({ page, exam }: ExamProps): Promise<ReactNode> 
                 <small>{mission?.title[locale] ?? line.mission}</small>
               </td>
               <td className={styles.prose}>
-                {line.chosenBy.map(({ student, runId, isBeforeFix, line: own }) => (
+                {line.chosenBy.map(({ student, runId, isBeforeFix, line: studentLine }) => (
                   <div key={runId}>
                     <Link href={`${page.base}/attempts/${runId}`}>{page.nameOf(student)}</Link>
                     {!isBeforeFix && (
@@ -56,9 +56,9 @@ export async function LineReview({ page, exam }: ExamProps): Promise<ReactNode> 
                         {isBeforeFix === false ? words.notBeforeFix : words.timeUnknown}
                       </small>
                     )}
-                    {own !== line.line && (
+                    {studentLine !== line.line && (
                       <code className={styles.line} translate="no">
-                        {own}
+                        {studentLine}
                       </code>
                     )}
                   </div>

@@ -19,6 +19,7 @@ import { SourceWarnings } from "../../../_parts/source-warnings";
 
 type Row = Awaited<ReturnType<typeof getMissionOverview>>[number];
 
+/** Whether students can draw different versions of the mission. */
 const hasVariants = ({ causes, parameters }: Mission): boolean =>
   causes.length > 1 ||
   [parameters, ...causes.map((cause) => cause.parameters)]

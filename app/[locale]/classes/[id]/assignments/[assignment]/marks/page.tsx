@@ -37,18 +37,18 @@ export default async function MarksPage(props: PageProps<"id" | "assignment">) {
   const { t, locale, query, scope, base } = page;
   const words = marking[locale].sheet;
   const { adjust } = grades[locale];
-  const { column, rows: all } = await hideIfForbidden(getMarkingSheet(scope, id));
+  const { column, rows: allRows } = await hideIfForbidden(getMarkingSheet(scope, id));
   const path = `/${locale}${column.path}`;
-  const { student: only, section, q } = query;
-  const selected = all.filter(({ student }) =>
-    only
-      ? student.id === only
+  const { student: onlyStudentId, section, q } = query;
+  const selected = allRows.filter(({ student }) =>
+    onlyStudentId
+      ? student.id === onlyStudentId
       : matchesSearch(student, q) &&
         (!section || sectionKey(student.section) === sectionKey(section)),
   );
-  if (only && selected.length === 0) notFound();
+  if (onlyStudentId && selected.length === 0) notFound();
   const { rows, pager } = paginate(page, path, selected, undefined, pageSize);
-  const sections = sectionsOf(all.map(({ student }) => student)).map((value) => ({
+  const sections = sectionsOf(allRows.map(({ student }) => student)).map((value) => ({
     value,
     label: value,
   }));
@@ -56,8 +56,8 @@ export default async function MarksPage(props: PageProps<"id" | "assignment">) {
     <ClassFrame page={page} tab="assignments">
       <div className={styles.bar}>
         <h2>{column.title[locale]}</h2>
-        {only && <LinkButton href={path}>{words.showAll}</LinkButton>}
-        {!only && mayMark(page.me, column) && (
+        {onlyStudentId && <LinkButton href={path}>{words.showAll}</LinkButton>}
+        {!onlyStudentId && mayMark(page.me, column) && (
           <MarksImport
             locale={locale}
             classId={scope.classId}
@@ -66,9 +66,9 @@ export default async function MarksPage(props: PageProps<"id" | "assignment">) {
             excused={t.status.excused}
           />
         )}
-        {!only && <UndoImport page={page} which={{ assignmentId: column.id }} />}
+        {!onlyStudentId && <UndoImport page={page} which={{ assignmentId: column.id }} />}
       </div>
-      {!only && (
+      {!onlyStudentId && (
         <form key={withQuery(path, query)} role="search" action={path} className={styles.filters}>
           <Input
             name="q"

@@ -70,7 +70,7 @@ export function SheetRow({ column, student, state, onChange }: Props) {
   const statusId = useId();
   const saved = fieldsOf(rubric, cell);
   const fields = draft ?? saved;
-  const invalid = firstInvalid(rubric, fields);
+  const invalidIndex = firstInvalid(rubric, fields);
   const discard = () => onChange({ received: cell });
 
   function edit(change: Partial<Fields>): void {
@@ -87,10 +87,14 @@ export function SheetRow({ column, student, state, onChange }: Props) {
   async function sendDraft(): Promise<void> {
     if (!draft) return;
     if (isSame(draft, saved) && !isFromOtherRubric(rubric, cell)) return discard();
-    const missing = rubric[invalid];
-    if (missing) {
-      const reason = numberError(draft.scores[invalid] ?? "", rangeOf(missing.points), locale);
-      return onChange({ ...state, error: words.invalid(missing.name, reason) });
+    const invalidCriterion = rubric[invalidIndex];
+    if (invalidCriterion) {
+      const reason = numberError(
+        draft.scores[invalidIndex] ?? "",
+        rangeOf(invalidCriterion.points),
+        locale,
+      );
+      return onChange({ ...state, error: words.invalid(invalidCriterion.name, reason) });
     }
     // Enter also moves the focus, and the blur that follows must see that the row is being saved.
     flushSync(() => onChange({ received: cell, draft, isSaving: true }));
@@ -113,13 +117,13 @@ export function SheetRow({ column, student, state, onChange }: Props) {
 
   // Without the marker's decision, a row must not replace another person's score or use an old draft.
   const needsDecision = state.isConflict || state.isRestored;
-  const saveUnasked = useRef<() => void>(undefined);
+  const autoSave = useRef<() => void>(undefined);
   useEffect(() => {
-    saveUnasked.current = needsDecision ? undefined : () => void save();
+    autoSave.current = needsDecision ? undefined : () => void save();
   });
 
   useEffect(() => {
-    const saveNow = () => saveUnasked.current?.();
+    const saveNow = () => autoSave.current?.();
     if (error) window.addEventListener("online", saveNow);
     return () => window.removeEventListener("online", saveNow);
   }, [error]);
@@ -128,7 +132,7 @@ export function SheetRow({ column, student, state, onChange }: Props) {
   useEffect(() => {
     if (!hasDraft) return undefined;
     async function sendRow(): Promise<boolean> {
-      saveUnasked.current?.();
+      autoSave.current?.();
       await saving.current;
       // A row that has failed stays registered, so it still holds work.
       return true;
@@ -137,7 +141,7 @@ export function SheetRow({ column, student, state, onChange }: Props) {
   }, [hasDraft]);
 
   // The Back button removes the row without a blur. Saving has to wait until React has committed.
-  useEffect(() => () => queueMicrotask(() => saveUnasked.current?.()), []);
+  useEffect(() => () => queueMicrotask(() => autoSave.current?.()), []);
 
   function onKeyDown(event: KeyboardEvent<HTMLInputElement>): void {
     const row = event.currentTarget.closest("tr");
@@ -146,8 +150,8 @@ export function SheetRow({ column, student, state, onChange }: Props) {
     if (event.key !== "Enter") return;
     event.preventDefault();
     void save();
-    if (draft && invalid >= 0 && !isSame(draft, saved))
-      row.querySelectorAll("input")[invalid]?.focus();
+    if (draft && invalidIndex >= 0 && !isSame(draft, saved))
+      row.querySelectorAll("input")[invalidIndex]?.focus();
     else focusNeighbor(row, event.shiftKey ? -1 : 1);
   }
 
@@ -181,7 +185,7 @@ export function SheetRow({ column, student, state, onChange }: Props) {
               {...input}
               {...rangeOf(points)}
               aria-label={words.field(name, points, student.name)}
-              aria-invalid={error !== undefined && index === invalid}
+              aria-invalid={error !== undefined && index === invalidIndex}
               value={fields.scores[index]}
               onFocus={({ target }) => target.select()}
               onChange={({ target }) => edit({ scores: fields.scores.with(index, target.value) })}

@@ -35,10 +35,12 @@ export default async function RegradePage(props: PageProps<"id" | "assignment">)
   const page = await openClass(props, path);
   const { t, locale, base } = page;
   const { regrade } = insights[locale];
-  const { assignment, rows: all } = await hideIfForbidden(getRegrades(page.scope, assignmentId));
-  const having = (change: string) => all.filter((row) => row.change === change);
-  const [outdated, waiting] = [having("outdated").length, having("waiting").length];
-  const { rows, pager } = paginate(page, base + path, Object.keys(marks).flatMap(having));
+  const { assignment, rows: allRows } = await hideIfForbidden(
+    getRegrades(page.scope, assignmentId),
+  );
+  const listRowsWith = (change: string) => allRows.filter((row) => row.change === change);
+  const [outdated, waiting] = [listRowsWith("outdated").length, listRowsWith("waiting").length];
+  const { rows, pager } = paginate(page, base + path, Object.keys(marks).flatMap(listRowsWith));
   return (
     <ClassFrame page={page} tab="assignments">
       <h2>

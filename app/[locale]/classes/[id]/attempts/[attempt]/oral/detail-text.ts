@@ -7,8 +7,8 @@ import { formatBriefly } from "@/lib/ui/trace-viewer/words/format";
 const noise = new Set(["headers", "uid", "creationTimestamp"]);
 const httpFraming = new Set(["http", "id", "seq"]);
 
-/** In characters. */
-const room = { whole: 600, part: 40 };
+/** In characters: the length to aim for, and the least that a shortened part gets. */
+const maxLength = { whole: 600, part: 40 };
 
 /** The JSON in an HTTP body is shown as data. */
 export function detailText(detail: Json | undefined): string {
@@ -16,8 +16,8 @@ export function detailText(detail: Json | undefined): string {
   const value = withoutNoise(detail, 0);
   // An object with very many fields is too long even after each has been shortened.
   return formatBriefly(
-    typeof value === "string" ? value : fitted(value, room.whole),
-    2 * room.whole,
+    typeof value === "string" ? value : shortenToFit(value, maxLength.whole),
+    2 * maxLength.whole,
   );
 }
 
@@ -55,15 +55,15 @@ function withoutNoise(value: Json, depth: number): Json {
 const wholeText = (value: Json): string => formatBriefly([value], Infinity).slice(1, -1);
 
 /** Shortens the longest parts instead of the end, which is where an object has its status. */
-function fitted(value: Json, length: number): string {
+function shortenToFit(value: Json, length: number): string {
   const whole = wholeText(value);
-  if (whole.length <= Math.max(length, room.part)) return whole;
+  if (whole.length <= Math.max(length, maxLength.part)) return whole;
   if (typeof value !== "object" || value === null)
-    return formatBriefly(whole, Math.max(length, room.part));
-  if (length < room.part) return Array.isArray(value) ? "[…]" : "{…}";
+    return formatBriefly(whole, Math.max(length, maxLength.part));
+  if (length < maxLength.part) return Array.isArray(value) ? "[…]" : "{…}";
   if (Array.isArray(value)) {
-    const shown = value.slice(0, Math.floor(length / room.part));
-    const items = shown.map((item: Json) => fitted(item, length / shown.length - 2));
+    const shown = value.slice(0, Math.floor(length / maxLength.part));
+    const items = shown.map((item: Json) => shortenToFit(item, length / shown.length - 2));
     return `[${[...items, ...(shown.length < value.length ? ["…"] : [])].join(", ")}]`;
   }
   const fields = Object.entries(value).map(([key, item]) => ({
@@ -72,10 +72,10 @@ function fitted(value: Json, length: number): string {
     text: wholeText(item as Json),
   }));
   // Short fields come first, so that they leave the rest of their share to the long ones.
-  let left = length;
+  let remaining = length;
   for (const [index, each] of fields.toSorted((a, b) => a.text.length - b.text.length).entries()) {
-    each.text = fitted(each.item, left / (fields.length - index) - each.key.length - 4);
-    left -= each.text.length + each.key.length + 4;
+    each.text = shortenToFit(each.item, remaining / (fields.length - index) - each.key.length - 4);
+    remaining -= each.text.length + each.key.length + 4;
   }
   return `{ ${fields.map(({ key, text }) => `${key}: ${text}`).join(", ")} }`;
 }

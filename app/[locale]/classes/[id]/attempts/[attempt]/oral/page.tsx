@@ -35,6 +35,7 @@ export default async function OralCheckPage(props: PageProps<"id" | "attempt">) 
     findLab(attempt.lab),
     listMarkingLinks(scope, student.id),
   ]);
+  // `?set=` numbers the set of questions, from 1. Another number draws another set.
   const draw = /^[1-9]\d{0,5}$/.test(query.set ?? "") ? Number(query.set) : 1;
   const examined = work.filter((each) => listExaminedStages(attempt, [each]).length > 0);
   const subject = examined.length === 1 ? examined[0]?.assignment : lab;
