@@ -79,7 +79,8 @@ function optionOf({ options }: FieldDescriptorProto, number: number): BinaryRead
 }
 
 const [kubeconfig, program] = process.argv.slice(2);
-if (!kubeconfig || !program) throw new Error("usage: record-types.ts KUBECONFIG KUBE-APISERVER");
+if (!kubeconfig || !program)
+  throw new Error("usage: record-kubernetes-types.ts KUBECONFIG KUBE-APISERVER");
 const published = publishedSchemas(kubeconfig);
 const messages = embeddedMessages(readFileSync(program));
 

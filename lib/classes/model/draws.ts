@@ -67,7 +67,7 @@ export function findDraw(db: Queryable, key: DrawKey, sittingId: string | null =
  * Copies the fields of a mission that decide whether an attempt is complete. A draw stores this
  * copy, so that a later edit of the mission cannot change the student's score.
  *
- * An exam that also asks the student to name the cause of the fault uses `examJudging` instead.
+ * An exam that also asks the student to name the cause of the fault uses `getExamGradingRules` instead.
  */
 export const getPlainGradingRules = ({ traffic, goals, rules, review }: Mission): GradingRules => ({
   traffic,

@@ -69,7 +69,7 @@ export interface CourseLesson {
   /** Ids of the lessons that a reader should know first. */
   readonly assumes: readonly string[];
   readonly labs: readonly CourseLab[];
-  /** Absent if it has none. Try-its are not listed. */
+  /** The list leaves out try-its. */
   readonly missions: readonly CourseMission[];
 }
 

@@ -17,7 +17,6 @@ export async function withRetries(
       message: String(error),
       begun: false,
     }));
-    // Code that crashes its process would crash it again.
     if (outcome.type !== "broken" || left === 0) return outcome;
   }
 }

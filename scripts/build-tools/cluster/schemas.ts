@@ -31,7 +31,7 @@ function addDescriptions(models: string, name: string, schema: Schema): Schema {
   };
 }
 
-/** The schemas of all built-in kinds. record-types.ts generates the file that they come from. */
+/** The schemas of all built-in kinds. record-kubernetes-types.ts generates the file that they come from. */
 export function readSchemas(root: string): Schemas {
   const models = path.join(root, "node_modules/@kubernetes/client-node/dist/gen/models");
   const file = path.join(root, "cluster/kubernetes/apiserver/openapi/kubernetes-types.json");

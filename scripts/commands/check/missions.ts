@@ -12,7 +12,7 @@ import { PassedBefore } from "../../shared/checks/passed-before";
 import type { Tally } from "./tally";
 
 /** The code of the check. The cluster bundle's version covers the cluster and the runner. */
-const checkerSources = ["scripts/commands/mission", "cluster/session/player.ts"];
+const checkerSources = ["scripts/commands/check", "scripts/shared", "cluster/session/player.ts"];
 
 /** @throws BuildFailed */
 export async function checkMissions(

@@ -37,6 +37,12 @@ test("a lab that passed need not run again until it changes, or what all labs st
   expect(passed()).toEqual([undefined, undefined]);
 });
 
+test("a change to the code that commands share invalidates the labs' passes", () => {
+  check();
+  write("scripts/shared/stage-size/minutes.ts");
+  expect(passed()).toEqual([undefined, undefined]);
+});
+
 test("a change to the cluster leaves the labs' passes valid", () => {
   check();
   write("cluster/kubernetes/controllers/job-controller.ts");

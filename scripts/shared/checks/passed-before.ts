@@ -29,9 +29,9 @@ const sharedInputs = [
   "scripts/build-tools/api-types.ts",
   "scripts/build-tools/known-mistakes.ts",
   "scripts/commands/check",
-  "scripts/commands/check/main.ts",
   "scripts/commands/generate",
   "scripts/commands/mutate",
+  "scripts/shared",
 ];
 
 /** Labs or missions. */
