@@ -24,7 +24,10 @@ export interface Player {
   readonly setPace: (pace: PlaybackSpeed) => void;
 }
 
-/** Plays a run from where the reader is to its end (a virtual time); at the end it starts over. */
+/**
+ * Plays a run from where the reader is to its `end` (a virtual time), and stops there. If the reader
+ * is already at the end, playing starts from the beginning.
+ */
 export function usePlayer(
   model: TraceModel,
   run: RunView,

@@ -19,8 +19,8 @@ const figureHeightsFile = "labs/figure-room.json";
 /** Matches `export const views = { … };`. The groups are the text up to the brace, and the entries. */
 const viewList = /(export const views\b[^=]*= \{)([^]*?)\};\r?$/m;
 /**
- * The platform and the course may both have these files, which are merged. Other files of the course
- * may only replace built-in texts.
+ * The platform and the course may both have these files, which are merged. Any other name clash is
+ * an error, unless the course's file replaces a built-in text.
  */
 const mergedFiles = [manifestFile, glossaryFile, figuresFile, figureHeightsFile];
 /** The preview combines the course after every edit, and writing YAML is slow. */

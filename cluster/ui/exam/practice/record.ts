@@ -47,7 +47,10 @@ export function withAnswers(
   return latest;
 }
 
-/** Merges two versions of a sitting. The earlier end counts, and the later version of each answer and run. */
+/**
+ * Merges two versions of a sitting. The earlier end counts, and the later version of each answer and
+ * run, except that a finished run in `one` stays.
+ */
 function mergeSittings(one: PracticeSitting, other: PracticeSitting): PracticeSitting {
   const runs = { ...one.runs };
   for (const [id, added] of Object.entries(other.runs))

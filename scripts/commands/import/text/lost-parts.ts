@@ -81,7 +81,7 @@ function findLostStyles({ file, format, text }: Source, styles: string): Unconve
   return style ? [findingAt(file, style, "style")] : [];
 }
 
-/** The CSS variables that the course's own pages define. */
+/** The CSS variables that the platform defines on every page. */
 const designToken = /^--(?:accent|line|(?:ink|surface|space)-\d+)$/;
 
 /** The CSS variables without a fallback that none of the page's files defines. */
