@@ -59,8 +59,11 @@ it("gives every track an ending", () => {
 it("tells the cluster which stages put a student's code into an ending", () => {
   const stages = listEndingStages(course.tracks);
   const stagesOn = (track: string) => journeys.find(({ id }) => id === track)!.stagesByLab;
-  expect(stages["leader-lease"]).toEqual(stagesOn("consensus").get("leader-lease"));
-  expect(stages.kubelet).toEqual(stagesOn("node").get("kubelet"));
+  expect(stages["leader-lease"]).toEqual([stagesOn("consensus").get("leader-lease")]);
+  expect(stages.kubelet).toEqual([stagesOn("node").get("kubelet")]);
+  // Two tracks take the informer to their endings, and finishing either one is enough.
+  const informers = ["five-components", "operators"].map((id) => stagesOn(id).get("informer"));
+  expect(stages.informer).toEqual(informers);
   // The first is on its track as a whole, and no ending runs the second.
   expect([stages.gpus, stages.preemption]).toEqual([undefined, undefined]);
 });

@@ -19,4 +19,5 @@ it("starts a new run to show or clear a compiler's error", () => {
   const broken = { ...none, errors: [{ lab: "cni", at: undefined, message: { en: "", zh: "" } }] };
   expect(haveDraftsChanged(undefined, broken)).toBe(true);
   expect(haveDraftsChanged(broken, none)).toBe(true);
+  expect(haveDraftsChanged(broken, broken)).toBe(false);
 });

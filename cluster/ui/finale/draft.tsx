@@ -26,8 +26,8 @@ export function withDrafts(finished: OwnParts, { own, files }: Drafts): OwnParts
 export function haveDraftsChanged(running: Drafts | undefined, drafts: Drafts): boolean {
   const { files = {}, errors = [] } = running ?? {};
   const labs = Object.keys({ ...files, ...drafts.files });
-  const hasErrors = errors.length + drafts.errors.length > 0;
-  return hasErrors || labs.some((lab) => !sameFiles(files[lab], drafts.files[lab]));
+  const haveErrorsChanged = JSON.stringify(errors) !== JSON.stringify(drafts.errors);
+  return haveErrorsChanged || labs.some((lab) => !sameFiles(files[lab], drafts.files[lab]));
 }
 
 interface ButtonProps {

@@ -1,8 +1,8 @@
 import { listFinaleLabs } from "@/lib/contract/finale";
 import type { Track, TrackEnding } from "@/lib/contract/track";
 
-/** By lab, the ids of the stages that a track takes. */
-export type TrackStages = Readonly<Record<string, readonly string[]>>;
+/** By lab, one list of stage ids for each track that takes a part of it. */
+export type TrackStages = Readonly<Record<string, readonly (readonly string[])[]>>;
 
 /** Returns the ids of the stages of each step that takes a part of a lab. */
 export function listTrackStages(track: Track | undefined, lab: string): string[][] {
@@ -13,10 +13,14 @@ export function listTrackStages(track: Track | undefined, lab: string): string[]
 
 /** Lists the stages of the labs whose code runs in a track's ending, if the track takes only a part of them. */
 export function listEndingStages(tracks: readonly Track[]): TrackStages {
-  const entries = tracks.flatMap((track) =>
-    listEndingLabs(track.ending).map((lab) => [lab, listTrackStages(track, lab).flat()] as const),
-  );
-  return Object.fromEntries(entries.filter(([, stages]) => stages.length > 0));
+  const byLab: Record<string, string[][]> = {};
+  for (const track of tracks) {
+    for (const lab of listEndingLabs(track.ending)) {
+      const stages = listTrackStages(track, lab).flat();
+      if (stages.length > 0) byLab[lab] = [...(byLab[lab] ?? []), stages];
+    }
+  }
+  return byLab;
 }
 
 function listEndingLabs(ending: TrackEnding | undefined): string[] {

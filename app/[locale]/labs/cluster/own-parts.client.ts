@@ -65,7 +65,7 @@ export async function ownParts(
         const lab = (await labsById)[id];
         if (!lab) return;
         const { pass, done } = computeLabStatus({ id, stages: lab.groups }, evidence);
-        const search = { progress, id, lab, urls, done, onTrack: trackStages?.[id] };
+        const search = { progress, id, lab, urls, done, onTracks: trackStages?.[id] ?? [] };
         let versions: FoundCode[] = [];
         if (pass) versions = await findWhole(search);
         else if (runsPartialSolutions) versions = await findPartialSolutions(search);
@@ -99,12 +99,12 @@ interface Search {
   readonly urls: ClusterUrls;
   /** The ids of the student's finished stages. */
   readonly done: readonly string[];
-  readonly onTrack: readonly string[] | undefined;
+  readonly onTracks: TrackStages[string];
 }
 
-/** Returns the finished files, or none before the student has done the milestone or the track's stages. */
-function listFinished({ lab, onTrack }: Search, done: readonly string[]): string[] {
-  const isTrackDone = onTrack?.every((stage) => done.includes(stage));
+/** Returns the finished files, or none before the student has done the milestone or a track's stages. */
+function listFinished({ lab, onTracks }: Search, done: readonly string[]): string[] {
+  const isTrackDone = onTracks.some((stages) => stages.every((stage) => done.includes(stage)));
   return isTrackDone ? finishedFiles(lab, done) : filesAfterMilestone(lab, done);
 }
 

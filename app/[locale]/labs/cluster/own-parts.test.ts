@@ -64,7 +64,7 @@ function storePartialSolution(...names: string[]) {
 }
 
 /** Where the running files come from, and their paths. */
-async function running(trackStages?: Record<string, string[]>) {
+async function running(trackStages?: Record<string, string[][]>) {
   const { files, origins, unavailable } = await ownParts(urls, ["queue"], {
     runsPartialSolutions: true,
     trackStages,
@@ -104,8 +104,8 @@ it.each([
 
 it("runs the files of a track's stages without a tested partial solution, also before the milestone", async () => {
   browser.reader.evidence = passesOf({ stages: ["queue/b"] });
-  expect(await running({ queue: ["b"] })).toEqual(["draft", "b.ts"]);
-  expect(await running({ queue: ["b", "c"] })).toEqual([undefined]);
+  expect(await running({ queue: [["b"]] })).toEqual(["draft", "b.ts"]);
+  expect(await running({ queue: [["b", "c"]] })).toEqual([undefined]);
 });
 
 it("runs no file that has a stub or is the starter", async () => {

@@ -38,7 +38,7 @@ export function OwnFinale({ urls, project, labs, ...page }: Props): ReactNode {
   const reader = useReader();
   const [services] = useState((): FinaleServices => {
     const ids = labs.map(({ id }) => id);
-    const trackStages = Object.fromEntries(labs.map(({ id, needed }) => [id, needed]));
+    const trackStages = Object.fromEntries(labs.map(({ id, needed }) => [id, [needed]]));
     return {
       openSandbox: () =>
         openWorker(urls.frame, `${urls.assets}/finale.js`, `${urls.assets}/kit.json`),
