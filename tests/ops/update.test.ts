@@ -24,14 +24,14 @@ import { fakeCheckout } from "@/tests/helpers/launcher";
 const steps = `
 import { cpSync } from "node:fs";
 import { runCompiler } from "./run-node";
-export const bundled = (file, ...args) => () =>
+export const createScriptRunner = (file, ...args) => () =>
   runCompiler(["scripts/build-tools/run-bundled.mjs", "scripts/build-tools/" + file, ...args], process.cwd());
 export const steps = [{
   name: "site", title: "site", after: [], reads: ["app"], makes: [".next/standalone/serve.mjs"],
   run: async () => cpSync("app", ".next/standalone", { recursive: true }),
 }, {
   name: "lessons", title: "lessons", after: [], reads: ["content"], makes: ["build/content"],
-  run: bundled("content.ts"),
+  run: createScriptRunner("content.ts"),
 }];
 export const devSteps = [];
 export const labsStep = () => {};
