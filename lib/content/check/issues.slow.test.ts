@@ -27,6 +27,7 @@ const warnings = [
   "markup-unsupported",
   "quiz-guessable",
   "text-unwritten",
+  "track-finished-early",
   "translation-missing",
   "translation-stale",
   "translation-unstamped",

@@ -104,12 +104,14 @@ tracks:
   - id: tour
     title: { en: Tour, zh: 速览 }
     audience: { en: Anyone, zh: 所有人 }
-    steps: [{ lesson: loop }, { lab: loop-lab }]
+    steps: [{ lesson: loop }, { lesson: loop }]
 formerTracks: [{ id: tour, steps: [{ lesson: loop }] }]
 `,
     ],
     at: `${course}:13`,
     says: /counts as finished/,
+    // The project has only one usable step, so the track repeats it.
+    also: ["id-duplicate"],
   },
   {
     code: "quiz-answer",
