@@ -12,6 +12,8 @@ export interface LabCardProps {
   readonly minutes: string;
   /** "The lab" */
   readonly heading: string;
+  /** Replaces the heading on the card. The region's name keeps the heading, which is unique on the page. */
+  readonly kind?: string | undefined;
   /** "Open the lab" */
   readonly open: string;
   /** What the reader has reached in it. */
@@ -19,11 +21,12 @@ export interface LabCardProps {
 }
 
 /** Leads from a lesson to its lab. */
-export function LabCard({ href, title, summary, minutes, heading, open, state }: LabCardProps) {
+export function LabCard(props: LabCardProps) {
+  const { href, title, summary, minutes, heading, kind = heading, open, state } = props;
   return (
     <section className={styles.card} aria-label={`${heading}: ${title}`}>
       <p className={styles.heading}>
-        <Icon of={FlaskConical} size={16} /> {heading} · {minutes}
+        <Icon of={FlaskConical} size={16} /> {kind} · {minutes}
       </p>
       <p className={styles.title}>{title}</p>
       <p className={styles.summary}>{summary}</p>

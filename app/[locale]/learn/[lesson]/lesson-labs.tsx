@@ -43,7 +43,8 @@ export function renderLabCards({
         href={`/${locale}/labs/${lab.id}`}
         title={lab.title}
         summary={lab.summary}
-        heading={"isPractice" in lab ? trackMessages[locale].practice : heading}
+        heading={heading}
+        kind={"isPractice" in lab ? trackMessages[locale].practice : undefined}
         minutes={minutesOf(lab)}
         open={words.open}
         state={
