@@ -9,7 +9,7 @@ import { runsDatabaseName } from "@/lib/progress/client/database-name";
 import { expectAccessibleInBothThemes } from "./helpers/axe";
 import { button } from "./helpers/controls";
 import { referenceOf, writeFiles } from "./helpers/lab";
-import { preferPlainEditor } from "./helpers/plain-editor";
+import { preferPlainEditor, replaceFile } from "./helpers/plain-editor";
 import { runCommand, screenOf } from "./helpers/terminal";
 
 const { passed: words, run, close } = messages.en.workspace;
@@ -18,7 +18,8 @@ const listing = (page: Page, name: string) => page.getByRole("group", { name, ex
 /** Passes a lab as a guest, with the reference solution after an edit. */
 async function pass(page: Page, lab: string, edit?: (text: string) => string): Promise<void> {
   await page.goto(`/en/labs/${lab}`);
-  await writeFiles(page, referenceOf(lab, edit));
+  for (const [file, text] of Object.entries(referenceOf(lab, edit)))
+    await replaceFile(page, file, text);
   await button(page, run.run).click();
   await expect(page.getByRole("heading", { name: words.title })).toBeInViewport();
 }
