@@ -72,7 +72,7 @@ test("a guest's map lights up, boots as their cluster, and joins their account",
     await createAccount(page.request);
     await page.goto("/en/progress");
     await expect(flag).toBeVisible();
-    await expect(part("2 of 8 stages")).toBeVisible();
+    await expect(part("6 of 14 stages")).toBeVisible();
     await expect(page.getByText(text.guest.title)).toHaveCount(0);
   });
 });

@@ -48,7 +48,7 @@ test("a form shows that the page after it is loading", async ({ page }) => {
   const { id } = await createAccount(page.request);
   await giveRole(id, "instructor");
   await page.goto("/en/classes");
-  const release = await hold(page, /\/en\/classes\/[^/?]+\?_rsc/);
+  const release = await hold(page, /\/en\/classes\/[^/?]+\/people\?_rsc/);
   await hydrated(button(page, classes.list.create));
   await page.getByLabel(classes.settings.name).fill("Autumn");
   await press(page, classes.list.create);
