@@ -41,8 +41,8 @@ export interface ClusterOptions {
    * ask for 10Gi or more, because that function repeats CreateVolume with this size.
    */
   readonly mountsThroughDriver?: boolean | undefined;
-  /** Whether Events, logs and reviews are those of release 1.1, on which its recordings depend. */
-  readonly isBehaviorVersion1?: boolean | undefined;
+  /** A recording depends on the Events, logs and reviews of the version that it began with. The default is the latest. */
+  readonly behaviorVersion?: number | undefined;
   /** The add-ons to run, by default all. A trace with fewer processes is easier to read. */
   readonly addons?: readonly Addon[];
   /** Runs the HPA controller, as an interactive cluster always does. With node groups and the `cloud` add-on, the cluster autoscaler runs too. */

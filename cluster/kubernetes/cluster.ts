@@ -1,4 +1,5 @@
 import type { Capabilities, Json, Node, Pod, ResourceList } from "@reconcile/api";
+import { latestBehaviorVersion } from "@/lib/contract/recording";
 import type { ImageUsage } from "@/lib/contract/mission";
 import type { Component, ProcessHandle, Simulation } from "@/lib/sim";
 import { fromTemplate } from "@/labs/cluster-autoscaler/solution/snapshot";
@@ -62,6 +63,7 @@ export class Cluster {
     return this.process("coredns");
   });
   readonly hasRealPorts: boolean;
+  readonly behaviorVersion: number;
   readonly isBehaviorVersion1: boolean;
   readonly #mountsThroughDriver: boolean;
   readonly #addons: readonly Addon[];
@@ -82,7 +84,7 @@ export class Cluster {
       usage = [],
       hasRealPorts = false,
       mountsThroughDriver = false,
-      isBehaviorVersion1 = false,
+      behaviorVersion = latestBehaviorVersion,
       addons = everyAddon,
       autoscaling,
       proxies = Infinity,
@@ -106,7 +108,8 @@ export class Cluster {
     this.#usage = usage;
     this.hasRealPorts = hasRealPorts;
     this.#mountsThroughDriver = mountsThroughDriver;
-    this.isBehaviorVersion1 = isBehaviorVersion1;
+    this.behaviorVersion = behaviorVersion;
+    this.isBehaviorVersion1 = behaviorVersion === 1;
     this.#connector = connector;
     this.#registry = new AnyImageRegistry(program);
     const fixedNodes = nodes.length + hollowNodes.length;
@@ -269,7 +272,7 @@ export class Cluster {
         usage: this.#usage,
         hasRealPorts: this.hasRealPorts,
         mountsThroughDriver: this.#mountsThroughDriver,
-        isBehaviorVersion1: this.isBehaviorVersion1,
+        behaviorVersion: this.behaviorVersion,
         connector: this.#connector,
         ...surroundings,
       },

@@ -34,7 +34,7 @@ export interface LiveOptions extends Partial<ClusterShape> {
   /** `ClusterOptions` describes these three. */
   readonly hasRealPorts?: boolean;
   readonly mountsThroughDriver?: boolean;
-  readonly isBehaviorVersion1?: boolean;
+  readonly behaviorVersion?: number;
   /** The virtual time at which it boots, in ms. */
   readonly startAt?: number;
   /** `false` records nothing for `why`. The run is the same either way. */
@@ -117,7 +117,7 @@ export class LiveCluster {
     usage,
     hasRealPorts,
     mountsThroughDriver,
-    isBehaviorVersion1,
+    behaviorVersion,
     listRate,
     addons = ["raft", "standby", "autoscaler"],
     defaultStorageClass = true,
@@ -157,7 +157,7 @@ export class LiveCluster {
       usage,
       hasRealPorts,
       mountsThroughDriver,
-      isBehaviorVersion1,
+      behaviorVersion,
       proxies: smallCluster,
       connector: this.network,
       ...(this.#hasRaft && {

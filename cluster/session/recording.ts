@@ -42,7 +42,7 @@ export class RecordedSession {
       ...stage,
       seed,
       locale,
-      isBehaviorVersion1: behaviorVersion === 1,
+      behaviorVersion,
       hasEditor: stage.hasEditor ?? true,
       mission: stage.mission && variantOf(stage.mission, seed),
       replacements: this.#replacementsOf(lineup),

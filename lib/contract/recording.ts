@@ -50,8 +50,11 @@ export interface Recording extends RunSetup {
   readonly end: number;
 }
 
-/** One more Event changes all later pods' names, so such a change needs a new version. */
-const latestBehaviorVersion = 2;
+/**
+ * One more Event changes all later pods' names, so such a change needs a new version. Version 2
+ * came with release 1.2, and version 3 with release 1.4.
+ */
+export const latestBehaviorVersion = 3;
 
 /** Returns the version of the cluster's behavior for a new run, or for a recorded one. */
 export function getBehaviorVersion(run: RunSetup | Recording): number {

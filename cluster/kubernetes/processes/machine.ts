@@ -10,6 +10,7 @@ import type {
 import { Netfilter } from "@/labs/kube-proxy/solution/netfilter";
 import { SimulatedNode } from "@/labs/world/network/node";
 import { idMaker } from "@/labs/world/runtime/node-parts";
+import { latestBehaviorVersion } from "@/lib/contract/recording";
 import type { ImageUsage } from "@/lib/contract/mission";
 import { Kernel } from "../node/kernel/kernel";
 import { amountsOf } from "../node/kubelet/cgroup-settings";
@@ -38,7 +39,7 @@ export interface MachineOptions {
   readonly usage: readonly ImageUsage[];
   readonly hasRealPorts?: boolean;
   readonly mountsThroughDriver?: boolean;
-  readonly isBehaviorVersion1?: boolean;
+  readonly behaviorVersion?: number;
   /** The disks and mounts from before a reboot. */
   readonly storage?: StorageNode;
 }
@@ -64,6 +65,7 @@ export class Machine {
   /** The memory and CPU that the programs of images use. */
   readonly usage: readonly ImageUsage[];
   readonly hasRealPorts: boolean;
+  readonly behaviorVersion: number;
   readonly isBehaviorVersion1: boolean;
   /** The reasons for the kubelet's evictions, by the pod's uid. */
   readonly evictions = new Map<string, Eviction>();
@@ -91,7 +93,7 @@ export class Machine {
       usage,
       hasRealPorts = false,
       mountsThroughDriver = false,
-      isBehaviorVersion1 = false,
+      behaviorVersion = latestBehaviorVersion,
       storage,
     }: MachineOptions,
     parts: NodeParts & StorageParts,
@@ -113,7 +115,8 @@ export class Machine {
     this.capacity = capacity;
     this.usage = usage;
     this.hasRealPorts = hasRealPorts;
-    this.isBehaviorVersion1 = isBehaviorVersion1;
+    this.behaviorVersion = behaviorVersion;
+    this.isBehaviorVersion1 = behaviorVersion === 1;
     this.kernel = new Kernel(clock, amountsOf(capacity, Infinity));
     this.shells = new ShellRuntime(clock, this.kernel);
     this.volumeFiles = {
