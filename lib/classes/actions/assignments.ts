@@ -7,6 +7,7 @@ import type { Text } from "@/lib/contract/text";
 import { isUniqueViolation, type Queryable } from "@/lib/db";
 import { visibleText } from "@/lib/i18n/names";
 import { Problem } from "@/lib/i18n/problem";
+import { maxPlannedAssignments } from "../basics/schedule";
 import { requireEditable, type Scope } from "../model/access";
 import { loadAssignmentRows } from "../model/assignment-rows";
 import { getAssignment } from "../model/assignments";
@@ -29,7 +30,9 @@ type NewAssignment = z.infer<typeof assignSchema>;
 
 /** An entry with an `assignmentId` previews an edit. One without it previews a new assignment. */
 export const previewSchema = z.object({
-  assignments: z.array(assignSchema.extend({ assignmentId: z.string().optional() })).max(1000),
+  assignments: z
+    .array(assignSchema.extend({ assignmentId: z.string().optional() }))
+    .max(maxPlannedAssignments),
 });
 
 /**

@@ -1,5 +1,6 @@
 /** The table of actions. ./define.ts explains their options. */
 import * as z from "zod";
+import { maxPlannedAssignments } from "../basics/schedule";
 import { recordAbsences } from "../course/published";
 import { reasonSchema } from "../history/entries";
 import { courseChoice, disconnectCourse } from "../lti/connections";
@@ -126,7 +127,7 @@ export const actions = {
   "preview-assignments": defineAction(previewSchema, previewAssignments, { history: "none" }),
   assign: defineAction(assignSchema, assign, { history: "assign", asksReason: false }),
   "assign-many": defineAction(
-    z.object({ assignments: z.array(assignSchema).max(1000) }),
+    z.object({ assignments: z.array(assignSchema).max(maxPlannedAssignments) }),
     assignMany,
     { history: "assign-many", asksReason: false },
   ),

@@ -14,6 +14,9 @@ export function nextWeekday(date: string, weekday: number): string {
   return addToDate(date, (weekday - new Date(`${date}T00:00Z`).getUTCDay() + 7) % 7);
 }
 
+/** The most assignments that one plan can create. */
+export const maxPlannedAssignments = 1000;
+
 export interface SemesterPlan {
   /** The first day of the term. */
   readonly start: string;

@@ -16,6 +16,12 @@ export const en = {
   rhythms: { 1: "Every week", 2: "Every two weeks" },
   weekday: "Due day",
   time: "Due time",
+  bySection: "A due day for each section",
+  bySectionHint:
+    "Students without a section, such as those who join by class code and are not on the roster, get this work once you give them one under People.",
+  noSection: (names: string) =>
+    `Work that is assigned by section is left out for students who have none. Give them a section under People: ${names}.`,
+  partlyAssigned: "Sections that already have some of this work get only the rest.",
   opens: "Assignments open",
   openings: { false: "Right away", true: "When their week starts" },
   table: "The plan",
@@ -35,6 +41,8 @@ export const en = {
   moreReading: (hours: number) => `Reading the lessons takes another ${hours} hours.`,
   idle: (empty: number, all: number) =>
     `Nothing is due on ${empty} of the ${all} due dates. Add more work, or choose fewer weeks.`,
+  tooMany: (most: number) =>
+    `One plan can create at most ${most} assignments. Choose less work now, and plan the rest afterwards.`,
   submit: (n: number) => `Create ${n} ${n === 1 ? "assignment" : "assignments"}`,
 };
 
@@ -55,6 +63,12 @@ export const zh: typeof en = {
   rhythms: { 1: "每周一次", 2: "每两周一次" },
   weekday: "截止日",
   time: "截止时刻",
+  bySection: "各分班分别设置截止日",
+  bySectionHint:
+    "没有分班的学生（例如不在名单上、凭班级码加入的学生），要等你在“成员”页为其指定分班后才会收到这些作业。",
+  noSection: (names) =>
+    `以下学生没有分班，因此收不到按分班布置的作业，请在“成员”页为其指定分班：${names}。`,
+  partlyAssigned: "已经布置过部分内容的分班，只会收到其余的内容。",
   opens: "作业开放时间",
   openings: { false: "立即开放", true: "到所在周再开放" },
   table: "教学计划",
@@ -71,5 +85,6 @@ export const zh: typeof en = {
     `这些作业约需 ${hours} 小时，平均每周 ${weekly} 小时，共 ${points} 分。`,
   moreReading: (hours) => `阅读课文另需 ${hours} 小时。`,
   idle: (empty, all) => `${all} 个截止日中有 ${empty} 个没有作业。可以增加内容，或减少周数。`,
+  tooMany: (most) => `一次最多布置 ${most} 项作业。请先少选一些，其余的稍后再安排。`,
   submit: (n) => `布置 ${n} 项作业`,
 };

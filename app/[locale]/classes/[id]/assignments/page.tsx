@@ -84,7 +84,8 @@ function Row({ page, sections }: { page: ClassPage; sections: readonly Assignmen
   const { t, locale } = page;
   const { id: assignmentId, dueAt } = assignment;
   if (assignment.kind === "manual") return <ColumnRow page={page} column={assignment} />;
-  const title = assignment.title[locale];
+  // Each section's assignment of the same work has its own row and buttons.
+  const subject = [assignment.title[locale], assignment.section].filter(Boolean).join(" · ");
   // Students have different bugs, and their tests are a few lines, so similarity would say nothing.
   const tools =
     assignment.kind === "break-it" ? (["regrade"] as const) : (["similarity", "regrade"] as const);
@@ -146,7 +147,7 @@ function Row({ page, sections }: { page: ClassPage; sections: readonly Assignmen
             <ActionDialog
               {...page.action("update-assignment", { assignmentId })}
               label={t.edit}
-              subject={title}
+              subject={subject}
               submit={t.save}
             >
               <TermsFields page={page} assignment={assignment} />
@@ -154,7 +155,7 @@ function Row({ page, sections }: { page: ClassPage; sections: readonly Assignmen
             <ActionDialog
               {...page.action("unassign", { assignmentId })}
               label={t.remove}
-              subject={title}
+              subject={subject}
               description={
                 assignment.kind === "mission"
                   ? missions[locale].removeText

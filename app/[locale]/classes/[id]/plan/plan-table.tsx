@@ -4,17 +4,20 @@ import * as messages from "@/lib/i18n/messages/class-plan";
 import { NumberInput } from "@/lib/ui/primitives/number-input";
 import { Table } from "@/lib/ui/primitives/table";
 import { Checkbox } from "../../_parts/fields.client";
-import { isMission, type PlanPeriod, type RowEdit, totalsOf } from "./draft";
+import { isMission, type RowEdit, totalsOf } from "./draft";
 import styles from "./plan.module.css";
+import type { Schedule, SectionPlan } from "./sections";
 
 interface PlanTableProps {
   locale: Locale;
-  periods: readonly PlanPeriod[];
+  /** The plans have the same rows, and differ in their due dates. */
+  plans: readonly SectionPlan[];
   onEdit: (item: string, edit: RowEdit) => void;
-  onDue: (usualDue: string, due: string) => void;
+  onSchedule: (schedule: Schedule) => void;
 }
 
-export function PlanTable({ locale, periods, onEdit, onDue }: PlanTableProps) {
+export function PlanTable({ locale, plans, onEdit, onSchedule }: PlanTableProps) {
+  const { periods } = plans[0]!;
   const t = messages[locale];
   const names = periods.map(({ firstWeek, lastWeek }) => t.period(firstWeek, lastWeek));
   // A row that moves to another week is created again there, and has to take the focus along.
@@ -35,18 +38,33 @@ export function PlanTable({ locale, periods, onEdit, onDue }: PlanTableProps) {
           ))}
         </tr>
       </thead>
-      {periods.map(({ firstWeek, usualDue, due, topic, rows }, index) => (
+      {periods.map(({ firstWeek, topic, rows }, index) => (
         <tbody key={firstWeek}>
           <tr className={styles.period}>
             <th scope="rowgroup">{topic ? `${names[index]} · ${topic}` : names[index]}</th>
             <td>
-              <input
-                type="date"
-                aria-label={`${t.due} · ${names[index]}`}
-                value={due}
-                onChange={(event) => onDue(usualDue, event.target.value)}
-                required
-              />
+              {plans.map(({ schedule, periods }) => {
+                const { section, dueDates } = schedule;
+                const { usualDue, due } = periods[index]!;
+                const label = plans.length > 1 && section;
+                return (
+                  <label key={section} className={styles.date}>
+                    {label}
+                    <input
+                      type="date"
+                      aria-label={[t.due, names[index], label].filter(Boolean).join(" · ")}
+                      value={due}
+                      onChange={({ target }) =>
+                        onSchedule({
+                          ...schedule,
+                          dueDates: { ...dueDates, [usualDue]: target.value },
+                        })
+                      }
+                      required
+                    />
+                  </label>
+                );
+              })}
             </td>
             <td>{totalsOf(rows).minutes}</td>
             <td>{totalsOf(rows).points}</td>

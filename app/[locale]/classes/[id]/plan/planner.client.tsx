@@ -1,34 +1,30 @@
 "use client";
 
-import { sectionKey } from "@/lib/classes/basics/sections";
-import type { CourseHas } from "@/lib/i18n/course-has";
-import * as references from "@/lib/i18n/messages/class-references";
-import type { Locale } from "@/lib/i18n/locales";
-import * as missionMessages from "@/lib/i18n/messages/class-missions";
+import { intersection } from "d3-array";
+import { maxPlannedAssignments } from "@/lib/classes/basics/schedule";
 import * as messages from "@/lib/i18n/messages/class-plan";
 import * as syllabusMessages from "@/lib/i18n/messages/class-syllabus";
-import type { en as classes } from "@/lib/i18n/messages/classes";
 import { useHydrated } from "@/lib/ui/primitives/use-hydrated";
 import shared from "../../_parts/classes.module.css";
-import { Checkbox, Choice, Input, NumberField } from "../../_parts/fields.client";
+import { Checkbox, Choice } from "../../_parts/fields.client";
 import { ActionForm } from "../../_parts/forms.client";
-import { type Option, optionsOf, setSelected } from "../../_parts/options";
+import { setSelected } from "../../_parts/options";
 import { SourcePreview } from "../../_parts/source-preview.client";
 import { useDraftField, useFormDraft } from "../../_parts/use-draft";
 import {
   assignmentsOf,
   draftOf,
   isMission,
-  maxWeeks,
   type PlanItem,
   type PlanModule,
   type RowEdit,
-  type Settings,
   toHours,
   totalsOf,
 } from "./draft";
 import { PlanTable } from "./plan-table";
 import styles from "./plan.module.css";
+import { ScheduleFields, type ScheduleProps } from "./schedule-fields";
+import { type AssignedItem, leaveOutAssignedRows, listAssignedItems } from "./sections";
 import type { PlanSyllabus } from "./syllabus";
 import {
   MissingItems,
@@ -37,23 +33,19 @@ import {
   TopicNotes,
 } from "./syllabus-fields.client";
 import { leaveOutAssigned } from "./unassigned";
+import { useSchedules } from "./use-schedules";
 
-interface PlannerProps {
-  locale: Locale;
+interface PlannerProps extends ScheduleProps {
   url: string;
   draftKey?: string;
   previewUrl: string;
   next: string;
-  has: CourseHas;
   modules: readonly PlanModule[];
   tracks: readonly PlanModule[];
   syllabuses: readonly PlanSyllabus[];
   assignable: readonly PlanItem[];
-  assigned: readonly { item: string; section: string }[];
-  sections: readonly string[];
+  assigned: readonly AssignedItem[];
   start: string;
-  words: Pick<typeof classes.assignments, "credit" | "credits" | "penalty"> &
-    Record<"section" | "allSections" | "zone", string>;
 }
 
 export function Planner(props: PlannerProps) {
@@ -78,29 +70,12 @@ export function Planner(props: PlannerProps) {
     storedDraft,
   );
   const [edits, setEdits] = useDraftField<Record<string, RowEdit>>("edits", {}, storedDraft);
-  const [dueDates, setDueDates] = useDraftField<Record<string, string>>(
-    "dueDates",
-    {},
-    storedDraft,
-  );
-  const defaults: Settings = {
-    start: props.start,
-    weeks: "12",
-    every: "1",
-    weekday: "0",
-    time: "23:59",
-    opensWeekly: "false",
-    partialCredit: "true",
-    latePenalty: "0",
-    withholdReference: "false",
-    section: "",
-  };
-  const [settings, setSettings] = useDraftField("settings", defaults, storedDraft);
+  const state = useSchedules(storedDraft, props.start, props.sections);
+  const { settings, setSettings, schedules } = state;
 
-  const { section } = settings;
-  const assignedItems = assigned
-    .filter((each) => !section || !each.section || sectionKey(each.section) === sectionKey(section))
-    .map(({ item }) => item);
+  const itemsBySchedule = schedules.map(({ section }) => listAssignedItems(assigned, section));
+  // The table has all the work that some section lacks.
+  const assignedItems = [...intersection(...itemsBySchedule)];
   const syllabuses = uploaded ? [...props.syllabuses, uploaded] : props.syllabuses;
   const syllabus = syllabuses.find(({ id }) => id === sourceId);
   const source = syllabus ?? tracks.find(({ id }) => id === sourceId);
@@ -114,8 +89,22 @@ export function Planner(props: PlannerProps) {
     (each) => each.lessons,
   );
   const lessons = selectWork(offered);
-  const periods = draftOf(lessons, settings, edits, dueDates, syllabus?.topics);
-  const assignments = assignmentsOf(periods, settings);
+  const plans = schedules.map((schedule) => ({
+    schedule,
+    periods: draftOf(
+      lessons,
+      { ...settings, ...schedule },
+      edits,
+      schedule.dueDates,
+      syllabus?.topics,
+    ),
+  }));
+  const { periods } = plans[0]!;
+  const assignments = plans.flatMap((plan, index) => {
+    const lacking = leaveOutAssignedRows(plan.periods, itemsBySchedule[index]!, assignable, locale);
+    return assignmentsOf(lacking, { ...settings, ...plan.schedule });
+  });
+  const isPartlyAssigned = itemsBySchedule.some((items) => items.length > assignedItems.length);
   const { minutes, points } = totalsOf(periods.flatMap(({ rows }) => rows));
   const weeks = periods.at(-1)?.lastWeek ?? 1;
   const unassignedReading = includesReading
@@ -127,6 +116,8 @@ export function Planner(props: PlannerProps) {
     unassignedReading > 0 && t.moreReading(toHours(unassignedReading)),
     emptyPeriods.length > 0 && t.idle(emptyPeriods.length, periods.length),
     syllabus && syllabus.topics.length !== weeks && syllabusWords.spread(syllabus.topics.length),
+    state.isBySection && isPartlyAssigned && t.partlyAssigned,
+    assignments.length > maxPlannedAssignments && t.tooMany(maxPlannedAssignments),
   ];
   const moduleIds = modules.map(({ id }) => id);
 
@@ -217,7 +208,7 @@ export function Planner(props: PlannerProps) {
           <legend>
             {t.schedule} <small>{props.words.zone}</small>
           </legend>
-          <ScheduleFields {...props} settings={settings} onChange={setSettings} />
+          <ScheduleFields {...props} state={state} />
         </fieldset>
       </div>
       {syllabus && <MissingItems locale={locale} missing={syllabus.missing} />}
@@ -228,9 +219,9 @@ export function Planner(props: PlannerProps) {
       {lessons.length > 0 && (
         <PlanTable
           locale={locale}
-          periods={periods}
+          plans={plans}
           onEdit={(item, edit) => setEdits({ ...edits, [item]: { ...edits[item], ...edit } })}
-          onDue={(defaultDue, due) => setDueDates({ ...dueDates, [defaultDue]: due })}
+          onSchedule={state.changeSchedule}
         />
       )}
       {assignments.length > 0 && (
@@ -240,83 +231,5 @@ export function Planner(props: PlannerProps) {
         </>
       )}
     </ActionForm>
-  );
-}
-
-/** From Monday to Sunday; the values are those of `Date.getDay`. */
-function weekdays(locale: Locale): Option[] {
-  const names = new Intl.DateTimeFormat(locale, { weekday: "long", timeZone: "UTC" });
-  // 1 January 2024 was a Monday.
-  return [1, 2, 3, 4, 5, 6, 7].map((day) => ({
-    value: String(day % 7),
-    label: names.format(Date.UTC(2024, 0, day)),
-  }));
-}
-
-function ScheduleFields({
-  locale,
-  has,
-  words,
-  sections,
-  settings,
-  onChange,
-}: PlannerProps & { settings: Settings; onChange: (settings: Settings) => void }) {
-  const t = messages[locale];
-  const reference = references[locale];
-  const field = (name: keyof Settings) => ({
-    name,
-    value: settings[name],
-    onChange: (event: { target: { value: string } }) =>
-      onChange({ ...settings, [name]: event.target.value }),
-  });
-  const numberField = (name: keyof Settings) => ({
-    name,
-    value: settings[name],
-    onValueChange: (value: string) => onChange({ ...settings, [name]: value }),
-  });
-  return (
-    <div className={styles.settings}>
-      <Input {...field("start")} type="date" label={t.start} required />
-      <NumberField {...numberField("weeks")} min={1} max={maxWeeks} label={t.weeks} required />
-      <Choice {...field("every")} label={t.every} options={optionsOf(t.rhythms)} />
-      <Choice {...field("weekday")} label={t.weekday} options={weekdays(locale)} />
-      <Input {...field("time")} type="time" label={t.time} required />
-      <Choice {...field("opensWeekly")} label={t.opens} options={optionsOf(t.openings)} />
-      {has.labs && (
-        <Choice
-          {...field("partialCredit")}
-          label={words.credit}
-          options={optionsOf(words.credits)}
-        />
-      )}
-      <NumberField
-        {...numberField("latePenalty")}
-        min={0}
-        max={100}
-        label={words.penalty}
-        required
-      />
-      {(has.labs || has.missions) && (
-        <Choice
-          {...field("withholdReference")}
-          label={reference.label}
-          options={optionsOf(reference.choices)}
-        />
-      )}
-      {sections.length > 0 && (
-        <Choice
-          {...field("section")}
-          label={words.section}
-          options={["", ...sections].map((value) => ({ value, label: value || words.allSections }))}
-        />
-      )}
-      {settings.withholdReference === "true" && (
-        <p role="status" className={styles.caveat}>
-          {has.labs
-            ? `${reference.limits} ${reference.general}`
-            : missionMessages[locale].withholdNote}
-        </p>
-      )}
-    </div>
   );
 }

@@ -1,5 +1,7 @@
 import { expect, it } from "vitest";
-import type { PlanItem } from "./draft";
+import { assignmentsOf, draftOf, type PlanItem } from "./draft";
+import { leaveOutAssignedRows, listAssignedItems } from "./sections";
+import { termOf } from "./testing";
 import { leaveOutAssigned } from "./unassigned";
 
 const stage = (id: string, points: number, ...stageNumbers: number[]): PlanItem => ({
@@ -37,4 +39,29 @@ it("gives the rest its own title and minutes, its share of the points, and the s
   expect(leaveOutAssigned([[planned]], ["stage:queue:b"], assignable, "en")).toEqual([
     [{ item: "lab:queue:a,c", title: "Queue · stages 1–3, 5", minutes: 40, points: 20, week: 3 }],
   ]);
+});
+
+it.each([
+  ["A", ["lesson:intro undefined 2099-01-11", "lab:queue:a,c 40 2099-01-18"]],
+  ["B", ["lab:queue:a,b,c 60 2099-01-18"]],
+  ["C", ["lesson:intro undefined 2099-01-11"]],
+])("gives section %s only the part of the edited plan that it lacks", (section, expected) => {
+  const lessons = [
+    [{ item: "lesson:intro", title: "Intro", minutes: 5 }],
+    [{ item: "lab:queue:a,b,c", title: "All", minutes: 50, points: 30 }],
+  ];
+  const assigned = [
+    { item: "stage:queue:b", section: "a" },
+    { item: "lesson:intro", section: "B" },
+    { item: "lab:queue", section: "C" },
+  ];
+  const periods = draftOf(lessons, termOf(2), { "lab:queue:a,b,c": { points: "60" } }, {});
+  const items = listAssignedItems(assigned, section);
+  const assignments = assignmentsOf(
+    leaveOutAssignedRows(periods, items, assignable, "en"),
+    termOf(2),
+  );
+  expect(
+    assignments.map(({ item, points, due }) => `${item} ${points} ${due?.slice(0, 10)}`),
+  ).toEqual(expected);
 });
