@@ -33,6 +33,9 @@ test("a full gradebook with warnings shows students at once, and an exam once", 
   await page.goto(`/en${classroom.path}`);
   await expect(page.getByRole("rowheader", { name: "Cy" })).toBeInViewport({ ratio: 1 });
   await expect(page.getByRole("columnheader", { name: "Midterm" })).toHaveCount(1);
+  await expect(page.getByRole("columnheader", { name: /total$/i })).toHaveText([
+    marking.weights.total,
+  ]);
   await expect(page.locator('td[data-status="overdue"]')).toHaveText(["0", "0"]);
   await expect(page.getByRole("link", { name: grades.table.readCount(0, 2) })).toHaveCount(3);
   await expect(page.getByRole("list", { name: grades.table.legend })).toHaveText(

@@ -3,13 +3,14 @@ import { expect } from "@playwright/test";
 import definition from "@/labs/workqueue/lab";
 import { dayMs, toLocalTime } from "@/lib/classes/basics/time";
 import { en as grades } from "@/lib/i18n/messages/class-grades";
+import { en as insights } from "@/lib/i18n/messages/class-insights";
 import { en as plan } from "@/lib/i18n/messages/class-plan";
 import { en as t } from "@/lib/i18n/messages/classes";
 import { labSources } from "@/lib/lab-folder/sources";
 import { submit } from "./helpers/api";
 import { expectAccessibleFromTop, expectAccessibleInBothThemes } from "./helpers/axe";
 import { exportRows } from "./helpers/classroom";
-import { confirmDialog, follow, openDialog, press } from "./helpers/controls";
+import { confirmDialog, follow, openDialog, press, rowOf } from "./helpers/controls";
 import { test } from "./helpers/fixtures";
 
 const lab = labSources(path.join(import.meta.dirname, "..", "..", "labs", "workqueue"), definition);
@@ -102,5 +103,73 @@ test("a term: planned, graded, exported and copied", async ({ page, classroom, n
     await press(page, t.settings.copySubmit);
     await expect(page.getByRole("heading", { name: "Spring" })).toBeVisible();
     await expect(page.getByRole("row").filter({ hasText: title })).toContainText("Mar 2, 2098");
+  });
+});
+
+test("two sections: one plan, their own due dates, and one column", async ({
+  page,
+  classroom,
+  newPage,
+}) => {
+  const home = `/en${classroom.path}`;
+  const [ada, bo] = [await newPage(), await newPage()];
+  await classroom.enroll(ada.request, "Ada", "student", "A");
+  await classroom.enroll(bo.request, "Bo", "student", "B");
+  await classroom.act("invite", { name: "Cy", role: "student" });
+
+  await test.step("the planner is filled in once", async () => {
+    await page.goto(`${home}/plan`);
+    await page.getByLabel(plan.wholeCourse).check();
+    await page.getByLabel(plan.start).fill("2099-01-05");
+    await page.getByLabel(plan.bySection).check();
+    await page.getByLabel(`${plan.weekday} · A`).selectOption("Tuesday");
+    await page.getByLabel(`${plan.weekday} · B`).selectOption("Thursday");
+    await page.getByLabel(`${plan.time} · B`).fill("18:00");
+    await page.getByLabel(`${plan.points} · ${title}`).fill("50");
+    await page.getByLabel(`${plan.week} · ${title}`).selectOption(plan.period(1, 1));
+    const due = page.getByLabel(`${plan.due} · ${plan.period(1, 1)} · B`);
+    await expect(due).toHaveValue("2099-01-08");
+    await due.fill("2099-01-09");
+    await page.reload();
+    await expect(due).toHaveValue("2099-01-09");
+    await expectAccessibleFromTop(page);
+    await page.getByRole("button", { name: /^Create \d+ assignments$/ }).click();
+    await openDialog(page, `${t.edit} · ${title} · B`);
+    await expect(page.getByLabel(t.work.due)).toHaveValue("2099-01-09T18:00");
+  });
+
+  await test.step("each student sees their section's date", async () => {
+    await ada.goto(home);
+    await expect(rowOf(ada, title)).toContainText("Jan 6, 2099");
+    await bo.goto(home);
+    await expect(rowOf(bo, title)).toContainText("Jan 9, 2099");
+  });
+
+  await test.step("one column has both scores, and a cell opens the student's own assignment", async () => {
+    await submit(ada.request, lab.solution);
+    await submit(bo.request, lab.solution);
+    await classroom.act("assign", { item: "stage:workqueue:queue" });
+    await page.goto(home);
+    const heading = page.getByRole("link", { name: title, exact: true });
+    await expect(heading).toHaveAttribute("title", /\[A\] Due Jan 6.*\[B\] Due Jan 9/);
+    const cells = page.getByRole("link", { name: /^Done · 50\/50/ });
+    await expect(cells).toHaveCount(2);
+    await page.getByText(grades.notices.gaps).click();
+    await expect(page.getByText(plan.noSection("Cy"))).toBeVisible();
+    const rows = await exportRows(page, "short");
+    expect(rows.map((row) => row[`${title} [B] (50)`])).toEqual(["", "50", ""]);
+    const links = await cells.evaluateAll((all) => all.map((link) => link.getAttribute("href")));
+    const assignmentIds = links.map((href) => href?.split("?assignment=")[1]);
+    expect(new Set(assignmentIds).size).toBe(2);
+    await cells.last().click();
+    await expect(page.getByRole("heading", { name: `Bo · ${title}`, exact: true })).toBeVisible();
+  });
+
+  await test.step("the help page lists the lab once", async () => {
+    await follow(page, t.nav.help);
+    await expect(page.getByRole("heading", { name: insights.help.tests })).toBeVisible();
+    await expect(
+      page.locator("option", { hasText: new RegExp(`^${title}( · [AB])?$`) }),
+    ).toHaveCount(1);
   });
 });

@@ -7,10 +7,11 @@ import Papa from "papaparse";
 import { expect, it, vi } from "vitest";
 import { actions } from "@/lib/classes/actions";
 import { isPastDue } from "@/lib/classes/basics/time";
-import { isMission, labIdOf } from "@/lib/classes/model/kinds";
+import { isExam, isMission, labIdOf } from "@/lib/classes/model/kinds";
 import { csvFormats, csvWriters } from "@/lib/classes/reports/csv";
 import { getExamOverview } from "@/lib/classes/reports/exam-overview";
 import { getStudentRecord } from "@/lib/classes/reports/student-record";
+import { findPart, listScoreColumns } from "@/lib/classes/reports/table-columns";
 import { getGradebook, type Gradebook, workOf } from "@/lib/classes/scoring/gradebook";
 import type { Result } from "@/lib/classes/scoring/result";
 import { examOf, fourTasks } from "@/lib/classes/testing/exams";
@@ -143,6 +144,18 @@ function expectExportsAgree(book: Gradebook): void {
   }
 }
 
+/** The page has one column for the same work and points, and shows each result once. */
+function expectColumnsAgree(book: Gradebook): void {
+  const columns = listScoreColumns(book.assignments);
+  const work = book.assignments.map((each) => `${each.item} ${each.points} ${isExam(each)}`);
+  expect(columns).toHaveLength(new Set(work).size);
+  for (const row of book.rows) {
+    const cells = columns.flatMap((column) => findPart(row, column)?.assignment.id ?? []);
+    const own = workOf(book, row).map(({ assignment }) => assignment.id);
+    expect(cells.sort(), "a row's cells").toEqual(own.sort());
+  }
+}
+
 async function expectPagesAgree({ students }: Semester, book: Gradebook): Promise<void> {
   for (const student of students) {
     const row = book.rows.find((each) => each.student.id === student.memberId);
@@ -253,6 +266,7 @@ it.each(seeds)("keeps every score in semester %i", async (seed) => {
       if (name === "publish" || name === "regradeElsewhere" || name === "archive")
         expect(scoresOf(book), "every score, earned or not").toEqual(scoresOf(before));
       expectExportsAgree(book);
+      expectColumnsAgree(book);
       if (name === "repairKey" || name === "sitExam") await expectKeysApplied(semester);
       if (index % 5 === 4) {
         await expectPagesAgree(semester, book);

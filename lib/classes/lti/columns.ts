@@ -14,6 +14,7 @@ import type { ClassSite } from "../model/access";
 import type { Assignment } from "../model/assignments";
 import { appliesTo } from "../model/audience";
 import type { Category } from "../model/categories";
+import { groupIntoColumns } from "../model/shared-columns";
 import { ColumnNames } from "../reports/column-names";
 import { scopes } from "./claims";
 import { openService, type Service } from "./client";
@@ -37,10 +38,7 @@ export interface WantedColumn {
   readonly assignmentIds: readonly string[];
 }
 
-/**
- * Sections share an item's column if it has the same points for them. Otherwise they need columns
- * of their own, because an LMS weighs a score by its column's maximum.
- */
+/** The columns for the graded work that these students have. */
 export function wantedColumns(
   assignments: readonly Assignment[],
   students: readonly { id: string; section: string }[],
@@ -58,8 +56,7 @@ const oldestOf = (assignments: readonly Assignment[]): Assignment =>
 
 /** One column for each number of points that an item has in its sections. */
 function columnsOfItem(assignments: readonly Assignment[]): WantedColumn[] {
-  const byPoints = group(assignments, ({ points }) => points);
-  return [...byPoints.values()].map((sharing) => {
+  return groupIntoColumns(assignments).map((sharing) => {
     const first = oldestOf(sharing);
     // The column of the oldest assignment has the item's plain name. Any other one names a section.
     const suffix = first === oldestOf(assignments) ? "" : ` [${first.section}]`;

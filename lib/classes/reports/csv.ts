@@ -1,5 +1,5 @@
 /** Exports the gradebook as CSV: for people, for programs, for Canvas and for Moodle. */
-import { group, groups, least } from "d3-array";
+import { group, least } from "d3-array";
 import Papa from "papaparse";
 import type { Locale } from "@/lib/i18n/locales";
 import * as grades from "@/lib/i18n/messages/class-grades";
@@ -9,6 +9,7 @@ import { type ManualColumn, scoresFor } from "../basics/rubric";
 import { toLocalTime } from "../basics/time";
 import type { Assignment } from "../model/assignments";
 import { hasScore } from "../model/kinds";
+import { groupIntoColumns } from "../model/shared-columns";
 import type { Gradebook, GradebookRow } from "../scoring/gradebook";
 import type { Result } from "../scoring/result";
 import { distinctHeadings, type Heading } from "./column-names";
@@ -197,15 +198,11 @@ function shortCsv(book: Gradebook, rows: readonly GradebookRow[], locale: Locale
   return csvOf(book, header, lines);
 }
 
-/**
- * The columns of an export for an LMS. Each section can have its own assignment of the same item,
- * such as a lab. Those assignments share one column if they have the same points.
- */
+/** The columns of an export for an LMS. */
 function lmsColumns({ assignments }: Gradebook, locale: Locale) {
   const indexed = assignments.map((each, index) => ({ ...each, index }));
   const graded = indexed.filter(({ points }) => points > 0);
-  const columns = groups(graded, ({ item, points }) => `${item} ${points}`);
-  return columns.flatMap(([, same]) => {
+  return groupIntoColumns(graded).flatMap((same) => {
     const first = least(same, ({ id }) => id);
     if (!first) return [];
     // Sections that give the item different points have separate columns, which name them.

@@ -100,8 +100,10 @@ function chooseSortValue(book: Gradebook, column: string): (row: GradebookRow) =
   // For "name" or an unknown column, all rows are equal, so their names decide.
   if (index === -1) return () => 0;
   const { kind } = assignments[index]!;
-  // The sections of an exam share one column. A lesson has none.
-  const shared = listScoreColumns(assignments).find(({ indexes }) => indexes.includes(index));
+  // Sections can share a column. A lesson has none.
+  const shared = listScoreColumns(assignments).find(({ parts }) =>
+    parts.some((part) => part.index === index),
+  );
   return (row) => rankResult(kind, shared ? findResult(row, shared) : row.results[index]);
 }
 

@@ -1,4 +1,5 @@
-/** Finds the students whose total leaves out an exam or a category that counts for classmates. */
+/** Finds the students whose total leaves out work that counts for their classmates. */
+import { groups } from "d3-array";
 import type { Member } from "../model/access";
 import { isExam } from "../model/kinds";
 import type { Gradebook, GradebookRow } from "../scoring/gradebook";
@@ -23,6 +24,16 @@ export function examGaps(book: Gradebook) {
   return [...exams.values()]
     .map((exam) => ({ exam, students: studentsWithout(book, exam.item) }))
     .filter(({ students }) => students.length > 0);
+}
+
+/** The students who have no section, and so lack homework that several sections have. */
+export function listStudentsLackingSection(book: Gradebook): Member[] {
+  const homework = book.assignments.filter((each) => !isExam(each));
+  const byItem = groups(homework, ({ item }) => item);
+  const sharedItems = byItem.filter(([, ofItem]) => ofItem.length > 1).map(([item]) => item);
+  const rows = book.rows.filter(({ student }) => student.section === "");
+  const lacking = sharedItems.flatMap((item) => studentsWithout({ ...book, rows }, item));
+  return [...new Set(lacking)];
 }
 
 /** The weighted categories that count for some students, and are left out of others' totals. */

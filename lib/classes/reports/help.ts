@@ -67,19 +67,22 @@ export function listOverdueStudents(book: Gradebook): OverdueStudent[] {
 }
 
 export interface LabTrouble {
-  readonly assignment: Assignment;
+  /** The assignments of the same work: one for the class, or one for each section. */
+  readonly assignments: readonly Assignment[];
   /** The number of students who have not finished it, and whose latest attempt fails a test. */
   readonly blocked: number;
   /** The number of attempts by all students. */
   readonly attempts: number;
 }
 
-/** Lists the assignments of labs, starting with the one that blocks the most students now. */
+/** Lists the assigned work in labs, starting with the work that blocks the most students now. */
 export function rankLabsByTrouble(book: Gradebook): LabTrouble[] {
-  const labs = book.assignments.filter(isLabWork).map((assignment) => {
-    const present = columnOf(book, assignment.id).filter(({ student }) => !student.leftAt);
+  const byItem = group(book.assignments.filter(isLabWork), ({ item }) => item);
+  const labs = [...byItem.values()].map((assignments) => {
+    const cells = assignments.flatMap(({ id }) => columnOf(book, id));
+    const present = cells.filter(({ student }) => !student.leftAt);
     const blocked = present.filter(({ result }) => result.blocker !== undefined).length;
-    return { assignment, blocked, attempts: sum(present, ({ result }) => result.attempts) };
+    return { assignments, blocked, attempts: sum(present, ({ result }) => result.attempts) };
   });
   return labs.sort((a, b) => b.blocked - a.blocked || b.attempts - a.attempts);
 }
@@ -110,9 +113,9 @@ export interface BlockingTest {
  * A test blocks a student from an attempt in which it is the first failure within the assigned
  * stages, until their next attempt. A stage that they have not begun blocks nobody.
  */
-export function listBlockingTests({ students, assignment, now }: LabWork): BlockingTest[] {
-  const stages = listAssignedStages(assignment);
-  const blocks = students.flatMap(({ student, attempts, result }) => {
+export function listBlockingTests({ students, now }: LabWork): BlockingTest[] {
+  const blocks = students.flatMap(({ student, assignment, attempts, result }) => {
+    const stages = listAssignedStages(assignment);
     const msByTest = new Map<string, number>();
     const beforePass = listAttemptsBeforePass(attempts, assignment);
     for (const [index, attempt] of beforePass.entries()) {

@@ -5,6 +5,7 @@ import { onSqlite, root } from "@/tests/helpers/databases";
 import { actions } from "../actions";
 import { findSimilar, similarPairs } from "./similarity";
 import { getGradebook } from "../scoring/gradebook";
+import { listStudentsLackingSection } from "./gaps";
 import { listBlockingTests, listStuckStudents, rankLabsByTrouble } from "./help";
 import { getLabWork } from "./lab-work";
 import { listCommonMistakes, listFailed, findLikelyMistakes } from "./mistakes";
@@ -125,7 +126,31 @@ it("ranks first the lab that blocks the most students now, not the one with the 
   await attempt(ada, "2020-01-02");
   await attempt(bo, "2020-01-02", { "one.a": "" }, { labId: "other" });
   expect(rankLabsByTrouble(await getGradebook(teacher))).toMatchObject([
-    { assignment: { item: "lab:other" }, blocked: 1 },
-    { assignment: { item: "lab:queue" }, blocked: 0 },
+    { assignments: [{ item: "lab:other" }], blocked: 1 },
+    { assignments: [{ item: "lab:queue" }], blocked: 0 },
   ]);
+});
+
+it("counts the same work once for all sections, and names the students who have no section", async () => {
+  const teacher = await newClass(await databases.fresh());
+  const [ada, bo, cy] = [await enroll(teacher), await enroll(teacher), await enroll(teacher)];
+  const place = ({ memberId: id }: typeof ada, section: string) =>
+    teacher.db.classMember.update({ where: { id }, data: { section } });
+  await place(ada, "A");
+  await place(bo, "B");
+  const a = await actions.assign(teacher, { item: "lab:queue", section: "A" });
+  expect(listStudentsLackingSection(await getGradebook(teacher))).toEqual([]);
+  const b = await actions.assign(teacher, { item: "lab:queue", section: "B", points: 12 });
+  for (const student of [ada, bo, cy]) await attempt(student, "2020-01-01", { "one.a": "cba" });
+
+  const book = await getGradebook(teacher);
+  expect(listStudentsLackingSection(book)).toMatchObject([{ id: cy.memberId }]);
+  expect(rankLabsByTrouble(book)).toMatchObject([{ assignments: [{}, {}], blocked: 2 }]);
+  const work = await getLabWork(teacher, b.id, { allSections: true });
+  expect(listBlockingTests(work)).toMatchObject([{ test: "one.a", now: 2 }]);
+  const mutants = [{ mistake: "reversed", symptoms: symptomsOf(reportWith({ "one.a": "cba" })) }];
+  expect(listCommonMistakes(work, { starter: {}, mutants })).toMatchObject([
+    { students: [{ assignmentId: a.id }, { assignmentId: b.id }] },
+  ]);
+  expect((await getLabWork(teacher, b.id)).students).toHaveLength(1);
 });

@@ -29,11 +29,12 @@ function findFailed(attempt: Attempt, stages: readonly string[]): FirstFailure |
 }
 
 /** The failures that `listCommonMistakes` tries to explain. */
-export function listFailed({ assignment, students }: LabWork): FirstFailure[] {
-  const stages = listAssignedStages(assignment);
-  return students
-    .flatMap(({ attempts }) => listAttemptsBeforePass(attempts, assignment))
-    .flatMap((attempt) => findFailed(attempt, stages) ?? []);
+export function listFailed({ students }: LabWork): FirstFailure[] {
+  return students.flatMap(({ assignment, attempts }) => {
+    const stages = listAssignedStages(assignment);
+    const beforePass = listAttemptsBeforePass(attempts, assignment);
+    return beforePass.flatMap((attempt) => findFailed(attempt, stages) ?? []);
+  });
 }
 
 /**
@@ -77,6 +78,7 @@ export function findLikelyMistakes(
 
 interface StudentWithMistake {
   readonly student: Member;
+  readonly assignmentId: string;
   /** The student's latest attempt with the mistake. */
   readonly attemptId: string;
   /** The test that the mistake failed no longer blocks the student. */
@@ -91,12 +93,12 @@ export interface CommonMistake {
 
 /** The most frequent mistake comes first. Each student counts once for a mistake. */
 export function listCommonMistakes(
-  { lab, assignment, students }: LabWork,
+  { lab, students }: LabWork,
   known: KnownFailures,
 ): CommonMistake[] {
   const studentsByMistakes = new Map<string, Map<string, StudentWithMistake>>();
-  const stages = listAssignedStages(assignment);
-  for (const { student, attempts, result } of students)
+  for (const { student, assignment, attempts, result } of students) {
+    const stages = listAssignedStages(assignment);
     for (const attempt of listAttemptsBeforePass(attempts, assignment)) {
       const failed = findFailed(attempt, stages);
       if (!failed) continue;
@@ -104,9 +106,15 @@ export function listCommonMistakes(
       if (key === "") continue;
       const byStudent = studentsByMistakes.get(key) ?? new Map<string, StudentWithMistake>();
       const fixed = result.settled || findFailed(attempts.at(-1)!, stages)?.test !== failed.test;
-      byStudent.set(student.id, { student, attemptId: attempt.id, fixed });
+      byStudent.set(student.id, {
+        student,
+        assignmentId: assignment.id,
+        attemptId: attempt.id,
+        fixed,
+      });
       studentsByMistakes.set(key, byStudent);
     }
+  }
   return [...studentsByMistakes]
     .map(([key, byStudent]) => ({ mistakes: key.split("\n"), students: [...byStudent.values()] }))
     .sort((a, b) => b.students.length - a.students.length);

@@ -12,7 +12,12 @@ export interface Classroom {
   readonly path: string;
   act<T = unknown>(action: string, body: object): Promise<T>;
   /** Invites a person, and signs `client` in to their new account, which joins the class. */
-  enroll(client: APIRequestContext, name: string, role?: "student" | "assistant"): Promise<void>;
+  enroll(
+    client: APIRequestContext,
+    name: string,
+    role?: "student" | "assistant",
+    section?: string,
+  ): Promise<void>;
 }
 
 /** Creates a class whose time zone is UTC. */
@@ -25,8 +30,8 @@ export async function createClassroom(instructor: APIRequestContext): Promise<Cl
   return {
     path,
     act,
-    async enroll(client, name, role = "student") {
-      const { inviteCode } = await act<{ inviteCode: string }>("invite", { name, role });
+    async enroll(client, name, role = "student", section = "") {
+      const { inviteCode } = await act<{ inviteCode: string }>("invite", { name, role, section });
       await createAccount(client, { name });
       await post(client, "/api/classes/join", { code: inviteCode });
     },

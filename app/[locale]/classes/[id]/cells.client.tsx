@@ -24,7 +24,10 @@ interface CellsProps {
   base: string;
   memberId: string;
   cells: readonly (Cell | null)[];
-  /** For each column whose lab has several assignments: its own, by which an attempt is judged. */
+  /**
+   * For each column whose lab has other assigned work too: this student's assignment in the column,
+   * by which their attempt is judged.
+   */
   assignmentIds: readonly (string | null)[];
 }
 

@@ -9,7 +9,7 @@ type Page = Pick<ClassPage, "locale" | "time"> & { scope: Pick<ClassPage["scope"
 
 export interface ColumnHeading {
   readonly title: string;
-  /** The stages and the section, where the assignment has them. */
+  /** The stages and the sections, where the column needs them. */
   readonly details: readonly string[];
 }
 
@@ -27,10 +27,14 @@ export function splitTitle({ locale, scope }: Page, assignment: Assignment): Col
 }
 
 export function listHeadings(page: Page, columns: readonly TableColumn[]): ColumnHeading[] {
-  const headings = columns.map(({ assignment, indexes }) => {
+  const headings = columns.map(({ assignment, parts }) => {
     const { title, details } = splitTitle(page, assignment);
-    const isForOneSection = assignment.section !== "" && indexes.length === 1;
-    return { title, details: isForOneSection ? [...details, `[${assignment.section}]`] : details };
+    const ofItem = columns.filter((other) => other.assignment.item === assignment.item);
+    // A column that sections share names them only if another column has the same work.
+    const isShared = parts.length > 1 && ofItem.length === 1;
+    if (isShared || assignment.section === "") return { title, details };
+    const sections = parts.map((part) => part.assignment.section).sort();
+    return { title, details: [...details, `[${sections.join(", ")}]`] };
   });
   // Several exams can have one title.
   const keys = headings.map((heading) => JSON.stringify(heading));

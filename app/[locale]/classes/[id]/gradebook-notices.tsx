@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import type { CourseProblem } from "@/lib/classes/course/problems";
 import type { ClassChange } from "@/lib/classes/history/list";
 import { listUncategorized } from "@/lib/classes/model/categories";
-import { categoryGaps, examGaps } from "@/lib/classes/reports/gaps";
+import { categoryGaps, examGaps, listStudentsLackingSection } from "@/lib/classes/reports/gaps";
 import type { Gradebook } from "@/lib/classes/scoring/gradebook";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import { classNames } from "@/lib/ui/primitives/class-names";
@@ -24,10 +24,11 @@ interface Props {
 /** Folds the notices into one line that names them, so that the first screen shows students. */
 export function GradebookNotices({ page, book, problems, deletions }: Props): ReactNode {
   const words = grades[page.locale].notices;
+  const gaps = [examGaps(book), categoryGaps(book), listStudentsLackingSection(book)].flat();
   const topics = [
     problems.length > 0 && words.course(problems.length),
     listUncategorized(book.categories, book.assignments).length > 0 && words.uncategorized,
-    examGaps(book).length + categoryGaps(book).length > 0 && words.gaps,
+    gaps.length > 0 && words.gaps,
     deletions.length > 0 && words.deletions(deletions.length),
   ].filter(Boolean);
   if (topics.length === 0) return null;

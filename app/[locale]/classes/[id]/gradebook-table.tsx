@@ -1,5 +1,6 @@
 import { hasScore, isExam, isLabWork, labIdOf } from "@/lib/classes/model/kinds";
 import {
+  findPart,
   findResult,
   listScoreColumns,
   type TableColumn,
@@ -34,29 +35,35 @@ export function GradebookTable({ page, book, rows }: Props & { rows: readonly Gr
   const { t, locale, base, time } = page;
   const words = grades[locale];
   const { weights } = marking[locale];
-  const totalColumns = 2 + book.categories.length;
-  const scored = listScoreColumns(book.assignments);
-  // Exams weigh the most, so they come before the weekly work, which can fill the screen.
-  const exams = scored.filter(({ assignment }) => isExam(assignment));
-  const weekly = scored.filter((each) => !exams.includes(each));
+  // With weights, the sum of the points is not the grade.
+  const showsPoints = book.categories.length === 0;
+  const overallColumns = showsPoints ? 2 : 1;
+  const totalColumns = overallColumns + book.categories.length;
+  const columns = listScoreColumns(book.assignments);
+  const exams = columns.filter(({ assignment }) => isExam(assignment));
+  const weekly = columns.filter((each) => !exams.includes(each));
   const weeks = groupByWeek(
     weekly.map(({ assignment }) => assignment),
     book.class.timeZone,
   );
-  const columns = [...exams, ...weekly];
   const headings = listHeadings(page, columns);
-  const labs = book.assignments.filter(isLabWork).map(({ lab }) => lab);
-  const assignmentIds = columns.map(({ assignment }) => {
-    const isShared = labs.filter((lab) => lab === labIdOf(assignment)).length > 1;
-    return isShared ? assignment.id : null;
-  });
+  const labWork = book.assignments.filter(isLabWork);
+  const hasOtherWorkInLab = columns.map(({ assignment }) =>
+    labWork.some(({ lab, item }) => lab === labIdOf(assignment) && item !== assignment.item),
+  );
+  const listAssignmentIds = (row: GradebookRow) =>
+    columns.map((column, index) => {
+      const own = hasOtherWorkInLab[index] ? findPart(row, column) : undefined;
+      return own?.assignment.id ?? null;
+    });
   const hasReadings = !book.assignments.every(hasScore);
   const lastColumns = hasReadings ? 2 : 1;
-  function describeDueDates({ indexes }: TableColumn): string {
-    const dates = indexes.flatMap((index) => book.assignments[index]?.dueAt ?? []);
-    return dates.length > 0
-      ? `${t.work.due} ${dates.map(time).join(" / ")}`
-      : words.table.noDueDate;
+  function describeDueDates({ parts }: TableColumn): string {
+    const dates = parts.map(({ assignment: { section, dueAt } }) => {
+      const due = dueAt === null ? words.table.noDueDate : `${t.work.due} ${time(dueAt)}`;
+      return parts.length > 1 ? `[${section}] ${due}` : due;
+    });
+    return dates.join(" · ");
   }
   const day = new Intl.DateTimeFormat(locale, {
     month: "numeric",
@@ -66,7 +73,7 @@ export function GradebookTable({ page, book, rows }: Props & { rows: readonly Gr
   return (
     <Scrollable label={t.nav.gradebook} className={styles.scroll}>
       <table className={styles.table}>
-        <colgroup span={3} />
+        <colgroup span={1 + overallColumns} />
         {book.categories.map(({ name }) => (
           <colgroup key={name} />
         ))}
@@ -99,7 +106,7 @@ export function GradebookTable({ page, book, rows }: Props & { rows: readonly Gr
           </tr>
           <tr>
             <Heading page={page} sort="name" title={t.person.name} />
-            <Heading page={page} sort="total" title={t.table.total} />
+            {showsPoints && <Heading page={page} sort="total" title={t.table.total} />}
             <Heading page={page} sort="percent" title={percentLabel(locale, book.categories)} />
             {book.categories.map(({ name, weight }, index) => (
               <Heading
@@ -154,7 +161,7 @@ export function GradebookTable({ page, book, rows }: Props & { rows: readonly Gr
                   <Link href={`${base}/students/${student.id}`}>{page.nameOf(student)}</Link>{" "}
                   <small>{note}</small>
                 </th>
-                <td>{`${total}/${maximum}`}</td>
+                {showsPoints && <td>{`${total}/${maximum}`}</td>}
                 <td>{percentText(percent)}</td>
                 {byCategory.map((category, index) => (
                   <td key={index} className={styles.category}>
@@ -165,7 +172,7 @@ export function GradebookTable({ page, book, rows }: Props & { rows: readonly Gr
                   base={base}
                   memberId={student.id}
                   cells={cells}
-                  assignmentIds={assignmentIds}
+                  assignmentIds={listAssignmentIds(row)}
                 />
                 <td>{time(lastSeen)}</td>
               </tr>

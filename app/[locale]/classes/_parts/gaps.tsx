@@ -1,8 +1,9 @@
 import type { ReactNode } from "react";
 import type { Named } from "@/lib/classes/basics/namesakes";
 import { compareNames } from "@/lib/classes/reports/filter";
-import { categoryGaps, examGaps } from "@/lib/classes/reports/gaps";
+import { categoryGaps, examGaps, listStudentsLackingSection } from "@/lib/classes/reports/gaps";
 import type { Gradebook } from "@/lib/classes/scoring/gradebook";
+import * as plan from "@/lib/i18n/messages/class-plan";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import { Notice } from "@/lib/ui/primitives/notice";
 import styles from "./classes.module.css";
@@ -17,7 +18,7 @@ export function namesOf(people: readonly Named[], { locale, nameOf }: ClassPage)
   return shown.join(locale === "zh" ? "、" : ", ");
 }
 
-/** Warns the staff about totals that lack an exam or a category which classmates' totals have. */
+/** Warns the staff about totals that lack work which classmates' totals have. */
 export function GapsNotice({ page, book }: { page: ClassPage; book: Gradebook }): ReactNode {
   const { locale } = page;
   const { gaps } = messages[locale];
@@ -29,6 +30,8 @@ export function GapsNotice({ page, book }: { page: ClassPage; book: Gradebook })
       gaps.category(category.name, students.length, namesOf(students, page)),
     ),
   ];
+  const unplaced = listStudentsLackingSection(book);
+  if (unplaced.length > 0) warnings.push(plan[locale].noSection(namesOf(unplaced, page)));
   if (warnings.length === 0) return null;
   return (
     <Notice tone="warn" className={styles.block}>

@@ -24,17 +24,23 @@ export function BlockingTests({ page, book }: { page: ClassPage; book: Gradebook
   const { t, locale, base, scope, query } = page;
   const { help } = insights[locale];
   const labs = rankLabsByTrouble(book).filter(
-    ({ assignment }) => findLabOf(scope.catalog, assignment) !== undefined,
+    ({ assignments }) => findLabOf(scope.catalog, assignments[0]!) !== undefined,
   );
-  const chosen = labs.find(({ assignment }) => assignment.id === query["assignment"]) ?? labs[0];
+  const asked = labs.find(({ assignments }) =>
+    assignments.some(({ id }) => id === query["assignment"]),
+  );
+  const chosen = asked ?? labs[0];
   if (!chosen) return null;
-  const { id } = chosen.assignment;
-  const options = labs.map(({ assignment: { id, title, section }, blocked }) => ({
-    value: id,
-    label: [title[locale], section, blocked > 0 && help.blocked(blocked)]
-      .filter(Boolean)
-      .join(" · "),
-  }));
+  const { id } = chosen.assignments[0]!;
+  const options = labs.map(({ assignments, blocked }) => {
+    const { id, title, section } = assignments[0]!;
+    const label = [
+      title[locale],
+      assignments.length === 1 && section,
+      blocked > 0 && help.blocked(blocked),
+    ];
+    return { value: id, label: label.filter(Boolean).join(" · ") };
+  });
   return (
     <>
       <div className={classNames(styles.bar, layout.bar)}>
@@ -56,7 +62,7 @@ export function BlockingTests({ page, book }: { page: ClassPage; book: Gradebook
 async function Failures({ page, assignmentId }: { page: ClassPage; assignmentId: string }) {
   const { t, locale } = page;
   const { help } = insights[locale];
-  const work = await getLabWork(page.scope, assignmentId);
+  const work = await getLabWork(page.scope, assignmentId, { allSections: true });
   const tests = listBlockingTests(work);
   const { known, pending } = await knownFailures(work.lab, listFailed(work), locale);
   const common = listCommonMistakes(work, known);
@@ -93,7 +99,7 @@ async function Failures({ page, assignmentId }: { page: ClassPage; assignmentId:
                 <td>
                   <Mistakes locale={locale} mistakes={mistakes} />
                   <div className={styles.names}>
-                    {students.map(({ student, attemptId, fixed }) => (
+                    {students.map(({ student, assignmentId, attemptId, fixed }) => (
                       <Link
                         key={attemptId}
                         href={page.base + getAttemptPath(attemptId, assignmentId)}
