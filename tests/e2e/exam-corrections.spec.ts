@@ -171,6 +171,7 @@ test("a closed exam opens on its worst question, whose key the instructor correc
   await results.getByRole("row").nth(2).getByRole("button").click();
   await dialog.getByLabel(words.correction.fields.label).selectOption("none");
   await button(dialog, t.save).click();
+  await expect(dialog.getByText("If you confirm, 8 scores fall.")).toBeVisible();
   await expect(dialog.getByText("Ada ·")).toBeInViewport();
   await expect(button(dialog, forms.anyway)).toBeInViewport({ ratio: 1 });
   await confirmDialog(teacher, forms.anyway);

@@ -202,7 +202,7 @@ onEachDatabase("an exam that students have started", (databases) => {
       { before: "0/26", after: "6/26" },
     ];
     await expect(actions["correct-entry"](withNewKey(teacher), request)).rejects.toMatchObject({
-      details: { count: 2, changes },
+      details: { count: 2, changes, trend: { rises: 1, falls: 1 } },
     });
   });
 

@@ -15,11 +15,29 @@ export interface AffectedScore {
   /** As "score/maximum". `after` is null if the score would no longer count. */
   readonly before?: string;
   readonly after: string | null;
+  /** Absent if the score keeps its percentage, or has none before or after the change. */
+  readonly direction?: "rise" | "fall" | undefined;
+}
+
+/** How many scores rise and fall, as a percentage of their maximum. */
+export interface ScoreTrend {
+  readonly rises: number;
+  readonly falls: number;
 }
 
 const mostListed = 20;
 
 export const formatScore = ({ score, maximum }: Result): string => `${score}/${maximum}`;
+
+/** Compares two scores as percentages of their maximums. */
+function findDirection(before: Result, after: Result): AffectedScore["direction"] {
+  if (before.maximum === 0 || after.maximum === 0) return undefined;
+  const gain = after.score / after.maximum - before.score / before.maximum;
+  // Scores are rounded to hundredths of a point.
+  const rounding = 0.005 / after.maximum + 0.005 / before.maximum;
+  if (Math.abs(gain) <= rounding) return undefined;
+  return gain > 0 ? "rise" : "fall";
+}
 
 /**
  * Whether a change needs a confirmation. It does if the score falls as a percentage of its maximum.
@@ -34,12 +52,8 @@ function needsConfirmation(before: Result, after: Result | undefined): boolean {
   // who gives more time for overdue work intends to reopen it.
   if (!after?.counts) return before.basis !== "overdue";
   if (after.maximum === 0) return before.maximum > 0;
-  const gain = after.score / after.maximum - before.score / before.maximum;
-  // Scores are rounded to hundredths of a point.
-  const rounding = 0.005 / after.maximum + 0.005 / before.maximum;
-  if (isEntered) return Math.abs(gain) > rounding;
-  const loss = -gain;
-  return loss > rounding;
+  const direction = findDirection(before, after);
+  return isEntered ? direction !== undefined : direction === "fall";
 }
 
 /**
@@ -55,8 +69,12 @@ export function refuseChanges(
   changes: readonly AffectedScore[],
   code: ProblemCode = "scores-would-change",
 ): void {
-  if (changes.length > 0)
-    throw new Problem(code, { count: changes.length, changes: changes.slice(0, mostListed) });
+  if (changes.length === 0) return;
+  const rises = changes.filter(({ direction }) => direction === "rise").length;
+  const falls = changes.filter(({ direction }) => direction === "fall").length;
+  const trend: ScoreTrend | undefined =
+    code === "scores-would-change" ? { rises, falls } : undefined;
+  throw new Problem(code, { count: changes.length, trend, changes: changes.slice(0, mostListed) });
 }
 
 /** Compares two gradebooks, and lists the cells for which `isListed` is true. */
@@ -79,6 +97,7 @@ export function listAffectedScores(
         title,
         before: hadScore ? formatScore(result) : `–/${result.maximum}`,
         after: stopsCounting ? null : formatScore(changed),
+        direction: hadScore && !stopsCounting ? findDirection(result, changed) : undefined,
       };
     });
   });

@@ -13,6 +13,16 @@ export const en = {
   search: "Search",
   notCounted: "does not count for now",
   more: (n: number) => `and ${n} more`,
+  scoreTrend: (rises: number, falls: number, others: number) => {
+    const verbs = { rise: rises, fall: falls, change: others };
+    const counts = Object.entries(verbs).filter(([, n]) => n > 0);
+    const parts = counts.map(([verb, n], index) => {
+      const subject = index > 0 ? `${n}` : `${n} ${n === 1 ? "score" : "scores"}`;
+      const manner = verb === "change" && index > 0 ? " in another way" : "";
+      return `${subject} ${verb}${n === 1 ? "s" : ""}${manner}`;
+    });
+    return `If you confirm, ${new Intl.ListFormat("en").format(parts)}.`;
+  },
   anyway: "Change these scores",
   all: (n: number) => `Select all ${n}`,
   chosen: (n: number) => `${n} selected`,
@@ -30,6 +40,14 @@ export const zh: typeof en = {
   search: "搜索",
   notCounted: "暂不计分",
   more: (n) => `另有 ${n} 项`,
+  scoreTrend: (rises, falls, others) => {
+    const parts = [
+      rises > 0 && `${rises} 项成绩提高`,
+      falls > 0 && `${falls} 项成绩降低`,
+      others > 0 && `${others} 项成绩有${rises + falls > 0 ? "其他" : ""}变动`,
+    ];
+    return `确认后，${parts.filter(Boolean).join("，")}。`;
+  },
   anyway: "确认改变这些成绩",
   all: (n) => `全选（${n}）`,
   chosen: (n) => `已选 ${n}`,

@@ -2,7 +2,7 @@
 
 import { useRouter } from "next/navigation";
 import { type ComponentProps, type FormEvent, type ReactNode, useState } from "react";
-import type { AffectedScore } from "@/lib/classes/scoring/side-effects";
+import type { AffectedScore, ScoreTrend } from "@/lib/classes/scoring/side-effects";
 import type { Text } from "@/lib/contract/text";
 import { fill } from "@/lib/i18n/fill";
 import type { Locale } from "@/lib/i18n/locales";
@@ -39,8 +39,14 @@ export async function send<T>(
     reason,
     changes,
     count,
-  }: { message?: Text; reason?: string } & Omit<Refusal, "error"> =
+    trend,
+  }: { message?: Text; reason?: string; trend?: ScoreTrend } & Omit<Refusal, "error"> =
     answer.kind === "problem" ? answer.body : {};
+  // A list of changed scores is a preview that waits for a confirmation, and not a failure.
+  if (trend && count) {
+    const others = count - trend.rises - trend.falls;
+    return { error: messages[locale].scoreTrend(trend.rises, trend.falls, others), changes, count };
+  }
   return {
     error: `${message?.[locale] ?? messages[locale].offline}${reason ? ` (${reason})` : ""}`,
     changes,
