@@ -110,6 +110,7 @@ test("an instructor sets up an exam, supervises it, reads the results and drops 
     const first = teacher.getByRole("group", { name: words.task(1) });
     await expect(first.getByLabel(setup.pointsEach)).toBeEnabled();
     await first.locator("summary").click();
+    await expect(first.getByLabel(setup.search)).toBeVisible();
     for (const entry of await first.getByRole("checkbox").all()) await entry.uncheck();
     await expect(first.getByText(setup.emptyPool)).toBeVisible();
     await first.getByRole("checkbox", { name: missionTitle }).check();
@@ -277,5 +278,75 @@ test("an instructor sets up an exam, supervises it, reads the results and drops 
     const paper = await post<ExamPaper>(absentee, api, { roomCode });
     expect(paper.standing).toMatchObject({ kind: "make-up", taskCount: 3, points: 60 });
     await expect(linus).toContainText(students.attendance.working);
+  });
+});
+
+test("a class of labs gets an exam of questions, which the instructor searches, previews and picks", async ({
+  page: teacher,
+  classroom,
+  newPage,
+}) => {
+  const student = await newPage();
+  await classroom.enroll(student.request, "Ada");
+  const assignments = [
+    { item: "lab:workqueue", due: inMinutes(-120) },
+    { item: "lab:admission-chain:chain,matching,policy" },
+    { item: "mission:deploy", due: inMinutes(600) },
+  ];
+  await classroom.act("assign-many", { assignments });
+  const pools = teacher.getByRole("main").locator("summary");
+  const search = teacher.getByLabel(setup.search);
+  const dialog = teacher.getByRole("dialog");
+  const prompt = /^A validating webhook for secrets/;
+  const answer = "It works, as long as authorization allows it.";
+
+  await test.step("it starts with questions on each lesson that is done", async () => {
+    const response = await teacher.goto(`/en${classroom.path}/exams/new`);
+    expect(await response!.text()).not.toContain(answer);
+    await field(teacher, setup.opens).fill(inMinutes(0));
+    await teacher.getByLabel(setup.needsRoomCode).uncheck();
+    await expect(teacher.getByText(setup.noMissions)).toBeVisible();
+    await expect(pools).toHaveText([/admission/i, /work queue/i]);
+  });
+
+  await test.step("a quiz's question is found by its Chinese text, and picked in its preview", async () => {
+    await press(teacher, setup.removeAll);
+    await press(teacher, setup.add.question);
+    await pools.click();
+    await search.fill("准入控制 验证型webhook 一律拒绝");
+    await search.press("Enter");
+    await expect(teacher.getByText(setup.matches(1))).toBeVisible();
+    const preview = teacher.getByRole("button", { name: setup.preview.open });
+    await preview.press("Enter");
+    await expect(dialog.getByRole("radio", { name: answer })).toBeChecked();
+    await expectAccessible(teacher);
+    await dialog.getByLabel(setup.preview.select).check();
+    await teacher.keyboard.press("Escape");
+    await expect(preview).toBeFocused();
+  });
+
+  await test.step("a generated question is found by a sample, and another search keeps the pick", async () => {
+    await search.fill("idle workers until it blocks");
+    await teacher.getByRole("button", { name: `${setup.preview.open} · Idle workers` }).click();
+    const sample = await dialog.getByRole("table").innerText();
+    await button(dialog, setup.preview.another).click();
+    await expect(dialog.getByRole("table")).not.toHaveText(sample, { useInnerText: true });
+    await teacher.keyboard.press("Escape");
+    // The new pool started with this question.
+    await teacher.getByLabel(/^All found in/).uncheck();
+    await search.clear();
+    await expect(teacher.getByRole("checkbox", { name: prompt })).toBeChecked();
+    await expect(pools).toContainText(setup.pool(1, 1));
+    await expectAccessibleFromTop(teacher);
+    await press(teacher, setup.submit);
+    await expect(teacher.getByText(words.times.sharedClock)).toBeVisible();
+  });
+
+  await test.step("the student gets that question", async () => {
+    await student.goto(teacher.url());
+    await press(student, sitting.start);
+    const question = student.getByRole("group", { name: prompt });
+    await question.getByRole("radio", { name: answer }).check();
+    await expect(student.getByText(sitting.saved, { exact: true })).toBeVisible();
   });
 });

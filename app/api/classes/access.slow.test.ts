@@ -41,6 +41,7 @@ vi.mock("@/lib/content", async () => {
   const { mission } = await import("@/lib/classes/testing/missions");
   return {
     getCourse: async () => ({ modules: [], tracks: [] }),
+    readyLessons: () => [],
     courseHas: () => ({ labs: true, missions: true }),
     getMissions: async () => [mission],
     getAllMissions: async () => [mission],
@@ -178,6 +179,8 @@ const changes: Record<ActionName, readonly Visitor[]> = {
   "extra-time": staff,
   "exam-solutions": instructor,
   "correct-entry": instructor,
+  "list-questions": instructor,
+  "preview-question": instructor,
   "save-exam": instructor,
   "drop-task": instructor,
   "new-room-code": instructor,
@@ -354,6 +357,7 @@ async function school(db: Database) {
 
   /** The actions that need other fields than those above. */
   const ownFields: Record<string, object> = {
+    "preview-question": { source: "remainder" },
     "save-exam": exam.settings,
     "make-up": { assignmentId: exam.assignmentId, opens: "" },
     "accept-late-work": { assignmentId: exam.assignmentId },

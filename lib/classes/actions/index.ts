@@ -66,6 +66,11 @@ import {
   removeMember,
   updateMember,
 } from "./members";
+import {
+  listSearchableQuestions,
+  previewQuestion,
+  questionPreviewSchema,
+} from "./question-previews";
 import { regrade } from "./regrade";
 import { importRoster, previewRoster, rosterSchema } from "./roster-import";
 import {
@@ -157,6 +162,8 @@ export const actions = {
     canAskFirst: true,
   }),
 
+  "list-questions": defineAction(z.object({}), listSearchableQuestions, { history: "none" }),
+  "preview-question": defineAction(questionPreviewSchema, previewQuestion, { history: "none" }),
   "save-exam": defineAction(examSchema, withAbsencesRecorded(saveExam), {
     history: "own-entry",
     asksReason: ({ examId }) => examId !== undefined,

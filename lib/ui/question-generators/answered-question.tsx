@@ -22,10 +22,18 @@ interface Props {
   /** The options that the student chose, if any. */
   readonly answer: string | undefined;
   readonly locale: Locale;
+  /** Leaves out the line that judges the answer, for a preview that nobody has answered. */
+  readonly hidesVerdict?: boolean;
 }
 
 /** A generated question after an exam, with the student's choice and the reason for each option. */
-export function AnsweredQuestion({ id, generated, answer, locale }: Props): ReactNode {
+export function AnsweredQuestion({
+  id,
+  generated,
+  answer,
+  locale,
+  hidesVerdict,
+}: Props): ReactNode {
   const strings = lessonMessages[locale].quiz;
   return (
     <div className={styles.generated}>
@@ -35,6 +43,7 @@ export function AnsweredQuestion({ id, generated, answer, locale }: Props): Reac
         strings={answer ? strings : { ...strings, wrong: noAnswer[locale] }}
         answered={new Set(splitOptions(answer))}
         hidesKey={generated.isKeyInDoubt}
+        hidesVerdict={hidesVerdict}
         onAnswer={() => {}}
       />
       {generated.isKeyInDoubt && <p>{noKey[locale]}</p>}

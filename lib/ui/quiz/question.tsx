@@ -13,6 +13,7 @@ export interface QuestionProps {
   readonly answered: ReadonlySet<string> | null;
   /** Shows only what was answered, without saying which options are right. */
   readonly hidesKey?: boolean | undefined;
+  readonly hidesVerdict?: boolean | undefined;
   readonly onAnswer: (chosen: ReadonlySet<string>, correct: boolean) => void;
   /** Without it, the question can be answered only once. */
   readonly onRetry?: () => void;
@@ -25,6 +26,7 @@ export function Question({
   strings,
   answered,
   hidesKey = false,
+  hidesVerdict = false,
   onAnswer,
   onRetry,
 }: QuestionProps) {
@@ -112,7 +114,7 @@ export function Question({
             {strings.check}
           </button>
         )}
-        {showsKey && (
+        {showsKey && !hidesVerdict && (
           <>
             <p
               ref={verdict}

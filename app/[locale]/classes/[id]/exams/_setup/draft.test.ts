@@ -1,34 +1,39 @@
 import { describe, expect, it } from "vitest";
 import {
   type ExamModule,
-  lessonsDueBy,
   longestDraw,
   narrowedTo,
   type PoolEntry,
-  proposeTasks,
   requestOf,
   tasksWithoutDiagnosis,
 } from "./draft";
+import { createEntryFilter } from "./entry-search";
+import { type AssignedWork, findCoverage, proposeTasks } from "./proposal";
 
 const mission = (id: string, minutes = 10, rest: Partial<PoolEntry> = {}): PoolEntry => ({
   kind: "mission",
   id,
   title: id,
   lesson: id,
+  lessonTitle: id,
+  lessonNames: [],
   minutes,
   hasDiagnosis: true,
   ...rest,
 });
-const question = (id: string): PoolEntry => ({
+const question = (id: string, rest: Partial<PoolEntry> = {}): PoolEntry => ({
   kind: "question",
   id,
   title: id,
   lesson: id,
+  lessonTitle: id,
+  lessonNames: [],
   minutes: 3,
+  ...rest,
 });
 const moduleOf = (...entries: PoolEntry[]): ExamModule => ({ id: "m", title: "M", entries });
 const poolsOf = (...entries: PoolEntry[]) =>
-  proposeTasks([moduleOf(...entries)]).map(({ pool }) => pool.join(" "));
+  proposeTasks([moduleOf(...entries)], true).map(({ pool }) => pool.join(" "));
 
 describe("the proposed tasks", () => {
   it("are two missions and two questions, with missions of similar length in one pool", () => {
@@ -36,7 +41,7 @@ describe("the proposed tasks", () => {
       moduleOf(mission("long", 25), mission("short", 5), question("q1")),
       moduleOf(mission("longer", 30), mission("brief", 8), question("q2"), question("q3")),
     ];
-    const tasks = proposeTasks(modules);
+    const tasks = proposeTasks(modules, true);
     expect(tasks).toEqual([
       { kind: "mission", points: "40", pool: ["short", "brief"] },
       { kind: "mission", points: "40", pool: ["long", "longer"] },
@@ -46,10 +51,10 @@ describe("the proposed tasks", () => {
   });
 
   it("fill up with the other kind, and never have an empty pool", () => {
-    const questions = ["q1", "q2", "q3", "q4"].map(question);
+    const questions = ["q1", "q2", "q3", "q4"].map((id) => question(id));
     const missions = ["a", "b", "c", "d"].map((id) => mission(id));
     expect(poolsOf(mission("a"), ...questions)).toEqual(["a", "q1 q2 q3 q4"]);
-    expect(proposeTasks([moduleOf(mission("a"), ...questions)])[1]?.count).toBe("3");
+    expect(proposeTasks([moduleOf(mission("a"), ...questions)], true)[1]?.count).toBe("3");
     expect(poolsOf(...missions, question("q1"))).toEqual(["a b", "c", "d", "q1"]);
     expect(poolsOf(mission("a"), question("q1"))).toEqual(["a", "q1"]);
     expect(poolsOf()).toEqual([]);
@@ -67,12 +72,92 @@ describe("the proposed tasks", () => {
   });
 });
 
-it("covers the lessons that are due before the exam, also of a module that continues after it", () => {
-  const past = mission("past", 10, { lastDue: "2027-03-07T23:59" });
-  const later = mission("later", 10, { lastDue: "2027-03-14T23:59" });
-  const modules = [moduleOf(past, later), moduleOf(mission("unassigned"))];
-  expect(narrowedTo(modules, lessonsDueBy(modules, "2027-03-10T09:00"))).toEqual([moduleOf(past)]);
-  expect([...lessonsDueBy(modules, "")]).toEqual([]);
+describe("the tasks that are proposed without missions", () => {
+  const quizOf = (lesson: string, size: number, rest: Partial<PoolEntry> = { isInLesson: true }) =>
+    Array.from({ length: size }, (_, n) => question(`${lesson}/${n}`, { lesson, ...rest }));
+  const propose = (...entries: PoolEntry[]) =>
+    proposeTasks([moduleOf(...entries)], false).map(({ count, pool }) => `${count} of ${pool}`);
+
+  it("ask about each lesson, from its quiz only if it has no other question", () => {
+    const queue = [
+      mission("outage"),
+      question("order", { lesson: "queue" }),
+      ...quizOf("queue", 2),
+    ];
+    expect(propose(...queue, ...quizOf("admission", 2))).toEqual([
+      "1 of order",
+      "2 of admission/0,admission/1",
+    ]);
+  });
+
+  it("use a lesson's quiz once the answers to its other questions are released", () => {
+    const released = question("a/secret", { lesson: "a", examOnly: true, isReleased: true });
+    expect(propose(released, ...quizOf("a", 1))).toEqual(["1 of a/0"]);
+    expect(propose(released)).toEqual([]);
+  });
+
+  it("are ten questions, whether the course has one lesson or many", () => {
+    expect(propose(...quizOf("a", 100, { examOnly: true }))).toEqual([
+      expect.stringMatching(/^10 of a\/0,.*,a\/99$/),
+    ]);
+    const many = Array.from({ length: 23 }, (_, n) => question(`q${n}`));
+    const tasks = proposeTasks([moduleOf(...many)], false);
+    expect(tasks.map(({ count }) => count)).toEqual(Array(10).fill("1"));
+    expect(tasks.flatMap(({ pool }) => pool)).toEqual(many.map(({ id }) => id));
+  });
+});
+
+describe("what an exam covers", () => {
+  const onDay = (day: number) => `2027-03-${day}T09:00`;
+  const work = (lesson: string, day: number, rest: Partial<AssignedWork> = {}) => ({
+    lesson,
+    isMission: false,
+    section: "",
+    doneAt: onDay(day),
+    ...rest,
+  });
+  const exam = (day: number, section = "") => ({ section, opens: onDay(day), closes: "" });
+  const unscheduled = { section: "", opens: "", closes: "" };
+
+  it("is the lessons whose work is all due, also of a module that continues after it", () => {
+    const assigned = [work("past", 10), work("begun", 10), work("begun", 20), work("later", 20)];
+    const modules = [moduleOf(mission("past"), mission("later")), moduleOf(mission("unassigned"))];
+    const { lessons } = findCoverage(assigned, [exam(15)]);
+    expect([...lessons]).toEqual(["past"]);
+    expect(narrowedTo(modules, lessons)).toEqual([moduleOf(mission("past"))]);
+    expect([...findCoverage(assigned, [unscheduled]).lessons]).toEqual(["past", "begun", "later"]);
+  });
+
+  it("compares each section's due dates with its own opening", () => {
+    const assigned = [
+      work("both", 10, { section: "A" }),
+      work("both", 12, { section: "B" }),
+      work("other", 10, { section: "C" }),
+    ];
+    expect([...findCoverage(assigned, [exam(11, "A"), exam(13, "b")]).lessons]).toEqual(["both"]);
+    expect([...findCoverage(assigned, [exam(11)]).lessons]).toEqual(["other"]);
+  });
+
+  it("has missions only after the class has done one, or if it has no assignments", () => {
+    const assigned = [work("lab", 10), work("incident", 20, { isMission: true })];
+    expect(findCoverage(assigned, [exam(15)]).includesMissions).toBe(false);
+    expect(findCoverage(assigned, [exam(25)]).includesMissions).toBe(true);
+    expect(findCoverage([], [exam(15)])).toEqual({ lessons: new Set(), includesMissions: true });
+  });
+});
+
+it.each([
+  ["admission WEBHOOK", true],
+  ["kubectl get doesn’t", true],
+  ["验证型ｗｅｂｈｏｏｋ", true],
+  ["准入", true],
+  ["policy/reads", true],
+  ["webhook scheduler", false],
+  ["(.*", false],
+])("searches for %s in a question's title, lesson, id and other texts", (query, isFound) => {
+  const title = "Why `kubectl get` doesn't fail";
+  const entry = question("policy/reads", { title, lessonNames: ["Admission", "准入控制"] });
+  expect(createEntryFilter(query, () => "一个验证型 webhook")(entry)).toBe(isFound);
 });
 
 it("finds the tasks whose pool has a mission without a diagnosis", () => {

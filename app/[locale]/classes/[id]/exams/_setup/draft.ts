@@ -8,8 +8,10 @@ export interface PoolEntry {
   readonly id: string;
   readonly title: string;
   readonly lesson: string;
-  /** The last due date of the class's assignments in its lesson, as wall-clock time. */
-  readonly lastDue?: string | undefined;
+  /** Its short title, if it has one. */
+  readonly lessonTitle: string;
+  /** The names by which a search finds the lesson, in both languages. */
+  readonly lessonNames: readonly string[];
   readonly minutes: number;
   readonly hasDiagnosis?: boolean | undefined;
   /** A mission without alternatives has one cause. */
@@ -57,7 +59,6 @@ export interface ExamFormState {
 
 /** A question is worth less because it can be guessed. */
 const defaultPoints: Record<TaskKind, string> = { mission: "40", question: "10" };
-const defaultTaskCount = 4;
 
 /** The count while it is being typed, within the limits that the field enforces on saving. */
 export const countAsked = ({ count }: DraftTask): number =>
@@ -74,15 +75,6 @@ export const repeatsQuestions = (tasks: readonly DraftTask[]): boolean =>
 export const entriesOf = (modules: readonly ExamModule[]): PoolEntry[] =>
   modules.flatMap(({ entries }) => entries);
 
-/**
- * The ids of the lessons whose assignments are all due by a wall-clock time. A term rarely finishes
- * a module before it starts the next, so whole modules would leave a midterm almost empty.
- */
-export function lessonsDueBy(modules: readonly ExamModule[], time: string): Set<string> {
-  const due = entriesOf(modules).filter(({ lastDue }) => lastDue && lastDue <= time);
-  return new Set(due.map(({ lesson }) => lesson));
-}
-
 /** The modules that have one of these lessons, without the entries of their other lessons. */
 export function narrowedTo(
   modules: readonly ExamModule[],
@@ -93,41 +85,9 @@ export function narrowedTo(
     .filter(({ entries }) => entries.length > 0);
 }
 
-/** The entries that go into a pool unless the instructor decides otherwise. */
-export function suitableEntries(modules: readonly ExamModule[], kind: TaskKind): PoolEntry[] {
-  const entries = entriesOf(modules).filter(
-    (entry) => entry.kind === kind && !entry.fixesSource && !entry.isInLesson && !entry.isReleased,
-  );
-  // A mission without a diagnosis gives all its points to a classmate's commands.
-  const diagnosed = entries.filter(({ hasDiagnosis }) => hasDiagnosis);
-  return diagnosed.length > 0 ? diagnosed : entries;
-}
-
 export function newTask(kind: TaskKind, entries: readonly PoolEntry[]): DraftTask {
   const pool = entries.slice(0, examLimits.pool).map(({ id }) => id);
   return { kind, points: defaultPoints[kind], pool };
-}
-
-/** Splits the entries into pools that don't overlap. Entries of similar length share a pool, so that the draw is fair. */
-function splitMissions(entries: readonly PoolEntry[], count: number): DraftTask[] {
-  const sorted = entries.toSorted((a, b) => a.minutes - b.minutes);
-  const poolStart = (index: number) => Math.ceil((index * sorted.length) / count);
-  return Array.from({ length: count }, (_, index) =>
-    newTask("mission", sorted.slice(poolStart(index), poolStart(index + 1))),
-  );
-}
-
-/** Two missions and two questions. If the modules have too few of one kind, the other fills in. */
-export function proposeTasks(modules: readonly ExamModule[]): DraftTask[] {
-  const missions = suitableEntries(modules, "mission");
-  const questions = suitableEntries(modules, "question");
-  const wanted = Math.max(defaultTaskCount / 2, defaultTaskCount - questions.length);
-  const missionCount = Math.min(missions.length, wanted);
-  const questionCount = Math.min(questions.length, defaultTaskCount - missionCount);
-  const tasks = splitMissions(missions, missionCount);
-  if (questionCount > 0)
-    tasks.push({ ...newTask("question", questions), count: String(questionCount) });
-  return tasks;
 }
 
 export const isInPool = (task: DraftTask, entry: PoolEntry): boolean =>

@@ -17,17 +17,17 @@ import {
   type ExamModule,
   expandTasks,
   isInPool,
-  lessonsDueBy,
   longestDraw,
   narrowedTo,
-  proposeTasks,
   repeatsQuestions,
   requestOf,
   tasksWithoutDiagnosis,
 } from "./draft";
 import { ModuleList } from "./module-list";
+import { type AssignedWork, findCoverage, proposeTasks } from "./proposal";
 import { TaskList } from "./task-list";
 import { TimeFields } from "./time-fields";
+import { type QuestionUrls, useQuestionBank } from "./use-question-bank";
 
 interface Props extends Pick<
   ActionFormProps,
@@ -37,6 +37,8 @@ interface Props extends Pick<
   /** Whether a student has started, so that the tasks cannot change. */
   isLocked: boolean;
   modules: readonly ExamModule[];
+  assigned: readonly AssignedWork[];
+  questionUrls: QuestionUrls;
   sections: readonly string[];
   words: Record<"remove" | "optional" | "zone", string>;
 }
@@ -49,11 +51,13 @@ function lessonsOf(tasks: readonly DraftTask[], modules: readonly ExamModule[]):
 }
 
 export function ExamForm(props: Props): ReactNode {
-  const { initial, isLocked, modules, sections, words, values, ...form } = props;
+  const { initial, isLocked, modules, assigned, questionUrls, sections, words, values, ...form } =
+    props;
   const { locale } = form;
   const { setup, size } = messages[locale];
   const isNew = !initial.tasks;
   const hydrated = useHydrated();
+  const bank = useQuestionBank(locale, questionUrls);
   const storedDraft = useFormDraft(form.draftKey);
   const [draft, setDraft] = useDraftField("exam", initial, storedDraft);
   // The selected lessons follow the opening time until the instructor changes them or a task.
@@ -65,16 +69,16 @@ export function ExamForm(props: Props): ReactNode {
   const pick = (lessons: ReadonlySet<string>) => setPickedLessons([...lessons]);
   const change = (part: Partial<ExamFormState>) => setDraft({ ...draft, ...part });
 
-  const openings = draft.times.map(({ opens }) => opens).filter(Boolean);
-  const coveredLessons = pickedLessons
-    ? new Set(pickedLessons)
-    : lessonsDueBy(modules, openings.toSorted()[0] ?? "");
+  const coverage = findCoverage(assigned, draft.times);
+  const coveredLessons = pickedLessons ? new Set(pickedLessons) : coverage.lessons;
   const coveredModules = narrowedTo(modules, coveredLessons);
-  const tasks = draft.tasks ?? proposeTasks(coveredModules);
+  const tasks = draft.tasks ?? proposeTasks(coveredModules, coverage.includesMissions);
   const askedTasks = expandTasks(tasks);
   const points = askedTasks.reduce((sum, task) => sum + Number(task.points), 0);
   const minutes = longestDraw(tasks, modules);
   const undiagnosed = isLocked ? [] : tasksWithoutDiagnosis(tasks, modules);
+  const hasMissions = entriesOf(coveredModules).some(({ kind }) => kind === "mission");
+  const omitsMissions = !draft.tasks && hasMissions && !coverage.includesMissions;
 
   if (modules.length === 0 && isNew) return <Notice tone="info">{setup.noSources}</Notice>;
   return (
@@ -116,9 +120,7 @@ export function ExamForm(props: Props): ReactNode {
         {!isLocked && (
           <fieldset className={shared.group} disabled={!hydrated}>
             <legend>{setup.modules}</legend>
-            {isNew && entriesOf(modules).some(({ lastDue }) => lastDue) && (
-              <p className={shared.note}>{setup.modulesHint}</p>
-            )}
+            {isNew && assigned.length > 0 && <p className={shared.note}>{setup.modulesHint}</p>}
             <ModuleList
               locale={locale}
               modules={modules}
@@ -138,8 +140,10 @@ export function ExamForm(props: Props): ReactNode {
               ? setup.empty
               : `${size(askedTasks.length, points)} · ${setup.duration(minutes)}`}
           </p>
+          {omitsMissions && <p className={shared.note}>{setup.noMissions}</p>}
           <TaskList
             locale={locale}
+            bank={bank}
             words={words}
             modules={modules}
             covered={coveredModules}

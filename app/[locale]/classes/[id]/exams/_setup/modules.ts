@@ -1,24 +1,25 @@
 import { listTaskSources } from "@/lib/classes/actions/exams";
 import { toLocalTime } from "@/lib/classes/basics/time";
-import { listAssignments } from "@/lib/classes/model/assignments";
-import { lessonItem, missionItem } from "@/lib/classes/model/item";
-import { labIdOf, missionIdOf } from "@/lib/classes/model/kinds";
+import { type Assignment, listAssignments } from "@/lib/classes/model/assignments";
+import { missionItem } from "@/lib/classes/model/item";
+import { isLabWork, isMission, labIdOf } from "@/lib/classes/model/kinds";
 import { findReleasedQuestions } from "@/lib/classes/secrecy/secret-questions";
-import { getCourse, getAllMissions } from "@/lib/content";
+import { getCourse, getAllMissions, readyLessons } from "@/lib/content";
 import { missionLab } from "@/lib/contract/mission";
+import { locales } from "@/lib/i18n/locales";
 import { missionOf } from "@/lib/site/missions";
 import type { ClassPage } from "../../../_parts/open-page";
 import type { ExamModule, PoolEntry } from "./draft";
+import type { AssignedWork } from "./proposal";
 
 const minutesPerQuestion = { fixed: 1, generated: 3 };
 
 /** The course's modules that have something to put into a pool, in course order. */
-export async function examModules({ scope, locale, me }: ClassPage): Promise<ExamModule[]> {
-  const [course, listings, sources, assignments, released] = await Promise.all([
+export async function examModules({ scope, locale }: ClassPage): Promise<ExamModule[]> {
+  const [course, listings, sources, released] = await Promise.all([
     getCourse(locale),
     getAllMissions(),
     listTaskSources(scope),
-    listAssignments(scope),
     findReleasedQuestions(scope),
   ]);
   const offered = new Set(sources.missions.map(({ id }) => id));
@@ -26,26 +27,23 @@ export async function examModules({ scope, locale, me }: ClassPage): Promise<Exa
   const playable = await Promise.all(missions.map(({ id }) => missionOf(missionLab(id))));
   const causesOf = (id: string): number =>
     playable.find((mission) => mission?.id === id)?.causes.length || 1;
+  const translations = await Promise.all(locales.map((each) => getCourse(each)));
+  const translatedLessons = translations.flatMap(readyLessons);
   return course.modules.flatMap(({ id, title, lessons }) => {
-    const entries = lessons.flatMap(({ id: lesson, labs }): PoolEntry[] => {
+    const entries = lessons.flatMap(({ id: lesson, ...names }): PoolEntry[] => {
+      const lessonTitle = names.short ?? names.title;
+      const lessonNames = translatedLessons
+        .filter((each) => each.id === lesson)
+        .flatMap((each) => [each.title, each.short ?? ""]);
       const ownMissions = missions.filter((each) => each.lesson === lesson);
-      const dueDates = assignments
-        .filter(
-          (each) =>
-            each.item === lessonItem(lesson) ||
-            labs.some((lab) => lab.id === labIdOf(each)) ||
-            ownMissions.some((mission) => mission.id === missionIdOf(each)),
-        )
-        .flatMap(({ dueAt }) => dueAt ?? []);
-      const lastDue =
-        dueDates.length > 0 ? toLocalTime(Math.max(...dueDates), me.class.timeZone) : undefined;
       return [
         ...ownMissions.map((mission): PoolEntry => ({
           kind: "mission",
           id: mission.id,
           title: mission.title[locale],
           lesson,
-          lastDue,
+          lessonTitle,
+          lessonNames,
           minutes: mission.minutes,
           hasDiagnosis: mission.hasDiagnosis,
           causes: causesOf(mission.id),
@@ -59,7 +57,8 @@ export async function examModules({ scope, locale, me }: ClassPage): Promise<Exa
             id: generator.id,
             title: generator.title[locale],
             lesson,
-            lastDue,
+            lessonTitle,
+            lessonNames,
             minutes: minutesPerQuestion[generator.prompt ? "fixed" : "generated"],
             isReleased: released.has(generator.id),
             examOnly: generator.examOnly,
@@ -69,4 +68,30 @@ export async function examModules({ scope, locale, me }: ClassPage): Promise<Exa
     });
     return entries.length > 0 ? [{ id, title, entries }] : [];
   });
+}
+
+/** The class's assignments of lessons, labs and missions. */
+export async function listAssignedWork({ scope, locale, me }: ClassPage): Promise<AssignedWork[]> {
+  const [course, missions, assignments] = await Promise.all([
+    getCourse(locale),
+    getAllMissions(),
+    listAssignments(scope),
+  ]);
+  const lessons = readyLessons(course);
+
+  function findLesson(work: Assignment): string | undefined {
+    if (work.kind === "lesson") return work.lesson;
+    if (isMission(work)) return missions.find(({ id }) => id === work.mission)?.lesson;
+    return lessons.find(({ labs }) => labs.some(({ id }) => id === labIdOf(work)))?.id;
+  }
+
+  return assignments
+    .filter((work) => work.kind === "lesson" || isLabWork(work) || isMission(work))
+    .map((work) => ({
+      lesson: findLesson(work),
+      isMission: isMission(work),
+      section: work.section,
+      // Work without a due date counts as soon as it is open.
+      doneAt: toLocalTime(work.dueAt ?? work.opensAt ?? 0, me.class.timeZone),
+    }));
 }

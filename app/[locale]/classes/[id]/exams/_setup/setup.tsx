@@ -6,7 +6,7 @@ import { ClassFrame } from "../../../_parts/frame";
 import type { ClassPage } from "../../../_parts/open-page";
 import type { ExamFormState } from "./draft";
 import { ExamForm } from "./exam-form.client";
-import { examModules } from "./modules";
+import { examModules, listAssignedWork } from "./modules";
 
 interface Props {
   page: ClassPage;
@@ -19,7 +19,11 @@ interface Props {
 export async function ExamSetup({ page, draft, exam }: Props): Promise<ReactNode> {
   const { t, locale } = page;
   const { setup } = messages[locale];
-  const [modules, members] = await Promise.all([examModules(page), listMembers(page.scope)]);
+  const [modules, assigned, members] = await Promise.all([
+    examModules(page),
+    listAssignedWork(page),
+    listMembers(page.scope),
+  ]);
   return (
     <ClassFrame page={page} tab="assignments">
       <h2>{exam ? setup.editTitle : setup.title}</h2>
@@ -30,6 +34,11 @@ export async function ExamSetup({ page, draft, exam }: Props): Promise<ReactNode
         initial={draft}
         isLocked={exam?.isLocked ?? false}
         modules={modules}
+        assigned={assigned}
+        questionUrls={{
+          list: page.action("list-questions").url,
+          preview: page.action("preview-question").url,
+        }}
         sections={sectionsOf(members)}
         words={{
           remove: t.remove,

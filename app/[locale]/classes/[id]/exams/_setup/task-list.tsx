@@ -8,8 +8,7 @@ import { Button } from "@/lib/ui/primitives/button";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import { useHydrated } from "@/lib/ui/primitives/use-hydrated";
 import shared from "../../../_parts/classes.module.css";
-import { Checkbox, NumberField } from "../../../_parts/fields.client";
-import { setSelected } from "../../../_parts/options";
+import { NumberField } from "../../../_parts/fields.client";
 import {
   countAsked,
   type DraftTask,
@@ -18,13 +17,15 @@ import {
   expandTasks,
   isInPool,
   newTask,
-  type PoolEntry,
-  suitableEntries,
 } from "./draft";
+import { EntryPicker } from "./entry-picker";
+import { suitableEntries } from "./proposal";
 import styles from "./setup.module.css";
+import type { QuestionBank } from "./use-question-bank";
 
 interface Props {
   locale: Locale;
+  bank: QuestionBank;
   words: Record<"remove", string>;
   modules: readonly ExamModule[];
   /** The modules with only the selected lessons. */
@@ -36,7 +37,7 @@ interface Props {
 }
 
 export function TaskList(props: Props): ReactNode {
-  const { locale, words, modules, covered, tasks, isEdited, onChange } = props;
+  const { locale, bank, words, modules, covered, tasks, isEdited, onChange } = props;
   const { setup, kinds, taskRange } = messages[locale];
   const hydrated = useHydrated();
   const root = useRef<HTMLDivElement>(null);
@@ -100,7 +101,9 @@ export function TaskList(props: Props): ReactNode {
             </Button>
           </div>
           <Pool
+            key={task.kind}
             locale={locale}
+            bank={bank}
             modules={coveredFirst}
             task={task}
             onChange={(pool) => edit(index, { pool })}
@@ -119,6 +122,11 @@ export function TaskList(props: Props): ReactNode {
               {setup.add[kind]}
             </Button>
           ))}
+        {tasks.length > 1 && (
+          <Button kind="quiet" disabled={!hydrated} onClick={() => replaceTasks([])}>
+            {setup.removeAll}
+          </Button>
+        )}
         {isEdited && covered.length > 0 && (
           <Button kind="quiet" disabled={!hydrated} onClick={() => replaceTasks(undefined)}>
             {setup.propose}
@@ -129,91 +137,59 @@ export function TaskList(props: Props): ReactNode {
   );
 }
 
-interface PoolProps extends Pick<Props, "locale" | "modules"> {
+interface PoolProps extends Pick<Props, "locale" | "bank" | "modules"> {
   task: DraftTask;
   onChange: (pool: readonly string[]) => void;
 }
 
-/** The titles in a task's pool. It opens into a list of everything that the course offers. */
-function Pool({ locale, modules, task, onChange }: PoolProps): ReactNode {
+/** The contents of a task's pool. It opens into a list of everything that the course offers. */
+function Pool({ locale, bank, modules, task, onChange }: PoolProps): ReactNode {
   const { setup } = messages[locale];
-  const [showsQuizzes, setShowsQuizzes] = useState(() =>
-    entriesOf(modules).some((it) => it.isInLesson && isInPool(task, it)),
-  );
-  const isListed = (it: PoolEntry) =>
-    it.kind === task.kind && (showsQuizzes || !it.isInLesson || isInPool(task, it));
-  const groups = modules
-    .map((each) => ({ ...each, entries: each.entries.filter(isListed) }))
-    .filter(({ entries }) => entries.length > 0);
-  const selected = entriesOf(groups).filter((it) => isInPool(task, it));
+  const [isOpen, setOpen] = useState(false);
+  // It is also the element's ref, because the reader can open the pool before the script has loaded.
+  const followOpen = (details: HTMLDetailsElement | null) => {
+    if (details) setOpen(details.open);
+  };
+  const selected = entriesOf(modules).filter((it) => isInPool(task, it));
   // Entries that the course no longer has cannot be unchecked, so any change removes them.
   const ids = new Set(selected.map(({ id }) => id));
-  const factsOf = ({
-    kind,
-    id,
-    minutes,
-    hasDiagnosis,
-    fixesSource,
-    examOnly,
-    isInLesson,
-    isReleased,
-  }: PoolEntry) =>
-    kind === "question"
-      ? [id, isReleased ? setup.released : examOnly && setup.examOnly, isInLesson && setup.inLesson]
-      : [
-          setup.minutes(minutes),
-          examOnly && setup.examOnly,
-          !hasDiagnosis && setup.noDiagnosis,
-          fixesSource && setup.fixesSource,
-        ];
+  const titles = selected.map((it) => (it.kind === "mission" ? it.title : it.lessonTitle));
   const missions = selected.filter(({ kind }) => kind === "mission");
   const causes = missions.reduce((sum, entry) => sum + (entry.causes ?? 0), 0);
   const released = selected.filter(({ isReleased }) => isReleased).length;
-  const select = (entries: readonly PoolEntry[]) => (on: boolean) => {
-    const changed = entries.map(({ id }) => id);
-    onChange([...setSelected(ids, changed, on)]);
-  };
+  const inLessons = selected.filter(({ isInLesson }) => isInLesson).length;
   const repeats = countAsked(task) > selected.length && !task.pool.every(isFixedQuestion);
   const isPublic = missions.length > 0 && !missions.some(({ examOnly }) => examOnly);
   return (
     <>
-      <details className={styles.pool}>
+      <details
+        ref={followOpen}
+        className={styles.pool}
+        onToggle={(event) => followOpen(event.currentTarget)}
+      >
         <summary>
           {missions.length > 0
             ? setup.missionPool(missions.length, causes)
             : setup.pool(countAsked(task), selected.length)}
-          <small>
-            {inlineMarkup([...new Set(selected.map(({ title }) => title))].join(" · "))}
-          </small>
+          <small>{inlineMarkup([...new Set(titles)].join(" · "))}</small>
         </summary>
-        <p className={shared.note}>{setup.poolHint}</p>
-        {task.kind === "question" && entriesOf(modules).some(({ isInLesson }) => isInLesson) && (
-          <Checkbox checked={showsQuizzes} onChange={setShowsQuizzes}>
-            {setup.showQuizzes}
-          </Checkbox>
+        {isOpen && (
+          <EntryPicker
+            locale={locale}
+            bank={bank}
+            modules={modules}
+            kind={task.kind}
+            selected={ids}
+            onChange={onChange}
+          />
         )}
-        <div className={shared.checklist}>
-          {groups.map(({ id, title, entries }) => (
-            <fieldset key={id}>
-              <legend>
-                <Checkbox
-                  checked={entries.every((entry) => ids.has(entry.id))}
-                  onChange={select(entries)}
-                >
-                  {setup.allOf(title)}
-                </Checkbox>
-              </legend>
-              {entries.map((entry) => (
-                <Checkbox key={entry.id} checked={ids.has(entry.id)} onChange={select([entry])}>
-                  {inlineMarkup(entry.title)}{" "}
-                  <small>{factsOf(entry).filter(Boolean).join(" · ")}</small>
-                </Checkbox>
-              ))}
-            </fieldset>
-          ))}
-        </div>
       </details>
       {repeats && <p className={shared.note}>{setup.repeats}</p>}
+      {inLessons > 0 && (
+        <StatusMark status="warning" wrap>
+          {setup.quizPool(inLessons)}
+        </StatusMark>
+      )}
       {released > 0 && (
         <StatusMark status="warning" wrap>
           {setup.releasedPool(released)}
