@@ -23,14 +23,16 @@ COPY ${EXTRA_CA_CERTS:-package.json} /extra-ca.pem
 RUN chmod 644 /extra-ca.pem && if [ -z "$EXTRA_CA_CERTS" ]; then : > /extra-ca.pem; fi
 # Only these files come before the installs, so that an edit to any other one reuses them.
 COPY package.json package-lock.json .npmrc ./
-RUN npm ci --include=dev --ignore-scripts --loglevel=error
+COPY deploy/with-reachable-proxies.mjs deploy/
+RUN node deploy/with-reachable-proxies.mjs npm ci --include=dev --ignore-scripts --loglevel=error
 
 # SQLite is the only native code that the site runs. Fetch the target's.
 FROM install AS native
 ARG TARGETARCH
 RUN cpu=$(echo "${TARGETARCH:-$(node -p process.arch)}" | sed s/amd64/x64/) \
   && mkdir /native && cp package.json package-lock.json .npmrc /native \
-  && npm ci --prefix /native --omit=dev --ignore-scripts --cpu="$cpu" --loglevel=error
+  && node deploy/with-reachable-proxies.mjs \
+    npm ci --prefix /native --omit=dev --ignore-scripts --cpu="$cpu" --loglevel=error
 
 FROM install AS build
 COPY . .
@@ -70,7 +72,8 @@ CMD ["node", "scripts/serve.mjs"]
 FROM build AS tools
 ARG TARGETARCH
 RUN cpu=$(echo "${TARGETARCH:-$(node -p process.arch)}" | sed s/amd64/x64/) \
-  && { [ "$cpu" = "$(node -p process.arch)" ] || npm ci --include=dev --ignore-scripts --cpu="$cpu" --loglevel=error; } \
+  && { [ "$cpu" = "$(node -p process.arch)" ] || node deploy/with-reachable-proxies.mjs \
+    npm ci --include=dev --ignore-scripts --cpu="$cpu" --loglevel=error; } \
   && rm -rf node_modules/*/*-musl node_modules/.cache \
   && touch .prebuilt
 # A checkout on Windows has no executable bits.

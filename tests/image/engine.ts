@@ -64,7 +64,7 @@ function configureClient(folder: string): void {
     if (plugin) symlinkSync(plugin, path.join(folder, "cli-plugins", name));
   }
   for (const name of ["DOCKER_CONTEXT", "HOST", "PORT"]) delete process.env[name];
-  // Compose passes the shell's proxy to the build, which cannot reach it from these namespaces.
+  // Compose would pass this machine's proxy to the build, which cannot reach it from these namespaces.
   for (const name of Object.keys(process.env)) if (/_proxy$/i.test(name)) delete process.env[name];
   process.env.DOCKER_CONFIG = folder;
   // This is the socket in the new, empty /run.

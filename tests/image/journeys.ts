@@ -122,6 +122,8 @@ async function upgrade(): Promise<void> {
       'git ls-files -z --cached --others --exclude-standard | tar -c --null --ignore-failed-read -T - | tar -x -C "$1"';
     await run(root, "sh", "-c", copy, "-", site.folder);
     site.configure(mirrors);
+    // From here on, the shell has a proxy that no container can reach, as is usual in China.
+    for (const name of ["https_proxy", "HTTP_PROXY"]) process.env[name] = "http://127.0.0.1:7890";
     await site.compose("build");
     await buildBuilder();
   });
@@ -213,6 +215,24 @@ async function hostOnPostgres(): Promise<void> {
   site.configure(mirrors);
 }
 
+/** The mirror's port stands for a proxy that listens on this machine. */
+async function checkLoopbackProxy(): Promise<void> {
+  const setting = "https_proxy=http://127.0.0.1:4873";
+  const printEnvironment = (network: string) =>
+    docker(
+      "run",
+      "--rm",
+      `--network=${network}`,
+      `--env=${setting}`,
+      "--entrypoint=node",
+      "reconcile-builder",
+      "/app/deploy/with-reachable-proxies.mjs",
+      "env",
+    );
+  assert.ok((await printEnvironment("host")).includes(setting), "The host's network keeps it");
+  assert.ok(!(await printEnvironment("bridge")).includes(setting), "Another network ignores it");
+}
+
 /** The other architecture's code cannot run here, so this reads e_machine in its ELF headers. */
 async function checkOtherArchitecture(): Promise<void> {
   const [other, machine] = process.arch === "x64" ? ["arm64", "183"] : ["amd64", "62"];
@@ -231,6 +251,7 @@ async function checkOtherArchitecture(): Promise<void> {
 console.log("With BuildKit");
 process.env.DOCKER_BUILDKIT = "1";
 await upgrade();
+await step("Use a loopback proxy only on the host's network", checkLoopbackProxy);
 await hostBuiltInCourse();
 await hostOwnCourse();
 await step("Sign up, pass, restart, back up and restore on PostgreSQL", hostOnPostgres);

@@ -30,7 +30,7 @@ interface Project {
   readonly services: Record<string, Service>;
 }
 
-function project(cwd = folder): Project {
+function project(cwd = folder, shell: Record<string, string> = {}): Project {
   const [command = "", ...args] = compose ?? [];
   // The shell's variables would take precedence over `.env`.
   const inherited = Object.entries(process.env).filter(
@@ -39,7 +39,7 @@ function project(cwd = folder): Project {
   const { stdout, stderr } = spawnSync(command, [...args, "config", "--format=json"], {
     cwd,
     encoding: "utf8",
-    env: Object.fromEntries(inherited) as NodeJS.ProcessEnv,
+    env: { ...Object.fromEntries(inherited), ...shell } as NodeJS.ProcessEnv,
   });
   expect(stderr).toBe("");
   // The output is a Compose file again, so its dollar signs are doubled.
@@ -110,6 +110,28 @@ describe.skipIf(!compose)(`the real Docker Compose${skipped}`, () => {
     expect(environment).toMatchObject(proxy);
   });
 
+  it("gives the shell's proxy to no container, and not to a course's build", () => {
+    const names = [
+      "https_proxy",
+      "http_proxy",
+      "all_proxy",
+      "HTTPS_PROXY",
+      "HTTP_PROXY",
+      "ALL_PROXY",
+    ];
+    const shell = Object.fromEntries(names.map((name) => [name, "http://127.0.0.1:7890"]));
+    writeFileSync(path.join(folder, ".env"), "");
+    cpSync(path.join(root, "compose.yaml"), path.join(folder, "compose.yaml"));
+    const { build, ...container } = project(folder, shell).services.reconcile!;
+    expect(build.args).toMatchObject({ https_proxy: shell.https_proxy });
+    expect(JSON.stringify(container)).not.toContain(":7890");
+
+    cpSync(path.join(root, "examples/bank/compose.yaml"), path.join(folder, "compose.yaml"));
+    const { services } = project(folder, { ...shell, COMPOSE_PROFILES: "author" });
+    expect(Object.keys(services)).toEqual(["author", "preview", "reconcile"]);
+    expect(JSON.stringify(services)).not.toContain(":7890");
+  });
+
   it("gives each new course its own volumes, whatever its folder is called", () => {
     const names = ["我的课程", "课程2027", "实验2027"].map((name) => {
       scaffoldCourse(root, path.join(folder, name));
@@ -142,5 +164,7 @@ it("the Dockerfile copies no source before it has installed the dependencies", (
     .flatMap(([, names = ""]) => names.split(" "))
     // An argument without a default is empty, which BuildKit takes for the whole context.
     .map((name) => name.replace(/\$\{\w+(?::-(.*))?\}/, "$1"));
-  expect(new Set(sources)).toEqual(new Set(["package.json", "package-lock.json", ".npmrc"]));
+  expect(new Set(sources)).toEqual(
+    new Set(["package.json", "package-lock.json", ".npmrc", "deploy/with-reachable-proxies.mjs"]),
+  );
 });
