@@ -49,11 +49,15 @@ function routePage(request: NextRequest, languages: Languages): NextResponse {
 /** A page in a language that the course lacks redirects to the same page in the course's language. */
 function routeByLanguage(request: NextRequest, languages: Languages): NextResponse {
   const [, first = "", ...rest] = request.nextUrl.pathname.split("/");
-  if (!isLocale(first) || languages.includes(first))
-    return createIntlMiddleware(routingFor(languages))(request);
-  const url = request.nextUrl.clone();
-  url.pathname = ["", languages[0], ...rest].join("/");
-  return NextResponse.redirect(url);
+  if (isLocale(first) && !languages.includes(first)) {
+    const url = request.nextUrl.clone();
+    url.pathname = ["", languages[0], ...rest].join("/");
+    return NextResponse.redirect(url);
+  }
+  const response = createIntlMiddleware(routingFor(languages))(request);
+  // A path without a language redirects to the one last read, or else to the browser's.
+  if (!isLocale(first)) response.headers.append("vary", "Accept-Language, Cookie");
+  return response;
 }
 
 export const config = {

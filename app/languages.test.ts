@@ -35,6 +35,11 @@ it.each(["/", "/zh/glossary", "/enroll"])(
   },
 );
 
+it("says that the redirect of a path without a language depends on the visitor", async () => {
+  expect((await visit("/labs")).headers.get("vary")).toBe("Accept-Language, Cookie");
+  expect((await visit("/zh/labs")).headers.get("vary")).toBeNull();
+});
+
 it("its sitemap has no English page", async () => {
   const xml = await sitemap(new Request("http://localhost/sitemap.xml"), false);
   expect(xml).toContain("<url><loc>http://localhost/zh/glossary</loc></url>");

@@ -6,8 +6,13 @@
  */
 export const fileHeaders = {
   "/": { "X-Content-Type-Options": "nosniff", "X-Frame-Options": "SAMEORIGIN" },
-  // These names change with their content.
-  "/_reconcile/": { "Cache-Control": "public, max-age=31536000, immutable" },
+  // These names change with their content. The page cache or Next may compress a file, so a range
+  // or a 304 of it needs `Vary` too.
+  "/_reconcile/": {
+    "Cache-Control": "public, max-age=31536000, immutable",
+    Vary: "Accept-Encoding",
+  },
+  "/_next/static/": { Vary: "Accept-Encoding" },
   // An SVG that is opened directly is a page. It must not run or load anything.
   "/_reconcile/images/": {
     "Content-Security-Policy":

@@ -26,7 +26,7 @@ async function startSite({ isPrivate = false } = {}) {
   const { port } = server.address() as AddressInfo;
   return {
     write: (file: string, text: string) => writeFileAtomic(path.join(root, file), text),
-    get: (file: string) => fetch(`http://127.0.0.1:${port}${file}`),
+    get: (file: string, headers = {}) => fetch(`http://127.0.0.1:${port}${file}`, { headers }),
   };
 }
 
@@ -41,6 +41,13 @@ it("sends a course's SVG with a policy that blocks its scripts", async () => {
     "x-content-type-options": "nosniff",
     "cache-control": "public, max-age=31536000, immutable",
   });
+});
+
+it("says that a range varies by encoding, because the whole file may be compressed", async () => {
+  const { write, get } = await startSite();
+  write("public/_reconcile/labs/queue/1.js", "tests");
+  const { status, headers } = await get("/_reconcile/labs/queue/1.js", { range: "bytes=0-1" });
+  expect([status, headers.get("vary")]).toEqual([206, "Accept-Encoding"]);
 });
 
 it("lets nobody cache a missing file, and prefers the project's copy once there is one", async () => {

@@ -81,6 +81,22 @@ test("its policy admits the framework's scripts by their hashes, and no other in
   expect(body.toString()).toContain('<script nonce="">alert(1)</script>');
 });
 
+test.each([
+  ["/_reconcile/sandbox/1/compiler.js", undefined, "Accept-Encoding"],
+  ["/en/labs", "rsc", "rsc, Accept-Encoding"],
+  ["/_next/static/chunks/1.js", "Accept-Encoding", "Accept-Encoding"],
+])("every response for %s varies by encoding", async (path, fromSite, expected) => {
+  const { get } = await start((_, response) => fromSite && response.setHeader("vary", fromSite));
+  const plain = await get(path);
+  const responses = [
+    plain,
+    await get(path, { "accept-encoding": "br" }),
+    await get(path, {}, "HEAD"),
+    await get(path, { "if-none-match": plain.headers.etag ?? "" }),
+  ];
+  for (const { headers } of responses) expect(headers.vary).toBe(expected);
+});
+
 test("a browser that has the page gets it once", async () => {
   const { get } = await start();
   const { headers } = await get("/zh/labs");

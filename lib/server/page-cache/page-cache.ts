@@ -95,6 +95,8 @@ async function send(
   { status, headers, etag, bodies }: CachedResponse,
 ): Promise<void> {
   for (const [name, value] of headers) response.setHeader(name, value);
+  const vary = String(response.getHeader("vary") ?? "");
+  if (!/accept-encoding/i.test(vary)) response.appendHeader("vary", "Accept-Encoding");
   if (status === 200) response.setHeader("etag", etag);
   if (status === 200 && requestHeaders["if-none-match"]?.includes(etag)) {
     response.statusCode = 304;
