@@ -1,7 +1,8 @@
 /** The work that classes need in the background, which every server process runs in a loop. */
 import { setTimeout as sleep } from "node:timers/promises";
+import { type Job, runJobs } from "./basics/jobs";
 import { recordPublished } from "./course/published";
-import { recordArrivedGrades } from "./history/record";
+import { recordAllArrivedGrades } from "./history/record";
 import { sendDueGrades } from "./lti/grades";
 import type { ClassSite } from "./model/access";
 import { refreshStaleGradeCaches } from "./scoring/grade-cache";
@@ -22,22 +23,33 @@ export async function keepClassesCurrent(
   signal: AbortSignal,
   isPublished: boolean,
 ): Promise<void> {
-  let needsRecording = isPublished;
+  let unrecorded: Job[] = [];
+  const recordCourse: Job = {
+    description: "record the course",
+    run: async () => (unrecorded = await recordPublished(await site(), signal)),
+  };
+  const regularJobs: Job[] = [
+    {
+      description: "refresh students' results",
+      run: async () => refreshStaleGradeCaches(await site(), signal),
+    },
+    {
+      description: "add new grades to the histories",
+      run: async () => recordAllArrivedGrades(await site(), signal),
+    },
+    {
+      description: "send grades to an LMS",
+      run: async () => sendDueGrades(await site(), Date.now(), signal),
+    },
+    { description: "queue unfinished missions", run: () => replayUnfinished(signal) },
+  ];
+  let firstJobs = isPublished ? [recordCourse] : [];
   while (!signal.aborted) {
-    try {
-      if (needsRecording) await recordPublished(await site());
-      needsRecording = false;
-    } catch (error) {
-      if (!signal.aborted) console.error("Could not record the course; trying again:", error);
-    }
-    try {
-      await sleep(intervalMs, undefined, { signal, ref: false });
-      await refreshStaleGradeCaches(await site(), signal);
-      await recordArrivedGrades(await site());
-      await sendDueGrades(await site(), Date.now(), signal);
-      await replayUnfinished(signal);
-    } catch (error) {
-      if (!signal.aborted) console.error("Could not update gradebooks; trying again:", error);
-    }
+    // Only the jobs that have failed are run again.
+    unrecorded = await runJobs(unrecorded, signal);
+    firstJobs = await runJobs(firstJobs, signal);
+    // The sleep rejects only when the signal aborts.
+    await sleep(intervalMs, undefined, { signal, ref: false }).catch(() => undefined);
+    await runJobs(regularJobs, signal);
   }
 }

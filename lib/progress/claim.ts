@@ -1,7 +1,7 @@
 import * as z from "zod";
 import type { Database } from "@/lib/db";
 import { nothing, sql } from "@/lib/db/sql";
-import { unpackFiles } from "./files";
+import { tryUnpackFiles } from "./files";
 import { inTurn } from "./queue-order";
 import type { GradingJob } from "./record";
 
@@ -47,8 +47,8 @@ export async function claimSubmission(
     );
     // Another process was quicker.
     if (!row) continue;
-    const files = unpackFiles(row.files);
-    return { ...row, submissionId: id, files, leaseOwner };
+    const files = tryUnpackFiles(row.files, `submission ${id}`);
+    return { ...row, submissionId: id, files: files ?? {}, isDamaged: !files, leaseOwner };
   }
 }
 

@@ -47,6 +47,16 @@ export function unpackFiles(text: string): SourceFiles {
   return filesSchema.parse(JSON.parse(text));
 }
 
+/** Returns undefined if the stored text is damaged, and logs that with `row`, which names its place. */
+export function tryUnpackFiles(text: string, row: string): SourceFiles | undefined {
+  try {
+    return unpackFiles(text);
+  } catch (error) {
+    console.error(`The files of ${row} are damaged. Restore them from a backup.`, error);
+    return undefined;
+  }
+}
+
 export function hashPacked(packed: string): string {
   return createHash("sha256").update(packed).digest("hex");
 }

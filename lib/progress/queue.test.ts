@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
 import path from "node:path";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import type { DatabaseTarget } from "@/lib/db/client";
 import { onEachDatabase, root, type TestDatabases } from "@/tests/helpers/databases";
 import { onEachQueue } from "@/tests/helpers/queues";
@@ -64,6 +64,25 @@ function queueTests(databases: TestDatabases, start: typeof startGradingQueue): 
     });
     expect(await db.grade.count()).toBe(1);
     expect(await getPasses(db, viewer)).toMatchObject([{ lab: "queue", submissionId: id }]);
+  });
+
+  it("ends a submission with damaged files as our own failure, and grades the sender's next one", async () => {
+    const db = await databases.fresh();
+    const viewer = await person(db);
+    const damaged = await submit(db, viewer, lab, input);
+    const next = await submit(db, viewer, lab, { files: { "queue.ts": "// next" } });
+    await db.submission.update({ where: { id: damaged.id }, data: { files: "{" } });
+    const log = vi.spyOn(console, "error").mockImplementation(quiet);
+    onTestFinished(() => log.mockRestore());
+    const grade = async (job: Parameters<typeof reportOf>[0]) => reportOf(job);
+    const queue = await start({ db, gradeKey, concurrency: 1, maxAttempts: 1, grade });
+    await queue.whenIdle();
+    await queue.close();
+    expect(await db.grade.findMany({ orderBy: { verdict: "asc" } })).toMatchObject([
+      { submissionId: damaged.id, verdict: "error" },
+      { submissionId: next.id, verdict: "passed" },
+    ]);
+    expect(log.mock.calls[0]?.[0]).toContain(`submission ${damaged.id} are damaged`);
   });
 
   it("tries again after our own failure, and after five times says so instead of blaming the student", async () => {

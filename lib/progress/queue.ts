@@ -197,6 +197,7 @@ export async function startGradingQueue(options: GradingQueueOptions): Promise<G
   }
 
   async function attempt(job: GradingJob): Promise<Report> {
+    if (job.isDamaged) return reportSiteFailure(job, "the stored files are damaged");
     try {
       return await options.grade(job, stopping.signal);
     } catch (error) {

@@ -12,6 +12,8 @@ export interface GradingJob {
   readonly labVersion: string;
   readonly filesHash: string;
   readonly files: Readonly<Record<string, string>>;
+  /** The stored files cannot be read, so `files` is empty. */
+  readonly isDamaged?: boolean;
   readonly seed: number;
   readonly attempts: number;
   readonly browserTraceHash: string | null;

@@ -4,7 +4,7 @@
  */
 import { setImmediate as yieldToRequests } from "node:timers/promises";
 import type { SourceFiles } from "@/lib/contract/report";
-import { packFiles, unpackFiles } from "@/lib/progress/files";
+import { packFiles, tryUnpackFiles } from "@/lib/progress/files";
 import type { ClassSite } from "../model/access";
 import type { CatalogLab } from "../model/catalog";
 
@@ -18,14 +18,21 @@ export async function completeEarlierDrafts({ db, catalog }: ClassSite): Promise
   // is not available here, and storing the English one could look like a change to the lab.
   const labs = [...catalog.labs.values()].filter(({ translated }) => translated);
   const where = { starter: null, lab: { in: labs.map(({ id }) => id) } };
+  const orderBy = [{ userId: "asc" as const }, { lab: "asc" as const }];
+  // A damaged draft still matches the filter, so the next batch has to skip it.
+  let damaged = 0;
   for (;;) {
-    const drafts = await db.draft.findMany({ where, take: batchSize });
+    const drafts = await db.draft.findMany({ where, orderBy, skip: damaged, take: batchSize });
     if (drafts.length === 0) return;
+    const completed = drafts.flatMap(({ userId, lab, files }) => {
+      const written = tryUnpackFiles(files, `the draft of user ${userId} for the lab ${lab}`);
+      if (!written) return [];
+      return { userId, lab, starter: packFiles(starterOf(written, catalog.labs.get(lab)!)) };
+    });
+    damaged += drafts.length - completed.length;
     await db.$transaction(async (tx) => {
-      for (const { userId, lab, files } of drafts) {
-        const starter = packFiles(starterOf(unpackFiles(files), catalog.labs.get(lab)!));
+      for (const { userId, lab, starter } of completed)
         await tx.draft.updateMany({ where: { ...where, userId, lab }, data: { starter } });
-      }
     });
     await yieldToRequests();
   }

@@ -2,12 +2,13 @@
  * Publishing a course restarts the server, which then calls this file. It records how the new
  * course affects each class, and fills in the columns that earlier releases left empty.
  */
+import { type Job, runJobs } from "../basics/jobs";
 import type { ClassSite } from "../model/access";
 import { loadAssignments } from "../model/assignments";
 import { installedItem } from "../model/catalog";
 import { type Absence, givenBeforeUpgrade } from "../model/given";
 import { isExam } from "../model/kinds";
-import { storeEarlierArchives } from "../scoring/archived-results";
+import { listEarlierArchives, storeEarlierArchive } from "../scoring/archived-results";
 import { markOutdatedGradeCaches } from "../scoring/grade-cache";
 import { completeEarlierExams } from "../secrecy/exam-solutions";
 import { recordQuestions } from "./changed-questions";
@@ -17,19 +18,30 @@ import { storeVersions } from "./versions";
 
 /**
  * Runs all of these steps. It changes no score, and is safe to repeat or to run in several
- * processes at once.
+ * processes at once. The first steps throw, because the others depend on them.
+ * @returns the later steps that have failed, most of which concern one class
  */
-export async function recordPublished(site: ClassSite): Promise<void> {
+export async function recordPublished(site: ClassSite, signal?: AbortSignal): Promise<Job[]> {
   await markOutdatedGradeCaches(site);
   await completeEarlierAssignments(site);
   await completeEarlierExams(site.db);
   await storeVersions(site);
-  for (const { id } of await site.db.class.findMany({ select: { id: true } }))
-    await recordAbsences(site, id);
-  await storeEarlierArchives(site);
-  await completeEarlierDrafts(site);
-  for (const { id } of await site.db.class.findMany({ where: { archivedAt: null } }))
-    await recordQuestions(site, id);
+  const classes = await site.db.class.findMany({ select: { id: true, archivedAt: true } });
+  const absences = classes.map(({ id }) => ({
+    description: `record the missing work of class ${id}`,
+    run: () => recordAbsences(site, id),
+  }));
+  const archives = (await listEarlierArchives(site)).map((classRow) => ({
+    description: `store the results of the archived class ${classRow.id}`,
+    run: () => storeEarlierArchive(site, classRow),
+  }));
+  const drafts = { description: "complete earlier drafts", run: () => completeEarlierDrafts(site) };
+  const activeClasses = classes.filter(({ archivedAt }) => archivedAt === null);
+  const questions = activeClasses.map(({ id }) => ({
+    description: `record the exam questions of class ${id}`,
+    run: () => recordQuestions(site, id),
+  }));
+  return runJobs([...absences, ...archives, drafts, ...questions], signal);
 }
 
 /**

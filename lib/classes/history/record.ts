@@ -10,6 +10,7 @@ import type { Queryable } from "@/lib/db";
 import { runInSnapshot } from "@/lib/db/snapshot";
 import { Problem } from "@/lib/i18n/problem";
 import { splitIntoBatches } from "../basics/batches";
+import { runJobs } from "../basics/jobs";
 import type { ClassSite } from "../model/access";
 import type { Gradebook } from "../scoring/gradebook";
 import { refreshStudentGradeCaches } from "../scoring/grade-cache";
@@ -161,17 +162,25 @@ async function linkAdjustments(
   }
 }
 
-/** Records the effect of finished re-grades and replays, by default in all classes. */
+/** Records the effect of finished re-grades and replays in one class. */
 export async function recordArrivedGrades(
   site: ClassSite,
-  affected?: AffectedScores,
+  affected: AffectedScores,
 ): Promise<void> {
+  const arrived = await site.db.awaitedGrade.findFirst({ where: selectArrivedGrades(affected) });
+  // Taking the lock records the grades, so there is no other work to do under it.
+  if (arrived) await lockHistory(site, affected, () => Promise.resolve());
+}
+
+export async function recordAllArrivedGrades(site: ClassSite, signal?: AbortSignal): Promise<void> {
   const arrived = await site.db.awaitedGrade.findMany({
-    where: selectArrivedGrades(affected),
+    where: selectArrivedGrades(),
     select: { change: { select: { classId: true } } },
   });
   const classIds = new Set(arrived.map(({ change }) => change.classId));
-  // Taking the lock records the grades, so there is no other work to do under it.
-  for (const classId of classIds)
-    await lockHistory(site, { ...affected, classId }, () => Promise.resolve());
+  const jobs = [...classIds].map((classId) => ({
+    description: `add new grades to the history of class ${classId}`,
+    run: () => recordArrivedGrades(site, { classId }),
+  }));
+  await runJobs(jobs, signal);
 }

@@ -1,4 +1,4 @@
-import { expect, it, vi } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { onEachDatabase } from "@/tests/helpers/databases";
 import type { LmsCourse } from "@/tests/helpers/lms/course";
 import type { Scope } from "../model/access";
@@ -93,6 +93,23 @@ onEachDatabase("LTI grades", (databases) => {
       await expectSent({ early: "10/10" });
     },
   );
+
+  it("sends the classmates' scores if one student's row is damaged, and names that student", async () => {
+    const { teacher, lms, connect, open, send } = await campus(await databases.fresh(), "moodle");
+    addStudents(lms.course, "ada", "bob");
+    await connect();
+    const [ada, bob] = [await open("ada"), await open("bob")];
+    await actions.assign(teacher, { item: "lab:queue", due: past });
+    await attempt(ada, "2019-01-01");
+    await send();
+    await attempt(bob, "2019-01-01");
+    await teacher.db.classMember.update({ where: { id: ada.memberId }, data: { ltiScores: "{" } });
+    const log = vi.spyOn(console, "error").mockImplementation(() => undefined);
+    onTestFinished(() => log.mockRestore());
+    await refused(send(), "lti-unreachable", new RegExp(`^${ada.seat.name}: .*ltiScores`));
+    await expectTotals(teacher, lms.course, { ada: "10/10", bob: "10/10" });
+    expect(log.mock.calls[0]?.[0]).toContain(ada.memberId);
+  });
 
   it("gives no two columns the same name", async () => {
     const { teacher, lms, connect, open, send } = await campus(await databases.fresh(), "canvas");

@@ -5,6 +5,7 @@
  * and the scores catch up by themselves after an outage.
  */
 import { Problem } from "@/lib/i18n/problem";
+import { runJobs } from "../basics/jobs";
 import { dayMs } from "../basics/time";
 import { type ClassSite, requireInstructor, type Scope } from "../model/access";
 import type { Course } from "./columns";
@@ -27,17 +28,27 @@ export async function sendDueGrades(
     where: { syncAt: { lte: new Date(now) } },
     include: { platform: true, class: true },
   });
-  for (const course of due) {
-    if (signal?.aborted) continue;
-    if (isFinished(course, course.class.archivedAt, now)) continue;
-    // Of several processes, only the one that moves `syncAt` sends the scores.
-    const { id, syncAt } = course;
-    const claimed = await site.db.ltiCourse.updateMany({
-      where: { id, syncAt },
-      data: { syncAt: new Date(now + leaseMs) },
-    });
-    if (claimed.count === 1) await sync(site, course, now, signal);
-  }
+  const unfinished = due.filter((course) => !isFinished(course, course.class.archivedAt, now));
+  const jobs = unfinished.map((course) => ({
+    description: `send the grades of class ${course.classId} to its LMS`,
+    run: () => claimAndSync(site, course, now, signal),
+  }));
+  await runJobs(jobs, signal);
+}
+
+/** Of several processes, only the one that moves `syncAt` sends the scores. */
+async function claimAndSync(
+  site: ClassSite,
+  course: Course,
+  now: number,
+  signal: AbortSignal | undefined,
+): Promise<void> {
+  const { id, syncAt } = course;
+  const claimed = await site.db.ltiCourse.updateMany({
+    where: { id, syncAt },
+    data: { syncAt: new Date(now + leaseMs) },
+  });
+  if (claimed.count === 1) await sync(site, course, now, signal);
 }
 
 /**

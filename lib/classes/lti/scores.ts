@@ -3,10 +3,9 @@
  * difference.
  */
 import type { Locale } from "@/lib/i18n/locales";
-import type { ClassSite, Member } from "../model/access";
+import type { ClassSite } from "../model/access";
 import type { Assignment } from "../model/assignments";
-import { type AcceptedScores, parseAccepted, saveAccepted } from "../model/lms-scores";
-import { type Gradebook, loadGradebook, workOf } from "../scoring/gradebook";
+import { saveAccepted } from "../model/lms-scores";
 import type { Result } from "../scoring/result";
 import { canvas, scopes } from "./claims";
 import { openService, type Service } from "./client";
@@ -33,17 +32,9 @@ import {
   isUnpublished,
   mayConcernColumn,
 } from "./refusals";
+import { loadCourseStudents, type Student } from "./students";
 
 type Score = Pick<Result, "score" | "maximum" | "doneAt">;
-
-/**
- * A student of the LMS course, with their results here and the scores that the LMS has for them.
- */
-interface Student extends Member {
-  readonly work: ReturnType<typeof workOf>;
-  readonly percent: number | null;
-  readonly accepted: AcceptedScores;
-}
 
 /** The state of one round of sending a course's scores. */
 interface Delivery {
@@ -55,7 +46,7 @@ interface Delivery {
   readonly students: readonly Student[];
   /** The assignments whose columns are left as they are. */
   readonly frozenIds: readonly string[];
-  /** The requests that the LMS has refused so far, each with its reason. */
+  /** The unreadable students, and the requests that the LMS has refused so far, with the reasons. */
   readonly refusals: string[];
   /**
    * The time at which the gradebook was read. It is sent with each score, so that the LMS can
@@ -76,13 +67,11 @@ export async function sendScores(
   signal?: AbortSignal,
 ): Promise<string | null> {
   const timestamp = new Date().toISOString();
-  const classRow = await site.db.class.findUniqueOrThrow({ where: { id: course.classId } });
-  const book = await loadGradebook(site, classRow);
-  const students = await loadStudents(site, course, book);
-  const wanted = [
-    ...wantedColumns(book.assignments, students),
-    ...weightedColumns(book.categories),
-  ];
+  const { assignments, categories, enrolled, students, unreadable } = await loadCourseStudents(
+    site,
+    course,
+  );
+  const wanted = [...wantedColumns(assignments, enrolled), ...weightedColumns(categories)];
   const delivery: Delivery = {
     site,
     course,
@@ -90,8 +79,8 @@ export async function sendScores(
     scoreService: openService(site, course.platform, scopes.score),
     locale: await courseLocale(site, course),
     students,
-    frozenIds: book.assignments.filter(isFrozen).map(({ id }) => id),
-    refusals: [],
+    frozenIds: assignments.filter(isFrozen).map(({ id }) => id),
+    refusals: [...unreadable],
     timestamp,
   };
 
@@ -116,28 +105,6 @@ export async function sendScores(
  */
 const isFrozen = ({ leftOut, partialCredit, stages }: Assignment): boolean =>
   leftOut && partialCredit && stages.length === 0;
-
-/** The gradebook's students who are enrolled in this course. */
-async function loadStudents(
-  { db }: ClassSite,
-  course: Course,
-  book: Gradebook,
-): Promise<Student[]> {
-  const enrolled = await db.classMember.findMany({
-    where: {
-      classId: course.classId,
-      role: "student",
-      enrollments: { some: { courseId: course.id } },
-    },
-    select: { id: true, ltiScores: true },
-  });
-  const acceptedById = new Map(enrolled.map(({ id, ltiScores }) => [id, parseAccepted(ltiScores)]));
-  return book.rows.flatMap((row) => {
-    const accepted = acceptedById.get(row.student.id);
-    if (!accepted) return [];
-    return { ...row.student, accepted, percent: row.percent, work: workOf(book, row) };
-  });
-}
 
 /**
  * Sends one request. If the LMS refuses it, this notes and returns the refusal instead of throwing.

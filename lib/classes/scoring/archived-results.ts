@@ -4,36 +4,36 @@
  */
 import type { Queryable } from "@/lib/db";
 import { splitIntoBatches } from "../basics/batches";
-import { type ClassSite, listedStudents } from "../model/access";
+import { type ClassRow, type ClassSite, listedStudents } from "../model/access";
 import { loadAssignments } from "../model/assignments";
 import { type Gradebook, loadGradebookWith, workOf } from "./gradebook";
 import { seal } from "./seal";
 
-/**
- * Finds the archived classes that have no stored results, and stores them. Such classes exist
- * because older releases archived a class without storing its results.
- */
-export async function storeEarlierArchives(site: ClassSite): Promise<void> {
-  // This filter matches a class that has students, and no stored results for any member.
-  const members = { some: listedStudents, every: { archivedResults: null } };
-  const classes = await site.db.class.findMany({ where: { archivedAt: { not: null }, members } });
-  for (const classRow of classes) {
-    // `leftOut` marks an assignment that the course no longer has. Older releases scored it like
-    // any other, so the flag is cleared to get the results that they showed.
-    const assignments = (await loadAssignments(site, classRow.id)).map((each) => ({
-      ...each,
-      leftOut: false,
-    }));
-    const book = await loadGradebookWith(site, classRow, assignments);
-    await site.db.$transaction(async (tx) => {
-      const where = { id: classRow.id, archivedAt: classRow.archivedAt };
-      // This update changes nothing, but it locks the class's row. Another process may be storing
-      // the same results, or restoring the class from the archive.
-      await tx.class.updateMany({ where, data: where });
-      const stillLacksResults = (await tx.class.count({ where: { ...where, members } })) > 0;
-      if (stillLacksResults) await storeResults(tx, site.gradeKey, book);
-    });
-  }
+/** This filter matches a class that has students, and no stored results for any member. */
+const members = { some: listedStudents, every: { archivedResults: null } };
+
+/** Lists the classes that an older release archived without storing their results. */
+export function listEarlierArchives({ db }: ClassSite): Promise<ClassRow[]> {
+  return db.class.findMany({ where: { archivedAt: { not: null }, members } });
+}
+
+/** Stores the results of such a class. */
+export async function storeEarlierArchive(site: ClassSite, classRow: ClassRow): Promise<void> {
+  // `leftOut` marks an assignment that the course no longer has. Older releases scored it like
+  // any other, so the flag is cleared to get the results that they showed.
+  const assignments = (await loadAssignments(site, classRow.id)).map((each) => ({
+    ...each,
+    leftOut: false,
+  }));
+  const book = await loadGradebookWith(site, classRow, assignments);
+  await site.db.$transaction(async (tx) => {
+    const where = { id: classRow.id, archivedAt: classRow.archivedAt };
+    // This update changes nothing, but it locks the class's row. Another process may be storing
+    // the same results, or restoring the class from the archive.
+    await tx.class.updateMany({ where, data: where });
+    const stillLacksResults = (await tx.class.count({ where: { ...where, members } })) > 0;
+    if (stillLacksResults) await storeResults(tx, site.gradeKey, book);
+  });
 }
 
 export async function storeResults(

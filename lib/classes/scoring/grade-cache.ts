@@ -6,13 +6,14 @@
 import { setImmediate as yieldToRequests } from "node:timers/promises";
 import { group } from "d3-array";
 import { readReport } from "@/lib/progress/stored-report";
-import { unpackFiles } from "@/lib/progress/files";
+import { tryUnpackFiles } from "@/lib/progress/files";
 import { gradeIsGenuine } from "@/lib/progress/signature";
 import { splitIntoBatches } from "../basics/batches";
+import { runJobs } from "../basics/jobs";
 import type { ClassSite } from "../model/access";
 import { listFailures, markBegunStages } from "./failures";
 import { outcomeOf } from "./outcome";
-import { seal, type Sealed, unseal } from "./seal";
+import { type RejectedGrade, seal, type Sealed, unseal } from "./seal";
 import { type Attempt, attemptsIn, everyClass, summarize } from "./summary";
 
 type Store = Pick<ClassSite, "db" | "gradeKey" | "catalog" | "referenceShare">;
@@ -72,7 +73,11 @@ export async function refreshStaleGradeCaches(store: Store, signal?: AbortSignal
     where: { stale: true, user: { memberships: { some: { role: "student" } } } },
     select: { userId: true },
   });
-  for (const { userId } of stale) if (!signal?.aborted) await refreshGradeCache(store, userId);
+  const jobs = stale.map(({ userId }) => ({
+    description: `refresh the results of user ${userId}`,
+    run: () => refreshGradeCache(store, userId),
+  }));
+  await runJobs(jobs, signal);
 }
 
 /** Brings the grade caches of some of a class's students up to date. */
@@ -101,12 +106,13 @@ async function refreshGradeCache(store: Store, userId: string): Promise<GradeCac
   const readAttempts = (format?: number) =>
     unseal(gradeKey, userId, "attempts", row.attempts, format);
   const stored = readAttempts();
-  const verified = await loadVerifiedAttempts(store, userId, stored ?? []);
+  const { verified, rejected } = await loadVerifiedAttempts(store, userId, stored ?? []);
   // The numbers 2 and 1 are the earlier versions of the stored format (see ./seal.ts).
   const earlier = stored ? undefined : (readAttempts(2) ?? readAttempts(1));
   const dated = await withRegrades(store, userId, withEarlierShares(verified, earlier));
   const attempts = await withReferenceShares(store, markBegunStages(dated));
-  const cache = { attempts, labs: summarize(attemptsIn(everyClass, attempts)) };
+  const summaries = summarize(attemptsIn(everyClass, attempts));
+  const cache = { attempts, labs: { summaries, rejected } };
   // Each new grade changes the row's revision. If one has arrived during this refresh, the update
   // matches no row, so the grade cache stays stale and is refreshed again later.
   await db.transcript.updateMany({
@@ -125,21 +131,25 @@ async function loadVerifiedAttempts(
   store: Store,
   userId: string,
   stored: readonly Attempt[],
-): Promise<Attempt[]> {
+): Promise<{ verified: Attempt[]; rejected: RejectedGrade[] }> {
   const graded = await store.db.submission.findMany({
     where: { userId, grade: { verdict: { not: "error" } } },
-    select: { id: true, createdAt: true },
+    select: { id: true, lab: true, createdAt: true },
     orderBy: [{ createdAt: "asc" }, { id: "asc" }],
   });
   const known = new Map(stored.map((attempt) => [attempt.id, attempt]));
   const newIds = graded.map(({ id }) => id).filter((id) => !known.has(id));
   for (const batch of splitIntoBatches(newIds, 20))
     for (const attempt of await verifyGrades(store, batch)) known.set(attempt.id, attempt);
-  return graded.flatMap(({ id, createdAt }) => {
+  const verified: Attempt[] = [];
+  const rejected: RejectedGrade[] = [];
+  for (const { id, lab, createdAt } of graded) {
     const attempt = known.get(id);
     const at = createdAt.getTime();
-    return attempt ? { ...attempt, at, storedAt: at } : [];
-  });
+    if (attempt) verified.push({ ...attempt, at, storedAt: at });
+    else rejected.push({ lab, at });
+  }
+  return { verified, rejected };
 }
 
 /**
@@ -200,7 +210,8 @@ async function withReferenceShares(
       const isMeasured = measured !== undefined || shares.has(id);
       if (isMeasured) continue;
       const row = await db.submission.findUnique({ where: { id }, select: { files: true } });
-      if (row) shares.set(id, await referenceShare(lab, unpackFiles(row.files)));
+      const files = row && tryUnpackFiles(row.files, `submission ${id}`);
+      if (files) shares.set(id, await referenceShare(lab, files));
     }
   return attempts.map((each) =>
     shares.has(each.id) ? { ...each, referenceShare: shares.get(each.id) } : each,
@@ -216,10 +227,17 @@ async function verifyGrades({ db, gradeKey, catalog }: Store, ids: string[]): Pr
   });
   return rows.flatMap(({ grade, files, ...row }) => {
     if (!grade) return [];
-    if (!gradeIsGenuine(gradeKey, { ...row, ...grade }, grade.signature)) return [];
+    if (!gradeIsGenuine(gradeKey, { ...row, ...grade }, grade.signature)) {
+      console.error(
+        `The grade of submission ${row.id} does not count, because its signature is wrong. The row is damaged or edited, or GRADE_SECRET has changed.`,
+      );
+      return [];
+    }
     const report = readReport(grade.report);
     const lab = catalog.labs.get(row.lab);
-    const failures = lab ? listFailures(report, lab, unpackFiles(files)) : [];
+    // The score comes from the signed report alone, so it stays right if the files are damaged.
+    const sources = lab && tryUnpackFiles(files, `submission ${row.id}`);
+    const failures = lab && sources ? listFailures(report, lab, sources) : [];
     const at = row.createdAt.getTime();
     return { id: row.id, lab: row.lab, at, ...outcomeOf(report), failures };
   });

@@ -9,6 +9,7 @@ import { type Recording, withRecoveryTime } from "@/lib/contract/recording";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { Database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
+import { runJobs } from "../basics/jobs";
 import { parseKind } from "../model/assignment-rows";
 import { computeExamClock, getExamTiming } from "../model/exam-clock";
 import { readRecording, readSources } from "../model/json-columns";
@@ -31,40 +32,55 @@ export async function queueFinalReplays(
   signal?: AbortSignal,
 ): Promise<number> {
   let queued = 0;
-  for (const { id, receivedAt, draw } of await findRunsToReplay(db, now)) {
-    if (signal?.aborted) break;
-    const { source: mission, member } = draw;
-    const { user } = member;
-    const unchanged = { id, receivedAt, submissionId: null };
-    const row = await db.missionRun.findFirst({ where: unchanged });
-    if (!row || !user) continue;
-    const recording = withRecoveryTime(readRecording(row.recording));
-    const sources = readSources(row.sources);
-    // Every run begins with a save of its files, which cannot repair anything.
-    const hasActed = recording.inputs.some(({ type }) => type !== "save");
-    let submissionId: string | null = null;
-    try {
-      if (hasActed) submissionId = await submit(viewerOf(user), mission, { recording, sources });
-    } catch (error) {
-      if (!(error instanceof Problem)) throw error;
-      // After a rate limit, a later call tries again. Any other refusal, such as of a mission that
-      // was deleted, is final, and is recorded below as a replay without a submission.
-      if (error.code === "too-many-requests") continue;
-    }
-    await db.$transaction(async (tx) => {
-      // Locks the run, and skips it if more inputs have arrived in the meantime.
-      const { count } = await tx.missionRun.updateMany({ where: unchanged, data: { id } });
-      if (count === 0) return;
-      const data = { runId: id, submissionId };
-      await tx.finalReplay.upsert({ where: { runId: id }, create: data, update: data });
-    });
-    if (submissionId) queued++;
-  }
+  const jobs = (await findUnfinishedRuns(db, now)).map((run) => ({
+    description: `queue the final replay of mission run ${run.id}`,
+    async run() {
+      if (!isDueForReplay(run, now)) return;
+      if (await queueFinalReplay(db, submit, run)) queued++;
+    },
+  }));
+  await runJobs(jobs, signal);
   return queued;
 }
 
-async function findRunsToReplay(db: Database, now: number) {
-  const runs = await db.missionRun.findMany({
+type UnfinishedRun = Awaited<ReturnType<typeof findUnfinishedRuns>>[number];
+
+/** Returns whether it has queued a submission. */
+async function queueFinalReplay(
+  db: Database,
+  submit: SubmitRun,
+  { id, receivedAt, draw }: UnfinishedRun,
+): Promise<boolean> {
+  const { source: mission, member } = draw;
+  const { user } = member;
+  const unchanged = { id, receivedAt, submissionId: null };
+  const row = await db.missionRun.findFirst({ where: unchanged });
+  if (!row || !user) return false;
+  const recording = withRecoveryTime(readRecording(row.recording));
+  const sources = readSources(row.sources);
+  // Every run begins with a save of its files, which cannot repair anything.
+  const hasActed = recording.inputs.some(({ type }) => type !== "save");
+  let submissionId: string | null = null;
+  try {
+    if (hasActed) submissionId = await submit(viewerOf(user), mission, { recording, sources });
+  } catch (error) {
+    if (!(error instanceof Problem)) throw error;
+    // After a rate limit, a later call tries again. Any other refusal, such as of a mission that
+    // was deleted, is final, and is recorded below as a replay without a submission.
+    if (error.code === "too-many-requests") return false;
+  }
+  await db.$transaction(async (tx) => {
+    // Locks the run, and skips it if more inputs have arrived in the meantime.
+    const { count } = await tx.missionRun.updateMany({ where: unchanged, data: { id } });
+    if (count === 0) return;
+    const data = { runId: id, submissionId };
+    await tx.finalReplay.upsert({ where: { runId: id }, create: data, update: data });
+  });
+  return submissionId !== null;
+}
+
+function findUnfinishedRuns(db: Database, now: number) {
+  return db.missionRun.findMany({
     where: {
       submissionId: null,
       finalReplay: null,
@@ -88,15 +104,16 @@ async function findRunsToReplay(db: Database, now: number) {
     // The latest run is the most likely to pass, and a student's rate limit may hold up the others.
     orderBy: { receivedAt: "desc" },
   });
-  return runs.filter(({ receivedAt, draw: { assignment, member, sitting } }) => {
-    const extension = member.extensions.find((each) => each.assignmentId === assignment.id);
-    const dueAt = sitting
-      ? computeExamClock(getExamTiming(assignment, assignment.exam), extension?.dueAt, sitting)
-          .dueAt
-      : dueAtOf({ dueAt: Number(assignment.dueAt) }, extension?.dueAt.getTime());
-    // In an archived class, deadlines are compared with the time at which it was archived.
-    const classNow = assignment.class.archivedAt?.getTime() ?? now;
-    const deadline = { dueAt, isExam: isExam(parseKind(assignment)) };
-    return needsFinalReplay(receivedAt.getTime(), deadline, classNow);
-  });
+}
+
+function isDueForReplay({ receivedAt, draw }: UnfinishedRun, now: number): boolean {
+  const { assignment, member, sitting } = draw;
+  const extension = member.extensions.find((each) => each.assignmentId === assignment.id);
+  const dueAt = sitting
+    ? computeExamClock(getExamTiming(assignment, assignment.exam), extension?.dueAt, sitting).dueAt
+    : dueAtOf({ dueAt: Number(assignment.dueAt) }, extension?.dueAt.getTime());
+  // In an archived class, deadlines are compared with the time at which it was archived.
+  const classNow = assignment.class.archivedAt?.getTime() ?? now;
+  const deadline = { dueAt, isExam: isExam(parseKind(assignment)) };
+  return needsFinalReplay(receivedAt.getTime(), deadline, classNow);
 }

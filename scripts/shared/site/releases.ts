@@ -25,7 +25,8 @@ export function acceptUpdates(root: string, switchTo: (release: string) => Promi
     const release = readAndRemove(controlFile(root, "request"));
     if (release) writeFileAtomic(controlFile(root, "answer"), String(await switchTo(release)));
   };
-  setInterval(() => void poll(), pollMs).unref();
+  const logFailure = (error: unknown) => console.error("Could not switch to the update:", error);
+  setInterval(() => void poll().catch(logFailure), pollMs).unref();
 }
 
 /** Asks the running site to switch, and resolves to whether it did. */

@@ -1,0 +1,101 @@
+import { expect, it, onTestFinished, vi } from "vitest";
+import { packFiles } from "@/lib/progress/files";
+import { onSqlite } from "@/tests/helpers/databases";
+import { actions } from "./actions";
+import { keepClassesCurrent } from "./background";
+import { recordPublished } from "./course/published";
+import { refreshStaleGradeCaches } from "./scoring/grade-cache";
+import { getGradebook } from "./scoring/gradebook";
+import { attempt, catalogOf, enroll, lab, newClass } from "./testing";
+import { mission, replayUnfinished, runOf, save } from "./testing/missions";
+import { startMission } from "./work/missions";
+
+vi.mock("node:timers/promises", async (importOriginal) => ({
+  ...(await importOriginal<object>()),
+  setTimeout: async () => undefined,
+}));
+
+const databases = onSqlite();
+const damaged = "{ damaged";
+
+async function setUp() {
+  const teacher = await newClass(await databases.fresh());
+  const [ada, bob] = [await enroll(teacher), await enroll(teacher)];
+  const log = vi.spyOn(console, "error").mockImplementation(() => undefined);
+  onTestFinished(() => log.mockRestore());
+  const readLog = () => log.mock.calls.map((parts) => parts.join(" ")).join("\n");
+  return { teacher, db: teacher.db, ada, bob, readLog };
+}
+
+it("runs the last job although all others fail", async () => {
+  const { readLog } = await setUp();
+  const stopping = new AbortController();
+  const site = () => Promise.reject(new Error("no course"));
+  let rounds = 0;
+  async function replay(): Promise<void> {
+    if (++rounds === 2) stopping.abort();
+  }
+  await keepClassesCurrent(site, replay, stopping.signal, true);
+  expect(readLog().match(/Could not record the course.*no course/g)).toHaveLength(2);
+  expect(readLog().match(/Could not send grades.*no course/g)).toHaveLength(2);
+});
+
+it("refreshes the results of the students after one that fails", async () => {
+  const { teacher, db, ada, bob, readLog } = await setUp();
+  await attempt(ada, "2020-01-01");
+  await attempt(bob, "2020-01-01");
+  const referenceShare = vi
+    .fn()
+    .mockRejectedValueOnce(new Error("unreadable"))
+    .mockResolvedValue(0);
+  await refreshStaleGradeCaches({ ...teacher, referenceShare });
+  const stale = await db.transcript.findMany({ where: { stale: true } });
+  expect(stale).toHaveLength(1);
+  expect(readLog()).toMatch(new RegExp(`user ${stale[0]?.userId}.*unreadable`));
+});
+
+it("keeps a score whose files are damaged, and withholds one whose grade is", async () => {
+  const { teacher, db, ada, bob, readLog } = await setUp();
+  await actions.assign(teacher, { item: "lab:queue", due: "2020-02-01T00:00" });
+  const [ofAda, ofBob] = [await attempt(ada, "2020-01-01"), await attempt(bob, "2020-01-01")];
+  await attempt(bob, "2020-01-02", { "one.a": "" });
+  await db.submission.update({ where: { id: ofAda }, data: { files: damaged } });
+  await db.grade.update({ where: { submissionId: ofBob }, data: { report: damaged } });
+  const { rows } = await getGradebook({ ...teacher, referenceShare: async () => 0 });
+  const resultOf = (id: string) => rows.find(({ student }) => student.id === id)?.results[0];
+  expect(resultOf(ada.memberId)).toMatchObject({ score: 10, counts: true });
+  expect(resultOf(bob.memberId)).toMatchObject({ hold: "unverified", counts: false });
+  expect(readLog()).toContain(`The files of submission ${ofAda} are damaged`);
+  expect(readLog()).toContain(`The grade of submission ${ofBob} does not count`);
+});
+
+it("queues the final replays after a damaged run", async () => {
+  const { teacher, db, ada, bob, readLog } = await setUp();
+  await actions.assign(teacher, { item: "mission:outage", due: "2020-02-01T00:00" });
+  for (const [index, student] of [ada, bob].entries()) {
+    const { seed } = await startMission(student, mission);
+    await save(student, runOf(seed, ["fix"]), Date.UTC(2020, 0, 1 + index));
+  }
+  const { id } = await db.missionRun.findFirstOrThrow({ orderBy: { receivedAt: "desc" } });
+  await db.missionRun.update({ where: { id }, data: { recording: damaged } });
+  expect(await replayUnfinished(teacher)).toBe(1);
+  expect(readLog()).toMatch(new RegExp(`mission run ${id}.*MissionRun.recording`));
+});
+
+it("records the course for the other classes and drafts, and returns what failed", async () => {
+  const { teacher, db, ada, bob, readLog } = await setUp();
+  const other = await newClass(db);
+  for (const each of [teacher, other]) await actions.assign(each, { item: "lab:queue" });
+  await db.assignment.updateMany({ where: { classId: teacher.classId }, data: { given: damaged } });
+  const [first = "", second = ""] = [ada.viewer.id, bob.viewer.id].sort();
+  const draft = { lab: lab.id, revision: 1, filesHash: "", device: "", updatedAt: new Date() };
+  await db.draft.create({ data: { ...draft, userId: first, files: damaged } });
+  await db.draft.create({ data: { ...draft, userId: second, files: packFiles(lab.starter) } });
+
+  const catalog = catalogOf({ ...lab, translated: { zh: {} } });
+  const failed = await recordPublished({ ...teacher, catalog });
+  expect(failed).toMatchObject([{ description: expect.stringContaining(teacher.classId) }]);
+  expect(await db.draft.findMany({ where: { starter: null } })).toMatchObject([{ userId: first }]);
+  expect(readLog()).toContain("Assignment.given");
+  expect(readLog()).toContain(`draft of user ${first}`);
+});
