@@ -64,6 +64,22 @@ onEachDatabase("accounts", (databases) => {
     await expect(resetAt(before + day - 1)).resolves.toMatchObject({ id });
   });
 
+  it("sign in at once after a reset, wherever the wrong guesses came from", async () => {
+    vi.useFakeTimers({ toFake: ["Date"] });
+    onTestFinished(() => void vi.useRealTimers());
+    const db = await databases.fresh();
+    const { id } = await signUp(db, ada, "a");
+    const next = { email: ada.email, password: `${password}!` };
+    const attempts = [() => signIn(db, next, "school"), () => signIn(db, next, "home", "laptop")];
+    for (const attempt of attempts) {
+      for (let n = 0; n < 5; n += 1) await attempt().catch(() => undefined);
+      await expect(attempt()).rejects.toMatchObject({ code: "too-many-requests" });
+    }
+    const link = await createResetLink(db, await db.user.findUniqueOrThrow({ where: { id } }));
+    await resetPassword(db, link.split("#")[1] ?? "", next.password);
+    for (const attempt of attempts) expect(await attempt()).toMatchObject({ id });
+  });
+
   it("sign in with the hash of an earlier release, which is then made anew", async () => {
     const db = await databases.fresh();
     const { id } = await signUp(db, ada, "a");

@@ -79,13 +79,14 @@ export async function signIn(
   device?: string,
 ): Promise<UserRow> {
   const email = input.email.trim().toLowerCase();
-  const guessKey = `${email} ${device ?? address}`;
+  const user = email.length <= 254 ? await db.user.findUnique({ where: { email } }) : null;
+  // The guesses are counted for one password, so a new one ends the wait on every device.
+  const guessKey = `${email} ${device ?? address} ${user?.passwordHash ?? ""}`;
   await countGuess(db, guessKey);
   if (!device) {
     await countAttempt(db, limits.signInTarget, email);
     await countAttempt(db, limits.signInAddress, address);
   }
-  const user = email.length <= 254 ? await db.user.findUnique({ where: { email } }) : null;
   const tooLong = input.password.length > 4 * passwordLength.max;
   const isCorrect = await verifyPassword(
     tooLong ? "" : input.password,

@@ -2,7 +2,7 @@ import { once } from "node:events";
 import type { AddressInfo } from "node:net";
 import { SMTPServer } from "smtp-server";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { mailResetLink } from "./password-reset";
+import { findSenderWarning, mailResetLink } from "./password-reset";
 import type { UserRow } from "./viewer";
 
 const user = {
@@ -68,4 +68,10 @@ it("sends it in clear text to a relay on this machine, or if the host has asked 
   expect(await mail(false, "")).toMatchObject(clear);
   if (process.platform === "linux")
     expect(await mail(false, "?requireTLS=false", "127.0.0.2")).toMatchObject(clear);
+});
+
+it("warns of a sender without an address", () => {
+  expect(findSenderWarning({ MAIL_FROM: "Learn @ Example" })).toContain("MAIL_FROM has no");
+  for (const MAIL_FROM of [undefined, "root@localhost", "Ada <a@example.org>"])
+    expect(findSenderWarning({ MAIL_FROM })).toBeUndefined();
 });

@@ -37,6 +37,14 @@ export async function createResetLink(db: Queryable, user: UserRow): Promise<str
   return `/${viewerOf(user).locale}/reset-password#${token}`;
 }
 
+/** A warning for the host if MAIL_FROM has only a name. The site still starts, as it always has. */
+export function findSenderWarning({
+  MAIL_FROM,
+}: Pick<MailSettings, "MAIL_FROM">): string | undefined {
+  if (!MAIL_FROM || /\S@\S/.test(MAIL_FROM)) return undefined;
+  return "MAIL_FROM has no e-mail address, so most mail servers will refuse the links that reset a password. Write it like this: Reconcile <learn@example.org>";
+}
+
 /** Sends a link to the account's owner. Its host comes from the settings, never from a request. Throws `mail-failed`. */
 export async function mailResetLink(
   user: UserRow,
@@ -129,5 +137,6 @@ export async function resetPassword(
     await audit(tx, user, "password-reset", { targetId: user.id });
   });
   await forgetAttempts(db, limits.signInTarget, user.email);
+  await forgetAttempts(db, limits.passwordCheck, user.id);
   return viewerOf({ ...user, passwordHash });
 }
