@@ -5,6 +5,7 @@ import https from "node:https";
 import { pipeline, type Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { constants, createGunzip } from "node:zlib";
+import { lookUpLastAddressFirst, rememberAddress } from "./last-address";
 import { describeProxy, proxyFor } from "./proxy";
 import { allowSlowHandshakes } from "./slow-handshakes";
 
@@ -36,11 +37,13 @@ export async function sendRequest(
     method,
     headers: { ...defaultHeaders, ...headers },
     agent,
+    ...(!agent && { lookup: lookUpLastAddressFirst }),
     signal,
   });
   // An error after the response has begun reaches the caller through the response.
   request.on("error", () => undefined).end(body);
   const [response] = (await once(request, "response", { signal })) as [IncomingMessage];
+  if (!agent) rememberAddress(url.hostname, response.socket.remoteAddress);
   return response;
 }
 
