@@ -52,7 +52,8 @@ export class GraderChild {
       warmUp ? [labsDir, "warm-up"] : [labsDir],
       {
         env: {} as NodeJS.ProcessEnv,
-        cwd: folders.buildDir,
+        // Since Node 24, a worker thread may read the working folder, whatever the flags say.
+        cwd: graderDir,
         execArgv: childArguments([graderDir, labsDir]),
         stdio: ["ignore", "ignore", "pipe", "ipc"],
         serialization: "json",
