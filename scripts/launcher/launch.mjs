@@ -1,6 +1,7 @@
 /** The launcher checks Node, installs, and hands over to scripts/cli. It is JavaScript because it runs before any package exists. */
+import { readFileSync } from "node:fs";
 import path from "node:path";
-import { ensureInstalled } from "./install.mjs";
+import { ensureInstalled, isInstalled } from "./install.mjs";
 import { importBuilt, importSource } from "./load.mjs";
 import { fail } from "./output.mjs";
 import { comesBuilt, root } from "./root.mjs";
@@ -8,8 +9,21 @@ import { comesBuilt, root } from "./root.mjs";
 /** @param {string[]} args a command's name and arguments */
 export async function launch(args) {
   checkNode();
+  const asksForHelp = args.length === 1 && ["--help", "-h", "help"].includes(args[0]);
+  if (asksForHelp && !comesBuilt && !isInstalled()) return printShortHelp();
   if (!comesBuilt) await ensureInstalled();
   await handOver(args);
+}
+
+/** The full help needs the packages, so this one takes the commands' names from package.json. */
+function printShortHelp() {
+  const { scripts } = JSON.parse(readFileSync(path.join(root, "package.json"), "utf8"));
+  const commands = Object.keys(scripts).filter((name) => scripts[name].endsWith(`.mjs ${name}`));
+  console.log(`Usage: npm run <command> -- [options]
+
+npm start serves the site. The commands are: ${commands.join(", ")}.
+
+The first command installs the dependencies, which takes a minute or two. After that, --help describes each command.`);
 }
 
 export function checkNode() {

@@ -86,6 +86,17 @@ test("npm pack in a fresh clone installs the build tools, despite omit=dev, and 
   expect(output).toContain("built.txt");
 });
 
+test("--help in a fresh clone lists the commands, and installs nothing", async () => {
+  const { requested, write, run } = await freshClone();
+  write("package.json", {
+    scripts: { backup: "node scripts/reconcile.mjs backup", lint: "oxlint" },
+  });
+  const { ok, output } = await run("node scripts/reconcile.mjs --help");
+  expect(ok, output).toBe(true);
+  expect(output).toContain("The commands are: backup.");
+  expect(requested).toEqual([]);
+});
+
 const usualPath = "/esbuild/-/esbuild-1.0.0.tgz";
 
 test.each([usualPath, "/other.tgz"])(
