@@ -26,6 +26,8 @@ const en = {
     `The course does not have the language "${language}". Leave out --language, or add it to languages in content/course.yaml.`,
   invalidList: (issues: string) =>
     `Nothing was imported, because course.yaml has errors. Fix them, and run this again.\n${issues}`,
+  invalidSettings: (error: string) =>
+    `Nothing was imported, because a settings file is invalid, and it may hide pages that must not be published. Fix it, and run this again.\n${error}`,
   cannotList: (file: string) =>
     `Nothing was imported, because the lessons could not be added to ${file}. Write its modules as a list with one entry on each line, and run this again.`,
   damagedRecord: (file: string) =>
@@ -122,7 +124,7 @@ const en = {
     field:
       "These fields of the front matter were not imported. Put their text or link into the note's text",
     settings:
-      "These settings could not be read completely, because they are invalid or need code to be run. Pages that they order follow their folders, and pages that they exclude may be PUBLISHED. Check the outline",
+      "These settings could not be read completely, because they need code to be run. Pages that they order follow their folders, and pages that they exclude may be PUBLISHED. Check the outline",
     guessed:
       "These paths are wrong, so the only file of that name was used. Check that it is the right one",
     encoding: "These files are not UTF-8, so their encoding was guessed. Check their lessons",
@@ -177,6 +179,8 @@ const zh: typeof en = {
     `这门课程没有启用语言“${language}”。请去掉 --language，或者把它加到 content/course.yaml 的 languages 里。`,
   invalidList: (issues) =>
     `course.yaml 有错误，因此没有导入任何内容。请改正后重新运行。\n${issues}`,
+  invalidSettings: (error) =>
+    `有一个配置文件格式错误，无法得知它隐藏了哪些页面。为了避免误发布，没有导入任何内容。请改正后重新运行。\n${error}`,
   cannotList: (file) =>
     `无法把课文加入 ${file}，因此没有导入任何内容。请把 modules 写成每行一项的列表，再重新运行。`,
   damagedRecord: (file) =>
@@ -253,7 +257,7 @@ const zh: typeof en = {
       "这些自动生成的页面列表或标题目录没有导入。课程有自己的大纲，只需在正文提到列表的地方补上链接",
     field: "front matter 里的这些字段没有导入。请把其中的文字或链接写进笔记正文",
     settings:
-      "这些配置有错误，或者要运行代码才能得出，因此没有完整读取。相关页面改按目录排序，其中排除的页面也可能会被发布。请核对大纲",
+      "这些配置要运行代码才能得出，因此没有完整读取。相关页面改按目录排序，其中排除的页面也可能会被发布。请核对大纲",
     guessed: "这些路径有误，已改用唯一的同名文件。请核对是否正确",
     encoding: "这些文件不是 UTF-8 编码，已按推测的编码转换。请核对课文",
   },

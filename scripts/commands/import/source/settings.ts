@@ -4,6 +4,7 @@ import path from "node:path";
 import { parse as parseToml } from "smol-toml";
 import { decodeFile } from "@/lib/i18n/decode";
 import { editableYaml, parseTyped } from "@/lib/yaml/document";
+import { Refusal } from "../messages";
 
 export type Settings = Readonly<Record<string, unknown>>;
 
@@ -54,14 +55,24 @@ export const isOff = (value: unknown): boolean => /^(?:false|no|off|0)$/i.test(t
 /** YAML's values stay text, so that a version `1.30` keeps its zero. Undefined if it is invalid. */
 export function parseSettings(source: string, format: "yaml" | "toml"): unknown {
   try {
-    if (format === "toml") return parseToml(source);
-    const document = editableYaml(source);
-    const withoutNull = (_key: unknown, value: unknown) =>
-      value === "null" || value === "~" ? null : value;
-    return document.errors.length > 0 ? undefined : (document.toJS({ reviver: withoutNull }) ?? {});
+    return parseOrThrow(source, format);
   } catch {
     return undefined;
   }
+}
+
+function parseOrThrow(source: string, format: "yaml" | "toml"): unknown {
+  if (format === "toml") return parseToml(source);
+  const document = editableYaml(source);
+  // Jekyll's settings often end with `---`, and only their first document counts.
+  const error = document.errors.find(({ code }) => code !== "MULTIPLE_DOCS");
+  if (error) {
+    const line = source.slice(0, error.pos[0]).split("\n").length;
+    throw Object.assign(error, { line });
+  }
+  const withoutNull = (_key: unknown, value: unknown) =>
+    value === "null" || value === "~" ? null : value;
+  return document.toJS({ reviver: withoutNull }) ?? {};
 }
 
 /** YAML as a site's code gets it, with numbers and booleans. Undefined if it is invalid. */
@@ -98,9 +109,30 @@ export function textOfFile(file: string | undefined): string {
   }
 }
 
+function parseFile(file: string | undefined): unknown {
+  const text = textOfFile(file);
+  if (file?.endsWith(".toml")) return parseOrThrow(text, "toml");
+  return parseOrThrow(file?.endsWith(".json") ? text.replaceAll("\t", " ") : text, "yaml");
+}
+
 /** Reads TOML, YAML or JSON. A missing file has no settings, and an invalid one is undefined. */
 export function readSettings(file: string | undefined): unknown {
-  const text = textOfFile(file);
-  if (file?.endsWith(".toml")) return parseSettings(text, "toml");
-  return parseSettings(file?.endsWith(".json") ? text.replaceAll("\t", " ") : text, "yaml");
+  try {
+    return parseFile(file);
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * Reads settings that may hide pages.
+ * @throws Refusal if they are invalid, because those pages would then be published
+ */
+export function readHidingSettings(file: string | undefined): unknown {
+  try {
+    return parseFile(file);
+  } catch (error) {
+    const { message, line = 1 } = error as Error & { line?: number };
+    throw new Refusal((messages) => messages.invalidSettings(`${file}:${line}: ${message}`));
+  }
 }

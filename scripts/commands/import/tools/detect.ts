@@ -5,7 +5,7 @@ import { withoutMark } from "../source/language-marks";
 import { noteExtension } from "../source/names";
 import { foldersUpTo, isWithin } from "../source/paths";
 import type { Repository } from "../source/repository";
-import { textOfFile, type Settings } from "../source/settings";
+import { readHidingSettings, textOfFile, type Settings } from "../source/settings";
 import { docusaurus } from "./docusaurus";
 import { hugo } from "./hugo";
 import { jekyll } from "./jekyll";
@@ -47,6 +47,12 @@ export interface Detected {
   readonly sites: readonly Site[];
 }
 
+/** A script that cannot be followed may be valid, so it only gets a warning. */
+function refuseInvalidSettings({ unreadable = [] }: Site): void {
+  for (const file of unreadable) if (/\.(?:ya?ml|toml|json)$/.test(file)) readHidingSettings(file);
+}
+
+/** @throws Refusal if the site's settings are invalid */
 export function detectTool(repository: Repository, wanted?: ToolName): Detected {
   const { top, root, notes } = repository;
   const above = foldersUpTo(top, root);
@@ -78,13 +84,19 @@ export function detectTool(repository: Repository, wanted?: ToolName): Detected 
     const inSite = notes.filter((file) => isWithin(keyOf(folder), keyOf(file))).length;
     return count > 0 && (above.includes(folder) || Math.max(count, inSite) * 2 >= notes.length);
   });
+  // Invalid settings may be the reason why no tool's pages were found.
+  const isUnknown = !found || found.name === "plain";
+  for (const { folder, site } of candidates)
+    if (isUnknown && above.includes(folder)) refuseInvalidSettings(site);
   const name =
     wanted ?? (found && found.name !== "plain" ? found.name : guessFromSyntax(repository));
   if (found?.name === name) {
     const translations = candidates.filter(
       (each) => each !== found && each.name === name && keyOf(each.folder) === keyOf(found.folder),
     );
-    return { ...found, sites: [found.site, ...translations.map(({ site }) => site)] };
+    const sites = [found.site, ...translations.map(({ site }) => site)];
+    for (const site of sites) refuseInvalidSettings(site);
+    return { ...found, sites };
   }
   const folder = found?.folder ?? root;
   const site = tools[name].open(folder, repository);

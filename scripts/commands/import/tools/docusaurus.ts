@@ -13,6 +13,7 @@ import {
   entriesAt,
   kindOf,
   listAt,
+  readHidingSettings,
   readSettings,
   textAt,
   textsAt,
@@ -218,7 +219,7 @@ export const docusaurus: Tool = {
         const original = path.join(docs.folder, path.relative(home.folder, each));
         const categories = foldersUpTo(docs.folder, path.dirname(original)).map(categoryFileIn);
         const isHidden =
-          categories.some((file) => isHidingClass(textAt(readSettings(file), "className"))) ||
+          categories.some((file) => isHidingClass(textAt(readHidingSettings(file), "className"))) ||
           listHiddenItems(docs.sidebars).some((item) =>
             namesPage(item, docs, { path: original, fields }),
           );

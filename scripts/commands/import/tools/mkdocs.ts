@@ -13,6 +13,7 @@ import {
   isOn,
   isSettings,
   listAt,
+  readHidingSettings,
   readSettings,
   textAt,
   textsAt,
@@ -49,7 +50,7 @@ function optionsOf(list: unknown, name: string): unknown {
 export const navigationFileIn = (folder: string): string | undefined =>
   firstFile(folder, [".pages", ".pages.yml", ".nav.yml"]);
 
-const folderSettings = (folder: string) => readSettings(navigationFileIn(folder));
+const folderSettings = (folder: string) => readHidingSettings(navigationFileIn(folder));
 
 /** The rule by which a folder's settings hide a page below it. */
 function hiddenByFolder(folder: string, file: string): string | undefined {
@@ -61,7 +62,7 @@ function hiddenByFolder(folder: string, file: string): string | undefined {
 
 /** Material's meta plugin gives these fields to all pages of a folder. */
 function unpublishedByMeta(folder: string): string | undefined {
-  const fields = readSettings(firstFile(folder, [".meta.yml"]));
+  const fields = readHidingSettings(firstFile(folder, [".meta.yml"]));
   const rule = isSettings(fields) ? unpublishedBy(fields) : undefined;
   return rule && `.meta.yml, ${rule}`;
 }
@@ -156,7 +157,12 @@ export const mkdocs: Tool = {
   markIn,
   open(folder, repository) {
     const file = markIn(folder);
-    const config = readConfig(file);
+    const unreadable: string[] = [];
+    const config = readConfig(file, (each) => {
+      const settings = readSettings(each);
+      if (each && !isSettings(settings)) unreadable.push(each);
+      return settings;
+    });
     const docs = path.join(folder, textAt(config, "docs_dir") ?? "docs");
     const plugin = (name: string) => optionsOf(getSetting(config, "plugins"), name);
     const extension = (name: string) => optionsOf(getSetting(config, "markdown_extensions"), name);
@@ -207,7 +213,7 @@ export const mkdocs: Tool = {
       pageFolders: [{ folder: docs }],
       languages: languages.map(codeOf),
       disabledLanguages: languages.filter((each) => isOff(getSetting(each, "build"))).map(codeOf),
-      unreadable: config || !file ? [] : [file],
+      unreadable,
       excludedBy(each, fields) {
         if (!isWithin(docs, each)) return undefined;
         const name = pathFrom(docs, each);

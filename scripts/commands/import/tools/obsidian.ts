@@ -96,6 +96,9 @@ export const obsidian: Tool = {
     const selection = included.length > 0 ? "publish.json" : notes.map(markOf).find(Boolean);
     const hiddenBy = (file: string) =>
       selection && !markOf(file) && !isIn(included, file) ? selection : undefined;
+    const hidingFiles = ["publish.json", "app.json"].map((name) =>
+      path.join(folder, ".obsidian", name),
+    );
     const daily = textAt(settingsOf("daily-notes.json"), "folder")?.replace(/^\/|\/$/g, "");
     const namedPath = pathFrom(folder, named) + (named === root ? "/" : "");
     // These notes are left out unless the user names them. Their attachments may belong to any note.
@@ -107,6 +110,7 @@ export const obsidian: Tool = {
       })),
     ].filter(({ filter }) => filter && !matchesFilter(filter, namedPath));
     return {
+      unreadable: hidingFiles.filter((file) => !readSettings(file)),
       pageFolders: [{ folder }],
       excludedBy(file) {
         if (templates.some((each) => isWithin(each, file))) return "templates";

@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
 import { notesWith, picture, skippedIn, titlesIn, type Files } from "../testing";
@@ -275,4 +276,22 @@ it("imports a vault's daily notes if they are named, and images from an excluded
   });
   expect(titlesIn(await run("Log"))).toEqual(["Log: Week"]);
   expect(body("week")).toContain("![](a.svg)");
+});
+
+it.each<[string, Files]>([
+  ["mkdocs.yml", {}],
+  ["mkdocs.yml", { "pages/a.md": secret, "pages/b.md": secret }],
+  ["base.yml", { "mkdocs.yml": "INHERIT: base.yml" }],
+  ["docs/x/.pages", { "mkdocs.yml": "" }],
+  ["docs/x/.meta.yml", { "mkdocs.yml": "" }],
+  ["docs/x/_category_.json", { "docusaurus.config.js": "" }],
+  [`${docs}_meta.yml`, { ...starlight(), [`${docs}a.md`]: secret, [`${docs}b.md`]: secret }],
+  ["hugo.toml", { "content/exam.md": secret }],
+  ["_config.yml", {}],
+  [".obsidian/publish.json", {}],
+])("imports nothing if %s is invalid, because it may hide pages (%#)", async (file, others) => {
+  const exam = "pages/a.md" in others ? {} : { "docs/x/exam.md": secret };
+  const { run, course } = notesWith({ ...others, ...exam, [file]: "{ [" });
+  await expect(run()).rejects.toThrow(`${path.basename(file)}:1: `);
+  expect(existsSync(course)).toBe(false);
 });

@@ -14,7 +14,7 @@ import {
   isSettings,
   listAt,
   numberAt,
-  readSettings,
+  readHidingSettings,
   textAt,
   textOfFile,
 } from "../source/settings";
@@ -117,7 +117,7 @@ export const starlight: Tool = {
         if (isOn(getSetting(fields, "sidebar", "hidden"))) return "sidebar.hidden: true";
         // The plugin starlight-auto-sidebar reads these files.
         const metas = foldersUpTo(docs, path.dirname(each)).map((above) =>
-          readSettings(firstFile(above, ["_meta.yml", "_meta.yaml"])),
+          readHidingSettings(firstFile(above, ["_meta.yml", "_meta.yaml"])),
         );
         return metas.some((meta) => isOn(getSetting(meta, "hidden"))) ? "_meta.yml" : undefined;
       },

@@ -279,7 +279,6 @@ describe("outlines", () => {
     ["_meta.js", { ...nextra, "pages/_meta.js": "export default scan();" }],
     ["_meta.js", { ...nextra, "pages/_meta.js": "export default { a: { display: isOpen() } };" }],
     ["next.config.mjs", { "next.config.mjs": "" }],
-    ["_category_.json", { "docusaurus.config.js": "", "docs/_category_.json": "{ [" }],
     [".pages", { "mkdocs.yml": "", "docs/.pages": "order_by: title" }],
     [
       "config.js",
