@@ -114,6 +114,10 @@ export class Imports {
     if (isRaw) module = { path: found.path, suffix: rawSuffix };
     else if (isTextFile(file)) module = { path: file, namespace: "text" };
     if (this.#settings.unusedFiles.includes(file)) return { ...module, sideEffects: false };
+    if (isAsset(file) && (await this.#readsSrc(importer, args.path))) {
+      const text = `an imported image is its URL, and has no .src. Remove .src where you use "${args.path}"`;
+      return { ...module, warnings: [{ text }] };
+    }
     if (module.namespace === "text" || !isSolution(file) || isSolution(importer)) return module;
     const text = `readers can download ${file} with this text, even while a class or the host withholds that solution`;
     return { ...module, warnings: [{ text }] };
@@ -158,6 +162,14 @@ export class Imports {
     const other = isPath ? undefined : await resolveFrom(isInCss ? courseFolder : root);
     if (other?.path) return other;
     return this.#refuseSecret(written) ?? refuse(`cannot find "${name}": there is no ${written}`);
+  }
+
+  /** In Next, an imported image is an object, so its authors write `image.src`. */
+  async #readsSrc(importer: string, name: string): Promise<boolean> {
+    const source = (isInCourse(importer) && (await this.#settings.files.read(importer))) || "";
+    const imports = [...source.matchAll(/\bimport (\w+) from ["'](.+?)["']/g)];
+    const variable = imports.find((found) => found[2] === name)?.[1];
+    return variable !== undefined && new RegExp(`(?<![\\w.])${variable}\\.src\\b`).test(source);
   }
 
   async #findFile(written: string): Promise<string | undefined> {

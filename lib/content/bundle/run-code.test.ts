@@ -372,3 +372,9 @@ it("says how to use a Sass file", async () => {
   const { issues } = await read('import "./a.scss";\n\nText.', { "a.scss": "" });
   expect(issues).toEqual([expect.stringMatching(/^en.mdx:3 error mdx-import .*Compile it to CSS/)]);
 });
+
+it("warns that an imported image has no src", async () => {
+  const text = 'import logo from "./logo.svg";\n\n<img alt="Logo" src={logo.src} />';
+  const { issues } = await read(text, { "logo.svg": "<svg/>" });
+  expect(issues).toContainEqual(expect.stringMatching(/^en.mdx:3 warning .*Remove \.src/));
+});
