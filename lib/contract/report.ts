@@ -67,6 +67,8 @@ export interface Failure {
   readonly frames?: readonly Position[];
   /** The engine's whole stack trace. Only a run that asks for it has one, because engines differ. */
   readonly stack?: string;
+  /** The missing or misnamed member that the message is about. */
+  readonly member?: string;
   /** The lines whose promises nothing waited for in this test. They may be the reason. */
   readonly missingAwaits?: readonly MissingAwait[];
   /** Python or Go in the code that may be the reason. */

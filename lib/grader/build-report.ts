@@ -5,6 +5,7 @@ import { runsOpenProblem, testOf } from "../contract/open-problem";
 import type { Report, SourceFiles, Stop, TestReport, Verdict } from "../contract/report";
 import { isLimitStop } from "../contract/report-stops";
 import { explainStop, explainTest } from "./language-hints/explain";
+import { explainMissingMember } from "./missing-members";
 import { place, placeEventLines, placeFailure, type Sources } from "./place";
 import { readEvents } from "./read-events";
 
@@ -226,7 +227,15 @@ export class ReportBuilder {
     }
     const { failure } = report;
     if (!failure) return { ...report, id, group, hidden, realMs };
-    return { ...report, id, group, hidden, realMs, failure: placeFailure(this.#sources, failure) };
+    const explained = explainMissingMember(this.#sources, failure);
+    return {
+      ...report,
+      id,
+      group,
+      hidden,
+      realMs,
+      failure: placeFailure(this.#sources, explained),
+    };
   }
 }
 

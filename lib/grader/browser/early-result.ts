@@ -1,6 +1,7 @@
 import type { RunOptions } from "../../contract/debugging";
 import type { TestReport } from "../../contract/report";
 import type { ReportOptions } from "../build-report";
+import { explainMissingMember } from "../missing-members";
 import { placeFailure } from "../place";
 import { readEarlyEvent } from "../read-events";
 
@@ -37,12 +38,14 @@ export class EarlyCollector {
     const { stage } = this.#first;
     const { manifest, files, seed } = this.#run;
     const { failure, ...report } = event.report;
+    const sources = { lab: manifest, files };
+    const explained = failure && explainMissingMember(sources, failure);
     this.#tests.push({
       ...report,
       group: stage,
       hidden: false,
       realMs: 0,
-      ...(failure && { failure: placeFailure({ lab: manifest, files }, failure) }),
+      ...(explained && { failure: placeFailure(sources, explained) }),
     });
     if (this.#tests.length === this.#expected.length)
       this.#first.onResult({ stage, files, seed, tests: this.#tests });

@@ -96,6 +96,12 @@ describe("what does not compile says what and where", () => {
   });
 });
 
+test("a lost export is reported where the name is declared, and a misnamed one by its name", () => {
+  const queue = 'import { Heap } from "./heap";\nnew Heap();';
+  expect(outcome(queue, "\nclass Heap {}")).toMatch(/^heap.ts:2:1 .* Write `export`/);
+  expect(outcome(queue, "export class Haep {}")).toMatch(/^queue.ts:1:10 .* it exports "Haep"/);
+});
+
 describe("a lab whose API has values", () => {
   const withApi = { ...lab, api: ["add", "Total"] };
   const said = (queue: string, heap = "export {}") => {

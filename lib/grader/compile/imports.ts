@@ -3,7 +3,9 @@ import ts from "typescript";
 import type { LabFile } from "../../contract/lab";
 import { listModuleIds, toModuleId } from "../../contract/module-ids";
 import { findAliased } from "../../contract/path-aliases";
+import type { Position } from "../../contract/report";
 import type { Text } from "../../contract/text";
+import { findSimilarName } from "../missing-members/similar-names";
 import { declaredNames, hasModifier } from "./declarations";
 import { CompileError } from "./error";
 import { apiModule } from "./options";
@@ -214,8 +216,12 @@ export function link(
     );
     for (const binding of missing) {
       const used = isUsed(binding);
-      if (!exportsName(importable, id, binding.name, used ? "types" : "maybe types"))
-        refuse(notExported(target.path, binding, target.file?.shape), binding.node);
+      if (!exportsName(importable, id, binding.name, used ? "types" : "maybe types")) {
+        const declared = target.file && findDeclaration(target.file, binding.name);
+        const text = notExported(target.path, binding, target.file?.shape, declared !== undefined);
+        if (declared) throw new CompileError(text, declared);
+        refuse(text, binding.node);
+      }
       if (used) refuse(onlyType(target.path, binding.name), binding.node);
     }
     // Do not load a file only for its types, or two files that share types would form a cycle.
@@ -251,6 +257,16 @@ function exportsName(
   );
 }
 
+/** The place at which a file declares a name at its top level. */
+function findDeclaration({ trees }: LinkedFile, name: string): Position | undefined {
+  const { source } = trees();
+  const statement = source.statements.find((one) => {
+    const { values, types } = declaredNames(one);
+    return values.includes(name) || types.includes(name);
+  });
+  return statement && positionOf(source, statement.getStart(source));
+}
+
 const unknownModule = (from: string, paths: string[], relative: boolean): Text =>
   relative
     ? {
@@ -266,6 +282,7 @@ function notExported(
   path: string,
   { name, local = name }: ImportedBinding,
   shape: ModuleShape | undefined,
+  isDeclared: boolean,
 ): Text {
   if (name === "default") {
     return shape?.exports.has(local)
@@ -278,6 +295,7 @@ function notExported(
           zh: `${path} 没有默认导出。请按名字导入它导出的内容：\`import { … } from …\`。`,
         };
   }
+  if (!isDeclared && !shape?.exports.has("default")) return notDeclared(path, name, shape);
   return shape?.exports.has("default")
     ? {
         en: `${path} does not export "${name}" by name, only as its default. Write \`export\` without \`default\` there.`,
@@ -286,6 +304,20 @@ function notExported(
     : {
         en: `${path} does not export "${name}". Write \`export\` before it there.`,
         zh: `${path} 没有导出“${name}”。请在那里给它加上 \`export\`。`,
+      };
+}
+
+function notDeclared(path: string, name: string, shape: ModuleShape | undefined): Text {
+  const exported = shape ? [...shape.exports, ...shape.types] : [];
+  const similar = findSimilarName(name, exported, true);
+  return similar
+    ? {
+        en: `${path} does not export "${name}", but it exports "${similar}". Correct the name that is misspelled.`,
+        zh: `${path} 没有导出“${name}”，但导出了“${similar}”。请改正拼错的那个名字。`,
+      }
+    : {
+        en: `${path} does not export "${name}", and does not declare it. Add it there with \`export\`, or correct this import.`,
+        zh: `${path} 没有导出“${name}”，也没有声明它。请在那里声明并加上 \`export\`，或者改正这条导入语句。`,
       };
 }
 

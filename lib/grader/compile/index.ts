@@ -147,9 +147,10 @@ export function compile(
     })
     .slice(0, languageHintLimits.count);
   const reported = habits.map(({ habit }) => habit);
-  const found = texts
-    .flatMap(([path]) => problems.get(path) ?? [])
-    .map((problem) => explainStop(problem, reported));
+  const ordered = texts.flatMap(([path]) => problems.get(path) ?? []);
+  // All files that import a name report its missing `export` at the same place.
+  const distinct = new Map(ordered.map((problem) => [JSON.stringify(problem), problem]));
+  const found = [...distinct.values()].map((problem) => explainStop(problem, reported));
   const [stop] = found;
   if (!stop) return { ok: true, modules, habits };
   const hasCompilingFile = lab.files.some(({ path, readonly }) => !readonly && !problems.has(path));

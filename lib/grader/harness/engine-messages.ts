@@ -1,3 +1,4 @@
+import { notCallable } from "../../contract/failure-messages";
 import { explainMissingFeature, missingFeatures } from "../../contract/language/newer-features";
 import { explainUnavailable } from "../../contract/language/unavailable";
 import type { Text } from "../../contract/text";
@@ -38,10 +39,7 @@ const explanations: readonly {
       /^.* is not a function\. \(In /,
       /^.* is not a constructor \(evaluating /,
     ],
-    means: () => ({
-      en: "Your code calls something that is not a function. Is the name right, and does this object have such a method?",
-      zh: "你的代码调用的不是函数。名字写对了吗？这个对象有这个方法吗？",
-    }),
+    means: () => notCallable,
   },
   {
     says: notDefined,

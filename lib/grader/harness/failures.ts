@@ -1,4 +1,5 @@
 import { InvariantViolation, SimulationError } from "@/lib/sim";
+import { lacksMethod, notCallable, unusable } from "../../contract/failure-messages";
 import type { Failure, Stop } from "../../contract/report";
 import type { Text } from "../../contract/text";
 import { explainEngineError, explainMissingBuiltIn } from "./engine-messages";
@@ -24,14 +25,6 @@ export const stuck: Failure = {
     en: "This can never finish: the test waits for a promise, and nothing is scheduled that could resolve it.",
     zh: "这个测试永远无法结束：它在等待一个 Promise，而已经安排的事件里没有一个能让它完成。",
   },
-};
-
-/**
- * The message for a TypeError in the test's own code, caused by a value that student code returned.
- */
-export const unusable = {
-  en: "The test cannot continue with the value that your code returned. Compare it with the method's return type. It may be undefined (is a `return` missing?), a Promise (is it `async` by mistake?), or an iterator or a Set in place of an array.",
-  zh: "测试用不了你的代码给出的结果，请对照方法的返回类型检查。它可能是 undefined（是不是漏写了 `return`？），可能是 Promise（是不是多写了 `async`？），也可能是本该返回数组，却返回了迭代器或 Set。",
 };
 
 /** Converts the exception of a test's body to a failure. Never throws. */
@@ -90,8 +83,13 @@ function classify(thrown: unknown, sources: Sources): Failure {
   }
   const message = where.at
     ? explanationOf(thrown)
-    : (explainMissingBuiltIn(thrown) ?? (thrown instanceof TypeError ? unusable : undefined));
+    : (explainMissingBuiltIn(thrown) ?? explainTestError(thrown));
   return { code: "threw", ...(message ? { message } : {}), thrown: text, ...where };
+}
+
+function explainTestError(thrown: unknown): Text | undefined {
+  if (!(thrown instanceof TypeError)) return undefined;
+  return explainEngineError(thrown) === notCallable ? lacksMethod : unusable;
 }
 
 /** Explains an exception or, if it only wraps another one, its cause. Never throws. */

@@ -3,7 +3,7 @@ import path from "node:path";
 import { ReportBuilder } from "../build-report";
 import { compile } from "../compile";
 import type { Sandbox } from "../engine/engine";
-import { unusable } from "../harness/failures";
+import { lacksMethod, unusable } from "../../contract/failure-messages";
 import { accidentMessage } from "../harness/vitest/names";
 import { engineName } from "../engine/name";
 import {
@@ -386,9 +386,10 @@ function describeFailure(
   if (stop?.code === "too-slow")
     return `It takes too long in ${test}. The sandbox is much slower than Node, so give that test a smaller input.`;
   if (stop) return `Stopped: ${JSON.stringify(stop)}`;
+  const blamesResult = [unusable, lacksMethod].some(({ en }) => en === message?.en);
   const lines = [
     `It fails ${test}.`,
-    message?.en === unusable.en && declared ? testThrew : message?.en,
+    blamesResult && declared ? testThrew : message?.en,
     thrown,
     at && `At solution/${at.file}:${at.line}`,
     expected && `Expected: ${expected}`,

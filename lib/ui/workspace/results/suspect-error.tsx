@@ -6,7 +6,7 @@ import { Button } from "@/lib/ui/primitives/button";
 import { FailureMessage } from "@/lib/ui/primitives/failure-message";
 import { useWorkspace } from "../context";
 import { Place } from "./place";
-import type { SuspectedTypeError } from "./suspect";
+import { shortenTypeError, type SuspectedTypeError } from "./suspect";
 import styles from "./suspect-error.module.css";
 
 /** A type error that may have made a test fail. */
@@ -21,21 +21,25 @@ export function SuspectError({ suspect }: { readonly suspect: SuspectedTypeError
     requestAnimationFrame(() => document.getElementById("workspace-problems")?.focus());
   }
 
-  const { problem, code, isOnStack, isReturn } = suspect;
-  const [message = ""] = stopMessage(problem, locale).split("\n");
-  const needsArray = /Iterator<.*\[\]/.test(message);
+  const { problem, code, isOnStack, isReturn, namesMember } = suspect;
+  const lines = shortenTypeError(stopMessage(problem, locale));
+  const needsArray = /Iterator<.*\[\]/.test(lines[0] ?? "");
   return (
     <div className={styles.suspect} data-type-error>
-      <strong>{t(isOnStack ? "likely" : "possible")}</strong>
+      <strong>{t(isOnStack || namesMember ? "likely" : "possible")}</strong>
       <code translate="no" className={styles.code}>
         {code}
       </code>
-      {(needsArray || isReturn) && (
+      {(needsArray || (isReturn && !namesMember)) && (
         <p>
           <FailureMessage text={t(needsArray ? "iterator" : "wrongReturn")} />
         </p>
       )}
-      <p className={styles.message}>{message}</p>
+      {lines.map((line, index) => (
+        <p key={index} className={styles.message}>
+          {line}
+        </p>
+      ))}
       <div>
         <Place at={problem} />
         {problems.length > 1 && (

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { Coverage } from "@/lib/contract/coverage";
 import type { Site } from "@/lib/contract/inspection";
 import type { Failure } from "@/lib/contract/report";
-import { findSuspect } from "./suspect";
+import { findSuspect, shortenTypeError } from "./suspect";
 
 const title = { en: "", zh: "" };
 const lab = {
@@ -54,6 +54,12 @@ it.each([
   expect(blame(["fifo.ts:3", place])).toBe(place);
 });
 
+it("finds a misnamed key of a returned object", () => {
+  expect(blame(["reflector.ts:3"], coverage, gotText, "shutDown: true }; return {")).toBe(
+    "reflector.ts:3",
+  );
+});
+
 it("does not blame a type error merely because its line ran", () => {
   expect(blame(["reflector.ts:3"], coverage, gotText, "send(x);")).toBeUndefined();
   const gotNumber: Failure = { code: "assertion", expected: "[1]", actual: "[2, 3]" };
@@ -66,4 +72,15 @@ it("blames only a line on the failure's stack while the coverage is unknown", ()
   const places = ["reflector.ts:3", "fifo.ts:3"];
   expect(blame(places, { sites: [] })).toBeUndefined();
   expect(blame(places, { sites: [] }, { code: "threw", at })).toBe("fifo.ts:3");
+});
+
+it("blames only an error that names the missing member, and keeps the line with that name", () => {
+  const failure: Failure = { code: "threw", thrown: "TypeError: not a function", member: "len" };
+  expect(blame(["reflector.ts:3"], coverage, failure)).toBeUndefined();
+  const named = "fifo.ts:7:Wrong class.\n  Wrong type.\n    Property 'len' is missing.";
+  const blamed = blame(["reflector.ts:3", named], coverage, failure);
+  expect(shortenTypeError(blamed ?? "")).toEqual([
+    "fifo.ts:7:Wrong class.",
+    "Property 'len' is missing.",
+  ]);
 });

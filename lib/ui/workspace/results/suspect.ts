@@ -10,12 +10,20 @@ export interface SuspectedTypeError {
   readonly code: string;
   /** Whether the failure's stack passes through that line. */
   readonly isOnStack: boolean;
-  /** Whether the error is about a returned value. TypeScript reports those at the keyword. */
+  /** Whether the error is about a returned value. TypeScript reports those at the keyword, or at an object's key. */
   readonly isReturn: boolean;
+  /** Whether the error names the member that the failure is about. */
+  readonly namesMember: boolean;
 }
 
 export function isTypeError({ severity, habit }: Problem): boolean {
   return severity === "error" && !habit;
+}
+
+/** A type error's first line says what does not fit, and its last line says why. */
+export function shortenTypeError(message: string): string[] {
+  const [first = "", ...reasons] = message.split("\n");
+  return [first, ...reasons.slice(-1).map((line) => line.trim())];
 }
 
 /** Each pattern matches the printed values of one type. Strings come first, because they may hold any text. */
@@ -49,8 +57,9 @@ function showsWrongType({ thrown, expected, actual }: Partial<Failure> = {}): bo
 }
 
 /**
- * The type error that the failure points to. It is on the failure's stack, or else it is a wrong
- * return value in a test that got a value of the wrong type. Of those, the nearest to its stage counts.
+ * The type error that the failure points to. It is on the failure's stack, or it names the missing
+ * member, or else it is a wrong return value in a test that got a value of the wrong type. Of those,
+ * the nearest to its stage counts.
  */
 export function findSuspect(
   lab: Pick<StagedLab, "groups" | "files">,
@@ -60,6 +69,7 @@ export function findSuspect(
   coverage: Coverage,
 ): SuspectedTypeError | undefined {
   const stack = [failure?.at ?? [], failure?.frames ?? []].flat();
+  const member = failure?.member;
   const indexOf = (stage: string | undefined): number =>
     lab.groups.findIndex(({ id }) => id === stage);
 
@@ -70,20 +80,26 @@ export function findSuspect(
   }
 
   function describeProblem(problem: Problem): SuspectedTypeError {
-    const text = files[problem.file]?.split("\n")[problem.line - 1] ?? "";
+    const lines = files[problem.file]?.split("\n") ?? [];
+    const text = lines[problem.line - 1] ?? "";
+    const before = [...lines.slice(0, problem.line - 1), text.slice(0, problem.column - 1)];
+    const isInReturnedObject = /\breturn \{[^{}]*$/.test(before.join("\n"));
     return {
       problem,
       code: text.trim(),
       isOnStack: stack.some(({ file, line }) => file === problem.file && line === problem.line),
-      isReturn: /^return\b/.test(text.slice(problem.column - 1)),
+      isReturn: isInReturnedObject || /^return\b/.test(text.slice(problem.column - 1)),
+      namesMember: member !== undefined && problem.message.split(/['“”]/).includes(member),
     };
   }
 
   const suspects = errors
     .map(describeProblem)
     .filter(
-      ({ problem, isOnStack, isReturn }) =>
-        isOnStack || (isReturn && showsWrongType(failure) && hasRun(coverage, problem)),
+      ({ problem, isOnStack, isReturn, namesMember }) =>
+        isOnStack ||
+        namesMember ||
+        (!member && isReturn && showsWrongType(failure) && hasRun(coverage, problem)),
     );
   suspects.sort(
     (a, b) =>
