@@ -115,7 +115,7 @@ export class Cluster {
     const fixedNodes = nodes.length + hollowNodes.length;
     this.#nodeGroups = this.#newNodeGroups(autoscaling?.nodeGroups ?? [], fixedNodes, proxies);
     this.etcdMembers = etcd?.members ?? ["etcd"];
-    this.#startControlPlane(etcd, Boolean(autoscaling ?? interactive));
+    this.#startControlPlane(etcd, Boolean(autoscaling ?? interactive), nodes.length > 0);
     if (addons.includes("cloud")) this.#startCloud(autoscaling?.nodeGroups !== undefined);
     for (const [i, node] of nodes.entries()) this.#startNode(node, i + 1, i < proxies);
     if (hollowNodes.length > 0) this.#startHollowNodes(hollowNodes, nodes.length + 1);
@@ -163,7 +163,11 @@ export class Cluster {
     return this.sim.process(name);
   }
 
-  #startControlPlane(replicated: ReplicatedEtcd | undefined, scalesPods: boolean): void {
+  #startControlPlane(
+    replicated: ReplicatedEtcd | undefined,
+    scalesPods: boolean,
+    hasMachines: boolean,
+  ): void {
     if (replicated)
       for (const name of replicated.members)
         this.#spawn(name, (cap) => replicated.newMember(cap, this.parts));
@@ -185,6 +189,7 @@ export class Cluster {
           this.#interactive?.mirrorPods,
           this.statsOf,
           this.#interactive?.listRate,
+          hasMachines,
         ),
       (server) => ({ ...server.served }),
     );
@@ -196,6 +201,7 @@ export class Cluster {
             isInteractive: this.#interactive !== undefined,
             scalesPods,
             statsOf: this.statsOf,
+            behaviorVersion: this.behaviorVersion,
           }),
         (manager) => manager.show(),
       );

@@ -56,8 +56,8 @@ describe("an HPA", () => {
   it("follows the load, and says why when it doesn't", async () => {
     const { autoscale, podsAfter, status } = await start();
     await autoscale({ behavior: { scaleDown: { stabilizationWindowSeconds: 40 } } });
-    expect(await podsAfter(5)).toHaveLength(1);
-    expect((await status())?.conditions).toContainEqual(because("FailedGetResourceMetric"));
+    expect(await podsAfter(20)).toHaveLength(1);
+    expect((await status())?.currentMetrics?.[0]?.resource?.current.averageUtilization).toBe(0);
     expect(await podsAfter(30, load("cpu", "2"))).toHaveLength(3);
     expect(await podsAfter(30, load("cpu", "300m"))).toHaveLength(3);
     expect((await status())?.conditions).toContainEqual(because("ScaleDownStabilized"));

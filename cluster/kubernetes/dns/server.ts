@@ -1,7 +1,7 @@
 import type { DNSResponse, Question } from "@/labs/dns/starter/messages";
 import type { Reply, Target } from "@/cluster/basics/protocols/client";
 import type { Daemon, DaemonContext } from "../node/daemon";
-import type { Consumer } from "@/cluster/basics/usage";
+import { RequestQueue } from "../node/request-queue";
 import { messageOf } from "@/lib/contract/message-of";
 import { absolutePath } from "@/cluster/shell/file-system";
 import { CorefileError } from "./corefile";
@@ -33,24 +33,23 @@ const longestBacklog = 1_000;
 const syncTimeout = 5_000;
 /** The period over which the CPU usage is averaged, in ms. */
 const usagePeriod = 5_000;
-const oneCore = 1_000;
 
 /** The program of a CoreDNS container. */
 export class DNSServer implements Daemon {
   readonly #options: ServerOptions;
   readonly #path: string;
+  readonly #queue: RequestQueue;
   readonly #metrics = new Map<string, number>();
   /** The names that the `loop` plugin has asked for, and how often each has arrived. */
   readonly #probes = new Map<string, number>();
   #instance: Instance | undefined;
   /** The instance that waits for its informers. */
   #starting: Instance | undefined;
-  #busyUntil = 0;
-  #recentQueries = 0;
   #isStopped = false;
 
   constructor(options: ServerOptions) {
     this.#options = options;
+    this.#queue = new RequestQueue(options, { cpuTime: queryCost, usagePeriod });
     const at = options.args.indexOf("-conf");
     this.#path = absolutePath("", (at >= 0 && options.args[at + 1]) || "Corefile");
   }
@@ -68,7 +67,7 @@ export class DNSServer implements Daemon {
       return exit(1);
     }
     log(image.replace(/^.*\//, "").replace(/^coredns:v?/, "CoreDNS-"));
-    void this.#reportUsage();
+    void this.#queue.reportUsage();
     for (let period; (period = this.#instance?.reloadPeriod);) {
       await host.clock.sleep(period);
       if (this.#isStopped) return;
@@ -86,6 +85,7 @@ export class DNSServer implements Daemon {
 
   stop(): void {
     this.#isStopped = true;
+    this.#queue.stop();
     for (const instance of [this.#instance, this.#starting]) instance?.objects?.stop();
     this.#instance = this.#starting = undefined;
   }
@@ -159,32 +159,12 @@ export class DNSServer implements Daemon {
     exit(1);
   }
 
-  /** Queries wait for the CPU in the order of their arrival. */
   async #query(question: Question, port: number, client: string): Promise<DNSResponse | undefined> {
-    const { host, cgroup } = this.#options;
-    const backlog = Math.max(0, this.#busyUntil - host.clock.now());
-    if (backlog > longestBacklog) return undefined;
-    const cores = Math.min(1, (cgroup?.settings.cpuLimit ?? oneCore) / oneCore);
-    const delay = backlog + Math.ceil(queryCost / cores);
-    this.#busyUntil = host.clock.now() + delay;
-    this.#recentQueries++;
-    await host.clock.sleep(delay);
+    if (this.#queue.backlog > longestBacklog) return undefined;
+    await this.#queue.process();
     const seen = this.#probes.get(question.name);
     if (seen !== undefined) this.#probes.set(question.name, seen + 1);
     if (seen !== undefined && seen >= 2) return { rcode: "SERVFAIL", answers: [], ttl: 0 };
     return this.#instance?.respond(question, port, client);
-  }
-
-  /** Keeps the container's CPU usage in step with its queries. */
-  async #reportUsage(): Promise<void> {
-    const { host, cgroup } = this.#options;
-    let consumer: Consumer | undefined;
-    while (cgroup && !this.#isStopped) {
-      const cpu = Math.ceil((this.#recentQueries * queryCost * oneCore) / usagePeriod);
-      this.#recentQueries = 0;
-      if (consumer) cgroup.remove(consumer);
-      consumer = cpu > 0 ? cgroup.add({ cpu }) : undefined;
-      await host.clock.sleep(usagePeriod);
-    }
   }
 }

@@ -7,6 +7,7 @@ import { absentServer, NameService, type Socket } from "../dns/name-service";
 import { routerAddress } from "./cloud";
 import { hubNameOf } from "../node/applications";
 import type { DaemonFactory } from "../node/daemon";
+import { isHpaExample, startHpaExample } from "../node/hpa-example";
 import { ReportServer } from "../node/report-server";
 import { listeningContainer, pageAt } from "../node/kubelet/containers";
 import { BGPRouting } from "./bgp/bgp-routing";
@@ -75,6 +76,8 @@ export class ClusterNetwork implements PodConnector {
       const { parts, sim } = this.#sources.cluster();
       return (context) => new ReportServer(parts.WebServer, sim.clock, context);
     }
+    if (isHpaExample(container.image ?? "") && this.#sources.cluster().behaviorVersion >= 3)
+      return startHpaExample;
     return this.#names.daemonFor(pod, container, this.#socketOf(pod, pod.status?.podIP ?? ""));
   }
 

@@ -27,6 +27,7 @@ export interface NetworkSources {
     readonly machines: ReadonlyMap<string, Machine>;
     readonly hollowNodes: ReadonlySet<string | undefined>;
     readonly cloud: Cloud;
+    readonly behaviorVersion: number;
     readonly isBehaviorVersion1: boolean;
     readonly parts: Pick<NetworkParts, "syncFirewall" | "WebServer">;
   } & ReturnType<BGPSources["cluster"]>;

@@ -23,6 +23,8 @@ export interface ContainerSetup {
   readonly hasTty: boolean;
   /** The first lines of its stand-in server's log. */
   readonly notice: string | undefined;
+  /** Why it never exits, if its pod or Job waits for that. */
+  readonly whyEndless?: string | undefined;
   /** The port that its server binds. The server exits if another container has bound it. */
   readonly socket?: { readonly networkNamespace: string; readonly port: number } | undefined;
   /** Whether its stand-in server serves pages from a volume. */

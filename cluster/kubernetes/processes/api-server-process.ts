@@ -32,6 +32,7 @@ import {
   type AdmissionConfig,
 } from "../apiserver/admission/admission";
 import { metricsAPI } from "../controllers/hpa/metrics-api";
+import { warnOfEndlessContainers } from "../node/endless-containers";
 import type { StatsSource } from "../node/kernel/kernel";
 import { keepKubernetesService } from "../apiserver/kubernetes-service";
 import { ServiceAllocator } from "../apiserver/service-allocator";
@@ -107,6 +108,8 @@ export class ApiServerProcess implements AsyncComponent {
     statsOf: StatsSource = () => [],
     /** The bytes of lists that it can encode in a second. There is no limit if it is absent. */
     listRate?: number,
+    /** Only a cluster with machines runs stand-in servers, and warns of them. */
+    hasMachines = false,
   ) {
     const { clock, log, random } = capabilities;
     this.#clock = clock;
@@ -153,7 +156,11 @@ export class ApiServerProcess implements AsyncComponent {
       servedResources({
         resources: definitions,
         storageFor: (resource) => decorated(new StreamingStorage(this.#etcd, resource), resource),
-        admission: withKindWarnings(this.#services.around(admission), kindOf),
+        admission: withKindWarnings(
+          this.#services.around(admission),
+          kindOf,
+          hasMachines ? warnOfEndlessContainers : undefined,
+        ),
         identity: { clock, random },
       });
     const registries = kinds.flatMap((kind) =>

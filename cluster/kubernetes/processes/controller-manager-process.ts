@@ -1,4 +1,5 @@
 import type { Capabilities, Json } from "@reconcile/api";
+import { latestBehaviorVersion } from "@/lib/contract/recording";
 import { HorizontalController } from "../controllers/hpa/horizontal-controller";
 import type { StatsSource } from "../node/kernel/kernel";
 import type { AutoscalingParts } from "./autoscaling-parts";
@@ -61,7 +62,12 @@ export class ControllerManagerProcess extends ElectedProcess {
     capabilities: Capabilities,
     parts: ClientParts & ControllerParts & AutoscalingParts,
     election?: ElectionSettings,
-    { isInteractive = false, scalesPods = false, statsOf = noStats } = {},
+    {
+      isInteractive = false,
+      scalesPods = false,
+      statsOf = noStats,
+      behaviorVersion = latestBehaviorVersion,
+    } = {},
   ) {
     super("system:kube-controller-manager", capabilities, parts, election);
     const { clock, log } = capabilities;
@@ -87,7 +93,12 @@ export class ControllerManagerProcess extends ElectedProcess {
       new PodGarbageCollector(context, this.client.for(PodGarbageCollector)),
       new TaintEvictionController(context, this.client.for(TaintEvictionController)),
       ...(scalesPods
-        ? [new HorizontalController(context, this.client.for(HorizontalController), parts, statsOf)]
+        ? [
+            new HorizontalController(context, this.client.for(HorizontalController), parts, {
+              statsOf,
+              reportsEveryMetric: behaviorVersion >= 3,
+            }),
+          ]
         : []),
       ...(isInteractive
         ? interactiveControllers.map((One) => new One(context, this.client.for(One)))

@@ -34,6 +34,10 @@ export type Printed =
 export interface Environment {
   readonly roundTrip: RoundTripper;
   readonly files: ReadonlyMap<string, string>;
+  /** The names in a directory. Undefined for any other path. */
+  readonly listDirectory?: ((path: string) => readonly string[] | undefined) | undefined;
+  /** Whether `top` and `get hpa` say why no CPU is used. A mission declares its own load. */
+  readonly explainsIdleCpu?: boolean | undefined;
   readonly locale: keyof Text;
   /** The part of a kubeconfig that `kubectl config` can change. */
   readonly kubeconfig: { namespace: string };

@@ -14,7 +14,7 @@ import type { Event } from "@/cluster/kubernetes/apiserver/registry/core/event";
 import { apiVersionOf, pathOf, qualifiedKind, type Resource } from "./api";
 import { withFlags, type Commands, type Invocation } from "./command";
 import { forEach } from "./errors";
-import { alignColumns, printing, printObject, warnNothingFound } from "./output";
+import { alignColumns, printing, printObject, warnNothingFound, warnOfIdleCpu } from "./output";
 import {
   fetchAll,
   pathFor,
@@ -40,6 +40,11 @@ const eventCells: CellsOf = ({ cells, object }, columns) => {
   const { kind = "", name = "" } = (object as Event).involvedObject ?? {};
   return cells.map((cell, i) => (columns[i]?.name === "Object" ? `${kind}/${name}` : cell));
 };
+
+/** Whether the table has a HorizontalPodAutoscaler that has measured no CPU usage at all. */
+const showsIdleAutoscaler = ({ kind }: Resource, rows: Table["rows"]): boolean =>
+  kind === "HorizontalPodAutoscaler" &&
+  rows.some(({ cells }) => cells.some((cell) => /\bcpu: 0%?\//.test(String(cell))));
 
 function sortByFlag<T extends { readonly object: unknown }>(
   { flag }: Invocation,
@@ -98,6 +103,7 @@ function tablePrinter(
   cellsOf: CellsOf,
 ): (table: Table) => void {
   const widths: number[] = [];
+  let hasWarned = false;
   const labelKeys = call.list("label-columns");
   return ({ columnDefinitions: columns, rows }) => {
     if (rows.length === 0) return;
@@ -141,6 +147,9 @@ function tablePrinter(
         ),
       );
     call.print(alignColumns(lines, 3, widths));
+    if (hasWarned || !showsIdleAutoscaler(resource, rows)) return;
+    hasWarned = true;
+    warnOfIdleCpu(call);
   };
 }
 

@@ -116,9 +116,20 @@ export function parseManifests(text: string, source: string): KubernetesObject[]
   return documents.flatMap((document) => objectsIn(document, source));
 }
 
+/** A directory stands for the manifests directly in it. */
+function expandDirectory({ listDirectory }: Environment, path: string): string[] {
+  const names = listDirectory?.(path);
+  if (!names) return [path];
+  const manifests = names.filter((name) => /\.(json|ya?ml)$/.test(name));
+  if (manifests.length === 0)
+    throw new Error(`error reading [${path}]: recognized file extensions are [.json .yaml .yml]`);
+  return manifests.map((name) => `${path.replace(/\/$/, "")}/${name}`);
+}
+
 /** The objects in the files of `-f`. All are parsed before any is sent. */
 export function readManifests(call: Invocation): Manifest[] {
-  const found = call.list("filename").flatMap((name) => {
+  const names = call.list("filename").flatMap((path) => expandDirectory(call, path));
+  const found = names.flatMap((name) => {
     const source = name === "-" ? "STDIN" : name;
     return parseManifests(readFile(call, name), source).map((object) => ({ object, source }));
   });

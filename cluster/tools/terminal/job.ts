@@ -14,6 +14,7 @@ export interface JobOptions {
   readonly locale: keyof Text;
   readonly kubeconfig: Environment["kubeconfig"];
   readonly hasEditor: boolean;
+  readonly explainsIdleCpu: boolean;
   readonly origin: Origin;
   readonly keyboard: Keyboard | undefined;
   readonly ports: ForwardedPorts;
@@ -67,6 +68,7 @@ export class Job {
       locale,
       kubeconfig,
       hasEditor,
+      explainsIdleCpu,
       origin,
       keyboard,
       ports,
@@ -119,6 +121,10 @@ export class Job {
       warn: guardWriter((line) => call.stderr(`${line}\n`, true)),
       openEditor: hasEditor ? openEditor : undefined,
       files: new ShellFiles(call),
+      // In an older recording, a command with a directory failed, and changed nothing.
+      listDirectory: (path) =>
+        live.cluster.behaviorVersion >= 3 ? call.files.list(call.path(path)) : undefined,
+      explainsIdleCpu,
       print: (line) => write(`${line}\n`),
       now: () => live.sim.now,
       sleep: (ms) => wait(() => live.sim.clock.sleep(ms), 0),

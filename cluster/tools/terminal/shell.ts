@@ -29,6 +29,7 @@ export interface ShellOptions {
   readonly kubectl?: Kubectl;
   /** Whether somebody shows {@link Shell.draft} and calls {@link Shell.closeEditor}. */
   readonly hasEditor?: boolean;
+  readonly explainsIdleCpu?: Environment["explainsIdleCpu"];
   /** Whose commands these are, for `why`. */
   readonly actor?: Actor;
   /** The command that this shell carries out. `why` names it in place of the shell's own. */
@@ -61,6 +62,7 @@ export class Shell {
   /** How often a command has looked at {@link files}. */
   fileReads = 0;
   readonly #hasEditor: boolean;
+  readonly #explainsIdleCpu: boolean;
   readonly #actor: Actor;
   readonly #origin: Origin | undefined;
   readonly #tools: Readonly<Record<string, Tool>>;
@@ -86,6 +88,7 @@ export class Shell {
     this.kubeconfig = options.kubeconfig ?? { namespace: "default" };
     this.kubectl = options.kubectl ?? new Kubectl();
     this.#hasEditor = options.hasEditor ?? false;
+    this.#explainsIdleCpu = options.explainsIdleCpu ?? false;
     this.#actor = options.actor ?? "you";
     this.#origin = options.origin;
     this.#tools = { ...tools, ...options.tools };
@@ -268,6 +271,7 @@ export class Shell {
       locale: this.#locale,
       kubeconfig: this.kubeconfig,
       hasEditor: this.#hasEditor,
+      explainsIdleCpu: this.#explainsIdleCpu,
       origin: this.#origin ?? { actor: this.#actor, command: commandLine(name, call.args) },
       keyboard: call.isTerminal && this.isInteractive ? this.#keyboard : undefined,
       ports: this.#ports,

@@ -1,8 +1,14 @@
 /** Puts together the answer to each kind of question. */
-import { getControllerOf, type CronJob, type Pod } from "@reconcile/api";
+import {
+  getControllerOf,
+  type CronJob,
+  type HorizontalPodAutoscaler,
+  type Pod,
+} from "@reconcile/api";
 import type { Text } from "@/lib/contract/text";
 import { isReady } from "@/cluster/basics/objects/pod-state";
 import type { ObjectSnapshot } from "./archive";
+import { describeAutoscalerState } from "./diagnose/autoscaler-state";
 import { diagnoseDeletion } from "./diagnose/deletion";
 import { diagnoseGateway, diagnoseRoute } from "./diagnose/gateways";
 import { diagnoseIngress } from "./diagnose/ingresses";
@@ -162,7 +168,16 @@ export function explainObject(
     tracked.resource === "batch/cronjobs"
       ? [comingRuns(builder, item as ObjectSnapshot<CronJob>)]
       : [];
-  const headline = joinSentences(state, ...schedule, ...describeUnsimulatedParts(builder, item));
+  const scaling =
+    tracked.resource === "autoscaling/horizontalpodautoscalers"
+      ? describeAutoscalerState(item.object as HorizontalPodAutoscaler)
+      : [];
+  const headline = joinSentences(
+    state,
+    ...schedule,
+    ...scaling,
+    ...describeUnsimulatedParts(builder, item),
+  );
   const history = builder.finish(question, tracked, headline, historySteps);
   if (isPod || !diagnose) return history;
   // The commands in the history of a workload would read like causes of a problem.

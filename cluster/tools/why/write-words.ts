@@ -8,6 +8,7 @@ import {
   toleratedFor,
 } from "@/cluster/kubernetes/controllers/taint-eviction-controller";
 import { refOf, type Archive, type ObjectSnapshot } from "./archive";
+import { describeMeasurements } from "./diagnose/autoscaler-state";
 import type { Topic } from "./components";
 import type { Change, NodeChoice, ObservedVersion, Step } from "./explanation";
 import { changesBetween, overlaps } from "./fields";
@@ -130,19 +131,7 @@ function metricsText(archive: Archive, task: Task): Text[] {
   const limit = hpa.status?.conditions?.find(
     ({ type, status }) => type === "ScalingLimited" && status === "True",
   )?.reason;
-  const texts = (hpa.status?.currentMetrics ?? []).flatMap((metric, i) => {
-    const { name, current } = metric.resource ?? metric.containerResource ?? {};
-    const wanted = hpa.spec?.metrics?.[i];
-    const { target } = wanted?.resource ?? wanted?.containerResource ?? {};
-    if (!current) return [];
-    const [now, goal] = target?.averageValue
-      ? [current.averageValue, target.averageValue]
-      : [`${current.averageUtilization}%`, `${target?.averageUtilization ?? 80}%`];
-    return say(
-      `It measured ${name} at ${now} per pod, and the target is ${goal}.`,
-      `它测得每个 Pod 的 ${name} 平均为 ${now}，目标值是 ${goal}。`,
-    );
-  });
+  const texts = describeMeasurements(hpa);
   return limit
     ? [...texts, say(`A limit applied: ${limit}.`, `结果受到了限制：${limit}。`)]
     : texts;

@@ -1,4 +1,4 @@
-import type { Filter, ServedResource } from "@reconcile/api";
+import type { Filter, KubernetesObject, ServedResource } from "@reconcile/api";
 import type { Admission } from "@/labs/world/apiserver/admission";
 import type { Discoverable } from "@/labs/world/apiserver/discovery";
 import type { WithSpec } from "@/labs/world/apiserver/strategy";
@@ -20,8 +20,19 @@ export function indexKinds(kinds: readonly ServedKind[]): KindOf {
       ?.find(({ strategy }) => !version || strategy.version === version);
 }
 
-/** Adds each kind's own warnings to a write that has passed validation. */
-export function withKindWarnings(admission: Admission, kindOf: KindOf): Admission {
+/** Gives warnings about an object of a built-in kind, such as `Job`. */
+export type WarningSource = (
+  kind: string,
+  object: KubernetesObject,
+  old: KubernetesObject | undefined,
+) => string[];
+
+/** Adds each kind's own warnings, and those of another source, to a write that has passed validation. */
+export function withKindWarnings(
+  admission: Admission,
+  kindOf: KindOf,
+  source?: WarningSource,
+): Admission {
   return {
     handles: (operation) => admission.handles(operation),
     admit: (attributes) => admission.admit(attributes),
@@ -32,6 +43,8 @@ export function withKindWarnings(admission: Admission, kindOf: KindOf): Admissio
         attributes.warnings.push(
           ...(kind?.warnings?.(object as WithSpec, oldObject as WithSpec | undefined) ?? []),
         );
+        if (kind && source && !subresource)
+          attributes.warnings.push(...source(attributes.kind.kind, object, oldObject));
       }
       return admission.validate(attributes);
     },

@@ -17,8 +17,7 @@ import { messageOf } from "@/lib/contract/message-of";
 import { condition, explain, mergeConditions, metricStatus, type Measurement } from "./hpa-status";
 import type { Autoscaler } from "@/labs/hpa/solution/autoscaler";
 import type { propose } from "@/labs/hpa/solution/proposals";
-import type { StatsSource } from "../../node/kernel/kernel";
-import { readLoad } from "./simulated-load";
+import { explainIdleLoad, readLoad, type MetricsSource } from "./simulated-load";
 
 /** The replaceable parts of the controller. */
 export interface PodAutoscalingParts {
@@ -40,7 +39,7 @@ const defaultMetric: MetricSpec = {
 export class HorizontalController extends Controller {
   readonly #client: ClusterClient;
   readonly #parts: PodAutoscalingParts;
-  readonly #statsOf: StatsSource;
+  readonly #metrics: MetricsSource;
   readonly #hpas: SharedIndexInformer<HorizontalPodAutoscaler>;
   readonly #pods: SharedIndexInformer<Pod>;
   readonly #autoscalers = new Map<string, Decider>();
@@ -49,12 +48,12 @@ export class HorizontalController extends Controller {
     context: ControllerContext,
     client: ClusterClient,
     parts: PodAutoscalingParts,
-    statsOf: StatsSource,
+    metrics: MetricsSource,
   ) {
     super(context);
     this.#client = client;
     this.#parts = parts;
-    this.#statsOf = statsOf;
+    this.#metrics = metrics;
     this.#pods = context.informers.for("pods", () => client.pods(""));
     this.#hpas = context.informers.for("horizontalpodautoscalers", () =>
       client.horizontalPodAutoscalers(""),
@@ -131,11 +130,13 @@ export class HorizontalController extends Controller {
       await workloads.patch(name, "application/merge-patch+json", patch, {}, "scale");
       autoscaler.scaled(current, replicas, now);
     }
+    const { reportsEveryMetric } = this.#metrics;
+    const notice = reportsEveryMetric ? explainIdleLoad(measurements, kind, workload) : undefined;
     return {
       currentReplicas: current,
       desiredReplicas: replicas,
-      currentMetrics: measurements.map(metricStatus),
-      conditions: explain(current, decision, measurements),
+      currentMetrics: measurements.map((one) => metricStatus(one, reportsEveryMetric)),
+      conditions: explain(current, decision, measurements, notice),
       ...(replicas !== current && { lastScaleTime: timestamp(now) }),
     };
   }
@@ -158,7 +159,7 @@ export class HorizontalController extends Controller {
     return (metrics.length > 0 ? metrics : [defaultMetric]).map((metric) => {
       try {
         const { tolerances } = withDefaults(behavior);
-        const reading = readLoad(metric, workload, pods, now, this.#statsOf);
+        const reading = readLoad(metric, workload, pods, now, this.#metrics);
         return {
           metric,
           proposal: this.#parts.proposeReplicas(metric, reading, {

@@ -24,11 +24,15 @@ export function condition(
   return { type, status: holds ? "True" : "False", reason, ...(message && { message }) };
 }
 
-/** The conditions that explain a decision once it has been applied. */
+/**
+ * The conditions that explain a decision once it has been applied.
+ * @param notice what the cluster has to say about the simulated metrics
+ */
 export function explain(
   current: number,
   { replicas, reason }: Decision,
   measurements: readonly Measurement[],
+  notice?: string,
 ): Condition[] {
   const gotScale = condition("AbleToScale", true, "SucceededGetScale");
   if (reason === "ScalingDisabled") return [gotScale, condition("ScalingActive", false, reason)];
@@ -47,7 +51,8 @@ export function explain(
   const proposals = measurements.flatMap(({ proposal }) => proposal?.replicas ?? []);
   const limited = reason !== "DesiredWithinRange";
   const conditions = [condition("ScalingLimited", limited, reason)];
-  if (proposals.length > 0) conditions.push(condition("ScalingActive", true, "ValidMetricFound"));
+  if (proposals.length > 0)
+    conditions.push(condition("ScalingActive", true, "ValidMetricFound", notice));
   if (replicas !== current) {
     const zero = condition(
       "ScaledToZero",
@@ -81,14 +86,16 @@ export function mergeConditions(
   return [...byType.values()];
 }
 
-/** Reports the values of resource metrics. Other metrics appear with their type alone. */
-export function metricStatus({
-  metric: { type, resource, containerResource },
-  proposal,
-}: Measurement): MetricStatus {
+/** @param reportsEveryMetric if false, only resource metrics have a value */
+export function metricStatus(
+  { metric: { type, resource, containerResource, pods, object, external }, proposal }: Measurement,
+  reportsEveryMetric: boolean,
+): MetricStatus {
   if (proposal === undefined) return { type };
+  const value = newMilliQuantity(proposal.value, "DecimalSI").toString();
+  const isTotal = (object ?? external)?.target.type === "Value";
   const current = {
-    averageValue: newMilliQuantity(proposal.value, "DecimalSI").toString(),
+    ...(isTotal ? { value } : { averageValue: value }),
     ...(proposal.utilization !== undefined && { averageUtilization: proposal.utilization }),
   };
   if (containerResource)
@@ -100,5 +107,14 @@ export function metricStatus({
         current,
       },
     };
-  return resource ? { type, resource: { name: resource.name, current } } : { type };
+  if (resource) return { type, resource: { name: resource.name, current } };
+  if (!reportsEveryMetric) return { type };
+  return {
+    type,
+    ...(pods && { pods: { metric: pods.metric, current } }),
+    ...(object && {
+      object: { metric: object.metric, describedObject: object.describedObject, current },
+    }),
+    ...(external && { external: { metric: external.metric, current } }),
+  };
 }

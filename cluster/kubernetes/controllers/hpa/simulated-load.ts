@@ -2,21 +2,29 @@ import { parseQuantity, type KubernetesObject, type MetricSpec, type Pod } from 
 import { syncPeriod } from "@/labs/hpa/solution/config";
 import type { Reading } from "@/labs/hpa/solution/proposals";
 import type { StatsSource } from "../../node/kernel/kernel";
+import { describeIdleCpu } from "@/cluster/basics/idle-notice";
 import { isReady } from "@/cluster/basics/objects/pod-state";
 import { quantityOf } from "../../apiserver/registry/validation/quantities";
+import type { Measurement } from "./hpa-status";
 
 export const loadAnnotation = (metric: string) => `load.reconcile/${metric}`;
 
+export interface MetricsSource {
+  readonly statsOf: StatsSource;
+  /** False for recordings up to release 1.3, in which idle pods and custom metrics show no value. */
+  readonly reportsEveryMetric: boolean;
+}
+
 /**
  * Takes the place of the metrics APIs. A workload can declare its total load in an annotation, which its
- * ready pods share. Without one, the usage of its containers counts, unless they are all idle.
+ * ready pods share. Without one, the usage of its containers counts, as in `kubectl top`.
  */
 export function readLoad(
   metric: MetricSpec,
   workload: KubernetesObject,
   pods: readonly Pod[],
   now: number,
-  statsOf: StatsSource,
+  { statsOf, reportsEveryMetric }: MetricsSource,
 ): Reading {
   const readingOf = (values: readonly [Pod, number][]): Reading =>
     new Map(
@@ -33,7 +41,7 @@ export function readLoad(
   if (
     declared === undefined &&
     (metric.resource ?? metric.containerResource) &&
-    pods.some(isMeasured)
+    (reportsEveryMetric || pods.some(isMeasured))
   )
     return readingOf(measuredLoad(metric, pods, statsOf));
   if (declared === undefined)
@@ -42,6 +50,20 @@ export function readLoad(
     );
   const total = parseQuantity(declared).milliValue();
   return shared ? total : readingOf(shareOfLoad(name, workload, () => pods));
+}
+
+/** Explains a CPU usage of zero, unless the workload has declared it. */
+export function explainIdleLoad(
+  measurements: readonly Measurement[],
+  kind: string,
+  { metadata }: KubernetesObject,
+): string | undefined {
+  const isIdle = measurements.some(
+    ({ metric, proposal }) =>
+      (metric.resource ?? metric.containerResource)?.name === "cpu" && proposal?.value === 0,
+  );
+  if (!isIdle || metadata?.annotations?.[loadAnnotation("cpu")] !== undefined) return undefined;
+  return describeIdleCpu(`${kind.toLowerCase()} ${metadata?.name}`).en;
 }
 
 /** The usage of each pod that has a running container, in thousandths. */

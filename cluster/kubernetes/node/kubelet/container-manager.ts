@@ -1,4 +1,4 @@
-import { RpcError } from "@reconcile/api";
+import { getControllerOf, RpcError } from "@reconcile/api";
 import type {
   Clock,
   Container,
@@ -28,6 +28,7 @@ import {
   type ExitDetailsOf,
 } from "./termination-messages";
 import { applicationOf, documentRootOf, entrypointOf, startsShell } from "../applications";
+import { describeEndlessContainer, resolveProgram } from "../endless-containers";
 import { declaredProgram } from "../image-usage";
 import type { ContainerSetup } from "../shell-runtime";
 import { describeStandIn, portOf, runsDefaultServer } from "../stand-ins";
@@ -51,6 +52,7 @@ const syncPeriod = 10_000;
 /** The machine under a kubelet. */
 export interface ContainerMachine extends NodeContainers {
   readonly address: string;
+  readonly behaviorVersion: number;
   readonly clock: Clock;
   readonly random: Random;
   readonly volumeFiles: VolumeFiles;
@@ -165,10 +167,11 @@ export class ContainerManager {
     const { image = "", args = [], workingDir = "/", stdin = false, tty = false } = container;
     const command = container.command ?? entrypointOf(image);
     const daemon = container.command ? undefined : machine.connector.daemonFor?.(pod, container);
-    const argv = daemon
+    const words = daemon
       ? []
       : [...command, ...args].map((word) => expandReferences(word, variables));
-    if (argv.length === 0 && stdin && startsShell(image)) argv.push("sh");
+    if (words.length === 0 && stdin && startsShell(image)) words.push("sh");
+    const argv = machine.behaviorVersion >= 3 ? resolveProgram(words, workingDir) : words;
     const readFile = (name: string) =>
       this.#filesOf(pod, container, mounts).read(absolutePath(workingDir, name));
     const obstacle = argv.length > 0 ? whyUnsupported(argv, readFile) : undefined;
@@ -183,6 +186,7 @@ export class ContainerManager {
     const ignored = obstacle && `command is ignored, and a stand-in server runs: ${obstacle}`;
     if (ignored)
       record(pod, "Warning", "NotSimulated", `In container ${container.name}, the ${ignored}`);
+    const whyEndless = this.#reportIfEndless(pod, container, obstacle);
     const root = documentRootOf(image);
     const name = programName(argv[0] ?? repositoryOf(image));
     const standIn = describeStandIn(container, machine);
@@ -194,6 +198,7 @@ export class ContainerManager {
       hasStdin: stdin,
       hasTty: tty,
       notice: notices.filter(Boolean).join("\n") || undefined,
+      whyEndless,
       socket: machine.hasRealPorts ? socketOf(pod, container, sandboxId) : undefined,
       servesVolume: Boolean(
         root && container.volumeMounts?.some((one) => one.mountPath.startsWith(root)),
@@ -206,6 +211,23 @@ export class ContainerManager {
       },
     });
     return id;
+  }
+
+  /** Records why a container that has to exit never will, and returns that text. */
+  #reportIfEndless(pod: Pod, container: Container, obstacle?: string): string | undefined {
+    const { machine, record } = this.#options;
+    const owner = getControllerOf(pod);
+    const job = owner?.kind === "Job" ? owner : undefined;
+    const text = describeEndlessContainer(pod.spec!, container, { isInJob: !!job, obstacle });
+    if (!text || machine.behaviorVersion < 3) return text;
+    // An ignored command has an event of its own.
+    if (!obstacle) record(pod, "Warning", "NotSimulated", text);
+    if (job) {
+      const { apiVersion, kind, name, uid } = job;
+      const metadata = { name, uid, namespace: pod.metadata?.namespace };
+      record({ apiVersion, kind, metadata }, "Warning", "NotSimulated", text);
+    }
+    return text;
   }
 
   /** Returns functions, because most containers never look at their files. A `subPath` of a ConfigMap is copied now, and gets no updates. */

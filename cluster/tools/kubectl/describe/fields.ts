@@ -44,8 +44,10 @@ export function formatFields(fields: Fields): string {
   return shown
     .map(([label, value]) => {
       const head = `${label}:`;
-      if (Array.isArray(value))
-        return head.padEnd(width) + (value.join(`\n${" ".repeat(width)}`) || none);
+      if (Array.isArray(value)) {
+        const lines = value.flatMap((item) => String(item).replace(/\n$/, "").split("\n"));
+        return head.padEnd(width) + (lines.join(`\n${" ".repeat(width)}`) || none);
+      }
       const inner = typeof value === "object" ? formatFields(value as Fields) : undefined;
       const text = inner === undefined ? String(value) : inner ? `\n${inner}` : none;
       return text.startsWith("\n")

@@ -10,6 +10,7 @@ import type {
   ReplicaSet,
   StatefulSet,
 } from "@reconcile/api";
+import { findIgnoredJobFields } from "@/cluster/basics/objects/ignored-job-fields";
 import { joined, none, pairsOf } from "@/cluster/basics/printers/format";
 import { storageClassOf } from "@/labs/world/storage/storage-class";
 import type { Invocation } from "../command";
@@ -57,7 +58,9 @@ const jobFields = (spec: JobSpec | undefined): Fields => ({
   Completions: spec?.completions,
   "Completion Mode": spec?.completionMode,
   "Backoff Limit": spec?.backoffLimit,
+  "TTL Seconds After Finished": spec?.ttlSecondsAfterFinished,
   "Active Deadline Seconds": spec?.activeDeadlineSeconds,
+  "Not Simulated": findIgnoredJobFields(spec).join(", ") || undefined,
 });
 
 const replicaFields = async (set: ReplicaSet, call: Invocation): Promise<Fields> => ({
@@ -142,6 +145,7 @@ export const workloadDescribers: Describers = {
       "Start Time": startTime,
       "Completed At": completionTime,
       "Pods Statuses": `${active} Active (${ready} Ready) / ${succeeded} Succeeded / ${failed} Failed`,
+      "Completed Indexes": job.status?.completedIndexes,
       ...templateFields(job.spec?.template),
       Conditions: conditionsOf(job),
     };

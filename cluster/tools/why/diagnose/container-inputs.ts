@@ -33,6 +33,7 @@ export function runOf(
   const shells = builder.live.cluster.machines.get(object.spec?.nodeName ?? "")?.shells;
   return {
     isScript: shells?.setupOf(id)?.argv !== undefined,
+    whyEndless: shells?.setupOf(id)?.whyEndless,
     log: shells?.logOf(id)?.lines.map(([, line]) => line),
   };
 }

@@ -2,6 +2,7 @@
 import { getControllerOf, type CronJob, type Job, type Pod } from "@reconcile/api";
 import type { Text } from "@/lib/contract/text";
 import { timestamp } from "@/labs/world/apiserver/timestamp";
+import { findIgnoredJobFields } from "@/cluster/basics/objects/ignored-job-fields";
 import { isActive } from "@/cluster/basics/objects/pod-state";
 import { parseSchedule } from "@/cluster/kubernetes/apiserver/registry/batch/cron-schedule";
 import { marksDeletion } from "@/cluster/live/causes/attribution";
@@ -11,8 +12,9 @@ import type { ObjectSnapshot } from "../archive";
 import type { Causes, PendingStep, ExplanationBuilder } from "../explanation-builder";
 import { formatCount, say, formatValue, verbatim } from "../words";
 import { refusalFor, explainStall } from "./control-plane";
-import { inputsOfPod } from "./container-inputs";
+import { inputsOfPod, subjectsOf } from "./container-inputs";
 import { diagnosePod } from "./pods";
+import { explainStandIn } from "./programs";
 import { obstaclesOf, orStalled } from "./workloads";
 
 const day = 86_400_000;
@@ -23,14 +25,12 @@ const conditionOf = ({ object }: ObjectSnapshot<Job>, type: string) =>
 const hasFinished = (job: ObjectSnapshot<Job>) =>
   !!(conditionOf(job, "Complete") ?? conditionOf(job, "Failed"));
 
-/** A pod that is deleted before it has ended counts as failed, unless a policy ignores that. */
+/** A pod that is deleted before it has ended counts as failed. */
 function explainInterruptions(
   builder: ExplanationBuilder,
   job: ObjectSnapshot<Job>,
   failedAt: number,
 ): PendingStep[] {
-  const rules = builder.value(job.version, ".spec.podFailurePolicy.rules") ?? [];
-  if ((rules as { action: string }[]).some(({ action }) => action === "Ignore")) return [];
   return builder.ledger
     .all()
     .filter(({ kind, versions }) => kind === "Pod" && versions[0]!.text?.includes(job.tracked.uid))
@@ -69,6 +69,19 @@ function explainStoppedPod(builder: ExplanationBuilder, job: ObjectSnapshot<Job>
   return (pod && builder.during(deletionWrite, () => [diagnosePod(builder, pod)])) ?? [];
 }
 
+/** On a real cluster, each of these fields could have given the Job another end. */
+const explainIgnoredFields = (
+  builder: ExplanationBuilder,
+  job: ObjectSnapshot<Job>,
+): PendingStep[] =>
+  findIgnoredJobFields(job.object.spec).map((name) => {
+    const text = say(
+      `\`${name}\` is not simulated, so the Job runs as if it were not set.`,
+      `\`${name}\` 没有被模拟，Job 会按未设置该字段的方式运行。`,
+    );
+    return builder.finding(text, { because: [builder.field(job, `.spec.${name}`)] });
+  });
+
 function explainFailure(
   builder: ExplanationBuilder,
   job: ObjectSnapshot<Job>,
@@ -88,10 +101,10 @@ function explainFailure(
         `${label} 超过了 \`${limit}\`（${value}），已经失败。`,
       )
     : say(`${label} has failed (${reason}).`, `${label} 已经失败（${reason}）。`);
-  const rule = limit ?? (reason === "PodFailurePolicy" && "podFailurePolicy");
   const failedAt = builder.setter(version, ".status.conditions[Failed]")?.time ?? Infinity;
   const because = [
-    !!rule && builder.field(job, `.spec.${rule}`),
+    !!limit && builder.field(job, `.spec.${limit}`),
+    ...explainIgnoredFields(builder, job),
     ...explainStoppedPod(builder, job),
     // After its deadline, the Job stops its own pods.
     ...(reason === "DeadlineExceeded"
@@ -114,7 +127,7 @@ export function diagnoseJob(
   const reportUnfinished = (en: string, zh: string, because: Causes) =>
     builder.finding(say(`${label} has not completed${en}.`, `${label} 没有完成${zh}。`), {
       tracked,
-      because,
+      because: [...because, ...explainIgnoredFields(builder, job)],
       topic: "jobs",
     });
   if (object.spec?.suspend)
@@ -131,6 +144,8 @@ export function diagnoseJob(
   const running = builder.ownedBy<Pod>(tracked, "pods").filter((pod) => isActive(pod.object));
   if (obstacles.some(Boolean) || !running[0])
     return reportUnfinished("", "", orStalled(builder, job, obstacles));
+  const standIns = subjectsOf(running[0]).flatMap((one) => explainStandIn(builder, one) ?? []);
+  if (standIns.length > 0) return reportUnfinished("", "", standIns);
   const seconds = Math.round((builder.moment.time - running[0].tracked.versions[0]!.time) / 1_000);
   const podLabel = builder.label(running[0].tracked);
   const text = say(

@@ -5,12 +5,14 @@ import { containerOf } from "@/cluster/kubernetes/node/kubelet/containers";
 import type { ObjectSnapshot } from "../archive";
 import type { Causes, PendingStep, ExplanationBuilder } from "../explanation-builder";
 import { groupedBy, say, verbatim } from "../words";
+import { subjectsOf } from "./container-inputs";
 import { diagnoseContainer, earlierRestart } from "./containers";
 import { faultsAt } from "./control-plane";
 import { diagnoseDeletion } from "./deletion";
 import { memoryShortage } from "./memory";
 import { noCause } from "./no-cause";
 import { diagnoseNode, notEvicted } from "./nodes";
+import { explainStandIn } from "./programs";
 import { explainUnscheduledPod } from "./scheduling";
 import { diagnoseClaims } from "./storage";
 
@@ -27,7 +29,9 @@ function explainLingeringContainers(
     `In ${label}, ${done} has finished, but ${left} is still running. A pod completes only when all its \`containers\` have exited.`,
     `${label} 里的 ${done} 已经结束，但 ${left} 还在运行。只有 \`containers\` 里的容器全部退出，Pod 才算完成。`,
   );
-  const because = running.map(({ name }) => builder.field(pod, `.spec.containers[${name}]`));
+  const because = subjectsOf(pod)
+    .filter(({ status }) => running.includes(status))
+    .map((subject) => explainStandIn(builder, subject) ?? builder.field(pod, subject.field));
   return builder.finding(text, { tracked: pod.tracked, because, topic: "jobs" });
 }
 

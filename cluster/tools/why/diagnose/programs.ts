@@ -4,7 +4,7 @@ import type { Text } from "@/lib/contract/text";
 import { applicationOf } from "@/cluster/kubernetes/node/applications";
 import { absolutePath } from "@/cluster/shell/file-system";
 import type { PendingStep, ExplanationBuilder } from "../explanation-builder";
-import { formatCount, say, joinSentences, shortenText } from "../words";
+import { formatCount, say, joinSentences, shortenText, verbatim } from "../words";
 import { inputsOf, runOf, sourcesOf, type Subject } from "./container-inputs";
 
 /** The last lines of a container's log, as one sentence. There is none for an empty log. */
@@ -147,6 +147,26 @@ export function ownExit(
   return builder.unknown(joinSentences(text, ...log), undefined, { because, topic: "exit" });
 }
 
+/** Explains a container that is still running, if the cluster has replaced its program with one that never exits. */
+export function explainStandIn(
+  builder: ExplanationBuilder,
+  { pod, container, field }: Subject,
+): PendingStep | undefined {
+  const { whyEndless } = runOf(builder, pod, container.name);
+  if (!whyEndless) return undefined;
+  const label = builder.label(pod.tracked);
+  const text = say(
+    `The program of container ${container.name} in ${label} is not simulated. A stand-in server runs in its place, and never exits. Use the shell's commands, which \`help\` lists.`,
+    `${label} 中容器 ${container.name} 的程序没有被模拟。代替它运行的是替身服务器，永远不会退出。请改用 shell 自带的命令，运行 \`help\` 可以查看列表。`,
+  );
+  const setting = container.command ? "command" : container.args ? "args" : "image";
+  return builder.finding(text, {
+    tracked: pod.tracked,
+    because: [builder.field(pod, `${field}.${setting}`)],
+    details: [verbatim(whyEndless)],
+  });
+}
+
 /** Explains an init container that is still running, and so keeps the others from starting. */
 export function unfinishedInit(
   builder: ExplanationBuilder,
@@ -170,7 +190,9 @@ export function unfinishedInit(
   );
   const because = [
     builder.field(pod, field),
-    ...(requests.length > 0 ? requests : [builder.unknown(unknown)]),
+    ...(requests.length > 0
+      ? requests
+      : [explainStandIn(builder, subject) ?? builder.unknown(unknown)]),
   ];
   const text = joinSentences(state, ...failing, ...describeLogEnd(builder, subject));
   return builder.finding(text, { tracked: pod.tracked, because, topic: "podStatus" });

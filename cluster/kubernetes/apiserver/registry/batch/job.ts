@@ -12,6 +12,7 @@ import {
 } from "@reconcile/api";
 import { conditionOf, finishedCondition } from "@/labs/jobs/solution/objects";
 import { timeOf } from "@/labs/world/apiserver/timestamp";
+import { findIgnoredJobFields } from "@/cluster/basics/objects/ignored-job-fields";
 import { age, computed, name, templateColumns } from "@/cluster/basics/printers/columns";
 import { ageOf } from "@/cluster/basics/printers/format";
 import { defineKind } from "../kind";
@@ -184,9 +185,9 @@ export function validateJobSpec(spec: JobSpec, path: string): FieldError[] {
 }
 
 export const jobWarnings = (spec: JobSpec | undefined, path: string): string[] =>
-  (["podFailurePolicy", "successPolicy", "backoffLimitPerIndex", "maxFailedIndexes"] as const)
-    .filter((field) => spec?.[field] !== undefined)
-    .map((field) => `${path}.${field} is not simulated: the Job runs as if it were not set`);
+  findIgnoredJobFields(spec).map(
+    (field) => `${path}.${field} is not simulated: the Job runs as if it were not set`,
+  );
 
 function validateSelector(
   { selector, manualSelector, template }: JobSpec,

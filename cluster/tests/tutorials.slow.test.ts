@@ -1,0 +1,188 @@
+/** Follows the steps of kubernetes.io's pages on Jobs, CronJobs and autoscaling, with manifests of our own. */
+import { describe, expect, it } from "vitest";
+import { drain } from "@/lib/sim/testing/drain";
+import { readClusterBundle } from "@/scripts/shared/cluster/built";
+import { Session, type SessionOptions } from "@/cluster/session/session";
+
+const kit = readClusterBundle();
+
+function start(options: Partial<SessionOptions> = {}) {
+  const session = new Session({ kit, drain, nodes: 1, addons: [], ...options });
+  const run = async (...lines: string[]) =>
+    (await session.play(lines)).replace(/^\$ .*\n/gm, "").trim();
+  function apply(object: object) {
+    session.shell.files.set("object.json", JSON.stringify(object));
+    return run("kubectl apply -f object.json");
+  }
+  return { run, apply, files: session.shell.files };
+}
+
+const script = (text: string, name = "main") => ({
+  name,
+  image: "busybox",
+  command: ["sh", "-c", text],
+});
+const job = (name: string, pod: object, spec: object = {}) => ({
+  apiVersion: "batch/v1",
+  kind: "Job",
+  metadata: { name },
+  spec: { ...spec, template: { spec: { restartPolicy: "Never", ...pod } } },
+});
+
+describe("a program that is not simulated", () => {
+  const { run, apply } = start();
+
+  it.each([
+    ["pi", "--image=perl -- perl -e 'print 3'", '"perl" is not a simulated command'],
+    ["own", "--image=report:1", "the program of the image report:1 is not simulated"],
+  ])("is named by create, describe and why in the Job %s", async (name, flags, reason) => {
+    const notice = new RegExp(`will never exit.*${reason}`);
+    expect(await run(`kubectl create job ${name} ${flags}`, "sleep 3")).toMatch(notice);
+    expect(await run(`kubectl describe job ${name}`)).toMatch(notice);
+    expect(await run(`why job/${name}`)).toMatch(/In short:[^]*is not simulated. A stand-in/);
+  });
+
+  it("is named when a CronJob or a single pod is created", async () => {
+    const flags = "--image=python --dry-run=server";
+    for (const line of [
+      `kubectl create cronjob report --schedule=@hourly ${flags} -- python report.py`,
+      `kubectl run once --restart=Never ${flags} -- python report.py`,
+    ])
+      expect(await run(line)).toMatch(/^Warning: .*will never exit.*"python"/);
+  });
+
+  it("is named in an init container, and beside a container that has finished", async () => {
+    const python = { name: "load", image: "python", command: ["python", "load.py"] };
+    const pods = {
+      before: { initContainers: [python], containers: [script("true")] },
+      beside: { containers: [script("true"), python] },
+    };
+    for (const [name, pod] of Object.entries(pods)) {
+      expect(await apply(job(name, pod))).toContain("container load will never exit");
+      expect(await run("sleep 5", `why job/${name}`)).toMatch(/container load .* is not simulated/);
+    }
+  });
+
+  it("is not suspected in a Job that ends", async () => {
+    await run("kubectl create configmap scripts --from-literal=work.sh='echo done'");
+    const pods = {
+      relative: { containers: [{ ...script(""), command: ["bin/sh", "-c", "echo 1"] }] },
+      variable: {
+        containers: [{ ...script("echo $(item)"), env: [{ name: "item", value: "a" }] }],
+      },
+      sidecar: {
+        initContainers: [{ name: "proxy", image: "proxy", restartPolicy: "Always" }],
+        containers: [script("true")],
+      },
+      mounted: {
+        volumes: [{ name: "scripts", configMap: { name: "scripts" } }],
+        containers: [
+          {
+            ...script(""),
+            command: ["sh", "/scripts/work.sh"],
+            volumeMounts: [{ name: "scripts", mountPath: "/scripts" }],
+          },
+        ],
+      },
+    };
+    for (const [name, pod] of Object.entries(pods)) {
+      expect(await apply(job(name, pod))).toBe(`job.batch/${name} created`);
+      expect(await run(`kubectl wait --for=condition=complete job/${name}`)).toContain("met");
+    }
+  });
+});
+
+describe("the tasks on Jobs", () => {
+  const { run, apply, files } = start();
+
+  it("creates the Jobs of a directory", async () => {
+    files.set("template", JSON.stringify(job("item-ITEM", { containers: [script("echo ITEM")] })));
+    await run("mkdir jobs; for i in a b; do sed s/ITEM/$i/g template > jobs/$i.json; done");
+    await run("echo text > jobs/notes.txt");
+    expect(await run("kubectl create -f ./jobs")).toBe(
+      "job.batch/item-a created\njob.batch/item-b created",
+    );
+  });
+
+  it("describes an indexed Job, and deletes it after its TTL", async () => {
+    const spec = { completions: 2, completionMode: "Indexed", ttlSecondsAfterFinished: 10 };
+    await apply(job("indexed", { containers: [script("echo first\necho second\n")] }, spec));
+    await run("kubectl wait --for=condition=complete job/indexed");
+    const description = await run("kubectl describe job indexed");
+    expect(description).toMatch(/^Completed Indexes: +0,1$/m);
+    expect(description).toMatch(/^TTL Seconds After Finished: +10$/m);
+    expect(description).toMatch(/^( +)echo first\n\1echo second$/m);
+    expect(await run("sleep 11", "kubectl get job indexed")).toContain("NotFound");
+  });
+
+  it("says that a pod failure policy did not save a Job from an eviction", async () => {
+    const rules = [{ action: "Ignore", onPodConditions: [{ type: "DisruptionTarget" }] }];
+    const spec = { backoffLimit: 0, podFailurePolicy: { rules } };
+    await apply(job("drained", { containers: [script("sleep 90")] }, spec));
+    await run("sleep 3", "kubectl drain n1 --grace-period=0", "sleep 3");
+    expect(await run("kubectl describe job drained")).toMatch(/^Not Simulated: +podFailurePolicy/m);
+    const answer = await run("why job/drained");
+    expect(answer).toMatch(/In short:[^]*`podFailurePolicy` is not simulated/);
+    expect(answer).toContain("kubectl drain n1");
+  });
+});
+
+describe("the walkthrough of autoscaling", () => {
+  const deploy = (image: string) => [
+    `kubectl create deployment web --image=${image}`,
+    "kubectl set resources deployment web --requests=cpu=200m --limits=cpu=500m",
+    "kubectl expose deployment web --port=80",
+    "kubectl autoscale deployment web --cpu=50% --max=10",
+    "sleep 20",
+  ];
+
+  it("scales up under a load generator, and down without it", async () => {
+    const { run } = start({ addons: undefined });
+    const replicas = async () =>
+      Number(await run("kubectl get deploy web -o jsonpath={.spec.replicas}"));
+    await run(...deploy("registry.k8s.io/hpa-example"));
+    expect(await run("kubectl get hpa")).toContain("cpu: 0%/50%");
+    const loop = "while sleep 0.01; do wget -q -O- http://web; done";
+    await run(`kubectl run load --image=busybox --restart=Never -- sh -c '${loop}'`, "sleep 60");
+    expect(await replicas()).toBeGreaterThan(3);
+    expect(await run("kubectl top pods")).not.toContain("(simulated)");
+    await run("kubectl delete pod load --now", "sleep 60");
+    expect(await run("why hpa/web")).toMatch(/cpu at 0%.*does not scale down yet.*300 seconds/);
+    await run("sleep 300");
+    expect(await replicas()).toBe(1);
+  });
+
+  it("says in every command why a stand-in uses no CPU", async () => {
+    const { run } = start();
+    await run(...deploy("nginx"));
+    for (const line of [
+      "kubectl top pods",
+      "kubectl get hpa",
+      "kubectl describe hpa",
+      "why hpa/web",
+    ])
+      expect(await run(line)).toMatch(/stand-in server uses no CPU.*load\.reconcile\/cpu/);
+  });
+
+  it("shows the value of a custom metric that it scales by", async () => {
+    const { run } = start();
+    const metric = { name: "packets" };
+    const metrics = [
+      { type: "Pods", pods: { metric, target: { type: "AverageValue", averageValue: "50" } } },
+      { type: "External", external: { metric, target: { type: "Value", value: "100" } } },
+    ];
+    await run(
+      ...deploy("nginx"),
+      "kubectl annotate deployment web load.reconcile/packets=100",
+      `kubectl patch hpa web -p '${JSON.stringify({ spec: { metrics } })}'`,
+      "sleep 35",
+    );
+    expect(await run("kubectl get hpa")).toMatch(/ 50\/50, 100\/100 +1 +10 +2 /);
+  });
+
+  it("leaves idle pods unmeasured in a run of release 1.3", async () => {
+    const { run } = start({ behaviorVersion: 2 });
+    await run(...deploy("nginx"));
+    expect(await run("kubectl get hpa")).toContain("cpu: <unknown>/50%");
+  });
+});

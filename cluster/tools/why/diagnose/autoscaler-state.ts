@@ -1,0 +1,44 @@
+/** What an autoscaler that works has measured, and what it waits for. */
+import type { HorizontalPodAutoscaler } from "@reconcile/api";
+import type { Text } from "@/lib/contract/text";
+import { describeIdleCpu } from "@/cluster/basics/idle-notice";
+import { say } from "../words";
+
+const defaultWindowSeconds = 300;
+
+/** Returns one sentence for each resource metric that has a value. */
+export function describeMeasurements({ spec, status }: HorizontalPodAutoscaler): Text[] {
+  return (status?.currentMetrics ?? []).flatMap((metric, i) => {
+    const { name, current } = metric.resource ?? metric.containerResource ?? {};
+    const wanted = spec?.metrics?.[i];
+    const { target } = wanted?.resource ?? wanted?.containerResource ?? {};
+    if (!current) return [];
+    const [now, goal] = target?.averageValue
+      ? [current.averageValue, target.averageValue]
+      : [`${current.averageUtilization}%`, `${target?.averageUtilization ?? 80}%`];
+    return say(
+      `It measured ${name} at ${now} per pod, and the target is ${goal}.`,
+      `它测得每个 Pod 的 ${name} 平均为 ${now}，目标值是 ${goal}。`,
+    );
+  });
+}
+
+/** Says in sentences what `kubectl get hpa` and `kubectl describe hpa` show. */
+export function describeAutoscalerState(hpa: HorizontalPodAutoscaler): Text[] {
+  const { spec, status } = hpa;
+  const { conditions = [], currentReplicas = 0 } = status ?? {};
+  const texts = describeMeasurements(hpa);
+  const isStabilized = conditions.some(({ reason }) => reason === "ScaleDownStabilized");
+  if (isStabilized && currentReplicas > (spec?.minReplicas ?? 1)) {
+    const seconds = spec?.behavior?.scaleDown?.stabilizationWindowSeconds ?? defaultWindowSeconds;
+    texts.push(
+      say(
+        `It does not scale down yet, because it follows its highest recommendation of the last ${seconds} seconds (ScaleDownStabilized).`,
+        `它暂时不会缩容，因为它采用的是最近 ${seconds} 秒内最高的建议值（ScaleDownStabilized）。`,
+      ),
+    );
+  }
+  const { kind = "", name } = spec?.scaleTargetRef ?? {};
+  const notice = describeIdleCpu(`${kind.toLowerCase()} ${name}`);
+  return conditions.some(({ message }) => message === notice.en) ? [...texts, notice] : texts;
+}
