@@ -136,7 +136,8 @@ export class CauseRecorder {
   /** Follows a request of the terminal or of a real client. */
   noteCommand(origin: Origin, http: HttpRequest, response: Promise<HttpResponse>): void {
     const target = targetOf(http.url) ?? noResource;
-    const request = { ...this.moment, process: "kubectl", origin, method: http.method, target };
+    const { method, url } = http;
+    const request = { ...this.moment, process: "kubectl", origin, method, url, target };
     this.#observeResponse(request, http, response);
   }
 

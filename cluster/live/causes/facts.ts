@@ -35,6 +35,8 @@ export interface Request extends Moment {
   readonly origin?: Origin | undefined;
   readonly task?: Task | undefined;
   readonly method: string;
+  /** Only the requests of commands and real clients keep it. */
+  readonly url?: string;
   readonly target: ApiTarget;
   /** The version of the target in the sender's cache, for a sender that has no task. */
   readonly cached?: number | undefined;

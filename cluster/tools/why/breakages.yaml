@@ -357,6 +357,15 @@
   ask: [why deploy/app]
   names: [livenessProbe, "can't open"]
 
+- name: a user may list pods, but not watch them
+  run:
+    - kubectl create role reader --verb=list --resource=pods
+    - kubectl create rolebinding reader --role=reader --user=someone; sleep 1
+    - kubectl get pods --watch --as=someone
+  ask: [why request]
+  names: [role/reader, watch pods]
+  never: [list pods]
+
 - name: an access review says no
   run:
     - kubectl auth can-i list pods --as=someone

@@ -1,6 +1,7 @@
 /** Why RBAC refused a request, or allowed it. It applies the reference's rules to the stored roles and bindings. */
 import { labelSelectorAsSelector } from "@reconcile/api";
 import type { AuthorizerAttributes, ClusterRole, Pod, RoleBinding } from "@reconcile/api";
+import { requestInfoOf } from "@/labs/handler-chain/solution/request_info";
 import { ruleAllows } from "@/labs/rbac/solution/rules";
 import { appliesTo } from "@/labs/rbac/solution/subjects";
 import type { ObjectSnapshot } from "../archive";
@@ -10,12 +11,6 @@ import { formatNames, say, joinSentences, formatValue } from "../words";
 import { explainMissingObject } from "./missing";
 
 const rbac = "rbac.authorization.k8s.io";
-const verbs: Readonly<Record<string, string>> = {
-  POST: "create",
-  PUT: "update",
-  PATCH: "patch",
-  DELETE: "delete",
-};
 
 /** @param sender the pod that sent the request, if one did */
 export function accessCauses(
@@ -26,15 +21,19 @@ export function accessCauses(
     groups = "",
     status,
   }: Pick<Exchange, "user" | "groups" | "status"> & {
-    readonly request: Pick<Request, "method" | "target">;
+    readonly request: Pick<Request, "method" | "url" | "target">;
   },
   sender?: ObjectSnapshot<Pod>,
 ): Causes {
-  const { resource: path, name, subresource } = request.target;
+  const { resource: path, subresource } = request.target;
   // RBAC treats a Namespace as being inside itself.
-  const namespace = path === "namespaces" ? name : request.target.namespace;
+  const namespace = path === "namespaces" ? request.target.name : request.target.namespace;
   const [resource = "", apiGroup = ""] = path.split("/").reverse();
-  const verb = verbs[request.method] ?? (name ? "get" : "list");
+  const { verb, name } = requestInfoOf({
+    method: request.method,
+    url: request.url ?? "",
+    headers: {},
+  });
   const attributes = {
     verb,
     resourceRequest: true,

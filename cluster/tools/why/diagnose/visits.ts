@@ -166,7 +166,8 @@ function forbiddenCauses(
   const user = /User "([^"]+)" cannot/.exec(statusIn({ error: body }).message ?? "")?.[1];
   const target = targetOf(visit.target.path);
   if (!user || !target) return [];
-  return accessCauses(builder, { request: { method: "GET", target }, user, status: 403 }, sender);
+  const request = { method: "GET", url: visit.target.path, target };
+  return accessCauses(builder, { request, user, status: 403 }, sender);
 }
 
 /** Why the ingress controller responded with an error of its own. @param upstream what stopped its request to the backend */
