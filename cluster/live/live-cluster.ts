@@ -1,6 +1,9 @@
 import type { HttpRequest, HttpResponse, StorageClass } from "@reconcile/api";
 import type { ClusterShape } from "@/lib/contract/mission";
 import { Simulation, type SimulationOptions } from "@/lib/sim";
+import { latestBehaviorVersion } from "@/lib/contract/recording";
+import { newEventClock, type EventClock } from "@/cluster/basics/client/event-time";
+import { newLegacyEventRecorder } from "@/cluster/basics/client/legacy-event-recorder";
 import { defaultClassAnnotation } from "@/cluster/kubernetes/apiserver/admission/storage";
 import type { NodeGroupSpec } from "@/cluster/kubernetes/controllers/cluster-autoscaler/node-groups";
 import { admin, Cluster, newNode, type Programs } from "@/cluster/kubernetes/cluster";
@@ -103,6 +106,8 @@ export class LiveCluster {
   readonly #bundle: ClusterBundle;
   readonly #podApiClient: PodApiClient;
   readonly #nodes: number;
+  readonly #behaviorVersion: number;
+  readonly #eventClock: EventClock = newEventClock();
   readonly #hasRaft: boolean;
   #replacements: Replacements;
 
@@ -117,7 +122,7 @@ export class LiveCluster {
     usage,
     hasRealPorts,
     mountsThroughDriver,
-    behaviorVersion,
+    behaviorVersion = latestBehaviorVersion,
     listRate,
     addons = ["raft", "standby", "autoscaler"],
     defaultStorageClass = true,
@@ -130,6 +135,7 @@ export class LiveCluster {
     this.listRate = listRate;
     this.shellModule = linkLibrary(kit.table, shellId) as typeof Sh;
     this.#nodes = nodes;
+    this.#behaviorVersion = behaviorVersion;
     this.#hasRaft = nodes <= smallCluster && addons.includes("raft");
     this.recorder = new FlightRecorder(
       tracesMessages,
@@ -222,8 +228,11 @@ export class LiveCluster {
     const { parts } = programs;
     const adjustedParts: Programs["parts"] = {
       ...parts,
-      eventRecorder: (...args) => {
-        const record = parts.eventRecorder(...args);
+      eventRecorder: (client, clock, component) => {
+        const record =
+          this.#behaviorVersion < 3
+            ? newLegacyEventRecorder(client, clock, component)
+            : parts.eventRecorder(client, clock, component, this.#eventClock);
         return (object, type, ...rest) => {
           if (type === "Warning" || this.#nodes <= smallCluster) record(object, type, ...rest);
         };

@@ -59,8 +59,9 @@ export class CronJobController extends Controller {
 
   async #create(cronJob: CronJob, job: Job): Promise<Job> {
     try {
+      const sentAt = this.context.clock.now();
       const created = await this.#jobs.clientFor(cronJob).create(job);
-      this.#record(cronJob, "Normal", "SuccessfulCreate", `Created job ${nameOf(created)}`);
+      this.#record(cronJob, "Normal", "SuccessfulCreate", `Created job ${nameOf(created)}`, sentAt);
       return created;
     } catch (error) {
       if (!isAlreadyExists(error))
@@ -70,7 +71,8 @@ export class CronJobController extends Controller {
   }
 
   async #delete(cronJob: CronJob, job: Job): Promise<void> {
+    const sentAt = this.context.clock.now();
     await deleteObject(this.#jobs, job);
-    this.#record(cronJob, "Normal", "SuccessfulDelete", `Deleted job ${nameOf(job)}`);
+    this.#record(cronJob, "Normal", "SuccessfulDelete", `Deleted job ${nameOf(job)}`, sentAt);
   }
 }

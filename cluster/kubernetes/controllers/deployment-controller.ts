@@ -70,9 +70,10 @@ export class DeploymentController extends Controller {
     const sets = this.#client.replicaSets(namespaceOf(deployment));
     for (const set of writes.create) if (!(await this.#create(deployment, set))) return;
     for (const set of writes.update) {
+      const sentAt = this.context.clock.now();
       await sets.update(set);
       const before = replicaSets.find(({ metadata }) => metadata?.uid === set.metadata?.uid);
-      this.#recordScaling(deployment, set, sizeOf(before ?? set));
+      this.#recordScaling(deployment, set, sizeOf(before ?? set), sentAt);
     }
     for (const set of writes.remove)
       await sets.delete(set.metadata?.name ?? "").catch(ignoreNotFound);
@@ -85,7 +86,8 @@ export class DeploymentController extends Controller {
   async #create(deployment: Deployment, set: ReplicaSet): Promise<boolean> {
     const sets = this.#client.replicaSets(namespaceOf(deployment));
     try {
-      this.#recordScaling(deployment, await sets.create(set), 0);
+      const sentAt = this.context.clock.now();
+      this.#recordScaling(deployment, await sets.create(set), 0, sentAt);
       return true;
     } catch (error) {
       if (!isAlreadyExists(error)) throw error;
@@ -103,7 +105,7 @@ export class DeploymentController extends Controller {
     return false;
   }
 
-  #recordScaling(deployment: Deployment, set: ReplicaSet, from: number): void {
+  #recordScaling(deployment: Deployment, set: ReplicaSet, from: number, sentAt: number): void {
     const to = sizeOf(set);
     if (to === from) return;
     this.#record(
@@ -111,6 +113,7 @@ export class DeploymentController extends Controller {
       "Normal",
       "ScalingReplicaSet",
       `Scaled ${to > from ? "up" : "down"} replica set ${set.metadata?.name} from ${from} to ${to}`,
+      sentAt,
     );
   }
 

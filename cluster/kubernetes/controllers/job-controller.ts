@@ -67,16 +67,20 @@ export class JobController extends PodOwnerController<Job> {
     const syncer = this.#syncers.get(uidOf(job)) ?? new JobSyncer();
     this.#syncers.set(uidOf(job), syncer);
     const { clock } = this.context;
+    let statusSentAt = clock.now();
     await syncer.sync(job, pods, {
       now: () => clock.now(),
-      updateStatus: (next) => this.owners.clientFor(job).updateStatus(next),
+      updateStatus: (next) => {
+        statusSentAt = clock.now();
+        return this.owners.clientFor(job).updateStatus(next);
+      },
       removeFinalizer: (pod) => removeFinalizer(this.pods, pod, trackingFinalizer),
       createPods: (indexes) =>
         this.changePods(job, { create: indexes.map((index) => this.#newPod(job, index)) }),
       deletePods: (remove) => this.changePods(job, { remove }),
       rank: (active) => active.sort(deletionOrder(clock.now(), () => 0)).reverse(),
       syncAfter: (delay) => this.syncAfter(job, delay),
-      announce: (condition) => this.#announce(job, condition),
+      announce: (condition) => this.#announce(job, condition, statusSentAt),
     });
   }
 
@@ -87,10 +91,10 @@ export class JobController extends PodOwnerController<Job> {
     return index === undefined ? pod : withIndex(pod, job, index);
   }
 
-  #announce(job: Job, { type, reason = "", message = "" }: JobCondition): void {
-    if (type === "Complete") this.record(job, "Normal", "Completed", "Job completed");
-    if (type === "Failed") this.record(job, "Warning", reason, message);
-    if (type === "Suspended") this.record(job, "Normal", reason.replace("Job", ""), message);
+  #announce(job: Job, { type, reason = "", message = "" }: JobCondition, time: number): void {
+    if (type === "Complete") this.record(job, "Normal", "Completed", "Job completed", time);
+    if (type === "Failed") this.record(job, "Warning", reason, message, time);
+    if (type === "Suspended") this.record(job, "Normal", reason.replace("Job", ""), message, time);
   }
 }
 

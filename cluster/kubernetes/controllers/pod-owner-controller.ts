@@ -145,8 +145,10 @@ export abstract class PodOwnerController<T extends Workload> extends Controller 
 
   async #create(key: string, owner: T, pod: Pod): Promise<void> {
     try {
+      const sentAt = this.context.clock.now();
       const created = await this.pods.clientFor(owner).create(pod);
-      this.record(owner, "Normal", "SuccessfulCreate", this.describe("create", owner, created));
+      const message = this.describe("create", owner, created);
+      this.record(owner, "Normal", "SuccessfulCreate", message, sentAt);
     } catch (error) {
       // This is no failure to retry, but no event will come either.
       if (statusCause(error, "NamespaceTerminating") !== undefined)
@@ -158,8 +160,9 @@ export abstract class PodOwnerController<T extends Workload> extends Controller 
   }
 
   async #delete(key: string, owner: T, pod: Pod): Promise<void> {
+    const sentAt = this.context.clock.now();
     await this.pods.clientFor(pod).delete(nameOf(pod));
-    this.record(owner, "Normal", "SuccessfulDelete", this.describe("delete", owner, pod));
+    this.record(owner, "Normal", "SuccessfulDelete", this.describe("delete", owner, pod), sentAt);
     // If somebody else deleted it first, its event may have come before it was expected.
     const cached = this.pods.informer.getIndexer().get(pod);
     if (!cached || isTerminating(cached)) this.#expectations.deletionObserved(key, uidOf(pod));

@@ -128,8 +128,9 @@ export class StatefulSetController extends PodOwnerController<StatefulSet> {
       const optional = withoutEmpty({ annotations, ownerReferences: claimOwners(set) });
       const message = `create Claim ${nameOf(claim)} Pod ${nameOf(set)}-${ordinal} in StatefulSet ${nameOf(set)}`;
       try {
+        const sentAt = this.context.clock.now();
         await client.create({ ...claim, metadata: { ...metadata, ...optional } });
-        this.record(set, "Normal", "SuccessfulCreate", `${message} success`);
+        this.record(set, "Normal", "SuccessfulCreate", `${message} success`, sentAt);
       } catch (error) {
         this.record(set, "Warning", "FailedCreate", `${message} ${outcome(messageOf(error))}`);
         throw error;

@@ -1,5 +1,6 @@
-import type { Pod } from "@reconcile/api";
+import type { Clock, Pod, RuntimeService } from "@reconcile/api";
 import type { RecordEvent } from "@/cluster/basics/client/event-recorder";
+import { containerNameLabel, podUidLabel } from "@/labs/kubelet/solution/pod_config";
 import { isMadeUp } from "./applications";
 import { describeStandIn, runsDefaultServer, type StandInOptions } from "./stand-ins";
 
@@ -19,11 +20,50 @@ export function withMadeUpNotice(message: string, { spec }: Pod, options: StandI
   return `${message} (simulated: ${notices.filter(Boolean).join("; ")})`;
 }
 
-/** The kubelet lab only records image pulls. The other events that people look for follow from a pod's status. */
-export function recordContainerEvents(old: Pod, pod: Pod, record: RecordEvent): void {
+interface StartEventOptions {
+  readonly clock: Clock;
+  /** The machine's own runtime, which is asked for a container's labels. */
+  readonly source: RuntimeService;
+  readonly pods: () => readonly Pod[];
+  readonly record: RecordEvent;
+}
+
+/** Returns a runtime that records `Started` for each container that it starts. */
+export function withStartEvents(
+  runtime: RuntimeService,
+  { clock, source, pods, record }: StartEventOptions,
+): RuntimeService {
+  async function recordStart(id: string, time: number): Promise<void> {
+    const { labels = {} } = await source.containerStatus(id);
+    const pod = pods().find(({ metadata }) => metadata?.uid === labels[podUidLabel]);
+    const message = `Started container ${labels[containerNameLabel]}`;
+    if (pod) record(pod, "Normal", "Started", message, time);
+  }
+  async function startContainer(id: string): Promise<void> {
+    const time = clock.now();
+    await runtime.startContainer(id);
+    // The runtime may no longer know the container.
+    recordStart(id, time).catch(() => {});
+  }
+  return new Proxy(runtime, {
+    get: (_, name: keyof RuntimeService) =>
+      name === "startContainer" ? startContainer : runtime[name],
+  });
+}
+
+/**
+ * The kubelet lab only records image pulls. These other events follow from a pod's status.
+ * @param includesStarts true before behavior version 3, which has {@link withStartEvents} instead
+ */
+export function recordContainerEvents(
+  old: Pod,
+  pod: Pod,
+  record: RecordEvent,
+  includesStarts: boolean,
+): void {
   for (const { name, state, containerID } of pod.status?.containerStatuses ?? []) {
     const before = old.status?.containerStatuses?.find((one) => one.name === name);
-    if (containerID && containerID !== before?.containerID)
+    if (includesStarts && containerID && containerID !== before?.containerID)
       record(pod, "Normal", "Started", `Started container ${name}`);
     if (
       state?.waiting?.reason === "CrashLoopBackOff" &&

@@ -66,7 +66,7 @@ export class KubeScheduler {
     const listers = listersOf(others);
     const framework = new SchedulerFramework({
       clock,
-      client: new RemoteSchedulerClient(client, record),
+      client: new RemoteSchedulerClient(client, { record, clock }),
       listers,
       snapshot: () => this.#snapshot,
       queue: () => this.#queue,

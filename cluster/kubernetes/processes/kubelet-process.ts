@@ -14,7 +14,7 @@ import { RESTClusterClient } from "@/cluster/basics/client/client";
 import { type ClusterClient, selecting } from "@/cluster/basics/client/cluster-client";
 import type { ClientParts, NodeParts, StorageParts } from "./parts";
 import { withAddresses } from "../node/addresses";
-import { recordContainerEvents, withMadeUpNotice } from "../node/container-events";
+import { recordContainerEvents, withMadeUpNotice, withStartEvents } from "../node/container-events";
 import { errorResponse } from "@/labs/world/apiserver/responses";
 import { ContainerManager } from "../node/kubelet/container-manager";
 import { containerLogs, containerOf } from "../node/kubelet/containers";
@@ -99,11 +99,16 @@ export class KubeletProcess implements AsyncComponent {
     });
     this.#exec = new ExecServer(machine, this.#containers.volumes, clock);
     const runtime = this.#containers.around(this.#volumes.runtime);
-    const kills = new KillEvents(machine, () => this.#pods.getIndexer().list(), record);
+    const pods = () => this.#pods.getIndexer().list();
+    const kills = new KillEvents(machine, pods, record);
+    const withKills = machine.isBehaviorVersion1 ? runtime : kills.around(runtime);
+    const startsFollowStatus = machine.behaviorVersion < 3;
     this.#running = parts.newKubelet({
       clock,
       nodeName: name,
-      runtime: machine.isBehaviorVersion1 ? runtime : kills.around(runtime),
+      runtime: startsFollowStatus
+        ? withKills
+        : withStartEvents(withKills, { clock, source: machine.runtime, pods, record }),
       images: atSocket(machine.images, clock),
       pods: withStatusAdditions(
         (namespace) => this.#client.pods(namespace),
@@ -134,11 +139,11 @@ export class KubeletProcess implements AsyncComponent {
         return "failure";
       },
     });
-    const recordOnNode = nodeEventRecorder(this.#client, name, record);
+    const recordOnNode = nodeEventRecorder(this.#client, clock, name, record);
     const recordAsMonitor = parts.eventRecorder(this.#client, clock, "kernel-monitor");
     reportOOMKills(machine.kernel, clock, {
       kubelet: recordOnNode,
-      kernelMonitor: nodeEventRecorder(this.#client, name, recordAsMonitor),
+      kernelMonitor: nodeEventRecorder(this.#client, clock, name, recordAsMonitor),
     });
     this.#pressure = new MemoryPressure({
       ...{ clock, runtime, record, recordOnNode, nodeName: name },
@@ -153,7 +158,7 @@ export class KubeletProcess implements AsyncComponent {
     });
     const tell = () => this.#tell();
     const onUpdate = (old: Pod, pod: Pod) => {
-      recordContainerEvents(old, pod, record);
+      recordContainerEvents(old, pod, record, startsFollowStatus);
       tell();
     };
     const onDelete = () => {

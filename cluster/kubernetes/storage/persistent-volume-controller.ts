@@ -174,11 +174,12 @@ export class PersistentVolumeController extends Controller {
         `no volume plugin matched name: ${provisioner}`,
       );
     if (claim.metadata?.annotations?.[provisionerAnnotation] === provisioner) return;
+    const sentAt = this.context.clock.now();
     await patchMetadata(this.#claims, claim, {
       annotations: { [provisionerAnnotation]: provisioner },
     });
     const message = `Waiting for a volume to be created either by the external provisioner '${provisioner}' or manually by the system administrator.`;
-    this.#record(claim, "Normal", "ExternalProvisioning", message);
+    this.#record(claim, "Normal", "ExternalProvisioning", message, sentAt);
   }
 
   /** The volume comes first: if two claims race for it, one of them gets a conflict. Every step can be repeated after a crash. */

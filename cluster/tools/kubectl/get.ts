@@ -7,6 +7,12 @@ import {
   type Status,
 } from "@reconcile/api";
 import type { Table } from "@/cluster/kubernetes/apiserver/tables";
+import {
+  compareFirstSeen,
+  compareLastSeen,
+  hasExactTime,
+  type TimedEvent,
+} from "@/cluster/basics/client/event-time";
 import { joined, pairsOf } from "@/cluster/basics/printers/format";
 import { isMap } from "@/labs/world/patch/strategic";
 import { select } from "@/cluster/basics/printers/jsonpath";
@@ -46,14 +52,27 @@ const showsIdleAutoscaler = ({ kind }: Resource, rows: Table["rows"]): boolean =
   kind === "HorizontalPodAutoscaler" &&
   rows.some(({ cells }) => cells.some((cell) => /\bcpu: 0%?\//.test(String(cell))));
 
+/** The order of `kubectl events`. It is no path, because an Event has its last time in one of several fields. */
+const byLastSeen = "(last seen)";
+
 function sortByFlag<T extends { readonly object: unknown }>(
   { flag }: Invocation,
   items: readonly T[],
 ): readonly T[] {
   const path = flag("sort-by")?.replace(/[{}]/g, "");
   if (!path) return items;
+  const eventOf = ({ object }: T) => object as TimedEvent;
+  if (path === byLastSeen) return items.toSorted((a, b) => compareLastSeen(eventOf(a), eventOf(b)));
   const key = ({ object }: T) => sortKeyOf(select(object, path)[0] ?? "");
-  return [...items].sort((a, b) => compareKeys(key(a), key(b)));
+  return items.toSorted(
+    (a, b) => compareKeys(key(a), key(b)) || compareWithinSecond(path, eventOf(a), eventOf(b)),
+  );
+}
+
+/** kubectl leaves the order of equal keys open. Events that are sorted by a timestamp get the order in which they happened. */
+function compareWithinSecond(path: string, a: TimedEvent, b: TimedEvent): number {
+  if (!path.endsWith("Timestamp") || !(hasExactTime(a) || hasExactTime(b))) return 0;
+  return path.endsWith("lastTimestamp") ? compareLastSeen(a, b) : compareFirstSeen(a, b);
 }
 
 /** Missing values come first, then amounts, then texts. With a partial order, the result would depend on the engine's algorithm. */
@@ -274,7 +293,7 @@ export const getCommands: Commands = {
         types.length === 1 && `type=${types[0]}`,
       ];
       const implied = {
-        "sort-by": ".lastTimestamp",
+        "sort-by": byLastSeen,
         "field-selector": fields.filter(Boolean).join(","),
       };
       await get({ ...withFlags(call, implied), args: ["events"] }, eventCells);

@@ -8,17 +8,21 @@ export type RecordNodeEvent = (type: "Normal" | "Warning", reason: string, messa
 /** An event needs the node's uid, which only the API server knows. */
 export function nodeEventRecorder(
   client: ClusterClient,
+  clock: Clock,
   name: string,
   record: RecordEvent,
 ): RecordNodeEvent {
-  return (...event) =>
+  return (...event) => {
+    // A pod's eviction follows in the same instant, and must be listed after the node's event.
+    const time = clock.now() - 1;
     void client
       .nodes()
       .get(name, { resourceVersion: "0" })
       .then(
-        (node) => record(node, ...event),
+        (node) => record(node, ...event, time),
         () => {},
       );
+  };
 }
 
 /** Turns OOM kills into the node's events: the kubelet's own, and those that node-problem-detector adds on most hosted clusters. */

@@ -1,4 +1,5 @@
 import { getControllerOf, isNotFound, type Event, type KubernetesObject } from "@reconcile/api";
+import { compareLastSeen, hasExactTime } from "@/cluster/basics/client/event-time";
 import { ageOf, pairsOf } from "@/cluster/basics/printers/format";
 import type { Commands, Invocation } from "../command";
 import { warnNothingFound } from "../output";
@@ -31,6 +32,13 @@ const describeAnyKind = ({
     ]),
   );
 
+function formatEventAge(event: Event, now: number): string {
+  const first = event.eventTime ?? event.firstTimestamp;
+  const last = event.series?.lastObservedTime ?? event.lastTimestamp ?? first;
+  const count = event.series?.count ?? event.count ?? 1;
+  return ageOf(last, now) + (count > 1 ? ` (x${count} over ${ageOf(first, now)})` : "");
+}
+
 async function describe(
   call: Invocation,
   { resource, object, name, namespace }: Target,
@@ -39,9 +47,8 @@ async function describe(
   const events = await call.api.list<Event>(`/api/v1/namespaces/${namespace || "default"}/events`, {
     fieldSelector: `involvedObject.uid=${uid}`,
   });
-  const age = ({ lastTimestamp, firstTimestamp, count = 1 }: Event) =>
-    ageOf(lastTimestamp, call.now()) +
-    (count > 1 ? ` (x${count} over ${ageOf(firstTimestamp, call.now())})` : "");
+  // A recording from before behavior version 3 has no exact times, and keeps the order that it showed.
+  if (events.some(hasExactTime)) events.sort(compareLastSeen);
   // A custom resource may have the same kind as a built-in one.
   const isBuiltIn = /^[^.]*$|\.k8s\.io$/.test(resource.group);
   const describer = (isBuiltIn && describers[resource.kind]) || describeAnyKind;
@@ -60,7 +67,7 @@ async function describe(
       events.map((event) => [
         event.type,
         event.reason,
-        age(event),
+        formatEventAge(event, call.now()),
         event.source?.component ?? event.reportingComponent,
         event.message,
       ]),
