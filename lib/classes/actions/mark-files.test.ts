@@ -2,6 +2,7 @@
 import { expect, it } from "vitest";
 import { gbk } from "@/tests/helpers/gbk";
 import { type TestCell, workbook } from "@/tests/helpers/workbook";
+import { escapeFormulas } from "../basics/formulas";
 import type { MarkingSheet } from "../reports/marking-sheet";
 import { findIdentity } from "../spreadsheets/identity";
 import { parseScoreFile } from "../spreadsheets/scores";
@@ -31,6 +32,14 @@ function read(file: string | Buffer, rubric = single, choices = {}): string[] {
     return [row.student?.id, hundredths / 100, ...row.warnings, comment].join(" ").trim();
   });
 }
+
+it.each(["=1", "＝满分", "＋1", "－1 分", "＠Ada", "ok; ＝满分", "'quoted'"])(
+  "reads the exported comment %s as it was written",
+  (comment) => {
+    const file = `Student ID,Score,Feedback comments\n0027001,8,${escapeFormulas(comment)}`;
+    expect(read(file)).toEqual([`ada 8 ${comment}`]);
+  },
+);
 
 const header = ["Student ID", "Score"];
 const filler = ",1".repeat(200);

@@ -5,6 +5,7 @@ import type { Locale } from "@/lib/i18n/locales";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import * as marking from "@/lib/i18n/messages/class-marking";
 import * as messages from "@/lib/i18n/messages/classes";
+import { escapeFormulas } from "../basics/formulas";
 import { type ManualColumn, scoresFor } from "../basics/rubric";
 import { toLocalTime } from "../basics/time";
 import type { Assignment } from "../model/assignments";
@@ -13,13 +14,6 @@ import { groupIntoColumns } from "../model/shared-columns";
 import type { Gradebook, GradebookRow } from "../scoring/gradebook";
 import type { Result } from "../scoring/result";
 import { distinctHeadings, type Heading } from "./column-names";
-
-/** An apostrophe keeps a spreadsheet from running text as a formula. */
-function escapeFormulas(text: string): string {
-  // In some regions, Excel splits a line at semicolons. Text after a semicolon then starts a new
-  // cell, so it is escaped too.
-  return text.replace(/\s+/g, " ").replace(/(^|;)(?=[ "]*[=+\-@＝＋－＠])/g, "$1'");
-}
 
 /** Excel drops leading zeros and rounds long numbers, unless a tab makes them text. */
 const formatIdentifier = (text: string) =>

@@ -6,6 +6,7 @@
  */
 import { clip, visibleText } from "@/lib/i18n/names";
 import { Problem } from "@/lib/i18n/problem";
+import { unescapeFormulas } from "../basics/formulas";
 import { type Criterion, maxCommentLength, pointsOfRubric } from "../basics/rubric";
 import type { CleanLine } from "./blocks";
 import { type ColumnKind, columnsByHeading, isIdentifyingColumn, listCount } from "./columns";
@@ -112,8 +113,7 @@ const readCell = ({ numbers, cells }: Line, at: number): string => numbers?.[at]
 
 function readComment({ cells, written }: CleanLine, at: number | null): string {
   if (at === null || !cells[at]) return "";
-  // Our export puts an apostrophe before text that looks like a formula.
-  const text = visibleText(written[at] ?? "").replace(/(^|;)'(?=[ "]*[=+@-])/g, "$1");
+  const text = unescapeFormulas(visibleText(written[at] ?? ""));
   return text.slice(0, maxCommentLength + 1);
 }
 
