@@ -38,6 +38,8 @@ export const en = {
     invite: "Invite students",
     inviteText:
       "Send the link, or have students enter the code under Classes in their account menu.",
+    localLink:
+      "The links on this page work only on the computer that runs the site. Open the site at an address that students can reach, or have its host set NEXTAUTH_URL to that address.",
     closed: "Joining with this code is turned off. You can turn it on in Settings.",
     copy: "Copy link",
     copyPersonal: "Copy invitation",
@@ -98,6 +100,8 @@ export const zh: typeof en = {
   people: {
     invite: "邀请学生",
     inviteText: "把链接发给学生，或让学生在账号菜单的“班级”里输入班级码。",
+    localLink:
+      "本页的链接只能在运行站点的那台电脑上打开。请改用学生能访问的网址打开本站，或请运维人员把 NEXTAUTH_URL 设为该网址。",
     closed: "目前不能用班级码加入，可以在班级设置里重新开放。",
     copy: "复制链接",
     copyPersonal: "复制专属邀请",

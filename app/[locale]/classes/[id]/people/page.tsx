@@ -7,6 +7,7 @@ import type { Role } from "@/lib/classes/model/access";
 import { matchesSearch } from "@/lib/classes/reports/filter";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import { Link } from "@/lib/ui/primitives/link";
+import { Notice } from "@/lib/ui/primitives/notice";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import styles from "../../_parts/classes.module.css";
 import { DataTable } from "../../_parts/data-table";
@@ -24,6 +25,7 @@ import {
 import { paginate } from "../../_parts/pager";
 import { PersonSearch } from "../../_parts/person-search";
 import { CopyLink } from "./copy-link.client";
+import { isLocalLink } from "./local-link";
 import { RosterImport } from "./roster-import.client";
 
 export const generateMetadata = createTitleMetadata((t) => t.nav.people);
@@ -61,6 +63,11 @@ export default async function PeoplePage(props: PageProps<"id">) {
               {formatCode(code)}
             </p>
             <p className={styles.url}>{joinUrl + code}</p>
+            {isLocalLink(joinUrl) && (
+              <Notice tone="warn" className={styles.block}>
+                {t.people.localLink}
+              </Notice>
+            )}
             <CopyLink
               url={joinUrl + code}
               label={t.people.copy}
