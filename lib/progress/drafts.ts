@@ -122,6 +122,20 @@ export async function readDraft(
   return row;
 }
 
+/** The first and the latest starter of a draft, without its code. The caller has checked access. */
+export async function readStarters(
+  db: Statements,
+  userId: string,
+  lab: string,
+): Promise<SourceFiles[]> {
+  const [row] = await db.rows(
+    z.object({ firstStarter: z.string().nullable(), starter: z.string().nullable() }),
+    sql`SELECT "firstStarter", "starter" FROM "Draft" WHERE "userId" = ${userId} AND "lab" = ${lab}`,
+  );
+  const stored = [row?.firstStarter, row?.starter].filter((packed) => typeof packed === "string");
+  return stored.map((packed) => unpackFiles(packed));
+}
+
 /** False if there is a draft already. */
 export async function createDraft(db: Statements, text: StoredText): Promise<boolean> {
   const count = await db.run(sql`
@@ -129,6 +143,12 @@ export async function createDraft(db: Statements, text: StoredText): Promise<boo
     VALUES (${text.userId}, ${text.lab}, 1, ${text.files}, ${text.filesHash}, ${text.device}, ${text.browser}, ${text.savedAt}, ${text.lineage}, ${text.starter})
     ON CONFLICT DO NOTHING`);
   return count === 1;
+}
+
+/** The assignments of an UPDATE that sets a draft's starter, unless it is null, and keeps its first. */
+function setStarter(starter: string | null) {
+  const next = sql`COALESCE(${starter}, "starter")`;
+  return sql`"starter" = ${next}, "firstStarter" = COALESCE("firstStarter", NULLIF("starter", ${next}))`;
 }
 
 /** False unless the draft is at revision `base` and meets the `condition`. */
@@ -142,7 +162,7 @@ export async function replaceDraft(
     UPDATE "Draft" SET "revision" = "revision" + 1, "files" = ${text.files}, "filesHash" = ${text.filesHash},
       "device" = ${text.device}, "browser" = ${text.browser}, "updatedAt" = ${text.savedAt},
       "copiedAt" = COALESCE(${copiedAt}, "copiedAt"),
-      "lineage" = COALESCE(${text.lineage}, "lineage"), "starter" = COALESCE(${text.starter}, "starter")
+      "lineage" = COALESCE(${text.lineage}, "lineage"), ${setStarter(text.starter)}
     WHERE "userId" = ${text.userId} AND "lab" = ${text.lab} AND "revision" = ${base} ${condition}`);
   return count === 1;
 }
@@ -193,7 +213,7 @@ async function joinEqualText(
 ): Promise<StoredText> {
   const sameRow = sql`"userId" = ${row.userId} AND "lab" = ${row.lab} AND "revision" = ${row.revision}`;
   if (starter !== null)
-    await tx.run(sql`UPDATE "Draft" SET "starter" = ${starter} WHERE ${sameRow}`);
+    await tx.run(sql`UPDATE "Draft" SET ${setStarter(starter)} WHERE ${sameRow}`);
   if (buildsOn(lineageOf(row), lineage)) return row;
   const joined = JSON.stringify(joinLineages(lineageOf(row), lineage));
   // Without "copiedAt", the next save cannot take the shortcut that overwrites the lineage unread.
