@@ -22,7 +22,7 @@ import { describeOutline, findGivenStage, type AssignedVersion, givenOf } from "
 import { labItem, missionItem } from "../model/item";
 import { examIdOf } from "../model/kinds";
 import { findPrompt, nameQuestion } from "../model/question-names";
-import { loadReruns } from "../reports/regrades";
+import { listChangedLabs, loadReruns } from "../reports/regrades";
 import { loadAttempts } from "../scoring/visible-attempts";
 import { isOver } from "../secrecy/exam-solutions";
 import { type ChangedQuestion, findChangedQuestions } from "./changed-questions";
@@ -207,20 +207,14 @@ async function listTestProblems(
 ): Promise<CourseProblem[]> {
   const { db, catalog } = site;
   if (!assignments.some((each) => findLabOf(catalog, each) !== undefined)) return [];
-  const where = { classId: classRow.id, ...listedStudents };
-  // Loading all attempts is slow. This cheap query first checks whether any work was graded with
-  // another version of its lab, which in most classes is not so.
-  const graded = await db.submission.groupBy({
-    by: ["lab", "labVersion"],
-    where: { user: { memberships: { some: where } } },
-  });
+  // Loading all attempts is slow, and most classes have no changed lab.
+  const changedLabs = await listChangedLabs(site, classRow.id);
   const changed = assignments.flatMap((assignment) => {
     const lab = findLabOf(catalog, assignment);
-    if (!lab) return [];
-    const isChanged = graded.some((each) => each.lab === lab.id && each.labVersion !== lab.version);
-    return isChanged ? { assignment, lab } : [];
+    return lab && changedLabs.includes(lab.id) ? { assignment, lab } : [];
   });
   if (changed.length === 0) return [];
+  const where = { classId: classRow.id, ...listedStudents };
   const members = await db.classMember.findMany({ where, omit: { ltiScores: true } });
   const attempts = await loadAttempts(site, classRow, members);
   const found: CourseProblem[] = [];

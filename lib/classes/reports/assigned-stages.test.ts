@@ -23,13 +23,15 @@ import { getAttempt } from "./attempts";
 import { listBlockingTests, listStuckStudents } from "./help";
 import { getLabWork } from "./lab-work";
 import { listExaminedStages } from "./oral-check";
+import { listChangedLabs } from "./regrades";
+import { listStudentsInNeed } from "./students-in-need";
 
 const databases = onSqlite();
 const inDays = (days: number) => toLocalTime(Date.now() + days * dayMs, "Asia/Shanghai");
 const queue = { item: "lab:queue:add,dedup", due: inDays(3) };
 const store = { item: "lab:queue:store,index", due: inDays(10) };
 
-async function setUp(...assignments: { item: string }[]) {
+async function setUp(...assignments: { item: string; due?: string }[]) {
   const teacher = await newClass(await databases.fresh());
   const { db, gradeKey } = teacher;
   await publish([teacher], courseOf([stagedLab]));
@@ -96,6 +98,24 @@ it("lists a student once, with the work that is due first", async () => {
   const { handIn, listStuck } = await setUp(store, queue);
   await handIn(write("add(0)", "put(0)"), { "add.a": "0", "store.a": "0" });
   expect(await listStuck()).toMatchObject([{ assignment: { item: queue.item } }]);
+});
+
+it("has one row for a student who is both stuck and overdue, above those who are only overdue", async () => {
+  const { teacher, handIn } = await setUp({ ...queue, due: inDays(-1) }, store);
+  const idle = await enroll(teacher);
+  await handIn(write("add(0)", "put(0)"), { "add.a": "0", "store.a": "0" });
+  expect(listStudentsInNeed(await getGradebook(teacher))).toMatchObject([
+    { stuck: { blocker: { test: "store.a" } }, overdue: { unfinished: 1 } },
+    { student: { id: idle.memberId }, overdue: { missing: [{ item: queue.item }] } },
+  ]);
+});
+
+it("offers a re-grade only after a lab with submissions has changed", async () => {
+  const { teacher, handIn } = await setUp(queue);
+  await handIn(write("add()"), storeUnwritten);
+  expect(await listChangedLabs(teacher, teacher.classId)).toEqual([]);
+  await publish([teacher], courseOf([{ ...stagedLab, version: "next" }]));
+  expect(await listChangedLabs(teacher, teacher.classId)).toEqual([stagedLab.id]);
 });
 
 it.each([

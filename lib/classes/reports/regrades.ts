@@ -1,5 +1,5 @@
 /** Compares attempts at an earlier version of a lab with their re-grades. */
-import type { ClassSite, Member, Scope } from "../model/access";
+import { type ClassSite, listedStudents, type Member, type Scope } from "../model/access";
 import type { Assignment } from "../model/assignments";
 import { listPassedStages } from "../scoring/passed-stages";
 import { fulfills } from "../scoring/result";
@@ -28,6 +28,25 @@ function compareGrades(before: Attempt, after: Attempt, assignment: Assignment):
   const current = listPassedStages(assignment.assignedStages, [after]);
   if (current.some((stage) => !earlier.includes(stage))) return "improved";
   return current.length < earlier.length ? "kept" : "same";
+}
+
+/**
+ * The ids of the labs that have changed since a student of the class submitted to them. The caller
+ * has checked access.
+ */
+export async function listChangedLabs(
+  { db, catalog }: ClassSite,
+  classId: string,
+): Promise<string[]> {
+  const graded = await db.submission.groupBy({
+    by: ["lab", "labVersion"],
+    where: { user: { memberships: { some: { classId, ...listedStudents } } } },
+  });
+  const outdated = graded.filter(({ lab, labVersion }) => {
+    const current = catalog.labs.get(lab);
+    return current !== undefined && current.version !== labVersion;
+  });
+  return [...new Set(outdated.map(({ lab }) => lab))];
 }
 
 /**

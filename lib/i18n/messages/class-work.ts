@@ -42,6 +42,8 @@ export const en = {
     stageCount: (n: number, all: number) => `${n}/${all} stages`,
     shares: (shares: readonly string[]) => `Equal shares for ${shares.join("; ")}`,
     lateRule: "Late work",
+    usualLateRule: (rule: string, hasOthers: boolean) =>
+      `Late labs and missions: ${rule.toLowerCase()}${hasOthers ? ", unless a row has its own rule" : ""}.`,
     noPenalty: "Full credit",
     noCredit: "No credit",
     penalty: (percent: number) => `−${percent}% per day`,
@@ -136,6 +138,8 @@ export const zh: typeof en = {
     stageCount: (n, all) => `${n}/${all} 阶段`,
     shares: (shares) => `以下各组平分分值：${shares.join("；")}`,
     lateRule: "迟交规则",
+    usualLateRule: (rule, hasOthers) =>
+      `实验和任务的迟交规则：${rule}${hasOthers ? "（表中另有注明的除外）" : ""}。`,
     noPenalty: "不扣分",
     noCredit: "不计分",
     penalty: (percent) => `每天扣 ${percent}%`,

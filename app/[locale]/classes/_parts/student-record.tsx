@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import { toLocalTime } from "@/lib/classes/basics/time";
 import type { Assignment } from "@/lib/classes/model/assignments";
 import { appliesTo } from "@/lib/classes/model/audience";
-import { hasLatePenalty, hasScore, isExam, isLabWork, isMission } from "@/lib/classes/model/kinds";
+import { hasScore, isExam, isLabWork, isMission } from "@/lib/classes/model/kinds";
 import type { StudentRecord as RecordData } from "@/lib/classes/reports/student-record";
 import { commentPath } from "@/lib/classes/reports/threads";
 import { isOpen } from "@/lib/classes/scoring/result";
@@ -25,6 +25,7 @@ import { Input } from "./fields.client";
 import { ActionDialog } from "./forms.client";
 import { ClassFrame } from "./frame";
 import { HistoryTable } from "./history";
+import { findLatePenalty, findUsualPenalty } from "./late-rules";
 import { ColumnTitle, RubricScores } from "./marked-work";
 import { flagsOf, getShownStatus, markOf } from "./marks";
 import type { ClassPage } from "./open-page";
@@ -87,6 +88,7 @@ export function StudentRecord({ page, record, notice }: Props & { notice?: React
       )}
       <CategoryTotals page={page} record={record} />
       {record.work.length > 0 ? <Work page={page} record={record} /> : <p>{t.assignments.none}</p>}
+      <UsualLateRule page={page} record={record} />
       <p className={styles.note}>
         {words.totals.note} {t.zone(page.me.class.timeZone)} {!staff && t.student.submitNote}
       </p>
@@ -143,6 +145,9 @@ function Work({ page, record }: Props) {
   const { t, locale, editable } = page;
   const { timeZone } = page.me.class;
   const { work } = t;
+  const usualPenalty = findUsualPenalty(record.work);
+  const isUnusual = (penalty: number | undefined) =>
+    penalty !== undefined && penalty !== usualPenalty;
   return (
     <DataTable
       label={t.nav.assignments}
@@ -178,7 +183,7 @@ function Work({ page, record }: Props) {
           </th>
           <td>
             {page.time(result.dueAt)}
-            {hasLatePenalty(assignment) && result.dueAt !== null && (
+            {isUnusual(findLatePenalty({ assignment, result })) && (
               <small>
                 {work.lateRule} · {lateRule(locale, assignment.latePenalty)}
               </small>
@@ -245,6 +250,13 @@ function Work({ page, record }: Props) {
       ))}
     </DataTable>
   );
+}
+
+function UsualLateRule({ page: { t, locale }, record }: Props): ReactNode {
+  const usual = findUsualPenalty(record.work);
+  if (usual === undefined) return null;
+  const hasOthers = record.work.some((each) => (findLatePenalty(each) ?? usual) !== usual);
+  return <p className={styles.note}>{t.work.usualLateRule(lateRule(locale, usual), hasOthers)}</p>;
 }
 
 function Shares({ page, assignment }: { page: ClassPage; assignment: Assignment }): ReactNode {

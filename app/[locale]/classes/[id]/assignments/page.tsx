@@ -3,6 +3,7 @@ import { listCourseProblems } from "@/lib/classes/course/problems";
 import { type Assignment, listAssignments } from "@/lib/classes/model/assignments";
 import { findLabOf } from "@/lib/classes/model/catalog";
 import { examIdOf, hasLatePenalty, hasScore, isExam } from "@/lib/classes/model/kinds";
+import { listChangedLabs } from "@/lib/classes/reports/regrades";
 import { listSourceWarnings } from "@/lib/classes/secrecy/source-conflicts";
 import * as missions from "@/lib/i18n/messages/class-missions";
 import * as insights from "@/lib/i18n/messages/class-insights";
@@ -35,6 +36,7 @@ export default async function AssignmentsPage(props: PageProps<"id">) {
   const page = await openClass(props, "/assignments");
   const { t, locale, scope } = page;
   const assignments = await hideIfForbidden(listAssignments(scope));
+  const changedLabs = await listChangedLabs(scope, scope.classId);
   return (
     <ClassFrame page={page} tab="assignments">
       <Toolbar page={page} isEmpty={assignments.length === 0} />
@@ -51,7 +53,7 @@ export default async function AssignmentsPage(props: PageProps<"id">) {
           head={[t.work.assignment, t.work.due, t.assignments.points, t.work.lateRule, t.actions]}
         >
           {groups(assignments, (each) => examIdOf(each) ?? each.id).map(([id, sections]) => (
-            <Row key={id} page={page} sections={sections} />
+            <Row key={id} page={page} sections={sections} changedLabs={changedLabs} />
           ))}
         </DataTable>
       )}
@@ -78,23 +80,30 @@ function describeKind({ t, locale }: ClassPage, assignment: Assignment): string[
   }
 }
 
-/** @param sections one assignment, or those of an exam that has a time for each section */
-function Row({ page, sections }: { page: ClassPage; sections: readonly Assignment[] }) {
+interface RowProps {
+  page: ClassPage;
+  /** One assignment, or those of an exam that has a time for each section. */
+  sections: readonly Assignment[];
+  changedLabs: readonly string[];
+}
+
+function Row({ page, sections, changedLabs }: RowProps) {
   const assignment = sections[0]!;
   const { t, locale } = page;
   const { id: assignmentId, dueAt } = assignment;
   if (assignment.kind === "manual") return <ColumnRow page={page} column={assignment} />;
   // Each section's assignment of the same work has its own row and buttons.
   const subject = [assignment.title[locale], assignment.section].filter(Boolean).join(" · ");
-  // Students have different bugs, and their tests are a few lines, so similarity would say nothing.
-  const tools =
-    assignment.kind === "break-it" ? (["regrade"] as const) : (["similarity", "regrade"] as const);
   const facts = [
     sections.length === 1 && assignment.section,
     ...describeKind(page, assignment),
     describeShares(page.scope.catalog, assignment, locale),
   ];
   const lab = findLabOf(page.scope.catalog, assignment);
+  const tools: ("similarity" | "regrade")[] = [];
+  // Students have different bugs, and their tests are a few lines, so similarity would say nothing.
+  if (assignment.kind !== "break-it") tools.push("similarity");
+  if (lab && changedLabs.includes(lab.id)) tools.push("regrade");
   const hasLateRule = hasLatePenalty(assignment) && dueAt !== null;
   return (
     <tr>

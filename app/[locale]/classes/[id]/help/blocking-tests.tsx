@@ -16,8 +16,9 @@ import { Choice } from "../../_parts/fields.client";
 import { Pending } from "../../_parts/live.client";
 import { blockerTitle, duration } from "../../_parts/messages";
 import { Mistakes } from "../../_parts/mistakes";
-import type { ClassPage } from "../../_parts/open-page";
+import { type ClassPage, withQuery } from "../../_parts/open-page";
 import layout from "./help.module.css";
+import { BlockedStudents } from "./students";
 
 /** The tests and mistakes that block students in one lab. It starts with the lab that blocks most. */
 export function BlockingTests({ page, book }: { page: ClassPage; book: Gradebook }): ReactNode {
@@ -67,25 +68,38 @@ async function Failures({ page, assignmentId }: { page: ClassPage; assignmentId:
   const { known, pending } = await knownFailures(work.lab, listFailed(work), locale);
   const common = listCommonMistakes(work, known);
   if (tests.length + common.length + pending === 0) return <p>{help.noFailures}</p>;
+  const linkToBlocked = (test: string): string =>
+    `${withQuery(`${page.base}/help`, { assignment: assignmentId, test })}#blocked`;
   return (
     <div className={layout.failures}>
       {tests.length === 0 ? (
         <p>{help.noFailures}</p>
       ) : (
-        <DataTable
-          label={help.tests}
-          className={styles.stacked}
-          head={[help.test, help.now, help.ever, help.median]}
-        >
-          {tests.map(({ test, now, ever, medianMs }) => (
-            <tr key={test}>
-              <th scope="row">{blockerTitle(locale, work.lab, test)}</th>
-              <td data-label={help.now}>{now}</td>
-              <td data-label={help.ever}>{ever}</td>
-              <td data-label={help.median}>{duration(locale, medianMs)}</td>
-            </tr>
-          ))}
-        </DataTable>
+        <div>
+          <DataTable
+            label={help.tests}
+            className={styles.stacked}
+            head={[help.test, help.now, help.ever, help.median]}
+          >
+            {tests.map(({ test, now, ever, medianMs }) => (
+              <tr key={test}>
+                <th scope="row">{blockerTitle(locale, work.lab, test)}</th>
+                <td data-label={help.now}>
+                  {now > 0 ? (
+                    <Link href={linkToBlocked(test)} aria-label={help.blocked(now)}>
+                      {now}
+                    </Link>
+                  ) : (
+                    now
+                  )}
+                </td>
+                <td data-label={help.ever}>{ever}</td>
+                <td data-label={help.median}>{duration(locale, medianMs)}</td>
+              </tr>
+            ))}
+          </DataTable>
+          <BlockedStudents page={page} work={work} />
+        </div>
       )}
       <section>
         <h3>{help.mistakes}</h3>

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { listOverdueStudents, listStuckStudents } from "@/lib/classes/reports/help";
+import { listStudentsInNeed } from "@/lib/classes/reports/students-in-need";
 import { listUnansweredComments } from "@/lib/classes/reports/threads";
 import { getGradebook } from "@/lib/classes/scoring/gradebook";
 import * as insights from "@/lib/i18n/messages/class-insights";
@@ -12,7 +12,7 @@ import {
 } from "../../_parts/open-page";
 import { BlockingTests } from "./blocking-tests";
 import styles from "./help.module.css";
-import { OverdueStudents, StuckStudents } from "./students";
+import { StudentsInNeed } from "./students";
 import { Unanswered } from "./unanswered";
 
 export const generateMetadata = createTitleMetadata((t) => t.nav.help);
@@ -22,24 +22,26 @@ export default async function HelpPage(props: PageProps<"id">): Promise<ReactNod
   const page = await openClass(props, "/help");
   const { help } = insights[page.locale];
   const book = await hideIfForbidden(getGradebook(page.scope));
-  const lists = {
-    unanswered: await listUnansweredComments(page.scope),
-    stuck: listStuckStudents(book),
-    overdue: listOverdueStudents(book),
-  };
+  const comments = await listUnansweredComments(page.scope);
+  const students = listStudentsInNeed(book);
+  const lists = [
+    { id: "unanswered", title: help.unanswered, count: comments.length },
+    { id: "students", title: help.inNeed, count: students.length },
+  ].filter(({ count }) => count > 0);
   return (
     <ClassFrame page={page} tab="help">
-      <nav aria-label={help.lists} className={styles.lists}>
-        {(["unanswered", "stuck", "overdue"] as const).map((id) => (
-          <a key={id} href={`#${id}`}>
-            {help[id]} <strong>{lists[id].length}</strong>
-          </a>
-        ))}
-      </nav>
+      {lists.length > 0 && (
+        <nav aria-label={help.lists} className={styles.lists}>
+          {lists.map(({ id, title, count }) => (
+            <a key={id} href={`#${id}`}>
+              {title} <strong>{count}</strong>
+            </a>
+          ))}
+        </nav>
+      )}
       <BlockingTests page={page} book={book} />
-      <Unanswered page={page} comments={lists.unanswered} />
-      <StuckStudents page={page} students={lists.stuck} now={book.now} />
-      <OverdueStudents page={page} students={lists.overdue} />
+      {comments.length > 0 && <Unanswered page={page} comments={comments} />}
+      <StudentsInNeed page={page} students={students} now={book.now} />
     </ClassFrame>
   );
 }

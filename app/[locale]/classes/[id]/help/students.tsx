@@ -1,7 +1,9 @@
-/** The lists of students who are stuck, and who have overdue work. */
+/** The lists of students on the page "Who needs help". */
 import type { ReactNode } from "react";
 import { findLabOf } from "@/lib/classes/model/catalog";
 import type { OverdueStudent, StuckStudent } from "@/lib/classes/reports/help";
+import type { LabWork } from "@/lib/classes/reports/lab-work";
+import type { StudentInNeed } from "@/lib/classes/reports/students-in-need";
 import * as insights from "@/lib/i18n/messages/class-insights";
 import { Link } from "@/lib/ui/primitives/link";
 import { getAttemptPath } from "../../_parts/attempt-path";
@@ -11,94 +13,118 @@ import { blockerTitle, duration } from "../../_parts/messages";
 import type { ClassPage } from "../../_parts/open-page";
 import { paginate } from "../../_parts/pager";
 
-interface Props<Student> {
+interface Props {
   page: ClassPage;
-  students: readonly Student[];
+  students: readonly StudentInNeed[];
+  now: number;
 }
 
-export function StuckStudents({
-  page,
-  students,
-  now,
-}: Props<StuckStudent> & { now: number }): ReactNode {
-  const { t, locale, base, scope } = page;
+/** One row for each student who is stuck or has overdue work. An empty column is left out. */
+export function StudentsInNeed({ page, students, now }: Props): ReactNode {
+  const { t, locale, base } = page;
   const { help } = insights[locale];
+  if (students.length === 0) return <p>{help.noneInNeed}</p>;
   const { rows, pager } = paginate(page, `${base}/help`, students);
+  const hasStuck = rows.some(({ stuck }) => stuck);
+  const hasOverdue = rows.some(({ overdue }) => overdue);
   return (
     <>
-      <h2 id="stuck">{help.stuck}</h2>
-      <p className={styles.note}>{help.stuckText}</p>
-      {rows.length === 0 ? (
-        <p>{help.noneStuck}</p>
-      ) : (
-        <DataTable
-          label={help.stuck}
-          head={[t.person.name, help.test, t.work.attempts, help.duration, t.table.lastSeen]}
-        >
-          {rows.map(({ student, assignment, blocker, attemptId, lastSeen }) => (
-            <tr key={student.id}>
-              <th scope="row">
-                <Link href={base + getAttemptPath(attemptId, assignment.id)}>
-                  {page.nameOf(student)}
-                </Link>
-              </th>
-              <td>
-                {blockerTitle(locale, findLabOf(scope.catalog, assignment), blocker.test)}
-                <small>{assignment.title[locale]}</small>
-              </td>
-              <td>{blocker.attempts}</td>
-              <td>{duration(locale, now - blocker.since)}</td>
-              <td>{page.time(lastSeen)}</td>
-            </tr>
-          ))}
-        </DataTable>
-      )}
+      <h2 id="students">{help.inNeed}</h2>
+      {hasStuck && <p className={styles.note}>{help.stuckText}</p>}
+      <DataTable
+        label={help.inNeed}
+        head={[
+          t.person.name,
+          hasStuck && help.stuckOn,
+          hasOverdue && help.overdue,
+          t.table.lastSeen,
+        ]}
+      >
+        {rows.map(({ student, stuck, overdue, lastSeen }) => (
+          <tr key={student.id}>
+            <th scope="row">
+              <Link href={`${base}/students/${student.id}`}>{page.nameOf(student)}</Link>
+            </th>
+            {hasStuck && <td>{stuck ? <StuckOn page={page} stuck={stuck} now={now} /> : "–"}</td>}
+            {hasOverdue && <td>{overdue ? <OverdueWork page={page} overdue={overdue} /> : "–"}</td>}
+            <td className={styles.tight}>
+              {student.userId ? page.time(lastSeen) : t.table.filters.invited}
+            </td>
+          </tr>
+        ))}
+      </DataTable>
       {pager}
+    </>
+  );
+}
+
+function StuckOn({
+  page,
+  stuck,
+  now,
+}: {
+  page: ClassPage;
+  stuck: StuckStudent;
+  now: number;
+}): ReactNode {
+  const { t, locale, base, scope } = page;
+  const { assignment, blocker, attemptId } = stuck;
+  const facts = [
+    assignment.title[locale],
+    t.work.tries(blocker.attempts),
+    duration(locale, now - blocker.since),
+  ];
+  return (
+    <>
+      <Link href={base + getAttemptPath(attemptId, assignment.id)}>
+        {blockerTitle(locale, findLabOf(scope.catalog, assignment), blocker.test)}
+      </Link>
+      <small>{facts.join(" · ")}</small>
     </>
   );
 }
 
 const titlesShown = 3;
 
-export function OverdueStudents({ page, students }: Props<OverdueStudent>): ReactNode {
-  const { t, locale, base } = page;
+function OverdueWork({
+  page: { locale },
+  overdue,
+}: {
+  page: ClassPage;
+  overdue: OverdueStudent;
+}): ReactNode {
   const { help } = insights[locale];
-  const { rows, pager } = paginate(page, `${base}/help`, students, {
-    param: "overdue",
-    label: `${t.table.pages} · ${help.overdue}`,
-  });
+  const { missing, unfinished } = overdue;
+  const titles = missing.slice(0, titlesShown).map(({ title }) => title[locale]);
+  if (missing.length > titlesShown) titles.push(help.more(missing.length - titlesShown));
   return (
     <>
-      <h2 id="overdue">{help.overdue}</h2>
-      <p className={styles.note}>{help.overdueText}</p>
-      {rows.length === 0 ? (
-        <p>{help.noneOverdue}</p>
-      ) : (
-        <DataTable
-          label={help.overdue}
-          head={[t.person.name, help.missing, help.unfinished, t.table.lastSeen]}
-        >
-          {rows.map(({ student, missing, unfinished, lastSeen }) => (
-            <tr key={student.id}>
-              <th scope="row">
-                <Link href={`${base}/students/${student.id}`}>{page.nameOf(student)}</Link>
-              </th>
-              <td>
-                {missing
-                  .slice(0, titlesShown)
-                  .map(({ title }) => title[locale])
-                  .join(" · ") || "–"}
-                {missing.length > titlesShown && (
-                  <small>{help.more(missing.length - titlesShown)}</small>
-                )}
-              </td>
-              <td>{unfinished}</td>
-              <td>{student.userId ? page.time(lastSeen) : t.table.filters.invited}</td>
-            </tr>
-          ))}
-        </DataTable>
-      )}
-      {pager}
+      {titles.length > 0 && <div>{help.missing(titles)}</div>}
+      {unfinished > 0 && <div>{help.unfinished(unfinished)}</div>}
     </>
+  );
+}
+
+/** The students whom the test in the page's query blocks now. Each name opens their code. */
+export function BlockedStudents({ page, work }: { page: ClassPage; work: LabWork }): ReactNode {
+  const { locale, base } = page;
+  const { test } = page.query;
+  if (!test) return null;
+  const blocked = work.students.flatMap(({ student, assignment, result: { blocker, attemptId } }) => {
+    if (blocker?.test !== test || !attemptId || student.leftAt) return [];
+    return { student, path: getAttemptPath(attemptId, assignment.id) };
+  });
+  if (blocked.length === 0) return null;
+  return (
+    <section aria-labelledby="blocked">
+      <h3 id="blocked">{insights[locale].help.blockedBy(blockerTitle(locale, work.lab, test))}</h3>
+      <div className={styles.names}>
+        {blocked.map(({ student, path }) => (
+          <Link key={student.id} href={base + path}>
+            {page.nameOf(student)}
+          </Link>
+        ))}
+      </div>
+    </section>
   );
 }

@@ -26,32 +26,28 @@ export function Unanswered({ page, comments }: Props): ReactNode {
   return (
     <>
       <h2 id="unanswered">{help.unanswered}</h2>
-      {rows.length === 0 ? (
-        <p>{help.noneUnanswered}</p>
-      ) : (
-        <DataTable
-          label={help.unanswered}
-          head={[t.person.name, t.attempt.form.text, grades[locale].adjust.when]}
-        >
-          {rows.map((comment) => (
-            <tr key={comment.id}>
-              <th scope="row">
-                <Link href={`${base}${commentPath(comment)}#${comment.id}`}>
-                  {page.nameOf(comment.member)}
-                </Link>
-                <small>{comment.title[locale]}</small>
-              </th>
-              <td className={styles.text}>
-                <CommentText text={excerpt(comment.text)} />
-              </td>
-              <td>
-                {page.time(comment.createdAt)}
-                {!comment.readAt && <small>{t.attempt.unread}</small>}
-              </td>
-            </tr>
-          ))}
-        </DataTable>
-      )}
+      <DataTable
+        label={help.unanswered}
+        head={[t.person.name, t.attempt.form.text, grades[locale].adjust.when]}
+      >
+        {rows.map((comment) => (
+          <tr key={comment.id}>
+            <th scope="row">
+              <Link href={`${base}${commentPath(comment)}#${comment.id}`}>
+                {page.nameOf(comment.member)}
+              </Link>
+              <small>{comment.title[locale]}</small>
+            </th>
+            <td className={styles.text}>
+              <CommentText text={excerpt(comment.text)} />
+            </td>
+            <td>
+              {page.time(comment.createdAt)}
+              {!comment.readAt && <small>{t.attempt.unread}</small>}
+            </td>
+          </tr>
+        ))}
+      </DataTable>
       {pager}
     </>
   );
