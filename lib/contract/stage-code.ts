@@ -24,6 +24,11 @@ export const stubMessage = { en: "not written yet: ", zh: "尚未实现：" };
 const stubName = new RegExp(`(?:${stubMessage.en}|${stubMessage.zh})([\\w$#]+(?:\\.[\\w$#]+)*)`);
 const stageComment = /^\s*(?:\/\*+|\*|\/\/)\s*(?:Stage|阶段|第)\s*(\d+)/;
 
+/** Whether a line is a stub or a stage's comment, which starters have and students rarely write. */
+export function isStarterLine(line: string): boolean {
+  return stubName.test(line) || stageComment.test(line);
+}
+
 /** Whether two versions of a file differ only in comments, white space and the language of stubs. */
 export function sameCode(one = "", other = ""): boolean {
   return one === other || normalizeCode(one) === normalizeCode(other);

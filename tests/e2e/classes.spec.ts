@@ -163,18 +163,19 @@ test("a class of thirty: the table, the CSV and the LMS agree", async ({
       ).toContainText(insights.help.students(2));
       await expect(page.getByText(/Running the known wrong solutions/)).toHaveCount(0);
       await page
-        .getByRole("group", { name: insights.help.stuck })
-        .getByRole("link", { name: student(stuck).name })
+        .getByRole("group", { name: insights.help.inNeed })
+        .getByRole("row", { name: student(stuck).name })
+        .getByRole("cell")
+        .getByRole("link")
         .click();
       await expect(page.locator('[data-sign="+"]')).toHaveText("+// try 3");
-      await expect(page.locator("details[open] .tok-keyword").first()).toBeVisible();
-      await page.locator("details[open] .tok-keyword").last().scrollIntoViewIfNeeded();
+      await expect(page.locator("details[open] .tok-keyword:visible").first()).toBeVisible();
+      await page.locator("details[open] .tok-keyword:visible").last().scrollIntoViewIfNeeded();
       await expect(page.getByRole("heading", { name: t.attempt.firstFailure })).toBeInViewport();
-      await openDialog(page, "12");
-      await page
-        .getByRole("textbox", { name: t.attempt.form.text })
-        .fill("What if `<item>` is already queued?");
-      await confirmDialog(page, t.attempt.form.send);
+      await page.locator("[data-own]").getByRole("button").first().click();
+      await page.getByRole("textbox").fill("What if `<item>` is already queued?");
+      await press(page, t.attempt.form.send);
+      await expect(page.getByRole("note")).toBeVisible();
       await page.getByRole("button", { name: messages.en.workspace.trace.show }).first().click();
       const trace = page.getByRole("group", { name: messages.en.workspace.trace.title });
       await expect(trace.getByRole("figure")).toContainText("dirty");

@@ -91,7 +91,7 @@ test("a term: planned, graded, exported and copied", async ({ page, classroom, n
     await assistant.goto(home);
     await expect(assistant.getByRole("link", { name: t.nav.people, exact: true })).toHaveCount(0);
     await assistant.getByRole("link", { name: /^Done · 45\/50/ }).click();
-    await expect(assistant.getByRole("button", { name: t.attempt.form.add }).first()).toBeVisible();
+    await expect(assistant.getByRole("button", { name: /^Comment on line/ }).first()).toBeVisible();
     await expect(assistant.getByRole("button", { name: adjust.override })).toHaveCount(0);
   });
 

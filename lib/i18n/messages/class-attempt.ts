@@ -15,8 +15,15 @@ export const en = {
     showLine: (file: string, line: number) => `Show line ${line} of ${file}`,
     report: "Full report",
     files: "Files",
+    legend: "+ marks the lines that are not from the starter.",
+    ownCount(n: number): string {
+      if (n === 0) return "no new lines";
+      return `${n} new or changed ${n === 1 ? "line" : "lines"}`;
+    },
+    own: { sign: "Not from the starter", fold: "Starter code, lines {first}–{last}" },
+    unknownStarter:
+      "It is not known which version of the starter this file began from. Some lines with a + may come from an earlier version.",
     changes: "Changes since the previous attempt",
-    fromStarter: "Changes from the starter",
     unchanged: "No changes.",
     rewritten: "Too many changes to show.",
     comments: "Comments",
@@ -31,9 +38,9 @@ export const en = {
     sendReply: "Send reply",
     form: {
       add: "Add a comment",
-      hint: "Or click a line number.",
+      hint: "To comment, press a line’s number (↑ and ↓ move between them).",
       codeHint: "Put code in `backticks`, or between two lines of ```.",
-      line: "Line",
+      onLine: "Comment on line {line}",
       text: "Comment",
       send: "Send comment",
     },
@@ -56,8 +63,12 @@ export const zh: typeof en = {
     showLine: (file, line) => `查看 ${file} 第 ${line} 行`,
     report: "完整测试报告",
     files: "文件",
+    legend: "带 + 的行是在初始代码之外写的。",
+    ownCount: (n) => (n === 0 ? "没有新写的行" : `新写或修改了 ${n} 行`),
+    own: { sign: "不属于初始代码", fold: "初始代码，第 {first}–{last} 行" },
+    unknownStarter:
+      "无法确定这个文件是从哪一版初始代码写起的，带 + 的行可能有一些来自旧版初始代码。",
     changes: "与上一次提交的差异",
-    fromStarter: "与初始代码的差异",
     unchanged: "没有改动。",
     rewritten: "改动太多，无法逐行显示。",
     comments: "批注",
@@ -72,9 +83,9 @@ export const zh: typeof en = {
     sendReply: "发送回复",
     form: {
       add: "添加批注",
-      hint: "也可以直接点击行号。",
+      hint: "点击行号可以写批注（↑、↓ 键切换行）。",
       codeHint: "行内代码用 `反引号` 括起来，多行代码写在两行 ``` 之间。",
-      line: "行号",
+      onLine: "批注第 {line} 行",
       text: "批注内容",
       send: "发送批注",
     },

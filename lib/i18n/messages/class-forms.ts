@@ -1,6 +1,7 @@
 /** Apart from ./classes, because these words go to the browser. */
 export const en = {
   close: "Close",
+  cancel: "Cancel",
   offline: "The server did not answer. Check your connection and try again.",
   restored: "This form shows changes that you made earlier and did not save.",
   discard: "Discard them",
@@ -30,6 +31,7 @@ export const en = {
 
 export const zh: typeof en = {
   close: "关闭",
+  cancel: "取消",
   offline: "服务器没有响应，请检查网络后重试。",
   restored: "表单中是你之前填写、尚未保存的内容。",
   discard: "放弃这些修改",

@@ -3,6 +3,7 @@ import type { Thread } from "@/lib/classes/actions/comments";
 import { type Comment, listComments } from "@/lib/classes/reports/threads";
 import shared from "./classes.module.css";
 import styles from "./code.module.css";
+import { ReplyForm } from "./comment-form.client";
 import { CommentText } from "./comment-text";
 import { CommentInput } from "./fields.client";
 import { ActionDialog } from "./forms.client";
@@ -43,16 +44,6 @@ export function CommentNote({ page, comment, endsThread }: NoteProps): ReactNode
     >
       <strong>{comment.author.name}</strong> · {page.time(comment.createdAt)}
       {page.staff && !comment.readAt && ` · ${t.unread}`}{" "}
-      {active && endsThread && (
-        <ActionDialog
-          {...page.action("reply", { commentId: comment.id })}
-          label={t.reply}
-          subject={subject}
-          submit={t.sendReply}
-        >
-          <CommentInput label={t.reply} hint={t.form.codeHint} />
-        </ActionDialog>
-      )}
       {(page.editable || (active && comment.authorId === page.viewer.id)) && (
         <ActionDialog
           {...page.action("delete-comment", { commentId: comment.id })}
@@ -65,6 +56,15 @@ export function CommentNote({ page, comment, endsThread }: NoteProps): ReactNode
       <p>
         <CommentText text={comment.text} />
       </p>
+      {active && endsThread && (
+        <ReplyForm
+          {...page.action("reply", { commentId: comment.id })}
+          label={t.reply}
+          title={`${t.reply} · ${subject}`}
+          hint={t.form.codeHint}
+          submit={t.sendReply}
+        />
+      )}
     </div>
   );
 }

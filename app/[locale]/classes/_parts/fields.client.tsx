@@ -58,17 +58,8 @@ export function NumberField({ name, label, hint, note, ...control }: NumberField
   );
 }
 
-export function CommentInput({ label, hint }: { label: string; hint: string }) {
-  return (
-    <Input
-      name="text"
-      label={label}
-      hint={hint}
-      render={<textarea rows={4} />}
-      maxLength={4000}
-      required
-    />
-  );
+export function CommentInput(props: Omit<InputProps, "name">): ReactNode {
+  return <Input {...props} name="text" render={<textarea rows={4} />} maxLength={4000} required />;
 }
 
 interface CheckboxProps {

@@ -76,6 +76,8 @@ export interface ActionFormProps {
   /** The page to open afterwards; `{id}` is the id in the answer. By default, this page is refreshed. */
   next?: string;
   onDone?: () => void;
+  /** Adds a button that cancels, for a form that is not in a dialog. */
+  onCancel?: () => void;
   children?: ReactNode;
 }
 
@@ -206,6 +208,9 @@ export function ActionForm(props: ActionFormProps) {
         <Button type="submit" kind={props.kind ?? "primary"} busy={state.busy} disabled={!hydrated}>
           {state.changes ? (props.anyway ?? messages[props.locale].anyway) : props.submit}
         </Button>
+        {props.onCancel && (
+          <Button onClick={props.onCancel}>{messages[props.locale].cancel}</Button>
+        )}
         <span role="status" className={account.done}>
           {state.done && props.doneText}
         </span>

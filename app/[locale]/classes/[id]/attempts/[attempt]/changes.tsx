@@ -1,5 +1,6 @@
 import { structuredPatch } from "diff";
 import type { ReactNode } from "react";
+import { maxEditLength } from "@/lib/classes/reports/own-lines";
 import type { SourceFiles } from "@/lib/contract/report";
 import { highlightFile } from "@/lib/site/highlighting/highlight";
 import { maxLines } from "@/lib/site/highlighting/tokens";
@@ -8,14 +9,10 @@ import { CodeTokens } from "../../../_parts/code-tokens";
 import styles from "../../../_parts/code.module.css";
 import type { ClassPage } from "../../../_parts/open-page";
 
-/** A diff's time grows with the lines times the edits, and students choose its input. */
-const maxEditLength = 1000;
-
 interface Props<Content> {
   page: ClassPage;
   before: Content;
   after: Content;
-  open: boolean;
 }
 
 export function Changes({ before, after, ...props }: Props<SourceFiles>): ReactNode {
@@ -31,7 +28,6 @@ async function FileChanges({
   path,
   before,
   after,
-  open,
 }: Props<string> & { path: string }): Promise<ReactNode> {
   const [oldLines, newLines] = await Promise.all([
     highlightFile(path, before),
@@ -42,7 +38,7 @@ async function FileChanges({
     ? undefined
     : structuredPatch(path, path, before, after, "", "", { context: 3, maxEditLength });
   return (
-    <details className={progress.file} open={open}>
+    <details className={progress.file} open>
       <summary>
         <code translate="no">{path}</code>
       </summary>

@@ -131,15 +131,19 @@ export default async function AttemptPage(props: PageProps<"id" | "attempt">) {
           <Results page={page} lab={lab} detail={detail} review={review} />
         </Scrollable>
         <section>
-          <h2>{t.attempt.files}</h2>
+          <div className={layout.heading}>
+            <h2>{t.attempt.files}</h2>
+            <span className={layout.legend}>
+              {t.attempt.legend} {!page.me.class.archivedAt && t.attempt.form.hint}
+            </span>
+          </div>
           <Files page={page} lab={lab} detail={detail} review={review} />
-          <h2>{previousFiles ? t.attempt.changes : t.attempt.fromStarter}</h2>
-          <Changes
-            page={page}
-            before={previousFiles ?? lab?.starter ?? {}}
-            after={detail.files}
-            open={previousFiles !== undefined}
-          />
+          {previousFiles && (
+            <>
+              <h2>{t.attempt.changes}</h2>
+              <Changes page={page} before={previousFiles} after={detail.files} />
+            </>
+          )}
         </section>
       </div>
       {hasUnread(page, detail.comments) && (

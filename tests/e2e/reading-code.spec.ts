@@ -1,0 +1,81 @@
+import path from "node:path";
+import { expect } from "@playwright/test";
+import definition from "@/labs/workqueue/lab";
+import { en as insights } from "@/lib/i18n/messages/class-insights";
+import { en as t } from "@/lib/i18n/messages/classes";
+import { labSources } from "@/lib/lab-folder/sources";
+import { submit } from "./helpers/api";
+import { expectAccessibleInBothThemes } from "./helpers/axe";
+import { button, follow } from "./helpers/controls";
+import { test } from "./helpers/fixtures";
+
+const lab = labSources(path.join(import.meta.dirname, "..", "..", "labs", "workqueue"), definition);
+const source = lab.starter["queue.ts"]!.replace(
+  'throw new Error("not written yet: Queue.add");',
+  "this.#enqueue(item);",
+).replace('throw new Error("not written yet: Queue.len");', 'throw new Error("oops");');
+const failedLine = source.split("\n").findIndex((line) => line.includes("oops")) + 1;
+
+test("an instructor reads a student's own lines, and comments with the keyboard", async ({
+  page,
+  classroom,
+  request,
+}) => {
+  await classroom.act("assign", { item: "lab:workqueue" });
+  await classroom.enroll(request, "Ada");
+  await submit(request, { ...lab.starter, "queue.ts": source });
+
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await page.goto(`/en${classroom.path}/help`);
+  await expect(page.getByText(insights.help.unanswered)).toHaveCount(0);
+  await follow(page, insights.help.blocked(1));
+  await page
+    .getByRole("region", { name: /^Blocked now by/ })
+    .getByRole("link")
+    .click();
+
+  const ownLines = page.locator("[data-own] code");
+  await expect(ownLines).toHaveText(["this.#enqueue(item);", 'throw new Error("oops");']);
+  await expect(ownLines.first()).toBeInViewport();
+  await expect(page.getByText("import type { Clock, GetResult")).toBeHidden();
+  // Ada submitted without a draft, so the site has no record of her starter.
+  await expect(page.getByText(t.attempt.unknownStarter)).toBeVisible();
+  await follow(page, t.attempt.showLine("queue.ts", failedLine));
+  await expect(page.locator("#failed-line mark")).toBeInViewport();
+
+  const number = button(page, `Comment on line ${failedLine - 1}`);
+  const field = page.getByRole("textbox");
+  await expect(number).toBeEnabled();
+  await page
+    .getByText(/^Starter code, lines 1–/)
+    .first()
+    .press("Tab");
+  await page.keyboard.press("ArrowUp");
+  for (const [width, height] of [
+    [1366, 650],
+    [360, 640],
+  ] as const) {
+    await page.setViewportSize({ width, height });
+    await expect(number).toBeFocused();
+    await page.keyboard.press("Enter");
+    await expect(field).toBeFocused();
+    await expect(number).toBeInViewport({ ratio: 1 });
+    await expect(button(page, t.attempt.form.send)).toBeInViewport();
+    const [line, form] = [await number.boundingBox(), await field.boundingBox()];
+    expect(line!.y + line!.height).toBeLessThan(form!.y);
+    await page.keyboard.press("End");
+    await page.keyboard.type("Why?");
+    await page.keyboard.press("Escape");
+  }
+
+  await page.keyboard.press("Enter");
+  await expectAccessibleInBothThemes(page);
+  await button(page, t.attempt.form.send).press("Enter");
+  await expect(page.getByRole("note")).toContainText("Why?Why?");
+  await expect(number).toBeFocused();
+
+  await button(page, `Reply · Ada · queue.ts:${failedLine - 1}`).press("Enter");
+  await field.fill("Count the queue.");
+  await button(page, t.attempt.sendReply).press("Enter");
+  await expect(page.getByRole("note")).toHaveCount(2);
+});
