@@ -173,7 +173,9 @@ test("a class of thirty: the table, the CSV and the LMS agree", async ({
       await page.locator("details[open] .tok-keyword:visible").last().scrollIntoViewIfNeeded();
       await expect(page.getByRole("heading", { name: t.attempt.firstFailure })).toBeInViewport();
       await page.locator("[data-own]").getByRole("button").first().click();
-      await page.getByRole("textbox").fill("What if `<item>` is already queued?");
+      await page
+        .getByRole("textbox", { name: /^Comment on line/ })
+        .fill("What if `<item>` is already queued?");
       await press(page, t.attempt.form.send);
       await expect(page.getByRole("note")).toBeVisible();
       await page.getByRole("button", { name: messages.en.workspace.trace.show }).first().click();

@@ -44,7 +44,7 @@ test("an instructor reads a student's own lines, and comments with the keyboard"
   await expect(page.locator("#failed-line mark")).toBeInViewport();
 
   const number = button(page, `Comment on line ${failedLine - 1}`);
-  const field = page.getByRole("textbox");
+  const field = page.getByRole("textbox", { name: /^(Comment on line|Reply)/ });
   await expect(number).toBeEnabled();
   await page
     .getByText(/^Starter code, lines 1–/)

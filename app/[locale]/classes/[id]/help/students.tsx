@@ -110,10 +110,12 @@ export function BlockedStudents({ page, work }: { page: ClassPage; work: LabWork
   const { locale, base } = page;
   const { test } = page.query;
   if (!test) return null;
-  const blocked = work.students.flatMap(({ student, assignment, result: { blocker, attemptId } }) => {
-    if (blocker?.test !== test || !attemptId || student.leftAt) return [];
-    return { student, path: getAttemptPath(attemptId, assignment.id) };
-  });
+  const blocked = work.students.flatMap(
+    ({ student, assignment, result: { blocker, attemptId } }) => {
+      if (blocker?.test !== test || !attemptId || student.leftAt) return [];
+      return { student, path: getAttemptPath(attemptId, assignment.id) };
+    },
+  );
   if (blocked.length === 0) return null;
   return (
     <section aria-labelledby="blocked">
