@@ -1,11 +1,14 @@
 import { readFileSync } from "node:fs";
 import { expect, type Page } from "@playwright/test";
+import type { SourceFiles } from "@/lib/contract/report";
+import { filterFiles } from "@/lib/contract/starter-changes";
 import { messages } from "@/lib/i18n/messages";
 import type { MonacoApi } from "@/lib/ui/workspace/editor/themes";
 import { createAccount } from "./helpers/api";
 import { expectAccessible } from "./helpers/axe";
+import { confirmDialog } from "./helpers/controls";
 import { test } from "./helpers/fixtures";
-import { manifestOf, referenceOf } from "./helpers/lab";
+import { chooseTool, manifestOf, paste, referenceOf } from "./helpers/lab";
 import { preferPlainEditor } from "./helpers/plain-editor";
 
 type WithMonaco = typeof window & { monaco: MonacoApi };
@@ -49,6 +52,174 @@ function cursorAt(page: Page, text: string): Promise<void> {
     editor.focus();
   }, text);
 }
+
+/** Selects the first match of a pattern in the open file. */
+function select(page: Page, pattern: string): Promise<void> {
+  return page.evaluate((wanted) => {
+    const [editor] = (window as WithMonaco).monaco.editor.getEditors();
+    const [match] = editor?.getModel()?.findMatches(wanted, false, true, true, null, false) ?? [];
+    if (!editor || !match) throw new Error(`The open file has no ${wanted}.`);
+    editor.setSelection(match.range);
+    editor.revealRangeInCenter(match.range);
+    editor.focus();
+  }, pattern);
+}
+
+/** The texts of all files that the full editor has loaded, by path. */
+function readModels(page: Page): Promise<Record<string, string>> {
+  return page.evaluate(() => {
+    const models = (window as WithMonaco).monaco.editor.getModels();
+    return Object.fromEntries(models.map((model) => [model.uri.path.slice(1), model.getValue()]));
+  });
+}
+
+test("a stage is typed key by key, with and without semicolons, on a computer that is never idle", async ({
+  page,
+}) => {
+  await page.addInitScript(() => void (window.requestIdleCallback = () => 0));
+  await page.goto("/en/labs/workqueue");
+  await expect.poll(() => page.locator(".monaco-editor .view-line").count()).toBeGreaterThan(0);
+  await expect.poll(() => lineAtCursor(page)).toContain("not written yet: Queue.add");
+  const { keyboard } = page;
+  const suggestions = page.locator(".suggest-widget.visible");
+  const readQueue = async () => (await readModels(page))["queue.ts"];
+  /** Types a text, and presses Enter while the suggestion is selected. */
+  async function enterAt(suggestion: string, text: string): Promise<void> {
+    await keyboard.type(text.slice(0, -1));
+    // A request for an earlier word may still be open, so the last letter starts a new one.
+    await keyboard.press("Escape");
+    await keyboard.type(text.slice(-1));
+    await expect(suggestions.locator(".focused .label-name")).toHaveText(suggestion);
+    await keyboard.press("Enter");
+  }
+
+  await test.step("Enter completes a part of a word, and starts a line after a whole one", async () => {
+    await select(page, "throw new Error.*");
+    await enterAt("return", "if (this.dirty.has(item)) return");
+    await enterAt("dirty", "this.dir");
+    await keyboard.type(".add(item);\nif (!this.processing.has(item)) {\n");
+    await enterAt("#enqueue", "this.#enq");
+    await keyboard.type("(item)");
+    expect(await readQueue()).toContain(`
+    if (this.dirty.has(item)) return
+    this.dirty.add(item);
+    if (!this.processing.has(item)) {
+      this.#enqueue(item)
+    }
+  }
+`);
+  });
+
+  await test.step("a new name gets no suggestion", async () => {
+    await select(page, "throw new Error.*");
+    await keyboard.type("// Count the items.\nlet wait");
+    await keyboard.press("Control+Space");
+    await expect(suggestions).toContainText("No suggestions.");
+    await keyboard.press("Escape");
+    await keyboard.type("\nwait = this.queue.length; return wait");
+  });
+
+  await test.step("the stage passes", async () => {
+    await select(page, "throw new Error.*");
+    await keyboard.type("const item = this.queue.shift()\nthis.processing.add(item)\n");
+    await keyboard.type("this.dirty.delete(item)\nreturn {\nitem,\n");
+    await enterAt("false", "shutdown: false");
+    await select(page, "throw new Error.*");
+    await keyboard.type(
+      "this.processing.delete(item);\nif (this.dirty.has(item)) this.#enqueue(item);",
+    );
+    await keyboard.press("ControlOrMeta+s");
+    await keyboard.press("ControlOrMeta+Enter");
+    await expect(ticked(page)).toHaveCount(1);
+  });
+});
+
+test("one undo reverses one action in all files, and one redo repeats it", async ({ page }) => {
+  await page.goto("/en/labs/workqueue");
+  await expect(page.locator(".monaco-editor .view-line").first()).toBeVisible();
+  const { keyboard } = page;
+  const { starter } = manifestOf("workqueue");
+  const readFiles = async () => filterFiles(await readModels(page), (path) => path in starter);
+  const openFile = (name: string) => page.getByRole("tab", { name }).click();
+  /** Returns the files as the action left them. It ends with the action undone. */
+  async function expectOneStep(act: () => Promise<void>): Promise<SourceFiles> {
+    const before = await readFiles();
+    await act();
+    await expect.poll(readFiles).not.toEqual(before);
+    await expect(page.getByRole("dialog")).toHaveCount(0);
+    const after = await readFiles();
+    for (const [keys, files] of [
+      ["z", before],
+      ["Shift+z", after],
+      ["z", before],
+    ] as const) {
+      await keyboard.press(`ControlOrMeta+${keys}`);
+      expect(await readFiles()).toEqual(files);
+    }
+    return after;
+  }
+  async function rename(name: string, newName: string): Promise<void> {
+    await cursorAt(page, name);
+    await keyboard.press("F2");
+    await page.locator(".rename-box input:focus").fill(newName);
+    await keyboard.press("Enter");
+  }
+
+  const opened = await readFiles();
+  await paste(page, `${starter["queue.ts"]}const  spaced = 1;\n`);
+  await openFile("delaying.ts");
+  await paste(page, `${starter["delaying.ts"]}new  Queue(null!).shutdown();\n`);
+
+  await test.step("formatting, while its button has the focus", async () => {
+    const after = await expectOneStep(() =>
+      page.getByRole("button", { name: words.tools.format }).click(),
+    );
+    expect(after["queue.ts"]).toContain("const spaced");
+  });
+
+  await test.step("a quick fix, which is offered only if it belongs in the open file", async () => {
+    await expect(page.locator("#workspace-problem-list")).toContainText("Did you mean 'shutDown'");
+    const fixes = page.locator(".action-widget").first();
+    const after = await expectOneStep(async () => {
+      await cursorAt(page, "shutdown();");
+      // Monaco drops the request if a check of the previous step's text ends meanwhile.
+      await expect(async () => {
+        await keyboard.press("ControlOrMeta+.");
+        await expect(fixes.locator(".focused")).toContainText("spelling", { timeout: 5_000 });
+      }).toPass();
+      expect(await fixes.innerText()).not.toContain("Declare method");
+      await keyboard.press("Enter");
+    });
+    expect(after["delaying.ts"]).toContain("(null!).shutDown();");
+  });
+
+  await test.step("a rename across files", async () => {
+    const after = await expectOneStep(() => rename("DelayingQueue<T> extends", "Later"));
+    expect(after["rate_limiting.ts"]).toContain("import { Later }");
+  });
+
+  await test.step("a rename that reaches the API's declarations", async () => {
+    await expectOneStep(() => rename("addAfter(item", "addLater"));
+    expect(Object.values(await readModels(page)).join()).not.toContain("addLater");
+  });
+
+  await test.step("a reset of a file that is not open", async () => {
+    await openFile("rate_limiting.ts");
+    await chooseTool(page, words.tools.reset);
+    await expectOneStep(() => confirmDialog(page, "Reset 1 file"));
+    await expect(page.getByRole("button", { name: words.reset.undo })).toBeHidden();
+  });
+
+  await test.step("earlier edits can still be undone, and nothing before them", async () => {
+    for (const name of ["delaying.ts", "queue.ts"]) {
+      await openFile(name);
+      await keyboard.press("ControlOrMeta+z");
+      expect((await readFiles())[name]).toBe(opened[name]);
+      await keyboard.press("ControlOrMeta+z");
+    }
+    expect(await readFiles()).toEqual(opened);
+  });
+});
 
 test("a student finds their way around the largest lab on a laptop and a phone", async ({
   page,

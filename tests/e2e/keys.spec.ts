@@ -76,6 +76,26 @@ test("what the page writes into the text area can be undone, key by key, and the
   await expect(page.getByRole("textbox", { name: other })).toHaveValue(/\/\/ $/);
 });
 
+test("the text area keeps a line's indentation, and its undo outlasts a change of layout", async ({
+  page,
+}) => {
+  await openPlain(page);
+  const starter = await editor(page).inputValue();
+  const line = '    throw new Error("not written yet: Queue.len");';
+  await cursorAfter(page, line);
+  await page.keyboard.type("x");
+  await page.keyboard.press("ControlOrMeta+z");
+  await page.keyboard.type("\nnext");
+  await expect(editor(page)).toHaveValue(starter.replace(line, `${line}\n    next`));
+
+  await page.setViewportSize({ width: 390, height: 800 });
+  await page.getByRole("tab", { name: words.guide.hints, exact: true }).click();
+  await page.keyboard.press("ControlOrMeta+z");
+  await expect(editor(page)).toBeFocused();
+  await page.keyboard.press("ControlOrMeta+z");
+  await expect(editor(page)).toHaveValue(starter);
+});
+
 test("the full editor keeps its cursor and its undo when the code is formatted", async ({
   page,
 }) => {

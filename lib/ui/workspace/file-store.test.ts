@@ -33,6 +33,19 @@ describe("a draft of an earlier version of the lab", () => {
     expect(store.changes()).toEqual({ ...changes, earlier: {} });
   });
 
+  it("reports the new starter again when taking it is undone, by the button or in the editor", () => {
+    for (const undo of [
+      (store: FileStore) => store.undo(),
+      (store: FileStore) => store.edit("edited", "1"),
+    ]) {
+      const store = opened(draft);
+      store.replace({}, "reset");
+      undo(store);
+      expect(store.changes()).toEqual(changes);
+      expect(store.replaced()).toBeUndefined();
+    }
+  });
+
   it("keeps a removed file even if its starter was never recorded", () => {
     const store = opened({ files: { renamed: "2", given: "old" } });
     expect(opened(store.draft()).changes().removed).toEqual({ renamed: "2" });
@@ -85,6 +98,15 @@ describe("the files of a workspace", () => {
     store.undo();
     expect(store.get()["queue.ts"]).toBe("an hour of work");
     expect(store.replaced()).toBeUndefined();
+  });
+
+  it("keep later work in other files when a reset is undone", () => {
+    const store = createFileStore({ a: "start", b: "start" }, new Set());
+    store.edit("a", "mine");
+    store.replace({}, "reset");
+    store.edit("b", "later work");
+    store.undo();
+    expect(store.get()).toEqual({ a: "mine", b: "later work" });
   });
 
   it("offer nothing to undo where a replacement changed nothing", () => {

@@ -14,7 +14,10 @@ export type ReplaceReason = "reset" | "format" | "restore" | "elsewhere";
 /** The last replacement of whole files, which can be undone. */
 export interface Replaced {
   readonly why: ReplaceReason;
+  /** The previous texts of the files that it changed. */
   readonly before: SourceFiles;
+  /** The earlier starters of those files, if the lab has changed since the student began them. */
+  readonly earlier: SourceFiles;
 }
 
 export interface FileStore {
@@ -35,7 +38,7 @@ export interface FileStore {
   edit(path: string, text: string): void;
   /** Several files at once. What they replace can be brought back with {@link undo} until the next replacement. */
   replace(files: SourceFiles, why: ReplaceReason): void;
-  /** Brings back what the last replacement took away. */
+  /** Brings back what the last replacement took away. Files that it did not change stay as they are. */
   undo(): void;
   replaced(): Replaced | undefined;
   /** Accepts the last replacement, so that its undo is no longer offered. */
@@ -89,6 +92,11 @@ export function createFileStore(
     if (!sameFiles(earlier, changes.earlier)) changes = { ...changes, earlier };
     listeners.notify();
   }
+  function undoReplacement(current: SourceFiles): void {
+    if (!replaced) return;
+    changes = { ...changes, earlier: { ...changes.earlier, ...replaced.earlier } };
+    set({ ...current, ...replaced.before }, undefined);
+  }
 
   return {
     get: () => files,
@@ -121,15 +129,19 @@ export function createFileStore(
       [...new Set(versions.flatMap(Object.keys))].filter((path) => !readonly.has(path)),
     edit(path, text) {
       if (files[path] === undefined || readonly.has(path)) return;
-      set({ ...files, [path]: toUnixLines(text) }, replaced);
+      const next = { ...files, [path]: toUnixLines(text) };
+      // The editor's own undo may have brought back all that the last replacement took away.
+      if (replaced && sameFiles(next, { ...next, ...replaced.before })) undoReplacement(next);
+      else set(next, replaced);
     },
     replace(next, why) {
       const fitted = fit(next);
-      if (!sameFiles(files, fitted)) set(fitted, { why, before: files });
+      if (sameFiles(files, fitted)) return;
+      const before = filterFiles(files, (path) => files[path] !== fitted[path]);
+      const earlier = filterFiles(changes.earlier, (path) => path in before);
+      set(fitted, { why, before, earlier });
     },
-    undo() {
-      if (replaced) set(replaced.before, undefined);
-    },
+    undo: () => undoReplacement(files),
     replaced: () => replaced,
     settle: () => set(files, undefined),
     subscribe: listeners.subscribe,

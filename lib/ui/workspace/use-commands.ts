@@ -1,6 +1,8 @@
 "use client";
 import { useEffect } from "react";
+import { flushSync } from "react-dom";
 import { type PaneName, paneNames, type WorkspaceValue } from "./context";
+import type { Direction } from "./editor/types";
 import { type Command, commandOf, isTypingTarget, useIsMac } from "./use-keyboard";
 import { presentPanes } from "./use-panes";
 
@@ -23,6 +25,7 @@ export function useCommands(workspace: WorkspaceValue): void {
       else if (command === "stop") workspace.run.stop();
       else if (command === "values") workspace.values.showAtCursor();
       else if (command === "format") workspace.format();
+      else if (command === "undo" || command === "redo") undoOrRedo(command, workspace);
       else if (command === "toggle-tab") workspace.toggleTab();
       else if (command === "open-file") openFileList(workspace);
       else if (command === "back") workspace.back?.();
@@ -46,6 +49,12 @@ function applies(command: Command, { dialog }: WorkspaceValue): boolean {
   // The editor cannot be collapsed, and on a Mac these keys type a letter there, such as Ç.
   if (command === "collapse-pane") return focusedPane() !== "editor";
   return true;
+}
+
+function undoOrRedo(direction: Direction, { showPane, editorRef }: WorkspaceValue): void {
+  // On a narrow screen, the editor must be in front before it can take the focus.
+  flushSync(() => showPane("editor"));
+  editorRef.current?.undoOrRedo(direction);
 }
 
 function openFileList({ showPane, showDialog }: WorkspaceValue): void {

@@ -1,22 +1,24 @@
 "use client";
 import { useTranslations } from "next-intl";
 import { useCallback, useEffect, useState } from "react";
-import { sameFiles, type Position, type SourceFiles } from "@/lib/contract/report";
+import { sameFiles, type SourceFiles } from "@/lib/contract/report";
 import type { Drafts } from "@/lib/contract/work";
 import { type FileStore } from "./file-store";
 import { formatFiles } from "./format";
 import { editorPreferences } from "./preferences";
+import type { Navigation } from "./use-navigation";
 
 interface Input {
   readonly files: FileStore;
   readonly drafts: Drafts;
   readonly readonlyPaths: ReadonlySet<string>;
   readonly announce: (message: string) => void;
-  readonly goTo: (at: Position) => void;
+  readonly navigation: Pick<Navigation, "activePath" | "openFile" | "goTo">;
 }
 
 /** The commands for the code as a whole: save, format, replace, and switching what Tab does. */
-export function useEditCommands({ files, drafts, readonlyPaths, announce, goTo }: Input) {
+export function useEditCommands({ files, drafts, readonlyPaths, announce, navigation }: Input) {
+  const { activePath, openFile, goTo } = navigation;
   const t = useTranslations("workspace");
 
   const format = useCallback(() => {
@@ -39,10 +41,14 @@ export function useEditCommands({ files, drafts, readonlyPaths, announce, goTo }
 
   const replaceFiles = useCallback(
     (next: SourceFiles, why: "reset" | "restore") => {
-      files.replace({ ...files.get(), ...next }, why);
+      const before = files.get();
+      files.replace({ ...before, ...next }, why);
+      // A changed file comes to the front, so that the student sees the change and can undo it.
+      const changed = Object.keys(before).filter((path) => before[path] !== files.get()[path]);
+      if (changed[0] && !changed.includes(activePath)) openFile(changed[0]);
       announce(t(why === "reset" ? "reset.done" : "history.restored"));
     },
-    [files, announce, t],
+    [files, activePath, openFile, announce, t],
   );
 
   const [saveNote, setSaveNote] = useState<string>();

@@ -25,6 +25,12 @@ describe("keys", () => {
     expect(commandOf(press("Enter"), true, false)).toBeUndefined();
   });
 
+  it("undo the code's last change, unless a field has the focus", () => {
+    expect(commandOf(press("z", { ctrlKey: true }), false, false)).toBe("undo");
+    expect(commandOf(press("z", { metaKey: true, shiftKey: true }), false, true)).toBe("redo");
+    expect(commandOf(press("z", { ctrlKey: true }), true, false)).toBeUndefined();
+  });
+
   it("switch what Tab does with Ctrl+M, on a Mac with Ctrl+Shift+M", () => {
     expect(commandOf(press("m", { ctrlKey: true }, "KeyM"), true, false)).toBe("toggle-tab");
     expect(commandOf(press("M", { ctrlKey: true, shiftKey: true }, "KeyM"), true, true)).toBe(

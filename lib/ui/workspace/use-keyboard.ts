@@ -1,5 +1,6 @@
 "use client";
 import { useSyncExternalStore } from "react";
+import { historyKey } from "./editor/text-history";
 import { useMediaQuery } from "./use-media-query";
 import { isComposing } from "@/lib/ui/primitives/composing";
 import { shortcutKey } from "@/lib/ui/primitives/shortcut-key";
@@ -63,6 +64,8 @@ export type Command =
   | "stop"
   | "values"
   | "format"
+  | "undo"
+  | "redo"
   | "toggle-tab"
   | "next-pane"
   | "previous-pane"
@@ -108,7 +111,8 @@ export function commandOf(event: Press, typing: boolean, mac: boolean): Command 
   if (key === "m" && event.ctrlKey && event.shiftKey === mac && !event.altKey && !event.metaKey)
     return "toggle-tab";
   if (key === "?" && !typing && !mod && !event.altKey) return "help";
-  return undefined;
+  // A field has its own undo. After a button such as Format, these keys are meant for the code.
+  return typing ? undefined : historyKey(event, mac);
 }
 
 export function isTypingTarget(target: EventTarget | null): boolean {

@@ -81,7 +81,8 @@ export function useWorkspaceValue(
   const t = useTranslations("workspace");
   const readonlyPaths = useMemo(
     () => new Set(lab.files.flatMap((file) => (file.readonly ? [file.path] : []))),
-    [lab],
+    // A new set would restart the editor, so a change of the lab's goal must not make one.
+    [lab.files],
   );
   const [files] = useState(() => createFileStore(lab.starter, readonlyPaths, lab.given, lab));
   const [guideTab, showGuide] = useState<GuideTab>("task");
@@ -139,7 +140,7 @@ export function useWorkspaceValue(
   useRunNews({ lab, run: run.state, submission: submission.state, stages, announce });
 
   const navigation = useNavigation(lab, showPane, monaco.phase === "ready");
-  const { goTo, openFile } = navigation;
+  const { openFile } = navigation;
   const values = useValues(services.debugging.inspect, dock, panes, navigation);
   useOpeningPlace(
     lab,
@@ -211,7 +212,13 @@ export function useWorkspaceValue(
     else submit();
   }, [drafts.loaded, start, submit]);
 
-  const edit = useEditCommands({ files, drafts: services.drafts, readonlyPaths, announce, goTo });
+  const edit = useEditCommands({
+    files,
+    drafts: services.drafts,
+    readonlyPaths,
+    announce,
+    navigation,
+  });
   return {
     ...input,
     ...edit,

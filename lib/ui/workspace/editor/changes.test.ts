@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { type Change, changesBetween, movedBy } from "./changes";
+import { type Change, changesBetween, mergeChanges, movedBy } from "./changes";
 
 function apply(text: string, changes: readonly Change[]): string {
   return changes.reduceRight(
@@ -44,6 +44,15 @@ describe("changes between two texts", () => {
     expect(movedBy(changes, before.indexOf("ree"))).toBe(after.indexOf("ree"));
     // In a line that is gone: where it was.
     expect(movedBy(changes, before.indexOf("wo"))).toBe(after.indexOf("three"));
+  });
+
+  it("merge with no change at all, and with others that they do not touch", () => {
+    fc.assert(
+      fc.property(texts, texts, (base, text) => mergeChanges(base, base, text) === text),
+      { seed: 5, numRuns: 500 },
+    );
+    expect(mergeChanges("a\nb\n", "new\na\nb\n", "a\nc\n")).toBe("new\na\nc\n");
+    expect(mergeChanges("a\nb\n", "a\nx\n", "a\nc\n")).toBeUndefined();
   });
 
   it("are one where the texts have little in common", () => {

@@ -44,6 +44,18 @@ export function movedBy(changes: readonly Change[], offset: number): number {
   return moved;
 }
 
+/** Combines the changes that two texts have made to `base`. Returns undefined if any of them touch. */
+export function mergeChanges(base: string, one: string, other: string): string | undefined {
+  const changes = [...changesBetween(base, one), ...changesBetween(base, other)];
+  changes.sort((a, b) => a.from - b.from);
+  const touch = changes.some(({ from }, index) => from <= (changes[index - 1]?.to ?? -1));
+  if (touch) return undefined;
+  return changes.reduceRight(
+    (merged, { from, to, text }) => merged.slice(0, from) + text + merged.slice(to),
+    base,
+  );
+}
+
 /** Splits a text into lines that keep their line endings. */
 function splitLines(text: string): string[] {
   return text.match(/[^\n]*\n|[^\n]+$/g) ?? [];

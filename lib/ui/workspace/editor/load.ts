@@ -1,7 +1,14 @@
 import { loader } from "@monaco-editor/react";
+import type * as monaco from "monaco-editor";
 import type { EditorSetup } from "../types";
 import type { MonacoApi } from "./themes";
 import { timerTypes } from "@/lib/contract/language/timers";
+
+/**
+ * A number with a fraction, or a name. Monaco's own pattern leaves out the `#` of a private member,
+ * so accepting a suggestion would write a second one.
+ */
+const wordPattern = /-?\d*\.\d\w*|#?[\p{ID_Continue}$]+|#/gu;
 
 let loading: Promise<MonacoApi> | undefined;
 
@@ -41,11 +48,24 @@ async function load(setup: EditorSetup, locale: string): Promise<MonacoApi> {
     api.typescript.getTypeScriptWorker(),
     api.editor.colorize("", "typescript", {}),
   ]);
+  api.languages.setLanguageConfiguration("typescript", { wordPattern });
+  api.editor.onDidCreateEditor((editor) => editor.onKeyDown(() => tokenizeToCursor(api, editor)));
   // The React components would otherwise load Monaco themselves, and never retry.
   loader.config({ monaco: api });
   // The editor measures its letters when it is made; a font that arrives later must be measured again.
   void document.fonts?.load('14px "IBM Plex Mono"').then(() => api.editor.remeasureFonts());
   return api;
+}
+
+/**
+ * Monaco closes brackets and indents only in lines that it has tokenized. It does that when the
+ * browser is idle, which can take minutes on a busy computer. Coloring a line does it at once.
+ */
+function tokenizeToCursor(api: MonacoApi, editor: monaco.editor.ICodeEditor): void {
+  const model = editor.getModel();
+  const cursor = editor.getPosition();
+  const isReadonly = editor.getOption(api.editor.EditorOption.readOnly);
+  if (model && cursor && !isReadonly) api.editor.colorizeModelLine(model, cursor.lineNumber);
 }
 
 /** The global `require` that Monaco's loader.js defines. */
@@ -106,6 +126,8 @@ function configureTypeScript(api: MonacoApi, setup: EditorSetup, libraries: Libr
     noSyntaxValidation: true,
     noSuggestionDiagnostics: true,
   });
+  // quick-fixes.ts offers the fixes instead.
+  defaults.setModeConfiguration({ ...defaults.modeConfiguration, codeActions: false });
   defaults.setExtraLibs(libraries);
 }
 

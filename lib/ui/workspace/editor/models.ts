@@ -1,6 +1,7 @@
 import type * as monaco from "monaco-editor";
 import type { FileStore } from "../file-store";
 import { changesBetween } from "./changes";
+import { LinkedUndo } from "./linked-undo";
 import { positionOf } from "./plain-text";
 import type { MonacoApi } from "./themes";
 
@@ -19,6 +20,15 @@ export function loadLibrary(api: MonacoApi, path: string): void {
   const library = api.typescript.typescriptDefaults.getExtraLibs()[uri.toString()];
   if (library && !api.editor.getModel(uri))
     api.editor.createModel(library.content, "typescript", uri);
+}
+
+/** If a model holds a library's declarations, reverts every change to it. */
+function protectLibrary(api: MonacoApi, model: monaco.editor.ITextModel): void {
+  const library = api.typescript.typescriptDefaults.getExtraLibs()[model.uri.toString()];
+  if (!library) return;
+  model.onDidChangeContent(({ isFlush }) => {
+    if (!isFlush) queueMicrotask(() => model.setValue(library.content));
+  });
 }
 
 /**
@@ -65,13 +75,21 @@ export function bindModels(
   }
   syncModels();
   const unsubscribe = files.subscribe(syncModels);
+  const linkedUndo = new LinkedUndo(files, (path, direction) => {
+    void api.editor.getModel(uriOf(api, path))?.[direction]();
+  });
   const listeners = models.map(({ path, model }) =>
-    model.onDidChangeContent(() => {
+    model.onDidChangeContent(({ isUndoing, isRedoing }) => {
+      const text = model.getValue(api.editor.EndOfLinePreference.LF);
       // Renaming a symbol edits every file that uses it. A given file is changed back.
       if (readonly.has(path)) queueMicrotask(syncModels);
-      else files.edit(path, model.getValue(api.editor.EndOfLinePreference.LF));
+      else if (isUndoing) linkedUndo.applyStep(path, text, "undo");
+      else if (isRedoing) linkedUndo.applyStep(path, text, "redo");
+      else files.edit(path, text);
     }),
   );
+  // Renaming also edits a library's declarations, which no undo in the student's files would reach.
+  listeners.push(api.editor.onDidCreateModel((model) => protectLibrary(api, model)));
   // A peek view is an editor of its own, and shows other files than the editor that opened it.
   listeners.push(
     api.editor.onDidCreateEditor((editor) =>
@@ -84,6 +102,7 @@ export function bindModels(
   );
   return () => {
     unsubscribe();
+    linkedUndo.dispose();
     for (const listener of listeners) listener.dispose();
     for (const { model } of models) model.dispose();
   };

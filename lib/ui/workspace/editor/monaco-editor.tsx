@@ -41,6 +41,10 @@ export function MonacoEditor({ api, path, label, readonly, ref, previewRef, onSh
     ref,
     () => ({
       focus: () => editor?.focus(),
+      undoOrRedo(direction) {
+        editor?.focus();
+        editor?.trigger("keyboard", direction, {});
+      },
       cursor() {
         const at = editor?.getPosition();
         return at ? { line: at.lineNumber, column: at.column } : undefined;
@@ -164,6 +168,14 @@ export function editorOptions(settings: {
     // Monaco would otherwise flag Chinese punctuation as look-alike characters.
     unicodeHighlight: { ambiguousCharacters: false },
     quickSuggestionsDelay: 80,
+    // Enter starts a new line, unless the suggestion would change the text.
+    acceptSuggestionOnEnter: "smart",
+    // Where TypeScript suggests nothing, as for a new name, Monaco would offer any word of any file.
+    wordBasedSuggestions: "off",
+    // With swapped letters allowed, a new field `count` would match `constructor`.
+    suggest: { filterGraceful: false },
+    // The arrow keys would otherwise circle through a function's overloads, and never leave the line.
+    parameterHints: { cycle: false },
     // "Paste as" puts text in a while later: a run that was started at once would miss it, and whoever goes on typing would lose it.
     pasteAs: { enabled: false },
   };

@@ -5,9 +5,19 @@ import { shortcutKey } from "@/lib/ui/primitives/shortcut-key";
 import { useFiles } from "../context";
 import type { FileStore } from "../file-store";
 import { isCommentKey, useIsMac } from "../use-keyboard";
-import { type Edited, indent, offsetOf, positionOf, shift, toggleComment } from "./plain-text";
-import { historyKey, stepKind, TextHistory } from "./text-history";
-import type { EditorHandle } from "./types";
+import { changesBetween } from "./changes";
+import { openHistories, type PlainHistories } from "./plain-histories";
+import {
+  continueIndent,
+  type Edited,
+  indent,
+  offsetOf,
+  positionOf,
+  shift,
+  toggleComment,
+} from "./plain-text";
+import { historyInput, historyKey, stepKind } from "./text-history";
+import type { Direction, EditorHandle } from "./types";
 import { writeText } from "./write-text";
 
 interface PlainFileProps extends Pick<
@@ -46,20 +56,25 @@ export function PlainFile({
   const text = files.shown(path);
   const area = useRef<HTMLTextAreaElement>(null);
   const composing = useRef(false);
-  const history = useRef(new TextHistory(""));
+  const histories = useRef<PlainHistories>(undefined);
+  // A file is read-only until the stored code has arrived, so undo does not reach back before that.
+  useEffect(() => {
+    histories.current = readonly ? undefined : openHistories(files);
+  }, [files, readonly]);
+  const closeStep = (): void => histories.current?.get(path)?.close();
 
   const onHistory = useEffectEvent(undoOrRedo);
   useLayoutEffect(() => {
     const field = area.current;
     if (!field) return;
     field.value = files.shown(path);
-    history.current = new TextHistory(field.value);
     const onBeforeInput = (event: InputEvent) => {
-      if (event.inputType !== "historyUndo" && event.inputType !== "historyRedo") return;
+      const direction = historyInput(event);
+      if (!direction) return;
       event.preventDefault();
-      onHistory(event.inputType);
+      onHistory(direction);
     };
-    // React does not expose this event. The browser's Undo menu item and shaking a phone send it.
+    // React does not expose this event.
     field.addEventListener("beforeinput", onBeforeInput);
     return () => field.removeEventListener("beforeinput", onBeforeInput);
   }, [files, path]);
@@ -70,49 +85,50 @@ export function PlainFile({
     if (!field || covered) return;
     const write = () => {
       if (field.value === text || field.clientHeight === 0 || composing.current) return;
-      // Undo does not reach back before the stored draft, which comes a moment after the page.
-      const isDraft = history.current.untouched && !files.replaced();
-      const written = writeText(field, text);
-      if (isDraft) history.current = new TextHistory(text);
-      else history.current.record(written);
+      writeText(field, text);
     };
     write();
     const sizeObserver = new ResizeObserver(write);
     sizeObserver.observe(field);
     return () => sizeObserver.disconnect();
-  }, [text, covered, files]);
+  }, [text, covered]);
 
-  /** Applies an edit to the text area and the store, as if the student had typed it. */
-  function edit(edited: Edited): void {
-    if (!area.current) return;
-    writeText(area.current, edited.text, edited);
+  function storeEdit(edited: Edited, kind?: string): void {
+    histories.current?.get(path)?.record(edited, kind);
     files.edit(path, edited.text);
   }
-  function undoOrRedo(direction: "historyUndo" | "historyRedo"): void {
-    const step = direction === "historyUndo" ? history.current.undo() : history.current.redo();
-    if (step) edit(step);
+  function undoOrRedo(direction: Direction): void {
+    const field = area.current;
+    if (!field) return;
+    histories.current?.takeStep(path, direction);
+    const restored = files.shown(path);
+    // The cursor goes to the change. If there are several, as after formatting, it stays at its word.
+    const [change, another] = changesBetween(field.value, restored);
+    if (!change) return;
+    const end = change.from + change.text.length;
+    writeText(field, restored, another ? undefined : { start: end, end });
   }
 
-  useImperativeHandle(
-    ref,
-    () => ({
-      focus: () => area.current?.focus(),
-      cursor: () =>
-        area.current ? positionOf(area.current.value, area.current.selectionStart) : undefined,
-      reveal(line, column, focus = true) {
-        const field = area.current;
-        // The opening position arrives late, and must not replace a selection made in the meantime.
-        if (!field || (!focus && field.selectionStart !== field.selectionEnd)) return;
-        const at = offsetOf(field.value, line, column);
-        if (focus) field.focus();
-        field.setSelectionRange(at, at);
-        const lineHeight = Number.parseFloat(getComputedStyle(field).lineHeight);
-        const top = findLineTop?.(line) ?? (line - 1) * lineHeight;
-        field.scrollTop = Math.max(0, top - field.clientHeight / 2);
-      },
-    }),
-    [findLineTop],
-  );
+  useImperativeHandle(ref, () => ({
+    focus: () => area.current?.focus(),
+    undoOrRedo(direction) {
+      area.current?.focus();
+      undoOrRedo(direction);
+    },
+    cursor: () =>
+      area.current ? positionOf(area.current.value, area.current.selectionStart) : undefined,
+    reveal(line, column, focus = true) {
+      const field = area.current;
+      // The opening position arrives late, and must not replace a selection made in the meantime.
+      if (!field || (!focus && field.selectionStart !== field.selectionEnd)) return;
+      const at = offsetOf(field.value, line, column);
+      if (focus) field.focus();
+      field.setSelectionRange(at, at);
+      const lineHeight = Number.parseFloat(getComputedStyle(field).lineHeight);
+      const top = findLineTop?.(line) ?? (line - 1) * lineHeight;
+      field.scrollTop = Math.max(0, top - field.clientHeight / 2);
+    },
+  }));
 
   function onKeyDown(event: React.KeyboardEvent<HTMLTextAreaElement>): void {
     if (readonly || isComposing(event)) return;
@@ -123,7 +139,8 @@ export function PlainFile({
       undoOrRedo(historyCommand);
       return;
     }
-    if (/^(Arrow|Home|End|Page)/.test(event.key)) history.current.close();
+    const hasSelection = field.selectionStart !== field.selectionEnd;
+    if (hasSelection || /^(Arrow|Home|End|Page)/.test(event.key)) closeStep();
     const edited = keyEdit(event, mac, tabLeaves, [
       field.value,
       field.selectionStart,
@@ -131,8 +148,16 @@ export function PlainFile({
     ]);
     if (!edited) return;
     event.preventDefault();
-    history.current.record(edited);
-    edit(edited);
+    writeText(field, edited.text, edited);
+    storeEdit(edited);
+  }
+
+  function onChange({ target: field, nativeEvent }: React.ChangeEvent<HTMLTextAreaElement>): void {
+    const typed = { text: field.value, start: field.selectionStart, end: field.selectionEnd };
+    const isNewLine = (nativeEvent as InputEvent).inputType === "insertLineBreak";
+    const edited = isNewLine ? continueIndent(typed.text, typed.start) : typed;
+    if (edited.text !== typed.text) writeText(field, edited.text, edited);
+    storeEdit(edited, stepKind(nativeEvent));
   }
 
   return (
@@ -145,22 +170,15 @@ export function PlainFile({
       autoCapitalize="off"
       autoCorrect="off"
       autoComplete="off"
-      onChange={(event) => {
-        const { value, selectionStart, selectionEnd } = event.target;
-        history.current.record(
-          { text: value, start: selectionStart, end: selectionEnd },
-          stepKind(event.nativeEvent),
-        );
-        files.edit(path, value);
-      }}
-      onMouseDown={() => history.current.close()}
+      onChange={onChange}
+      onMouseDown={closeStep}
       onSelect={({ currentTarget: field }) =>
         onCursor?.(positionOf(field.value, field.selectionStart).line)
       }
       onKeyDown={onKeyDown}
       onCompositionStart={() => {
         composing.current = true;
-        history.current.close();
+        closeStep();
       }}
       onCompositionEnd={() => void (composing.current = false)}
     />

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { indent, offsetOf, positionOf, shift, toggleComment } from "./plain-text";
+import { continueIndent, indent, offsetOf, positionOf, shift, toggleComment } from "./plain-text";
 
 describe("places in a plain text", () => {
   it("are the same both ways", () => {
@@ -30,6 +30,10 @@ describe("keys that other editors have, in a plain text", () => {
   it("shift the cursor's line without a selection, and leave out a line of which nothing is selected", () => {
     expect(shift("ab\ncd", 1, 1, false)).toEqual({ text: "  ab\ncd", start: 3, end: 3 });
     expect(shift("ab\ncd", 0, 3, false)).toEqual({ text: "  ab\ncd", start: 2, end: 5 });
+  });
+  it("indent a new line like the one above", () => {
+    expect(continueIndent("a\n  b\nc", 6)).toEqual({ text: "a\n  b\n  c", start: 8, end: 8 });
+    expect(continueIndent("  a\nb\n", 6).text).toBe("  a\nb\n");
   });
   it("make lines comments at their common margin, and code again", () => {
     const code = "  if (a) {\n\n    b();\n  }";

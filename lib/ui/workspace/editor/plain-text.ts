@@ -32,6 +32,14 @@ export function indent(text: string, start: number, end: number, back: boolean):
   return shift(text, start, end, back);
 }
 
+/** Indents a line that Enter has just begun at `cursor` as deep as the line above it. */
+export function continueIndent(text: string, cursor: number): Edited {
+  const lineAbove = text.slice(0, cursor).split("\n").at(-2) ?? "";
+  const margin = /^[ \t]*/.exec(lineAbove)?.[0] ?? "";
+  const end = cursor + margin.length;
+  return { text: text.slice(0, cursor) + margin + text.slice(cursor), start: end, end };
+}
+
 /** Shifts each selected line, or the cursor's, right (left with `back`). */
 export function shift(text: string, start: number, end: number, back: boolean): Edited {
   return changeLines(text, start, end, (lines) =>

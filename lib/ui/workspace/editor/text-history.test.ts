@@ -44,7 +44,6 @@ it("begins a new step where the cursor was moved, and forgets what was taken bac
   type(history, one, "!");
   expect(history.redo()).toBeUndefined();
   expect(history.undo()?.text).toBe("one");
-  expect(history.untouched).toBe(false);
 });
 
 it("keeps the newest 500 steps", () => {

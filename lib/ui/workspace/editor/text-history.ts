@@ -1,5 +1,6 @@
-import { shortcutKey } from "@/lib/ui/primitives/shortcut-key";
+import { type KeyPress, shortcutKey } from "@/lib/ui/primitives/shortcut-key";
 import type { Edited } from "./plain-text";
+import type { Direction } from "./types";
 
 const maxSteps = 500;
 
@@ -15,11 +16,6 @@ export class TextHistory {
 
   constructor(text: string) {
     this.#steps = [{ text, start: 0, end: 0 }];
-  }
-
-  /** Whether nothing was changed yet. */
-  get untouched(): boolean {
-    return this.#steps.length === 1;
   }
 
   /** @param kind consecutive changes of one kind are merged, so one undo takes back a word */
@@ -71,11 +67,18 @@ export function stepKind(event: Event): string | undefined {
 }
 
 export function historyKey(
-  event: React.KeyboardEvent,
+  event: KeyPress & { readonly metaKey: boolean },
   mac: boolean,
-): "historyUndo" | "historyRedo" | undefined {
+): Direction | undefined {
   if (event.altKey || !(mac ? event.metaKey : event.ctrlKey)) return undefined;
   const key = shortcutKey(event);
-  if (key === "z") return event.shiftKey ? "historyRedo" : "historyUndo";
-  return key === "y" && !mac && !event.shiftKey ? "historyRedo" : undefined;
+  if (key === "z") return event.shiftKey ? "redo" : "undo";
+  return key === "y" && !mac && !event.shiftKey ? "redo" : undefined;
+}
+
+/** The direction of a `beforeinput` event from the browser's Undo and Redo items, or from shaking a phone. */
+export function historyInput(event: Event): Direction | undefined {
+  const { inputType } = event as InputEvent;
+  if (inputType === "historyUndo") return "undo";
+  return inputType === "historyRedo" ? "redo" : undefined;
 }

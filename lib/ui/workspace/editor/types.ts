@@ -14,11 +14,15 @@ export interface Mark extends Position {
   readonly label: string;
 }
 
+export type Direction = "undo" | "redo";
+
 /** What both editors can do for the rest of the page. */
 export interface EditorHandle {
   focus(): void;
   /** Shows a place in the file that is open and puts the cursor there. Takes the focus, unless `focus` is false. */
   reveal(line: number, column: number, focus?: boolean): void;
+  /** Takes the focus, and undoes or redoes one step. */
+  undoOrRedo(direction: Direction): void;
   cursor(): Omit<Position, "file"> | undefined;
 }
 

@@ -7,6 +7,7 @@ import type { EditorSetup } from "../types";
 import { watchProblems } from "./diagnostics";
 import { applyCompilerOptions, declareTimers, loadMonaco } from "./load";
 import { bindModels } from "./models";
+import { offerQuickFixes } from "./quick-fixes";
 import { followTheme, type MonacoApi } from "./themes";
 import { checkTypes } from "./type-check";
 import type { Problem } from "./types";
@@ -40,6 +41,7 @@ export function useMonaco(
       const cleanups = [
         followTheme(api),
         bindModels(api, files, readonly),
+        offerQuickFixes(api),
         ...(setup.hasTimers ? [declareTimers(api)] : []),
         checkTypes(api, files, locale, () => setCheckedTypes(true), setup.hasTimers),
         watchProblems(api, Object.keys(files.get()), onProblems),

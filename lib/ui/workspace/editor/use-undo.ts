@@ -1,7 +1,8 @@
 import { useEffect, useEffectEvent, useRef } from "react";
 import { isComposing } from "@/lib/ui/primitives/composing";
 import { useIsMac } from "../use-keyboard";
-import { historyKey, stepKind, TextHistory } from "./text-history";
+import { historyInput, historyKey, stepKind, TextHistory } from "./text-history";
+import type { Direction } from "./types";
 import { writeText } from "./write-text";
 
 type Field = HTMLInputElement | HTMLTextAreaElement;
@@ -23,19 +24,18 @@ export function useUndo(
     history.current.record({ text, start: text.length, end: text.length });
   }, [text]);
 
-  function undoOrRedo(direction: "historyUndo" | "historyRedo"): void {
-    const step = direction === "historyUndo" ? history.current?.undo() : history.current?.redo();
+  function undoOrRedo(direction: Direction): void {
+    const step = history.current?.[direction]();
     if (!step || !field.current) return;
     writeText(field.current, step.text, step);
     setText(step.text);
   }
 
-  // A browser's menu, or a shaken phone, sends this in place of a key.
   const onBeforeInput = useEffectEvent((event: Event) => {
-    const { inputType } = event as InputEvent;
-    if (inputType !== "historyUndo" && inputType !== "historyRedo") return;
+    const direction = historyInput(event);
+    if (!direction) return;
     event.preventDefault();
-    undoOrRedo(inputType);
+    undoOrRedo(direction);
   });
   useEffect(() => {
     const element = field.current;
