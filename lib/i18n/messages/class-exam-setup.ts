@@ -38,7 +38,7 @@ export const en = {
   count: "How many to ask",
   pointsEach: "Points each",
   pool: (count: number, size: number) =>
-    size === 0 ? "Choose what to ask" : `Ask ${count} of these ${size}`,
+    size === 0 ? "Choose what to ask" : `Ask ${count} of ${counted(size, "question")}`,
   allOf: (module: string) => `All of “${module}”`,
   tooFew:
     "There are too few questions, so a student would get one twice. Select more, or ask fewer.",

@@ -30,7 +30,7 @@ export function ModuleList({ locale, modules, lessons, onChange }: Props): React
       {modules.map(({ id, title, entries }) => {
         const covered = entries.filter(isCovered);
         const isPartial = covered.length > 0 && covered.length < entries.length;
-        const counted = (isPartial ? covered : entries).filter(({ isInLesson }) => !isInLesson);
+        const counted = isPartial ? covered : entries;
         const missions = counted.filter(({ kind }) => kind === "mission").length;
         const supply = setup.supply(missions, counted.length - missions);
         return (
