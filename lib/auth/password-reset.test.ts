@@ -2,7 +2,7 @@ import { once } from "node:events";
 import type { AddressInfo } from "node:net";
 import { SMTPServer } from "smtp-server";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { findSenderWarning, mailResetLink } from "./password-reset";
+import { mailResetLink } from "./password-reset";
 import type { UserRow } from "./viewer";
 
 const user = {
@@ -14,7 +14,13 @@ const user = {
 } as UserRow;
 
 /** Sends a link through a server that accepts passwords in clear text too, and returns what the server and the log saw. */
-async function mail(offersTls: boolean, query: string, host = "127.0.0.1") {
+async function mail(
+  offersTls: boolean,
+  query: string,
+  host = "127.0.0.1",
+  MAIL_FROM = "learn@example.org",
+) {
+  const from: string[] = [];
   const logins: { password: unknown; secure: boolean }[] = [];
   const smtp = new SMTPServer({
     disabledCommands: offersTls ? [] : ["STARTTLS"],
@@ -23,6 +29,10 @@ async function mail(offersTls: boolean, query: string, host = "127.0.0.1") {
     onAuth({ password }, { secure }, done) {
       logins.push({ password, secure });
       done(null, { user: "site" });
+    },
+    onMailFrom({ address }, _session, done) {
+      from.push(address);
+      done();
     },
     onData: (stream, _session, done) => void stream.resume().once("end", done),
   });
@@ -33,13 +43,13 @@ async function mail(offersTls: boolean, query: string, host = "127.0.0.1") {
   onTestFinished(() => log.mockRestore());
   const sent = await mailResetLink(user, "/en/reset-password#token", {
     SMTP_URL: `smtp://site:p%23ss@${host}:${(server.address() as AddressInfo).port}${query}`,
-    MAIL_FROM: "learn@example.org",
+    MAIL_FROM,
     NEXTAUTH_URL: "https://learn.example.org",
   }).then(
     () => true,
     () => false,
   );
-  return { sent, logins, logged: log.mock.calls[0]?.[0] as unknown };
+  return { sent, logins, from, logged: log.mock.calls[0]?.[0] as unknown };
 }
 
 // Only Linux has a second loopback address, which here stands for another machine.
@@ -50,6 +60,7 @@ it.runIf(process.platform === "linux")(
       expect(await mail(false, query, "127.0.0.2")).toEqual({
         sent: false,
         logins: [],
+        from: [],
         logged: expect.stringContaining("STARTTLS"),
       });
   },
@@ -70,8 +81,7 @@ it("sends it in clear text to a relay on this machine, or if the host has asked 
     expect(await mail(false, "?requireTLS=false", "127.0.0.2")).toMatchObject(clear);
 });
 
-it("warns of a sender without an address", () => {
-  expect(findSenderWarning({ MAIL_FROM: "Learn @ Example" })).toContain("MAIL_FROM has no");
-  for (const MAIL_FROM of [undefined, "root@localhost", "Ada <a@example.org>"])
-    expect(findSenderWarning({ MAIL_FROM })).toBeUndefined();
+it("sends from the address in a setting that has kept its quotes", async () => {
+  const { from } = await mail(false, "", "127.0.0.1", "'Course <learn@example.org>'");
+  expect(from).toEqual(["learn@example.org"]);
 });

@@ -8,6 +8,7 @@ import { Problem } from "@/lib/i18n/problem";
 import { audit } from "./audit";
 import { checkNewPassword, hashPassword } from "./password";
 import { countAttempt, forgetAttempts, limits } from "./rate-limit";
+import { parseSender } from "./sender";
 import { type UserRow, type Viewer, viewerOf } from "./viewer";
 
 const validMs = 24 * 60 * 60_000;
@@ -37,14 +38,6 @@ export async function createResetLink(db: Queryable, user: UserRow): Promise<str
   return `/${viewerOf(user).locale}/reset-password#${token}`;
 }
 
-/** A warning for the host if MAIL_FROM has only a name. The site still starts, as it always has. */
-export function findSenderWarning({
-  MAIL_FROM,
-}: Pick<MailSettings, "MAIL_FROM">): string | undefined {
-  if (!MAIL_FROM || /\S@\S/.test(MAIL_FROM)) return undefined;
-  return "MAIL_FROM has no e-mail address, so most mail servers will refuse the links that reset a password. Write it like this: Reconcile <learn@example.org>";
-}
-
 /** Sends a link to the account's owner. Its host comes from the settings, never from a request. Throws `mail-failed`. */
 export async function mailResetLink(
   user: UserRow,
@@ -59,7 +52,7 @@ export async function mailResetLink(
   const { createTransport } = await import("nodemailer");
   try {
     await createTransport(requireStartTls(env.SMTP_URL)).sendMail({
-      from: env.MAIL_FROM,
+      from: parseSender(env.MAIL_FROM ?? ""),
       to: { name: "", address: user.email },
       subject: name ? fill(courseSubject, { name }) : subject,
       text: fill(body, { link: new URL(link, env.NEXTAUTH_URL).href }),

@@ -5,7 +5,7 @@ import { scheduleBackups } from "@/lib/admin/backup-schedule";
 import { ProcessMetrics } from "@/lib/admin/metrics";
 import { joinSite } from "@/lib/admin/processes";
 import { ensureAdminToken } from "@/lib/auth/admin-token";
-import { findSenderWarning } from "@/lib/auth/password-reset";
+import { findSenderWarning } from "@/lib/auth/sender";
 import { environment, secrets } from "@/lib/config";
 import { processCounts } from "@/lib/config/machine";
 import { closeDatabase, database, migrateDatabase } from "@/lib/db";
@@ -70,7 +70,7 @@ async function start(): Promise<RunningServer> {
       `There is no admin yet. To become the admin, open "I run this server" as you sign up,\n  or open Settings if you have an account, and enter this one-time token:\n\n      ${token}`,
     );
   if (inCharge) for (const warning of await policyWarnings("server")) tellHost(`! ${warning}`);
-  const senderWarning = findSenderWarning(env);
+  const senderWarning = findSenderWarning(env.MAIL_FROM);
   if (inCharge && senderWarning) tellHost(`! ${senderWarning}`);
   const metrics = env.METRICS_TOKEN
     ? new ProcessMetrics(`${hostname()}/${process.pid}`)
