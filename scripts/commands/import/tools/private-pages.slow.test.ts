@@ -290,7 +290,7 @@ it.each<[string, Files]>([
   ["_config.yml", {}],
   [".obsidian/publish.json", {}],
 ])("imports nothing if %s is invalid, because it may hide pages (%#)", async (file, others) => {
-  const exam = "pages/a.md" in others ? {} : { "docs/x/exam.md": secret };
+  const exam: Files = "pages/a.md" in others ? {} : { "docs/x/exam.md": secret };
   const { run, course } = notesWith({ ...others, ...exam, [file]: "{ [" });
   await expect(run()).rejects.toThrow(`${path.basename(file)}:1: `);
   expect(existsSync(course)).toBe(false);
