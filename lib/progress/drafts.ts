@@ -6,7 +6,7 @@ import type { SourceFiles } from "@/lib/contract/report";
 import type { DraftText, KeptWhy } from "@/lib/contract/work";
 import { Problem } from "@/lib/i18n/problem";
 import { keepCopy, type StoredText } from "./draft-copies";
-import { checkFiles, hashPacked, packFiles, unpackFiles } from "./files";
+import { checkFiles, hashPacked, packFiles, tryUnpackFiles, unpackFiles } from "./files";
 import { buildsOn, joinLineages, type Lineage, maxWriters } from "./lineage";
 import { ownSubmissionsFilter } from "./own-submissions";
 
@@ -133,7 +133,8 @@ export async function readStarters(
     sql`SELECT "firstStarter", "starter" FROM "Draft" WHERE "userId" = ${userId} AND "lab" = ${lab}`,
   );
   const stored = [row?.firstStarter, row?.starter].filter((packed) => typeof packed === "string");
-  return stored.map((packed) => unpackFiles(packed));
+  const place = `a starter in the draft of ${lab} by user ${userId}`;
+  return stored.flatMap((packed) => tryUnpackFiles(packed, place) ?? []);
 }
 
 /** False if there is a draft already. */

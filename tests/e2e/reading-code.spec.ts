@@ -69,6 +69,8 @@ test("an instructor reads a student's own lines, and comments with the keyboard"
   }
 
   await page.keyboard.press("Enter");
+  // Axe counts a line's number that has scrolled under the sticky header as too small.
+  await page.evaluate(() => scrollTo(0, 0));
   await expectAccessibleInBothThemes(page);
   await button(page, t.attempt.form.send).press("Enter");
   await expect(page.getByRole("note")).toContainText("Why?Why?");

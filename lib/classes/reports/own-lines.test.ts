@@ -1,4 +1,4 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { saveDraft } from "@/lib/progress/drafts";
 import { onEachDatabase } from "@/tests/helpers/databases";
 import { actions } from "../actions";
@@ -43,9 +43,30 @@ describe("findOwnLines", () => {
     const body = Array.from({ length: 1500 }, (_, n) => `  f(${n});`);
     expect(find(file("// Stage 2. Queues an item.", ...body)).lines).toHaveLength(1500);
   });
+
+  it("runs no diff on a very long file, and finds only the lines that the starter lacks", () => {
+    const starter = { "queue.ts": "x\n".repeat(4000) };
+    expect(find(`${starter["queue.ts"]}x\ny\n`, [starter]).lines).toEqual([4002]);
+  });
 });
 
 onEachDatabase("loadStarters", (databases) => {
+  it("leaves out a damaged starter, so that the submission still opens", async () => {
+    const teacher = await newClass(await databases.fresh());
+    const student = await enroll(teacher);
+    await actions.assign(teacher, { item: "lab:queue" });
+    const draft = { lab: lab.id, device: "a", base: 0, files: today, starter: today };
+    await saveDraft(teacher.db, student.viewer, draft);
+    await teacher.db.draft.updateMany({ data: { starter: "{ damaged" } });
+    // A new starter makes the damaged one the draft's first.
+    await saveDraft(teacher.db, student.viewer, { ...draft, base: 1 });
+    const detail = await getAttempt(teacher, await attempt(student, "2020-01-01"));
+    const log = vi.spyOn(console, "error").mockImplementation(() => undefined);
+    expect((await loadStarters(teacher, detail)).recorded).toEqual([today]);
+    expect(log).toHaveBeenCalledOnce();
+    log.mockRestore();
+  });
+
   it.each([
     ["keeps their code", file("// Adds an item.", "  y;")],
     ["takes the new starter", today["queue.ts"]],

@@ -9,6 +9,7 @@ import type { AttemptDetail } from "./attempts";
 
 /** A diff's time grows with the lines times the edits, and students choose its input. */
 export const maxEditLength = 1000;
+const maxDiffLines = 3000;
 
 export interface OwnLines {
   /** The numbers of the lines that the student added or changed, counted from 1. */
@@ -74,7 +75,8 @@ function listMissing(lines: readonly string[], others: readonly string[]): numbe
 
 /** The indexes of the lines that a diff adds to the starter, except for blank ones. */
 function listAdded(written: string[], starter: string[]): number[] {
-  const changes = diffArrays(starter, written, { maxEditLength });
+  const isTooLong = Math.max(written.length, starter.length) > maxDiffLines;
+  const changes = isTooLong ? undefined : diffArrays(starter, written, { maxEditLength });
   if (!changes) return listMissing(written, starter);
   const remaining = changes.filter(({ removed }) => !removed);
   const isAdded = remaining.flatMap(({ value, added }) => value.map(() => added));
