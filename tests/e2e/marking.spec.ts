@@ -120,6 +120,7 @@ test("an oral check: set up, marked by keyboard, weighted and exported", async (
   await test.step("the student and the export have the weighted total", async () => {
     await ada.goto(home);
     await expect(ada.getByText(`${weights.total} 48%`)).toBeVisible();
+    await expect(ada.getByText(new RegExp(`^${t.table.total} \\d`))).toHaveCount(0);
     const oral = ada.getByRole("row").filter({ hasText: column.kind });
     await expect(oral).toContainText("Explains 5/6");
     await expect(oral).toContainText("Clear");

@@ -49,7 +49,8 @@ export function StudentRecord({ page, record, notice }: Props & { notice?: React
     [t.person.email, student.email],
     [t.person.section, student.section],
     [t.table.lastSeen, time(record.lastSeen)],
-    [t.table.total, `${record.total}/${record.maximum}`],
+    // With weights, the sum of the points is not the grade.
+    [t.table.total, record.categories.length > 0 ? "" : `${record.total}/${record.maximum}`],
     [percentLabel(locale, record.categories), percentText(record.percent)],
     [
       t.people.instructors,
