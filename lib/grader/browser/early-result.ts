@@ -2,7 +2,7 @@ import type { RunOptions } from "../../contract/debugging";
 import type { TestReport } from "../../contract/report";
 import type { ReportOptions } from "../build-report";
 import { explainMissingMember } from "../missing-members";
-import { placeFailure } from "../place";
+import { placeFailure, type Sources } from "../place";
 import { readEarlyEvent } from "../read-events";
 
 type FirstStage = NonNullable<RunOptions["first"]>;
@@ -15,6 +15,8 @@ type Run = Pick<ReportOptions, "manifest" | "files" | "seed">;
 export class EarlyCollector {
   readonly #first: FirstStage;
   readonly #run: Run;
+  /** One object for the whole run, so that its files are read only once. */
+  #sources: Sources | undefined;
   readonly #expected: readonly string[];
   readonly #tests: TestReport[] = [];
 
@@ -38,7 +40,7 @@ export class EarlyCollector {
     const { stage } = this.#first;
     const { manifest, files, seed } = this.#run;
     const { failure, ...report } = event.report;
-    const sources = { lab: manifest, files };
+    const sources = (this.#sources ??= { lab: manifest, files });
     const explained = failure && explainMissingMember(sources, failure);
     this.#tests.push({
       ...report,

@@ -7,9 +7,15 @@ export interface MissingMember {
   readonly wanted: Declaration;
   /** The student's declaration that seems to stand in its place. */
   readonly found?: Declaration | undefined;
+  /** Whether the student's own code uses `found`, which may then be named so on purpose. */
+  readonly isUsed?: boolean | undefined;
 }
 
+/** Each missing name is compared with at most this many of the student's. */
+const maxNewNames = 50;
+
 export const isStatic = ({ modifiers }: Declaration): boolean => modifiers.includes("static");
+export const isGetter = ({ modifiers }: Declaration): boolean => modifiers.includes("get");
 const isExported = ({ modifiers }: Declaration): boolean => modifiers.includes("export");
 
 const isInternal = ({ name, modifiers }: Declaration): boolean =>
@@ -21,10 +27,17 @@ export function findMissingMembers(starter: Outline, student: Outline): MissingM
     ({ scope }) => scope === "class" || scope === "object",
   );
   const valueNames = new Set(values.map(({ name }) => name));
-  const tokens = [...student.tokens.values()].flat();
-  const readNames = new Set(
-    tokens.flatMap(({ text }, i) => (tokens[i - 1]?.text === "." ? text : [])),
-  );
+  const readNames = new Set<string>();
+  const usedMembers = new Set<string>();
+  // `prototype` and `Object.assign(this, …)` can add any member to a class.
+  let addsMembers = false;
+  for (const tokens of student.tokens.values())
+    for (const [i, { text }] of tokens.entries()) {
+      if (tokens[i - 1]?.text !== ".") continue;
+      readNames.add(text);
+      if (tokens[i - 2]?.text === "this") usedMembers.add(text);
+      addsMembers ||= text === "prototype" || (text === "assign" && tokens[i + 2]?.text === "this");
+    }
   // A new key that the student's own code never reads is probably meant for the tests.
   const newValues = values.filter(
     (one) => !starterNames.has(one.name) && !readNames.has(one.name) && !isInternal(one),
@@ -33,27 +46,34 @@ export function findMissingMembers(starter: Outline, student: Outline): MissingM
 
   function checkMember(wanted: Declaration): MissingMember | undefined {
     const { name, owner = "" } = wanted;
+    if (addsMembers || !exported.includes(owner)) return undefined;
     const members = listMembers(student, owner);
     const original = listMembers(starter, owner) ?? [];
     // An assignment in a method is listed too, so only the first declaration has the modifiers.
     const isFirst = original.find((one) => one.name === name && one.owner === owner) === wanted;
-    if (!members || !isFirst || !exported.includes(owner)) return undefined;
+    if (!members || !isFirst) return undefined;
     const namesakes = members.filter((member) => member.name === name);
+    // A field may hold a function that is written elsewhere.
+    const hasSameKind = (member: Declaration): boolean =>
+      wanted.isCallable ? !isGetter(member) : !member.isCallable;
     const fits = (member: Declaration): boolean =>
-      member.isCallable === wanted.isCallable && isStatic(member) === isStatic(wanted);
+      hasSameKind(member) && isStatic(member) === isStatic(wanted);
     if (namesakes.some(fits)) return undefined;
-    const added = members.filter((member) => !original.some((one) => one.name === member.name));
+    const originalNames = new Set(original.map((one) => one.name));
+    const added = members.filter((member) => !originalNames.has(member.name));
     const alike = added.filter(({ isCallable }) => isCallable === wanted.isCallable);
-    return { wanted, found: namesakes[0] ?? findSimilar(name, alike, true) };
+    const found = namesakes[0] ?? findSimilar(name, alike, true);
+    return { wanted, found, isUsed: found && found.name !== name && usedMembers.has(found.name) };
   }
 
   function checkExport(wanted: Declaration): MissingMember | undefined {
     const { name, file } = wanted;
+    if (!isExported(wanted)) return undefined;
     const inFile = student.declarations.filter(
       (one) => one.file === file && one.scope === "module",
     );
     const namesake = inFile.find((one) => one.name === name);
-    if (!isExported(wanted) || (namesake && isExported(namesake))) return undefined;
+    if (namesake && isExported(namesake)) return undefined;
     if (inFile.length === 0 || hasExportList(student, file)) return undefined;
     const added = inFile.filter((one) => isExported(one) && !starterNames.has(one.name));
     return { wanted, found: namesake ?? findSimilar(name, added, true) };
@@ -70,10 +90,10 @@ export function findMissingMembers(starter: Outline, student: Outline): MissingM
     .filter((wanted) => !isInternal(wanted))
     .flatMap((wanted) => checks[wanted.scope](wanted) ?? []);
   // An interface and its class declare the same name.
-  return missing.filter(({ wanted }) => {
-    const namesakes = missing.map((one) => one.wanted).filter(({ name }) => name === wanted.name);
-    return wanted.owner ?? wanted === (namesakes.find(({ owner }) => owner) ?? namesakes[0]);
-  });
+  const seen = new Set(missing.flatMap(({ wanted }) => (wanted.owner ? wanted.name : [])));
+  return missing.filter(
+    ({ wanted: { owner, name } }) => owner ?? (!seen.has(name) && seen.add(name)),
+  );
 }
 
 function findSimilar(
@@ -81,7 +101,7 @@ function findSimilar(
   declarations: readonly Declaration[],
   allowsAbbreviation = false,
 ): Declaration | undefined {
-  const names = declarations.map((one) => one.name);
+  const names = declarations.slice(0, maxNewNames).map((one) => one.name);
   const similar = findSimilarName(name, names, allowsAbbreviation);
   return declarations.find((one) => one.name === similar);
 }

@@ -3,11 +3,11 @@
  * lacks it, and QuickJS's does not even have its name, so the evidence comes from the sources.
  */
 import { lacksMethod, notCallable, unusable } from "../../contract/failure-messages";
-import type { Failure, Position } from "../../contract/report";
+import type { Failure, Position, SourceFiles } from "../../contract/report";
 import type { Text } from "../../contract/text";
 import type { Sources } from "../place";
-import { findMissingMembers, type MissingMember } from "./compare";
-import { readOutline, type Outline } from "./outline";
+import { findMissingMembers, isGetter, type MissingMember } from "./compare";
+import { readChangedOutline, readOutline, type Outline } from "./outline";
 import { findSimilarName } from "./similar-names";
 import { isName } from "./tokens";
 import * as words from "./words";
@@ -25,8 +25,9 @@ interface Finding {
   readonly name?: string | undefined;
 }
 
-const failedCall = /TypeError: (?:(.{1,300}?) is )?not a (?:function|constructor)(?! or )(.*)/;
-const failedRead = /TypeError: .*\b(?:undefined|not iterable)\b/;
+const findTypeError = (text: string): string => /TypeError: .{0,700}/.exec(text)?.[0] ?? "";
+const failedCall = /^TypeError: (?:(.{1,300}?) is )?not a (?:function|constructor)(?! or )(.*)/;
+const failedRead = /^TypeError: .*\b(?:undefined|not iterable)\b/;
 
 const builtInMembers = new Set(
   [Array, String, Map, Set, Promise, Number].flatMap(({ prototype }) =>
@@ -34,39 +35,43 @@ const builtInMembers = new Set(
   ),
 );
 
-/** The sources are read once for each run, and only after a failure that may be about a member. */
-const evidenceCache = new WeakMap<Sources, Evidence>();
+/** These limits, and those of ./outline.ts, keep one report from holding up the server's other requests. */
+const limits = { characters: 100_000, searches: 10, printedValue: 2_000, keys: 20, calls: 4 };
 
-function gatherEvidence(sources: Sources): Evidence {
-  const known = evidenceCache.get(sources);
-  if (known) return known;
-  const { lab, files } = sources;
-  const texts = lab.files.map(({ path, readonly }) => {
-    const text = (readonly ? undefined : files[path]) ?? lab.starter[path] ?? "";
-    return [path, text] as const;
-  });
-  const starter = readOutline(lab.starter);
-  const student = readOutline(Object.fromEntries(texts));
-  const starterWords = [...starter.tokens.values()].flat().map(({ text }) => text);
-  const knownNames = new Set([
-    ...listNames(student),
-    ...builtInMembers,
-    ...starterWords.filter(isName),
-  ]);
-  const evidence = { starter, student, missing: findMissingMembers(starter, student), knownNames };
-  evidenceCache.set(sources, evidence);
-  return evidence;
+const starterOutlines = new WeakMap<SourceFiles, Outline>();
+const runs = new WeakMap<Sources, { readonly evidence: Evidence | undefined; searches: number }>();
+
+/** The sources are read once for each run, and only after a failure that may be about a member. */
+function searchEvidence(
+  sources: Sources,
+  search: (evidence: Evidence) => Finding | undefined,
+): Finding | undefined {
+  const run = runs.get(sources) ?? { evidence: gatherEvidence(sources), searches: 0 };
+  runs.set(sources, run);
+  run.searches += 1;
+  return run.evidence && run.searches <= limits.searches ? search(run.evidence) : undefined;
 }
 
-/** No lab needs this much code, and searching it would hold up the server's other requests. */
-function isTooLong({ files }: Sources): boolean {
-  return Object.values(files).reduce((sum, text) => sum + text.length, 0) > 100_000;
+function gatherEvidence({ lab, files }: Sources): Evidence | undefined {
+  const changed = lab.files.flatMap(({ path, readonly }) => {
+    const text = readonly ? undefined : files[path];
+    return text === undefined || text === lab.starter[path] ? [] : [[path, text] as const];
+  });
+  if (changed.reduce((sum, [, text]) => sum + text.length, 0) > limits.characters) return undefined;
+  const starter = starterOutlines.get(lab.starter) ?? readOutline(lab.starter);
+  starterOutlines.set(lab.starter, starter);
+  const student = readChangedOutline(starter, Object.fromEntries(changed));
+  if (!student) return undefined;
+  const known = new Set([...listNames(student), ...builtInMembers]);
+  for (const tokens of starter.tokens.values()) for (const { text } of tokens) known.add(text);
+  const knownNames = new Set([...known].filter(isName));
+  return { starter, student, missing: findMissingMembers(starter, student), knownNames };
 }
 
 /** Replaces a general explanation with what the sources show. A test's own message is kept. */
 export function explainMissingMember(sources: Sources, failure: Failure): Failure {
   const { message } = failure;
-  if (!message || isTooLong(sources)) return failure;
+  if (!message) return failure;
   const general = [unusable, lacksMethod, notCallable].find(({ en }) => message.en.endsWith(en));
   const isAssertion = failure.code === "assertion";
   const finding =
@@ -81,28 +86,24 @@ export function explainMissingMember(sources: Sources, failure: Failure): Failur
 }
 
 function findCause(sources: Sources, failure: Failure): Finding | undefined {
-  const { code, at, thrown = "", expected = "", actual = "", message } = failure;
-  const call = failedCall.exec(thrown) ?? failedCall.exec(actual);
-  if (call) {
-    const evidence = gatherEvidence(sources);
-    const name = readCalledName(call);
-    const missing = describeAll(findMissingCallees(evidence, name, at));
-    if (missing) return missing;
-    if (at) return explainOwnCall(evidence, name, at, code === "threw");
-    return code === "threw" ? explainTestCall(evidence, name) : undefined;
-  }
+  const { at, thrown = "", expected = "", actual = "", message } = failure;
+  const call = failedCall.exec(findTypeError(thrown)) ?? failedCall.exec(findTypeError(actual));
+  if (call)
+    return searchEvidence(sources, (evidence) =>
+      explainCall(evidence, readCalledName(call), failure),
+    );
   const wrongKey = findWrongKey(expected, actual);
   if (wrongKey) return wrongKey;
   const noValue = /\b(?:undefined|NaN|Function)\b/;
   const lacksValue = noValue.test(actual) && !noValue.test(expected);
-  if (!lacksValue && (at || !failedRead.test(thrown))) return undefined;
+  if (!lacksValue && (at || !failedRead.test(findTypeError(thrown)))) return undefined;
   const quotedNames: string[] = message?.en.match(/(?<=[.`])[\w$]+/g) ?? [];
-  // A student may well delete a field that the starter only suggests.
-  const properties = gatherEvidence(sources).missing.filter(
-    ({ wanted: { isCallable, modifiers, name }, found }) =>
-      !isCallable && (found || modifiers.includes("get") || quotedNames.includes(name)),
+  // A student may well delete or rename a field that the starter only suggests.
+  const isCause = ({ wanted, found, isUsed }: MissingMember): boolean =>
+    quotedNames.includes(wanted.name) || (found !== undefined && (!isUsed || isGetter(wanted)));
+  return searchEvidence(sources, ({ missing }) =>
+    describeAll(missing.filter((one) => !one.wanted.isCallable && isCause(one))),
   );
-  return describeAll(properties);
 }
 
 /** V8 words the call of an import as `(0 , _queue.add)`, and WebKit quotes a `new` at the end. */
@@ -112,18 +113,27 @@ function readCalledName([, callee = "", rest = ""]: RegExpExecArray): string | u
   return isName(name) && name !== "undefined" ? name : undefined;
 }
 
-function findMissingCallees(
-  { missing, student }: Evidence,
+function explainCall(
+  evidence: Evidence,
   name: string | undefined,
-  at: Position | undefined,
-): MissingMember[] {
-  const callees = missing.filter(({ wanted }) => wanted.isCallable);
-  const names = name ? [name] : at && listCalls(student, at);
-  if (names) return callees.filter(({ wanted }) => names.includes(wanted.name));
-  // If several methods are simply gone, the student has probably chosen another design.
-  const methods = callees.filter(({ wanted }) => wanted.owner);
-  const misnamed = callees.filter(({ found }) => found);
-  return misnamed.length === 0 && methods.length === 1 ? methods : misnamed;
+  { code, at }: Failure,
+): Finding | undefined {
+  const callees = evidence.missing.filter(({ wanted }) => wanted.isCallable);
+  const names = name ? [name] : at && listCalls(evidence.student, at);
+  if (!names) return guessCallee(callees);
+  const missing = describeAll(callees.filter(({ wanted }) => names.includes(wanted.name)));
+  if (missing) return missing;
+  if (at) return explainOwnCall(evidence, name, at, code === "threw");
+  return code === "threw" ? explainTestCall(evidence, name) : undefined;
+}
+
+/** QuickJS does not say what the test called. */
+function guessCallee(callees: readonly MissingMember[]): Finding | undefined {
+  const misnamed = describeAll(callees.filter(({ found, isUsed }) => found && !isUsed));
+  const [method, ...others] = callees.filter(({ wanted }) => wanted.owner);
+  // If several methods are gone, the student has probably chosen another design.
+  if (misnamed || !method || others.length > 0) return misnamed;
+  return { text: words.describePossibleCause(method) };
 }
 
 function describeAll(missing: readonly MissingMember[]): Finding | undefined {
@@ -162,7 +172,9 @@ function explainOwnCall(
     if (knownNames.has(`#${call}`)) return `#${call}`;
     return knownNames.has(call) ? undefined : findSimilarName(call, knownNames);
   };
-  const name = reported ?? (threwHere && calls.length === 1 ? calls[0] : calls.find(findMeant));
+  const name =
+    reported ??
+    (threwHere && calls.length === 1 ? calls[0] : calls.slice(0, limits.calls).find(findMeant));
   if (!name) return undefined;
   const suggestion = words.suggestName(findMeant(name));
   return { text: words.joinSentences(words.describeOwnCall(name), suggestion), name };
@@ -183,23 +195,30 @@ function findMisspelledField(
 
 /** These messages are right already, but the sources may show what was meant. */
 function findSuggestion(sources: Sources, { message, thrown, at }: Failure): Finding | undefined {
-  const [, file, name] = /(\S{1,200}) does not export "(.*)"\.$/.exec(message?.en ?? "") ?? [];
-  if (name && !thrown) {
-    const { wanted, found } =
-      gatherEvidence(sources).missing.find(
-        ({ wanted }) => wanted.scope === "module" && wanted.file === file && wanted.name === name,
-      ) ?? {};
-    return wanted && found && { text: words.describeFound(wanted, found), name };
-  }
+  const [, file, name] =
+    /(?<!\S)(\S{1,200}) does not export "(.*)"\.$/.exec(message?.en ?? "") ?? [];
+  if (name && !thrown)
+    return searchEvidence(sources, ({ missing }) => {
+      const { wanted, found } =
+        missing.find(
+          ({ wanted }) => wanted.scope === "module" && wanted.file === file && wanted.name === name,
+        ) ?? {};
+      return wanted && found && { text: words.describeFound(wanted, found), name };
+    });
   const property = /reads or sets “(.+?)”/.exec(message?.en ?? "")?.[1];
-  if (property && at) return findMisspelledField(gatherEvidence(sources), property, at);
+  if (property && at)
+    return searchEvidence(sources, (evidence) => findMisspelledField(evidence, property, at));
   const unknown = /^ReferenceError: (?:Can't find variable: )?(\S+)(?: is not defined)?$/m;
   const variable = unknown.exec(thrown ?? "")?.[1];
   if (!variable || !at || !message?.en.includes("misspelled")) return undefined;
-  const inFile = gatherEvidence(sources).student.tokens.get(at.file) ?? [];
-  const variables = new Set(
-    inFile.flatMap(({ text }, i) => (inFile[i - 1]?.text === "." ? [] : text)),
-  );
+  return searchEvidence(sources, ({ student }) => suggestVariable(student, variable, at));
+}
+
+function suggestVariable({ tokens }: Outline, variable: string, at: Position): Finding | undefined {
+  const inFile = tokens.get(at.file) ?? [];
+  const variables = new Set<string>();
+  for (const [i, { text }] of inFile.entries())
+    if (inFile[i - 1]?.text !== ".") variables.add(text);
   const candidates = [...variables].filter((text) => isName(text) && !text.startsWith("#"));
   const text = words.suggestName(findSimilarName(variable, candidates));
   return text && { text };
@@ -207,12 +226,15 @@ function findSuggestion(sources: Sources, { message, thrown, at }: Failure): Fin
 
 /** Compares the keys of two printed values. */
 function findWrongKey(expected: string, actual: string): Finding | undefined {
-  const listKeys = (printed: string): string[] =>
-    [...new Set(printed.match(/(?<=^ {0,40}|[{,] )[A-Za-z_$][\w$]{0,79}(?=: )/gm))].slice(0, 100);
+  if (Math.max(expected.length, actual.length) > limits.printedValue) return undefined;
+  const listKeys = (printed: string): string[] => [
+    ...new Set(printed.match(/(?<=^ {0,40}|[{,] )[A-Za-z_$][\w$]{0,79}(?=: )/gm)),
+  ];
   const [wanted, got] = [listKeys(expected), listKeys(actual)];
-  const extra = got.filter((key) => !wanted.includes(key));
+  const extra = got.filter((key) => !wanted.includes(key)).slice(0, limits.keys);
   // Keys with digits, such as `node1` and `node2`, are data.
-  for (const name of wanted.filter((key) => !got.includes(key) && !/\d/.test(key))) {
+  const lacking = wanted.filter((key) => !got.includes(key) && !/\d/.test(key));
+  for (const name of lacking.slice(0, limits.keys)) {
     const found = findSimilarName(name, extra);
     if (found) return { text: words.describeWrongKey(name, found), name };
   }

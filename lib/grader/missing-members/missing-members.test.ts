@@ -18,9 +18,9 @@ export function createStore() {
   return { lookup: (key: string) => key, version: 1 };
 }`;
 
-function explain(from: string, to: string, failure: Failure): Failure {
+function explain(from: string | RegExp, to: string, failure: Failure): Failure {
   const lab = { files: [{ path: "q.ts" }], starter: { "q.ts": starter } };
-  expect(starter).toContain(from);
+  expect(starter).toMatch(from);
   return explainMissingMember({ lab, files: { "q.ts": starter.replace(from, to) } }, failure);
 }
 
@@ -41,7 +41,6 @@ describe.each(Object.entries(engines))("in %s", (_, word) => {
   it.each([
     ["Len()", " Should `Len` (q.ts, line 3) be named `len`?"],
     ["length()", " Should `length` (q.ts, line 3) be named `len`?"],
-    ["count()", ""],
     ["#len()", " `#len` (q.ts, line 3) is private, so only its own class can use it."],
     [
       "static len()",
@@ -63,6 +62,12 @@ describe.each(Object.entries(engines))("in %s", (_, word) => {
 
   it.each([
     ["an arrow function", "len(): number", "len = (): number =>"],
+    ["a function from elsewhere", "len(): number", "len = counter; count()"],
+    [
+      "a method from Object.assign",
+      "len(): number",
+      "constructor() { Object.assign(this, mixin); } count()",
+    ],
     ["a renamed helper", "tidy", "clean"],
     [
       "a base class",
@@ -94,7 +99,6 @@ const compared = (expected: string, actual: string): Failure => ({
 
 it.each([
   ["get size", "get Size", compared("0", "undefined"), "Should `Size` (q.ts, line 6)"],
-  ["get size", "get count", compared("0", "undefined"), "`Queue` has no property `size`."],
   ["get size", "size", compared("0", "[Function size]"), "is a method, not a property."],
   ["items:", "itmes:", compared("[]", "undefined"), "Should `itmes` (q.ts, line 2)"],
   ["version", "verison", compared("1", "undefined"), "defines no property `version`."],
@@ -120,4 +124,51 @@ it("names a method that the starter lacks too, if the engine does", () => {
   const thrown = "TypeError: queue.peek is not a function";
   const { message } = explain("tidy", "Peek", { code: "threw", message: lacksMethod, thrown });
   expect(message?.en).toMatch(/^The test calls `peek`.* Should `Peek` \(q.ts, line 10\)/);
+});
+
+it("is sure that a deleted method is the cause only if the engine names it", () => {
+  const explainCall = (thrown: string) =>
+    explain("len()", "count()", { code: "threw", message: lacksMethod, thrown });
+  expect(explainCall("TypeError: queue.len is not a function")).toMatchObject({
+    message: { en: "`Queue` has no method `len`." },
+    member: "len",
+  });
+  const { message, member } = explainCall("TypeError: not a function");
+  expect(message?.en).toMatch(/may be the reason: `Queue` has no method `len`.$/);
+  expect(member).toBeUndefined();
+});
+
+it.each([
+  ["a deleted getter", /get size.*/g, ""],
+  ["a field with a longer name", /items/g, "itemsInOrder"],
+  ["a field that has become private", /items/g, "#items"],
+])("does not blame %s for a missing result", (_name, from, to) => {
+  expect(explain(from, to, compared("0", "undefined"))).toEqual(compared("0", "undefined"));
+});
+
+it("names a deleted property that the test's message names", () => {
+  const failure = { ...compared("0", "undefined"), message: { en: "queue.size", zh: "" } };
+  expect(explain(/get size.*/g, "", failure).member).toBe("size");
+});
+
+describe("the work for one report", () => {
+  const failure: Failure = {
+    code: "threw",
+    message: lacksMethod,
+    thrown: "TypeError: not a function",
+  };
+
+  it.each([
+    ["tokens", ";".repeat(30_000)],
+    ["declarations", "a;".repeat(3_000)],
+  ])("does not include a file with very many %s", (_name, padding) => {
+    expect(explain("len()", `${padding} Len()`, failure)).toEqual(failure);
+  });
+
+  it("ends after the first failures", () => {
+    const lab = { files: [{ path: "q.ts" }], starter: { "q.ts": starter } };
+    const sources = { lab, files: { "q.ts": starter.replace("len()", "Len()") } };
+    const members = Array.from({ length: 50 }, () => explainMissingMember(sources, failure).member);
+    expect([members[0], members[49]]).toEqual(["len", undefined]);
+  });
 });

@@ -29,12 +29,37 @@ interface Scope {
   next?: Scope | undefined;
 }
 
+const maxAdded = { tokens: 8_000, declarations: 500 };
+
 const modifier =
   /^(?:export|default|public|protected|private|readonly|static|override|abstract|async|get|set|\*)$/;
 
 /** Leaves out a file whose brackets don't match, because its scopes are then unknown. */
 export function readOutline(files: SourceFiles): Outline {
-  const tokens = new Map(Object.entries(files).map(([file, text]) => [file, readTokens(text)]));
+  const entries = Object.entries(files);
+  return outlineTokens(new Map(entries.map(([file, text]) => [file, readTokens(text)])));
+}
+
+/**
+ * Returns the starter's outline with the student's changed files in it. Returns undefined if they add
+ * more code than a lab needs.
+ */
+export function readChangedOutline(starter: Outline, changed: SourceFiles): Outline | undefined {
+  const tokens = new Map(starter.tokens);
+  let tokensLeft = maxAdded.tokens;
+  for (const [file, text] of Object.entries(changed)) {
+    tokensLeft += starter.tokens.get(file)?.length ?? 0;
+    const ofFile = readTokens(text, tokensLeft);
+    tokensLeft -= ofFile.length;
+    if (tokensLeft === 0) return undefined;
+    tokens.set(file, ofFile);
+  }
+  const outline = outlineTokens(tokens);
+  const added = outline.declarations.length - starter.declarations.length;
+  return added > maxAdded.declarations ? undefined : outline;
+}
+
+function outlineTokens(tokens: Outline["tokens"]): Outline {
   const readers = [...tokens].map(([file, ofFile]) => new FileReader(file, ofFile));
   const complete = readers.filter((reader) => reader.readAll());
   return {
@@ -115,7 +140,7 @@ class FileReader {
     const name = this.#peek(0);
     let base: string | undefined;
     let depth = 0;
-    for (let offset = 1; offset < 100 && (depth > 0 || this.#peek(offset) !== "{"); offset++) {
+    for (let offset = 1; offset < 40 && (depth > 0 || this.#peek(offset) !== "{"); offset++) {
       const text = this.#peek(offset);
       if (text === "<") depth++;
       else if (text === ">") depth--;

@@ -30,9 +30,13 @@ export function findSimilarName(
   allowsAbbreviation = false,
 ): string | undefined {
   const wanted = normalize(name);
-  const others = [...new Set(candidates)].filter((other) => other !== name).slice(0, maxCandidates);
+  // Spellings of one name differ little in length, and this test is much cheaper than the others.
+  const mayBeSimilar = (other: string): boolean =>
+    other !== name && (allowsAbbreviation || Math.abs(other.length - name.length) <= 4);
+  const others = [...candidates].filter(mayBeSimilar).slice(0, maxCandidates);
+  const normalized = others.map(normalize);
   const findBy = (isSimilar: (other: string) => boolean): string | undefined =>
-    others.find((other) => isSimilar(normalize(other)));
+    others[normalized.findIndex(isSimilar)];
   const found = findBy((other) => other === wanted) ?? findBy((other) => isTypo(wanted, other));
   if (found || !allowsAbbreviation) return found;
   return findBy((other) => isAbbreviation(wanted, other) || isAbbreviation(other, wanted));

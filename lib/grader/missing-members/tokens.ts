@@ -17,11 +17,12 @@ const token = new RegExp(
   "gu",
 );
 
-/** The result has no comments. */
-export function readTokens(source: string): Token[] {
+/** The result has no comments, and ends after `limit` tokens. */
+export function readTokens(source: string, limit = Infinity): Token[] {
   const tokens: Token[] = [];
   let line = 1;
   for (const [text] of source.matchAll(token)) {
+    if (tokens.length >= limit) break;
     if (!/^(?:\n|\/[/*])/.test(text)) tokens.push({ text, line });
     if (text.includes("\n")) line += text.split("\n").length - 1;
   }

@@ -11,6 +11,14 @@ export function describeMissing({ wanted, found }: MissingMember): Text {
   return joinSentences(describeWanted(wanted), found && describeFound(wanted, found));
 }
 
+export function describePossibleCause(missing: MissingMember): Text {
+  const { en, zh } = describeMissing(missing);
+  return {
+    en: `The test calls a method that the value from your code does not have. This may be the reason: ${en}`,
+    zh: `测试调用了一个方法，但它从你的代码得到的值没有这个方法。可能的原因：${zh}`,
+  };
+}
+
 function describeWanted(wanted: Declaration): Text {
   const { name, owner, file } = wanted;
   if (wanted.scope === "module")
