@@ -62,7 +62,7 @@ export function parseSettings(source: string, format: "yaml" | "toml"): unknown 
 }
 
 function parseOrThrow(source: string, format: "yaml" | "toml"): unknown {
-  if (format === "toml") return parseToml(source);
+  if (format === "toml") return parseToml(source, { integersAsBigInt: "asNeeded" });
   const document = editableYaml(source);
   // Jekyll's settings often end with `---`, and only their first document counts.
   const error = document.errors.find(({ code }) => code !== "MULTIPLE_DOCS");
@@ -72,7 +72,7 @@ function parseOrThrow(source: string, format: "yaml" | "toml"): unknown {
   }
   const withoutNull = (_key: unknown, value: unknown) =>
     value === "null" || value === "~" ? null : value;
-  return document.toJS({ reviver: withoutNull }) ?? {};
+  return document.toJS({ reviver: withoutNull, maxAliasCount: 10_000 }) ?? {};
 }
 
 /** YAML as a site's code gets it, with numbers and booleans. Undefined if it is invalid. */
@@ -109,10 +109,29 @@ export function textOfFile(file: string | undefined): string {
   }
 }
 
+/** The parsers of MkDocs, Jekyll and Hugo need no indent inside brackets or quotes, and no space before a comment. */
+const lacksSpace = /^(?:Flow .* sufficiently indented|Missing closing|Comments must be separated)/;
+
+/** Adds the spaces that YAML 1.2 requires. Returns the source if it is invalid for another reason. */
+function addMissingSpaces(source: string): string {
+  const spaces = " ".repeat(80);
+  let text = source;
+  let repairedUntil = -1;
+  for (;;) {
+    const error = editableYaml(text).errors.find(({ code }) => code !== "MULTIPLE_DOCS");
+    if (!error) return text;
+    const offset = text.length - text.slice(error.pos[0]).trimStart().length;
+    if (!lacksSpace.test(error.message) || offset <= repairedUntil) return source;
+    text = text.slice(0, offset) + spaces + text.slice(offset);
+    repairedUntil = offset + spaces.length;
+  }
+}
+
 function parseFile(file: string | undefined): unknown {
   const text = textOfFile(file);
   if (file?.endsWith(".toml")) return parseOrThrow(text, "toml");
-  return parseOrThrow(file?.endsWith(".json") ? text.replaceAll("\t", " ") : text, "yaml");
+  const yaml = file?.endsWith(".json") ? text.replaceAll("\t", " ") : text;
+  return parseOrThrow(addMissingSpaces(yaml), "yaml");
 }
 
 /** Reads TOML, YAML or JSON. A missing file has no settings, and an invalid one is undefined. */
