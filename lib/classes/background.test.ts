@@ -4,6 +4,7 @@ import { onSqlite } from "@/tests/helpers/databases";
 import { actions } from "./actions";
 import { keepClassesCurrent } from "./background";
 import { recordPublished } from "./course/published";
+import { recordAllArrivedGrades } from "./history/record";
 import { refreshStaleGradeCaches } from "./scoring/grade-cache";
 import { getGradebook } from "./scoring/gradebook";
 import { attempt, catalogOf, enroll, lab, newClass } from "./testing";
@@ -54,7 +55,7 @@ it("refreshes the results of the students after one that fails", async () => {
   expect(readLog()).toMatch(new RegExp(`user ${stale[0]?.userId}.*unreadable`));
 });
 
-it("keeps a score whose files are damaged, and withholds one whose grade is", async () => {
+it("keeps a score whose files are damaged, and counts no damaged grade", async () => {
   const { teacher, db, ada, bob, readLog } = await setUp();
   await actions.assign(teacher, { item: "lab:queue", due: "2020-02-01T00:00" });
   const [ofAda, ofBob] = [await attempt(ada, "2020-01-01"), await attempt(bob, "2020-01-01")];
@@ -64,9 +65,25 @@ it("keeps a score whose files are damaged, and withholds one whose grade is", as
   const { rows } = await getGradebook({ ...teacher, referenceShare: async () => 0 });
   const resultOf = (id: string) => rows.find(({ student }) => student.id === id)?.results[0];
   expect(resultOf(ada.memberId)).toMatchObject({ score: 10, counts: true });
-  expect(resultOf(bob.memberId)).toMatchObject({ hold: "unverified", counts: false });
+  // Leaving the assignment out of the total would reward a wrong signature.
+  expect(resultOf(bob.memberId)).toMatchObject({ score: 0, counts: true });
   expect(readLog()).toContain(`The files of submission ${ofAda} are damaged`);
   expect(readLog()).toContain(`The grade of submission ${ofBob} does not count`);
+});
+
+it("adds the classmates' new grades to the history if one student's results fail", async () => {
+  const { teacher, db, ada, bob, readLog } = await setUp();
+  await actions.assign(teacher, { item: "lab:queue" });
+  const { id: changeId } = await db.classChange.findFirstOrThrow();
+  const [ofAda, ofBob] = [await attempt(ada, "2020-01-01"), await attempt(bob, "2020-01-01")];
+  for (const submissionId of [ofAda, ofBob])
+    await db.awaitedGrade.create({ data: { changeId, submissionId } });
+  await db.submission.update({ where: { id: ofAda }, data: { files: packFiles({ odd: "" }) } });
+  const referenceShare = async (_lab: string, files: object) =>
+    "odd" in files ? Promise.reject(new Error("unreadable")) : 0;
+  await recordAllArrivedGrades({ ...teacher, referenceShare });
+  expect(await db.awaitedGrade.findMany()).toMatchObject([{ submissionId: ofAda }]);
+  expect(readLog()).toMatch(new RegExp(`member ${ada.memberId}.*unreadable`));
 });
 
 it("queues the final replays after a damaged run", async () => {

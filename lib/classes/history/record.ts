@@ -180,7 +180,23 @@ export async function recordAllArrivedGrades(site: ClassSite, signal?: AbortSign
   const classIds = new Set(arrived.map(({ change }) => change.classId));
   const jobs = [...classIds].map((classId) => ({
     description: `add new grades to the history of class ${classId}`,
-    run: () => recordArrivedGrades(site, { classId }),
+    run: () =>
+      recordArrivedGrades(site, { classId }).catch(() => recordOneByOne(site, classId, signal)),
+  }));
+  await runJobs(jobs, signal);
+}
+
+/** One student's damaged row must not keep their classmates' grades out of the history. */
+async function recordOneByOne(
+  site: ClassSite,
+  classId: string,
+  signal?: AbortSignal,
+): Promise<void> {
+  const where = selectStudents({ classId });
+  const students = await site.db.classMember.findMany({ where, select: { id: true } });
+  const jobs = students.map(({ id }) => ({
+    description: `add the new grades of member ${id} to the history of class ${classId}`,
+    run: () => recordArrivedGrades(site, { classId, memberIds: [id] }),
   }));
   await runJobs(jobs, signal);
 }

@@ -13,7 +13,7 @@ import { runJobs } from "../basics/jobs";
 import type { ClassSite } from "../model/access";
 import { listFailures, markBegunStages } from "./failures";
 import { outcomeOf } from "./outcome";
-import { type RejectedGrade, seal, type Sealed, unseal } from "./seal";
+import { seal, type Sealed, unseal } from "./seal";
 import { type Attempt, attemptsIn, everyClass, summarize } from "./summary";
 
 type Store = Pick<ClassSite, "db" | "gradeKey" | "catalog" | "referenceShare">;
@@ -106,13 +106,12 @@ async function refreshGradeCache(store: Store, userId: string): Promise<GradeCac
   const readAttempts = (format?: number) =>
     unseal(gradeKey, userId, "attempts", row.attempts, format);
   const stored = readAttempts();
-  const { verified, rejected } = await loadVerifiedAttempts(store, userId, stored ?? []);
+  const verified = await loadVerifiedAttempts(store, userId, stored ?? []);
   // The numbers 2 and 1 are the earlier versions of the stored format (see ./seal.ts).
   const earlier = stored ? undefined : (readAttempts(2) ?? readAttempts(1));
   const dated = await withRegrades(store, userId, withEarlierShares(verified, earlier));
   const attempts = await withReferenceShares(store, markBegunStages(dated));
-  const summaries = summarize(attemptsIn(everyClass, attempts));
-  const cache = { attempts, labs: { summaries, rejected } };
+  const cache = { attempts, labs: summarize(attemptsIn(everyClass, attempts)) };
   // Each new grade changes the row's revision. If one has arrived during this refresh, the update
   // matches no row, so the grade cache stays stale and is refreshed again later.
   await db.transcript.updateMany({
@@ -131,25 +130,21 @@ async function loadVerifiedAttempts(
   store: Store,
   userId: string,
   stored: readonly Attempt[],
-): Promise<{ verified: Attempt[]; rejected: RejectedGrade[] }> {
+): Promise<Attempt[]> {
   const graded = await store.db.submission.findMany({
     where: { userId, grade: { verdict: { not: "error" } } },
-    select: { id: true, lab: true, createdAt: true },
+    select: { id: true, createdAt: true },
     orderBy: [{ createdAt: "asc" }, { id: "asc" }],
   });
   const known = new Map(stored.map((attempt) => [attempt.id, attempt]));
   const newIds = graded.map(({ id }) => id).filter((id) => !known.has(id));
   for (const batch of splitIntoBatches(newIds, 20))
     for (const attempt of await verifyGrades(store, batch)) known.set(attempt.id, attempt);
-  const verified: Attempt[] = [];
-  const rejected: RejectedGrade[] = [];
-  for (const { id, lab, createdAt } of graded) {
+  return graded.flatMap(({ id, createdAt }) => {
     const attempt = known.get(id);
     const at = createdAt.getTime();
-    if (attempt) verified.push({ ...attempt, at, storedAt: at });
-    else rejected.push({ lab, at });
-  }
-  return { verified, rejected };
+    return attempt ? { ...attempt, at, storedAt: at } : [];
+  });
 }
 
 /**

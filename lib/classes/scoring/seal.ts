@@ -7,15 +7,9 @@ import { createJsonReader } from "@/lib/db/json-column";
 import type { Result } from "./result";
 import type { Attempt, LabSummaries } from "./summary";
 
-/** A submission whose grade has a wrong signature, so that nobody knows its result. */
-export interface RejectedGrade {
-  readonly lab: string;
-  readonly at: number;
-}
-
 /** The values that are stored with a signature. */
 export interface Sealed {
-  readonly labs: { readonly summaries: LabSummaries; readonly rejected: readonly RejectedGrade[] };
+  readonly labs: LabSummaries;
   readonly attempts: readonly Attempt[];
   /** By assignment id. */
   readonly archived: Readonly<Record<string, Result>>;
@@ -26,7 +20,7 @@ export interface Sealed {
  * stored values. `labs` and `attempts` are the grade cache, and are then rebuilt from the
  * grades. Archived results cannot be rebuilt, so their old versions must stay readable.
  */
-const formats: Record<keyof Sealed, number> = { labs: 4, attempts: 3, archived: 1 };
+const formats: Record<keyof Sealed, number> = { labs: 3, attempts: 3, archived: 1 };
 
 const columns = {
   labs: "Transcript.labs",

@@ -102,7 +102,7 @@ export async function loadStudentWork(
   const lesson = { in: lessonIds };
   const updatedAt = classRow.archivedAt ? { lte: classRow.archivedAt } : undefined;
   const hasRuns = assignments.some((each) => isExam(each) || isMission(each));
-  const [graded, lessons, drafts, views, runs, archived] = await Promise.all([
+  const [summaries, lessons, drafts, views, runs, archived] = await Promise.all([
     loadSummaries(site, classRow, students),
     lessonIds.length > 0 ? db.lessonProgress.findMany({ where: { userId, lesson } }) : [],
     db.draft.groupBy({ by: ["userId"], where: { userId, updatedAt }, _max: { updatedAt: true } }),
@@ -130,7 +130,7 @@ export async function loadStudentWork(
     const until = visibleUntil(classRow, student);
     const ifVisible = (at: Date | null | undefined) =>
       at && at.getTime() <= until ? at.getTime() : undefined;
-    const { summaries: labs = {}, rejected = [] } = graded.get(user) ?? {};
+    const labs = summaries.get(user) ?? {};
     return {
       student,
       labs,
@@ -142,12 +142,7 @@ export async function loadStudentWork(
       findReadAt: (id) => ifVisible(lessonsByUser.get(user)?.get(id)?.readAt),
       findOpenedReferenceAt: (lab) => ifVisible(viewsByUser.get(user)?.get(lab)?.openedAt),
       findUndecided: (lab) =>
-        firstUndecided(
-          records.undecided.get(`${user} ${lab}`),
-          rejected.find((each) => each.lab === lab),
-          labs[lab],
-          until,
-        ),
+        firstUndecided(records.undecided.get(`${user} ${lab}`), labs[lab], until),
       getExamWork: (assignment) => examWorkOf(student.id, assignment, now),
     };
   });

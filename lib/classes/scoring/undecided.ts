@@ -2,10 +2,9 @@
  * Finds the submissions that are undecided: they are still in the queue, or the site failed to
  * grade them. Such work must not count as missing.
  */
-import { group, least } from "d3-array";
+import { group } from "d3-array";
 import type { ClassSite, Member } from "../model/access";
 import type { Work } from "./result";
-import type { RejectedGrade } from "./seal";
 import { everyClass, type LabSummary } from "./summary";
 
 export type Undecided = NonNullable<Work["undecided"]>;
@@ -53,19 +52,14 @@ export async function loadUndecided(
 /**
  * The oldest undecided submission that still matters. One that the site failed to grade stops
  * mattering once a later one has been graded.
- * @param rejected the lab's oldest grade with a wrong signature. It always matters, because it may
- * have been a pass
  * @param visibleUntil the class sees nothing after this time
  */
 export function firstUndecided(
   all: readonly Undecided[] | undefined,
-  rejected: RejectedGrade | undefined,
   lab: LabSummary | undefined,
   visibleUntil: number,
 ): Undecided | undefined {
   const lastGradedAt = lab?.lastAt ?? 0;
-  const open = all?.filter(({ hold, at }) => hold === "verifying" || at > lastGradedAt) ?? [];
-  if (rejected) open.push({ hold: "unverified", at: rejected.at });
-  const visible = open.filter(({ at }) => at <= visibleUntil);
-  return least(visible, ({ at }) => at);
+  const visible = all?.filter(({ at }) => at <= visibleUntil);
+  return visible?.find(({ hold, at }) => hold === "verifying" || at > lastGradedAt);
 }

@@ -4,9 +4,8 @@
  */
 import { splitIntoBatches } from "../basics/batches";
 import type { ClassRow, ClassSite, Member } from "../model/access";
-import { type Attempt, attemptsIn, summarize } from "./summary";
+import { type Attempt, attemptsIn, type LabSummaries, summarize } from "./summary";
 import { readGradeCaches } from "./grade-cache";
-import type { Sealed } from "./seal";
 
 export const userIdsOf = (students: readonly Member[]): string[] =>
   students.flatMap(({ userId }) => userId ?? []);
@@ -44,16 +43,17 @@ export async function loadSummaries(
   site: ClassSite,
   classRow: ClassRow,
   students: readonly Member[],
-): Promise<Map<string, Sealed["labs"]>> {
+): Promise<Map<string, LabSummaries>> {
   // The stored summary covers all of a student's own attempts, and none of this class's re-grades.
   // So it does not fit if the class has re-grades, or may not see the student's later attempts. In
   // those cases, the summary is computed from the attempts.
   const anyRegrade = await site.db.regrade.findFirst({ where: { classId: classRow.id } });
   const fitsStoredSummary = (student: Member) =>
     anyRegrade === null && visibleUntil(classRow, student) === Infinity;
+  const fitting = students.filter(fitsStoredSummary);
   const others = students.filter((student) => !fitsStoredSummary(student));
-  const found = await readGradeCaches(site, userIdsOf(students), "labs");
+  const summaries = await readGradeCaches(site, userIdsOf(fitting), "labs");
   for (const [userId, attempts] of await loadAttempts(site, classRow, others))
-    found.set(userId, { ...found.get(userId)!, summaries: summarize(attempts) });
-  return found;
+    summaries.set(userId, summarize(attempts));
+  return summaries;
 }
