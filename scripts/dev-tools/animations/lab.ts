@@ -1,41 +1,58 @@
-/** An animation of the work queue's lab: a failure, a line's values, the fix and the pass. */
+/** An animation of the work queue's first stage: the problem, an attempt that loses a change, and the fix. */
 import type { Page } from "@playwright/test";
-import type { SourceFiles } from "@/lib/contract/report";
+import { fill } from "@/lib/i18n/fill";
 import { messages } from "@/lib/i18n/messages";
 import * as valueMessages from "@/lib/i18n/messages/values";
 import type { MonacoApi } from "@/lib/ui/workspace/editor/themes";
 import { button } from "@/tests/e2e/helpers/controls";
-import { referenceOf } from "@/tests/e2e/helpers/lab";
 import { expect, type Recording } from "./recording";
 
-const viewport = { width: 1200, height: 620 };
-/** Without this line, two workers can hold the same key. */
-const missingLine = "if (this.processing.has(item)) return;";
-const previousLine = "this.dirty.add(item);";
+const viewport = { width: 1280, height: 660 };
+
+/** The student's first bodies of the methods. They forget a change that arrives during the work. */
+const attempt = {
+  add: [
+    "if (this.dirty.has(item)) return;",
+    "this.dirty.add(item);",
+    "if (!this.processing.has(item)) this.#enqueue(item);",
+  ],
+  len: ["return this.queue.length;"],
+  get: [
+    "const item = this.queue.shift();",
+    "this.dirty.delete(item);",
+    "this.processing.add(item);",
+    "return { item, shutdown: false };",
+  ],
+  done: ["this.processing.delete(item);"],
+};
+const missingLine = "if (this.dirty.has(item)) this.#enqueue(item);";
 
 export async function recordLab({ page, locale, hold }: Recording): Promise<void> {
   const words = messages[locale].workspace;
   const run = button(page, words.run.run);
+  const finished = fill(words.stage.done, { stage: "" }).trim();
   const seeValues = button(page, valueMessages[locale].seeValues).first();
-  const files = referenceOf("workqueue", plantBug);
-  const lines = files["queue.ts"]!.split("\n");
-  const line = lines.findIndex((text) => text.includes(previousLine)) + 1;
 
   await page.setViewportSize(viewport);
   await page.goto(`/${locale}/labs/workqueue`);
   await page.locator(".monaco-editor .view-line").first().click();
-  await replaceFiles(page, files);
-  await moveCursor(page, line);
+  await moveCursor(page, await findLine(page, "Queue.add"));
+  await hold(5000);
+
+  for (const [method, body] of Object.entries(attempt)) {
+    await replaceLine(page, await findLine(page, `Queue.${method}`), body);
+    await hold(900);
+  }
   await run.click();
   await expect(seeValues).toBeVisible();
-  await hold(4000);
+  await hold(4500);
 
+  const line = await findLine(page, attempt.done[0]!);
   await seeValues.click();
   await expect(page.locator("[data-visit]").first()).toBeVisible();
-  await moveCursor(page, line);
+  await moveCursor(page, line - 1);
   await page.keyboard.press("ArrowDown");
-  await expect(page.locator("[data-values]")).toContainText(`queue.ts:${line + 1}`);
-  await expect(page.locator("[data-visit]")).toHaveCount(2);
+  await expect(page.locator("[data-values]")).toContainText(`queue.ts:${line}`);
   await hold(3500);
   await page.locator("#workspace-dock").press("Escape");
 
@@ -48,23 +65,31 @@ export async function recordLab({ page, locale, hold }: Recording): Promise<void
   await run.hover();
   await hold(1000);
   await run.click();
-  await expect(page.getByText(words.results.allPassed, { exact: true })).toBeVisible();
+  await expect(page.locator("#workspace-results").getByText(finished)).toBeVisible();
   await hold(4000);
 }
 
-/** Deletes the missing line, and the reference's comments, which would give it away. */
-function plantBug(reference: string): string {
-  const lines = reference.split("\n");
-  const code = lines.filter((line) => !/^\s*(\/\/|\/\*|\*)/.test(line));
-  return code.filter((line) => line.trim() !== missingLine).join("\n");
+/** Returns the number of the first line in the editor that has this text. */
+function findLine(page: Page, text: string): Promise<number> {
+  return page.evaluate((wanted) => {
+    const { monaco } = window as unknown as { monaco: MonacoApi };
+    const lines = monaco.editor.getEditors()[0]!.getModel()!.getLinesContent();
+    return lines.findIndex((line) => line.includes(wanted)) + 1;
+  }, text);
 }
 
-function replaceFiles(page: Page, files: SourceFiles): Promise<void> {
-  return page.evaluate((entries) => {
-    const { monaco } = window as unknown as { monaco: MonacoApi };
-    for (const [file, text] of entries)
-      monaco.editor.getModel(monaco.Uri.parse(`file:///${file}`))?.setValue(text);
-  }, Object.entries(files));
+/** Replaces a line with the statements of a method's body. */
+async function replaceLine(page: Page, line: number, statements: string[]): Promise<void> {
+  const text = statements.map((statement) => `    ${statement}`).join("\n");
+  await moveCursor(page, line);
+  await page.evaluate(
+    (edit) => {
+      const { monaco } = window as unknown as { monaco: MonacoApi };
+      const range = new monaco.Range(edit.line, 1, edit.line, Number.MAX_SAFE_INTEGER);
+      monaco.editor.getEditors()[0]!.executeEdits("recording", [{ range, text: edit.text }]);
+    },
+    { line, text },
+  );
 }
 
 /** Puts the cursor at the end of a line, near the top of the editor. */
