@@ -5,6 +5,7 @@ import type { Component } from "@/lib/sim";
 import type { MirrorPodSource } from "./apiserver/mirror-pods";
 import type { Schemas } from "./apiserver/openapi/schema";
 import type { NodeGroupSpec } from "./controllers/cluster-autoscaler/node-groups";
+import type { ContainerFilter } from "./node/endless-containers";
 import type { PodConnector } from "./node/pod-connector";
 import type { ClusterParts } from "./processes/parts";
 import type * as references from "./processes/programs";
@@ -41,6 +42,8 @@ export interface ClusterOptions {
    * ask for 10Gi or more, because that function repeats CreateVolume with this size.
    */
   readonly mountsThroughDriver?: boolean | undefined;
+  /** Whether a mission provides a container. Its stand-in is then meant to keep running, so the cluster doesn't warn of that. */
+  readonly isProvided?: ContainerFilter | undefined;
   /** A recording depends on the Events, logs and reviews of the version that it began with. The default is the latest. */
   readonly behaviorVersion?: number | undefined;
   /** The add-ons to run, by default all. A trace with fewer processes is easier to read. */

@@ -66,6 +66,7 @@ export class Cluster {
   readonly behaviorVersion: number;
   readonly isBehaviorVersion1: boolean;
   readonly #mountsThroughDriver: boolean;
+  readonly #isProvided: NonNullable<ClusterOptions["isProvided"]>;
   readonly #addons: readonly Addon[];
   readonly #usage: readonly ImageUsage[];
   readonly #registry: AnyImageRegistry;
@@ -84,6 +85,7 @@ export class Cluster {
       usage = [],
       hasRealPorts = false,
       mountsThroughDriver = false,
+      isProvided = () => false,
       behaviorVersion = latestBehaviorVersion,
       addons = everyAddon,
       autoscaling,
@@ -108,6 +110,7 @@ export class Cluster {
     this.#usage = usage;
     this.hasRealPorts = hasRealPorts;
     this.#mountsThroughDriver = mountsThroughDriver;
+    this.#isProvided = isProvided;
     this.behaviorVersion = behaviorVersion;
     this.isBehaviorVersion1 = behaviorVersion === 1;
     this.#connector = connector;
@@ -168,6 +171,8 @@ export class Cluster {
     scalesPods: boolean,
     hasMachines: boolean,
   ): void {
+    // Only machines run stand-ins. In an older recording, a command may have captured the warnings.
+    const warnsOfStandIns = hasMachines && this.behaviorVersion >= 3;
     if (replicated)
       for (const name of replicated.members)
         this.#spawn(name, (cap) => replicated.newMember(cap, this.parts));
@@ -189,7 +194,7 @@ export class Cluster {
           this.#interactive?.mirrorPods,
           this.statsOf,
           this.#interactive?.listRate,
-          hasMachines,
+          warnsOfStandIns ? { isProvided: this.#isProvided } : undefined,
         ),
       (server) => ({ ...server.served }),
     );
@@ -278,6 +283,7 @@ export class Cluster {
         usage: this.#usage,
         hasRealPorts: this.hasRealPorts,
         mountsThroughDriver: this.#mountsThroughDriver,
+        isProvided: this.#isProvided,
         behaviorVersion: this.behaviorVersion,
         connector: this.#connector,
         ...surroundings,

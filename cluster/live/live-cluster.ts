@@ -8,6 +8,7 @@ import { defaultClassAnnotation } from "@/cluster/kubernetes/apiserver/admission
 import type { NodeGroupSpec } from "@/cluster/kubernetes/controllers/cluster-autoscaler/node-groups";
 import { admin, Cluster, newNode, type Programs } from "@/cluster/kubernetes/cluster";
 import { ClusterNetwork } from "@/cluster/kubernetes/network/cluster-network";
+import type { ContainerFilter } from "@/cluster/kubernetes/node/endless-containers";
 import type { ClusterBundle } from "./linker/cluster-bundle";
 import type * as Sh from "@/cluster/shell";
 import { link, linkLibrary, linkRaft, shellId, type Replacements } from "./linker/link";
@@ -34,9 +35,10 @@ export interface LiveOptions extends Partial<ClusterShape> {
   readonly newSimulation?: (options: SimulationOptions) => Simulation;
   readonly seed?: number;
   readonly replacements?: Replacements;
-  /** `ClusterOptions` describes these three. */
+  /** `ClusterOptions` describes these four. */
   readonly hasRealPorts?: boolean;
   readonly mountsThroughDriver?: boolean;
+  readonly isProvided?: ContainerFilter | undefined;
   readonly behaviorVersion?: number;
   /** The virtual time at which it boots, in ms. */
   readonly startAt?: number;
@@ -122,6 +124,7 @@ export class LiveCluster {
     usage,
     hasRealPorts,
     mountsThroughDriver,
+    isProvided,
     behaviorVersion = latestBehaviorVersion,
     listRate,
     addons = ["raft", "standby", "autoscaler"],
@@ -163,6 +166,7 @@ export class LiveCluster {
       usage,
       hasRealPorts,
       mountsThroughDriver,
+      isProvided,
       behaviorVersion,
       proxies: smallCluster,
       connector: this.network,

@@ -8,6 +8,7 @@ import type { Replacements } from "@/cluster/live/linker/link";
 import { Attempt } from "@/cluster/missions/attempt";
 import { bugsIn } from "@/cluster/missions/bugs";
 import { disclosureOf, type Disclosure } from "@/cluster/tools/why/disclosure";
+import { matchProvidedContainers } from "@/cluster/missions/provided-containers";
 import { setUp } from "@/cluster/missions/setup";
 import { startingFiles } from "@/cluster/missions/starting-files";
 import { Keyboard } from "@/cluster/tools/kubectl/keyboard";
@@ -96,6 +97,7 @@ export class Session {
       replacements: { ...this.#bugs, ...options.replacements },
       // Missions, including those of other courses, may run nginx on any port.
       hasRealPorts: !mission && options.behaviorVersion !== 1,
+      isProvided: mission && matchProvidedContainers(mission),
       // A mission may be about a claim that stays Pending for lack of a default class.
       ...(mission && { defaultStorageClass: false, ...mission.cluster, seed: mission.seed }),
     });

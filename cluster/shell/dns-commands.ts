@@ -2,7 +2,14 @@ import type { Question } from "@/labs/dns/starter/messages";
 import { fullyQualified } from "@/labs/dns/starter/names";
 import type { DNSClient } from "@/cluster/basics/protocols/client";
 import { isIPv4 } from "@/cluster/basics/protocols/dns";
-import { CommandError, NotSimulated, parseOptions, type Call, type Command } from "./process";
+import {
+  CommandError,
+  NotSimulated,
+  parseOptions,
+  waitForResponse,
+  type Call,
+  type Command,
+} from "./process";
 
 /** The wait for one response, in ms. */
 const timeout = 5_000;
@@ -45,7 +52,7 @@ async function nslookup(call: Call): Promise<number> {
     throw new CommandError("usage: nslookup HOST [SERVER]", 2);
   checkServer(chosen);
   const start = call.clock.now();
-  const answer = await clientOf(call).lookUp(name, { server: chosen });
+  const answer = await waitForResponse(call, clientOf(call).lookUp(name, { server: chosen }));
   if ("error" in answer && (answer.error === "timeout" || answer.error === "refused")) {
     if (answer.error === "timeout") await waitOut(call, start, timeout);
     stdout(unreachable(answer.error));
@@ -78,7 +85,7 @@ async function dig(call: Call): Promise<number> {
   const server = chosen ?? call.network.resolver.nameservers[0] ?? "127.0.0.1";
   const question: Question = { name: fullyQualified(name), type };
   const start = call.clock.now();
-  const response = await clientOf(call).query(server, question, timeout);
+  const response = await waitForResponse(call, clientOf(call).query(server, question, timeout));
   if (typeof response === "string") {
     call.stdout(unreachable(response));
     return 9;
@@ -109,7 +116,7 @@ async function getent(call: Call): Promise<number> {
   const fixed = call.network.fixedAddress?.(name);
   const answer = fixed
     ? { name, addresses: [fixed] }
-    : await clientOf(call).lookUp(name, { withIPv6: true });
+    : await waitForResponse(call, clientOf(call).lookUp(name, { withIPv6: true }));
   if ("error" in answer) {
     if (answer.error === "timeout") await waitOut(call, start, timeout);
     return 2;

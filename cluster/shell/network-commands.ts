@@ -13,6 +13,7 @@ import {
   NotSimulated,
   numberOf,
   parseOptions,
+  waitForResponse,
   type Call,
   type Command,
 } from "./process";
@@ -97,7 +98,9 @@ async function send(call: Call, target: Target, timeout?: string): Promise<Reply
   const timeoutMs = numberOf(timeout ?? "0") * 1_000 || defaultTimeout;
   const start = call.clock.now();
   const pending = call.network.request(target, timeoutMs);
-  const reply = await (credentialsOf(target) ? giveUpAfter(call, timeoutMs, pending) : pending);
+  const reply = await (credentialsOf(target)
+    ? giveUpAfter(call, timeoutMs, pending)
+    : waitForResponse(call, pending));
   if (reply.failure === "timeout" || reply.failure === "dns-timeout")
     await waitOut(call, start, timeoutMs);
   if (reply.failure) explain(call, target.host);

@@ -34,6 +34,8 @@ export interface Host {
   readonly env: ReadonlyMap<string, string>;
   readonly workingDir: string;
   readonly terminal?: Terminal;
+  /** That of the cluster's run. The default is the latest. */
+  readonly behaviorVersion?: number | undefined;
   /** Only a container has one. */
   readonly cgroup?: { add(usage: Usage): Consumer; remove(consumer: Consumer): void } | undefined;
 }
@@ -49,7 +51,12 @@ export interface Streams {
 
 /** What a command runs with. */
 export interface Call
-  extends Streams, Pick<Host, "hostname" | "clock" | "files" | "network" | "terminal" | "cgroup"> {
+  extends
+    Streams,
+    Pick<
+      Host,
+      "hostname" | "clock" | "files" | "network" | "terminal" | "cgroup" | "behaviorVersion"
+    > {
   readonly args: readonly string[];
   readonly env: ReadonlyMap<string, string>;
   /** Makes a path absolute. */
@@ -150,6 +157,15 @@ export class Signals {
       });
     });
   }
+}
+
+/**
+ * Waits for a response from the network, unless a signal comes first. Before behavior version 3,
+ * such a wait ignored signals, and recordings depend on that.
+ */
+export function waitForResponse<T>(call: Call, response: Promise<T>): Promise<T> {
+  const ignoresSignals = call.behaviorVersion !== undefined && call.behaviorVersion < 3;
+  return ignoresSignals ? response : call.signals.during(response);
 }
 
 /** The lines of a text, each with its line break. */

@@ -3,11 +3,11 @@ import { Simulation } from "@/lib/sim";
 import { drain } from "@/lib/sim/testing/drain";
 import { unplugged } from "@/cluster/kubernetes/node/pod-connector";
 import { FileSystem } from "./file-system";
-import { linesFrom, Signals } from "./process";
+import { linesFrom, Signals, type Host } from "./process";
 import { whyUnsupported } from "./programs";
 import { runProgram } from "./shell";
 
-function start(argv: readonly string[], input = "") {
+function start(argv: readonly string[], input = "", changes: Partial<Host> = {}) {
   const sim = new Simulation({ seed: 1, drain });
   const signals = new Signals();
   const result = { output: "", exitCode: undefined as number | undefined };
@@ -24,6 +24,7 @@ function start(argv: readonly string[], input = "") {
     ...{ hostname: "box", clock: sim.clock, random: sim.random, files, workingDir: "/" },
     network: unplugged.connect({}, "10.0.0.1"),
     env: new Map([["WHO", "a  b"]]),
+    ...changes,
   };
   const streams = { readLine: linesFrom(input), stdout: write, stderr: write };
   void runProgram(argv, host, streams, signals).then((code) => (result.exitCode = code));
@@ -63,6 +64,30 @@ describe("a container's shell", () => {
     const { sim, result } = start(["sh"], "for n in 1 2\ndo echo $n\ndone\nexit 4\n");
     await sim.advance(1_000);
     expect(result).toEqual({ output: "1\n2\n", exitCode: 4 });
+  });
+
+  describe.each([
+    "wget -q web",
+    "curl web",
+    "nc -z web 80",
+    "nslookup web",
+    "dig web",
+    "getent hosts web",
+  ])("while %s waits for a response", (line) => {
+    const never = () => new Promise<never>(() => {});
+    const dns = { lookUp: never, query: never };
+    const network = { ...unplugged.connect({}, "10.0.0.1"), request: never, dns };
+
+    it.each([
+      ["ends at Ctrl+C", 3, 130],
+      ["ignores Ctrl+C in a run of release 1.3", 2, undefined],
+    ])("%s", async (_title, behaviorVersion, exitCode) => {
+      const { sim, signals, result } = start(["sh", "-c", line], "", { network, behaviorVersion });
+      await sim.advance(100);
+      signals.interrupt();
+      await sim.advance(100);
+      expect(result).toEqual({ output: "", exitCode });
+    });
   });
 
   it("lets virtual time pass in an endless loop, until it is killed", async () => {

@@ -1,8 +1,10 @@
 /** Follows the steps of kubernetes.io's pages on Jobs, CronJobs and autoscaling, with manifests of our own. */
 import { describe, expect, it } from "vitest";
+import { variantOf } from "@/lib/contract/mission-variant";
 import { drain } from "@/lib/sim/testing/drain";
 import { readClusterBundle } from "@/scripts/shared/cluster/built";
-import { Session, type SessionOptions } from "@/cluster/session/session";
+import { playable } from "@/scripts/shared/missions/testing";
+import { Session, toTranscript, type SessionOptions } from "@/cluster/session/session";
 
 const kit = readClusterBundle();
 
@@ -14,7 +16,16 @@ function start(options: Partial<SessionOptions> = {}) {
     session.shell.files.set("object.json", JSON.stringify(object));
     return run("kubectl apply -f object.json");
   }
-  return { run, apply, files: session.shell.files };
+  /** Types a line, presses Ctrl+C after `ms`, and returns the output of the next `wait` ms. */
+  async function interrupt(line: string, ms: number, wait: number) {
+    session.run([line]);
+    await session.tick(ms);
+    session.takeOutput();
+    session.interrupt();
+    await session.tick(wait);
+    return toTranscript(session.takeOutput());
+  }
+  return { session, run, apply, interrupt, files: session.shell.files };
 }
 
 const script = (text: string, name = "main") => ({
@@ -28,6 +39,14 @@ const job = (name: string, pod: object, spec: object = {}) => ({
   metadata: { name },
   spec: { ...spec, template: { spec: { restartPolicy: "Never", ...pod } } },
 });
+
+const deploy = (image: string) => [
+  `kubectl create deployment web --image=${image}`,
+  "kubectl set resources deployment web --requests=cpu=200m --limits=cpu=500m",
+  "kubectl expose deployment web --port=80",
+  "kubectl autoscale deployment web --cpu=50% --max=10",
+  "sleep 20",
+];
 
 describe("a program that is not simulated", () => {
   const { run, apply } = start();
@@ -92,6 +111,25 @@ describe("a program that is not simulated", () => {
   });
 });
 
+it("takes a mission's own Jobs for long ones, and still warns of a learner's", async () => {
+  const { mission } = await playable("training-never-starts");
+  const stages = [{ setup: ["kubectl apply -f gpus.yaml"] }];
+  const { run, session } = start({ mission: { ...variantOf(mission, 1), stages } });
+  const notice = /will never exit|not ?simulated/i;
+  const created = await run("kubectl create -f first.yaml", "sleep 8");
+  expect(created).toMatch(/^job\S+ created$/);
+  const description = await run("kubectl describe jobs", "kubectl describe pods");
+  expect(description).toContain("3 Active (3 Ready)");
+  expect(description).not.toMatch(notice);
+  session.disclosure = "open";
+  const answer = await run(`why job/${created.split(/[/ ]/)[1]}`);
+  expect(answer).toContain("has not completed");
+  expect(answer).not.toMatch(notice);
+  expect(await run("kubectl create job a --image=report:1")).toMatch(notice);
+  const image = "registry.example/trainer:4.2";
+  expect(await run(`kubectl create job b --image=${image} -- perl b.pl`)).toMatch(notice);
+});
+
 describe("the tasks on Jobs", () => {
   const { run, apply, files } = start();
 
@@ -128,28 +166,39 @@ describe("the tasks on Jobs", () => {
 });
 
 describe("the walkthrough of autoscaling", () => {
-  const deploy = (image: string) => [
-    `kubectl create deployment web --image=${image}`,
-    "kubectl set resources deployment web --requests=cpu=200m --limits=cpu=500m",
-    "kubectl expose deployment web --port=80",
-    "kubectl autoscale deployment web --cpu=50% --max=10",
-    "sleep 20",
-  ];
-
   it("scales up under a load generator, and down without it", async () => {
-    const { run } = start({ addons: undefined });
+    const { run, interrupt } = start({ addons: undefined });
     const replicas = async () =>
       Number(await run("kubectl get deploy web -o jsonpath={.spec.replicas}"));
     await run(...deploy("registry.k8s.io/hpa-example"));
     expect(await run("kubectl get hpa")).toContain("cpu: 0%/50%");
     const loop = "while sleep 0.01; do wget -q -O- http://web; done";
-    await run(`kubectl run load --image=busybox --restart=Never -- sh -c '${loop}'`, "sleep 60");
+    const generator = `kubectl run -i --tty load --rm --image=busybox:1.28 --restart=Never -- /bin/sh -c "${loop}"`;
+    expect(await interrupt(generator, 60_000, 5_000)).toContain('pod "load" deleted');
+    expect(await run("kubectl get pod load")).toContain("NotFound");
     expect(await replicas()).toBeGreaterThan(3);
     expect(await run("kubectl top pods")).not.toContain("(simulated)");
-    await run("kubectl delete pod load --now", "sleep 60");
+    await run("sleep 60");
     expect(await run("why hpa/web")).toMatch(/cpu at 0%.*does not scale down yet.*300 seconds/);
     await run("sleep 300");
     expect(await replicas()).toBe(1);
+    expect(await run("kubectl describe hpa")).toMatch(/New size: 1; reason: All metrics below/);
+  });
+
+  it("records each rescale before its effects", async () => {
+    const { run } = start();
+    await run(
+      ...deploy("nginx"),
+      "kubectl annotate deploy web load.reconcile/cpu=200m",
+      "sleep 20",
+    );
+    expect(await run("kubectl events")).toMatch(
+      /SuccessfulRescale +HorizontalPodAutoscaler\/web +New size: 2; reason: cpu resource utilization \(percentage of request\) above target\n.*from 1 to 2/,
+    );
+    await run(`kubectl patch hpa web -p '{"spec":{"minReplicas":3}}'`, "sleep 1");
+    expect(await run("kubectl describe hpa")).toMatch(
+      /horizontal-pod-autoscaler +New size: 3; reason: Current number of replicas below Spec.MinReplicas/,
+    );
   });
 
   it("says in every command why a stand-in uses no CPU", async () => {
@@ -179,10 +228,31 @@ describe("the walkthrough of autoscaling", () => {
     );
     expect(await run("kubectl get hpa")).toMatch(/ 50\/50, 100\/100 +1 +10 +2 /);
   });
+});
 
-  it("leaves idle pods unmeasured in a run of release 1.3", async () => {
-    const { run } = start({ behaviorVersion: 2 });
-    await run(...deploy("nginx"));
-    expect(await run("kubectl get hpa")).toContain("cpu: <unknown>/50%");
+describe("a run of release 1.3, whose commands may have captured any output", () => {
+  const { run, apply } = start({ behaviorVersion: 2 });
+
+  it("leaves idle pods unmeasured and unexplained, and records no rescale", async () => {
+    await run(...deploy("nginx"), `kubectl patch hpa web -p '{"spec":{"minReplicas":2}}'`);
+    expect(await run("sleep 20", "kubectl get hpa")).toMatch(/cpu: <unknown>\/50% +2 +10 +2 /);
+    expect(await run("kubectl events")).not.toContain("SuccessfulRescale");
+    expect(await run("kubectl top pods")).not.toContain("(simulated)");
+  });
+
+  it("gets no warning of a stand-in", async () => {
+    expect(await run("kubectl create job own --image=report:1")).toBe("job.batch/own created");
+  });
+
+  it("describes a Job as that release did", async () => {
+    const spec = {
+      ...{ completions: 1, completionMode: "Indexed" },
+      ...{ ttlSecondsAfterFinished: 60, backoffLimitPerIndex: 1 },
+    };
+    await apply(job("indexed", { containers: [script("echo first\necho second")] }, spec));
+    await run("kubectl wait --for=condition=complete job/indexed");
+    const description = await run("kubectl describe job indexed");
+    expect(description).not.toMatch(/Completed Indexes|TTL Seconds|Not Simulated/);
+    expect(description).toMatch(/^ {6}echo second$/m);
   });
 });

@@ -8,6 +8,8 @@ import { dnsServerOf, documentRootOf, entrypointOf, isMadeUp } from "./applicati
 import { expandReferences, type Variables } from "./kubelet/environment";
 import { runsDefaultServer } from "./stand-ins";
 
+export type ContainerFilter = (container: Container) => boolean;
+
 /** The path of the pod spec in each kind that has one. */
 const podSpecPaths = new Map([
   ["Pod", ".spec"],
@@ -75,6 +77,7 @@ function predictObstacle(container: Container): string | undefined {
 
 /** The API server's warnings for an object whose pod spec is new or has changed. */
 export function warnOfEndlessContainers(
+  isProvided: ContainerFilter,
   kind: string,
   object: KubernetesObject,
   old: KubernetesObject | undefined,
@@ -85,11 +88,14 @@ export function warnOfEndlessContainers(
   if (!spec || (old && isSame(spec, select(old, path)[0]))) return [];
   const isInJob = kind === "Job" || kind === "CronJob";
   const mayExit = (spec.restartPolicy ?? "Always") !== "Always";
-  return [...(spec.initContainers ?? []), ...(mayExit ? spec.containers : [])].flatMap(
-    (container) =>
-      describeEndlessContainer(spec, container, {
-        isInJob,
-        obstacle: predictObstacle(container),
-      }) ?? [],
-  );
+  const awaited = [...(spec.initContainers ?? []), ...(mayExit ? spec.containers : [])];
+  return awaited
+    .filter((container) => !isProvided(container))
+    .flatMap(
+      (container) =>
+        describeEndlessContainer(spec, container, {
+          isInJob,
+          obstacle: predictObstacle(container),
+        }) ?? [],
+    );
 }

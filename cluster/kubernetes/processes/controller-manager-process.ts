@@ -94,10 +94,16 @@ export class ControllerManagerProcess extends ElectedProcess {
       new TaintEvictionController(context, this.client.for(TaintEvictionController)),
       ...(scalesPods
         ? [
-            new HorizontalController(context, this.client.for(HorizontalController), parts, {
-              statsOf,
-              reportsEveryMetric: behaviorVersion >= 3,
-            }),
+            new HorizontalController(
+              context,
+              this.client.for(HorizontalController),
+              parts,
+              {
+                statsOf,
+                reportsEveryMetric: behaviorVersion >= 3,
+              },
+              behaviorVersion >= 3,
+            ),
           ]
         : []),
       ...(isInteractive

@@ -12,6 +12,7 @@ import { SimulatedNode } from "@/labs/world/network/node";
 import { idMaker } from "@/labs/world/runtime/node-parts";
 import { latestBehaviorVersion } from "@/lib/contract/recording";
 import type { ImageUsage } from "@/lib/contract/mission";
+import type { ContainerFilter } from "../node/endless-containers";
 import { Kernel } from "../node/kernel/kernel";
 import { amountsOf } from "../node/kubelet/cgroup-settings";
 import type { Eviction } from "../node/kubelet/memory-pressure";
@@ -39,6 +40,7 @@ export interface MachineOptions {
   readonly usage: readonly ImageUsage[];
   readonly hasRealPorts?: boolean;
   readonly mountsThroughDriver?: boolean;
+  readonly isProvided?: ContainerFilter;
   readonly behaviorVersion?: number;
   /** The disks and mounts from before a reboot. */
   readonly storage?: StorageNode;
@@ -65,6 +67,7 @@ export class Machine {
   /** The memory and CPU that the programs of images use. */
   readonly usage: readonly ImageUsage[];
   readonly hasRealPorts: boolean;
+  readonly isProvided: ContainerFilter;
   readonly behaviorVersion: number;
   readonly isBehaviorVersion1: boolean;
   /** The reasons for the kubelet's evictions, by the pod's uid. */
@@ -93,6 +96,7 @@ export class Machine {
       usage,
       hasRealPorts = false,
       mountsThroughDriver = false,
+      isProvided = () => false,
       behaviorVersion = latestBehaviorVersion,
       storage,
     }: MachineOptions,
@@ -115,6 +119,7 @@ export class Machine {
     this.capacity = capacity;
     this.usage = usage;
     this.hasRealPorts = hasRealPorts;
+    this.isProvided = isProvided;
     this.behaviorVersion = behaviorVersion;
     this.isBehaviorVersion1 = behaviorVersion === 1;
     this.kernel = new Kernel(clock, amountsOf(capacity, Infinity));

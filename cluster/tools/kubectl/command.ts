@@ -38,6 +38,8 @@ export interface Environment {
   readonly listDirectory?: ((path: string) => readonly string[] | undefined) | undefined;
   /** Whether `top` and `get hpa` say why no CPU is used. A mission declares its own load. */
   readonly explainsIdleCpu?: boolean | undefined;
+  /** Whether descriptions are those of release 1.3. A recording may have piped one, or chosen its line as evidence. */
+  readonly hasLegacyDescriptions?: boolean | undefined;
   readonly locale: keyof Text;
   /** The part of a kubeconfig that `kubectl config` can change. */
   readonly kubeconfig: { namespace: string };

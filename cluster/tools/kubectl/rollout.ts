@@ -70,7 +70,7 @@ const history: Action = async (call, target) => {
   const number = integer(call.flag("revision") ?? "0");
   if (number > 0)
     return call.print(
-      `${target.label} with revision #${number}\n${formatFields(templateFields(findRevision(allRevisions, number).template))}`,
+      `${target.label} with revision #${number}\n${formatFields(call, templateFields(findRevision(allRevisions, number).template))}`,
     );
   const rows = allRevisions.map((one) => [String(one.number), one.cause ?? none]);
   call.print(`${target.label}\n${alignColumns([["REVISION", "CHANGE-CAUSE"], ...rows], 2)}`);

@@ -125,6 +125,7 @@ export class Job {
       listDirectory: (path) =>
         live.cluster.behaviorVersion >= 3 ? call.files.list(call.path(path)) : undefined,
       explainsIdleCpu,
+      hasLegacyDescriptions: live.cluster.behaviorVersion < 3,
       print: (line) => write(`${line}\n`),
       now: () => live.sim.now,
       sleep: (ms) => wait(() => live.sim.clock.sleep(ms), 0),

@@ -88,7 +88,7 @@ export class Shell {
     this.kubeconfig = options.kubeconfig ?? { namespace: "default" };
     this.kubectl = options.kubectl ?? new Kubectl();
     this.#hasEditor = options.hasEditor ?? false;
-    this.#explainsIdleCpu = options.explainsIdleCpu ?? false;
+    this.#explainsIdleCpu = Boolean(options.explainsIdleCpu) && live.cluster.behaviorVersion >= 3;
     this.#actor = options.actor ?? "you";
     this.#origin = options.origin;
     this.#tools = { ...tools, ...options.tools };
@@ -114,6 +114,7 @@ export class Shell {
       },
       env: new Map(Object.entries({ HOME: home, USER: "root" })),
       workingDir: home,
+      behaviorVersion: live.cluster.behaviorVersion,
     };
     this.#state = new sh.ShellState(this.#host.env, home);
     const kubectl: Command = async (call) => {

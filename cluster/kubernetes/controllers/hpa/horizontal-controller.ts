@@ -13,10 +13,12 @@ import { defaultStartupTimes, syncPeriod, withDefaults } from "@/labs/hpa/soluti
 import { timestamp } from "@/labs/world/apiserver/timestamp";
 import type { ClusterClient } from "@/cluster/basics/client/cluster-client";
 import { Controller, type ControllerContext } from "@/cluster/basics/client/controller";
+import type { RecordEvent } from "@/cluster/basics/client/event-recorder";
 import { messageOf } from "@/lib/contract/message-of";
 import { condition, explain, mergeConditions, metricStatus, type Measurement } from "./hpa-status";
 import type { Autoscaler } from "@/labs/hpa/solution/autoscaler";
 import type { propose } from "@/labs/hpa/solution/proposals";
+import { explainRescale } from "./rescale-reason";
 import { explainIdleLoad, readLoad, type MetricsSource } from "./simulated-load";
 
 /** The replaceable parts of the controller. */
@@ -40,20 +42,29 @@ export class HorizontalController extends Controller {
   readonly #client: ClusterClient;
   readonly #parts: PodAutoscalingParts;
   readonly #metrics: MetricsSource;
+  readonly #record: RecordEvent | undefined;
   readonly #hpas: SharedIndexInformer<HorizontalPodAutoscaler>;
   readonly #pods: SharedIndexInformer<Pod>;
   readonly #autoscalers = new Map<string, Decider>();
 
+  /** @param recordsEvents false for recordings up to release 1.3 */
   constructor(
     context: ControllerContext,
     client: ClusterClient,
     parts: PodAutoscalingParts,
     metrics: MetricsSource,
+    recordsEvents: boolean,
   ) {
     super(context);
     this.#client = client;
     this.#parts = parts;
     this.#metrics = metrics;
+    if (recordsEvents)
+      this.#record = context.parts.eventRecorder(
+        client,
+        context.clock,
+        "horizontal-pod-autoscaler",
+      );
     this.#pods = context.informers.for("pods", () => client.pods(""));
     this.#hpas = context.informers.for("horizontalpodautoscalers", () =>
       client.horizontalPodAutoscalers(""),
@@ -94,10 +105,11 @@ export class HorizontalController extends Controller {
   }
 
   async #scale(
-    { metadata, status }: HorizontalPodAutoscaler,
+    hpa: HorizontalPodAutoscaler,
     spec: HorizontalPodAutoscalerSpec,
     autoscaler: Decider,
   ): Promise<Partial<HorizontalPodAutoscalerStatus>> {
+    const { metadata, status } = hpa;
     const { kind, name } = spec.scaleTargetRef;
     const workloads = this.#client.resource<Workload>(
       "apps",
@@ -129,6 +141,8 @@ export class HorizontalController extends Controller {
       };
       await workloads.patch(name, "application/merge-patch+json", patch, {}, "scale");
       autoscaler.scaled(current, replicas, now);
+      const message = `New size: ${replicas}; reason: ${explainRescale(spec, current, measurements)}`;
+      this.#record?.(hpa, "Normal", "SuccessfulRescale", message, now);
     }
     const { reportsEveryMetric } = this.#metrics;
     const notice = reportsEveryMetric ? explainIdleLoad(measurements, kind, workload) : undefined;

@@ -28,7 +28,11 @@ import {
   type ExitDetailsOf,
 } from "./termination-messages";
 import { applicationOf, documentRootOf, entrypointOf, startsShell } from "../applications";
-import { describeEndlessContainer, resolveProgram } from "../endless-containers";
+import {
+  describeEndlessContainer,
+  resolveProgram,
+  type ContainerFilter,
+} from "../endless-containers";
 import { declaredProgram } from "../image-usage";
 import type { ContainerSetup } from "../shell-runtime";
 import { describeStandIn, portOf, runsDefaultServer } from "../stand-ins";
@@ -53,6 +57,7 @@ const syncPeriod = 10_000;
 export interface ContainerMachine extends NodeContainers {
   readonly address: string;
   readonly behaviorVersion: number;
+  readonly isProvided: ContainerFilter;
   readonly clock: Clock;
   readonly random: Random;
   readonly volumeFiles: VolumeFiles;
@@ -216,6 +221,7 @@ export class ContainerManager {
   /** Records why a container that has to exit never will, and returns that text. */
   #reportIfEndless(pod: Pod, container: Container, obstacle?: string): string | undefined {
     const { machine, record } = this.#options;
+    if (machine.isProvided(container)) return undefined;
     const owner = getControllerOf(pod);
     const job = owner?.kind === "Job" ? owner : undefined;
     const text = describeEndlessContainer(pod.spec!, container, { isInJob: !!job, obstacle });
@@ -279,7 +285,7 @@ export class ContainerManager {
     mounts: readonly (() => Mount)[],
     createdAt: number,
   ): Omit<Host, "workingDir"> {
-    const { clock, random, connector } = this.#options.machine;
+    const { clock, random, connector, behaviorVersion } = this.#options.machine;
     const hostname = hostnameOf(pod);
     const network = connector.connect(pod, pod.status?.podIP ?? "");
     const noticeFor = (host: string) => {
@@ -291,7 +297,7 @@ export class ContainerManager {
       .services()
       .filter(({ metadata }) => timeOf(metadata?.creationTimestamp ?? "") <= createdAt);
     return {
-      ...{ hostname, clock, random },
+      ...{ hostname, clock, random, behaviorVersion },
       files: this.#filesOf(pod, container, mounts),
       network: { ...network, noticeFor },
       env: new Map([

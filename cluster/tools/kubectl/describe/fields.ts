@@ -26,7 +26,9 @@ export type Describers = Readonly<
   Record<string, (object: never, call: Invocation) => Fields | Promise<Fields>>
 >;
 
-export function formatFields(fields: Fields): string {
+const splitLines = (item: string): string[] => String(item).replace(/\n$/, "").split("\n");
+
+export function formatFields(call: Invocation, fields: Fields): string {
   const shown = Object.entries(fields)
     .flatMap(([label, value]): [string, Fields[string]][] =>
       value instanceof Detailed
@@ -45,10 +47,10 @@ export function formatFields(fields: Fields): string {
     .map(([label, value]) => {
       const head = `${label}:`;
       if (Array.isArray(value)) {
-        const lines = value.flatMap((item) => String(item).replace(/\n$/, "").split("\n"));
+        const lines = call.hasLegacyDescriptions ? value : value.flatMap(splitLines);
         return head.padEnd(width) + (lines.join(`\n${" ".repeat(width)}`) || none);
       }
-      const inner = typeof value === "object" ? formatFields(value as Fields) : undefined;
+      const inner = typeof value === "object" ? formatFields(call, value as Fields) : undefined;
       const text = inner === undefined ? String(value) : inner ? `\n${inner}` : none;
       return text.startsWith("\n")
         ? head + text.replaceAll("\n", "\n  ")

@@ -53,7 +53,7 @@ async function describe(
   const isBuiltIn = /^[^.]*$|\.k8s\.io$/.test(resource.group);
   const describer = (isBuiltIn && describers[resource.kind]) || describeAnyKind;
   const owner = getControllerOf(object);
-  return formatFields({
+  return formatFields(call, {
     Name: name,
     Namespace: namespace || undefined,
     Labels: pairsOf(labels),

@@ -53,14 +53,18 @@ async function podsStatus(owner: KubernetesObject, { api }: Invocation): Promise
     .join(" / ");
 }
 
-const jobFields = (spec: JobSpec | undefined): Fields => ({
+/** Leaves out a field that release 1.3 did not show, if the run began there. */
+const unlessLegacy = <T>(call: Invocation, value: T): T | undefined =>
+  call.hasLegacyDescriptions ? undefined : value;
+
+const jobFields = (spec: JobSpec | undefined, call: Invocation): Fields => ({
   Parallelism: spec?.parallelism,
   Completions: spec?.completions,
   "Completion Mode": spec?.completionMode,
   "Backoff Limit": spec?.backoffLimit,
-  "TTL Seconds After Finished": spec?.ttlSecondsAfterFinished,
+  "TTL Seconds After Finished": unlessLegacy(call, spec?.ttlSecondsAfterFinished),
   "Active Deadline Seconds": spec?.activeDeadlineSeconds,
-  "Not Simulated": findIgnoredJobFields(spec).join(", ") || undefined,
+  "Not Simulated": unlessLegacy(call, findIgnoredJobFields(spec).join(", ") || undefined),
 });
 
 const replicaFields = async (set: ReplicaSet, call: Invocation): Promise<Fields> => ({
@@ -129,7 +133,7 @@ export const workloadDescribers: Describers = {
     "Pods Status": await podsStatus(set, call),
     ...templateFields(set.spec?.template),
   }),
-  Job(job: Job) {
+  Job(job: Job, call) {
     const {
       active = 0,
       ready = 0,
@@ -140,17 +144,17 @@ export const workloadDescribers: Describers = {
     } = job.status ?? {};
     return {
       Selector: selectorText(job.spec?.selector),
-      ...jobFields(job.spec),
+      ...jobFields(job.spec, call),
       Suspend: job.spec?.suspend,
       "Start Time": startTime,
       "Completed At": completionTime,
       "Pods Statuses": `${active} Active (${ready} Ready) / ${succeeded} Succeeded / ${failed} Failed`,
-      "Completed Indexes": job.status?.completedIndexes,
+      "Completed Indexes": unlessLegacy(call, job.status?.completedIndexes),
       ...templateFields(job.spec?.template),
       Conditions: conditionsOf(job),
     };
   },
-  CronJob: ({ spec, status }: CronJob) => ({
+  CronJob: ({ spec, status }: CronJob, call) => ({
     Schedule: spec.schedule,
     "Time Zone": spec.timeZone,
     "Concurrency Policy": spec.concurrencyPolicy,
@@ -159,7 +163,7 @@ export const workloadDescribers: Describers = {
     "Failed Job History Limit": spec.failedJobsHistoryLimit ?? "<unset>",
     "Starting Deadline Seconds":
       spec.startingDeadlineSeconds === undefined ? "<unset>" : `${spec.startingDeadlineSeconds}s`,
-    ...jobFields(spec.jobTemplate.spec),
+    ...jobFields(spec.jobTemplate.spec, call),
     ...templateFields(spec.jobTemplate.spec?.template),
     "Last Schedule Time": status?.lastScheduleTime ?? none,
     "Last Successful Time": status?.lastSuccessfulTime,
