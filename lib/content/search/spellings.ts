@@ -18,6 +18,14 @@ const entriesOf = (...dictionaries: string[]): Entry[] =>
     }),
   );
 
+const simplifiedForms: ReadonlyMap<string, string> = new Map(entriesOf(simplifiedCharacters));
+const regionalVariants = entriesOf(taiwanVariants, hongKongVariants);
+/** Each word of Taiwan or Hong Kong, with a mainland word for it. */
+const wordPairs = [
+  ...entriesOf(taiwanWordsReversed, hongKongWordsReversed),
+  ...entriesOf(taiwanWords, hongKongWords).map(([from, to]): Entry => [to, from]),
+].filter(([regional]) => /^\p{Script=Han}{2,}$/u.test(regional));
+
 /** A word that the course uses itself, such as 資料, is replaced only by one that it uses this many times as often. */
 const dominance = 5;
 
@@ -35,43 +43,37 @@ export function spellingsFor(text: string): Spellings {
 function characterForms(text: string): Record<string, string> {
   const counts = new Map<string, number>();
   for (const character of text) counts.set(character, (counts.get(character) ?? 0) + 1);
-  const simplified = new Map(entriesOf(simplifiedCharacters));
+  const simplified = new Map(simplifiedForms);
   // Some regional variants, such as 著, are also simplified characters with a meaning of their own.
-  for (const [variant, standard] of entriesOf(taiwanVariants, hongKongVariants))
+  for (const [variant, standard] of regionalVariants)
     if (!simplified.has(variant) && !counts.has(variant))
       simplified.set(variant, simplified.get(standard) ?? standard);
 
+  const inText = new Set([...counts.keys()].flatMap((one) => [one, simplified.get(one)]));
   const groups = new Map<string, string[]>();
   for (const [form, simple] of simplified)
-    groups.set(simple, [...(groups.get(simple) ?? [simple]), form]);
+    if (inText.has(simple)) groups.set(simple, [...(groups.get(simple) ?? [simple]), form]);
   const countOf = (form: string) => counts.get(form) ?? 0;
   return Object.fromEntries(
     [...groups.values()].flatMap((forms) => {
       const commonest = forms.reduce((best, form) => (countOf(form) > countOf(best) ? form : best));
-      return counts.has(commonest)
-        ? forms.flatMap((form) => (form === commonest ? [] : [[form, commonest]]))
-        : [];
+      return forms.flatMap((form) => (form === commonest ? [] : [[form, commonest]]));
     }),
   );
 }
 
 /** Maps each word of Taiwan or Hong Kong to the mainland word for it that the text uses most. */
 function regionalWords(text: string, characters: Spellings["characters"]): Record<string, string> {
-  const simplified = new Map(entriesOf(simplifiedCharacters));
   const formOf = (one: string) =>
-    characters[one] ?? (text.includes(one) ? one : (simplified.get(one) ?? one));
+    characters[one] ?? (text.includes(one) ? one : (simplifiedForms.get(one) ?? one));
   const respell = (word: string) => Array.from(word, formOf).join("");
   const countOf = (word: string) => text.split(word).length - 1;
-  const entries = [
-    ...entriesOf(taiwanWordsReversed, hongKongWordsReversed),
-    ...entriesOf(taiwanWords, hongKongWords).map(([from, to]): Entry => [to, from]),
-  ];
   const words: Record<string, string> = {};
-  for (const [regional, mainland] of entries) {
-    if (!/^\p{Script=Han}{2,}$/u.test(regional)) continue;
-    const [respelled, mainlandForm] = [respell(regional), respell(mainland)];
+  for (const [regional, mainland] of wordPairs) {
+    const mainlandForm = respell(mainland);
     const mainlandCount = countOf(mainlandForm);
     if (mainlandCount === 0) continue;
+    const respelled = respell(regional);
     const regionalCount = countOf(respelled);
     const earlier = words[regional];
     if (
