@@ -1,7 +1,7 @@
 import { setFlagsFromString } from "node:v8";
 
 /**
- * V8's flags for processes that run tests. Most of their code runs only briefly, and Node 20 wastes time on
+ * V8's flags for processes whose code mostly runs only briefly, such as tests. Node 20 wastes time on
  * optimizing it, Prisma's WebAssembly above all. With these flags and a larger young generation (vitest.config.ts),
  * a database's and a lab's unit tests took 0.83 times the processor time.
  * Later versions optimize in smaller steps, and have other flags.
