@@ -129,8 +129,11 @@ const format: MakePart = () => ({
 const makers: Readonly<Record<Kind, MakeParts>> = {
   format,
   assets: () => reconcile("build", "--assets"),
-  types: () => ({ command: [node, inNodeModules("typescript7/bin/tsc"), "--noEmit"] }),
   lint: () => ({ command: [node, inNodeModules("oxlint/bin/oxlint")], inBackground: true }),
+  // Each further checker would repeat part of the work, and lint keeps the other cores busy.
+  types: () => ({
+    command: [node, inNodeModules("typescript7/bin/tsc"), "--noEmit", "--checkers", "1"],
+  }),
   content: () => withCountLine(reconcile("check-content", "--replay=none")),
   replays: () => withCountLine(reconcile("check-content")),
   conformance: () =>
