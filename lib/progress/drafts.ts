@@ -134,7 +134,8 @@ export async function readStarters(
   );
   const stored = [row?.firstStarter, row?.starter].filter((packed) => typeof packed === "string");
   const place = `a starter in the draft of ${lab} by user ${userId}`;
-  return stored.flatMap((packed) => tryUnpackFiles(packed, place) ?? []);
+  const starters = stored.map((packed) => tryUnpackFiles(packed, place));
+  return starters.filter((files) => files !== undefined);
 }
 
 /** False if there is a draft already. */
