@@ -1,5 +1,8 @@
 import { once } from "node:events";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import type { AddressInfo } from "node:net";
+import { tmpdir } from "node:os";
+import path from "node:path";
 import { SMTPServer } from "smtp-server";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { mailResetLink } from "./password-reset";
@@ -85,3 +88,21 @@ it("sends from the address in a setting that has kept its quotes", async () => {
   const { from } = await mail(false, "", "127.0.0.1", "'Course <learn@example.org>'");
   expect(from).toEqual(["learn@example.org"]);
 });
+
+it.skipIf(process.platform === "win32")(
+  "hands the message to a sendmail program, if the URL asks for that",
+  async () => {
+    const folder = mkdtempSync(path.join(tmpdir(), "reconcile-mail-"));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const program = path.join(folder, "sendmail");
+    writeFileSync(program, '#!/bin/sh\n{ echo "$@"; cat; } > "$0.out"\n', { mode: 0o755 });
+    await mailResetLink(user, "/en/reset-password#token", {
+      SMTP_URL: `smtp://localhost:1?sendmail=true&path=${encodeURIComponent(program)}`,
+      MAIL_FROM: "learn@example.org",
+      NEXTAUTH_URL: "https://learn.example.org",
+    });
+    const received = readFileSync(`${program}.out`, "utf8");
+    expect(received).toContain("-f learn@example.org ada@example.org");
+    expect(received).toContain("/en/reset-password#token");
+  },
+);

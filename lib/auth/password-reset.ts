@@ -6,6 +6,7 @@ import { localeAmong, locales, type Languages, type Locale } from "@/lib/i18n/lo
 import * as account from "@/lib/i18n/messages/account";
 import { Problem } from "@/lib/i18n/problem";
 import { audit } from "./audit";
+import { createMailTransport } from "./mail-transport";
 import { checkNewPassword, hashPassword } from "./password";
 import { countAttempt, forgetAttempts, limits } from "./rate-limit";
 import { parseSender } from "./sender";
@@ -49,9 +50,9 @@ export async function mailResetLink(
   const locale = localeAmong(languages, user.locale);
   const { subject, courseSubject, body } = account[locale].reset.mail;
   const name = names?.[locale];
-  const { createTransport } = await import("nodemailer");
   try {
-    await createTransport(requireStartTls(env.SMTP_URL)).sendMail({
+    const transport = await createMailTransport(env.SMTP_URL);
+    await transport.sendMail({
       from: parseSender(env.MAIL_FROM ?? ""),
       to: { name: "", address: user.email },
       subject: name ? fill(courseSubject, { name }) : subject,
@@ -65,17 +66,6 @@ export async function mailResetLink(
     console.error(`Could not send e-mail. ${advice}`, error);
     throw new Problem("mail-failed");
   }
-}
-
-/** Nodemailer otherwise sends the password in clear text when the server, or somebody in between, does not offer STARTTLS. */
-function requireStartTls(smtpUrl: string): string {
-  const { hostname, password, searchParams } = new URL(smtpUrl);
-  // To a relay on this machine, the password crosses no network.
-  if (["localhost", "127.0.0.1", "[::1]"].includes(hostname)) return smtpUrl;
-  if (!password || searchParams.has("requireTLS") || searchParams.get("ignoreTLS") === "true")
-    return smtpUrl;
-  // Nodemailer ignores options that are given beside a URL.
-  return smtpUrl.replace(/#.*|$/, `${smtpUrl.includes("?") ? "&" : "?"}requireTLS=true`);
 }
 
 /**
