@@ -246,8 +246,17 @@
       apiVersion: apps/v1
       kind: StatefulSet
       metadata: {name: db}
-      spec: {selector: {matchLabels: {app: db}}, template: {metadata: {labels: {app: db}}, spec: {containers: [{name: app, image: "app:1"}]}}, serviceName: peers, replicas: 1, podManagementPolicy: Parallel}
+      spec: {selector: {matchLabels: {app: db}}, template: {metadata: {labels: {app: db}}, spec: {nodeName: $NS, containers: [{name: app, image: "app:1"}]}}, serviceName: peers, replicas: 1, podManagementPolicy: Parallel}
+    # The pod garbage collector would mark a terminating pod without a node as failed, at any moment.
+    node.yaml: |
+      apiVersion: v1
+      kind: Node
+      metadata: {name: $NS}
+      spec: {taints: [{key: example.com/reserved, effect: NoSchedule}]}
   steps:
+    - kubectl: apply -f node.yaml
+      output: |
+        node/$NS created
     - kubectl: apply -f db.yaml
       output: |
         statefulset.apps/db created
@@ -259,9 +268,6 @@
       status: 200
       output: |
         db-0
-    - kubectl: patch pod db-0 -p '{"metadata":{"finalizers":["example.com/hold"]}}'
-      output: |
-        pod/db-0 patched
     - kubectl: delete pod db-0 --wait=false
       output: |
         pod "db-0" deleted from $NS namespace
@@ -272,9 +278,10 @@
     - kubectl: get pods -o jsonpath='{range .items[*]}{.metadata.name}={.spec.containers[0].image},{.status.phase} {end}'
       output: |
         db-0=app:1,Running
-    - kubectl: patch pod db-0 --type=merge -p '{"metadata":{"finalizers":null}}'
+    - kubectl: delete pod db-0 --force --wait=false -o name
       output: |
-        pod/db-0 patched
+        Warning: Immediate deletion does not wait for confirmation that the running resource has been terminated. The resource may continue to run on the cluster indefinitely.
+        pod/db-0
     - kubectl: get pods -o jsonpath='{range .items[*]}{.metadata.name}={.spec.containers[0].image},{.status.phase} {end}'
       until: "Pending"
       output: |
@@ -291,6 +298,13 @@
       until: "Pending"
       output: |
         db-0=app:1,Pending
+    - kubectl: delete statefulset db
+      output: |
+        statefulset.apps "db" deleted from $NS namespace
+    - kubectl: delete node $NS
+      output: |
+        Warning: deleting cluster-scoped resources, not scoped to the provided namespace
+        node "$NS" deleted
 
 - name: An update goes down from the highest ordinal to the partition
   files:
