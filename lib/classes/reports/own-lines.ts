@@ -47,7 +47,7 @@ export function findOwnLines(path: string, text: string, starters: Starters): Ow
     listMissing(written, candidate).length + listMissing(candidate, written).length;
   const closest = least(candidates, countDifferences) ?? [];
 
-  // Indentation tells closing braces apart, but a student may have indented the starter anew.
+  // Indentation helps to match closing braces, unless the student has reformatted the starter.
   const diffs = [listAdded(written, closest), listAdded(dedent(written), dedent(closest))];
   const added = least(diffs, ({ length }) => length)!;
   const isRecorded = starters.recorded.some((starter) => Object.hasOwn(starter, path));

@@ -1,4 +1,4 @@
-/** What an autoscaler that works has measured, and what it waits for. */
+/** Describes a healthy autoscaler: its current metrics, and why it has not scaled yet. */
 import type { HorizontalPodAutoscaler } from "@reconcile/api";
 import type { Text } from "@/lib/contract/text";
 import { describeIdleCpu } from "@/cluster/basics/idle-notice";

@@ -39,6 +39,22 @@ export interface Settings {
   readonly section: string;
 }
 
+/** The settings of a new plan: twelve weeks, with work due every Sunday night. */
+export function createSettings(start: string): Settings {
+  return {
+    start,
+    weeks: "12",
+    every: "1",
+    weekday: "0",
+    time: "23:59",
+    opensWeekly: "false",
+    partialCredit: "true",
+    latePenalty: "0",
+    withholdReference: "false",
+    section: "",
+  };
+}
+
 export interface RowEdit {
   readonly period?: number;
   readonly points?: string;

@@ -1,7 +1,7 @@
 /** Keeps the planner's settings and due dates in its form's draft. */
 import type { FormDraft } from "../../_parts/draft-storage";
 import { useDraftField } from "../../_parts/use-draft";
-import type { Settings } from "./draft";
+import { createSettings, type Settings } from "./draft";
 import type { Schedule } from "./sections";
 
 export interface ScheduleState {
@@ -22,18 +22,7 @@ export function useSchedules(
   start: string,
   sections: readonly string[],
 ): ScheduleState {
-  const defaults: Settings = {
-    start,
-    weeks: "12",
-    every: "1",
-    weekday: "0",
-    time: "23:59",
-    opensWeekly: "false",
-    partialCredit: "true",
-    latePenalty: "0",
-    withholdReference: "false",
-    section: "",
-  };
+  const defaults = createSettings(start);
   const [settings, setSettings] = useDraftField("settings", defaults, draft);
   const [dueDates, setDueDates] = useDraftField<Schedule["dueDates"]>("dueDates", {}, draft);
   const [wantsBySection, setIsBySection] = useDraftField<boolean>("bySection", false, draft);
