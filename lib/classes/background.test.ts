@@ -3,12 +3,16 @@ import { packFiles } from "@/lib/progress/files";
 import { onSqlite } from "@/tests/helpers/databases";
 import { actions } from "./actions";
 import { keepClassesCurrent } from "./background";
+import { findChangedQuestions } from "./course/changed-questions";
 import { recordPublished } from "./course/published";
 import { recordAllArrivedGrades } from "./history/record";
+import { requireExam } from "./model/exam";
 import { refreshStaleGradeCaches } from "./scoring/grade-cache";
 import { getGradebook } from "./scoring/gradebook";
 import { attempt, catalogOf, enroll, lab, newClass } from "./testing";
+import { choose, examContent, examOf, sit } from "./testing/exams";
 import { mission, replayUnfinished, runOf, save } from "./testing/missions";
+import { getTally } from "./testing/quiz";
 import { startMission } from "./work/missions";
 
 vi.mock("node:timers/promises", async (importOriginal) => ({
@@ -69,6 +73,52 @@ it("keeps a score whose files are damaged, and counts no damaged grade", async (
   expect(resultOf(bob.memberId)).toMatchObject({ score: 0, counts: true });
   expect(readLog()).toContain(`The files of submission ${ofAda} are damaged`);
   expect(readLog()).toContain(`The grade of submission ${ofBob} does not count`);
+});
+
+it("holds the exam score of a student whose question is damaged, and scores the others", async () => {
+  vi.useFakeTimers({ toFake: ["Date"], now: Date.parse("2027-04-01T01:00Z") });
+  onTestFinished(() => void vi.useRealTimers());
+  const { teacher, db, ada, bob, readLog } = await setUp();
+  const tasks = [{ kind: "question", points: 6, pool: ["intro/one"] }];
+  const { examId } = await examOf(teacher, { tasks });
+  for (const student of [ada, bob]) {
+    const paper = await sit(student, examId);
+    await choose(
+      student,
+      examId,
+      paper,
+      paper.tasks.find((task) => task.kind === "question")!,
+      ["X"],
+    );
+  }
+  const { id } = await db.draw.findFirstOrThrow({ where: { memberId: ada.memberId } });
+  await db.draw.update({ where: { id }, data: { solution: damaged, comparedWith: null } });
+  vi.setSystemTime(Date.parse("2027-04-02T01:00Z"));
+
+  const { rows } = await getGradebook(teacher);
+  const resultOf = (member: string) =>
+    rows.find(({ student }) => student.id === member)?.results[0];
+  expect(resultOf(ada.memberId)).toMatchObject({ hold: "unverified", counts: false });
+  expect(resultOf(bob.memberId)).toMatchObject({ score: 6, counts: true });
+  expect(readLog()).toContain(`draw ${id}`);
+  expect(await getTally(teacher, examId, "intro/one")).toMatchObject([{ students: 1 }]);
+  const changed = { ...teacher, examContent: { ...examContent, version: async () => "changed" } };
+  expect(
+    await findChangedQuestions(changed, await requireExam(db, teacher.classId, examId)),
+  ).toEqual([]);
+});
+
+it("keeps a score entered by hand whose marks are damaged", async () => {
+  const { teacher, db, ada, readLog } = await setUp();
+  await actions["add-column"](teacher, { name: "Talk", rubric: [{ name: "Clear", points: 5 }] });
+  const { id: assignmentId } = await db.assignment.findFirstOrThrow();
+  const entry = { assignmentId, memberId: ada.memberId, hundredths: 400, reason: "" };
+  await db.adjustment.create({ data: { ...entry, marks: damaged } });
+  const { rows } = await getGradebook(teacher);
+  expect(rows.flatMap(({ results }) => results)).toContainEqual(
+    expect.objectContaining({ score: 4 }),
+  );
+  expect(readLog()).toContain("Adjustment.marks");
 });
 
 it("adds the classmates' new grades to the history if one student's results fail", async () => {

@@ -105,7 +105,7 @@ export interface SavedAnswer {
  * - `unanswered`: the student did nothing in this task
  * - `open`: the student is still working on it
  * - `verifying`: the server has yet to replay it
- * - `unverified`: the replay failed through the site's fault
+ * - `unverified`: the replay failed through the site's fault, or the stored question is damaged
  * - `offline`: work that would raise the score arrived after the student's time
  */
 export type TaskState = "unanswered" | "open" | "verifying" | "unverified" | "offline" | "graded";

@@ -16,3 +16,17 @@ export function createJsonReader<Value>(column: string): (json: string) => Value
     }
   };
 }
+
+/**
+ * Reads one student's row for a page about the whole class, which a damaged row must not break.
+ * @param row names the row in the log, such as `draw 123`
+ * @returns undefined if the row is damaged
+ */
+export function tryReading<Value>(row: string, read: () => Value): Value | undefined {
+  try {
+    return read();
+  } catch (error) {
+    console.error(`Could not read ${row}.`, error);
+    return undefined;
+  }
+}

@@ -1,7 +1,7 @@
 /** The rubric of a column that is marked by hand. The browser imports this file too. */
 import { sum } from "d3-array";
 import { readNumber } from "@/lib/contract/typed-number";
-import { createJsonReader } from "@/lib/db/json-column";
+import { createJsonReader, tryReading } from "@/lib/db/json-column";
 
 export const maxCriteria = 8;
 export const maxColumnPoints = 1000;
@@ -35,8 +35,17 @@ const readMarks = createJsonReader<Mark[]>("Adjustment.marks");
  * Parses the marks of a score that the staff entered by hand. It returns undefined for a score
  * override or an excuse from the work, which are stored in the same table but have no marks.
  */
-export const marksOf = ({ marks }: { readonly marks: string | null }): Mark[] | undefined =>
-  marks === null ? undefined : readMarks(marks);
+export function marksOf({
+  memberId,
+  marks,
+}: {
+  readonly memberId: string;
+  readonly marks: string | null;
+}): Mark[] | undefined {
+  if (marks === null) return undefined;
+  // The score has a column of its own, so it stays right without its marks.
+  return tryReading(`the marks of member ${memberId}`, () => readMarks(marks)) ?? [];
+}
 
 /**
  * Reads a score as people type it, and rounds it to two decimals.

@@ -12,7 +12,7 @@ import type { Queryable } from "@/lib/db";
 import { splitIntoBatches } from "../basics/batches";
 import { type ClassSite, listedStudents } from "../model/access";
 import { type Difference, differences, findDifference, findKey } from "../model/compare-questions";
-import { type DrawnQuestion, generateToday, parseDrawnQuestion } from "../model/drawn-questions";
+import { type DrawnQuestion, generateToday, tryParseDrawnQuestion } from "../model/drawn-questions";
 import { type Exam, findTasksWith, findTickedKey, listEntries, loadExams } from "../model/exam";
 import { listExposedQuestions, listSecretQuestions } from "../secrecy/secret-questions";
 
@@ -77,8 +77,10 @@ async function compareDraws(
   });
   const draws: Comparison["draws"] = [...knownToDiffer];
   for (const draw of notYetCompared) {
+    const drawn = tryParseDrawnQuestion(draw);
+    if (!drawn) continue;
     const today = await generateToday(examContent, source, draw.seed);
-    const difference = today ? compareDraw(exam, source, parseDrawnQuestion(draw)!, today) : null;
+    const difference = today ? compareDraw(exam, source, drawn, today) : null;
     draws.push({ id: draw.id, difference });
     await yieldToRequests();
   }

@@ -7,6 +7,7 @@ import { setImmediate as yieldToRequests } from "node:timers/promises";
 import type { Correction } from "@/lib/contract/exam";
 import type { Generated, Solution } from "@/lib/contract/generated-question";
 import type { Queryable } from "@/lib/db";
+import { tryReading } from "@/lib/db/json-column";
 import { splitIntoBatches } from "../basics/batches";
 import { isStaff } from "./access";
 import { findKey, isSameCase } from "./compare-questions";
@@ -31,6 +32,13 @@ export function parseDrawnQuestion(draw: QuestionColumns): DrawnQuestion | undef
   };
 }
 
+/** Also returns undefined for a damaged draw. Only for reports: an action must not skip a student. */
+export function tryParseDrawnQuestion(
+  draw: QuestionColumns & { id: string },
+): DrawnQuestion | undefined {
+  return tryReading(`draw ${draw.id}`, () => parseDrawnQuestion(draw));
+}
+
 /**
  * A question in one wording and one order of its options, with all draws that are identical to it.
  */
@@ -52,6 +60,7 @@ export async function loadVariants(
   db: Queryable,
   taskIds: readonly string[],
   sources: readonly string[],
+  parse: typeof tryParseDrawnQuestion = parseDrawnQuestion,
 ): Promise<QuestionVariant[]> {
   const variants = new Map<string, QuestionVariant>();
   for (const batch of splitIntoBatches(taskIds, 10)) {
@@ -63,8 +72,12 @@ export async function loadVariants(
     for (const draw of draws) {
       const { id, sittingId, taskId, source, member } = draw;
       const text = [source, draw.question, draw.solution, draw.correctedSolution].join();
-      const variant = variants.get(text) ?? { ...parseDrawnQuestion(draw)!, source, draws: [] };
-      variants.set(text, variant);
+      if (!variants.has(text)) {
+        const drawn = parse(draw);
+        if (!drawn) continue;
+        variants.set(text, { ...drawn, source, draws: [] });
+      }
+      const variant = variants.get(text)!;
       variant.draws.push({ id, sittingId, taskId, isTrial: isStaff(member) });
     }
     await yieldToRequests();

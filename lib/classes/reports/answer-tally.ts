@@ -19,6 +19,7 @@ import {
   generateToday,
   loadVariants,
   type QuestionVariant,
+  tryParseDrawnQuestion,
   wasDrawnByStudent,
 } from "../model/drawn-questions";
 import { findTasksWith, findTickedKey } from "../model/exam";
@@ -82,7 +83,8 @@ export async function tallyAnswers(
   const questions = sources.filter(isFixedQuestion);
   const tasks = questions.flatMap((source) => findTasksWith(exam.tasks, "question", source));
   const taskIds = [...new Set(tasks.map(({ id }) => id))];
-  const variants = (await loadVariants(scope.db, taskIds, questions)).filter(wasDrawnByStudent);
+  const readable = await loadVariants(scope.db, taskIds, questions, tryParseDrawnQuestion);
+  const variants = readable.filter(wasDrawnByStudent);
   const variantsBySource = group(variants, ({ source }) => source);
   const finalResults = indexFinalResults(exam.rows);
 

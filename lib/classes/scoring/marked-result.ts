@@ -5,6 +5,7 @@ import type { Result } from "./result";
 
 /** A score that the staff have entered for one student, or their decision to excuse the student. */
 export interface AdjustmentEntry {
+  readonly memberId: string;
   /** Null for an excuse. */
   readonly hundredths: number | null;
   readonly marks: string | null;

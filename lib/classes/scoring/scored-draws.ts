@@ -6,6 +6,7 @@
  */
 import { setImmediate as yieldToRequests } from "node:timers/promises";
 import type { Queryable } from "@/lib/db";
+import { tryReading } from "@/lib/db/json-column";
 import { splitIntoBatches } from "../basics/batches";
 import { readSolution } from "../model/json-columns";
 import type { Draw } from "./task-results";
@@ -59,8 +60,10 @@ export async function loadScoredDraws(
   const draws: ScoredDraw[] = [];
   // An SQLite query blocks the process, so students' saves get a turn between small batches.
   for (const batch of splitIntoBatches(ids, 25)) {
-    for (const row of await selectDraws(db, batch))
-      draws.push(Object.assign(row, { key: readKey(row) }));
+    for (const row of await selectDraws(db, batch)) {
+      const key = tryReading(`draw ${row.id}`, () => readKey(row));
+      draws.push(Object.assign(row, { key }));
+    }
     await yieldToRequests();
   }
   return draws;

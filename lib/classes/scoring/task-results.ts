@@ -16,7 +16,7 @@ export interface Draw {
   readonly id: string;
   readonly taskId: string | null;
   readonly source: string;
-  /** A question's right answer, including any correction by an instructor. */
+  /** A question's right answer, with any correction by an instructor. A damaged row has none. */
   readonly key: Pick<Solution, "answer" | "acceptsAny"> | undefined;
   readonly answer: string | null;
   /** An answer that arrived after the student's time, and the time of its arrival. */
@@ -70,12 +70,13 @@ function needsReview(lateWork: LateWork, { holdsAllLateWork }: LateRule): boolea
  * An answer must choose exactly the right options. The exception is `acceptsAny`: the question
  * allows one choice, but an instructor has accepted several options, so any of them is right.
  */
-function isRight(answer: string | null, key: Draw["key"]): boolean {
-  if (answer === null || key === undefined) return false;
+function isRight(answer: string | null, key: NonNullable<Draw["key"]>): boolean {
+  if (answer === null) return false;
   return key.acceptsAny ? splitOptions(key.answer).includes(answer) : answer === key.answer;
 }
 
 function scoreQuestion(draw: Draw, deadline: LateRule): Earned {
+  if (!draw.key) return { state: "unverified", share: 0, shareWithLateWork: 0 };
   const latestAnswer = draw.lateAnswer ?? draw.answer;
   const countsLateAnswer = draw.lateAt !== null && isInTime(draw.lateAt.getTime(), deadline);
   const answer = countsLateAnswer ? latestAnswer : draw.answer;
