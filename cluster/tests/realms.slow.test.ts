@@ -88,7 +88,8 @@ it("runs kubectl and the machines' commands alike", async () => {
   ]);
   expect(output).toMatch(/^ +Started: +Thu, 01 Jan 2026 00:00:\d\d \+0000$/m);
   expect(output).toContain("1 3 7 9 10 a b c");
-  expect(output).toContain("-  replicas: 3\n+  replicas: 4\n");
+  // The autoscaler has scaled the idle Deployment down.
+  expect(output).toContain("-  replicas: 1\n+  replicas: 4\n");
 });
 
 const timeRules = [
