@@ -46,6 +46,22 @@ describe("a draft of an earlier version of the lab", () => {
     }
   });
 
+  it("reports the new starter whenever undo brings the earlier code back", () => {
+    const store = opened(draft);
+    store.replace({}, "reset");
+    store.settle();
+    for (const [text, earlier] of [
+      ["1", changes.earlier],
+      ["new", {}],
+      ["new, and edited", {}],
+      ["new", {}],
+      ["1", changes.earlier],
+    ] as const) {
+      store.edit("edited", text);
+      expect(opened(store.draft()).changes().earlier).toEqual(earlier);
+    }
+  });
+
   it("keeps a removed file even if its starter was never recorded", () => {
     const store = opened({ files: { renamed: "2", given: "old" } });
     expect(opened(store.draft()).changes().removed).toEqual({ renamed: "2" });

@@ -16,8 +16,6 @@ export interface Replaced {
   readonly why: ReplaceReason;
   /** The previous texts of the files that it changed. */
   readonly before: SourceFiles;
-  /** The earlier starters of those files, if the lab has changed since the student began them. */
-  readonly earlier: SourceFiles;
 }
 
 export interface FileStore {
@@ -73,6 +71,8 @@ export function createFileStore(
   /** The starter of the draft that was opened. */
   let openedStarter: SourceFiles = {};
   let replaced: Replaced | undefined;
+  /** The texts that today's starter replaced, each with the earlier starter that it began from. */
+  const outdated = new Map<string, { text: string | undefined; starter: string }>();
 
   function fit(from: SourceFiles): SourceFiles {
     const edited = editedFiles({ files: from }, starterHashes);
@@ -85,17 +85,25 @@ export function createFileStore(
   }
   function set(next: SourceFiles, nextReplaced: Replaced | undefined): void {
     if (sameFiles(files, next) && replaced === nextReplaced) return;
+    updateEarlierStarters(next);
     files = next;
     replaced = nextReplaced;
-    // A file that was reset has the new starter.
-    const earlier = filterFiles(changes.earlier, (path) => files[path] !== currentStarter[path]);
-    if (!sameFiles(earlier, changes.earlier)) changes = { ...changes, earlier };
     listeners.notify();
   }
-  function undoReplacement(current: SourceFiles): void {
-    if (!replaced) return;
-    changes = { ...changes, earlier: { ...changes.earlier, ...replaced.earlier } };
-    set({ ...current, ...replaced.before }, undefined);
+  /** A file that is reset has the new starter, until an undo brings its previous text back. */
+  function updateEarlierStarters(next: SourceFiles): void {
+    const earlier = { ...changes.earlier };
+    for (const [path, starter] of Object.entries(changes.earlier)) {
+      if (next[path] !== currentStarter[path]) continue;
+      outdated.set(path, { text: files[path], starter });
+      delete earlier[path];
+    }
+    for (const [path, { text, starter }] of outdated) {
+      if (next[path] !== text) continue;
+      earlier[path] = starter;
+      outdated.delete(path);
+    }
+    if (!sameFiles(earlier, changes.earlier)) changes = { ...changes, earlier };
   }
 
   return {
@@ -131,17 +139,16 @@ export function createFileStore(
       if (files[path] === undefined || readonly.has(path)) return;
       const next = { ...files, [path]: toUnixLines(text) };
       // The editor's own undo may have brought back all that the last replacement took away.
-      if (replaced && sameFiles(next, { ...next, ...replaced.before })) undoReplacement(next);
-      else set(next, replaced);
+      const isUndone = sameFiles(next, { ...next, ...replaced?.before });
+      set(next, isUndone ? undefined : replaced);
     },
     replace(next, why) {
       const fitted = fit(next);
       if (sameFiles(files, fitted)) return;
       const before = filterFiles(files, (path) => files[path] !== fitted[path]);
-      const earlier = filterFiles(changes.earlier, (path) => path in before);
-      set(fitted, { why, before, earlier });
+      set(fitted, { why, before });
     },
-    undo: () => undoReplacement(files),
+    undo: () => set({ ...files, ...replaced?.before }, undefined),
     replaced: () => replaced,
     settle: () => set(files, undefined),
     subscribe: listeners.subscribe,
