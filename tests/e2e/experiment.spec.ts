@@ -39,6 +39,11 @@ test("a guest deletes a line of their Raft, sees the crash, and gets their code 
   await expect(page.locator("nav [data-done]")).toHaveCount(9);
   await button(page, words.experiment.restore).click();
   await expect(editor).toHaveValue(passing);
+  await expect(page.locator("body")).not.toBeFocused();
   await expect(page.getByRole("heading", { name: words.passed.title })).toBeVisible();
   await expect(button(page, words.experiment.restore)).toHaveCount(0);
+
+  await page.keyboard.press("ControlOrMeta+z");
+  await expect(editor).not.toHaveValue(passing);
+  await expect(button(page, words.experiment.restore)).toBeVisible();
 });

@@ -17,12 +17,18 @@ export function ExperimentBar(): ReactNode {
   const { say, drafts } = useWorkspace();
   const { experiment, begun, restore, end } = useExperiment();
   if (!experiment || !begun || !drafts.loaded) return null;
+
+  /** Both buttons remove the bar, which would take the focus with it. */
+  function closeWith(action: () => void): void {
+    document.getElementById("workspace-editor")?.focus();
+    action();
+  }
   return (
     <section aria-label={t("label")} className={styles.bar}>
       <p>
         {inlineMarkup(say(experiment.change))} {t("thenRun")}
       </p>
-      <Button size="small" onClick={restore}>
+      <Button size="small" onClick={() => closeWith(restore)}>
         <Icon of={Undo2} /> {t("restore")}
       </Button>
       <Button
@@ -31,7 +37,7 @@ export function ExperimentBar(): ReactNode {
         iconOnly
         aria-label={t("keep")}
         title={t("keep")}
-        onClick={end}
+        onClick={() => closeWith(end)}
       >
         <Icon of={X} />
       </Button>

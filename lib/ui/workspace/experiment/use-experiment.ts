@@ -5,6 +5,7 @@ import type { SourceFiles } from "@/lib/contract/report";
 import { itemPrefix } from "@/lib/contract/work-items";
 import { useWorkspace } from "../context";
 import { useItems } from "../use-items";
+import { stopWatchingRestore, watchRestore } from "./watch-restore";
 
 /** An experiment that is under way. It is a stored item, so a reload loses neither part. */
 interface BegunExperiment {
@@ -19,7 +20,7 @@ export interface ExperimentControl {
   begin(prediction: number): void;
   /** Ends it, and leaves the editor's code as it is. */
   end(): void;
-  /** Ends it, brings the passing code back, and runs that. */
+  /** Ends it, brings the passing code back, and runs that. An undo resumes it. */
   restore(): void;
 }
 
@@ -28,18 +29,26 @@ export function useExperiment(): ExperimentControl {
   const key = itemPrefix.experiment + lab.id;
   const stored = useItems(services.items).texts[key];
   const begun = useMemo(() => parseBegun(stored), [stored]);
-  const end = (): void => services.items.set({ [key]: null });
+  function store(text: string | null): void {
+    stopWatchingRestore(files);
+    services.items.set({ [key]: text });
+  }
   return {
     experiment: lab.experiment,
     begun,
-    end,
+    end: () => store(null),
     begin(prediction) {
       const passingFiles = files.draft().files;
-      services.items.set({ [key]: JSON.stringify({ passingFiles, prediction }) });
+      store(JSON.stringify({ passingFiles, prediction }));
     },
     restore() {
-      if (begun) replaceFiles(begun.passingFiles, "restore");
-      end();
+      if (!begun || !stored) return;
+      const brokenFiles = files.get();
+      replaceFiles(begun.passingFiles, "restore");
+      store(null);
+      watchRestore(files, brokenFiles, (isUndone) =>
+        services.items.set({ [key]: isUndone ? stored : null }),
+      );
       run.start();
     },
   };
