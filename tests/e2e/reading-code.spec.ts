@@ -6,6 +6,7 @@ import { en as t } from "@/lib/i18n/messages/classes";
 import { labSources } from "@/lib/lab-folder/sources";
 import { submit } from "./helpers/api";
 import { expectAccessibleInBothThemes } from "./helpers/axe";
+import { inMinutes } from "./helpers/classroom";
 import { button, follow } from "./helpers/controls";
 import { test } from "./helpers/fixtures";
 
@@ -80,4 +81,20 @@ test("an instructor reads a student's own lines, and comments with the keyboard"
   await field.fill("Count the queue.");
   await button(page, t.attempt.sendReply).press("Enter");
   await expect(page.getByRole("note")).toHaveCount(2);
+
+  await test.step("on a phone, the class's lists need no scrolling sideways", async () => {
+    const expectTablesToFit = async () => {
+      await expect(page.getByRole("table").first()).toBeVisible();
+      for (const table of await page.getByRole("table").all())
+        expect((await table.boundingBox())!.width).toBeLessThan(360);
+    };
+    await classroom.act("assign", { item: "lab:informer", due: inMinutes(-60) });
+    for (const list of ["help", "people"]) {
+      await page.goto(`/en${classroom.path}/${list}`);
+      await expectTablesToFit();
+    }
+    await follow(page, "Ada");
+    await expect(page.getByRole("heading", { name: "Ada", exact: true })).toBeVisible();
+    await expectTablesToFit();
+  });
 });

@@ -6,6 +6,7 @@ import type { Attempt } from "@/lib/classes/scoring/summary";
 import * as oral from "@/lib/i18n/messages/class-oral";
 import { Link } from "@/lib/ui/primitives/link";
 import { getAttemptPath } from "./attempt-path";
+import styles from "./classes.module.css";
 import { DataTable } from "./data-table";
 import { AttemptMark } from "./marks";
 import { blockerTitle } from "./messages";
@@ -25,7 +26,11 @@ export function AttemptList({ page, record }: Props): ReactNode {
   return (
     <>
       <h2>{student.attempts}</h2>
-      <DataTable label={student.attempts} head={[student.submitted, student.lab, work.status]}>
+      <DataTable
+        label={student.attempts}
+        className={styles.stacked}
+        head={[student.submitted, student.lab, work.status]}
+      >
         {newestFirst.map((attempt) => (
           <AttemptRows key={attempt.id} page={page} record={record} attempt={attempt} />
         ))}

@@ -10,6 +10,7 @@ import * as exams from "@/lib/i18n/messages/class-exams";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import * as history from "@/lib/i18n/messages/class-history";
 import { buttonClass } from "@/lib/ui/primitives/button-class";
+import { classNames } from "@/lib/ui/primitives/class-names";
 import { Link } from "@/lib/ui/primitives/link";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
@@ -152,6 +153,7 @@ function Work({ page, record }: Props) {
   return (
     <DataTable
       label={t.nav.assignments}
+      className={classNames(styles.stacked, styles.wrapped)}
       head={[
         work.assignment,
         work.due,
@@ -182,7 +184,7 @@ function Work({ page, record }: Props) {
               </small>
             )}
           </th>
-          <td>
+          <td data-label={work.due} data-empty={result.dueAt === null}>
             {page.time(result.dueAt)}
             {isUnusual(findLatePenalty({ assignment, result })) && (
               <small>
@@ -196,10 +198,10 @@ function Work({ page, record }: Props) {
             </StatusMark>
             <small>{flagsOf(page, result).join(" · ")}</small>
           </td>
-          <td>
+          <td data-label={work.stages} data-empty={!result.stageCount}>
             {result.stageCount ? `${result.stageCount.passed}/${result.stageCount.total}` : "–"}
           </td>
-          <td>
+          <td data-label={work.attempts} data-empty={!result.attemptId && !isExam(assignment)}>
             {isMission(assignment) && result.attemptId ? (
               <Link href={`${page.base}/attempts/${result.attemptId}`}>
                 {work.tries(result.attempts)}
@@ -214,7 +216,7 @@ function Work({ page, record }: Props) {
               "–"
             )}
           </td>
-          <td>
+          <td data-label={work.score} data-empty={!hasScore(assignment)}>
             <Score page={page} assignment={assignment} result={result} />
           </td>
           {editable && (

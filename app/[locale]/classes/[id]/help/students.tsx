@@ -33,6 +33,7 @@ export function StudentsInNeed({ page, students, now }: Props): ReactNode {
       {hasStuck && <p className={styles.note}>{help.stuckText}</p>}
       <DataTable
         label={help.inNeed}
+        className={styles.stacked}
         head={[
           t.person.name,
           hasStuck && help.stuckOn,
@@ -45,9 +46,17 @@ export function StudentsInNeed({ page, students, now }: Props): ReactNode {
             <th scope="row">
               <Link href={`${base}/students/${student.id}`}>{page.nameOf(student)}</Link>
             </th>
-            {hasStuck && <td>{stuck ? <StuckOn page={page} stuck={stuck} now={now} /> : "–"}</td>}
-            {hasOverdue && <td>{overdue ? <OverdueWork page={page} overdue={overdue} /> : "–"}</td>}
-            <td className={styles.tight}>
+            {hasStuck && (
+              <td data-label={help.stuckOn} data-empty={!stuck}>
+                {stuck ? <StuckOn page={page} stuck={stuck} now={now} /> : "–"}
+              </td>
+            )}
+            {hasOverdue && (
+              <td data-label={help.overdue} data-empty={!overdue}>
+                {overdue ? <OverdueWork page={page} overdue={overdue} /> : "–"}
+              </td>
+            )}
+            <td className={styles.tight} data-label={t.table.lastSeen}>
               {student.userId ? page.time(lastSeen) : t.table.filters.invited}
             </td>
           </tr>

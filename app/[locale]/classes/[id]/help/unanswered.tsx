@@ -28,6 +28,7 @@ export function Unanswered({ page, comments }: Props): ReactNode {
       <h2 id="unanswered">{help.unanswered}</h2>
       <DataTable
         label={help.unanswered}
+        className={styles.stacked}
         head={[t.person.name, t.attempt.form.text, grades[locale].adjust.when]}
       >
         {rows.map((comment) => (

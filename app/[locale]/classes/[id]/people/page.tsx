@@ -6,6 +6,7 @@ import { listChanges } from "@/lib/classes/history/list";
 import type { Role } from "@/lib/classes/model/access";
 import { matchesSearch } from "@/lib/classes/reports/filter";
 import * as grades from "@/lib/i18n/messages/class-grades";
+import { classNames } from "@/lib/ui/primitives/class-names";
 import { Link } from "@/lib/ui/primitives/link";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
@@ -134,6 +135,7 @@ function Members({
   return (
     <DataTable
       label={t.people[`${groupRole}s`]}
+      className={classNames(styles.stacked, styles.wrapped)}
       head={[
         t.person.name,
         t.person.email,
@@ -152,14 +154,22 @@ function Members({
               page.nameOf(member)
             )}
           </th>
-          <td>
+          <td data-empty={!member.email && !member.user}>
             {member.email}
             {member.user && member.user.email !== member.email && (
               <small>{t.people.account(member.user.email)}</small>
             )}
           </td>
-          {students && <td>{member.studentNumber}</td>}
-          {students && <td>{member.section}</td>}
+          {students && (
+            <td data-label={t.person.studentNumber} data-empty={!member.studentNumber}>
+              {member.studentNumber}
+            </td>
+          )}
+          {students && (
+            <td data-label={t.person.section} data-empty={!member.section}>
+              {member.section}
+            </td>
+          )}
           <td>
             {member.leftAt ? (
               <StatusMark status="warning">
