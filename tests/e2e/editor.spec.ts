@@ -86,8 +86,11 @@ test("a stage is typed key by key, with and without semicolons, on a computer th
   /** Types a text, and presses Enter while the suggestion is selected. */
   async function enterAt(suggestion: string, text: string): Promise<void> {
     await keyboard.type(text.slice(0, -1));
-    // A request for an earlier word may still be open, so the last letter starts a new one.
-    await keyboard.press("Escape");
+    // A request for an earlier word may still be pending, and Escape cancels only a visible list.
+    await page.evaluate(() => {
+      const [editor] = (window as WithMonaco).monaco.editor.getEditors();
+      editor?.trigger("test", "hideSuggestWidget", {});
+    });
     await keyboard.type(text.slice(-1));
     await expect(suggestions.locator(".focused .label-name")).toHaveText(suggestion);
     await keyboard.press("Enter");
