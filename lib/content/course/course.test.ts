@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import type { LabManifest } from "@/lib/contract/lab";
 import type { Course } from "../model/types";
 import { courseFor } from "./course";
 import { parseManifest } from "./manifest";
@@ -22,4 +23,14 @@ it("prefers the author's home page", () => {
 
 it("keeps the introduction to Kubernetes for a remix", () => {
   expect(readHome("name: CS 101", "sums, why-kubernetes")).toBeUndefined();
+});
+
+it("lists the former order of a lab's stages, which scripts can read at /api/labs", () => {
+  const lessons = "[{ id: sums, labs: [adder] }]";
+  const { value: manifest } = parseManifest(`modules: [{ id: a, title: A, lessons: ${lessons} }]`);
+  const text = { en: "Adder", zh: "加法器" };
+  const lab = { id: "adder", title: text, summary: text, groups: [], buildsOn: [], stages: {} };
+  const findLab = () => ({ ...lab, formerOrder: ["add"] }) as unknown as LabManifest;
+  const { modules } = courseFor("en", manifest!, () => null, findLab);
+  expect(modules[0]?.lessons[0]?.labs[0]).toHaveProperty("formerOrder", ["add"]);
 });

@@ -144,6 +144,7 @@ function labCard(
         name: stageName(stage.title[locale]),
         minutes: lab.stages[stage.id] ?? 0,
       })),
+      ...(lab.formerOrder && { formerOrder: lab.formerOrder }),
       assumes: lessonsWith([...lab.buildsOn, lab.id]),
     },
   ];

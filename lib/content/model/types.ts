@@ -120,6 +120,8 @@ export interface CourseLab {
     readonly name: string;
     readonly minutes: number;
   })[];
+  /** The ids of its stages before they were split. Only `/api/labs` needs them, for scripts. */
+  readonly formerOrder?: readonly string[];
   /** It is practice in depth, so the default path doesn't wait for it. */
   readonly isPractice?: true;
   /** Ids of its own lesson, and of the lessons of the labs that it builds on. */
