@@ -7,7 +7,7 @@ import { ReportBuilder } from "../build-report";
 import { compile } from "../compile";
 import type { Engine } from "../engine/engine";
 import { loadQuickJs } from "../engine/quickjs";
-import type { GuestApi, StartOptions } from "../harness/protocol";
+import { encodeStartOptions, type GuestApi, type StartOptions } from "../harness/protocol";
 import type { LabManifest } from "../../contract/lab";
 import { toStackName } from "../../contract/module-ids";
 import { bundleChild } from "../publish/bundle-child";
@@ -91,7 +91,7 @@ export async function gradeInV8(
       vm.runInContext(module.code, realm, toStackName(module.path)),
       JSON.stringify(module.imports),
     );
-  api.start(JSON.stringify(start));
+  api.start(encodeStartOptions(start));
   const rejections = new Rejections<Promise<unknown>, unknown>();
   const rejected = (reason: unknown, promise: Promise<unknown>) => {
     rejections.add(promise, reason);

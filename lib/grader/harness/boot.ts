@@ -9,6 +9,7 @@ import { reduceGlobals } from "./globals";
 import { globalTimers, Loader, type Factory } from "./loader";
 import { pow } from "./math";
 import type { RunObserver } from "./observed-run";
+import { removeNewerFields } from "./older-hosts";
 import type { GuestApi, Origin, StartOptions } from "./protocol";
 import { Runner } from "./runner";
 import { Untraced } from "./simulations";
@@ -29,6 +30,7 @@ export function boot<M>(
   const api = namespaceOf(values);
   let loader = new Loader(api, visible.nodeModules);
   let runner = new Runner(tests, loader, openProblem);
+  let isOlderHost = false;
   reduceGlobals(globalThis);
   replaceBuiltins(globalThis);
   installConsole(globalThis, () => runner.console());
@@ -48,12 +50,15 @@ export function boot<M>(
         origin === undefined ? undefined : (JSON.parse(origin) as Origin),
       );
     },
-    start: (options: string, observer?: RunObserver) => {
-      runner.start(JSON.parse(options) as StartOptions, observer);
+    start: (json: string, observer?: RunObserver) => {
+      const options = JSON.parse(json) as StartOptions;
+      isOlderHost = options.eventsVersion === undefined;
+      runner.start(options, observer);
     },
     pump: () => {
       const events = runner.pump();
-      return events === undefined ? "" : JSON.stringify(events);
+      if (events === undefined) return "";
+      return JSON.stringify(isOlderHost ? events.map(removeNewerFields) : events);
     },
     rejected: (reason: unknown) => {
       runner.rejected(reason);

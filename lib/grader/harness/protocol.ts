@@ -33,7 +33,7 @@ export interface GuestApi {
    * @param origin JSON of {@link Origin}, if the code was loaded from a URL
    */
   define(id: string, factory: unknown, imports: string, origin?: string): void;
-  /** @param options JSON of {@link StartOptions}. */
+  /** @param options the result of {@link encodeStartOptions} */
   start(options: string, observer?: RunObserver): void;
   /**
    * Call this whenever the microtask queue is empty. Returns JSON of GuestEvent[], or "" for none.
@@ -92,6 +92,17 @@ export interface StartOptions {
   readonly revealHidden?: boolean;
   /** Report with each trace which lines of these files caused its events. Grading never asks for it. */
   readonly linesOf?: readonly string[];
+  /**
+   * The version of the events that the host can parse. A student's installed commands run the tests
+   * of newer sites, and take an unknown field for tampering. So a new field needs a new version.
+   * Hosts of release 1.3 and before send none.
+   */
+  readonly eventsVersion?: number | undefined;
+}
+
+/** Returns the argument of {@link GuestApi.start}. */
+export function encodeStartOptions(options: StartOptions): string {
+  return JSON.stringify({ eventsVersion: 2, ...options });
 }
 
 export interface GuestDescription {

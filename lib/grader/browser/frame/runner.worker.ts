@@ -1,6 +1,7 @@
 /** Runs a lab's tests on a student's modules, once. The frame starts a new worker for each run. */
 import type { CompiledModule } from "../../compile";
 import {
+  encodeStartOptions,
   endsRun,
   isEarlyEvent,
   type GuestApi,
@@ -161,7 +162,7 @@ function run({ modules, start, pause, record }: RunCall): void {
   if (pause) evaluate(firstPause);
   // This evaluates the modules, which may loop.
   isRunOver = false;
-  api.start(JSON.stringify(start), recorder);
+  api.start(encodeStartOptions(start), recorder);
   nextTask();
 }
 
