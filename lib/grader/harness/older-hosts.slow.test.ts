@@ -1,13 +1,17 @@
 /** A student's installed commands download the tests of a site that has been updated since. */
-import { expect, it } from "vitest";
+import { beforeAll, expect, it } from "vitest";
 import type { Report } from "../../contract/report";
 import { publishFiles } from "../__fixtures__/vitest-lab";
 
-const starter = "export const isSafe = false;";
+const starter = `export const isSafe = false;
+async function write() {}
+export async function save() {
+  write();
+}`;
 const test = `
 import { simulate } from "@reconcile/vitest";
 import { expect, it } from "vitest";
-import { isSafe } from "./safe";
+import { isSafe, save } from "./safe";
 
 const plan = { count: 1, processes: ["a", "b"], until: 100 };
 
@@ -20,20 +24,48 @@ it("is safe", () =>
       expect(isSafe).toBe(true);
     }),
   ));
+
+it("saves", async () => {
+  await save();
+  expect(isSafe).toBe(true);
+});
 `;
 
-it("reports a failed schedule with only the fields that the host can parse", async () => {
-  const lab = await publishFiles({
+let lab: Awaited<ReturnType<typeof publishFiles>>;
+beforeAll(async () => {
+  lab = await publishFiles({
     "README.md": "# Safe",
     "starter/safe.ts": starter,
-    "solution/safe.ts": "export const isSafe = true;",
+    "solution/safe.ts": "export const isSafe = true;\nexport async function save() {}",
     "safe.test.ts": test,
   });
+});
+
+const olderHost = { eventsVersion: undefined };
+
+it("reports a failed schedule with only the fields that the host can parse", async () => {
   const files = { "safe.ts": starter };
   const listFields = ({ tests }: Report) => Object.keys(tests[0]?.schedule ?? {}).sort();
 
-  const older = await lab.run(files, { eventsVersion: undefined });
+  const older = await lab.run(files, olderHost);
   expect(listFields(older)).toEqual(["faults", "processes", "seed", "until"]);
   for (const current of [await lab.run(files), await lab.grade(files)])
     expect(listFields(current)).toEqual(expect.arrayContaining(["added", "happened"]));
+});
+
+it("names a missing await in the failure's message", async () => {
+  const { tests } = await lab.run({ "safe.ts": starter }, olderHost);
+  const failure = tests[1]?.failure;
+  expect(failure).not.toHaveProperty("missingAwaits");
+  expect(failure?.message?.en).toMatch(/^Is an `await` missing at safe\.ts:4\?/);
+  expect(failure?.message?.zh).toMatch(/^safe\.ts:4 是不是漏写了/);
+});
+
+it("explains a load error in its message", async () => {
+  const files = { "safe.ts": `${starter}\nfetch("/");` };
+  const { explanation } = (await lab.run(files)).stop!;
+  const { stop } = await lab.run(files, olderHost);
+  expect(stop).not.toHaveProperty("explanation");
+  expect(stop?.message).toContain(explanation!.en);
+  expect(stop?.message).toContain(explanation!.zh);
 });
