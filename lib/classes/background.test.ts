@@ -71,7 +71,7 @@ it("keeps a score whose files are damaged, and counts no damaged grade", async (
   expect(resultOf(ada.memberId)).toMatchObject({ score: 10, counts: true });
   // Leaving the assignment out of the total would reward a wrong signature.
   expect(resultOf(bob.memberId)).toMatchObject({ score: 0, counts: true });
-  expect(readLog()).toContain(`The files of submission ${ofAda} are damaged`);
+  expect(readLog()).toContain(`Could not read the files of submission ${ofAda}`);
   expect(readLog()).toContain(`The grade of submission ${ofBob} does not count`);
 });
 

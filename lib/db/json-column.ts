@@ -18,7 +18,7 @@ export function createJsonReader<Value>(column: string): (json: string) => Value
 }
 
 /**
- * Reads one student's row for a page about the whole class, which a damaged row must not break.
+ * Reads one row for a page or a job about many students, which a damaged row must not break.
  * @param row names the row in the log, such as `draw 123`
  * @returns undefined if the row is damaged
  */
@@ -26,7 +26,7 @@ export function tryReading<Value>(row: string, read: () => Value): Value | undef
   try {
     return read();
   } catch (error) {
-    console.error(`Could not read ${row}.`, error);
+    console.error(`Could not read ${row}. Restore the row from a backup.`, error);
     return undefined;
   }
 }

@@ -3,6 +3,7 @@ import * as z from "zod";
 import { studentFileName } from "@/lib/contract/module-ids";
 import type { SourceFiles } from "@/lib/contract/report";
 import { draftLimits } from "@/lib/contract/work";
+import { tryReading } from "@/lib/db/json-column";
 import { Problem } from "@/lib/i18n/problem";
 import { TooLarge } from "@/lib/i18n/too-large";
 
@@ -49,12 +50,7 @@ export function unpackFiles(text: string): SourceFiles {
 
 /** Returns undefined if the stored text is damaged, and logs that with `row`, which names its place. */
 export function tryUnpackFiles(text: string, row: string): SourceFiles | undefined {
-  try {
-    return unpackFiles(text);
-  } catch (error) {
-    console.error(`The files of ${row} are damaged. Restore them from a backup.`, error);
-    return undefined;
-  }
+  return tryReading(`the files of ${row}`, () => unpackFiles(text));
 }
 
 export function hashPacked(packed: string): string {

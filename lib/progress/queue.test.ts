@@ -82,7 +82,7 @@ function queueTests(databases: TestDatabases, start: typeof startGradingQueue): 
       { submissionId: damaged.id, verdict: "error" },
       { submissionId: next.id, verdict: "passed" },
     ]);
-    expect(log.mock.calls[0]?.[0]).toContain(`submission ${damaged.id} are damaged`);
+    expect(log.mock.calls[0]?.[0]).toContain(`the files of submission ${damaged.id}`);
   });
 
   it("tries again after our own failure, and after five times says so instead of blaming the student", async () => {

@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { listKept, restoreSubmission } from "@/lib/progress/drafts";
 import { exportedDraws } from "@/lib/progress/export-draws";
 import { onEachDatabase } from "@/tests/helpers/databases";
@@ -38,10 +38,19 @@ it.each([
 ])("compares the lines %j and %j of two variants", (first, second, isSame) => {
   const chosen = (app: string, line: string) =>
     findUnrecognizedLine(
-      { source: "outage", parameters: JSON.stringify({ app }) },
+      { id: "d1", source: "outage", parameters: JSON.stringify({ app }) },
       { verdict: "unsupported", cause: "selector", line },
     )!;
   expect(isSameLine(chosen("shop", first), chosen("billing", second))).toBe(isSame);
+});
+
+it("still lists a line if its draw's parameters are damaged", () => {
+  const log = vi.spyOn(console, "error").mockImplementation(() => undefined);
+  onTestFinished(() => log.mockRestore());
+  const draw = { id: "d1", source: "outage", parameters: "{ damaged" };
+  const diagnosis = { verdict: "unsupported", cause: "port", line: "shop 0/3" } as const;
+  expect(findUnrecognizedLine(draw, diagnosis)).toMatchObject({ shape: "shop 0/3" });
+  expect(log.mock.calls[0]?.[0]).toContain("draw d1");
 });
 
 it.each([
@@ -49,7 +58,7 @@ it.each([
   [undefined, "shown"],
   [false, "unsupported"],
 ])("judges an accepted line whose isBeforeFix is %s as %s", (isBeforeFix, verdict) => {
-  const draw = { source: "outage", parameters: "{}" };
+  const draw = { id: "d1", source: "outage", parameters: "{}" };
   const diagnosis = { verdict: "unsupported", cause: "port", line: "0/3", isBeforeFix } as const;
   const result = { goals: [], reviewPoints: 0, isComplete: true, diagnosis };
   const accepted = [findUnrecognizedLine(draw, diagnosis)!];

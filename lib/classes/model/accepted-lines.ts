@@ -7,7 +7,7 @@
  * without those names, so that accepting a line for one student accepts it for all.
  */
 import type { MissionResult } from "@/lib/contract/mission-score";
-import { createJsonReader } from "@/lib/db/json-column";
+import { createJsonReader, tryReading } from "@/lib/db/json-column";
 import { readParameters } from "./json-columns";
 
 export interface AcceptedLine {
@@ -23,6 +23,7 @@ export interface AcceptedLine {
 export const readAcceptedLines = createJsonReader<AcceptedLine[]>("Exam.acceptedLines");
 
 interface DrawnMission {
+  readonly id: string;
   readonly source: string;
   readonly parameters: string;
 }
@@ -40,8 +41,9 @@ const normalizeSpaces = (line: string): string => line.trim().replace(/\s+/g, " 
  * Replaces the parts of a line that differ between students with placeholders: the names in the
  * student's variant, the suffixes that Kubernetes generates, and the age at the end of a table row.
  */
-function shapeOf(line: string, parameters: string): string {
-  const names = Object.entries(readParameters(parameters))
+function shapeOf(line: string, draw: DrawnMission): string {
+  const parameters = tryReading(`draw ${draw.id}`, () => readParameters(draw.parameters));
+  const names = Object.entries(parameters ?? {})
     .map(([parameter, value]) => ({ parameter, name: String(value) }))
     .filter(({ name }) => resourceName.test(name));
   // Longer names go first, because `web` is also a part of `web-cache`.
@@ -59,14 +61,14 @@ function shapeOf(line: string, parameters: string): string {
  * The line of a diagnosis that names the right cause, if the mission did not recognize that line.
  */
 export function findUnrecognizedLine(
-  { source, parameters }: DrawnMission,
+  draw: DrawnMission,
   diagnosis: MissionResult["diagnosis"],
 ): AcceptedLine | undefined {
   // This verdict means that the cause is right, but the mission's patterns do not match the line.
   if (diagnosis?.verdict !== "unsupported") return undefined;
   const { cause, line } = diagnosis;
   if (!cause || !line?.trim()) return undefined;
-  return { mission: source, cause, line, shape: shapeOf(line, parameters) };
+  return { mission: draw.source, cause, line, shape: shapeOf(line, draw) };
 }
 
 export const isSameLine = (a: AcceptedLine, b: AcceptedLine): boolean =>
