@@ -11,7 +11,7 @@ export interface MainPath {
   readonly codeLines: number;
   /** Figures, diagrams and images. */
   readonly figures: number;
-  /** The figures that the reader steps through or operates. */
+  /** The figures that the reader steps through or operates. One that is shown again counts once. */
   readonly scenes: number;
   readonly tryIts: number;
   readonly predictions: number;
@@ -42,12 +42,13 @@ export function measureMainPath(tree: Root): MainPath {
   const counts = {
     codeLines: 0,
     figures: 0,
-    scenes: 0,
     tryIts: 0,
     predictions: 0,
     exercises: 0,
     exerciseLines: 0,
   };
+  const scenes = new Set<unknown>();
+
   function textOf(node: Nodes): string {
     if (node.type === "text" || node.type === "inlineCode") return node.value;
     if (node.type === "inlineMath") return " formula ";
@@ -64,7 +65,7 @@ export function measureMainPath(tree: Root): MainPath {
     }
     if (isElement(node, "Compare")) return node.children.slice(-2).map(textOf).join(" ");
     if (isElement(node, "Tour")) counts.figures += node.children.filter(isHeading).length;
-    if (isElement(node, "Figure", "Scene")) counts.scenes++;
+    if (isElement(node, "Figure", "Scene")) scenes.add(propertyOf(node, "name") ?? node);
     if (node.type === "image" || isMermaid(node) || isFigure(node)) {
       counts.figures++;
       return " ";
@@ -76,14 +77,17 @@ export function measureMainPath(tree: Root): MainPath {
     const inner = node.children.map(textOf).join("");
     return inlineTypes.has(node.type) ? inner : ` ${inner} `;
   }
+
   const text = textOf(tree);
   const chinese = /\p{Script=Han}/gu;
   const words = text.replace(chinese, " ").split(/\s+/);
   const all = {
     ...counts,
+    scenes: scenes.size,
     words: words.filter((word) => /[\p{L}\p{N}]/u.test(word)).length,
     chineseCharacters: text.match(chinese)?.length ?? 0,
   };
+
   const reading = minutesFor(all, readingRates);
   return {
     ...all,

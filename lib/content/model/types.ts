@@ -138,6 +138,8 @@ export interface Heading {
 
 export interface LessonSource {
   readonly title: string;
+  /** A source with an author is credited under the lesson's title. */
+  readonly author?: string;
   readonly url?: string;
   readonly note?: string;
 }

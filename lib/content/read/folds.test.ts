@@ -53,6 +53,7 @@ test("a lesson's time includes its scenes, predictions and exercises", () => {
   const timeWith = (more: string) => measureMainPath(treeOf(`${words(1_700)}\n\n${more}`));
   expect(timeWith("")).toMatchObject({ readingMinutes: 10, minutes: 10 });
   expect(timeWith('<Scene name="a" />\n\n<Scene name="b" />').minutes).toBe(15);
+  expect(timeWith('<Scene name="a" set="x=1" />\n\n<Scene name="a" set="x=2" />').minutes).toBe(13);
   expect(timeWith('<Predict id="p" />').minutes).toBe(11);
   expect(timeWith(exercise)).toMatchObject({ readingMinutes: 10, minutes: 13 });
 });

@@ -12,6 +12,9 @@ const day = z
 
 const sourceEntry = z.strictObject({
   title: prose.describe("Title of the article, file or specification."),
+  author: prose
+    .optional()
+    .describe("Who wrote it. An entry with an author is credited under the lesson's title."),
   url: z
     .url({ protocol: /^https?$/ })
     .optional()
