@@ -4,11 +4,13 @@ import path from "node:path";
 import * as z from "zod";
 import { type BreakIt, type Bug, stepsFile, testFile } from "@/lib/contract/break-it";
 import type { SourceFiles } from "@/lib/contract/report";
+import { applyChanges, ChangeError, type SourceChange } from "@/lib/contract/source-changes";
 import { toText } from "@/lib/contract/text";
 import { withoutComments } from "@/lib/grader/publish/comments";
 import { readText } from "@/lib/files";
 import { LabError } from "@/lib/grader/publish/lab-error";
 import { parseLabYaml } from "@/lib/grader/publish/lab-yaml";
+import { changesSchema } from "./changes";
 import type { LabSources } from "./sources";
 import { writtenText } from "./trade-offs";
 
@@ -27,7 +29,7 @@ const exerciseSchema = z.strictObject({
 });
 
 const bugSchema = z.strictObject({
-  changes: z.array(z.strictObject({ file: z.string(), from: code, to: z.string() })).min(1),
+  changes: changesSchema,
   test: code,
   debrief: text,
   source: z.url({ protocol: /^https?$/ }).optional(),
@@ -88,7 +90,7 @@ export function readBreakIt(lab: LabSources): BreakItSources | undefined {
       path.join(folder, "bugs", `${number}.yaml`),
       bugSchema,
     );
-    const files = applyChanges(component, exercise.files, changes);
+    const files = faultyFiles(component, exercise.files, changes);
     if (typeof files === "string") {
       spoiled.push(`${breakItFolder}/bugs/${number}.yaml: ${files}`);
       return [];
@@ -115,20 +117,19 @@ export function testWith(statements: string): string {
 }
 
 /** The full text of the files that a bug changes, or else the reason why it does not apply. */
-function applyChanges(
+function faultyFiles(
   component: SourceFiles,
   suspectFiles: readonly string[],
-  changes: z.infer<typeof bugSchema>["changes"],
+  changes: readonly SourceChange[],
 ): SourceFiles | string {
-  const files: Record<string, string> = {};
-  for (const [index, { file, from, to }] of changes.entries()) {
-    if (!suspectFiles.includes(file)) return `${file} is not among the \`files\` of exercise.yaml.`;
-    const parts = (files[file] ?? component[file] ?? "").split(from);
-    if (parts.length !== 2)
-      return `the \`from\` of change ${index + 1} must occur once in solution/${file} without its comments, but occurs ${parts.length - 1} times.`;
-    files[file] = parts.join(to);
+  const suspects = Object.fromEntries(suspectFiles.map((name) => [name, component[name] ?? ""]));
+
+  try {
+    return applyChanges(suspects, changes);
+  } catch (error) {
+    if (!(error instanceof ChangeError)) throw error;
+    return `${error.message}. A bug changes the \`files\` of exercise.yaml, without their comments.`;
   }
-  return files;
 }
 
 /**

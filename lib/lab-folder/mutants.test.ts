@@ -3,8 +3,9 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { createPatch } from "diff";
 import { describe, expect, it } from "vitest";
-import { mistakeText, applyMutant, parseMutant } from "@/lib/grader/mutant";
-import { readMutants } from "./mutants";
+import { mistakeText, applyMutant } from "@/lib/grader/mutant";
+import { parseMutant } from "./mutant-patch";
+import { parseMutants, readMutants } from "./mutants";
 
 const written = {
   "queue.ts": "one\ntwo\nthree\nfour\nfive\nsix\nseven\neight\nnine\nten\n",
@@ -25,6 +26,50 @@ const diff = (file: keyof typeof written, after: string) =>
     .join("\n")}`.replace("\n@@", `\n--- a/solution/${file}\n+++ b/solution/${file}\n@@`);
 const parse = (text: string, files: Readonly<Record<string, string>> = written) =>
   parseMutant("workqueue", "any-order", text, files);
+
+const entry = (name: string, from: string, file = "queue.ts") =>
+  `${name}:\n  killed-by: queue.fifo\n  mistake: Wrong.\n  changes:\n    - file: ${file}\n      from: ${from}\n      to: 2.0\n`;
+
+describe("an entry of mutants.yaml", () => {
+  it("replaces its `from`, as it was typed, whatever changes around it", () => {
+    const reworded = { "queue.ts": "// another comment\ntwo\n" };
+    expect(parseMutants(entry("no-two", "two"), reworded)).toEqual({
+      mutants: [
+        {
+          name: "no-two",
+          killedBy: "queue.fifo",
+          mistake: "Wrong.",
+          files: { "queue.ts": "// another comment\n2.0\n" },
+        },
+      ],
+      spoiled: [],
+    });
+  });
+
+  it.each([
+    [entry("bad", "zero"), /^mutants\.yaml:12: bad: .*solution\/queue\.ts, but occurs 0 times/],
+    [entry("bad", "ve"), /^mutants\.yaml:12: bad: .*occurs 2 times/],
+    [entry("bad", "two", "given.ts"), /^mutants\.yaml:12: bad: given\.ts is not among/],
+    [entry("bad", "two").replace("2.0", "two"), /^mutants\.yaml:11: bad: it changes nothing/],
+    [entry("Bad", "two"), /^mutants\.yaml:8: Bad: a name may have only/],
+  ])("is named with its line if it does not fit, and spoils no other: %#", (bad, problem) => {
+    const { mutants, spoiled } = parseMutants(entry("good", "two") + bad, written);
+    expect(mutants.map(({ name }) => name)).toEqual(["good"]);
+    expect(spoiled).toMatchObject([{ problem: expect.stringMatching(problem) }]);
+  });
+
+  it("is named with its line if a field is misspelled", () => {
+    const text = entry("good", "two") + entry("bad", "two").replace("mistake", "mistke");
+    expect(parseMutants(text, written).spoiled).toContainEqual({
+      name: "bad",
+      problem: expect.stringMatching(/^mutants\.yaml:10: bad: .*mistke/),
+    });
+  });
+
+  it("is optional", () => {
+    expect(parseMutants("# None yet.\n", written)).toEqual({ mutants: [], spoiled: [] });
+  });
+});
 
 describe("a mutant's patch", () => {
   it("changes the reference where it says, in as many files as it says", () => {
@@ -123,10 +168,13 @@ describe("a mutant's patch", () => {
         `\ufeff${head}${diff("heap.ts", "pop\n")}`,
         "utf16le",
       );
+      writeFileSync(path.join(folder, "mutants", "twice.patch"), head + diff("heap.ts", "pop\n"));
+      writeFileSync(path.join(folder, "mutants.yaml"), entry("twice", "two"));
       const { mutants, spoiled } = readMutants(folder, written);
-      expect(mutants.map(({ name }) => name)).toEqual(["good"]);
+      expect(mutants.map(({ name }) => name)).toEqual(["twice", "good"]);
       expect(spoiled).toEqual([
         { name: "headless", problem: expect.stringContaining("killed-by") },
+        { name: "twice", problem: expect.stringContaining("Delete one") },
         { name: "whole.ts", problem: expect.stringContaining("is not a .patch file") },
         { name: "wide", problem: expect.stringContaining("wide.patch:1 is not plain UTF-8") },
       ]);

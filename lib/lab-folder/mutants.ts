@@ -1,47 +1,126 @@
+/** Reads a lab's mutants. See "Mutants" in docs/authoring-labs.md. */
 import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
+import * as z from "zod";
 import { checkEncoding } from "@/lib/content/files/decode";
 import type { SourceFiles } from "@/lib/contract/report";
-import { type Mutant, MutantError, parseMutant } from "@/lib/grader/mutant";
+import { applyChanges, ChangeError, mutantsFile } from "@/lib/contract/source-changes";
+import { toText } from "@/lib/contract/text";
 import { readText } from "@/lib/files";
+import type { Mutant } from "@/lib/grader/mutant";
+import { readYaml, type YamlPath } from "@/lib/yaml/read";
+import { changesSchema } from "./changes";
+import { MutantError, parseMutant } from "./mutant-patch";
+import { writtenText } from "./trade-offs";
 
-/** An invalid mutant patch, and the reason. */
+/** An invalid mutant, and the reason. */
 export interface SpoiledMutant {
   readonly name: string;
   readonly problem: string;
 }
 
+export interface Mutants {
+  readonly mutants: Mutant[];
+  readonly spoiled: SpoiledMutant[];
+}
+
+export const mutantName = /^[a-z0-9][a-z0-9-]*$/;
+
+const entrySchema = z.strictObject({
+  "killed-by": z.string().trim().min(1, "must be the id of the test that catches it"),
+  mistake: writtenText,
+  changes: changesSchema,
+});
+
+/** A file that has only comments lists no mutants. */
+const fileSchema = z.record(z.string(), entrySchema).nullable();
+
 /**
- * All mutants of a lab, by name.
+ * All mutants of a lab: the entries of mutants.yaml, and the files in mutants/.
  *
  * @param folder the lab's folder
  * @param written those files of the reference that a student writes
  */
-export function readMutants(
-  folder: string,
-  written: SourceFiles,
-): { mutants: Mutant[]; spoiled: SpoiledMutant[] } {
-  const patches = path.join(folder, "mutants");
-  const mutants: Mutant[] = [];
-  const spoiled: SpoiledMutant[] = [];
+export function readMutants(folder: string, written: SourceFiles): Mutants {
+  const text = readText(path.join(/* turbopackIgnore: true */ folder, mutantsFile));
+  const { mutants, spoiled } = parseMutants(text ?? "", written);
+
+  const patches = path.join(/* turbopackIgnore: true */ folder, "mutants");
   for (const file of existsSync(patches) ? readdirSync(patches).sort() : []) {
     const name = path.basename(file, ".patch");
     try {
-      if (!file.endsWith(".patch"))
-        throw new MutantError(
-          `mutants/${file} is not a .patch file. A mutant is a patch of the reference solution. Create one with npm run mutant.`,
-        );
-      const text = readText(path.join(patches, file)) ?? "";
-      const garbled = checkEncoding(file, text);
-      if (garbled)
-        throw new MutantError(
-          `mutants/${file}:${garbled.line} is not plain UTF-8. Save the file as UTF-8; in Windows PowerShell, > writes UTF-16.`,
-        );
-      mutants.push(parseMutant(path.basename(folder), name, text, written));
+      if (mutants.some((mutant) => mutant.name === name))
+        throw new MutantError(`it is both mutants/${file} and in ${mutantsFile}. Delete one.`);
+      mutants.push(readPatch(folder, file, written));
     } catch (error) {
       if (!(error instanceof MutantError)) throw error;
       spoiled.push({ name, problem: error.message });
     }
   }
+
   return { mutants, spoiled };
+}
+
+/** Reads the text of a mutants.yaml. An entry that no longer fits the reference spoils no other. */
+export function parseMutants(text: string, written: SourceFiles): Mutants {
+  const mutants: Mutant[] = [];
+  const spoiled: SpoiledMutant[] = [];
+  const spoil = (name: string, line: number, problem: string): void => {
+    spoiled.push({ name, problem: `${mutantsFile}:${line}: ${problem}` });
+  };
+
+  const garbled = checkEncoding(mutantsFile, text);
+  if (garbled) {
+    spoil(mutantsFile, garbled.line ?? 1, "this line is not UTF-8. Save the file as UTF-8.");
+    return { mutants, spoiled };
+  }
+
+  const { value, problems, lineOf, keysOf } = readYaml(fileSchema, text);
+  for (const { level, line, message } of problems) {
+    if (level !== "error") continue;
+    const entry = keysOf([]).findLast((name) => lineOf([name]) <= line);
+    spoil(entry ?? mutantsFile, line, message);
+  }
+
+  for (const [name, entry] of Object.entries(value ?? {})) {
+    const spoilAt = (field: YamlPath, problem: string): void => {
+      spoil(name, lineOf([name, ...field]), `${name}: ${problem}`);
+    };
+
+    try {
+      const files = applyChanges(written, entry.changes);
+      if (!mutantName.test(name)) {
+        spoilAt([], "a name may have only lower-case letters, digits and hyphens.");
+      } else if (Object.entries(files).every(([file, after]) => after === written[file])) {
+        spoilAt(["changes"], "it changes nothing.");
+      } else {
+        const { en, zh } = toText(entry.mistake);
+        const killedBy = entry["killed-by"];
+        mutants.push({ name, killedBy, mistake: en, ...(zh !== en && { mistakeZh: zh }), files });
+      }
+    } catch (error) {
+      if (!(error instanceof ChangeError)) throw error;
+      spoilAt(["changes", error.index], `${error.message}. Edit the change to fit the reference.`);
+    }
+  }
+
+  return { mutants, spoiled };
+}
+
+function readPatch(folder: string, file: string, written: SourceFiles): Mutant {
+  if (!file.endsWith(".patch")) {
+    throw new MutantError(
+      `mutants/${file} is not a .patch file. Write the mistake into ${mutantsFile}, or create it with npm run mutant.`,
+    );
+  }
+
+  const text = readText(path.join(/* turbopackIgnore: true */ folder, "mutants", file)) ?? "";
+  const garbled = checkEncoding(file, text);
+  if (garbled) {
+    throw new MutantError(
+      `mutants/${file}:${garbled.line} is not plain UTF-8. Save the file as UTF-8; in Windows PowerShell, > writes UTF-16.`,
+    );
+  }
+
+  return parseMutant(path.basename(folder), path.basename(file, ".patch"), text, written);
 }

@@ -7,7 +7,8 @@ import { getCourse, labIdsOf } from "@/lib/content";
 import { builtInLabs } from "@/lib/content/schema/built-in";
 import { diskFiles } from "@/lib/content/files/files";
 import { listLabs, readBuiltLab } from "@/lib/content/course/labs";
-import { type Mutant, MutantError, parseMutant } from "@/lib/grader/mutant";
+import type { Mutant } from "@/lib/grader/mutant";
+import { readMutants } from "@/lib/lab-folder/mutants";
 import { isLocale, type Locale } from "@/lib/i18n/locales";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { SourceFiles } from "@/lib/contract/report";
@@ -80,22 +81,13 @@ export async function readWrongSolutions(
   lab: Pick<LabManifest, "id" | "files" | "starter">,
 ): Promise<Mutant[]> {
   const solution = await readSolution(lab);
-  const mutants: Mutant[] = [];
-  for (const file of await files().list(`labs/${lab.id}/mutants`)) {
-    try {
-      const mutant = parseMutant(
-        lab.id,
-        path.basename(file, ".patch"),
-        (await files().read(file)) ?? "",
-        solution,
-      );
-      mutants.push({ ...mutant, files: { ...lab.starter, ...solution, ...mutant.files } });
-    } catch (error) {
-      // `npm run check` tells the author about a patch that does not apply.
-      if (!(error instanceof MutantError)) throw error;
-    }
-  }
-  return mutants;
+  const folder = path.join(/* turbopackIgnore: true */ projectRoot(), "labs", lab.id);
+
+  // `npm run check` tells the author about a mutant that no longer fits.
+  return readMutants(folder, solution).mutants.map((mutant) => ({
+    ...mutant,
+    files: { ...lab.starter, ...solution, ...mutant.files },
+  }));
 }
 
 /**

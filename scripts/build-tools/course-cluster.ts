@@ -28,7 +28,7 @@ if (added.length > 0) {
       JSON.parse(read(`labs/${id}/manifest.json`)) as LabManifest,
     ),
   );
-  const bugs = { ...contents.bugs, ...(await compileBugs(added, parts)) };
+  const bugs = { ...contents.bugs, ...(await compileBugs(root, added, parts)) };
   await publishCluster(root, {
     contents: { ...contents, bugs },
     labs,

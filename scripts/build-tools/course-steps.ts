@@ -1,7 +1,7 @@
 import { localeOfText } from "@/lib/content/files/text-file";
 import { courseRecordFile } from "@/lib/content/bundle/course-record";
 import { platformRecord } from "@/lib/grader/publish/tool-digests";
-import { missionBugs, mutantPatchPath } from "./cluster/mission-bugs";
+import { missionBugs } from "./cluster/mission-bugs";
 import { type OwnParts, toolFile } from "./project";
 import { publishLabs } from "./publish-labs";
 import { runCompiler } from "./run-node";
@@ -39,7 +39,8 @@ export function courseSteps(
       name: "cluster",
       title: "cluster",
       after: [],
-      reads: [platformRecord, ...[...missionBugs(workspace).keys()].map(mutantPatchPath)],
+      reads: [platformRecord],
+      given: [...missionBugs(workspace).keys()],
       makes: ["build/cluster/version"],
       run: () => tool("course-cluster"),
     },

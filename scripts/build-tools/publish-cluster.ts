@@ -3,13 +3,12 @@ import path from "node:path";
 import type { ClusterBundle } from "@/cluster/live/linker/cluster-bundle";
 import { publishedPath, referenceOf } from "@/cluster/tools/why/source-files";
 import { engineName } from "@/lib/grader/engine/name";
-import { headOf } from "@/lib/grader/mutant";
 import { digest, writeFileAtomic } from "@/lib/files";
 import { compilerDigest } from "@/lib/grader/publish/tool-digests";
+import { changesBetween } from "@/lib/lab-folder/changes";
 import type { LabSources } from "@/lib/lab-folder/sources";
 import { root as platform } from "../launcher/root.mjs";
 import { countedBundle } from "./cluster/counted-bundle";
-import { mutantPatchPath } from "./cluster/mission-bugs";
 import { bundleReplay } from "./cluster/replay";
 
 interface BuiltCluster {
@@ -41,6 +40,18 @@ function starterFile({ definition, starter }: LabSources): [name: string, text: 
   return [`starters/${definition.id}.json`, JSON.stringify(texts)];
 }
 
+/** The changes by which the source editor puts each mission's bug into the reference. */
+function bugChanges({ bugs }: ClusterBundle, parts: readonly LabSources[]): object {
+  const entries = parts.flatMap(({ definition, solution, mutants }) =>
+    mutants
+      .map(({ name, files }) => ({ bug: `${definition.id}/${name}`, files }))
+      .filter(({ bug }) => bug in bugs)
+      .map(({ bug, files }) => [bug, changesBetween(solution, files)] as const),
+  );
+
+  return Object.fromEntries(entries);
+}
+
 /** Writes build/cluster for the commands, public/_reconcile/cluster for the page, and the server's replay. */
 export async function publishCluster(
   root: string,
@@ -53,16 +64,11 @@ export async function publishCluster(
     "worker.js": worker,
     "finale.js": finale,
   };
-  // The source editor applies a bug to the reference. The patch's header would explain the mistake.
-  const patches = Object.keys(bundle.bugs).map((bug) => {
-    const text = readFileSync(path.join(root, mutantPatchPath(bug)), "utf8");
-    return [bug, text.slice(headOf(text).length)];
-  });
   const served = {
     ...data,
     ...writersSources(bundle),
     ...Object.fromEntries(parts.map(starterFile)),
-    "bugs.json": JSON.stringify(Object.fromEntries(patches)),
+    "bugs.json": JSON.stringify(bugChanges(bundle, parts)),
   };
   const version = digest(...Object.values(served));
 

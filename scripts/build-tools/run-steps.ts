@@ -15,6 +15,8 @@ export interface Step {
   readonly reads: readonly string[];
   /** Files below `reads` that make no difference to it. */
   readonly without?: RegExp;
+  /** The values that it depends on, besides its files. */
+  readonly given?: readonly string[];
   /** Files or folders that are there once it is done. */
   readonly makes: readonly string[];
   /** Resolves to the absolute paths of the files that it has bundled, if any. */
@@ -37,7 +39,7 @@ export function outdatedSteps(root: string, steps: readonly Step[]): OutdatedSte
   const digests = new Map<string, string>();
   return steps.flatMap((step) => {
     const lastRecord = readRecord(root, step.name);
-    const reads = digestOf(step.reads, step.without);
+    const reads = digest(digestOf(step.reads, step.without), ...(step.given ?? []));
     // The results of other steps follow from those steps' sources.
     const earlier = step.after.map((name) => digests.get(name) ?? "");
     digests.set(step.name, digest(reads, digestOf(lastRecord.bundled), ...earlier));

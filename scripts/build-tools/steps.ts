@@ -1,6 +1,6 @@
 import path from "node:path";
 import { studentPackagePath } from "@/lib/config/student-package";
-import { missionBugs, mutantPatchPath } from "./cluster/mission-bugs";
+import { missionBugs } from "./cluster/mission-bugs";
 import { runCompiler } from "./run-node";
 import type { Step } from "./run-steps";
 import { root } from "../launcher/root.mjs";
@@ -9,7 +9,7 @@ import { root } from "../launcher/root.mjs";
 const projectFiles = ["package.json", "package-lock.json", "tsconfig.json", "tsconfig.paths.json"];
 /** A digest of this folder is part of each version that the build publishes. */
 const compilerFolder = "lib/grader/compile";
-const notInBundles = /\.(mdx|patch)$|\/(en|zh)\.md$|\/survivors\.txt$/;
+const notInBundles = /\.(mdx|patch)$|\/(en|zh)\.md$|\/(survivors\.txt|mutants\.yaml)$/;
 
 /**
  * The steps of the build. Of the steps that are ready, the first in this list starts, so the longest
@@ -78,9 +78,9 @@ export const steps: readonly Step[] = [
       compilerFolder,
       "labs",
       "cluster/kubernetes/apiserver/openapi/kubernetes-types.json",
-      // Naming them changes the digest when a mission gets another bug, but not when its text changes.
-      ...[...missionBugs(root).keys()].map(mutantPatchPath),
     ],
+    // The step runs again when a mission gets another bug, but not when its text changes.
+    given: [...missionBugs(root).keys()],
     without: /\.mdx?$/,
     makes: [
       "build/cluster/version",

@@ -4,6 +4,7 @@ import { readdirSync, rmSync } from "node:fs";
 import path from "node:path";
 import { promisify } from "node:util";
 import { expect, it } from "vitest";
+import { readLab } from "@/lib/lab-folder/sources";
 import { root } from "../launcher/root.mjs";
 
 /** Runs a command, and lists the files that it has written into a folder. */
@@ -22,8 +23,8 @@ it("draws a lab's scene", async () => {
 
 it("draws the failure of each mutant in both themes", async () => {
   const lab = "reconcile-loop";
-  const expected = readdirSync(path.join(root, "labs", lab, "mutants")).flatMap((file) =>
-    ["dark", "light"].map((theme) => `${path.basename(file, ".patch")}-${theme}.png`),
+  const expected = (await readLab(root, lab)).mutants.flatMap(({ name }) =>
+    ["dark", "light"].map((theme) => `${name}-${theme}.png`),
   );
   expect(await pictures(`test-results/gallery/${lab}`, "gallery", lab)).toEqual(expected.sort());
 }, 300_000);

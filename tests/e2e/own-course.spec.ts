@@ -346,7 +346,7 @@ test("an instructor corrects a test, adds a stage and renames a file in mid-term
   edit(`${lab}/lab.ts`, "account.ts", "ledger.ts");
   edit(`${lab}/solution/index.ts`, /account/g, "ledger");
   edit(`${lab}/tests.ts`, /\.account\b/g, ".ledger");
-  rmSync(inCourse(`${lab}/mutants`), { recursive: true });
+  rmSync(inCourse(`${lab}/mutants.yaml`));
   edit(`${lab}/tests.ts`, "[49]", "[50]");
   addStage(3, "interest", 51);
   async function expectScore(score: string): Promise<void> {

@@ -2,7 +2,7 @@ import type { Text } from "@/lib/contract/text";
 
 /** A wrong solution of a lab, and how to see it in a running cluster. */
 export interface Mistake {
-  /** The name of a patch in the lab's mutants/. */
+  /** The name of an entry in the lab's mutants.yaml. */
   readonly mutant: string;
   /** The code's mistake, and its visible symptom. */
   readonly text: Text;

@@ -208,6 +208,7 @@ describe("an import through another file", () => {
       [`${folder}/missions/a/_cause.mdx`]: "",
       "labs/a/solution/index.ts": "",
       "labs/a/hidden.ts": "",
+      "labs/a/mutants.yaml": "",
       "labs/a/hidden.test.ts": "",
       ...others,
     });
@@ -220,6 +221,7 @@ describe("an import through another file", () => {
     ["@/labs/a/hidden.test.ts", "hidden tests"],
     ["@/labs/a/hidden.ts?raw", "hidden tests"],
     ["./missions/a/_cause.mdx?raw", "a mission's answer"],
+    ["@/labs/a/mutants.yaml?raw", "parts of a solution"],
     ["./quiz.yaml", "exam material"],
     ["./generators/a", "exam material"],
     ["./missions/a/_cause.mdx", "a mission's answer"],

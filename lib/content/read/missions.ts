@@ -22,6 +22,7 @@ import { missionSchema, type MissionFile } from "../schema/mission";
 import { idPattern } from "../schema/text";
 import type { CourseManifest, Loaded, MissionParts } from "../model/types";
 import { readTextFiles } from "../course/languages";
+import { hasMutant } from "../course/mutants";
 import {
   asUntranslated,
   causeSection,
@@ -170,14 +171,11 @@ async function readMission(
 
   for (const [i, { bug }] of [written, ...written.causes].entries()) {
     if (!bug) continue;
-    const patch = `labs/${bug.replace("/", "/mutants/")}.patch`;
     // The course need not list the lab: the cluster runs its reference anyway.
-    const needed = await Promise.all(
-      [patch, `labs/${labOfBug(bug)}/lab.ts`].map((each) => files.read(each)),
-    );
-    if (!needed.includes(null)) continue;
+    const hasLab = (await files.read(`labs/${labOfBug(bug)}/lab.ts`)) !== null;
+    if (hasLab && (await hasMutant(files, bug))) continue;
     const line = lineOf(i === 0 ? ["bug"] : ["causes", i - 1, "bug"]);
-    issues.push(errorAt("reference-unknown", file, line, `the course has no ${patch}`));
+    issues.push(errorAt("reference-unknown", file, line, `the course has no mutant ${bug}`));
   }
 
   const texts: Texts = {};

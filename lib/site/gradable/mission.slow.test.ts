@@ -9,7 +9,7 @@ import { enroll, newClass } from "@/lib/classes/testing";
 import { getExamGradingRules } from "@/lib/contract/mission-diagnosis";
 import { missionResultOf, scoreMission } from "@/lib/contract/mission-score";
 import type { SourceFiles } from "@/lib/contract/report";
-import { patchedFiles } from "@/lib/grader/mutant";
+import { readMutants } from "@/lib/lab-folder/mutants";
 import { createGraderPool } from "@/lib/grader/server/pool";
 import { drain } from "@/lib/sim/testing/drain";
 import { readClusterBundle, builtLabs } from "@/scripts/shared/cluster/built";
@@ -169,11 +169,13 @@ it("runs the student's parts, where they can't reach the host", async () => {
 describe("a mission with a bug", () => {
   const lab = "cluster-one-pod-does-all";
   const fixed = solutionOf("kube-proxy");
-  const patch = readFileSync("labs/kube-proxy/mutants/always-the-first.patch", "utf8");
-  const faulty = { ...fixed, ...patchedFiles("kube-proxy", "", patch, fixed) };
-
-  const otherPatch = readFileSync("labs/kube-proxy/mutants/counts-unready.patch", "utf8");
-  const withOtherBug = { ...fixed, ...patchedFiles("kube-proxy", "", otherPatch, fixed) };
+  const { mutants } = readMutants("labs/kube-proxy", fixed);
+  const withBug = (bug: string) => ({
+    ...fixed,
+    ...mutants.find(({ name }) => name === bug)!.files,
+  });
+  const faulty = withBug("always-the-first");
+  const withOtherBug = withBug("counts-unready");
 
   async function verdictAfterDeploying(
     name: string,

@@ -21,6 +21,8 @@ import type { SourceFiles } from "@/lib/contract/report";
 import type { LabSources } from "@/lib/lab-folder/sources";
 import { callLines } from "./call-lines";
 import { compileLibrary, libraries } from "./libraries";
+import { hasMutant } from "@/lib/content/course/mutants";
+import { diskFiles } from "@/lib/content/files/files";
 import { missionBugs } from "./mission-bugs";
 import { readSchemas } from "./schemas";
 
@@ -137,18 +139,24 @@ export function compileChangedFiles({ definition, solution }: LabSources, files:
 const isSwappable = ({ definition }: LabSources): boolean =>
   swappableParts.some(({ lab }) => lab === definition.id);
 
-/** @param named each `lab/mutant`, with a file that names it */
+/**
+ * A mutant that doesn't exist is left out, because the content check reports it with its line.
+ * @param named each `lab/mutant`, with a file that names it
+ */
 export async function compileBugs(
+  root: string,
   named: readonly (readonly [bug: string, file: string])[],
   labs: readonly LabSources[],
 ): Promise<ClusterBundle["bugs"]> {
   const bugs = named.map(async ([bug, file]) => {
+    if (!(await hasMutant(diskFiles(root), bug))) return [];
+
     const [id, mutant] = bug.split("/");
     const lab = labs.filter(isSwappable).find(({ definition }) => definition.id === id);
     if (!lab) throw new Error(`${file}: the lab "${id}" is not one of the cluster's parts.`);
-    return [bug, await compileMutant(lab, mutant, file)] as const;
+    return [[bug, await compileMutant(lab, mutant, file)] as const];
   });
-  return Object.fromEntries(await Promise.all(bugs));
+  return Object.fromEntries((await Promise.all(bugs)).flat());
 }
 
 export async function buildClusterBundle(
@@ -165,7 +173,7 @@ export async function buildClusterBundle(
         ] as const,
     );
   return {
-    bugs: await compileBugs([...missionBugs(root)], labs),
+    bugs: await compileBugs(root, [...missionBugs(root)], labs),
     mistakes: Object.fromEntries(await Promise.all(wrong)),
     table: await moduleTable(root, labs),
     schemas: readSchemas(root),

@@ -1,17 +1,13 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 
-/** From the project's root. */
-export const mutantPatchPath = (bug: string): string =>
-  `labs/${bug.replace("/", "/mutants/")}.patch`;
-
 /** Each `lab/mutant` in the text of a mission.yaml. */
 export const bugNamesIn = (mission: string): string[] =>
   [...mission.matchAll(/\bbug:\s+["']?([a-z0-9-]+\/[a-z0-9-]+)/g)].map(([, bug = ""]) => bug);
 
 /**
  * Each `lab/mutant` that a mission names as its bug, with a file that names it. Every command asks this to see whether the cluster is up to
- * date, so the files are only searched, not parsed. A mutant that doesn't exist is left for the content check to report.
+ * date, so the files are only searched, not parsed.
  */
 export function missionBugs(root: string): Map<string, string> {
   const content = path.join(root, "content");
@@ -24,5 +20,5 @@ export function missionBugs(root: string): Map<string, string> {
     .flatMap((file) =>
       bugNamesIn(readFileSync(path.join(root, file), "utf8")).map((bug) => [bug, file] as const),
     );
-  return new Map(bugs.filter(([bug]) => existsSync(path.join(root, mutantPatchPath(bug)))).sort());
+  return new Map(bugs.sort());
 }

@@ -189,8 +189,8 @@ async function check(
       finding("its folder is complete", error instanceof Error ? error.message : String(error)),
     ];
   }
-  const patchFindings = lab.spoiled.map(({ name, problem }) =>
-    finding(`mutant ${name} is a patch of the reference`, problem),
+  const spoiledFindings = lab.spoiled.map(({ name, problem }) =>
+    finding(`mutant ${name} fits the reference`, problem),
   );
   const [errors, grades] = await Promise.all([
     types,
@@ -214,7 +214,7 @@ async function check(
       staleFiles(lab.folder, lab.definition).size > 0 ? "run npm run generate" : "",
       "生成的文件已经过期，请运行 generate。",
     ),
-    ...patchFindings,
+    ...spoiledFindings,
     reportCodeTypes(
       `the starter${depthOf(id) === "deep" ? ", solutions and mutants" : " and solutions"} type-check`,
       codeTypeErrors.join("\n    "),

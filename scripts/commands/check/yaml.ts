@@ -1,5 +1,6 @@
 import { readdirSync } from "node:fs";
 import path from "node:path";
+import { mutantsFile } from "@/lib/contract/source-changes";
 import { readText } from "@/lib/files";
 import { translationsFile } from "@/lib/grader/publish/translations";
 import { breakItFolder } from "@/lib/lab-folder/break-it";
@@ -11,7 +12,7 @@ import { advice, type Finding } from "../../shared/checks/finding";
 /** Points out the texts in a lab's YAML files that are not read as they were typed. */
 export function yamlFindings({ folder }: { readonly folder: string }): Finding[] {
   const isOurs = (file: string) =>
-    [translationsFile, tradeOffsFile].includes(file) ||
+    [translationsFile, tradeOffsFile, mutantsFile].includes(file) ||
     (file.startsWith(`${breakItFolder}/`) && file.endsWith(".yaml"));
   return readdirSync(folder, { recursive: true, encoding: "utf8" })
     .map((file) => file.replaceAll(path.sep, "/"))

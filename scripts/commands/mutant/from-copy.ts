@@ -1,15 +1,14 @@
 import path from "node:path";
-import { createTwoFilesPatch, FILE_HEADERS_ONLY } from "diff";
-import { loadDefinition } from "@/lib/grader/publish/definition";
+import type { SourceFiles } from "@/lib/contract/report";
 import { readText } from "@/lib/files";
+import { loadDefinition } from "@/lib/grader/publish/definition";
 import { root as platform } from "../../launcher/root.mjs";
-import { MutantRefused, mutantHeader, saveMutant, type Description } from "./mutant-file";
+import { MutantRefused, saveMutant, type Description, type SavedMutant } from "./mutant-file";
 
 /**
- * Saves the differences between solution/ and an edited copy of it as mutants/<name>.patch. It needs no git.
+ * Saves the differences between solution/ and an edited copy of it as a mutant. It needs no git.
  *
  * @param copy a folder with some or all of the solution's files
- * @returns the patch's text
  * @throws MutantRefused
  */
 export async function writeMutantFromCopy(
@@ -17,23 +16,34 @@ export async function writeMutantFromCopy(
   name: string,
   copy: string,
   description?: Description,
-): Promise<string> {
-  const header = mutantHeader(folder, name, description);
-  const { files } = await loadDefinition(platform, folder);
-  const editable = files.filter(({ readonly }) => !readonly).map((file) => file.path);
-  const diffs = editable.flatMap((file) => {
-    const before = readText(path.join(folder, "solution", file)) ?? "";
-    const after = readText(path.join(copy, file)) ?? before;
-    if (before === after) return [];
-    const [from, to] = [`a/solution/${file}`, `b/solution/${file}`];
-    const options = { context: 3, headerOptions: FILE_HEADERS_ONLY };
-    return createTwoFilesPatch(from, to, before, after, undefined, undefined, options);
-  });
-  if (diffs.length === 0)
+): Promise<SavedMutant> {
+  const editable = await editableFiles(folder);
+  const reference = Object.fromEntries(
+    editable.map((file) => [file, readText(path.join(folder, "solution", file)) ?? ""]),
+  );
+
+  const edited = editedFiles(reference, copy);
+  if (Object.keys(edited).length === 0) {
     throw new MutantRefused(
       `${copy} has no edited copy of ${editable.join(" or ")}. Copy solution/ there, and write the mistake into the copy.`,
     );
-  const patch = header + diffs.join("");
-  saveMutant(folder, name, patch);
-  return patch;
+  }
+
+  return saveMutant(folder, { name, description, reference, edited });
+}
+
+/** The paths of the files that a lab's students edit. */
+export async function editableFiles(folder: string): Promise<string[]> {
+  const { files } = await loadDefinition(platform, folder);
+  return files.filter(({ readonly }) => !readonly).map((file) => file.path);
+}
+
+/** The files in a folder that differ from the reference's files of the same names. */
+export function editedFiles(reference: SourceFiles, folder: string): SourceFiles {
+  const entries = Object.entries(reference).flatMap(([file, before]) => {
+    const after = readText(path.join(folder, file)) ?? before;
+    return after === before ? [] : [[file, after] as const];
+  });
+
+  return Object.fromEntries(entries);
 }

@@ -19,19 +19,17 @@ export default async function main(
     process.exit(2);
   }
   const folder = path.join(root, "labs", lab);
-  const file = `labs/${lab}/mutants/${name}.patch`;
   const description =
     killedBy !== undefined && mistake !== undefined ? { killedBy, mistake, mistakeZh } : undefined;
   try {
-    if (copy) {
-      const patch = await writeMutantFromCopy(folder, name, typedPath(copy), description);
-      console.log(`${patch}\nWrote ${file}. Check that the patch contains the whole mistake.`);
-    } else {
-      const patch = await writeMutant(folder, name, description);
-      console.log(
-        `${patch}\nWrote ${file} and restored solution/ to the last commit. Check that the patch contains only the mistake.\nTo apply it again: git apply --directory=labs/${lab} ${file}`,
-      );
-    }
+    const { file, text } = copy
+      ? await writeMutantFromCopy(folder, name, typedPath(copy), description)
+      : await writeMutant(folder, name, description);
+    const restored = copy ? "" : " and restored solution/ to the last commit";
+
+    console.log(
+      `${text}\nWrote labs/${lab}/${file}${restored}. Check that it has the whole mistake, and nothing else.`,
+    );
     console.log(`To check that a test catches it: npm run check -- ${lab}`);
   } catch (error) {
     if (!(error instanceof MutantRefused)) throw error;

@@ -1,48 +1,140 @@
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+/** Writes a mutant into its lab's folder. */
+import { existsSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { headOf } from "@/lib/grader/mutant";
+import { createTwoFilesPatch, FILE_HEADERS_ONLY } from "diff";
+import { isMap, isNode, stringify } from "yaml";
+import type { SourceFiles } from "@/lib/contract/report";
+import { mutantsFile } from "@/lib/contract/source-changes";
+import { readText } from "@/lib/files";
+import { changesBetween } from "@/lib/lab-folder/changes";
+import { headOf } from "@/lib/lab-folder/mutant-patch";
+import { mutantName, parseMutants } from "@/lib/lab-folder/mutants";
+import { editableYaml, typedText } from "@/lib/yaml/document";
 
 /** No mutant was written and no file was changed. The message says why. */
 export class MutantRefused extends Error {}
 
-/** The header of a new mutant. */
+/** The texts of a new mutant. */
 export interface Description {
   readonly killedBy: string;
   readonly mistake: string;
   readonly mistakeZh?: string;
 }
 
-/** The path below the lab's folder. */
-export function mutantFile(name: string): string {
-  return path.join("mutants", `${name}.patch`);
+export interface MutantToSave {
+  readonly name: string;
+  /** Without it, the mutant must exist, and keeps its texts. */
+  readonly description?: Description;
+  /** The reference's editable files. */
+  readonly reference: SourceFiles;
+  /** The full text of the files that have the mistake. */
+  readonly edited: SourceFiles;
 }
 
-/**
- * The lines above a mutant's diff. Without a description, the mutant must exist and keeps its header.
- * @throws MutantRefused
- */
-export function mutantHeader(folder: string, name: string, description?: Description): string {
-  if (!/^[a-z0-9][a-z0-9-]*$/.test(name))
+export interface SavedMutant {
+  /** The path below the lab's folder. */
+  readonly file: string;
+  /** The mutant as it was written. */
+  readonly text: string;
+}
+
+/** The file that has this mutant, below the lab's folder. Undefined if there is no such mutant. */
+export function findMutant(folder: string, name: string): string | undefined {
+  const patch = `mutants/${name}.patch`;
+  if (existsSync(path.join(folder, patch))) return patch;
+
+  const listed = editableYaml(readText(path.join(folder, mutantsFile)) ?? "");
+  return listed.has(name) ? mutantsFile : undefined;
+}
+
+/** @throws MutantRefused */
+export function saveMutant(folder: string, mutant: MutantToSave): SavedMutant {
+  const { name, description } = mutant;
+  if (!mutantName.test(name)) {
     throw new MutantRefused(
       `"${name}" is not a valid mutant name. Use lower-case letters, digits and hyphens.`,
     );
-  const file = path.join(folder, mutantFile(name));
-  if (!description) {
-    if (existsSync(file)) return headOf(readFileSync(file, "utf8"));
+  }
+
+  const existing = findMutant(folder, name);
+  if (!existing && !description) {
     throw new MutantRefused(
       `There is no mutant ${name}. To create it, also pass the id of the test that catches it and a one-sentence description of the mistake.`,
     );
   }
-  if (existsSync(file))
+  if (existing && description) {
     throw new MutantRefused(
       `The mutant ${name} already exists. To update it, leave out the test id and the description. To add another, choose a different name.`,
     );
-  const { killedBy, mistake, mistakeZh } = description;
-  const chinese = mistakeZh?.trim() ? `mistake-zh: ${mistakeZh.trim()}\n` : "";
-  return `killed-by: ${killedBy.trim()}\nmistake: ${mistake.trim()}\n${chinese}\n`;
+  }
+
+  const file = existing ?? mutantsFile;
+  const save = file === mutantsFile ? saveEntry : savePatch;
+  return { file, text: save(path.join(folder, file), mutant) };
 }
 
-export function saveMutant(folder: string, name: string, patch: string): void {
-  mkdirSync(path.join(folder, "mutants"), { recursive: true });
-  writeFileSync(path.join(folder, mutantFile(name)), patch);
+/** Adds or replaces one entry, and leaves the rest of the file as it was typed. */
+function saveEntry(file: string, { name, description, reference, edited }: MutantToSave): string {
+  const before = readText(file) ?? "";
+  const document = editableYaml(before);
+  const [syntaxError] = document.errors;
+  if (syntaxError) throw new MutantRefused(`${file} is not valid YAML: ${syntaxError.message}.`);
+
+  const texts = description
+    ? textsOf(description)
+    : (document.toJS() as Record<string, object>)[name];
+  const entry = formatEntry(name, { ...texts, changes: changesBetween(reference, edited) });
+
+  const pairs = isMap(document.contents) ? document.contents.items : [];
+  const { key, value } = pairs.find((pair) => typedText(pair.key) === name) ?? {};
+  const [start] = (isNode(key) && key.range) || [];
+  const [, end] = (isNode(value) && value.range) || [];
+  const after =
+    start === undefined
+      ? [before.replace(/(?<=.)$/, "\n"), entry].filter(Boolean).join("\n")
+      : before.slice(0, start) + entry + before.slice(end);
+
+  // The entry must reproduce the edited files, because the caller may then discard them.
+  const { mutants, spoiled } = parseMutants(after, reference);
+  const saved = mutants.find((each) => each.name === name);
+  if (!saved || Object.entries(edited).some(([each, text]) => saved.files[each] !== text)) {
+    const cause = spoiled.find((each) => each.name === name) ?? spoiled[0];
+    throw new MutantRefused(cause?.problem ?? `${mutantsFile} would not reproduce the mistake.`);
+  }
+
+  writeFileSync(file, after);
+  return entry;
+}
+
+function textsOf({ killedBy, mistake, mistakeZh }: Description): object {
+  const en = mistake.trim();
+  const zh = mistakeZh?.trim();
+
+  return { "killed-by": killedBy.trim(), mistake: zh ? { en, zh } : en };
+}
+
+function formatEntry(name: string, entry: object): string {
+  return stringify({ [name]: entry }, { lineWidth: 0, blockQuote: "literal" });
+}
+
+/** A mutant that an author keeps as a patch stays one. */
+function savePatch(file: string, { reference, edited }: MutantToSave): string {
+  const options = { context: 3, headerOptions: FILE_HEADERS_ONLY };
+  const diffs = Object.entries(edited).map(([name, after]) => {
+    const from = `a/solution/${name}`;
+    const to = `b/solution/${name}`;
+    return createTwoFilesPatch(
+      from,
+      to,
+      reference[name] ?? "",
+      after,
+      undefined,
+      undefined,
+      options,
+    );
+  });
+  const patch = headOf(readText(file) ?? "") + diffs.join("");
+
+  writeFileSync(file, patch);
+  return patch;
 }

@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { parseMutant } from "@/lib/grader/mutant";
+import { readMutants } from "@/lib/lab-folder/mutants";
 import { writeMutantFromCopy } from "./from-copy";
 import { MutantRefused } from "./mutant-file";
 import { writeMutant } from "./write-mutant";
@@ -70,41 +70,60 @@ describe("npm run mutant", () => {
     await writeMutantFromCopy(folder, "no-two", copy, words);
     const solution = { "queue.ts": read("solution/queue.ts") };
     expect(solution["queue.ts"]).toBe(reference);
-    expect(parseMutant("toy", "no-two", read("mutants/no-two.patch"), solution)).toEqual({
-      name: "no-two",
-      ...words,
-      files: { "queue.ts": wrong },
-    });
-  });
-
-  it("makes a patch of what is changed, which git applies, and puts the solution back", async () => {
-    write("solution/queue.ts", reference.replace("two\n", ""));
-    write("solution/heap.ts", "pop\n");
-    const patch = await writeMutant(folder, "no-two", words);
-    expect(patch).toMatch(
-      /^killed-by: queue\.fifo\nmistake: Two is missing\.\nmistake-zh: 少了 two。\n\ndiff --git a\/solution\/heap\.ts/,
-    );
-    expect(read("mutants/no-two.patch")).toBe(patch);
-    expect(status()).toBe("?? mutants/no-two.patch\n");
-    execFileSync("git", ["apply", "--directory=labs/toy", "labs/toy/mutants/no-two.patch"], {
-      cwd: top,
-    });
-    expect([read("solution/queue.ts"), read("solution/heap.ts")]).toEqual([
-      reference.replace("two\n", ""),
-      "pop\n",
+    expect(readMutants(folder, solution).mutants).toEqual([
+      { name: "no-two", ...words, files: { "queue.ts": wrong } },
     ]);
   });
 
-  it("writes a mutant anew under its own words, after the reference has changed and git has merged the mistake into it", async () => {
+  it("adds an entry with what is changed, and puts the solution back", async () => {
+    write("mutants.yaml", "# Our mistakes.");
     write("solution/queue.ts", reference.replace("two\n", ""));
-    await writeMutant(folder, "no-two", words);
-    write("solution/queue.ts", reference.replace("three", "3"));
+    write("solution/heap.ts", "pop\n");
+
+    const { file, text } = await writeMutant(folder, "no-two", words);
+
+    expect(read(file)).toBe(`# Our mistakes.\n\n${text}`);
+    expect(status()).toBe("?? mutants.yaml\n");
+    expect(readMutants(folder, { "queue.ts": reference, "heap.ts": "push\n" }).mutants).toEqual([
+      {
+        name: "no-two",
+        ...words,
+        files: { "queue.ts": reference.replace("two\n", ""), "heap.ts": "pop\n" },
+      },
+    ]);
+  });
+
+  it("updates an entry after the reference has changed, and keeps its texts and the other entries", async () => {
+    for (const name of ["one", "two", "five"]) {
+      write("solution/queue.ts", reference.replace(name, "none"));
+      await writeMutant(folder, `no-${name}`, words);
+    }
+    const before = read("mutants.yaml").replace("no-five", "# A comment.\nno-five");
+    write("mutants.yaml", before);
+    write("solution/queue.ts", reference.replace("two", "deux"));
     commit();
-    write("solution/queue.ts", reference.replace("two\nthree", "3"));
-    const patch = await writeMutant(folder, "no-two");
-    expect(patch).toContain("mistake: Two is missing.\nmistake-zh: 少了 two。\n\ndiff --git");
-    expect(patch).toContain("\n-two\n 3\n");
-    expect(read("solution/queue.ts")).toBe(reference.replace("three", "3"));
+
+    write("solution/queue.ts", reference.replace("two", "none"));
+    await writeMutant(folder, "no-two");
+
+    expect(read("mutants.yaml")).toBe(before.replace("from: two", "from: deux"));
+    expect(read("solution/queue.ts")).toBe(reference.replace("two", "deux"));
+  });
+
+  it("updates an author's patch as a patch, which git applies", async () => {
+    const head = "killed-by: queue.fifo\nmistake: Two is missing.\n\n";
+    write("mutants/no-two.patch", `${head}--- a/solution/queue.ts\n`);
+    commit();
+
+    write("solution/queue.ts", reference.replace("two\n", ""));
+    await writeMutant(folder, "no-two");
+
+    expect(status()).toBe(" M mutants/no-two.patch\n");
+    expect(read("mutants/no-two.patch").startsWith(head)).toBe(true);
+    execFileSync("git", ["apply", "--directory=labs/toy", "labs/toy/mutants/no-two.patch"], {
+      cwd: top,
+    });
+    expect(read("solution/queue.ts")).toBe(reference.replace("two\n", ""));
   });
 
   const refused: readonly [string, RegExp, () => void, typeof words | undefined][] = [
@@ -128,7 +147,7 @@ describe("npm run mutant", () => {
     ],
     [
       "a given file is changed",
-      /given\.ts, which is not a file that students edit/,
+      /given\.ts, but a mutant changes only the text of the files that students edit/,
       () => {
         write("solution/given.ts", "");
       },
@@ -154,11 +173,20 @@ describe("npm run mutant", () => {
     ],
     [
       "a word is empty",
-      /lacks the line "killed-by/,
+      /no-two\.killed-by: must be the id of the test/,
       () => {
         write("solution/queue.ts", "");
       },
       { ...words, killedBy: "" },
+    ],
+    [
+      "mutants.yaml is not valid YAML",
+      /mutants\.yaml is not valid YAML/,
+      () => {
+        write("mutants.yaml", "other: [");
+        write("solution/queue.ts", "");
+      },
+      words,
     ],
     [
       "there is one of that name",

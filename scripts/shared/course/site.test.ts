@@ -8,14 +8,20 @@ import type { Workspace } from "./workspace";
 it("gives the server a lab's mutants, outside the folder that browsers can read", () => {
   const folder = mkdtempSync(path.join(tmpdir(), "site-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  for (const file of ["labs/queue/lab.ts", "labs/queue/mutants/lifo.patch", "public/logo.svg"]) {
+  for (const file of [
+    "labs/queue/lab.ts",
+    "labs/queue/mutants/lifo.patch",
+    "labs/queue/mutants.yaml",
+    "public/logo.svg",
+  ]) {
     mkdirSync(path.dirname(path.join(folder, file)), { recursive: true });
     writeFileSync(path.join(folder, file), "");
   }
   const site = path.join(folder, "site");
   writeSite({ folder } as Workspace, site, false);
   const files = readdirSync(site, { recursive: true, encoding: "utf8" });
-  expect(files.filter((file) => file.endsWith(".patch"))).toEqual([
+  expect(files.filter((file) => /\.(patch|yaml)$/.test(file)).sort()).toEqual([
+    path.join("labs", "queue", "mutants.yaml"),
     path.join("labs", "queue", "mutants", "lifo.patch"),
   ]);
 });

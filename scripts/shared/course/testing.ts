@@ -6,7 +6,7 @@ import { memoryFiles } from "@/lib/content/files/files";
 import { buildCourse, readProject } from "@/lib/content/read/project";
 import { readTree, type Tree } from "./mirror";
 
-const labParts = ["lab.ts", "instructions", "hints", "mutants"];
+const labParts = ["lab.ts", "instructions", "hints", "mutants.yaml"];
 
 /** The built-in course without the labs' code. */
 export const platform: Tree = readTree(".", [

@@ -47,7 +47,7 @@ export function inLanguages(files: Files, languages: Languages): Files {
       (text, comment) => text.replaceAll(comment.en, comment[locale]),
       source,
     );
-    return file.endsWith(".patch") ? plainMutant(code, locale) : plainCode(code, locale);
+    return plainCode(code, locale);
   };
   return Object.fromEntries(
     entries
@@ -76,13 +76,6 @@ function plainCode(source: string, locale: Locale): string {
   return source.replace(
     /\{\s*en: ("[^"]*"|\w+),\s*zh: ("[^"]*"|\w+),?\s*\}/g,
     locale === "en" ? "$1" : "$2",
-  );
-}
-
-function plainMutant(patch: string, locale: Locale): string {
-  return patch.replace(
-    /^mistake: (.*)\r?\nmistake-zh: (.*)/m,
-    locale === "en" ? "mistake: $1" : "mistake: $2",
   );
 }
 

@@ -1,4 +1,5 @@
 import type { SourceServices } from "@/cluster/ui/source/services";
+import { applyChanges, type SourceChange } from "@/lib/contract/source-changes";
 import type { CompiledFor } from "@/lib/grader/compile";
 import type { Locale } from "@/lib/i18n/locales";
 import { solutionsOf } from "../[lab]/solutions.client";
@@ -22,15 +23,15 @@ export async function loadPart(
   lab: string,
   bugs: readonly string[],
 ): ReturnType<SourceServices["load"]> {
-  const [reference, { starter }, { patchedFiles }] = await Promise.all([
+  const [reference, { starter }] = await Promise.all([
     solutionsOf(referenceUrl, locale).fetch(),
     entryOf<CompiledFor>(urls, "labs.json", lab),
-    import("@/lib/grader/mutant"),
   ]);
   if (!reference) throw new Error(`The reference of ${lab} could not be fetched`);
   if ("refusal" in reference) return reference;
   const bug = bugs.find((one) => one.startsWith(`${lab}/`));
-  const faulty =
-    bug && patchedFiles(lab, bug, await entryOf(urls, "bugs.json", bug), reference.files);
-  return { editable: { ...reference.files, ...(faulty || {}) }, given: starter };
+  const changes = bug ? await entryOf<SourceChange[]>(urls, "bugs.json", bug) : [];
+  const faulty = applyChanges(reference.files, changes);
+
+  return { editable: { ...reference.files, ...faulty }, given: starter };
 }
