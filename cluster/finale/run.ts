@@ -7,6 +7,7 @@ import type { LiveCluster } from "@/cluster/live/live-cluster";
 import type { Probes } from "@/cluster/session/demonstration/probe";
 import { probes } from "@/cluster/session/demonstration/probes";
 import { Session, type SessionOptions } from "@/cluster/session/session";
+import { joinSentences } from "@/cluster/tools/why/words";
 import { ConsoleLog } from "./console-log";
 import { DecisionLog, type LoggedDecision } from "./decision-log";
 import type { FinaleOutline } from "./outline";
@@ -25,6 +26,8 @@ export interface StopPlan<View> extends Omit<
   "places" | "time" | "transcript" | "console" | "decisions"
 > {
   readonly decisions?: readonly LoggedDecision[];
+  /** Says what a correct part does. It follows `say`, unless one of the stop's decisions breaks a rule. */
+  readonly ifCorrect?: Text | undefined;
   /** An earlier moment to draw. By default, the picture shows the cluster's current state. */
   readonly view?: View;
   /** These states replace the ones that the run draws. */
@@ -54,6 +57,7 @@ class StrictSimulation extends Simulation {
 
 interface ReachedStop extends Omit<Stop, "decisions"> {
   readonly decisions: readonly LoggedDecision[];
+  readonly ifCorrect?: Text | undefined;
   /** How many lines the console had by then. */
   readonly logged: number;
 }
@@ -158,11 +162,14 @@ export abstract class FinaleRun<View> {
       this.#stops.find((stop) => stop.part === part && this.#chapterStart + stop.time >= time) ??
       this.#stops.at(-1);
     const stops = this.#stops.map((reached) => {
-      const { logged, ...stop } = reached;
+      const { logged, ifCorrect, ...stop } = reached;
       const added = broken.filter((decision) => findStop(decision) === reached);
       const decisions = selectDecisions([...stop.decisions, ...added]);
+      const isCorrect = ifCorrect && !decisions.some(({ violation }) => violation);
+
       return {
         ...stop,
+        say: isCorrect ? joinSentences(stop.say, ifCorrect) : stop.say,
         decisions,
         console: this.#console.take(this.#chapterStart + stop.time, logged),
       };

@@ -9,6 +9,7 @@ import {
   change,
   decisionsOf,
   expectComplete,
+  explanationsOf,
   minorityCommit,
   onTrack,
   openFinale,
@@ -91,6 +92,8 @@ it("shows a decision that the student has changed", async () => {
   }`;
   const chapters = await play({ ...impatient, scheduler: { "select_host.ts": lowest } });
   expect(textOf(chapters)).toMatch(/for 45 seconds[^]*chose the node `n3`[^]*Chose `n3`/);
+  expect(explanationsOf(chapters)).not.toMatch(/300 seconds|the highest total wins/);
+  expect(explanationsOf(chapters)).toContain("only once a majority");
   const { places } = stopsOf(chapters).at(-1)!;
   expect([places.n2!.items, places.n3!.items]).toMatchObject([undefined, [{ label: "Ready" }]]);
 });

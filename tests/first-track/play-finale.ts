@@ -68,6 +68,11 @@ export const textOf = (chapters: Chapter[]) =>
     .map(({ en }) => en)
     .join("\n");
 
+export const explanationsOf = (chapters: Chapter[]) =>
+  stopsOf(chapters)
+    .map(({ say }) => say.en)
+    .join("\n");
+
 /** Every chapter has reached its end without a broken rule, and each part's stop has a decision. */
 export function expectNoFault(chapters: Chapter[]) {
   expect(chapters.map(({ problem }) => problem)).toEqual(chapters.map(() => undefined));

@@ -8,6 +8,7 @@ import { root } from "@/scripts/shared/built-labs";
 import {
   decisionsOf,
   expectComplete,
+  explanationsOf,
   openFinale,
   play,
   stopsOf,
@@ -114,6 +115,10 @@ describe("describes the run", () => {
     expect(textOf(chapters)).toContain("On the cloud's router, routed `10.128.2.0/24` to `n2`.");
   });
 
+  it("explains why the new pod has another address", () => {
+    expect(explanationsOf(chapters)).toContain("continues after the last address");
+  });
+
   it("names the container that exited", () => {
     expect(textOf(chapters)).toContain("`nginx` in `web` exited with code 137");
   });
@@ -147,6 +152,7 @@ describe("shows what a changed decision does", () => {
     const chapters = await playNode(mistake(name), fault);
     expect(chapters[1]).toMatchObject({ outcome: { answer }, questions: expect.anything() });
     expect(textOf(chapters)).toMatch(text);
+    expect(explanationsOf(chapters)).not.toContain("continues after the last address");
   });
 
   it.each([

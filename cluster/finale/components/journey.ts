@@ -80,8 +80,12 @@ function showWrite(run: ComponentsRun, stored: Moment): void {
     place: "etcd",
     title: say("committed the Deployment to etcd", "把 Deployment 提交到了 etcd"),
     say: say(
-      `etcd has three members, which have elected \`${leader}\`. A write counts only once a majority of them have it in their logs.`,
-      `etcd 有三个成员，它们选出的 Leader 是 \`${leader}\`。一次写入要进入多数成员的日志，才算数。`,
+      `etcd has three members, which have elected \`${leader}\`.`,
+      `etcd 有三个成员，它们选出的 Leader 是 \`${leader}\`。`,
+    ),
+    ifCorrect: say(
+      "A write counts only once a majority of them have it in their logs.",
+      "一次写入要进入多数成员的日志，才算数。",
     ),
     send: [{ from: "api", to: "etcd", label: say("write", "写入") }],
     decisions: [...(elected ? [elected] : []), ...replicated],
@@ -101,9 +105,10 @@ function showControllers(
     part: "informer",
     place: "deployments",
     title: say("told the controller about the Deployment", "把 Deployment 通知给了控制器"),
-    say: say(
-      "The API server calls no controller. A controller's informer watches it, puts each change into a cache, and then calls the controller's handler.",
-      "API Server 不会调用控制器。控制器的 Informer 一直 watch 着 API Server，先把每次变化写进缓存，再调用控制器的处理函数。",
+    say: say("The API server calls no controller.", "API Server 不会调用控制器。"),
+    ifCorrect: say(
+      "A controller's informer watches it, puts each change into a cache, and then calls the controller's handler.",
+      "控制器的 Informer 一直 watch 着 API Server，先把每次变化写进缓存，再调用控制器的处理函数。",
     ),
     send: [{ from: "api", to: "deployments", label: "watch" }],
     decisions: informed,
@@ -129,8 +134,12 @@ function showControllers(
     place: "api",
     title: say(`added ${countOf(added, "toleration")} to the pod`, `给 Pod 加上了 ${added} 条容忍`),
     say: say(
-      "The ReplicaSet's pod goes through the same chain. By default, it gets tolerations that let it stay for 300 seconds on a node that has failed.",
-      "ReplicaSet 创建的 Pod 也要经过同一条准入链。它默认会得到两条容忍，节点出故障后，还能在上面留 300 秒。",
+      "The ReplicaSet's pod goes through the same chain.",
+      "ReplicaSet 创建的 Pod 也要经过同一条准入链。",
+    ),
+    ifCorrect: say(
+      "By default, it gets tolerations that let it stay for 300 seconds on a node that has failed.",
+      "它默认会得到两条容忍，节点出故障后，还能在上面留 300 秒。",
     ),
     send: [{ from: "replicasets", to: "api", label: "Pod" }],
     decisions: run
@@ -149,8 +158,12 @@ function showPlacement(run: ComponentsRun, created: Moment, bound: Moment): void
     place: "scheduler",
     title: say(`chose the node \`${node}\` for the pod`, `为 Pod 选中了节点 \`${node}\``),
     say: say(
-      "`n1` is nearly full, and `n3` has a taint that pods prefer to avoid. Filters rule out nodes, scores rank the rest, and the highest total wins.",
-      "`n1` 快满了，`n3` 带着一个 Pod 应尽量避开的污点。先过滤掉放不下的节点，再给剩下的打分，总分最高的胜出。",
+      "`n1` is nearly full, and `n3` has a taint that pods prefer to avoid.",
+      "`n1` 快满了，`n3` 带着一个 Pod 应尽量避开的污点。",
+    ),
+    ifCorrect: say(
+      "Filters rule out nodes, scores rank the rest, and the highest total wins.",
+      "先过滤掉放不下的节点，再给剩下的打分，总分最高的胜出。",
     ),
     send: [
       { from: "api", to: "scheduler", label: "watch" },

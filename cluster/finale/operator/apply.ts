@@ -144,8 +144,8 @@ async function showGrowth(run: OperatorRun): Promise<void> {
     place: "operator",
     title: say("grew the cluster to three voting members", "把集群扩到了三个投票成员"),
     say: say(
-      "Each pass takes one step. A new member joins only after the previous one has its vote.",
-      "每轮调和只走一步。前一个成员有了投票权，下一个才会加入。",
+      "A new member joins only after the previous one has its vote.",
+      "前一个成员有了投票权，下一个才会加入。",
     ),
     send: [{ from: "operator", to: "db-2", label: "promote" }],
     decisions: listSteps(run),

@@ -94,8 +94,12 @@ async function showElection(run: ComponentsRun): Promise<void> {
     place: "etcd",
     title: say(`elected ${code(leader)} as the new leader`, `选出了新的 Leader ${code(leader)}`),
     say: say(
-      "The heartbeats stopped, so a member's election timer ran out. To win, it needs a majority: its own vote and one more.",
-      "心跳停了，某个成员的选举定时器随即到期。要当选，它需要多数票：自己的一票，再加一票。",
+      "The heartbeats stopped, so a member's election timer ran out.",
+      "心跳停了，某个成员的选举定时器随即到期。",
+    ),
+    ifCorrect: say(
+      "To win, it needs a majority: its own vote and one more.",
+      "要当选，它需要多数票：自己的一票，再加一票。",
     ),
     decisions: run.decisionsOf("raft").filter(({ lab }) => lab === "raft-election"),
   });
@@ -131,7 +135,8 @@ async function showWrite(
       : hasMajority
         ? say("committed a write with one member down", "少了一个成员，仍然提交了写入")
         : say("committed a write with two members down", "少了两个成员，却仍然提交了写入"),
-    say: say(
+    say: say("The API server passed the write on to etcd.", "API Server 把这次写入交给了 etcd。"),
+    ifCorrect: say(
       "A write counts only once two of the three members have it in their logs.",
       "三个成员里要有两个写入日志，这次写入才算数。",
     ),

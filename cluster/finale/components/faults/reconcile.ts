@@ -74,9 +74,10 @@ export const failReconcile: Fault = {
       part: "workqueue",
       place: "replicasets",
       title: say("scheduled a retry after each failure", "每次失败后都安排了重试"),
-      say: say(
-        "A key that fails goes back into the queue. The rate limiter makes it wait first, twice as long each time, so that retries don't flood the API server. A new event for the key is handled at once.",
-        "失败的 key 会重新入队。限速器先让它等一会儿，每次时间翻倍，以免重试压垮 API Server。如果这个 key 又有新事件，则会立即处理。",
+      say: say("A key that fails goes back into the queue.", "失败的 key 会重新入队。"),
+      ifCorrect: say(
+        "The rate limiter makes it wait first, twice as long each time, so that retries don't flood the API server. A new event for the key is handled at once.",
+        "限速器先让它等一会儿，每次时间翻倍，以免重试压垮 API Server。如果这个 key 又有新事件，则会立即处理。",
       ),
       decisions: retries(start),
     });

@@ -1,10 +1,12 @@
 /** The student cuts the controllers off, and deletes the pod. */
 import { tombstoneTag } from "@/cluster/session/demonstration/probes/informer";
 import { say } from "@/cluster/tools/why/words";
+import type { LoggedDecision } from "../../decision-log";
 import type { ComponentsRun } from "../run";
 import { deletePod, showNewPod, type Fault } from "./fault";
 
 const cutOff = ["deployments", "replicasets", "slices"] as const;
+const reconnecting = ["reflector.ts", "backoff.ts"];
 const withApiServer = "apiserver";
 
 const reasons = {
@@ -57,6 +59,7 @@ export const cutWatch: Fault = {
 
   async play(run, victim) {
     run.followedKind = "Pod";
+    const cutAt = run.now;
     await run.type("fault cut controller-manager");
     const isReplaced = await deletePod(run);
     run.addStop({
@@ -70,17 +73,23 @@ export const cutWatch: Fault = {
       send: [{ from: "api", to: "replicasets", label: say("event", "事件"), lost: true }],
       cutOff,
     });
-    if (victim === withApiServer) await showRestart(run);
+    if (victim === withApiServer) await showRestart(run, cutAt);
     await showDiscovery(run, isReplaced);
     await showNewPod(run);
   },
 };
 
-async function showRestart(run: ComponentsRun): Promise<void> {
+/**
+ * The informer notices the cut at its next ping, which may come before the restart. It then has
+ * no reason to ask again, because the client repeats that request for about a minute.
+ */
+async function showRestart(run: ComponentsRun, cutAt: number): Promise<void> {
   await run.type("fault kill apiserver");
   await run.pass(5);
-  const hasAskedAgain = (): boolean =>
-    run.decisionsOf("informer").some(({ file }) => file === "reflector.ts");
+
+  const listSinceCut = (): LoggedDecision[] =>
+    run.decisionsOf("informer", cutAt).filter(({ file }) => reconnecting.includes(file));
+  const hasAskedAgain = (): boolean => listSinceCut().some(({ file }) => file === "reflector.ts");
   const silent = say("The informer did not ask again", "Informer 没有重新发起请求");
   await run.expect(30, hasAskedAgain, silent);
   run.addStop({
@@ -92,7 +101,7 @@ async function showRestart(run: ComponentsRun): Promise<void> {
       "watch 本来可以从 Reflector 见过的最后一个版本续上。但 API Server 重启过，错过的那些事件已经不在了。",
     ),
     send: [{ from: "replicasets", to: "api", label: "watch", lost: true }],
-    decisions: run.decisionsOf("informer"),
+    decisions: listSinceCut(),
     cutOff,
   });
 }

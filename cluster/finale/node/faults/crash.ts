@@ -14,6 +14,15 @@ interface Before {
   readonly address: string;
 }
 
+const addressAndPageStay = say(
+  "The IP address belongs to the sandbox, and the page is on the disk. Neither depends on one container, or on the kubelet's process.",
+  "IP 地址属于沙箱，页面存在磁盘上。它们既不依赖某一个容器，也不依赖 kubelet 进程。",
+);
+const onlyPageStays = say(
+  "The pod has a new IP address, but the page is still on the disk.",
+  "Pod 换了 IP 地址，但页面还在磁盘上。",
+);
+
 export const crash: ChapterScript<NodeRun> = {
   ask: ({ node }) => ({
     place: "pod",
@@ -53,13 +62,9 @@ export const crash: ChapterScript<NodeRun> = {
     const before = { id: run.node.container!.id, address: run.node.address! };
     await (victim === "kubelet" ? crashKubelet : crashContainer)(run, before);
     await waitForRule(run);
-    await showRecovery(
-      run,
-      say(
-        "The IP address belongs to the sandbox, and the page is on the disk. Neither depends on one container, or on the kubelet's process.",
-        "IP 地址属于沙箱，页面存在磁盘上。它们既不依赖某一个容器，也不依赖 kubelet 进程。",
-      ),
-    );
+
+    const hasMoved = run.node.address !== before.address;
+    await showRecovery(run, hasMoved ? onlyPageStays : addressAndPageStay);
   },
 };
 

@@ -44,7 +44,7 @@ export const replacePod: ChapterScript<NodeRun> = {
     await showUnmount(run);
     await run.type(applyCommand);
     await showMount(run);
-    const address = await showNewAddress(run, start);
+    const address = await showNewAddress(run, start, old);
     await waitForRule(run);
     const hasPage = await requestPage(run);
     run.settle(comparePods(old, address, hasPage));
@@ -119,17 +119,27 @@ async function showUnmount(run: NodeRun): Promise<void> {
   });
 }
 
-/** @param start the time at which the old pod was deleted */
-async function showNewAddress(run: NodeRun, start: number): Promise<string> {
+/**
+ * @param start the time at which the old pod was deleted
+ * @param old its address
+ */
+async function showNewAddress(run: NodeRun, start: number, old: string): Promise<string> {
   const address = await waitForAddress(run);
   run.addStop({
     part: "cni",
     place: "cni",
     title: say(`gave the new pod \`${address}\``, `给新 Pod 分配了 \`${address}\``),
     say: say(
-      "The old address is free again, but rules and clients may still use it. So host-local continues after the last address that it gave out.",
-      "旧地址已经释放，但规则和客户端可能还在用它。所以 host-local 会从上一次分配的地址往后找。",
+      "The old address is free again, but rules and clients may still use it.",
+      "旧地址已经释放，但规则和客户端可能还在用它。",
     ),
+    ifCorrect:
+      address === old
+        ? undefined
+        : say(
+            "So host-local continues after the last address that it gave out.",
+            "所以 host-local 会从上一次分配的地址往后找。",
+          ),
     send: [{ from: "cri", to: "cni", label: "ADD" }],
     decisions: run.decisionsOf("cni", start),
   });
