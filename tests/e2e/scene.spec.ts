@@ -2,9 +2,10 @@ import { expect, test, type Locator, type Page } from "@playwright/test";
 import { showFigure } from "@/scripts/dev-tools/show-figure";
 import { expectAccessible } from "./helpers/axe";
 
+/** The lesson shows this scene once for each design: two that fail, and then the one that works. */
 async function twoSets(page: Page): Promise<Locator> {
   await page.goto("/en/learn/workqueue");
-  return page.locator('figure[data-scene="workqueue/two-sets"]').first();
+  return page.locator('figure[data-scene="workqueue/two-sets"]');
 }
 
 const keysIn = (scene: Locator, place: string) =>
@@ -13,7 +14,7 @@ const keysIn = (scene: Locator, place: string) =>
 test("a scene plays by itself in the middle of the window, and its items move", async ({
   page,
 }) => {
-  const scene = await twoSets(page);
+  const scene = (await twoSets(page)).first();
   await showFigure(scene);
   const flew = scene.evaluate(async (frame) => {
     const flies = (animation: Animation) =>
@@ -28,19 +29,29 @@ test("a scene plays by itself in the middle of the window, and its items move", 
   await expect(scene.locator("[data-say]")).toContainText("Two workers now create pods");
 });
 
-test("with reduced motion, a scene waits for the reader, who steps through it by keyboard", async ({
+test("a scene that the reader leaves midway shows its end again", async ({ page }) => {
+  const scene = (await twoSets(page)).first();
+  await showFigure(scene);
+  await scene.evaluate((frame) => frame.scrollIntoView({ block: "center" }));
+  await expect(scene.getByRole("button", { name: "Pause" })).toBeVisible();
+
+  await page.evaluate(() => scrollTo(0, 0));
+  await expect(scene.locator("[data-say]")).toContainText("Two workers now create pods");
+});
+
+test("with reduced motion, a scene shows its end, and the reader steps through it by keyboard", async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
-  const scene = await twoSets(page);
+  const scene = (await twoSets(page)).last();
+  await expect(scene.locator("[data-say]")).toContainText("the workers never overlapped");
   const height = () => scene.evaluate((frame) => frame.clientHeight);
   const still = await height();
   await showFigure(scene);
-  await scene.getByRole("radio", { name: "two sets" }).check();
   await expect(scene.getByRole("button", { name: "Play", exact: true })).toBeVisible();
 
   await scene.getByRole("button", { name: "Next step" }).focus();
-  for (let step = 0; step < 2; step++) await page.keyboard.press("Enter");
+  for (let step = 0; step < 3; step++) await page.keyboard.press("Enter");
   await expect(scene.locator("[data-say]")).toContainText("stays out of the list");
   await expect(keysIn(scene, "dirty")).toHaveText(["web"]);
   await expect(keysIn(scene, "queue")).toHaveCount(0);

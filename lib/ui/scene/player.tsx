@@ -5,18 +5,25 @@ import type { Frame, SceneScript } from "@/lib/contract/scene-script";
 import { moveTime, prefersStillness, travelTime } from "./animate";
 import { MovingPicture } from "./moving-picture";
 import { textWidth } from "./picture";
-import { framesAt, SceneView, startOf, type Position, type SceneStrings } from "./scene-view";
+import {
+  framesAt,
+  previewOf,
+  SceneView,
+  startOf,
+  type Position,
+  type SceneStrings,
+} from "./scene-view";
 
 export interface PlayerProps {
   readonly script: SceneScript;
   readonly strings: SceneStrings;
 }
 
-/** Plays a scene. It starts by itself in the middle of the window, and waits while it is elsewhere, until the reader takes over. */
+/** Plays a scene. Until the reader takes over, it plays once in the middle of the window, and shows its end elsewhere. */
 export function Player({ script, strings }: PlayerProps) {
   const root = useRef<HTMLDivElement>(null);
   const hasReaderActed = useRef(false);
-  const [position, setPosition] = useState<Position & { forward?: boolean }>(startOf(script));
+  const [position, setPosition] = useState<Position & { forward?: boolean }>(previewOf(script));
   const frames = framesAt(script, position);
   const frame = frames[position.step]!;
   const playing = position.playing && position.step < frames.length - 1;
@@ -26,13 +33,18 @@ export function Player({ script, strings }: PlayerProps) {
     const middleObserver = new IntersectionObserver(
       (entries) => {
         const inView = entries.at(-1)?.isIntersecting ?? false;
-        if (!hasReaderActed.current) setPosition((current) => ({ ...current, playing: inView }));
+        if (hasReaderActed.current) return;
+
+        setPosition((current) => {
+          if (inView) return current.isPreview ? { ...startOf(script), playing: true } : current;
+          return current.step < framesAt(script, current).length - 1 ? previewOf(script) : current;
+        });
       },
       { rootMargin: "-40% 0px -45%" },
     );
     middleObserver.observe(root.current);
     return () => middleObserver.disconnect();
-  }, []);
+  }, [script]);
 
   useEffect(() => {
     if (!playing) return;
@@ -45,12 +57,12 @@ export function Player({ script, strings }: PlayerProps) {
   const change = (to: Position) => {
     hasReaderActed.current = true;
     const sameRun = to.chosen === position.chosen;
-    setPosition({
-      ...to,
-      // Choosing an option starts the scene, except for a reader who has asked for less motion.
-      playing: to.playing && (sameRun || !prefersStillness()),
-      forward: sameRun && (to.step === position.step ? position.forward : to.step > position.step),
-    });
+
+    // Choosing an option starts its run, except for a reader who has asked for less motion.
+    if (!sameRun && prefersStillness()) return setPosition(previewOf(script, to.chosen));
+
+    const forward = to.step === position.step ? position.forward : to.step > position.step;
+    setPosition({ ...to, forward: sameRun && forward });
   };
 
   return (

@@ -17,6 +17,8 @@ export interface Position {
   readonly chosen: readonly number[];
   readonly step: number;
   readonly playing: boolean;
+  /** The run has not played yet, and shows how it ends. */
+  readonly isPreview?: boolean;
 }
 
 export interface SceneViewProps {
@@ -35,7 +37,16 @@ export function startOf(script: SceneScript): Position {
   return { chosen: script.controls.map(() => 0), step: 0, playing: false };
 }
 
-export function framesAt({ runs }: SceneScript, { chosen }: Position): readonly Frame[] {
+/** A run that has not played shows its last frame, because its first is mostly empty boxes. */
+export function previewOf(script: SceneScript, chosen = startOf(script).chosen): Position {
+  const { length } = framesAt(script, { chosen });
+  return { chosen, step: length - 1, playing: false, isPreview: true };
+}
+
+export function framesAt(
+  { runs }: SceneScript,
+  { chosen }: Pick<Position, "chosen">,
+): readonly Frame[] {
   return runs.find((run) => run.chosen.join() === chosen.join())?.frames ?? [];
 }
 
@@ -49,15 +60,17 @@ export function SceneView({
   children,
 }: SceneViewProps) {
   const id = useId();
-  const { chosen, step, playing } = position;
+  const { chosen, step, playing, isPreview } = position;
   const frames = framesAt(script, position);
   const { say = "", time } = frames[step] ?? {};
   const atEnd = step === frames.length - 1;
+  const hasEnded = atEnd && !isPreview;
   const longest = script.runs
     .flatMap((run) => run.frames.map((frame) => frame.say))
     .sort((a, b) => textWidth(b) - textWidth(a))
     .slice(0, 3);
-  const change = (to: Partial<Position>) => onChange && (() => onChange({ ...position, ...to }));
+  const change = (to: Partial<Position>) =>
+    onChange && (() => onChange({ chosen, step, playing, ...to }));
   const stepButton = (label: string, icon: IconNode, to: number) => (
     <button
       type="button"
@@ -91,16 +104,16 @@ export function SceneView({
             <button
               type="button"
               className={styles.play}
-              aria-label={playing ? strings.pause : atEnd ? strings.replay : strings.play}
+              aria-label={playing ? strings.pause : hasEnded ? strings.replay : strings.play}
               onClick={change(
                 playing ? { playing: false } : { playing: true, step: atEnd ? 0 : step + 1 },
               )}
             >
-              <Icon of={playing ? Pause : atEnd ? RotateCcw : Play} size={16} />
+              <Icon of={playing ? Pause : hasEnded ? RotateCcw : Play} size={16} />
             </button>
           )}
           {stepButton(strings.back, ChevronLeft, step - 1)}
-          {stepButton(strings.next, ChevronRight, step + 1)}
+          {stepButton(strings.next, ChevronRight, isPreview ? 0 : step + 1)}
           <span className={styles.progress} aria-hidden>
             {frames.map((_, index) => (
               <span key={index} data-reached={index <= step} />

@@ -4,7 +4,7 @@ import { LazyPlayer } from "./lazy-player";
 import { Picture } from "./picture";
 import type { PlayerProps } from "./player";
 import styles from "./scene.module.css";
-import { framesAt, SceneView, startOf } from "./scene-view";
+import { framesAt, previewOf, SceneView } from "./scene-view";
 
 export interface SceneFrameProps {
   /** `<lab>/<scene>`. A scene that is written in the text has no name. */
@@ -25,14 +25,14 @@ export function SceneFrame({ name = "", caption, remark, children }: SceneFrameP
   );
 }
 
-/** A small animated figure. The server renders its first step, so the page has a picture without any script. */
+/** A small animated figure. The server renders its last step, so the page has a picture without any script. */
 export function Scene({ script, strings, children, ...frame }: PlayerProps & SceneFrameProps) {
-  const start = startOf(script);
+  const preview = previewOf(script);
   return (
     <SceneFrame {...frame} remark={children}>
       <LazyPlayer script={script} strings={strings}>
-        <SceneView script={script} strings={strings} position={start}>
-          <Picture script={script} frame={framesAt(script, start)[0]!} />
+        <SceneView script={script} strings={strings} position={preview}>
+          <Picture script={script} frame={framesAt(script, preview).at(-1)!} />
         </SceneView>
       </LazyPlayer>
     </SceneFrame>
