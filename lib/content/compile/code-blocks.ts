@@ -50,6 +50,9 @@ export const codeBlocks: RehypeShikiCoreOptions = {
       },
       line(node, line) {
         if (parseMeta(this.options.meta).marks.has(line)) node.properties["data-marked"] = "";
+
+        const indent = wrappedIndent(this.source.split("\n")[line - 1] ?? "");
+        if (indent > 0) node.properties["data-indent"] = indent;
       },
       pre(node) {
         const { title, firstLine, replay } = parseMeta(this.options.meta);
@@ -60,6 +63,7 @@ export const codeBlocks: RehypeShikiCoreOptions = {
           ...(this.options.lang === "bash" && { "data-source": this.source }),
           ...(steps.length > 0 && { "data-copy": steps.map((step) => step.command).join("\n") }),
           ...(replay && { "data-replay": replay }),
+          ...(drawnLines.test(this.source) && { "data-drawing": "" }),
           ...(title === null ? {} : { "data-title": title }),
           ...(firstLine === null ? {} : { "data-numbered": String(firstLine) }),
         };
@@ -72,6 +76,15 @@ export const codeBlocks: RehypeShikiCoreOptions = {
     },
   ],
 };
+
+/** The boxes of a picture that is drawn with characters. Wrapping its lines would destroy it. */
+const drawnLines = /[\u2500-\u257f]{2}|\+--|--\+|^\s*\|/m;
+
+/** The indentation that a line keeps when it wraps on a phone: 2, 4, 6 or 8, or else 0. */
+function wrappedIndent(line: string): number {
+  const spaces = line.replaceAll("\t", "    ").search(/\S/);
+  return line.length < 24 ? 0 : Math.min(8, spaces - (spaces % 2));
+}
 
 function parseMeta(given: { __raw?: string } | undefined): CodeMeta {
   return parseCodeMeta(given?.__raw ?? "");

@@ -13,6 +13,8 @@ export interface CodeBlockProps extends ComponentProps<"pre"> {
   readonly "data-numbered"?: string;
   /** The commands of a transcript, without prompts and output. */
   readonly "data-copy"?: string;
+  /** Set for a picture that is drawn with characters. */
+  readonly "data-drawing"?: string;
   readonly "data-replay"?: string;
   /** The URL of the instructions for setting up kind, if the course has them. */
   readonly kindHref?: string | null;
@@ -24,15 +26,17 @@ export interface CodeBlockProps extends ComponentProps<"pre"> {
 /** A title that begins with a file's name is set as code; words are not. */
 const isPath = /^[\w@./-]+\.\w+\b/;
 
-/** A code block: a bar with its title or language and a copy button, and the code, which scrolls sideways. */
+/** A code block: a bar with its title or language and a copy button, and the code. Plain text without a title has no bar. */
 export function CodeBlock({ strings, languageName, kindHref, children, ...pre }: CodeBlockProps) {
   const title = pre["data-title"];
   const replay = pre["data-replay"];
   const language = languageName(pre["data-language"] ?? "text");
+  const isPlain = (pre["data-language"] ?? "text") === "text" && !title && !replay;
+
   return (
     <figure className={styles.block} data-code>
-      <figcaption className={styles.bar}>
-        {replay ? (
+      <figcaption className={isPlain ? styles.corner : styles.bar}>
+        {isPlain ? null : replay ? (
           <span>
             {kindHref ? <Link href={kindHref}>{strings.tryOnKind}</Link> : strings.tryOnKind}
             {" · "}
@@ -60,6 +64,7 @@ export function CodeBlock({ strings, languageName, kindHref, children, ...pre }:
           "notranslate",
           styles.code,
           pre["data-numbered"] !== undefined && styles.numbered,
+          pre["data-drawing"] === undefined && styles.wraps,
         )}
       >
         {children}
