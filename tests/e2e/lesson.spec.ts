@@ -19,9 +19,9 @@ test("a lesson by keyboard and mouse: quiz, mark, contents, terms, code", async 
   await test.step("the opening is on the first screen, and the objectives are one click away", async () => {
     await page.setViewportSize({ width: 1366, height: 768 });
     await expect(page.locator("article p").first()).toBeInViewport({ ratio: 1 });
-    const objectives = page.getByRole("group").filter({ hasText: "What you will learn" });
+    const objectives = page.getByRole("group").filter({ hasText: "Learning objectives" });
     await expect(objectives.getByRole("listitem")).toHaveCount(0);
-    await objectives.getByText("What you will learn").click();
+    await objectives.getByText("Learning objectives").click();
     await expect(objectives.getByRole("listitem").first()).toBeVisible();
   });
 
@@ -85,6 +85,7 @@ test("a lesson by keyboard and mouse: quiz, mark, contents, terms, code", async 
 
   await test.step("code is copied without its line numbers", async () => {
     const block = page.locator("[data-code]").first();
+    await block.hover();
     const copy = block.getByRole("button", { name: "Copy" });
     await expectBriefly(copy, "Copied", () => copy.click());
     expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(

@@ -51,7 +51,7 @@ test("every page suggests the same next step, from the first exercise to a passe
     await editor.fill(solutionOf("reconcile.ts"));
     await run(page);
     await page.getByRole("link", { name: "Read the lesson", exact: true }).click();
-    await expect(page.getByText(messages.en.lesson.showObjectives)).toBeInViewport();
+    await expect(page.locator("#lesson-text article p:visible").first()).toBeInViewport();
     await page.goto("/en/missions");
     await expectEverywhere(page, `${firstLesson}#lesson-text`);
   });
@@ -199,8 +199,8 @@ test.describe("on a phone", () => {
     const skip = page.getByRole("link", { name: messages.en.lesson.opening.skip });
     await expect(skip).toBeInViewport({ ratio: 1 });
     await skip.tap();
-    await expect(page.getByText(messages.en.lesson.showObjectives)).toBeInViewport();
-    // The next step is the lab, so no card repeats it.
+    await expect(page.locator("#lesson-text article p:visible").first()).toBeInViewport();
+    // The next step is the lab, and its card is folded away.
     await expect(suggestion(page).last()).toHaveAttribute("href", "/en/labs/reconcile-loop");
     await expect(page.getByRole("link", { name: messages.en.lesson.lab.open })).toHaveCount(0);
   });

@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { Course, CourseLesson } from "@/lib/content";
 import { passesOf } from "@/lib/contract/testing";
 import { stepKey } from "@/lib/contract/track";
+import { stepsAfterLesson } from "./after-lesson";
 import { withCompleted, nextStep, type Learner } from "./next-step";
 import { stepLink } from "./step-link";
 import { studyPlan } from "./study-plan";
@@ -185,5 +186,35 @@ describe("the next step", () => {
   it("can be limited to one kind", () => {
     expect(nextStep(plan, having(""), "mission")?.key).toBe("mission:deploy");
     expect(nextStep(plan, having("lesson:loop"), "lesson")?.key).toBe("lesson:basics");
+  });
+});
+
+describe("the end of a lesson", () => {
+  const lessons = [
+    lesson("first", 0),
+    lesson("store", 2),
+    lesson("deep", 0, { assumes: ["first"] }),
+    lesson("last", 0, { assumes: ["first"] }),
+  ];
+  const steps = [
+    { kind: "lesson", id: "store" },
+    { kind: "lesson", id: "last" },
+  ];
+  const course = courseOf(lessons, { tracks: [{ id: "short", title: "Short", steps } as never] });
+  const after = (id: string, learner = newLearner) =>
+    stepsAfterLesson(studyPlan(course, "en"), learner, id).map(({ key }) => key);
+
+  it("offers one exercise and one lesson", () => {
+    expect(after("store")).toEqual(["lab:store/1", "lesson:deep"]);
+  });
+
+  it("leads a new reader on, and back to the start only from the last lesson", () => {
+    expect(after("deep")).toEqual(["lesson:last"]);
+    expect(after("last")).toEqual(["lesson:first"]);
+  });
+
+  it("puts a track's next step first", () => {
+    const onTrack = { ...newLearner, track: "short" };
+    expect(after("store", onTrack)).toEqual(["lesson:last", "lab:store/1"]);
   });
 });

@@ -1,8 +1,8 @@
-import { CalendarCheck, Clock, Presentation } from "lucide";
 import type { ReactNode } from "react";
 import { siteUrl } from "@/lib/browser/site-url";
-import type { Lesson } from "@/lib/content";
+import type { Lesson, LessonSource } from "@/lib/content";
 import { fill } from "@/lib/i18n/fill";
+import type { Locale } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
 import * as lecture from "@/lib/i18n/messages/lecture";
 import styles from "@/lib/ui/lesson/lesson.module.css";
@@ -15,7 +15,6 @@ import type { Position } from "../../_tracks/positions";
 import { TrackPosition } from "../../_tracks/track-position";
 import { LazySkipLesson } from "./lazy-skip-lesson.client";
 import type { Place } from "./place-in-course";
-import { Icon } from "@/lib/ui/primitives/icon";
 import { Link } from "@/lib/ui/primitives/link";
 
 /** The lesson's title, below its step on the reader's track, or else its module. */
@@ -51,7 +50,7 @@ export function LessonTitle({
   );
 }
 
-/** The summary, the facts and the folded objectives, below `children`, the title. They leave the first screen to the lesson's opening. */
+/** The credit, the summary and the reading time, below `children`, the title. They leave room for the first sentence on a phone. */
 export function LessonHead({
   lesson,
   place,
@@ -65,45 +64,27 @@ export function LessonHead({
 }) {
   const { locale, translation } = lesson;
   const words = messages[locale].lesson;
-  const date =
-    lesson.updated &&
-    new Date(lesson.updated).toLocaleDateString(locale, { dateStyle: "long", timeZone: "UTC" });
+
   return (
     <header className={styles.head}>
       {children}
+      {lesson.sources
+        .filter(({ author }) => author)
+        .map((source) => (
+          <Credit key={source.title} source={source} locale={locale} />
+        ))}
       {lesson.summary && (
         <p className={styles.summary} lang={langOf(lesson)}>
           {inlineMarkup(lesson.summary)}
         </p>
       )}
-      <ul className={styles.facts}>
-        <li>
-          <Icon of={Clock} size={15} />
-          {fill(words.minutes, { minutes: lesson.minutes })}
-        </li>
-        {date && (
-          <li>
-            <Icon of={CalendarCheck} size={15} />
-            {fill(words.updated, { date })}
-          </li>
-        )}
-        <li>
-          <Icon of={Presentation} size={15} />
-          <a href={siteUrl(`/${locale}/learn/${lesson.id}/present`)} rel="nofollow">
-            {lecture[locale].present}
-          </a>
-        </li>
-      </ul>
-      {lesson.objectives.length > 0 && (
-        <details className={styles.objectives}>
-          <summary>{words.showObjectives}</summary>
-          <ul lang={langOf(lesson)}>
-            {lesson.objectives.map((objective) => (
-              <li key={objective}>{inlineMarkup(objective)}</li>
-            ))}
-          </ul>
-        </details>
-      )}
+      <p className={styles.facts}>
+        {fill(words.minutes, { minutes: lesson.minutes })}
+        {" · "}
+        <a href={siteUrl(`/${locale}/learn/${lesson.id}/present`)} rel="nofollow">
+          {lecture[locale].present}
+        </a>
+      </p>
       {place.isSkippable && <LazySkipLesson plan={plan} lesson={lesson.id} />}
       <Assumes locale={locale} lessons={place.assumes} />
       <UntranslatedNotice text={lesson} locale={locale} />
@@ -113,5 +94,17 @@ export function LessonHead({
         </p>
       )}
     </header>
+  );
+}
+
+/** Names an article that the lesson is based on, and its author. */
+function Credit({ source, locale }: { source: LessonSource; locale: Locale }) {
+  const { author = "", title, url } = source;
+
+  return (
+    <p className={styles.credit}>
+      {fill(messages[locale].lesson.credit, { author })}
+      {url ? <a href={url}>{title}</a> : title}
+    </p>
   );
 }

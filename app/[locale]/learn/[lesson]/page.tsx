@@ -111,7 +111,6 @@ export default async function LessonPage({ params }: LocaleProps<"lesson">) {
             lesson={lesson}
             place={place}
             plan={plan}
-            positions={positions}
             report={reportUrl(course, lesson.title, `/${locale}/learn/${id}`)}
           />
         </article>

@@ -27,25 +27,8 @@ const course: Course = {
   ],
 };
 
-test("neighbours are the nearest lessons that can be opened, across modules", () => {
-  expect(placeInCourse(course, "c")).toMatchObject({
-    module: { number: 2 },
-    previous: { id: "a" },
-    next: { id: "d" },
-  });
-});
-
-test("an optional lesson leads on, and its neighbors lead past it", () => {
-  const lessons = [lesson("a"), { ...lesson("extra"), optional: true }, lesson("b")];
-  const withExtra = { ...course, modules: [{ ...course.modules[0]!, lessons }] };
-  expect(placeInCourse(withExtra, "a").next?.id).toBe("b");
-  expect(placeInCourse(withExtra, "b").previous?.id).toBe("a");
-  expect(placeInCourse(withExtra, "extra").next?.id).toBe("b");
-});
-
-test("the first has nothing before it, the last nothing after it", () => {
-  expect(placeInCourse(course, "a").previous).toBeNull();
-  expect(placeInCourse(course, "d").next).toBeNull();
+test("a lesson is in its module", () => {
+  expect(placeInCourse(course, "c").module).toEqual({ id: "two", number: 2, title: "Two" });
 });
 
 test("a lesson that the course does not have stands nowhere", () => {
@@ -55,7 +38,5 @@ test("a lesson that the course does not have stands nowhere", () => {
     isSkippable: false,
     missions: [],
     labs: [],
-    previous: null,
-    next: null,
   });
 });

@@ -1,0 +1,36 @@
+import {
+  isDone,
+  nextOnTrack,
+  nextStep,
+  stepsAt,
+  withCompleted,
+  type Learner,
+  type Step,
+  type StudyPlan,
+} from "./next-step";
+
+/** What the end of a lesson offers: at most one lesson and one exercise, with the next step first. */
+export function stepsAfterLesson(plan: StudyPlan, learner: Learner, lesson: string): Step[] {
+  const afterwards = withCompleted(learner, "lesson", lesson);
+  const left = stepsAt(plan, plan.path).filter((step) => !isDone(step, afterwards));
+
+  const onTrack = nextOnTrack(plan, afterwards);
+  const reading = onTrack
+    ? nextOnTrack(plan, afterwards, "lesson")
+    : nextLessonOnPath(plan, afterwards, lesson);
+
+  const next = onTrack ?? nextStep(plan, afterwards);
+  if (next && next.kind !== "lesson") return reading ? [next, reading] : [next];
+
+  const exercise = left.find((step) => step.kind !== "lesson" && step.lesson.id === lesson);
+  return [reading, exercise].filter((step) => step !== undefined);
+}
+
+/** A reader who came straight to a late lesson reads on from there, and is not sent back to the first one. */
+function nextLessonOnPath(plan: StudyPlan, learner: Learner, lesson: string): Step | undefined {
+  const lessons = stepsAt(plan, plan.path).filter(({ kind }) => kind === "lesson");
+  const later = lessons.slice(lessons.findIndex(({ id }) => id === lesson) + 1);
+  const among = later.map(({ id }) => id);
+
+  return nextStep(plan, learner, "lesson", among) ?? nextStep(plan, learner, "lesson");
+}
