@@ -6,9 +6,9 @@ import { Parser } from "htmlparser2";
 import type { Data, Nodes } from "mdast";
 import type { IslandValues } from "@/lib/contract/text-bundle";
 import type { Locale } from "@/lib/i18n/locales";
-import type { ContentIssue } from "../issues/issue";
+import { warningAt, type ContentIssue } from "../issues/issue";
 import { createConcealmentTest } from "../html/concealment";
-import { isJsx, placeOf, type JsxElement } from "../mdx/elements";
+import { isJsx, placeOf, type JsxElement, type Place } from "../mdx/elements";
 import type { BundleOutput } from "./bundle";
 import { explainRenderError } from "./errors";
 import { evaluateBundle, renderIsland, type RenderedIsland } from "./evaluate";
@@ -43,6 +43,7 @@ export async function checkServerRender(
       const rendered = await renderIsland(texts[0]!, outermost, new Set(deferred));
       markUnshown(outermost, rendered, isConcealed);
       outermost.data = { ...outermost.data, markup: readMarkup(rendered) };
+      issues.push(...checkEmbeds(rendered, placeOf(outermost, options.file)));
       continue;
     }
     // A component that was not tried may hide its children. A layout is expected to show its text.
@@ -64,6 +65,26 @@ function readMarkup({ html }: RenderedIsland): NonNullable<Data["markup"]> {
     },
   }).end(html);
   return { classes: [...classes], urls: [...urls] };
+}
+
+const embeddingTag = /^(?:iframe|embed|object|video|audio|source|img)$/;
+
+/** Warns about the frames and media that the page's security policy will block. */
+function checkEmbeds({ html }: RenderedIsland, { file, line }: Place): ContentIssue[] {
+  const issues: ContentIssue[] = [];
+
+  new Parser({
+    onopentag(tag, attributes) {
+      const url = attributes.src ?? attributes.data ?? "";
+      const isRemote = /^(?:https?:)?\/\//i.test(url);
+      if (!isRemote || !embeddingTag.test(tag) || "data-node" in attributes) return;
+
+      const message = `pages load nothing from other servers, so this component's <${tag}> with ${url} stays empty. Show a link in its place, or import the file`;
+      issues.push(warningAt("markup-unsupported", file, line, message));
+    },
+  }).end(html);
+
+  return issues;
 }
 
 interface Failure {

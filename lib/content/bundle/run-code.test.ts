@@ -179,6 +179,11 @@ it.each([
     {},
     /^en.mdx:5 warning .*"p-4". Tailwind/,
   ],
+  [
+    'export const A = ({ id }) => <iframe src={`https://a.org/${id}`} />;\n\n<A id="b" />',
+    {},
+    /^en.mdx:5 warning .*<iframe> with https:..a.org.b stays empty/,
+  ],
   ['<p className="a text-red-500">a</p>', {}, /^en.mdx:3 warning .*"text-red-500". Tailwind/],
   [
     "export const meta = {};\n\n{meta.titel}",
@@ -193,6 +198,14 @@ it.each([
   ],
 ])("reports %s with %o", async (text, others, issue) => {
   expect((await read(text, others)).issues).toEqual([expect.stringMatching(issue)]);
+});
+
+it("shows a lesson whose component has only a warning of the bundler", async () => {
+  const { html, issues } = await read('import A from "./a";\n\nBefore.\n\n<A />', {
+    "a.jsx": "export default () => <b style={{ top: 1, top: 2 }} />;",
+  });
+  expect(issues).toEqual([expect.stringMatching(/^a.jsx:1 warning .*Duplicate key/)]);
+  expect(html).toContain("Before.");
 });
 
 describe("an import through another file", () => {

@@ -122,9 +122,9 @@ const renderBlockingCodes = new Set<IssueCode>([
   "component-props",
 ]);
 
-/** Whether the issue keeps a text from rendering. With any other issue, the preview still shows the text. */
-export function cannotBeShown({ code }: ContentIssue): boolean {
-  return renderBlockingCodes.has(code);
+/** Whether the issue keeps a text from rendering. A warning never does. With any other issue, the preview still shows the text. */
+export function cannotBeShown({ level, code }: ContentIssue): boolean {
+  return level === "error" && renderBlockingCodes.has(code);
 }
 
 /** Formats an issue as one line that a terminal can link: `content/a/en.mdx:12 error heading-id …`. */

@@ -25,7 +25,7 @@ test("only the linked files are published", async () => {
 
 test.each([
   ["demo.html", "a<script>x()</script>", "demo-html.bin"],
-  ["图.svg", "<svg/>", "svg.bin"],
+  ["图.svg", "<svg/>", encodeURI("图-svg.bin")],
   ["worker.js", "x()", "worker-js.bin"],
   ["page.yaml", "\n<html>", "page-yaml.bin"],
   ["shell.php.txt", "x", "shell-php.txt"],

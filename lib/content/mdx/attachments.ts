@@ -109,8 +109,12 @@ function publishedName(name: string, bytes: Uint8Array): string {
   const isInert = !isMarkup && [video, audio, viewable, dataFile].some((type) => type.test(name));
   const extension = isInert ? path.extname(name) : "";
   // Apache also acts on the extensions in the middle of a name.
-  const words = name.slice(0, name.length - extension.length).match(/\w+/g);
-  return `${words?.join("-").slice(0, 80) ?? "file"}${extension.toLowerCase() || ".bin"}`;
+  const stem = name.slice(0, name.length - extension.length).normalize();
+  const words = stem.match(/[\p{L}\p{M}\p{N}_]+/gu)?.join("-") ?? "file";
+
+  // A file system allows 255 bytes, and a character has up to 4.
+  const limit = /^[\w-]+$/.test(words) ? 80 : 60;
+  return Array.from(words).slice(0, limit).join("") + (extension.toLowerCase() || ".bin");
 }
 
 /** Remark plugin: gives each attachment its URL. An embedded video or sound becomes a player. */
@@ -130,7 +134,7 @@ export function placeAttachments(attachments: TextAttachments) {
 
 function createAttachmentNode(node: Link | Image, { file, address }: PublicFile): Nodes {
   const name = path.basename(file);
-  const url = address + (/#[^/.]*$/.exec(node.url)?.[0] ?? "");
+  const url = encodeURI(address) + (/#[^/.]*$/.exec(node.url)?.[0] ?? "");
   const isEmbed = node.type === "image" || node.data?.isEmbed;
   const label = (node.type === "image" && node.alt?.trim()) || name;
   const player = video.test(address) ? "video" : audio.test(address) ? "audio" : undefined;
