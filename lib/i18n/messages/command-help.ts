@@ -50,6 +50,7 @@ export const en = {
     from: "the tool that the notes were written for, which is otherwise detected",
     allowCode:
       "keeps the components and other JavaScript of MDX notes without asking. A build will run them",
+    include: "imports this note although it would be left out. Repeat it for more notes",
     downloadImages: "copies the images that are on other servers",
     dryRun: "shows the outline and the warnings, and writes nothing",
   },
@@ -142,6 +143,7 @@ export const zh: typeof en = {
     language: "笔记的语言，不指定则自动判断",
     from: "笔记所用的工具，不指定则自动判断",
     allowCode: "不再询问，直接保留 MDX 笔记里的组件和其他 JavaScript；构建时会运行它们",
+    include: "导入这篇本来会被跳过的笔记，可以写多次",
     downloadImages: "下载位于其他服务器上的图片",
     dryRun: "只显示大纲和警告，不写入任何文件",
   },

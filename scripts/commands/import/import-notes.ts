@@ -24,10 +24,10 @@ import { Project } from "./mdx/project";
 import { SiteCode } from "./mdx/site-code";
 import { Refusal } from "./messages";
 import { languageNamed } from "./source/language-marks";
-import { plainTitle, titleFromName } from "./source/names";
+import { noteExtension, plainTitle, titleFromName } from "./source/names";
 import { foldersUpTo, groupBy, isWithin } from "./source/paths";
 import { Repository } from "./source/repository";
-import { entriesAt, firstFile, textAt, type Settings } from "./source/settings";
+import { entriesAt, firstFile, kindOf, textAt, type Settings } from "./source/settings";
 import { findLostParts } from "./text/lost-parts";
 import { indexLessons } from "./text/lesson-index";
 import { readNote, type Note } from "./text/note";
@@ -48,6 +48,8 @@ import { readPages } from "./tools/pages";
 export interface ImportOptions {
   readonly language?: Locale | undefined;
   readonly from?: ToolName | undefined;
+  /** Notes to import although a rule leaves them out. Their symbolic links must be resolved. */
+  readonly include?: readonly string[] | undefined;
   readonly dryRun?: boolean | undefined;
   /** Remote images are downloaded only if this is given. */
   readonly downloads?: DownloadLimits | undefined;
@@ -93,7 +95,7 @@ export async function importNotes(
   options: ImportOptions = {},
 ): Promise<Imported> {
   const course = new Course(folder);
-  const source = openNotes(named, folder, options.from);
+  const source = openNotes(named, folder, options);
   let downloads = new Map<string, Download>();
   let keepsCode = true;
   const makePlan = () => planImport(source, course, options.language, downloads, keepsCode);
@@ -188,8 +190,13 @@ export async function importNotes(
   };
 }
 
-function openNotes(named: string, course: string, from: ToolName | undefined) {
-  const repository = new Repository(named, course, isSite);
+function openNotes(named: string, course: string, { from, include = [] }: ImportOptions) {
+  const stray = include.find(
+    (file) => !isWithin(named, file) || !noteExtension.test(file) || kindOf(file) !== "file",
+  );
+  if (stray) throw new Refusal((messages) => messages.cannotInclude(stray, named));
+
+  const repository = new Repository(named, course, isSite, include);
   const detected = detectTool(repository, from);
   const site = readPages(repository, detected);
   const project = new Project(repository, detected.folder);

@@ -1,5 +1,5 @@
 /** `npm run import`: turns a folder of Markdown or MDX notes into a course, or adds it to one. */
-import { rmSync, writeFileSync } from "node:fs";
+import { existsSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import type { Locale } from "@/lib/i18n/locales";
 import { textRenderer } from "../../build-tools/render-text";
@@ -24,6 +24,7 @@ const reportFile = "import-report.txt";
 interface Flags {
   readonly language?: Locale;
   readonly from?: ToolName | "vuepress";
+  readonly include?: readonly string[];
   readonly allowCode?: boolean;
   readonly downloadImages?: boolean;
   readonly dryRun?: boolean;
@@ -66,7 +67,12 @@ async function run(
   { notes, course }: { notes: string; course: string },
   flags: Flags,
 ): Promise<void> {
+  const include = flags.include
+    ?.map((note) => path.resolve(typedIn, note))
+    .map((file) => (existsSync(file) ? realpathSync(file) : file));
+
   const imported = await importNotes(notes, course, {
+    include,
     language: flags.language,
     from: flags.from === "vuepress" ? "vitepress" : flags.from,
     dryRun: flags.dryRun,
@@ -113,6 +119,7 @@ async function run(
     count("new") > 0 ? messages.added(count("new"), growing.length) : messages.nothingNew,
     count("new") < lessons.length && messages.again(count("updated"), count("unchanged")),
     invalid > 0 && messages.heldBack(invalid),
+    messages.compareOutline,
     hasReport && messages.fullReport(report),
     errors > 0 && messages.errors(errors),
     ...(flags.dryRun && !install

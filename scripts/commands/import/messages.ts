@@ -16,6 +16,8 @@ const en = {
   notFolder: (place: string) =>
     `${place} is a file. Name one folder of notes, and then the course's folder.`,
   inPlatform: `Notes become a course in a folder of its own. Name that folder:\n  ${command} <notes> ../my-course`,
+  cannotInclude: (file: string, notes: string) =>
+    `--include needs the path of a Markdown file in ${notes}, and ${file} is not one.`,
   sameFolder: (place: string) =>
     `${place} holds the notes, and the import never changes those. Name another folder for the course, after the notes' folder.`,
   otherNotes: (place: string) =>
@@ -56,24 +58,26 @@ const en = {
   created: (folder: string) => `Created a course in ${folder}.`,
   added: (lessons: number, modules: number) =>
     `Imported ${count(lessons, "lesson")} in ${count(modules, "module")}.`,
+  compareOutline:
+    "Before you publish, compare the outline above with your own site. The import does not know every way to hide a page.",
   nothingNew: "There are no new notes.",
   again: (updated: number, unchanged: number) =>
     `Imported before: ${updated} updated, ${unchanged} unchanged.`,
   skipped: {
     hidden: "Skipped, because they are hidden or belong to a tool",
     ignored: "Skipped, because git ignores them",
-    excluded: "Skipped, because these rules of the tool exclude them",
+    excluded: "Skipped, because these rules of the tool exclude them. To add one, use --include",
     outside:
       "Skipped, because they are outside the site's folder of pages. To add some, import their folder",
     unlisted:
-      "Skipped, because the navigation does not list them. To add one, list it there, or import that file",
+      "Skipped, because the navigation does not list them. To add one, list it there, or use --include",
     language: "Skipped, because the course does not have their language",
     invalid:
       "Skipped, because their lessons would have errors at these lines. Fix the notes, and import them again",
     link: "Skipped, because these symbolic links lead out of the notes' folder",
-    draft: "Skipped, because they are marked as drafts or as private",
+    draft: "Skipped, because they are marked as drafts or as private. To add one, use --include",
     "hidden-page":
-      "Skipped, because the site hides them, or does not select them, by these settings. To add one, import that file",
+      "Skipped, because the site hides them, or does not select them, by these settings. To add one, use --include",
     support:
       "Skipped, because they are not pages (templates, partials, tables of contents, courses)",
     empty: "Skipped, because they have no text",
@@ -124,7 +128,7 @@ const en = {
     field:
       "These fields of the front matter were not imported. Put their text or link into the note's text",
     settings:
-      "These settings could not be read completely, because they need code to be run. Pages that they order follow their folders, and pages that they exclude may be PUBLISHED. Check the outline",
+      "These settings could not be read completely, because they need code to be run, or have a rule that the import does not know. Pages that they order follow their folders, and pages that they exclude may be PUBLISHED. Check the outline",
     guessed:
       "These paths are wrong, so the only file of that name was used. Check that it is the right one",
     encoding: "These files are not UTF-8, so their encoding was guessed. Check their lessons",
@@ -133,7 +137,7 @@ const en = {
     wrapper:
       "These wrappers and layouts were left out, with whatever they add to a page. If a component needs a provider, add it in the component's copy in content/_imported/, or export it as the lesson's default layout",
     plugin:
-      "These plugins and scripts don't run here, so their syntax stays as it was typed. Replace it in the notes",
+      "These plugins and scripts don't run here, so their syntax stays as it was typed. Replace it in the notes. Pages that they hide may be PUBLISHED",
     style:
       "These global styles were left out. Import the rules that a lesson needs in its .mdx text",
     page: "These pages were left out, because they are not Markdown. Rewrite those that readers need as notes",
@@ -151,6 +155,8 @@ const en = {
     "This code needs a browser, so it could not be tried. Look at its pages in the preview",
   untried:
     "The code of these pages was not tried, because it needs packages. Install them as shown below, and import again",
+  needsPorting:
+    "This site needs porting by hand. Every page has lost something, or could not be tried, for the reasons below.",
   intact: (intact: number, all: number) =>
     `Summary: ${intact} of ${count(all, "page")} ${intact === 1 ? "is" : "are"} intact.`,
   wholeSite: "The following concerns the whole site, and may also affect intact pages.",
@@ -170,6 +176,8 @@ const zh: typeof en = {
   notFound: (place) => `${place} 不存在。请指定笔记所在的目录，或者一个 .md 文件。`,
   notFolder: (place) => `${place} 是一个文件。请先写一个笔记目录，再写课程目录。`,
   inPlatform: `笔记要导入到单独的课程目录里。请指定这个目录：\n  ${command} <笔记> ../my-course`,
+  cannotInclude: (file, notes) =>
+    `--include 后面要写 ${notes} 里某个 Markdown 文件的路径，${file} 不是。`,
   sameFolder: (place) =>
     `${place} 是笔记所在的目录，导入不会改动它。请在笔记目录之后另外指定一个课程目录。`,
   otherNotes: (place) =>
@@ -204,19 +212,20 @@ const zh: typeof en = {
   heldBack: (notes) => `有 ${notes} 篇笔记因为有错误而没有导入，详见上文。课程的其余部分不受影响。`,
   created: (folder) => `已在 ${folder} 创建课程。`,
   added: (lessons, modules) => `已导入 ${modules} 个单元，共 ${lessons} 课。`,
+  compareOutline: "发布之前，请对照你自己的站点核对上面的大纲。导入并不认识所有隐藏页面的方式。",
   nothingNew: "没有新的笔记。",
   again: (updated, unchanged) => `以前导入过的课文：${updated} 篇已更新，${unchanged} 篇没有变化。`,
   skipped: {
     hidden: "已跳过隐藏的文件和工具的目录",
     ignored: "已跳过被 git 忽略的内容",
-    excluded: "已跳过被工具的这些规则排除的笔记",
+    excluded: "已跳过被工具的这些规则排除的笔记。如果需要，请使用 --include",
     outside: "已跳过站点页面目录之外的笔记。如果需要，请单独导入它们所在的目录",
-    unlisted: "已跳过导航里没有列出的笔记。如果需要，请把它加入导航，或者单独导入这个文件",
+    unlisted: "已跳过导航里没有列出的笔记。如果需要，请把它加入导航，或者使用 --include",
     language: "已跳过课程没有启用的语言的笔记",
     invalid: "这些笔记在下列行有错误，因此没有导入。请改正后重新导入",
     link: "已跳过指向笔记目录之外的符号链接",
-    draft: "已跳过标记为草稿或私密的笔记",
-    "hidden-page": "已跳过被站点的这些配置隐藏或未选中的页面。如果需要，请单独导入这个文件",
+    draft: "已跳过标记为草稿或私密的笔记。如果需要，请使用 --include",
+    "hidden-page": "已跳过被站点的这些配置隐藏或未选中的页面。如果需要，请使用 --include",
     support: "已跳过不是页面的内容（模板、片段、目录页、课程）",
     empty: "已跳过没有正文的笔记",
     large: "已跳过超过一百万字符的笔记，请把它们拆开",
@@ -257,14 +266,15 @@ const zh: typeof en = {
       "这些自动生成的页面列表或标题目录没有导入。课程有自己的大纲，只需在正文提到列表的地方补上链接",
     field: "front matter 里的这些字段没有导入。请把其中的文字或链接写进笔记正文",
     settings:
-      "这些配置要运行代码才能得出，因此没有完整读取。相关页面改按目录排序，其中排除的页面也可能会被发布。请核对大纲",
+      "这些配置要运行代码才能得出，或者含有导入不认识的规则，因此没有完整读取。相关页面改按目录排序，其中排除的页面也可能会被发布。请核对大纲",
     guessed: "这些路径有误，已改用唯一的同名文件。请核对是否正确",
     encoding: "这些文件不是 UTF-8 编码，已按推测的编码转换。请核对课文",
   },
   omitted: {
     wrapper:
       "这些包装组件和布局没有导入，它们给页面添加的内容也随之丢失。如果某个组件需要 Provider，请在 content/_imported/ 里的组件副本中加上，或者把它作为课文的默认布局导出",
-    plugin: "这些插件和脚本在这里不会运行，它们的语法会原样显示。请在笔记里改写",
+    plugin:
+      "这些插件和脚本在这里不会运行，它们的语法会原样显示，请在笔记里改写。被它们隐藏的页面可能会被发布",
     style: "这些全局样式没有导入。请在 .mdx 课文里引用所需的规则",
     page: "这些页面不是 Markdown，因此没有导入。读者需要的页面，请改写成笔记",
     link: "导航里的这些条目不是页面，因此没有导入。请在课文里加上链接",
@@ -279,6 +289,7 @@ const zh: typeof en = {
     "这些视频和内嵌页面在其他服务器上，读者只会看到链接。要在页面里播放视频，请把视频文件放到笔记旁边",
   browserOnly: "这些代码需要浏览器，因此无法试运行。请在预览里查看相关页面",
   untried: "这些页面的代码需要软件包，因此还没有试运行。请按下文安装，再重新导入",
+  needsPorting: "这个站点需要手工移植。每个页面都有内容丢失，或者没能试运行，原因见下文。",
   intact: (intact, all) => `小结：共 ${all} 个页面，其中 ${intact} 个完整无缺。`,
   wholeSite: "以下内容涉及整个站点，也可能影响完整的页面。",
   pagesHeading: (text, pages) => `${text}（${pages} 个页面）：`,

@@ -100,6 +100,7 @@ export function listFindings(
   const changed = new Set(pagesWith(losses));
   const intact = findings.pages.filter((page) => !changed.has(page));
   const total = [
+    ...(intact.length === 0 ? [messages.needsPorting] : []),
     messages.intact(intact.length, findings.pages.length),
     ...(intact.length > 0 && changed.size > 0 ? [listPages(intact)] : []),
   ];

@@ -74,7 +74,7 @@ export function unpublishedBy(fields: Settings): string | undefined {
     const [name, text = ""] = [key.toLowerCase(), textAt(value)];
     const isUnpublished =
       (/^(?:draft|private|hidden|unlisted|headless)$/.test(name) && isOn(value)) ||
-      (/^(?:published|publish|dg-publish|public|share)$/.test(name) && isOff(value)) ||
+      (/^(?:published|publish|dg-publish|public)$/.test(name) && isOff(value)) ||
       (/^(?:status|visibility|publish)$/.test(name) && /^(?:draft|private|hidden)$/i.test(text));
     if (isUnpublished) return `${name}: ${text}`;
     if (name === "password" && text !== "") return name;
@@ -103,4 +103,5 @@ export function hidingField(fields: unknown): string | undefined {
 }
 
 /** Docusaurus has no setting that hides an item of a sidebar, so its authors use a class. */
-export const isHidingClass = (names = ""): boolean => /hidden|(?<![a-z])hide|d-none/i.test(names);
+export const isHidingClass = (names = ""): boolean =>
+  /(?<!overflow-(?:[xy]-)?)hidden|(?<![a-z])hide|d-none/i.test(names);

@@ -29,7 +29,8 @@ const largestFile = 50_000_000;
 export const isTooLong = (text: string): boolean =>
   text.replace(/;base64,[\w+/=]+/g, "").length > 1_000_000;
 
-export function readNoteFile(file: string): NoteFile | Skipped {
+/** @param isIncluded whether the author wants the note, even if it is marked as a draft */
+export function readNoteFile(file: string, isIncluded = false): NoteFile | Skipped {
   let bytes: Buffer;
   try {
     if (statSync(file).size > largestFile) return { file, reason: "large" };
@@ -43,7 +44,7 @@ export function readNoteFile(file: string): NoteFile | Skipped {
   if (isTooLong(text)) return { file, reason: "large" };
   const frontMatter = readFrontMatter(text);
   const unpublished = unpublishedBy(frontMatter.fields);
-  if (unpublished) return { file, reason: "draft", detail: unpublished };
+  if (unpublished && !isIncluded) return { file, reason: "draft", detail: unpublished };
   const lineEnding = decoded.text.includes("\r\n") ? "\r\n" : "\n";
   const { encoding } = decoded;
   return { ...frontMatter, file, text, lineEnding, encoding, digest: digestOf(bytes) };

@@ -31,6 +31,8 @@ export class Repository {
   readonly top: string;
   /** No image is copied from outside this folder. Loose notes may share images up to two folders above. */
   readonly imagesTop: string;
+  /** The notes that the author wants, whatever rule would leave them out. */
+  readonly included: ReadonlySet<string>;
   /** The notes in `named`, apart from the skipped ones. */
   readonly notes: readonly string[];
   readonly skipped: readonly Skipped[];
@@ -46,7 +48,12 @@ export class Repository {
    * @param course the course's folder, which is left out if it is among the notes
    * @param isSite whether a folder has a site generator's settings
    */
-  constructor(named: string, course: string, isSite: (folder: string) => boolean) {
+  constructor(
+    named: string,
+    course: string,
+    isSite: (folder: string) => boolean,
+    included: readonly string[] = [],
+  ) {
     const root = statSync(named).isFile() ? path.dirname(named) : named;
     const above = foldersUpTo("", root).filter(
       (folder) => folder === root || !isWithin(folder, homedir()),
@@ -67,8 +74,10 @@ export class Repository {
       if (this.#isIgnored(folder)) this.#ruleTops.unshift(folder);
 
     this.#listing = named === root ? this.#list(root) : { files: [named], skipped: [] };
-    this.notes = this.#listing.files.filter((file) => noteExtension.test(file));
-    this.skipped = this.#listing.skipped;
+    this.included = new Set(included);
+    const listed = this.#listing.files.filter((file) => noteExtension.test(file));
+    this.notes = [...new Set([...listed, ...included])];
+    this.skipped = this.#listing.skipped.filter(({ file }) => !this.included.has(file));
   }
 
   /** The reason why an existing file's content must not be published, if there is one. */

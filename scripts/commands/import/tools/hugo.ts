@@ -64,12 +64,13 @@ function configFiles(folder: string): { file: string; settings: unknown }[] {
 }
 
 /** The front matter by which Hugo does not build a page. `draft` is checked for every tool. */
-function unbuiltBy(fields: unknown): string | undefined {
+function unbuiltBy(fields: unknown, config: unknown): string | undefined {
   const render = getSetting(fields, "build", "render") ?? getSetting(fields, "_build", "render");
   const timeOf = (name: string) => Date.parse(textAt(fields, name) ?? "");
   if (isOff(render) || render === "never" || render === "link") return `render: ${textAt(render)}`;
   const expiry = ["expiryDate", "unpublishDate"].find((name) => timeOf(name) < Date.now());
   if (expiry) return expiry;
+  if (isOn(getSetting(config, "buildFuture"))) return undefined;
   return ["publishDate", "pubDate", "published", "date"]
     .filter((name) => timeOf(name))
     .slice(0, 1)
@@ -99,6 +100,38 @@ function byDateAndTitle(a: FolderItem, b: FolderItem): number {
   return timeOf(a) - timeOf(b) || byCharacterCodes(titleOf(a), titleOf(b));
 }
 
+/** Whether a mount leaves out a file. In its `files`, a glob that begins with "! " excludes. */
+function excludedFrom(mount: unknown): (name: string) => boolean {
+  const files = textsAt(mount, "files");
+  const isNegated = (glob: string) => glob.startsWith("! ");
+  const listed = [...textsAt(mount, "includeFiles"), ...files.filter((glob) => !isNegated(glob))];
+  const negated = files.filter(isNegated).map((glob) => glob.slice(2));
+
+  const matches = (globs: string[]) => matchesGlobs(globs.flatMap((glob) => [glob, `**/${glob}`]));
+  const isListed = matches(listed);
+  const isExcluded = matches([...textsAt(mount, "excludeFiles"), ...negated]);
+
+  return (name) =>
+    isExcluded(name) || (listed.length > 0 && noteExtension.test(name) && !isListed(name));
+}
+
+/** Whether the settings select pages in a way that this file does not follow. */
+function hasUnknownRule(settings: unknown): boolean {
+  const hasOtherKey = (value: unknown, known: RegExp) =>
+    entriesAt(value).some(([key]) => !known.test(key));
+  const mountKey = /^(?:source|target|lang|files|includeFiles|excludeFiles|disableWatch)$/i;
+  const targets = listAt(settings, "cascade").map(
+    (each) => getSetting(each, "target") ?? getSetting(each, "_target"),
+  );
+
+  return (
+    listAt(settings, "module", "mounts").some((mount) => hasOtherKey(mount, mountKey)) ||
+    targets.some((target) => hasOtherKey(target, /^path$/i)) ||
+    textsAt(settings, "disableKinds").some((kind) => /^(?:page|section)$/i.test(kind)) ||
+    getSetting(settings, "renderSegments") !== undefined
+  );
+}
+
 export const hugo: Tool = {
   title: "Hugo",
   dialect: "hugo",
@@ -119,16 +152,11 @@ export const hugo: Tool = {
     const mounts = listAt(config, "module", "mounts").flatMap((mount) => {
       const [source, target = ""] = [textAt(mount, "source"), textAt(mount, "target")];
       if (!source || !/^content(?:\/|$)/.test(target)) return [];
-      const matches = (key: string) =>
-        matchesGlobs(textsAt(mount, key).flatMap((glob) => [glob, `**/${glob}`]));
-      const [isListed, isExcluded] = [matches("includeFiles"), matches("excludeFiles")];
-      const hasList = textsAt(mount, "includeFiles").length > 0;
       return {
         folder: path.join(folder, source),
         mountedAt: path.join(content, target.slice("content".length)),
         language: textAt(mount, "lang"),
-        isExcluded: (name: string) =>
-          isExcluded(name) || (hasList && noteExtension.test(name) && !isListed(name)),
+        isExcluded: excludedFrom(mount),
       };
     });
     const translations = languages.flatMap(([language, settings]): PageFolder[] => {
@@ -160,7 +188,7 @@ export const hugo: Tool = {
         .flatMap((each) => listAt(each, "cascade"))
         .filter((each) => {
           const target = textAt(each, "_target", "path") ?? textAt(each, "target", "path");
-          return !target || matchesGlobs([target.replace(/\{(.*),(.*)\}/, "$2")])(name);
+          return !target || matchesGlobs([target])(name);
         });
       return { sections, cascades };
     }
@@ -177,7 +205,8 @@ export const hugo: Tool = {
       // A page's own field overrides a cascade's.
       const isUnpublished = (cascade: unknown) =>
         isSettings(cascade) && unpublishedBy({ ...cascade, ...fields });
-      if (cascades.some(isUnpublished) || cascades.some(unbuiltBy)) return "cascade";
+      if (cascades.some(isUnpublished) || cascades.some((each) => unbuiltBy(each, config)))
+        return "cascade";
       const ofSection = sections.slice(0, -1).map(unpublishedBy).find(Boolean);
       if (ofSection) return `_index.md, ${ofSection}`;
       const isDisabled = [fields, ...sections].some((each) =>
@@ -186,7 +215,7 @@ export const hugo: Tool = {
           return modules.length > 0 && isEnabled(name, modules, parametersFor(undefined)) === false;
         }),
       );
-      return isDisabled ? "onlyWhen" : unbuiltBy(fields);
+      return isDisabled ? "onlyWhen" : unbuiltBy(fields, config);
     }
 
     return {
@@ -197,7 +226,9 @@ export const hugo: Tool = {
         ...textsAt(config, "disableLanguages"),
         ...languages.flatMap(([code, each]) => (isOn(getSetting(each, "disabled")) ? code : [])),
       ],
-      unreadable: files.flatMap(({ file, settings }) => (settings ? [] : file)),
+      unreadable: files.flatMap(({ file, settings }) =>
+        settings && !hasUnknownRule(settings) ? [] : file,
+      ),
       excludedBy(file, fields) {
         if (isIgnored(`/${pathFrom(folder, file)}`) || isIgnored(pathFrom(folder, file)))
           return "ignoreFiles";
@@ -207,7 +238,7 @@ export const hugo: Tool = {
               isWithin(mount.folder, file) && mount.isExcluded(pathFrom(mount.folder, file)),
           )
         )
-          return "excludeFiles, includeFiles";
+          return "module.mounts";
         const home = homeOf(file);
         return home && noteExtension.test(file) ? pageExcludedBy(file, fields, home) : undefined;
       },

@@ -1,4 +1,5 @@
 /** A site on Next.js. */
+import { readdirSync } from "node:fs";
 import path from "node:path";
 import { readStatements } from "../mdx/script";
 import { noteExtension } from "../source/names";
@@ -42,6 +43,12 @@ function isShownByScript(app: string, note: string): boolean {
   );
 }
 
+/** Whether a note is the README of a folder with code, which is written for the site's developers. */
+function describesCode(note: string): boolean {
+  const isCode = (name: string) => /\.[cm]?[jt]sx?$|^package\.json$/.test(name);
+  return /^readme\.md$/i.test(path.basename(note)) && readdirSync(path.dirname(note)).some(isCode);
+}
+
 /**
  * The rules that Next and Nextra share.
  * @param extensions the site's `pageExtensions`, if it states them
@@ -59,6 +66,7 @@ export function openNext(folder: string, extensions: readonly string[] = []) {
     if (privateFolder.test(pathFrom(folder, file))) return "_*/";
     const name = path.basename(file);
     if (app && !/^page\.(?:page\.)?mdx?$/.test(name)) return "app/**/page.*";
+    if (describesCode(file)) return "README.md";
     const isRoute = extensions.length === 0 || extensions.some((each) => name.endsWith(`.${each}`));
     return (app ?? pagesFolder) && !isRoute ? "pageExtensions" : housekeepingIn(folder, file);
   };

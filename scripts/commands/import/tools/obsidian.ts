@@ -6,6 +6,7 @@ import { isWithin, pathFrom } from "../source/paths";
 import { matchesExpressions } from "../source/patterns";
 import {
   getSetting,
+  isOff,
   isOn,
   kindOf,
   readSettings,
@@ -91,7 +92,10 @@ export const obsidian: Tool = {
     const isIn = (folders: readonly string[], file: string) =>
       folders.some((each) => `${pathFrom(folder, file)}/`.startsWith(`${each}/`));
     const isUnpublished = (file: string) => isIn(excluded, file);
-    const markOf = (file: string) => publishingMark(readFrontMatter(textOfFile(file)).fields);
+    const fieldsOf = (file: string) => readFrontMatter(textOfFile(file)).fields;
+    const isUnshared = (file: string) =>
+      noteExtension.test(file) && isOff(getSetting(fieldsOf(file), "share"));
+    const markOf = (file: string) => publishingMark(fieldsOf(file));
     const notes = repository.listAllNotes().filter((file) => isWithin(folder, file));
     const selection = included.length > 0 ? "publish.json" : notes.map(markOf).find(Boolean);
     const hiddenBy = (file: string) =>
@@ -116,13 +120,16 @@ export const obsidian: Tool = {
         if (templates.some((each) => isWithin(each, file))) return "templates";
         if (file.endsWith(".excalidraw.md")) return "Excalidraw";
         if (isUnpublished(file)) return "publish.json";
+        if (isUnshared(file)) return "share: false";
         if (!noteExtension.test(file)) return undefined;
         return ignoreFilters.find(({ filter }) => matchesFilter(filter, pathFrom(folder, file)))
           ?.rule;
       },
       hiddenBy,
       outline: (edition) => plainOutline(isWithin(folder, root) ? root : folder, edition),
-      expand: expandEmbeds((file) => isUnpublished(file) || hiddenBy(file) !== undefined),
+      expand: expandEmbeds(
+        (file) => isUnpublished(file) || isUnshared(file) || hiddenBy(file) !== undefined,
+      ),
       keepsLineBreaks: !isOn(getSetting(settingsOf("app.json"), "strictLineBreaks")),
     };
   },

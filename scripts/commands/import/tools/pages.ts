@@ -47,9 +47,13 @@ export function readPages(repository: Repository, detected: Detected): SitePages
     if (place.site.disabledLanguages?.some((code) => languageNamed(code) === place.mark))
       return skip("excluded", `language: ${place.mark}`);
     if (stemOf(file) === "SUMMARY") return [];
-    if (supportName.test(stemOf(file))) return skip("support");
-    const read = readNoteFile(file);
+
+    const isIncluded = repository.included.has(file);
+    if (supportName.test(stemOf(file)) && !isIncluded) return skip("support");
+    const read = readNoteFile(file, isIncluded);
     if ("reason" in read) return skip(read.reason, read.detail);
+    if (isIncluded) return [{ ...read, ...place }];
+
     const rule = place.site.excludedBy?.(file, read.fields);
     if (rule) return skip("excluded", rule);
     const hiding = hidingField(read.fields) ?? place.site.hiddenBy?.(file, read.fields);
@@ -124,7 +128,7 @@ function withSharedKeys(all: readonly SitePage[]): SitePage[] {
 
 function outlinesOf(
   pages: readonly SitePage[],
-  { named, root }: Repository,
+  { named, root, included }: Repository,
   { sites }: Detected,
 ): EditionOutline[] {
   const tops = [
@@ -145,10 +149,10 @@ function outlinesOf(
       const outline = site.outline(edition);
       const listed = new Set(pagesIn(outline.entries));
       // The part of the navigation that could not be read may list the other pages.
-      const others =
-        site.unreadable?.length && !outline.isExhaustive
-          ? editionPages.filter((page) => !listed.has(page))
-          : [];
+      const mayListOthers = Boolean(site.unreadable?.length) && !outline.isExhaustive;
+      const others = editionPages.filter(
+        (page) => !listed.has(page) && (mayListOthers || included.has(page.file)),
+      );
       return { ...outline, entries: [...outline.entries, ...byFolders(others)], edition };
     });
   });
