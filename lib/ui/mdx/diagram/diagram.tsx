@@ -13,8 +13,15 @@ export interface DiagramProps {
   readonly children: ReactNode;
 }
 
+/** A drawing up to this width can be read on a phone. */
+const phoneWidth = 440;
+/** On a wider screen, such a drawing is enlarged only until its text matches the lesson's. */
+const enlargement = 1.15;
+
 /** A drawing in the course's grammar; its parts are in parts.tsx. Scrolls sideways where it would become too small to read. */
 export function Diagram({ width, height, alt, caption, label, children }: DiagramProps) {
+  const isNarrow = Number(width) <= phoneWidth;
+
   return (
     <figure className={styles.figure}>
       <OutsideReaderView>
@@ -27,7 +34,8 @@ export function Diagram({ width, height, alt, caption, label, children }: Diagra
             role="img"
             aria-label={alt}
             viewBox={`0 0 ${width} ${height}`}
-            className={styles.drawing}
+            width={isNarrow ? Math.round(Number(width) * enlargement) : undefined}
+            className={classNames(styles.drawing, isNarrow ? styles.narrow : styles.wide)}
           >
             {children}
           </svg>
