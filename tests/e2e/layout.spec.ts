@@ -119,7 +119,7 @@ test("a failure, its trace and its test are beside the code, which keeps its siz
   const task = page.getByRole("group", { name: words.guide.task });
   const results = page.locator("#workspace-results");
   const failure = page.locator('[data-test="reflector.events"]');
-  const said = [failure.getByText(message), failure.locator("dl").first()];
+  const said = [failure.getByText(message), failure.locator("[data-comparison]")];
   const dock = page.getByRole("region", { name: words.pane.dock });
   const lanes = dock.getByRole("slider", { name: traceMessages.en.lanesLabel });
   const marked = dock.locator("li[aria-current]");

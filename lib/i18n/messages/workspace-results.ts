@@ -62,8 +62,12 @@ export const en = {
     frames: "Call stack",
     thrown: "Exception",
     compared: "Expected and actual values",
-    onlyExpected: "Missing:",
-    onlyActual: "Unexpected:",
+    marks: {
+      missing: "Missing:",
+      unexpected: "Unexpected:",
+      belongsHere: "Belongs here:",
+      outOfOrder: "Out of order:",
+    },
     sameLines: "{count, plural, one {# matching line} other {# matching lines}}",
     simulation: "Simulation details",
     simulationHelp:
@@ -180,8 +184,12 @@ export const zh: typeof en = {
     frames: "调用栈",
     thrown: "异常",
     compared: "期望值与实际值",
-    onlyExpected: "缺少：",
-    onlyActual: "多出：",
+    marks: {
+      missing: "缺少：",
+      unexpected: "多出：",
+      belongsHere: "应在此处：",
+      outOfOrder: "顺序不对：",
+    },
     sameLines: "{count} 行相同",
     simulation: "模拟详情",
     simulationHelp:

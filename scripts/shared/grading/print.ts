@@ -1,5 +1,6 @@
 import { stripVTControlCharacters, styleText } from "node:util";
 import { fill } from "@/lib/i18n/fill";
+import { printAlike } from "@/lib/contract/printed-values";
 import { lineDiff } from "@/lib/ui/workspace/results/line-diff";
 import { formatListedFault, listFaults, type ReportedSchedule } from "@/lib/contract/fault-list";
 import { thrownBesideMessage } from "@/lib/contract/causes";
@@ -178,9 +179,10 @@ function printSchedule(
 
 function printValues({ expected, actual }: Failure, words: Words, paint: Painter): string[] {
   if (expected === undefined && actual === undefined) return [];
+  const alike = printAlike({ expected: sanitize(expected ?? ""), actual: sanitize(actual ?? "") });
   return [
     `  ${paint("green", `- ${words.expected}`)}  ${paint("red", `+ ${words.actual}`)}`,
-    ...lineDiff(sanitize(expected ?? ""), sanitize(actual ?? ""))
+    ...lineDiff(alike.expected, alike.actual)
       .flat()
       .map(({ kind, text }) => {
         if (kind === "same") return `    ${text}`;

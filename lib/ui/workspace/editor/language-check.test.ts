@@ -33,6 +33,7 @@ test.each([
   "using a = { [Symbol.dispose]() {} }; queueMicrotask(() => structuredClone(a))",
   "const clock = { now: () => 1 }, process = 'Date.now()'; new Date(clock.now()); // Math.random()",
   "let a: Date | Function; typeof Intl; /a/.exec('a')?.input",
+  "const all = ['a'], rest: string[] = []; for (let i = 0; i < all.length; i++) rest.push(all[i])",
 ])("%s has no problem", async (code) => expect(await problems(code)).toEqual([]));
 
 test.each([

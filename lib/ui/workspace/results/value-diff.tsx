@@ -1,26 +1,24 @@
 "use client";
 import { useTranslations } from "next-intl";
-import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
+import { Fragment, type ReactNode } from "react";
+import { type PrintedValues, splitList } from "@/lib/contract/printed-values";
 import { Scrollable } from "@/lib/ui/primitives/scrollable";
 import { WholeNames } from "@/lib/ui/primitives/whole-names";
-import { type DiffRow, foldedLineDiff } from "./line-diff";
+import { type ComparedRow, compareLines, findDifferentItems } from "./compare-values";
 import styles from "./details.module.css";
 
-interface Values {
-  readonly expected: string;
-  readonly actual: string;
-}
-
-/** Two printed values: short ones under each other, longer ones compared line by line. */
-export function ValueDiff({ expected, actual }: Partial<Values> & Pick<Values, "actual">) {
+/** Two printed values: compared line by line if they have lines in common, or else whole. */
+export function ValueDiff({
+  expected,
+  actual,
+}: Partial<PrintedValues> & Pick<PrintedValues, "actual">): ReactNode {
   if (expected === undefined) return <OneValue actual={actual} />;
-  const values = { expected, actual };
-  const isShort = Object.values(values).every((value) => !value.includes("\n"));
-  return isShort ? <TwoValues {...values} /> : <Lines {...values} />;
+  const rows = compareLines({ expected, actual });
+  return rows ? <Lines rows={rows} /> : <TwoValues expected={expected} actual={actual} />;
 }
 
 /** A test that reports a broken rule shows only what it saw. */
-function OneValue({ actual }: Pick<Values, "actual">) {
+function OneValue({ actual }: Pick<PrintedValues, "actual">) {
   const words = useTranslations("grading");
   return (
     <Scrollable label={words("actual")} className={styles.message}>
@@ -30,41 +28,58 @@ function OneValue({ actual }: Pick<Values, "actual">) {
 }
 
 /** Numbers share a row. A list stands below its label, where it has the whole width. */
-function TwoValues({ expected, actual }: Values) {
+function TwoValues(values: PrintedValues): ReactNode {
   const words = useTranslations("grading");
-  const length = Math.max(expected.length, actual.length);
+  const length = Math.max(values.expected.length, values.actual.length);
   const layout = length <= 6 ? "row" : length <= 20 ? "beside" : "below";
+  const different = findDifferentItems(values);
   return (
-    <dl className={styles.values} data-layout={layout}>
-      <dt data-side="expected">{words("expected")}</dt>
-      <dd>
-        <code translate="no">
-          <WholeNames text={expected} />
-        </code>
-      </dd>
-      <dt data-side="actual">{words("actual")}</dt>
-      <dd>
-        <code translate="no">
-          <WholeNames text={actual} />
-        </code>
-      </dd>
+    <dl className={styles.values} data-layout={layout} data-comparison="">
+      {(["expected", "actual"] as const).map((side) => (
+        <Fragment key={side}>
+          <dt data-side={side}>{words(side)}</dt>
+          <dd>
+            <Value text={values[side]} marked={different} />
+          </dd>
+        </Fragment>
+      ))}
     </dl>
   );
 }
 
-/** A sign and a word tell the sides apart, not the colour alone. */
-function Lines({ expected, actual }: Values) {
+interface ValueProps {
+  readonly text: string;
+  /** The indexes of the items to mark, if the value is a list. */
+  readonly marked: readonly number[];
+}
+
+function Value({ text, marked }: ValueProps): ReactNode {
   const t = useTranslations("workspace.results");
-  const words = useTranslations("grading");
+  if (text.includes("\n")) {
+    return (
+      <Scrollable label={t("compared")} className={styles.message}>
+        <code translate="no">{text}</code>
+      </Scrollable>
+    );
+  }
+
+  const items = splitList(text)?.map((item, index) => (
+    <Fragment key={index}>
+      {index > 0 && ", "}
+      {marked.includes(index) ? <mark>{item}</mark> : <WholeNames text={item} />}
+    </Fragment>
+  ));
+  return <code translate="no">{items ? <>[{items}]</> : <WholeNames text={text} />}</code>;
+}
+
+/** The student's value, with the lines that it lacks. A word says what is wrong with each marked line. */
+function Lines({ rows }: { readonly rows: readonly ComparedRow[] }): ReactNode {
+  const t = useTranslations("workspace.results");
   return (
-    <figure className={styles.figure}>
-      <figcaption>
-        <span data-side="expected">✓ {words("expected")}</span>{" "}
-        <span data-side="actual">✗ {words("actual")}</span>
-      </figcaption>
+    <figure className={styles.figure} data-comparison="">
       <Scrollable label={t("compared")} className={styles.diff}>
         <ol>
-          {foldedLineDiff(expected, actual).map((row, index) => (
+          {rows.map((row, index) => (
             <Row key={index} row={row} />
           ))}
         </ol>
@@ -73,20 +88,12 @@ function Lines({ expected, actual }: Values) {
   );
 }
 
-function Row({ row }: { readonly row: DiffRow }) {
+function Row({ row }: { readonly row: ComparedRow }): ReactNode {
   const t = useTranslations("workspace.results");
   if (row.kind === "fold") return <li data-kind="fold">{t("sameLines", { count: row.count })}</li>;
-  const sign = { same: " ", expected: "✓", actual: "✗" }[row.kind];
   return (
     <li data-kind={row.kind}>
-      <span aria-hidden className={styles.sign}>
-        {sign}
-      </span>
-      {row.kind !== "same" && (
-        <VisuallyHidden>
-          {t(row.kind === "expected" ? "onlyExpected" : "onlyActual")}{" "}
-        </VisuallyHidden>
-      )}
+      <span className={styles.mark}>{row.mark && t(`marks.${row.mark}`)}</span>{" "}
       <code translate="no">{row.text || " "}</code>
     </li>
   );
