@@ -14,7 +14,6 @@ export const typeCheckOptions = {
   lib: ["lib.esnext.d.ts"],
   types: [] as string[],
   strict: true,
-  noUncheckedIndexedAccess: true,
   noImplicitOverride: true,
   noFallthroughCasesInSwitch: true,
   isolatedModules: true,
@@ -34,12 +33,11 @@ export const tsconfigOptions = {
   lib: ["esnext"],
 };
 
-/** The options that a Vitest lab overrides. Its author's editor has the same index rule. */
+/** The options that a Vitest lab adds. */
 export function listLabOptions({ files, hasTimers }: Pick<LabManifest, "files" | "hasTimers">): {
-  noUncheckedIndexedAccess?: boolean;
   paths?: Record<string, string[]>;
 } {
-  return hasTimers ? { noUncheckedIndexedAccess: false, paths: toCompilerPaths(files) } : {};
+  return hasTimers ? { paths: toCompilerPaths(files) } : {};
 }
 
 /** The only module that student code can import besides its own files. */

@@ -4,7 +4,6 @@ import pLimit from "p-limit";
 import { diskFiles } from "@/lib/content/files/files";
 import { readLanguages } from "@/lib/content/course/languages";
 import type { LabDefinition, LabManifest } from "@/lib/contract/lab";
-import { listLabOptions } from "@/lib/grader/compile/options";
 import { TrustedGrader } from "@/lib/grader/trusted/grader";
 import { createGraderPool, type GraderPool } from "@/lib/grader/server/pool";
 import type { Languages } from "@/lib/i18n/locales";
@@ -158,9 +157,7 @@ async function checkTypes(labs: readonly LabSources[], shared: Shared): Promise<
     if (chosen.length === 0) continue;
     const all = chosen.flatMap((lab) => variants(lab, shared.depthOf));
     const declarations = shared.declarations + (isVitest ? timerTypes : "");
-    const options = isVitest ? listLabOptions({ files: [], hasTimers: true }) : {};
-    for (const [name, errors] of await typeErrors(all, declarations, options))
-      byVariant.set(name, errors);
+    for (const [name, errors] of await typeErrors(all, declarations)) byVariant.set(name, errors);
     for (const [id, errors] of await checkTestTypes(root, chosen)) byLab.set(id, errors);
   }
   return { byVariant, byLab };

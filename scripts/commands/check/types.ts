@@ -21,13 +21,11 @@ export interface Variant {
  * declarations that the editor has. The compiler in JavaScript takes ten times as long.
  *
  * @param declarations text of reconcile-api.d.ts
- * @param options compiler options that differ from the usual ones
  * @returns for each variant its errors, as "file:line:column message"
  */
 export async function typeErrors(
   variants: readonly Variant[],
   declarations: string,
-  options: object = {},
 ): Promise<Map<string, string[]>> {
   const folder = mkdtempSync(path.join(tmpdir(), "reconcile-types-"));
   try {
@@ -35,7 +33,7 @@ export async function typeErrors(
       mkdirSync(path.dirname(path.join(folder, file)), { recursive: true });
       writeFileSync(path.join(folder, file), text);
     };
-    write("tsconfig.json", JSON.stringify({ compilerOptions: { ...tsconfigOptions, ...options } }));
+    write("tsconfig.json", JSON.stringify({ compilerOptions: tsconfigOptions }));
     write("reconcile-api.d.ts", declarations);
     // Mutants share most files with the reference. Each is checked once, and its errors go to the first variant that has it.
     const written = new Map<string, string>();
