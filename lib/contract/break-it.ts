@@ -26,6 +26,8 @@ export interface Bug {
   readonly debrief: Text;
   /** The URL of the issue or fix of a real implementation that had this bug. */
   readonly source?: string;
+  /** Set if the lab's experiment changes the same code, which gives the bug away. */
+  readonly resemblesExperiment?: true;
   /** The stages that finish the files which a student needs to expose it. */
   readonly neededStages: readonly string[];
 }
@@ -92,4 +94,12 @@ export function breakItPath(lab: string, bug?: number): string {
 /** All files that a student with this bug starts with. */
 export function starterWith({ starter }: Pick<BreakIt, "starter">, bug: Bug): SourceFiles {
   return { ...starter, ...bug.files };
+}
+
+/** The bugs with which a student may start: those that the lab's experiment has not shown, if there are any. */
+export function listFirstBugs<Listed extends Pick<Bug, "resemblesExperiment">>(
+  bugs: readonly Listed[],
+): readonly Listed[] {
+  const unseen = bugs.filter(({ resemblesExperiment }) => !resemblesExperiment);
+  return unseen.length > 0 ? unseen : bugs;
 }

@@ -33,6 +33,7 @@ const bugSchema = z.strictObject({
   test: code,
   debrief: text,
   source: z.url({ protocol: /^https?$/ }).optional(),
+  resemblesExperiment: z.boolean().default(false),
 });
 
 export interface WrittenBug extends Bug {
@@ -86,7 +87,7 @@ export function readBreakIt(lab: LabSources): BreakItSources | undefined {
 
   const spoiled: string[] = [];
   const bugs = listBugNumbers(path.join(folder, "bugs")).flatMap((number) => {
-    const { changes, test, debrief, source } = readYaml(
+    const { changes, test, debrief, source, resemblesExperiment } = readYaml(
       path.join(folder, "bugs", `${number}.yaml`),
       bugSchema,
     );
@@ -97,7 +98,7 @@ export function readBreakIt(lab: LabSources): BreakItSources | undefined {
     }
     const neededStages = listStages(lab, listNeededFiles(component, exercise.files, files));
     const bug = { number, files, debrief, neededStages, ...(source && { source }) };
-    return [{ ...bug, test: testWith(test) }];
+    return [{ ...bug, ...(resemblesExperiment && { resemblesExperiment }), test: testWith(test) }];
   });
   const stagesByFile = Object.fromEntries(
     Object.keys(component).map((name) => [name, listStages(lab, withImports(component, [name]))]),

@@ -11,6 +11,7 @@ import {
   breakItFiles,
   breakItId,
   type Bug,
+  listFirstBugs,
   parseBreakItId,
   testFile,
 } from "@/lib/contract/break-it";
@@ -83,7 +84,8 @@ export async function ownBug(
   { lab, bugs }: BreakIt,
   drawable = bugs,
 ): Promise<Bug> {
-  const drawn = await ensureBug(db, userId, lab, numbersOf(bugs), numbersOf(drawable));
+  const candidates = numbersOf(listFirstBugs(drawable));
+  const drawn = await ensureBug(db, userId, lab, numbersOf(bugs), candidates);
   return bugs.find(({ number }) => number === drawn)!;
 }
 

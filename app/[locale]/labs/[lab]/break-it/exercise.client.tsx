@@ -1,7 +1,13 @@
 "use client";
 import { type ReactNode, useEffect, useState, useSyncExternalStore } from "react";
 import { isStaticSite } from "@/lib/browser/site-url";
-import { type BreakIt, breakItId, type Bug, createRefusal } from "@/lib/contract/break-it";
+import {
+  type BreakIt,
+  breakItId,
+  type Bug,
+  createRefusal,
+  listFirstBugs,
+} from "@/lib/contract/break-it";
 import { evidenceOf } from "@/lib/contract/evidence";
 import type { StageReference } from "@/lib/contract/split-stages";
 import { areFinished, computeLabStatus, findPass } from "@/lib/contract/stage-status";
@@ -40,7 +46,9 @@ interface Props extends Pick<BreakItWorkspaceProps, "locale" | "grader" | "setup
     readonly basics: readonly string[] | undefined;
   };
   readonly ownUrl: string;
-  readonly bugs: readonly (Pick<Bug, "number" | "neededStages"> & { readonly url: string })[];
+  readonly bugs: readonly (Pick<Bug, "number" | "neededStages" | "resemblesExperiment"> & {
+    readonly url: string;
+  })[];
   readonly stagesByFile: BreakIt["stagesByFile"];
   readonly plan: StudyPlan;
   readonly positions: readonly Position[];
@@ -93,7 +101,7 @@ export function BreakItExercise(props: Props): ReactNode {
   const [pickedBug, pick] = useState<string>();
   const chosen = props.bugs.find(({ number }) => String(number) === (pickedBug ?? linkedBug));
   const { bugs, hasOwn } = offerBugs(props.bugs, student, chosen);
-  const url = chosen?.url ?? (hasOwn ? props.ownUrl : bugs[0]?.url);
+  const url = chosen?.url ?? (hasOwn ? props.ownUrl : listFirstBugs(bugs)[0]?.url);
   const [loaded, retry] = useFaultyVersion(hasStarted ? url : undefined);
 
   const isWithheld = isOnTrack && isRefusal(loaded);

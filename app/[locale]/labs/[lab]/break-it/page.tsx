@@ -69,9 +69,10 @@ export default async function BreakItPage(props: LocaleProps<"lab">) {
         plan={studyPlan(course, locale)}
         positions={positionsOf(course.tracks, { kind: "break-it", id: lab.id }, locale)}
         ownUrl={fileUrl(locale, lab.id, "own")}
-        bugs={exercise.bugs.map(({ number, neededStages }) => ({
+        bugs={exercise.bugs.map(({ number, neededStages, resemblesExperiment }) => ({
           number,
           neededStages,
+          ...(resemblesExperiment && { resemblesExperiment }),
           url: fileUrl(locale, lab.id, number),
         }))}
         grader={{ bundleUrl: fileUrl(locale, lab.id, "bundle"), sandbox: sandboxUrls(sandbox) }}

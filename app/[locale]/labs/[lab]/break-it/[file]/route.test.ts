@@ -70,18 +70,28 @@ it("draws no bug of a later stage for students who have stopped at a lab's miles
     await callRoute(db, GET, { viewer, params: { locale: "en", lab: "informer", file: "own" } });
   }
   const drawn = new Set((await db.bugDraw.findMany()).map(({ bug }) => bug));
-  expect([...drawn].sort()).toEqual(["1", "2", "4", "5", "6"]);
+  expect([...drawn].sort()).toEqual(["2", "4", "5", "6"]);
 });
 
-it("sends a guest the first bug for practice, without comments or anything of another bug", async () => {
+it("draws no bug that the experiment shows, but keeps one that was drawn earlier", async () => {
+  const { db, teacher, ada, version } = await setUp();
+  for (let i = 0; i < 6; i++) await version("own", (await enroll(teacher)).viewer);
+  expect(await db.bugDraw.count({ where: { bug: "1" } })).toBe(0);
+
+  await db.bugDraw.create({ data: { userId: ada.viewer.id, lab: id, bug: "1" } });
+  const [shown] = (await findBreakIt(id))!.bugs;
+  expect((await version("own", ada.viewer)).lab.built).toEqual(shown!.debrief);
+});
+
+it("sends a guest a bug that the experiment has not shown, without comments or anything of another bug", async () => {
   const { db, version } = await setUp();
   const { bug, lab: sent } = await version("own");
   const [first, second] = (await findBreakIt(id))!.bugs;
-  expect([bug, sent.id]).toEqual([1, breakItId(id, 1)]);
-  expect(sent.starter).toMatchObject(first!.files);
+  expect([bug, sent.id]).toEqual([2, breakItId(id, 2)]);
+  expect(sent.starter).toMatchObject(second!.files);
   expect(sent.starter["queue.ts"]).not.toMatch(/\/\/|\/\*/);
-  expect(JSON.stringify(sent)).not.toContain(second!.debrief.zh);
-  expect((await version("2")).lab.built).toEqual(second!.debrief);
+  expect(JSON.stringify(sent)).not.toContain(first!.debrief.zh);
+  expect((await version("1")).lab.built).toEqual(first!.debrief);
   expect(await db.bugDraw.count()).toBe(0);
 });
 

@@ -1,6 +1,6 @@
 import { type Viewer, viewerOfRequest } from "@/lib/auth";
 import { isStaticSite } from "@/lib/browser/site-url";
-import type { BreakIt, Bug } from "@/lib/contract/break-it";
+import { type BreakIt, type Bug, listFirstBugs } from "@/lib/contract/break-it";
 import { database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import {
@@ -35,7 +35,7 @@ export const GET = guarded(async (request, param) => {
       headers: { ...headers, "content-type": "text/plain; charset=utf-8" },
     });
   const own = viewer && !numbered ? await drawBug(viewer, exercise) : undefined;
-  // A guest has no bug of their own, and practices from the first one on.
-  const bug = own ?? numbered ?? exercise.bugs[0]!;
+  // A guest has no bug of their own, and gets one for practice.
+  const bug = own ?? numbered ?? listFirstBugs(exercise.bugs)[0]!;
   return json(faultyVersion(exercise, bug, own !== undefined, param("locale")), 200, headers);
 });
