@@ -1,5 +1,6 @@
 import { countedClock } from "@/lib/sim";
 import type { AdmissionReview, HttpRequest, HttpResponse } from "@reconcile/api";
+import { expectEach } from "@/labs/world/testing/expect-each";
 import { addLabel, pod, request, webhook } from "./requests";
 import { Scene, cut, outcome, reviewed, versions } from "./scene";
 import type { Builder } from "./student";
@@ -76,10 +77,15 @@ export function reviewTests(lab: Builder): void {
             versions,
           ).request;
           const { object, oldObject } = made();
-          t.expect([sent?.object ?? undefined, sent?.oldObject ?? undefined], {
-            en: `The ${operation} request uses version v1, but the webhook wants the group "${group}" and version ${version}. The review's object and oldObject should be converted if present`,
-            zh: `${operation} 请求的版本是 v1，而 webhook 要求组 "${group}"、版本 ${version}。review 里的 object 和 oldObject 只要存在就应转换`,
-          }).toEqual([object, oldObject].map((one) => one && versions.convert(one, kind)));
+          expectEach(
+            t,
+            [sent?.object ?? undefined, sent?.oldObject ?? undefined],
+            {
+              en: `The ${operation} request uses version v1, but the webhook wants the group "${group}" and version ${version}. The review's object and oldObject should be converted if present`,
+              zh: `${operation} 请求的版本是 v1，而 webhook 要求组 "${group}"、版本 ${version}。review 里的 object 和 oldObject 只要存在就应转换`,
+            },
+            ["object", "oldObject"],
+          ).toEqual([object, oldObject].map((one) => one && versions.convert(one, kind)));
           t.expect(attributes, {
             en: "createAdmissionReview should not modify the attributes",
             zh: "createAdmissionReview 不应修改 attributes",

@@ -1,4 +1,5 @@
 import type { StatefulSetSpec } from "@reconcile/api";
+import { expectEach } from "@/labs/world/testing/expect-each";
 import { processOf } from "../samples";
 import type { Process } from "../starter/app";
 import { labels, outcome, templateOf, workloadOf } from "./scene";
@@ -28,12 +29,14 @@ export function templateTests(lab: Builder): void {
         en: 'The pod for the process "api" should set enableServiceLinks to false',
         zh: "api 的 Pod 应把 enableServiceLinks 设为 false",
       }).toBe(false);
-      t.expect(
+      expectEach(
+        t,
         ["api", "migrate"].map((name) => templateOf(t, name).spec?.restartPolicy ?? "Always"),
         {
           en: 'The restart policy should be Always for the process "api", and Never for the one-time task "migrate"',
           zh: "api 的重启策略应为 Always，一次性任务 migrate 的应为 Never",
         },
+        ["api", "migrate"],
       ).toEqual(["Always", "Never"]);
       for (const name of ["mongo", "cron", "migrate"]) {
         const other = templateOf(t, name).spec;

@@ -1,4 +1,5 @@
 import { deepCopy, type CustomResource, type CustomResourceDefinition } from "@reconcile/api";
+import { expectEach } from "@/labs/world/testing/expect-each";
 import { databases, webhook } from "../databases";
 import { customResources, type CustomResourceParts } from "../registry/custom-resources";
 import { World } from "@/labs/world/world";
@@ -199,10 +200,19 @@ export function codecTests(lab: Builder): void {
         spec,
         status,
       });
-      t.expect([created, read, changed].map(show), {
-        en: "A Database is created as v1, given a status, then read and updated as v2, the storage version. The responses to the create, read and update are not as expected",
-        zh: "以 v1 创建 Database 并写入 status，再以存储版本 v2 读取和更新。创建、读取、更新这三次响应与预期不符",
-      }).toEqual([
+      expectEach(
+        t,
+        [created, read, changed].map(show),
+        {
+          en: "A Database is created as v1, given a status, then read and updated as v2, the storage version",
+          zh: "以 v1 创建 Database 并写入 status，再以存储版本 v2 读取和更新",
+        },
+        [
+          { en: "The response to the create", zh: "创建的响应" },
+          { en: "The response to the read", zh: "读取的响应" },
+          { en: "The response to the update", zh: "更新的响应" },
+        ],
+      ).toEqual([
         {
           apiVersion: "example.com/v1",
           generation: 1,

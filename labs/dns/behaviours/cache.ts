@@ -1,3 +1,4 @@
+import { expectEach, nameCases } from "@/labs/world/testing/expect-each";
 import { found, negative, summary } from "../play/fixtures";
 import { Site } from "../play/site";
 import { Bench } from "./bench";
@@ -16,10 +17,19 @@ export async function forgetsInTime(t: Context, seed: number, ttl: number): Prom
   const before = await site.lookUp("web");
   site.setAddress("10.96.0.99");
   const after = await site.lookUpAt(ttl + 2);
-  t.expect([before.result, after.result, site.served.length], {
-    en: `coredns answered at 0 s with a TTL of ${ttl}, through two of your caches. At ${restart} s the pod's cache restarted, the pod asked again, and web moved to 10.96.0.99. These are the results at ${restart} s and ${ttl + 2} s, and the number of queries that reached coredns.`,
-    zh: `coredns 在 0 s 时作答，TTL 为 ${ttl}，中间经过你的两层缓存。${restart} s 时，靠近 Pod 的缓存重启，Pod 又查了一次，随后 web 换到了 10.96.0.99。下面是 ${restart} s 和 ${ttl + 2} s 时的结果，以及到达 coredns 的查询数。`,
-  }).toEqual(["10.96.0.5", "10.96.0.99", 2]);
+  expectEach(
+    t,
+    [before.result, after.result, site.served.length],
+    {
+      en: `coredns answered at 0 s with a TTL of ${ttl}, through two of your caches. At ${restart} s the pod's cache restarted, the pod asked again, and web moved to 10.96.0.99`,
+      zh: `coredns 在 0 s 时作答，TTL 为 ${ttl}，中间经过你的两层缓存。${restart} s 时，靠近 Pod 的缓存重启，Pod 又查了一次，随后 web 换到了 10.96.0.99`,
+    },
+    [
+      { en: `The result at ${restart} s`, zh: `${restart} s 时的结果` },
+      { en: `The result at ${ttl + 2} s`, zh: `${ttl + 2} s 时的结果` },
+      { en: "Queries that reached coredns", zh: "到达 coredns 的查询数" },
+    ],
+  ).toEqual(["10.96.0.5", "10.96.0.99", 2]);
 }
 
 export function cacheTests(lab: Builder): void {
@@ -29,10 +39,19 @@ export function cacheTests(lab: Builder): void {
     async (t) => {
       const bench = new Bench(t.sim(), t.student);
       const results = [await bench.at(0), await bench.at(0), bench.queries];
-      t.expect(results, {
-        en: "The same question was asked twice. These are the two responses, and the number of upstream queries.",
-        zh: "同一个问题问了两次。下面是两次的响应，以及发往上游的查询数。",
-      }).toEqual(["NOERROR, A 10.96.0.5, ttl 30", "NOERROR, A 10.96.0.5, ttl 30", 1]);
+      expectEach(
+        t,
+        results,
+        {
+          en: "The same question was asked twice",
+          zh: "同一个问题问了两次",
+        },
+        [
+          { en: "The first response", zh: "第一次的响应" },
+          { en: "The second response", zh: "第二次的响应" },
+          { en: "Queries sent upstream", zh: "发往上游的查询数" },
+        ],
+      ).toEqual(["NOERROR, A 10.96.0.5, ttl 30", "NOERROR, A 10.96.0.5, ttl 30", 1]);
     },
   );
 
@@ -143,10 +162,22 @@ export function cacheTests(lab: Builder): void {
         await bench.at(ttl * 1_000 - 1);
         const early = bench.queries;
         await bench.at(ttl * 1_000);
-        t.expect([first?.ttl, early, bench.queries], {
-          en: `minTtl is ${minTtl}, maxTtl 60 and maxNegativeTtl 10. The upstream says "${summary(response)}" with a TTL of ${response.ttl}. These are the TTL of your first response, and the totals of upstream queries just before ${ttl} s and at ${ttl} s.`,
-          zh: `minTtl 为 ${minTtl}，maxTtl 为 60，maxNegativeTtl 为 10。上游返回“${summary(response)}”，TTL 为 ${response.ttl}。下面是你第一次响应的 TTL，以及快到 ${ttl} s 时和 ${ttl} s 整时发往上游的查询总数。`,
-        }).toEqual([ttl, 1, 2]);
+        expectEach(
+          t,
+          [first?.ttl, early, bench.queries],
+          {
+            en: `minTtl is ${minTtl}, maxTtl 60 and maxNegativeTtl 10. The upstream says "${summary(response)}" with a TTL of ${response.ttl}`,
+            zh: `minTtl 为 ${minTtl}，maxTtl 为 60，maxNegativeTtl 为 10。上游返回“${summary(response)}”，TTL 为 ${response.ttl}`,
+          },
+          [
+            { en: "The TTL of your first response", zh: "你第一次响应的 TTL" },
+            {
+              en: `Queries sent upstream until just before ${ttl} s`,
+              zh: `快到 ${ttl} s 时发往上游的查询总数`,
+            },
+            { en: `Queries sent upstream until ${ttl} s`, zh: `${ttl} s 整时发往上游的查询总数` },
+          ],
+        ).toEqual([ttl, 1, 2]);
       }
     },
   );
@@ -160,10 +191,15 @@ export function cacheTests(lab: Builder): void {
         bench.response = negative("SERVFAIL", 0);
         const first = await bench.at(0);
         bench.response = found("10.96.0.5");
-        t.expect([first, await bench.at(4_000), summary(await bench.responseAt(5_000))], {
-          en: `The upstream said SERVFAIL at 0 s, and then recovered. With the options ${JSON.stringify(limits)}, the responses at 0 s, 4 s and 5 s are wrong.`,
-          zh: `上游在 0 s 时返回 SERVFAIL，随后恢复。配置为 ${JSON.stringify(limits)} 时，0 s、4 s 和 5 s 的响应不对。`,
-        }).toEqual(["SERVFAIL, ttl 5", "SERVFAIL, ttl 1", "NOERROR, A 10.96.0.5"]);
+        expectEach(
+          t,
+          [first, await bench.at(4_000), summary(await bench.responseAt(5_000))],
+          {
+            en: `The upstream said SERVFAIL at 0 s, and then recovered. The options are ${JSON.stringify(limits)}`,
+            zh: `上游在 0 s 时返回 SERVFAIL，随后恢复。配置为 ${JSON.stringify(limits)}`,
+          },
+          nameCases([0, 4, 5], { en: "The response at # s", zh: "# s 时的响应" }),
+        ).toEqual(["SERVFAIL, ttl 5", "SERVFAIL, ttl 1", "NOERROR, A 10.96.0.5"]);
       }
     },
   );
@@ -176,10 +212,18 @@ export function cacheTests(lab: Builder): void {
       bench.response = undefined;
       const first = await bench.at(0);
       bench.response = found("10.96.0.5");
-      t.expect([first, await bench.at(1)], {
-        en: "The first query to the upstream was lost. The responses to it and to the next one are wrong.",
-        zh: "发往上游的第一次查询丢失了。这一次和下一次的响应不对。",
-      }).toEqual(["no response", "NOERROR, A 10.96.0.5, ttl 30"]);
+      expectEach(
+        t,
+        [first, await bench.at(1)],
+        {
+          en: "The first query to the upstream was lost",
+          zh: "发往上游的第一次查询丢失了",
+        },
+        [
+          { en: "The response to that query", zh: "这次查询的响应" },
+          { en: "The response to the next one", zh: "下一次查询的响应" },
+        ],
+      ).toEqual(["no response", "NOERROR, A 10.96.0.5, ttl 30"]);
     },
   );
 

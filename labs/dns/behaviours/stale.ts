@@ -1,3 +1,4 @@
+import { expectEach, nameCases } from "@/labs/world/testing/expect-each";
 import { found, negative, summary } from "../play/fixtures";
 import { Site } from "../play/site";
 import { Bench } from "./bench";
@@ -22,10 +23,18 @@ export async function outlastsOutages(t: Context, seed: number): Promise<void> {
     site.setAddress(address);
     for (let left = sim.random.int(3, 8); left > 0; left--) {
       const { result, start, end } = await next();
-      t.expect([result, end - start < 100 ? "at once" : "after a wait"], {
-        en: "coredns is away for less than the 60 s of serveStale. The pod should get the last known address at once.",
-        zh: "coredns 失联的时间不到 serveStale 规定的 60 s，Pod 应当立即得到最后已知的地址。",
-      }).toEqual([known, "at once"]);
+      expectEach(
+        t,
+        [result, end - start < 100 ? "at once" : "after a wait"],
+        {
+          en: "coredns is away for less than the 60 s of serveStale. The pod should get the last known address at once.",
+          zh: "coredns 失联的时间不到 serveStale 规定的 60 s，Pod 应当立即得到最后已知的地址。",
+        },
+        [
+          { en: "The result", zh: "查询结果" },
+          { en: "When it came", zh: "结果何时到达" },
+        ],
+      ).toEqual([known, "at once"]);
     }
     heal();
     await next();
@@ -80,10 +89,18 @@ export function staleTests(lab: Builder): void {
         await bench.at(0);
         await bench.at(20_000);
         [bench.response, bench.delay] = [latest, 1_000];
-        t.expect([await bench.at(40_000), await bench.at(45_000), bench.queries], {
-          en: `The entry was hit at 20 s, and expired at 30 s. The upstream now says "${summary(latest)}" with a TTL of 30, and takes 1 s. maxNegativeTtl is 20. These are the responses at 40 s and 45 s, and the total of upstream queries.`,
-          zh: `条目在 20 s 时被命中过，30 s 时过期。上游现在返回“${summary(latest)}”，TTL 为 30，耗时 1 s；maxNegativeTtl 为 20。下面是 40 s 和 45 s 时的响应，以及发往上游的查询总数。`,
-        }).toEqual([
+        expectEach(
+          t,
+          [await bench.at(40_000), await bench.at(45_000), bench.queries],
+          {
+            en: `The entry was hit at 20 s, and expired at 30 s. The upstream now says "${summary(latest)}" with a TTL of 30, and takes 1 s. maxNegativeTtl is 20`,
+            zh: `条目在 20 s 时被命中过，30 s 时过期。上游现在返回“${summary(latest)}”，TTL 为 30，耗时 1 s；maxNegativeTtl 为 20`,
+          },
+          [
+            ...nameCases([40, 45], { en: "The response at # s", zh: "# s 时的响应" }),
+            { en: "Queries sent upstream", zh: "发往上游的查询数" },
+          ],
+        ).toEqual([
           "NOERROR, A 10.96.0.5, ttl 0",
           `${summary(latest)}, ttl ${latest.answers.length > 0 ? 26 : 16}`,
           2,
@@ -93,10 +110,15 @@ export function staleTests(lab: Builder): void {
       bench.response = negative("NXDOMAIN");
       await bench.at(0);
       bench.response = found("10.96.0.5");
-      t.expect([await bench.at(40_000), await bench.at(45_000)], {
-        en: "An NXDOMAIN expired at 30 s, and the name now exists, with a TTL of 30. The responses at 40 s and 45 s are wrong.",
-        zh: "一条 NXDOMAIN 在 30 s 时过期，现在名字已经存在，TTL 为 30。40 s 和 45 s 时的响应不对。",
-      }).toEqual(["NXDOMAIN, ttl 0", "NOERROR, A 10.96.0.5, ttl 25"]);
+      expectEach(
+        t,
+        [await bench.at(40_000), await bench.at(45_000)],
+        {
+          en: "An NXDOMAIN expired at 30 s, and the name now exists, with a TTL of 30",
+          zh: "一条 NXDOMAIN 在 30 s 时过期，现在名字已经存在，TTL 为 30",
+        },
+        nameCases([40, 45], { en: "The response at # s", zh: "# s 时的响应" }),
+      ).toEqual(["NXDOMAIN, ttl 0", "NOERROR, A 10.96.0.5, ttl 25"]);
     },
   );
 
@@ -109,10 +131,15 @@ export function staleTests(lab: Builder): void {
       bench.response = undefined;
       const results = [await bench.at(60_000), await bench.at(89_999), await bench.at(90_000)];
       bench.response = found("10.96.0.99");
-      t.expect([...results, await bench.at(91_000)], {
-        en: "The entry expired at 30 s, and serveStale is 60. The upstream is silent until 91 s. The responses at 60 s, 89.999 s, 90 s and 91 s are wrong.",
-        zh: "条目在 30 s 时过期，serveStale 为 60，上游直到 91 s 才恢复。60 s、89.999 s、90 s 和 91 s 时的响应不对。",
-      }).toEqual([
+      expectEach(
+        t,
+        [...results, await bench.at(91_000)],
+        {
+          en: "The entry expired at 30 s, and serveStale is 60. The upstream is silent until 91 s",
+          zh: "条目在 30 s 时过期，serveStale 为 60，上游直到 91 s 才恢复",
+        },
+        nameCases([60, 89.999, 90, 91], { en: "The response at # s", zh: "# s 时的响应" }),
+      ).toEqual([
         "NOERROR, A 10.96.0.5, ttl 0",
         "NOERROR, A 10.96.0.5, ttl 0",
         "no response",

@@ -5,6 +5,7 @@ import type {
   ResourcePolicyRule,
   UserInfo,
 } from "@reconcile/api";
+import { expectEach, numberCases } from "@/labs/world/testing/expect-each";
 import { anyResource, anything, everyone, infoOf, schemaOf } from "./schemas";
 import type { Builder, Context } from "./student";
 
@@ -281,7 +282,8 @@ export function classifyTests(lab: Builder): void {
         }).toBe(expected);
       const alices = [{ kind: "User" as const, user: { name: "alice" } }];
       const twice = schemaOf("test", 1, [{ subjects: alices }, { subjects: alices, ...anything }]);
-      t.expect(
+      expectEach(
+        t,
         [twice, { spec: { priorityLevelConfiguration: { name: "low" } } }].map((schema) =>
           t.student.classify.matchesFlowSchema(schema, infoOf(pods), alice),
         ),
@@ -289,6 +291,7 @@ export function classifyTests(lab: Builder): void {
           en: "The first schema names alice in two entries, and should match because its second entry does. The second schema has no rules, and should not match",
           zh: "第一个 schema 有两项都写了 alice，其中第二项匹配请求，所以它应匹配。第二个 schema 没有 rules，不应匹配",
         },
+        numberCases(2, { en: "Whether schema # matches", zh: "第 # 个 schema 是否匹配" }),
       ).toEqual([true, false]);
     },
   );

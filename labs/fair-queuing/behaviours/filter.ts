@@ -1,3 +1,4 @@
+import { expectEach, nameCases } from "@/labs/world/testing/expect-each";
 import { FilterScene, stateOf, type Sent } from "./filter-scene";
 import type { Builder } from "./student";
 
@@ -110,12 +111,14 @@ export function filterTests(lab: Builder): void {
         await scene.advance(1000);
       }
       await scene.advance(15_000);
-      t.expect(
+      expectEach(
+        t,
         [0, 5, 10, 20].map((i) => late[i]?.response?.headers["retry-after"]),
         {
-          en: "Five requests are rejected every second, so Retry-After should grow. Call dropped.retryAfter for every rejection. Values in seconds 1, 2, 3 and 5",
-          zh: "每秒有五个请求被拒绝，Retry-After 应逐渐增大。每次拒绝都要调用 dropped.retryAfter。第 1、2、3、5 秒的值",
+          en: "Five requests are rejected every second, so Retry-After should grow. Call dropped.retryAfter for every rejection",
+          zh: "每秒有五个请求被拒绝，Retry-After 应逐渐增大。每次拒绝都要调用 dropped.retryAfter",
         },
+        nameCases([1, 2, 3, 5], { en: "Retry-After in second #", zh: "第 # 秒的 Retry-After" }),
       ).toEqual(["1", "2", "2", "4"]);
     },
   );

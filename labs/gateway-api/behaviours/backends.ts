@@ -1,4 +1,5 @@
 import type { Text } from "@/lib/contract/text";
+import { expectEach, nameCases } from "@/labs/world/testing/expect-each";
 import { frozen, newBackend, newGrant, newRoute, newServices, newSnapshot } from "../play/fixtures";
 import { evenRolls, tally } from "../play/requests";
 import type { BackendRef, ReferenceGrant } from "../starter/api";
@@ -160,10 +161,18 @@ export function backendsTests(lab: Builder): void {
         ["pay/api*7", "pay", "api", 7],
       ] as const) {
         const { port, reason, ...rest } = resolved(t, newBackend(text));
-        t.expect([rest.namespace, rest.name, port, rest.weight, reason], {
-          en: `A route in shop may use ${namespace}/${name}. The backend's namespace, name, port, weight or reason is wrong.`,
-          zh: `shop 里的路由可以使用 ${namespace}/${name}。后端的命名空间、名字、端口、权重或原因不对。`,
-        }).toEqual([namespace, name, 80, weight, "ResolvedRefs"]);
+        expectEach(
+          t,
+          [rest.namespace, rest.name, port, rest.weight, reason],
+          {
+            en: `A route in shop may use ${namespace}/${name}`,
+            zh: `shop 里的路由可以使用 ${namespace}/${name}`,
+          },
+          nameCases(["namespace", "name", "port", "weight", "reason"], {
+            en: "The backend's `#`",
+            zh: "后端的 `#`",
+          }),
+        ).toEqual([namespace, name, 80, weight, "ResolvedRefs"]);
       }
     },
   );
@@ -212,10 +221,15 @@ export function backendsTests(lab: Builder): void {
       for (const [ref, expected, text] of cases) {
         const { reason, weight } = resolved(t, ref);
         const name = `${ref.namespace ?? "shop"}/${ref.name}`;
-        t.expect([reason, weight], {
-          en: `A route in shop refers to ${name}, which ${text.en}. The backend's reason or weight is wrong.`,
-          zh: `shop 里的路由引用了 ${name}，它${text.zh}。后端的原因或权重不对。`,
-        }).toEqual([expected, 3]);
+        expectEach(
+          t,
+          [reason, weight],
+          {
+            en: `A route in shop refers to ${name}, which ${text.en}`,
+            zh: `shop 里的路由引用了 ${name}，它${text.zh}`,
+          },
+          nameCases(["reason", "weight"], { en: "The backend's `#`", zh: "后端的 `#`" }),
+        ).toEqual([expected, 3]);
       }
     },
   );

@@ -1,4 +1,5 @@
 import { newConflict, newServiceUnavailable } from "@reconcile/api";
+import { expectEach } from "@/labs/world/testing/expect-each";
 import {
   frozen,
   newGateway,
@@ -78,10 +79,15 @@ export function controllerTests(lab: Builder): void {
       rig.apply(shopRoute("v2"));
       await sim.advance(2_000);
       const { observedGeneration } = rig.route("shop/web").status?.parents[0]?.conditions[0] ?? {};
-      t.expect([rig.request("a/"), observedGeneration], {
-        en: "The route's second generation sends / to v2. The backend or `observedGeneration` is wrong.",
-        zh: "路由的第二代把 / 发往 v2。后端或 `observedGeneration` 不对。",
-      }).toEqual(["shop/v2", 2]);
+      expectEach(
+        t,
+        [rig.request("a/"), observedGeneration],
+        {
+          en: "The route's second generation sends / to v2",
+          zh: "路由的第二代把 / 发往 v2",
+        },
+        [{ en: "The backend", zh: "后端" }, "`observedGeneration`"],
+      ).toEqual(["shop/v2", 2]);
       rig.change({ gateways: [] });
       await sim.advance(2_000);
       t.expect(observe(), {

@@ -1,4 +1,5 @@
 import { checkReturnType, numberType } from "@/labs/world/testing/return-type";
+import { expectEach, nameCases } from "@/labs/world/testing/expect-each";
 import { frozen, newMatch, newRoute } from "../play/fixtures";
 import type { ValueMatch } from "../starter/api";
 import type { Entry } from "../starter/model";
@@ -53,10 +54,18 @@ function expectWinners(t: Context, ...pairs: [Ranked, Ranked][]): void {
     const [a, b] = [entryOf(winner), entryOf(loser)];
     const forward = checkReturnType(t, "byPrecedence", numberType, byPrecedence(a, b));
     const backward = checkReturnType(t, "byPrecedence", numberType, byPrecedence(b, a));
-    t.expect([Math.sign(forward), Math.sign(backward)], {
-      en: `Entry a (${shown(winner)}) should come before entry b (${shown(loser)}). The signs of \`byPrecedence(a, b)\` and \`byPrecedence(b, a)\` are wrong.`,
-      zh: `表项 a（${shown(winner)}）应当排在表项 b（${shown(loser)}）之前。\`byPrecedence(a, b)\` 和 \`byPrecedence(b, a)\` 的正负号不对。`,
-    }).toEqual([-1, 1]);
+    expectEach(
+      t,
+      [Math.sign(forward), Math.sign(backward)],
+      {
+        en: `Entry a (${shown(winner)}) should come before entry b (${shown(loser)})`,
+        zh: `表项 a（${shown(winner)}）应当排在表项 b（${shown(loser)}）之前`,
+      },
+      nameCases(["a, b", "b, a"], {
+        en: "The sign of `byPrecedence(#)`",
+        zh: "`byPrecedence(#)` 的正负号",
+      }),
+    ).toEqual([-1, 1]);
   }
 }
 

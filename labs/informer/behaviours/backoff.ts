@@ -1,6 +1,7 @@
 import type { Random } from "@reconcile/api";
 import { fixedRandom } from "@/labs/world/testing/fakes";
 import { checkReturnType, numberType } from "@/labs/world/testing/return-type";
+import { expectEach, numberCases } from "@/labs/world/testing/expect-each";
 import type { Builder, Context } from "./student";
 
 function backoff(t: Context, random: Random, jitter = 1) {
@@ -99,10 +100,15 @@ export function backoffTests(lab: Builder): void {
         await sim.advance(pause);
         delays.push(Math.round(checkReturnType(t, "step", numberType, late.step())));
       }
-      t.expect(delays, {
-        en: "The backoff has duration 100, factor 3, cap 1000 and resetInterval 5000, and jitter adds 10%. The fifth and seventh steps follow pauses of 5001 ms, so they should start over",
-        zh: "duration 为 100、factor 为 3、cap 为 1000、resetInterval 为 5000，抖动固定延长 10%。第五次和第七次 step() 之前都间隔了 5001 ms，所以应从头开始",
-      }).toEqual([110, 330, 990, 1_100, 110, 330, 110]);
+      expectEach(
+        t,
+        delays,
+        {
+          en: "The backoff has duration 100, factor 3, cap 1000 and resetInterval 5000, and jitter adds 10%. The fifth and seventh steps follow pauses of 5001 ms, so they should start over",
+          zh: "duration 为 100、factor 为 3、cap 为 1000、resetInterval 为 5000，抖动固定延长 10%。第五次和第七次 step() 之前都间隔了 5001 ms，所以应从头开始",
+        },
+        numberCases(7, { en: "The delay of step #", zh: "第 # 次 step() 的结果" }),
+      ).toEqual([110, 330, 990, 1_100, 110, 330, 110]);
     },
   );
 }

@@ -1,5 +1,6 @@
 import type { Pod } from "@reconcile/api";
 import { pod, showDelta, showDeltas } from "@/labs/world/pod-watch/pods";
+import { expectEach, numberCases } from "@/labs/world/testing/expect-each";
 import { QueueScene } from "./queue-scene";
 import type { Builder } from "./student";
 
@@ -127,7 +128,8 @@ export function deltaTests(lab: Builder): void {
         queue.add(pod("web", 1));
         queue.close();
       });
-      t.expect(
+      expectEach(
+        t,
         [
           await rest.pop(),
           await rest.sim.drive(async () => showDeltas(await rest.queue.pop(() => {}))),
@@ -136,6 +138,7 @@ export function deltaTests(lab: Builder): void {
           en: "After close(), pop should return the deltas that are still queued, and then undefined",
           zh: "close() 之后，pop 应先返回队列里剩下的 delta，再返回 undefined",
         },
+        numberCases(2, { en: "Pop #", zh: "第 # 次 pop" }),
       ).toEqual([["Added web@1"], "nothing"]);
     },
   );

@@ -50,17 +50,18 @@ export function relistTests(lab: Builder): void {
       await scene.sim.advance(60_000);
       const times = scene.requestTimes;
       const gaps = times.slice(1).map((time, i) => time - (times[i] ?? 0));
-      const wrong = gaps.map((gap, i) =>
-        gap >= 800 * 2 ** i && gap <= 1_600 * 2 ** i + 50 ? "fits" : `${gap} ms`,
-      );
       t.expect(times.length >= 5 && times.length <= 7, {
         en: `The server rejected every list for a minute, so the backoff should allow 5 to 7 requests. They arrived at ${times.slice(0, 12).map(Math.round).join(", ")} ms`,
         zh: `服务端在一分钟内拒绝了所有 list，按退避应只有 5 到 7 个请求。实际的请求时间是 ${times.slice(0, 12).map(Math.round).join("、")} ms`,
       }).toBe(true);
-      t.expect(wrong.slice(0, 4), {
-        en: "The delays between failed lists should start at 800 ms and double each time, plus up to 100% jitter",
-        zh: "list 失败后的重试间隔应从 800 ms 起每次翻倍，再加上最多 100% 的抖动",
-      }).toEqual(["fits", "fits", "fits", "fits"]);
+      for (const [index, gap] of gaps.slice(0, 4).entries()) {
+        const shortest = 800 * 2 ** index;
+        if (gap >= shortest && gap <= 2 * shortest + 50) continue;
+        t.fail({
+          en: `The delays between failed lists should start at 800 ms and double each time, plus up to 100% jitter. So delay ${index + 1} should be ${shortest} to ${2 * shortest} ms, but it was ${Math.round(gap)} ms.`,
+          zh: `list 失败后的重试间隔应从 800 ms 起每次翻倍，再加上最多 100% 的抖动。所以第 ${index + 1} 个间隔应为 ${shortest}～${2 * shortest} ms，实际却是 ${Math.round(gap)} ms。`,
+        });
+      }
     },
   );
 }

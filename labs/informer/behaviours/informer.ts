@@ -4,6 +4,7 @@ import { Recorder } from "@/labs/world/pod-watch/recorder";
 import { show, showAll } from "@/labs/world/pod-watch/pods";
 import { Scene } from "@/labs/world/pod-watch/scene";
 import { Storage } from "@/labs/world/pod-watch/storage";
+import { expectEach } from "@/labs/world/testing/expect-each";
 import { thrownBy } from "./indexer";
 import type { Builder, Context } from "./student";
 
@@ -125,12 +126,17 @@ export function informerTests(lab: Builder): void {
         handlers: [10_000, 0],
       });
       await scene.sim.advance(100);
-      t.expect(
+      expectEach(
+        t,
         registrations.map((registration) => registration.hasSynced()),
         {
           en: "After 100 ms, the first (slow) handler should not have synced, but the second (fast) one should",
           zh: "启动 100 ms 后，第一个（慢的）处理函数应尚未同步，第二个（快的）应已同步",
         },
+        [
+          { en: "hasSynced() of the slow handler", zh: "慢的处理函数的 hasSynced()" },
+          { en: "hasSynced() of the fast handler", zh: "快的处理函数的 hasSynced()" },
+        ],
       ).toEqual([false, true]);
       scene.act("five updates of web", () => {
         for (let i = 0; i < 5; i++) storage.update("web");
@@ -140,12 +146,17 @@ export function informerTests(lab: Builder): void {
         en: "web was updated five times. The store should have the latest version, even though one handler takes 10 s per call",
         zh: "web 更新了五次。即使有一个处理函数每次耗时 10 秒，本地缓存里也应是最新版本",
       }).toBe("web@107");
-      t.expect(
+      expectEach(
+        t,
         recorders.map(({ heard }) => heard.length),
         {
           en: "By now, the slow handler should have received one call, and the fast one all seven",
           zh: "此时慢的处理函数应只收到一个通知，快的应已收到全部七个",
         },
+        [
+          { en: "Calls of the slow handler", zh: "慢的处理函数收到的通知数" },
+          { en: "Calls of the fast handler", zh: "快的处理函数收到的通知数" },
+        ],
       ).toEqual([1, 7]);
       await scene.sim.advance(100_000);
       t.expect(recorders[0]?.heard ?? [], {

@@ -21,10 +21,34 @@ async function expectRequests(
 ): Promise<void> {
   const it = new Scripted(t, replies);
   await it.sim.advance(10_000);
-  t.expect(it.requests.slice(skipped), {
-    en: `${story.en}. The requests that followed, or their timing, are wrong. (There is no jitter, so backoffs take 800 ms, 1600 ms, and so on)`,
-    zh: `${story.zh}。接下来的请求或其时间不对（这里没有抖动，退避时间依次是 800 ms、1600 ms……）`,
+  const requests = it.requests.slice(skipped);
+  const problem = describeBackoffs(requests, expected) ?? {
+    en: "The requests that followed, or their timing, are wrong",
+    zh: "接下来的请求或其时间不对",
+  };
+  t.expect(requests, {
+    en: `${story.en}. ${problem.en}. (There is no jitter, so backoffs take 800 ms, 1600 ms, and so on)`,
+    zh: `${story.zh}。${problem.zh}（这里没有抖动，退避时间依次是 800 ms、1600 ms……）`,
   }).toEqual([...expected]);
+}
+
+/** The time after no backoff, after one, after two in a row, and so on. */
+const backoffEnds = [0, 800, 2_400, 5_600];
+
+/** Explains a first wrong request that comes a whole number of backoffs too early or too late. */
+function describeBackoffs(
+  requests: readonly string[],
+  expected: readonly string[],
+): Text | undefined {
+  const index = expected.findIndex((request, i) => request !== requests[i]);
+  const sentAt = Number.parseInt(requests[index] ?? "");
+  const taken = backoffEnds.indexOf(sentAt);
+  const due = backoffEnds.indexOf(Number.parseInt(expected[index] ?? ""));
+  if (taken < 0 || due < 0 || taken === due) return undefined;
+  return {
+    en: `Each failure costs exactly one backoff, which makes ${due} here. But your Reflector sent its request at ${sentAt} ms, which is the time after ${taken} ${taken === 1 ? "backoff" : "backoffs"}`,
+    zh: `每次失败恰好退避一次，所以这里应退避 ${due} 次。但你的 Reflector 在 ${sentAt} ms 发出请求，相当于退避了 ${taken} 次`,
+  };
 }
 
 export function listErrorTests(lab: Builder): void {

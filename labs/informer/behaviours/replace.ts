@@ -1,5 +1,6 @@
 import type { Delta, Deltas, Pod } from "@reconcile/api";
 import { pod, showDelta } from "@/labs/world/pod-watch/pods";
+import { expectEach, numberCases } from "@/labs/world/testing/expect-each";
 import { QueueScene } from "./queue-scene";
 import type { Builder } from "./student";
 
@@ -104,10 +105,25 @@ export function hasSyncedTests(lab: Builder): void {
         await scene.pop();
         said.push(scene.queue.hasSynced());
       }
-      t.expect(said, {
-        en: "The first list contains a and b twice each and produces one tombstone. That makes three keys, so hasSynced() should become true after the third pop. The test checked it (1) before replace, (2) after replace, and (3–6) after each of four pops",
-        zh: "首次 list 中 a 和 b 各出现两次，另外还产生了一个墓碑，共三个 key，所以第三次 pop 之后 hasSynced() 应变为 true。测试检查了六次：(1) replace 之前；(2) replace 之后；(3–6) 每次 pop 之后",
-      }).toEqual([false, false, false, false, true, true]);
+      expectEach(
+        t,
+        said,
+        {
+          en: "The first list contains a and b twice each and produces one tombstone. That makes three keys, so hasSynced() should become true after the third pop",
+          zh: "首次 list 中 a 和 b 各出现两次，另外还产生了一个墓碑，共三个 key，所以第三次 pop 之后 hasSynced() 应变为 true",
+        },
+        [
+          { en: "hasSynced() before replace", zh: "replace 之前的 hasSynced()" },
+          {
+            en: "hasSynced() after replace, before any pop",
+            zh: "replace 之后、pop 之前的 hasSynced()",
+          },
+          ...numberCases(4, {
+            en: "hasSynced() after pop #",
+            zh: "第 # 次 pop 之后的 hasSynced()",
+          }),
+        ],
+      ).toEqual([false, false, false, false, true, true]);
       scene.act("replace [e]", (queue) => queue.replace([pod("e", 5)], "5"));
       t.expect(scene.queue.hasSynced(), {
         en: "Only the first list counts, so hasSynced() should stay true after a second replace",

@@ -1,4 +1,5 @@
 import type { PodCondition } from "@reconcile/api";
+import { expectEach } from "@/labs/world/testing/expect-each";
 import { manifest, sidecar } from "./forms";
 import { statusesOf } from "./phase";
 import type { Builder } from "./student";
@@ -185,7 +186,8 @@ export function conditionTests(lab: Builder): void {
       for (const statuses of [undefined, [], ready])
         for (const phase of ["Running", "Succeeded", "Failed"] as const)
           for (const status of ["True", "False"] as const)
-            t.expect(
+            expectEach(
+              t,
               [
                 containersReadyCondition(pod, statuses, phase).type,
                 readyCondition(pod, statuses, phase, [{ type: "lb", status }]).type,
@@ -195,6 +197,7 @@ export function conditionTests(lab: Builder): void {
                 en: `containersReadyCondition, readyCondition and initializedCondition should each set their own type (phase: ${phase}, number of container statuses: ${statuses?.length ?? "unknown"})`,
                 zh: `containersReadyCondition、readyCondition 和 initializedCondition 应各自返回正确的 type（phase：${phase}，容器状态个数：${statuses?.length ?? "未知"}）`,
               },
+              ["containersReadyCondition", "readyCondition", "initializedCondition"],
             ).toEqual(["ContainersReady", "Ready", "Initialized"]);
     },
   );

@@ -1,5 +1,6 @@
 import { newTooManyRequests } from "@reconcile/api";
 import { fixedRandom } from "@/labs/world/testing/fakes";
+import { expectEach, nameCases, numberCases } from "@/labs/world/testing/expect-each";
 import type { Builder, Context } from "./student";
 
 /** The delays for failures at these times in seconds, if `random.next()` always returns `chance`. */
@@ -46,10 +47,18 @@ export function backoffTests(lab: Builder): void {
       zh: "超过两分钟没有失败，等待时间就会重置",
     },
     (t) => {
-      t.expect(delays(t, 0, [0, 100, 200, 321, 322]), {
-        en: "Failures occurred at 0, 100, 200, 321 and 322 s. The gap of 121 s should reset the delay",
-        zh: "在 0、100、200、321、322 s 各失败一次。中间 121 s 的间隔应让等待时间重置",
-      }).toEqual([800, 1_600, 3_200, 800, 1_600]);
+      expectEach(
+        t,
+        delays(t, 0, [0, 100, 200, 321, 322]),
+        {
+          en: "Failures occurred at 0, 100, 200, 321 and 322 s. The gap of 121 s should reset the delay",
+          zh: "在 0、100、200、321、322 s 各失败一次。中间 121 s 的间隔应让等待时间重置",
+        },
+        nameCases([0, 100, 200, 321, 322], {
+          en: "The delay after the failure at # s",
+          zh: "# s 那次失败后的等待时间",
+        }),
+      ).toEqual([800, 1_600, 3_200, 800, 1_600]);
     },
   );
   lab.test(
@@ -70,10 +79,15 @@ export function backoffTests(lab: Builder): void {
       zh: "间隔恰好两分钟时，等待时间不重置",
     },
     (t) => {
-      t.expect(delays(t, 0, [1_000, 1_120, 1_240.001]), {
-        en: "The second failure came exactly 120 s after the first, and the third 120.001 s after that. Only the third should reset the delay",
-        zh: "第二次失败距第一次恰好 120 s，第三次又过了 120.001 s。只有第三次应重置等待时间",
-      }).toEqual([800, 1_600, 800]);
+      expectEach(
+        t,
+        delays(t, 0, [1_000, 1_120, 1_240.001]),
+        {
+          en: "The second failure came exactly 120 s after the first, and the third 120.001 s after that. Only the third should reset the delay",
+          zh: "第二次失败距第一次恰好 120 s，第三次又过了 120.001 s。只有第三次应重置等待时间",
+        },
+        numberCases(3, { en: "The delay after failure #", zh: "第 # 次失败后的等待时间" }),
+      ).toEqual([800, 1_600, 800]);
     },
   );
 
@@ -104,12 +118,14 @@ export function backoffTests(lab: Builder): void {
         newTooManyRequests("try again later", 60),
         new Error("connection refused"),
       ];
-      t.expect(
+      expectEach(
+        t,
         [busy, refused, busy, refused].map((error, i) => backoff.delay(error, i * 100_000)),
         {
           en: "Four failures came 100 s apart. The first and third had Retry-After: 60, which should not affect the other delays",
           zh: "四次失败各相隔 100 s。第一次和第三次带有 Retry-After: 60，不应影响另外两次的等待时间",
         },
+        numberCases(4, { en: "The delay after failure #", zh: "第 # 次失败后的等待时间" }),
       ).toEqual([60_000, 1_600, 60_000, 6_400]);
     },
   );
@@ -134,10 +150,15 @@ export function backoffTests(lab: Builder): void {
         chance = next;
         return policy?.delay(new Error("connection refused"), second * 1000);
       });
-      t.expect(seen, {
-        en: "The test created two backoffs, A and B, and reported failures to A, A, B and A. random.next() returned 0, 0.5, 0.25 and 0. The delays",
-        zh: "测试创建了 A、B 两个退避对象，依次向 A、A、B、A 报告失败，random.next() 依次为 0、0.5、0.25、0。各次的等待时间",
-      }).toEqual([800, 2_400, 1_000, 3_200]);
+      expectEach(
+        t,
+        seen,
+        {
+          en: "The test created two backoffs, A and B, and reported failures to A, A, B and A. random.next() returned 0, 0.5, 0.25 and 0",
+          zh: "测试创建了 A、B 两个退避对象，依次向 A、A、B、A 报告失败，random.next() 依次为 0、0.5、0.25、0",
+        },
+        numberCases(4, { en: "The delay after failure #", zh: "第 # 次失败后的等待时间" }),
+      ).toEqual([800, 2_400, 1_000, 3_200]);
     },
   );
 }

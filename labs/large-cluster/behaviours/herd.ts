@@ -1,5 +1,6 @@
 import { newResourceExpired, newServiceUnavailable, newTooManyRequests } from "@reconcile/api";
 import { highestRandom, lowestRandom } from "@/labs/world/testing/fakes";
+import { expectEach } from "@/labs/world/testing/expect-each";
 import { capacity, runHerd, type Incident } from "../play/herd";
 import { nodeCount } from "../play/pods";
 import type { Call, Result } from "../starter/agent";
@@ -78,12 +79,17 @@ export function herdTests(lab: Builder): void {
         en: "After a list at version 7, the agent should watch from that version at once",
         zh: "list 返回版本 7 之后，应立即从这个版本开始 watch",
       }).toEqual({ verb: "watch", resourceVersion: "7", after: 0 });
-      t.expect(
+      expectEach(
+        t,
         [first, second].map(({ options }) => options.fieldSelector),
         {
           en: "The list and the watch should use the same field selector",
           zh: "list 和 watch 应使用相同的字段选择器",
         },
+        [
+          { en: "The list's selector", zh: "list 的选择器" },
+          { en: "The watch's selector", zh: "watch 的选择器" },
+        ],
       ).toEqual([fieldSelector, fieldSelector]);
     },
   );

@@ -1,5 +1,6 @@
 import { newServiceUnavailable } from "@reconcile/api";
 import { booleanType, checkReturnType } from "@/labs/world/testing/return-type";
+import { expectEach } from "@/labs/world/testing/expect-each";
 import { Scene } from "./scene";
 import type { Builder } from "./student";
 
@@ -45,10 +46,19 @@ export function acquireTests(lab: Builder): void {
       const scene = new Scene(t);
       await scene.writes({ holderIdentity: "cm-2", leaseDurationSeconds: 15 });
       const cm1 = scene.candidate("cm-1");
-      t.expect([await cm1.tries(), cm1.elector.getLeader(), ...scene.requests()], {
-        en: "cm-2 holds the lease, so cm-1 should only read it and note the leader. Result of the attempt, getLeader(), and requests sent",
-        zh: "Lease 属于 cm-2，cm-1 只应读取它并记下 Leader。尝试结果、getLeader() 和发出的请求",
-      }).toEqual(["not acquired", "cm-2", "get"]);
+      expectEach(
+        t,
+        [await cm1.tries(), cm1.elector.getLeader(), scene.requests()],
+        {
+          en: "cm-2 holds the lease, so cm-1 should only read it and note the leader",
+          zh: "Lease 属于 cm-2，cm-1 只应读取它并记下 Leader",
+        },
+        [
+          { en: "The result of the attempt", zh: "尝试的结果" },
+          "getLeader()",
+          { en: "Requests sent", zh: "发出的请求" },
+        ],
+      ).toEqual(["not acquired", "cm-2", ["get"]]);
     },
   );
 

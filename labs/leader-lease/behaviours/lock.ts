@@ -1,5 +1,6 @@
 import { reasonForError, type Lease } from "@reconcile/api";
 import { World } from "@/labs/world/world";
+import { expectEach } from "@/labs/world/testing/expect-each";
 import { leaseName, leaseNamespace } from "../play";
 import type { Builder, Context } from "./student";
 
@@ -42,10 +43,19 @@ export function lockTests(lab: Builder): void {
         await scene.outcome(() => scene.lock("cm-2").create(record("cm-2"))),
       ];
       const { metadata, spec } = scene.lease ?? {};
-      t.expect([...outcomes, { name: metadata?.name, spec }], {
-        en: "cm-1 and cm-2 both called create, and the second call should fail. The two results, followed by the stored Lease",
-        zh: "cm-1 和 cm-2 都调用了 create，第二次应当失败。两次调用的结果和存储的 Lease",
-      }).toEqual(["done", "AlreadyExists", { name: leaseName, spec: record("cm-1") }]);
+      expectEach(
+        t,
+        [...outcomes, { name: metadata?.name, spec }],
+        {
+          en: "cm-1 and cm-2 both called create, and the second call should fail",
+          zh: "cm-1 和 cm-2 都调用了 create，第二次应当失败",
+        },
+        [
+          { en: "cm-1's call", zh: "cm-1 的调用结果" },
+          { en: "cm-2's call", zh: "cm-2 的调用结果" },
+          { en: "The stored Lease", zh: "存储的 Lease" },
+        ],
+      ).toEqual(["done", "AlreadyExists", { name: leaseName, spec: record("cm-1") }]);
     },
   );
 
@@ -65,10 +75,19 @@ export function lockTests(lab: Builder): void {
         await scene.outcome(() => first.update({ holderIdentity: "cm-1" })),
         await scene.outcome(() => second.update({ holderIdentity: "cm-2" })),
       ];
-      t.expect([...outcomes, `held by ${scene.lease?.spec?.holderIdentity}`], {
-        en: "cm-1 and cm-2 read the same lease, and each tried to become its holder. The second update should fail with a conflict, so send the resourceVersion that you read. The two results, followed by the holder",
-        zh: "cm-1 和 cm-2 读到同一个 Lease，都想把自己写成持有者。第二次更新应因冲突失败，所以要带上读到的 resourceVersion。两次更新的结果和最终的持有者",
-      }).toEqual(["done", "Conflict", "held by cm-1"]);
+      expectEach(
+        t,
+        [...outcomes, `held by ${scene.lease?.spec?.holderIdentity}`],
+        {
+          en: "cm-1 and cm-2 read the same lease, and each tried to become its holder. The second update should fail with a conflict, so send the resourceVersion that you read",
+          zh: "cm-1 和 cm-2 读到同一个 Lease，都想把自己写成持有者。第二次更新应因冲突失败，所以要带上读到的 resourceVersion",
+        },
+        [
+          { en: "cm-1's update", zh: "cm-1 的更新结果" },
+          { en: "cm-2's update", zh: "cm-2 的更新结果" },
+          { en: "The holder", zh: "最终的持有者" },
+        ],
+      ).toEqual(["done", "Conflict", "held by cm-1"]);
       t.expect(await scene.outcome(() => second.update({ holderIdentity: "cm-2" })), {
         en: "cm-2 repeated its update without rereading, so it should get another conflict",
         zh: "cm-2 没有重新读取就再次更新，应当再次冲突",

@@ -1,3 +1,4 @@
+import { expectEach } from "@/labs/world/testing/expect-each";
 import type { Builder } from "./student";
 
 const sizes = [1, 2, 3, 4, 5, 6, 7];
@@ -12,12 +13,14 @@ export function quorumTests(lab: Builder): void {
       zh: "写入需要超过半数的成员同意",
     },
     (t) => {
-      t.expect(
+      expectEach(
+        t,
         sizes.map((size) => t.student.etcd_members.quorum(size)),
         {
-          en: "A quorum should be more than half of the members, so that two sides of a partition cannot both have one. quorum(1) to quorum(7)",
-          zh: "多数派应超过半数，这样网络分区的两侧就不可能同时构成多数派。quorum(1) 到 quorum(7) 的结果",
+          en: "A quorum should be more than half of the members, so that two sides of a partition cannot both have one",
+          zh: "多数派应超过半数，这样网络分区的两侧就不可能同时构成多数派",
         },
+        sizes.map((size) => `quorum(${size})`),
       ).toEqual([1, 2, 2, 3, 3, 4, 4]);
     },
   );
@@ -29,12 +32,14 @@ export function quorumTests(lab: Builder): void {
       zh: "四个成员能承受的故障数，并不比三个多",
     },
     (t) => {
-      t.expect(
+      expectEach(
+        t,
         sizes.map((size) => t.student.etcd_members.failureTolerance(size)),
         {
-          en: "failureTolerance should count the members that can fail without losing quorum. Results for 1 to 7 members",
-          zh: "failureTolerance 应返回在不失去多数派的前提下最多能容忍几个成员故障。1 到 7 个成员时的结果",
+          en: "failureTolerance should count the members that can fail without losing quorum",
+          zh: "failureTolerance 应返回在不失去多数派的前提下最多能容忍几个成员故障",
         },
+        sizes.map((size) => `failureTolerance(${size})`),
       ).toEqual([0, 0, 1, 1, 2, 2, 3]);
     },
   );

@@ -1,3 +1,4 @@
+import { expectEach, nameCases, numberCases } from "@/labs/world/testing/expect-each";
 import { Billing, customer, usageEvent } from "../play";
 import { expectAtomic, newBilling } from "./once";
 import type { Builder, Context } from "./student";
@@ -27,10 +28,15 @@ export function storms(t: Context, count: number) {
         zh: "用量应不重不漏地计费。各期的总和",
       },
     ).toBe(events.reduce((sum, { units }) => sum + units, 0));
-    t.expect(totals.slice(0, 2), {
-      en: "The totals of periods 0 and 1 should not change after they are closed",
-      zh: "第 0、1 期关账之后，用量不应再变",
-    }).toEqual(billing.invoiced);
+    expectEach(
+      t,
+      totals.slice(0, 2),
+      {
+        en: "The totals of periods 0 and 1 should not change after they are closed",
+        zh: "第 0、1 期关账之后，用量不应再变",
+      },
+      nameCases([0, 1], { en: "The total of period #", zh: "第 # 期的用量" }),
+    ).toEqual(billing.invoiced);
   });
 }
 
@@ -91,27 +97,39 @@ export function lateTests(lab: Builder): void {
         en: "After close(1), a new event for period 0 should be reported as late",
         zh: "close(1) 之后，第 0 期的新事件应返回 late",
       }).toBe("late");
-      t.expect(billing.totals(), {
-        en: "After close(1), 5 late units from period 0 should go into period 2. Totals for periods 0 to 2",
-        zh: "close(1) 之后，第 0 期迟到的 5 个单位应计入第 2 期。第 0～2 期的用量",
-      }).toEqual([0, 0, 5]);
+      expectEach(
+        t,
+        billing.totals(),
+        {
+          en: "After close(1), 5 late units from period 0 should go into period 2",
+          zh: "close(1) 之后，第 0 期迟到的 5 个单位应计入第 2 期",
+        },
+        nameCases([0, 1, 2], { en: "The total of period #", zh: "第 # 期的用量" }),
+      ).toEqual([0, 0, 5]);
       const mixed = newBilling(t);
       mixed.deliver(usageEvent("1", 900, 1));
       mixed.deliver(usageEvent("2", 1_100, 20));
       mixed.close(0, 1_200);
-      t.expect(
+      expectEach(
+        t,
         [usageEvent("3", 999, 300), usageEvent("4", 1_000, 4_000), usageEvent("5", 2_000, 7)].map(
           (event) => mixed.deliver(event),
         ),
         {
-          en: "After close(0), events arrived for periods 0, 1 and 2. Only the first should be late. Results of record()",
-          zh: "close(0) 之后收到第 0、1、2 期的事件，只有第一个应算迟到。record() 各次的返回值",
+          en: "After close(0), events arrived for periods 0, 1 and 2. Only the first should be late",
+          zh: "close(0) 之后收到第 0、1、2 期的事件，只有第一个应算迟到",
         },
+        numberCases(3, { en: "Call # of record()", zh: "第 # 次 record() 的返回值" }),
       ).toEqual(["late", "counted", "counted"]);
-      t.expect(mixed.totals(), {
-        en: "Periods 0 and 1 had 1 and 20 units when close(0) was called. Then 300, 4000 and 7 units arrived for periods 0, 1 and 2. The 300 late units should go into period 1. Totals for periods 0 to 2",
-        zh: "close(0) 时第 0、1 期的用量是 1 和 20。之后第 0、1、2 期又分别收到 300、4000、7 个单位，迟到的 300 应计入第 1 期。各期的用量",
-      }).toEqual([1, 4_320, 7]);
+      expectEach(
+        t,
+        mixed.totals(),
+        {
+          en: "Periods 0 and 1 had 1 and 20 units when close(0) was called. Then 300, 4000 and 7 units arrived for periods 0, 1 and 2. The 300 late units should go into period 1",
+          zh: "close(0) 时第 0、1 期的用量是 1 和 20。之后第 0、1、2 期又分别收到 300、4000、7 个单位，迟到的 300 应计入第 1 期",
+        },
+        nameCases([0, 1, 2], { en: "The total of period #", zh: "第 # 期的用量" }),
+      ).toEqual([1, 4_320, 7]);
     },
   );
 
@@ -126,18 +144,25 @@ export function lateTests(lab: Builder): void {
       const [onTime, late] = [usageEvent("1", 800, 5), usageEvent("2", 900, 7)];
       billing.deliver(onTime);
       billing.close(0, 1_200);
-      t.expect(
+      expectEach(
+        t,
         [onTime, late, late].map((event) => billing.deliver(event)),
         {
-          en: "Event 1 was counted before its period closed. Then event 1 arrived again, and event 2 arrived twice. Both retries should be duplicates. Results of record()",
-          zh: "事件 1 在关账前已计入，关账后依次收到事件 1、2、2。两次重试都应算重复。record() 各次的返回值",
+          en: "Event 1 was counted before its period closed. Then event 1 arrived again, and event 2 arrived twice. Both retries should be duplicates",
+          zh: "事件 1 在关账前已计入，关账后依次收到事件 1、2、2。两次重试都应算重复",
         },
+        numberCases(3, { en: "Call # of record()", zh: "第 # 次 record() 的返回值" }),
       ).toEqual(["duplicate", "late", "duplicate"]);
       billing.restart();
-      t.expect(billing.totals(), {
-        en: "The meter received 5 units on time and 7 late. Retries and a crash should not change the totals. Totals for periods 0 to 2",
-        zh: "5 个单位按时到达，7 个单位迟到。重试和崩溃都不应改变用量。第 0～2 期的用量",
-      }).toEqual([5, 7, 0]);
+      expectEach(
+        t,
+        billing.totals(),
+        {
+          en: "The meter received 5 units on time and 7 late. Retries and a crash should not change the totals",
+          zh: "5 个单位按时到达，7 个单位迟到。重试和崩溃都不应改变用量",
+        },
+        nameCases([0, 1, 2], { en: "The total of period #", zh: "第 # 期的用量" }),
+      ).toEqual([5, 7, 0]);
       billing.close(1, 2_200);
       t.expect(billing.deliver(late), {
         en: "After a crash and close(1), a retry of the late event should still be a duplicate",
@@ -156,10 +181,15 @@ export function lateTests(lab: Builder): void {
       billing.restart();
       billing.close(0, 2_300);
       billing.deliver(usageEvent("1", 1_500, 5));
-      t.expect(billing.totals(), {
-        en: "The test ran close(1), crashed the meter, and ran close(0). Period 1 should stay closed, so 5 units that arrive late for it belong in period 2. Totals for periods 0 to 2",
-        zh: "先 close(1)，崩溃重启，再 close(0)。第 1 期应保持关账，它迟到的 5 个单位应计入第 2 期。第 0～2 期的用量",
-      }).toEqual([0, 0, 5]);
+      expectEach(
+        t,
+        billing.totals(),
+        {
+          en: "The test ran close(1), crashed the meter, and ran close(0). Period 1 should stay closed, so 5 units that arrive late for it belong in period 2",
+          zh: "先 close(1)，崩溃重启，再 close(0)。第 1 期应保持关账，它迟到的 5 个单位应计入第 2 期",
+        },
+        nameCases([0, 1, 2], { en: "The total of period #", zh: "第 # 期的用量" }),
+      ).toEqual([0, 0, 5]);
       t.expect(
         { "close(1)": billing.close(1, 2_400), "close(0)": billing.close(0, 2_400) },
         {

@@ -1,4 +1,5 @@
 import type { Disk } from "@reconcile/api";
+import { expectEach, nameCases, numberCases } from "@/labs/world/testing/expect-each";
 import { Billing, calendar, customer, usageEvent } from "../play";
 import type { Builder, Context } from "./student";
 
@@ -16,10 +17,15 @@ export function onceTests(lab: Builder): void {
         usageEvent("3", 999, 5),
       ])
         billing.deliver(event);
-      t.expect(billing.totals(), {
-        en: "Periods are 1000 ms long. The 5 units at 0 ms and the 5 at 999 ms belong in period 0, and the 7 at 1000 ms in period 1. Totals for periods 0 to 2",
-        zh: "每期 1000 ms。0 ms 和 999 ms 的各 5 个单位应计入第 0 期，1000 ms 的 7 个单位应计入第 1 期。第 0～2 期的用量",
-      }).toEqual([10, 7, 0]);
+      expectEach(
+        t,
+        billing.totals(),
+        {
+          en: "Periods are 1000 ms long. The 5 units at 0 ms and the 5 at 999 ms belong in period 0, and the 7 at 1000 ms in period 1",
+          zh: "每期 1000 ms。0 ms 和 999 ms 的各 5 个单位应计入第 0 期，1000 ms 的 7 个单位应计入第 1 期",
+        },
+        nameCases([0, 1, 2], { en: "The total of period #", zh: "第 # 期的用量" }),
+      ).toEqual([10, 7, 0]);
       t.expect(billing.meter.usage("globex", 0), {
         en: "A customer with no events should have a usage of 0",
         zh: "没有任何事件的客户，用量应为 0",
@@ -43,12 +49,14 @@ export function onceTests(lab: Builder): void {
   lab.test("once.retry", { en: "A retry isn't counted again", zh: "重试不会重复计数" }, (t) => {
     const billing = newBilling(t);
     const [first, second] = [usageEvent("1", 100, 5), usageEvent("2", 100, 5)];
-    t.expect(
+    expectEach(
+      t,
       [second, first, second].map((event) => billing.deliver(event)),
       {
-        en: "Event 2 arrived, then event 1, then event 2 again. Only the retry should be a duplicate. Results of record()",
-        zh: "依次收到事件 2、1、2，只有最后的重试应算重复。record() 各次的返回值",
+        en: "Event 2 arrived, then event 1, then event 2 again. Only the retry should be a duplicate",
+        zh: "依次收到事件 2、1、2，只有最后的重试应算重复",
       },
+      numberCases(3, { en: "Call # of record()", zh: "第 # 次 record() 的返回值" }),
     ).toEqual(["counted", "counted", "duplicate"]);
     t.expect(billing.totals()[0], {
       en: "Two events of 5 units and one retry should add up to 10",

@@ -1,6 +1,7 @@
 import type { Lease, Node, NodeCondition } from "@reconcile/api";
 import { timestamp } from "@/labs/world/apiserver/timestamp";
 import { ManualClock } from "@/lib/sim/manual-clock";
+import { expectEach, nameCases, numberCases } from "@/labs/world/testing/expect-each";
 import { Fleet } from "../play/fleet";
 import { notReadyTaint, unreachableTaint } from "../starter/nodes";
 import { leaseTime, nodeWith } from "./fixtures";
@@ -41,12 +42,14 @@ export function monitorTests(lab: Builder): void {
     },
     (t) => {
       const ask = detectorAt(t, 0);
-      t.expect(
+      expectEach(
+        t,
         [0, 50, 50.5, 90].map((time) => ask(time, leaseAt(0))),
         {
-          en: "The Lease never changes. isSilent at 0, 50, 50.5 and 90 s",
-          zh: "Lease 一直没有变化。第 0、50、50.5、90 秒的 isSilent",
+          en: "The Lease never changes",
+          zh: "Lease 一直没有变化",
         },
+        nameCases([0, 50, 50.5, 90], { en: "isSilent at # s", zh: "第 # 秒的 isSilent" }),
       ).toEqual([false, false, true, true]);
     },
   );
@@ -57,12 +60,14 @@ export function monitorTests(lab: Builder): void {
     (t) => {
       const ask = detectorAt(t, 0);
       ask(0, leaseAt(0));
-      t.expect(
+      expectEach(
+        t,
         [40, 90, 91].map((time) => ask(time, leaseAt(40))),
         {
-          en: "The Lease is renewed at 40 s. isSilent at 40, 90 and 91 s",
-          zh: "Lease 在第 40 秒续约。第 40、90、91 秒的 isSilent",
+          en: "The Lease is renewed at 40 s",
+          zh: "Lease 在第 40 秒续约",
         },
+        nameCases([40, 90, 91], { en: "isSilent at # s", zh: "第 # 秒的 isSilent" }),
       ).toEqual([false, false, true]);
       t.expect(ask(200, leaseAt(200)), {
         en: "The silent node renews its Lease at 200 s. isSilent then",
@@ -82,10 +87,21 @@ export function monitorTests(lab: Builder): void {
           ask(7200 + time, leaseAt(7200 + time + skew), node),
         );
         answers.push(ask(7200 + 140, leaseAt(7200 + 80 + skew), node));
-        t.expect(answers, {
-          en: `The node's clock is off by ${skew} s. isSilent at each of three renewals, and a minute after the last`,
-          zh: `节点的时钟偏差 ${skew} 秒。三次续约时，以及最后一次续约一分钟后的 isSilent`,
-        }).toEqual([false, false, false, true]);
+        expectEach(
+          t,
+          answers,
+          {
+            en: `The node's clock is off by ${skew} s`,
+            zh: `节点的时钟偏差 ${skew} 秒`,
+          },
+          [
+            ...numberCases(3, { en: "isSilent at renewal #", zh: "第 # 次续约时的 isSilent" }),
+            {
+              en: "isSilent a minute after the last renewal",
+              zh: "最后一次续约一分钟后的 isSilent",
+            },
+          ],
+        ).toEqual([false, false, false, true]);
       }
     },
   );
@@ -108,12 +124,14 @@ export function monitorTests(lab: Builder): void {
       ] as const;
       for (const [en, zh, lease, node] of cases) {
         const ask = detectorAt(t, 1000);
-        t.expect(
+        expectEach(
+          t,
           [1000, 1050, 1051].map((time) => ask(time, lease, node)),
           {
-            en: `The detector is created at 1000 s, for a node with ${en}. isSilent at 1000, 1050 and 1051 s`,
-            zh: `检测器在第 1000 秒创建，节点${zh}。第 1000、1050、1051 秒的 isSilent`,
+            en: `The detector is created at 1000 s, for a node with ${en}`,
+            zh: `检测器在第 1000 秒创建，节点${zh}`,
           },
+          nameCases([1000, 1050, 1051], { en: "isSilent at # s", zh: "第 # 秒的 isSilent" }),
         ).toEqual([false, false, true]);
       }
     },
@@ -125,12 +143,14 @@ export function monitorTests(lab: Builder): void {
     (t) => {
       const ask = detectorAt(t, 0);
       ask(0, leaseAt(0));
-      t.expect(
+      expectEach(
+        t,
         [45, 95, 96].map((time) => ask(time, leaseAt(0), postedAt(45, "False"))),
         {
-          en: "The Lease never changes, but the kubelet posts Ready=False at 45 s. isSilent at 45, 95 and 96 s",
-          zh: "Lease 一直没变，但 kubelet 在第 45 秒上报了 Ready=False。第 45、95、96 秒的 isSilent",
+          en: "The Lease never changes, but the kubelet posts Ready=False at 45 s",
+          zh: "Lease 一直没变，但 kubelet 在第 45 秒上报了 Ready=False",
         },
+        nameCases([45, 95, 96], { en: "isSilent at # s", zh: "第 # 秒的 isSilent" }),
       ).toEqual([false, false, true]);
     },
   );
@@ -171,21 +191,25 @@ export function monitorTests(lab: Builder): void {
     { en: "A node that has never reported gets 60 seconds", zh: "从未上报过的节点有 60 秒宽限期" },
     (t) => {
       const ask = detectorAt(t, 0);
-      t.expect(
+      expectEach(
+        t,
         [0, 60, 61].map((time) => ask(time, undefined, { metadata: { name: "n1" } })),
         {
-          en: "The node has no status and no Lease. isSilent at 0, 60 and 61 s",
-          zh: "节点既没有 status，也没有 Lease。第 0、60、61 秒的 isSilent",
+          en: "The node has no status and no Lease",
+          zh: "节点既没有 status，也没有 Lease",
         },
+        nameCases([0, 60, 61], { en: "isSilent at # s", zh: "第 # 秒的 isSilent" }),
       ).toEqual([false, false, true]);
       const askAgain = detectorAt(t, 0);
       askAgain(0, undefined, { metadata: { name: "n1" } });
-      t.expect(
+      expectEach(
+        t,
         [20, 70, 71].map((time) => askAgain(time, undefined, postedAt(20))),
         {
-          en: "A node without a status posts its Ready condition at 20 s, and then nothing more. isSilent at 20, 70 and 71 s",
-          zh: "节点起初没有 status，第 20 秒上报了 Ready，此后再无消息。第 20、70、71 秒的 isSilent",
+          en: "A node without a status posts its Ready condition at 20 s, and then nothing more",
+          zh: "节点起初没有 status，第 20 秒上报了 Ready，此后再无消息",
         },
+        nameCases([20, 70, 71], { en: "isSilent at # s", zh: "第 # 秒的 isSilent" }),
       ).toEqual([false, false, true]);
     },
   );

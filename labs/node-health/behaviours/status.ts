@@ -1,5 +1,6 @@
 import { deepCopy, newServiceUnavailable, type Node, type NodeStatus } from "@reconcile/api";
 import { timestamp } from "@/labs/world/apiserver/timestamp";
+import { expectEach, nameCases } from "@/labs/world/testing/expect-each";
 import type { MeasuredCondition, Measurement } from "../starter/nodes";
 import { outcomeOf, Server } from "./fixtures";
 import type { Builder, Context } from "./student";
@@ -154,10 +155,18 @@ export function statusTests(lab: Builder): void {
       };
       await outcomeOf(syncAt(10));
       await syncAt(20);
-      t.expect([stored()?.volumesInUse, stored()?.allocatable], {
-        en: "Another component set volumesInUse between your read and your write. volumesInUse and allocatable after one more sync",
-        zh: "在你读取之后、写入之前，另一个组件设置了 volumesInUse。再执行一次 sync 之后的 volumesInUse 和 allocatable",
-      }).toEqual([["disk"], { cpu: "2" }]);
+      expectEach(
+        t,
+        [stored()?.volumesInUse, stored()?.allocatable],
+        {
+          en: "Another component set volumesInUse between your read and your write",
+          zh: "在你读取之后、写入之前，另一个组件设置了 volumesInUse",
+        },
+        nameCases(["volumesInUse", "allocatable"], {
+          en: "# after one more sync",
+          zh: "再执行一次 sync 之后的 #",
+        }),
+      ).toEqual([["disk"], { cpu: "2" }]);
     },
   );
 

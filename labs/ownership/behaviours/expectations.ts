@@ -1,6 +1,7 @@
 import { newForbidden, newNotFound } from "@reconcile/api";
 import type { Pod } from "@reconcile/api";
 import type { Text } from "@/lib/contract/text";
+import { expectEach, nameCases, numberCases } from "@/labs/world/testing/expect-each";
 import { isBug } from "../play/controller-process";
 import { activePods, replicas, replicaSetLoop } from "../play/replica-set-loop";
 import { Rig } from "../play/rig";
@@ -53,10 +54,16 @@ export async function change(t: Context, create: string[], remove: string[], isE
   return { outcome, sent, satisfied };
 }
 
-const afterEachEvent = {
-  en: "satisfied lists its result after changePods, and after the event of each successful request",
-  zh: "satisfied 依次列出 changePods 结束后、以及每个成功请求的事件到达后的结果",
-};
+/** Names the moments at which `change` calls `satisfied`. */
+function nameMoments(events: number): Text[] {
+  return [
+    { en: "satisfied after changePods", zh: "changePods 结束后的 satisfied" },
+    ...numberCases(events, {
+      en: "satisfied after the event of successful request #",
+      zh: "第 # 个成功请求的事件到达后的 satisfied",
+    }),
+  ];
+}
 
 type Change = Awaited<ReturnType<typeof change>>;
 
@@ -70,10 +77,15 @@ function expectChange(t: Context, actual: Change, story: Text, expected: Change)
     en: `${story.en} changePods should reject if, and only if, there was an error`,
     zh: `${story.zh}当且仅当出现错误时，changePods 才应抛出异常`,
   }).toBe(expected.outcome);
-  t.expect(actual.satisfied, {
-    en: `${story.en} The key should wait for exactly the events that are still to come. ${afterEachEvent.en}`,
-    zh: `${story.zh}key 等待的应恰好是还会到来的事件。${afterEachEvent.zh}`,
-  }).toEqual(expected.satisfied);
+  expectEach(
+    t,
+    actual.satisfied,
+    {
+      en: `${story.en} The key should wait for exactly the events that are still to come`,
+      zh: `${story.zh}key 等待的应恰好是还会到来的事件`,
+    },
+    nameMoments(expected.satisfied.length - 1),
+  ).toEqual(expected.satisfied);
 }
 
 export function waitingTests(lab: Builder): void {
@@ -95,10 +107,18 @@ export function waitingTests(lab: Builder): void {
         expectations.creationObserved("web");
         return result;
       });
-      t.expect(results, {
-        en: "web expects 2 creations. satisfied after 0, 1, 2 and 3 of them",
-        zh: "web 期望 2 次创建。观察到 0、1、2、3 次之后 satisfied 的结果",
-      }).toEqual([false, false, true, true]);
+      expectEach(
+        t,
+        results,
+        {
+          en: "web expects 2 creations",
+          zh: "web 期望 2 次创建",
+        },
+        nameCases([0, 1, 2, 3], {
+          en: "satisfied after # of them",
+          zh: "观察到 # 次之后的 satisfied",
+        }),
+      ).toEqual([false, false, true, true]);
       t.expect(expectations.satisfied("api"), {
         en: "api expects 1 creation, and all events were for web. satisfied for api",
         zh: "api 期望 1 次创建，而所有事件都属于 web。api 的 satisfied 结果",
@@ -211,10 +231,15 @@ export function changeTests(lab: Builder): void {
           satisfied: [false, false, false, false, true],
         },
       );
-      t.expect((await change(t, [], ["a", "b"])).satisfied, {
-        en: `Two pods are deleted. ${afterEachEvent.en}`,
-        zh: `删除两个 Pod。${afterEachEvent.zh}`,
-      }).toEqual([false, false, true]);
+      expectEach(
+        t,
+        (await change(t, [], ["a", "b"])).satisfied,
+        {
+          en: "Two pods are deleted",
+          zh: "删除了两个 Pod",
+        },
+        nameMoments(2),
+      ).toEqual([false, false, true]);
     },
   );
 

@@ -1,5 +1,6 @@
 import type { KubernetesObject } from "@reconcile/api";
 import { checkReturnType, optionalObjectType } from "@/labs/world/testing/return-type";
+import { expectEach } from "@/labs/world/testing/expect-each";
 import { addressOf, referenceTo, Store } from "../play/store";
 import { referencesOf, uidOf, versionOf } from "../starter/objects";
 import type { Builder, Context } from "./student";
@@ -40,10 +41,18 @@ export function graphTests(lab: Builder): void {
       }).toEqual(old);
       graph.delete(uidOf(old));
       graph.delete("uid-unknown");
-      t.expect([graph.get(uidOf(old)), graph.get(uidOf(renewed))], {
-        en: "The first pod was deleted. get should return undefined for it, and still return the second",
-        zh: "删除了第一个 Pod。get 对它应返回 undefined，第二个则应当还在",
-      }).toEqual([undefined, renewed]);
+      expectEach(
+        t,
+        [graph.get(uidOf(old)), graph.get(uidOf(renewed))],
+        {
+          en: "The first pod was deleted. get should return undefined for it, and still return the second",
+          zh: "删除了第一个 Pod。get 对它应返回 undefined，第二个则应当还在",
+        },
+        [
+          { en: "get for the first pod", zh: "对第一个 Pod 调用 get" },
+          { en: "get for the second pod", zh: "对第二个 Pod 调用 get" },
+        ],
+      ).toEqual([undefined, renewed]);
     },
   );
 
@@ -80,10 +89,15 @@ export function graphTests(lab: Builder): void {
       const { store, graph, add, dependents } = graphScene(t);
       const web = store.create("ReplicaSet/web");
       add("Pod/a", [web]);
-      t.expect([dependents(web), graph.get(uidOf(web))], {
-        en: "A pod arrived before its owner. dependentsOf should find the pod, and get should not find the owner",
-        zh: "Pod 比属主先到。dependentsOf 应能找到这个 Pod，get 则不应找到属主",
-      }).toEqual([["Pod/a"], undefined]);
+      expectEach(
+        t,
+        [dependents(web), graph.get(uidOf(web))],
+        {
+          en: "A pod arrived before its owner. dependentsOf should find the pod, and get should not find the owner",
+          zh: "Pod 比属主先到。dependentsOf 应能找到这个 Pod，get 则不应找到属主",
+        },
+        ["dependentsOf", "get"],
+      ).toEqual([["Pod/a"], undefined]);
       graph.set(web);
       graph.set(store.patch("ReplicaSet/web", { labels: { tier: "front" } }));
       t.expect(dependents(web), {

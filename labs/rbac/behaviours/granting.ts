@@ -5,6 +5,7 @@ import type {
   RoleRef,
   UserInfo,
 } from "@reconcile/api";
+import { expectEach } from "@/labs/world/testing/expect-each";
 import { can, clusterRole, group, role, ruleText } from "./scene";
 import type { Builder, Context } from "./student";
 
@@ -187,7 +188,8 @@ export function grantingTests(lab: Builder): void {
         const failing: Authorizer = {
           authorize: () => Promise.reject(new Error("the authorizer fails")),
         };
-        t.expect(
+        expectEach(
+          t,
           [await outcome(attempt(answers("Deny"))), await outcome(attempt(failing))].map(
             (one) => one === "done",
           ),
@@ -195,6 +197,10 @@ export function grantingTests(lab: Builder): void {
             en: `alice needs permission to ${what} in "${namespace}". Her write should fail if the authorizer returns Deny or throws`,
             zh: `alice 需要在 "${namespace}" 中 ${what} 的权限。授权器返回 Deny 或抛出异常时，写入都应失败`,
           },
+          [
+            { en: "Whether it succeeded after Deny", zh: "返回 Deny 时写入是否成功" },
+            { en: "Whether it succeeded after an exception", zh: "抛出异常时写入是否成功" },
+          ],
         ).toEqual([false, false]);
       }
     },

@@ -1,4 +1,5 @@
 import type { Text } from "@/lib/contract/text";
+import { expectEach, numberCases } from "@/labs/world/testing/expect-each";
 import { busy, pod, start } from "./requests";
 import { json } from "./scene";
 import type { Builder } from "./student";
@@ -42,10 +43,15 @@ export function limiterTests(lab: Builder): void {
         },
       ).toEqual([0, 0, 100, 200]);
       const limiter = new t.student.rate_limiter.TokenBucketRateLimiter(scene.config.clock, 10, 2);
-      t.expect([limiter.tryAccept(), limiter.tryAccept(), limiter.tryAccept()], {
-        en: "The bucket is full, with 2 tokens. Only the first two of three tryAccept() calls should succeed",
-        zh: "桶里装满了 2 个令牌，连续三次 tryAccept() 只有前两次应成功",
-      }).toEqual([true, true, false]);
+      expectEach(
+        t,
+        [limiter.tryAccept(), limiter.tryAccept(), limiter.tryAccept()],
+        {
+          en: "The bucket is full, with 2 tokens. Only the first two of three tryAccept() calls should succeed",
+          zh: "桶里装满了 2 个令牌，连续三次 tryAccept() 只有前两次应成功",
+        },
+        numberCases(3, { en: "Call # of tryAccept()", zh: "第 # 次 tryAccept()" }),
+      ).toEqual([true, true, false]);
     },
   );
 

@@ -1,4 +1,5 @@
 import { expired } from "@/labs/world/pod-watch/api-server";
+import { expectEach, numberCases } from "@/labs/world/testing/expect-each";
 import { starting } from "./starting";
 import type { Builder } from "./student";
 
@@ -14,10 +15,18 @@ export function informerTests(lab: Builder): void {
       await scene.sim.advance(100);
       scene.takeRequests();
       await scene.sim.advance(9_000);
-      t.expect(seconds(), {
-        en: "The informer's period is 60 s. Three handlers requested 4 s, 2 s and no resync, and each should get its own period. Resync times of each handler, in seconds",
-        zh: "Informer 的周期是 60 s。三个处理函数分别要求 4 s、2 s 和不做 resync，应各按自己的周期进行。各自 resync 的时刻（秒）",
-      }).toEqual([[4, 8], [2, 4, 6, 8], []]);
+      expectEach(
+        t,
+        seconds(),
+        {
+          en: "The informer's period is 60 s. Three handlers requested 4 s, 2 s and no resync, and each should get its own period",
+          zh: "Informer 的周期是 60 s。三个处理函数分别要求 4 s、2 s 和不做 resync，应各按自己的周期进行",
+        },
+        numberCases(3, {
+          en: "The resync times of handler #, in seconds",
+          zh: "第 # 个处理函数 resync 的时刻（秒）",
+        }),
+      ).toEqual([[4, 8], [2, 4, 6, 8], []]);
       t.expect(scene.takeRequests(), {
         en: "A resync should send no requests to the server. Requests sent",
         zh: "resync 不应向服务端发请求。实际的请求",
@@ -34,16 +43,32 @@ export function informerTests(lab: Builder): void {
     async (t) => {
       const { scene, seconds } = starting(t, { resyncPeriod: 3_000, handlers: ["default", 5_000] });
       await scene.sim.advance(10_500);
-      t.expect(seconds(), {
-        en: "The informer's period is 3 s. One handler uses the default, and another requested 5 s. Checks happen every 3 s, so the second should resync at 6 s. Resync times of each handler, in seconds",
-        zh: "Informer 的周期是 3 s。一个处理函数使用默认周期，另一个要求 5 s。每 3 s 才检查一次，所以后者应在 6 s 时 resync。各自 resync 的时刻（秒）",
-      }).toEqual([[3, 6, 9], [6]]);
+      expectEach(
+        t,
+        seconds(),
+        {
+          en: "The informer's period is 3 s. One handler uses the default, and another requested 5 s. Checks happen every 3 s, so the second should resync at 6 s",
+          zh: "Informer 的周期是 3 s。一个处理函数使用默认周期，另一个要求 5 s。每 3 s 才检查一次，所以后者应在 6 s 时 resync",
+        },
+        numberCases(2, {
+          en: "The resync times of handler #, in seconds",
+          zh: "第 # 个处理函数 resync 的时刻（秒）",
+        }),
+      ).toEqual([[3, 6, 9], [6]]);
       const lowered = starting(t, { resyncPeriod: 3_000, handlers: [1_000, "default", 2_000] });
       await lowered.scene.sim.advance(4_500);
-      t.expect(lowered.seconds(), {
-        en: "The informer's period is 3 s. Three handlers requested 1 s, the default, and 2 s. The check period should drop to 1 s, while the default stays at 3 s. Resync times of each handler, in seconds",
-        zh: "Informer 的周期是 3 s，三个处理函数依次要求 1 s、默认周期和 2 s。检查周期应变为 1 s，默认周期仍是 3 s。各自 resync 的时刻（秒）",
-      }).toEqual([[1, 2, 3, 4], [3], [2, 4]]);
+      expectEach(
+        t,
+        lowered.seconds(),
+        {
+          en: "The informer's period is 3 s. Three handlers requested 1 s, the default, and 2 s. The check period should drop to 1 s, while the default stays at 3 s",
+          zh: "Informer 的周期是 3 s，三个处理函数依次要求 1 s、默认周期和 2 s。检查周期应变为 1 s，默认周期仍是 3 s",
+        },
+        numberCases(3, {
+          en: "The resync times of handler #, in seconds",
+          zh: "第 # 个处理函数 resync 的时刻（秒）",
+        }),
+      ).toEqual([[1, 2, 3, 4], [3], [2, 4]]);
     },
   );
 
@@ -101,10 +126,18 @@ export function informerTests(lab: Builder): void {
       add(7_000);
       add(0);
       await scene.sim.advance(16_000);
-      t.expect(seconds(), {
-        en: "The informer was running with a 4 s period and one handler. At 0.5 s, three more handlers were added, requesting 1 s, 7 s and 0. The check period should stay at 4 s, and the 1 s period should be raised to 4 s. Resync times of each handler, in seconds",
-        zh: "Informer 以 4 s 的周期运行，已有一个处理函数。0.5 s 时又加入三个，分别要求 1 s、7 s 和 0。检查周期应保持 4 s，1 s 应按 4 s 计算。各自 resync 的时刻（秒）",
-      }).toEqual([[4, 8, 12, 16], [8, 12, 16], [8, 16], []]);
+      expectEach(
+        t,
+        seconds(),
+        {
+          en: "The informer was running with a 4 s period and one handler. At 0.5 s, three more handlers were added, requesting 1 s, 7 s and 0. The check period should stay at 4 s, and the 1 s period should be raised to 4 s",
+          zh: "Informer 以 4 s 的周期运行，已有一个处理函数。0.5 s 时又加入三个，分别要求 1 s、7 s 和 0。检查周期应保持 4 s，1 s 应按 4 s 计算",
+        },
+        numberCases(4, {
+          en: "The resync times of handler #, in seconds",
+          zh: "第 # 个处理函数 resync 的时刻（秒）",
+        }),
+      ).toEqual([[4, 8, 12, 16], [8, 12, 16], [8, 16], []]);
     },
   );
 

@@ -4,6 +4,7 @@ import { Recorder } from "@/labs/world/pod-watch/recorder";
 import { pod } from "@/labs/world/pod-watch/pods";
 import { informerStateJson } from "@/labs/world/pod-watch/observe";
 import { booleanType, checkReturnType } from "@/labs/world/testing/return-type";
+import { expectEach, numberCases } from "@/labs/world/testing/expect-each";
 import { listener } from "./listener";
 import type { Builder, Context } from "./student";
 
@@ -45,36 +46,55 @@ export function processorTests(lab: Builder): void {
       const { sim, tested, recorders, resync } = processor(t, [0, 1_000]);
       tested.distribute({ type: "add", newObj: pod("web", 1), isInInitialList: false }, false);
       await sim.advance(0);
-      t.expect(
+      expectEach(
+        t,
         recorders.map((recorder) => recorder.take().length),
         {
-          en: "An add with sync false should reach both listeners, whatever their periods. Notifications per listener",
-          zh: "sync 为 false 的新增应通知两个监听器，与它们的周期无关。各自收到的通知数",
+          en: "An add with sync false should reach both listeners, whatever their periods",
+          zh: "sync 为 false 的新增应通知两个监听器，与它们的周期无关",
         },
+        numberCases(2, { en: "Notifications for listener #", zh: "第 # 个监听器收到的通知数" }),
       ).toEqual([1, 1]);
-      t.expect(await resync(1), {
-        en: "Before the first shouldResync(), every listener takes part, so an unchanged object should reach both. Notifications per listener",
-        zh: "第一次 shouldResync() 之前，所有监听器都参与，所以未变的对象应通知两者。各自收到的通知数",
-      }).toEqual([1, 1]);
+      expectEach(
+        t,
+        await resync(1),
+        {
+          en: "Before the first shouldResync(), every listener takes part, so an unchanged object should reach both",
+          zh: "第一次 shouldResync() 之前，所有监听器都参与，所以未变的对象应通知两者",
+        },
+        numberCases(2, { en: "Notifications for listener #", zh: "第 # 个监听器收到的通知数" }),
+      ).toEqual([1, 1]);
       await sim.advance(1_000);
       tested.shouldResync();
-      t.expect(await resync(1), {
-        en: "Only the second listener was due at shouldResync(), so only it should get an unchanged object. Notifications per listener",
-        zh: "调用 shouldResync() 时只有第二个监听器到期，未变的对象只应通知它。各自收到的通知数",
-      }).toEqual([0, 1]);
+      expectEach(
+        t,
+        await resync(1),
+        {
+          en: "Only the second listener was due at shouldResync(), so only it should get an unchanged object",
+          zh: "调用 shouldResync() 时只有第二个监听器到期，未变的对象只应通知它",
+        },
+        numberCases(2, { en: "Notifications for listener #", zh: "第 # 个监听器收到的通知数" }),
+      ).toEqual([0, 1]);
       tested.distribute({ type: "update", oldObj: pod("web", 1), newObj: pod("web", 2) }, false);
       await sim.advance(0);
-      t.expect(
+      expectEach(
+        t,
         recorders.map((recorder) => recorder.take().length),
         {
-          en: "A real change during a resync should reach both listeners. Notifications per listener",
-          zh: "resync 期间真正的变化应通知两个监听器。各自收到的通知数",
+          en: "A real change during a resync should reach both listeners",
+          zh: "resync 期间真正的变化应通知两个监听器",
         },
+        numberCases(2, { en: "Notifications for listener #", zh: "第 # 个监听器收到的通知数" }),
       ).toEqual([1, 1]);
-      t.expect(await resync(2), {
-        en: "The second listener should keep taking part until the next shouldResync(). Notifications per listener",
-        zh: "下一次 shouldResync() 之前，第二个监听器应继续参与。各自收到的通知数",
-      }).toEqual([0, 1]);
+      expectEach(
+        t,
+        await resync(2),
+        {
+          en: "The second listener should keep taking part until the next shouldResync()",
+          zh: "下一次 shouldResync() 之前，第二个监听器应继续参与",
+        },
+        numberCases(2, { en: "Notifications for listener #", zh: "第 # 个监听器收到的通知数" }),
+      ).toEqual([0, 1]);
     },
   );
 
@@ -89,18 +109,25 @@ export function processorTests(lab: Builder): void {
       const said: unknown[] = [];
       for (let second = 1; second <= 6; second++) {
         await sim.advance(1_000);
-        said.push([tested.shouldResync(), await resync(1)]);
+        const shouldResync = tested.shouldResync();
+        const [toFirst, toSecond] = await resync(1);
+        said.push({ shouldResync, notifications: { toFirst, toSecond } });
       }
-      t.expect(said, {
-        en: "Two listeners have periods of 2000 and 3000 ms. Each should get unchanged objects only when it is due. For each second: [shouldResync(), notifications per listener]",
-        zh: "两个监听器的周期是 2000 ms 和 3000 ms，各自只应在到期时收到未变的对象。每一秒的 [shouldResync() 的结果, 各自收到的通知数]",
-      }).toEqual([
-        [false, [0, 0]],
-        [true, [1, 0]],
-        [true, [0, 1]],
-        [true, [1, 0]],
-        [false, [0, 0]],
-        [true, [1, 1]],
+      expectEach(
+        t,
+        said,
+        {
+          en: "Two listeners have periods of 2000 and 3000 ms. Each should get unchanged objects only when it is due",
+          zh: "两个监听器的周期是 2000 ms 和 3000 ms，各自只应在到期时收到未变的对象",
+        },
+        numberCases(6, { en: "At # s", zh: "第 # 秒" }),
+      ).toEqual([
+        { shouldResync: false, notifications: { toFirst: 0, toSecond: 0 } },
+        { shouldResync: true, notifications: { toFirst: 1, toSecond: 0 } },
+        { shouldResync: true, notifications: { toFirst: 0, toSecond: 1 } },
+        { shouldResync: true, notifications: { toFirst: 1, toSecond: 0 } },
+        { shouldResync: false, notifications: { toFirst: 0, toSecond: 0 } },
+        { shouldResync: true, notifications: { toFirst: 1, toSecond: 1 } },
       ]);
     },
   );
@@ -193,12 +220,17 @@ export function processorTests(lab: Builder): void {
         tested.distribute({ type: "add", newObj: pod(name, 1), isInInitialList: false }, false);
       const expectCalls = async (ms: number, expected: number[], when: Text): Promise<void> => {
         await sim.advance(ms);
-        t.expect(
+        expectEach(
+          t,
           recorders.map(({ heard }) => heard.length),
           {
-            en: `Three listeners have three notifications each, and a handler call takes 100 ms. Each should deliver only while it is running. Calls started per listener ${when.en}`,
-            zh: `三个监听器各有三条通知，每次调用需要 100 ms。监听器只应在运行期间处理通知。${when.zh}，各自已开始的调用数`,
+            en: "Three listeners have three notifications each, and a handler call takes 100 ms. Each should deliver only while it is running",
+            zh: "三个监听器各有三条通知，每次调用需要 100 ms。监听器只应在运行期间处理通知",
           },
+          numberCases(3, {
+            en: `Calls started by listener # ${when.en}`,
+            zh: `${when.zh}，第 # 个监听器已开始的调用数`,
+          }),
         ).toEqual(expected);
       };
       await expectCalls(50, [0, 0, 0], { en: "before run()", zh: "run() 之前" });

@@ -1,4 +1,5 @@
 import { timestamp } from "@/labs/world/apiserver/timestamp";
+import { expectEach, nameCases } from "@/labs/world/testing/expect-each";
 import type { Counts } from "../starter/objects";
 import { web } from "./scene";
 import type { Builder, Context } from "./student";
@@ -100,12 +101,14 @@ export function progressTests(lab: Builder): void {
       zh: "期限从最近一次进展算起",
     },
     (t) => {
-      t.expect(
+      expectEach(
+        t,
         [599, 600, 601].map((seconds) => timedOut(t, "ReplicaSetUpdated", seconds)),
         {
           en: "With a deadline of 600 s, hasTimedOut should be false at 599 and 600 s after lastUpdateTime, and true at 601 s",
           zh: "期限为 600 s。lastUpdateTime 之后 599 s 和 600 s 时不应超时，601 s 时应超时",
         },
+        nameCases([599, 600, 601], { en: "hasTimedOut after # s", zh: "# s 时的 hasTimedOut" }),
       ).toEqual([false, false, true]);
       t.expect(
         t.student.progress.hasTimedOut(web(5, 1, 0, { progressDeadlineSeconds: 1 }), 9_000),

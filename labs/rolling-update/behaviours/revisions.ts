@@ -1,5 +1,6 @@
 import type { ReplicaSet } from "@reconcile/api";
 import { checkReturnType, optionalObjectType } from "@/labs/world/testing/return-type";
+import { expectEach, nameCases } from "@/labs/world/testing/expect-each";
 import { imageOf } from "../play/rollout";
 import { revisionAnnotation } from "../starter/objects";
 import { hashLabel } from "../starter/templates";
@@ -125,12 +126,17 @@ export function revisionsTests(lab: Builder): void {
         en: "v1, v2 and v3 have revisions 4, 2 and 3. With a history limit of 1, the two lowest revisions should be deleted",
         zh: "v1、v2、v3 的版本号为 4、2、3。历史上限为 1 时，应删除版本号最小的两个",
       }).toEqual(["v2", "v3"]);
-      t.expect(
+      expectEach(
+        t,
         [4, undefined, 0].map((limit) => expired(t, limit, sets).length),
         {
           en: "There are three old ReplicaSets. None should be deleted with a history limit of 4 or no limit set, and all three with a limit of 0",
           zh: "有三个旧 ReplicaSet。历史上限为 4 或未设置时都不应删除，为 0 时应全部删除",
         },
+        nameCases([4, "undefined", 0], {
+          en: "ReplicaSets deleted with the limit #",
+          zh: "上限为 # 时删除的个数",
+        }),
       ).toEqual([0, 0, 3]);
       const twelve = Array.from({ length: 12 }, (_, i) => set(12 - i, 0));
       t.expect(expired(t, undefined, twelve), {

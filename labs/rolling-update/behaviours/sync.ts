@@ -1,4 +1,5 @@
 import type { Deployment, DeploymentSpec, ReplicaSet } from "@reconcile/api";
+import { expectEach } from "@/labs/world/testing/expect-each";
 import { brokenImage, imageOf, Rollout } from "../play/rollout";
 import { annotatedNumber, desiredReplicasAnnotation, sizeOf } from "../starter/objects";
 import { recreate, set, sizes, template, unchanged, web } from "./scene";
@@ -64,10 +65,18 @@ export function syncTests(lab: Builder): void {
         en: "The rollout of v2 should have finished within 40 s. ReplicaSet sizes",
         zh: "v2 的发布应在 40 s 内完成。各 ReplicaSet 的副本数",
       }).toEqual({ v1: 0, v2: 4 });
-      t.expect([worst.available, worst.pods], {
-        en: "With 4 replicas and both limits set to 1, the rollout should go down to 3 available pods, and up to 5 pods in total",
-        zh: "有 4 个副本，maxSurge 和 maxUnavailable 都是 1。发布期间，可用 Pod 数的最低值应为 3，Pod 总数的最高值应为 5",
-      }).toEqual([3, 5]);
+      expectEach(
+        t,
+        [worst.available, worst.pods],
+        {
+          en: "With 4 replicas and both limits set to 1, the rollout should go down to 3 available pods, and up to 5 pods in total",
+          zh: "有 4 个副本，maxSurge 和 maxUnavailable 都是 1。发布期间，可用 Pod 数的最低值应为 3，Pod 总数的最高值应为 5",
+        },
+        [
+          { en: "The fewest available pods", zh: "可用 Pod 数的最低值" },
+          { en: "The most pods in total", zh: "Pod 总数的最高值" },
+        ],
+      ).toEqual([3, 5]);
     },
   );
   lab.test(

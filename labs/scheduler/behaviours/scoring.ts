@@ -1,3 +1,4 @@
+import { expectEach } from "@/labs/world/testing/expect-each";
 import type { Builder, Context } from "./student";
 
 /** Scores before → after. */
@@ -281,10 +282,18 @@ export function scorerTests(lab: Builder): void {
     },
     (t) => {
       const { balancedAllocation } = t.student.scorers;
-      t.expect([balancedAllocation([1], [4], [1]), balancedAllocation([1, 1], [0, 0], [1, 1])], {
-        en: "With one resource or none, the standard deviation is 0, so both nodes should score 100",
-        zh: "只有一种资源或没有资源时，标准差为 0，两个节点都应得 100 分",
-      }).toEqual([100, 100]);
+      expectEach(
+        t,
+        [balancedAllocation([1], [4], [1]), balancedAllocation([1, 1], [0, 0], [1, 1])],
+        {
+          en: "With one resource or none, the standard deviation is 0, so both nodes should score 100",
+          zh: "只有一种资源或没有资源时，标准差为 0，两个节点都应得 100 分",
+        },
+        [
+          { en: "The node with one resource", zh: "只有一种资源的节点" },
+          { en: "The node with none", zh: "没有资源的节点" },
+        ],
+      ).toEqual([100, 100]);
     },
   );
 }

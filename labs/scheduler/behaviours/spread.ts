@@ -1,4 +1,5 @@
 import type { FilterPlugin, PreFilterPlugin } from "@reconcile/api";
+import { expectEach, nameCases } from "@/labs/world/testing/expect-each";
 import { MapCycleState } from "../framework/cycle_state";
 import { hostKey, node, pod, zoneKey } from "@/labs/world/manifests";
 import { answerOf, Scene } from "./scene";
@@ -205,7 +206,8 @@ export function spreadTests(lab: Builder): void {
         webs("a1", "b1"),
       );
       const plugin = new t.student.topology_spread.PodTopologySpread();
-      t.expect(
+      expectEach(
+        t,
         [2, 3].map(
           (minDomains) => scene.filter(plugin, spreading(evenly(zoneKey, { minDomains }))).a1,
         ),
@@ -213,6 +215,7 @@ export function spreadTests(lab: Builder): void {
           en: "Two zones have 1 web pod each. With minDomains 2, the pod should fit. With minDomains 3, it should be rejected until there is a third zone",
           zh: "两个区各有 1 个 web Pod。minDomains 为 2 时应通过；为 3 时应被拒绝，直到出现第三个区",
         },
+        nameCases([2, 3], { en: "With minDomains #", zh: "minDomains 为 # 时" }),
       ).toEqual(["fits", uneven]);
     },
   );

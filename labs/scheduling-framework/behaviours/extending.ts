@@ -5,6 +5,7 @@ import type {
   FrameworkPlugin,
   Pod,
 } from "@reconcile/api";
+import { expectEach, nameCases } from "@/labs/world/testing/expect-each";
 import { ExtenderScene, namesOf, schedule } from "./extender-scene";
 import { nodes, pod } from "./scene";
 import type { Builder } from "./student";
@@ -128,12 +129,17 @@ export function extenderTests(lab: Builder): void {
     async (t) => {
       const scene = new ExtenderScene(t, ["gpu"], (_name, _verb, args) => evenOnly(args));
       const gpu = scene.extender("gpu", { managedResources: ["nvidia.com/gpu"] });
-      t.expect(
+      expectEach(
+        t,
         [asking("cpu", "cpu"), asking("gpu", "nvidia.com/gpu")].map((one) => gpu.isInterested(one)),
         {
           en: "The extender manages nvidia.com/gpu. isInterested should be false for a pod that requests only CPU, and true for one that requests a GPU",
           zh: "Extender 管理 nvidia.com/gpu。isInterested 对只请求 CPU 的 Pod 应为 false，对请求 GPU 的应为 true",
         },
+        [
+          { en: "The pod that requests CPU", zh: "请求 CPU 的 Pod" },
+          { en: "The pod that requests a GPU", zh: "请求 GPU 的 Pod" },
+        ],
       ).toEqual([false, true]);
       t.expect(scene.extender("gpu").isInterested(asking("cpu", "cpu")), {
         en: "Without managedResources, isInterested should be true for every pod",
@@ -144,7 +150,8 @@ export function extenderTests(lab: Builder): void {
         Promise.reject(new Error("asked though it has no verbs")),
       );
       const result = await scene.outcome("filter", () => silent.filter(pod("p"), nodes("n1")));
-      t.expect(
+      expectEach(
+        t,
         [
           typeof result === "string" ? result : result.feasible.length,
           await scene.outcome(
@@ -153,9 +160,13 @@ export function extenderTests(lab: Builder): void {
           ),
         ],
         {
-          en: "Without filterVerb and prioritizeVerb, the only node should pass and no request should be sent. The number of nodes that passed, then the number of requests",
-          zh: "没有 filterVerb 和 prioritizeVerb 时，唯一的节点应通过，并且不应发送请求。通过的节点数和请求数",
+          en: "Without filterVerb and prioritizeVerb, the only node should pass and no request should be sent",
+          zh: "没有 filterVerb 和 prioritizeVerb 时，唯一的节点应通过，并且不应发送请求",
         },
+        [
+          { en: "Nodes that passed", zh: "通过的节点数" },
+          { en: "Nodes that were scored", zh: "得到分数的节点数" },
+        ],
       ).toEqual([1, 0]);
       const two = scene.extender("gpu", { managedResources: ["amd.com/gpu", "nvidia.com/gpu"] });
       const container = { name: "gpu", resources: { requests: { "nvidia.com/gpu": "1" } } };
@@ -189,16 +200,32 @@ export function extenderTests(lab: Builder): void {
           async () =>
             (await scene.extender(name).filter(pod("p"), nodes("n1", "n2"))).feasible.length,
         );
-      t.expect([(await filtered("down")).toString().includes("500"), await filtered("broken")], {
-        en: 'The extender "down" responds with HTTP 500, so the error should contain that status. "broken" returns an Error field, so the error should be that text',
-        zh: "名为 down 的 Extender 返回 HTTP 500，错误信息应包含这个状态码；broken 的响应带有 Error 字段，错误信息应是它的内容",
-      }).toEqual([true, "no GPU driver"]);
+      expectEach(
+        t,
+        [(await filtered("down")).toString().includes("500"), await filtered("broken")],
+        {
+          en: 'The extender "down" responds with HTTP 500, so the error should contain that status. "broken" returns an Error field, so the error should be that text',
+          zh: "名为 down 的 Extender 返回 HTTP 500，错误信息应包含这个状态码；broken 的响应带有 Error 字段，错误信息应是它的内容",
+        },
+        [
+          { en: 'Whether the error of "down" contains 500', zh: "down 的错误信息是否包含 500" },
+          { en: 'The error of "broken"', zh: "broken 的错误信息" },
+        ],
+      ).toEqual([true, "no GPU driver"]);
       const place = (ignorable: boolean) =>
         schedule(scene, t, [scene.extender("down", { ignorable })], ["n1"]);
-      t.expect([(await place(true)).host, (await place(false)).host.includes("500")], {
-        en: "The only extender is down. If it is ignorable, n1 should be chosen. If not, its error should be thrown",
-        zh: "唯一的 Extender 不可用。它设置了 ignorable 时应选中 n1，否则应抛出它的错误",
-      }).toEqual(["n1", true]);
+      expectEach(
+        t,
+        [(await place(true)).host, (await place(false)).host.includes("500")],
+        {
+          en: "The only extender is down. If it is ignorable, n1 should be chosen. If not, its error should be thrown",
+          zh: "唯一的 Extender 不可用。它设置了 ignorable 时应选中 n1，否则应抛出它的错误",
+        },
+        [
+          { en: "The node, if it is ignorable", zh: "设置了 ignorable 时选中的节点" },
+          { en: "Whether its error is thrown otherwise", zh: "未设置时是否抛出了它的错误" },
+        ],
+      ).toEqual(["n1", true]);
     },
   );
 
@@ -275,7 +302,8 @@ export function extenderTests(lab: Builder): void {
             scoring,
           )
         ).host;
-      t.expect(
+      expectEach(
+        t,
         [
           await host(1, plugin(60, 0, 0)),
           await host(1, plugin(40, 0, 0)),
@@ -283,9 +311,23 @@ export function extenderTests(lab: Builder): void {
           await host(1, plugin(0, 95, 0)),
         ],
         {
-          en: "The extender's scores are n1=4, n2=0 and n3=9. The test ran four times, with these plugin scores: (1) n1=60; (2) n1=40; (3) n1=99, with the extender's weight set to 2; (4) n2=95. The node chosen in each run",
-          zh: "Extender 的分数是 n1=4、n2=0、n3=9。测试调度了四次，插件的分数分别是：(1) n1=60；(2) n1=40；(3) n1=99，且 Extender 权重为 2；(4) n2=95。每次选中的节点",
+          en: "The extender's scores are n1=4, n2=0 and n3=9",
+          zh: "Extender 的分数是 n1=4、n2=0、n3=9",
         },
+        [
+          ...nameCases([60, 40], {
+            en: "The chosen node, if a plugin gives n1 # points",
+            zh: "插件给 n1 打 # 分时选中的节点",
+          }),
+          {
+            en: "The chosen node, if a plugin gives n1 99 points, and the extender's weight is 2",
+            zh: "插件给 n1 打 99 分、Extender 权重为 2 时选中的节点",
+          },
+          {
+            en: "The chosen node, if a plugin gives n2 95 points",
+            zh: "插件给 n2 打 95 分时选中的节点",
+          },
+        ],
       ).toEqual(["n1", "n3", "n3", "n2"]);
       const other = scene.extender("down", { ignorable: true });
       t.expect(await host(1, plugin(0, 0, 0), other), {
@@ -342,10 +384,19 @@ export function extenderTests(lab: Builder): void {
       ]);
       const said = ({ hosts, requests, ms }: typeof plugin) =>
         `${hosts.join(" ")}: ${requests} requests, ${ms} ms`;
-      t.expect([said(plugin), said(whole), said(names)], {
-        en: "The test scheduled 4 pods on 50 nodes, with 5 ms of latency each way. It ran the same policy as a plugin, as an extender, and as a nodeCacheCapable extender. Results, in that order",
-        zh: "测试在 50 个节点上调度 4 个 Pod，单程延迟 5 ms。同一条策略依次写成插件、Extender、设置了 nodeCacheCapable 的 Extender。三者的结果",
-      }).toEqual(["n24: 0 requests, 0 ms", "n24: 8 requests, 80 ms", "n24: 8 requests, 80 ms"]);
+      expectEach(
+        t,
+        [said(plugin), said(whole), said(names)],
+        {
+          en: "The test scheduled 4 pods on 50 nodes, with 5 ms of latency each way. It ran the same policy as a plugin, as an extender, and as a nodeCacheCapable extender",
+          zh: "测试在 50 个节点上调度 4 个 Pod，单程延迟 5 ms。同一条策略依次写成插件、Extender、设置了 nodeCacheCapable 的 Extender",
+        },
+        [
+          { en: "As a plugin", zh: "写成插件时" },
+          { en: "As an extender", zh: "写成 Extender 时" },
+          { en: "As a nodeCacheCapable extender", zh: "设置了 nodeCacheCapable 时" },
+        ],
+      ).toEqual(["n24: 0 requests, 0 ms", "n24: 8 requests, 80 ms", "n24: 8 requests, 80 ms"]);
       t.expect(whole.bytes > 10 * names.bytes, {
         en: `Sending only node names should take less than a tenth of the bytes. Full nodes took ${whole.bytes} bytes, and names took ${names.bytes}`,
         zh: `只发节点名的数据量应不到十分之一。实际上完整节点用了 ${whole.bytes} 字节，只发名称用了 ${names.bytes} 字节`,

@@ -1,5 +1,6 @@
 import { MapCycleState } from "@/labs/scheduler/framework/cycle_state";
 import type { PermitReturn, PluginStatus, ReservePlugin, WaitingPod } from "@reconcile/api";
+import { expectEach } from "@/labs/world/testing/expect-each";
 import { CallLog } from "./call-log";
 import { namesake, pod } from "./scene";
 import { says, shown } from "./statuses";
@@ -186,10 +187,15 @@ export function reservingTests(lab: Builder): void {
       }).toBe("waiting");
       const waiting = scene.waitingPods.get("p");
       waiting?.allow("P3");
-      t.expect([await scene.now(), scene.waitingPods.get("p") === undefined], {
-        en: "Once P3 allows the pod too, waitOnPermit should succeed and remove the pod from the waiting pods",
-        zh: "P3 也放行之后，waitOnPermit 应成功，并把 Pod 移出等待列表",
-      }).toEqual(["Success", true]);
+      expectEach(
+        t,
+        [await scene.now(), scene.waitingPods.get("p") === undefined],
+        {
+          en: "Once P3 allows the pod too, waitOnPermit should succeed and remove the pod from the waiting pods",
+          zh: "P3 也放行之后，waitOnPermit 应成功，并把 Pod 移出等待列表",
+        },
+        ["waitOnPermit", { en: "Whether the pod was removed", zh: "Pod 是否已移出" }],
+      ).toEqual(["Success", true]);
       t.expect(await scene.now(120_000), {
         en: "Two minutes later, the result should still be Success. The timeouts should have no effect",
         zh: "两分钟后，结果仍应是 Success，超时不应再起作用",
@@ -313,10 +319,15 @@ export function reservingTests(lab: Builder): void {
         zh: "名为 p、uid 为 other-p 的 Pod 在等待。waitOnPermit 应按 uid 找到它，并继续等待",
       }).toBe("waiting");
       scene.waitingPods.get("other-p")?.allow("P1");
-      t.expect([await scene.now(), scene.waitingPods.get("other-p") === undefined], {
-        en: "Once the pod is allowed, waitOnPermit should succeed and remove it from the waiting pods by uid",
-        zh: "放行之后，waitOnPermit 应成功，并按 uid 把 Pod 移出等待列表",
-      }).toEqual(["Success", true]);
+      expectEach(
+        t,
+        [await scene.now(), scene.waitingPods.get("other-p") === undefined],
+        {
+          en: "Once the pod is allowed, waitOnPermit should succeed and remove it from the waiting pods by uid",
+          zh: "放行之后，waitOnPermit 应成功，并按 uid 把 Pod 移出等待列表",
+        },
+        ["waitOnPermit", { en: "Whether the pod was removed", zh: "Pod 是否已移出" }],
+      ).toEqual(["Success", true]);
     },
   );
 

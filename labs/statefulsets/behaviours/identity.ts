@@ -1,4 +1,5 @@
 import type { Pod } from "@reconcile/api";
+import { expectEach } from "@/labs/world/testing/expect-each";
 import { claimTemplate, newSet } from "../play/fixtures";
 import { nameOf, podIndexLabel, podNameLabel } from "../starter/objects";
 import { frozen } from "./situation";
@@ -104,18 +105,36 @@ export function identityTests(lab: Builder): void {
         spec: { containers: spec!.containers, hostname: "old-9", subdomain: "old", priority: 7 },
       });
       const pod = t.student.identity.withIdentity(frozen(newSet()), copied, 1);
-      t.expect([pod.metadata?.annotations, pod.metadata?.ownerReferences, pod.spec?.containers], {
-        en: "`withIdentity` should keep the pod's annotations, owner and containers.",
-        zh: "`withIdentity` 应当保留 Pod 的注解、属主和容器。",
-      }).toEqual([metadata?.annotations, metadata?.ownerReferences, spec?.containers]);
-      t.expect([pod.metadata?.labels?.[podNameLabel], pod.spec?.hostname, pod.spec?.subdomain], {
-        en: "The template has its own name label, hostname and subdomain. Those of db-1 should replace them.",
-        zh: "模板自带名字标签、hostname 和 subdomain，它们都应被 db-1 的值取代。",
-      }).toEqual(["db-1", "db-1", "peers"]);
-      t.expect([nameOf(pod), pod.metadata?.labels?.[podIndexLabel]], {
-        en: "The template has its own name and index label. Those of db-1 should replace them.",
-        zh: "模板自带名字和序号标签，它们都应被 db-1 的值取代。",
-      }).toEqual(["db-1", "1"]);
+      expectEach(
+        t,
+        [pod.metadata?.annotations, pod.metadata?.ownerReferences, pod.spec?.containers],
+        {
+          en: "`withIdentity` should keep the pod's annotations, owner and containers.",
+          zh: "`withIdentity` 应当保留 Pod 的注解、属主和容器。",
+        },
+        ["`annotations`", "`ownerReferences`", "`containers`"],
+      ).toEqual([metadata?.annotations, metadata?.ownerReferences, spec?.containers]);
+      expectEach(
+        t,
+        [pod.metadata?.labels?.[podNameLabel], pod.spec?.hostname, pod.spec?.subdomain],
+        {
+          en: "The template has its own name label, hostname and subdomain. Those of db-1 should replace them.",
+          zh: "模板自带名字标签、hostname 和 subdomain，它们都应被 db-1 的值取代。",
+        },
+        [{ en: "The name label", zh: "名字标签" }, "`hostname`", "`subdomain`"],
+      ).toEqual(["db-1", "db-1", "peers"]);
+      expectEach(
+        t,
+        [nameOf(pod), pod.metadata?.labels?.[podIndexLabel]],
+        {
+          en: "The template has its own name and index label. Those of db-1 should replace them.",
+          zh: "模板自带名字和序号标签，它们都应被 db-1 的值取代。",
+        },
+        [
+          { en: "The name", zh: "名字" },
+          { en: "The index label", zh: "序号标签" },
+        ],
+      ).toEqual(["db-1", "1"]);
       t.expect(pod.spec?.priority, {
         en: "`withIdentity` should keep the other fields of the pod's spec, such as `priority`.",
         zh: "`withIdentity` 应当保留 Pod spec 里的其他字段，比如 `priority`。",

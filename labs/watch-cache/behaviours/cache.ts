@@ -1,4 +1,5 @@
 import { isResourceExpired, statusCause, StatusError, type Pod } from "@reconcile/api";
+import { expectEach } from "@/labs/world/testing/expect-each";
 import { observeJson } from "../observe";
 import { keyOf, nameOf, pod, prefix, show } from "./pods";
 import type { Builder, Context } from "./student";
@@ -372,10 +373,19 @@ export function cacheTests(lab: Builder): void {
       await sim.advance(2_999);
       change("MODIFIED", pod("web", 11));
       await sim.advance(10_000);
-      t.expect(done, {
-        en: "The cache never gets past version 11, so waitUntilFresh(50) should reject after 3000 ms with the cause ResourceVersionTooLarge. Time, error, and whether it has that cause",
-        zh: "缓存最终只到达版本 11，所以 waitUntilFresh(50) 应在 3000 ms 后失败，cause 为 ResourceVersionTooLarge。下面依次是时间、错误和是否带有该 cause",
-      }).toEqual([3_000, "504 Timeout: Too large resource version: 50, current: 11", true]);
+      expectEach(
+        t,
+        done,
+        {
+          en: "The cache never gets past version 11, so waitUntilFresh(50) should reject after 3000 ms with the cause ResourceVersionTooLarge",
+          zh: "缓存最终只到达版本 11，所以 waitUntilFresh(50) 应在 3000 ms 后失败，cause 为 ResourceVersionTooLarge",
+        },
+        [
+          { en: "The time of the rejection", zh: "失败的时间" },
+          { en: "The error", zh: "错误" },
+          { en: "Whether it has that cause", zh: "是否带有该 cause" },
+        ],
+      ).toEqual([3_000, "504 Timeout: Too large resource version: 50, current: 11", true]);
     },
   );
 }

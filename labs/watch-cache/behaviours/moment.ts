@@ -102,18 +102,15 @@ export function momentTests(lab: Builder): void {
         await Promise.resolve();
       }
       await sim.advance(100);
-      t.expect(
-        [
-          opened.length > 0,
-          ...new Set(
-            opened.map((versions) => gapIn(versions, 13)).filter((gap) => gap !== undefined),
-          ),
-        ],
-        {
-          en: 'While etcd sends versions 2 to 13 of web back to back, watches with version "0" are opened at every possible moment. None should miss an event, so do not await between reading the state and adding the watcher. The first value shows whether any watch was opened, and the rest are missed events',
-          zh: 'etcd 连续送来 web 的版本 2 到 13，测试在其间每个可能的时刻都打开一个版本为 "0" 的 watch。它们都不应漏掉事件，所以读取状态和加入 watcher 之间不能有 await。下面第一项表示是否打开过 watch，其余是漏掉的事件',
-        },
-      ).toEqual([true]);
+      t.expect(opened.length > 0, {
+        en: 'Once the cache is filled, a watch with version "0" should open. Whether any did',
+        zh: '缓存填满之后，版本为 "0" 的 watch 应能打开。是否打开过',
+      }).toBe(true);
+      const gaps = opened.map((versions) => gapIn(versions, 13)).filter((gap) => gap !== undefined);
+      t.expect([...new Set(gaps)], {
+        en: 'While etcd sends versions 2 to 13 of web back to back, watches with version "0" are opened at every possible moment. None should miss an event, so do not await between reading the state and adding the watcher. Missed events',
+        zh: 'etcd 连续送来 web 的版本 2 到 13，测试在其间每个可能的时刻都打开一个版本为 "0" 的 watch。它们都不应漏掉事件，所以读取状态和加入 watcher 之间不能有 await。漏掉的事件',
+      }).toEqual([]);
     },
   );
 }

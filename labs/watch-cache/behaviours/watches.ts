@@ -1,3 +1,4 @@
+import { expectEach } from "@/labs/world/testing/expect-each";
 import { sceneOf } from "./lists";
 import { initialEventsEnd } from "./pods";
 import type { Builder } from "./student";
@@ -18,12 +19,17 @@ export function watchTests(lab: Builder): void {
       ];
       await scene.put("web");
       await scene.sim.advance(150);
-      t.expect(
+      expectEach(
+        t,
         [any, none].map(({ lines }) => [...lines.slice(0, 2).sort(), ...lines.slice(2)]),
         {
           en: 'Two watches are opened, one with version "0" and one with no version. Both should send the existing pods as ADDED, followed by the update to web',
           zh: '打开两个 watch，一个版本为 "0"，一个不带版本。两者都应先以 ADDED 发送已有的 Pod，再发送 web 的更新',
         },
+        [
+          { en: 'The watch with version "0"', zh: '版本为 "0" 的 watch' },
+          { en: "The watch with no version", zh: "不带版本的 watch" },
+        ],
       ).toEqual([
         ["ADDED db@3", "ADDED web@2", "MODIFIED web@4"],
         ["ADDED db@3", "ADDED web@2", "MODIFIED web@4"],

@@ -1,4 +1,5 @@
 import type { Pod } from "@reconcile/api";
+import { expectEach, numberCases } from "@/labs/world/testing/expect-each";
 import type { CapacityBounds } from "../solution/cyclic_buffer";
 import { observeJson } from "../observe";
 import { cacheEvent, pod } from "./pods";
@@ -65,10 +66,15 @@ export function windowTests(lab: Builder): void {
     { en: "A full window drops its oldest event", zh: "窗口满了，移除最旧的事件" },
     (t) => {
       const { buffer, push, since } = windowOf(t, { lowerBoundCapacity: 4, upperBoundCapacity: 4 });
-      t.expect(push(from(1, 6)), {
-        en: "The capacity is 4, and six events are pushed. Only the last two pushes drop an event, so only they should return true",
-        zh: "容量为 4，推入六个事件。只有最后两次 push 移除了事件，所以只有它们应返回 true",
-      }).toEqual([false, false, false, false, true, true]);
+      expectEach(
+        t,
+        push(from(1, 6)),
+        {
+          en: "The capacity is 4, and six events are pushed. Only the last two pushes drop an event, so only they should return true",
+          zh: "容量为 4，推入六个事件。只有最后两次 push 移除了事件，所以只有它们应返回 true",
+        },
+        numberCases(6, { en: "The result of push #", zh: "第 # 次 push 的返回值" }),
+      ).toEqual([false, false, false, false, true, true]);
       t.expect(
         { "since(0)": since(0), "since(4)": since(4), oldest: buffer.oldest?.resourceVersion },
         {

@@ -1,5 +1,6 @@
 import type { TypedRateLimiter } from "@reconcile/api";
 import type { Simulation } from "@/lib/sim";
+import { expectEach } from "@/labs/world/testing/expect-each";
 import { rounded } from "./metrics";
 import type { Builder } from "./student";
 
@@ -156,10 +157,15 @@ export function backoffTests(lab: Builder): void {
         en: "forget(api) should not change numRequeues(db)",
         zh: "forget(api) 不应改变 numRequeues(db)",
       }).toBe(1);
-      t.expect([limiter.numRequeues("api"), ...ask(sim, limiter, "api", 1)], {
-        en: "After forget(api), numRequeues(api) should be 0, and when(api) should return the fast delay",
-        zh: "forget(api) 之后，numRequeues(api) 应是 0，when(api) 应返回短延迟",
-      }).toEqual([0, 5]);
+      expectEach(
+        t,
+        [limiter.numRequeues("api"), ...ask(sim, limiter, "api", 1)],
+        {
+          en: "After forget(api), numRequeues(api) should be 0, and when(api) should return the fast delay",
+          zh: "forget(api) 之后，numRequeues(api) 应是 0，when(api) 应返回短延迟",
+        },
+        ["numRequeues(api)", "when(api)"],
+      ).toEqual([0, 5]);
       const slow = new t.student.rate_limiters.ItemFastSlowRateLimiter<string>(5, 10_000, 0);
       t.expect(ask(sim, slow, "api", 1), {
         en: "With maxFastAttempts 0, even the first failure should get the slow delay",
@@ -272,10 +278,15 @@ export function combinedLimiterTests(lab: Builder): void {
         zh: "forget(db) 应重置 MaxOfRateLimiter 的全部三个限速器。最后一个的 numRequeues(db)",
       }).toBe(0);
       const none = new MaxOfRateLimiter<string>();
-      t.expect([...ask(sim, none, "api", 1), none.numRequeues("api")], {
-        en: "With no limiters, when(api) and numRequeues(api) should both return 0",
-        zh: "一个限速器也没有时，when(api) 和 numRequeues(api) 都应返回 0",
-      }).toEqual([0, 0]);
+      expectEach(
+        t,
+        [...ask(sim, none, "api", 1), none.numRequeues("api")],
+        {
+          en: "With no limiters, when(api) and numRequeues(api) should both return 0",
+          zh: "一个限速器也没有时，when(api) 和 numRequeues(api) 都应返回 0",
+        },
+        ["when(api)", "numRequeues(api)"],
+      ).toEqual([0, 0]);
     },
   );
 

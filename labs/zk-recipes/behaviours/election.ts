@@ -1,4 +1,5 @@
 import type { ZooKeeper } from "@reconcile/api";
+import { expectEach } from "@/labs/world/testing/expect-each";
 import type { LeaderElectionSupport } from "../solution/leader_election";
 import type { ProcessHandle } from "@/lib/sim";
 import { beforeFirstRead, newestFirst } from "./calls";
@@ -67,10 +68,19 @@ export function electionTests(lab: Builder): void {
       const before = await ask();
       await scene.result("a: stop", () => a.election.stop());
       await scene.advance(200);
-      t.expect([before, await ask(), ...scene.leaders], {
-        en: 'Client "b" called getLeaderHostName before and after the leader "a" stopped. Leadership should pass to "b". The two results, followed by the current leader',
-        zh: "b 在 Leader a 退出的前后各调用一次 getLeaderHostName，Leader 应变为 b。两次的结果和最终的 Leader",
-      }).toEqual(["a.example", "b.example", "b"]);
+      expectEach(
+        t,
+        [before, await ask(), ...scene.leaders],
+        {
+          en: 'Client "b" called getLeaderHostName before and after the leader "a" stopped. Leadership should pass to "b"',
+          zh: "b 在 Leader a 退出的前后各调用一次 getLeaderHostName，Leader 应变为 b",
+        },
+        [
+          { en: "The result before the stop", zh: "退出之前的结果" },
+          { en: "The result after the stop", zh: "退出之后的结果" },
+          { en: "The current leader", zh: "最终的 Leader" },
+        ],
+      ).toEqual(["a.example", "b.example", "b"]);
     },
   );
 

@@ -1,5 +1,6 @@
 import type { Fault, Simulation } from "@/lib/sim";
 import { booleanType, checkReturnType } from "@/labs/world/testing/return-type";
+import { expectEach, numberCases } from "@/labs/world/testing/expect-each";
 import { LockPlay } from "../play";
 import { LockScene } from "./queue";
 import { outcome } from "./tree";
@@ -183,12 +184,14 @@ export function fenceTests(lab: Builder): void {
     },
     (t) => {
       const { fence, crash } = fenceOf(t);
-      t.expect(
+      expectEach(
+        t,
         [0, 9, 10, 9].map((token) => fence().admit(token)),
         {
-          en: "The fence saw tokens 0, 9, 10 and 9. Only the last should be rejected. Results in order",
-          zh: "fence 依次收到 token 0、9、10、9，只有最后一个应被拒绝。各次的结果",
+          en: "The fence saw tokens 0, 9, 10 and 9. Only the last should be rejected",
+          zh: "fence 依次收到 token 0、9、10、9，只有最后一个应被拒绝",
         },
+        numberCases(4, { en: "Call # of admit", zh: "第 # 次 admit 的结果" }),
       ).toEqual([true, true, true, false]);
       crash();
       t.expect(fence().admit(9), {

@@ -1,5 +1,6 @@
 import type { Stat } from "@reconcile/api";
 import type { Text } from "@/lib/contract/text";
+import { expectEach } from "@/labs/world/testing/expect-each";
 import type { Builder } from "./student";
 import { outcome, treeOf } from "./tree";
 
@@ -74,12 +75,14 @@ export function nodesTests(lab: Builder): void {
     { en: "Each znode lists its own children", zh: "每个 znode 只列出自己的子节点" },
     (t) => {
       const tree = treeOf(t, "/app", "/app/a", "/app/b", "/app/a/deep", "/other");
-      t.expect(
+      expectEach(
+        t,
         ["/", "/app", "/app/b"].map((path) => [...tree.getChildren(path)].sort()),
         {
-          en: "The tree has /app, /app/a, /app/b, /app/a/deep and /other. getChildren should return the names of direct children only. Results for /, /app and /app/b",
-          zh: "树里有 /app、/app/a、/app/b、/app/a/deep 和 /other。getChildren 只应返回直接子节点的名称。/、/app 和 /app/b 的结果",
+          en: "The tree has /app, /app/a, /app/b, /app/a/deep and /other. getChildren should return the names of direct children only",
+          zh: "树里有 /app、/app/a、/app/b、/app/a/deep 和 /other。getChildren 只应返回直接子节点的名称",
         },
+        ['getChildren("/")', 'getChildren("/app")', 'getChildren("/app/b")'],
       ).toEqual([["app", "other"], ["a", "b"], []]);
       t.expect(tree.exists("/app")?.numChildren, {
         en: "/app has two direct children, so numChildren should be 2",

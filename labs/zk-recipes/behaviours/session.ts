@@ -1,3 +1,4 @@
+import { expectEach, nameCases } from "@/labs/world/testing/expect-each";
 import { EnsembleScene } from "./ensemble-scene";
 import type { Builder, Context } from "./student";
 import { created, outcome, treeOf } from "./tree";
@@ -13,12 +14,17 @@ export function sessionTests(lab: Builder): void {
       const tree = treeOf(t, "/services");
       tree.create("/services/a", "", "EPHEMERAL", 7);
       tree.create("/services/all", "", "PERSISTENT", 7);
-      t.expect(
+      expectEach(
+        t,
         ["/services/a", "/services/all"].map((path) => tree.exists(path)?.ephemeralOwner),
         {
-          en: "Session 7 created an ephemeral znode and a persistent one. Only the first should belong to it. ephemeralOwner of each",
-          zh: "会话 7 创建了一个临时节点和一个持久节点，只有前者应属于它。两者的 ephemeralOwner",
+          en: "Session 7 created an ephemeral znode and a persistent one. Only the first should belong to it",
+          zh: "会话 7 创建了一个临时节点和一个持久节点，只有前者应属于它",
         },
+        [
+          { en: "ephemeralOwner of the ephemeral znode", zh: "临时节点的 ephemeralOwner" },
+          { en: "ephemeralOwner of the persistent znode", zh: "持久节点的 ephemeralOwner" },
+        ],
       ).toEqual([7, 0]);
       t.expect(
         outcome(t, () => tree.create("/services/a/child", "", "PERSISTENT", 7)),
@@ -124,12 +130,14 @@ export function sessionTests(lab: Builder): void {
     },
     (t) => {
       const { negotiateTimeout } = t.student.session_tracker;
-      t.expect(
+      expectEach(
+        t,
         [1_000, 10_000, 100_000].map((asked) => negotiateTimeout(asked, 2_000)),
         {
-          en: "With 2 s ticks, a timeout should be clamped to between 4 s and 40 s. Results for 1 s, 10 s and 100 s",
-          zh: "tick 为 2 s 时，超时应限制在 4～40 s。申请 1 s、10 s、100 s 的结果",
+          en: "With 2 s ticks, a timeout should be clamped to between 4 s and 40 s",
+          zh: "tick 为 2 s 时，超时应限制在 4～40 s",
         },
+        nameCases([1, 10, 100], { en: "The result for # s", zh: "申请 # s 的结果" }),
       ).toEqual([4_000, 10_000, 40_000]);
     },
   );
@@ -142,12 +150,17 @@ export function sessionTests(lab: Builder): void {
     },
     (t) => {
       const { expiryTime } = t.student.session_tracker;
-      t.expect(
+      expectEach(
+        t,
         [0, 1, 1_999, 2_000].map((now) => expiryTime(now, 4_000, 2_000)),
         {
-          en: "With 2 s ticks and a 4 s timeout, a session should expire at the first tick after the timeout. Results for a last message at 0, 1, 1999 and 2000 ms",
-          zh: "tick 为 2 s、超时为 4 s 时，会话应在超时之后的第一个 tick 结束。最后一次消息在 0、1、1999、2000 ms 时的结果",
+          en: "With 2 s ticks and a 4 s timeout, a session should expire at the first tick after the timeout",
+          zh: "tick 为 2 s、超时为 4 s 时，会话应在超时之后的第一个 tick 结束",
         },
+        nameCases([0, 1, 1999, 2000], {
+          en: "The result for a last message at # ms",
+          zh: "最后一次消息在 # ms 时的结果",
+        }),
       ).toEqual([6_000, 6_000, 6_000, 8_000]);
     },
   );
@@ -163,10 +176,21 @@ export function sessionTests(lab: Builder): void {
       const { sessionId } = tracker.createSession(6_000);
       for (let i = 0; i < 4; i++) {
         await sim.advance(5_000);
-        t.expect([tracker.touchSession(sessionId), ...expired], {
-          en: `A session with a 6 s timeout got a touchSession call every 5 s, so it should not expire. touchSession's result at ${sim.now / 1000} s, then any expired sessions`,
-          zh: `会话超时为 6 s，每 5 s 调用一次 touchSession，它不应过期。第 ${sim.now / 1000} s 时的返回值，以及已过期的会话`,
-        }).toEqual([true]);
+        expectEach(
+          t,
+          [tracker.touchSession(sessionId), expired],
+          {
+            en: "A session with a 6 s timeout got a touchSession call every 5 s, so it should not expire",
+            zh: "会话超时为 6 s，每 5 s 调用一次 touchSession，它不应过期",
+          },
+          [
+            {
+              en: `touchSession at ${sim.now / 1000} s`,
+              zh: `第 ${sim.now / 1000} s 时 touchSession 的返回值`,
+            },
+            { en: "Expired sessions", zh: "已过期的会话" },
+          ],
+        ).toEqual([true, []]);
       }
       await sim.advance(5_900);
       t.expect(expired, {

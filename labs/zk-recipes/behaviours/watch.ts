@@ -1,3 +1,4 @@
+import { expectEach, numberCases } from "@/labs/world/testing/expect-each";
 import { EnsembleScene } from "./ensemble-scene";
 import type { Builder } from "./student";
 import { listener, outcome, treeOf } from "./tree";
@@ -149,12 +150,14 @@ export function watchTests(lab: Builder): void {
     (t) => {
       const watches = new t.student.watch_manager.WatchManager();
       const [first, second] = [listener(), listener()];
-      t.expect(
+      expectEach(
+        t,
         [first, first, second].map(({ hear }) => watches.addWatch("/app", hear)),
         {
-          en: "addWatch(/app) was called twice for one watcher, then for another. It should return true only for a new watch. Results in order",
-          zh: "对同一个 watcher 调用两次 addWatch(/app)，再对另一个调用一次。只有新添加的 watch 才应返回 true。各次的结果",
+          en: "addWatch(/app) was called twice for one watcher, then for another. It should return true only for a new watch",
+          zh: "对同一个 watcher 调用两次 addWatch(/app)，再对另一个调用一次。只有新添加的 watch 才应返回 true",
         },
+        numberCases(3, { en: "Call # of addWatch", zh: "第 # 次 addWatch 的结果" }),
       ).toEqual([true, false, true]);
       watches.triggerWatch("/app", "NodeDeleted", new Set([first.hear]));
       watches.triggerWatch("/app", "NodeCreated");

@@ -1,0 +1,51 @@
+/** A student cannot tell which case the fourth of six booleans is about. `expectEach` names it. */
+import { readdirSync, readFileSync } from "node:fs";
+import path from "node:path";
+import ts from "typescript";
+import { expect, it } from "vitest";
+
+const isBoolean = ({ kind }: ts.Node): boolean =>
+  kind === ts.SyntaxKind.TrueKeyword || kind === ts.SyntaxKind.FalseKeyword;
+
+/** The items of a list in the source, with those of its nested lists. */
+function listItems(node: ts.Node | undefined): ts.Node[] {
+  if (!node || !ts.isArrayLiteralExpression(node)) return [];
+  return node.elements.flatMap((item) =>
+    ts.isArrayLiteralExpression(item) ? listItems(item) : item,
+  );
+}
+
+/** Whether this is `t.expect(…).toEqual([…])` with booleans, or with numbers for separate expressions. */
+function comparesByPosition(node: ts.Node): boolean {
+  if (!ts.isCallExpression(node) || !ts.isPropertyAccessExpression(node.expression)) return false;
+  const { name, expression: subject } = node.expression;
+  if (name.text !== "toEqual" || !ts.isCallExpression(subject)) return false;
+  if (!subject.expression.getText().endsWith(".expect")) return false;
+
+  const expected = listItems(node.arguments[0]);
+  const isAssembled = listItems(subject.arguments[0]).length > 1;
+  const hasBooleans = expected.some(isBoolean) && (expected.length > 1 || isAssembled);
+  return hasBooleans || (isAssembled && expected.some(ts.isNumericLiteral));
+}
+
+function findComparisons(file: string): string[] {
+  const text = readFileSync(path.join(import.meta.dirname, file), "utf8");
+  const source = ts.createSourceFile(file, text, ts.ScriptTarget.ESNext, true);
+  const found: string[] = [];
+  function visit(node: ts.Node): void {
+    if (comparesByPosition(node)) {
+      const { line } = source.getLineAndCharacterOfPosition(node.getStart());
+      found.push(`labs/${file}:${line + 1}`);
+    }
+    node.forEachChild(visit);
+  }
+  visit(source);
+  return found;
+}
+
+it("no visible test makes a student match values by position", () => {
+  const all = readdirSync(import.meta.dirname, { recursive: true, encoding: "utf8" });
+  const files = all.filter((file) => /(\btests|\bbehaviours\b.*)\.ts$/.test(file));
+  expect(files.length).toBeGreaterThan(100);
+  expect(files.filter((file) => !file.startsWith("raft-log")).flatMap(findComparisons)).toEqual([]);
+});
