@@ -103,3 +103,8 @@ export function listFirstBugs<Listed extends Pick<Bug, "resemblesExperiment">>(
   const unseen = bugs.filter(({ resemblesExperiment }) => !resemblesExperiment);
   return unseen.length > 0 ? unseen : bugs;
 }
+
+/** Whether this is the id of a bug that was chosen for practice, which counts for no assignment. */
+export function isPracticeBug(id: string): boolean {
+  return parseBreakItId(id)?.bug !== undefined;
+}

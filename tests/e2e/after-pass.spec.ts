@@ -84,8 +84,7 @@ test("after a pass, a student compares solutions and watches their code work in 
       text.replace("this.metrics.get(item);", '$& console.log("my queue hands out", item);'),
     );
     await page.reload();
-    await button(page, words.open).click();
-    await page.getByRole("dialog").getByRole("link", { name: words.cluster.runOwn }).click();
+    await page.locator("[data-success]").getByRole("link", { name: words.cluster.runOwn }).click();
     await expect(demonstration).toContainText(demonstrationWords.en.running.mine);
     await expect(demonstration).toContainText(demonstrationWords.en.origins.run);
     await expect(demonstration).toContainText(consoleWords.en.part.whole);
@@ -139,6 +138,7 @@ test("a finished stage runs in the cluster, beside the reference's other files",
   page.on("request", (request) => requests.push(request.url()));
   const results = page.locator("#workspace-results");
   const offer = page.locator("main header").getByRole("link", { name: words.cluster.runOwn });
+  const cardOffer = results.getByRole("link", { name: /^Watch your request_info.ts/ });
   const terminal = screenOf(page);
   const demonstration = page.getByRole("region", { name: demonstrationWords.en.label });
   const reference = referenceOf("handler-chain")["request_info.ts"]!;
@@ -154,19 +154,20 @@ test("a finished stage runs in the cluster, beside the reference's other files",
     await runWith(renamingLog("true"));
     await expect(results).toContainText("Stage 1 complete");
     await expect(results).toContainText("Once you finish Stage 4, you can see your code run");
-    await expect(offer).toBeHidden();
+    await expect(offer.or(cardOffer)).toBeHidden();
   });
 
   await test.step("one click plays a demonstration, whose result the student's file decides", async () => {
     // kubectl names a container when it asks for a log, and the lab's tests don't.
     await runWith(renamingLog('query.has("container")'));
-    await expect(offer).toBeInViewport();
+    await expect(cardOffer).toBeInViewport();
+    await expect(offer).toHaveCount(0);
     await runWith(`${renamingLog('query.has("container")')}export const tidied = true;`);
     await expect(results).not.toContainText(messages.en.workspace.results.stale);
     await expect(button(page, run.run)).toBeVisible();
     await expect(results).toContainText(/Stage 1 complete.*Watch your request_info.ts/);
     await expect(results.locator('[data-status="failed"]')).toHaveCount(0);
-    await offer.click();
+    await cardOffer.click();
     await expect(demonstration).toContainText(demonstrationWords.en.running.mine);
     await expect(demonstration).toContainText(
       "Yours: request_info.ts. The lab's other files are the reference solution's.",
@@ -181,7 +182,7 @@ test("a finished stage runs in the cluster, beside the reference's other files",
 
   await test.step("the cluster keeps that file after a run that breaks it", async () => {
     await demonstration.getByRole("link", { name: demonstrationWords.en.back }).click();
-    await expect(offer).toBeVisible();
+    await expect(cardOffer).toBeVisible();
     await runWith("export {};");
     await expect(results).not.toContainText("Stage 1 complete");
     await expect(offer).toBeInViewport();

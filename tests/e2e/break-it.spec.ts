@@ -7,7 +7,7 @@ import { en as words } from "@/lib/i18n/messages/break-it";
 import { readBreakIt } from "@/lib/lab-folder/break-it";
 import { labSources } from "@/lib/lab-folder/sources";
 import { expectAccessibleInBothThemes } from "./helpers/axe";
-import { follow, press } from "./helpers/controls";
+import { button, follow, press } from "./helpers/controls";
 import { test } from "./helpers/fixtures";
 import { showTab } from "./helpers/lab";
 import { preferPlainEditor, replaceFile } from "./helpers/plain-editor";
@@ -72,6 +72,7 @@ test("a student exposes their own bug, and the instructor sees the score and the
     await student.getByRole("combobox", { name: words.bugs.label, exact: true }).click();
     await student.getByRole("option", { name: words.bugs.numbered(2) }).click();
     await expect(student.getByText(words.bugs.practiceNote)).toBeVisible();
+    await expect(button(student, workspace.submit.submit)).toHaveCount(0);
     await expect(student.getByRole("textbox", { name: "test.ts" })).toHaveValue(
       starter["test.ts"]!,
     );

@@ -8,7 +8,7 @@ import { createAccount } from "./helpers/api";
 import { expectAccessible } from "./helpers/axe";
 import { confirmDialog } from "./helpers/controls";
 import { test } from "./helpers/fixtures";
-import { chooseTool, manifestOf, paste, referenceOf } from "./helpers/lab";
+import { chooseStage, chooseTool, listStages, manifestOf, paste, referenceOf } from "./helpers/lab";
 import { preferPlainEditor } from "./helpers/plain-editor";
 
 type WithMonaco = typeof window & { monaco: MonacoApi };
@@ -18,9 +18,7 @@ const solution = (lab: string, file: string) =>
   readFileSync(`labs/${lab}/solution/${file}`, "utf8");
 const openTab = (page: Page) =>
   page.getByRole("tablist", { name: words.files.open }).getByRole("tab", { selected: true });
-const stages = (page: Page) => page.getByRole("navigation", { name: words.stage.all });
-const ticked = (page: Page) =>
-  stages(page).getByRole("button", { name: `(${words.stage.isDone})` });
+const ticked = (page: Page) => page.locator("nav [data-done]");
 
 /** Replaces a file's text in the full editor, without opening it. */
 function write(page: Page, file: string, text: string): Promise<void> {
@@ -234,7 +232,7 @@ test("a student finds their way around the largest lab on a laptop and a phone",
 
   await test.step("a stage opens at its first unwritten function", async () => {
     await expect.poll(() => lineAtCursor(page)).toContain("not written yet: restartsAfter");
-    await stages(page).getByRole("button", { name: "Stage 8" }).click();
+    await chooseStage(page, "Stage 8:");
     await expect(page.getByRole("heading", { name: /^Stage 8 · / })).toBeInViewport({ ratio: 1 });
     await expect.poll(() => lineAtCursor(page)).toContain("not written yet: syncPod");
   });
@@ -378,9 +376,9 @@ test("ticks and code agree in another language, on another device and after a pa
   await test.step("a pass with other code ticks its stages once that code is loaded", async () => {
     await submitSolution("workqueue");
     await other.reload();
-    await expect(
-      stages(other).getByRole("button", { name: words.stage.doneElsewhere }),
-    ).toHaveCount(6);
+    const stages = await listStages(other);
+    await expect(stages.filter({ hasText: words.stage.doneElsewhere })).toHaveCount(6);
+    await other.keyboard.press("Escape");
     await expect(ticked(other)).toHaveCount(5);
     await other.getByRole("button", { name: words.submit.loadCode }).click();
     await expect(ticked(other)).toHaveCount(11);

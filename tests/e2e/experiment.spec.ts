@@ -32,6 +32,7 @@ test("a guest deletes a line of their Raft, sees the crash, and gets their code 
   const failure = page.locator("[data-test]").first();
   await expect(failure).toHaveAttribute("data-test", "cluster.schedules");
   await expect(failure).toContainText(/voted twice[^]*crashes/);
+  await expect(page.getByText(words.stage.broken)).toHaveCount(0);
   await expectAccessibleInBothThemes(page);
 
   await page.reload();

@@ -47,7 +47,9 @@ test("search recovers from a failed download, and opens a lab at the stage found
   await page.getByRole("button", { name: "Try again" }).click();
   await page.getByRole("option", { name: /Stage 6 · The complete decision/ }).click();
   await expect(page.getByRole("heading", { name: /^Stage 6 ·/ })).toBeInViewport();
-  await expect(page.getByRole("link", { name: "Report a problem" })).toHaveAttribute(
+  await page.locator("#workspace-editor textarea").first().waitFor({ state: "attached" });
+  await page.getByRole("button", { name: "More", exact: true }).click();
+  await expect(page.getByRole("menuitem", { name: "Report a problem" })).toHaveAttribute(
     "href",
     /stage-decide/,
   );

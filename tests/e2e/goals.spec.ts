@@ -8,7 +8,15 @@ import { expectAccessibleInBothThemes } from "./helpers/axe";
 import { button } from "./helpers/controls";
 import { test } from "./helpers/fixtures";
 import { hydrated } from "./helpers/hydrated";
-import { chooseTool, manifestOf, referenceOf, showTab, writeFiles } from "./helpers/lab";
+import {
+  chooseStage,
+  chooseTool,
+  listStages,
+  manifestOf,
+  referenceOf,
+  showTab,
+  writeFiles,
+} from "./helpers/lab";
 import { preferPlainEditor, replaceFile } from "./helpers/plain-editor";
 import { openProgressTable, waitForPass } from "./helpers/progress-page";
 
@@ -78,6 +86,7 @@ test("a student hands in assigned stages with the main button, and no page calls
     await expect(button(page, words.save.gradedPassed)).toBeVisible();
     await expect(results.locator('[data-status="failed"]')).toHaveCount(0);
     await expect(submit).toHaveCount(0);
+    await expect(results.locator("[data-success]")).toHaveCount(1);
   }
   await expectSuccess();
   await expect(results.getByRole("progressbar")).toContainText(/Stages 1–6 (\d+) of \1 tests pass/);
@@ -106,7 +115,9 @@ test("a lab opens on the assigned stages, and a loop in another stage costs noth
   await page.goto("/en/labs/informer");
   await expect(page.getByRole("heading", { name: /^Stage 13 · / })).toBeInViewport();
   await expect(page.getByRole("tab", { name: "indexer.ts", selected: true })).toBeVisible();
-  await expect(page.locator("nav [data-goal] > span:first-child")).toHaveText(["13", "16"]);
+  const assigned = (await listStages(page)).filter({ hasText: goalWords.marks.assignment });
+  await expect(assigned).toHaveText([/^Stage 13:/, /^Stage 16:/]);
+  await page.keyboard.press("Escape");
 
   const { starter } = manifestOf("informer");
   const looping = starter["reflector.ts"]!.replace(
@@ -201,9 +212,9 @@ test("a task warns about a file from an earlier starter, which the student can r
     .getByRole("note")
     .filter({ hasText: "reflector.ts from an earlier starter" });
   await expect(warning).toBeInViewport();
-  await page.getByRole("button", { name: /^Stage 13/ }).click();
+  await chooseStage(page, "Stage 13:");
   await expect(warning).toHaveCount(0);
-  await page.getByRole("button", { name: /^Stage 1:/ }).click();
+  await chooseStage(page, "Stage 1:");
   await button(page, words.starter.compareOrReplace).click();
   await button(page, "Use the new starter for reflector.ts").click();
   await expect(page.getByRole("textbox", { name: "reflector.ts" })).toHaveValue(

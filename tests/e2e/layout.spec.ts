@@ -8,7 +8,7 @@ import { traceMessages } from "@/lib/i18n/messages/trace";
 import { en as values } from "@/lib/i18n/messages/values";
 import { labSources } from "@/lib/lab-folder/sources";
 import { expectAccessible, expectAccessibleInBothThemes } from "./helpers/axe";
-import { manifestOf, showTab } from "./helpers/lab";
+import { listStages, manifestOf, showTab, stageMenu } from "./helpers/lab";
 import { preferPlainEditor, replaceFile } from "./helpers/plain-editor";
 
 const { solution, mutants } = labSources(
@@ -104,11 +104,14 @@ test.describe("on a phone", () => {
     await expectAccessible(page);
   });
 
-  test("a long row of stages scrolls to the current one", async ({ page }) => {
-    await page.goto(`/en/labs/kubelet#stage-${manifestOf("kubelet").groups.at(-1)!.id}`);
-    const stages = page.getByRole("navigation", { name: words.stage.all });
-    await expect(stages.getByRole("button").last()).toHaveAttribute("aria-current", "step");
-    await expect(stages.getByRole("button").last()).toBeInViewport({ ratio: 0.99 });
+  test("a long list of stages fits the screen, and marks the current one", async ({ page }) => {
+    const { groups } = manifestOf("kubelet");
+    await page.goto(`/en/labs/kubelet#stage-${groups.at(-1)!.id}`);
+    await expect(stageMenu(page)).toContainText(`Stage ${groups.length} of ${groups.length}`);
+    const last = (await listStages(page)).last();
+    await expect(last).toHaveAttribute("aria-current", "step");
+    await last.scrollIntoViewIfNeeded();
+    await expect(last).toBeInViewport({ ratio: 0.99 });
   });
 });
 

@@ -8,7 +8,7 @@ import { messages } from "@/lib/i18n/messages";
 import { centralLabs } from "../first-track/track";
 import { expectAccessibleInBothThemes } from "./helpers/axe";
 import { hydrated } from "./helpers/hydrated";
-import { referenceOf, writeFiles } from "./helpers/lab";
+import { listStages, referenceOf, showTab, writeFiles } from "./helpers/lab";
 import { preferPlainEditor, replaceFile } from "./helpers/plain-editor";
 import { seedProgress } from "./helpers/progress-page";
 import { runCommand } from "./helpers/terminal";
@@ -158,7 +158,8 @@ test("a track says where the student is, from its first step to its finale", asy
     await expect(card.getByText("21 of 22 steps")).toBeInViewport();
     await suggestion(page).click();
     await expect(position(page, "raft-log")).toBeInViewport();
-    await expect(page.getByRole("button", { name: /\(optional\)/ }).first()).toBeVisible();
+    await expect((await listStages(page)).filter({ hasText: "· optional" }).first()).toBeVisible();
+    await page.keyboard.press("Escape");
     const { written, manifest } = centralLabs.find(({ id }) => id === "raft-log")!;
     for (const [file, text] of Object.entries(written))
       if (text !== manifest.starter[file]) await replaceFile(page, file, text);
@@ -170,7 +171,7 @@ test("a track says where the student is, from its first step to its finale", asy
     await expectEverywhere(page, finale, ["/en/tracks/five-components", "/en/learn/raft-log"]);
   });
 
-  await test.step("after a whole lab, the next step is in view, and so is the button to submit", async () => {
+  await test.step("after a whole lab, the next step is in view, and the header does not repeat it", async () => {
     await page.goto("/en/tracks/operators");
     await hydrated(suggestion(page));
     await suggestion(page).click();
@@ -178,8 +179,14 @@ test("a track says where the student is, from its first step to its finale", asy
     await writeFiles(page, referenceOf("workqueue"));
     await run(page);
     await expect(suggestion(page)).toBeInViewport({ ratio: 1 });
-    await page.getByRole("button", { name: messages.en.workspace.passed.submit.open }).click();
-    await expect(page.getByRole("dialog")).toContainText(/sign in/i);
+    const { stage, guide } = messages.en.workspace;
+    const shortcut = page.locator("main header").getByRole("link", { name: stage.nextStep });
+    await expect(page.getByText(stage.saved)).toBeVisible();
+    await expect(shortcut).toHaveCount(0);
+    await page.setViewportSize({ width: 1366, height: 650 });
+    await expect(page.getByRole("tablist").filter({ hasText: /Task.*Results/ })).toBeVisible();
+    await showTab(page, guide.task);
+    await expect(shortcut).toBeVisible();
   });
 
   await test.step("a mission has its step too, and a page outside the track has none", async () => {

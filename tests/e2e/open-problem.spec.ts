@@ -8,7 +8,7 @@ import { labSources } from "@/lib/lab-folder/sources";
 import { expectAccessibleInBothThemes } from "./helpers/axe";
 import { follow, press } from "./helpers/controls";
 import { test } from "./helpers/fixtures";
-import { hydrated } from "./helpers/hydrated";
+import { listStages } from "./helpers/lab";
 import { preferPlainEditor } from "./helpers/plain-editor";
 
 const { solution } = labSources(path.join(import.meta.dirname, "../../labs/gpus"), definition);
@@ -35,11 +35,7 @@ test("a student scores and submits the open problem, and only the staff see the 
   await test.step("the starter scores the same as the first baseline", async () => {
     await preferPlainEditor(student);
     await student.goto("/en/labs/gpus");
-    const stage = student
-      .getByRole("navigation", { name: workspace.stage.all })
-      .getByRole("button", { name: words.optional });
-    await hydrated(stage);
-    await stage.click();
+    await (await listStages(student)).last().click();
     await expect(student.getByRole("heading", { name: /^Open problem ·/ })).toBeVisible();
     await expect(editor).toBeVisible();
     await press(student, workspace.run.run);

@@ -4,7 +4,7 @@ import path from "node:path";
 import { messages } from "@/lib/i18n/messages";
 import { runsDatabaseName } from "@/lib/progress/client/database-name";
 import { expectAccessible } from "./helpers/axe";
-import { showTab, writeFiles } from "./helpers/lab";
+import { chooseStage, showTab, stageMenu, writeFiles } from "./helpers/lab";
 import { preferPlainEditor } from "./helpers/plain-editor";
 import { openProgressTable, waitForPass } from "./helpers/progress-page";
 
@@ -126,11 +126,8 @@ test("a newcomer finishes a stage on the first lesson's first screen, and has a 
     await run(page).click();
     await expect(page.getByText(words.results.stale)).toBeHidden();
     await expect(run(page)).toBeVisible();
-    const shownStage = page
-      .getByRole("navigation", { name: words.stage.all })
-      .locator("[aria-current]");
     await goOn(page).click();
-    await expect(shownStage).toContainText("Stage 3");
+    await expect(stageMenu(page)).toContainText("Stage 3");
     await expect(page.getByRole("heading", { name: /^Stage 3 · / })).toBeFocused();
     await expect(goOn(page)).toHaveCount(0);
   });
@@ -151,7 +148,7 @@ test("a newcomer finishes a stage on the first lesson's first screen, and has a 
   await test.step("a look at the hints leaves the task where it was", async () => {
     const later = page.getByRole("heading", { name: /^Stage 6 · / });
     await showTab(page, words.guide.task);
-    await page.getByRole("button", { name: /^Stage 6/ }).click();
+    await chooseStage(page, "Stage 6:");
     await expect(later).toBeFocused();
     await page.getByRole("tab", { name: words.guide.hints }).click();
     await expect(page.getByRole("heading", { name: "Stage 3", exact: true })).toBeInViewport();
@@ -201,8 +198,7 @@ test("a guest finishes a stage, finds it done after a reload, and goes on from t
   // The file of a finished stage is open, and the next stage is not begun.
   await page.reload();
   await expect(page.getByRole("tab", { name: "delaying.ts", selected: true })).toBeVisible();
-  const stages = page.getByRole("navigation", { name: words.stage.all });
-  await expect(stages.getByRole("button", { name: "(complete)" })).toHaveCount(5);
+  await expect(stageMenu(page)).toHaveAccessibleName(/\(5 complete\)/);
   await expect(page.getByRole("heading", { name: /^Stage 6 · / })).toBeInViewport();
   await page.getByRole("tab", { name: words.guide.hints }).click();
   await expect(page.getByRole("heading", { name: "Stage 6", exact: true })).toBeInViewport();
@@ -210,7 +206,7 @@ test("a guest finishes a stage, finds it done after a reload, and goes on from t
   await showTab(page, words.pane.results);
   await expect(goOn(page, 6)).toBeVisible();
   await page.getByRole("tab", { name: words.guide.task }).click();
-  await stages.getByRole("button", { name: "Stage 6" }).click();
+  await chooseStage(page, "Stage 6:");
   await expect(page.getByRole("heading", { name: /^Stage 6 · / })).toBeFocused();
   const delaying = page.getByRole("textbox", { name: "delaying.ts" });
   await delaying.fill(`${await delaying.inputValue()}export const begun = true;`);
@@ -272,8 +268,7 @@ test("code that fails after the lab was updated is told of the update, and keeps
   await expect(notice).toBeVisible();
   await expect(page.getByText(words.stage.broken)).toHaveCount(0);
   await showTab(page, words.guide.task);
-  const stages = page.getByRole("navigation", { name: words.stage.all });
-  await expect(stages.getByRole("button", { name: "(complete)" })).toHaveCount(5);
+  await expect(stageMenu(page)).toHaveAccessibleName(/\(5 complete\)/);
 
   // Once the stages have passed the new tests, a failure is the student's own change again.
   await editor.fill(solution);

@@ -100,6 +100,12 @@ test("a failed test opens on the event that it failed at; from there one steps, 
     );
   });
 
+  await test.step("the further controls appear when the trace is maximized", async () => {
+    await expect(dock.getByRole("button", { name: words.pin.pin })).toHaveCount(0);
+    await dock.getByRole("button", { name: words.maximize }).click();
+    await expect(dock).toBeFocused();
+  });
+
   await test.step("stepping goes event by event, and a pinned moment is compared with", async () => {
     await dock.getByRole("button", { name: words.play.back }).click();
     await expect(slider).toHaveAttribute("aria-valuenow", String(opened - 1));
@@ -246,6 +252,8 @@ for (const locale of ["en", "zh"] as const) {
     await enlargeButton.click();
     const dock = dockOf(page, locale);
     await expect(lanes(dock, locale)).toBeVisible();
+    await dock.getByRole("button", { name: said.maximize }).click();
+    await expect(dock.getByRole("button", { name: said.zoom.fit })).toBeVisible();
     const overflow = await dock.evaluate((frame) =>
       [...frame.querySelectorAll("*")]
         .filter((part) => part.getBoundingClientRect().right > window.innerWidth + 1)
@@ -261,6 +269,7 @@ for (const locale of ["en", "zh"] as const) {
     ).toHaveCount(0);
     await expectAccessibleIn(page, themeOf[locale]);
     await enlargeButton.click();
+    await dock.getByRole("button", { name: said.maximize }).click();
     await dock.getByRole("button", { name: said.filter.button }).click();
     for (const summary of [said.legend.title, said.keys.title])
       await dock.getByText(summary, { exact: true }).click();

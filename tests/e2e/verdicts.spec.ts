@@ -46,7 +46,7 @@ test("a pass stays when the lab gains a stage, but does not complete that stage"
   await expect(results).not.toContainText(words.passed.title);
 
   await button(page, words.run.run).click();
-  await expect(button(page, words.passed.submit.open)).toBeVisible();
+  await expect(results.getByText(words.stage.saved)).toBeVisible();
 });
 
 test("stages that pass on the server are complete, although they never ran in this browser", async ({
@@ -92,7 +92,7 @@ test("the server's verdict wins until other code has run, and its failed test co
   await page.goto("/en/labs/workqueue");
   await writeFiles(page, { ...reference, "queue.ts": wrong });
   await button(page, words.run.run).click();
-  await expect(claims).toHaveCount(2);
+  await expect(claims).toHaveCount(1);
   await button(page, words.submit.submit).click();
   await expectRejection();
 
@@ -129,7 +129,7 @@ test("the server's verdict wins until other code has run, and its failed test co
   await expectRejection();
 
   await button(page, words.run.run).click();
-  await expect(claims).toHaveCount(2);
+  await expect(claims).toHaveCount(1);
   await expect(rejected).toHaveCount(0);
   await expect(ticks).toHaveCount(11);
   await writeFiles(page, { "queue.ts": `${queue}// Submitted without a run.` });

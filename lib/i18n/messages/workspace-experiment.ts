@@ -1,13 +1,14 @@
 /** The experiment in which a student breaks their own code. Part of workspace.ts. */
 export const en = {
-  name: "Break your own code",
-  invitation: "Remove one safeguard, predict what goes wrong, and watch it happen.",
+  name: "Try an experiment",
+  invitation: "Remove one safeguard from your code, predict what goes wrong, and watch it happen.",
   safe: "One click brings your passing code back, and your stages stay complete.",
   start: "Start the experiment",
   label: "Experiment",
   thenRun: "Then select “Run”.",
   restore: "Restore my passing code",
   keep: "End the experiment, and keep this code",
+  announce: "The run has finished. The results begin with the experiment’s outcome.",
   right: "Your prediction was right",
   wrong: "That isn’t what you predicted",
   notShown: "The safeguard is still there",
@@ -19,14 +20,15 @@ export const en = {
 };
 
 export const zh: typeof en = {
-  name: "弄坏自己的代码",
-  invitation: "去掉一处保护，先猜猜会出什么问题，再看它真的发生。",
+  name: "做个试验",
+  invitation: "从自己的代码里去掉一处保护，先猜猜会出什么问题，再看它真的发生。",
   safe: "随时可以一键恢复通过测试的代码，已完成的阶段不受影响。",
   start: "开始试验",
   label: "试验",
   thenRun: "改完后点击“运行”。",
   restore: "恢复通过测试的代码",
   keep: "结束试验，保留当前代码",
+  announce: "运行结束，试验的结论在结果栏顶部。",
   right: "你猜对了",
   wrong: "和你猜的不一样",
   notShown: "这处保护还在",

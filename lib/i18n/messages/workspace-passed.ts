@@ -3,10 +3,6 @@ export const en = {
   title: "You passed this lab",
   open: "Lab passed",
   earlier: "Passed earlier",
-  submit: {
-    open: "Submit for grading",
-    lead: "The server grades your code and records your result.",
-  },
   compare: {
     lead: "See how the reference solution handles the decisions that you faced, and what its choices cost.",
     open: "Compare solutions",
@@ -43,7 +39,6 @@ export const zh: typeof en = {
   title: "你通过了这个实验",
   open: "实验已通过",
   earlier: "此前已通过",
-  submit: { open: "交给服务器评测", lead: "通过服务器评测后，成绩会记入你的账号。" },
   compare: {
     lead: "你做过的那些设计决定，参考实现是怎么选的？又付出了什么代价？",
     open: "对比解法",

@@ -1,5 +1,5 @@
 "use client";
-import { Filter as FilterIcon, Pin, PinOff } from "lucide";
+import { Filter as FilterIcon, Maximize2, Pin, PinOff } from "lucide";
 import { type ReactNode, useId, useMemo, useState } from "react";
 import type { Locale } from "@/lib/i18n/locales";
 import { traceMessages } from "@/lib/i18n/messages/trace";
@@ -8,6 +8,7 @@ import type { Trace, TraceEvent } from "@/lib/sim";
 import { Button } from "@/lib/ui/primitives/button";
 import { classNames } from "@/lib/ui/primitives/class-names";
 import { Icon } from "@/lib/ui/primitives/icon";
+import { IconButton } from "@/lib/ui/primitives/icon-button";
 import { Lanes } from "./canvas/lanes";
 import { keysOf } from "./keys";
 import type { TraceLens } from "./lens";
@@ -48,6 +49,11 @@ export interface TraceViewerProps {
   readonly openAt?: number | undefined;
   /** Shows the code that caused the selected event, below its description. */
   readonly renderSource?: ((event: TraceEvent) => ReactNode) | undefined;
+  /**
+   * Set where the picture needs the room. One button, which calls this, then stands in for speed,
+   * spacing, zoom, filter and pin. Their keys still work.
+   */
+  readonly onMaximize?: (() => void) | undefined;
 }
 
 /** A recorded run: lanes, messages, faults and states, to be scrubbed, stepped, played, filtered, compared, and read as a table. */
@@ -61,6 +67,7 @@ function Viewer({
   schedule,
   openAt,
   renderSource,
+  onMaximize,
 }: TraceViewerProps) {
   const words = traceMessages[locale];
   const model = useMemo(() => modelOf(trace), [trace]);
@@ -118,9 +125,12 @@ function Viewer({
         {states}
       </section>
     );
+
+  const hasAllTools = onMaximize === undefined;
+  const isFiltered = !isEverything(run.filter);
+  const faults = schedule !== undefined && <ScheduleNote schedule={schedule} locale={locale} />;
   return (
     <section {...frame}>
-      {schedule !== undefined && <ScheduleNote schedule={schedule} locale={locale} />}
       <div className={styles.bar}>
         <Controls
           run={run}
@@ -130,8 +140,8 @@ function Viewer({
           focus={focus}
           focusIsEnd={focusIsEnd}
         />
-        <PaceChoice player={player} paces={paces} locale={locale} />
-        <ZoomControls run={run} zoom={zoom} locale={locale} />
+        {hasAllTools && <PaceChoice player={player} paces={paces} locale={locale} />}
+        {hasAllTools && <ZoomControls run={run} zoom={zoom} locale={locale} />}
         <Segments
           label={words.view}
           value={shown}
@@ -142,31 +152,36 @@ function Viewer({
           onChange={setShown}
           className={styles.last}
         />
-        <Button
-          size="small"
-          kind="quiet"
-          className={classNames(isEverything(run.filter) && styles.terse)}
-          title={words.filter.button}
-          aria-expanded={filtering}
-          aria-controls={filterId}
-          onClick={() => setFiltering(!filtering)}
-        >
-          <Icon of={FilterIcon} size={16} />{" "}
-          <span>{isEverything(run.filter) ? words.filter.button : words.filter.active}</span>
-        </Button>
-        <Button
-          size="small"
-          kind="quiet"
-          className={styles.terse}
-          title={pinned === undefined ? words.pin.pin : words.pin.unpin}
-          aria-pressed={pinned !== undefined}
-          onClick={() => run.setPinned(pinned === undefined ? run.at : undefined)}
-        >
-          <Icon of={pinned === undefined ? Pin : PinOff} size={16} />{" "}
-          <span>{pinned === undefined ? words.pin.pin : words.pin.unpin}</span>
-        </Button>
+        {(hasAllTools || isFiltered) && (
+          <Button
+            size="small"
+            kind="quiet"
+            className={classNames(!isFiltered && styles.terse)}
+            title={words.filter.button}
+            aria-expanded={filtering}
+            aria-controls={filterId}
+            onClick={() => setFiltering(!filtering)}
+          >
+            <Icon of={FilterIcon} size={16} />{" "}
+            <span>{isFiltered ? words.filter.active : words.filter.button}</span>
+          </Button>
+        )}
+        {(hasAllTools || pinned !== undefined) && (
+          <Button
+            size="small"
+            kind="quiet"
+            className={styles.terse}
+            title={pinned === undefined ? words.pin.pin : words.pin.unpin}
+            aria-pressed={pinned !== undefined}
+            onClick={() => run.setPinned(pinned === undefined ? run.at : undefined)}
+          >
+            <Icon of={pinned === undefined ? Pin : PinOff} size={16} />{" "}
+            <span>{pinned === undefined ? words.pin.pin : words.pin.unpin}</span>
+          </Button>
+        )}
+        {onMaximize && <IconButton icon={Maximize2} label={words.maximize} onClick={onMaximize} />}
       </div>
-      {filtering && (
+      {filtering && (hasAllTools || isFiltered) && (
         <FilterPanel model={model} run={run} locale={locale} lens={lens} id={filterId} />
       )}
       {pinned !== undefined && (
@@ -192,6 +207,7 @@ function Viewer({
       )}
       <Overview model={model} run={run} focus={focusIsEnd ? undefined : focus} />
       <Marks trace={trace} locale={locale} lens={lens} />
+      {faults}
       {trace.truncated && <p className={styles.note}>{words.truncated}</p>}
       <div className={styles.below} data-pictured={lens?.Picture !== undefined}>
         <EventCard {...card} renderSource={renderSource} />

@@ -60,6 +60,9 @@ export interface WorkspaceValue extends Navigation, PaneControl {
   readonly isReadonly: (path: string) => boolean;
   readonly demonstration: Demonstration;
   readonly stages: StageProgress;
+  /** Whether the results have a card about a success, and are in front. */
+  readonly showsCard: boolean;
+  readonly setHasCard: (hasCard: boolean) => void;
   /** The page of the task that is shown: a stage's id, or `overview`. */
   readonly taskPage: string;
   readonly showTaskPage: (page: string) => void;

@@ -8,7 +8,8 @@ import { Scrollable } from "@/lib/ui/primitives/scrollable";
 import { useWorkspace } from "./context";
 import styles from "./guide.module.css";
 import { type Hint, Hints } from "./hints";
-import { StageNav, type StageReports } from "./stage-nav";
+import type { StageReports } from "./more-menu";
+import { StageNav } from "./stage-nav";
 import { lastRun } from "./run-state";
 import { overview } from "./task-pages";
 import { TaskSection } from "./task-section";
@@ -34,7 +35,7 @@ export interface GuideContents {
 }
 
 /** Task, hints and lesson. */
-export function Guide({ instructions, assumes, hints, lesson, reports }: GuideContents) {
+export function Guide({ instructions, assumes, hints, lesson }: GuideContents) {
   const t = useTranslations("workspace");
   const { guideTab, pane, lab, run, stages, taskPage, isAtOpenProblem } = useWorkspace();
   const task = useRef<HTMLDivElement>(null);
@@ -71,7 +72,7 @@ export function Guide({ instructions, assumes, hints, lesson, reports }: GuideCo
       className={styles.guide}
     >
       <div className={styles.task} hidden={guideTab !== "task"}>
-        {!lab.isBreakIt && <StageNav reports={reports} />}
+        {!lab.isBreakIt && <StageNav />}
         <Scrollable ref={task} label={t("guide.task")} className={styles.scroll}>
           <PassedTests value={passed}>
             <div className={styles.prose}>

@@ -1,25 +1,28 @@
 "use client";
-import { ArrowRight, CloudUpload, Play, Square } from "lucide";
+import { CloudUpload, Play, Square } from "lucide";
 import { useTranslations } from "next-intl";
 import { isStaticSite } from "@/lib/browser/site-url";
+import { isPracticeBug } from "@/lib/contract/break-it";
 import { Button } from "@/lib/ui/primitives/button";
-import { LinkButton } from "@/lib/ui/primitives/link-button";
-import { useWorkspace } from "./context";
-import { PassedDialog } from "./dialogs/passed-dialog";
-import { MoreMenu } from "./more-menu";
+import { useHasText, useWorkspace } from "./context";
+import { MoreMenu, type StageReports } from "./more-menu";
+import { lastRun } from "./run-state";
 import { SaveMark } from "./save-mark";
-import { SeeItRun } from "./see-it-run";
+import { HeaderShortcut } from "./success/header-shortcut";
 import { useKeys } from "./use-keyboard";
 import styles from "./workspace.module.css";
 import { Icon } from "../primitives/icon";
 
 /** The lab's title, its save status, and the Run and Submit buttons. */
-export function Header() {
+export function Header({ reports }: { readonly reports: StageReports | undefined }) {
   const t = useTranslations("workspace");
-  const { lab, say, run, submit, submission, position, trackStep, stages, next } = useWorkspace();
+  const { lab, say, run, submit, submission, position, files, stages, showsCard } = useWorkspace();
   const keys = useKeys();
   const running = run.state.phase === "running";
   const sending = submission.state.phase === "sending";
+  const hasJudgedCode = useHasText(files, lastRun(run.state)?.files ?? stages.grade?.files ?? {});
+  // The card has the main action, until the student edits the code again.
+  const isRunMain = !showsCard || !hasJudgedCode;
   return (
     <header className={styles.header}>
       <div className={styles.heading}>
@@ -28,17 +31,10 @@ export function Header() {
       </div>
       <SaveMark />
       <div className={styles.actions}>
-        {/* The results offer it too, but only until the student works on. */}
-        {trackStep?.isDone && !stages.toSubmit && next && (
-          <LinkButton size="small" className={styles.next} href={next.href} title={next.label}>
-            {next.finished ? next.label : t("stage.nextStep")} <Icon of={ArrowRight} />
-          </LinkButton>
-        )}
-        <PassedDialog />
-        <SeeItRun />
+        <HeaderShortcut />
         <Button
           size="small"
-          kind="primary"
+          kind={isRunMain ? "primary" : "secondary"}
           className={styles.run}
           onClick={() => (running ? run.stop() : run.start())}
           title={
@@ -49,7 +45,7 @@ export function Header() {
           {running ? <Icon of={Square} /> : <Icon of={Play} />}{" "}
           {running ? t("run.stop") : t("run.run")}
         </Button>
-        {!isStaticSite() && (
+        {!isStaticSite() && !isPracticeBug(lab.id) && (
           <Button
             size="small"
             className={styles.submit}
@@ -60,7 +56,7 @@ export function Header() {
             {!sending && <Icon of={CloudUpload} />} {t("submit.submit")}
           </Button>
         )}
-        <MoreMenu />
+        <MoreMenu reports={reports} />
       </div>
     </header>
   );

@@ -2,8 +2,12 @@
 import { Menu } from "@base-ui/react/menu";
 import {
   BookOpen,
+  Boxes,
+  CircleCheckBig,
+  CloudUpload,
   Columns2,
   Ellipsis,
+  Flag,
   History,
   Keyboard,
   RotateCcw,
@@ -11,19 +15,29 @@ import {
   SquareTerminal,
 } from "lucide";
 import { useLocale, useTranslations } from "next-intl";
+import type { ReactNode } from "react";
 import { isStaticSite } from "@/lib/browser/site-url";
+import { isPracticeBug } from "@/lib/contract/break-it";
 import { buttonClass } from "@/lib/ui/primitives/button-class";
 import { useWorkspace } from "./context";
 import styles from "./more-menu.module.css";
+import { usePassWords } from "./success/use-card-contents";
 import { useHasKeyboard } from "./use-keyboard";
 import { Icon } from "../primitives/icon";
 import { Link } from "../primitives/link";
 
-export function MoreMenu() {
+/** The "Report a problem" link's text, and its URL by stage id. */
+export interface StageReports {
+  readonly label: string;
+  readonly urls: Readonly<Record<string, string | undefined>>;
+}
+
+export function MoreMenu({ reports }: { readonly reports: StageReports | undefined }): ReactNode {
   const t = useTranslations("workspace.tools");
-  const { lab, setup, showDialog } = useWorkspace();
+  const { lab, setup, taskPage, showDialog } = useWorkspace();
   const hasKeyboard = useHasKeyboard();
   const ownEditor = `/${useLocale()}/settings?lab=${lab.id}#terminal`;
+  const reportUrl = reports?.urls[taskPage] ?? reports?.urls[lab.groups[0]?.id ?? ""];
   return (
     <Menu.Root>
       <Menu.Trigger
@@ -35,6 +49,7 @@ export function MoreMenu() {
       <Menu.Portal>
         <Menu.Positioner sideOffset={4} align="end" className={styles.layer}>
           <Menu.Popup className={styles.menu}>
+            <WorkItems />
             <Menu.Item className={styles.item} onClick={() => showDialog("history")}>
               <Icon of={History} size={16} /> {t("history")}
             </Menu.Item>
@@ -65,9 +80,46 @@ export function MoreMenu() {
                 <Icon of={BookOpen} size={16} /> {t("primer")}
               </Menu.LinkItem>
             )}
+            {reports && reportUrl && (
+              <Menu.LinkItem
+                className={styles.item}
+                href={reportUrl}
+                target="_blank"
+                rel="noreferrer"
+                closeOnClick
+              >
+                <Icon of={Flag} size={16} /> {reports.label}
+              </Menu.LinkItem>
+            )}
           </Menu.Popup>
         </Menu.Positioner>
       </Menu.Portal>
     </Menu.Root>
+  );
+}
+
+/** What the student can do with finished work, where the header has no button for it. */
+function WorkItems(): ReactNode {
+  const t = useTranslations("workspace");
+  const { lab, stages, inCluster, demonstration, showDialog, submit } = useWorkspace();
+  const words = usePassWords();
+  return (
+    <>
+      {stages.pass && (
+        <Menu.Item className={styles.item} onClick={() => showDialog("passed")}>
+          <Icon of={CircleCheckBig} size={16} /> {words.open}
+        </Menu.Item>
+      )}
+      {inCluster?.runsOwnCode && demonstration.isReady && (
+        <Menu.LinkItem className={styles.item} render={<Link href={inCluster.href} />}>
+          <Icon of={Boxes} size={16} /> {t("passed.cluster.runOwn")}
+        </Menu.LinkItem>
+      )}
+      {isPracticeBug(lab.id) && !isStaticSite() && (
+        <Menu.Item className={styles.item} onClick={submit}>
+          <Icon of={CloudUpload} size={16} /> {t("submit.submit")}
+        </Menu.Item>
+      )}
+    </>
   );
 }

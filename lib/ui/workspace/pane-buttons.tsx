@@ -25,6 +25,8 @@ export function PaneButtons({ pane }: { readonly pane: PaneName }): ReactNode {
   const keys = useKeys();
   const layout = useLayout();
   if (layout === undefined || layout === "tabs") return null;
+  // With one other column, collapsing that does the same as maximizing the editor.
+  if (layout === "side" && pane === "editor" && maximized !== pane) return null;
   const collapseIcons =
     layout === "stacked"
       ? ([PanelTopClose, PanelBottomClose] as const)

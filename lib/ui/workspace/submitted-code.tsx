@@ -9,6 +9,7 @@ import { Button } from "@/lib/ui/primitives/button";
 import { Icon } from "../primitives/icon";
 import { useWorkspace } from "./context";
 import styles from "./editor-pane.module.css";
+import { useExperiment } from "./experiment/use-experiment";
 
 /**
  * Explains stages that were passed with other code than the editor's, and offers that code. A student with no draft, who has worked only
@@ -17,6 +18,7 @@ import styles from "./editor-pane.module.css";
 export function SubmittedCode(): ReactNode {
   const t = useTranslations("workspace");
   const { lab, files, drafts, submission, stages, replaceFiles } = useWorkspace();
+  const { begun } = useExperiment();
   const [isDismissed, setDismissed] = useState(false);
   const submitted = submission.state.phase === "stored" ? submission.state.files : undefined;
   useEffect(() => {
@@ -32,6 +34,8 @@ export function SubmittedCode(): ReactNode {
     [drafts.loaded, gradedFiles, files],
   );
   if (!grade || !openedWith || isDismissed || sameProgram(files.get(), grade.files)) return null;
+  // In an experiment, the code is meant to differ.
+  if (begun) return null;
   const inBrowser = computeStatus(
     { stages: lab.groups },
     evidence.filter(({ source }) => source === "browser"),

@@ -19,11 +19,12 @@ interface News {
   readonly run: RunState;
   readonly submission: SubmissionState;
   readonly stages: StageProgress;
+  readonly inExperiment: boolean;
   readonly announce: (message: string) => void;
 }
 
 /** Tells screen readers how runs and submissions end; once each. */
-export function useRunNews({ lab, run, submission, stages, announce }: News): void {
+export function useRunNews({ lab, run, submission, stages, inExperiment, announce }: News): void {
   const { grade } = stages;
   const isRejected =
     stages.isGradeCurrent && grade?.verdict.result === "failed" && !grade.isCoveredByEarlierPass;
@@ -50,6 +51,7 @@ export function useRunNews({ lab, run, submission, stages, announce }: News): vo
       const view = viewReport(lab, last);
       const { stop } = view;
       if (stop) return t("results.announceStopped", { reason: words(`stop.${stop.code}.title`) });
+      if (inExperiment && view.firstFailure) return t("experiment.announce");
       if (isRejected && !view.firstFailure) return t("results.announceRejected");
       const name = (stage: string) =>
         stageName(lab.groups.find(({ id }) => id === stage)?.title[locale] ?? stage);
@@ -65,7 +67,7 @@ export function useRunNews({ lab, run, submission, stages, announce }: News): vo
         title: view.firstFailure.title[locale],
       });
     }
-  }, [run, isRejected, lab, locale, announce, t, words]);
+  }, [run, isRejected, inExperiment, lab, locale, announce, t, words]);
 
   const awaitsGrade = useRef(false);
   useEffect(() => {

@@ -34,6 +34,8 @@ export interface StageProgress {
   readonly grade: Grade | undefined;
   /** Whether `grade` is about the current code. */
   readonly isGradeCurrent: boolean;
+  /** Whether the current code has been graded, or is waiting for its grade. */
+  readonly isSubmitted: boolean;
   /** The stages of an assignment that pass here, if submitting them would earn points. */
   readonly toSubmit: { readonly goal: Goal; readonly stages: readonly string[] } | undefined;
   /** The first stage that is not in `done`. The stages of the student's goals come first. */
@@ -98,6 +100,7 @@ export function useStages(
     rejected,
     grade,
     isGradeCurrent: isCurrent,
+    isSubmitted: isSent,
     toSubmit: unearned && {
       goal: unearned,
       stages: unearned.stages.filter((id) => passing.includes(id)),

@@ -8,6 +8,7 @@ import type { Stop } from "@/lib/contract/report";
 import { listStageFiles } from "@/lib/contract/stage-code";
 import type { Text } from "@/lib/contract/text";
 import type { NextAction } from "@/lib/contract/track";
+import { itemPrefix } from "@/lib/contract/work-items";
 import type { DialogName, GuideTab, WorkspaceValue } from "./context";
 import { useDock } from "./dock/use-dock";
 import { showProblems } from "./editor/diagnostics";
@@ -35,6 +36,7 @@ import { useDemonstration } from "./use-demonstration";
 import { useDrafts } from "./use-drafts";
 import { useEditCommands } from "./use-edit-commands";
 import { useGoToStage } from "./use-go-to-stage";
+import { useItems } from "./use-items";
 import { useLanguageHints } from "./use-language-hints";
 import { useLayout } from "./use-layout";
 import { useNavigation } from "./use-navigation";
@@ -112,6 +114,10 @@ export function useWorkspaceValue(
   const latestRun = lastRun(run.state);
   const panes = usePanes(latestRun !== undefined || submission.state.judged !== undefined);
   const { showPane } = panes;
+  const [hasCard, setHasCard] = useState(false);
+  const resultsColumn = panes.columnOf("results");
+  const showsResults =
+    panes.frontOf(resultsColumn) === "results" && !panes.collapsed.includes(resultsColumn);
   const dock = useDock(panes);
   const view = useMemo(() => latestRun && viewReport(lab, latestRun), [lab, latestRun]);
   const marks = useMemo(
@@ -137,7 +143,8 @@ export function useWorkspaceValue(
   }, [monaco, lab, compileProblems, locale]);
   const hasPassed = stages.status.pass !== undefined;
   const demonstration = useDemonstration(services, latestRun?.files, view, hasPassed);
-  useRunNews({ lab, run: run.state, submission: submission.state, stages, announce });
+  const inExperiment = Boolean(useItems(services.items).texts[itemPrefix.experiment + lab.id]);
+  useRunNews({ lab, run: run.state, submission: submission.state, stages, inExperiment, announce });
 
   const navigation = useNavigation(lab, showPane, monaco.phase === "ready");
   const { openFile } = navigation;
@@ -231,6 +238,8 @@ export function useWorkspaceValue(
     monaco,
     marks,
     stages,
+    showsCard: hasCard && showsResults,
+    setHasCard,
     demonstration,
     goToStage,
     taskPage,

@@ -8,6 +8,7 @@ import { type GuideTab, WorkspaceContext } from "./context";
 import { ConflictDialog } from "./dialogs/conflict-dialog";
 import { GuestDialog } from "./dialogs/guest-dialog";
 import { HistoryDialog } from "./dialogs/history-dialog";
+import { PassedDialog } from "./dialogs/passed-dialog";
 import { ResetDialog } from "./dialogs/reset-dialog";
 import { SettingsDialog } from "./dialogs/settings-dialog";
 import { ShortcutsDialog } from "./dialogs/shortcuts-dialog";
@@ -51,7 +52,7 @@ export function Workspace({
             </a>
           ))}
         </nav>
-        <Header />
+        <Header reports={guide.reports} />
         <AssignmentBar />
         <SubmitReminder />
         <BackupReminder />
@@ -67,6 +68,7 @@ export function Workspace({
         {region}
       </div>
       <SolutionDialog hasHints={hasHints} />
+      <PassedDialog />
       <SettingsDialog />
       <ShortcutsDialog />
       <ConflictDialog />

@@ -1,10 +1,11 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import type { Page } from "@playwright/test";
+import type { Locator, Page } from "@playwright/test";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { SourceFiles } from "@/lib/contract/report";
 import { messages } from "@/lib/i18n/messages";
 import { root } from "@/scripts/launcher/root.mjs";
+import { hydrated } from "./hydrated";
 
 const read = (...file: string[]): string => readFileSync(path.join(root, ...file), "utf8");
 
@@ -44,6 +45,26 @@ export async function showTab(page: Page, name: string): Promise<void> {
 export async function chooseTool(page: Page, item: string): Promise<void> {
   await page.getByRole("button", { name: messages.en.workspace.tools.more }).click();
   await page.getByRole("menuitem", { name: item }).click();
+}
+
+/** The button that names the task's stage, and opens the list of stages, on an English page. */
+export const stageMenu = (page: Page): Locator =>
+  page
+    .getByRole("navigation", { name: messages.en.workspace.stage.all })
+    .locator("[aria-haspopup]");
+
+/** Opens the list of stages, and returns its items. */
+export async function listStages(page: Page): Promise<Locator> {
+  // The button that the server sends is replaced once the page has its editor.
+  await page.locator("#workspace-editor textarea").first().waitFor({ state: "attached" });
+  await hydrated(stageMenu(page));
+  await stageMenu(page).click();
+  return page.getByRole("menuitem");
+}
+
+export async function chooseStage(page: Page, title: string | RegExp): Promise<void> {
+  const items = await listStages(page);
+  await items.filter({ hasText: title }).click();
 }
 
 /** Pastes a whole text in the place of what the full editor shows. As typed text, each line would be indented once more. */

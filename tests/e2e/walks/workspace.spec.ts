@@ -125,7 +125,13 @@ const actions: Actions<LabWalker> = {
       await student.show("instructions");
       const stages = student.page.getByRole("navigation", { name: student.words.stage.all });
       // A task with one page has no buttons.
-      await (await pickVisible(stages.getByRole("button"), choice))?.click();
+      const opener = await pickVisible(stages.getByRole("button"), choice);
+      const isMenu = Boolean(await opener?.getAttribute("aria-haspopup"));
+      await opener?.click();
+      if (!isMenu) return;
+      const items = student.page.getByRole("menuitem");
+      await items.first().waitFor();
+      await (await pickVisible(items, Math.floor(choice / 2)))?.click();
     },
   ],
   "change the file": [

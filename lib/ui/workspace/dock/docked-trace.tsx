@@ -1,12 +1,13 @@
 "use client";
 import { useLocale, useTranslations } from "next-intl";
-import type { ReactNode } from "react";
+import { type ReactNode, useState } from "react";
 import type { TestReport } from "@/lib/contract/report";
 import { PartFailure } from "@/lib/ui/loading/part-failure";
 import { useViewerParts } from "@/lib/ui/trace-viewer/use-viewer-parts";
 import { useWorkspace } from "../context";
 import type { ShownRun } from "../debug/context";
 import { useTracedFailure } from "../debug/use-traced-failure";
+import { useLayout } from "../use-layout";
 import { useMediaQuery } from "../use-media-query";
 import styles from "./dock.module.css";
 
@@ -35,6 +36,7 @@ function Trace({ result, run, at }: Props): ReactNode {
   const t = useTranslations("workspace");
   const locale = useLocale() === "zh" ? "zh" : "en";
   const { services } = useWorkspace();
+  const maximize = useMaximize();
   // The dock covers the results, so it repeats the failure where that leaves room for the trace.
   const isTall = useMediaQuery("(min-height: 720px)");
   const { traced, isAwaited, obstacle, sourceOf, noSource } = useTracedFailure(result, run, true);
@@ -54,8 +56,26 @@ function Trace({ result, run, at }: Props): ReactNode {
         lens={parts.lens}
         locale={locale}
         openAt={at}
+        onMaximize={maximize}
         renderSource={(event) => sourceOf(event) ?? noSource}
       />
     </>
   );
+}
+
+/** Returns the function that maximizes the trace, or undefined if it is maximized. */
+function useMaximize(): (() => void) | undefined {
+  const { maximized, columnOf, toggleMaximized } = useWorkspace();
+  // On a small screen, the dock fills the page already, so the button only adds the controls.
+  const isOnlyPane = useLayout() === "tabs";
+  const [hasAsked, setAsked] = useState(false);
+  const isMaximized = maximized !== undefined && columnOf(maximized) === columnOf("dock");
+  if (isOnlyPane ? hasAsked : isMaximized) return undefined;
+
+  return () => {
+    // The button disappears, and would take the focus with it.
+    document.getElementById("workspace-dock")?.focus();
+    if (isOnlyPane) setAsked(true);
+    else toggleMaximized("dock");
+  };
 }

@@ -14,7 +14,7 @@ import { FileLabel } from "./file-label";
 import { tabPaths } from "./file-list";
 import { FilePicker } from "./file-picker";
 
-/** The row above the editor: the list of all files, tabs for the open ones, and Back and Forward. */
+/** The row above the editor: the list of all files, tabs for the open ones, and Back and Forward once there is a history. */
 export function FileBar(): ReactNode {
   const t = useTranslations("workspace.files");
   const { lab, activePath, recentPaths, back, forward } = useWorkspace();
@@ -46,28 +46,32 @@ export function FileBar(): ReactNode {
           </Tabs.Tab>
         ))}
       </Tabs.List>
-      <Button
-        size="small"
-        kind="quiet"
-        iconOnly
-        aria-label={t("back")}
-        title={`${t("back")} (${keys.back})`}
-        disabled={!back}
-        onClick={back}
-      >
-        <Icon of={ArrowLeft} />
-      </Button>
-      <Button
-        size="small"
-        kind="quiet"
-        iconOnly
-        aria-label={t("forward")}
-        title={`${t("forward")} (${keys.forward})`}
-        disabled={!forward}
-        onClick={forward}
-      >
-        <Icon of={ArrowRight} />
-      </Button>
+      {(back ?? forward) && (
+        <>
+          <Button
+            size="small"
+            kind="quiet"
+            iconOnly
+            aria-label={t("back")}
+            title={`${t("back")} (${keys.back})`}
+            disabled={!back}
+            onClick={back}
+          >
+            <Icon of={ArrowLeft} />
+          </Button>
+          <Button
+            size="small"
+            kind="quiet"
+            iconOnly
+            aria-label={t("forward")}
+            title={`${t("forward")} (${keys.forward})`}
+            disabled={!forward}
+            onClick={forward}
+          >
+            <Icon of={ArrowRight} />
+          </Button>
+        </>
+      )}
       <PaneButtons pane="editor" />
     </div>
   );

@@ -1,19 +1,18 @@
 "use client";
+import { ChevronRight } from "lucide";
 import { useTranslations } from "next-intl";
-import { Fragment } from "react";
-import { isStaticSite } from "@/lib/browser/site-url";
+import { Fragment, type ReactNode } from "react";
+import { Icon } from "@/lib/ui/primitives/icon";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { useWorkspace } from "../context";
 import type { Effect } from "../experiment/effect";
 import { ExperimentResult } from "../experiment/under-way";
 import { Group } from "./group";
-import { Passed } from "./passed";
 import styles from "./results.module.css";
 import { ShowOutput } from "./show-output";
-import { StageFinished } from "./stage-finished";
+import { layOutStages } from "./stage-layout";
 import { StopNotice } from "./stop-notice";
-import { SubmitNotice } from "./submit-stages";
-import { featureFailure, putFailureFirst, type ShownRun, viewReport } from "./view";
+import { featureFailure, type GroupView, type ShownRun, viewReport } from "./view";
 
 /** Shows a report: its notices, such as why it ended early, and each stage with its tests. */
 export function ReportResults({
@@ -25,30 +24,26 @@ export function ReportResults({
   readonly onServer: boolean;
   /** The effect of the experiment that is under way, if any. */
   readonly effect: Effect | undefined;
-}) {
+}): ReactNode {
   const t = useTranslations("workspace.results");
   const stage = useTranslations("workspace.stage");
-  const { lab, stages, assignments, run: runControl } = useWorkspace();
+  const { lab } = useWorkspace();
   const { report } = run;
   const featured = effect?.kind === "shown" ? effect.test.id : undefined;
   const view = featureFailure(viewReport(lab, run), featured);
-  const allPass = report.verdict === "passed" && !onServer;
-  const announcesStage =
-    runControl.isFresh && !onServer && !stages.rejected.includes(view.finished?.id ?? "");
-  // After an update, the added stage is the next step, and not the next lesson.
-  const lacksStage = onServer && stages.grade?.passing.length !== lab.groups.length;
-  const showsPass = report.verdict === "passed" && stages.rejected.length === 0 && !lacksStage;
-  const finished = announcesStage ? view.finished : undefined;
-  // While a stage of the assignment fails, that failure comes first.
-  const { toSubmit } = stages;
-  const isGoalReady =
-    toSubmit !== undefined && toSubmit.stages.length === toSubmit.goal.stages.length;
-  const groups = onServer || featured ? putFailureFirst(view) : view.groups;
+  const { listed, folded } = layOutStages(view, { onServer, inExperiment: effect !== undefined });
+  const renderStage = (group: GroupView): ReactNode => (
+    <Fragment key={group.id}>
+      <Group group={group} openId={view.firstFailure?.id} onServer={onServer} />
+      {!onServer && !effect && group.id === lab.milestone?.stage && group !== listed.at(-1) && (
+        <p className={styles.further}>{stage("further")}</p>
+      )}
+    </Fragment>
+  );
 
   return (
     <>
       {effect && <ExperimentResult effect={effect} />}
-      {isGoalReady && !finished && <SubmitNotice />}
       {view.stop && (
         <StopNotice
           stop={view.stop}
@@ -57,28 +52,24 @@ export function ReportResults({
           hasFinishedStages={!onServer && run.before.length > 0}
         />
       )}
-      {view.groups.some(({ failsNewTests }) => failsNewTests) && (
+      {!effect && view.groups.some(({ failsNewTests }) => failsNewTests) && (
         <Notice tone="info" title={t("labUpdated")}>
           {t("labUpdatedHelp")}
         </Notice>
       )}
-      {!view.firstFailure && !view.stop && <ShowOutput groups={groups} />}
-      {showsPass && <Passed onServer={onServer} />}
-      {finished && <StageFinished {...finished} />}
-      {report.tests.length > 0 &&
-        groups.map((group) => (
-          <Fragment key={group.id}>
-            <Group group={group} openId={view.firstFailure?.id} onServer={onServer} />
-            {!onServer && !featured && group.id === lab.milestone?.stage && (
-              <p className={styles.further}>{stage("further")}</p>
-            )}
-          </Fragment>
-        ))}
-      {!onServer && view.elsewhere > 0 && (
-        <p className={styles.quiet}>{t("hiddenMore", { count: view.elsewhere })}</p>
+      {!view.firstFailure && !view.stop && <ShowOutput groups={view.groups} />}
+      {report.tests.length > 0 && listed.map(renderStage)}
+      {report.tests.length > 0 && folded.length > 0 && (
+        <details className={styles.folded}>
+          <summary className={styles.groupHead}>
+            {t(effect ? "otherStages" : "laterStages", { count: folded.length })}
+            <Icon of={ChevronRight} size={16} className={styles.chevron} />
+          </summary>
+          {folded.map(renderStage)}
+        </details>
       )}
-      {!onServer && !allPass && !isStaticSite() && !assignments && (
-        <p className={styles.quiet}>{t("runOrSubmit")}</p>
+      {!onServer && !effect && view.elsewhere > 0 && (
+        <p className={styles.quiet}>{t("hiddenMore", { count: view.elsewhere })}</p>
       )}
     </>
   );

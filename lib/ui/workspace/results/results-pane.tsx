@@ -10,6 +10,8 @@ import { useToolsValue } from "../debug/use-tools-value";
 import { usePartialRun } from "../debug/use-partial-run";
 import { useEffectOfRun } from "../experiment/use-effect-of-run";
 import { lastRun } from "../run-state";
+import { findSuccess } from "../success/success";
+import { SuccessCard } from "../success/success-card";
 import { CancelledRun } from "../values/cancelled-run";
 import { EmptyResults } from "./empty-results";
 import { OpenProblem } from "./open-problem";
@@ -20,20 +22,14 @@ import head from "./results-head.module.css";
 import { RunBar } from "./run-bar";
 import { SourceSwitch, useReportSource } from "./source-switch";
 import { SubmissionNotice } from "./submission-notice";
-import { SubmitNotice } from "./submit-stages";
 import { useNewsInView } from "./use-news-in-view";
 import { type ShownRun, viewReport } from "./view";
 
 /** Shows the results of the newest run, from this browser or from the server. */
 export function ResultsPane() {
   const t = useTranslations("workspace");
-  const {
-    lab,
-    run,
-    submission,
-    stages: { grade, rejected },
-    isAtOpenProblem,
-  } = useWorkspace();
+  const { lab, run, submission, stages, isAtOpenProblem } = useWorkspace();
+  const { grade, rejected } = stages;
   const stored = submission.state.phase === "stored" ? submission.state : undefined;
   const browserRun = lastRun(run.state);
   // An earlier submission's report is shown only while it rejects the current code.
@@ -54,6 +50,16 @@ export function ResultsPane() {
   const reportKey = shown && `${source.value} ${shown.report.seed} ${shown.report.traceHash}`;
   const view = shown && viewReport(lab, shown);
   const effect = useEffectOfRun(shown, view);
+  const isFirstRun = !shown && run.state.phase === "running";
+  const success =
+    effect || isFirstRun
+      ? undefined
+      : findSuccess({
+          stageCount: lab.groups.length,
+          stages,
+          shown: shown && { verdict: shown.report.verdict, finished: view?.finished, onServer },
+          isFresh: run.isFresh,
+        });
   // The server's verdict and the reason for a stop are at the top, so the pane stays there.
   const opensAtFailure =
     view !== undefined &&
@@ -87,7 +93,7 @@ export function ResultsPane() {
         {t("pane.results")}
       </h2>
       <header className={head.head}>
-        {!partial.current && shown && <Progress run={shown} />}
+        {!partial.current && shown && !effect && <Progress run={shown} />}
         {browserRun && serverRun && <SourceSwitch {...source} />}
         {!partial.current && <RunBar shownFiles={shown?.files} />}
       </header>
@@ -99,17 +105,13 @@ export function ResultsPane() {
             <>
               <CancelledRun />
               <Preview />
-              <SubmissionNotice here={browserRun} offersNext={onServer} />
+              <SubmissionNotice here={browserRun} tellsSuccess={!success && !effect} />
               {isAtOpenProblem && openProblem}
+              {success && <SuccessCard success={success} />}
               {shown && (
                 <ReportResults key={reportKey} run={shown} onServer={onServer} effect={effect} />
               )}
-              {!shown && run.state.phase !== "running" && (
-                <>
-                  <SubmitNotice />
-                  <EmptyResults />
-                </>
-              )}
+              {!shown && !isFirstRun && <EmptyResults />}
               {!isAtOpenProblem && openProblem}
             </>
           )}

@@ -8,6 +8,7 @@ import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import { useElapsed } from "@/lib/ui/primitives/use-elapsed";
 import { Link } from "../../primitives/link";
 import { useWorkspace } from "../context";
+import { isGoodNews } from "../success/success";
 import { GradeNotice } from "./grade-notice";
 import styles from "./results.module.css";
 import { findDivergentTests } from "./view";
@@ -18,12 +19,12 @@ const slowWaitMs = 20_000;
 interface Props {
   /** The last run in this browser. A warning appears if the server judged its tests differently. */
   readonly here: FinishedRun | undefined;
-  /** Whether a passing grade comes with buttons for the next step. */
-  readonly offersNext: boolean;
+  /** False if a passing grade is told elsewhere, or is beside the point. */
+  readonly tellsSuccess: boolean;
 }
 
 /** Shows the state of the latest submission: being sent, waiting, graded, or failed. */
-export function SubmissionNotice({ here: browserRun, offersNext }: Props) {
+export function SubmissionNotice({ here: browserRun, tellsSuccess }: Props) {
   const t = useTranslations("workspace");
   const {
     submission: { state, send },
@@ -59,10 +60,11 @@ export function SubmissionNotice({ here: browserRun, offersNext }: Props) {
     sameFiles(browserRun.files, state.files) &&
     findDivergentTests(browserRun.report, report).length > 0;
   // If the newest submission could not be graded, an earlier rejection of the same code stands.
-  const showsGrade = grade && (report.verdict !== "error" || rejected.length > 0);
+  const isStanding = report.verdict !== "error" || rejected.length > 0;
+  const showsGrade = grade && isStanding && (tellsSuccess || !isGoodNews(grade));
   return (
     <>
-      {showsGrade && <GradeNotice grade={grade} offersNext={offersNext} />}
+      {showsGrade && <GradeNotice grade={grade} />}
       {report.verdict === "error" && (
         <Notice tone="warn" title={t("submit.error")}>
           <p>{t("submit.errorHelp")}</p>

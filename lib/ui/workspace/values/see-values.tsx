@@ -14,13 +14,8 @@ export function SeeValues({ test }: { readonly test: string }): ReactNode {
   const { shown: run } = useDebugTools();
   useEffect(() => run && select({ test, run }), [select, test, run]);
   if (!run) return null;
-  const hasPassed = run.tests.some(({ id, status }) => id === test && status === "passed");
   return (
-    <Button
-      size="small"
-      kind={hasPassed ? "secondary" : "primary"}
-      onClick={() => show(undefined, { test, run })}
-    >
+    <Button size="small" onClick={() => show(undefined, { test, run })}>
       <Icon of={ScanEye} /> {words.seeValues}
     </Button>
   );

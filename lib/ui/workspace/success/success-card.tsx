@@ -1,0 +1,84 @@
+"use client";
+import { Check } from "lucide";
+import { useTranslations } from "next-intl";
+import { type ReactNode, useId, useLayoutEffect } from "react";
+import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
+import { Icon } from "@/lib/ui/primitives/icon";
+import { useWorkspace } from "../context";
+import { GradeDetails } from "../results/grade-notice";
+import { CardActions } from "./card-actions";
+import { DemonstrationNote, LabOffers } from "./offers";
+import { isGoodNews, type Success } from "./success";
+import styles from "./success.module.css";
+import { UpNext } from "./up-next";
+import { useCardContents } from "./use-card-contents";
+import { useSubmitAdvice } from "./use-submit-advice";
+
+interface Props {
+  readonly success: Success;
+}
+
+/** The one card after a pass: what is done, and what comes next. */
+export function SuccessCard({ success }: Props): ReactNode {
+  const t = useTranslations("workspace.results");
+  const { setHasCard } = useWorkspace();
+  const { title } = useCardContents(success);
+  const titleId = useId();
+  useLayoutEffect(() => {
+    setHasCard(true);
+    return () => setHasCard(false);
+  }, [setHasCard]);
+
+  return (
+    <section className={styles.card} aria-labelledby={titleId} data-success={success.kind}>
+      <div className={styles.head}>
+        <h3 id={titleId} className={styles.title}>
+          <span className={styles.seal}>
+            <Icon of={Check} size={16} />
+          </span>
+          {title}
+        </h3>
+        {success.kind === "lab" && !success.onServer && (
+          <p className={styles.quiet}>{t("allPassed")}</p>
+        )}
+      </div>
+      <CardBody success={success} />
+    </section>
+  );
+}
+
+/** The card without its title. A dialog shows it again for a lab that was passed earlier. */
+export function CardBody({ success }: Props): ReactNode {
+  const t = useTranslations("workspace.stage");
+  const { lab, say, stages } = useWorkspace();
+  const { built, next, stage, upNext, mayExperiment } = useCardContents(success);
+  const advice = useSubmitAdvice();
+  const { grade } = stages;
+  const isLab = success.kind === "lab";
+  const builtText = built && <p>{inlineMarkup(say(built))}</p>;
+  // A bug's debrief is the point of its card. Elsewhere, no long text may push the action out of view.
+  const leadsWithText = lab.isBreakIt === true;
+  // Once the student has heard it, a single stage does not repeat that submitting can wait.
+  const isMidLab = success.kind === "stage" && !next && success.id !== lab.groups[0]?.id;
+  return (
+    <div className={styles.body}>
+      {leadsWithText && builtText}
+      {upNext && advice !== "needed" && <UpNext {...upNext} />}
+      <CardActions
+        next={next}
+        stage={stage}
+        isSubmitNeeded={advice === "needed"}
+        mayExperiment={mayExperiment}
+      />
+      {!leadsWithText && builtText}
+      {grade && isGoodNews(grade) && (
+        <p className={styles.quiet}>
+          <GradeDetails grade={grade} hasTitle={success.kind !== "grade"} />
+        </p>
+      )}
+      {advice === "optional" && !isMidLab && <p className={styles.quiet}>{t("saved")}</p>}
+      {success.kind === "stage" && <DemonstrationNote />}
+      {isLab && !lab.isBreakIt && <LabOffers />}
+    </div>
+  );
+}

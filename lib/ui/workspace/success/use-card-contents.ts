@@ -1,0 +1,88 @@
+"use client";
+import { useLocale, useTranslations } from "next-intl";
+import { stageName } from "@/lib/contract/stages";
+import type { Text } from "@/lib/contract/text";
+import type { NextAction } from "@/lib/contract/track";
+import * as breakIt from "@/lib/i18n/messages/break-it";
+import * as goalWords from "@/lib/i18n/messages/goals";
+import { describeVerdict, numberStages } from "@/lib/ui/progress/verdict-text";
+import { isAsked } from "../asked-stages";
+import { useWorkspace } from "../context";
+import type { Grade } from "../editor-stages";
+import type { Success } from "./success";
+
+export interface CardContents {
+  readonly title: string;
+  /** Describes what the student has built. */
+  readonly built?: Text | undefined;
+  /** The next step outside this lab. */
+  readonly next?: NextAction | undefined;
+  /** The stage to go on with. It is the main action if there is no other. */
+  readonly stage?: { readonly id: string; readonly isEarlier: boolean } | undefined;
+  /** Set if a sentence announces that stage. */
+  readonly upNext?: { readonly stage: string; readonly mayStop: boolean } | undefined;
+  readonly mayExperiment?: boolean | undefined;
+}
+
+/** The heading of a lab's pass, and the label of the button that shows it again. */
+export function usePassWords(): { readonly title: string; readonly open: string } {
+  const t = useTranslations("workspace.passed");
+  const { passed } = breakIt[useLocale() === "zh" ? "zh" : "en"];
+  const { lab, stages } = useWorkspace();
+  const words = lab.isBreakIt ? passed : { title: t("title"), open: t("open") };
+  return stages.rejected.length > 0 ? { ...words, open: t("earlier") } : words;
+}
+
+/** Chooses the texts and the next steps for each kind of success. */
+export function useCardContents(success: Success): CardContents {
+  const t = useTranslations("workspace.stage");
+  const locale = useLocale() === "zh" ? "zh" : "en";
+  const { lab, say, stages, trackStep, assignments, next } = useWorkspace();
+  const passWords = usePassWords();
+  const ids = lab.groups.map(({ id }) => id);
+
+  function describeUnsubmitted(toSubmit: readonly string[]): string {
+    const words = goalWords[locale];
+    const numbers = numberStages(lab.groups, toSubmit);
+    return numbers.length === ids.length ? words.labNotSubmitted : words.notSubmitted(numbers);
+  }
+
+  function describeStage(id: string, nextId: string): CardContents {
+    const stage = { id: nextId, isEarlier: ids.indexOf(nextId) < ids.indexOf(id) };
+    if (stages.toSubmit) return { title: describeUnsubmitted(stages.toSubmit.stages), stage };
+
+    const milestone = lab.milestone?.stage === id ? lab.milestone : undefined;
+    const built = milestone?.built;
+    const mayExperiment = milestone !== undefined || trackStep?.isDone;
+    if (next && trackStep?.isDone && isAsked(lab, id)) {
+      const { finished, ...action } = next;
+      const title = finished ?? t("stepDone", { number: trackStep.number });
+      return { title, built, next: action, stage, mayExperiment };
+    }
+
+    const name = stageName(say(lab.groups[ids.indexOf(id)]!.title));
+    const title = milestone
+      ? t("reached", { title: say(milestone.title) })
+      : t("done", { stage: name });
+    // A milestone is no place to stop if the student's track or class goes further.
+    const mayStop = Boolean(next ?? (milestone && !trackStep && !stages.goal.assignment));
+    return { title, built, next, stage, upNext: { stage: nextId, mayStop }, mayExperiment };
+  }
+
+  function describeGrade({ verdict, submission }: Grade): CardContents {
+    const hasPoints = assignments?.afterGrade === submission.id;
+    const isVerified = verdict.result === "verified";
+    return {
+      title: describeVerdict(verdict, lab.groups, locale, hasPoints).title,
+      // This kind of card tells of a whole lab only if that has gained a stage, which comes next.
+      next: isVerified && !verdict.isWholeLab ? next : undefined,
+      stage: stages.current && { id: stages.current.id, isEarlier: false },
+      mayExperiment: isVerified,
+    };
+  }
+
+  if (success.kind === "lab") return { title: passWords.title, built: lab.built, next };
+  if (success.kind === "stage") return describeStage(success.id, success.next);
+  if (success.kind === "grade" && stages.grade) return describeGrade(stages.grade);
+  return { title: describeUnsubmitted(stages.toSubmit?.stages ?? []) };
+}

@@ -1,0 +1,18 @@
+"use client";
+import { isStaticSite } from "@/lib/browser/site-url";
+import { isPracticeBug } from "@/lib/contract/break-it";
+import { useWorkspace } from "../context";
+import { useStored } from "../stored";
+import { leftToSignIn } from "../submit-reminder";
+import { findSubmitAdvice, type SubmitAdvice } from "./submit-advice";
+
+export function useSubmitAdvice(): SubmitAdvice {
+  const { lab, stages, assignments, viewer } = useWorkspace();
+  const [leftLabId] = useStored(leftToSignIn);
+  return findSubmitAdvice({
+    isGraded: !isStaticSite() && !isPracticeBug(lab.id),
+    earnsPoints: stages.toSubmit !== undefined,
+    isAssigned: assignments !== undefined,
+    hasChosenToSubmit: stages.isSubmitted || (viewer.signedIn && leftLabId === lab.id),
+  });
+}
