@@ -414,7 +414,7 @@ tracks:
       - break-it: raft-election
       - lesson: raft-log
       - lab: raft-log
-        stages: [follower, progress, leader, apply]
+        stages: [follower, match, majority, propose, apply]
     finale: true
 
   - id: weekend
@@ -722,7 +722,7 @@ tracks:
       - mission: kubectl-times-out
       - lesson: raft-log
       - lab: raft-log
-        stages: [follower, progress, leader, apply]
+        stages: [follower, match, majority, propose, apply]
       - mission: etcd-maintenance
       - lesson: high-availability
       - mission: etcd-partition

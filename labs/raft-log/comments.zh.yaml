@@ -115,26 +115,42 @@
   zh: 阶段 15：以 JSON 形式返回全部状态的副本。
 - en: Stage 15. Replaces the complete state with one that `snapshot` has returned.
   zh: 阶段 15：用 `snapshot` 返回的数据替换全部状态。
-- en: Stage 8. Starts a command on its way to being committed. Stage 9 extends it.
-  zh: 阶段 8：接下一个命令，让它走向提交。阶段 9 还会扩展它。
-- en: Stage 9. Sends a follower the next entries, within the limits of its `Progress`. With `evenEmpty`, it sends a message even if there are no entries, to deliver the commit index or to probe the follower's log. Returns whether a message was sent.
-  zh: 阶段 9：在 `Progress` 允许的范围内，向 Follower 发送接下来的条目。`evenEmpty` 表示没有条目也要发送，用来通知 commitIndex 或探测 Follower 的日志。返回是否发送了消息。
-- en: Given. The term is unknown only if a snapshot has replaced that entry.
-  zh: 已给出：只有这个条目已被快照代替时，它的任期才是未知的。
-- en: Stage 10. Handles a follower's response from the current term.
-  zh: 阶段 10：处理 Follower 在当前任期的响应。
-- en: "Stage 10: the lines below are only for an acknowledgment that shows progress."
-  zh: 阶段 10：只有确认有进展时，才能执行下面几行。
-- en: Given. After progress, flow control lets the leader send more to this follower.
-  zh: 已给出：有了进展，流量控制就允许 Leader 向这个 Follower 多发一些消息。
-- en: "Stage 10: what does this progress make possible?"
-  zh: 阶段 10：有了这次进展，可以做哪些事？
-- en: Stage 11. Handles a rejection, which means that the follower lacks the entry at `prevLogIndex`.
-  zh: 阶段 11：处理拒绝，即 Follower 没有 `prevLogIndex` 处的那个条目。
-- en: Stage 12. Handles an acknowledgment without progress, such as the response to a heartbeat.
-  zh: 阶段 12：处理没有进展的确认，例如对心跳的响应。
-- en: Given. A snapshot that has not been acknowledged by now counts as lost.
-  zh: 已给出：到现在还没有得到确认的快照，视为丢失。
+- en: Stage 8. Starts a command on its way to being committed.
+  zh: 阶段 8：接下一个命令，让它走向提交。
+- en: "Stage 8: the leader's own copy of the entry comes first."
+  zh: 阶段 8：先处理 Leader 自己的那个副本。
+- en: Given. Keep this call last. It sends the new entry to the followers.
+  zh: 已给出：这个调用要留在最后，它把新条目发给各个 Follower。
+- en: The rest of this file is etcd's flow control, which you don't have to change.
+  zh: 本文件的其余部分是 etcd 的流量控制，你不需要修改。
+- en: Stage 9 is given.
+  zh: 阶段 9 已给出。
+- en: Sends a follower the entries from its `nextIndex` on, or the snapshot if they have been compacted (maybeSendAppend in etcd's raft.go). Returns whether a message was sent.
+  zh: 向 Follower 发送从 `nextIndex` 开始的条目；如果这些条目已被压缩，就改发快照（etcd 的 raft.go，maybeSendAppend）。返回是否发送了消息。
+- en: With `evenEmpty`, it sends a message even if there are no entries, to deliver the commit index or to probe the follower's log.
+  zh: "`evenEmpty` 表示没有条目也要发送，用来通知 commitIndex 或探测 Follower 的日志。"
+- en: Stage 10 is given.
+  zh: 阶段 10 已给出。
+- en: Handles a follower's response to entries or to a heartbeat (the cases MsgAppResp and MsgHeartbeatResp of stepLeader in etcd's raft.go).
+  zh: 处理 Follower 对条目或心跳的响应（etcd 的 raft.go，stepLeader 里的 MsgAppResp 和 MsgHeartbeatResp 两个分支）。
+- en: "A response that does not raise `matchIndex` only shows that the follower is alive. The exception is a probe: confirming the known `matchIndex` is enough to end it."
+  zh: 响应没有推进 `matchIndex`，就只能说明 Follower 还活着。探测期间是例外：只要确认了已知的 `matchIndex`，探测就可以结束。
+- en: In `replicate`, the response frees in-flight slots. Otherwise, switch to `replicate` if a probe has succeeded, or if the follower no longer needs compacted entries.
+  zh: 处于 `replicate` 时，这个响应会释放在途名额。否则，只要探测成功，或者 Follower 不再需要已压缩的条目，就切换到 `replicate`。
+- en: Send a new commit index to all followers. If it has not changed, this follower may still need it for the entries that it has just received.
+  zh: commitIndex 推进了，就通知所有 Follower。即使没有推进，这个 Follower 也可能要靠它来提交刚收到的条目。
+- en: Keep sending until no entries are left, or flow control pauses this follower.
+  zh: 持续发送，直到没有剩余的条目，或者流量控制要求暂停。
+- en: Stage 11 is given.
+  zh: 阶段 11 已给出。
+- en: Handles a rejection, which means that the follower lacks the entry at `prevLogIndex`. The leader searches its own log backward from the follower's hint, and probes again from there. Each rejection can thus skip a whole term instead of a single entry.
+  zh: 处理拒绝：Follower 没有 `prevLogIndex` 处的那个条目。Leader 从 Follower 给出的位置起，在自己的日志里往回找，再从找到的地方重新探测。这样每次拒绝都能跳过整个任期，而不只是一个条目。
+- en: Stage 12 is given.
+  zh: 阶段 12 已给出。
+- en: Handles a response that reports no progress, such as the response to a heartbeat. The follower is reachable, so if it is still behind, a message may have been lost. The leader ends the pause and sends again.
+  zh: 处理没有新进展的响应，例如对心跳的响应。既然 Follower 连得上却仍然落后，之前的消息就可能丢了，所以 Leader 解除暂停，重新发送。
+- en: This also retries a lost snapshot. etcd learns of that loss from its transport (ReportSnapshot).
+  zh: 丢失的快照也靠这里重发。在 etcd 里，快照丢失是由传输层报告的（ReportSnapshot）。
 - en: "A position in a log: the index and term of an entry."
   zh: 日志中的位置：条目的索引和任期。
 - en: "Stage 1. The operations that Raft needs on a log. `Entries` (entries.ts, given) stores the entries: `term`, `slice`, `append`, `truncate`, `lastIndex` …"
@@ -147,8 +163,14 @@
   zh: 阶段 5：Leader 记录的某个 Follower 的复制进度。字段和流量控制在基类 `Flow`（flow.ts，已给出）里。
 - en: Handles an acknowledgment of the entries up to `index`, and returns whether it is news.
   zh: 处理对 `index` 及之前条目的确认，返回它是否带来了新的进展。
-- en: Stage 7. Handles the rejection of a message whose prevLogIndex was `rejected`. `hint` is the last index where the logs may match. Returns whether the rejection is fresh.
-  zh: 阶段 7：Follower 拒绝了 prevLogIndex 为 `rejected` 的消息，`hint` 是两份日志可能一致的最后一个索引。返回这次拒绝是不是新的。
+- en: Stage 7 is given.
+  zh: 阶段 7 已给出。
+- en: Handles the rejection of a message whose prevLogIndex was `rejected`. `hint` is the last index where the logs may match. Lowers `nextIndex`, but keeps it above `matchIndex`, and returns true. A stale rejection changes nothing and returns false.
+  zh: Follower 拒绝了 prevLogIndex 为 `rejected` 的消息，`hint` 是两份日志可能一致的最后一个索引。减小 `nextIndex`（但始终大于 `matchIndex`）并返回 true；过时的拒绝不改变任何状态，返回 false。
+- en: The rejection is stale if the follower has confirmed that index in the meantime.
+  zh: 如果 Follower 后来已经确认了这个索引，这次拒绝就是过时的。
+- en: The current probe has the prevLogIndex `nextIndex - 1`. A rejection of any other index belongs to an earlier message.
+  zh: 当前这次探测的 prevLogIndex 是 `nextIndex - 1`。针对其他索引的拒绝，都是对更早消息的响应。
 - en: Stage 15. Restores the snapshot, if there is one, when the server starts. `server.snapshot` has already been read from disk.
   zh: 阶段 15：服务器启动时，如果有快照，就从快照恢复。`server.snapshot` 已经从磁盘读出。
 - en: Until you write this, the server starts with an empty state machine.
@@ -185,12 +207,6 @@
   zh: Leader 记录的某个 Follower 的复制进度（etcd 的 tracker/progress.go，MaybeUpdate 和 MaybeDecrTo）。
 - en: Records that the follower's log matches up to `index`. If that is progress, it ends any pause and returns true. A stale response changes nothing.
   zh: 记录 Follower 已确认到 `index`。如果有新进展，就解除暂停并返回 true；过时的响应不改变任何状态。
-- en: Handles the rejection of a message whose prevLogIndex was `rejected`. `hint` is the last index where the logs may match. Lowers `nextIndex`, but keeps it above `matchIndex`, and returns true. A stale rejection changes nothing and returns false.
-  zh: Follower 拒绝了 prevLogIndex 为 `rejected` 的消息，`hint` 是两份日志可能一致的最后一个索引。减小 `nextIndex`（但始终大于 `matchIndex`）并返回 true；过时的拒绝不改变任何状态，返回 false。
-- en: The rejection is stale if the follower has confirmed that index in the meantime.
-  zh: 如果 Follower 后来已经确认了这个索引，这次拒绝就是过时的。
-- en: The current probe has the prevLogIndex `nextIndex - 1`. A rejection of any other index belongs to an earlier message.
-  zh: 当前这次探测的 prevLogIndex 是 `nextIndex - 1`。针对其他索引的拒绝，都是对更早消息的响应。
 - en: Returns the largest index that a majority has reached, given each server's `matchIndex` (CommittedIndex in etcd's quorum/majority.go). For an empty list, it returns Infinity.
   zh: 根据各服务器的 `matchIndex`，返回多数派都已达到的最大索引（etcd 的 quorum/majority.go，CommittedIndex）。列表为空时返回 Infinity。
 - en: In descending order, the servers up to the middle one are a majority. For example, with [9, 7, 5, 2, 2], three of five servers have reached index 5.
@@ -205,28 +221,8 @@
   zh: 为了节省时间，etcd 一边写盘一边发送。模拟的写入不耗时，所以这里先写后发。
 - en: In a single-server cluster, the leader's own copy is already a majority.
   zh: 集群只有一台服务器时，Leader 自己的副本就已经过半。
-- en: "Stage 9: in a larger cluster, the entry needs copies on the followers."
-  zh: 阶段 9：在更大的集群里，条目还需要 Follower 上的副本。
-- en: Sends a follower the entries from its `nextIndex` on, or the snapshot if they have been compacted (maybeSendAppend in etcd's raft.go). Returns whether a message was sent.
-  zh: 向 Follower 发送从 `nextIndex` 开始的条目；如果这些条目已被压缩，就改发快照（etcd 的 raft.go，maybeSendAppend）。返回是否发送了消息。
-- en: With `evenEmpty`, it sends a message even if there are no entries, to deliver the commit index or to probe the follower's log.
-  zh: "`evenEmpty` 表示没有条目也要发送，用来通知 commitIndex 或探测 Follower 的日志。"
-- en: Handles a follower's response to entries or to a heartbeat (the cases MsgAppResp and MsgHeartbeatResp of stepLeader in etcd's raft.go).
-  zh: 处理 Follower 对条目或心跳的响应（etcd 的 raft.go，stepLeader 里的 MsgAppResp 和 MsgHeartbeatResp 两个分支）。
-- en: "A response that does not raise `matchIndex` only shows that the follower is alive. The exception is a probe: confirming the known `matchIndex` is enough to end it."
-  zh: 响应没有推进 `matchIndex`，就只能说明 Follower 还活着。探测期间是例外：只要确认了已知的 `matchIndex`，探测就可以结束。
-- en: In `replicate`, the response frees in-flight slots. Otherwise, switch to `replicate` if a probe has succeeded, or if the follower no longer needs compacted entries.
-  zh: 处于 `replicate` 时，这个响应会释放在途名额。否则，只要探测成功，或者 Follower 不再需要已压缩的条目，就切换到 `replicate`。
-- en: Send a new commit index to all followers. If it has not changed, this follower may still need it for the entries that it has just received.
-  zh: commitIndex 推进了，就通知所有 Follower。即使没有推进，这个 Follower 也可能要靠它来提交刚收到的条目。
-- en: Keep sending until no entries are left, or flow control pauses this follower.
-  zh: 持续发送，直到没有剩余的条目，或者流量控制要求暂停。
-- en: Handles a rejection, which means that the follower lacks the entry at `prevLogIndex`. The leader searches its own log backward from the follower's hint, and probes again from there. Each rejection can thus skip a whole term instead of a single entry.
-  zh: 处理拒绝：Follower 没有 `prevLogIndex` 处的那个条目。Leader 从 Follower 给出的位置起，在自己的日志里往回找，再从找到的地方重新探测。这样每次拒绝都能跳过整个任期，而不只是一个条目。
-- en: Handles a response that reports no progress, such as the response to a heartbeat. The follower is reachable, so if it is still behind, a message may have been lost. The leader ends the pause and sends again.
-  zh: 处理没有新进展的响应，例如对心跳的响应。既然 Follower 连得上却仍然落后，之前的消息就可能丢了，所以 Leader 解除暂停，重新发送。
-- en: This also retries a lost snapshot. etcd learns of that loss from its transport (ReportSnapshot).
-  zh: 丢失的快照也靠这里重发。在 etcd 里，快照丢失是由传输层报告的（ReportSnapshot）。
+- en: In a larger cluster, the entry needs copies on the followers.
+  zh: 在更大的集群里，条目还需要 Follower 上的副本。
 - en: A key-value store that executes each client operation once, even if the client retries it. For each client, it keeps a session with the last operation's sequence number and result (section 8 of the Raft paper, and section 6.3 of Ongaro's thesis).
   zh: 键值存储。客户端的同一个操作无论重试几次，都只执行一次。为此它给每个客户端保存一个会话，记下最近一次操作的序号和结果（Raft 论文第 8 节，Ongaro 的博士论文 6.3 节）。
 - en: Stage 14. Each client's last operation.

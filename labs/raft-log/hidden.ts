@@ -8,7 +8,7 @@ import { hiddenCases } from "./hidden-cases";
 export default suite<Modules>((lab) => {
   lab.group(
     "leader",
-    { en: "Stage 12: resending lost messages", zh: "阶段 12：重发丢失的消息" },
+    { en: "Stage 12: resending lost messages (given)", zh: "阶段 12：重发丢失的消息（已给出）" },
     () => {
       lab.test(
         "hidden.leader-faults",

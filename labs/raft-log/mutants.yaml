@@ -35,7 +35,7 @@ answers-before-commit:
           server.log.append([entry]);
     - file: leader.ts
       from: |2
-          // Stage 9: in a larger cluster, the entry needs copies on the followers.
+          // In a larger cluster, the entry needs copies on the followers.
       to: ""
     - file: leader.ts
       from: |2
@@ -625,7 +625,7 @@ sends-nothing-until-answered:
   changes:
     - file: leader.ts
       from: |2
-          // Stage 9: in a larger cluster, the entry needs copies on the followers.
+          // In a larger cluster, the entry needs copies on the followers.
           server.broadcastAppend();
       to: |2
           for (const name of server.others) {

@@ -3,6 +3,7 @@ import { replicateTests } from "./behaviours/answers";
 import { retryTests, storeTests } from "./behaviours/apply";
 import { majorityTests } from "./behaviours/commit";
 import { figureEightTests } from "./behaviours/figure-eight";
+import { firstWriteTest } from "./behaviours/first-write";
 import { acknowledgeTests, followCommitTests, rejectionHintTests } from "./behaviours/follower";
 import { proposeTests, sendTests } from "./behaviours/leader";
 import { appendTests, findConflictTests } from "./behaviours/log";
@@ -51,7 +52,7 @@ export default suite<Modules>((lab) => {
   );
   lab.group(
     "progress",
-    { en: "Stage 7: backing up after a rejection", zh: "阶段 7：被拒绝后回退" },
+    { en: "Stage 7: backing up after a rejection (given)", zh: "阶段 7：被拒绝后回退（已给出）" },
     () => {
       backUpTests(lab);
       sequenceTests.progress(lab);
@@ -60,22 +61,27 @@ export default suite<Modules>((lab) => {
   lab.group("propose", { en: "Stage 8: proposing a command", zh: "阶段 8：提议命令" }, () =>
     proposeTests(lab),
   );
-  lab.group("send", { en: "Stage 9: sending entries", zh: "阶段 9：发送条目" }, () =>
-    sendTests(lab),
+  lab.group(
+    "send",
+    { en: "Stage 9: sending entries (given)", zh: "阶段 9：发送条目（已给出）" },
+    () => sendTests(lab),
   );
   lab.group(
     "replicate",
-    { en: "Stage 10: acting on acknowledgments", zh: "阶段 10：处理确认" },
+    { en: "Stage 10: acting on acknowledgments (given)", zh: "阶段 10：处理确认（已给出）" },
     () => replicateTests(lab),
   );
   lab.group(
     "repair",
-    { en: "Stage 11: repairing a follower's log", zh: "阶段 11：修复 Follower 的日志" },
+    {
+      en: "Stage 11: repairing a follower's log (given)",
+      zh: "阶段 11：修复 Follower 的日志（已给出）",
+    },
     () => repairTests(lab),
   );
   lab.group(
     "leader",
-    { en: "Stage 12: resending lost messages", zh: "阶段 12：重发丢失的消息" },
+    { en: "Stage 12: resending lost messages (given)", zh: "阶段 12：重发丢失的消息（已给出）" },
     () => {
       lostMessageTests(lab);
       figureEightTests(lab);
@@ -93,7 +99,10 @@ export default suite<Modules>((lab) => {
   lab.group(
     "store",
     { en: "Stage 13: executing committed entries", zh: "阶段 13：执行已提交的条目" },
-    () => storeTests(lab),
+    () => {
+      storeTests(lab);
+      firstWriteTest(lab);
+    },
   );
   lab.group(
     "apply",

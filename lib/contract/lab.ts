@@ -92,6 +92,11 @@ export interface LabDefinition {
   /** The stages of each section of hints before the split, if some stages shared a section. */
   readonly formerHints?: readonly (readonly string[])[];
   /**
+   * The ids of the stages whose code the starter now gives. They keep their numbers and their
+   * tests, which pass once the student's own stages work.
+   */
+  readonly givenStages?: readonly string[];
+  /**
    * An early stopping point with a complete result. Pages show its minutes and progress separately.
    */
   readonly milestone?: Milestone;
@@ -222,7 +227,11 @@ export interface LabManifest extends LabDefinition {
   readonly legacy?: true;
   readonly lessons?: LegacyLabDefinition["lessons"];
   /** The stages, in their order. */
-  readonly groups: readonly (StageReference & { readonly title: Text })[];
+  readonly groups: readonly (StageReference & {
+    readonly title: Text;
+    /** Set for the lab's `givenStages`. */
+    readonly isGiven?: boolean | undefined;
+  })[];
   readonly tests: readonly TestTitle[];
   /** An optional last stage that gives a score. Its id also names its only test. */
   readonly openProblem?: { readonly id: string; readonly title: Text } | undefined;

@@ -6,7 +6,7 @@ import { dropNumber, toStageId } from "./title-ids";
 // Infers a student's progress on each stage of a lab from their files.
 
 export interface StagedLab {
-  readonly groups: readonly { readonly id: string }[];
+  readonly groups: readonly { readonly id: string; readonly isGiven?: boolean | undefined }[];
   readonly files: readonly Pick<LabFile, "path" | "stage" | "lastStage" | "readonly">[];
   readonly starter: SourceFiles;
 }

@@ -37,6 +37,11 @@ describe("what a run says of the stages", () => {
     expect(states("a++ b++ c-", ["a"])).toBe("a done; b done; c not-begun; b finished, then c");
   });
 
+  it("names the student's own stage, and not a given one that passes with it", () => {
+    const withGiven = results("a++ b++ c-").map((one) => ({ ...one, isGiven: one.id === "b" }));
+    expect(stagesOf(withGiven, []).finished).toEqual({ id: "a", next: "c" });
+  });
+
   it("takes a later stage for begun when a test of it passes", () => {
     expect(states("a+- b+- c++ d-", ["a"])).toBe("a at-work; b begun; c done; d not-begun");
   });

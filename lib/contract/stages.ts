@@ -19,6 +19,8 @@ export interface StageResult {
   readonly id: string;
   /** The status of each of its visible tests. */
   readonly tests: readonly TestReport["status"][];
+  /** The starter gives its code. */
+  readonly isGiven?: boolean;
   /** Nothing shows that the student has worked on it. Some tests pass on the starter, or as a side effect of earlier stages. */
   readonly untouched?: boolean;
   /** The student has worked on it, even if none of its tests passes. */
@@ -44,6 +46,7 @@ export function stageResults(
     id,
     tests: tests.map((test) => test?.status ?? "not-run"),
     untouched: !touched.has(id),
+    ...(lab.groups.some((group) => group.id === id && group.isGiven) && { isGiven: true }),
   }));
   return basicResults.map((stage, index) => {
     const needs = new Map<string, string>();
@@ -119,7 +122,8 @@ export function stagesOf(
     (stage.tests.includes("passed") && !stage.untouched) ||
     before.includes(stage.id);
   const current = results.findIndex((stage) => !isDone(stage));
-  const last = results[current - 1];
+  // A given stage passes together with one that the student wrote, which is the one to announce.
+  const last = results.findLast((stage, index) => index < current && !stage.isGiven);
   const next = results[current];
   const hasRealFailure = results.some(({ realFailures = [] }) => realFailures.length > 0);
   const hasBrokenStage = results.some((stage) => before.includes(stage.id) && !isDone(stage));
@@ -136,15 +140,15 @@ export function stagesOf(
   return { states: new Map(states), ...(finished && { finished }) };
 }
 
-/** The stages up to and including the lab's milestone; none if it has no milestone. */
+/** The stages that a student writes up to and including the lab's milestone; none if it has no milestone. */
 export function milestoneStages({
   groups,
   milestone,
 }: Pick<LabManifest, "groups"> & {
   readonly milestone?: { readonly stage: string } | undefined;
 }): string[] {
-  const ids = groups.map(({ id }) => id);
-  return milestone ? ids.slice(0, ids.indexOf(milestone.stage) + 1) : [];
+  const end = groups.findIndex(({ id }) => id === milestone?.stage) + 1;
+  return groups.slice(0, end).flatMap(({ id, isGiven }) => (isGiven ? [] : id));
 }
 
 /** Minutes to the lab's milestone, and after it. */

@@ -5,7 +5,9 @@ import { centralLabs } from "./track";
 
 const labs = centralLabs.map((lab) => ({
   ...lab,
-  lines: countStageLines(lab.manifest, lab.sources.solution).slice(0, lab.stages.length),
+  lines: countStageLines(lab.manifest, lab.sources.solution).filter((_, index) =>
+    lab.stages.includes(lab.manifest.groups[index]!.id),
+  ),
 }));
 
 it.each(labs)("takes $id from its first stage to its milestone or end", ({ manifest, stages }) => {

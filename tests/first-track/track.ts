@@ -6,7 +6,7 @@ import { finishedFiles } from "@/lib/contract/partial-solution";
 import type { SourceFiles } from "@/lib/contract/report";
 import { labSources, type LabSources } from "@/lib/lab-folder/sources";
 import { readManifest, root } from "@/scripts/shared/built-labs";
-import { course, listLabSteps, readWrittenFiles } from "@/tests/tracks/steps";
+import { course, listLabSteps, listPassedStages, readWrittenFiles } from "@/tests/tracks/steps";
 
 export interface TrackLab {
   readonly id: string;
@@ -14,6 +14,8 @@ export interface TrackLab {
   readonly sources: LabSources;
   /** The ids of the stages that the track takes. */
   readonly stages: readonly string[];
+  /** Those, and the given stages, which pass with them. */
+  readonly passed: readonly string[];
   /** The starter, with those stages written. */
   readonly written: SourceFiles;
 }
@@ -28,11 +30,12 @@ export const centralLabs: readonly TrackLab[] = finaleLabs.map((id) => {
     manifest,
     sources: labSources(path.join(root, "labs", id), manifest),
     stages: step.stages,
+    passed: listPassedStages(step),
     written: { ...manifest.starter, ...readWrittenFiles(step) },
   };
 });
 
 /** The files that the track's stages finish. */
-export function finishedOnTrack({ manifest, stages, written }: TrackLab): SourceFiles {
-  return Object.fromEntries(finishedFiles(manifest, stages).map((file) => [file, written[file]!]));
+export function finishedOnTrack({ manifest, passed, written }: TrackLab): SourceFiles {
+  return Object.fromEntries(finishedFiles(manifest, passed).map((file) => [file, written[file]!]));
 }

@@ -66,7 +66,8 @@ function listExtensions(
   const counts = countStageLines(lab, solution);
   return counts.flatMap((count, index) => {
     const extended = counts.slice(0, index).findLastIndex((lines) => lines > 0) + 1;
-    return count === 0 && taken.has(extended) ? [index + 1] : [];
+    const isExtension = count === 0 && !lab.groups[index]!.isGiven;
+    return isExtension && taken.has(extended) ? [index + 1] : [];
   });
 }
 

@@ -6,7 +6,14 @@ import { TrustedGrader } from "@/lib/grader/trusted/grader";
 import { labSources } from "@/lib/lab-folder/sources";
 import { readManifest, root } from "@/scripts/shared/built-labs";
 import { deriveSolution } from "./derive-solution";
-import { course, findWrittenFolder, listLabSteps, readWrittenFiles, type LabStep } from "./steps";
+import {
+  course,
+  findWrittenFolder,
+  listLabSteps,
+  listPassedStages,
+  readWrittenFiles,
+  type LabStep,
+} from "./steps";
 
 function listSteps(): LabStep[] {
   const { LAB, STAGES } = process.env;
@@ -45,10 +52,10 @@ it.each(steps)("passes %s with only the stages %s", async (lab, _names, step) =>
     [],
   );
   const passing = ids.filter((id) => listFailures(id).length === 0);
-  expect(passing, `Other stages pass too. ${advice}`).toEqual(step.stages);
+  expect(passing, `Other stages pass too. ${advice}`).toEqual(listPassedStages(step));
 
   // In the cluster, the student's finished files run with the reference's other files.
-  const finished = finishedFiles(manifest, step.stages).map((file) => [file, files[file]!]);
+  const finished = finishedFiles(manifest, passing).map((file) => [file, files[file]!]);
   const mix = { ...solution, ...Object.fromEntries(finished) };
   expect((await grader.grade(mix, { seed: 1 }))?.verdict).toBe("passed");
 });

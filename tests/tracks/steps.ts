@@ -24,6 +24,12 @@ export function listLabSteps(steps: readonly StepReference[]): LabStep[] {
   });
 }
 
+/** The stages that pass after a step: its own, and those whose code the starter gives. */
+export function listPassedStages({ lab, stages }: LabStep): string[] {
+  const { groups } = readManifest(lab)!;
+  return groups.flatMap(({ id, isGiven }) => (isGiven || stages.includes(id) ? id : []));
+}
+
 /** The folder for files that cannot be derived from the reference. It is named after the step's last stage. */
 export function findWrittenFolder({ lab, stages }: LabStep): string {
   return path.join("tests", "tracks", "solutions", lab, stages.at(-1)!);

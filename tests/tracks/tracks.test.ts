@@ -29,6 +29,13 @@ describe.each(journeys)("$id", ({ steps, stagesByLab }) => {
     expect(long).toEqual([]);
   });
 
+  it("has no stage whose code is given", () => {
+    const given = labs.flatMap(({ manifest, stages }) =>
+      stages.filter((id) => manifest.givenStages?.includes(id)),
+    );
+    expect(given).toEqual([]);
+  });
+
   it("reaches a demonstration of the student's code in each lab", async () => {
     for (const { manifest, stages } of labs) {
       const finished = finishedFiles(manifest, stages);

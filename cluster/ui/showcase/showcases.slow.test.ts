@@ -389,7 +389,7 @@ describe("a demonstration", () => {
   it.each(centralLabs)(
     "of $id at the end of the first track holds for a student's files",
     async (lab) => {
-      const own = finishedFiles(lab.manifest, lab.stages);
+      const own = finishedFiles(lab.manifest, lab.passed);
       const files = Object.fromEntries(own.map((path) => [path, lab.written[path]!]));
       const latest = demonstrations.findLast(
         (one) => one.lab === lab.id && own.includes(one.file!),

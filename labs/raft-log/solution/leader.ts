@@ -18,7 +18,7 @@ export function propose(server: Server, command: Json): void {
   server.progress.get(server.name)?.maybeUpdate(index);
   // In a single-server cluster, the leader's own copy is already a majority.
   maybeCommit(server);
-  // Stage 9: in a larger cluster, the entry needs copies on the followers.
+  // In a larger cluster, the entry needs copies on the followers.
   server.broadcastAppend();
 }
 

@@ -4,15 +4,24 @@ import type { Progress } from "./progress";
 import type { Server } from "./server";
 import { sendSnapshot } from "./snapshot";
 
-/** Stage 8. Starts a command on its way to being committed. Stage 9 extends it. */
+/** Stage 8. Starts a command on its way to being committed. */
 export function propose(server: Server, command: Json): void {
-  throw new Error("not written yet: propose");
+  // Stage 8: the leader's own copy of the entry comes first.
+
+  // Given. Keep this call last. It sends the new entry to the followers.
+  server.broadcastAppend();
 }
 
+// The rest of this file is etcd's flow control, which you don't have to change.
+
 /**
- * Stage 9. Sends a follower the next entries, within the limits of its `Progress`. With
- * `evenEmpty`, it sends a message even if there are no entries, to deliver the commit index or to
- * probe the follower's log. Returns whether a message was sent.
+ * Stage 9 is given.
+ *
+ * Sends a follower the entries from its `nextIndex` on, or the snapshot if they have been compacted
+ * (maybeSendAppend in etcd's raft.go). Returns whether a message was sent.
+ *
+ * With `evenEmpty`, it sends a message even if there are no entries, to deliver the commit index or
+ * to probe the follower's log.
  */
 export function sendAppend(
   server: Server,
@@ -23,12 +32,30 @@ export function sendAppend(
   if (progress === undefined || progress.isPaused) return false;
   const prevLogIndex = progress.nextIndex - 1;
   const prevLogTerm = server.log.term(prevLogIndex);
-  // Given. The term is unknown only if a snapshot has replaced that entry.
   if (prevLogTerm === undefined) return sendSnapshot(server, to);
-  throw new Error("not written yet: sendAppend");
+  const entries = progress.isFull
+    ? []
+    : server.log.slice(progress.nextIndex, prevLogIndex + server.replication.maxEntries);
+  if (entries.length === 0 && !options.evenEmpty) return false;
+  server.send(to, {
+    type: "AppendEntries",
+    term: server.hardState.currentTerm,
+    leaderId: server.name,
+    prevLogIndex,
+    prevLogTerm,
+    entries,
+    leaderCommit: server.commitIndex,
+  });
+  progress.sent(entries.length, server.commitIndex);
+  return true;
 }
 
-/** Stage 10. Handles a follower's response from the current term. */
+/**
+ * Stage 10 is given.
+ *
+ * Handles a follower's response to entries or to a heartbeat (the cases MsgAppResp and
+ * MsgHeartbeatResp of stepLeader in etcd's raft.go).
+ */
 export function handleAppendEntriesResponse(
   server: Server,
   from: string,
@@ -39,18 +66,33 @@ export function handleAppendEntriesResponse(
   if (!response.success) return rejected(server, from, progress, response);
 
   const { matchIndex = 0 } = response;
-  // Stage 10: the lines below are only for an acknowledgment that shows progress.
+  const news = progress.maybeUpdate(matchIndex);
+  // A response that does not raise `matchIndex` only shows that the follower is alive. The
+  // exception is a probe: confirming the known `matchIndex` is enough to end it.
+  if (!news && !(progress.state === "probe" && matchIndex === progress.matchIndex))
+    return alive(server, from, progress);
 
-  // Given. After progress, flow control lets the leader send more to this follower.
+  // In `replicate`, the response frees in-flight slots. Otherwise, switch to `replicate` if a probe
+  // has succeeded, or if the follower no longer needs compacted entries.
   if (progress.state === "replicate") progress.freeTo(matchIndex);
   else if (progress.state === "probe" || matchIndex + 1 >= server.log.firstIndex)
     progress.becomeReplicate();
-
-  // Stage 10: what does this progress make possible?
-  throw new Error("not written yet: handleAppendEntriesResponse");
+  // Send a new commit index to all followers. If it has not changed, this follower may still need
+  // it for the entries that it has just received.
+  if (maybeCommit(server)) server.broadcastAppend();
+  else if (progress.canBumpCommit(server.commitIndex))
+    sendAppend(server, from, { evenEmpty: true });
+  // Keep sending until no entries are left, or flow control pauses this follower.
+  while (sendAppend(server, from, { evenEmpty: false }));
 }
 
-/** Stage 11. Handles a rejection, which means that the follower lacks the entry at `prevLogIndex`. */
+/**
+ * Stage 11 is given.
+ *
+ * Handles a rejection, which means that the follower lacks the entry at `prevLogIndex`. The leader
+ * searches its own log backward from the follower's hint, and probes again from there. Each
+ * rejection can thus skip a whole term instead of a single entry.
+ */
 function rejected(
   server: Server,
   from: string,
@@ -58,15 +100,30 @@ function rejected(
   { prevLogIndex, conflictIndex, conflictTerm = 0 }: AppendEntriesResponse,
 ): void {
   if (prevLogIndex === undefined || conflictIndex === undefined) return;
-  throw new Error("not written yet: rejected");
+  const hint =
+    conflictTerm > 0
+      ? server.log.findConflictByTerm({ index: conflictIndex, term: conflictTerm }).index
+      : conflictIndex;
+  if (!progress.maybeDecrTo(prevLogIndex, hint)) return;
+  if (progress.state === "replicate") progress.becomeProbe();
+  sendAppend(server, from, { evenEmpty: true });
 }
 
-/** Stage 12. Handles an acknowledgment without progress, such as the response to a heartbeat. */
+/**
+ * Stage 12 is given.
+ *
+ * Handles a response that reports no progress, such as the response to a heartbeat. The follower is
+ * reachable, so if it is still behind, a message may have been lost. The leader ends the pause and
+ * sends again.
+ *
+ * This also retries a lost snapshot. etcd learns of that loss from its transport (ReportSnapshot).
+ */
 function alive(server: Server, from: string, progress: Progress): void {
-  // Given. A snapshot that has not been acknowledged by now counts as lost.
+  progress.paused = false;
   if (progress.state === "snapshot") {
     progress.pendingSnapshot = 0;
     progress.becomeProbe();
   }
-  throw new Error("not written yet: alive");
+  if (progress.matchIndex < server.log.lastIndex || progress.state === "probe")
+    sendAppend(server, from, { evenEmpty: true });
 }

@@ -148,7 +148,11 @@ async function publish(
     files: bundles.files ?? lab.files,
     version,
     ...readStageMinutes(lab, groups, folder),
-    groups: groups.map((group) => ({ ...group, splitFrom: lab.splitFrom?.[group.id] })),
+    groups: groups.map((group) => ({
+      ...group,
+      splitFrom: lab.splitFrom?.[group.id],
+      ...(lab.givenStages?.includes(group.id) && { isGiven: true }),
+    })),
     tests: titles,
     ...(openProblem && { openProblem }),
     starter,

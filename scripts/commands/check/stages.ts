@@ -12,15 +12,23 @@ export function stageFindings(
     experiment,
     opening,
     splitFrom,
+    givenStages = [],
   }: Pick<
     LabManifest,
-    "groups" | "tests" | "stages" | "milestone" | "opening" | "experiment" | "splitFrom"
+    | "groups"
+    | "tests"
+    | "stages"
+    | "milestone"
+    | "opening"
+    | "experiment"
+    | "splitFrom"
+    | "givenStages"
   >,
   hiddenFile = "hidden.ts",
 ): Finding[] {
   const ids = groups.map((group) => group.id);
   const missing = ids.filter((group) => !((stages[group] ?? 0) > 0));
-  const unknown = Object.keys(stages).filter((stage) => !ids.includes(stage));
+  const unknown = [...Object.keys(stages), ...givenStages].filter((stage) => !ids.includes(stage));
   const withoutVisibleTest = ids.filter((group) =>
     tests.every((test) => test.group !== group || test.hidden),
   );

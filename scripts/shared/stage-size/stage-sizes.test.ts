@@ -107,3 +107,11 @@ it("adds time for thought to a stage whose steps are in a hint", () => {
     { id: "three", lines: 1, thought: 0, minutes: 2 },
   ]);
 });
+
+it("shares no lines with a stage whose code is given", () => {
+  const lab = labWith("");
+  const groups = lab.groups.map((group) => ({ ...group, isGiven: group.id === "two" }));
+  const solution = { "a.ts": "a();\nb();\n// Stage 3.\nc();" };
+  const sizes = measureStages({ ...lab, groups }, { folder: "no-texts", solution });
+  expect(sizes.map(({ lines }) => lines)).toEqual([2, 0, 1]);
+});

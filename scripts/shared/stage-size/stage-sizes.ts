@@ -37,7 +37,7 @@ export function measureStages(
   lab: SizedLab,
   { folder, solution }: Pick<LabSources, "folder" | "solution">,
 ): StageSize[] {
-  const counts = shareWithExtensions(countStageLines(lab, solution));
+  const counts = shareWithExtensions(countStageLines(lab, solution), lab);
   const readings = locales.map((locale) => readingMinutes(lab, folder, locale));
   const hints = splitHints(readText(path.join(folder, "hints", "en.mdx")) ?? "");
   return lab.groups.map(({ id, title }, index) => {
@@ -49,11 +49,11 @@ export function measureStages(
   });
 }
 
-/** A stage without lines of its own extends the code of the stage before it, so they share those. */
-function shareWithExtensions(counts: readonly number[]): number[] {
+/** Unless it is given, a stage without lines extends the stage before it, and shares its lines. */
+function shareWithExtensions(counts: readonly number[], { groups }: CountedLab): number[] {
   const runs: number[][] = [];
-  for (const count of counts) {
-    if (count > 0 || runs.length === 0) runs.push([]);
+  for (const [index, count] of counts.entries()) {
+    if (count > 0 || runs.length === 0 || groups[index]!.isGiven) runs.push([]);
     runs.at(-1)!.push(count);
   }
   return runs.flatMap((run) => run.map(() => Math.ceil(run[0]! / run.length)));

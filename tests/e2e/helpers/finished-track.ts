@@ -2,6 +2,7 @@ import type { Page } from "@playwright/test";
 import type { SourceFiles } from "@/lib/contract/report";
 import { writeWork } from "@/lib/progress/client/work-file/format";
 import { centralLabs, firstTrack } from "@/tests/first-track/track";
+import { listPassedStages } from "@/tests/tracks/steps";
 import { loadWorkFile } from "./work-file";
 
 const first = { track: firstTrack, labs: centralLabs };
@@ -19,9 +20,11 @@ export function finishedTrackFile(
       const files = Object.fromEntries(editable.map(({ path }) => [path, written[path]!]));
       return { lab: id, files: { ...files, ...changes[id] }, savedAt: now };
     }),
-    stages: track.steps.flatMap(({ id, stages = [] }) =>
-      stages.map((stage) => ({ lab: id, stage: stage.id, doneAt: now })),
-    ),
+    stages: track.steps.flatMap(({ id, stages }) => {
+      const taken = stages?.map((stage) => stage.id);
+      const passed = taken ? listPassedStages({ lab: id, stages: taken }) : [];
+      return passed.map((stage) => ({ lab: id, stage, doneAt: now }));
+    }),
     passes: whole.map(({ id, manifest }) => ({
       lab: id,
       labVersion: manifest.version,
