@@ -14,7 +14,7 @@ export default defineLab({
   },
   // `npm run generate` computes these minutes.
   stages: {
-    filter: 13,
+    filter: 14,
     "taint-count": 22,
     normalize: 12,
     requests: 34,
