@@ -70,7 +70,7 @@ export function stageResults(
     const isImpliedByOtherStages =
       !lab.files.some((file) => file.stage === stage.id) &&
       stubs.length === 0 &&
-      (basicResults.slice(index + 1).some(isDone) ||
+      (basicResults.slice(index + 1).some((one) => isDone(one) && !one.isGiven) ||
         basicResults.every((one) => one === stage || isDone(one)));
     const started =
       stubs.some((stub) => !findStub(stub, files)) ||

@@ -4,7 +4,7 @@ import { labSources } from "@/lib/lab-folder/sources";
 import { readManifest, root } from "@/scripts/shared/built-labs";
 import type { TrackLab } from "@/tests/first-track/track";
 import { deriveSolution } from "./derive-solution";
-import { course, listLabSteps, readWrittenFiles } from "./steps";
+import { course, listLabSteps, listPassedStages, readWrittenFiles } from "./steps";
 
 export const nodeTrack = course.tracks.find(({ id }) => id === "node")!;
 
@@ -16,5 +16,5 @@ export const nodeLabs: readonly TrackLab[] = [...lastSteps].map(([id, step]) => 
   const sources = labSources(path.join(root, "labs", id), manifest);
   const { files } = deriveSolution(manifest, sources.solution, step.stages);
   const written = { ...files, ...readWrittenFiles(step) };
-  return { id, manifest, sources, stages: step.stages, written };
+  return { id, manifest, sources, stages: step.stages, passed: listPassedStages(step), written };
 });

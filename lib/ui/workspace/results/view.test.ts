@@ -321,3 +321,31 @@ describe("a report as it is shown", () => {
     expect(findDivergentTests(here, there)).toEqual([]);
   });
 });
+
+it("does not take a given stage that passes for work on the track's next stage", () => {
+  const tests = [
+    test("first", { group: "one" }),
+    test("flow", { group: "given" }),
+    test("easy", { group: "extension" }),
+    test("hard", { group: "extension", status: "failed" }),
+  ];
+  const tracked = {
+    groups: ["one", "given", "extension", "last"].map((id) => ({
+      id,
+      title,
+      isGiven: id === "given",
+    })),
+    tests: [...tests, test("end", { group: "last" })].map(({ id, group }) => ({
+      id,
+      group,
+      title,
+      hidden: false,
+    })),
+    files: [{ path: "delay.ts", stage: "one" }],
+    starter: lab.starter,
+    askedStages: ["one", "extension"],
+  };
+
+  const view = viewReport(tracked, ran(report({ verdict: "failed", tests })));
+  expect(view.finished).toEqual({ id: "one", next: "extension" });
+});
