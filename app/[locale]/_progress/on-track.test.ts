@@ -1,6 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { openBuilt } from "@/lib/content/store/built";
 import { breakItId, createRefusal } from "@/lib/contract/break-it";
+import { stepKey } from "@/lib/contract/track";
+import { readManifest } from "@/scripts/shared/built-labs";
 import { positionsOf } from "../_tracks/positions";
 import { nextOnTrack, type Learner, type PlanTrack } from "./next-step";
 import { labOnTrack, linkAfterEnding, nextAction } from "./on-track";
@@ -93,7 +95,11 @@ describe("the first track's exercises", () => {
 
   it("leave the track finished for a student who did it without them, and are offered as new", () => {
     const earlierSteps = steps.filter((step) => !isExercise(step));
-    const learner = having(track, earlierSteps);
+    // Those versions also had the stages whose code is now given.
+    const given = readManifest("raft-log")!.givenStages!.map((stage) => ({
+      key: stepKey("lab", "raft-log", stage),
+    }));
+    const learner = having(track, [...earlierSteps, ...given]);
     expect(nextAction(planWithFormerSteps(course, "en"), learner)).toMatchObject({
       finished: expect.stringContaining("You have finished"),
       href: "/en/labs/cluster/finale",

@@ -13,8 +13,8 @@ const missedWrite = [
 
 export const raftLog: Showcase = {
   role: {
-    en: "Every write to the cluster becomes an entry in your log. etcd acknowledges it only after your code has replicated it to two of the three members.",
-    zh: "对集群的每次写入都会成为你的日志里的一个条目。你的代码把它复制到三个成员中的两个之后，etcd 才会确认这次写入。",
+    en: "Every write to the cluster becomes an entry in your log. etcd acknowledges it only after your code has stored it on two of the three members.",
+    zh: "对集群的每次写入都会成为你的日志里的一个条目。你的代码在三个成员中的两个上存好它之后，etcd 才会确认这次写入。",
   },
   demonstrations: [
     {
@@ -41,16 +41,16 @@ export const raftLog: Showcase = {
       file: "progress.ts",
       commands: missedWrite,
       outcome: {
-        en: "`etcd-3` misses some entries while it is stopped, and rejects the leader's next message. Your code moves its `nextIndex` back, and it catches up with the others.",
-        zh: "`etcd-3` 停机期间错过了一些条目，于是拒绝了 Leader 的下一条消息。你的代码把它的 `nextIndex` 往回退，它随后追上了其他成员。",
+        en: "`etcd-3` misses some entries while it is stopped, and rejects the leader's next message. The leader moves its `nextIndex` back, and your code records its acknowledgments as it catches up.",
+        zh: "`etcd-3` 停机期间错过了一些条目，于是拒绝了 Leader 的下一条消息。Leader 把它的 `nextIndex` 往回退；它追赶其他成员时发来的确认，由你的代码记录。",
       },
     },
     {
       file: "leader.ts",
       commands: missedWrite,
       outcome: {
-        en: "Your leader sends a write to both followers, but `etcd-3` is stopped. When it is back, your code sends the lost entries again, and it catches up with the others.",
-        zh: "你的 Leader 把一次写入发给了两个 Follower，但 `etcd-3` 已经停机。它恢复之后，你的代码重发了丢失的条目，它随即追上了其他成员。",
+        en: "Your code adds a write to the leader's log, but `etcd-3` is stopped. When it is back, the leader sends the lost entries again, and it catches up with the others.",
+        zh: "你的代码把一次写入加进了 Leader 的日志，但 `etcd-3` 已经停机。它恢复之后，Leader 重发了丢失的条目，它随即追上了其他成员。",
       },
     },
     {
