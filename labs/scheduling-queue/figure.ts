@@ -40,9 +40,9 @@ export async function runQueue(
   scheduler.addNode("n1", "1");
   let [pods, nodes] = [0, 1];
   const deeds: Readonly<Record<string, () => void>> = {
-    small: () => scheduler.create(asking(`s${++pods}`, "400m")),
-    big: () => scheduler.create(asking(`b${++pods}`, "2")),
-    important: () => scheduler.create(asking(`!${++pods}`, "400m", 100)),
+    small: () => scheduler.create(asking(`small-${++pods}`, "400m")),
+    big: () => scheduler.create(asking(`big-${++pods}`, "2")),
+    important: () => scheduler.create(asking(`important-${++pods}`, "400m", 100)),
     node: () => scheduler.addNode(`n${++nodes}`, "2"),
     fail: () => {
       failures = 1;

@@ -143,13 +143,14 @@ export class SmallScheduler {
       if (info === undefined) return;
       const { pod } = info.podInfo;
       this.#host.observe();
-      if (this.#thinks > 0) await world.capabilities.clock.sleep(this.#thinks);
+      // A cycle sees the nodes as they were when it began.
       const chosen = this.snapshot
         .list()
         .find(
           ({ allocatable, requested }) =>
             allocatable.milliCPU - requested.milliCPU >= info.podInfo.requests.milliCPU,
         );
+      if (this.#thinks > 0) await world.capabilities.clock.sleep(this.#thinks);
       if (chosen === undefined) {
         this.log.push(`${this.sim.now} ms: no room for ${pod.metadata?.name ?? ""}`);
         this.#t.student.failure_handler.handleSchedulingFailure(this.#context(world), info, {
