@@ -216,11 +216,11 @@ test("on paper, a lesson's listings and tables fit the page", async ({ page }) =
 });
 
 test("on paper, a figure keeps the parts of its picture that are buttons", async ({ page }) => {
-  await page.goto("/en/learn/access-control");
-  const figure = page.locator('[data-figure="access-control"]');
+  await page.goto("/en/learn/pod-diagnosis");
+  const figure = page.locator('[data-figure="pod-doctor"]');
   await showFigure(figure);
   await page.emulateMedia({ media: "print" });
-  await expect(figure.locator("td button").first()).toBeVisible();
+  await expect(figure.locator("[data-picture] button").first()).toBeVisible();
 });
 
 test("a reader view has whole sentences and a prediction's choices, and no labels of pictures", async ({

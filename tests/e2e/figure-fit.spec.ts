@@ -2,6 +2,9 @@ import { expect, test, type Locator, type Page } from "@playwright/test";
 import { showFigure } from "@/scripts/dev-tools/show-figure";
 
 const laptop = { width: 1366, height: 768 };
+/** A browser's own bars leave this much of that laptop's screen. */
+const shortWindow = 650;
+const mostControls = 12;
 const phone = { width: 390, height: 844 };
 
 for (const locale of ["en", "zh"])
@@ -42,6 +45,9 @@ for (const locale of ["en", "zh"])
           [`is ${large.height} px high on a laptop`]: large.height > laptop.height - header,
           [`is ${small.height} px high on a phone`]:
             !small.isLarge && small.height > phone.height - header,
+          [`opens with ${large.controls} controls`]: large.controls > mostControls,
+          [`has a control that ends ${large.controlsEnd} px down`]:
+            large.controlsEnd > shortWindow - header,
           "does not use the page's width": large.isLarge && large.width < 1100,
           "is cut off on a laptop": large.isCutOff,
           "is cut off on a phone": small.isCutOff,
@@ -91,14 +97,21 @@ function measure(figure: Locator) {
   return figure.evaluate(async (frame: HTMLElement) => {
     // Figures redraw themselves one frame after a resize.
     for (let i = 0; i < 2; i++) await new Promise(requestAnimationFrame);
-    const { left, right, width, height } = frame.getBoundingClientRect();
+    const { top, left, right, width, height } = frame.getBoundingClientRect();
     const content = frame.querySelector(".notranslate")!;
     const [picture, panel] = ["[data-picture]", "[data-panel]"].map((side) =>
       frame.querySelector(side)?.getBoundingClientRect(),
     );
     // The first lesson's loop is as small as a scene, and stays in the text's column.
     const isLarge = ![undefined, "reconcile-loop"].includes(frame.dataset.figure);
+    // A pod or a file that can be clicked is a part of the picture.
+    const controls = [...frame.querySelectorAll("button, input, select")].filter(
+      (control) => isLarge && control.checkVisibility() && !control.closest("[data-picture]"),
+    );
+    const bottoms = controls.map((control) => control.getBoundingClientRect().bottom - top);
     return {
+      controls: controls.length,
+      controlsEnd: Math.round(Math.max(0, ...bottoms)),
       name: frame.dataset.figure ?? frame.dataset.scene,
       isLarge,
       width,

@@ -10,9 +10,12 @@ test("the work queue's figure can be stepped through by keyboard, and taken over
   await showFigure(figure);
   const next = figure.getByRole("button", { name: "Next", exact: true });
   const event = figure.getByRole("status");
-  await expect(event).toContainText("A new queue");
+  await expect(event).toContainText("is added while a worker has it");
 
-  await next.focus();
+  await figure.getByRole("button", { name: "Step through from the start" }).focus();
+  await page.keyboard.press("Enter");
+  await expect(event).toContainText("A new queue");
+  await expect(next).toBeFocused();
   for (let i = 0; i < 6; i++) await page.keyboard.press("Enter");
   await expect(event).toContainText("is added while a worker has it");
   await expect(figure.getByRole("group", { name: "Worker 1" })).toContainText("a");
@@ -20,6 +23,7 @@ test("the work queue's figure can be stepped through by keyboard, and taken over
   await expect(event).toContainText("Worker 2 gets");
 
   // From here on the story is the reader's own: what the reference solution makes of it.
+  await figure.getByRole("button", { name: "Make your own calls" }).click();
   await figure.getByRole("button", { name: "Worker 2: Fails" }).click();
   await expect(event).toContainText("(failure 1): addRateLimited() makes it wait 5 ms");
   await expect(next).toHaveAttribute("aria-disabled", "true");

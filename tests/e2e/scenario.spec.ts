@@ -8,22 +8,53 @@ const words = traceMessages.en;
 /** The Raft lesson's cluster, running in the page. */
 async function cluster(page: Page) {
   await page.goto("/en/learn/raft-election");
-  const figure = page.locator("figure", {
-    has: page.getByRole("button", { name: words.scenario.reset }),
-  });
-  const place = page.locator("figure").filter({ hasText: "Five Raft servers, yours to break" });
-  await showFigure(place);
-  await expect(figure.getByRole("button", { name: words.scenario.reset })).toBeVisible();
+  const figure = page.locator('[data-figure="raft-election"]');
+  await showFigure(figure);
   return figure;
 }
 
 const time = async (figure: Awaited<ReturnType<typeof cluster>>) =>
   Number((await figure.locator("output").innerText()).replace(/\D/g, ""));
 
+test("a lesson's simulation opens on a step of its story, and tells the story from its start", async ({
+  page,
+}) => {
+  await page.clock.install({ time: "2030-01-01" });
+  const figure = await cluster(page);
+  const step = figure.locator("[aria-current=step]");
+  const picture = figure.getByRole("group", { name: words.scenario.picture });
+  const button = (name: string) => figure.getByRole("button", { name, exact: true });
+  await expect(step).toContainText("each votes for n2");
+  await expect(picture).toContainText("candidate", { useInnerText: true });
+  await expect(button(`n3: ${words.scenario.crash}`)).toHaveCount(0);
+  await expectAccessibleFromTop(page);
+
+  await figure.getByRole("radio", { name: "The leader crashes" }).check();
+  await expect(step).toContainText("n1 is the first to time out");
+  await button(words.scenario.back).click();
+  await expect(figure.getByRole("status")).toHaveText(/^The leader, n2, crashes/);
+  await expect(picture).toContainText("n2 is down", { useInnerText: true });
+  await expect(button(words.scenario.back)).toHaveAttribute("aria-disabled", "true");
+
+  await figure.getByRole("radio", { name: "The first election" }).check();
+  await expect(step).toContainText("each votes for n2");
+  await page.clock.pauseAt("2030-01-02");
+  await button(words.play.play).click();
+  const stepAfter = async (ms: number) => {
+    await page.clock.runFor(ms);
+    return step.innerText();
+  };
+  await expect.poll(() => stepAfter(100)).toContain("Five followers have no leader");
+  await expect.poll(() => stepAfter(5_000), { intervals: [0] }).toContain("no new election starts");
+  await page.clock.runFor(5_000);
+  await expect(button(words.play.play)).toBeVisible();
+});
+
 test("a lesson's simulation is accessible, tells the past only, and does what the reader does to it", async ({
   page,
 }) => {
   const figure = await cluster(page);
+  await figure.getByRole("button", { name: words.scenario.more }).click();
   await expectAccessibleFromTop(page);
 
   await test.step("nothing is told of what has not happened yet", async () => {
@@ -39,8 +70,9 @@ test("a lesson's simulation is accessible, tells the past only, and does what th
   });
 
   await test.step("it runs live, and what the reader does to it happens and stays done", async () => {
+    const start = await time(figure);
     await figure.getByRole("button", { name: words.play.play, exact: true }).click();
-    await expect.poll(() => time(figure)).toBeGreaterThan(300);
+    await expect.poll(() => time(figure)).toBeGreaterThan(start);
     await figure.getByRole("button", { name: words.play.pause, exact: true }).click();
 
     const before = await time(figure);

@@ -88,7 +88,7 @@ test("a guest works through the static course, and carries the work into an acco
     await expect(page).toHaveURL(`${site}en/learn/workqueue/`);
     const figure = page.locator("figure").filter({ hasText: "The queue at work" });
     await showFigure(figure);
-    await expect(figure.getByRole("status")).toContainText("A new queue");
+    await expect(figure.getByRole("status")).toContainText("is added while a worker has it");
     const question = page.getByRole("group", { name: /Question 1 of/ });
     await hydrated(question);
     await question.getByRole("radio").first().check();

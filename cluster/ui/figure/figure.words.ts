@@ -11,21 +11,73 @@ export const stories: readonly [Story, ...Story[]] = [
   {
     id: "right",
     actions: clusterActions.right,
-    startAt: 2_900,
     title: { en: "The correct informer", zh: "正确的 Informer" },
-    text: {
-      en: "Six pods run. At 3 s the controllers are cut off; two pods are deleted, the API server restarts, etcd is compacted. At 8 s the network is back. The watch cannot continue, a list finds two pods missing, and the controller learns this from tombstones and creates two new ones.",
-      zh: "六个 Pod 在运行。3 秒时控制器被隔离；其间两个 Pod 被删除，API Server 重启，etcd 被压缩。8 秒时网络恢复：watch 无法继续，重新 list 发现少了两个 Pod，用墓碑通知控制器，控制器补建两个。",
-    },
+    steps: [
+      {
+        at: 2_900,
+        text: {
+          en: "Six pods run, and all components agree.",
+          zh: "六个 Pod 在运行，各组件的看法一致。",
+        },
+      },
+      {
+        at: 4_100,
+        isOpening: true,
+        text: {
+          en: "The controllers are cut off, and two pods are deleted. The controllers still see six.",
+          zh: "控制器被隔离，随后两个 Pod 被删除。控制器看到的仍是六个。",
+        },
+      },
+      {
+        at: 8_000,
+        text: {
+          en: "The network is back. But the API server has restarted and etcd was compacted, so the watch cannot resume.",
+          zh: "网络恢复了。但 API Server 重启过，etcd 也被压缩过，watch 无法继续。",
+        },
+      },
+      {
+        at: 12_511,
+        text: {
+          en: "The informer lists again, finds two pods missing, and reports them with tombstones.",
+          zh: "Informer 重新 list，发现少了两个 Pod，用墓碑通知控制器。",
+        },
+      },
+      {
+        at: 12_600,
+        text: {
+          en: "The controller creates two new pods, and all components agree again.",
+          zh: "控制器补建两个 Pod，各组件的看法重新一致。",
+        },
+      },
+    ],
   },
   {
     id: "wrong",
     actions: clusterActions.wrong,
-    startAt: 7_900,
     title: { en: "An informer that only adds", zh: "只增不删的 Informer" },
-    text: {
-      en: "The same, but a list never reports a deletion. Nothing crashes and nothing is logged. The controllers still believe that there are six pods, while etcd has four. That does not change until they are restarted.",
-      zh: "过程完全相同，只是重新 list 时从不处理删除。没有进程崩溃，日志里也没有报错。控制器一直以为有六个 Pod，而 etcd 里只有四个，直到控制器重启才会纠正。",
-    },
+    steps: [
+      {
+        at: 2_900,
+        text: {
+          en: "Six pods run. This informer never reports a deletion after a list.",
+          zh: "六个 Pod 在运行。这个 Informer 在 list 之后从不报告删除。",
+        },
+      },
+      {
+        at: 4_100,
+        text: {
+          en: "The controllers are cut off, and two pods are deleted.",
+          zh: "控制器被隔离，随后两个 Pod 被删除。",
+        },
+      },
+      {
+        at: 13_000,
+        isOpening: true,
+        text: {
+          en: "The network is back, and the informer lists again. The controllers still see six pods, and will until they restart. No error is logged.",
+          zh: "网络恢复，Informer 重新 list。控制器看到的仍是六个 Pod，重启之前都不会纠正，日志里也没有报错。",
+        },
+      },
+    ],
   },
 ];

@@ -98,12 +98,19 @@ function Beliefs({ moment, before, locale }: PictureProps) {
         {rowsAt(moment).map(({ name, process, count = 0 }, i) => (
           <div
             key={name}
+            className={styles.part}
+            data-kind={process === "etcd" ? "store" : "process"}
             data-changed={before !== undefined && earlierRows[i]?.count !== count}
             data-differs={count !== etcdRow?.count}
           >
             <dt>{name}</dt>
             <dd>
               {moment.down.has(process) ? text.down : text.pods(count)}
+              <span className={styles.pods} aria-hidden>
+                {Array.from({ length: count }, (_, pod) => (
+                  <span key={pod} />
+                ))}
+              </span>
               {i > 0 && !moment.down.has(process) && (
                 <small>{count === etcdRow?.count ? text.agrees : text.differs}</small>
               )}

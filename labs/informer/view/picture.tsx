@@ -1,4 +1,5 @@
 import type { ReactNode } from "react";
+import { Slots } from "@/lib/ui/figure/slots";
 import type { PictureProps } from "@/lib/ui/trace-viewer/lens";
 import { informerOf, serverOf, type Informer, type Server } from "./state";
 import styles from "./picture.module.css";
@@ -13,8 +14,9 @@ export function Picture({ moment, before, locale }: PictureProps) {
   const informerBefore = before && informerOf(before);
   const changed = (now: unknown, then: unknown) =>
     before !== undefined && JSON.stringify(now) !== JSON.stringify(then);
+  const parts = [server, informer?.version, informer?.queue, informer?.store, informer?.listeners];
   return (
-    <div className={styles.picture}>
+    <div className={styles.picture} data-complete={!parts.includes(undefined)}>
       {server && (
         <ServerPart strings={strings} server={server} changed={changed(server, serverBefore)} />
       )}
@@ -27,11 +29,10 @@ export function Picture({ moment, before, locale }: PictureProps) {
             [informerBefore?.version, informerBefore?.synced],
           )}
         >
-          <p>
-            {strings.knows(informer.version)}
-            {informer.synced !== undefined &&
-              ` · ${informer.synced ? strings.synced : strings.notSynced}`}
-          </p>
+          <p>{strings.knows(informer.version)}</p>
+          {informer.synced !== undefined && (
+            <p>{informer.synced ? strings.synced : strings.notSynced}</p>
+          )}
         </Part>
       )}
       {informer?.queue && (
@@ -53,24 +54,19 @@ export function Picture({ moment, before, locale }: PictureProps) {
         />
       )}
       {informer?.listeners && (
-        <div className={styles.handlers}>
+        <div className={styles.buffers}>
           {informer.listeners.map((pending, i) => (
             <Part
               key={i}
               name={strings.listener(i + 1)}
-              hint={strings.listenerHint}
-              kind="process"
+              kind="queue"
               changed={changed(pending, informerBefore?.listeners?.[i])}
             >
-              {pending.length === 0 ? (
-                <p className={styles.empty}>{strings.nothing}</p>
-              ) : (
-                <ol className={styles.pending}>
-                  {pending.map((line, at) => (
-                    <li key={at}>{line}</li>
-                  ))}
-                </ol>
-              )}
+              <Slots count={3} emptyLabel={strings.empty}>
+                {pending.map((line, at) => (
+                  <li key={at}>{line}</li>
+                ))}
+              </Slots>
             </Part>
           ))}
         </div>
@@ -89,12 +85,12 @@ function ServerPart({
   readonly changed: boolean;
 }) {
   const hint = [
-    String(server.version),
+    strings.version(server.version),
     strings.watches(server.watches),
     ...(server.compacted > 0 ? [strings.compacted(server.compacted)] : []),
   ].join(" · ");
   return (
-    <Part name={strings.server} hint={hint} kind="store" changed={changed}>
+    <Part name={strings.server} hint={hint} kind="process" changed={changed}>
       {server.pods.length === 0 ? (
         <Empty strings={strings} />
       ) : (
@@ -119,20 +115,16 @@ function QueuePart({
 }) {
   return (
     <Part name={strings.queue} hint={strings.queueHint} kind="queue" changed={changed}>
-      {queue.length === 0 ? (
-        <Empty strings={strings} />
-      ) : (
-        <ol className={styles.slots}>
-          {queue.map(({ key, deltas }) => (
-            <li key={key}>
-              <b>{key}</b>
-              {deltas.map((delta, i) => (
-                <span key={i}>{delta}</span>
-              ))}
-            </li>
-          ))}
-        </ol>
-      )}
+      <Slots count={4} emptyLabel={strings.empty}>
+        {queue.map(({ key, deltas }) => (
+          <li key={key}>
+            <b>{key}</b>
+            {deltas.map((delta, i) => (
+              <span key={i}>{delta}</span>
+            ))}
+          </li>
+        ))}
+      </Slots>
     </Part>
   );
 }
@@ -210,5 +202,5 @@ function Part({ name, hint = "", kind, changed, children }: PartProps) {
 }
 
 function Empty({ strings }: { readonly strings: Words }) {
-  return <p className={styles.empty}>{strings.empty}</p>;
+  return <p>{strings.empty}</p>;
 }

@@ -2,6 +2,7 @@ import type { Locale } from "@/lib/i18n/locales";
 
 const en = {
   server: "API server",
+  version: (version: number) => `version ${version}`,
   compacted: (version: number) => `has no history before ${version}`,
   watches: (count: number): string =>
     count === 0 ? "no watch" : count === 1 ? "one watch" : `${count} watches`,
@@ -13,13 +14,10 @@ const en = {
   queue: "DeltaFIFO",
   queueHint: "keys with their changes, popped from the front",
   store: "Indexer",
-  storeHint: "the latest known version",
+  storeHint: "the store",
   index: (name: string) => `index “${name}”: `,
-  listener: (number: number) => `Handler ${number}`,
-  listenerHint: "pending calls:",
+  listener: (number: number) => `Handler ${number}'s buffer`,
   empty: "empty",
-  /** A handler's buffer with nothing in it. */
-  nothing: "nothing",
   behind: "out of date",
 };
 
@@ -27,6 +25,7 @@ export type Words = typeof en;
 
 const zh: Words = {
   server: "API Server",
+  version: (version) => `版本 ${version}`,
   compacted: (version) => `早于 ${version} 的历史已清理`,
   watches: (count) => (count === 0 ? "没有 watch" : `${count} 个 watch`),
   reflector: "Reflector",
@@ -36,12 +35,10 @@ const zh: Words = {
   queue: "DeltaFIFO",
   queueHint: "key 及其变化，从队首取出",
   store: "Indexer",
-  storeHint: "已知的最新版本",
+  storeHint: "本地缓存",
   index: (name) => `索引“${name}”：`,
-  listener: (number) => `处理函数 ${number}`,
-  listenerHint: "待通知：",
+  listener: (number) => `处理函数 ${number} 的缓冲区`,
   empty: "空",
-  nothing: "无",
   behind: "已过时",
 };
 

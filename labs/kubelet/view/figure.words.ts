@@ -17,61 +17,224 @@ export const stories: readonly [Story, ...Story[]] = [
   {
     id: "life",
     actions: figureActions.life,
-    startAt: 1_500,
     title: { en: "A pod's lifecycle", zh: "Pod 的生命周期" },
-    text: {
-      en: 'A pod was created at 1,000 ms. It has a sandbox, and the init container "setup" is running. The sidecar "log" and the app start next. Watch the conditions become true one by one. At 15,000 ms the pod is deleted: the app takes 4 seconds to exit, and then the sidecar and the sandbox stop.',
-      zh: "1000 ms 时创建了一个 Pod。它已有沙箱，Init 容器 setup 正在运行，随后启动 sidecar log 和 app，各个 condition 会逐一变为 True。15000 ms 时删除 Pod：app 用 4 秒退出，接着停止 sidecar，最后停止沙箱。",
-    },
+    steps: [
+      {
+        at: 1_500,
+        text: {
+          en: 'The kubelet creates the pod\'s sandbox, and runs the init container "setup".',
+          zh: "kubelet 创建 Pod 的沙箱，然后运行 Init 容器 setup。",
+        },
+      },
+      {
+        at: 6_000,
+        text: {
+          en: 'When "setup" has finished, the sidecar "log" starts, and then the app.',
+          zh: "setup 结束后，先启动 sidecar log，再启动 app。",
+        },
+      },
+      {
+        at: 8_100,
+        isOpening: true,
+        text: {
+          en: "The app passes its readiness probe, and the pod becomes Ready.",
+          zh: "app 通过就绪探测，Pod 变为 Ready。",
+        },
+      },
+      {
+        at: 15_020,
+        text: {
+          en: "The pod is deleted. The kubelet tells the app to stop, and waits for it.",
+          zh: "Pod 被删除。kubelet 通知 app 停止，并等待它退出。",
+        },
+      },
+      {
+        at: 19_060,
+        text: {
+          en: "The app exits after 4 s. Only then do the sidecar and the sandbox stop.",
+          zh: "app 在 4 s 后退出，随后才停止 sidecar 和沙箱。",
+        },
+      },
+    ],
   },
   {
     id: "crashing",
     actions: figureActions.crashing,
-    startAt: 1_500,
     title: { en: "CrashLoopBackOff", zh: "CrashLoopBackOff" },
-    text: {
-      en: "The container exits half a second after each start. The first restart is immediate, the next comes after 10 seconds, and the next after 20. While the container waits, the phase is still Running.",
-      zh: "容器每次启动半秒后就退出。第一次立即重启，之后先等 10 秒，再等 20 秒。等待期间，phase 仍然是 Running。",
-    },
+    steps: [
+      {
+        at: 1_600,
+        text: {
+          en: "The container exits half a second after it starts.",
+          zh: "容器启动半秒后就退出了。",
+        },
+      },
+      {
+        at: 2_100,
+        text: {
+          en: "The kubelet restarts it at once.",
+          zh: "kubelet 立即把它重启。",
+        },
+      },
+      {
+        at: 3_100,
+        isOpening: true,
+        text: {
+          en: "It exits again, and must wait 10 s: that is CrashLoopBackOff. The phase is still Running.",
+          zh: "它再次退出，这次要等 10 s，这就是 CrashLoopBackOff。phase 仍然是 Running。",
+        },
+      },
+      {
+        at: 14_100,
+        text: {
+          en: "After the next crash, the wait doubles to 20 s.",
+          zh: "再崩溃一次，等待时间翻倍，变成 20 s。",
+        },
+      },
+      {
+        at: 34_100,
+        text: {
+          en: "The kubelet starts it once more. It never gives up.",
+          zh: "kubelet 又一次启动它，永远不会放弃。",
+        },
+      },
+    ],
   },
   {
     id: "hanging",
     actions: figureActions.hanging,
-    startAt: 9_950,
     title: { en: "A hanging app", zh: "app 卡死" },
-    text: {
-      en: "At 10,000 ms the app stops responding. After three failed probes the pod is no longer Ready, and the kubelet stops the container and starts a new one.",
-      zh: "10000 ms 时 app 不再响应。连续三次探测失败后，Pod 不再 Ready，kubelet 结束这个容器，再启动一个新的。",
-    },
+    steps: [
+      {
+        at: 10_000,
+        text: {
+          en: "The app stops responding, but its process keeps running.",
+          zh: "app 不再响应，但进程还在运行。",
+        },
+      },
+      {
+        at: 12_100,
+        isOpening: true,
+        text: {
+          en: "Its probes fail three times in a row. The pod is no longer Ready.",
+          zh: "探测连续失败三次，Pod 不再 Ready。",
+        },
+      },
+      {
+        at: 16_100,
+        text: {
+          en: "The kubelet has stopped the container, and starts a new one.",
+          zh: "kubelet 结束了这个容器，再启动一个新的。",
+        },
+      },
+      {
+        at: 18_100,
+        text: {
+          en: "The new container passes its probe, and the pod is Ready again.",
+          zh: "新容器通过探测，Pod 恢复 Ready。",
+        },
+      },
+    ],
   },
   {
     id: "alone",
     actions: figureActions.alone,
-    startAt: 9_950,
     title: { en: "Without the API server", zh: "没有 API Server" },
-    text: {
-      en: "A static pod and a regular pod run on the node. The API server crashes at 10,000 ms, and the app is killed at 12,000 ms. The kubelet restarts it anyway. kubectl shows the restart once the API server is back.",
-      zh: "节点上有一个静态 Pod 和一个普通 Pod。10000 ms 时 API Server 崩溃，12000 ms 时 app 被杀。kubelet 照样把它重启；API Server 恢复之后，kubectl 才能看到这次重启。",
-    },
+    steps: [
+      {
+        at: 10_000,
+        text: {
+          en: "A static pod and a regular pod run on the node. The API server crashes.",
+          zh: "节点上有一个静态 Pod 和一个普通 Pod。API Server 崩溃了。",
+        },
+      },
+      {
+        at: 12_000,
+        isOpening: true,
+        text: {
+          en: "The app is killed. The kubelet restarts it without the API server.",
+          zh: "app 被杀掉。没有 API Server，kubelet 照样把它重启。",
+        },
+      },
+      {
+        at: 14_100,
+        text: {
+          en: "The pod is Ready again, but the kubelet cannot report any of this.",
+          zh: "Pod 恢复 Ready，但 kubelet 无法上报这些变化。",
+        },
+      },
+      {
+        at: 22_200,
+        text: {
+          en: "The API server is back, and the kubelet reports the restart.",
+          zh: "API Server 恢复，kubelet 这才上报这次重启。",
+        },
+      },
+    ],
   },
   {
     id: "crash",
     actions: figureActions.crash,
-    startAt: 9_950,
     title: { en: "Without the kubelet", zh: "没有 kubelet" },
-    text: {
-      en: "The kubelet crashes at 10,000 ms. Its containers keep running, but when the app is killed at 12,000 ms, it stays dead, and kubectl still shows Running. At 18,000 ms the kubelet is back and restarts the app.",
-      zh: "10000 ms 时 kubelet 崩溃。容器继续运行；但 12000 ms 时 app 被杀，不会被重启，kubectl 仍显示 Running。18000 ms 时 kubelet 恢复，把它重启。",
-    },
+    steps: [
+      {
+        at: 10_000,
+        text: {
+          en: "The kubelet crashes. Its containers keep running.",
+          zh: "kubelet 崩溃，容器继续运行。",
+        },
+      },
+      {
+        at: 12_000,
+        isOpening: true,
+        text: {
+          en: "The app is killed, and nothing restarts it. kubectl still shows Running.",
+          zh: "app 被杀掉，没有人重启它。kubectl 仍显示 Running。",
+        },
+      },
+      {
+        at: 18_100,
+        text: {
+          en: "The kubelet is back. It finds the dead container, and starts a new one.",
+          zh: "kubelet 恢复，发现容器已经退出，于是启动一个新的。",
+        },
+      },
+      {
+        at: 20_100,
+        text: {
+          en: "The pod is Ready again.",
+          zh: "Pod 恢复 Ready。",
+        },
+      },
+    ],
   },
   {
     id: "memory",
     actions: figureActions.memory,
-    startAt: 11_950,
     title: { en: "Memory pressure", zh: "内存不足" },
-    text: {
-      en: "The pod web-1 starts leaking memory at 12,000 ms. The kubelet checks every 10 seconds. When less than 100Mi is available, it evicts the pod that exceeds its request the most. That pod becomes Failed and is not restarted, while web-2 keeps running.",
-      zh: "12000 ms 起 web-1 泄漏内存。kubelet 每 10 秒检查一次，剩余不到 100Mi 时，驱逐超出 request 最多的 Pod。它变为 Failed，不再重启；web-2 继续运行。",
-    },
+    steps: [
+      {
+        at: 12_000,
+        text: {
+          en: "Two pods run, and web-1 starts to leak memory.",
+          zh: "两个 Pod 在运行，web-1 开始泄漏内存。",
+        },
+      },
+      {
+        at: 20_100,
+        isOpening: true,
+        text: {
+          en: "At the next check, less than 100Mi is available. The kubelet evicts web-1, which exceeds its request the most.",
+          zh: "下一次检查时，可用内存已不到 100Mi。web-1 超出 request 最多，kubelet 驱逐了它。",
+        },
+      },
+      {
+        at: 22_100,
+        text: {
+          en: "web-1 is Failed, and is not restarted. web-2 keeps running.",
+          zh: "web-1 变为 Failed，不再重启；web-2 继续运行。",
+        },
+      },
+    ],
   },
 ];

@@ -12,51 +12,160 @@ export const stories: readonly [Story, ...Story[]] = [
   {
     id: "crash",
     actions: figureActions.crash,
-    startAt: 9_000,
     title: { en: "The leader crashes", zh: "Leader 崩溃" },
-    text: {
-      en: "cm-1 is the leader, and crashes at 10 s. The other two wait until they have seen no renewal for 15 s. One of their clocks is an hour ahead and the other is half an hour behind, which makes no difference. At 26 s cm-3 takes over.",
-      zh: "cm-1 是 Leader，10 s 时崩溃。另外两个候选者要连续 15 s 看不到续约才会接管。它们的时钟一个快一小时，一个慢半小时，但没有影响。26 s 时，cm-3 接管。",
-    },
+    steps: [
+      {
+        at: 9_000,
+        text: {
+          en: "cm-1 leads, and keeps renewing the lease. The other clocks are off by up to an hour, which does not matter.",
+          zh: "cm-1 是 Leader，不断续约。另外两个候选者的时钟最多差了一小时，但这没有影响。",
+        },
+      },
+      {
+        at: 10_000,
+        text: {
+          en: "cm-1 crashes, and the renewals stop.",
+          zh: "cm-1 崩溃，续约停止。",
+        },
+      },
+      {
+        at: 20_000,
+        isOpening: true,
+        text: {
+          en: "Nobody leads. Each of the others waits until it has seen no renewal for 15 s.",
+          zh: "此时没有 Leader。另外两个候选者各自计时，要连续 15 s 看不到续约才会接管。",
+        },
+      },
+      {
+        at: 26_100,
+        text: {
+          en: "cm-3 is the first to find the lease expired, and takes over.",
+          zh: "cm-3 最先发现 Lease 过期，接管了工作。",
+        },
+      },
+    ],
   },
   {
     id: "cut",
     actions: figureActions.cut,
-    startAt: 9_000,
     title: { en: "The leader is cut off", zh: "Leader 断网" },
-    text: {
-      en: "At 10 s cm-1 loses its network. It keeps working while it tries to renew for 10 s. Then it steps down, before the others have finished waiting.",
-      zh: "10 s 时，cm-1 断网。它继续工作，并在 10 s 内不断尝试续约，然后退位。这时另外两个候选者还在等待。",
-    },
+    steps: [
+      {
+        at: 10_000,
+        text: {
+          en: "The leader, cm-1, loses its network. It keeps working while it tries to renew.",
+          zh: "Leader cm-1 断网。它一边继续工作，一边尝试续约。",
+        },
+      },
+      {
+        at: 20_300,
+        isOpening: true,
+        text: {
+          en: "After 10 s without a renewal, it steps down. The others are still waiting.",
+          zh: "连续 10 s 续约不成，它主动退位。另外两个候选者还在等待。",
+        },
+      },
+      {
+        at: 26_100,
+        text: {
+          en: "Their 15 s are over, and cm-3 takes over. There were never two leaders.",
+          zh: "15 s 等满，cm-3 接管。自始至终没有出现两个 Leader。",
+        },
+      },
+    ],
   },
   {
     id: "fast",
     actions: figureActions.fast,
-    startAt: 12_000,
     title: { en: "Clocks that run too fast", zh: "时钟太快" },
-    text: {
-      en: "The clocks of cm-2 and cm-3 run 1.5 times as fast, so their 15 s wait takes only 10 s. At 12.5 s cm-1 is cut off. cm-3 takes over at 23.3 s, a second before cm-1 stops.",
-      zh: "cm-2 和 cm-3 的时钟以 1.5 倍速运行，所以它们的 15 s 其实只有 10 s。12.5 s 时 cm-1 断网。cm-3 在 23.3 s 接管，而 cm-1 还要 1 s 才停下。",
-    },
+    steps: [
+      {
+        at: 12_500,
+        text: {
+          en: "The leader, cm-1, is cut off. The clocks of cm-2 and cm-3 run 1.5 times as fast.",
+          zh: "Leader cm-1 断网，而 cm-2 和 cm-3 的时钟正以 1.5 倍速运行。",
+        },
+      },
+      {
+        at: 23_400,
+        isOpening: true,
+        text: {
+          en: "Their 15 s wait takes only 10 s. cm-3 takes over while cm-1 still works: there are two leaders.",
+          zh: "它们的 15 s 其实只有 10 s。cm-3 接管时 cm-1 还在工作，出现了两个 Leader。",
+        },
+      },
+      {
+        at: 24_400,
+        text: {
+          en: "cm-1 steps down, a second too late.",
+          zh: "cm-1 退位，但已经晚了一秒。",
+        },
+      },
+    ],
   },
   {
     id: "frozen",
     actions: figureActions.frozen,
-    startAt: 25_000,
     title: { en: "A frozen leader resumes", zh: "冻结的 Leader 醒来" },
-    text: {
-      en: "cm-1 freezes at 10 s, and cm-3 takes over at 26 s. At 32 s cm-1 resumes its work. It finds that it has lost the lease, but retries for 10 s before it stops. During that time there are two leaders.",
-      zh: "cm-1 从 10 s 起冻结，cm-3 在 26 s 接管。32 s 时 cm-1 醒来，接着工作。它发现 Lease 已经丢了，却还要尝试 10 s 才停下。这期间有两个 Leader。",
-    },
+    steps: [
+      {
+        at: 10_000,
+        text: {
+          en: "The leader, cm-1, freezes in the middle of its work.",
+          zh: "Leader cm-1 在工作途中被冻结。",
+        },
+      },
+      {
+        at: 26_100,
+        text: {
+          en: "Its lease expires, and cm-3 takes over.",
+          zh: "它的 Lease 过期，cm-3 接管。",
+        },
+      },
+      {
+        at: 33_000,
+        isOpening: true,
+        text: {
+          en: "cm-1 wakes up and continues its work. There are two leaders.",
+          zh: "cm-1 醒来，接着工作。此时有两个 Leader。",
+        },
+      },
+      {
+        at: 42_000,
+        text: {
+          en: "cm-1 stops only after it has tried to renew for 10 s.",
+          zh: "cm-1 尝试续约 10 s 之后才停下。",
+        },
+      },
+    ],
   },
   {
     id: "release",
     actions: figureActions.release,
-    startAt: 9_000,
     title: { en: "A graceful shutdown", zh: "正常关闭" },
-    text: {
-      en: "At 10 s cm-1 is shut down. It stops its work and releases the lease. Two seconds later cm-3 is the leader.",
-      zh: "10 s 时，cm-1 正常关闭：先结束工作，再释放 Lease。2 s 之后，cm-3 成为 Leader。",
-    },
+    steps: [
+      {
+        at: 9_000,
+        text: {
+          en: "cm-1 is the leader, and is about to be shut down.",
+          zh: "cm-1 是 Leader，即将正常关闭。",
+        },
+      },
+      {
+        at: 10_100,
+        text: {
+          en: "It stops its work, and then releases the lease.",
+          zh: "它先结束工作，再释放 Lease。",
+        },
+      },
+      {
+        at: 12_200,
+        isOpening: true,
+        text: {
+          en: "cm-3 takes over two seconds later. Nobody had to wait for the lease to expire.",
+          zh: "两秒后 cm-3 就接管了，不必等 Lease 过期。",
+        },
+      },
+    ],
   },
 ];

@@ -28,6 +28,8 @@ export interface Strings {
   readonly back: string;
   readonly next: string;
   readonly restart: string;
+  readonly begin: string;
+  readonly more: string;
   readonly yourTurn: string;
   readonly write: string;
   readonly both: string;

@@ -17,49 +17,194 @@ export const stories: readonly [Story, ...Story[]] = [
     id: "start",
     actions: figureActions.start,
     title: { en: "Three members", zh: "三个成员" },
-    text: {
-      en: "A user creates an EtcdCluster with size 3, and the operator starts the members one by one. It registers each new member with etcd, then creates its disk and pod. Once the member has caught up, the operator promotes it to a voting member.",
-      zh: "用户创建了 size 为 3 的 EtcdCluster。Operator 逐个启动成员：先向 etcd 注册，再创建磁盘和 Pod，等它追上数据，才给它投票权。",
-    },
+    steps: [
+      {
+        at: 82,
+        text: {
+          en: "A user asks for a cluster of three. The operator creates the first member's disk and pod.",
+          zh: "用户要一个三成员的集群。Operator 先创建第一个成员的磁盘和 Pod。",
+        },
+      },
+      {
+        at: 298,
+        text: {
+          en: "db-0 is up. The operator registers db-1 with etcd before it creates anything for it.",
+          zh: "db-0 已经运行。Operator 先向 etcd 注册 db-1，再为它创建资源。",
+        },
+      },
+      {
+        at: 518,
+        text: {
+          en: "db-1 starts as a learner, which copies the data but cannot vote.",
+          zh: "db-1 以 learner 的身份启动：它复制数据，但没有投票权。",
+        },
+      },
+      {
+        at: 1_838,
+        isOpening: true,
+        text: {
+          en: "db-1 has caught up and was promoted. Only then does db-2 join, in the same way.",
+          zh: "db-1 追上数据，获得了投票权。这之后 db-2 才以同样的方式加入。",
+        },
+      },
+      {
+        at: 3_160,
+        text: {
+          en: "All three members vote, and the cluster matches its spec.",
+          zh: "三个成员都有了投票权，集群与 spec 一致。",
+        },
+      },
+    ],
   },
   {
     id: "killed",
     actions: figureActions.killed,
-    startAt: 290,
     title: { en: "The operator is killed", zh: "Operator 被杀掉" },
-    text: {
-      en: "The operator registers db-1 with etcd, and is killed before it can create the pod. After restarting, it finds db-1 in etcd's member list, sees that the disk and pod are missing, and creates them.",
-      zh: "Operator 刚向 etcd 注册了 db-1，还没创建 Pod 就被杀掉了。重启之后，它在 etcd 的列表里看到 db-1，发现缺少磁盘和 Pod，于是把它们补上。",
-    },
+    steps: [
+      {
+        at: 298,
+        text: {
+          en: "The operator registers db-1 with etcd.",
+          zh: "Operator 向 etcd 注册了 db-1。",
+        },
+      },
+      {
+        at: 305,
+        isOpening: true,
+        text: {
+          en: "It is killed before it can create the member's disk and pod.",
+          zh: "它还没来得及创建磁盘和 Pod，就被杀掉了。",
+        },
+      },
+      {
+        at: 922,
+        text: {
+          en: "After restarting, it finds db-1 in etcd's member list, and creates what is missing.",
+          zh: "重启之后，它在 etcd 的成员列表里看到 db-1，于是补上缺少的资源。",
+        },
+      },
+      {
+        at: 4_000,
+        text: {
+          en: "The cluster is completed as if nothing had happened.",
+          zh: "集群照常建成，就像什么都没发生过。",
+        },
+      },
+    ],
   },
   {
     id: "disk",
     actions: figureActions.disk,
-    startAt: 990,
     title: { en: "A disk is lost", zh: "磁盘丢失" },
-    text: {
-      en: "db-1's machine is destroyed, along with its disk. The operator removes the member from etcd, and only then adds a new one with the same name. Two members stay up throughout, so clients are not affected.",
-      zh: "db-1 所在的机器连同磁盘一起损毁。Operator 先把这个成员从 etcd 中移除，再加入一个同名的新成员。其间始终有两个成员在线，客户端毫无察觉。",
-    },
+    steps: [
+      {
+        at: 1_000,
+        isOpening: true,
+        text: {
+          en: "The machine of db-1 is destroyed, along with its disk.",
+          zh: "db-1 所在的机器连同磁盘一起损毁。",
+        },
+      },
+      {
+        at: 1_020,
+        text: {
+          en: "The operator first removes the member from etcd.",
+          zh: "Operator 先把这个成员从 etcd 中移除。",
+        },
+      },
+      {
+        at: 1_256,
+        text: {
+          en: "Then it adds a new member with the same name, which starts as a learner.",
+          zh: "然后加入一个同名的新成员，以 learner 的身份启动。",
+        },
+      },
+      {
+        at: 2_040,
+        text: {
+          en: "The learner is promoted. Two members were up throughout, so clients noticed nothing.",
+          zh: "learner 获得投票权。其间始终有两个成员在线，客户端毫无察觉。",
+        },
+      },
+    ],
   },
   {
     id: "upgrade",
     actions: figureActions.upgrade,
-    startAt: 990,
     title: { en: "An upgrade", zh: "升级" },
-    text: {
-      en: "The version in the spec changes to 3.6.1. The operator deletes one pod at a time and recreates it on the same disk. It waits until all members are healthy before moving on, and upgrades the leader last.",
-      zh: "spec 里的版本改为 3.6.1。Operator 一次删除一个 Pod，再用同一块磁盘重新创建。所有成员都健康了，才轮到下一个，Leader 排在最后。",
-    },
+    steps: [
+      {
+        at: 1_016,
+        text: {
+          en: "The spec asks for version 3.6.1. The operator deletes the pod of one follower.",
+          zh: "spec 里的版本改为 3.6.1。Operator 先删除一个 Follower 的 Pod。",
+        },
+      },
+      {
+        at: 1_428,
+        text: {
+          en: "It recreates the pod on the same disk, and waits until all members are healthy.",
+          zh: "它用同一块磁盘重建这个 Pod，并等待所有成员恢复健康。",
+        },
+      },
+      {
+        at: 1_656,
+        isOpening: true,
+        text: {
+          en: "Then it replaces the second follower.",
+          zh: "接着替换第二个 Follower。",
+        },
+      },
+      {
+        at: 1_872,
+        text: {
+          en: "The leader goes last, so the leadership changes only once.",
+          zh: "Leader 排在最后，这样只需要换一次 Leader。",
+        },
+      },
+      {
+        at: 2_284,
+        text: {
+          en: "All three members run the new version.",
+          zh: "三个成员都已升级到新版本。",
+        },
+      },
+    ],
   },
   {
     id: "delete",
     actions: figureActions.delete,
-    startAt: 990,
     title: { en: "Deletion", zh: "删除" },
-    text: {
-      en: "The cluster is deleted, but its finalizer blocks the deletion until the data is backed up. Then the operator removes the finalizer, the cluster disappears, and the garbage collector deletes the objects it owned.",
-      zh: "集群被删除，但 finalizer 会拦住它，直到数据备份完成。随后 Operator 移除 finalizer，集群消失，垃圾回收器删除它拥有的对象。",
-    },
+    steps: [
+      {
+        at: 1_000,
+        text: {
+          en: "The cluster is deleted, but its finalizer holds up the deletion.",
+          zh: "集群被删除，但 finalizer 拦住了它。",
+        },
+      },
+      {
+        at: 1_012,
+        isOpening: true,
+        text: {
+          en: "The operator backs up the data.",
+          zh: "Operator 备份数据。",
+        },
+      },
+      {
+        at: 1_050,
+        text: {
+          en: "It removes the finalizer, and the cluster disappears. The garbage collector deletes what the cluster owned.",
+          zh: "它移除 finalizer，集群随即消失。垃圾回收器开始删除集群拥有的对象。",
+        },
+      },
+      {
+        at: 1_250,
+        text: {
+          en: "Only the backup is left.",
+          zh: "最后只留下备份。",
+        },
+      },
+    ],
   },
 ];

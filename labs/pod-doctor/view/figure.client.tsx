@@ -5,7 +5,7 @@ import { FigureLayout } from "@/lib/ui/figure/figure-layout";
 import type { FigureProps } from "@/lib/ui/figure/props";
 import { Select } from "@/lib/ui/figure/select";
 import { inspectShop } from "../figure";
-import { PodGroups } from "./picture";
+import { PodDetails, PodGroups } from "./picture";
 import { words } from "./words";
 import figure from "@/lib/ui/figure/figure.module.css";
 import layout from "@/lib/ui/figure/layout.module.css";
@@ -23,6 +23,7 @@ export default function PodsByCause({ locale }: FigureProps) {
     setFixed([...fixed, ...broken.filter((pod) => pod.cause === cause).map(({ name }) => name)]);
   return (
     <FigureLayout
+      split="half"
       panel={
         <>
           <div className={figure.steps}>
@@ -61,6 +62,7 @@ export default function PodsByCause({ locale }: FigureProps) {
               onChange={setEvents}
             />
           </div>
+          <PodDetails cards={cards} selected={selected} locale={locale} />
         </>
       }
     >

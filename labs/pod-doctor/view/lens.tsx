@@ -2,7 +2,8 @@ import { useState } from "react";
 import type { PictureProps, TraceLens } from "@/lib/ui/trace-viewer/lens";
 import { fieldsOf } from "@/lib/ui/trace-viewer/read-json";
 import type { PodCard } from "../observe";
-import { PodGroups } from "./picture";
+import { PodDetails, PodGroups } from "./picture";
+import styles from "./picture.module.css";
 
 /** The test's pods, grouped by the student's diagnoses. */
 const lens: TraceLens = { Picture };
@@ -13,13 +14,16 @@ function Picture({ moment, locale }: PictureProps) {
   const cards = fieldsOf(moment.states.get("doctor")).cards as PodCard[] | undefined;
   return (
     cards && (
-      <PodGroups
-        cards={cards}
-        groupBy="cause"
-        selected={selected}
-        onSelect={setSelected}
-        locale={locale}
-      />
+      <div className={styles.picture}>
+        <PodGroups
+          cards={cards}
+          groupBy="cause"
+          selected={selected}
+          onSelect={setSelected}
+          locale={locale}
+        />
+        <PodDetails cards={cards} selected={selected} locale={locale} />
+      </div>
     )
   );
 }

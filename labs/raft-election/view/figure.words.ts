@@ -6,51 +6,195 @@ export const stories: readonly [Story, ...Story[]] = [
   {
     id: "first",
     actions: figureActions.first,
-    startAt: 1100,
     title: { en: "The first election", zh: "第一次选举" },
-    text: {
-      en: "Five new servers start as followers, with no leader. Watch the timers: n2's fires first, at 1180 ms. It needs three votes, including its own.",
-      zh: "五台新启动的服务器都是 Follower，却没有 Leader 可跟随。注意定时器：n2 的最先到期（1180 ms）。它需要三票，包括自己的一票。",
-    },
+    steps: [
+      {
+        at: 1_100,
+        text: {
+          en: "Five followers have no leader. Each waits for its own random timeout.",
+          zh: "五个 Follower 还没有 Leader，各自等待一段随机的时间。",
+        },
+      },
+      {
+        at: 1_186,
+        text: {
+          en: "n2 times out first. It starts term 1, votes for itself, and asks the others for their votes.",
+          zh: "n2 最先超时。它进入任期 1，投自己一票，再向其他服务器拉票。",
+        },
+      },
+      {
+        at: 1_214,
+        isOpening: true,
+        text: {
+          en: "The others have not voted in term 1 yet, so each votes for n2.",
+          zh: "其他服务器在任期 1 还没投过票，于是都投给 n2。",
+        },
+      },
+      {
+        at: 1_221,
+        text: {
+          en: "Three votes out of five are a majority, so n2 becomes the leader.",
+          zh: "五票中得到三票就是多数，n2 当选 Leader。",
+        },
+      },
+      {
+        at: 1_260,
+        text: {
+          en: "Its heartbeats reset the others' timers, so no new election starts.",
+          zh: "它的心跳不断重置其他服务器的定时器，不会再有人发起选举。",
+        },
+      },
+    ],
   },
   {
     id: "split",
     actions: figureActions.split,
-    startAt: 1340,
     title: { en: "A split vote", zh: "选票被瓜分" },
-    text: {
-      en: "Four of the five servers time out within 20 ms, before they hear from each other. Each has voted for itself, so nobody wins term 1. What is different in term 2?",
-      zh: "五台服务器中有四台在 20 ms 之内先后超时，还没收到彼此的请求，就都投了自己。任期 1 没有人当选；任期 2 为什么就不同了？",
-    },
+    steps: [
+      {
+        at: 1_374,
+        isOpening: true,
+        text: {
+          en: "Four servers time out within 20 ms, before they hear from each other. Each votes for itself.",
+          zh: "四台服务器在 20 ms 之内先后超时，还没收到彼此的请求，就都投了自己。",
+        },
+      },
+      {
+        at: 1_420,
+        text: {
+          en: "No candidate gets three votes, so term 1 has no leader.",
+          zh: "没有哪个 Candidate 得到三票，任期 1 没有 Leader。",
+        },
+      },
+      {
+        at: 2_525,
+        text: {
+          en: "The new timeouts are random too. This time n1 is well ahead, and starts term 2 alone.",
+          zh: "新的超时时间同样是随机的。这一次 n1 领先很多，独自发起任期 2 的选举。",
+        },
+      },
+      {
+        at: 2_590,
+        text: {
+          en: "The others vote for n1, and it becomes the leader.",
+          zh: "其他服务器都投给 n1，它当选 Leader。",
+        },
+      },
+    ],
   },
   {
     id: "crash",
     actions: figureActions.crash,
-    startAt: 2450,
     title: { en: "The leader crashes", zh: "Leader 崩溃" },
-    text: {
-      en: "The leader n2 crashes at 2500 ms. Without its heartbeats, the other servers' timers expire. At 6000 ms n2 restarts, reads its term and vote from disk, and follows the new leader.",
-      zh: "Leader n2 在 2500 ms 崩溃。心跳停止，其他服务器的定时器陆续到期。6000 ms 时 n2 重启，从磁盘读回任期和选票，跟随新的 Leader。",
-    },
+    steps: [
+      {
+        at: 2_500,
+        text: {
+          en: "The leader, n2, crashes. Its heartbeats stop.",
+          zh: "Leader n2 崩溃，心跳停止。",
+        },
+      },
+      {
+        at: 3_625,
+        isOpening: true,
+        text: {
+          en: "n1 is the first to time out, and starts term 2.",
+          zh: "n1 最先超时，发起任期 2 的选举。",
+        },
+      },
+      {
+        at: 3_720,
+        text: {
+          en: "Four servers are still enough for a majority, and n1 is elected.",
+          zh: "剩下的四台仍能凑出多数派，n1 当选。",
+        },
+      },
+      {
+        at: 6_000,
+        text: {
+          en: "n2 restarts as a follower, and reads its term and vote from disk.",
+          zh: "n2 以 Follower 的身份重启，从磁盘读回任期和选票。",
+        },
+      },
+      {
+        at: 6_021,
+        text: {
+          en: "A heartbeat from term 2 arrives, and n2 follows the new leader.",
+          zh: "任期 2 的心跳到达，n2 跟随新的 Leader。",
+        },
+      },
+    ],
   },
   {
     id: "partition",
     actions: figureActions.partition,
-    startAt: 2450,
     title: { en: "Two leaders, and why that is safe", zh: "两个 Leader，为什么仍然安全" },
-    text: {
-      en: "At 2500 ms n1 and n2 (the leader) are cut off from the rest. n2 still leads its minority, while the majority elects n4 in term 2. At 7000 ms the partition heals, and one message from term 2 makes n2 step down.",
-      zh: "2500 ms 时，n1 和 Leader n2 被隔离。n2 仍在少数派里当 Leader，n4 则由多数派在任期 2 选出。7000 ms 分区恢复，n2 一收到任期 2 的消息就退位。",
-    },
+    steps: [
+      {
+        at: 2_500,
+        text: {
+          en: "The leader, n2, is cut off together with n1.",
+          zh: "Leader n2 和 n1 一起被隔离。",
+        },
+      },
+      {
+        at: 3_675,
+        text: {
+          en: "The other three hear no heartbeats. n4 times out, and starts term 2.",
+          zh: "另外三台收不到心跳。n4 超时，发起任期 2 的选举。",
+        },
+      },
+      {
+        at: 3_760,
+        isOpening: true,
+        text: {
+          en: "They elect n4. n2 still leads in term 1, but it cannot reach a majority.",
+          zh: "它们选出了 n4。n2 仍是任期 1 的 Leader，却联系不上多数派。",
+        },
+      },
+      {
+        at: 7_060,
+        text: {
+          en: "The partition heals. One message from term 2 makes n2 step down.",
+          zh: "分区恢复。n2 一收到任期 2 的消息就退位。",
+        },
+      },
+    ],
   },
   {
     id: "rejoin",
     actions: figureActions.rejoin,
-    startAt: 2450,
     title: { en: "A server comes back", zh: "恢复连接的服务器" },
-    text: {
-      en: "At 2500 ms the follower n1 is cut off, and starts one election after another. At 8000 ms it reconnects, now in term 4, and the healthy leader has to step down. Raft's PreVote extension prevents this.",
-      zh: "2500 ms 时，Follower n1 单独被隔离，一遍遍地发起选举。8000 ms 它带着任期 4 回来：正常工作的 Leader 只好退位。PreVote 就是用来防止这种情况的。",
-    },
+    steps: [
+      {
+        at: 2_500,
+        text: {
+          en: "The follower n1 is cut off alone.",
+          zh: "Follower n1 单独被隔离。",
+        },
+      },
+      {
+        at: 6_700,
+        isOpening: true,
+        text: {
+          en: "It starts one election after another. It cannot win, but its term rises to 4.",
+          zh: "它一遍遍地发起选举，虽然赢不了，任期却涨到了 4。",
+        },
+      },
+      {
+        at: 8_060,
+        text: {
+          en: "n1 reconnects, and its higher term makes the healthy leader step down.",
+          zh: "n1 恢复连接。它的任期更大，正常工作的 Leader 只好退位。",
+        },
+      },
+      {
+        at: 8_600,
+        text: {
+          en: "The cluster needs a new election. Raft's PreVote extension prevents this disruption.",
+          zh: "集群不得不重新选举。Raft 的 PreVote 扩展就是用来防止这种干扰的。",
+        },
+      },
+    ],
   },
 ];

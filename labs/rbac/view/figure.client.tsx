@@ -2,18 +2,20 @@
 
 import { useState } from "react";
 import { FigureLayout } from "@/lib/ui/figure/figure-layout";
+import { MoreButton } from "@/lib/ui/figure/more-button";
 import type { FigureProps } from "@/lib/ui/figure/props";
 import { useOutcome } from "@/lib/ui/figure/use-outcome";
 import { decide, shownBindings, type BindingId, type Cell, type Matrix } from "../figure";
 import { strings as allStrings, type MatrixStrings } from "./figure.words";
 import styles from "./matrix-figure.module.css";
 
-/** Bindings that the reader puts in and takes out, and a table of who may do what by them. A cell that is chosen tells the authorizer's reason. */
+/** Bindings that the reader puts in and takes out, and a table of who may do what by them. Behind a button are all roles' rules, and a choice of the cell that tells the authorizer's reason. */
 export default function MatrixFigure({ locale }: FigureProps) {
   const strings = allStrings[locale];
   const [on, setOn] = useState<ReadonlySet<BindingId>>(new Set<BindingId>(["viewers"]));
   const shown = useOutcome(decide, on);
   const [[row, column], choose] = useState<readonly [number, number]>([0, 0]);
+  const [isOpen, setOpen] = useState(false);
   const toggle = (id: BindingId) =>
     setOn((set) => new Set(set.has(id) ? [...set].filter((one) => one !== id) : [...set, id]));
   const question = shown?.result.rows[row];
@@ -24,24 +26,28 @@ export default function MatrixFigure({ locale }: FigureProps) {
     <FigureLayout
       split="half"
       panel={
-        <fieldset className={styles.bindings}>
-          <legend>{strings.bindings}</legend>
-          {shownBindings.map(({ id, kind, role, subject, rules }) => (
-            <label key={id} className={styles.binding} data-on={on.has(id)}>
-              <input type="checkbox" checked={on.has(id)} onChange={() => toggle(id)} />
-              <span>
-                <strong>{id}</strong> <small>{kind}</small>
-                <br />
-                {role} → {subject}
-                {(rules.length > 0 ? rules : [strings.missing]).map((rule) => (
-                  <code translate="no" key={rule}>
-                    {rule}
-                  </code>
-                ))}
-              </span>
-            </label>
-          ))}
-        </fieldset>
+        <>
+          <MoreButton label={strings.more} isOpen={isOpen} onChange={setOpen} />
+          <fieldset className={styles.bindings}>
+            <legend>{strings.bindings}</legend>
+            {shownBindings.map(({ id, kind, role, subject, rules }) => (
+              <label key={id} className={styles.binding} data-on={on.has(id)}>
+                <input type="checkbox" checked={on.has(id)} onChange={() => toggle(id)} />
+                <span>
+                  <strong>{id}</strong> <small>{kind}</small>
+                  <br />
+                  {role} → {subject}
+                  {(isOpen || on.has(id)) &&
+                    (rules.length > 0 ? rules : [strings.missing]).map((rule) => (
+                      <code translate="no" key={rule}>
+                        {rule}
+                      </code>
+                    ))}
+                </span>
+              </label>
+            ))}
+          </fieldset>
+        </>
       }
     >
       <Table
@@ -49,7 +55,7 @@ export default function MatrixFigure({ locale }: FigureProps) {
         before={shown.before}
         strings={strings}
         chosen={[row, column]}
-        choose={choose}
+        choose={isOpen ? choose : undefined}
       />
       <p className={styles.reason} role="status" data-allowed={cell?.allowed ?? false}>
         {question !== undefined && cell !== undefined && (
@@ -69,7 +75,8 @@ interface TableProps {
   readonly before: Matrix | undefined;
   readonly strings: MatrixStrings;
   readonly chosen: readonly [row: number, column: number];
-  readonly choose: (cell: readonly [row: number, column: number]) => void;
+  /** Without this, the cells are no buttons. */
+  readonly choose: ((cell: readonly [row: number, column: number]) => void) | undefined;
 }
 
 function Table({ matrix, before, strings, chosen, choose }: TableProps) {
@@ -92,21 +99,31 @@ function Table({ matrix, before, strings, chosen, choose }: TableProps) {
               <th scope="row">
                 <code translate="no">{question}</code>
               </th>
-              {cells.map((cell, column) => (
-                <td key={matrix.people[column]}>
-                  <button
-                    type="button"
-                    className={styles.cell}
-                    data-allowed={cell.allowed}
-                    data-changed={changed(cell, before?.rows[row]?.cells[column])}
-                    aria-pressed={chosen[0] === row && chosen[1] === column}
-                    aria-label={strings.cell(matrix.people[column] ?? "", question, cell.allowed)}
-                    onClick={() => choose([row, column])}
-                  >
-                    <span aria-hidden>{cell.allowed ? "✓" : "–"}</span>
-                  </button>
-                </td>
-              ))}
+              {cells.map((cell, column) => {
+                const isChosen = chosen[0] === row && chosen[1] === column;
+                const look = {
+                  className: styles.cell,
+                  "data-allowed": cell.allowed,
+                  "data-changed": changed(cell, before?.rows[row]?.cells[column]),
+                  "data-chosen": isChosen,
+                  "aria-label": strings.cell(matrix.people[column] ?? "", question, cell.allowed),
+                  children: <span aria-hidden>{cell.allowed ? "✓" : "–"}</span>,
+                };
+                return (
+                  <td key={matrix.people[column]}>
+                    {choose ? (
+                      <button
+                        {...look}
+                        type="button"
+                        aria-pressed={isChosen}
+                        onClick={() => choose([row, column])}
+                      />
+                    ) : (
+                      <span {...look} role="img" />
+                    )}
+                  </td>
+                );
+              })}
             </tr>
           ))}
         </tbody>

@@ -3,6 +3,7 @@ import type { Cell } from "../figure";
 
 const en = {
   bindings: "Bindings in force",
+  more: "All rules, and the reason for any cell",
   missing: "this role does not exist",
   matrix: "Who may do what",
   action: "what",
@@ -18,6 +19,7 @@ export type MatrixStrings = typeof en;
 
 const zh: MatrixStrings = {
   bindings: "生效的绑定",
+  more: "全部规则，以及任意一格的原因",
   missing: "没有这个角色",
   matrix: "谁能做什么",
   action: "操作",

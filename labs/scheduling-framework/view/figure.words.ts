@@ -16,51 +16,160 @@ export const stories: readonly [Story, ...Story[]] = [
   {
     id: "through",
     actions: figureActions.through,
-    startAt: 550,
     title: { en: "From PreFilter to PostBind", zh: "从 PreFilter 到 PostBind" },
-    text: {
-      en: "An ordinary pod and three nodes. The Zone plugin returns Skip in PreFilter, so its Filter is not called. The steps up to Permit take no time. Then PreBind takes 600 ms and Bind 300 ms.",
-      zh: "一个普通 Pod，三个节点。Zone 在 PreFilter 返回 Skip，所以不调用它的 Filter。Permit 及之前的步骤不耗时，PreBind 要 600 ms，Bind 要 300 ms。",
-    },
+    steps: [
+      {
+        at: 500,
+        beforeNote: "filter",
+        text: {
+          en: "A pod arrives. Zone has nothing to check, so its PreFilter returns Skip.",
+          zh: "来了一个普通 Pod。Zone 没有什么要检查的，在 PreFilter 返回 Skip。",
+        },
+      },
+      {
+        at: 500,
+        beforeNote: "reserve",
+        text: {
+          en: "All three nodes pass Fit's Filter, and n2 gets the highest score.",
+          zh: "三个节点都通过了 Fit 的 Filter，n2 得分最高。",
+        },
+      },
+      {
+        at: 500,
+        beforeNote: "preBind",
+        text: {
+          en: "Two plugins reserve what the pod needs on n2, and Permit allows it. The scheduling cycle ends.",
+          zh: "两个插件在 n2 上为它预留资源，Permit 放行，调度周期到此结束。",
+        },
+      },
+      {
+        at: 1_400,
+        isOpening: true,
+        text: {
+          en: "The slow calls, PreBind and Bind, run in the binding cycle. PostBind comes last.",
+          zh: "耗时的 PreBind 和 Bind 在绑定周期里执行，最后是 PostBind。",
+        },
+      },
+    ],
   },
   {
     id: "narrow",
     actions: figureActions.narrow,
-    startAt: 550,
     title: { en: "Only two nodes are checked", zh: "只需检查两个节点" },
-    text: {
-      en: "The pod's volume is in one zone, so the Zone plugin's PreFilter allows only n2 and n3. No Filter is called for n1.",
-      zh: "Pod 的卷位于某个可用区，所以 Zone 插件的 PreFilter 把候选节点限定为 n2 和 n3，不会对 n1 调用 Filter。",
-    },
+    steps: [
+      {
+        at: 500,
+        beforeNote: "filter",
+        text: {
+          en: "The pod's volume is in one zone, so Zone's PreFilter allows only n2 and n3.",
+          zh: "Pod 的卷位于某个可用区，所以 Zone 的 PreFilter 只留下 n2 和 n3。",
+        },
+      },
+      {
+        at: 500,
+        beforeNote: "reserve",
+        isOpening: true,
+        text: {
+          en: "Only those two nodes are filtered and scored. No plugin is called for n1.",
+          zh: "只有这两个节点参与过滤和打分，没有插件为 n1 被调用。",
+        },
+      },
+      {
+        at: 1_400,
+        text: {
+          en: "The pod is bound to n2.",
+          zh: "Pod 绑定到 n2。",
+        },
+      },
+    ],
   },
   {
     id: "nowhere",
     actions: figureActions.nowhere,
-    startAt: 550,
     title: { en: "No node is left", zh: "没有节点可用" },
-    text: {
-      en: "Fit rejects all three nodes. Only then is PostFilter called. It cannot help either, and the pod returns to the queue.",
-      zh: "Fit 拒绝了三个节点。到这时才调用 PostFilter。它也腾不出位置，Pod 归队。",
-    },
+    steps: [
+      {
+        at: 500,
+        beforeNote: "postFilter",
+        text: {
+          en: "The pod is too big, so Fit rejects all three nodes.",
+          zh: "Pod 太大，Fit 拒绝了全部三个节点。",
+        },
+      },
+      {
+        at: 500,
+        isOpening: true,
+        text: {
+          en: "Only now is PostFilter called. Preemption cannot help either, and the pod returns to the queue.",
+          zh: "到这时才调用 PostFilter。抢占也腾不出位置，Pod 回到队列。",
+        },
+      },
+    ],
   },
   {
     id: "permit",
     actions: figureActions.permit,
-    startAt: 550,
     title: { en: "Waiting in Permit", zh: "在 Permit 等待" },
-    text: {
-      en: "The Quota plugin makes the first pod wait for up to 4 s. The pod keeps its node while the next one is scheduled and bound. At 3 s, the waiting pod is allowed. Try it yourself: create a pod that has to wait, and reject it or let it time out.",
-      zh: "Quota 让第一个 Pod 等待，最多 4 秒。等待期间它仍占用节点，下一个 Pod 照常调度、绑定。3 秒时放行。可以自己再创建一个，然后拒绝它，或者等它超时。",
-    },
+    steps: [
+      {
+        at: 500,
+        isOpening: true,
+        text: {
+          en: "Quota returns Wait in Permit. The pod group-1 keeps its node, and may wait for up to 4 s.",
+          zh: "Quota 在 Permit 返回 Wait。group-1 仍占用节点，最多可以等 4 s。",
+        },
+      },
+      {
+        at: 1_900,
+        text: {
+          en: "The scheduler does not wait with it. The next pod is scheduled and bound.",
+          zh: "调度器不会陪着它等，下一个 Pod 照常调度、绑定。",
+        },
+      },
+      {
+        at: 3_000,
+        text: {
+          en: "Quota allows group-1, and its binding cycle continues.",
+          zh: "Quota 放行 group-1，它的绑定周期继续。",
+        },
+      },
+      {
+        at: 3_900,
+        text: {
+          en: "group-1 is bound too.",
+          zh: "group-1 也完成了绑定。",
+        },
+      },
+    ],
   },
   {
     id: "undone",
     actions: figureActions.undone,
-    startAt: 550,
     title: { en: "A binding fails", zh: "绑定失败" },
-    text: {
-      en: "The Volumes plugin runs Reserve first, followed by Quota. When Bind returns Error, Unreserve is called in reverse order: first Quota, then Volumes.",
-      zh: "Volumes 插件先预留，Quota 插件后预留。Bind 返回 Error 后，Unreserve 按相反的顺序调用：先 Quota，后 Volumes。",
-    },
+    steps: [
+      {
+        at: 500,
+        beforeNote: "preBind",
+        text: {
+          en: "Volumes reserves first, and then Quota.",
+          zh: "Volumes 先预留，Quota 后预留。",
+        },
+      },
+      {
+        at: 1_100,
+        text: {
+          en: "PreBind succeeds, and Bind is called.",
+          zh: "PreBind 成功，接着调用 Bind。",
+        },
+      },
+      {
+        at: 1_400,
+        isOpening: true,
+        text: {
+          en: "Bind returns Error. Unreserve is called in reverse order: first Quota, then Volumes.",
+          zh: "Bind 返回 Error。Unreserve 按相反的顺序调用：先 Quota，后 Volumes。",
+        },
+      },
+    ],
   },
 ];

@@ -1,6 +1,7 @@
 import type { Json } from "@/lib/sim";
 import type { Locale } from "@/lib/i18n/locales";
 import { punctuation } from "@/lib/i18n/punctuation";
+import { Slots } from "@/lib/ui/figure/slots";
 import type { Moment, PictureProps, TraceLens } from "@/lib/ui/trace-viewer/lens";
 import styles from "./lens.module.css";
 import { fieldsOf, type Fields } from "@/lib/ui/trace-viewer/read-json";
@@ -31,7 +32,7 @@ const words: Readonly<Record<Locale, Words>> = {
     until: (seconds) => `until ${seconds} s`,
     refused: (plugins) => `rejected by ${plugins}`,
     gated: (plugin) => `gated by ${plugin}`,
-    nodes: "In use, mCPU",
+    nodes: "CPU requested on each node",
   },
   zh: {
     places: {
@@ -45,7 +46,7 @@ const words: Readonly<Record<Locale, Words>> = {
     until: (seconds) => `退避到第 ${seconds} 秒`,
     refused: (plugins) => `被 ${plugins} 拒绝`,
     gated: (plugin) => `被 ${plugin} 拦住`,
-    nodes: "已用 mCPU",
+    nodes: "各节点已请求的 CPU",
   },
 };
 
@@ -73,25 +74,21 @@ function Queues({ moment, before, locale }: PictureProps) {
           <section
             key={place}
             className={styles.part}
-            data-place={place}
+            data-kind={place === "inFlight" ? "process" : "queue"}
             data-changed={changed}
             aria-label={`${name}${comma}${hint}`}
           >
             <div className={styles.name} aria-hidden>
               {name} <span>{hint}</span>
             </div>
-            {items.length === 0 ? (
-              <p className={styles.empty}>{strings.empty}</p>
-            ) : (
-              <ol className={styles.items}>
-                {items.map(({ pod, remark }) => (
-                  <li key={pod}>
-                    <b>{pod}</b>
-                    {remark !== "" && <span>{remark}</span>}
-                  </li>
-                ))}
-              </ol>
-            )}
+            <Slots count={place === "inFlight" ? 0 : 3} emptyLabel={strings.empty}>
+              {items.map(({ pod, remark }) => (
+                <li key={pod}>
+                  <b>{pod}</b>
+                  {remark !== "" && <span className={styles.remark}>{remark}</span>}
+                </li>
+              ))}
+            </Slots>
           </section>
         );
       })}
@@ -100,7 +97,7 @@ function Queues({ moment, before, locale }: PictureProps) {
           {strings.nodes}
           {colon}
           {Object.entries(state.nodes)
-            .map(([name, used]) => `${name} ${String(used)}`)
+            .map(([name, used]) => `${name} ${String(used)}m`)
             .join(" · ")}
         </p>
       )}

@@ -14,51 +14,174 @@ export const stories: readonly [Story, ...Story[]] = [
   {
     id: "slides",
     actions: figureActions.slides,
-    startAt: 1_900,
     title: { en: "The window slides", zh: "窗口在滑动" },
-    text: {
-      en: "Starting at 2000 ms, a pod is written every 500 ms. The window holds six events, so the seventh pushes out the oldest. ▲ marks how far each client has read.",
-      zh: "从 2000 ms 起每 500 ms 写一个 Pod。窗口容纳六个事件，第七个到来时移除最旧的。▲ 标出每个客户端读到的位置。",
-    },
+    steps: [
+      {
+        at: 1_900,
+        text: {
+          en: "The window holds the latest events. ▲ marks how far each client has read.",
+          zh: "窗口里是最近的事件，▲ 标出每个客户端读到的位置。",
+        },
+      },
+      {
+        at: 3_120,
+        isOpening: true,
+        text: {
+          en: "Each write adds one event, which goes to both clients. With six events, the window is full.",
+          zh: "每次写入增加一个事件，并发给两个客户端。有了六个事件，窗口就满了。",
+        },
+      },
+      {
+        at: 3_620,
+        text: {
+          en: "The seventh event pushes out the oldest.",
+          zh: "第七个事件挤掉了最旧的那个。",
+        },
+      },
+      {
+        at: 5_620,
+        text: {
+          en: "The window keeps sliding, and so does the oldest version from which a watch can start.",
+          zh: "窗口不断向前滑动，watch 最早能从哪个版本开始，也跟着后移。",
+        },
+      },
+    ],
   },
   {
     id: "back",
     actions: figureActions.back,
-    startAt: 1_950,
     title: { en: "Reconnecting in time", zh: "及时重连" },
-    text: {
-      en: "Client 1 is disconnected from 2000 to 4000 ms and misses three changes. They are all still in the window, so its watch resumes without losing any.",
-      zh: "客户端 1 在 2000 到 4000 ms 之间断开，其间发生三次变化。它们都还在窗口里，所以 watch 从原处继续，没有遗漏。",
-    },
+    steps: [
+      {
+        at: 2_000,
+        text: {
+          en: "Client 1 disconnects at version 4.",
+          zh: "客户端 1 读到版本 4 时断开。",
+        },
+      },
+      {
+        at: 3_300,
+        isOpening: true,
+        text: {
+          en: "It misses three changes. They are all still in the window.",
+          zh: "它错过了三次变化，但这些事件都还在窗口里。",
+        },
+      },
+      {
+        at: 4_000,
+        text: {
+          en: "It watches again from version 4, and gets all three from the window.",
+          zh: "它从版本 4 重新 watch，从窗口里补齐了这三个事件。",
+        },
+      },
+    ],
   },
   {
     id: "late",
     actions: figureActions.late,
-    startAt: 1_950,
     title: { en: "Reconnecting too late", zh: "重连太晚" },
-    text: {
-      en: "This time, eight changes happen before client 1 reconnects at 6000 ms. Its version is older than the window, so it gets a 410 and has to relist.",
-      zh: "这一次，客户端 1 在 6000 ms 重连之前发生了八次变化。它的版本已滑出窗口，所以得到 410，只能重新 list。",
-    },
+    steps: [
+      {
+        at: 2_000,
+        text: {
+          en: "Client 1 disconnects at version 4.",
+          zh: "客户端 1 读到版本 4 时断开。",
+        },
+      },
+      {
+        at: 5_300,
+        text: {
+          en: "This time it misses eight changes, and the first two slide out of the window.",
+          zh: "这一次它错过了八次变化，最早的两个已经滑出窗口。",
+        },
+      },
+      {
+        at: 6_000,
+        isOpening: true,
+        text: {
+          en: "It asks for the changes after version 4, and gets a 410.",
+          zh: "它请求版本 4 之后的变化，得到 410。",
+        },
+      },
+      {
+        at: 6_290,
+        text: {
+          en: "It has to list everything again.",
+          zh: "它只好重新 list 全部对象。",
+        },
+      },
+    ],
   },
   {
     id: "slow",
     actions: figureActions.slow,
-    startAt: 1_950,
     title: { en: "A slow client", zh: "慢客户端" },
-    text: {
-      en: "Client 2 takes 400 ms per event, and its buffer holds three. After a burst of nine changes, its watch is closed. It reads the buffered events, then resumes from its last version. Client 1 is not affected.",
-      zh: "客户端 2 处理一个事件要 400 ms，缓冲区只有三个位置。连续发生九次变化后，它的 watch 被关闭。它先读完已缓冲的事件，再从最后的版本重新 watch。客户端 1 不受影响。",
-    },
+    steps: [
+      {
+        at: 2_300,
+        text: {
+          en: "A burst of writes arrives. Client 2 reads slowly, and its buffer of three fills up.",
+          zh: "一连串写入到来。客户端 2 读得慢，只有三个位置的缓冲区满了。",
+        },
+      },
+      {
+        at: 2_600,
+        isOpening: true,
+        text: {
+          en: "The cache closes that watch instead of waiting for it. Client 1 gets all nine changes.",
+          zh: "缓存不会等它，直接关闭了它的 watch。客户端 1 收到了全部九次变化。",
+        },
+      },
+      {
+        at: 3_720,
+        text: {
+          en: "Client 2 reads the buffered events, and finds that its watch has ended.",
+          zh: "客户端 2 读完缓冲的事件，发现 watch 已经结束。",
+        },
+      },
+      {
+        at: 5_570,
+        text: {
+          en: "It watches again from its last version, and catches up from the window.",
+          zh: "它从最后的版本重新 watch，靠窗口里的事件追了上来。",
+        },
+      },
+    ],
   },
   {
     id: "etcd",
     actions: figureActions.etcd,
-    startAt: 1_950,
     title: { en: "etcd compacts its history", zh: "etcd 压缩了历史" },
-    text: {
-      en: "The API server is cut off from etcd from 2000 to 4500 ms. Three changes and a compaction happen in that time, so the cache cannot resume. It ends all watches and relists. The clients get a 410 and relist too.",
-      zh: "2000 到 4500 ms，API Server 与 etcd 断开。其间发生三次变化和一次压缩：缓存无法继续 watch。它结束所有 watch 并重新 list；客户端得到 410，也要重新 list。",
-    },
+    steps: [
+      {
+        at: 3_700,
+        text: {
+          en: "The API server is cut off from etcd. It misses three changes and a compaction.",
+          zh: "API Server 与 etcd 断开，错过了三次变化和一次压缩。",
+        },
+      },
+      {
+        at: 5_250,
+        isOpening: true,
+        text: {
+          en: "The network is back, but the cache cannot resume its own watch. It ends all of its clients' watches.",
+          zh: "网络恢复了，缓存自己的 watch 却无法继续，于是它结束了所有客户端的 watch。",
+        },
+      },
+      {
+        at: 6_500,
+        text: {
+          en: "The cache lists again, and starts with an empty window. Both clients get a 410.",
+          zh: "缓存重新 list，窗口从空的开始。两个客户端都得到 410。",
+        },
+      },
+      {
+        at: 6_790,
+        text: {
+          en: "The clients have to list again too.",
+          zh: "客户端也只好重新 list。",
+        },
+      },
+    ],
   },
 ];

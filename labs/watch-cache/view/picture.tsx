@@ -1,7 +1,11 @@
+import { Slots } from "@/lib/ui/figure/slots";
 import type { PictureProps } from "@/lib/ui/trace-viewer/lens";
 import styles from "./picture.module.css";
 import { cacheOf, etcdOf, type CacheState } from "./state";
 import { words, type Words } from "./words";
+
+/** A large window does not draw all of its free slots. */
+const mostEmptySlots = 6;
 
 /** The sliding window with its events, below each of them the clients that stand there; the objects; and what each client did last. */
 export function Picture({ moment, before, locale }: PictureProps) {
@@ -74,24 +78,25 @@ function Window({
       <h4>
         {strings.window} <span>{strings.holds(events.length, capacity)}</span>
       </h4>
-      {events.length === 0 ? (
-        <p>{strings.empty}</p>
-      ) : (
-        <ol className={styles.slots}>
-          {events.map(({ version, type, name }) => (
-            <li key={version} data-changed={earlier !== undefined && !known.has(version)}>
-              <b>{version}</b>
-              <span>{type}</span>
-              <span>{name}</span>
-              {readers
-                .filter((reader) => reader.version === version)
-                .map((reader) => (
-                  <em key={reader.name}>▲ {reader.name}</em>
-                ))}
-            </li>
-          ))}
-        </ol>
-      )}
+      <Slots
+        count={Math.min(capacity ?? mostEmptySlots, mostEmptySlots)}
+        emptyLabel={strings.empty}
+      >
+        {events.map(({ version, type, name }) => (
+          <li key={version} data-changed={earlier !== undefined && !known.has(version)}>
+            <b>{version}</b>
+            <span>{type}</span>
+            <span>{name}</span>
+            {readers
+              .filter((reader) => reader.version === version)
+              .map((reader) => (
+                <em key={reader.name} className={styles.marker}>
+                  ▲ {reader.name}
+                </em>
+              ))}
+          </li>
+        ))}
+      </Slots>
       {events.length === capacity && events[0] !== undefined && (
         <p>{strings.oldest(events[0].version - 1)}</p>
       )}

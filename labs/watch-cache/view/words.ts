@@ -3,7 +3,7 @@ import type { Locale } from "@/lib/i18n/locales";
 const en = {
   title: "Watch cache",
   etcd: (revision: number) => `etcd is at revision ${revision}`,
-  window: "Window of events",
+  window: "Window",
   holds: (count: number, capacity: number) => `${count} of ${capacity}`,
   oldest: (version: number) => `A watch can start from version ${version} or later`,
   store: (version: number | undefined): string =>
@@ -22,7 +22,7 @@ export type Words = typeof en;
 const zh: Words = {
   title: "watch 缓存",
   etcd: (revision) => `etcd 的 revision 为 ${revision}`,
-  window: "事件窗口",
+  window: "窗口",
   holds: (count, capacity) => `${count} / ${capacity}`,
   oldest: (version) => `最早可以从版本 ${version} 开始 watch`,
   store: (version) => (version === undefined ? "对象" : `截至版本 ${version} 的对象`),

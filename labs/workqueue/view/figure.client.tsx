@@ -2,6 +2,7 @@
 
 import { useCallback, useEffect, useState } from "react";
 import { FigureLayout } from "@/lib/ui/figure/figure-layout";
+import { MoreButton } from "@/lib/ui/figure/more-button";
 import { StepButtons } from "@/lib/ui/figure/step-buttons";
 import type { FigureProps } from "@/lib/ui/figure/props";
 import { settled } from "@/lib/ui/trace-viewer/settled";
@@ -20,6 +21,9 @@ interface Told {
   readonly at: number;
 }
 
+/** The figure opens on this step, at which a key is added while a worker has it. */
+const openingStep = 6;
+
 /** A work queue that can be stepped through, and at any step be taken over: what the reader does continues from there. */
 export default function WorkqueueFigure({ locale }: FigureProps) {
   const strings = allStrings[locale];
@@ -27,7 +31,9 @@ export default function WorkqueueFigure({ locale }: FigureProps) {
   const tell = useCallback((made: readonly Call[], from: number) => {
     void runFigure(made, settled).then((told) => setTold({ calls: made, steps: told, at: from }));
   }, []);
-  useEffect(() => tell(story, 0), [tell]);
+  useEffect(() => tell(story, openingStep), [tell]);
+  const [hasBegun, setBegun] = useState(false);
+  const [isOpen, setOpen] = useState(false);
 
   const step = steps[at];
   if (step === undefined) return null;
@@ -35,11 +41,17 @@ export default function WorkqueueFigure({ locale }: FigureProps) {
   const go = (to: number) =>
     setTold({ calls, steps, at: Math.min(Math.max(to, 0), steps.length - 1) });
   /** Whatever would have come after this step gives way to what the reader does. */
-  const make = (call: Call) =>
+  const make = (call: Call) => {
+    setBegun(true);
     tell(
       [...calls.slice(0, step.calls), call],
       steps.filter((other) => other.calls <= step.calls).length,
     );
+  };
+  const restart = () => {
+    setBegun(true);
+    tell(story, 0);
+  };
 
   return (
     <FigureLayout
@@ -52,12 +64,14 @@ export default function WorkqueueFigure({ locale }: FigureProps) {
             at={at}
             count={steps.length}
             onGo={go}
-            onRestart={() => tell(story, 0)}
+            onRestart={restart}
+            beginLabel={hasBegun ? undefined : strings.begin}
           />
           <p className={styles.event} role="status">
             {strings.events[step.event.id](step.event)}
           </p>
-          <Controls strings={strings} step={step} make={make} />
+          <MoreButton label={strings.more} isOpen={isOpen} onChange={setOpen} />
+          {isOpen && <Controls strings={strings} step={step} make={make} />}
         </>
       }
     >

@@ -25,6 +25,8 @@ export interface Strings extends PictureWords {
   readonly back: string;
   readonly next: string;
   readonly restart: string;
+  readonly begin: string;
+  readonly more: string;
   readonly yourTurn: string;
   readonly handlers: string;
   readonly time: string;

@@ -153,6 +153,15 @@ export const en = {
   },
   scenario: {
     stories: "Scenario",
+    steps: "Steps",
+    back: "Previous step",
+    forward: "Next step",
+    more: "Actions and trace",
+    cutOff: (processes: string) => `Cut off from all others: ${processes}`,
+    starts: "The simulation starts.",
+    sentence: (event: string) => `${event}.`,
+    chosen: (action: string, process: string | undefined) =>
+      `The action “${action}” is taken${process === undefined ? "" : ` for ${process}`}.`,
     actions: "Available actions",
     actionsTab: "Actions",
     picture: "The simulation now",
@@ -325,6 +334,15 @@ export const zh: typeof en = {
   },
   scenario: {
     stories: "场景",
+    steps: "步骤",
+    back: "上一步",
+    forward: "下一步",
+    more: "操作与轨迹",
+    cutOff: (processes) => `与其他进程隔离：${processes}`,
+    starts: "模拟开始。",
+    sentence: (event) => `${event}。`,
+    chosen: (action, process) =>
+      `${process === undefined ? "" : `对 ${process} `}执行“${action}”。`,
     actions: "现在可以做什么",
     actionsTab: "操作",
     picture: "模拟的当前画面",

@@ -10,33 +10,41 @@ export interface StepButtonsProps {
   /** Also called with an index beyond either end, since the buttons stay focusable there. */
   readonly onGo: (to: number) => void;
   readonly onRestart: () => void;
+  /** Set while the figure shows a later step as its opening picture. The main button then has this label, and restarts. */
+  readonly beginLabel?: string | undefined;
 }
 
 /** Leads through the steps of a figure's story. A lecture's clicker presses the `data-go` buttons. */
-export function StepButtons({ words, position, at, count, onGo, onRestart }: StepButtonsProps) {
+export function StepButtons(props: StepButtonsProps) {
+  const { words, position, at, count, onGo, onRestart, beginLabel } = props;
+  const hasBegun = beginLabel === undefined;
   return (
     <div className={styles.steps} role="group" aria-label={position}>
-      <button
-        type="button"
-        className={styles.button}
-        data-go="back"
-        aria-disabled={at === 0}
-        onClick={() => onGo(at - 1)}
-      >
-        {words.back}
-      </button>
+      {hasBegun && (
+        <button
+          type="button"
+          className={styles.button}
+          data-go="back"
+          aria-disabled={at === 0}
+          onClick={() => onGo(at - 1)}
+        >
+          {words.back}
+        </button>
+      )}
       <button
         type="button"
         className={styles.main}
         data-go="next"
-        aria-disabled={at >= count - 1}
-        onClick={() => onGo(at + 1)}
+        aria-disabled={hasBegun && at >= count - 1}
+        onClick={hasBegun ? () => onGo(at + 1) : onRestart}
       >
-        {words.next}
+        {beginLabel ?? words.next}
       </button>
-      <button type="button" className={styles.button} onClick={onRestart}>
-        {words.restart}
-      </button>
+      {hasBegun && (
+        <button type="button" className={styles.button} onClick={onRestart}>
+          {words.restart}
+        </button>
+      )}
       <span className={styles.count} aria-hidden>
         {position}
       </span>

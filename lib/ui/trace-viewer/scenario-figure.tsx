@@ -5,22 +5,36 @@ import type { Locale } from "@/lib/i18n/locales";
 import { traceMessages } from "@/lib/i18n/messages/trace";
 import type { Trace } from "@/lib/sim";
 import type { ScenarioAction } from "@/lib/sim/scenario";
-import { FigureLayout } from "../figure/figure-layout";
 import type { TraceLens } from "./lens";
 import { modelOf, type TraceModel } from "./model/trace-model";
 import { Segments } from "./parts/segments";
-import { scheduleAction } from "./scenario/actions";
-import { Running, type Tab } from "./scenario/running";
+import { scheduleAction, type UnscheduledAction } from "./scenario/actions";
+import { Running } from "./scenario/running";
 import styles from "./scenario/scenario.module.css";
+import type { Plan } from "./scenario/steps";
+import type { Tab } from "./scenario/tools";
+
+/** A moment of a story, and the sentence that tells what has happened since the step before. */
+export interface StoryStep {
+  /** Virtual time in ms. */
+  readonly at: number;
+  /** Divides one instant into steps: this one ends before the first note at `at` whose text starts so. */
+  readonly beforeNote?: string;
+  readonly text: Text;
+  /** The figure shows this step until it is played. Otherwise it shows the last one. */
+  readonly isOpening?: boolean;
+}
 
 /** A prepared sequence of actions. The reader can watch it, or add actions of their own. */
 export interface Story {
   readonly id: string;
   readonly title: Text;
   /** What to watch for, in a sentence or two. */
-  readonly text: Text;
+  readonly text?: Text;
   readonly actions: readonly ScenarioAction[];
-  /** Virtual time in ms at which the figure stands when the story is chosen; 0 unless given. */
+  /** Up to six steps, in order. Without them, the figure tells the actions, the faults, and the states that the lens has sentences for. */
+  readonly steps?: readonly StoryStep[];
+  /** For a story without steps: the virtual time in ms at which it opens. The default is the first change of a state. */
   readonly startAt?: number;
 }
 
@@ -55,23 +69,25 @@ export interface ScenarioFigureProps {
   readonly limit?: number;
 }
 
-/** A simulation in a lesson, running live: played, stepped, scrubbed, and disturbed at any moment by the reader. */
+/**
+ * A simulation in a lesson. It opens as a picture with its stories and Play. Behind one button, the
+ * reader can disturb it at any moment, and read its trace.
+ */
 export function ScenarioFigure(props: ScenarioFigureProps) {
   const { stories, locale, run, speed = 100, limit = 10_000 } = props;
   const words = traceMessages[locale].scenario;
-  const [storyId, choose] = useState(stories[0].id);
-  const story = stories.find(({ id }) => id === storyId) ?? stories[0];
-  const [plan, setPlan] = useState<Plan>(() => planOf(stories[0]));
+  const [request, setRequest] = useState<RunRequest>(() => requestFor(stories[0]));
   const [recorded, setRecorded] = useState<RecordedRun | "failed">();
+  const [isOpen, setOpen] = useState(false);
   const [tab, setTab] = useState<Tab>("actions");
-  const [tabsSlot, setTabsSlot] = useState<HTMLElement | null>(null);
+  const { story } = request;
 
   useEffect(() => {
     let isStale = false;
     const record = async () => {
       try {
-        const trace = await run(plan.actions, limit);
-        if (!isStale) setRecorded({ model: modelOf(trace), plan });
+        const trace = await run(request.actions, limit);
+        if (!isStale) setRecorded({ model: modelOf(trace), request });
       } catch {
         if (!isStale) setRecorded("failed");
       }
@@ -80,78 +96,79 @@ export function ScenarioFigure(props: ScenarioFigureProps) {
     return () => {
       isStale = true;
     };
-  }, [run, plan, limit]);
+  }, [run, request, limit]);
 
-  const restart = (from: Story) => setPlan(planOf(from));
-  if (recorded === undefined)
+  function choose(id: string): void {
+    const chosen = stories.find((each) => each.id === id) ?? stories[0];
+    // A reader who has the actions open wants to take part from the beginning.
+    setRequest(isOpen ? restart(chosen) : requestFor(chosen));
+  }
+
+  function act(action: UnscheduledAction, now: number): void {
+    setRequest((before) => {
+      const { actions, at } = scheduleAction(before.actions, action, now);
+      const takenOverAt = Math.min(at, before.takenOverAt ?? Infinity);
+      return { ...before, actions, takenOverAt, resumeAt: at };
+    });
+  }
+
+  if (recorded === undefined) {
     return (
       <p role="status" className={styles.waiting}>
         {words.waiting}
       </p>
     );
-  const panel = (
-    <div className={styles.panel}>
+  }
+
+  return (
+    <div className={styles.figure}>
       {stories.length > 1 && (
         <Segments
           label={words.stories}
           className={styles.stories}
           value={story.id}
           options={stories.map(({ id, title }) => [id, title[locale]] as const)}
-          onChange={(id) => {
-            choose(id);
-            restart(stories.find((other) => other.id === id) ?? stories[0]);
-          }}
+          onChange={choose}
         />
       )}
-      <p className={styles.about}>{plan.own ? words.mine : story.text[locale]}</p>
-      <div ref={setTabsSlot} className={styles.tabs} />
-    </div>
-  );
-  return (
-    <FigureLayout split="half" panel={panel}>
       {recorded === "failed" ? (
         <p role="alert">{words.broken}</p>
       ) : (
         <Running
           {...props}
-          key={recorded.plan.number}
+          key={recorded.request.story.id}
           model={recorded.model}
-          startAt={recorded.plan.startAt}
+          plan={recorded.request}
+          resumeAt={recorded.request.resumeAt}
           speed={speed}
           limit={limit}
-          tabsSlot={tabsSlot}
+          isOpen={isOpen}
+          onOpen={setOpen}
           tab={tab}
           onTab={setTab}
-          onReset={() => restart(story)}
-          onDo={(action, now) =>
-            setPlan((before) => {
-              const { actions, at } = scheduleAction(before.actions, action, now);
-              return { ...before, actions, startAt: at, own: true };
-            })
-          }
+          onReset={() => setRequest(restart(story))}
+          onDo={act}
         />
       )}
-    </FigureLayout>
+    </div>
   );
 }
 
-/** The actions to simulate, and the virtual time at which the reader then starts. */
-interface Plan {
-  /** It changes when a story is chosen or reset, but not when the reader adds an action. */
-  readonly number: number;
-  readonly actions: readonly ScenarioAction[];
-  readonly startAt: number;
-  /** Whether the reader has done something in it. */
-  readonly own: boolean;
+/** A run to simulate. */
+interface RunRequest extends Plan {
+  /** The virtual time at which the reader continues, where that is not the story's opening. */
+  readonly resumeAt?: number | undefined;
 }
 
 interface RecordedRun {
   readonly model: TraceModel;
-  readonly plan: Plan;
+  readonly request: RunRequest;
 }
 
-let nextPlanNumber = 0;
+function requestFor(story: Story): RunRequest {
+  return { story, actions: story.actions };
+}
 
-function planOf({ actions, startAt = 0 }: Story): Plan {
-  return { number: nextPlanNumber++, actions, startAt, own: false };
+function restart(story: Story): RunRequest {
+  return { ...requestFor(story), resumeAt: story.steps?.[0]?.at ?? story.startAt ?? 0 };
 }

@@ -1,46 +1,43 @@
 "use client";
-import { RotateCcw, Pause, Play, StepBack, StepForward } from "lucide";
 import { useMemo, useState } from "react";
-import { createPortal } from "react-dom";
 import { traceMessages } from "@/lib/i18n/messages/trace";
-import { Button } from "@/lib/ui/primitives/button";
-import { Icon } from "@/lib/ui/primitives/icon";
+import { FigureLayout } from "@/lib/ui/figure/figure-layout";
+import { MoreButton } from "@/lib/ui/figure/more-button";
 import { Scrollable } from "@/lib/ui/primitives/scrollable";
+import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import { Lanes } from "../canvas/lanes";
 import { keysOf } from "../keys";
 import { indexAt, momentAt } from "../model/moment";
 import type { TraceModel } from "../model/trace-model";
 import { Announcer } from "../parts/announcer";
-import { PaceChoice } from "../parts/controls";
-import { EventCard } from "../parts/event-card";
-import { EventTable } from "../parts/event-table";
-import { SafePicture } from "../parts/safe-picture";
-import { Segments } from "../parts/segments";
-import { States } from "../parts/states";
-import { ZoomButtons } from "../parts/zoom-controls";
 import type { ScenarioFigureProps } from "../scenario-figure";
-import { type PlaybackSpeed, usePlayer, useStopping } from "../use-player";
-import { useThrottled } from "../use-throttled";
+import { useStopping } from "../use-player";
 import { useRunView } from "../use-run-view";
-import { ms } from "../words/format";
+import { useThrottled } from "../use-throttled";
 import { zoomOf } from "../zoom";
-import type { UnscheduledAction } from "./actions";
 import { ActionButtons } from "./action-buttons";
+import type { UnscheduledAction } from "./actions";
+import { PlayBar } from "./play-bar";
 import styles from "./scenario.module.css";
-
-export type Tab = "actions" | "lanes" | "table" | "states";
+import { StepList } from "./step-list";
+import { StepPicture } from "./step-picture";
+import { findStep, narrate, type Plan, positionAt } from "./steps";
+import { type Tab, Tools } from "./tools";
+import { usePlayback } from "./use-playback";
 
 interface RunningProps extends Pick<
   ScenarioFigureProps,
   "locale" | "lens" | "tallPicture" | "processes" | "buttons" | "faults"
 > {
   readonly model: TraceModel;
-  /** Where the reader is put when this run begins, in virtual ms. */
-  readonly startAt: number;
+  readonly plan: Plan;
+  /** The virtual time at which the reader continues, where that is not the story's opening. */
+  readonly resumeAt: number | undefined;
   readonly limit: number;
   readonly speed: number;
-  /** Where the tabs go. They follow the choice of a story, which must keep the focus when it replaces this component. */
-  readonly tabsSlot: HTMLElement | null;
+  /** Whether the actions and the trace are shown in place of the steps. */
+  readonly isOpen: boolean;
+  readonly onOpen: (isOpen: boolean) => void;
   readonly tab: Tab;
   readonly onTab: (tab: Tab) => void;
   readonly onDo: (action: UnscheduledAction, now: number) => void;
@@ -52,64 +49,49 @@ const allFaults = ["crash", "pause", "cut"] as const;
 const pixelsASecond = 90;
 
 /** Plays a scenario. The whole run is computed ahead, and shown as far as the reader has got. */
-export function Running({
-  model,
-  startAt,
-  limit,
-  speed,
-  locale,
-  lens,
-  tallPicture = false,
-  processes,
-  buttons = [],
-  faults = allFaults,
-  tabsSlot,
-  tab,
-  onTab,
-  onDo,
-  onReset,
-}: RunningProps) {
-  const words = traceMessages[locale];
+export function Running(props: RunningProps) {
+  const { model, plan, resumeAt, limit, speed, locale, lens, buttons, isOpen } = props;
+  const words = traceMessages[locale].scenario;
+  const narration = useMemo(
+    () => narrate(model, plan, { locale, lens, buttons }),
+    [model, plan, locale, lens, buttons],
+  );
+  const { steps, isWritten } = narration;
+  const start = resumeAt === undefined ? narration.opening : positionAt(model, resumeAt);
   const run = useRunView(
     model,
-    {
-      at: Math.max(0, indexAt(model, startAt)),
-      time: startAt,
-      scale: "time",
-      until: limit,
-      zoom: pixelsASecond / speed,
-    },
+    { ...start, scale: "time", until: limit, zoom: pixelsASecond / speed },
     locale,
     lens,
   );
-  const paces = useMemo(
-    (): readonly PlaybackSpeed[] =>
-      [speed / 4, speed, speed * 4].map((rate) => ({ by: "time", rate })),
-    [speed],
-  );
-  const player = usePlayer(model, run, paces[1]!, limit);
-  const [reached, setReached] = useState(startAt);
-  const { moveTo } = run;
-  // A reader's action makes another run, the same up to that moment: go on from there.
-  const [seen, setSeen] = useState({ model, startAt });
-  if (seen.model !== model) {
-    setSeen({ model, startAt });
-    setReached(startAt);
-    moveTo(indexAt(model, startAt), startAt);
-  } else if (run.time > reached) setReached(run.time);
-
-  const { at, time } = useThrottled(run.at, run.time);
-  const moment = useMemo(() => momentAt(model, at, time), [model, at, time]);
-  const before = useMemo(() => (at > 0 ? momentAt(model, at - 1) : undefined), [model, at]);
-  const unthrottledMoment = useMemo(
-    () => momentAt(model, indexAt(model, run.time), run.time),
-    [model, run.time],
-  );
+  const playback = usePlayback(model, run, { narration, isOpen, speed, limit });
+  const { player } = playback;
   const manualRun = useStopping(run, player);
-  const zoom = zoomOf(run, run.width);
-  const isOver = run.time >= limit;
-  const processNames = processes ?? model.trace.processes;
 
+  // A reader's action makes another run, the same up to that moment: go on from there.
+  const [reached, setReached] = useState(start.time);
+  const [seenModel, setSeenModel] = useState(model);
+  if (seenModel !== model) {
+    setSeenModel(model);
+    setReached(start.time);
+    run.moveTo(start.at, start.time);
+  } else if (run.time > reached) {
+    setReached(run.time);
+  }
+
+  const shown = useThrottled(run.at, run.time);
+  const current = findStep(narration, shown);
+  const moment = useMemo(() => momentAt(model, shown.at, shown.time), [model, shown]);
+  // The picture marks what has changed since the reader's last stop: a step, or an event.
+  const lastStop = isWritten && !isOpen ? (steps[current - 1]?.at ?? -1) : shown.at - 1;
+  const before = useMemo(
+    () => (lastStop < 0 ? undefined : momentAt(model, lastStop)),
+    [model, lastStop],
+  );
+  const isOver = run.time >= limit;
+
+  const Picture = lens?.Picture;
+  const hasLanesTab = Picture !== undefined && props.tallPicture === true;
   const lanes = (
     <Lanes
       model={model}
@@ -119,137 +101,111 @@ export function Running({
       focus={undefined}
       compact
       horizon={reached}
-      onKey={keysOf(model, manualRun, player, zoom, undefined)}
+      onKey={keysOf(model, manualRun, player, zoomOf(run, run.width), undefined)}
     />
   );
-  const { Picture } = lens ?? {};
-  const tabs: readonly (readonly [Tab, string])[] = [
-    ["actions", words.scenario.actionsTab],
-    ...(tallPicture ? [["lanes", words.picture] as const] : []),
-    ["table", words.table],
-    ["states", words.states.label],
-  ];
-  const tabPanel = (
-    <>
-      <div className={styles.record}>
-        <Segments label={words.view} value={tab} options={tabs} onChange={onTab} />
-        {(tab === "lanes" || !tallPicture) && <ZoomButtons zoom={zoom} locale={locale} />}
-      </div>
-      <Scrollable className={styles.tab} label={tabs.find(([id]) => id === tab)?.[1] ?? ""}>
-        {tab === "actions" && (
-          <ActionButtons
-            processes={processNames}
-            faults={faults}
-            buttons={buttons}
-            moment={unthrottledMoment}
-            locale={locale}
-            over={isOver}
-            onDo={(action) => onDo(action, run.time)}
+  const tools = isOpen && (
+    <Tools
+      model={model}
+      run={manualRun}
+      player={player}
+      speed={speed}
+      reached={reached}
+      isOver={isOver}
+      at={shown.at}
+      moment={moment}
+      before={before}
+      locale={locale}
+      lens={lens}
+      actions={
+        <ActionButtons
+          processes={props.processes ?? model.trace.processes}
+          faults={props.faults ?? allFaults}
+          buttons={buttons ?? []}
+          moment={momentAt(model, indexAt(model, run.time), run.time)}
+          locale={locale}
+          over={isOver}
+          onDo={(action) => props.onDo(action, run.time)}
+        />
+      }
+      lanes={hasLanesTab ? lanes : undefined}
+      tab={props.tab}
+      onTab={props.onTab}
+      onReset={() => {
+        player.stop();
+        props.onReset();
+      }}
+    />
+  );
+  // The tools take the place of the steps, of which one sentence stays.
+  const summary = plan.story.text?.[locale] ?? (isOpen ? steps[current]?.text : undefined);
+  const about = plan.takenOverAt === undefined ? summary : words.mine;
+
+  const panel = (
+    <div className={styles.panel} data-open={isOpen}>
+      <PlayBar
+        locale={locale}
+        playing={player.playing}
+        isStarted={playback.isStarted}
+        unit={isOpen ? "event" : "step"}
+        canGoBack={playback.canGoBack}
+        canGoForward={playback.canGoForward}
+        onToggle={player.toggle}
+        onMove={playback.move}
+      >
+        <MoreButton
+          label={words.more}
+          isOpen={isOpen}
+          onChange={(opens) => {
+            player.stop();
+            props.onOpen(opens);
+          }}
+        />
+      </PlayBar>
+      {about !== undefined && <p className={styles.about}>{about}</p>}
+      {tools || (
+        <>
+          <StepList
+            label={words.steps}
+            steps={steps}
+            current={current}
+            isFollowed={playback.isStarted}
           />
-        )}
-        {tab === "lanes" && lanes}
-        {tab === "table" && (
-          <EventTable
-            model={model}
-            run={manualRun}
-            locale={locale}
-            lens={lens}
-            focus={undefined}
-            focusIsEnd
-            until={reached}
-          />
-        )}
-        {tab === "states" ? (
-          <States
-            model={model}
-            moment={moment}
-            before={before}
-            pinned={false}
-            hidden={run.filter.hiddenProcesses}
-            locale={locale}
-          />
-        ) : (
-          <EventCard
-            model={model}
-            at={at}
-            locale={locale}
-            lens={lens}
-            focus={undefined}
-            focusIsEnd
-            compact
-            until={reached}
-            onGo={manualRun.moveTo}
-          />
-        )}
-      </Scrollable>
-    </>
+          <VisuallyHidden role="status">
+            {playback.isStarted && steps[current]?.text}
+          </VisuallyHidden>
+        </>
+      )}
+      {isOpen && (
+        <Announcer
+          model={model}
+          at={run.at}
+          quiet={player.playing}
+          locale={locale}
+          lens={lens}
+          until={reached}
+        />
+      )}
+    </div>
   );
 
   return (
-    <div className={styles.stage}>
-      <Scrollable className={styles.pictures} label={words.scenario.picture}>
-        {Picture && <SafePicture of={Picture} moment={moment} before={before} locale={locale} />}
-        {!tallPicture && <div className={styles.timeline}>{lanes}</div>}
-      </Scrollable>
-      <div className={styles.bar}>
-        {/* A lecture's clicker starts the run, and its next click moves on. */}
-        <Button
-          kind="primary"
-          size="small"
-          data-go={player.playing || isOver ? undefined : "next"}
-          onClick={player.toggle}
-        >
-          <Icon of={player.playing ? Pause : Play} size={16} />{" "}
-          {player.playing ? words.play.pause : words.play.play}
-        </Button>
-        <Button
-          size="small"
-          iconOnly
-          aria-label={words.play.back}
-          title={words.play.back}
-          onClick={() => {
-            player.stop();
-            run.step(-1);
-          }}
-        >
-          <Icon of={StepBack} size={16} />
-        </Button>
-        <Button
-          size="small"
-          iconOnly
-          aria-label={words.play.forward}
-          title={words.play.forward}
-          onClick={() => {
-            player.stop();
-            run.step(1);
-          }}
-        >
-          <Icon of={StepForward} size={16} />
-        </Button>
-        <Button
-          size="small"
-          kind="quiet"
-          onClick={() => {
-            player.stop();
-            onReset();
-          }}
-        >
-          <Icon of={RotateCcw} size={16} /> {words.scenario.reset}
-        </Button>
-        <PaceChoice player={player} paces={paces} usual={speed} locale={locale} />
-        <output className={styles.time} aria-live="off">
-          {isOver ? words.scenario.atEnd : words.scenario.time} {ms(Math.floor(run.time), locale)}
-        </output>
+    <FigureLayout split="half" panel={panel}>
+      <div className={styles.stage} data-open={isOpen}>
+        <Scrollable className={styles.pictures} label={words.picture}>
+          {Picture && (
+            <StepPicture
+              of={Picture}
+              model={model}
+              steps={isWritten ? steps : []}
+              moment={moment}
+              before={before}
+              locale={locale}
+            />
+          )}
+          {(!Picture || (isOpen && !hasLanesTab)) && <div className={styles.timeline}>{lanes}</div>}
+        </Scrollable>
       </div>
-      {tabsSlot && createPortal(tabPanel, tabsSlot)}
-      <Announcer
-        model={model}
-        at={run.at}
-        quiet={player.playing}
-        locale={locale}
-        lens={lens}
-        until={reached}
-      />
-    </div>
+    </FigureLayout>
   );
 }
