@@ -30,6 +30,36 @@ test("a clicker starts and blanks the lecture, and printing gives the lesson", a
   await expect(page.getByRole("main")).toBeHidden();
 });
 
+/** Skips whole screens until one has this element. */
+async function skipToScreen(page: Page, selector: string): Promise<void> {
+  const shown = page.locator("[data-screen]:visible").locator(selector);
+  while ((await shown.count()) === 0) await page.keyboard.press("Shift+ArrowRight");
+}
+
+test("the clicker steps a scene whose option has the focus, and reaches the end of long code", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  const screen = page.locator("[data-screen]:visible");
+
+  await page.goto("/en/learn/apiserver-chain/present#1");
+  await expect(screen).toBeFocused();
+  await skipToScreen(page, '[data-scene="handler-chain/how-far"]');
+  await screen.getByRole("radio").first().focus();
+  for (const key of ["ArrowRight", "Space", "ArrowLeft"]) await page.keyboard.press(key);
+  await expect(screen.getByText(/^2\/\d+$/)).toBeVisible();
+  await expect(screen.getByRole("radio").first()).toBeChecked();
+
+  await page.goto("/en/learn/workqueue/present#1");
+  await expect(screen).toBeFocused();
+  await skipToScreen(page, "figcaption:has-text('One worker')");
+  await expect(screen.locator("pre")).toHaveCSS("font-size", "24px");
+  const at = page.url();
+  await page.keyboard.press("PageDown");
+  if (page.url() !== at) await page.keyboard.press("PageUp");
+  await expect(screen.locator(".line").last()).toBeInViewport({ ratio: 1 });
+});
+
 test("a lecturer presents a lesson with a clicker, and nobody's progress changes", async ({
   page,
 }) => {
@@ -37,10 +67,7 @@ test("a lecturer presents a lesson with a clicker, and nobody's progress changes
   const screen = page.locator("[data-screen]:visible");
   const press = (key: string) => page.keyboard.press(key);
   const number = () => Number(new URL(page.url()).hash.slice(1));
-  /** Skips whole screens until one has this element. */
-  async function skipTo(selector: string): Promise<void> {
-    while ((await screen.locator(selector).count()) === 0) await press("Shift+ArrowRight");
-  }
+  const skipTo = (selector: string) => skipToScreen(page, selector);
   const prediction = '[data-prediction="adds-during-work"]';
   const explanation = page.getByText("The list stays empty until");
 
@@ -58,24 +85,13 @@ test("a lecturer presents a lesson with a clicker, and nobody's progress changes
   const writes: string[] = [];
   page.on("request", (request) => request.method() === "GET" || writes.push(request.url()));
 
-  await test.step("a scene steps both ways, wherever the focus is", async () => {
+  await test.step("a scene steps both ways", async () => {
     await skipTo("[data-scene]");
     await expect(page.getByRole("status").first()).toContainText("Merging duplicates");
     await expect(screen.getByText(/^1\/\d+$/)).toBeVisible();
-    await screen.getByRole("radio").first().focus();
     for (const key of ["ArrowRight", "Space", "PageDown", "ArrowLeft"]) await press(key);
     await expect(screen.getByText(/^3\/\d+$/)).toBeVisible();
-    await expect(screen.getByRole("radio").first()).toBeChecked();
     await expectAccessibleInBothThemes(page);
-  });
-
-  await test.step("long code is large, and the clicker reaches its end", async () => {
-    await skipTo("figcaption:has-text('The whole algorithm')");
-    await expect(screen.locator("pre")).toHaveCSS("font-size", "24px");
-    const at = number();
-    await press("PageDown");
-    if (number() !== at) await press("PageUp");
-    await expect(screen.locator(".line").last()).toBeInViewport({ ratio: 1 });
   });
 
   await test.step("a prediction waits for the next click, also on a later visit", async () => {

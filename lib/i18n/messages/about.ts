@@ -4,7 +4,7 @@ export const en = {
   builtWith:
     "{name} is built with Reconcile, a free course and platform for learning how Kubernetes works inside. The platform and its built-in course and simulated cluster are open source under the MIT license below. That license does not cover the material that this course adds.",
   articles:
-    "Some lessons are based on articles by {authors}. Each of them names its article below its title.",
+    "Some lessons draw on articles by {authors}. Each of them names its article below its title.",
   here: "This site loads nothing from third parties and does not track you. It uses cookies only for your session, your language and your theme.",
   labs: "Your lab code runs in your browser. If you sign in, your drafts are also saved on the server, and submissions are graded again in a sandbox. They are stored until you delete your account.",
   trademark:

@@ -9,7 +9,7 @@ export const en = {
   showObjectives: "Learning objectives",
   contents: "On this page",
   sources: "Sources",
-  credit: "After an article by {author}: ",
+  credit: "Source article, by {author}: ",
   practice: "All practice for this lesson",
   lab: {
     heading: "The lab",
@@ -161,7 +161,7 @@ export const zh: typeof en = {
   showObjectives: "学习目标",
   contents: "本页内容",
   sources: "参考资料",
-  credit: "本课参考了 {author} 的文章：",
+  credit: "参考文章（{author}）：",
   practice: "本课的全部练习",
   lab: {
     heading: "配套实验",
