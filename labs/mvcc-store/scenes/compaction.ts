@@ -64,8 +64,8 @@ export default scene({
     );
     show(
       {
-        en: `Compaction removes ${removed} of the ${before.length} records. The read returns the same as before.`,
-        zh: `压缩删掉了 ${before.length} 条记录中的 ${removed} 条，读到的内容和之前一样。`,
+        en: `Compaction removes ${removed} of the ${before.length} records. A read at revision ${revision} returns the same as before.`,
+        zh: `压缩删掉了 ${before.length} 条记录中的 ${removed} 条，读 revision ${revision} 的结果和之前一样。`,
       },
       { backend: recordsOf(store), state: { ...read(), tone: "ok" } },
     );

@@ -96,8 +96,8 @@ export default scene({
     else
       show(
         {
-          en: `Record ${last} has the value, \`${found.value}\`.`,
-          zh: `再取出记录 ${last}，值是 \`${found.value}\`。`,
+          en: `The index has led to record ${last}, so at revision ${revision} \`a\` was \`${found.value}\`.`,
+          zh: `按索引取出记录 ${last}：revision ${revision} 时，\`a\` 的值是 \`${found.value}\`。`,
         },
         { client: [{ label: `a=${found.value}`, tone: "ok", from: "backend" }] },
       );

@@ -113,8 +113,8 @@ export default scene({
     save(retry);
     show(
       {
-        en: "This write succeeds, and the store has both changes.",
-        zh: "这次写入成功，两个人的修改都在。",
+        en: "Bob's second attempt succeeds, and the store has both changes.",
+        zh: "Bob 第二次写入成功，两个人的修改都在。",
       },
       { store: shown(read(), "ok") },
       { send: [put("bob", retry)] },
