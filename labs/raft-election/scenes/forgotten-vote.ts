@@ -86,8 +86,8 @@ export default scene({
             zh: "n3 又投了一票。任期 1 有了两个 Leader。",
           }
         : {
-            en: "n3 refuses, because its vote for term 1 is taken.",
-            zh: "n3 拒绝了，它在任期 1 的那一票已经投出。",
+            en: "n3 refuses n2, because its vote for term 1 is taken.",
+            zh: "n3 拒绝了 n2，它在任期 1 的那一票已经投出。",
           },
       places(),
       { send, cut },

@@ -72,8 +72,8 @@ export default scene({
     const pause = ((trio.sim.now - steppedDown) / 1000).toFixed(1);
     show(
       {
-        en: `It takes ${pause} s until a timer has run out and ${trio.leaders[0]} is elected.`,
-        zh: `等到有定时器到期、${trio.leaders[0]} 当选，已经过去了 ${pause} s。`,
+        en: `n3's return has forced a new election. Nobody could write for ${pause} s, until ${trio.leaders[0]} won it.`,
+        zh: `n3 一回来，集群就被迫重新选举。到 ${trio.leaders[0]} 当选为止，有 ${pause} s 无法写入。`,
       },
       places(),
     );

@@ -103,8 +103,8 @@ export default scene({
             zh: "n2 同意了。票数过半，n3 成为 Leader。",
           }
         : {
-            en: "Nobody answers. One vote is no majority, so n1 remains the only leader.",
-            zh: "没有人回复。一票不够半数，Leader 仍然只有 n1。",
+            en: "Nobody answers n3. One vote is no majority, so n1 remains the only leader.",
+            zh: "没有人回复 n3。一票不够半数，Leader 仍然只有 n1。",
           },
       places(),
       { send: answers, cut },
