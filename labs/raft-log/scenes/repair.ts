@@ -96,8 +96,8 @@ export default scene({
     show(
       logs.termsOf("n1").join() === logs.termsOf("n2").join()
         ? {
-            en: "That entry matches. n1 replaces what follows it, and the logs are equal.",
-            zh: "这一条对上了。n1 替换掉它后面的条目，两份日志恢复一致。",
+            en: "The logs match at entry 2. n1 replaces what follows it, and the logs are equal.",
+            zh: "第 2 条对上了。n1 替换掉它后面的条目，两份日志恢复一致。",
           }
         : {
             en: "n1 has an entry 4, so it accepts. The logs still differ, and nobody knows.",
