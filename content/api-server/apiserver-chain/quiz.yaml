@@ -84,7 +84,7 @@ questions:
           zh: "认证在审计之前，否则事件里就没有用户。"
 
   - id: gateway-timeout
-    section: failures
+    section: after-timeout
     repeats: retry-after-timeout
     prompt:
       en: "You send a `POST` to create a Job, and the timeout filter answers 504. What does that tell you?"

@@ -57,8 +57,8 @@ export default scene({
       const event = completed()[before];
       const captions = {
         missing: {
-          en: "The request never got as far as audit. The log has no trace of the attempt.",
-          zh: "请求没有走到审计，这次尝试在日志里没有留下任何痕迹。",
+          en: "Authorization refused the request before it got to audit. The log has no trace of the attempt.",
+          zh: "请求还没走到审计就被授权拒绝了，这次尝试在日志里没有留下任何痕迹。",
         },
         nameless: {
           en: `Audit logs the ${journey.status}, but when the request came in, the user was not known yet.`,

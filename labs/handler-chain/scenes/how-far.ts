@@ -92,8 +92,8 @@ export default scene({
     else
       show(
         {
-          en: `No rule allows it. Authorization answers ${status}, and the handler never runs.`,
-          zh: `没有规则允许。授权返回 ${status}，处理器没有执行。`,
+          en: `No rule allows the request. Authorization answers ${status}, and the handler never runs.`,
+          zh: `没有规则允许这个请求。授权返回 ${status}，处理器没有执行。`,
         },
         { authz: { tone: "fail" }, client: response },
       );

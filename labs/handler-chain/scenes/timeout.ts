@@ -88,8 +88,8 @@ export default scene({
             zh: "名称已被占用。脚本收到 AlreadyExists，就知道第一次其实成功了。",
           }
         : {
-            en: "The pod gets a new name, so the payment job now runs twice.",
-            zh: "Pod 得到了一个新名称，付款任务就这样跑了两遍。",
+            en: "The retry creates a pod with a new name, so the payment job now runs twice.",
+            zh: "重试又建了一个名称不同的 Pod，付款任务就这样跑了两遍。",
           },
       {
         client: [{ label: String(second.status), from: "handler" }],
