@@ -84,7 +84,13 @@ export default scene({
       show(captionOf(step), podAt(place));
     }
     if (outcome.error === undefined)
-      show({ en: "The pod is stored.", zh: "Pod 写入存储。" }, podAt("etcd"));
+      show(
+        {
+          en: "Both images now come from the mirror, so the pod is stored.",
+          zh: "两个镜像都已改为公司的仓库，Pod 写入存储。",
+        },
+        podAt("etcd"),
+      );
     else
       show(
         {
