@@ -75,7 +75,7 @@ questions:
           zh: "顺序只影响原因里写的是哪个绑定。"
 
   - id: names
-    section: rule-details
+    section: rules
     prompt:
       en: "A controller has to create the lease `leader` and keep renewing it, and must not change any other lease. Which rules does it need?"
       zh: "某个控制器要创建名为 `leader` 的 lease 并不断续约，但不能修改其他 lease。它需要哪些规则？"
@@ -98,7 +98,7 @@ questions:
           zh: "斜杠后面是子资源，不是名称。"
 
   - id: token
-    section: service-accounts
+    section: authentication
     kind: multiple
     prompt:
       en: "Since 1.24, which statements are true of the token that is mounted into a pod?"
