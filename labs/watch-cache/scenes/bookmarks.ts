@@ -80,12 +80,12 @@ export default scene({
     show(
       resumed
         ? {
-            en: "The window covers that version, so the watch continues.",
-            zh: "这个版本还在窗口里，watch 直接继续。",
+            en: "The window covers the version of the last bookmark, so the watch continues.",
+            zh: "最后一个 bookmark 的版本还在窗口里，watch 直接继续。",
           }
         : {
-            en: "That version has left the window. The kubelet must list again, although it missed nothing.",
-            zh: "这个版本已经滑出窗口。kubelet 明明什么也没错过，却只能重新 list。",
+            en: "The kubelet's version has left the window. It must list again, although it missed nothing.",
+            zh: "kubelet 的版本已经滑出窗口。它明明什么也没错过，却只能重新 list。",
           },
       { client: client(resumed ? "ok" : "fail") },
       { send: [{ from: "window", to: "client", label: resumed ? "200" : "410" }] },

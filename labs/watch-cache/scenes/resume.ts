@@ -82,8 +82,8 @@ export default scene({
       version = cache.resourceVersion;
       show(
         {
-          en: "The kubelet lists again, and sees that `web` is gone.",
-          zh: "kubelet 重新 list，发现 `web` 已经不在了。",
+          en: "After the 410, the kubelet lists again, and sees that `web` is gone.",
+          zh: "收到 410 之后，kubelet 重新 list，发现 `web` 已经不在了。",
         },
         { client: client("ok") },
         { send: [{ from: "window", to: "client", label: "list" }] },
@@ -99,12 +99,12 @@ export default scene({
     show(
       stale
         ? {
-            en: `It gets ${label}, and believes that it is up to date. It will keep \`web\` running.`,
-            zh: `它收到 ${label}，以为自己已经追上了，于是 \`web\` 会一直运行下去。`,
+            en: `The kubelet gets ${label}, and believes that it is up to date. It will keep \`web\` running.`,
+            zh: `kubelet 收到 ${label}，以为自己已经追上了，于是 \`web\` 会一直运行下去。`,
           }
         : {
-            en: `It gets ${label} from the window, and stops \`web\`. Nothing is lost.`,
-            zh: `它从窗口里收到 ${label}，停掉了 \`web\`，什么也没有漏。`,
+            en: `The kubelet gets ${label} from the window, and stops \`web\`. Nothing is lost.`,
+            zh: `kubelet 从窗口里收到 ${label}，停掉了 \`web\`，什么也没有漏。`,
           },
       { client: client(stale ? "fail" : "ok") },
       { send: [{ from: "window", to: "client", label }] },

@@ -144,8 +144,8 @@ export default scene({
     slow.received.push(...cache.getAllEventsSince(last).map((event) => event.resourceVersion));
     show(
       {
-        en: `It watches again from ${last}, and gets the rest from the window.`,
-        zh: `它从 ${last} 重新 watch，从窗口里补齐了其余的事件。`,
+        en: `The slow client watches again from ${last}, and gets the rest from the window.`,
+        zh: `慢客户端从 ${last} 重新 watch，从窗口里补齐了其余的事件。`,
       },
       { ...state(), slow: { items: state().slow, tone: "ok" } },
     );
