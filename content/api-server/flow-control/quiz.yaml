@@ -117,7 +117,7 @@ questions:
           zh: "这个级别有队列，放得下很多请求。"
 
   - id: new-level
-    section: diagnose
+    section: levels
     kind: multiple
     prompt:
       en: "You create a priority level with 5 shares, and a FlowSchema that sends one service account there. Which statements are true?"
