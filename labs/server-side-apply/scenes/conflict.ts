@@ -58,8 +58,8 @@ export default scene({
       const rival = Object.keys(conflictsIn(error)).join();
       show(
         {
-          en: `That would change a field of \`${rival}\`. The whole apply is refused, so the image stays too.`,
-          zh: `这会改动 \`${rival}\` 的字段。整个 apply 被拒绝，镜像也没有更新。`,
+          en: `The release would change a field of \`${rival}\`. The whole apply is refused, so the image stays too.`,
+          zh: `这次发布会改动 \`${rival}\` 的字段。整个 apply 被拒绝，镜像也没有更新。`,
         },
         { server: { items: fieldsOf(store, "warn"), note: "409 Conflict" } },
         { send },
