@@ -105,17 +105,17 @@ export default scene({
     show(
       after === "event"
         ? {
-            en: "An event adds the key directly, so it succeeds at once. The old retry will find nothing to do.",
-            zh: "事件直接把 key 加入队列，调和立刻成功。原先那次重试到期后无事可做。",
+            en: "After the fix, an event adds the key directly, so it succeeds at once. The old retry will find nothing to do.",
+            zh: "修好之后，一个事件直接把 key 加入队列，调和立刻成功。原先那次重试到期后无事可做。",
           }
         : {
-            en: `Nothing tells the queue about the fix. \`web\` stays broken for another ${duration(late)}.`,
-            zh: `队列并不知道故障已经修好，\`web\` 又过了 ${duration(late)} 才恢复。`,
+            en: `The webhook is fixed, but nothing tells the queue. \`web\` stays broken for another ${duration(late)}.`,
+            zh: `webhook 已经修好，队列却不知道，\`web\` 又过了 ${duration(late)} 才恢复。`,
           },
       {
         worker: {
           items: [{ label: key, from: after === "event" ? "handler" : "heap" }],
-          tone: "ok",
+          tone: after === "event" ? "ok" : "warn",
         },
         heap: waiting(),
       },

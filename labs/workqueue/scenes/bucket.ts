@@ -92,8 +92,8 @@ export default scene({
       );
       show(
         {
-          en: `The last key waits ${waitOf(keys)}, and the server sees only ten retries a second.`,
-          zh: `最后一个 key 要等 ${waitOf(keys)}，而服务端每秒只会收到十次重试。`,
+          en: `The last of ${keys} failed keys waits ${waitOf(keys)}, and the server sees only ten retries a second.`,
+          zh: `${keys} 个失败的 key 里，最后一个要等 ${waitOf(keys)}，而服务端每秒只会收到十次重试。`,
         },
         upTo(keys),
       );

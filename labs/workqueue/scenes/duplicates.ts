@@ -1,4 +1,4 @@
-import { scene } from "@/lib/contract/scene";
+import { scene, type Item } from "@/lib/contract/scene";
 import { ManualClock } from "@/lib/sim/manual-clock";
 import { observeQueue } from "../observe";
 import { Queue } from "../solution/queue";
@@ -12,12 +12,13 @@ class PlainList extends Queue<string> {
 }
 
 export default scene({
-  layout: ["handler worker", "queue queue"],
-  phone: ["handler", "queue", "worker"],
+  layout: ["handler worker", "queue queue", "jobs jobs"],
+  phone: ["handler", "queue", "worker", "jobs"],
   places: {
     handler: { kind: "process", label: "handler" },
     queue: { kind: "queue", label: { en: "Queue", zh: "队列" }, slots: 8 },
     worker: { kind: "process", label: "worker" },
+    jobs: { kind: "set", label: { en: "Reconciles so far", zh: "已进行的调和" } },
   },
   links: ["handler > queue", "queue > worker"],
   controls: {
@@ -83,10 +84,15 @@ export default scene({
     );
 
     let reconciles = 0;
+    const jobs: Item[] = [];
     while (queue.len() > 0) {
       const { item: key = "" } = await queue.get();
       reconciles += 1;
+      const needless = jobs.some((job) => job.label === key);
+      jobs.push({ id: `job ${reconciles}`, label: key, tone: needless ? "warn" : "ok" });
+
       const places = {
+        jobs: [...jobs],
         queue: queued(),
         worker: { items: [key], note: { en: `job ${reconciles}`, zh: `第 ${reconciles} 次` } },
       };
@@ -101,8 +107,8 @@ export default scene({
       else if (key === "db")
         show(
           {
-            en: `\`db\` gets its turn. The 8 events have cost ${reconciles} reconciles.`,
-            zh: `轮到 \`db\` 了。8 个事件一共引发了 ${reconciles} 次调和。`,
+            en: `\`db\` gets its turn. Eight events for two keys have cost ${reconciles} reconciles.`,
+            zh: `轮到 \`db\` 了。两个 key 的 8 个事件，一共引发了 ${reconciles} 次调和。`,
           },
           places,
         );

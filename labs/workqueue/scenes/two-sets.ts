@@ -93,8 +93,8 @@ export default scene({
       const w2 = await take();
       show(
         {
-          en: "Worker 2 takes it. Two workers now create pods for `web` at the same time.",
-          zh: "worker 2 取走了它。现在两个 worker 同时在为 `web` 创建 Pod。",
+          en: "Worker 2 takes `web` too. Two workers now create pods for it at the same time.",
+          zh: "worker 2 也取走了 `web`。现在两个 worker 同时在为它创建 Pod。",
         },
         { ...state(), w1: { ...w1, tone: "fail" }, w2: { ...w2, tone: "fail" } },
       );
@@ -113,8 +113,8 @@ export default scene({
       );
       show(
         {
-          en: `Nothing is queued, so the change is lost. \`web\` stays at ${applied} replicas.`,
-          zh: `队列空了，这次修改就此丢失。\`web\` 一直停在 ${applied} 个副本。`,
+          en: `Nothing is queued, so the change to ${wanted} replicas is lost. \`web\` stays at ${applied}.`,
+          zh: `队列空了，扩到 ${wanted} 个副本的修改就此丢失，\`web\` 一直停在 ${applied} 个。`,
         },
         { handler: { note: `replicas: ${wanted}`, tone: "fail" } },
       );
@@ -130,8 +130,8 @@ export default scene({
       const w2 = await take();
       show(
         {
-          en: `Worker 2 reads ${applied}. The change was not lost, and the workers never overlapped.`,
-          zh: `worker 2 读到 ${applied}。修改没有丢，两个 worker 也没有同时处理它。`,
+          en: `Worker 2 gets \`web\` after worker 1 is done, and reads ${applied} replicas. The change was not lost, and the workers never overlapped.`,
+          zh: `worker 1 做完后，worker 2 才取到 \`web\`，读到 ${applied} 个副本。修改没有丢，两个 worker 也没有同时处理它。`,
         },
         { ...state(), w2: { ...w2, tone: "ok" } },
       );
