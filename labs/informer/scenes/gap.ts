@@ -99,8 +99,8 @@ export default scene({
     else
       show(
         {
-          en: "The server starts with what you have missed, so your store is correct.",
-          zh: "服务端先补发你错过的变化，本地缓存因此是正确的。",
+          en: "The watch starts at the list’s version, so the server first sends the deletion of `db`. Your store is correct.",
+          zh: "watch 从列表的版本开始，服务端先补发 `db` 的删除事件，本地缓存就正确了。",
         },
         { store: { items: pods, tone: "ok" } },
         { send: [{ from: "server", to: "store", label: "DELETED db" }] },

@@ -89,8 +89,8 @@ export default scene({
     if (lists === 0)
       show(
         {
-          en: `The server sends only the ${seen() - last} events that you missed.`,
-          zh: `服务端只补发你错过的 ${seen() - last} 个事件。`,
+          en: `You resume from version ${last}, and the server sends only the ${seen() - last} events that you missed.`,
+          zh: `你从版本 ${last} 接着 watch，服务端只补发错过的 ${seen() - last} 个事件。`,
         },
         state(),
         send("history", `${last + 1}, ${seen()}`),
@@ -107,8 +107,8 @@ export default scene({
       const count = stored(world.subject).length;
       show(
         {
-          en: `You have to list again, and download all ${count} pods to learn about two.`,
-          zh: `你只好重新 list：为了两个新 Pod，把 ${count} 个全部下载一遍。`,
+          en: `The history is gone, so you list again, and download all ${count} pods to learn about two.`,
+          zh: `历史没了，你只好重新 list：为了两个新 Pod，把 ${count} 个全部下载一遍。`,
         },
         state(),
         send("history", `list ×${count}`, "warn"),

@@ -86,8 +86,8 @@ export default scene({
     });
     await sim.advance(750);
     step({
-      en: "It works through them in order, and delays nobody but itself.",
-      zh: "它按顺序逐个处理，耽误的只有它自己。",
+      en: "The slow handler works through its own buffer in order, and delays nobody but itself.",
+      zh: "慢的 handler 按顺序处理自己缓冲区里的事件，只耽误它自己。",
     });
     return { behind };
   },

@@ -85,8 +85,8 @@ export default scene({
             zh: `worker 查看本地缓存，数到 ${seen} 个 Pod。`,
           }
         : {
-            en: `The worker counts ${seen} pods, and has nothing to do.`,
-            zh: `worker 数到 ${seen} 个 Pod，什么都不用做。`,
+            en: `The store has synced. The worker counts ${seen} pods, and has nothing to do.`,
+            zh: `本地缓存已同步。worker 数到 ${seen} 个 Pod，什么都不用做。`,
           },
       {
         worker: {
@@ -100,8 +100,8 @@ export default scene({
     if (missing > 0)
       show(
         {
-          en: `It creates ${missing} more. The cluster now has ${served(world).length}.`,
-          zh: `它又创建了 ${missing} 个，集群里现在有 ${served(world).length} 个 Pod。`,
+          en: `The worker saw an empty store, so it creates ${missing} more pods. The cluster now has ${served(world).length}.`,
+          zh: `worker 看到本地缓存是空的，又创建了 ${missing} 个 Pod，集群里现在有 ${served(world).length} 个。`,
         },
         state(),
         { send: [{ from: "worker", to: "server", label: `create ×${missing}` }] },

@@ -87,8 +87,8 @@ export default scene({
       );
       show(
         {
-          en: "It leaves the store, and your code gets a tombstone: the key, and the last state that you saw.",
-          zh: "它被移出本地缓存，你的代码收到一个墓碑：里面是 key，以及你最后见到的状态。",
+          en: "The list lacks `web`, so it leaves the store. Your code gets a tombstone: the key, and the last state that you saw.",
+          zh: "列表里没有 `web`，于是把它移出本地缓存。你的代码收到一个墓碑，里面是 key 和最后见到的状态。",
         },
         {
           store: marked("warn"),
@@ -101,8 +101,8 @@ export default scene({
     } else
       show(
         {
-          en: "Nothing touches `web`. It stays in the store, and your code never hears of its deletion.",
-          zh: "没有哪一步会动 `web`。它一直留在本地缓存里，你的代码也永远不知道它已被删除。",
+          en: "The list does not mention `web`. It stays in the store, and your code never hears of its deletion.",
+          zh: "列表没有提到 `web`。它留在本地缓存里，你的代码永远不知道它已被删除。",
         },
         { store: marked("fail") },
       );
