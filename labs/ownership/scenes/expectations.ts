@@ -5,8 +5,6 @@ import { Store } from "../play/store";
 import { changePods, Expectations } from "../solution/expectations";
 import { itemsOf, server } from "./shared/places";
 
-const wanted = 3;
-
 export default scene({
   layout: ["server cache", "controller controller"],
   places: {
@@ -26,8 +24,9 @@ export default scene({
         { value: true, label: { en: "on", zh: "开启" } },
       ],
     },
+    wanted: { label: { en: "Replicas", zh: "副本数" }, options: [3, 2] },
   },
-  async run({ show }, { expects }) {
+  async run({ show }, { expects, wanted }) {
     const store = new Store();
     const expectations = new Expectations(new ManualClock());
     const cache: KubernetesObject[] = [];
@@ -94,6 +93,20 @@ export default scene({
       );
       await sync();
     }
-    return [...log, `pods: ${store.all().length}`];
+
+    const created = store.all().length;
+    show(
+      created > wanted
+        ? {
+            en: `The controller counted before its cache had caught up, so it created ${created} pods instead of ${wanted}.`,
+            zh: `缓存还没跟上，控制器就去清点，结果该建 ${wanted} 个 Pod，却建了 ${created} 个。`,
+          }
+        : {
+            en: `The controller waited for the events of its own pods, so it created exactly ${created}.`,
+            zh: `控制器等到了自己那些 Pod 的事件，所以正好创建了 ${created} 个。`,
+          },
+      { server: { items: itemsOf("server", store.all()), tone: created > wanted ? "fail" : "ok" } },
+    );
+    return [...log, `pods: ${created}`];
   },
 });

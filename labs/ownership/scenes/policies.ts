@@ -9,6 +9,11 @@ import { collector } from "./shared/places";
 const kinds = ["Deployment", "ReplicaSet", "Pod"];
 /** This finalizer stands in for the pod's grace period, and is not shown. */
 const stopping = "example.com/stopping";
+const goneInOrder = [
+  { en: "gone first", zh: "最先消失" },
+  { en: "gone second", zh: "随后消失" },
+  { en: "gone last", zh: "最后消失" },
+];
 
 function stateOf(store: Store, kind: string): PlaceState {
   const object = store.find(`${kind}/web`);
@@ -83,7 +88,11 @@ export default scene({
     };
     const loop = new Collector(shownApi);
     let hasWork = false;
+    const gone: Record<string, PlaceState> = {};
     store.onEvent = ({ type, object }) => {
+      if (type === "DELETED") {
+        gone[object.kind] = { tone: "faded", note: goneInOrder[Object.keys(gone).length] };
+      }
       hasWork = loop.onChange(object, undefined, type === "DELETED") || hasWork;
     };
     const work = async () => {
@@ -112,12 +121,29 @@ export default scene({
           },
     );
     await work();
-    if (!isTerminating(store.get("Pod/web"))) return;
+    if (!isTerminating(store.get("Pod/web"))) {
+      step({
+        en: "The Deployment is gone. The ReplicaSet no longer names it as an owner, so it stays, with its pod.",
+        zh: "Deployment 消失了。ReplicaSet 已不再引用它，所以连同 Pod 一起留了下来。",
+      });
+      return;
+    }
+
     store.patch("Pod/web", { finalizers: [] });
     step({
       en: "Up to 30 seconds later, the containers have stopped, and the pod is gone.",
       zh: "最多 30 秒之后，容器停止，Pod 消失。",
     });
     await work();
+
+    if (policy === "Foreground") {
+      show(
+        {
+          en: "Each owner waited for its dependent. Once the Deployment is gone, you know that its pod is too.",
+          zh: "每个属主都等到依赖对象消失才消失。所以 Deployment 没了，就说明它的 Pod 也没了。",
+        },
+        gone,
+      );
+    }
   },
 });

@@ -70,12 +70,12 @@ export default scene({
     show(
       isRefused
         ? {
-            en: "The version differs, so the server refuses. The collector will start over, and find a live owner.",
-            zh: "版本不一致，服务端拒绝了删除。回收器会从头再来，届时就能看到存在的属主。",
+            en: "The new owner changed the version, so the server refuses to delete `config`. The collector will start over, and find a live owner.",
+            zh: "换属主改变了版本，服务端拒绝删除 `config`。回收器会从头再来，届时就能看到存在的属主。",
           }
         : {
-            en: "The UID matches, so the server deletes an object whose owner exists.",
-            zh: "UID 一致，于是服务端删除了一个属主仍然存在的对象。",
+            en: "The UID still matches, so the server deletes `config`, although it has a new owner.",
+            zh: "UID 仍然一致，于是服务端删除了 `config`，尽管它已经有了新属主。",
           },
       { server: { ...stored(), tone }, collector: { note: isRefused ? "409 Conflict" : "200 OK" } },
       { send: [{ from: "collector", to: "server", label: "DELETE" }] },

@@ -68,12 +68,12 @@ export default scene({
     show(
       survives
         ? {
-            en: "The late event arrives. The false alarm has only cost some reads.",
-            zh: "迟到的事件到了。这场虚惊只多花了几次读请求。",
+            en: "The owner's late event arrives. The collector asked the server first, so the pod is still there.",
+            zh: "属主的事件终于到了。回收器先问过服务端，所以 Pod 还在。",
           }
         : {
-            en: "The late event arrives. The graph is right again, but a healthy pod is gone.",
-            zh: "迟到的事件到了。关系图恢复正确，可一个健康的 Pod 已经没了。",
+            en: "The owner's late event arrives. The graph is right again, but a healthy pod is gone.",
+            zh: "属主的事件终于到了。关系图恢复正确，可一个健康的 Pod 已经没了。",
           },
       { cache: itemsOf("cache", store.all()), collector: {} },
       { send: [{ from: "server", to: "cache", label: "ADDED web" }] },
