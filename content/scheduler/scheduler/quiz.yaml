@@ -1,6 +1,6 @@
 questions:
   - id: request
-    section: pod-request
+    section: requests
     prompt:
       en: "A pod has two containers that request 1 CPU each. Its *first* init container is a sidecar that requests 0.5, and the second init container requests 2. There is no overhead. How much unrequested CPU does a node need for the pod to fit?"
       zh: "一个 Pod 有两个容器，各请求 1 个 CPU。init 容器中*排在第一*的是请求 0.5 的 sidecar，第二个请求 2。没有 overhead。节点至少要剩余多少 CPU？"
@@ -82,7 +82,7 @@ questions:
           zh: "原因是附近有这个 Pod 必须避开的 Pod，而抢占可以把它们移走。"
 
   - id: spread-tainted-zone
-    section: spread
+    section: tainted-zones
     repeats: tainted-zone
     prompt:
       en: "There are three zones. All nodes in zone c have a taint that the web pods do not tolerate. The pods are spread by zone with `maxSkew: 1` and `DoNotSchedule`, and everything else is left at its default. You want ten replicas. How many are scheduled?"

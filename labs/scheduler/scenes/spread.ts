@@ -68,6 +68,15 @@ export default scene({
         places(),
       );
     }
+    if (running.length === replicas.length) {
+      show(
+        {
+          en: "All six replicas run, spread evenly over the zones that can take them.",
+          zh: "六个副本都在运行，均匀地分布在能接收它们的可用区里。",
+        },
+        places(),
+      );
+    }
     return { scheduled: running.length, pending: replicas.length - running.length };
   },
 });
