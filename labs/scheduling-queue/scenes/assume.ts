@@ -101,8 +101,8 @@ export default scene({
             zh: `Informer 送来了两个 Pod，可惜晚了：n1 已经许出去 ${requested()} 个 CPU。`,
           }
         : {
-            en: "The informer confirms what the cache had assumed.",
-            zh: "Informer 确认了缓存里的假定。",
+            en: "The informer confirms `web`, which the cache had assumed. `db` waits, and n1 is not overcommitted.",
+            zh: "Informer 确认了缓存里 assume 的 `web`。`db` 还在等待，n1 没有超额分配。",
           },
       { cache: cached() },
       { send: [{ from: "api", to: "cache", label: binding.join(", ") }] },
