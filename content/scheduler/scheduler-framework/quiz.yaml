@@ -56,7 +56,7 @@ questions:
           zh: "那取决于 PreScore 的返回值。"
 
   - id: unreserve
-    section: reserve
+    section: points
     repeats: unreserve-calls
     prompt:
       en: "There are three Reserve plugins, called in the order A, B, C. B's Reserve fails. For which plugins is Unreserve called, and in which order?"
@@ -141,7 +141,7 @@ questions:
           zh: "filter 和 prioritize 属于调度周期。"
 
   - id: nominated
-    section: what-if
+    section: state
     prompt:
       en: "Another pod is nominated for a node. Why does the scheduler run the filters twice on this node?"
       zh: "某个节点上有其他被提名的 Pod。为什么调度器要在这个节点上过滤两次？"
