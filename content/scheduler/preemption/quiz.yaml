@@ -116,7 +116,7 @@ questions:
           zh: "那样新 Pod 就无法在那里运行。删除任何 Pod 之前，都会先过滤一遍。"
 
   - id: gate
-    section: async
+    section: nomination
     kind: multiple
     prompt:
       en: "The scheduler has chosen the victims for a pod and is deleting them. What is true of the pod now (since 1.33)?"

@@ -87,6 +87,20 @@ export default scene({
         places(),
       );
     }
-    return { victims: podsIn("victims").map(({ name }) => name) };
+
+    const victims = podsIn("victims").map(({ name }) => name);
+    const quoted = victims.map((name) => `\`${name}\``);
+    const isViolated = protectReport && victims.includes("report");
+    const remark = isViolated
+      ? { en: " That violates the budget of `report`.", zh: "这违反了 `report` 的预算。" }
+      : { en: "", zh: "" };
+    show(
+      {
+        en: `To make room for \`checkout\`, ${quoted.join(" and ")} must go.${remark.en}`,
+        zh: `要给 \`checkout\` 腾出位置，就得移走 ${quoted.join(" 和 ")}。${remark.zh}`,
+      },
+      places(),
+    );
+    return { victims };
   },
 });
