@@ -5,7 +5,10 @@ import { draw, layout, places, replicas, rollOut, type Counts } from "./shared/t
 function describe(before: Counts, after: Counts): WrittenText {
   const [added, removed] = [after.new - before.new, before.old - after.old];
   if (after.old === 0 && after.available === replicas)
-    return { en: "The rollout is complete.", zh: "发布完成。" };
+    return {
+      en: "The rollout is complete. It never rose above the ceiling, or fell below the floor.",
+      zh: "发布完成。全程没有超过上限，也没有跌破下限。",
+    };
   if (added > 0)
     return {
       en: `There is room under the ceiling, so the new ReplicaSet grows to ${after.new}.`,

@@ -78,5 +78,20 @@ export default scene({
         },
       );
     }
+
+    const failed = outcomes.filter((outcome) => outcome !== "served").length;
+    show(
+      failed > 0
+        ? {
+            en: `The pod got traffic before it was warm, and ${failed} requests failed.`,
+            zh: `Pod 还没预热完就接到了流量，${failed} 个请求失败。`,
+          }
+        : {
+            en: "The pod got traffic only after its probe had passed, and no request failed.",
+            zh: "探针通过之后 Pod 才接到流量，没有请求失败。",
+          },
+      {},
+      { time: clock.now() },
+    );
   },
 });

@@ -79,7 +79,15 @@ export default scene({
       );
     }
     show(
-      { en: "Only now does the load balancer remove the route.", zh: "负载均衡器这时才摘掉路由。" },
+      sleeping
+        ? {
+            en: "Only now does the load balancer remove the route.",
+            zh: "负载均衡器这时才摘掉路由。",
+          }
+        : {
+            en: "The route is removed three seconds after the port closed. Every request in between has failed.",
+            zh: "端口关闭三秒之后，路由才被摘掉。这期间的请求全都失败了。",
+          },
       { balancer: { note: routeNote(false) } },
       { time: lag },
     );
@@ -87,8 +95,8 @@ export default scene({
     while (pod.phase === "preStop") clock.advanceTo(clock.next());
     show(
       {
-        en: "SIGTERM arrives, and closes a port that nobody uses anymore.",
-        zh: "SIGTERM 到达，端口关闭，但已经没有请求再来了。",
+        en: "SIGTERM arrives, and closes a port that nobody uses anymore. No request has failed.",
+        zh: "SIGTERM 到达，端口关闭，但已经没有请求再来了。没有一个请求失败。",
       },
       { pod: closed },
       { time: clock.now(), send: sigterm },
