@@ -63,6 +63,12 @@ export default scene({
       draw(),
     );
     held.big = search(gpus, [any, big])?.[1]?.[0];
-    show({ en: "Now both requests are satisfied.", zh: "现在两个请求都满足了。" }, draw());
+    show(
+      {
+        en: "With the small GPU for the first request, both requests are satisfied.",
+        zh: "第一个请求改用小的那块 GPU，两个请求就都满足了。",
+      },
+      draw(),
+    );
   },
 });

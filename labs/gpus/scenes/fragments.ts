@@ -67,7 +67,10 @@ export default scene({
       );
     else
       show(
-        { en: "Each island has only two, so e waits.", zh: "每个 island 都只有两块，e 只能等待。" },
+        {
+          en: "Four GPUs are free, but only two on each island, so e waits.",
+          zh: "空闲的 GPU 有四块，但每个 island 只有两块，e 只能等待。",
+        },
         draw({ label: "e", tone: "fail" }),
       );
   },

@@ -53,6 +53,12 @@ export default scene({
       },
       at(3_000),
     );
-    show({ en: "a finishes, and b starts whole.", zh: "a 结束后，b 完整地启动。" }, at(9_000));
+    show(
+      {
+        en: "Job a has finished, and all three pods of b start together.",
+        zh: "作业 a 结束后，b 的三个 Pod 一起启动。",
+      },
+      at(9_000),
+    );
   },
 });

@@ -71,6 +71,17 @@ export default scene({
           },
       draw(5_000),
     );
-    show({ en: "The cache catches up.", zh: "缓存追上来了。" }, draw(8_000));
+    show(
+      source === "cache"
+        ? {
+            en: "The cache catches up too late: a and b have the same GPU.",
+            zh: "缓存追上来时已经晚了：a 和 b 拿到的是同一块 GPU。",
+          }
+        : {
+            en: "The cache catches up, and confirms that a and b have different GPUs.",
+            zh: "缓存追上来了，证实 a 和 b 各有一块 GPU。",
+          },
+      draw(8_000),
+    );
   },
 });
