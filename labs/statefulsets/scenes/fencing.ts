@@ -66,8 +66,8 @@ export default scene({
             zh: "旧的 db-0 从未停止，写入正在丢失。",
           }
         : {
-            en: "It continues where the old one stopped. Nothing is lost.",
-            zh: "它从旧 Pod 停下的地方接着写，数据完好无损。",
+            en: "The new db-0 continues where the old one stopped. Nothing is lost.",
+            zh: "新的 db-0 从旧 Pod 停下的地方接着写，数据完好无损。",
           },
       draw(cluster),
       links,

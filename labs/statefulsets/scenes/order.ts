@@ -38,7 +38,10 @@ export default scene({
     }
     await until(() => cluster.pods.length === 1);
     show(
-      { en: "The pods are gone, but their claims stay.", zh: "Pod 没了，它们的 PVC 还在。" },
+      {
+        en: "After the scale-down, two pods are gone, but their claims stay.",
+        zh: "缩容之后，两个 Pod 没了，它们的 PVC 还在。",
+      },
       draw(cluster),
     );
   },

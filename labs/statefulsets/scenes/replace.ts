@@ -60,8 +60,8 @@ export default scene({
     await until(() => storage.lost.length === 3);
     show(
       {
-        en: "Neither gets an error, and the API server shows one ready pod.",
-        zh: "谁都没有收到错误，API Server 里也只有一个就绪的 Pod。",
+        en: "Two copies overwrite each other's records. Neither gets an error, and the API server shows one ready pod.",
+        zh: "两份数据库互相覆盖对方的记录。谁都没有收到错误，API Server 里也只有一个就绪的 Pod。",
       },
       draw(cluster),
       cut,

@@ -48,8 +48,8 @@ export default scene({
     await until(isSettled);
     show(
       {
-        en: "It is below the partition, so it comes back with v1.",
-        zh: "它的序号小于 partition，所以重建后仍是 v1。",
+        en: "Only db-2 runs v2. db-0 is below the partition, so it came back with v1.",
+        zh: "只有 db-2 是 v2。db-0 的序号小于 partition，所以重建后仍是 v1。",
       },
       draw(cluster),
     );
