@@ -67,8 +67,8 @@ export default scene({
     );
     show(
       {
-        en: "The schedule continues. The missed runs will never start.",
-        zh: "之后照常按计划运行。错过的那几次不会再补。",
+        en: "The schedule continues. The runs that were skipped during the outage will never start.",
+        zh: "之后照常按计划运行。宕机期间跳过的那几次不会再补。",
       },
       await sync("05:00"),
     );

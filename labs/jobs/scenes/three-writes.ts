@@ -80,7 +80,10 @@ export default scene({
     await new PodCounter().count(store.job, store.pods, store);
     const { succeeded } = store.books();
     show(
-      { en: `The count is ${succeeded}, as it should be.`, zh: `计数是 ${succeeded}，正确。` },
+      {
+        en: `Despite the crash, the count is ${succeeded}, as it should be.`,
+        zh: `虽然崩溃过，计数仍是正确的 ${succeeded}。`,
+      },
       { job: { tone: "ok", note: `succeeded: ${succeeded}` } },
     );
     return succeeded;
