@@ -95,8 +95,8 @@ export default scene({
             zh: "新建的 Pod 没有崩溃记录，立即启动。",
           }
         : {
-            en: `The kubelet knows nothing about databases. The app stays down for another ${late} s.`,
-            zh: `kubelet 并不知道数据库的事，应用又停了 ${late} 秒。`,
+            en: `The database is back, but the kubelet doesn't know that. The app stays down for another ${late} s.`,
+            zh: `数据库已经恢复，可 kubelet 并不知道，应用又停了 ${late} 秒。`,
           },
       { ...(await state()), kubelet: [] },
       now(),

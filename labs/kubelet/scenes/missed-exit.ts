@@ -58,12 +58,12 @@ export default scene({
     show(
       running.length > 0
         ? {
-            en: "It starts what is missing. It never needed the event.",
-            zh: "缺什么就启动什么，根本用不着那个事件。",
+            en: "The kubelet finds `app` missing, and starts it. It never needed the exit event.",
+            zh: "kubelet 发现少了 `app`，就启动它，根本用不着退出事件。",
           }
         : {
-            en: "A dead container sends no more events, so the pod stays down.",
-            zh: "已经退出的容器不会再产生事件，这个 Pod 就一直起不来了。",
+            en: "The kubelet missed the exit. A dead container sends no more events, so the pod stays down.",
+            zh: "kubelet 错过了退出事件，而已经退出的容器不会再产生事件，Pod 就一直起不来了。",
           },
       { running: { items: running, tone: running.length > 0 ? "ok" : "fail" }, exited },
     );

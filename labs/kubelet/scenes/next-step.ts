@@ -54,8 +54,8 @@ export default scene({
       await step({ en: "`app` crashes. The sandbox stays.", zh: "`app` 崩溃了，沙箱还在。" });
       await node.sync(pod);
       await step({
-        en: "Only `app` is missing, so only `app` is replaced.",
-        zh: "缺的只有 `app`，所以只重建 `app`。",
+        en: "After its crash, only `app` is missing. It is replaced in the same sandbox.",
+        zh: "崩溃之后缺的只有 `app`，所以只在原来的沙箱里重建它。",
       });
     } else {
       await node.reboot();

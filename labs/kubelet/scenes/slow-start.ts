@@ -68,8 +68,8 @@ export default scene({
       restarts = state.exited.length;
       const captions = {
         killed: {
-          en: "The third failure in a row. The kubelet replaces the container, and loading starts over.",
-          zh: "连续第三次失败。kubelet 替换容器，加载从头再来。",
+          en: "The liveness probe fails for the third time in a row. The kubelet replaces the container, and loading starts over.",
+          zh: "存活探针连续第三次失败。kubelet 替换容器，加载从头再来。",
         },
         liveness: {
           en: `The app is still loading, so the liveness probe fails (${failures} of 3).`,
