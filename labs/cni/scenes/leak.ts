@@ -53,6 +53,7 @@ export default scene({
           failed.push(sandbox);
         }
       }
+      const reserved = reservationsIn(folder).length;
       show(
         failed.length > 0
           ? {
@@ -65,8 +66,8 @@ export default scene({
                 zh: "节点的地址段里有五个地址，两个 Pod 启动了。",
               }
             : {
-                en: "The pods get new sandboxes, which reserve new addresses.",
-                zh: "两个 Pod 有了新的沙箱，又占用了新的地址。",
+                en: `The pods get new sandboxes and new addresses. ${reserved} of the 5 addresses are reserved.`,
+                zh: `两个 Pod 有了新的沙箱和新的地址，5 个地址里占用了 ${reserved} 个。`,
               },
         places(),
         call("ADD ×2"),

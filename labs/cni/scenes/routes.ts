@@ -8,7 +8,7 @@ import { PodNode } from "./shared/node";
 const placeOf = ({ node, netns }: Hop): string => netns?.split("/").at(-1) ?? node;
 
 /** Says why a packet takes one hop. */
-function captionOf(from: Hop, to: Hop, ip: string): Text {
+function captionOf(from: Hop, to: Hop, ip: string, packet: Text): Text {
   const [here, next] = [placeOf(from), placeOf(to)];
   if (from.netns !== undefined)
     return {
@@ -21,8 +21,8 @@ function captionOf(from: Hop, to: Hop, ip: string): Text {
       zh: `${here} 有通向这个地址段的路由，把包转发给 ${next}。`,
     };
   return {
-    en: `The address is in ${here}'s own range. The bridge delivers the packet to \`${next}\`.`,
-    zh: `这个地址在 ${here} 自己的地址段里，网桥把包交给 \`${next}\`。`,
+    en: `${ip} is in ${here}'s own range, so the bridge delivers the ${packet.en} to \`${next}\`.`,
+    zh: `${ip} 在 ${here} 自己的地址段里，网桥把${packet.zh}交给 \`${next}\`。`,
   };
 }
 
@@ -68,7 +68,7 @@ export default scene({
         const from = hops[i - 1];
         show(
           from
-            ? captionOf(from, hop, at)
+            ? captionOf(from, hop, at, label)
             : {
                 en: `\`${placeOf(hop)}\` sends a ${label.en} to ${at}.`,
                 zh: `\`${placeOf(hop)}\` 向 ${at} 发出${label.zh}。`,
