@@ -79,12 +79,12 @@ export default scene({
     show(
       keeps
         ? {
-            en: "After sixty more, the new pods are still idle.",
-            zh: "又发了 60 个，新 Pod 仍然闲着。",
+            en: "After 90 requests on the old connection, the new pods are still idle.",
+            zh: "90 个请求都走了原来的连接，新 Pod 仍然闲着。",
           }
         : {
-            en: "After sixty more, each pod has roughly a third.",
-            zh: "又发了 60 个，每个 Pod 大约各得三分之一。",
+            en: "After 90 requests on new connections, each pod has roughly a third.",
+            zh: "90 个请求各自新建连接，每个 Pod 大约各得三分之一。",
           },
       places(),
       sent,

@@ -34,8 +34,8 @@ const moments: readonly (readonly [Text, Record<string, Exclude<Condition, "ende
   ],
   [
     {
-      en: "`web-1` has exited, and `web-2` fails its probe. The kernel refuses the connection.",
-      zh: "`web-1` 已经退出，`web-2` 的探针又失败了。内核直接拒绝连接。",
+      en: "`web-1` has exited, and `web-2` fails its probe. With no ready or terminating pod, the kernel refuses the connection.",
+      zh: "`web-1` 已经退出，`web-2` 的探针又失败了。既没有就绪的 Pod，也没有终止中的，内核直接拒绝连接。",
     },
     { "web-2": "not ready" },
   ],
