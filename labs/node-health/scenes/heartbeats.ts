@@ -64,8 +64,8 @@ export default scene({
       zh: "将近五分钟没有新情况，Node 一次也没有写。",
     });
     await step(320, {
-      en: "After five minutes, it posts the status even though nothing has changed.",
-      zh: "满五分钟时，即使没有变化，也上报一次 status。",
+      en: "The kubelet renews the Lease every ten seconds, but posts an unchanged status only after five minutes.",
+      zh: "kubelet 每十秒续约一次 Lease；status 如果没有变化，满五分钟才上报一次。",
     });
   },
 });

@@ -56,12 +56,12 @@ export default scene({
     step(
       count > 0
         ? {
-            en: "The countdowns have ended, and the pods have moved.",
-            zh: "倒计时结束，Pod 都已迁走。",
+            en: "The countdowns have ended, and the failed nodes' pods have moved.",
+            zh: "倒计时结束，故障节点上的 Pod 都已迁走。",
           }
         : {
-            en: "Ten minutes later, the controller is still waiting.",
-            zh: "十分钟过去了，控制器仍在等待。",
+            en: "Ten minutes later, the controller still suspects the network, and has evicted nothing.",
+            zh: "十分钟过去了，控制器仍然怀疑是网络问题，没有驱逐任何 Pod。",
           },
     );
     return count;
