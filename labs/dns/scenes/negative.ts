@@ -49,8 +49,8 @@ export default scene({
       }
       show(
         {
-          en: "The entry has expired, so the cache asks again.",
-          zh: "条目已经过期，缓存这才重新去问。",
+          en: "Only when the cached denial has expired does the cache ask again, and find the Service.",
+          zh: "缓存里的“不存在”过期之后，它才重新去问，终于查到了 Service。",
         },
         { pod: results, cache: [{ label: result, tone: "ok", from: "zone" }] },
         { send: fetched, time },

@@ -32,7 +32,12 @@ export default scene({
       const [en, zh] = suffix ? [`With ${suffix}`, `加上 ${suffix}`] : ["As it is", "按原样查询"];
       const outcome = isFound ? result : response.rcode;
       show(
-        { en: `${en}: ${outcome}.`, zh: `${zh}：${outcome}。` },
+        isFound
+          ? {
+              en: `${en}, the name resolves to ${outcome}, on try ${tried.length}.`,
+              zh: `${zh}，解析到 ${outcome}。这是第 ${tried.length} 次尝试。`,
+            }
+          : { en: `${en}: ${outcome}.`, zh: `${zh}：${outcome}。` },
         {
           tried: [...tried],
           server: {

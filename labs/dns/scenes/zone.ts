@@ -72,6 +72,12 @@ export default scene({
       { en: "web exists, but has no IPv6 address.", zh: "web 存在，但没有 IPv6 地址。" },
       ...ask("web", "AAAA"),
     );
-    show({ en: "wbe doesn't exist at all.", zh: "wbe 根本不存在。" }, ...ask("wbe", "A"));
+    show(
+      {
+        en: "The name wbe doesn't exist at all, so the response is NXDOMAIN.",
+        zh: "wbe 这个名字根本不存在，所以响应是 NXDOMAIN。",
+      },
+      ...ask("wbe", "A"),
+    );
   },
 });
