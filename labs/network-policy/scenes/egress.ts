@@ -57,8 +57,8 @@ export default scene({
       if (query.lost) continue;
       const request = attempt(ruleSets, api, db);
       const connects = {
-        en: "Now api can use the rule for db.",
-        zh: "这时 api 才用得上那条放行 db 的规则。",
+        en: "Only with DNS allowed can api find db, and use the rule for it.",
+        zh: "放行了 DNS，api 才找得到 db，用得上那条放行它的规则。",
       };
       show(connects, { db: outcome(request) }, { send: [request] });
     }
