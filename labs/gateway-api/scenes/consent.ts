@@ -57,8 +57,8 @@ export default scene({
     const matched = proxy.entryFor(table, { host: "shop.example", port: 80, path: "/login" });
     show(
       {
-        en: `A request for /login ${matched ? "reaches" : "gets"} ${response}.`,
-        zh: `对 /login 的请求${matched ? "到达了" : "得到"} ${response}。`,
+        en: `With allowedRoutes from ${from}, a request for /login ${matched ? "reaches" : "gets"} ${response}.`,
+        zh: `allowedRoutes 为 ${from} 时，对 /login 的请求${matched ? "到达了" : "得到"} ${response}。`,
       },
       { gateway: { note, items: rowsOf(table.entries, matched) } },
     );
