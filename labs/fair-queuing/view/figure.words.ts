@@ -67,14 +67,14 @@ export const stories: readonly [Story, ...Story[]] = [
       },
       {
         at: 49,
-        isOpening: true,
         text: {
           en: "The three mice line up behind the elephant's 16 waiting requests.",
           zh: "三只小鼠排在大象的 16 个请求后面。",
         },
       },
       {
-        at: 134,
+        at: 154,
+        isOpening: true,
         text: {
           en: "By now, separate queues would have served all the mice. Here they still wait.",
           zh: "如果各有各的队列，小鼠早就处理完了；现在它们还在等。",

@@ -95,7 +95,7 @@ export const stories: readonly [Story, ...Story[]] = [
         },
       },
       {
-        at: 3_625,
+        at: 3_640,
         isOpening: true,
         text: {
           en: "n1 is the first to time out, and starts term 2.",

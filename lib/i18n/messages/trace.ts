@@ -156,8 +156,8 @@ export const en = {
     steps: "Steps",
     back: "Previous step",
     forward: "Next step",
-    more: "Actions and trace",
-    cutOff: (processes: string) => `Cut off from all others: ${processes}`,
+    more: "More controls",
+    cutOff: (processes: string) => `${processes} cannot reach the others`,
     starts: "The simulation starts.",
     sentence: (event: string) => `${event}.`,
     chosen: (action: string, process: string | undefined) =>
@@ -337,8 +337,8 @@ export const zh: typeof en = {
     steps: "步骤",
     back: "上一步",
     forward: "下一步",
-    more: "操作与轨迹",
-    cutOff: (processes) => `与其他进程隔离：${processes}`,
+    more: "更多操作",
+    cutOff: (processes) => `${processes} 与其他进程之间网络不通`,
     starts: "模拟开始。",
     sentence: (event) => `${event}。`,
     chosen: (action, process) =>
