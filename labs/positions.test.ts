@@ -47,5 +47,5 @@ it("no visible test makes a student match values by position", () => {
   const all = readdirSync(import.meta.dirname, { recursive: true, encoding: "utf8" });
   const files = all.filter((file) => /(\btests|\bbehaviours\b.*)\.ts$/.test(file));
   expect(files.length).toBeGreaterThan(100);
-  expect(files.filter((file) => !file.startsWith("raft-log")).flatMap(findComparisons)).toEqual([]);
+  expect(files.flatMap(findComparisons)).toEqual([]);
 });

@@ -1,4 +1,5 @@
 import type { RaftMessage } from "@reconcile/api";
+import { expectEach, numberCases } from "@/labs/world/testing/expect-each";
 import { Lone, appends, appendsWithEntries } from "./lone";
 import type { Builder } from "./student";
 
@@ -51,10 +52,18 @@ export function replicateTests(lab: Builder): void {
         lone.acknowledge(name, 2);
         commits.push(lone.server.commitIndex);
       }
-      t.expect(commits, {
-        en: "n1 leads a cluster of five in term 2. n2 acknowledged entry 2, then n3 did. Only the second acknowledgment makes a majority. commitIndex after each",
-        zh: "n1 是任期 2 的 Leader，集群有五台服务器。n2、n3 先后确认条目 2，第二次确认才构成多数派。每次确认之后的 commitIndex",
-      }).toEqual([0, 2]);
+      expectEach(
+        t,
+        commits,
+        {
+          en: "n1 leads a cluster of five in term 2. n2 acknowledged entry 2, then n3 did. Only the second acknowledgment makes a majority",
+          zh: "n1 是任期 2 的 Leader，集群有五台服务器。n2、n3 先后确认条目 2，第二次确认才构成多数派",
+        },
+        numberCases(2, {
+          en: "commitIndex after acknowledgment #",
+          zh: "第 # 次确认之后的 commitIndex",
+        }),
+      ).toEqual([0, 2]);
       t.expect(commitsIn(lone.heard("n2")), {
         en: "n1 should announce the commit without waiting for a heartbeat. leaderCommit sent to n2",
         zh: "n1 应立即通知提交，不必等心跳。n2 收到的 leaderCommit",
@@ -193,10 +202,18 @@ export function replicateTests(lab: Builder): void {
         lone.acknowledge(name, index);
         commits.push(lone.server.commitIndex);
       }
-      t.expect(commits, {
-        en: "n1 leads a cluster of five in term 4, and its log has terms 1, 2, 4. n2 and n3 acknowledged entry 2, then both acknowledged entry 3. Entry 2 is from an earlier term, so nothing should commit until a majority has entry 3. commitIndex after each acknowledgment",
-        zh: "n1 是任期 4 的 Leader，集群有五台服务器，日志任期为 1、2、4。n2、n3 先后确认条目 2，再先后确认条目 3。条目 2 属于旧任期，所以多数派拥有条目 3 之前不应提交。每次确认之后的 commitIndex",
-      }).toEqual([0, 0, 0, 3]);
+      expectEach(
+        t,
+        commits,
+        {
+          en: "n1 leads a cluster of five in term 4, and its log has terms 1, 2, 4. n2 and n3 acknowledged entry 2, then both acknowledged entry 3. Entry 2 is from an earlier term, so nothing should commit until a majority has entry 3",
+          zh: "n1 是任期 4 的 Leader，集群有五台服务器，日志任期为 1、2、4。n2、n3 先后确认条目 2，再先后确认条目 3。条目 2 属于旧任期，所以多数派拥有条目 3 之前不应提交",
+        },
+        numberCases(4, {
+          en: "commitIndex after acknowledgment #",
+          zh: "第 # 次确认之后的 commitIndex",
+        }),
+      ).toEqual([0, 0, 0, 3]);
     },
   );
 }

@@ -1,4 +1,5 @@
 import type { KeyValueCommand, KeyValueOperation } from "@reconcile/api";
+import { expectEach, numberCases } from "@/labs/world/testing/expect-each";
 import { Lone, entries } from "./lone";
 import { inheritedNames } from "./names";
 import type { Builder, Context } from "./student";
@@ -16,10 +17,15 @@ export function storeTests(lab: Builder): void {
         apply("a", 3, { op: "get", key: "x" }),
         apply("b", 2, { op: "get", key: "y" }),
       ];
-      t.expect(answers, {
-        en: "The test ran: get(x), put(x, 1), append(x, 2), get(x), get(y). Only the second get(x) should return a nonempty value. Results in order",
-        zh: "测试依次执行 get(x)、put(x, 1)、append(x, 2)、get(x)、get(y)。只有第二次 get(x) 应返回非空值。各次的结果",
-      }).toEqual(["", "", "", "12", ""]);
+      expectEach(
+        t,
+        answers,
+        {
+          en: "The test ran: get(x), put(x, 1), append(x, 2), get(x), get(y). Only the second get(x) should return a nonempty value",
+          zh: "测试依次执行 get(x)、put(x, 1)、append(x, 2)、get(x)、get(y)。只有第二次 get(x) 应返回非空值",
+        },
+        numberCases(5, { en: "Result of operation #", zh: "第 # 个操作的结果" }),
+      ).toEqual(["", "", "", "12", ""]);
       t.expect(storeOf(t).empty(), {
         en: "Applying an entry with a null command should return an empty string",
         zh: "应用命令为 null 的条目，应返回空字符串",
@@ -84,10 +90,15 @@ export function storeTests(lab: Builder): void {
       send(4, [2], 2);
       send(5, [], 4);
       lone.expectRules();
-      t.expect(applied, {
-        en: "n1 received four messages: one with three entries, one with leaderCommit 2, one with a fourth entry, and one with leaderCommit 4. It should apply only committed entries. lastApplied after each message",
-        zh: "n1 依次收到四条消息，分别带有三个条目、leaderCommit 2、第四个条目、leaderCommit 4。它应当只应用已提交的条目。每条消息之后的 lastApplied",
-      }).toEqual([0, 2, 2, 4]);
+      expectEach(
+        t,
+        applied,
+        {
+          en: "n1 received four messages: one with three entries, one with leaderCommit 2, one with a fourth entry, and one with leaderCommit 4. It should apply only committed entries",
+          zh: "n1 依次收到四条消息，分别带有三个条目、leaderCommit 2、第四个条目、leaderCommit 4。它应当只应用已提交的条目",
+        },
+        numberCases(4, { en: "lastApplied after message #", zh: "第 # 条消息之后的 lastApplied" }),
+      ).toEqual([0, 2, 2, 4]);
       const value = lone.server.machine.apply({
         index: 5,
         term: 2,

@@ -1,4 +1,5 @@
 import type { AppendEntriesResponse } from "@reconcile/api";
+import { expectEach, numberCases } from "@/labs/world/testing/expect-each";
 import { Lone, entries } from "./lone";
 import type { Builder } from "./student";
 
@@ -115,10 +116,15 @@ export function followCommitTests(lab: Builder): void {
       send({ prevLogIndex: 3, prevLogTerm: 2, entries: entries([2], 4), leaderCommit: 9 });
       send({ prevLogIndex: 4, prevLogTerm: 2, leaderCommit: 2 });
       send({ prevLogIndex: 4, prevLogTerm: 2, entries: entries([2], 5), leaderCommit: 5 });
-      t.expect(commits, {
-        en: "n1 received entry 3 with leaderCommit 1, entry 4 with leaderCommit 9, a stale heartbeat with leaderCommit 2, and entry 5 with leaderCommit 5. commitIndex should never decrease or pass the message's last entry. commitIndex after each message",
-        zh: "n1 依次收到条目 3（leaderCommit 1）、条目 4（leaderCommit 9）、过时的心跳（leaderCommit 2）和条目 5（leaderCommit 5）。commitIndex 不应减小，也不应超过消息中的最后一个条目。每条消息之后的 commitIndex",
-      }).toEqual([1, 4, 4, 5]);
+      expectEach(
+        t,
+        commits,
+        {
+          en: "n1 received entry 3 with leaderCommit 1, entry 4 with leaderCommit 9, a stale heartbeat with leaderCommit 2, and entry 5 with leaderCommit 5. commitIndex should never decrease or pass the message's last entry",
+          zh: "n1 依次收到条目 3（leaderCommit 1）、条目 4（leaderCommit 9）、过时的心跳（leaderCommit 2）和条目 5（leaderCommit 5）。commitIndex 不应减小，也不应超过消息中的最后一个条目",
+        },
+        numberCases(4, { en: "commitIndex after message #", zh: "第 # 条消息之后的 commitIndex" }),
+      ).toEqual([1, 4, 4, 5]);
     },
   );
 

@@ -1,4 +1,5 @@
 import type { Text } from "@/lib/contract/text";
+import { expectEach, numberCases } from "@/labs/world/testing/expect-each";
 import type { Builder, Context } from "./student";
 
 const pausedProgress = (t: Context) =>
@@ -18,19 +19,24 @@ export function matchTests(lab: Builder): void {
     },
     (t) => {
       const progress = new t.student.progress.Progress(5, 10);
-      const steps = [4, 7, 6, 7].map((index) => [
-        progress.maybeUpdate(index),
-        progress.matchIndex,
-        progress.nextIndex,
-      ]);
-      t.expect(steps, {
-        en: "nextIndex was 5, and the follower acknowledged indexes 4, 7, 6 and 7 in turn. The last two are stale and should change nothing. [maybeUpdate() result, matchIndex, nextIndex] after each",
-        zh: "nextIndex 原为 5，Follower 依次确认了索引 4、7、6、7。后两次已经过时，不应起作用。每次之后的 [maybeUpdate() 返回值, matchIndex, nextIndex]",
-      }).toEqual([
-        [true, 4, 5],
-        [true, 7, 8],
-        [false, 7, 8],
-        [false, 7, 8],
+      const steps = [4, 7, 6, 7].map((index) => ({
+        returned: progress.maybeUpdate(index),
+        matchIndex: progress.matchIndex,
+        nextIndex: progress.nextIndex,
+      }));
+      expectEach(
+        t,
+        steps,
+        {
+          en: "nextIndex was 5, and the follower acknowledged indexes 4, 7, 6 and 7 in turn. The last two are stale and should change nothing",
+          zh: "nextIndex 原为 5，Follower 依次确认了索引 4、7、6、7。后两次已经过时，不应起作用",
+        },
+        numberCases(4, { en: "After acknowledgment #", zh: "第 # 次确认之后" }),
+      ).toEqual([
+        { returned: true, matchIndex: 4, nextIndex: 5 },
+        { returned: true, matchIndex: 7, nextIndex: 8 },
+        { returned: false, matchIndex: 7, nextIndex: 8 },
+        { returned: false, matchIndex: 7, nextIndex: 8 },
       ]);
       const ahead = new t.student.progress.Progress(10, 10);
       ahead.maybeUpdate(4);
@@ -64,15 +70,15 @@ export function backUpTests(lab: Builder): void {
   lab.test(
     "progress.backs-up",
     {
-      en: "A rejection lowers nextIndex, but never below matchIndex + 1",
-      zh: "被拒绝后 nextIndex 回退，但不会小于 matchIndex + 1",
+      en: "A rejection lowers nextIndex to just after the hint, between matchIndex + 1 and the rejected index",
+      zh: "被拒绝后 nextIndex 退到 hint 之后，但不小于 matchIndex + 1，也不大于被拒绝的索引",
     },
     (t) => {
       const probe = (match: number, next: number, rejected: number, hint: number) => {
         const progress = new t.student.progress.Progress(next, 10);
         progress.maybeUpdate(match);
         progress.nextIndex = next;
-        return [progress.maybeDecrTo(rejected, hint), progress.nextIndex];
+        return { returned: progress.maybeDecrTo(rejected, hint), nextIndex: progress.nextIndex };
       };
       t.expect(
         {
@@ -82,29 +88,36 @@ export function backUpTests(lab: Builder): void {
           "rejected 7": probe(0, 10, 7, 5),
         },
         {
-          en: "The state is probe and nextIndex is 10, so only a rejection of index 9 should lower nextIndex. [maybeDecrTo() result, nextIndex] for each input",
-          zh: "状态为 probe，nextIndex 是 10，所以只有对索引 9 的拒绝才应使 nextIndex 回退。各输入对应的 [maybeDecrTo() 返回值, nextIndex]",
+          en: "The state is probe and nextIndex is 10, so only a rejection of index 9 should lower nextIndex. Result of maybeDecrTo() for each input",
+          zh: "状态为 probe，nextIndex 是 10，所以只有对索引 9 的拒绝才应使 nextIndex 回退。各输入对应的 maybeDecrTo() 结果",
         },
       ).toEqual({
-        "rejected 9, hint 5": [true, 6],
-        "rejected 9, hint 9": [true, 9],
-        "rejected 9, hint 1, matchIndex 3": [true, 4],
-        "rejected 7": [false, 10],
+        "rejected 9, hint 5": { returned: true, nextIndex: 6 },
+        "rejected 9, hint 9": { returned: true, nextIndex: 9 },
+        "rejected 9, hint 1, matchIndex 3": { returned: true, nextIndex: 4 },
+        "rejected 7": { returned: false, nextIndex: 10 },
       });
       const replicate = (rejected: number) => {
         const progress = new t.student.progress.Progress(4, 10);
         progress.maybeUpdate(5);
         progress.becomeReplicate();
         progress.nextIndex = 9;
-        return [progress.maybeDecrTo(rejected, rejected), progress.nextIndex];
+        return {
+          returned: progress.maybeDecrTo(rejected, rejected),
+          nextIndex: progress.nextIndex,
+        };
       };
       t.expect(
         { "rejected 4": replicate(4), "rejected 5": replicate(5), "rejected 8": replicate(8) },
         {
-          en: "The state is replicate, matchIndex is 5 and nextIndex is 9. A rejection at or below matchIndex is stale and should be ignored. [maybeDecrTo() result, nextIndex] for each input",
-          zh: "状态为 replicate，matchIndex 是 5，nextIndex 是 9。被拒绝的索引不大于 matchIndex 时，应视为过时而忽略。各输入对应的 [maybeDecrTo() 返回值, nextIndex]",
+          en: "The state is replicate, matchIndex is 5 and nextIndex is 9. A rejection at or below matchIndex is stale and should be ignored. Result of maybeDecrTo() for each input",
+          zh: "状态为 replicate，matchIndex 是 5，nextIndex 是 9。被拒绝的索引不大于 matchIndex 时，应视为过时而忽略。各输入对应的 maybeDecrTo() 结果",
         },
-      ).toEqual({ "rejected 4": [false, 9], "rejected 5": [false, 9], "rejected 8": [true, 6] });
+      ).toEqual({
+        "rejected 4": { returned: false, nextIndex: 9 },
+        "rejected 5": { returned: false, nextIndex: 9 },
+        "rejected 8": { returned: true, nextIndex: 6 },
+      });
     },
   );
 
@@ -167,10 +180,18 @@ export function backUpTests(lab: Builder): void {
       progress.maybeDecrTo(9, 5);
       progress.maybeUpdate(7);
       steps.push(canBump());
-      t.expect(steps, {
-        en: "While probing, the leader sent commitIndex 8 with entry 10. The follower rejected it and later acknowledged entry 7, so it needs the commit index again. Check that you call forgetSentCommit(). Result of canBumpCommit(8) before the rejection and after the acknowledgment",
-        zh: "探测期间，Leader 随条目 10 发出了 commitIndex 8。Follower 拒绝了这条消息，后来确认到条目 7，所以需要重发 commitIndex。请检查是否调用了 forgetSentCommit()。canBumpCommit(8) 在拒绝之前和确认之后的返回值",
-      }).toEqual([false, true]);
+      expectEach(
+        t,
+        steps,
+        {
+          en: "While probing, the leader sent commitIndex 8 with entry 10. The follower rejected it and later acknowledged entry 7, so it needs the commit index again. Check that you call forgetSentCommit()",
+          zh: "探测期间，Leader 随条目 10 发出了 commitIndex 8。Follower 拒绝了这条消息，后来确认到条目 7，所以需要重发 commitIndex。请检查是否调用了 forgetSentCommit()",
+        },
+        [
+          { en: "canBumpCommit(8) before the rejection", zh: "拒绝之前的 canBumpCommit(8)" },
+          { en: "canBumpCommit(8) after the acknowledgment", zh: "确认之后的 canBumpCommit(8)" },
+        ],
+      ).toEqual([false, true]);
       progress.becomeReplicate();
       progress.sent(2, 8);
       progress.maybeDecrTo(9, 7);

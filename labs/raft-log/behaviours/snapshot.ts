@@ -1,4 +1,5 @@
 import type { Json, KeyValueCommand, KeyValueOperation } from "@reconcile/api";
+import { expectEach, numberCases } from "@/labs/world/testing/expect-each";
 import { Lone, entries } from "./lone";
 import { inheritedNames } from "./names";
 import { snapshotOf, valueOfX } from "./snapshot-fixtures";
@@ -21,19 +22,27 @@ export function snapshotTests(lab: Builder): void {
           entries: entries([2], index),
           leaderCommit: index,
         });
-        seen.push([lone.server.snapshot?.lastIncludedIndex ?? null, lone.server.log.firstIndex]);
+        seen.push({
+          lastIncludedIndex: lone.server.snapshot?.lastIncludedIndex ?? null,
+          firstIndex: lone.server.log.firstIndex,
+        });
       };
       for (let index = 1; index <= 5; index++) commit(index);
       lone.expectRules();
-      t.expect(seen, {
-        en: "snapshotCount is 5 and catchUpEntries is 2. Five entries were committed one by one, and only the fifth should trigger a snapshot. [lastIncludedIndex, firstIndex] after each",
-        zh: "snapshotCount 是 5，catchUpEntries 是 2。五个条目逐个提交，只有第五个应触发快照。每次之后的 [lastIncludedIndex, firstIndex]",
-      }).toEqual([
-        [null, 1],
-        [null, 1],
-        [null, 1],
-        [null, 1],
-        [5, 4],
+      expectEach(
+        t,
+        seen,
+        {
+          en: "snapshotCount is 5 and catchUpEntries is 2. Five entries were committed one by one, and only the fifth should trigger a snapshot",
+          zh: "snapshotCount 是 5，catchUpEntries 是 2。五个条目逐个提交，只有第五个应触发快照",
+        },
+        numberCases(5, { en: "After entry #", zh: "提交条目 # 之后" }),
+      ).toEqual([
+        { lastIncludedIndex: null, firstIndex: 1 },
+        { lastIncludedIndex: null, firstIndex: 1 },
+        { lastIncludedIndex: null, firstIndex: 1 },
+        { lastIncludedIndex: null, firstIndex: 1 },
+        { lastIncludedIndex: 5, firstIndex: 4 },
       ]);
       t.expect(lone.server.snapshot?.lastIncludedTerm, {
         en: "The snapshot should record the term of its last entry. lastIncludedTerm",
@@ -41,9 +50,9 @@ export function snapshotTests(lab: Builder): void {
       }).toBe(2);
       commit(6);
       t.expect(seen.at(-1), {
-        en: "A sixth entry was committed, which is too early for another snapshot. [lastIncludedIndex, firstIndex]",
-        zh: "第六个条目提交后，还不应生成新的快照。[lastIncludedIndex, firstIndex]",
-      }).toEqual([5, 4]);
+        en: "A sixth entry was committed, which is too early for another snapshot",
+        zh: "第六个条目提交后，还不应生成新的快照",
+      }).toEqual({ lastIncludedIndex: 5, firstIndex: 4 });
     },
   );
 
