@@ -1,5 +1,13 @@
 import type { Text } from "@/lib/contract/text";
+import type { Narrator } from "@/lib/sim";
 import type { Json } from "@reconcile/api";
+import {
+  tellElection,
+  tellFallenTerm,
+  tellOutdatedLeader,
+  tellTwoLeaders,
+  tellTwoVotes,
+} from "./stories";
 
 /** Where a log ends. */
 export interface LogEnd {
@@ -11,6 +19,8 @@ export interface LogEnd {
 export interface Foul {
   readonly rule: Text;
   readonly actual: string;
+  /** Names the events that broke it. */
+  readonly narrator: Narrator;
 }
 
 const twoLeaders: Text = {
@@ -57,7 +67,7 @@ export class Referee {
     const { type, term } = json;
     if (typeof term !== "number") return;
     const before = this.#terms.get(from) ?? 0;
-    if (term < before) this.#call(termFell, `${from}: ${before}, then ${term}`);
+    if (term < before) this.#callFallenTerm(from, before, term);
     this.#terms.set(from, Math.max(term, before));
     if (type === "RequestVote") this.#vote(term, from, from);
     else if (type === "RequestVoteResponse" && json["voteGranted"] === true)
@@ -70,15 +80,17 @@ export class Referee {
     if (votes === undefined) this.#votes.set(term, (votes = new Map()));
     const before = votes.get(voter);
     if (before === undefined) votes.set(voter, candidate);
-    else if (before !== candidate)
-      this.#call(twoVotes, `${voter}, term ${term}: ${before}, then ${candidate}`);
+    else if (before !== candidate) this.#callTwoVotes(voter, term, before, candidate);
   }
 
   #leads(term: number, leader: string): void {
     const before = this.#leaders.get(term);
     if (before === leader) return;
-    if (before !== undefined)
-      return this.#call(twoLeaders, `term ${term}: ${before} and ${leader}`);
+    if (before !== undefined) {
+      return this.#call(twoLeaders, `term ${term}: ${before} and ${leader}`, (events) =>
+        tellTwoLeaders(events, before, leader, term),
+      );
+    }
     this.#leaders.set(term, leader);
     const own = this.#logs.get(leader);
     if (own === undefined) return;
@@ -88,14 +100,17 @@ export class Referee {
       const shown = [[leader, own] as const, ...better].map(
         ([name, { lastIndex, lastTerm }]) => `${name}: index ${lastIndex}, term ${lastTerm}`,
       );
-      return this.#call(oldLog, `leader ${shown.join("; ")}`);
+      return this.#call(oldLog, `leader ${shown.join("; ")}`, (events) =>
+        tellOutdatedLeader(events, leader, term, this.#logs),
+      );
     }
     // A vote counts when it is sent: whoever leads has received it, and sent its own with its requests.
     const voters = [...(this.#votes.get(term) ?? [])]
       .filter(([, candidate]) => candidate === leader)
       .map(([voter]) => voter);
-    if (voters.length <= most)
-      this.#call(tooFewVotes, `${leader}, term ${term}: ${voters.join(", ") || "nobody"}`);
+    if (voters.length > most) return;
+    const actual = `${leader}, term ${term}: ${voters.join(", ") || "nobody"}`;
+    this.#call(tooFewVotes, actual, (events) => tellElection(events, leader, term));
   }
 
   /** Who was seen to lead in a term. */
@@ -103,8 +118,18 @@ export class Referee {
     return this.#leaders.get(term);
   }
 
-  #call(rule: Text, actual: string): void {
-    this.foul ??= { rule, actual };
+  #callFallenTerm(server: string, before: number, term: number): void {
+    const actual = `${server}: ${before}, then ${term}`;
+    this.#call(termFell, actual, (events) => tellFallenTerm(events, server));
+  }
+
+  #callTwoVotes(voter: string, term: number, first: string, second: string): void {
+    const actual = `${voter}, term ${term}: ${first}, then ${second}`;
+    this.#call(twoVotes, actual, (events) => tellTwoVotes(events, voter, term));
+  }
+
+  #call(rule: Text, actual: string, narrator: Narrator): void {
+    this.foul ??= { rule, actual, narrator };
   }
 }
 

@@ -3,6 +3,7 @@ import type { ReportedSchedule } from "./fault-list";
 import type { FoundLanguageHint, LanguageHint } from "./language-hint";
 import type { MissingAwait } from "./missing-await";
 import type { Score } from "./score";
+import type { NamedEvent } from "./story";
 import type { Text } from "./text";
 import type { StageReference } from "./split-stages";
 
@@ -104,6 +105,8 @@ export interface TestReport {
   readonly trace?: Trace;
   /** Index into `trace.events` of the event that broke the rule. */
   readonly traceFocus?: number;
+  /** The events that the failed check is about, if it names any. Some may be older than `trace`. */
+  readonly story?: readonly NamedEvent[];
   /** Only a run that asks for them has these, because they cost a stack trace for each event. */
   readonly traceLines?: readonly EventLine[];
   /** Only the test of an open problem has one, and only if it passed. */

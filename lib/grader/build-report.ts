@@ -198,7 +198,7 @@ export class ReportBuilder {
 
   /** A test's report, with the fields that the manifest knows taken from the manifest. */
   #sanitizeReport(
-    { trace, traceFocus, traceLines, ...untraced }: Omit<TestReport, "realMs">,
+    { trace, traceFocus, story, traceLines, ...untraced }: Omit<TestReport, "realMs">,
     { id, group, hidden }: LabManifest["tests"][number],
     realMs: number,
   ): TestReport {
@@ -208,6 +208,7 @@ export class ReportBuilder {
             ...untraced,
             trace,
             ...(traceFocus === undefined ? {} : { traceFocus }),
+            ...(story && { story }),
             ...(traceLines && { traceLines: placeEventLines(this.#sources, traceLines) }),
           }
         : untraced;

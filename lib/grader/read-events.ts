@@ -1,6 +1,7 @@
 import * as z from "zod";
 import type { Json } from "@/lib/sim";
 import { awaitMistakes, maxMissingAwaits } from "../contract/missing-await";
+import { maxLineLength, maxStoryLines } from "../contract/story";
 import type { EarlyEvent, GuestEvent } from "./harness/protocol";
 
 /** The schemas and size limits of a sandbox's events. Anything else is rejected. */
@@ -41,6 +42,13 @@ const trace = z.strictObject({
     )
     .max(10_000),
   truncated: z.boolean(),
+});
+
+const namedEvent = z.strictObject({
+  id: z.int().optional(),
+  time,
+  process: text(maxLineLength),
+  text: z.strictObject({ en: text(maxLineLength), zh: text(maxLineLength) }).optional(),
 });
 
 const faultTiming = { at: time, for: time, isUnended: z.boolean().optional() };
@@ -133,6 +141,7 @@ const report = z
     schedule: schedule.optional(),
     trace: trace.optional(),
     traceFocus: z.int().min(0).optional(),
+    story: z.array(namedEvent).max(maxStoryLines).optional(),
     traceLines: z
       .array(z.strictObject({ at: position, events: z.array(z.int()).max(10_000) }))
       .max(10_000)

@@ -72,7 +72,9 @@ function addRun(report: Report, next: Report): Report {
 /** Leaves out the traces if the results are too large, and then the console output too. */
 function fitOutput(tests: readonly TestReport[], characters: number): readonly TestReport[] {
   if (JSON.stringify(tests).length <= characters) return tests;
-  const untraced = tests.map(({ trace: _trace, traceFocus: _focus, ...test }) => test);
+  const untraced = tests.map(
+    ({ trace: _trace, traceFocus: _focus, story: _story, ...test }) => test,
+  );
   if (JSON.stringify(untraced).length <= characters) return untraced;
   return untraced.map((test) => ({ ...test, logs: [] }));
 }

@@ -1,4 +1,5 @@
 export type * from "./capabilities";
+export type * from "./story";
 export type * from "./trace";
 export { History, type Operation } from "./check/history";
 export {

@@ -16,6 +16,7 @@ import { Code } from "./record/codes";
 import { TraceDigest } from "./record/digest";
 import type { RelayedEvent } from "./record/relay";
 import { randomFrom, stream } from "./random/streams";
+import type { Narrator } from "./story";
 import type { Trace, TraceEvent } from "./trace";
 
 export interface SimulationOptions {
@@ -72,6 +73,7 @@ export class Simulation {
   readonly #whenDrained: WhenDrained | undefined;
   readonly #onRejected: SimulationOptions["onRejected"];
   #digest: TraceDigest | undefined;
+  #narrator: Narrator | undefined;
   readonly #handles = new Map<string, ProcessHandle<unknown>>();
 
   constructor({
@@ -211,6 +213,19 @@ export class Simulation {
    */
   invariant(name: string, check: InvariantCheck): void {
     this.#kernel.invariant(name, check);
+  }
+
+  /**
+   * Names the events that a failure of this run is about, so that it opens on those. `narrator` is
+   * called only after the test has failed. A later call replaces it, and the trace does not change.
+   */
+  narrate(narrator: Narrator): void {
+    this.#narrator = narrator;
+  }
+
+  /** The function that was last passed to {@link narrate}. */
+  get narrator(): Narrator | undefined {
+    return this.#narrator;
   }
 
   /** Runs until the goal is reached, nothing is left to happen, or the limit of events. */

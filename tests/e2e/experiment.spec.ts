@@ -1,6 +1,7 @@
 import { expect, test } from "@playwright/test";
 import { experiment } from "@/labs/raft-election/experiment";
 import { messages } from "@/lib/i18n/messages";
+import { storyMessages } from "@/lib/i18n/messages/trace-story";
 import { expectAccessibleInBothThemes } from "./helpers/axe";
 import { button } from "./helpers/controls";
 import { referenceOf, showTab } from "./helpers/lab";
@@ -31,8 +32,10 @@ test("a guest deletes a line of their Raft, sees the crash, and gets their code 
   await expect(page.getByText(words.experiment.wrong)).toBeInViewport();
   const failure = page.locator("[data-test]").first();
   await expect(failure).toHaveAttribute("data-test", "cluster.schedules");
-  await expect(failure).toContainText(/voted twice[^]*crashes/);
   await expect(page.getByText(words.stage.broken)).toHaveCount(0);
+  await expect(failure).toContainText("voted twice");
+  const story = failure.getByRole("list", { name: storyMessages.en.title });
+  await expect(story).toContainText(/votes for[^]*crashes[^]*restarts[^]*votes for/);
   await expectAccessibleInBothThemes(page);
 
   await page.reload();

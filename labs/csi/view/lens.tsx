@@ -26,5 +26,14 @@ function Picture({ moment, before, locale }: PictureProps) {
 }
 
 /** A driver at work: arrows name the calls, the picture shows how far each volume has come. */
-const lens: TraceLens = { message: word, Picture, inlinePicture: true };
+/** The tests' two notes that are not the name of a call. */
+function note(text: string, locale: Locale): string | undefined {
+  if (locale !== "zh") return undefined;
+  return text
+    .replace(/^(\S+) is deleted$/, "删除 $1")
+    .replace(/^(\S+) for: /, "$1 的使用者：")
+    .replace(/no pod$/, "没有 Pod");
+}
+
+const lens: TraceLens = { note, message: word, Picture, inlinePicture: true };
 export default lens;

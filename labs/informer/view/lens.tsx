@@ -1,6 +1,7 @@
 import type { Json } from "@/lib/sim";
 import type { TraceLens } from "@/lib/ui/trace-viewer/lens";
 import { Picture } from "./picture";
+import { chineseNotes, framePhrase, tellPods } from "./sentences";
 import { fieldsOf } from "@/lib/ui/trace-viewer/read-json";
 
 /** The word of an HTTP frame between an informer and its server, e.g. "watch from 102" or "MODIFIED web@7". */
@@ -33,6 +34,12 @@ function eventWord(line: string): string {
 }
 
 /** Traces of an informer and its API server: the pipeline, and words for what goes over the wire. */
-const lens: TraceLens = { message: messageWord, Picture };
+const lens: TraceLens = {
+  message: messageWord,
+  messagePhrase: (message, locale) => framePhrase(message, messageWord(message), locale),
+  state: tellPods,
+  note: (text, locale) => (locale === "zh" ? chineseNotes[text] : undefined),
+  Picture,
+};
 
 export default lens;

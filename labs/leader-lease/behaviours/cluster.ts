@@ -8,6 +8,7 @@ import { defaultTimes } from "../starter/config";
 import type { Work } from "../solution/elected_work";
 import { Scene } from "./scene";
 import { Solo, heldBy, unavailable } from "./solo";
+import { tellLeaders } from "./story";
 import type { Builder, Context } from "./student";
 
 const hour = 3_600_000;
@@ -285,6 +286,7 @@ async function play(
   sim.inject(faults);
   const outcome = await sim.run({ until, maxEvents: 60_000 }).catch((error: unknown) => {
     if (two === undefined) throw error;
+    sim.narrate(tellLeaders);
     return t.fail(
       {
         en: "Two candidates are acting as leader at the same time. A leader must stop within retryPeriod + renewDeadline of its last renewal, and the others must wait the full leaseDuration",

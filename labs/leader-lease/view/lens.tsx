@@ -5,6 +5,7 @@ import { fieldsOf } from "@/lib/ui/trace-viewer/read-json";
 import { frameLabel } from "@/labs/world/view/words";
 import { Picture } from "./picture";
 import { leaseWords } from "./words";
+import { messagePhrase, tellState } from "./sentences";
 
 /** When each candidate did the work of a leader. */
 function spans({ events }: Trace, locale: Locale): LaneSpan[] {
@@ -38,5 +39,5 @@ function message(frame: Json, locale: Locale): string {
 }
 
 /** An election over a lease: who leads when, and on a time line what each candidate knows of the lease. */
-const lens: TraceLens = { spans, message, Picture };
+const lens: TraceLens = { messagePhrase, state: tellState, spans, message, Picture };
 export default lens;

@@ -4,6 +4,7 @@ import type { LaneSpan, TraceLens } from "@/lib/ui/trace-viewer/lens";
 import { fieldsOf } from "@/lib/ui/trace-viewer/read-json";
 import { Picture } from "./picture";
 import { words } from "./words";
+import { tellFirewall } from "./sentences";
 
 const isMistake = ({ kind, detail }: TraceEvent) =>
   kind === "state" && fieldsOf(detail).mistake !== undefined;
@@ -22,6 +23,7 @@ function focus({ events }: Trace): number | undefined {
 }
 
 const lens: TraceLens = {
+  state: tellFirewall,
   spans,
   message: (sent) => String(fieldsOf(sent).change ?? ""),
   focus,

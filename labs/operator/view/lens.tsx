@@ -5,6 +5,7 @@ import type { PictureProps, TraceLens } from "@/lib/ui/trace-viewer/lens";
 import { fieldsOf } from "@/lib/ui/trace-viewer/read-json";
 import { ClusterPicture } from "./cluster-picture";
 import { worldOf } from "./cluster-state";
+import { nameInRequest, tellNote, tellState } from "./sentences";
 
 /** `POST pods`, `DELETED db-1`, `MemberAddAsLearner`: what an arrow has room for. */
 function word(message: Json, locale: Locale): string {
@@ -18,6 +19,11 @@ function word(message: Json, locale: Locale): string {
   }
   const status = fieldsOf(headers)["grpc-status"];
   return typeof status === "string" ? status : frameLabel(message, locale);
+}
+
+/** In a sentence, a request also names its object: `POST pods db-1`. */
+function messagePhrase(message: Json, locale: Locale): string {
+  return [word(message, locale), nameInRequest(message)].join(" ").trim();
 }
 
 function eventIn(line: string): string {
@@ -40,5 +46,5 @@ function Picture({ moment, before, locale }: PictureProps) {
 }
 
 /** An operator at work: what it asks for, and the cluster that comes of it. */
-const lens: TraceLens = { message: word, Picture };
+const lens: TraceLens = { messagePhrase, state: tellState, note: tellNote, message: word, Picture };
 export default lens;

@@ -2,6 +2,7 @@ import type { Json, Trace } from "@/lib/sim";
 import type { TraceLens } from "@/lib/ui/trace-viewer/lens";
 import { fieldsOf, objectsOf } from "@/lib/ui/trace-viewer/read-json";
 import { Picture } from "./picture";
+import { tellObjects } from "./sentences";
 
 /** A request such as `GET Pod/a`, a watch event such as `ADDED Pod/a`, or a response's status. */
 function message(json: Json): string {
@@ -19,6 +20,7 @@ function focus({ events }: Trace): number | undefined {
 }
 
 const lens: TraceLens = {
+  state: tellObjects,
   message,
   focus,
   fields: (_process, state) => ({

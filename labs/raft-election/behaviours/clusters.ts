@@ -79,7 +79,10 @@ export function schedules(
 ): Promise<void> {
   return t.schedules({ count, ...schedulePlan(plan) }, async (schedule, sim, mayAddFault) => {
     const foul = await play(schedule, sim, studentServer(t), ambush, mayAddFault);
-    if (foul) t.fail(foul.rule, { actual: foul.actual });
+    if (!foul) return;
+
+    sim.narrate(foul.narrator);
+    t.fail(foul.rule, { actual: foul.actual });
   });
 }
 

@@ -1,11 +1,15 @@
 import type { Text } from "@/lib/contract/text";
 import type { Entry, Json, StateMachine } from "@reconcile/api";
+import type { Breach } from "./entry-story";
 
 /** What of the logs is for certain: which entry was applied at each index, by whichever server came first. */
 export type Agreed = Map<
   number,
   { readonly entry: string; readonly term: number; readonly by: string }
 >;
+
+/** Is told of a broken rule, and of the entry at which it was broken. */
+export type Report = (problem: Text, breach: Breach) => void;
 
 /** A state machine that also watches how it is used: each entry once, in order, and the same entry as on every other server. */
 export class WatchedMachine implements StateMachine {
@@ -14,11 +18,11 @@ export class WatchedMachine implements StateMachine {
   readonly #machine: StateMachine;
   readonly #name: string;
   readonly #agreed: Agreed;
-  readonly #report: (problem: Text) => void;
+  readonly #report: Report;
 
   constructor(
     machine: StateMachine,
-    { name, agreed, report }: { name: string; agreed: Agreed; report: (problem: Text) => void },
+    { name, agreed, report }: { name: string; agreed: Agreed; report: Report },
   ) {
     this.#machine = machine;
     this.#name = name;
@@ -31,24 +35,54 @@ export class WatchedMachine implements StateMachine {
     const name = this.#name;
     const { index } = entry;
     if (index <= applied) {
-      this.#report({
-        en: `${name} applies entry ${index}, although its state machine has already applied everything up to entry ${applied}.`,
-        zh: `${name} 又应用了第 ${index} 条，而它的状态机早已应用到第 ${applied} 条。`,
-      });
+      this.#report(
+        {
+          en: `${name} applies entry ${index}, although its state machine has already applied everything up to entry ${applied}.`,
+          zh: `${name} 又应用了第 ${index} 条，而它的状态机早已应用到第 ${applied} 条。`,
+        },
+        {
+          server: name,
+          index,
+          deed: {
+            en: `${name} applies entry ${index} again`,
+            zh: `${name} 再次应用第 ${index} 条`,
+          },
+        },
+      );
     } else if (index > applied + 1) {
-      this.#report({
-        en: `${name} applies entry ${index} right after entry ${applied}. The entries in between have been skipped.`,
-        zh: `${name} 应用完第 ${applied} 条，就直接应用第 ${index} 条，漏掉了中间的条目。`,
-      });
+      this.#report(
+        {
+          en: `${name} applies entry ${index} right after entry ${applied}. The entries in between have been skipped.`,
+          zh: `${name} 应用完第 ${applied} 条，就直接应用第 ${index} 条，漏掉了中间的条目。`,
+        },
+        {
+          server: name,
+          index: applied + 1,
+          deed: {
+            en: `${name} skips entry ${applied + 1}, and applies entry ${index}`,
+            zh: `${name} 跳过第 ${applied + 1} 条，应用了第 ${index} 条`,
+          },
+        },
+      );
     }
     const text = JSON.stringify([entry.term, entry.command]);
     const before = this.#agreed.get(index);
     if (before === undefined) this.#agreed.set(index, { entry: text, term: entry.term, by: name });
     else if (before.entry !== text) {
-      this.#report({
-        en: `${name} applies a different entry at index ${index} than ${before.by} did before. The state machines now differ, which must never happen.`,
-        zh: `${name} 在索引 ${index} 处应用的条目与 ${before.by} 先前应用的不同。各台服务器的状态机必须始终一致。`,
-      });
+      this.#report(
+        {
+          en: `${name} applies a different entry at index ${index} than ${before.by} did before. The state machines now differ, which must never happen.`,
+          zh: `${name} 在索引 ${index} 处应用的条目与 ${before.by} 先前应用的不同。各台服务器的状态机必须始终一致。`,
+        },
+        {
+          server: name,
+          index,
+          deed: {
+            en: `${name} applies entry ${index} from term ${entry.term}. ${before.by} had applied one from term ${before.term}`,
+            zh: `${name} 应用任期 ${entry.term} 的第 ${index} 条，而 ${before.by} 先前应用的来自任期 ${before.term}`,
+          },
+        },
+      );
     }
     this.applied = index;
     return this.#machine.apply(entry);
@@ -61,10 +95,20 @@ export class WatchedMachine implements StateMachine {
   restore(data: Json): void {
     const { applied, state } = data as { applied: number; state: Json };
     if (applied < this.applied) {
-      this.#report({
-        en: `${this.#name} rolled back its state. It had applied everything up to entry ${this.applied}, then installed a snapshot that ends at entry ${applied}.`,
-        zh: `${this.#name} 的状态回退了：它已应用到第 ${this.applied} 条，却安装了截至第 ${applied} 条的快照。`,
-      });
+      this.#report(
+        {
+          en: `${this.#name} rolled back its state. It had applied everything up to entry ${this.applied}, then installed a snapshot that ends at entry ${applied}.`,
+          zh: `${this.#name} 的状态回退了：它已应用到第 ${this.applied} 条，却安装了截至第 ${applied} 条的快照。`,
+        },
+        {
+          server: this.#name,
+          index: this.applied,
+          deed: {
+            en: `${this.#name} installs a snapshot that ends at entry ${applied}`,
+            zh: `${this.#name} 安装了截至第 ${applied} 条的快照`,
+          },
+        },
+      );
     }
     this.applied = applied;
     this.#machine.restore(state);

@@ -13,8 +13,10 @@ import type { Capabilities, Entry, Json, ReplicationConfig } from "@reconcile/ap
 import { serverState } from "../observe";
 import type { Server } from "../solution/server";
 import { Entries } from "../starter/entries";
-import { WatchedMachine, type Agreed } from "./applied";
+import { WatchedMachine, type Agreed, type Report } from "./applied";
 import { KeyValueClient } from "./client";
+import { tellContradiction } from "./client-story";
+import { tellEntry } from "./entry-story";
 import type { Context, Modules } from "./student";
 import { Watch } from "./watch";
 
@@ -86,8 +88,10 @@ export class Cluster {
     this.#names = names;
     this.history = new History(sim.clock);
     const agreed: Agreed = new Map();
-    const report = (problem: Text) => {
-      this.problem ??= problem;
+    const report: Report = (problem, breach) => {
+      if (this.problem !== undefined) return;
+      this.problem = problem;
+      sim.narrate((events) => tellEntry(events, breach, sim.now));
     };
     this.watch = new Watch({
       agreed,
@@ -273,8 +277,9 @@ export class Cluster {
   /** Why the clients' history cannot be explained by one store that does one operation after the other, if it cannot. */
   contradiction(): string | undefined {
     const result = checkLinearizable(keyValue, this.history.operations(), { maxSteps: 50_000 });
-    return result.kind === "violation"
-      ? formatCounterexample(keyValue, result.counterexample)
-      : undefined;
+    if (result.kind !== "violation") return undefined;
+
+    this.sim.narrate((events) => tellContradiction(events, result.counterexample));
+    return formatCounterexample(keyValue, result.counterexample);
   }
 }

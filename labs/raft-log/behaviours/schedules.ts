@@ -2,6 +2,7 @@ import type { MayAddFault, SchedulePlan } from "@/lib/grader/harness/api";
 import type { Text } from "@/lib/contract/text";
 import type { Fault, Schedule, Simulation } from "@/lib/sim";
 import type { ReplicationConfig } from "@reconcile/api";
+import { tellUnanswered } from "./client-story";
 import { Cluster, type Ambush, type Parts } from "./cluster";
 import type { Context } from "./student";
 
@@ -91,6 +92,10 @@ export function ordeals(t: Context, ordeal: Ordeal): Promise<void> {
 /** Faults have healed long before the end, and no client begins anything any more: everybody can have caught up. */
 function behind(cluster: Cluster): Wrong | undefined {
   if (cluster.settled) return undefined;
+
+  const { sim, history } = cluster;
+  const unanswered = history.operations().find(({ end }) => end === undefined);
+  if (unanswered) sim.narrate((events) => tellUnanswered(events, unanswered, sim.now));
   return {
     what: {
       en: "Long after the last fault, a server still has unapplied committed entries, or a client is still waiting. Check that lost messages are resent, that followers learn the leader's commitIndex, and that a retried request gets a response.",

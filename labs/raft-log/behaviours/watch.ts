@@ -1,6 +1,5 @@
-import type { Text } from "@/lib/contract/text";
 import type { Server } from "../solution/server";
-import type { Agreed } from "./applied";
+import type { Agreed, Report } from "./applied";
 
 /** What was seen of a server when it was last looked at. */
 interface Seen {
@@ -25,7 +24,7 @@ export class Watch {
   lastCommitted = 0;
   readonly #seen = new Map<string, Seen>();
   readonly #agreed: Agreed;
-  readonly #report: (problem: Text) => void;
+  readonly #report: Report;
   readonly #elected: () => void;
 
   /** @param told `elected` is called when a server has become the leader */
@@ -35,7 +34,7 @@ export class Watch {
     elected,
   }: {
     agreed: Agreed;
-    report: (problem: Text) => void;
+    report: Report;
     elected: () => void;
   }) {
     this.#agreed = agreed;
@@ -72,10 +71,20 @@ export class Watch {
     committedBefore: number,
   ): void {
     if (commitIndex > log.lastIndex) {
-      this.#report({
-        en: `${name} says that entry ${commitIndex} is committed, but its log ends at ${log.lastIndex}.`,
-        zh: `${name} 声称第 ${commitIndex} 条已提交，可它的日志只到第 ${log.lastIndex} 条。`,
-      });
+      this.#report(
+        {
+          en: `${name} says that entry ${commitIndex} is committed, but its log ends at ${log.lastIndex}.`,
+          zh: `${name} 声称第 ${commitIndex} 条已提交，可它的日志只到第 ${log.lastIndex} 条。`,
+        },
+        {
+          server: name,
+          index: commitIndex,
+          deed: {
+            en: `${name} commits entry ${commitIndex}, which is not in its log`,
+            zh: `${name} 提交了第 ${commitIndex} 条，而它的日志里没有这一条`,
+          },
+        },
+      );
       return;
     }
     this.lastCommitted = Math.max(this.lastCommitted, commitIndex);
@@ -86,10 +95,20 @@ export class Watch {
       const first = this.#committed.get(index);
       if (first === undefined) this.#committed.set(index, { term, by: name, inTerm });
       else if (first.term !== term) {
-        this.#report({
-          en: `${name} commits an entry from term ${term} at index ${index}, where ${first.by} had committed one from term ${first.term}.`,
-          zh: `${name} 在索引 ${index} 处提交了任期 ${term} 的条目，而 ${first.by} 先前在这里提交的是任期 ${first.term} 的条目。`,
-        });
+        this.#report(
+          {
+            en: `${name} commits an entry from term ${term} at index ${index}, where ${first.by} had committed one from term ${first.term}.`,
+            zh: `${name} 在索引 ${index} 处提交了任期 ${term} 的条目，而 ${first.by} 先前在这里提交的是任期 ${first.term} 的条目。`,
+          },
+          {
+            server: name,
+            index,
+            deed: {
+              en: `${name} commits its own entry ${index}, which is from term ${term}`,
+              zh: `${name} 提交了自己日志里的第 ${index} 条，它来自任期 ${term}`,
+            },
+          },
+        );
         return;
       }
     }
@@ -101,10 +120,20 @@ export class Watch {
     for (const [index, { term, by, inTerm }] of this.#committed) {
       if (hardState.currentTerm <= inTerm || index < log.firstIndex || log.term(index) === term)
         continue;
-      this.#report({
-        en: `${name} is leader in term ${hardState.currentTerm} but lacks entry ${index} from term ${term}, which ${by} had committed. A committed entry was lost.`,
-        zh: `${name} 成为任期 ${hardState.currentTerm} 的 Leader，却没有第 ${index} 条（任期 ${term}），而 ${by} 早已提交它：已提交的条目丢了。`,
-      });
+      this.#report(
+        {
+          en: `${name} is leader in term ${hardState.currentTerm} but lacks entry ${index} from term ${term}, which ${by} had committed. A committed entry was lost.`,
+          zh: `${name} 成为任期 ${hardState.currentTerm} 的 Leader，却没有第 ${index} 条（任期 ${term}），而 ${by} 早已提交它：已提交的条目丢了。`,
+        },
+        {
+          server: name,
+          index,
+          deed: {
+            en: `${name} becomes the leader of term ${hardState.currentTerm}, without entry ${index} from term ${term}`,
+            zh: `${name} 成为任期 ${hardState.currentTerm} 的 Leader，却没有任期 ${term} 的第 ${index} 条`,
+          },
+        },
+      );
       return;
     }
   }
@@ -116,10 +145,20 @@ export class Watch {
     for (let index = Math.min(a.log.lastIndex, b.log.lastIndex); index >= from; index--) {
       const equal = a.log.term(index) === b.log.term(index);
       if (same && !equal) {
-        this.#report({
-          en: `The logs of ${a.name} and ${b.name} differ at index ${index}, but are the same after it. One of them accepted the later entries without checking the entry before them.`,
-          zh: `${a.name} 与 ${b.name} 的日志在索引 ${index} 处不同，后面却又相同：接收后面这些条目的服务器，没有检查前一个条目。`,
-        });
+        this.#report(
+          {
+            en: `The logs of ${a.name} and ${b.name} differ at index ${index}, but are the same after it. One of them accepted the later entries without checking the entry before them.`,
+            zh: `${a.name} 与 ${b.name} 的日志在索引 ${index} 处不同，后面却又相同：接收后面这些条目的服务器，没有检查前一个条目。`,
+          },
+          {
+            server: a.name,
+            index,
+            deed: {
+              en: `${a.name} now agrees with ${b.name} on a later entry, but not on entry ${index}`,
+              zh: `${a.name} 与 ${b.name} 在后面的条目上一致了，第 ${index} 条却仍不同`,
+            },
+          },
+        );
         return;
       }
       same ||= equal;

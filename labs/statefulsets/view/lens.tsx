@@ -4,6 +4,7 @@ import type { LaneSpan, TraceLens } from "@/lib/ui/trace-viewer/lens";
 import { fieldsOf } from "@/lib/ui/trace-viewer/read-json";
 import { Picture, runningOf } from "./picture";
 import { words } from "./words";
+import { tellState } from "./sentences";
 
 const hasLostWrites = ({ kind, detail }: TraceEvent) =>
   kind === "state" && Number(fieldsOf(detail).lostWrites) > 0;
@@ -38,6 +39,7 @@ function focus({ events }: Trace): number | undefined {
 }
 
 const lens: TraceLens = {
+  state: tellState,
   spans,
   message,
   focus,

@@ -1,5 +1,6 @@
 import type { Clock, Random, TypedInterface } from "@reconcile/api";
 import type { Text } from "@/lib/contract/text";
+import { tellItem } from "./item-story";
 import type { AnyQueue, Scene } from "./scene";
 import type { Context } from "./student";
 
@@ -63,8 +64,9 @@ export class Crew {
 
   #begin(item: string, worker: string): Job {
     const other = this.#working.get(item);
-    if (other !== undefined) {
-      this.problem ??= {
+    if (other !== undefined && this.problem === undefined) {
+      this.#narrateSharedItem(other, worker);
+      this.problem = {
         en: `${worker} was given "${item}" while ${other.worker} was still working on it. Only one worker at a time may have an item.`,
         zh: `${other.worker} 还在处理“${item}”，${worker} 又拿到了它。同一个元素同一时刻只能由一个 worker 处理。`,
       };
@@ -73,6 +75,27 @@ export class Crew {
     this.jobs.push(job);
     this.#working.set(item, job);
     return job;
+  }
+
+  /** The story ends when the second worker gets the item, whatever else happens in that moment. */
+  #narrateSharedItem({ item, worker: first }: Job, second: string): void {
+    const { sim } = this.#scene;
+    const secondStart = sim.events;
+    const text = {
+      en: `${second} gets "${item}" too, while ${first} still works on it`,
+      zh: `${first} 还没处理完，${second} 也取到了“${item}”`,
+    };
+    const last = { id: secondStart, time: sim.now, process: second, text };
+    sim.narrate((events) => [...tellItem(events.slice(0, secondStart), item), last]);
+  }
+
+  #narrateLostItem(item: string): void {
+    const { sim } = this.#scene;
+    const text = {
+      en: `The run ends, and no worker has taken "${item}" since it was last added`,
+      zh: `运行结束，“${item}”最后一次加入之后，没有 worker 取到过它`,
+    };
+    sim.narrate((events) => [...tellItem(events, item), { time: sim.now, process: "queue", text }]);
   }
 
   /** Notes that `item` is added now; it must be worked on once more after this moment. */
@@ -97,6 +120,7 @@ export class Crew {
   expectNothingLost(): void {
     for (const [item, added] of this.#lastAdd) {
       if (this.jobs.some((job) => job.item === item && job.order > added.order)) continue;
+      this.#narrateLostItem(item);
       this.#t.fail({
         en: `"${item}" was added at ${added.time} ms, but no worker took it after that. The change is lost.`,
         zh: `“${item}”在 ${added.time} ms 时加入，此后没有 worker 取走它：这次变化丢失了。`,

@@ -1,8 +1,10 @@
 import type { MayAddFault, TestContext } from "@/lib/grader/harness/api";
-import type { Schedule, Simulation } from "@/lib/sim";
+import type { Text } from "@/lib/contract/text";
+import type { Schedule, Simulation, StoryEvent, TraceEvent } from "@/lib/sim";
 import type { Pod, SharedInformer } from "@reconcile/api";
 import type { Recorder } from "./recorder";
-import { showAll } from "./pods";
+import { tellPod } from "./pod-story";
+import { nameOf, show, showAll } from "./pods";
 import { Scene, type Subject, type World } from "./scene";
 
 const names = ["a", "b", "c", "d"];
@@ -62,6 +64,7 @@ async function run(
     "the calls of a handler fit together",
     () => recorders.find(({ problem }) => problem !== undefined)?.problem,
   );
+  sim.narrate((events) => tellFailure(events, scene, recorders));
   if (schedule.faults.length > 0) sim.inject(schedule.faults);
   await sim.run({ until: schedule.until });
 
@@ -76,6 +79,43 @@ async function run(
       zh: `按处理函数 ${i + 1} 收到的全部通知推算，得到的 Pod 应当与服务端一致`,
     }).toEqual(expected);
   }
+}
+
+/** Tells of the first pod that a handler or the store has wrong. */
+function tellFailure(
+  events: readonly TraceEvent[],
+  { sim, storage, subject }: Scene<SharedInformer<Pod>>,
+  recorders: readonly Recorder[],
+): StoryEvent[] {
+  const tell = (name: string, text: Text): StoryEvent[] => [
+    ...tellPod(events, name),
+    { time: sim.now, process: "informer", text },
+  ];
+
+  const contradicted = recorders.find(({ problem }) => problem !== undefined)?.problemPod;
+  if (contradicted !== undefined) {
+    return tell(contradicted, {
+      en: `A handler gets a call about pod ${contradicted} that does not follow from its earlier calls`,
+      zh: `处理函数收到一个关于 Pod ${contradicted} 的通知，与它之前收到的对不上`,
+    });
+  }
+
+  const copies = [
+    { en: "the store", zh: "本地缓存", pods: subject.getIndexer().list() },
+    ...recorders.map(({ pods }) => ({ en: "a handler", zh: "处理函数", pods: [...pods.values()] })),
+  ];
+  for (const { en, zh, pods } of copies) {
+    for (const name of names) {
+      const copy = pods.find((pod) => nameOf(pod) === name);
+      const stored = storage.pods().find((pod) => nameOf(pod) === name);
+      if (show(copy) === show(stored)) continue;
+      return tell(name, {
+        en: `In the end, ${en} has ${copy ? show(copy) : `no pod ${name}`}, but the server has ${stored ? show(stored) : `no pod ${name}`}`,
+        zh: `最后，${zh}${copy ? `有 ${show(copy)}` : `没有 Pod ${name}`}，服务端却${stored ? `有 ${show(stored)}` : `没有 Pod ${name}`}`,
+      });
+    }
+  }
+  return [];
 }
 
 function write(

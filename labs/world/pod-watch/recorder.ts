@@ -14,6 +14,8 @@ export class Recorder implements ResourceEventHandler<Pod> {
   readonly pods = new Map<string, Pod>();
   /** The first thing that cannot be. */
   problem: string | undefined;
+  /** The name of the pod that {@link problem} is about. */
+  problemPod: string | undefined;
   readonly #newest = new Map<string, number>();
   readonly #work: ((what: string) => Promise<void>) | undefined;
 
@@ -24,7 +26,7 @@ export class Recorder implements ResourceEventHandler<Pod> {
 
   onAdd(obj: Pod, isInInitialList: boolean): Promise<void> | void {
     if (this.pods.has(nameOf(obj)))
-      this.problem ??= `onAdd(${show(obj)}), but the handler already knew this object`;
+      this.#report(nameOf(obj), `onAdd(${show(obj)}), but the handler already knew this object`);
     this.#is(obj);
     return this.#hear(`add ${show(obj)}${isInInitialList ? " (initial)" : ""}`);
   }
@@ -32,7 +34,10 @@ export class Recorder implements ResourceEventHandler<Pod> {
   onUpdate(oldObj: Pod, newObj: Pod): Promise<void> | void {
     const had = this.pods.get(nameOf(newObj));
     if (show(had) !== show(oldObj))
-      this.problem ??= `onUpdate(${show(oldObj)}, ${show(newObj)}), but the last version that the handler got was ${show(had)}`;
+      this.#report(
+        nameOf(newObj),
+        `onUpdate(${show(oldObj)}, ${show(newObj)}), but the last version that the handler got was ${show(had)}`,
+      );
     this.#is(newObj);
     return this.#hear(`update ${show(oldObj)} to ${show(newObj)}`);
   }
@@ -41,7 +46,7 @@ export class Recorder implements ResourceEventHandler<Pod> {
     const key = isDeletedFinalStateUnknown(obj) ? obj.key : keyOfName(nameOf(obj));
     const name = key.replace("default/", "");
     if (!this.pods.delete(name))
-      this.problem ??= `onDelete(${show(obj)}), but the handler did not know this object`;
+      this.#report(name, `onDelete(${show(obj)}), but the handler did not know this object`);
     return this.#hear(`delete ${show(obj)}`);
   }
 
@@ -52,9 +57,17 @@ export class Recorder implements ResourceEventHandler<Pod> {
   #is(obj: Pod): void {
     const newest = this.#newest.get(nameOf(obj)) ?? 0;
     if (versionOf(obj) < newest)
-      this.problem ??= `the handler got ${show(obj)} after version ${newest} of the same object`;
+      this.#report(
+        nameOf(obj),
+        `the handler got ${show(obj)} after version ${newest} of the same object`,
+      );
     this.#newest.set(nameOf(obj), Math.max(newest, versionOf(obj)));
     this.pods.set(nameOf(obj), obj);
+  }
+
+  #report(name: string, problem: string): void {
+    this.problemPod ??= name;
+    this.problem ??= problem;
   }
 
   #hear(what: string): Promise<void> | void {

@@ -30,7 +30,7 @@ export function boot<M>(
   const api = namespaceOf(values);
   let loader = new Loader(api, visible.nodeModules);
   let runner = new Runner(tests, loader, openProblem);
-  let isOlderHost = false;
+  let eventsVersion: number | undefined;
   reduceGlobals(globalThis);
   replaceBuiltins(globalThis);
   installConsole(globalThis, () => runner.console());
@@ -52,13 +52,13 @@ export function boot<M>(
     },
     start: (json: string, observer?: RunObserver) => {
       const options = JSON.parse(json) as StartOptions;
-      isOlderHost = options.eventsVersion === undefined;
+      eventsVersion = options.eventsVersion;
       runner.start(options, observer);
     },
     pump: () => {
       const events = runner.pump();
       if (events === undefined) return "";
-      return JSON.stringify(isOlderHost ? events.map(removeNewerFields) : events);
+      return JSON.stringify(events.map((event) => removeNewerFields(event, eventsVersion)));
     },
     rejected: (reason: unknown) => {
       runner.rejected(reason);

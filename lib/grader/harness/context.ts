@@ -1,5 +1,5 @@
 import { Simulation, type Schedule, type SimulationOptions, type Trace } from "@/lib/sim";
-import type { Failure } from "../../contract/report";
+import type { Failure, TestReport } from "../../contract/report";
 import { toText } from "../../contract/text";
 import type { SchedulePlan, TestContext } from "./api";
 import { CaughtExceptions, type Recent } from "./caught";
@@ -8,6 +8,7 @@ import { type Difference, expectation } from "./expect";
 import { AssertionFailed, outOfMemory, stuck } from "./failures";
 import { CallRecorder, explain, failuresOf, type InjectedFailure } from "./failing-calls";
 import { Lines } from "./lines";
+import { listNamedEvents } from "./named-events";
 import { print } from "./print";
 import { RunFaults } from "./run-faults";
 import { searchSchedules } from "./schedules";
@@ -288,6 +289,14 @@ export class TestRun {
     const last = trace.events.length - 1;
     const focus = sim.failure === undefined ? last : sim.failure.event - (trace.events[0]?.id ?? 0);
     return { trace, ...(focus >= 0 && focus <= last ? { traceFocus: focus } : {}) };
+  }
+
+  /** Returns {@link trace}, with the events that the failed check has named. */
+  traceOfFailure(room: number): Pick<TestReport, "trace" | "traceFocus" | "story"> {
+    const shown = this.trace(room);
+    const sim = this.sims.ofCase(this.difference);
+    const story = shown.trace && sim ? listNamedEvents(sim) : [];
+    return story.length > 0 ? { ...shown, story } : shown;
   }
 
   /**

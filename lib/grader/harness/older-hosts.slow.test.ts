@@ -21,6 +21,7 @@ it("is safe", () =>
       for (const name of schedule.processes) sim.spawn(name, () => ({}));
       if (mayAddFault()) sim.partition(["a"], ["b"]);
       await sim.run({ until: schedule.until });
+      sim.narrate((events) => [{ ...events[0]!, text: "a begins" }]);
       expect(isSafe).toBe(true);
     }),
   ));
@@ -51,6 +52,25 @@ it("reports a failed schedule with only the fields that the host can parse", asy
   expect(listFields(older)).toEqual(["faults", "processes", "seed", "until"]);
   for (const current of [await lab.run(files), await lab.grade(files)])
     expect(listFields(current)).toEqual(expect.arrayContaining(["added", "happened"]));
+});
+
+it("reports a story only to a host that knows of stories", async () => {
+  const files = { "safe.ts": starter };
+  const story = [{ id: 0, time: 0, process: "a", text: { en: "a begins", zh: "a begins" } }];
+  for (const current of [await lab.run(files), await lab.grade(files)])
+    expect(current.tests[0]?.story).toEqual(story);
+
+  for (const host of [olderHost, { eventsVersion: 2 }]) {
+    const { tests } = await lab.run(files, host);
+    expect(tests[0]).toHaveProperty("trace");
+    expect(tests[0]).not.toHaveProperty("story");
+  }
+});
+
+it("still gives a host of 1.4 the fields of that release", async () => {
+  const { tests } = await lab.run({ "safe.ts": starter }, { eventsVersion: 2 });
+  expect(tests[0]?.schedule).toHaveProperty("happened");
+  expect(tests[1]?.failure).toHaveProperty("missingAwaits");
 });
 
 it("names a missing await in the failure's message", async () => {

@@ -1,12 +1,28 @@
-/**
- * Hosts of release 1.3 and before reject fields that they don't know, and don't say which release
- * they are. So all of them get the same events, with any newer advice as part of the message.
- */
+/** A host rejects fields that it doesn't know, so it gets the events of the version that it names. */
 import { describeMissingAwait } from "../../contract/missing-await";
 import type { Failure, Stop } from "../../contract/report";
 import type { EarlyEvent, GuestEvent } from "./protocol";
 
-export function removeNewerFields(event: GuestEvent | EarlyEvent): GuestEvent | EarlyEvent {
+type Event = GuestEvent | EarlyEvent;
+
+/** @param eventsVersion the version that the host can parse */
+export function removeNewerFields(event: Event, eventsVersion = 1): Event {
+  if (eventsVersion >= 3) return event;
+  const ofVersion2 = removeStory(event);
+  return eventsVersion === 2 ? ofVersion2 : toVersion1(ofVersion2);
+}
+
+function removeStory(event: Event): Event {
+  if (!("report" in event) || !event.report.story) return event;
+  const { story: _story, ...report } = event.report;
+  return { ...event, report };
+}
+
+/**
+ * Hosts of release 1.3 and before don't say which release they are. So all of them get the same
+ * events, with any newer advice as part of the message.
+ */
+function toVersion1(event: Event): Event {
   if (event.type === "stopped") return { ...event, stop: inlineExplanation(event.stop) };
   if (!("report" in event) || !event.report.failure) return event;
   const report = { ...event.report, failure: inlineMissingAwaits(event.report.failure) };

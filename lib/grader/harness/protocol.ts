@@ -95,14 +95,14 @@ export interface StartOptions {
   /**
    * The version of the events that the host can parse. A student's installed commands run the tests
    * of newer sites, and take an unknown field for tampering. So a new field needs a new version.
-   * Hosts of release 1.3 and before send none.
+   * Hosts of release 1.3 and before send none, and those of 1.4 send 2.
    */
   readonly eventsVersion?: number | undefined;
 }
 
 /** Returns the argument of {@link GuestApi.start}. */
 export function encodeStartOptions(options: StartOptions): string {
-  return JSON.stringify({ eventsVersion: 2, ...options });
+  return JSON.stringify({ eventsVersion: 3, ...options });
 }
 
 export interface GuestDescription {

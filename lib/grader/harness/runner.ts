@@ -254,7 +254,7 @@ export class Runner {
       }
       this.ahead.set(test.id, runs);
       // Only the first failure is open on the page, so only it needs a trace.
-      const trace = played.failure && wantsTrace ? played.running.trace(this.room) : {};
+      const trace = played.failure && wantsTrace ? played.running.traceOfFailure(this.room) : {};
       if (played.failure) wantsTrace = false;
       this.events.push({ type: "early", report: { ...reportOf(test, played), ...trace } });
       await this.drain();
@@ -389,8 +389,9 @@ export class Runner {
       running.digests(),
       running.schedule && JSON.stringify(running.schedule),
     );
-    const trace =
-      (failure || this.verbose) && this.traces++ < tracesKept ? running.trace(this.room) : {};
+    const isTraced = (failure || this.verbose) && this.traces++ < tracesKept;
+    let trace: Pick<TestReport, "trace"> = {};
+    if (isTraced) trace = failure ? running.traceOfFailure(this.room) : running.trace(this.room);
     if (trace.trace) this.room -= JSON.stringify(trace.trace).length;
     const score = !failure && this.score && { score: this.score };
     this.events.push({ type: "finished", report: { ...report, ...trace, ...score } });

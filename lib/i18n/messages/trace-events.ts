@@ -1,3 +1,11 @@
+/** Begins a sentence with a message. An article gets a capital, and a name stays as it is. */
+function begin(message: string): string {
+  return message.replace(
+    /^(?:an?|the) /,
+    (article) => article[0]!.toUpperCase() + article.slice(1),
+  );
+}
+
 /** Events and faults of a trace, as sentences. Names, messages and times come formatted. */
 const en = {
   tell: {
@@ -23,11 +31,11 @@ const en = {
     sentBefore: (ms: string) => `, sent ${ms} earlier`,
     duplicate: (p: string, to: string) => `The network duplicates a message from ${p} to ${to}`,
     loss: (p: string, from: string, what: string) =>
-      `${what} from ${from} to ${p} is lost in transit`,
+      `${begin(what)} from ${from} to ${p} is lost in transit`,
     partition: (p: string, from: string, what: string) =>
-      `${what} from ${from} does not reach ${p} because of a network partition`,
+      `${begin(what)} from ${from} does not reach ${p} because of a network partition`,
     down: (p: string, from: string, what: string) =>
-      `${what} from ${from} does not reach ${p}, which is down`,
+      `${begin(what)} from ${from} does not reach ${p}, which is down`,
     timer: (p: string, name: string) =>
       `${p}: ${name === "" ? "a timer fires" : `timer “${name}” fires`}`,
     sync: (p: string, keys: number) =>
@@ -46,7 +54,7 @@ const en = {
   faults: {
     crash: (p: string) => `${p} is down`,
     pause: (p: string) => `${p} is paused`,
-    partition: (a: string, b: string) => `${a} and ${b} cannot reach each other`,
+    partition: (a: string, b: string) => `${a} ${a.includes(",") ? "are" : "is"} cut off from ${b}`,
     oneWay: (a: string, b: string) => `messages from ${a} to ${b} are blocked`,
     network: (from: string | undefined, to: string | undefined, what: string) =>
       `the network ${from === undefined && to === undefined ? "" : `${from === undefined ? "" : `from ${from} `}${to === undefined ? "" : `to ${to} `}`}is degraded: ${what}`,

@@ -64,7 +64,12 @@ export interface TraceLens {
   readonly spansLegend?: Readonly<Record<Locale, string>>;
   /** A short word on an arrow, e.g. "RequestVote 3". */
   message?(message: Json, locale: Locale): string;
-  /** A process's new state as a sentence without its full stop. Where it is undefined, the state's fields are listed. */
+  /** A message in a sentence, e.g. "a request for a vote in term 3". The default is the arrow's word. */
+  messagePhrase?(message: Json, locale: Locale): string | undefined;
+  /**
+   * A process's new state as a sentence without its full stop. Where it is undefined, the state's
+   * fields are listed, and a failure's story leaves the change out.
+   */
   state?(
     process: string,
     state: Json,
@@ -73,6 +78,8 @@ export interface TraceLens {
   ): string | undefined;
   /** The fields to list for a process's state, where the state itself is too deep or says too much. */
   fields?(process: string, state: Json): Json;
+  /** A note of the test in the reader's language. The default is its text in the trace. */
+  note?(text: string, locale: Locale): string | undefined;
   /** What broke an invariant, in the reader's language, from the invariant's message. */
   violation?(rule: string, message: string, locale: Locale): string;
   /** Index of the event at which a failed run went wrong. Asked only where no invariant broke and nothing threw. */

@@ -9,6 +9,7 @@ import type { TraceLens } from "./lens";
 import { spansOf } from "./model/spans";
 import { isSynchronous } from "./model/synchronous";
 import styles from "./run-picture.module.css";
+import { hasStory } from "./story/has-story";
 import { useViewerParts } from "./use-viewer-parts";
 
 export type LoadLens = () => Promise<TraceLens | undefined>;
@@ -31,7 +32,7 @@ interface RunPictureProps {
   readonly loadLens: LoadLens | undefined;
   /** The test's title. */
   readonly test: string;
-  readonly result: Pick<TestReport, "failure" | "trace" | "traceFocus" | "schedule">;
+  readonly result: Pick<TestReport, "failure" | "trace" | "traceFocus" | "story" | "schedule">;
   /** Whether the result's trace is still being recorded. */
   readonly isAwaited?: boolean;
   /**
@@ -63,7 +64,7 @@ export function RunPicture({
 }: RunPictureProps) {
   // The dialog opens on the event with this index. It is undefined while the dialog is closed.
   const [dialogEventIndex, setDialogEventIndex] = useState<number>();
-  const { trace, traceFocus: focus, schedule } = result;
+  const { trace, traceFocus: focus, story, schedule } = result;
   const hasEvents = trace !== undefined && trace.events.length > 0;
   const { value: viewerParts, failure: loadFailure } = useViewerParts(
     loadLens,
@@ -71,7 +72,10 @@ export function RunPicture({
   );
 
   if (!hasEvents && !isAwaited) return null;
-  if (isOptional && hasEvents && !hasDrawing(trace, viewerParts?.lens, locale)) return null;
+  if (isOptional && hasEvents) {
+    const lens = viewerParts?.lens;
+    if (!hasStory({ trace, focus, story, lens }) && !hasDrawing(trace, lens, locale)) return null;
+  }
   if (loadFailure) return <PartFailure retry={loadFailure.retry} />;
   if (viewerParts === undefined || !hasEvents)
     return <p className={styles.loading}>{words.loading}</p>;
@@ -85,6 +89,8 @@ export function RunPicture({
     >
       <Summary
         {...viewerProps}
+        failure={result.failure}
+        story={story}
         onEnlarge={onEnlarge ?? setDialogEventIndex}
         renderSource={sources?.render}
       />

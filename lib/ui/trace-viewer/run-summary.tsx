@@ -1,6 +1,8 @@
 "use client";
 import { Flag, Maximize } from "lucide";
-import { useMemo, useRef } from "react";
+import { type ReactNode, useMemo, useRef } from "react";
+import type { Failure } from "@/lib/contract/report";
+import type { NamedEvent } from "@/lib/contract/story";
 import { traceMessages } from "@/lib/i18n/messages/trace";
 import { Button } from "@/lib/ui/primitives/button";
 import { classNames } from "@/lib/ui/primitives/class-names";
@@ -19,6 +21,8 @@ import { SafePicture } from "./parts/safe-picture";
 import { ScheduleNote } from "./parts/schedule-note";
 import type { TraceViewerProps } from "./trace-viewer";
 import { perTrace } from "./per-trace";
+import { hasStory } from "./story/has-story";
+import { StorySummary } from "./story/story-summary";
 import styles from "./trace-viewer.module.css";
 import { usePlayer, useStopping } from "./use-player";
 import { useRunView } from "./use-run-view";
@@ -26,13 +30,21 @@ import { useThrottled } from "./use-throttled";
 import { zoomOf } from "./zoom";
 
 export interface RunSummaryProps extends Omit<TraceViewerProps, "openAt"> {
+  readonly failure?: Failure | undefined;
+  /** The events that the failed check has named. */
+  readonly story?: readonly NamedEvent[] | undefined;
   /** Called with the chosen event, for the full viewer to open on. */
   readonly onEnlarge: (at: number) => void;
 }
 
-/** A failed run in a narrow column: where it went wrong, in the lab's own picture if that fits, or else in lanes. */
-export const RunSummary = perTrace(Summary);
+/** A failed run in a narrow column. */
+export function RunSummary(props: RunSummaryProps): ReactNode {
+  return hasStory(props) ? <StorySummary {...props} /> : <WholeRun {...props} />;
+}
 
+const WholeRun = perTrace(Summary);
+
+/** A short run: where it went wrong, in the lab's own picture if that fits, or else in lanes. */
 function Summary({
   trace,
   focus: reportedFocus,

@@ -4,6 +4,8 @@ import "@/lib/ui/base.css";
 import { lensOf } from "@/labs/views";
 import type { Locale } from "@/lib/i18n/locales";
 import type { TestReport } from "@/lib/contract/report";
+import { hasStory } from "@/lib/ui/trace-viewer/story/has-story";
+import { StorySummary } from "@/lib/ui/trace-viewer/story/story-summary";
 import { TraceViewer } from "@/lib/ui/trace-viewer/trace-viewer";
 
 /** What one picture of the gallery shows: a wrong solution, and the test that caught it. */
@@ -15,6 +17,9 @@ export interface GalleryEntry {
   readonly locale: Locale;
 }
 
+/** The room for a failure in the results of a laptop's window, in pixels. */
+const resultsWidth = 418;
+
 const place = document.getElementById("place");
 if (place === null) throw new Error("The page has no place for the exhibit.");
 const root = createRoot(place);
@@ -23,7 +28,7 @@ const root = createRoot(place);
 async function show(json: string): Promise<void> {
   const { lab, mistake, title, report, locale } = JSON.parse(json) as GalleryEntry;
   const lens = await lensOf(lab);
-  const { failure, trace, traceFocus, schedule } = report;
+  const { failure, trace, traceFocus, story, schedule } = report;
   root.render(
     <article key={report.id + mistake} style={{ display: "grid", gap: 8, fontSize: 14 }}>
       <strong>{mistake}</strong>
@@ -35,6 +40,20 @@ async function show(json: string): Promise<void> {
         <code
           style={{ whiteSpace: "pre-wrap" }}
         >{`expected ${failure.expected}\nactual   ${failure.actual ?? ""}`}</code>
+      )}
+      {trace && hasStory({ trace, focus: traceFocus, story, lens }) && (
+        <div style={{ inlineSize: resultsWidth }}>
+          <StorySummary
+            trace={trace}
+            focus={traceFocus}
+            failure={failure}
+            story={story}
+            schedule={schedule}
+            locale={locale}
+            lens={lens}
+            onEnlarge={() => undefined}
+          />
+        </div>
       )}
       {trace === undefined ? (
         <em>no trace</em>

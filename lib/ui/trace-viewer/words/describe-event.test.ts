@@ -156,7 +156,7 @@ describe("a fault as a sentence", () => {
     ],
     [
       { kind: "partition", at: 0, for: 50, from: ["n1"], to: ["n2", "n3"] },
-      "From 0 ms to 50 ms, n1 and n2, n3 cannot reach each other.",
+      "From 0 ms to 50 ms, n1 is cut off from n2, n3.",
       "0 ms 至 50 ms：n1 与 n2、n3 之间网络不通。",
     ],
     [

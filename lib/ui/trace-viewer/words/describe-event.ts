@@ -8,7 +8,7 @@ import { faultOf, field, textField } from "../model/fields";
 import { End } from "../model/arrows";
 import type { TraceModel } from "../model/trace-model";
 import { tellFault } from "./tell-fault";
-import { formatBriefly, ms } from "./format";
+import { closeUpChinese, formatBriefly, ms } from "./format";
 import { nameFields, nameOf, nameProcess } from "./name-fields";
 import { tellState } from "./tell-state";
 
@@ -32,6 +32,18 @@ export function messageWord(
   return formatBriefly(message, room);
 }
 
+/** A message as part of a sentence, which has more room than an arrow. */
+export function messagePhrase(
+  message: Json | undefined,
+  locale: Locale,
+  lens: TraceLens | undefined,
+): string {
+  const phrase = message && askLens(() => lens?.messagePhrase?.(message, locale));
+  return typeof phrase === "string" && phrase !== ""
+    ? phrase
+    : messageWord(message, locale, lens, 48);
+}
+
 /**
  * A lens reads data from a student's code. If it throws or returns no string, this is undefined.
  */
@@ -52,9 +64,18 @@ export function describeEvent(
   lens?: TraceLens,
   until = Infinity,
 ): string {
-  const text = buildSentence(model, index, locale, lens, until);
-  // Chinese sentences set a name off with spaces, which is right for Latin names only.
-  return locale === "zh" ? text.replace(/(\p{sc=Han}) (?=\p{sc=Han})/gu, "$1") : text;
+  return closeUpChinese(buildSentence(model, index, locale, lens, until), locale);
+}
+
+/** The lens's sentence for the `state` event at `index`, if it has one. */
+export function tellStateByLens(
+  model: TraceModel,
+  index: number,
+  locale: Locale,
+  lens: TraceLens | undefined,
+): string | undefined {
+  const { process, detail } = model.trace.events[index]!;
+  return askLens(() => lens?.state?.(process, detail, stateBefore(model, index), locale));
 }
 
 function buildSentence(
@@ -85,7 +106,7 @@ function buildSentence(
       return (isAnswer(field(detail, "message")) ? words.answer : words.send)(
         process,
         translateName(textField(detail, "to")),
-        messageWord(field(detail, "message"), locale, lens),
+        messagePhrase(field(detail, "message"), locale, lens),
         describeFate(model, index, locale, until),
       );
     case "duplicate":
@@ -96,12 +117,12 @@ function buildSentence(
       return (isAnswer(sentMessage(model, sent)) ? words.deliverAnswer : words.deliver)(
         process,
         from,
-        messageWord(sentMessage(model, sent), locale, lens),
+        messagePhrase(sentMessage(model, sent), locale, lens),
         age === 0 ? "" : words.sentBefore(ms(age, locale)),
       );
     }
     case "drop": {
-      const what = messageWord(sentMessage(model, findSendIndex(model, index)), locale, lens);
+      const what = messagePhrase(sentMessage(model, findSendIndex(model, index)), locale, lens);
       const reason = field(detail, "reason");
       return (
         reason === "partition" ? words.partition : reason === "down" ? words.down : words.loss
@@ -119,7 +140,7 @@ function buildSentence(
     case "state": {
       const before = stateBefore(model, index);
       return (
-        askLens(() => lens?.state?.(event.process, detail, before, locale)) ??
+        tellStateByLens(model, index, locale, lens) ??
         tellState(
           process,
           nameFields(detail, locale, lens),
@@ -151,7 +172,9 @@ function buildSentence(
     }
     default: {
       const data = field(detail, "data");
-      return `${textField(detail, "text")}${data === undefined ? "" : ` ${formatBriefly(data, 120)}`}`;
+      const note = textField(detail, "text");
+      const text = askLens(() => lens?.note?.(note, locale)) ?? note;
+      return `${text}${data === undefined ? "" : ` ${formatBriefly(data, 120)}`}`;
     }
   }
 }

@@ -16,6 +16,11 @@ export function ms(value: number, locale: Locale): string {
   return traceMessages[locale].ms(number(value, locale));
 }
 
+/** Chinese sentences set a name off with spaces, which is right for Latin names only. */
+export function closeUpChinese(text: string, locale: Locale): string {
+  return locale === "zh" ? text.replace(/(\p{sc=Han}) (?=\p{sc=Han})/gu, "$1") : text;
+}
+
 /** JSON as one would write it down: no quotes where none are needed, and no longer than `room` characters. */
 export function formatBriefly(value: Json | undefined, room = 60): string {
   const text = write(value, 0);

@@ -5,7 +5,7 @@ import { punctuation } from "@/lib/i18n/punctuation";
 import type { Fault, NetworkFault } from "@/lib/sim";
 import { ms, number } from "./format";
 
-/** A fault as part of a sentence: "n1 and n2, n3 are cut off from each other". */
+/** A fault as part of a sentence: "n1 is cut off from n2, n3". */
 export function tellFault(fault: Fault, locale: Locale): string {
   const words = eventMessages[locale].faults;
   switch (fault.kind) {

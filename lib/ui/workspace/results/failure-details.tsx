@@ -2,6 +2,7 @@
 import { useTranslations } from "next-intl";
 import { causeOf } from "@/lib/contract/language-hint";
 import type { Failure, TestReport } from "@/lib/contract/report";
+import { hasStory } from "@/lib/ui/trace-viewer/story/has-story";
 import { useWorkspace } from "../context";
 import { FailureTools } from "../debug/failure-tools";
 import { FailureTrace } from "../debug/failure-trace";
@@ -22,9 +23,12 @@ export function FailureDetails({
 }) {
   const t = useTranslations("workspace.results");
   const { lab, say } = useWorkspace();
-  const { seed } = result;
+  const { seed, trace, story } = result;
   const test = lab.tests.find(({ id }) => id === result.id);
   const { at } = failure;
+  const run = <FailureTrace title={test ? say(test.title) : result.id} result={result} />;
+  // A story continues the failure's message. A trace that is still to be recorded may have one.
+  const isRunFirst = !trace || hasStory({ trace, story });
   return (
     <>
       <FailureStatement result={result} failure={failure} />
@@ -41,10 +45,11 @@ export function FailureDetails({
           </ol>
         </details>
       )}
+      {isRunFirst && run}
       <PossibleCauses result={result} failure={failure} />
       {test && <FailureTools test={test} failure={failure} />}
       <TestConsole result={result} />
-      <FailureTrace title={test ? say(test.title) : result.id} result={result} />
+      {!isRunFirst && run}
       {/* Without simulated time, these two say nothing to a student. */}
       {result.virtualMs > 0 && (
         <details className={styles.frames}>

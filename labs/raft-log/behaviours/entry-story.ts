@@ -1,0 +1,238 @@
+/** What the servers did with one entry of the log, for a rule that was broken there. */
+import type { Text } from "@/lib/contract/text";
+import type { StoryEvent, TraceEvent } from "@/lib/sim";
+
+/** A server's state, as observe.ts records it. */
+export interface ServerState {
+  readonly role: string;
+  readonly term: number;
+  readonly log: { readonly first: number; readonly entries: readonly [number, string][] };
+  readonly commitIndex: number;
+  readonly lastApplied: number;
+}
+
+/** Where a rule was broken. */
+export interface Breach {
+  readonly server: string;
+  readonly index: number;
+  /** What the server did wrong, as the story's last line. */
+  readonly deed: Text;
+}
+
+/** The detail of a sending or of a delivery. */
+interface Transfer {
+  readonly from: string;
+  readonly to: string;
+  readonly message: {
+    readonly type?: string;
+    readonly success?: boolean;
+    readonly matchIndex?: number;
+    readonly prevLogIndex: number;
+    readonly leaderCommit?: number;
+    readonly entries?: readonly unknown[];
+  };
+}
+
+/** A server's acknowledgment of the entry, and the term that the entry had in its leader's log. */
+interface Claim {
+  readonly send: TraceEvent;
+  readonly term: number | undefined;
+}
+
+type Line = TraceEvent & { readonly text: Text };
+
+/** How many lines may come before the breach. */
+const room = 6;
+
+/** Tells who stored, acknowledged, committed and lost the entry. */
+export function tellEntry(
+  events: readonly TraceEvent[],
+  breach: Breach,
+  now: number,
+): StoryEvent[] {
+  const history = new EntryHistory(breach, now);
+  for (const event of events) history.add(event);
+  const delivery = events.findLast(({ kind }) => kind === "deliver");
+  if (delivery?.process === breach.server && delivery.time === now)
+    history.addLastMessage(delivery);
+  return [...history.listLast(room), { time: now, process: breach.server, text: breach.deed }];
+}
+
+class EntryHistory {
+  readonly #breach: Breach;
+  readonly #end: number;
+  readonly #lines: Line[] = [];
+  /** Every story needs these two, however long ago they were. */
+  #firstCommit: Line | undefined;
+  #lastChangeOfCulprit: Line | undefined;
+  /** The term of the entry in each log that has it. */
+  readonly #terms = new Map<string, number>();
+  readonly #states = new Map<string, ServerState>();
+  /** The claims that no state has followed yet. A server can crash before its state is recorded. */
+  readonly #claims = new Map<string, Claim>();
+  /** The servers whose false claim has been told. */
+  readonly #claimants = new Set<string>();
+  readonly #restarts = new Map<string, TraceEvent>();
+
+  constructor(breach: Breach, end: number) {
+    this.#breach = breach;
+    this.#end = end;
+  }
+
+  add(event: TraceEvent): void {
+    const { kind, process } = event;
+    if (kind === "restart") this.#restarts.set(process, event);
+    else if (kind === "send") this.#noteClaim(event);
+    else if (kind === "state") this.#addState(event);
+  }
+
+  listLast(count: number): Line[] {
+    const lines = [...this.#lines].sort((a, b) => b.id - a.id);
+    const needed = [this.#firstCommit, this.#lastChangeOfCulprit].filter(
+      (line) => line !== undefined,
+    );
+    return [...new Set([...needed, ...lines])].slice(0, count).sort((a, b) => a.id - b.id);
+  }
+
+  #noteClaim(send: TraceEvent): void {
+    const { to, message } = send.detail as unknown as Transfer;
+    const { type, success, matchIndex = 0 } = message;
+    if (type === "AppendEntriesResponse" && success && matchIndex >= this.#breach.index)
+      this.#claims.set(send.process, { send, term: this.#terms.get(to) });
+  }
+
+  #addState(event: TraceEvent): void {
+    const { process: server, time } = event;
+    const state = event.detail as unknown as ServerState;
+    const before = this.#states.get(server);
+    const restart = this.#restarts.get(server);
+    this.#states.set(server, state);
+    this.#restarts.delete(server);
+
+    const { index } = this.#breach;
+    // An entry before `first` is in a snapshot, or older than the state shows.
+    const isShown = index >= state.log.first;
+    const term = isShown ? termAt(state, index) : this.#terms.get(server);
+    const isClaimFalse = isShown && this.#tellFalseClaim(server, term);
+    const isLastElection =
+      time === this.#end && state.role === "leader" && before?.role !== "leader";
+    if (restart && (isClaimFalse || term !== this.#terms.get(server)))
+      this.#tellRestart(restart, term);
+    // A leader's first entry comes after its election, which is the last line then.
+    else if (!isLastElection) this.#tellLog(event, state, term);
+
+    if (term === undefined) this.#terms.delete(server);
+    else this.#terms.set(server, term);
+    this.#claims.delete(server);
+    if (state.commitIndex >= index && !restart) this.#tellCommit(event, state, term);
+
+    const isAppliedNow = state.lastApplied >= index && (before?.lastApplied ?? 0) < index;
+    if (isAppliedNow && state.commitIndex < index && time < this.#end) {
+      this.#tell(event, {
+        en: `${server} applies entry ${index}, while its commitIndex is ${state.commitIndex}`,
+        zh: `${server} 应用第 ${index} 条，此时它的 commitIndex 是 ${state.commitIndex}`,
+      });
+    }
+  }
+
+  /** Tells a server's claim if its log does not have that entry, and returns whether that is so. */
+  #tellFalseClaim(server: string, term: number | undefined): boolean {
+    const claim = this.#claims.get(server);
+    if (claim?.term === undefined || claim.term === term) return false;
+    if (this.#claimants.has(server)) return true;
+
+    const { index } = this.#breach;
+    const { to } = claim.send.detail as unknown as Transfer;
+    this.#claimants.add(server);
+    this.#tell(claim.send, {
+      en: `${server} acknowledges entry ${index} to ${to}`,
+      zh: `${server} 向 ${to} 确认了第 ${index} 条`,
+    });
+    return true;
+  }
+
+  /** Adds the message that the server was handling when it broke the rule. */
+  addLastMessage(delivery: TraceEvent): void {
+    const { from, message } = delivery.detail as unknown as Transfer;
+    const { type, entries = [], prevLogIndex, leaderCommit } = message;
+    if (type !== "AppendEntries") return;
+
+    const { process: server } = delivery;
+    const count = `${entries.length || "no"} ${entries.length === 1 ? "entry" : "entries"}`;
+    this.#tell(delivery, {
+      en: `${server} gets ${count} after entry ${prevLogIndex} from ${from}, and leaderCommit ${leaderCommit}`,
+      zh: `${server} 收到 ${from} 的消息：第 ${prevLogIndex} 条之后有 ${entries.length} 个条目，leaderCommit 为 ${leaderCommit}`,
+    });
+  }
+
+  #tellRestart(restart: TraceEvent, term: number | undefined): void {
+    const { process: server } = restart;
+    const { index } = this.#breach;
+    const without = {
+      en: `${server} restarts without entry ${index}`,
+      zh: `${server} 重启，日志里没有第 ${index} 条`,
+    };
+    const withEntry = {
+      en: `${server} restarts, and its entry ${index} is from term ${term}`,
+      zh: `${server} 重启，日志里的第 ${index} 条来自任期 ${term}`,
+    };
+    this.#tell(restart, term === undefined ? without : withEntry);
+  }
+
+  #tellLog(event: TraceEvent, state: ServerState, term: number | undefined): void {
+    const { process: server } = event;
+    const { index } = this.#breach;
+    const before = this.#terms.get(server);
+    if (term === before) return;
+
+    if (term === undefined) {
+      this.#tell(event, {
+        en: `${server} removes entry ${index}`,
+        zh: `${server} 删除第 ${index} 条`,
+      });
+    } else if (before !== undefined) {
+      this.#tell(event, {
+        en: `${server} replaces its entry ${index} from term ${before} with one from term ${term}`,
+        zh: `${server} 把任期 ${before} 的第 ${index} 条换成了任期 ${term} 的`,
+      });
+    } else if (state.role === "leader") {
+      this.#tell(event, {
+        en: `${server}, the leader of term ${state.term}, appends entry ${index}`,
+        zh: `任期 ${state.term} 的 Leader ${server} 追加第 ${index} 条`,
+      });
+    } else {
+      this.#tell(event, {
+        en: `${server} stores entry ${index} from term ${term}`,
+        zh: `${server} 存下任期 ${term} 的第 ${index} 条`,
+      });
+    }
+  }
+
+  /** Only the first commit is news, and the last line tells a wrong one. */
+  #tellCommit(event: TraceEvent, { role }: ServerState, term: number | undefined): void {
+    if (this.#firstCommit !== undefined || term === undefined) return;
+
+    const { process: server } = event;
+    const { index } = this.#breach;
+    const holders = [...this.#terms.keys()].filter((name) => this.#terms.get(name) === term).sort();
+    let en = `${server}${role === "leader" ? "" : `, a ${role},`} commits entry ${index} from term ${term}`;
+    let zh = `${role === "leader" ? "" : "不是 Leader 的 "}${server} 提交任期 ${term} 的第 ${index} 条`;
+    // Nothing is known of the log of a server that crashed right after its claim.
+    if ([...this.#claims.keys()].every((name) => holders.includes(name))) {
+      en += `, which ${holders.length === 1 ? `only ${server} has` : `is on ${holders.join(", ")}`}`;
+      zh += `，此时有这一条的是 ${holders.join("、")}`;
+    }
+    this.#firstCommit = { ...event, text: { en, zh } };
+  }
+
+  #tell(event: TraceEvent, text: Text): void {
+    const line = { ...event, text };
+    this.#lines.push(line);
+    const changesLog = event.kind === "state" || event.kind === "restart";
+    if (changesLog && event.process === this.#breach.server) this.#lastChangeOfCulprit = line;
+  }
+}
+
+function termAt({ log }: ServerState, index: number): number | undefined {
+  return log.entries[index - log.first]?.[0];
+}

@@ -1,0 +1,21 @@
+/** One line of a story, with all that the list and the picture show of it. */
+export interface Line {
+  /** Index of its event in the trace. Undefined if the trace does not have it. */
+  readonly index: number | undefined;
+  readonly time: number;
+  /** The process in whose lane it is drawn. Empty for the test, and for the network. */
+  readonly process: string;
+  /** A sentence without its full stop. */
+  readonly text: string;
+  readonly tone: "plain" | "fault" | "wrong";
+  /** The message that it sends, receives or loses. */
+  readonly message?: { readonly from: string; readonly to: readonly string[] };
+}
+
+/** About this many characters of English fit in one row of a laptop's results. */
+const rowLength = 50;
+
+/** Estimates how many rows a sentence takes. */
+export function countRows(text: string): number {
+  return Math.ceil(text.length / rowLength);
+}
