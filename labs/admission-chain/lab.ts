@@ -1,5 +1,4 @@
 import { defineLab } from "@/lib/contract/lab";
-import { experiment } from "./experiment";
 
 export default defineLab({
   id: "admission-chain",
@@ -41,7 +40,6 @@ export default defineLab({
       zh: "你的准入链已经能执行变更和验证，并运行你自己写的插件。webhook 的规则匹配哪些请求、调用失败时怎么办，也由你的代码决定。最后四个阶段实现调用 webhook 的两个插件。",
     },
   },
-  experiment,
   points: 30,
   files: [
     { path: "admission_chain.ts", stage: "mutate", lastStage: "chain" },

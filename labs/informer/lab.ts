@@ -1,5 +1,4 @@
 import { defineLab } from "@/lib/contract/lab";
-import { experiment } from "./experiment";
 
 export default defineLab({
   id: "informer",
@@ -54,7 +53,6 @@ export default defineLab({
       zh: "你的代码已经能 list 和 watch，能从故障中恢复、发现漏掉的删除，并且先更新本地缓存再调用处理函数。剩下的阶段会为慢的处理函数加上缓冲区、为缓存加上索引，再把各部分组装成一个类。在 `indexer.ts` 有索引之前，集群用的是这个文件的参考实现。",
     },
   },
-  experiment,
   points: 40,
   files: [
     { path: "reflector.ts", stage: "list-watch", lastStage: "failures" },

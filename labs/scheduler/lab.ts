@@ -1,5 +1,4 @@
 import { defineLab } from "@/lib/contract/lab";
-import { experiment } from "./experiment";
 
 export default defineLab({
   id: "scheduler",
@@ -50,7 +49,6 @@ export default defineLab({
       zh: "你的代码已经能过滤节点、计算总分、选出最好的节点，选不出来时还能说明原因。最后四个阶段再加上资源打分、拓扑分布、Pod 亲和，以及大集群里的查找。",
     },
   },
-  experiment,
   points: 30,
   files: [
     { path: "taint_toleration.ts", stage: "filter", lastStage: "normalize" },

@@ -1,6 +1,5 @@
 import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { finaleLabs } from "@/lib/contract/finale";
 import { listStageFiles } from "@/lib/contract/stage-code";
 import { TrustedGrader } from "@/lib/grader/trusted/grader";
 import { findEffect } from "@/lib/ui/workspace/experiment/effect";
@@ -11,19 +10,16 @@ import { centralLabs } from "./track";
 /** The change that each experiment asks for, in the code of a student who did only the track. */
 const changes = [
   ["workqueue", "queue.ts", "if (!this.processing.has(item)) ", ""],
-  ["informer", "delta_fifo.ts", 'this.queueAction({ type: "Deleted", object: { key, obj } });', ""],
-  ["scheduler", "fit.ts", "capacity - used", "capacity"],
-  ["admission-chain", "admission_chain.ts", "await plugin.admit", "plugin.admit"],
   ["raft-election", "hard_state.ts", "this.#disk.sync();", ""],
 ] as const;
 
-it("covers each component", () => {
-  const components = finaleLabs.filter((id) => id !== "raft-log");
-  expect(changes.map(([id]) => id).toSorted()).toEqual(components.toSorted());
+it("covers each experiment", () => {
+  const offered = centralLabs.filter(({ manifest }) => manifest.experiment).map(({ id }) => id);
+  expect(changes.map(([id]) => id).toSorted()).toEqual(offered.toSorted());
 });
 
 it.each(changes)(
-  "shows the predicted failure in %s only after its change",
+  "tells the story of the predicted failure in %s only after its change",
   async (id, file, before, after) => {
     const { manifest, stages, written } = centralLabs.find((lab) => lab.id === id)!;
     const experiment = manifest.experiment!;
@@ -40,6 +36,14 @@ it.each(changes)(
       kind: "shown",
       test: { id: experiment.tests[0] },
     });
+    // A report has only a few traces, so the page runs a later failure again, alone.
+    const broken = { ...written, [file]: original.replace(before, after) };
+    const alone = await grader.grade(
+      broken,
+      { seed: 1, only: experiment.tests.slice(0, 1) },
+      240_000,
+    );
+    expect(alone?.tests.find(({ failure }) => failure)?.story?.length).toBeGreaterThan(2);
     expect(await runWith(original)).toEqual({ kind: "none" });
     expect(await runWith(`${original}\nthrow new Error("a slip");`)).toEqual({ kind: "other" });
   },

@@ -11,12 +11,12 @@ import type { Effect } from "./effect";
 import styles from "./experiment.module.css";
 import { useExperiment } from "./use-experiment";
 
-/** Stays above the editor until the experiment ends. */
+/** Stays above the editor until the experiment ends, even if the lab no longer offers it. */
 export function ExperimentBar(): ReactNode {
   const t = useTranslations("workspace.experiment");
   const { say, drafts } = useWorkspace();
   const { experiment, begun, restore, end } = useExperiment();
-  if (!experiment || !begun || !drafts.loaded) return null;
+  if (!begun || !drafts.loaded) return null;
 
   /** Both buttons remove the bar, which would take the focus with it. */
   function closeWith(action: () => void): void {
@@ -25,9 +25,13 @@ export function ExperimentBar(): ReactNode {
   }
   return (
     <section aria-label={t("label")} className={styles.bar}>
-      <p>
-        {inlineMarkup(say(experiment.change))} {t("thenRun")}
-      </p>
+      {experiment ? (
+        <p>
+          {inlineMarkup(say(experiment.change))} {t("thenRun")}
+        </p>
+      ) : (
+        <p>{t("withdrawn")}</p>
+      )}
       <Button size="small" onClick={() => closeWith(restore)}>
         <Icon of={Undo2} /> {t("restore")}
       </Button>
