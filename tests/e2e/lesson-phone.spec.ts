@@ -1,0 +1,40 @@
+import { expect, test } from "@playwright/test";
+
+test.use({ viewport: { width: 390, height: 664 }, javaScriptEnabled: false });
+
+/** These lessons open with an exercise or a tour, which has the first screen. */
+const withOpening = /\/(why-kubernetes|kubectl-apply)$/;
+
+for (const locale of ["en", "zh"]) {
+  test(`on a phone, a lesson begins on the first screen, and its open text needs no sideways scrolling (${locale})`, async ({
+    page,
+  }) => {
+    await page.goto(`/${locale}/course`);
+    const links = await page
+      .locator(`a[href^="/${locale}/learn/"]`)
+      .evaluateAll((all) => all.map((link) => link.getAttribute("href") ?? ""));
+    expect(new Set(links).size).toBeGreaterThan(10);
+
+    for (const lesson of new Set(links)) {
+      await page.goto(lesson);
+      const { firstLine, cutOff } = await page.locator("article").evaluate(measure);
+
+      if (!withOpening.test(lesson)) expect.soft(firstLine, lesson).toBeLessThan(664 - 80);
+      expect.soft(cutOff, lesson).toEqual([]);
+    }
+  });
+}
+
+/** Runs in the page. */
+function measure(article: Element) {
+  const visible = (selector: string) =>
+    [...article.querySelectorAll(selector)].filter((each) => each.checkVisibility());
+  const boxes = visible("pre, :has(> table), :has(> svg[role=img])");
+
+  return {
+    firstLine: visible("p")[0]!.getBoundingClientRect().top,
+    cutOff: boxes
+      .filter((box) => box.scrollWidth > box.clientWidth + 1)
+      .map((box) => box.textContent!.slice(0, 40)),
+  };
+}
