@@ -344,7 +344,7 @@ async function compileBroken({ name, lab, file = "", fault = "" }: Case) {
   if (typeof fault !== "string")
     return compileChangedFiles(sources, { [file]: sources.solution[file]!.replace(...fault) });
   const bug = `${lab}/${fault}`;
-  return (await compileBugs([[bug, name]], [sources]))[bug] ?? [];
+  return (await compileBugs(root, [[bug, name]], [sources]))[bug] ?? [];
 }
 
 describe("a demonstration", () => {
