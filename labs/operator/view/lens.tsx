@@ -22,8 +22,9 @@ function word(message: Json, locale: Locale): string {
 }
 
 /** In a sentence, a request also names its object: `POST pods db-1`. */
-function messagePhrase(message: Json, locale: Locale): string {
-  return [word(message, locale), nameInRequest(message)].join(" ").trim();
+function messagePhrase(message: Json, locale: Locale): string | undefined {
+  const name = nameInRequest(message);
+  return name && `${word(message, locale)} ${name}`;
 }
 
 function eventIn(line: string): string {

@@ -1,6 +1,6 @@
 import type { TraceEvent } from "@/lib/sim";
 import { field, textField } from "../model/fields";
-import { tellStateByLens } from "../words/describe-event";
+import { phraseByLens, tellStateByLens } from "../words/describe-event";
 import type { Telling } from "./event-line";
 import { messageOf, type Step } from "./steps";
 
@@ -56,12 +56,14 @@ export function rateStep(telling: Telling, step: Step, causes: readonly number[]
   }
 }
 
-function rateMessage({ model }: Telling, step: Step, causes: readonly number[]): number {
+function rateMessage({ model, lens }: Telling, step: Step, causes: readonly number[]): number {
   const { events } = model.trace;
   const event = events[step.index]!;
   const response = step.response === undefined ? null : messageOf(events[step.response]!);
   const hasFailed = Number(field(response, "status")) >= 400;
-  if (isRead(event) && !hasFailed) return worth.read;
+  // A lab that has its own words for a read is about such reads.
+  const isRoutine = isRead(event) && phraseByLens(messageOf(event), "en", lens) === undefined;
+  if (isRoutine && !hasFailed) return worth.read;
 
   const isCause = step.events.some((index) => causes.includes(index));
   if (isCause || model.cause[step.index] === causes[0]) return worth.cause;

@@ -12,7 +12,7 @@ interface Props {
 }
 
 /** The height of a lane, and the distance from its middle at which an arrow ends, in em. */
-const laneHeight = 1.5;
+const laneHeight = 1.35;
 const markRadius = 0.7;
 
 /**

@@ -38,10 +38,17 @@ export function messagePhrase(
   locale: Locale,
   lens: TraceLens | undefined,
 ): string {
-  const phrase = message && askLens(() => lens?.messagePhrase?.(message, locale));
-  return typeof phrase === "string" && phrase !== ""
-    ? phrase
-    : messageWord(message, locale, lens, 48);
+  return phraseByLens(message, locale, lens) ?? messageWord(message, locale, lens, 48);
+}
+
+/** The lens's phrase for a message, if it has one. */
+export function phraseByLens(
+  message: Json | undefined,
+  locale: Locale,
+  lens: TraceLens | undefined,
+): string | undefined {
+  if (message === undefined) return undefined;
+  return askLens(() => lens?.messagePhrase?.(message, locale)) || undefined;
 }
 
 /**
