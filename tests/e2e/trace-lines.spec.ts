@@ -53,7 +53,7 @@ async function selectWatchRequest(failure: Locator): Promise<Locator> {
   await expect(lanes).toHaveAttribute("aria-valuetext", /apiserver starts/);
   await expect(dock.getByText(workspace.trace.noLine)).toBeVisible();
   await expect(dock.locator("[data-event-source]")).toHaveCount(0);
-  const request = /informer sends.*watch from 102/;
+  const request = /informer sends a watch request with version "102"/;
   const isThere = async () => request.test((await lanes.getAttribute("aria-valuetext")) ?? "");
   for (let presses = 0; presses < 40 && !(await isThere()); presses++)
     await page.keyboard.press("ArrowRight");
