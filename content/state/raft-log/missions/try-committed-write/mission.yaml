@@ -1,7 +1,7 @@
 kind: try-it
 title:
-  en: A committed write outlives its leader
-  zh: Leader 没了，已提交的写入还在
+  en: Write, and then cut off the leader
+  zh: 写入之后，隔离 Leader
 minutes: 3
 cluster: { nodes: 1, addons: [raft] }
 
@@ -12,8 +12,8 @@ goals:
     ran: 'create (cm|configmap)'
     output: created
   - text:
-      en: Read it without the old leader
-      zh: 在旧 Leader 被隔离后读到它
+      en: Look for it without the old leader
+      zh: 在旧 Leader 被隔离后查询它
     ran: 'get (cm|configmap)'
     output: '^receipt'
   - text:

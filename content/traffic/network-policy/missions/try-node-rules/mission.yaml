@@ -1,7 +1,7 @@
 kind: try-it
 title:
-  en: Read a node's rules, and let them go stale
-  zh: 查看节点的规则，再让它们过时
+  en: Read a node's rules, and cut the node off
+  zh: 查看节点的规则，再断开这个节点
 minutes: 3
 cluster: { nodes: 2 }
 manifests: |
