@@ -1,7 +1,7 @@
 kind: try-it
 title:
-  en: Cause a 409 Conflict
-  zh: 制造一次 409 Conflict
+  en: Edit a ConfigMap with a colleague
+  zh: 和同事修改同一个 ConfigMap
 minutes: 3
 cluster: { nodes: 1 }
 setup:
@@ -15,7 +15,7 @@ goals:
     ran: patch
     output: patched
   - text:
-      en: Have the stale copy refused
-      zh: 看到过期的副本被拒绝
+      en: Send your copy back
+      zh: 把你的副本写回去
     ran: replace
     output: Conflict
