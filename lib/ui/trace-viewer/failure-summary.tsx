@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import { thrownBesideMessage } from "@/lib/contract/causes";
+import { printAlike } from "@/lib/contract/printed-values";
 import type { Failure } from "@/lib/contract/report";
 import { thrownMessage } from "@/lib/i18n/lab-message";
 import type { Locale } from "@/lib/i18n/locales";
@@ -18,6 +19,7 @@ export function FailureSummary({ failure, locale }: FailureSummaryProps): ReactN
   const words = grading[locale];
   const { title } = words.failure[failure.code];
   const thrown = thrownBesideMessage(failure);
+  const values = printAlike({ expected: failure.expected ?? "", actual: failure.actual ?? "" });
   return (
     <Scrollable label={title} className={styles.failure}>
       <p>
@@ -30,13 +32,13 @@ export function FailureSummary({ failure, locale }: FailureSummaryProps): ReactN
             <>
               <dt>{words.expected}</dt>
               <dd>
-                <code translate="no">{failure.expected}</code>
+                <code translate="no">{values.expected}</code>
               </dd>
             </>
           )}
           <dt>{words.actual}</dt>
           <dd>
-            <code translate="no">{failure.actual}</code>
+            <code translate="no">{values.actual}</code>
           </dd>
         </dl>
       )}

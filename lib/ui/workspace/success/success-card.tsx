@@ -50,15 +50,17 @@ export function SuccessCard({ success }: Props): ReactNode {
 /** The card without its title. A dialog shows it again for a lab that was passed earlier. */
 export function CardBody({ success }: Props): ReactNode {
   const t = useTranslations("workspace.stage");
-  const { lab, say, stages } = useWorkspace();
+  const { lab, say, stages, submission } = useWorkspace();
   const { built, next, stage, upNext, mayExperiment } = useCardContents(success);
   const advice = useSubmitAdvice();
-  const { grade } = stages;
-  const isLab = success.kind === "lab";
+  const { state } = submission;
+  // While a newer submission has no grade, its own notice says so.
+  const isNewest = state.phase === "stored" && state.submission === stages.grade?.submission;
+  const grade = isNewest ? stages.grade : undefined;
   const builtText = built && <p>{inlineMarkup(say(built))}</p>;
   // A bug's debrief is the point of its card. Elsewhere, no long text may push the action out of view.
   const leadsWithText = lab.isBreakIt === true;
-  // Once the student has heard it, a single stage does not repeat that submitting can wait.
+  // The first stage says that submitting can wait, and the following ones do not repeat it.
   const isMidLab = success.kind === "stage" && !next && success.id !== lab.groups[0]?.id;
   return (
     <div className={styles.body}>
@@ -78,7 +80,7 @@ export function CardBody({ success }: Props): ReactNode {
       )}
       {advice === "optional" && !isMidLab && <p className={styles.quiet}>{t("saved")}</p>}
       {success.kind === "stage" && <DemonstrationNote />}
-      {isLab && !lab.isBreakIt && <LabOffers />}
+      {success.kind === "lab" && !lab.isBreakIt && <LabOffers />}
     </div>
   );
 }
