@@ -30,6 +30,9 @@ function comparesByPosition(node: ts.Node): boolean {
 
 function findComparisons(file: string): string[] {
   const text = readFileSync(path.join(import.meta.dirname, file), "utf8");
+  // Parsing is slow, and most files expect no list with a boolean or a number.
+  if (!/toEqual\(\s*\[[^;]*?(true|false|\d)/.test(text)) return [];
+
   const source = ts.createSourceFile(file, text, ts.ScriptTarget.ESNext, true);
   const found: string[] = [];
   function visit(node: ts.Node): void {
