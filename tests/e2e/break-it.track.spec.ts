@@ -45,7 +45,7 @@ test("a guest finds a bug in the stages that they have done, and goes on", async
   await expect(page.getByRole("button", { name: "indexer.ts" })).toHaveCount(0);
   await expect(position).toBeInViewport();
 
-  await replaceFile(page, "test.ts", readBreakIt(informer.sources)!.bugs[1]!.test);
+  await replaceFile(page, "test.ts", readBreakIt(informer.sources)!.bugs[0]!.test);
   await press(page, messages.en.workspace.run.run);
   await expect(suggestion(page)).toHaveAttribute("href", "/en/learn/scheduler");
   await expect(suggestion(page)).toBeInViewport();

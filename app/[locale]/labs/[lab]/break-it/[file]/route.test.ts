@@ -70,7 +70,7 @@ it("draws no bug of a later stage for students who have stopped at a lab's miles
     await callRoute(db, GET, { viewer, params: { locale: "en", lab: "informer", file: "own" } });
   }
   const drawn = new Set((await db.bugDraw.findMany()).map(({ bug }) => bug));
-  expect([...drawn].sort()).toEqual(["2", "4", "5", "6"]);
+  expect([...drawn].sort()).toEqual(["1", "2", "4", "5", "6"]);
 });
 
 it("draws no bug that the experiment shows, but keeps one that was drawn earlier", async () => {
