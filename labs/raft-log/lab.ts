@@ -17,7 +17,7 @@ export default defineLab({
     append: 17,
     acknowledge: 18,
     "follow-commit": 5,
-    follower: 13,
+    follower: 14,
     match: 9,
     majority: 12,
     progress: 1,
