@@ -91,7 +91,7 @@ export default scene({
     const gone: Record<string, PlaceState> = {};
     store.onEvent = ({ type, object }) => {
       if (type === "DELETED") {
-        gone[object.kind] = { tone: "faded", note: goneInOrder[Object.keys(gone).length] };
+        gone[object.kind!] = { tone: "faded", note: goneInOrder[Object.keys(gone).length] };
       }
       hasWork = loop.onChange(object, undefined, type === "DELETED") || hasWork;
     };
