@@ -6,8 +6,8 @@ export default defineLab({
   id: "raft-log",
   title: { en: "Replicate a Raft log", zh: "实现 Raft 日志复制" },
   summary: {
-    en: "Build the second half of Raft: log replication and repair, a commit rule that survives crashes, a key-value store on top of the log, and snapshots.",
-    zh: "Raft 的后一半：让多台机器用起来就像一台。你要实现能自动修复的日志、不怕崩溃的提交规则、以日志为基础的键值存储，以及快照。",
+    en: "Build the second half of Raft: logs that match on every server, a commit rule that survives crashes, a key-value store on top of the log, and snapshots.",
+    zh: "Raft 的后一半：让多台机器用起来就像一台。你要实现保证各台服务器日志一致的检查、不怕崩溃的提交规则、以日志为基础的键值存储，以及快照。",
   },
   built: {
     en: "Your replicated log lets three or five machines act as one. Every write to a Kubernetes cluster goes through a log like this before anyone can read it.",

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { stageName, stagesOf, touchedStages, type StageResult } from "./stages";
+import { stageName, stageResults, stagesOf, touchedStages, type StageResult } from "./stages";
 
 /** "a+- b--": stage a with a test that passes and one that fails, stage b with two that fail. */
 const results = (text: string): StageResult[] =>
@@ -80,4 +80,19 @@ it("names a stage as instructions and hints do", () => {
     "阶段 2",
     "Keys",
   ]);
+});
+
+it("shows a given stage's failure as soon as the stages before it pass", () => {
+  const groups = [{ id: "own" }, { id: "given", isGiven: true }, { id: "later" }];
+  const lab = { groups, files: [{ path: "a.ts", stage: "own" }], starter: { "a.ts": "" } };
+  const failuresAfter = (status: string) => {
+    const stages = groups.map(({ id }) => ({
+      id,
+      tests: [{ id: `${id}.test`, status: id === "own" ? status : "failed" }],
+    }));
+    return stageResults(lab as never, { "a.ts": "written" }, stages as never)[1]!.realFailures;
+  };
+
+  expect(failuresAfter("failed")).toBeUndefined();
+  expect(failuresAfter("passed")).toEqual(["given.test"]);
 });

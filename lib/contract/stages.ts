@@ -72,7 +72,10 @@ export function stageResults(
       stubs.length === 0 &&
       (basicResults.slice(index + 1).some((one) => isDone(one) && !one.isGiven) ||
         basicResults.every((one) => one === stage || isDone(one)));
+    // A given stage only tests the code of the stages before it.
+    const isGivenAndReached = stage.isGiven === true && basicResults.slice(0, index).every(isDone);
     const started =
+      isGivenAndReached ||
       stubs.some((stub) => !findStub(stub, files)) ||
       (!stage.untouched && (somePass || (stubs.length === 0 && needs.size > 0))) ||
       (isImpliedByOtherStages && somePass);

@@ -85,7 +85,6 @@ test("a lesson by keyboard and mouse: quiz, mark, contents, terms, code", async 
 
   await test.step("code is copied without its line numbers", async () => {
     const block = page.locator("[data-code]").first();
-    await block.hover();
     const copy = block.getByRole("button", { name: "Copy" });
     await expectBriefly(copy, "Copied", () => copy.click());
     expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(

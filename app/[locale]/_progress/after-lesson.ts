@@ -9,15 +9,23 @@ import {
   type StudyPlan,
 } from "./next-step";
 
-/** What the end of a lesson offers: at most one lesson and one exercise, with the next step first. */
-export function stepsAfterLesson(plan: StudyPlan, learner: Learner, lesson: string): Step[] {
+/**
+ * What the end of a lesson offers: at most one lesson and one exercise, with the next step first.
+ * @param follower the next lesson in the course's contents. An optional lesson, which is on no path, leads there
+ */
+export function stepsAfterLesson(
+  plan: StudyPlan,
+  learner: Learner,
+  lesson: string,
+  follower?: string,
+): Step[] {
   const afterwards = withCompleted(learner, "lesson", lesson);
   const left = stepsAt(plan, plan.path).filter((step) => !isDone(step, afterwards));
 
   const onTrack = nextOnTrack(plan, afterwards);
   const reading = onTrack
     ? nextOnTrack(plan, afterwards, "lesson")
-    : nextLessonOnPath(plan, afterwards, lesson);
+    : nextLessonOnPath(plan, afterwards, lesson, follower);
 
   const next = onTrack ?? nextStep(plan, afterwards);
   if (next && next.kind !== "lesson") return reading ? [next, reading] : [next];
@@ -27,10 +35,15 @@ export function stepsAfterLesson(plan: StudyPlan, learner: Learner, lesson: stri
 }
 
 /** A reader who came straight to a late lesson reads on from there, and is not sent back to the first one. */
-function nextLessonOnPath(plan: StudyPlan, learner: Learner, lesson: string): Step | undefined {
+function nextLessonOnPath(
+  plan: StudyPlan,
+  learner: Learner,
+  lesson: string,
+  follower: string | undefined,
+): Step | undefined {
   const lessons = stepsAt(plan, plan.path).filter(({ kind }) => kind === "lesson");
-  const later = lessons.slice(lessons.findIndex(({ id }) => id === lesson) + 1);
-  const among = later.map(({ id }) => id);
+  const ids = lessons.map(({ id }) => id);
+  const among = ids.includes(lesson) ? ids.slice(ids.indexOf(lesson) + 1) : [follower ?? ""];
 
   return nextStep(plan, learner, "lesson", among) ?? nextStep(plan, learner, "lesson");
 }

@@ -213,6 +213,11 @@ describe("the end of a lesson", () => {
     expect(after("last")).toEqual(["lesson:first"]);
   });
 
+  it("leads from an optional lesson to the one that follows it in the contents", () => {
+    const steps = stepsAfterLesson(studyPlan(course, "en"), newLearner, "optional", "deep");
+    expect(steps.map(({ key }) => key)).toEqual(["lesson:deep"]);
+  });
+
   it("puts a track's next step first", () => {
     const onTrack = { ...newLearner, track: "short" };
     expect(after("store", onTrack)).toEqual(["lesson:last", "lab:store/1"]);

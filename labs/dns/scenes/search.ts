@@ -29,7 +29,9 @@ export default scene({
         id: candidate,
         tone: isFound ? "ok" : "fail",
       });
-      const [en, zh] = suffix ? [`With ${suffix}`, `加上 ${suffix}`] : ["As it is", "按原样查询"];
+      const [en, zh] = suffix
+        ? [`With ${suffix}`, `加上 ${suffix}`]
+        : ["Without a search domain", "不加搜索域"];
       const outcome = isFound ? result : response.rcode;
       show(
         isFound

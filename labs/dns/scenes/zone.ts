@@ -74,8 +74,8 @@ export default scene({
     );
     show(
       {
-        en: "The name wbe doesn't exist at all, so the response is NXDOMAIN.",
-        zh: "wbe 这个名字根本不存在，所以响应是 NXDOMAIN。",
+        en: "The misspelled name wbe doesn't exist at all, so the response is NXDOMAIN.",
+        zh: "拼错的名字 wbe 根本不存在，所以响应是 NXDOMAIN。",
       },
       ...ask("wbe", "A"),
     );

@@ -84,7 +84,7 @@ export default scene({
     );
 
     let reconciles = 0;
-    const jobs: Item[] = [];
+    const jobs: Exclude<Item, string>[] = [];
     while (queue.len() > 0) {
       const { item: key = "" } = await queue.get();
       reconciles += 1;

@@ -78,7 +78,7 @@ export const codeBlocks: RehypeShikiCoreOptions = {
 };
 
 /** The boxes of a picture that is drawn with characters. Wrapping its lines would destroy it. */
-const drawnLines = /[\u2500-\u257f]{2}|\+--|--\+|^\s*\|/m;
+const drawnLines = /[\u2500-\u257f]{2}|\+--|--\+|^\s*\|.*\|$/m;
 
 /** The indentation that a line keeps when it wraps on a phone: 2, 4, 6 or 8, or else 0. */
 function wrappedIndent(line: string): number {

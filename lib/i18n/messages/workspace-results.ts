@@ -2,7 +2,7 @@
 export const en = {
   stage: {
     done: "{stage} complete.",
-    next: "Up next: <stage>{title}</stage> <whole>(about {minutes} minutes).</whole>",
+    next: "Up next: <stage>{title}</stage> <whole>(about {minutes, plural, one {# minute} other {# minutes}}).</whole>",
     goOn: "Continue to {stage}",
     open: "Open {stage}",
     saved: "Your progress is saved automatically. Submit only if you want the server to verify it.",
@@ -18,7 +18,7 @@ export const en = {
     wholeLab: "All {count} stages",
     reached: "Complete: {title}",
     stopOrGoOn:
-      "You can stop here, or continue to <stage>{title}</stage> <whole>(about {minutes} minutes).</whole>",
+      "You can stop here, or continue to <stage>{title}</stage> <whole>(about {minutes, plural, one {# minute} other {# minutes}}).</whole>",
     all: "Stages",
     place: "Stage {number} of {count}",
     count: "{count, plural, one {# stage} other {# stages}}",

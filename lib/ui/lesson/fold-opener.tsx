@@ -14,7 +14,7 @@ export function FoldOpener() {
       beforeprint() {
         closed = [
           ...document.querySelectorAll<HTMLDetailsElement>(
-            ":is(#lesson-text > header, article :not([data-prediction])) > details:not([open])",
+            ":is(article, article :not([data-prediction])) > details:not([open])",
           ),
         ];
         for (const fold of closed) fold.open = true;

@@ -143,7 +143,8 @@ export function useWorkspaceValue(
   }, [monaco, lab, compileProblems, locale]);
   const hasPassed = stages.status.pass !== undefined;
   const demonstration = useDemonstration(services, latestRun?.files, view, hasPassed);
-  const inExperiment = Boolean(useItems(services.items).texts[itemPrefix.experiment + lab.id]);
+  const storedExperiment = useItems(services.items).texts[itemPrefix.experiment + lab.id];
+  const inExperiment = Boolean(lab.experiment && storedExperiment);
   useRunNews({ lab, run: run.state, submission: submission.state, stages, inExperiment, announce });
 
   const navigation = useNavigation(lab, showPane, monaco.phase === "ready");

@@ -100,7 +100,6 @@ export function listFindings(
   const changed = new Set(pagesWith(losses));
   const intact = findings.pages.filter((page) => !changed.has(page));
   const total = [
-    ...(intact.length === 0 ? [messages.needsPorting] : []),
     messages.intact(intact.length, findings.pages.length),
     ...(intact.length > 0 && changed.size > 0 ? [listPages(intact)] : []),
   ];
@@ -109,7 +108,10 @@ export function listFindings(
     losses.filter(({ isSerious = false }) => isSerious === isError),
   );
   const examples = limit && Math.ceil(limit / 2);
+  const needsPorting = findings.pages.length > 0 && intact.length === 0;
+
   return [
+    ...(needsPorting ? [messages.needsPorting] : []),
     ...describe(skipped),
     ...(findings.pages.length > 0 ? [total.join("\n  ")] : []),
     ...describe(others!, examples),

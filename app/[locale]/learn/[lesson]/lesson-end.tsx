@@ -63,8 +63,13 @@ export async function LessonEnd({
           minutes={lesson.minutes}
           strings={{ mark: words.read.mark, done: words.read.done, failed: words.read.failed }}
         />
-        <ReadersNextCard plan={plan} lesson={lesson.id}>
-          <NextCard plan={plan} lesson={lesson.id} learner={{ ...anybody, track: "" }} />
+        <ReadersNextCard plan={plan} lesson={lesson.id} follower={place.follower}>
+          <NextCard
+            plan={plan}
+            lesson={lesson.id}
+            follower={place.follower}
+            learner={{ ...anybody, track: "" }}
+          />
         </ReadersNextCard>
       </div>
       {hasPractice && (

@@ -15,6 +15,8 @@ import { trackEnding } from "../../_progress/on-track";
 export interface NextCardProps {
   readonly plan: StudyPlan;
   readonly lesson: string;
+  /** The id of the next lesson in the contents. */
+  readonly follower: string | undefined;
   readonly learner: Learner;
 }
 
@@ -36,9 +38,9 @@ export function NextCard(props: NextCardProps) {
 }
 
 /** One lesson and one exercise. The first of them is the main action. */
-function StepCards({ plan, lesson, learner }: NextCardProps) {
+function StepCards({ plan, lesson, follower, learner }: NextCardProps) {
   const { words } = plan;
-  const steps = stepsAfterLesson(plan, learner, lesson);
+  const steps = stepsAfterLesson(plan, learner, lesson, follower);
 
   return (
     <div className={styles.next}>

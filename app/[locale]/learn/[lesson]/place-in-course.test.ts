@@ -31,6 +31,11 @@ test("a lesson is in its module", () => {
   expect(placeInCourse(course, "c").module).toEqual({ id: "two", number: 2, title: "Two" });
 });
 
+test("a lesson's follower can be opened, also in the next module", () => {
+  expect(placeInCourse(course, "a").follower).toBe("c");
+  expect(placeInCourse(course, "d").follower).toBeUndefined();
+});
+
 test("a lesson that the course does not have stands nowhere", () => {
   expect(placeInCourse(course, "x")).toEqual({
     module: null,

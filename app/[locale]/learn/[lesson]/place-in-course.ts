@@ -14,13 +14,17 @@ export interface Place {
   readonly missions: readonly CourseMission[];
   readonly assumes: readonly CourseLesson[];
   readonly isSkippable: boolean;
+  /** The id of the next lesson in the contents that is not optional. */
+  readonly follower: string | undefined;
 }
 
 export function placeInCourse(course: Course, lesson: string): Place {
   const inModule = course.modules.find((candidate) =>
     candidate.lessons.some(({ id }) => id === lesson),
   );
-  const ready = readyLessons(course).find(({ id }) => id === lesson);
+  const lessons = readyLessons(course);
+  const at = lessons.findIndex(({ id }) => id === lesson);
+  const ready = lessons[at];
 
   return {
     module: inModule ? { id: inModule.id, number: inModule.number, title: inModule.title } : null,
@@ -28,5 +32,6 @@ export function placeInCourse(course: Course, lesson: string): Place {
     missions: ready?.missions ?? [],
     assumes: lessonsById(course, ready?.assumes ?? []),
     isSkippable: ready?.skippable ?? false,
+    follower: ready && lessons.slice(at + 1).find(({ optional }) => !optional)?.id,
   };
 }

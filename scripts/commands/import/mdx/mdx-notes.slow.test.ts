@@ -240,7 +240,7 @@ describe("the summary", () => {
   it("begins with porting by hand if no page is intact", async () => {
     const { run, notes } = notesWith({ "a.mdx": 'import Chart from "chart";\n\n<Chart />' });
     const summary = listFindings(await run(".", allowed), notes, "en", 10);
-    expect(summary).toMatch(/^This site needs porting by hand.*\n {2}Summary: 0 of 1 page/);
+    expect(summary).toMatch(/^This site needs porting by hand.*\n\nSummary: 0 of 1 page/);
   });
 
   it("leaves out each note whose code would stop the course's build", async () => {

@@ -44,11 +44,13 @@ export function readPages(repository: Repository, detected: Detected): SitePages
     const place = located.get(file);
     if (!place) return skip("outside");
     if (place.mark && !isLocale(place.mark)) return skip("language", place.mark);
-    if (place.site.disabledLanguages?.some((code) => languageNamed(code) === place.mark))
-      return skip("excluded", `language: ${place.mark}`);
     if (stemOf(file) === "SUMMARY") return [];
 
     const isIncluded = repository.included.has(file);
+    const isDisabled = place.site.disabledLanguages?.some(
+      (code) => languageNamed(code) === place.mark,
+    );
+    if (isDisabled && !isIncluded) return skip("excluded", `language: ${place.mark}`);
     if (supportName.test(stemOf(file)) && !isIncluded) return skip("support");
     const read = readNoteFile(file, isIncluded);
     if ("reason" in read) return skip(read.reason, read.detail);
