@@ -5,13 +5,13 @@ import { responseTo } from "../play/requests";
 import { attach, compile, proxy } from "../solution";
 import { rowsOf } from "./shared/table";
 
-const edge = { edge: "yes" };
+const edge = { edge: "public" };
 
 export default scene({
   layout: ["shop lab", "gateway gateway"],
   phone: ["shop", "gateway", "lab"],
   places: {
-    shop: { kind: "set", label: "shop (edge=yes)" },
+    shop: { kind: "set", label: "shop (edge=public)" },
     gateway: { kind: "process", label: "Gateway infra/public" },
     lab: { kind: "set", label: "lab" },
   },
@@ -28,7 +28,7 @@ export default scene({
         namespaces: [newNamespace("shop", edge)],
         services: newServices("shop/web", "lab/web"),
       });
-    const note = from === "Selector" ? "Selector: edge=yes" : from;
+    const note = from === "Selector" ? "Selector: edge=public" : from;
     const claims = ["/", "/login"].map((path) => `HTTPRoute ${path}`);
     show(
       {

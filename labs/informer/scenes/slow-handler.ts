@@ -11,8 +11,8 @@ export default scene({
     store: { kind: "store", label: { en: "Store", zh: "本地缓存" } },
     fastBuffer: { kind: "queue", label: { en: "Buffer", zh: "缓冲区" }, slots: 5 },
     slowBuffer: { kind: "queue", label: { en: "Buffer", zh: "缓冲区" }, slots: 5 },
-    fast: { kind: "process", label: { en: "Fast handler", zh: "快的 handler" } },
-    slow: { kind: "process", label: { en: "Slow handler", zh: "慢的 handler" } },
+    fast: { kind: "process", label: { en: "Fast handler", zh: "快的处理函数" } },
+    slow: { kind: "process", label: { en: "Slow handler", zh: "慢的处理函数" } },
   },
   links: ["store > fastBuffer", "store > slowBuffer", "fastBuffer > fast", "slowBuffer > slow"],
   async run({ show }) {
@@ -61,33 +61,33 @@ export default scene({
     await sim.advance(250);
     step({
       en: "Two handlers share one store. One of them takes two seconds for each event.",
-      zh: "两个 handler 共用一份本地缓存，其中一个处理每个事件要花两秒。",
+      zh: "两个处理函数共用一份本地缓存，其中一个处理每个事件要花两秒。",
     });
     await create("a");
     step({
       en: "Pod `a` is created. The store is updated first, and then both handlers are called.",
-      zh: "创建 Pod `a`。先更新本地缓存，再调用两个 handler。",
+      zh: "创建 Pod `a`。先更新本地缓存，再调用两个处理函数。",
     });
     await create("b");
     step({
       en: "The slow handler is still busy, so `b` waits in that handler’s own buffer.",
-      zh: "慢的 handler 还在忙，`b` 就在它自己的缓冲区里等着。",
+      zh: "慢的处理函数还在忙，`b` 就在它自己的缓冲区里等着。",
     });
     await create("c", "d");
     step({
       en: "The store and the fast handler keep up with every new pod.",
-      zh: "每来一个新 Pod，本地缓存和快的 handler 都跟得上。",
+      zh: "每来一个新 Pod，本地缓存和快的处理函数都跟得上。",
     });
     await create("e", "f");
     const behind = waiting(1).length;
     step({
       en: `The slow handler is ${behind} events behind. Its buffer has no limit, so it costs memory.`,
-      zh: `慢的 handler 已落后 ${behind} 个事件。它的缓冲区没有上限，会一直占用内存。`,
+      zh: `慢的处理函数已落后 ${behind} 个事件。它的缓冲区没有上限，会一直占用内存。`,
     });
     await sim.advance(750);
     step({
       en: "The slow handler works through its own buffer in order, and delays nobody but itself.",
-      zh: "慢的 handler 按顺序处理自己缓冲区里的事件，只耽误它自己。",
+      zh: "慢的处理函数按顺序处理自己缓冲区里的事件，只耽误它自己。",
     });
     return { behind };
   },

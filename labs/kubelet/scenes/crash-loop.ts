@@ -95,8 +95,8 @@ export default scene({
             zh: "新建的 Pod 没有崩溃记录，立即启动。",
           }
         : {
-            en: `The database is back, but the kubelet doesn't know that. The app stays down for another ${late} s.`,
-            zh: `数据库已经恢复，可 kubelet 并不知道，应用又停了 ${late} 秒。`,
+            en: `The app starts ${late} s after the database came back, because the kubelet didn't know of that.`,
+            zh: `kubelet 并不知道数据库已经恢复，应用又等了 ${late} 秒才启动。`,
           },
       { ...(await state()), kubelet: [] },
       now(),

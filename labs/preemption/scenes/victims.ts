@@ -96,7 +96,7 @@ export default scene({
       : { en: "", zh: "" };
     show(
       {
-        en: `To make room for \`checkout\`, ${quoted.join(" and ")} must go.${remark.en}`,
+        en: `The scheduler evicts ${quoted.join(" and ")} to make room for \`checkout\`.${remark.en}`,
         zh: `要给 \`checkout\` 腾出位置，就得移走 ${quoted.join(" 和 ")}。${remark.zh}`,
       },
       places(),

@@ -87,8 +87,8 @@ export default scene({
             zh: "仓库和名录里都没有 `cache`，它会永远留在集群里。",
           }
         : {
-            en: "`cache` is in the inventory but not in the repository, so the next sync prunes it.",
-            zh: "`cache` 在名录里而不在仓库里，于是下一次同步清理了它。",
+            en: "`cache` was in the inventory but not in the repository, so the next sync has pruned it.",
+            zh: "`cache` 原本在名录里而不在仓库里，于是下一次同步清理了它。",
           },
       { ...last, controller: [], cluster: { items: last.cluster, tone: leaks ? "fail" : "ok" } },
       { send },

@@ -12,7 +12,7 @@ export default scene({
   layout: ["handler worker heap", "waits waits waits"],
   phone: ["handler handler", "worker heap", "waits waits"],
   places: {
-    handler: { kind: "process", label: "handler" },
+    handler: { kind: "process", label: { en: "handler", zh: "处理函数" } },
     worker: { kind: "process", label: "worker" },
     heap: { kind: "set", label: { en: "Waiting", zh: "等待中" } },
     waits: {

@@ -15,7 +15,7 @@ export default scene({
   layout: ["handler worker", "queue queue", "jobs jobs"],
   phone: ["handler", "queue", "worker", "jobs"],
   places: {
-    handler: { kind: "process", label: "handler" },
+    handler: { kind: "process", label: { en: "handler", zh: "处理函数" } },
     queue: { kind: "queue", label: { en: "Queue", zh: "队列" }, slots: 8 },
     worker: { kind: "process", label: "worker" },
     jobs: { kind: "set", label: { en: "Reconciles so far", zh: "已进行的调和" } },
@@ -53,7 +53,7 @@ export default scene({
     show(
       {
         en: "A pod of `web` changes. The handler adds the key.",
-        zh: "`web` 的一个 Pod 变了，handler 把 key 加入队列。",
+        zh: "`web` 的一个 Pod 变了，处理函数把 key 加入队列。",
       },
       { queue: queued() },
       sent,

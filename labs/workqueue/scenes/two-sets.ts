@@ -9,7 +9,7 @@ const designs = { get: CleanAtGet, done: CleanAtDone, both: Queue<string> };
 export default scene({
   layout: ["handler queue w1", "dirty processing w2"],
   places: {
-    handler: { kind: "process", label: "handler" },
+    handler: { kind: "process", label: { en: "handler", zh: "处理函数" } },
     queue: { kind: "queue", label: { en: "List", zh: "列表" }, slots: 2 },
     dirty: { kind: "set", label: "dirty" },
     processing: { kind: "set", label: "processing" },

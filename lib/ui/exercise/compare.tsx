@@ -63,7 +63,7 @@ function Block({ block, isHidden }: { readonly block: ComparedBlock; readonly is
     <pre
       {...getScrollBoxProps(block.language)}
       translate="no"
-      className={classNames("notranslate", code.code, isHidden && styles.hidden)}
+      className={classNames("notranslate", code.code, code.wraps, isHidden && styles.hidden)}
     >
       {block.code}
     </pre>
