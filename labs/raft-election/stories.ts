@@ -202,9 +202,11 @@ function listResponses(
     .filter((event) => event.process === server && isResponse(event))
     .map((event) => {
       const { from } = event.detail as Transfer;
+      const key = JSON.stringify([from, nameMessage(messageOf(event))]);
+      const isRepeated = seen.has(key);
+      seen.add(key);
+
       const { en, zh } = nameMessage(messageOf(event));
-      const isRepeated = seen.has(from + en);
-      seen.add(from + en);
       const text = {
         en: `${server} receives ${en} from ${from}${isRepeated ? " again" : ""}`,
         zh: `${server} ${isRepeated ? "再次" : ""}收到 ${from} 发来的${zh}`,

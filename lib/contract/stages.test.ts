@@ -88,7 +88,7 @@ it("shows a given stage's failure as soon as the stages before it pass", () => {
   const failuresAfter = (status: string) => {
     const stages = groups.map(({ id }) => ({
       id,
-      tests: [{ id: `${id}.test`, status: id === "own" ? status : "failed" }],
+      tests: [{ id: `${id}.test`, status: id === "own" ? status : "failed", logs: [] }],
     }));
     return stageResults(lab as never, { "a.ts": "written" }, stages as never)[1]!.realFailures;
   };

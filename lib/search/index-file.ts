@@ -28,8 +28,8 @@ export interface SearchDocument extends Place {
 /** All that a query needs. Texts are in files of their own, which are fetched for the snippets. */
 export interface IndexFile {
   readonly index: PackedIndex;
-  /** A place's position is its id in the index. */
-  readonly places: readonly Place[];
+  /** A list for each field, which compresses better. A place's position is its id in the index. */
+  readonly places: { readonly [Field in keyof Place]: readonly Place[Field][] };
   /** Pairs of a glossary term in the other language and in this one. */
   readonly translations: readonly (readonly [string, string])[];
 }
@@ -50,6 +50,17 @@ export function textLocation(place: number): { file: string; position: number } 
   return { file: `${Math.floor(place / textsPerFile)}.json`, position: place % textsPerFile };
 }
 
+/** The place that has this id in the index. */
+export function placeAt({ places }: IndexFile, id: number): Place {
+  return {
+    kind: places.kind[id]!,
+    path: places.path[id]!,
+    title: places.title[id]!,
+    within: places.within[id]!,
+    weight: places.weight[id]!,
+  };
+}
+
 /** The input of one language's index. */
 export interface SearchSource {
   readonly documents: readonly SearchDocument[];
@@ -65,13 +76,13 @@ export function searchFiles({
 }: SearchSource): Record<string, unknown> {
   const index = new MiniSearch(indexOptions);
   index.addAll(documents.map((document, id) => ({ ...document, id })));
-  const places = documents.map(({ kind, path, title, within, weight }) => ({
-    kind,
-    path,
-    title,
-    within,
-    weight,
-  }));
+  const places = {
+    kind: documents.map(({ kind }) => kind),
+    path: documents.map(({ path }) => path),
+    title: documents.map(({ title }) => title),
+    within: documents.map(({ within }) => within),
+    weight: documents.map(({ weight }) => weight),
+  };
   const texts: Record<string, string[]> = {};
   documents.forEach(({ text }, id) => (texts[textLocation(id).file] ??= []).push(text));
   const file: IndexFile = { index: packIndex(index.toJSON()), places, translations };

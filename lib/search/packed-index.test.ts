@@ -1,4 +1,4 @@
-import MiniSearch from "minisearch";
+import MiniSearch, { type AsPlainObject } from "minisearch";
 import { expect, it } from "vitest";
 import { packIndex, unpackIndex } from "./packed-index";
 
@@ -12,5 +12,9 @@ it("restores every term's documents and frequencies after a download", () => {
     })),
   );
   const downloaded = JSON.parse(JSON.stringify(packIndex(index.toJSON())));
-  expect(unpackIndex(downloaded)).toEqual(index.toJSON());
+  const byTerm = ({ index: terms, ...rest }: AsPlainObject) => ({
+    ...rest,
+    terms: Object.fromEntries(terms),
+  });
+  expect(byTerm(unpackIndex(downloaded))).toEqual(byTerm(index.toJSON()));
 });

@@ -10,6 +10,7 @@ type PackedField = readonly number[];
 export interface PackedIndex extends Omit<AsPlainObject, "index" | "documentIds" | "fieldLength"> {
   /** This is a list, because MiniSearch numbers its documents from 0, and we remove none. */
   readonly fieldLength: readonly number[][];
+  /** The terms are sorted, because neighbors then begin alike, and compress better. */
   readonly terms: readonly string[];
   /** For each term, the fields in which it occurs. */
   readonly postings: readonly (readonly PackedField[])[];
@@ -17,11 +18,13 @@ export interface PackedIndex extends Omit<AsPlainObject, "index" | "documentIds"
 
 /** Packs an index for download. Each document's id must be its position, so the ids are left out. */
 export function packIndex({ index, documentIds: _, ...rest }: AsPlainObject): PackedIndex {
+  const sorted = index.toSorted(([a], [b]) => (a < b ? -1 : 1));
+
   return {
     ...rest,
     fieldLength: Object.values(rest.fieldLength),
-    terms: index.map(([term]) => term),
-    postings: index.map(([, fields]) =>
+    terms: sorted.map(([term]) => term),
+    postings: sorted.map(([, fields]) =>
       Object.entries(fields).map(([field, frequencies]) => {
         const packed = [Number(field)];
         let previous = 0;

@@ -1,5 +1,5 @@
 import MiniSearch from "minisearch";
-import { indexOptions, type IndexFile, type Place } from "./index-file";
+import { indexOptions, placeAt, type IndexFile, type Place } from "./index-file";
 import { unpackIndex } from "./packed-index";
 import { noSpellings, respeller, type Spellings } from "./spellings";
 import { characterPairs, chinesePhrases, hasChinese, latinTerms, wordPairs } from "./terms";
@@ -41,17 +41,18 @@ export class Searcher {
       boost: { title: 1.5, keywords: 1.5, within: 0.7, otherTitle: 0.7 },
       // A long section is not less relevant: sections differ in length by their topic.
       bm25: { k: 1.6, b: 0.4, d: 0.3 },
-      boostDocument: (id: number) => places[id]?.weight ?? 1,
+      boostDocument: (id: number) => places.weight[id] ?? 1,
       // A word may be unfinished, or the start of a longer form: "evict" finds "eviction".
       prefix: (term) => /^[a-z]+$/.test(term) && (term.length > 4 || !this.#known.has(term)),
       // Two swapped letters count as two edits.
       fuzzy: (term) => isUnknown(term) && (term.length > 5 ? 2 : 1),
       weights: { prefix: 0.4, fuzzy: 0.9 },
     });
-    const hits = results.flatMap(({ id, terms }) => {
-      const place = places[id as number];
-      return place ? [{ ...place, id: id as number, terms }] : [];
-    });
+    const hits = results.map(({ id, terms }): Hit => ({
+      ...placeAt(this.#file, id as number),
+      id: id as number,
+      terms,
+    }));
     // Stages rank below lessons, unless the query is their lab's title.
     const title = query.trim().toLowerCase();
     const isNamed = ({ kind, within }: Hit) =>

@@ -215,14 +215,19 @@ class EntryHistory {
     const { process: server } = event;
     const { index } = this.#breach;
     const holders = [...this.#terms.keys()].filter((name) => this.#terms.get(name) === term).sort();
-    let en = `${server}${role === "leader" ? "" : `, a ${role},`} commits entry ${index} from term ${term}`;
-    let zh = `${role === "leader" ? "" : "不是 Leader 的 "}${server} 提交任期 ${term} 的第 ${index} 条`;
     // Nothing is known of the log of a server that crashed right after its claim.
-    if ([...this.#claims.keys()].every((name) => holders.includes(name))) {
-      en += `, which ${holders.length === 1 ? `only ${server} has` : `is on ${holders.join(", ")}`}`;
-      zh += `，此时有这一条的是 ${holders.join("、")}`;
-    }
-    this.#firstCommit = { ...event, text: { en, zh } };
+    const areKnown = [...this.#claims.keys()].every((name) => holders.includes(name));
+    const where = {
+      en: `, which ${holders.length === 1 ? `only ${server} has` : `is on ${holders.join(", ")}`}`,
+      zh: `，此时有这一条的是 ${holders.join("、")}`,
+    };
+
+    const { en, zh } = areKnown ? where : { en: "", zh: "" };
+    const text = {
+      en: `${server}${role === "leader" ? "" : `, a ${role},`} commits entry ${index} from term ${term}${en}`,
+      zh: `${role === "leader" ? "" : "不是 Leader 的 "}${server} 提交任期 ${term} 的第 ${index} 条${zh}`,
+    };
+    this.#firstCommit = { ...event, text };
   }
 
   #tell(event: TraceEvent, text: Text): void {
