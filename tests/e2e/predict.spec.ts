@@ -80,9 +80,9 @@ test("a link into a fold opens it, and so does printing", async ({ page }) => {
   await page.locator("#on-kind").getByRole("link", { name: "kind" }).click();
   await expect(page.locator("#kind")).toBeInViewport();
 
-  await expect(page.locator("#switch")).toBeHidden();
+  await expect(page.locator("#changed")).toBeHidden();
   await page.emulateMedia({ media: "print" });
-  await expect(page.locator("#switch")).toBeVisible();
+  await expect(page.locator("#changed")).toBeVisible();
 });
 
 test("a skip before the page's script has run is kept, but replaces no stored answer", async ({
