@@ -93,7 +93,7 @@ test("a lesson's simulation is accessible, tells the past only, and does what th
     await expect(
       figure
         .getByRole("row")
-        .filter({ hasText: "A fault begins: n1, n2 and n3, n4, n5 cannot reach" }),
+        .filter({ hasText: "A fault begins: n1, n2 are cut off from n3, n4, n5" }),
     ).toBeVisible();
     await tab(words.scenario.actionsTab);
     await expect(figure.getByRole("button", { name: words.scenario.heal })).toHaveAttribute(
