@@ -20,7 +20,7 @@ const zh: typeof en = {
 
 const words = { en, zh };
 
-/** What the tests do, as their notes have it in the trace. */
+/** Chinese translations of the notes that the tests write to the trace. */
 export const chineseNotes: Readonly<Record<string, string>> = {
   "an ERROR event: 429": "watch 收到 ERROR 事件 429",
   "close the watch after an event": "发出一个事件后关闭 watch",

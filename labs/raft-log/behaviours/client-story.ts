@@ -1,4 +1,4 @@
-/** What the clients asked for and got, for a run whose results are wrong or missing. */
+/** This story lists the clients' requests and responses when a result is wrong or missing. */
 import type { Counterexample, KeyValueInput, Operation, StoryEvent, TraceEvent } from "@/lib/sim";
 import { wordOf } from "../observe";
 import type { ServerState } from "./entry-story";

@@ -1,4 +1,4 @@
-/** What the servers did with one entry of the log, for a rule that was broken there. */
+/** This story follows the log entry at which a server violated a safety rule. */
 import type { Text } from "@/lib/contract/text";
 import type { StoryEvent, TraceEvent } from "@/lib/sim";
 
@@ -15,7 +15,7 @@ export interface ServerState {
 export interface Breach {
   readonly server: string;
   readonly index: number;
-  /** What the server did wrong, as the story's last line. */
+  /** The server's mistake, which is the story's last line. */
   readonly deed: Text;
 }
 

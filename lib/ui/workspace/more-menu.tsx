@@ -98,7 +98,7 @@ export function MoreMenu({ reports }: { readonly reports: StageReports | undefin
   );
 }
 
-/** What the student can do with finished work, where the header has no button for it. */
+/** The menu items for finished work that have no button in the header. */
 function WorkItems(): ReactNode {
   const t = useTranslations("workspace");
   const { lab, stages, inCluster, demonstration, showDialog, submit } = useWorkspace();

@@ -11,7 +11,7 @@ interface PlayBarProps {
   readonly playing: boolean;
   /** A lecture's clicker starts a run that has not been started, and its next click moves on. */
   readonly isStarted: boolean;
-  /** What the two arrows move by. */
+  /** The unit by which the two arrow buttons move. */
   readonly unit: "step" | "event";
   readonly canGoBack: boolean;
   readonly canGoForward: boolean;

@@ -50,7 +50,7 @@ export function StepPicture({ of, model, steps, moment, before, locale }: StepPi
   );
 }
 
-/** A lab's picture, and below it the faults in force, which most pictures leave to the timeline. */
+/** A lab's picture with the active faults below it, because most pictures do not show them. */
 export function MomentPicture(props: MomentPictureProps) {
   const faults = listFaults(props);
   return (

@@ -11,7 +11,7 @@ import { countRows, type Line } from "./line";
 import { rateStep, worth } from "./rate-step";
 import { listSteps, type Step } from "./steps";
 
-/** What is added to a step's worth. */
+/** These bonuses raise a step's score. */
 const bonus = {
   /** It has a name in it that the failure also has, such as `web-1`. */
   named: 1,

@@ -13,7 +13,7 @@ import { useWorkspace } from "../context";
 import { useCanExperiment } from "../experiment/invitation";
 import styles from "./success.module.css";
 
-/** What else a student can do with a passed lab. It is a quiet list, so that the next step stands out. */
+/** Other actions for a passed lab. They are a plain list, so that the next step stands out. */
 export function LabOffers(): ReactNode {
   const t = useTranslations("workspace");
   const locale = useLocale() === "zh" ? "zh" : "en";

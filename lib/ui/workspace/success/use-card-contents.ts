@@ -17,7 +17,7 @@ export interface CardContents {
   readonly built?: Text | undefined;
   /** The next step outside this lab. */
   readonly next?: NextAction | undefined;
-  /** The stage to go on with. It is the main action if there is no other. */
+  /** The next stage to work on. It is the main action if there is no other. */
   readonly stage?: { readonly id: string; readonly isEarlier: boolean } | undefined;
   /** Set if a sentence announces that stage. */
   readonly upNext?: { readonly stage: string; readonly mayStop: boolean } | undefined;
