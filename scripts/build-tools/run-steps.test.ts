@@ -112,6 +112,20 @@ test("a step that fails is tried again, and its error is thrown", async () => {
   expect(await build([step("a")])).toEqual(["a"]);
 });
 
+test("another command finds a running step's record, and that the step is due", async () => {
+  await build([step("a")]);
+  write("src/a.ts", "changed");
+
+  async function run(): Promise<void> {
+    write("src/a.ts", "a");
+    expect(existsSync(path.join(root, "build/steps/a"))).toBe(true);
+    expect(outdatedSteps(root, [step("a")])).toHaveLength(1);
+  }
+
+  await build([step("a", [], { run })]);
+  expect.assertions(2);
+});
+
 test("a step that can wait stays due after its first part, even if its sources change back", async () => {
   const firstPart = { title: "part of b", run: async () => void log.push("+part") };
   const steps = [

@@ -86,8 +86,9 @@ export async function runSteps(
   const run = async (due: OutdatedStep): Promise<void> => {
     const { step } = due;
     const started = Date.now();
-    // A step that is cut short must not look like a finished one.
-    rmSync(recordOf(root, step.name), { force: true });
+    // A step that is cut short must not look like a finished one. Its record stays, because
+    // another command may be about to read it.
+    writeFileAtomic(recordOf(root, step.name), "unfinished");
     writeRecord(root, due, (await step.run()) ?? [], since ?? started);
     running.delete(step.name);
     ended(step, Date.now() - started);

@@ -1,8 +1,12 @@
 /** Next's build of the site. */
 import { existsSync } from "node:fs";
 import path from "node:path";
+import { reportInputs } from "@/lib/config/bundle.mjs";
 import { root } from "../launcher/root.mjs";
 import { CommandFailed, runNode } from "./run-node";
+import { listLabFilesInSite } from "./site-inputs";
+
+reportInputs(root, listLabFilesInSite(root));
 
 try {
   await runNode([path.join(root, "node_modules/next/dist/bin/next"), "build"], root, {

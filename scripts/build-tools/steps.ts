@@ -1,15 +1,16 @@
 import path from "node:path";
+import { linkedLabs } from "@/cluster/live/swappable-parts";
 import { studentPackagePath } from "@/lib/config/student-package";
 import { missionBugs } from "./cluster/mission-bugs";
 import { runCompiler } from "./run-node";
 import type { Step } from "./run-steps";
+import { notInBundles, siteSources } from "./site-inputs";
 import { root } from "../launcher/root.mjs";
 
 /** The files that fix the libraries' versions and how imports are resolved. */
 const projectFiles = ["package.json", "package-lock.json", "tsconfig.json", "tsconfig.paths.json"];
 /** A digest of this folder is part of each version that the build publishes. */
 const compilerFolder = "lib/grader/compile";
-const notInBundles = /\.(mdx|patch)$|\/(en|zh)\.md$|\/(survivors\.txt|mutants\.yaml)$/;
 
 /**
  * The steps of the build. Of the steps that are ready, the first in this list starts, so the longest
@@ -29,18 +30,8 @@ export const steps: readonly Step[] = [
     name: "site",
     title: "site",
     after: ["database"],
-    // Next does not say which files it has bundled.
-    reads: [
-      ...projectFiles,
-      "app",
-      "cluster",
-      "labs",
-      "lib",
-      "next.config.mjs",
-      "proxy.ts",
-      "instrumentation.ts",
-      "scripts/build-tools/browser-only-imports.cjs",
-    ],
+    // The step reports the labs that these import, so any other lab needs no build by Next.
+    reads: [...projectFiles, ...siteSources],
     without: notInBundles,
     makes: [".next/BUILD_ID", ".next/standalone/server.js"],
     run: createScriptRunner("site.ts"),
@@ -76,7 +67,7 @@ export const steps: readonly Step[] = [
     reads: [
       ...projectFiles,
       compilerFolder,
-      "labs",
+      ...linkedLabs.map((id) => `labs/${id}`),
       "cluster/kubernetes/apiserver/openapi/kubernetes-types.json",
     ],
     // The step runs again when a mission gets another bug, but not when its text changes.
