@@ -15,7 +15,7 @@ const shownFiles = (lab: string) =>
 
 it("lets a track end with the demonstration of each of the cluster's parts", () => {
   const labs = swappableParts.map(({ lab }) => lab).toSorted();
-  expect(builtInDemonstrations, "Add the lab to lib/content/schema/built-in.ts.").toEqual(labs);
+  expect(builtInDemonstrations, "Run npm run record-course.").toEqual(labs);
 });
 
 /** The stated minutes of lab work until a finished file has a demonstration. */
