@@ -1,4 +1,4 @@
-import { commonMasks, type Mask } from "@/scripts/commands/check-content/replay/output";
+import { commonMasks, type Mask } from "@/scripts/shared/content-check/replay/output";
 
 /** The parts of an output that differ from run to run, and their placeholders. */
 const masks: readonly Mask[] = [

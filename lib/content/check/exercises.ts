@@ -6,7 +6,7 @@ import { exerciseBlocks, exercisesIn, type ExerciseParts } from "../mdx/exercise
 import type { MdxDocument } from "../model/document";
 import { errorAt, type ContentIssue } from "../issues/issue";
 
-/** Checks how a text's exercises are written. scripts/commands/check-content/replay runs them. */
+/** Checks how a text's exercises are written. scripts/shared/content-check/replay runs them. */
 export function checkExercises({ tree, file }: MdxDocument): ContentIssue[] {
   const exercises = exercisesIn(tree);
   const isLesson = file.startsWith("content/") && !file.includes("/missions/");

@@ -9,7 +9,7 @@ import { blocksIn } from "../document/replayed-commands";
 import { parseCodeMeta } from "../schema/code";
 import { errorAt, warningAt, type ContentIssue } from "../issues/issue";
 
-/** Checks how a text's predictions are written. scripts/commands/check-content/replay proves their answers. */
+/** Checks how a text's predictions are written. scripts/shared/content-check/replay proves their answers. */
 export function checkPredictions({ tree, file }: MdxDocument): ContentIssue[] {
   const predictions = predictionsIn(tree);
   const isLesson = file.startsWith("content/") && !file.includes("/missions/");

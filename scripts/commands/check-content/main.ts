@@ -17,7 +17,7 @@ import {
   projectSteps,
   readManifest,
 } from "../../shared/built-labs";
-import { replayLessons } from "./replay/lessons";
+import { replayLessons } from "../../shared/content-check/replay/lessons";
 
 type Checked = Pick<WholeContent, "issues" | "files">;
 

@@ -14,10 +14,10 @@ import {
 } from "@/lib/content/document/replayed-commands";
 import type { Mission } from "@/lib/contract/mission";
 import { digest } from "@/lib/files";
-import { buildCluster, ensureLabsBuilt, root } from "../../../shared/built-labs";
-import { PassedBefore } from "../../../shared/checks/passed-before";
-import { readClusterBundle } from "../../../shared/cluster/built";
-import { loadMissions } from "../../../shared/missions/load";
+import { buildCluster, ensureLabsBuilt, root } from "../../built-labs";
+import { PassedBefore } from "../../checks/passed-before";
+import { readClusterBundle } from "../../cluster/built";
+import { loadMissions } from "../../missions/load";
 import { FunctionProofs } from "./functions";
 import { replay, type Terminal } from "./replay";
 
@@ -71,9 +71,9 @@ export async function replayLessons(
 
   const real = scriptsFor("real");
   if (real.length === 0) return { issues };
-  const { controlPlaneSkipReason } = await import("../../../shared/control-plane/version");
+  const { controlPlaneSkipReason } = await import("../../control-plane/version");
   if (controlPlaneSkipReason) return { issues, skipped: controlPlaneSkipReason };
-  const { startApiServer } = await import("../../../shared/control-plane/api-server");
+  const { startApiServer } = await import("../../control-plane/api-server");
   const { realTerminal } = await import("./real-terminal");
   let server: Awaited<ReturnType<typeof startApiServer>> | undefined;
   async function open(): Promise<Terminal> {

@@ -6,7 +6,7 @@ import { bundleModule } from "@/lib/content/files/load-module";
 import { lineOf } from "@/lib/content/mdx/elements";
 import { predictionsFile, type Prediction } from "@/lib/content/document/predictions";
 import { digest } from "@/lib/files";
-import { PassedBefore } from "../../../shared/checks/passed-before";
+import { PassedBefore } from "../../checks/passed-before";
 import { matchesExactly } from "./output";
 
 /** Only a function that never returns takes this long, in ms. */

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { parseMdxText } from "@/lib/content/document/lesson-document";
 import { predictionScripts, replayedCommands } from "@/lib/content/document/replayed-commands";
-import { readClusterBundle } from "../../../shared/cluster/built";
+import { readClusterBundle } from "../../cluster/built";
 import { matchesOutput } from "./output";
 import { replay } from "./replay";
 import { simulatedTerminal } from "./simulated-terminal";

@@ -3,7 +3,7 @@ import { mkdtempSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { text } from "node:stream/consumers";
 import { setTimeout } from "node:timers/promises";
-import { kubectlProgram, type Connection } from "../../../shared/control-plane/api-server";
+import { kubectlProgram, type Connection } from "../../control-plane/api-server";
 import type { Terminal } from "./replay";
 
 /** In ms. Only a mistake takes this long, even on a busy machine. */
