@@ -60,7 +60,12 @@ const delay = z.union([
 const processNames = z.array(text(1_000)).max(1_000);
 
 const fault = z.discriminatedUnion("kind", [
-  z.strictObject({ kind: z.enum(["crash", "pause"]), ...faultTiming, process: text(1_000) }),
+  z.strictObject({
+    kind: z.enum(["crash", "pause"]),
+    ...faultTiming,
+    process: text(1_000),
+    afterSends: z.int().optional(),
+  }),
   z.strictObject({
     kind: z.literal("partition"),
     ...faultTiming,

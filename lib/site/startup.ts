@@ -14,6 +14,7 @@ import { cannotStart, isSuccessor, isWorker, tellHost } from "@/lib/server/proce
 import { type Grading, startGrading } from "./grading/grading";
 import { announceStop, serverStopping } from "./grading/events";
 import { startHeartbeat } from "./heartbeat";
+import { listLabWarnings } from "./labs";
 import { policyWarnings } from "./reference-policy";
 
 export interface RunningServer {
@@ -70,6 +71,7 @@ async function start(): Promise<RunningServer> {
       `There is no admin yet. To become the admin, open "I run this server" as you sign up,\n  or open Settings if you have an account, and enter this one-time token:\n\n      ${token}`,
     );
   if (inCharge) for (const warning of await policyWarnings("server")) tellHost(`! ${warning}`);
+  if (inCharge) for (const warning of await listLabWarnings()) tellHost(`! ${warning}`);
   const senderWarning = findSenderWarning(env.MAIL_FROM);
   if (inCharge && senderWarning) tellHost(`! ${senderWarning}`);
   const metrics = env.METRICS_TOKEN

@@ -1,7 +1,7 @@
 /**
  * Reconcile 1.3 simulated less: fewer than three processes never crashed, for example, and
- * `node:assert` ignored the cause of an error. If a lab's
- * reference passes a test only in that way, the build keeps those rules for it, and `check` warns.
+ * `node:assert` ignored the cause of an error. A test keeps those rules if its lab.ts lists it in
+ * `earlierRules`.
  */
 import { countMinority } from "@/lib/sim/faults/generate";
 import type { Suite, TestContext } from "./api";

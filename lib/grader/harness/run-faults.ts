@@ -72,7 +72,7 @@ function listTracedFaults(events: readonly TraceEvent[], endOfRun: number): Kern
     const previous = events[index - 1];
     const hasThrown = previous?.kind === "error" && previous.process === process;
     if (kind === "pause" || (kind === "crash" && !hasThrown))
-      open.set(process, { kind, process, at: time, for: 0 });
+      open.set(process, { kind, process, at: time, for: 0, ...readAfterSends(previous) });
     if (kind !== "fault") continue;
     const fault = detail as unknown as Fault;
     if (fault.kind !== "crash" && fault.kind !== "pause") open.set(id, { ...fault, at: time });
@@ -83,4 +83,10 @@ function listTracedFaults(events: readonly TraceEvent[], endOfRun: number): Kern
     isUnended: true,
   }));
   return [...ended, ...unended];
+}
+
+/** The event before a scheduled crash is its fault, which says whether it waited for a message. */
+function readAfterSends(previous: TraceEvent | undefined): { afterSends: number } | undefined {
+  const fault = previous?.kind === "fault" ? (previous.detail as unknown as Fault) : undefined;
+  return fault?.kind === "crash" && fault.afterSends ? { afterSends: fault.afterSends } : undefined;
 }

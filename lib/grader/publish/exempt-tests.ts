@@ -4,8 +4,8 @@ import type { TestSources } from "../../contract/test-sources";
 export interface ExemptTests {
   /** The ids of the tests in which student code may catch any error of a callback. */
   readonly accidents: readonly string[];
-  /** How the reference failed each test that follows harness/earlier-rules.ts, by the test's id. */
-  readonly earlierRules: ReadonlyMap<string, string>;
+  /** The ids of the tests that follow harness/earlier-rules.ts. */
+  readonly earlierRules: readonly string[];
 }
 
 /** The build writes this file for `check`, beside the manifest of a course's own lab. */
@@ -14,5 +14,4 @@ export const authorNotesFile = "author-notes.json";
 export interface AuthorNotes {
   /** The lines of the full bundle. They include hidden tests, so the file must not be served. */
   readonly lines: TestSources;
-  readonly earlierRules: readonly (readonly [test: string, failure: string])[];
 }

@@ -3,7 +3,6 @@ import path from "node:path";
 import { ReportBuilder } from "../build-report";
 import { compile } from "../compile";
 import type { Sandbox } from "../engine/engine";
-import { lacksMethod, unusable } from "../../contract/failure-messages";
 import { accidentMessage } from "../harness/vitest/names";
 import { engineName } from "../engine/name";
 import {
@@ -12,6 +11,7 @@ import {
   type LabDefinition,
   type LabFile,
   type LabManifest,
+  type LabSettings,
   type LegacyLabDefinition,
 } from "../../contract/lab";
 import type { Report, SourceFiles } from "../../contract/report";
@@ -19,6 +19,7 @@ import { bundleLab, type TestBundles } from "./bundle-lab";
 import { inChinese } from "./comments";
 import { loadDefinition, loadSettings } from "./definition";
 import { describeBundle } from "./describe-bundle";
+import { describeFailure } from "./describe-failure";
 import { digest, readText, writeFileAtomic } from "../../files";
 import { authorNotesFile, type AuthorNotes, type ExemptTests } from "./exempt-tests";
 import { compilerDigest } from "./tool-digests";
@@ -60,19 +61,8 @@ export interface PublishOptions {
  * measure it, and must pass.
  * @returns whether the lab was rebuilt
  */
-export function publishLab(options: PublishOptions): Promise<{ id: string; fresh: boolean }> {
-  return publish(options, { accidents: [], earlierRules: new Map() });
-}
-
-/**
- * Calls itself with more `exempt` tests if the reference fails only because of a rule that they may
- * skip.
- */
-async function publish(
-  options: PublishOptions,
-  exempt: ExemptTests,
-): Promise<{ id: string; fresh: boolean }> {
-  const { root, folder, buildDir, engineFor } = options;
+export async function publishLab(options: PublishOptions): Promise<{ id: string; fresh: boolean }> {
+  const { root, folder, buildDir } = options;
   const lab = await loadDefinition(root, folder);
   if (lab.id !== path.basename(folder))
     throw new LabError(`${folder}/lab.ts: the id "${lab.id}" must match the folder name.`);
@@ -91,7 +81,6 @@ async function publish(
   const messages = translationEntries.filter(({ en }) => starterMessages.has(en));
   // Only a Vitest lab has settings, so the code below also uses them to tell the two kinds apart.
   const settings = isVitestLab(folder) ? await loadSettings(root, folder) : undefined;
-  const previewFile = path.join(folder, "preview.ts");
   const target = path.join(buildDir, "labs", lab.id);
   const inputs = new Inputs(root, path.join(target, "inputs.json"), [
     publisherDigest(root),
@@ -110,13 +99,88 @@ async function publish(
   ]);
   if (inputs.unchanged()) return { id: lab.id, fresh: false };
 
+  const parts = { lab, settings, starter, chineseStarter, messages, solution };
+  const trial = await tryLab(options, parts, {
+    accidents: [],
+    earlierRules: lab.earlierRules ?? [],
+  });
+  const { bundles, preview, draft, loadEngine } = trial;
+  const { visible, full, declarations, marked, hiddenTitles, testFiles = [] } = bundles;
+
+  // Release 1.4 built a lab whose reference passes only under the earlier rules, so its site must
+  // still start. The lab gets the current rules, and `check` and the site's log name those tests.
+  const earlier = await tryEarlierRules(options, parts, trial);
+  const needsEarlierRules = earlier?.exempt.earlierRules.slice(trial.exempt.earlierRules.length);
+  const referenceFuel = lab.referenceFuel ?? (await findReferenceFuel(earlier ?? trial, solution));
+  const limit = Math.max(fuelLimit(referenceFuel), lab.limits?.fuel ?? 0);
+  const limited = { ...draft, fuel: { reference: referenceFuel, limit } };
+  const manifest: LabManifest = {
+    ...limited,
+    ...(needsEarlierRules && { needsEarlierRules }),
+    startsAt: lab.startsAt || (await findFirstFailure(await loadEngine(), limited)),
+    ...(preview && { preview: await publishPreview(target, draft, preview.code, solution) }),
+  };
+  const visibleDeclarations = draft.tests.flatMap(({ id, hidden }) =>
+    hidden ? [] : [[id, declarations?.[id]] as const],
+  );
+  const sources = {
+    ...testSources(root, folder, visible, testFiles),
+    declarations: declarations && Object.fromEntries(visibleDeclarations),
+  };
+  writeFileAtomic(path.join(target, "tests.json"), JSON.stringify(sources));
+  if (marked) writeFileAtomic(path.join(target, "marked.json"), JSON.stringify(marked));
+  // Students get the manifest, so these titles have a file of their own.
+  if (hiddenTitles)
+    writeFileAtomic(path.join(target, hiddenTitlesFile), JSON.stringify(hiddenTitles));
+  if (!options.isBuiltIn) {
+    const lines = { ...testSources(root, folder, full ?? visible, testFiles), declarations };
+    const notes: AuthorNotes = { lines };
+    writeFileAtomic(path.join(target, authorNotesFile), JSON.stringify(notes));
+  }
+  writeFileAtomic(path.join(target, "visible.js"), visible.code);
+  writeFileAtomic(path.join(target, "full.js"), (full ?? visible).code);
+  writeFileAtomic(path.join(target, "manifest.json"), JSON.stringify(manifest));
+  inputs.remember([...new Set([visible, full, preview].flatMap((bundle) => bundle?.inputs ?? []))]);
+  return { id: lab.id, fresh: true };
+}
+
+/** The parts of a lab that are read from its folder before it is bundled. */
+interface LabParts {
+  readonly lab: LabDefinition;
+  readonly settings: LabSettings | undefined;
+  readonly starter: SourceFiles;
+  readonly chineseStarter: SourceFiles;
+  readonly messages: LabManifest["messages"];
+  readonly solution: SourceFiles;
+}
+
+/** A lab's bundles under some rules, and the reference's reports if the build needs them. */
+interface Trial {
+  readonly exempt: ExemptTests;
+  readonly bundles: TestBundles;
+  readonly preview: TestBundles["visible"] | undefined;
+  readonly draft: LabManifest;
+  readonly loadEngine: () => Promise<Sandbox>;
+  readonly reports: readonly Report[];
+  readonly failed: Report | undefined;
+}
+
+/** Bundles the lab and grades its reference. It starts again if it finds more `exempt.accidents`. */
+async function tryLab(
+  options: PublishOptions,
+  parts: LabParts,
+  exempt: ExemptTests,
+): Promise<Trial> {
+  const { root, folder, engineFor } = options;
+  const { lab, settings, starter, chineseStarter, messages, solution } = parts;
+  const previewFile = path.join(folder, "preview.ts");
   const [bundles, preview] = await Promise.all([
     settings
       ? bundleVitestLab({ root, folder, lab, settings, starter, solution, exempt })
       : bundleSuites(options, exempt),
     existsSync(previewFile) ? bundleLab({ root, tests: previewFile }) : undefined,
   ]);
-  const { visible, full, declarations, marked, simulates, hiddenTitles, testFiles = [] } = bundles;
+  const { visible, full, simulates, testFiles = [] } = bundles;
   const problem = exposureProblem(
     lab,
     [...visible.inputs, ...(preview?.inputs ?? [])]
@@ -174,76 +238,36 @@ async function publish(
   const accidents = [
     ...new Set([...exempt.accidents, ...(settings ? findAccidents(reports) : [])]),
   ];
-  if (accidents.length > exempt.accidents.length) return publish(options, { ...exempt, accidents });
+  if (accidents.length > exempt.accidents.length) {
+    return tryLab(options, parts, { ...exempt, accidents });
+  }
+
   const failed = reports.find(({ verdict }) => verdict !== "passed");
-  if (failed && bundles.hasCorrectedRules) {
-    const retried = await publishWithEarlierRules(options, exempt, failed, declarations);
-    if (retried) return retried;
-    // The first attempt reports the failure.
-    if (exempt.earlierRules.size > 0) throw new EarlierRulesFail();
-  }
-  const referenceFuel = lab.referenceFuel ?? findReferenceFuel(lab.id, reports, declarations);
-  const limit = Math.max(fuelLimit(referenceFuel), lab.limits?.fuel ?? 0);
-  const limited = { ...draft, fuel: { reference: referenceFuel, limit } };
-  const manifest: LabManifest = {
-    ...limited,
-    startsAt: lab.startsAt || (await findFirstFailure(await loadEngine(), limited)),
-    ...(preview && { preview: await publishPreview(target, draft, preview.code, solution) }),
-  };
-  const visibleDeclarations = titles.flatMap(({ id, hidden }) =>
-    hidden ? [] : [[id, declarations?.[id]] as const],
-  );
-  const sources = {
-    ...testSources(root, folder, visible, testFiles),
-    declarations: declarations && Object.fromEntries(visibleDeclarations),
-  };
-  writeFileAtomic(path.join(target, "tests.json"), JSON.stringify(sources));
-  if (marked) writeFileAtomic(path.join(target, "marked.json"), JSON.stringify(marked));
-  // Students get the manifest, so these titles have a file of their own.
-  if (hiddenTitles)
-    writeFileAtomic(path.join(target, hiddenTitlesFile), JSON.stringify(hiddenTitles));
-  if (!options.isBuiltIn) {
-    const lines = { ...testSources(root, folder, full ?? visible, testFiles), declarations };
-    const notes: AuthorNotes = { lines, earlierRules: [...exempt.earlierRules] };
-    writeFileAtomic(path.join(target, authorNotesFile), JSON.stringify(notes));
-  }
-  writeFileAtomic(path.join(target, "visible.js"), visible.code);
-  writeFileAtomic(path.join(target, "full.js"), fullCode);
-  writeFileAtomic(path.join(target, "manifest.json"), JSON.stringify(manifest));
-  inputs.remember([...new Set([visible, full, preview].flatMap((bundle) => bundle?.inputs ?? []))]);
-  return { id: lab.id, fresh: true };
+  return { exempt, bundles, preview, draft, loadEngine, reports, failed };
 }
 
-/** The reference fails a test under the earlier rules too. */
-class EarlierRulesFail extends Error {}
-
-/** @returns undefined if the earlier rules do not make the reference pass */
-async function publishWithEarlierRules(
+/** @returns undefined unless the reference has failed, and the earlier rules make it pass */
+async function tryEarlierRules(
   options: PublishOptions,
-  exempt: ExemptTests,
-  report: Report,
-  declarations: TestBundles["declarations"],
-): Promise<{ id: string; fresh: boolean } | undefined> {
-  const earlierRules = new Map(exempt.earlierRules);
-  for (const test of report.tests) {
-    // Any test may have used the fuel that a stopped run lacks.
-    if (earlierRules.has(test.id) || (test.status === "passed" && !report.stop)) continue;
-    earlierRules.set(test.id, describeFailure({ ...report, tests: [test] }, declarations));
-  }
-  if (earlierRules.size === exempt.earlierRules.size) return undefined;
-  try {
-    return await publish(options, { ...exempt, earlierRules });
-  } catch (error) {
-    if (error instanceof EarlierRulesFail) return undefined;
-    throw error;
-  }
+  parts: LabParts,
+  { exempt, bundles, failed }: Trial,
+): Promise<Trial | undefined> {
+  if (!failed || !bundles.hasCorrectedRules) return undefined;
+
+  // Any test may have used the fuel that a stopped run lacks.
+  const suspects = failed.tests.filter(({ status }) => status !== "passed" || failed.stop);
+  const added = suspects.map(({ id }) => id).filter((id) => !exempt.earlierRules.includes(id));
+  if (added.length === 0) return undefined;
+
+  const earlierRules = [...exempt.earlierRules, ...added];
+  const trial = await tryLab(options, parts, { ...exempt, earlierRules });
+  return trial.failed ? tryEarlierRules(options, parts, trial) : trial;
 }
 
 async function bundleSuites(
   { root, folder, isBuiltIn }: PublishOptions,
-  exempt: ExemptTests,
+  { earlierRules }: ExemptTests,
 ): Promise<TestBundles> {
-  const earlierRules = [...exempt.earlierRules.keys()];
   const plugins = isBuiltIn ? [] : [createReplacedExportsPlugin(root, folder)];
   const tests = path.join(folder, "tests.ts");
   const hidden = path.join(folder, "hidden.ts");
@@ -306,10 +330,10 @@ async function gradeReference(
   solution: SourceFiles,
   seeds: readonly number[],
 ): Promise<Report[]> {
-  const seconds = manifest.hasTimers ? measuringSecondsForVitest : undefined;
+  const processorSeconds = manifest.hasTimers ? measuringSecondsForVitest : undefined;
   const reports: Report[] = [];
   for (const seed of seeds) {
-    const report = await gradeHere(engine, manifest, solution, seed, seconds);
+    const report = await gradeHere(engine, manifest, solution, seed, { processorSeconds });
     reports.push(report);
     if (report.verdict !== "passed") break;
   }
@@ -331,14 +355,17 @@ function findAccidents(reports: readonly Report[]): string[] {
 }
 
 /** The reference's highest fuel use. Throws a LabError if it does not pass. */
-function findReferenceFuel(
-  id: string,
-  reports: readonly Report[],
-  declarations: TestBundles["declarations"],
-): number {
-  const failed = reports.find(({ verdict }) => verdict !== "passed");
+async function findReferenceFuel(
+  { bundles: { declarations }, draft, loadEngine, reports, failed }: Trial,
+  solution: SourceFiles,
+): Promise<number> {
   if (!failed) return Math.max(...reports.map(({ fuel }) => fuel));
-  const message = `labs/${id}: the solution does not pass. ${describeFailure(failed, declarations)}`;
+
+  const isHidden = !failed.stop && failed.tests.find(({ failure }) => failure)?.hidden;
+  const shown = isHidden
+    ? await gradeHere(await loadEngine(), draft, solution, failed.seed, { revealHidden: true })
+    : failed;
+  const message = `labs/${draft.id}: the solution does not pass. ${describeFailure(shown, declarations)}`;
   const hadTimeLimit = declarations !== undefined;
   if (hadTimeLimit && failed.stop?.code === "too-slow") throw new TooSlowError(message);
   throw new LabError(message);
@@ -350,10 +377,20 @@ export async function gradeHere(
   manifest: LabManifest,
   files: SourceFiles,
   seed: number,
-  processorSeconds?: number,
+  {
+    processorSeconds,
+    revealHidden = false,
+  }: { processorSeconds?: number; revealHidden?: boolean } = {},
 ): Promise<Report> {
   const begun = performance.now();
-  const builder = new ReportBuilder({ manifest, seed, files, hidden: true, engine: engine.name });
+  const builder = new ReportBuilder({
+    manifest,
+    seed,
+    files,
+    hidden: true,
+    revealHidden,
+    engine: engine.name,
+  });
   const compiled = compile(files, manifest);
   const compileFailure = compiled.ok ? {} : { stop: compiled.stop };
   if (compiled.modules.length === 0)
@@ -363,7 +400,8 @@ export async function gradeHere(
     memoryBytes: (manifest.limits?.memoryMb ?? 64) * 2 ** 20,
     processorSeconds,
   };
-  const outcome = await engine.drive(compiled.modules, limits, { seed }, (json) => {
+  const start = { seed, ...(revealHidden && { revealHidden }) };
+  const outcome = await engine.drive(compiled.modules, limits, start, (json) => {
     builder.add(json, performance.now() - begun);
   });
   const habits = compiled.habits.map(({ habit }) => habit);
@@ -373,31 +411,4 @@ export async function gradeHere(
     habits,
     realMs: performance.now() - begun,
   });
-}
-
-const testThrew =
-  'The test itself threw an error. If it passes under Vitest, it needs something that a lab lacks. See "Vitest labs" in docs/lab-reference.md.';
-
-function describeFailure(
-  { stop, tests }: Report,
-  declarations: TestBundles["declarations"],
-): string {
-  const failed = tests.find((test) => test.status !== "passed");
-  const { message, thrown, expected, actual, at } = failed?.failure ?? {};
-  const id = stop?.test ?? failed?.id ?? "";
-  const declared = declarations?.[id];
-  const test = declared ? `${id} (${declared.path}:${declared.line})` : id;
-  if (stop?.code === "too-slow")
-    return `It takes too long in ${test}. The sandbox is much slower than Node, so give that test a smaller input.`;
-  if (stop) return `Stopped: ${JSON.stringify(stop)}`;
-  const blamesResult = [unusable, lacksMethod].some(({ en }) => en === message?.en);
-  const lines = [
-    `It fails ${test}.`,
-    blamesResult && declared ? testThrew : message?.en,
-    thrown,
-    at && `At solution/${at.file}:${at.line}`,
-    expected && `Expected: ${expected}`,
-    actual && `Actual: ${actual}`,
-  ];
-  return lines.filter(Boolean).join("\n  ");
 }

@@ -143,7 +143,8 @@ function grantDisk(kernel: Kernel, process: Process, life: number): Disk {
     },
     keys: () => (process.life === life ? process.disk.keys() : []),
     sync: () => {
-      if (process.life === life) kernel.record(process, Code.sync, { keys: process.disk.sync() });
+      if (process.life !== life || process.isDying) return;
+      kernel.record(process, Code.sync, { keys: process.disk.sync() });
     },
   });
 }

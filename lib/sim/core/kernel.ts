@@ -50,6 +50,8 @@ export class Kernel {
   unsettled: number = Unsettled.no;
   /** Whom the event being handled concerns; 0, the test, may have touched anybody. */
   touched = 0;
+  /** The number of crashes that have struck inside a handler, and wait for its end. */
+  dueCrashes = 0;
   failure: Failure | undefined;
   private readonly byName = new Map<string, Process>();
   private readonly boot: (process: Process) => unknown;
@@ -320,6 +322,8 @@ export class Kernel {
   }
 
   private look(): void {
+    // A dying process is in a state that it would never have reached, so no invariant may see it.
+    if (this.dueCrashes > 0) return;
     const touched = this.touched === 0 ? undefined : this.processes[this.touched];
     // The code that observers and invariants call runs for the test.
     this.touched = 0;

@@ -39,6 +39,10 @@ export class Process {
   /** Crash faults that hold it down now, and whether `crash()` was called. */
   downFaults = 0;
   downByHand = false;
+  /** The crashes that wait for a message count them with these functions. */
+  sendListeners: Set<() => void> | undefined;
+  /** Whether such a crash has struck inside the running handler, which then sends and syncs nothing. */
+  isDying = false;
 
   /** Looks at the component and records its state if that has changed; called after each event that concerns the process. */
   observe: (() => void) | undefined;
@@ -91,6 +95,7 @@ export class Process {
   /** Forgets everything that memory held. */
   forget(): void {
     this.component = undefined;
+    this.isDying = false;
     this.asynchronous = false;
     this.unfinished = false;
     this.pauses = 0;

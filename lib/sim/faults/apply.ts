@@ -19,9 +19,39 @@ import { allKinds } from "./generate";
 export function inject(kernel: Kernel, fault: Fault): void {
   check(kernel, fault);
   kernel.script(Math.max(kernel.now, fault.at), () => {
-    const heal = begin(kernel, fault);
+    const waitsForSend = fault.kind === "crash" && fault.afterSends !== undefined;
+    const heal = waitsForSend ? crashAfterSends(kernel, fault) : begin(kernel, fault);
     kernel.script(kernel.now + fault.for, heal);
   });
+}
+
+/**
+ * Counts the process's messages, and crashes it after the last. The function it returns ends the count.
+ *
+ * A running handler cannot be stopped, because its code could catch an exception. So it runs to its
+ * end, but sends and syncs nothing more, and an ordinary crash follows at the same virtual time.
+ */
+function crashAfterSends(kernel: Kernel, crash: CrashFault): () => void {
+  const process = kernel.process(crash.process);
+  const end = kernel.now + crash.for;
+  let sent = 0;
+
+  const countSend = (): void => {
+    sent++;
+    if (sent !== crash.afterSends) return;
+
+    process.isDying = true;
+    kernel.dueCrashes++;
+    kernel.script(kernel.now, () => {
+      kernel.dueCrashes--;
+      const restart = begin(kernel, { ...crash, at: kernel.now, for: end - kernel.now });
+      kernel.script(end, restart);
+    });
+  };
+
+  const listeners = (process.sendListeners ??= new Set());
+  listeners.add(countSend);
+  return () => void listeners.delete(countSend);
 }
 
 /** Lets a fault begin now; the function it returns ends it. */
@@ -52,6 +82,13 @@ function check(kernel: Kernel, fault: Fault): void {
     throw new SimulationError(
       "bad-argument",
       `A fault needs finite \`at\` and \`for\` in milliseconds: ${JSON.stringify(fault)}.`,
+    );
+  }
+  const sends = fault.kind === "crash" ? fault.afterSends : undefined;
+  if (sends !== undefined && !(Number.isInteger(sends) && sends >= 1)) {
+    throw new SimulationError(
+      "bad-argument",
+      `\`afterSends\` must be a whole number of 1 or more: ${JSON.stringify(fault)}.`,
     );
   }
   if (fault.kind === "network") checkLink(fault);

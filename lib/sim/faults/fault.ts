@@ -11,6 +11,11 @@ interface Span {
 export interface CrashFault extends Span {
   readonly kind: "crash";
   readonly process: string;
+  /**
+   * Delays the crash until the process has sent this many messages since `at`. If it sends fewer
+   * before the fault ends, it does not crash.
+   */
+  readonly afterSends?: number;
 }
 
 /** The process does nothing; messages and timers wait for it. */

@@ -16,8 +16,10 @@ function formatFault(fault: Fault): string {
 export function describeFault(fault: Fault): string {
   switch (fault.kind) {
     case "crash":
+      if (fault.afterSends === undefined) return `crash ${fault.process}`;
+      return `crash ${fault.process} directly after it sends ${fault.afterSends === 1 ? "a message" : `${fault.afterSends} messages`}`;
     case "pause":
-      return `${fault.kind} ${fault.process}`;
+      return `pause ${fault.process}`;
     case "partition":
       return `partition ${fault.from.join(" ")} ${fault.oneWay ? "→" : "↔"} ${fault.to.join(" ")}`;
     case "clock":

@@ -3,6 +3,8 @@ import { randomFrom, stream } from "../random/streams";
 import type { Random } from "../capabilities";
 import type { CrashFault, Fault, PauseFault } from "./fault";
 
+export type PlannedKind = Fault["kind"] | "crash-after-send";
+
 /** What kind of trouble to make, and how much of it. */
 export interface FaultPlan {
   readonly seed: number;
@@ -13,8 +15,12 @@ export interface FaultPlan {
   readonly count: number;
   /** How long each lasts, in ms; by default from 1 % to 20 % of the horizon. */
   readonly duration?: { readonly min: number; readonly max: number };
-  /** Kinds to draw from; all of them unless told otherwise. A `network` fault loses, repeats, reorders and delays messages. */
-  readonly kinds?: readonly Fault["kind"][];
+  /**
+   * Kinds to draw from; by default, all but `crash-after-send`. That is a crash directly after a
+   * message has left, whereas a `crash` falls between two events. A `network` fault loses, repeats,
+   * reorders and delays messages.
+   */
+  readonly kinds?: readonly PlannedKind[];
   /** How many processes may be crashed or paused at once: by default a minority, but at least one. Faults beyond that are left out. */
   readonly maxDown?: number;
 }
@@ -62,6 +68,8 @@ function draw(
     case "crash":
     case "pause":
       return { kind, ...span, process };
+    case "crash-after-send":
+      return { kind: "crash", ...span, process, afterSends: drawSendCount(random) };
     case "partition": {
       const [from, to] = split(processes, random);
       if (to.length === 0) return undefined;
@@ -90,6 +98,13 @@ function draw(
         drift: random.int(-50, 50) / 1000,
       };
   }
+}
+
+/** Small numbers are the most likely. Larger ones reach the last message of a handler that sends several. */
+function drawSendCount(random: Random): number {
+  let count = 1;
+  while (random.next() < 0.6) count++;
+  return count;
 }
 
 /** Two groups, none of them empty if there are two processes. */

@@ -64,6 +64,10 @@ export class Network {
         `${from.name} sends more than ${mostAtOnce} messages at one moment (${kernel.now} ms): a loop that sends has no end.`,
       );
     }
+    if (from.sendListeners !== undefined) {
+      if (from.isDying) return;
+      for (const listener of from.sendListeners) listener();
+    }
     const id = kernel.recorder.record(
       kernel.now,
       from.index,

@@ -12,12 +12,15 @@ import type { Depth } from "../../shared/checks/depth";
 import { advice, finding, forLegacyLab, newRule, type Finding } from "../../shared/checks/finding";
 import { deepFindings, failsWithSeedOne, quickFindings } from "../../shared/checks/grades";
 import { applyMutant } from "@/lib/grader/mutant";
+import { houseFindings } from "./house-rules";
 import { openProblemFindings } from "./open-problem";
 import { orderFindings } from "../../shared/checks/order";
 import { yamlFindings } from "./yaml";
 import { labsIn, PassedBefore } from "../../shared/checks/passed-before";
 import { sampleFindings } from "./sample";
-import { checkBuiltSimulations } from "./simulations";
+import { checkSimulations, readAuditedLab } from "./simulations";
+import type { FailsTest } from "./simulations/mistake-trials";
+import { earlierRulesFindings } from "./earlier-rules";
 import { secretFindings } from "./secrets";
 import { labSources, readLab, type LabSources } from "@/lib/lab-folder/sources";
 import { minutesFinding, stageFindings } from "./stages";
@@ -87,6 +90,7 @@ export async function checkLabs(
   const graders = createGraderPool({
     size: Math.min(due.length, availableParallelism()),
     buildDir,
+    revealHidden: canBuild,
   });
   try {
     // All checks start at once, so that no core waits for a lab's last grade or for the type
@@ -225,10 +229,12 @@ async function check(
     ...yamlFindings(lab),
     ...stageFindings(manifest, isVitest ? "<stage>.hidden.test.ts" : undefined),
     ...(isBuiltInLab(id) ? [minutesFinding(manifest, measureStages(manifest, lab))] : []),
+    ...(isBuiltInLab(id) ? houseFindings(lab) : []),
     ...orderFindings(root, lab),
     // A visible Vitest file's imports of the solution lead to the student's code.
     ...(isVitest ? vitestFindings(buildDir, lab) : secretFindings(root, lab, manifest)),
     ...grades,
+    ...earlierRulesFindings(manifest),
   ];
   const findings = all.filter(({ isHouseRule }) => !isHouseRule || isBuiltInLab(id));
   return manifest.legacy ? forLegacyLab(findings) : findings;
@@ -251,9 +257,17 @@ async function grade(
     const grades = await deepFindings(lab, manifest, sandbox, trusted, caught);
     // A mistake in a plan may be the reason why the solution fails with other seeds.
     const solutionFails = failsWithSeedOne(grades);
+    const audited = readAuditedLab(buildDir, manifest, lab.solution);
+    const fails: FailsTest = async (files, test) => {
+      const start = { seed: 1, only: [test] };
+      const report =
+        (await trusted.grade(files, { ...start, failFast: true })) ??
+        (await sandbox.grade({ ...start, lab: manifest.id, files }));
+      return !report.stop && report.tests.some(({ status }) => status === "failed");
+    };
     return [
       ...grades,
-      ...(solutionFails ? [] : await checkBuiltSimulations(buildDir, manifest, lab.solution)),
+      ...(solutionFails ? [] : await checkSimulations(audited, lab, fails)),
       ...(await openProblemFindings(lab, manifest, sandbox)),
       ...(await breakItFindings(lab, buildDir, sandbox, depth)),
       ...(await sampleFindings(lab, manifest, sandbox, trusted)),

@@ -1,5 +1,6 @@
 import type { LabManifest } from "@/lib/contract/lab";
 import type { Report, SourceFiles } from "@/lib/contract/report";
+import { describeFailure } from "@/lib/grader/publish/describe-failure";
 import { fuelLimit } from "@/lib/grader/publish/fuel-limit";
 import type { GraderPool } from "@/lib/grader/server/pool";
 import type { TrustedGrader } from "@/lib/grader/trusted/grader";
@@ -132,10 +133,14 @@ async function mutantFinding(
   pool: GraderPool,
 ): Promise<Finding> {
   const what = mutantFindingTitle(mutant);
-  const fixZh = "这份错误解法应当最先在 killed-by 所指的测试上失败。请修改补丁或测试。";
+  const fixZh = "这份错误解法应当最先在 killed-by 所指的测试上失败。请修改 mutants.yaml 或测试。";
   const visible = visibleTests(manifest);
   if (!visible.includes(mutant.killedBy))
-    return finding(what, `there is no visible test "${mutant.killedBy}"`, fixZh);
+    return finding(
+      what,
+      `there is no visible test "${mutant.killedBy}". The ids are ${visible.join(", ")}`,
+      fixZh,
+    );
   const files = applyMutant(lab.solution, mutant);
   const report = await pool.grade({ lab: manifest.id, files, seed: 1, only: visible });
   return finding(what, firstFailureProblem(mutant.killedBy, report), fixZh);
@@ -152,15 +157,19 @@ export function solutionFindings(
   );
   const why = `To see why: npm run grade -- ${lab} labs/${lab}/${folder}`;
   const fixZh = "参考实现没有通过测试。运行上面的 grade 命令，可以看到期望值和实际值。";
+  // One failure is shown in full, because those with other seeds usually have the same cause.
+  const shown = reports.find(({ tests }) => tests.some(({ failure }) => failure));
+  const lines = shown ? describeFailure(shown, undefined, folder).split("\n") : [];
+  const details = lines.map((line) => `\n    ${line}`).join("");
   const [first] = problems;
   if (first !== undefined && problems.every((problem) => problem === first))
-    return [finding(`${folder} passes`, `${first}. ${why}`, fixZh)];
+    return [finding(`${folder} passes`, `${first}. ${why}${details}`, fixZh)];
   const passed = problems.filter((problem) => problem === undefined).length;
   return reports.map(({ seed }, i) => ({
     summary: `${folder} passes with ${passed} of ${reports.length} seeds`,
     ...finding(
       `${folder} passes with seed ${seed}`,
-      problems[i] && `${problems[i]}. ${why} --seed ${seed}`,
+      problems[i] && `${problems[i]}. ${why} --seed ${seed}${reports[i] === shown ? details : ""}`,
       fixZh,
     ),
   }));

@@ -1,4 +1,5 @@
 import { beforeAll, describe, expect, it } from "vitest";
+import { describeNeededRules } from "@/lib/contract/earlier-rules";
 import {
   inFolder,
   publishFiles,
@@ -165,7 +166,7 @@ describe("inside simulate", () => {
   beforeAll(async () => void (lab = await publishLab(tests)));
 
   it("has these rules in both engines", async () => {
-    expect(lab.notes.earlierRules).toEqual([]);
+    expect(lab.manifest.needsEarlierRules).toBeUndefined();
     expect((await lab.run({ "work.ts": work })).verdict).toBe("passed");
   });
 
@@ -188,31 +189,53 @@ it("names the line of an error in a process's module under Vitest", async () => 
 describe("a lab whose solution passes only under the rules of 1.3", () => {
   const plan = `{ count: 5, processes: ["a", "b"], faults: { count: 9, horizon: 50 }, until: 100 }`;
 
-  it("keeps them for those tests alone", async () => {
-    const lab = await publishLab({
-      "old.test.ts": `${header}
+  const oldTests = {
+    "old.test.ts": `${header}
         test("reads a variable", (sim) => { sim.spawn("n", (cap) => new Node(cap)); expect(total).toBe(1); });
         test("is fine", (sim) => expect(sim.spawn("n", Node.create).component.number).toBe(1));
         it("fears crashes", () => simulate((t) => t.schedules(${plan}, ({ faults }) => {
           expect(faults.map(({ kind }) => kind)).not.toContain("crash");
         })));`,
+  };
+  const ids = ["old.reads-a-variable", "old.fears-crashes"];
+
+  it("is built with the current rules, and names those tests", async () => {
+    const lab = await publishLab(oldTests);
+    const { tests } = await lab.grade({ "work.ts": work });
+    expect(tests.filter(({ failure }) => failure).map(({ id }) => id)).toEqual(ids);
+    expect(describeNeededRules(lab.manifest)).toContain(`earlierRules: ${JSON.stringify(ids)}`);
+  });
+
+  it("keeps them for the tests that ask", async () => {
+    const lab = await publishLab({
+      ...oldTests,
+      "lab.ts": `export default { earlierRules: ${JSON.stringify(ids)} };`,
     });
-    expect(lab.notes.earlierRules).toEqual([
-      ["old.reads-a-variable", expect.stringContaining("Actual: 0")],
-      ["old.fears-crashes", expect.stringContaining("old.test.ts:9")],
-    ]);
+    expect(describeNeededRules(lab.manifest)).toBeUndefined();
     expect((await lab.grade({ "work.ts": work })).verdict).toBe("passed");
   });
 
   it("keeps them in a tests.ts", async () => {
     const lab = await publishFiles({
-      "lab.ts": `export default { id: "sample", files: [{ path: "work.ts" }], stages: { old: 1 }, buildsOn: [], referenceFuel: 1 };`,
+      "lab.ts": `export default { id: "sample", files: [{ path: "work.ts" }], stages: { old: 1 }, buildsOn: [], referenceFuel: 1, earlierRules: ["old.a"] };`,
       "tests.ts": `export default { define: (lab) => lab.group("old", "", () => lab.test("old.a", "", (t) =>
         t.schedules(${plan}, ({ faults }) => t.expect(faults.some(({ kind }) => kind === "crash")).toBe(false)))) };`,
       ...inFolder("starter", { "work.ts": "" }),
       ...inFolder("solution", { "work.ts": "" }),
     });
     expect((await lab.grade({ "work.ts": "" })).verdict).toBe("passed");
+  });
+
+  it("is refused with the schedule, even that of a hidden test", async () => {
+    const publishing = publishLab({
+      "old.test.ts": 'it("a", () => {});',
+      "old.hidden.test.ts": `${header}
+        it("b", () => simulate((t) => t.schedules(${plan}, async ({ faults }, sim) => {
+          sim.client("a"); sim.client("b"); sim.inject(faults); await sim.run();
+          expect(faults.map(({ kind }) => kind)).not.toContain("partition");
+        })));`,
+    });
+    await expect(publishing).rejects.toThrow(/The schedule with seed \d+:\n.* ms: partition/);
   });
 
   it("is refused if it fails under those too", async () => {

@@ -70,7 +70,7 @@ export function planFiles(
         id: claimed,
         title: translate(title, testSettings?.title),
         allowsAccidents: exempt.accidents.includes(claimed),
-        followsEarlierRules: exempt.earlierRules.has(claimed),
+        followsEarlierRules: exempt.earlierRules.includes(claimed),
       };
     };
     const title = { en: `Stage ${number}: ${name.en}`, zh: `阶段 ${number}：${name.zh}` };

@@ -1,10 +1,10 @@
-/** Runs a lab's tests against its reference on V8, and watches their simulations. */
+/** Runs a lab's tests on V8, and watches their simulations. */
 import type { LabManifest } from "@/lib/contract/lab";
 import type { SourceFiles } from "@/lib/contract/report";
 import { findTestLine, type TestSources } from "@/lib/contract/test-sources";
 import { compile } from "@/lib/grader/compile";
 import type { Factory } from "@/lib/grader/harness/loader";
-import type { RunObserver } from "@/lib/grader/harness/observed-run";
+import type { RunObserver, SimulationObserver } from "@/lib/grader/harness/observed-run";
 import type { StartOptions } from "@/lib/grader/harness/protocol";
 import { TrustedRealm } from "@/lib/grader/trusted/realm";
 import type { Place } from "./calls";
@@ -21,11 +21,9 @@ export interface AuditedLab {
 export interface Audit {
   /** By the test's id. */
   readonly tests: ReadonlyMap<string, TestAudit>;
-  readonly hasPassed: boolean;
+  /** The number of events in all simulations. */
+  readonly events: number;
 }
-
-/** Correct code may search an erased disk forever, so that run has a limit on each module's loops. */
-const mostIterations = 5_000_000;
 
 /** @param compiled a module that was compiled with `rounds`, and so takes a handler for the limit */
 function limitLoops(compiled: unknown): Factory {
@@ -34,15 +32,11 @@ function limitLoops(compiled: unknown): Factory {
   });
 }
 
-export async function auditLab(
-  { manifest, bundle, lines, solution }: AuditedLab,
-  { erasesDisks = false, ...start }: Partial<StartOptions> & { erasesDisks?: boolean } = {},
-): Promise<Audit> {
+export async function auditLab(lab: AuditedLab): Promise<Audit> {
   let usedCopies: Set<object> | undefined;
   const host: AuditHost = {
-    isVitest: manifest.hasTimers ?? false,
-    erasesDisks,
-    locate: () => lines && locateCaller(lines),
+    isVitest: lab.manifest.hasTimers ?? false,
+    locate: () => locateCaller(lab),
     listCopiesUsed(run) {
       const outer = usedCopies;
       const copies = (usedCopies = new Set());
@@ -54,36 +48,72 @@ export async function auditLab(
       }
     },
   };
+
   const tests = new Map<string, TestAudit>();
-  const observer: RunObserver = {
-    begin: (test) => void tests.set(test, new TestAudit(host)),
-    mark: () => () => {},
-    print: () => {},
-    findSimulationObserver: (test) => tests.get(test),
-  };
+  await runObserved(lab, {
+    files: lab.solution,
+    wrap: (factory) => watchExports(factory, (copy) => usedCopies?.add(copy)),
+    observe(test) {
+      const audit = new TestAudit(host);
+      tests.set(test, audit);
+      return audit;
+    },
+  });
+
+  const events = [...tests.values()].reduce((sum, test) => sum + test.events, 0);
+  return { tests, events };
+}
+
+interface ObservedRunOptions {
+  readonly files: SourceFiles;
+  readonly start?: Partial<StartOptions>;
+  /** The limit on the iterations of each module's loops. */
+  readonly maxIterations?: number;
+  /** Wraps each module that students edit. */
+  readonly wrap?: (factory: Factory) => Factory;
+  /** This is called for each run of a test. */
+  readonly observe: (test: string) => SimulationObserver;
+}
+
+/** @returns a text that identifies the first failure, or undefined if the tests pass */
+export async function runObserved(
+  { manifest, bundle }: AuditedLab,
+  { files, start, maxIterations: rounds, wrap, observe }: ObservedRunOptions,
+): Promise<string | undefined> {
   const realm = new TrustedRealm(bundle);
-  const rounds = erasesDisks ? mostIterations : undefined;
-  const { modules } = compile(solution, {
+  const { modules } = compile(files, {
     ...manifest,
     skipsLanguageHints: true,
     ...(rounds && { rounds }),
   });
   const given = manifest.files.filter(({ readonly }) => readonly).map(({ path }) => path);
-  for (const module of modules)
+  for (const module of modules) {
     realm.define(module, (compiled) => {
       const factory = rounds ? limitLoops(compiled) : compiled;
-      if (given.includes(module.path)) return factory;
-      return watchExports(factory, (copy) => usedCopies?.add(copy));
+      return wrap && !given.includes(module.path) ? wrap(factory) : factory;
     });
-  const events = await realm.run({ seed: 1, ...start }, observer);
-  const hasPassed = events.every(
-    (event) =>
-      event.type !== "stopped" && (event.type !== "finished" || event.report.status === "passed"),
-  );
-  return { tests, hasPassed };
+  }
+
+  const observer: RunObserver = {
+    begin: () => {},
+    mark: () => () => {},
+    print: () => {},
+    findSimulationObserver: observe,
+  };
+  for (const event of await realm.run({ seed: 1, ...start }, observer)) {
+    if (event.type === "stopped") return event.stop.code;
+    if (event.type !== "finished" || event.report.status === "passed") continue;
+
+    const { message, thrown, expected, actual } = event.report.failure ?? {};
+    return JSON.stringify([message?.en, thrown, expected, actual]);
+  }
+  return undefined;
 }
 
-function locateCaller(lines: TestSources): Place | undefined {
+/** Returns the line of test code that is running. */
+export function locateCaller({ lines }: AuditedLab): Place | undefined {
+  if (!lines) return undefined;
+
   const limit = Error.stackTraceLimit;
   Error.stackTraceLimit = 30;
   const { stack = "" } = new Error();

@@ -20,3 +20,7 @@ export function findCall(
     return isOnLine && expression.getText().endsWith(`.${method}`);
   });
 }
+
+/** Tests share an invariant through a helper, and a loop may give it several names, so its line identifies it. */
+export const identifyInvariant = (name: string, at: Place | undefined): string =>
+  at ? `${at.path}:${at.line}` : name;

@@ -1,21 +1,23 @@
 import type { Fault, RelayedEvent } from "@/lib/sim";
+import type { PlannedKind } from "@/lib/sim/faults/generate";
 
-export type FaultKind = Fault["kind"];
-
-const nouns: Readonly<Record<FaultKind, readonly [one: string, many: string]>> = {
+const nouns: Readonly<Record<PlannedKind, readonly [one: string, many: string]>> = {
   crash: ["crash", "crashes"],
+  "crash-after-send": ["of them after a send", "of them after a send"],
   pause: ["pause", "pauses"],
   partition: ["partition", "partitions"],
   network: ["network fault", "network faults"],
   clock: ["clock fault", "clock faults"],
 };
 
+export const plannedKinds = Object.keys(nouns);
+
 /** Counts the faults that really happen, from the events of simulations. */
 export class FaultCounts {
   /** The messages that the network or a partition has dropped. */
   lost = 0;
   duplicated = 0;
-  readonly #byKind = new Map<FaultKind, number>();
+  readonly #byKind = new Map<PlannedKind, number>();
   readonly #crashes = new Map<string, number>();
 
   add({ kind, process, payload }: RelayedEvent): void {
@@ -26,22 +28,19 @@ export class FaultCounts {
     if (kind === "crash" || kind === "pause") increment(this.#byKind, kind);
     if (kind !== "fault") return;
     const fault = payload as unknown as Fault;
+    if (fault.kind === "crash" && fault.afterSends) increment(this.#byKind, "crash-after-send");
     if (fault.kind !== "crash" && fault.kind !== "pause") increment(this.#byKind, fault.kind);
   }
 
-  count(kind: FaultKind): number {
+  count(kind: PlannedKind): number {
     return this.#byKind.get(kind) ?? 0;
-  }
-
-  get isEmpty(): boolean {
-    return this.#byKind.size + this.lost + this.duplicated === 0;
   }
 
   describe(): string {
     const crashed = [...this.#crashes].map(([name, count]) => `${name} ${count}`).sort();
     const faults = Object.entries(nouns).flatMap(([kind, [one, many]]) => {
-      const count = this.count(kind as FaultKind);
-      const detail = kind === "crash" ? ` (${crashed.join(", ")})` : "";
+      const count = this.count(kind as PlannedKind);
+      const detail = kind === "crash" ? ` [${crashed.join(", ")}]` : "";
       return count > 0 ? `${count} ${count === 1 ? one : many}${detail}` : [];
     });
     const lost = this.lost > 0 ? [`${this.lost} lost`] : [];

@@ -1,57 +1,57 @@
-/** Checks that a lab's simulated tests do what they appear to do. */
+/** Checks that a lab's simulated tests catch wrong code. */
 import path from "node:path";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { SourceFiles } from "@/lib/contract/report";
+import { mutantsFile } from "@/lib/contract/source-changes";
 import { declarationOf, type TestLine } from "@/lib/contract/test-sources";
 import { readText } from "@/lib/files";
+import { applyMutant } from "@/lib/grader/mutant";
 import { authorNotesFile, type AuthorNotes } from "@/lib/grader/publish/exempt-tests";
+import type { LabSources } from "@/lib/lab-folder/sources";
 import { warning, type Finding } from "../../../shared/checks/finding";
+import { runAltered, withErasedDisks } from "./altered-run";
 import { auditLab, type Audit, type AuditedLab } from "./audit";
-import { findEmptyLoops } from "./empty-loops";
+import { MistakeTrials, type FailsTest } from "./mistake-trials";
 
-/** Call this only if the reference passes with seed 1, because nothing stops an endless loop. */
-export function checkBuiltSimulations(
+export function readAuditedLab(
   buildDir: string,
   manifest: LabManifest,
   solution: SourceFiles,
-): Promise<Finding[]> {
+): AuditedLab {
   const read = (name: string) => readText(path.join(buildDir, "labs", manifest.id, name));
   const notes = JSON.parse(read(authorNotesFile) ?? "{}") as Partial<AuthorNotes>;
-  const bundle = read(manifest.bundles.full) ?? "";
-  return checkSimulations({ manifest, bundle, lines: notes.lines, solution }, notes.earlierRules);
+  return { manifest, bundle: read(manifest.bundles.full) ?? "", lines: notes.lines, solution };
 }
 
+/** Call this only if the reference passes with seed 1, because nothing stops its endless loop. */
 export async function checkSimulations(
   lab: AuditedLab,
-  earlierRules: AuthorNotes["earlierRules"] = [],
+  { starter, mutants }: Pick<LabSources, "starter" | "mutants">,
+  fails: FailsTest,
 ): Promise<Finding[]> {
   const audit = await auditLab(lab);
-  const tests = [...audit.tests];
-  const exempt = earlierRules.map(
-    ([id, failure]) =>
-      `${namePlace(lab, id)}: the solution fails this test, so it runs as in Reconcile 1.3, where wrong code may pass it and correct code may fail. There, one or two processes never crash, all processes share the student's module variables, async code may stall, and node:assert is less exact. Fix the solution or the test.\n      ${failure.replaceAll("\n", "\n    ")}`,
+  const wrong = mutants.map((mutant) => ({
+    name: `mutant ${mutant.name}`,
+    files: applyMutant(lab.solution, mutant),
+    killedBy: mutant.killedBy,
+  }));
+  const trials = new MistakeTrials(
+    lab,
+    audit,
+    [...wrong, { name: "the starter", files: starter }],
+    fails,
   );
-  const rules = exempt.length > 0 ? [warning("every test follows the current rules", exempt)] : [];
-  if (tests.every(([, { runs }]) => runs === 0)) return rules;
 
-  const mistakes = tests.flatMap(([id, test]) =>
-    test.listMistakes().map(({ at, message }) => `${namePlace(lab, id, at)}: ${message}`),
+  const slips = [...audit.tests].flatMap(([id, test]) =>
+    test.listSlips().map(({ at, message }) => `${namePlace(lab, id, at)}: ${message}`),
   );
-  for (const { test, at, message } of await findEmptyLoops(lab, audit))
-    mistakes.push(`${namePlace(lab, test, at)}: ${message}`);
-  const counts = tests
-    .filter(([, test]) => !test.counts.isEmpty)
-    .map(
-      ([id, { counts, runs }]) =>
-        `\n    ${id}, in ${runs} run${runs === 1 ? "" : "s"}: ${counts.describe()}`,
-    );
+  slips.push(...(await findUnneededDisk(lab, audit)));
+
   return [
-    ...rules,
-    { what: counts.length > 0 ? `faults happened:${counts.join("")}` : "no test has faults" },
-    warning("simulated tests do what they appear to", [
-      ...mistakes,
-      ...(await findUnneededDisk(lab, audit)),
-    ]),
+    ...(await judgeFaults(lab, audit, trials)),
+    ...(await judgeInvariants(lab, audit, trials)),
+    // No list of slips is complete, so their absence earns no tick.
+    ...(slips.length > 0 ? [warning("simulations are set up as intended", slips)] : []),
   ];
 }
 
@@ -60,13 +60,65 @@ function namePlace({ lines }: AuditedLab, test: string, line?: TestLine): string
   return at ? `${at.path}:${at.line}` : test;
 }
 
+async function judgeFaults(
+  lab: AuditedLab,
+  audit: Audit,
+  trials: MistakeTrials,
+): Promise<Finding[]> {
+  const findings: Finding[] = [];
+  const unneeded: string[] = [];
+
+  for (const [id, { asksForFaults, counts, runs }] of audit.tests) {
+    if (!asksForFaults) continue;
+
+    const happened = `${runs} run${runs === 1 ? "" : "s"} with ${counts.describe() || "no fault at all"}`;
+    const caught = await trials.findCaughtByFaults(id);
+    if (caught) {
+      findings.push({ what: `${caught.name} fails ${id} because of its faults (${happened})` });
+    } else {
+      unneeded.push(
+        `${namePlace(lab, id)}: no mistake fails ${id} because of its faults (${happened}).`,
+      );
+    }
+  }
+  if (unneeded.length === 0) return findings;
+
+  const advice = `Add a mistake that only those faults reveal to ${mutantsFile}. If it passes, see that the faults are injected, hit a busy process and last long enough, and that the test asserts after them.`;
+  return [...findings, warning("each test's faults catch a mistake", [...unneeded, advice])];
+}
+
+async function judgeInvariants(
+  lab: AuditedLab,
+  audit: Audit,
+  trials: MistakeTrials,
+): Promise<Finding[]> {
+  const all = [...audit.tests].flatMap(([id, { invariants }]) =>
+    [...invariants].map(([key, { name, at }]) => ({ key, name, place: namePlace(lab, id, at) })),
+  );
+  if (all.length === 0) return [];
+
+  const violated = await trials.findViolatedInvariants();
+  const problems = all
+    .filter(({ key }) => !violated.has(key))
+    .map(({ name, place }) => `${place}: no mistake violates "${name}".`);
+  const advice = `Add such a mistake to ${mutantsFile}. If it passes, see that the invariant is added before the run, and returns a string when it is violated. A boolean or a promise never counts.`;
+  return [
+    warning("each invariant catches a mistake", problems.length > 0 ? [...problems, advice] : []),
+  ];
+}
+
 /** Repeats the tests in which a process recovers, with disks that forget everything. One must fail. */
-async function findUnneededDisk(lab: AuditedLab, { tests }: Audit): Promise<string[]> {
+async function findUnneededDisk(lab: AuditedLab, { tests, events }: Audit): Promise<string[]> {
   const only = [...tests].flatMap(([id, { hasRecovered }]) => (hasRecovered ? id : []));
   const [first] = only;
   if (first === undefined) return [];
-  const { hasPassed } = await auditLab(lab, { only, failFast: true, erasesDisks: true });
+
+  const failure = await runAltered(lab, events, {
+    files: lab.solution,
+    only,
+    alteration: withErasedDisks,
+  });
   const message =
     "The solution passes every test even if a crash erases its disk, so code without a disk may pass too. After a restart, assert on something that was stored before the crash.";
-  return hasPassed ? [`${namePlace(lab, first)}: ${message}`] : [];
+  return failure === undefined ? [`${namePlace(lab, first)}: ${message}`] : [];
 }

@@ -1,6 +1,8 @@
 import { beforeAll, expect, it } from "vitest";
-import { publishFiles } from "@/lib/grader/__fixtures__/vitest-lab";
+import { inFolder, publishFiles } from "@/lib/grader/__fixtures__/vitest-lab";
 import { readExample } from "@/tests/helpers/doc-examples";
+import type { SourceFiles } from "@/lib/contract/report";
+import { parseMutants } from "@/lib/lab-folder/mutants";
 import type { Finding } from "../../../shared/checks/finding";
 import { checkSimulations } from ".";
 
@@ -22,33 +24,34 @@ const inSimulation = (code: string) => `const sim = t.sim(), s = setUp(sim); ${c
 const withInvariant = (check: string) =>
   inSimulation(`sim.invariant("a", ${check}); await sim.run()`);
 
+const unneeded = "no mistake fails";
+const unviolated = "no mistake violates";
+
 const mistakes: [body: string, said: string][] = [
   [
     "await t.schedules(plan, async (_, sim) => { setUp(sim); await sim.run(); })",
     "sim.inject(schedule.faults)",
   ],
-  [
-    "await t.schedules(plan, ({ faults }, sim) => { setUp(sim); sim.inject(faults); })",
-    "Only 0 of 20 faults",
-  ],
+  ["await t.schedules(plan, ({ faults }, sim) => { setUp(sim); sim.inject(faults); })", unneeded],
   [
     'await t.schedules(withFaults({ kinds: ["crash", "loss"] }), play)',
     'no fault of the kind "loss"',
   ],
-  ["await t.schedules(withFaults({ maxDown: 0 }), play)", "no process can crash"],
-  ["await t.schedules(withFaults({ count: 0 }), play)", "has no faults"],
-  ["await t.schedules(withFaults({ horizon: 900 }), play)", "a run ends at 200 ms"],
+  ["await t.schedules(withFaults({ maxDown: 0 }), play)", unneeded],
+  ["await t.schedules(withFaults({ count: 0 }), play)", unneeded],
+  ["await t.schedules(withFaults({ horizon: 900 }), play)", unneeded],
   ['await t.schedules(withFaults({ kind: "pause" }), play)', "no option `kind`"],
   ["await t.schedules({ ...plan, count: undefined }, play)", "runs no schedule"],
   ["await t.schedules({ ...plan, network: { drop: 1 } }, play)", "no option `drop`"],
   [
     'await t.schedules({ ...withFaults({ kinds: ["partition"] }), processes: ["s"] }, play)',
-    "needs two processes",
+    'names "partition", but',
   ],
   [
     'await t.schedules({ ...withFaults({ kinds: ["partition"], horizon: 200 }), count: 1 }, play)',
-    "lost no message",
+    unneeded,
   ],
+  [inSimulation("await sim.run(); s.crash; expect(s.component.value).toBe(7)"), unneeded],
   [inSimulation(""), "never runs"],
   [inSimulation("sim.advance(5)"), "Add `await`"],
   [inSimulation("sim.advanceSync(5)"), "uses promises"],
@@ -57,28 +60,28 @@ const mistakes: [body: string, said: string][] = [
     inSimulation(
       'sim.inject([{ kind: "crash", process: "s", at: 9, for: 1 }]); await sim.advance(5)',
     ),
-    "before these faults",
+    unneeded,
   ],
-  [inSimulation('await sim.run(); sim.partition(["c"], ["s"])'), "loses no message"],
+  [inSimulation('await sim.run(); sim.partition(["c"], ["s"])'), unneeded],
   [inSimulation('sim.link("c", "store", { delay: 5 }); await sim.run()'), 'named "store"'],
-  ["const sim = t.sim({ network: { loss: 1e-9 } }); setUp(sim); await sim.run()", "never lost"],
+  ["const sim = t.sim({ network: { loss: 1e-9 } }); setUp(sim); await sim.run()", unneeded],
   ["const sim = t.sim({ loss: 1 }); setUp(sim); await sim.run()", "no option `loss`"],
   ["await t.sim().run()", "no assertion"],
-  [withInvariant("() => s.component.value === 7"), "returns a boolean"],
-  [withInvariant("() => [s].some(({ paused }) => paused)"), "returns a boolean"],
-  [withInvariant('() => { if (s.paused) "paused"; }'), "returns no string"],
-  [withInvariant('async () => (s.paused ? "paused" : undefined)'), "is async"],
+  [withInvariant("() => s.component.value === 7"), unviolated],
+  [withInvariant("() => [s].some(({ paused }) => paused)"), unviolated],
+  [withInvariant('() => { if (s.paused) "paused"; }'), unviolated],
+  [withInvariant('async () => (s.paused ? "paused" : undefined)'), unviolated],
   ...[
     '() => { for (const p of [s]) for (const [k] of none) if (p.component[k]) return "lost"; }',
     '() => ([...none].some(([k]) => s.component[k]) ? "lost" : undefined)',
     "() => { for (let i = 0; i < none.size; i++) expect(s.paused).toBe(false); }",
-  ].map((check): [string, string] => [withInvariant(check), "never has an item"]),
-  [inSimulation('await sim.run(); sim.invariant("a", () => "late")'), "never checked"],
+  ].map((check): [string, string] => [withInvariant(check), unviolated]),
+  [inSimulation('await sim.run(); sim.invariant("a", () => "late")'), unviolated],
   [
     inSimulation(
       'const one = new Store(), p = sim.spawn("p", () => one); p.crash(); p.restart(); await sim.run()',
     ),
-    "same object",
+    unneeded,
   ],
   [
     inSimulation(
@@ -88,34 +91,65 @@ const mistakes: [body: string, said: string][] = [
   ],
 ];
 
+const restart = "await sim.run(); s.crash(); s.restart(); await sim.advance(1);";
+const guarding = (...checks: string[]) =>
+  inSimulation(
+    `await sim.run(); ${checks.map((check) => `sim.invariant("a", ${check});`).join("\n")}
+    sim.inject([{ kind: "crash", process: "s", at: 5, for: 1 }]); await sim.run()`,
+  );
+
 const sound = [
-  "await t.schedules(plan, play)",
-  inSimulation("await sim.run(); s.crash(); s.restart(); expect(s.component.value).toBe(7)"),
+  inSimulation(`${restart} expect(s.component.value).toBe(7)`),
+  // Even the solution fails the next two without their faults, and the second never ends then.
+  inSimulation(
+    `const old = s.component; ${restart} expect(s.component === old).toBe(false); expect(s.component.value).toBe(7)`,
+  ),
+  inSimulation(
+    "await sim.run(); s.crash(); while (s.running) await sim.advance(1); s.restart(); expect(s.component.value).toBe(7)",
+  ),
+  // The first invariant ends the run before the second can fail.
+  guarding(
+    '() => !s.running && s.durable().value !== 7 && "not synced"',
+    '() => s.running && s.component.value !== 7 && "lost"',
+  ),
+  guarding("() => { if (s.running) expect(s.component.value).toBe(7); }"),
   inSimulation("void sim.run(); await new Promise((resolve) => setTimeout(resolve, 5))"),
-  inSimulation('sim.partition(["c"], ["s"]); await sim.run()'),
   inSimulation("sim.at(99, () => expect.unreachable()); await sim.advance(5)"),
-  withInvariant('() => s.paused && "paused"'),
-  withInvariant("() => { expect(s.paused).toBe(false); }"),
-  withInvariant('() => { for (const p of [s]) if (p.paused) return "paused"; }'),
-  withInvariant('() => { if (s.paused) for (const [k] of none) return "lost " + k; }'),
-  withInvariant('() => [s].filter((p) => p.paused).some((p) => p.running) && "paused"'),
 ];
 
 const firstLine = header.split("\n").length + 1;
 
-async function check(bodies: readonly string[], name = "a.test.ts"): Promise<Finding[]> {
+async function checkLab(
+  tests: SourceFiles,
+  solution: SourceFiles,
+  starter: SourceFiles,
+  mutantsYaml = "",
+): Promise<Finding[]> {
+  const files = { ...tests, ...inFolder("solution", solution), ...inFolder("starter", starter) };
+  const { manifest, fullBundle: bundle, notes, grade } = await publishFiles(files);
+  const { mutants } = parseMutants(mutantsYaml, solution);
+  const reports = new Map<SourceFiles, ReturnType<typeof grade>>();
+
+  return checkSimulations(
+    { manifest, bundle, lines: notes.lines, solution },
+    { starter, mutants },
+    async (code, test) => {
+      const report = reports.get(code) ?? grade(code);
+      reports.set(code, report);
+      return (await report).tests.some(({ id, status }) => id === test && status === "failed");
+    },
+  );
+}
+
+/** Checks a lab whose starter does not sync. */
+function check(bodies: readonly string[], name = "a.test.ts"): Promise<Finding[]> {
   const tests = bodies.map(
     (body, index) => `it("${index}", () => simulate(async (t) => { ${body} }));`,
   );
-  const { manifest, fullBundle, notes } = await publishFiles({
-    "a.test.ts": 'it("is visible", () => {});',
-    [name]: [header, ...tests].join("\n"),
-    "starter/store.ts": "",
-    "solution/store.ts": solution["store.ts"],
-  });
-  return checkSimulations(
-    { manifest, bundle: fullBundle, lines: notes.lines, solution },
-    notes.earlierRules,
+  return checkLab(
+    { "a.test.ts": 'it("is visible", () => {});', [name]: [header, ...tests].join("\n") },
+    solution,
+    { "store.ts": solution["store.ts"].replace("this.cap.disk.sync();", "") },
   );
 }
 
@@ -140,15 +174,41 @@ it("notices that no test needs the disk", () => {
   expect(warnings).toContainEqual(expect.stringContaining("erases its disk"));
 });
 
-it("counts the faults of sound tests, and warns about none", async () => {
-  const [counts, ...others] = await check(sound);
-  expect(counts?.what.split("\n    ")).toEqual([
-    "faults happened:",
-    expect.stringMatching(/^a\.0, in 10 runs: \d+ crashes \(c \d+, s \d+\)$/),
-    "a.1, in 1 run: 1 crash (s 1)",
-    "a.3, in 1 run: 1 partition; messages: 1 lost",
+it("says what the faults of sound tests catch, and warns about none", async () => {
+  expect(await check(sound)).toEqual([
+    ...[0, 1, 2, 3, 4].map((test) => ({
+      what: `the starter fails a.${test} because of its faults (1 run with 1 crash [s 1])`,
+    })),
+    { what: "each invariant catches a mistake" },
   ]);
-  expect(others).toEqual([{ what: "simulated tests do what they appear to" }]);
+});
+
+it("takes away each kind of lost message, and pauses", async () => {
+  const ask = (times: string) =>
+    `export const ask = ({ net }) => { for (const ms of ${times}) setTimeout(() => net.send("s", 1), ms); return {}; };`;
+  const tests = [
+    ["{}", 'sim.at(5, sim.partition(["c"], ["s"]))'],
+    ["{}", 'sim.link("c", "s", { loss: 1 })'],
+    ["{ network: { loss: 1 } }", ""],
+    [
+      "{}",
+      'const p = sim.process("s"); sim.at(1, () => p.pause()); sim.at(3, () => { const was = p.paused; p.resume(); sim.at(4, () => was && s.take()); })',
+    ],
+  ].map(
+    ([options, fault]) => `it("a", () => simulate(async (t) => {
+      const sim = t.sim(${options}), s = sim.client("s"); sim.spawn("c", (cap) => ask(cap)); ${fault};
+      sim.at(5, () => sim.link("c", "s", { loss: 0 })); await sim.run(); expect(s.take()).not.toEqual([]);
+    }));`,
+  );
+  const imports = 'import { simulate } from "@reconcile/vitest"; import { ask } from "./ask";';
+  const findings = await checkLab(
+    { "a.test.ts": imports + tests.join("") },
+    { "ask.ts": ask("[1, 9]") },
+    { "ask.ts": ask("[1]") },
+  );
+  expect(findings).toEqual(
+    tests.map(() => ({ what: expect.stringContaining("the starter fails") })),
+  );
 });
 
 it("ends although the solution searches an erased disk forever", async () => {
@@ -157,7 +217,7 @@ it("ends although the solution searches an erased disk forever", async () => {
     while (disk.read("entry") === undefined);
     return {};
   }`;
-  const { manifest, fullBundle, notes } = await publishFiles({
+  const tests = {
     "a.test.ts": `import { simulate } from "@reconcile/vitest"; import { open } from "./store";
       it("restarts", () => simulate(async (t) => {
         let lives = 0;
@@ -167,23 +227,36 @@ it("ends although the solution searches an erased disk forever", async () => {
         await sim.run({ until: 10 });
         expect(lives).toBe(2);
       }));`,
-    "starter/store.ts": 'export function open() { throw new Error("not written yet: open"); }',
-    "solution/store.ts": store,
-  });
-  const lab = { manifest, bundle: fullBundle, lines: notes.lines, solution: { "store.ts": store } };
-  expect(JSON.stringify(await checkSimulations(lab))).not.toContain("erases its disk");
+  };
+  const findings = await checkLab(tests, { "store.ts": store }, { "store.ts": "" });
+  expect(JSON.stringify(findings)).not.toContain("erases its disk");
 });
 
-it("accepts the quick start's crash test, which fails a store that does not sync", async () => {
-  const store = readExample("authoring-quick-start.md", "solution/store.ts");
-  const starter = store.replace(/.*sync.*/, "");
-  const { manifest, fullBundle, notes, grade } = await publishFiles({
-    "store.test.ts": readExample("authoring-quick-start.md", "store.test.ts"),
-    "starter/store.ts": starter,
-    "solution/store.ts": store,
-  });
-  const lab = { manifest, bundle: fullBundle, lines: notes.lines, solution: { "store.ts": store } };
-  const findings = await checkSimulations(lab, notes.earlierRules);
-  expect(findings.filter(({ suggestion }) => suggestion)).toEqual([]);
-  expect((await grade({ "store.ts": starter })).verdict).toBe("failed");
+it("accepts the quick start's crash test, and warns about each copy whose faults miss the work", async () => {
+  const read = (name: string) => readExample("authoring-quick-start.md", name);
+  const test = read("store.test.ts");
+  const copies = {
+    "between-events.test.ts": test.replace(', "crash-after-send"', ""),
+    "idle.test.ts": test
+      .replace('["store"]', '["idle"]')
+      .replace("sim.inject", 'sim.client("idle"); $&'),
+    "late.test.ts": test.replace("100 * n", "600 + 50 * n"),
+    "misspelled.test.ts": test
+      .replace('send("store"', 'send("stor"')
+      .replace(/.*not.toEqual.*/, ""),
+    "unawaited.test.ts": test.replace(
+      /const acknowledged[^]*toBe\(value\);/,
+      "(async () => { await sim.clock.sleep(1); $& })();",
+    ),
+  };
+
+  // This starter fails every test, with faults or without them.
+  const [caught, warned] = await checkLab(
+    { "store.test.ts": test, ...copies },
+    { "store.ts": read("solution/store.ts") },
+    { "store.ts": "" },
+    read("mutants.yaml"),
+  );
+  expect(caught?.what).toMatch(/^mutant replies-first fails store\.keeps.* after a send/);
+  expect(warned?.suggestion?.match(/\S+\.test\.ts/g)).toEqual(Object.keys(copies));
 });

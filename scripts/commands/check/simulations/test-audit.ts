@@ -4,22 +4,18 @@ import type { SimulationObserver } from "@/lib/grader/harness/observed-run";
 import type {
   Capabilities,
   LinkOptions,
+  ProcessHandle,
   RelayedEvent,
   Simulation,
   SimulationOptions,
 } from "@/lib/sim";
-import { findCall, type Place } from "./calls";
+import { findCall, identifyInvariant, type Place } from "./calls";
 import { FaultCounts } from "./fault-counts";
-import { findInvariantMistake } from "./invariants";
-import {
-  findLinkMistakes,
-  findMissingFaults,
-  findPlanMistakes,
-  findUnknownOptions,
-  type SearchOutcome,
-} from "./plans";
+import { intercept } from "./intercept";
+import { findLinkSlips, findMissingFaults, findPlanSlips, findUnknownOptions } from "./plans";
 
-export interface Mistake {
+/** A line of a test that does not do what its author meant. */
+interface Slip {
   readonly at: Place | undefined;
   readonly message: string;
 }
@@ -30,21 +26,16 @@ export interface AuditHost {
   /** Calls `start`, and returns the copies of the student's modules whose exports it has called. */
   listCopiesUsed(start: () => void): ReadonlySet<object>;
   readonly isVitest: boolean;
-  /** Whether each process starts with an empty disk, even after a crash. */
-  readonly erasesDisks: boolean;
 }
 
-/** A condition that a line of a test should meet. It is a mistake if it holds in none of the line's calls. */
-interface Expectation extends Mistake {
+/** A condition that a line of a test should meet. It is a slip if it holds in none of the line's calls. */
+interface Expectation extends Slip {
   readonly checks: (() => boolean)[];
 }
 
 interface Invariant {
   readonly at: Place | undefined;
-  /** The text of its function in the bundle. */
-  readonly code: string;
-  /** The types of the values that it has returned. */
-  readonly returned: Set<string>;
+  readonly name: string;
 }
 
 const simulationOptions: readonly (keyof SimulationOptions)[] = [
@@ -56,18 +47,12 @@ const simulationOptions: readonly (keyof SimulationOptions)[] = [
   "onRejected",
 ];
 
-const mistakeMessages = {
+const slipMessages = {
   neverRuns:
     "This simulation never runs, so no message arrives and no fault happens. Call `await sim.advance(ms)` or `await sim.run(…)`.",
   notAwaited: "Nothing waits for this run, so the test goes on before it. Add `await`.",
   sync: "This refuses a correct solution that uses promises. Use `await sim.run(…)` or `await sim.advance(ms)`.",
-  noFaults: "This injects no faults. Does the plan have `faults`?",
-  lateFaults: "The simulation ends before these faults begin. Run it for longer.",
   lateScript: "The simulation ends before this is due. Run it for longer.",
-  idlePartition: "This partition loses no message. Send one across it before it heals.",
-  noLoss: "This network never lost a message. Raise `loss`, or run with more seeds.",
-  sameObject:
-    "The process restarts with the same object, so a crash loses nothing. Create the component inside the factory.",
   sameModules:
     "The process restarts with the same copy of the student's modules, so their variables survive a crash.",
   noAssertion: "With the solution, this test reaches no assertion and has no invariant.",
@@ -75,52 +60,47 @@ const mistakeMessages = {
 
 export class TestAudit implements SimulationObserver {
   readonly counts = new FaultCounts();
+  /** By the result of `identifyInvariant`. */
+  readonly invariants = new Map<string, Invariant>();
   runs = 0;
+  events = 0;
+  /** Whether the test has asked for a fault in any way, even if none has happened. */
+  asksForFaults = false;
   /** Whether a process has restarted with data on its disk. */
   hasRecovered = false;
   readonly #host: AuditHost;
-  readonly #mistakes: Mistake[] = [];
+  readonly #slips: Slip[] = [];
   readonly #expectations = new Map<string, Expectation>();
-  /** By line. */
-  readonly #invariants = new Map<string, Invariant>();
-  #search: SearchOutcome | undefined;
+  /** The faults of the running call of `t.schedules`. */
+  #search: FaultCounts | undefined;
   #firstSimulation: Place | undefined;
 
   constructor(host: AuditHost) {
     this.#host = host;
   }
 
-  listMistakes(): Mistake[] {
+  listSlips(): Slip[] {
     const unmet = [...this.#expectations.values()].filter(
       ({ checks }) => !checks.some((holds) => holds()),
     );
-    const invariants = this.listInvariants().flatMap(({ at, returned }) => {
-      const message = findInvariantMistake(returned, at);
-      return message ? { at, message } : [];
-    });
-    return [...this.#mistakes, ...unmet.filter((each) => !isDeadline(each)), ...invariants];
-  }
-
-  listInvariants(): Invariant[] {
-    return [...this.#invariants.values()];
+    return [...this.#slips, ...unmet.filter((each) => !isDeadline(each))];
   }
 
   async watchSearch(plan: SchedulePlan, search: () => Promise<void>): Promise<void> {
     const at = this.#host.locate();
-    const mistakes = findPlanMistakes(plan);
-    const outcome = { counts: new FaultCounts(), injected: 0, begun: 0 };
-    this.#search = outcome;
+    const counts = new FaultCounts();
+    this.#search = counts;
+    if (plan.faults) this.asksForFaults = true;
     try {
       await search();
     } finally {
       this.#search = undefined;
     }
-    this.#report(mistakes.length > 0 ? mistakes : findMissingFaults(plan, outcome), at);
+    this.#report([...findPlanSlips(plan), ...findMissingFaults(plan, counts)], at);
   }
 
   noteNoAssertion(): void {
-    if (this.#invariants.size === 0)
-      this.#report([mistakeMessages.noAssertion], this.#firstSimulation);
+    if (this.invariants.size === 0) this.#report([slipMessages.noAssertion], this.#firstSimulation);
   }
 
   createSimulation(
@@ -128,43 +108,34 @@ export class TestAudit implements SimulationObserver {
     create: (options: Partial<SimulationOptions>) => Simulation,
   ): Simulation {
     const search = this.#search;
-    const activity = { hasWork: false, hasRun: false, lost: 0, begun: 0 };
+    const activity = { hasWork: false, hasRun: false };
     const listener = (event: RelayedEvent): void => {
       options.trace?.listener?.(event);
       this.counts.add(event);
-      search?.counts.add(event);
+      search?.add(event);
+      this.events++;
       if (event.kind === "send") activity.hasWork = true;
-      if (event.kind === "drop" && event.payload === "partition") activity.lost++;
-      if (event.kind !== "fault") return;
-      activity.begun++;
-      if (search) search.begun++;
     };
     const sim = create({ ...options, trace: { ...options.trace, listener } });
     this.runs++;
     this.#firstSimulation ??= this.#host.locate();
     this.#report(findUnknownOptions(options, simulationOptions, "`t.sim`"));
     this.#watchLink(options.network ?? {});
-    this.#expect(mistakeMessages.neverRuns, () => activity.hasRun || !activity.hasWork);
+    this.#expect(slipMessages.neverRuns, () => activity.hasRun || !activity.hasWork);
     this.#watchRuns(sim, () => (activity.hasRun = true));
     this.#watchProcesses(sim);
     this.#watchInvariants(sim);
     intercept(sim, "inject", (inject, faults) => {
-      const before = activity.begun;
-      if (search) search.injected += faults.length;
-      else if (faults.length > 0)
-        this.#expect(mistakeMessages.lateFaults, () => activity.begun > before);
-      if (this.#mistakes.length === 0)
-        this.#expect(mistakeMessages.noFaults, () => faults.length > 0);
+      this.asksForFaults = true;
       inject(faults);
     });
     intercept(sim, "partition", (partition, ...args) => {
-      const before = activity.lost;
-      this.#expect(mistakeMessages.idlePartition, () => activity.lost > before);
+      this.asksForFaults = true;
       return partition(...args);
     });
     intercept(sim, "at", (at, time, script) => {
       let hasRun = false;
-      this.#expect(mistakeMessages.lateScript, () => hasRun);
+      this.#expect(slipMessages.lateScript, () => hasRun);
       at(time, () => {
         hasRun = true;
         return script();
@@ -174,7 +145,7 @@ export class TestAudit implements SimulationObserver {
   }
 
   #report(messages: readonly string[], at?: Place): void {
-    for (const message of messages) this.#mistakes.push({ at: at ?? this.#host.locate(), message });
+    for (const message of messages) this.#slips.push({ at: at ?? this.#host.locate(), message });
   }
 
   #expect(message: string, holds: () => boolean, at = this.#host.locate()): void {
@@ -185,8 +156,8 @@ export class TestAudit implements SimulationObserver {
   }
 
   #watchLink(options: LinkOptions): void {
-    this.#report(findLinkMistakes(options));
-    if (options.loss) this.#expect(mistakeMessages.noLoss, () => this.counts.lost > 0);
+    this.#report(findLinkSlips(options));
+    if (options.loss || options.duplicate || options.reorder) this.asksForFaults = true;
   }
 
   #watchRuns(sim: Simulation, noteRun: () => void): void {
@@ -195,7 +166,7 @@ export class TestAudit implements SimulationObserver {
       const at = this.#host.locate();
       if (!at || /\bvoid\b/.test(at.text.split("\n")[at.line - 1] ?? "")) return run;
       let isAwaited = false;
-      this.#expect(mistakeMessages.notAwaited, () => isAwaited, at);
+      this.#expect(slipMessages.notAwaited, () => isAwaited, at);
       // `await` and `then` read this property.
       const get = (): unknown => {
         isAwaited = true;
@@ -208,7 +179,7 @@ export class TestAudit implements SimulationObserver {
     intercept(sim, "drive", (drive, ...args) => watch(drive(...args)));
     intercept(sim, "runSync", (runSync, options) => {
       noteRun();
-      if (this.#host.isVitest) this.#expect(mistakeMessages.sync, () => false);
+      if (this.#host.isVitest) this.#expect(slipMessages.sync, () => false);
       return runSync(options);
     });
   }
@@ -225,8 +196,22 @@ export class TestAudit implements SimulationObserver {
     });
     intercept(sim, "spawn", (spawn, name, factory, options) => {
       spawned.add(name);
-      return spawn(name, this.#watchRestarts(factory), options);
+      const handle = spawn(name, this.#watchRestarts(factory), options);
+      this.#watchHandle(handle);
+      return handle;
     });
+  }
+
+  /** A test that only names one of these methods, and forgets to call it, has meant a fault too. */
+  #watchHandle(handle: ProcessHandle<unknown>): void {
+    for (const name of ["crash", "restart", "pause", "resume"] as const) {
+      const method = handle[name];
+      const get = (): unknown => {
+        this.asksForFaults = true;
+        return method;
+      };
+      Object.defineProperty(handle, name, { get });
+    }
   }
 
   #watchRestarts<C>(factory: (capabilities: Capabilities) => C): typeof factory {
@@ -234,19 +219,14 @@ export class TestAudit implements SimulationObserver {
     const remedy = this.#host.isVitest
       ? "Use the imported name inside the factory, and do not subclass it."
       : "Use `t.afresh()` inside the factory.";
-    let previous: { component: C; copies: ReadonlySet<object> } | undefined;
+    let previous: ReadonlySet<object> | undefined;
     return (capabilities) => {
-      const { disk } = capabilities;
-      const keys = previous ? disk.keys() : [];
-      this.hasRecovered ||= keys.length > 0;
-      if (this.#host.erasesDisks) for (const key of keys) disk.delete(key);
+      this.hasRecovered ||= capabilities.disk.keys().length > 0;
       let component!: C;
       const copies = this.#host.listCopiesUsed(() => (component = factory(capabilities)));
-      if (component && component === previous?.component)
-        this.#expect(mistakeMessages.sameObject, () => false, at);
-      else if ([...copies].some((copy) => previous?.copies.has(copy)))
-        this.#expect(`${mistakeMessages.sameModules} ${remedy}`, () => false, at);
-      previous = { component, copies };
+      if ([...copies].some((copy) => previous?.has(copy)))
+        this.#expect(`${slipMessages.sameModules} ${remedy}`, () => false, at);
+      previous = copies;
       return component;
     };
   }
@@ -254,52 +234,15 @@ export class TestAudit implements SimulationObserver {
   #watchInvariants(sim: Simulation): void {
     intercept(sim, "invariant", (invariant, name, check) => {
       const at = this.#host.locate();
-      const key = at ? `${at.path}:${at.line}` : name;
-      // The realm's own `toString` hides the text.
-      const code = Function.prototype.toString.call(check);
-      const record = this.#invariants.get(key) ?? { at, code, returned: new Set<string>() };
-      this.#invariants.set(key, record);
-      invariant(name, (touched) => {
-        const result = check(touched);
-        record.returned.add(nameType(result));
-        return result;
-      });
+      this.invariants.set(identifyInvariant(name, at), { at, name });
+      invariant(name, check);
     });
   }
 }
 
 /** A script that causes no fault may be a deadline, which the solution is not meant to reach. */
-function isDeadline({ at, message }: Mistake): boolean {
-  if (message !== mistakeMessages.lateScript) return false;
+function isDeadline({ at, message }: Slip): boolean {
+  if (message !== slipMessages.lateScript) return false;
   const script = at && findCall(at, "at")?.getText();
   return !/crash|restart|pause|resume|partition|heal|link|inject|send/i.test(script ?? "");
-}
-
-function nameType(value: unknown): string {
-  if (value === undefined || value === null) return "nothing";
-  if (typeof value === "boolean" || typeof value === "string") return typeof value;
-  return typeof (value as PromiseLike<unknown>).then === "function" ? "promise" : "other";
-}
-
-type Method =
-  | "at"
-  | "advance"
-  | "drive"
-  | "inject"
-  | "invariant"
-  | "link"
-  | "partition"
-  | "run"
-  | "runSync"
-  | "spawn";
-
-/** The class is frozen, so the replacement becomes a property of the instance. */
-function intercept<Name extends Method>(
-  sim: Simulation,
-  name: Name,
-  replacement: (original: Simulation[Name], ...args: Parameters<Simulation[Name]>) => unknown,
-): void {
-  const original = (sim[name] as (...args: unknown[]) => unknown).bind(sim) as Simulation[Name];
-  const value = (...args: Parameters<Simulation[Name]>): unknown => replacement(original, ...args);
-  Object.defineProperty(sim, name, { value });
 }
