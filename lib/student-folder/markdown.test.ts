@@ -1,8 +1,4 @@
-import { readFileSync } from "node:fs";
-import path from "node:path";
 import { expect, it } from "vitest";
-import { root } from "@/scripts/shared/built-labs";
-import { labIds } from "@/lib/lab-folder/sources";
 import { plainMarkdown } from "./markdown";
 
 const keys = "<kbd>Ctrl</kbd>/<kbd>⌘</kbd>+<kbd>Enter</kbd>";
@@ -30,20 +26,6 @@ it.each([
 it("leaves code alone", () => {
   const text = "`Queue<T>` and `` `<A>` ``\n\n```ts\nconst a = `x`;\n\n\nlet b: Set<Pod>;\n```\n";
   expect(plainMarkdown(text, "en")).toBe(text);
-});
-
-it("leaves no tag, button or shortcut of the page in any lab's texts", () => {
-  const left = labIds(root).flatMap((lab) =>
-    (["en", "zh"] as const).flatMap((locale) =>
-      ["instructions", "hints"].flatMap((kind) => {
-        const file = path.join("labs", lab, kind, `${locale}.mdx`);
-        const text = plainMarkdown(readFileSync(path.join(root, file), "utf8"), locale);
-        const found = /<\/?(?:kbd|Figure|Callout|Term)\b|\*\*(?:Run|运行)\*\*|⌘|\ue000/.exec(text);
-        return found ? [`${file}: ${found[0]}`] : [];
-      }),
-    ),
-  );
-  expect(left).toEqual([]);
 });
 
 it("hides a Markdown comment, and keeps a type's argument", () => {

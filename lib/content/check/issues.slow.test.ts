@@ -157,6 +157,7 @@ test("every code has a case", () => {
     "generator-failed",
     "exercise-unproven",
     "output-differs",
+    "house-rule",
     "override-outdated",
     "override-unrecorded",
     "prediction-unproven",

@@ -59,6 +59,7 @@ export const chineseAdvice: Readonly<Record<IssueCode, string>> = {
   "image-file": "图片不存在、格式不支持，或者在别的网站上。请把图片放在课文旁边，只写文件名。",
   "quiz-answer": "正确选项的数量不对：单选题（single）恰好一个，多选题（multiple）至少一个。",
   "quiz-guessable": "只看选项长短就能猜出答案。请让各个选项的长度接近。",
+  "house-rule": "这处改动不符合内置课程的写作规范，请按上面的提示修改。它不影响构建和发布。",
   "lab-unnamed":
     "没有哪一课列出这个实验，学生找不到它。请在 course.yaml 里把它加到某一课的 labs 中。",
   "mission-source":

@@ -52,6 +52,7 @@ export const issueCodes = {
   "quiz-answer":
     "A question's options do not fit its kind: `single` has exactly one correct option, `multiple` at least one.",
   "quiz-guessable": "The length of the right answers gives them away.",
+  "house-rule": "In the built-in course: a text breaks a rule that fails the check, but no build.",
   "lab-unnamed": "No lesson lists this lab, so students cannot find it.",
   "mission-source":
     "`references` hides the source that students have to fix in a mission, so they cannot complete it.",

@@ -54,3 +54,13 @@ export function headingId(node: HeadingNode): { written: string | null; index: n
 export function headingText(node: HeadingNode): string {
   return plainText(node).trim();
 }
+
+/** The nodes between a heading and the next one. */
+export function sectionOf({ children }: Root, id: string): Root["children"] {
+  const start = children.findIndex(
+    (node) => node.type === "heading" && headingId(node).written === id,
+  );
+  const end = children.findIndex((node, index) => index > start && node.type === "heading");
+
+  return start < 0 ? [] : children.slice(start + 1, end < 0 ? undefined : end);
+}

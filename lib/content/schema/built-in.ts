@@ -11,6 +11,8 @@ export const builtInModules: Readonly<Record<string, Readonly<Record<string, rea
 
 export const builtInTracks: readonly string[] = recorded.tracks;
 
+export const builtInTerms: readonly string[] = recorded.terms;
+
 /** The labs whose demonstration runs the student's code, so that a track can end with it. */
 export const builtInDemonstrations: readonly string[] = recorded.demonstrations;
 

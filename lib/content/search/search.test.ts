@@ -5,7 +5,6 @@ import { describe, expect, it } from "vitest";
 import type { Locale } from "@/lib/i18n/locales";
 import { Searcher } from "@/lib/search/searcher";
 import { projectPath } from "../files/root";
-import { openBuilt } from "../store/built";
 import { builtFile } from "../files/built-files";
 
 const readJson = (...file: string[]) => JSON.parse(readFileSync(projectPath(...file), "utf8"));
@@ -58,10 +57,6 @@ describe.each([
     const all = JSON.stringify(index);
     expect(sentences).not.toEqual([]);
     expect(sentences.filter((line) => /[.。？?]$/.test(line) && all.includes(line))).toEqual([]);
-  });
-
-  it("links every glossary term to a lesson", async () => {
-    expect((await openBuilt().glossary(locale)).filter((term) => !term.explainedIn)).toEqual([]);
   });
 });
 

@@ -1,7 +1,7 @@
 import { Option } from "commander";
 import { command, groups, lazily } from "../../cli/command";
 
-export default command("check-content", "checks the course's texts, and replays their commands", {
+export default command("check-content", "does only the part of check that concerns texts", {
   course: "built",
 })
   .helpGroup(groups.authors)

@@ -1,124 +1,16 @@
-/** Prints a line for each issue, then `N passed, N failed`, counted by files. Warnings fail nothing. */
-import { existsSync, readFileSync } from "node:fs";
-import { compareDocTranslation, translatedDocs } from "@/lib/content/check/doc-translations";
-import { type ContentIssue, formatIssues, hasErrors } from "@/lib/content/issues/issue";
-import { diskFiles } from "@/lib/content/files/files";
-import { projectPath, projectRoot } from "@/lib/content/files/root";
-import { readCourseList } from "@/lib/content/course/course-list";
-import { readLanguages } from "@/lib/content/course/languages";
-import { isTextFile } from "@/lib/content/files/text-file";
-import type { WholeContent } from "@/lib/content/assemble/check-content";
-import { course, isOwnLab } from "../../build-tools/project";
-import { outdatedSteps } from "../../build-tools/run-steps";
-import {
-  buildCluster,
-  BuildFailed,
-  ensureLabsBuilt,
-  projectSteps,
-  readManifest,
-} from "../../shared/built-labs";
-import { replayLessons } from "../../shared/content-check/replay/lessons";
-
-type Checked = Pick<WholeContent, "issues" | "files">;
-
-const disk = diskFiles(projectRoot());
+/** Prints a line for each issue, then `N passed, N failed`, counted by files. */
+import { checkTexts } from "../../shared/content-check";
 
 export default async function main(
   named: string[],
   { replay }: { replay?: "none" | "simulated" },
 ): Promise<void> {
-  const targets = replay && (replay === "none" ? [] : [replay]);
-  const labsFailure = await prepareTracks();
-  const buildFailure = await prepareTours(named);
-  const content = await (named.length > 0 ? checkNamed(named) : checkAll());
-  const { files } = content;
-  const ownFiles = files.filter((file) => course?.files.includes(file) ?? true);
-  const replayed = await replayLessons(disk, ownFiles, buildFailure ? [] : targets);
-  const issues = [...content.issues, ...replayed.issues, ...(named.length > 0 ? [] : checkDocs())];
-  if (issues.length > 0) console.log(formatIssues(issues, await readLanguages(disk)));
-  if (replayed.skipped)
-    console.log(
-      `Skipped: the optional replay of commands on a real API server: ${replayed.skipped}`,
-    );
-  const failed = new Set(
-    issues.filter((issue) => issue.level === "error").map((issue) => issue.file),
-  );
-  if (labsFailure) {
-    console.error(`The tracks need the labs, which could not be built:\n${labsFailure.output}`);
-    failed.add("labs");
-  }
-  if (buildFailure) {
-    console.error(`The tours need the cluster, which could not be built:\n${buildFailure.output}`);
-    failed.add("cluster");
-  }
-  console.log(`${files.filter((file) => !failed.has(file)).length} passed, ${failed.size} failed`);
-  process.exitCode = failed.size > 0 ? 1 : 0;
-}
-
-/** A tour runs on the built cluster. Returns the failure of that build, if any. */
-async function prepareTours(named: readonly string[]): Promise<BuildFailed | undefined> {
-  const isChecked = (file: string) =>
-    isTextFile(file) && (named.length === 0 || named.some((id) => file.includes(`/${id}/`)));
-  const texts = (await disk.list("content")).filter(isChecked).map((file) => disk.read(file));
-  if (!(await Promise.all(texts)).some((text) => text?.includes("<Tour"))) return undefined;
-  // A mistake in a mission can stop this build, and the check explains it better.
-  return failureOf(buildCluster());
-}
-
-/** Tracks and the default path name stages, which only a built lab lists. Returns the failure of that build, if any. */
-async function prepareTracks(): Promise<BuildFailed | undefined> {
-  const { tracks = [], path } = (await readCourseList(disk)).value ?? {};
-  const steps = [...tracks.flatMap((track) => track.steps), ...(path?.start ?? [])];
-  // The built-in labs take long to build, so a checkout uses its last build of them.
-  const needsBuild = (lab: string) => (course ? isOwnLab(lab) : !readManifest(lab));
-  return steps.some(({ lab }) => lab && needsBuild(lab)) ? failureOf(ensureLabsBuilt()) : undefined;
-}
-
-async function failureOf(build: Promise<void>): Promise<BuildFailed | undefined> {
-  try {
-    await build;
-    return undefined;
-  } catch (error) {
-    if (error instanceof BuildFailed) return error;
-    throw error;
-  }
-}
-
-async function checkNamed(named: string[]): Promise<WholeContent> {
-  const { partOfContent } = await import("../../build-tools/check-all-content");
-  const content = await partOfContent(named);
-  const unknown = named.find((id) => !content.files.some((file) => file.includes(`/${id}/`)));
-  // A course.yaml that cannot be read has no lessons, and that is what to report.
-  if (unknown !== undefined && !hasErrors(content.issues)) {
-    console.error(`There is no written lesson or lab "${unknown}" in content/course.yaml.`);
+  const { passed, failed, unknown } = await checkTexts(named, replay);
+  if (unknown.length > 0) {
+    console.error(`There is no written lesson or lab "${unknown[0]}" in content/course.yaml.`);
     process.exit(2);
   }
-  return content;
-}
 
-/** Only in a checkout of the platform: a course's workspace has no README. */
-function checkDocs(): ContentIssue[] {
-  const read = (file: string) => readFileSync(projectPath(file), "utf8");
-  if (!existsSync(projectPath("README.md"))) return [];
-  return Object.entries(translatedDocs).flatMap(([file, translation]) =>
-    compareDocTranslation(
-      file,
-      read(file),
-      existsSync(projectPath(translation)) ? read(translation) : "",
-    ),
-  );
-}
-
-/**
- * Checks all content. If an up-to-date build has made the same check without reusing saved results,
- * its result is returned.
- */
-async function checkAll(): Promise<Checked> {
-  if (outdatedSteps(projectRoot(), projectSteps("lessons")).length === 0) {
-    const record = readFileSync(projectPath("build", "content-check.json"), "utf8");
-    const buildResult = JSON.parse(record) as Checked & { readonly isWhole?: boolean };
-    if (buildResult.isWhole) return buildResult;
-  }
-  const { wholeContent } = await import("../../build-tools/check-all-content");
-  return wholeContent();
+  console.log(`${passed} passed, ${failed} failed`);
+  process.exitCode = failed > 0 ? 1 : 0;
 }

@@ -1,15 +1,16 @@
 import { command, groups, lazily } from "../../cli/command";
 
-export default command("check", "proves that each lab and mission does what it says", {
+export default command("check", "checks the course's texts, labs and missions", {
   course: "optional",
 })
   .helpGroup(groups.authors)
   .argument(
     "[id...]",
-    "labs and missions. The default is all of the course's own, except those that have passed here and not changed since",
+    "lessons, labs and missions. The default is all of the course's own, except labs and missions that have passed here and not changed since",
   )
-  .option("--labs", "takes all labs")
-  .option("--missions", "takes all missions")
+  .option("--labs", "takes all labs, without the texts")
+  .option("--missions", "takes all missions, without the texts")
+  .option("--no-texts", "leaves out the texts")
   .option("--quick", "leaves out the costly proofs")
   .option("--deep <id,id>", "exempts these from --quick", (ids, earlier: string[] = []) => [
     ...earlier,

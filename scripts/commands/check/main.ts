@@ -1,7 +1,8 @@
 /** The last line is `N passed, N failed`. Exit code 1: something failed. 2: the check could not run. */
+import { diskFiles } from "@/lib/content/files/files";
 import { course, isOwnLab, onlyLanguage } from "../../build-tools/project";
 import { optimizeLate } from "../../shared/short-lived";
-import { BuildFailed, root } from "../../shared/built-labs";
+import { BuildFailed, canBuild, root } from "../../shared/built-labs";
 import type { Depth } from "../../shared/checks/depth";
 import { labIds } from "@/lib/lab-folder/sources";
 import { Tally } from "./tally";
@@ -10,6 +11,7 @@ import { LabError } from "@/lib/grader/publish/lab-error";
 interface Options {
   readonly labs?: boolean;
   readonly missions?: boolean;
+  readonly texts?: boolean;
   readonly quick?: boolean;
   readonly deep?: readonly string[];
 }
@@ -34,7 +36,7 @@ export default async function main(named: readonly string[], options: Options): 
   process.exitCode = tally.failed > 0 ? 1 : 0;
 }
 
-/** The two checks load different large libraries, so each is imported only when it is needed. */
+/** The checks load different large libraries, so each is imported only when it is needed. */
 async function check(named: readonly string[], options: Options, tally: Tally): Promise<void> {
   const takesAll = (kind: "labs" | "missions") =>
     options[kind] ?? (named.length === 0 && !options.labs && !options.missions);
@@ -49,10 +51,12 @@ async function check(named: readonly string[], options: Options, tally: Tally): 
           loadMissions((id) => (takesAll("missions") && isOwnMission(id)) || named.includes(id)),
         )
       : [];
-  const unknown = others.filter((id) => !missions.some((one) => one.id === id));
+  const takesTexts = canBuild && options.texts && !options.labs && !options.missions;
+  const remaining = others.filter((id) => !missions.some((one) => one.id === id));
+  const unknown = takesTexts ? await withoutLessons(remaining) : remaining;
   if (unknown.length > 0) {
     process.stderr.write(
-      `There is no lab or mission "${unknown.join('", "')}". Labs: ${known.join(", ")}.\n`,
+      `There is no ${takesTexts ? "lesson, " : ""}lab or mission "${unknown.join('", "')}". Labs: ${known.join(", ")}.\n`,
     );
     process.exit(2);
   }
@@ -64,4 +68,20 @@ async function check(named: readonly string[], options: Options, tally: Tally): 
     const { checkMissions } = await import("./missions");
     await checkMissions(missions, depthOf, tally);
   }
+  if (takesTexts) {
+    const { checkTexts } = await import("../../shared/content-check");
+    await tally.reportTexts(() => checkTexts(named, options.quick ? "none" : undefined));
+  }
+}
+
+async function withoutLessons(ids: readonly string[]): Promise<string[]> {
+  const { readCourseList } = await import("@/lib/content/course/course-list");
+  const { value: manifest } = await readCourseList(diskFiles(root));
+  // The check of the texts explains a course.yaml that cannot be read.
+  if (!manifest) return [];
+
+  const written = manifest.modules
+    .flatMap(({ lessons }) => lessons)
+    .filter(({ planned }) => !planned);
+  return ids.filter((id) => !written.some((lesson) => lesson.id === id));
 }

@@ -1,7 +1,8 @@
 import { findingLines, type Finding } from "../../shared/checks/finding";
 import type { PassedBefore } from "../../shared/checks/passed-before";
+import type { ContentResult } from "../../shared/content-check";
 
-/** Prints the findings on labs and missions, and counts them. */
+/** Prints the findings on labs, missions and texts, and counts them. */
 export class Tally {
   failed = 0;
   #passed = 0;
@@ -39,6 +40,17 @@ export class Tally {
     this.#warnings += warnings;
     // A skipped check would not repeat its warnings.
     passedBefore?.remember(id, failures + warnings === 0 ? found.length : undefined);
+  }
+
+  /** @param check prints its own issues */
+  async reportTexts(check: () => Promise<ContentResult>): Promise<void> {
+    process.stdout.write("The texts\n");
+    const { passed, failed, warnings } = await check();
+    if (failed === 0) process.stdout.write(`  ✓ ${passed} files have no errors\n`);
+
+    this.#passed += passed;
+    this.failed += failed;
+    this.#warnings += warnings;
   }
 
   get summary(): string {

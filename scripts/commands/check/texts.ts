@@ -9,6 +9,7 @@ import { findPlaceholderLines } from "@/lib/content/check/placeholders";
 import { readmeNames, textFileNames } from "@/lib/content/files/text-file";
 import { locales, type Languages, type Locale } from "@/lib/i18n/locales";
 import { advice, finding, houseRule, type Finding } from "../../shared/checks/finding";
+import { isBuiltInLab } from "../../shared/checks/recorded-cost";
 import type { LabSources } from "@/lib/lab-folder/sources";
 import { isVitestLab } from "@/lib/grader/publish/vitest/folder";
 import { findUncalledMethods, readMembers, type Members } from "./uncalled-methods";
@@ -17,7 +18,7 @@ import { findUncalledMethods, readMembers, type Members } from "./uncalled-metho
 const leastHints = (minutes: number) => Math.min(3, Math.max(1, Math.ceil(minutes / 5)));
 
 /**
- * Checks that everything a student reads exists, and that the ids are valid. A missing translation is only advice.
+ * Checks that everything a student reads exists, and that the ids are valid.
  * @param untranslated comments without a Chinese text, of all labs, as scripts/shared/derived-files/comments.ts finds them
  */
 export function textFindings(
@@ -50,6 +51,7 @@ export function textFindings(
       )
       .map((file) => `write ${file}`)
       .join(", ");
+  const reportComments = isBuiltInLab(manifest.id) ? finding : advice;
   const translations = [
     advice(
       "titles exist in both languages",
@@ -60,7 +62,7 @@ export function textFindings(
       "hints exist in both languages",
       writtenIn("hints").length > 0 ? describeMissingFiles("hints") : "",
     ),
-    advice("comments exist in both languages", commentProblem(manifest.id, untranslated)),
+    reportComments("comments exist in both languages", commentProblem(manifest.id, untranslated)),
   ];
   return [
     finding(

@@ -1,11 +1,9 @@
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { builtInLabs } from "@/lib/content/schema/built-in";
 import { locales } from "@/lib/i18n/locales";
 import { readTradeOffs, tradeOffsFile } from "@/lib/lab-folder/trade-offs";
-import { root } from "../../launcher/root.mjs";
 import { findingLines } from "../../shared/checks/finding";
 import { tradeOffFindings } from "./trade-offs";
 import { yamlFindings } from "./yaml";
@@ -47,13 +45,4 @@ it("still reads a text that a # cuts short, and points it out", () => {
   expect(findingLines(yamlFindings({ folder }))).toEqual([
     expect.stringMatching(/^! .*trade-offs.yaml:2: .*text after #/),
   ]);
-});
-
-it("finds trade-offs in every built-in lab, which name one of its files", () => {
-  const lacking = [...builtInLabs].filter((id) => {
-    const lab = path.join(root, "labs", id);
-    const named = /`(\w+\.ts)`/.exec(JSON.stringify(readTradeOffs(lab)?.reference ?? ""))?.[1];
-    return !named || !existsSync(path.join(lab, "solution", named));
-  });
-  expect(lacking).toEqual([]);
 });

@@ -106,7 +106,7 @@ const withCountLine = (part: Part): Part => ({
 function check(...flags: string[]): MakePart {
   const idOf = (file: string) => path.basename(path.dirname(file));
   return (files) => ({
-    ...withCountLine(reconcile("check", ...flags, ...files.map(idOf))),
+    ...withCountLine(reconcile("check", "--no-texts", ...flags, ...files.map(idOf))),
     failures: failedFindings,
   });
 }

@@ -1,8 +1,14 @@
+import path from "node:path";
 import { builtInLabs } from "@/lib/content/schema/built-in";
-import { course } from "../../build-tools/project";
+import { isVitestLab } from "@/lib/grader/publish/vitest/folder";
+import { course, root } from "../../build-tools/project";
 
-/** Whether a lab is ours. A course may have a lab of its own with the id of a built-in one. */
-export const isBuiltInLab = (id: string): boolean => !course && builtInLabs.has(id);
+/**
+ * Whether a lab follows our own rules, which are written for labs with a tests.ts. A course may have
+ * a lab of its own with the id of a built-in one.
+ */
+export const isBuiltInLab = (id: string): boolean =>
+  !course && builtInLabs.has(id) && !isVitestLab(path.join(root, "labs", id));
 
 /**
  * Compares the `referenceFuel` of a built-in lab with the measured cost. Seeds and small changes to

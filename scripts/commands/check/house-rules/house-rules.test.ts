@@ -15,7 +15,7 @@ function findProblems(files: Record<string, string>, starter = reference): strin
 }
 
 it.each([
-  ["hints/zh.mdx", "```ts\nmove(pick(), 'b');\n```", "hints/zh.mdx uses pick,"],
+  ["hints/zh.mdx", "```ts\nmove(this.#first, 'b');\n```", "hints/zh.mdx uses this.#first,"],
   ["instructions/en.mdx", "The key ⌘ helps.", "instructions/en.mdx has ⌘"],
   ["trade-offs.yaml", tradeOffs.replace("move", "gone"), "name one in backticks"],
   ["tests.ts", "\nt.expect(all, what).toEqual([true, false]);", "tests.ts:2: name each case"],
