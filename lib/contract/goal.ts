@@ -72,19 +72,25 @@ export function findCurrentGoal(goals: Goals, status: LabStatus): Goal {
 }
 
 /**
- * Finds an assignment for which a submission would earn points.
+ * Lists the assignments that a submission would complete.
  * @param passing the ids of the stages whose visible tests the student's code passes
  */
+export function listCompleteGoals(goals: readonly Goal[], passing: readonly string[]): Goal[] {
+  return goals.filter(
+    ({ stages, assignment }) =>
+      assignment?.isSettled === false && stages.every((id) => passing.includes(id)),
+  );
+}
+
+/** Finds an assignment for which a submission would earn points. A complete one comes first. */
 export function findGoalToSubmit(
   goals: readonly Goal[],
   status: LabStatus,
   passing: readonly string[],
 ): Goal | undefined {
-  const isPassing = (id: string): boolean => passing.includes(id);
   const isNewlyPassing = (id: string): boolean =>
-    isPassing(id) && status.stages.get(id) !== "verified";
-  return goals.find(({ stages, assignment }) => {
-    if (!assignment || assignment.isSettled) return false;
-    return stages.every(isPassing) || (assignment.hasPartialCredit && stages.some(isNewlyPassing));
-  });
+    passing.includes(id) && status.stages.get(id) !== "verified";
+  const earnsPartialCredit = ({ stages, assignment }: Goal): boolean =>
+    assignment?.isSettled === false && assignment.hasPartialCredit && stages.some(isNewlyPassing);
+  return listCompleteGoals(goals, passing)[0] ?? goals.find(earnsPartialCredit);
 }

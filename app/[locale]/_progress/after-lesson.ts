@@ -1,16 +1,22 @@
 import {
   isDone,
+  isLedByClass,
+  isLocked,
+  isSamePage,
   nextOnTrack,
+  nextOwnStep,
   nextStep,
   stepsAt,
   withCompleted,
   type Learner,
+  type NextStep,
   type Step,
   type StudyPlan,
 } from "./next-step";
 
 /**
  * What the end of a lesson offers: at most one lesson and one exercise, with the next step first.
+ * While a class has work due, it offers that, and the next step of the reader's track.
  * @param follower the next lesson in the course's contents. An optional lesson, which is on no path, leads there
  */
 export function stepsAfterLesson(
@@ -18,18 +24,25 @@ export function stepsAfterLesson(
   learner: Learner,
   lesson: string,
   follower?: string,
-): Step[] {
+): NextStep[] {
   const afterwards = withCompleted(learner, "lesson", lesson);
-  const left = stepsAt(plan, plan.path).filter((step) => !isDone(step, afterwards));
-
   const onTrack = nextOnTrack(plan, afterwards);
+  if (isLedByClass(afterwards)) {
+    const assigned = nextStep(plan, afterwards);
+    if (!assigned) return [];
+    return onTrack && !isSamePage(onTrack, assigned) ? [assigned, onTrack] : [assigned];
+  }
+
   const reading = onTrack
     ? nextOnTrack(plan, afterwards, "lesson")
     : nextLessonOnPath(plan, afterwards, lesson, follower);
 
-  const next = onTrack ?? nextStep(plan, afterwards);
+  const next = onTrack ?? nextOwnStep(plan, afterwards);
   if (next && next.kind !== "lesson") return reading ? [next, reading] : [next];
 
+  const left = stepsAt(plan, plan.path).filter(
+    (step) => !isDone(step, afterwards) && !isLocked(step, afterwards),
+  );
   const exercise = left.find((step) => step.kind !== "lesson" && step.lesson.id === lesson);
   return [reading, exercise].filter((step) => step !== undefined);
 }
@@ -45,5 +58,5 @@ function nextLessonOnPath(
   const ids = lessons.map(({ id }) => id);
   const among = ids.includes(lesson) ? ids.slice(ids.indexOf(lesson) + 1) : [follower ?? ""];
 
-  return nextStep(plan, learner, "lesson", among) ?? nextStep(plan, learner, "lesson");
+  return nextOwnStep(plan, learner, "lesson", among) ?? nextOwnStep(plan, learner, "lesson");
 }

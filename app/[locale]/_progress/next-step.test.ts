@@ -1,9 +1,11 @@
 import { describe, expect, it } from "vitest";
 import type { Course, CourseLesson } from "@/lib/content";
+import type { OpenWork } from "@/lib/contract/classwork";
 import { passesOf } from "@/lib/contract/testing";
 import { stepKey } from "@/lib/contract/track";
 import { stepsAfterLesson } from "./after-lesson";
-import { withCompleted, nextStep, type Learner } from "./next-step";
+import { withCompleted, nextOwnStep, nextStep, type Learner } from "./next-step";
+import { nextAction } from "./on-track";
 import { stepLink } from "./step-link";
 import { studyPlan } from "./study-plan";
 import { finish, follow, newLearner } from "./testing";
@@ -103,6 +105,51 @@ describe("the next step", () => {
     ...more,
   });
 
+  describe("of a class's student", () => {
+    const assign = (kind: OpenWork["kind"], id: string, isDue = true): OpenWork => ({
+      assignment: id,
+      kind,
+      id,
+      title: { en: id, zh: id },
+      path: `/assigned/${id}`,
+      isDue,
+    });
+    const work = [assign("lab", "raft", false), assign("break-it", "raft"), assign("lab", "store")];
+    const classwork = { work, locked: ["break-it:raft", "mission:deploy"] };
+
+    it.each([
+      ["is the unread lesson of the first work that counts and opens", "", "/en/learn/store"],
+      ["is the lab after its lesson", "lesson:store", "/en/assigned/store"],
+      ["stays in a lab that they have begun", "lab:store/1", "/en/assigned/store"],
+    ])("%s", (_name, done, href) => {
+      expect(nextStep(plan, having(done, { classwork }))?.href).toBe(href);
+    });
+
+    it("has their track beside it, and comes before the track's ending", () => {
+      const learner = having("", { classwork, track: "short" });
+      expect(nextAction(plan, learner)?.other?.href).toBe("/en/learn/basics");
+      const cards = stepsAfterLesson(plan, learner, "store");
+      expect(cards.map(({ href }) => href)).toEqual(["/en/assigned/store", "/en/learn/basics"]);
+
+      const finished = having("lesson:basics lesson:raft", { classwork, track: "short" });
+      expect(nextAction(plan, finished)?.href).toBe("/en/learn/store");
+    });
+
+    it("passes over an assigned lesson as soon as it is read", () => {
+      const reading = { work: [assign("lesson", "last"), assign("exam", "final")], locked: [] };
+      const [next] = stepsAfterLesson(plan, having("", { classwork: reading }), "last");
+      expect(stepLink(plan, next)).toEqual({ label: "Exam: final", href: "/en/assigned/final" });
+    });
+
+    it("is their own when nothing is due, but never a page that refuses them", () => {
+      const done = "lesson:loop lab:loop/1 lesson:basics lab:loop/2 lab:loop/3";
+      const free = having(done, { classwork: { work: [], locked: [] } });
+      expect(nextStep(plan, free)?.key).toBe("mission:deploy");
+      const refused = having(done, { classwork: { ...classwork, work: [] } });
+      expect(nextStep(plan, refused)?.key).toBe("lab:loop/4");
+    });
+  });
+
   it.each([
     ["is the lesson below the opening", "lab:loop/1", "lesson:loop"],
     ["is a break in the lab", "lab:loop/1 lesson:loop", "lesson:basics"],
@@ -126,24 +173,24 @@ describe("the next step", () => {
       "lab:loop/2",
     ],
   ])("%s", (_name, done, expected) => {
-    expect(nextStep(plan, having(done))?.key).toBe(expected);
+    expect(nextOwnStep(plan, having(done))?.key).toBe(expected);
   });
 
   it("leads past the opening once that is done", () => {
-    expect(nextStep(plan, having(""))?.href).toBe("/en/learn/loop");
-    expect(nextStep(plan, having("lab:loop/1"))?.href).toBe("/en/learn/loop#lesson-text");
+    expect(nextOwnStep(plan, having(""))?.href).toBe("/en/learn/loop");
+    expect(nextOwnStep(plan, having("lab:loop/1"))?.href).toBe("/en/learn/loop#lesson-text");
   });
 
   it("does not call a lesson the next one if the reader has come from it", () => {
-    const step = nextStep(plan, having("lab:loop/1"));
+    const step = nextOwnStep(plan, having("lab:loop/1"));
     expect(stepLink(plan, step)?.label).toBe("Finish reading: loop");
   });
 
   it("stays with an unfinished stage until something else is finished", () => {
     const atWork = having("lesson:loop", { lab: "store", editedAt: 1.5 });
-    expect(nextStep(plan, atWork)?.key).toBe("lab:store/1");
-    expect(nextStep(plan, finish(atWork, "lab:loop/1"))?.key).toBe("lesson:basics");
-    expect(nextStep(plan, withCompleted(atWork, "lesson", "raft"))?.key).toBe("lab:raft/1");
+    expect(nextOwnStep(plan, atWork)?.key).toBe("lab:store/1");
+    expect(nextOwnStep(plan, finish(atWork, "lab:loop/1"))?.key).toBe("lesson:basics");
+    expect(nextOwnStep(plan, withCompleted(atWork, "lesson", "raft"))?.key).toBe("lab:raft/1");
   });
 
   it("counts a passed lab's stages as done, and comes back last to its unmarked lesson", () => {
@@ -157,13 +204,13 @@ describe("the next step", () => {
   it("follows the chosen track, and the whole course after it", () => {
     const keys = follow(plan, having("", { track: "short" })).map(({ key }) => key);
     expect(keys.slice(0, 3)).toEqual(["lesson:basics", "lesson:raft", "lab:raft/1"]);
-    expect(nextStep(plan, having("", { track: "removed" }))?.key).toBe("lesson:loop");
+    expect(nextOwnStep(plan, having("", { track: "removed" }))?.key).toBe("lesson:loop");
   });
 
   it("suggests an optional lesson only on a track that lists it", () => {
     const listed = [lesson("intro", 0), lesson("basics", 0, { optional: true }), lesson("raft", 0)];
     const withOptional = studyPlan(courseOf(listed, { tracks }), "en");
-    expect(nextStep(withOptional, having("", { track: "short" }))?.key).toBe("lesson:basics");
+    expect(nextOwnStep(withOptional, having("", { track: "short" }))?.key).toBe("lesson:basics");
     expect(follow(withOptional).map(({ id }) => id)).toEqual(["intro", "raft"]);
   });
 
@@ -180,12 +227,12 @@ describe("the next step", () => {
       { kind: "mission", id: "first" },
     ] as const;
     const short = studyPlan(courseOf(listed, { path: { start, order: [] } }), "en");
-    expect(nextStep(short, having("lesson:tour lesson:intro"))?.key).toBe("mission:first");
+    expect(nextOwnStep(short, having("lesson:tour lesson:intro"))?.key).toBe("mission:first");
   });
 
   it("can be limited to one kind", () => {
-    expect(nextStep(plan, having(""), "mission")?.key).toBe("mission:deploy");
-    expect(nextStep(plan, having("lesson:loop"), "lesson")?.key).toBe("lesson:basics");
+    expect(nextOwnStep(plan, having(""), "mission")?.key).toBe("mission:deploy");
+    expect(nextOwnStep(plan, having("lesson:loop"), "lesson")?.key).toBe("lesson:basics");
   });
 });
 

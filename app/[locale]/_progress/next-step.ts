@@ -1,5 +1,6 @@
 /** Decides the reader's next step. Every page that suggests one asks this file. */
 import { breakItMinutes, breakItPath } from "@/lib/contract/break-it";
+import { isUnsubmitted, type OpenWork } from "@/lib/contract/classwork";
 import { evidenceOf, groupEvidence } from "@/lib/contract/evidence";
 import { createMissionPass, missionPath, missionStages } from "@/lib/contract/mission";
 import {
@@ -11,6 +12,7 @@ import {
 } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
 import type * as messages from "@/lib/i18n/messages/next-step";
+import type { KnownClasswork } from "@/lib/progress/client/classwork";
 import type { Reader } from "@/lib/progress/client/reader";
 
 interface Titled {
@@ -72,10 +74,24 @@ export interface Step extends Titled {
   readonly isBegun?: true;
 }
 
+/** Assigned work can be an exam, or belong to an optional lesson. The plan has neither. */
+export interface NextStep extends Omit<Step, "kind" | "lesson" | "minutes"> {
+  readonly kind: OpenWork["kind"];
+  readonly lesson?: PlanLesson | undefined;
+  readonly minutes?: number;
+  /** The id of the assignment that asks for this step. */
+  readonly assignment?: string;
+  /** The work is complete, and only has to be submitted. */
+  readonly isUnsubmitted?: boolean;
+}
+
 export type Learner = Omit<Reader, "viewer"> & {
   /** The id of the chosen track, or "". */
   readonly track: string;
+  readonly classwork?: KnownClasswork;
 };
+
+type Page = Pick<NextStep, "kind" | "id">;
 
 type Outline = Omit<StudyPlan, "path" | "tracks">;
 
@@ -138,11 +154,80 @@ export function chosenTrack({ tracks }: StudyPlan, { track }: Learner): PlanTrac
 }
 
 /**
+ * The most urgent work that a class has assigned, or else the learner's own next step. Undefined
+ * when all is done, and for as long as their classes are not known.
+ */
+export function nextStep(plan: StudyPlan, learner: Learner): NextStep | undefined {
+  if (!isLedByClass(learner)) return nextOwnStep(plan, learner);
+  const work = findDueWork(learner);
+  return work && nextInAssignment(plan, learner, work);
+}
+
+/** Whether assigned work comes before the learner's own steps, or may turn out to. */
+export function isLedByClass(learner: Learner): boolean {
+  return learner.classwork === "pending" || findDueWork(learner) !== undefined;
+}
+
+/** Whether the step's page would refuse the learner, because it shows a withheld solution. */
+export function isLocked({ kind, id }: Page, { classwork }: Learner): boolean {
+  if (typeof classwork !== "object" || kind === "exam") return false;
+  return classwork.locked.includes(stepKey(kind, id));
+}
+
+export const isSamePage = (one: Page, other: Page): boolean =>
+  one.kind === other.kind && one.id === other.id;
+
+function findDueWork(learner: Learner): OpenWork | undefined {
+  const { classwork, lessons } = learner;
+  if (typeof classwork !== "object") return undefined;
+
+  // The browser knows before the server that a lesson was read.
+  const isRead = ({ kind, id }: OpenWork): boolean => kind === "lesson" && lessons.includes(id);
+  return classwork.work.find((work) => work.isDue && !isRead(work) && !isLocked(work, learner));
+}
+
+function nextInAssignment(plan: StudyPlan, learner: Learner, work: OpenWork): NextStep {
+  const { kind, id, assignment } = work;
+  const steps = stepsOf(plan);
+  const lesson = steps.find((step) => isSamePage(step, work))?.lesson;
+  const isComplete = isUnsubmitted(work, learner.evidence);
+
+  const reading = steps.find((step) => step.kind === "lesson" && step.lesson === lesson);
+  const isUnread = reading !== undefined && !isDone(reading, learner);
+  // Not everybody marks a lesson as read, so a student at work in the lab is not sent back to it.
+  const isBeforeLab = kind === "lab" && !isComplete && !hasWorkedInLab(plan, learner, id);
+  if (isUnread && (kind === "lesson" || isBeforeLab)) {
+    return { ...skipOpening(reading, learner), name: reading.title, assignment };
+  }
+
+  const title = work.title[plan.locale];
+  const href = `/${plan.locale}${work.path}`;
+  return {
+    key: assignment,
+    kind,
+    id,
+    title,
+    name: title,
+    href,
+    lesson,
+    assignment,
+    isUnsubmitted: isComplete,
+  };
+}
+
+/** Whether the learner has passed a stage of the lab, other than one at the top of its lesson. */
+function hasWorkedInLab(plan: StudyPlan, learner: Learner, lab: string): boolean {
+  const stages = stepsOf(plan).filter(({ kind, id }) => kind === "lab" && id === lab);
+  const inLab = stages[0]?.lesson.hasOpening ? stages.slice(1) : stages;
+  return inLab.some((stage) => isDone(stage, learner));
+}
+
+/**
  * The next step in the chosen track until none is left, and otherwise on the course's path. Undefined when all is done.
  * @param kind for a reader who wants only steps of this kind
  * @param among the ids that may be returned. Default: all
  */
-export function nextStep(
+export function nextOwnStep(
   plan: StudyPlan,
   learner: Learner,
   kind?: Step["kind"],
@@ -153,7 +238,7 @@ export function nextStep(
   );
 }
 
-/** Like {@link nextStep}, but never leaves the chosen track. A lesson has the title that the track's page shows. */
+/** Like {@link nextOwnStep}, but never leaves the chosen track. A lesson has the title that the track's page shows. */
 export function nextOnTrack(
   plan: StudyPlan,
   learner: Learner,
@@ -174,12 +259,16 @@ function nextAmong(
   among?: readonly string[],
 ): Step | undefined {
   const isWanted = (step: Step) =>
-    (!kind || step.kind === kind) && among?.includes(step.id) !== false;
+    (!kind || step.kind === kind) && among?.includes(step.id) !== false && !isLocked(step, learner);
   const findPlace = indexes === plan.path ? findPlaceOnPath : findPlaceOnTrack;
   const next = nextOnRoute(stepsAt(plan, indexes), learner, isWanted, findPlace);
-  if (next?.kind !== "lesson" || !next.lesson.hasOpening || !hasBegunLab(next.lesson, learner))
-    return next;
-  return { ...next, isBegun: true, name: next.title, href: `${next.href}#lesson-text` };
+  return next?.kind === "lesson" ? skipOpening(next, learner) : next;
+}
+
+/** A learner who has done the stage at the top of a lesson continues with its text. */
+function skipOpening(step: Step, learner: Learner): Step {
+  if (!step.lesson.hasOpening || !hasBegunLab(step.lesson, learner)) return step;
+  return { ...step, isBegun: true, name: step.title, href: `${step.href}#lesson-text` };
 }
 
 /** The learner as they will be after the lesson or mission on this page. */

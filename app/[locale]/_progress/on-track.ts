@@ -10,6 +10,8 @@ import type { LabOnTrack } from "@/lib/ui/workspace/types";
 import {
   chosenTrack,
   isDone,
+  isLedByClass,
+  isSamePage,
   nextOnTrack,
   nextStep,
   stepsAt,
@@ -30,7 +32,7 @@ function trackSteps(plan: StudyPlan, learner: Learner): Step[][] {
 }
 
 const isAt = (parts: readonly Step[], openPage: OpenPage): boolean =>
-  parts.some(({ kind, id }) => kind === openPage.kind && id === openPage.id);
+  parts.some((part) => isSamePage(part, openPage));
 
 const areDone = (parts: readonly Step[], learner: Learner): boolean =>
   parts.every((part) => isDone(part, learner));
@@ -46,14 +48,14 @@ function linkToEnd(plan: StudyPlan, learner: Learner): NextAction {
   return ending && !ending.isStep ? { ...ending, other: summary } : summary;
 }
 
-/** The main action for a reader who has finished their track. A page that is not on the track follows the course instead. */
+/** The main action for a reader who has finished their track, and has no work due. A page that is not on the track follows the course instead. */
 export function trackEnding(
   plan: StudyPlan,
   learner: Learner,
   openPage?: OpenPage,
 ): NextAction | undefined {
   const track = chosenTrack(plan, learner);
-  if (!track) return undefined;
+  if (!track || isLedByClass(learner)) return undefined;
   const { isFinished, firstLeft } = computeTrackStatus(plan, learner, learner.track);
   if (!isFinished) return undefined;
   if (openPage && !trackSteps(plan, learner).some((parts) => isAt(parts, openPage)))
@@ -71,12 +73,25 @@ export function trackEnding(
   };
 }
 
+/** The link to the reader's own track, beside a main action that leads to other, assigned work. */
+export function linkToOwnTrack(plan: StudyPlan, learner: Learner): StepLink | undefined {
+  const assigned = nextStep(plan, learner);
+  const own = nextOnTrack(plan, learner);
+  if (!assigned || !own || isSamePage(assigned, own)) return undefined;
+  return { label: fill(plan.words.ownTrack, { name: own.name }), href: own.href };
+}
+
 /** The next step or the track's ending. The last step leads to the ending, also if earlier steps are left. */
 export function nextAction(
   plan: StudyPlan,
   learner: Learner,
   openPage?: OpenPage,
 ): NextAction | undefined {
+  if (isLedByClass(learner)) {
+    const assigned = stepLink(plan, nextStep(plan, learner));
+    return assigned && { ...assigned, other: linkToOwnTrack(plan, learner) };
+  }
+
   const finished = trackEnding(plan, learner, openPage);
   if (finished) return finished;
   const last = trackSteps(plan, learner).at(-1) ?? [];

@@ -2,7 +2,7 @@ import { breakItId } from "@/lib/contract/break-it";
 import { groupEvidence } from "@/lib/contract/evidence";
 import { passesOf } from "@/lib/contract/testing";
 import { anybody } from "@/lib/progress/client/reader";
-import { nextStep, stepsOf, type Learner, type Step, type StudyPlan } from "./next-step";
+import { nextOwnStep, stepsOf, type Learner, type Step, type StudyPlan } from "./next-step";
 
 export const newLearner: Learner = { ...anybody, track: "" };
 
@@ -28,7 +28,7 @@ export function follow(plan: StudyPlan, from = newLearner): Step[] {
   const steps: Step[] = [];
   const count = stepsOf(plan).length;
   let learner = from;
-  for (let step = nextStep(plan, learner); step; step = nextStep(plan, learner)) {
+  for (let step = nextOwnStep(plan, learner); step; step = nextOwnStep(plan, learner)) {
     if (steps.push(step) > count) throw new Error(`${step.key} is suggested again`);
     learner = finish(learner, step.key);
   }

@@ -2,6 +2,7 @@
 import { isStepDone, type StepStatus } from "@/lib/contract/track";
 import {
   isDone,
+  isLocked,
   listStepsLeft,
   nextOnTrack,
   stepsAt,
@@ -45,7 +46,7 @@ export function computeTrackStatus(plan: StudyPlan, learner: Learner, id: string
   return {
     isFinished,
     steps: steps.map((indexes) => findStatus(stepsAt(plan, indexes))),
-    firstLeft: left[0],
+    firstLeft: left.find((step) => !isLocked(step, learner)) ?? left[0],
     minutes: sumMinutes(route),
     minutesLeft: sumMinutes(left),
   };
@@ -57,9 +58,18 @@ export function findStepToOpen(plan: StudyPlan, learner: Learner, id: string): S
   return computeTrackStatus(plan, learner, id).firstLeft;
 }
 
+/** A tour only samples the course: each of its lessons and stages is on another track too. */
+function isTour(plan: StudyPlan, id: string): boolean {
+  const listSteps = (track: string): Step[] => stepsAt(plan, plan.tracks[track]!.steps.flat());
+  const others = Object.keys(plan.tracks).filter((track) => track !== id);
+  const elsewhere = new Set(others.flatMap(listSteps));
+  const taught = listSteps(id).filter(({ kind }) => kind === "lesson" || kind === "lab");
+  return taught.length > 0 && taught.every((step) => elsewhere.has(step));
+}
+
 /**
- * Suggests the unfinished track that builds most on the reader's work, which is the one of which
- * they have done the most minutes. Among equal ones, it is the first in the course.
+ * Suggests a track that is no tour, and whose ending is still ahead. Of those, it takes the one of
+ * which the reader has done the most minutes. Among equal ones, it is the first in the course.
  * @param current the id of the track that the reader comes from
  */
 export function suggestTrack(
@@ -67,10 +77,24 @@ export function suggestTrack(
   learner: Learner,
   current: string,
 ): string | undefined {
-  const others = Object.keys(plan.tracks)
-    .filter((id) => id !== current)
-    .map((id) => ({ id, ...computeTrackStatus(plan, learner, id) }))
-    .filter(({ isFinished }) => !isFinished);
+  const tracks = Object.entries(plan.tracks).map(([id, { ending }]) => ({
+    id,
+    ending,
+    ...computeTrackStatus(plan, learner, id),
+  }));
+  const behind = tracks.filter(({ id, isFinished }) => id === current || isFinished);
+  const reached = behind.flatMap(({ ending }) => ending?.href ?? []);
+
+  function isEndingAhead({ ending, steps }: (typeof tracks)[number]): boolean {
+    if (!ending) return true;
+    if (ending.isStep) return steps.at(-1) !== "done";
+    // A whole finale includes each of its chapters.
+    return !reached.some((href) => ending.href === href || ending.href.startsWith(`${href}#`));
+  }
+
+  const others = tracks.filter(
+    (track) => !behind.includes(track) && isEndingAhead(track) && !isTour(plan, track.id),
+  );
   const countDone = ({ minutes, minutesLeft }: TrackStatus): number => minutes - minutesLeft;
   return others.toSorted((a, b) => countDone(b) - countDone(a))[0]?.id;
 }

@@ -4,7 +4,7 @@ import * as messages from "@/lib/i18n/messages/tracks";
 import { chooseTrack } from "@/lib/progress/client/chosen-track";
 import { noteTrackStart } from "@/lib/progress/client/track-start";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
-import type { Learner, Step, StudyPlan } from "../_progress/next-step";
+import { isLedByClass, type Learner, type Step, type StudyPlan } from "../_progress/next-step";
 import { computeTrackStatus, findStepToOpen } from "../_progress/track-status";
 
 interface Props {
@@ -26,6 +26,7 @@ export function TrackButton({ plan, learner, id, startLabel, isMain = true }: Pr
 
   function chooseLabel({ name, title }: Step): string {
     if (isFinished) return fill(plan.words.newStep, { name: title });
+    if (isChosen && isLedByClass(learner)) return fill(plan.words.ownTrack, { name });
     return isChosen ? text.continue(name) : (startLabel ?? text.start);
   }
 

@@ -9,7 +9,8 @@ import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { NextButtons } from "@/lib/ui/tracks/next-buttons";
 import { TrackEndingCard, TrackProgressBar, TrackSteps } from "@/lib/ui/tracks/track-steps";
 import styles from "@/lib/ui/tracks/tracks.module.css";
-import type { StudyPlan } from "../_progress/next-step";
+import { ClassButton } from "../_progress/class-button.client";
+import { isLedByClass, type StudyPlan } from "../_progress/next-step";
 import { trackEnding } from "../_progress/on-track";
 import { computeTrackStatus, findStepToOpen } from "../_progress/track-status";
 import { useLearner } from "../_progress/use-learner";
@@ -31,7 +32,8 @@ export function TrackView({ plan, track, isFolded = false }: Props) {
   const isChosen = learner.track === track.id;
   const statuses = computeTrackStatus(plan, learner, track.id).steps;
   const next = findStepToOpen(plan, learner, track.id);
-  const ending = trackEnding(plan, { ...learner, track: track.id });
+  const ending = trackEnding(plan, { ...learner, track: track.id, classwork: undefined });
+  const isClassFirst = isChosen && isLedByClass(learner);
   const steps = (
     <>
       <TrackSteps {...{ locale, track, statuses, isChosen, next }} />
@@ -44,12 +46,14 @@ export function TrackView({ plan, track, isFolded = false }: Props) {
   return (
     <>
       <div className={styles.actions}>
+        {isClassFirst && <ClassButton plan={plan} />}
         {ending && (
           <NextButtons
+            isMain={!isClassFirst}
             next={{ ...ending, finished: text.finished, ...(next && { other: undefined }) }}
           />
         )}
-        <TrackButton {...{ plan, learner }} id={track.id} isMain={!ending} />
+        <TrackButton {...{ plan, learner }} id={track.id} isMain={!ending && !isClassFirst} />
         <LinkButton href={`/${locale}/course#tracks`}>{text.anotherTrack}</LinkButton>
         {isChosen && <Button onClick={() => chooseTrack("")}>{text.leave}</Button>}
       </div>

@@ -6,7 +6,7 @@ import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { ProgressBar } from "@/lib/ui/primitives/progress-bar";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import { NextButtons } from "@/lib/ui/tracks/next-buttons";
-import { nextStep, type StudyPlan } from "../_progress/next-step";
+import { isLedByClass, nextOwnStep, nextStep, type StudyPlan } from "../_progress/next-step";
 import { trackEnding } from "../_progress/on-track";
 import { stepLink } from "../_progress/step-link";
 import { useLearner } from "../_progress/use-learner";
@@ -25,14 +25,15 @@ export function MissionProgress({ plan, missions }: Props) {
   const learner = useLearner();
   const done = missions.filter((id) => isMissionDone(id, learner)).length;
   // A new visitor has come here for a mission, and not for the course's first lesson.
-  const step = learner.doneAt > 0 || learner.lab ? nextStep(plan, learner) : undefined;
+  const hasBegun = learner.doneAt > 0 || learner.lab !== "" || isLedByClass(learner);
+  const step = hasBegun ? nextStep(plan, learner) : undefined;
   const next = trackEnding(plan, learner) ?? stepLink(plan, step);
   const mission =
     step?.kind === "mission"
       ? undefined
       : stepLink(
           plan,
-          nextStep(plan, learner, "mission"),
+          nextOwnStep(plan, learner, "mission"),
           done > 0 ? "anotherMission" : "tryMission",
         );
   return (
@@ -47,7 +48,10 @@ export function MissionProgress({ plan, missions }: Props) {
         {done === missions.length && <StatusMark status="passed">{text.finished}</StatusMark>}
         {next && <NextButtons next={next} />}
         {mission && (
-          <LinkButton kind={next ? "secondary" : "primary"} href={mission.href}>
+          <LinkButton
+            kind={next || isLedByClass(learner) ? "secondary" : "primary"}
+            href={mission.href}
+          >
             {mission.label}
           </LinkButton>
         )}

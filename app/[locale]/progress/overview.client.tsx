@@ -26,6 +26,7 @@ import { Continue } from "../_progress/continue.client";
 import { nextStep, type StudyPlan } from "../_progress/next-step";
 import { useLearner } from "../_progress/use-learner";
 import { ExceptOnTracks } from "../_tracks/on-tracks";
+import { HomeAgenda } from "../classes/_parts/home-agenda.client";
 import { DailyReviewOffer } from "../review/offer.client";
 import styles from "./overview.module.css";
 import { useDone } from "./use-done";
@@ -90,9 +91,12 @@ export function LiveOverview({ locale, has, modules, account, clusterParts, plan
           <DailyReviewOffer locale={locale} />
         </div>
       </div>
+      <div className={styles.agenda}>
+        <HomeAgenda locale={locale} />
+      </div>
       <ProgressMap
         {...{ locale, has, modules, done, note }}
-        start={isEmpty && isHydrated ? nextStep(plan, learner)?.lesson.id : undefined}
+        start={isEmpty && isHydrated ? nextStep(plan, learner)?.lesson?.id : undefined}
       />
       <details className={progress.details}>
         <summary>

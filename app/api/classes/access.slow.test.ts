@@ -123,6 +123,7 @@ const pages: Record<string, readonly Visitor[]> = {
 const routes: Record<string, readonly Visitor[]> = {
   "POST classes": ["otherInstructor", "admin", "instructor"],
   "GET classes/agenda": signedIn,
+  "GET classes/next": signedIn,
   "GET classes/calendar": signedIn,
   "GET classes/labs/[lab]": signedIn,
   "POST classes/join": [],

@@ -1,3 +1,4 @@
+import type { ReactNode } from "react";
 import { hasBug, type Mission } from "@/lib/contract/mission";
 import { longestReplay } from "@/lib/contract/recording";
 import type { Locale } from "@/lib/i18n/locales";
@@ -36,6 +37,8 @@ export interface AssignedProps {
   readonly mission: Mission;
   /** The link to the class. */
   readonly back: { readonly href: string; readonly label: string };
+  /** The next step, once the server has verified the fix. */
+  readonly afterPass?: ReactNode;
   /** Whether a class withheld the mission's solution when the page was loaded. */
   readonly isWithheld?: boolean;
   readonly services: ClusterServices;
@@ -106,7 +109,9 @@ export function AssignedConsole(props: Props) {
         files: <FilesPanel {...panel} />,
         source: hasBug(mission) && <SourcePanel key={state.visit} {...panel} source={source} />,
       }}
-      status={<Status {...panel} saveState={saveState} isIdle={isIdle} />}
+      status={
+        <Status {...panel} saveState={saveState} isIdle={isIdle} afterPass={props.afterPass} />
+      }
       timeline={<Timeline {...panel} canShare={false} />}
       notice={
         <>
@@ -126,7 +131,8 @@ function Status({
   locale,
   saveState,
   isIdle,
-}: PanelProps & Pick<Props, "saveState"> & { readonly isIdle: boolean }) {
+  afterPass,
+}: PanelProps & Pick<Props, "saveState" | "afterPass"> & { readonly isIdle: boolean }) {
   const words = assignedWords[locale];
   const { failed } = consoleWords[locale].missions;
   const verdict = state.status?.grade?.verdict;
@@ -152,6 +158,7 @@ function Status({
           isIdle &&
           verdict === "open" && <span className={styles.note}>{attemptWords[locale].idle}</span>
         )}
+        {outcome === "passed" && afterPass}
       </div>
     </div>
   );

@@ -13,7 +13,8 @@ import { loadGradebook, workOf } from "../scoring/gradebook";
 import { isOpen } from "../scoring/result";
 import { onAssignedWork } from "./threads";
 
-async function loadOwnWork(site: ClassSite, seats: readonly Membership[]) {
+/** The assignments of these seats with their results, by due date. */
+export async function loadOwnWork(site: ClassSite, seats: readonly Membership[]) {
   const work = [];
   for (const seat of seats.filter((each) => !isStaff(each))) {
     const book = await loadGradebook(site, seat.class, seat);

@@ -73,7 +73,7 @@ export const en = {
       "Its gradebook column is deleted, along with any overridden or excused grades and extensions. Submissions stay, and count again if you assign it again.",
   },
   student: {
-    same: "Your instructors see this same page about you.",
+    same: "Your instructors see this same page about you, except for work that you have not submitted.",
     submitNote:
       "Only submitted work counts, even if the assignment is a single stage. If you get stuck, submit anyway so your instructor can see where.",
     extend: "Extend",
@@ -167,7 +167,7 @@ export const zh: typeof en = {
     removeText: "这项作业及其改分、免做和延期记录会被删除。提交仍会保留，重新布置后照常计入。",
   },
   student: {
-    same: "教师看到的内容与本页完全相同。",
+    same: "除了还没提交的作业进度，教师看到的内容与本页相同。",
     submitNote: "只有点了“提交”才计入成绩，单个阶段也一样。卡住时也请提交，方便老师了解情况。",
     extend: "延期",
     extendText: "为这名学生单独推迟截止时间。留空则取消延期。",

@@ -26,6 +26,7 @@ export const en = {
   passing: (numbers: Numbers) => `${startSentence(numbers)} ${pickVerb(numbers, "passes", "pass")}`,
   notSubmitted: (numbers: Numbers) =>
     `${startSentence(numbers)} ${pickVerb(numbers, "is", "are")} complete, but not submitted`,
+  unsubmitted: "Complete, but not submitted",
   labNotSubmitted: "The lab is complete, but not submitted",
   submitLab: "Submit your work",
   needsSubmission: "Only submitted work earns points.",
@@ -49,6 +50,7 @@ export const zh: typeof en = {
   stillCounts: "之前的成绩仍然有效。",
   passing: (numbers) => `${tracks.zh.stages(numbers)} 已通过`,
   notSubmitted: (numbers) => `${tracks.zh.stages(numbers)} 已完成，还没有提交`,
+  unsubmitted: "已完成，还没有提交",
   labNotSubmitted: "实验已完成，还没有提交",
   submitLab: "提交作业",
   needsSubmission: "提交之后才会计分。",

@@ -46,6 +46,29 @@ afterEach(() => {
 });
 
 describe("drafts in the browser", () => {
+  it("do not open before a slow account has responded", async () => {
+    const server = draftServer();
+    const laptop = page(server, "ada");
+    await laptop.load();
+    laptop.save(files("newer"));
+    await laptop.flush();
+    laptop.close();
+
+    globalThis.indexedDB = new IDBFactory();
+    vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+    const phone = labDrafts({
+      progress: browserProgress("ada", { fetch: server.fetch }),
+      lab: "queue",
+      delays: never,
+      async fetch(...request) {
+        await vi.advanceTimersByTimeAsync(10_000);
+        return server.fetch(...request);
+      },
+    });
+    open.push(phone);
+    expect(await phone.load()).toEqual(files("newer"));
+  });
+
   it("of a guest survive a reload, and nothing is sent", async () => {
     const server = draftServer();
     const before = page(server, null);

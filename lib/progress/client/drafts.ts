@@ -29,8 +29,8 @@ export interface LabDraftsOptions {
 }
 
 const defaultDelays = { store: 250, send: 1_500, retry: 5_000 };
-/** An opening page waits this long for the account. A later response updates the open editor. */
-const waitForAccountMs = 2_000;
+/** An opening page waits this long for its unsent edits to reach the account. */
+const waitForSaveMs = 2_000;
 /** A response can call for another request, as when the account turns out to be behind. */
 const requestsPerSync = 4;
 
@@ -61,6 +61,9 @@ export function labDrafts({
   let storing: Promise<void> = Promise.resolve();
   let syncing: Promise<void> | undefined;
   let isClosed = false;
+  let noteResponse: () => void;
+  /** Resolves when the first request has a response, has failed, or has timed out. */
+  const firstResponse = new Promise<void>((resolve) => (noteResponse = resolve));
 
   function notify(replaced?: SourceFiles): void {
     if (!isClosed) listeners.notify(replaced);
@@ -112,6 +115,7 @@ export function labDrafts({
     account.applyResponse(response);
     await store();
     await reviewGuestDrafts();
+    noteResponse();
   }
 
   function chooseSyncDelay(): number {
@@ -209,9 +213,9 @@ export function labDrafts({
       // A student whose session has ended sees the starter, and must learn that no code is lost.
       if (!hasAccount && !local.editorVersion && (await accountHasDraft(lab)))
         account.connection = "signed-out";
+      const timeout = new Promise((resolve) => setTimeout(resolve, waitForSaveMs));
       // The account's text may be newer, and typing into an old one would cause a conflict.
-      const timeout = new Promise((resolve) => setTimeout(resolve, waitForAccountMs));
-      await Promise.race([sync(), timeout]);
+      await Promise.race([sync(), Promise.all([firstResponse, timeout])]);
       return local.editorVersion?.files;
     },
     save(files, why, starter = local.editorVersion?.starter) {

@@ -33,6 +33,8 @@ interface Kept extends Reader {
   readonly session: string;
   /** When the account was last asked, in ms since the epoch. */
   readonly askedAt: number;
+  /** They were in no class when a page last asked, so their next step does not wait for one. */
+  readonly hasNoClass?: boolean;
 }
 
 /** In localStorage. The script in the page's header reads the name from it before the first paint. */

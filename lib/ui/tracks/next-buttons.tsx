@@ -9,10 +9,12 @@ import styles from "./next-buttons.module.css";
 
 interface Props extends Pick<ButtonLook, "size"> {
   readonly next: NextAction;
+  /** False if the page has a more urgent action. */
+  readonly isMain?: boolean;
 }
 
 /** The main action after a step, and the news that a track is finished. The parent lays them out. */
-export function NextButtons({ next, ...look }: Props): ReactNode {
+export function NextButtons({ next, isMain = true, ...look }: Props): ReactNode {
   return (
     <>
       {next.finished && (
@@ -22,7 +24,12 @@ export function NextButtons({ next, ...look }: Props): ReactNode {
           </StatusMark>
         </div>
       )}
-      <LinkButton {...look} kind="primary" data-next-step="" href={next.href}>
+      <LinkButton
+        {...look}
+        kind={isMain ? "primary" : "secondary"}
+        data-next-step={isMain ? "" : undefined}
+        href={next.href}
+      >
         {next.label} <Icon of={ArrowRight} />
       </LinkButton>
       {next.other && (

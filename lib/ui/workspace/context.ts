@@ -7,6 +7,7 @@ import type { MonacoState } from "./editor/use-monaco";
 import type { Mark, Problem } from "./editor/types";
 import type { FileStore } from "./file-store";
 import type {
+  AssignmentsRequest,
   EditorSetup,
   InCluster,
   LabAssignments,
@@ -53,6 +54,9 @@ export interface WorkspaceValue extends Navigation, PaneControl {
   readonly afterChallenge?: ReactNode;
   readonly inCluster?: InCluster | undefined;
   readonly assignments?: LabAssignments | undefined;
+  readonly assignmentsRequest: AssignmentsRequest;
+  /** The next step depends on a response that has not arrived. */
+  readonly isNextPending: boolean;
   readonly setup: EditorSetup;
   /** A text of the lab in the reader's language. */
   readonly say: (text: Text) => string;

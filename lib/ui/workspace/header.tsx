@@ -13,16 +13,26 @@ import { useKeys } from "./use-keyboard";
 import styles from "./workspace.module.css";
 import { Icon } from "../primitives/icon";
 
+/** Chooses the page's main action. It follows from the work, so a reload does not change it. */
+function useMainAction(): "card" | "submit" | "next" | "run" {
+  const { run, files, stages, showsCard, assignments, next } = useWorkspace();
+  const hasJudgedCode = useHasText(files, lastRun(run.state)?.files ?? stages.grade?.files ?? {});
+  if (stages.unsubmitted.length > 0) return showsCard ? "card" : "submit";
+  // The card has the main action, until the student edits the code again.
+  if (showsCard) return hasJudgedCode ? "card" : "run";
+
+  const isHandedIn = stages.isSubmitted && stages.grade?.verdict.result === "verified";
+  return assignments && isHandedIn && next ? "next" : "run";
+}
+
 /** The lab's title, its save status, and the Run and Submit buttons. */
 export function Header({ reports }: { readonly reports: StageReports | undefined }) {
   const t = useTranslations("workspace");
-  const { lab, say, run, submit, submission, position, files, stages, showsCard } = useWorkspace();
+  const { lab, say, run, submit, submission, position } = useWorkspace();
   const keys = useKeys();
   const running = run.state.phase === "running";
   const sending = submission.state.phase === "sending";
-  const hasJudgedCode = useHasText(files, lastRun(run.state)?.files ?? stages.grade?.files ?? {});
-  // The card has the main action, until the student edits the code again.
-  const isRunMain = !showsCard || !hasJudgedCode;
+  const main = useMainAction();
   return (
     <header className={styles.header}>
       <div className={styles.heading}>
@@ -31,10 +41,10 @@ export function Header({ reports }: { readonly reports: StageReports | undefined
       </div>
       <SaveMark />
       <div className={styles.actions}>
-        <HeaderShortcut />
+        <HeaderShortcut isMain={main === "next"} />
         <Button
           size="small"
-          kind={isRunMain ? "primary" : "secondary"}
+          kind={main === "run" ? "primary" : "secondary"}
           className={styles.run}
           onClick={() => (running ? run.stop() : run.start())}
           title={
@@ -48,6 +58,7 @@ export function Header({ reports }: { readonly reports: StageReports | undefined
         {!isStaticSite() && !isPracticeBug(lab.id) && (
           <Button
             size="small"
+            kind={main === "submit" ? "primary" : "secondary"}
             className={styles.submit}
             busy={sending}
             title={t("submit.help")}

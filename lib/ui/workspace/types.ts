@@ -80,8 +80,8 @@ export interface SubmissionWithFiles {
 }
 
 export interface WorkspaceSubmissions extends Submissions {
-  /** The newest submission and the latest verdict, newest first. Empty if they cannot be loaded. */
-  latest(): Promise<readonly SubmissionWithFiles[]>;
+  /** The newest submission and the latest verdict, newest first. Undefined if they cannot be loaded. */
+  latest(): Promise<readonly SubmissionWithFiles[] | undefined>;
 }
 
 /** The reference, which is not in the page: it comes from the server when it is asked for. */
@@ -105,6 +105,9 @@ export interface EditorSetup {
   /** The page of the TypeScript primer, if the course has that lesson. */
   readonly primer?: string | undefined;
 }
+
+/** Until the request is `answered`, the lab may or may not be assigned. A failed one is repeated. */
+export type AssignmentsRequest = "waiting" | "failed" | "answered";
 
 /** A student's assignments for this lab, in the reader's language. */
 export interface LabAssignments {

@@ -9,7 +9,7 @@ const initialStatus: DraftStatus = { state: "device" };
 export interface DraftControl {
   /** False until the stored draft is in the editor: before that nothing may be typed, or it would be lost. */
   readonly loaded: boolean;
-  /** The student had no draft of this lab when the page opened. */
+  /** The student had no draft of this lab, and their account has confirmed that. */
   readonly isNew: boolean;
 }
 
@@ -17,7 +17,19 @@ export interface DraftControl {
 export function useDrafts(drafts: Drafts, files: FileStore): DraftControl {
   const [found, setFound] = useState<boolean>();
   useEffect(() => bindDrafts(drafts, files, setFound), [drafts, files]);
-  return { loaded: found !== undefined, isNew: found === false };
+
+  const [isNew, setNew] = useState(false);
+  useEffect(() => {
+    function check(): void {
+      const { isEmpty, state } = drafts.status();
+      if (isEmpty && state === "server") setNew(true);
+    }
+
+    check();
+    return drafts.subscribe(check);
+  }, [drafts]);
+
+  return { loaded: found !== undefined, isNew: found === false && isNew };
 }
 
 /**

@@ -1,7 +1,13 @@
 "use client";
 import { useMemo, useSyncExternalStore } from "react";
 import type { Evidence } from "@/lib/contract/evidence";
-import { findCurrentGoal, findGoalToSubmit, type Goal, type Goals } from "@/lib/contract/goal";
+import {
+  findCurrentGoal,
+  findGoalToSubmit,
+  type Goal,
+  type Goals,
+  listCompleteGoals,
+} from "@/lib/contract/goal";
 import { listVisiblyPassedStages } from "@/lib/contract/report-stages";
 import { computeStatus, type LabStatus, type PassStatus } from "@/lib/contract/stage-status";
 import { inGoalOrder } from "./asked-stages";
@@ -14,9 +20,10 @@ import {
 } from "./editor-stages";
 import type { FileStore } from "./file-store";
 import { lastRun } from "./run-state";
-import { isSubmitted, type SubmissionState } from "./submission-state";
+import { isSubmitted } from "./submission-state";
 import type { WorkspaceLab } from "./types";
 import type { Run } from "./use-run";
+import type { SubmissionControl } from "./use-submission";
 
 export interface StageProgress {
   /** All that is known of the lab, from the student's records and from this visit. */
@@ -38,6 +45,8 @@ export interface StageProgress {
   readonly isSubmitted: boolean;
   /** The stages of an assignment that pass here, if submitting them would earn points. */
   readonly toSubmit: { readonly goal: Goal; readonly stages: readonly string[] } | undefined;
+  /** The ids of the assignments that are complete here, but not submitted. */
+  readonly unsubmitted: readonly string[];
   /** The first stage that is not in `done`. The stages of the student's goals come first. */
   readonly current: WorkspaceLab["groups"][number] | undefined;
 }
@@ -48,7 +57,7 @@ export function useStages(
   goals: Goals,
   files: FileStore,
   run: Pick<Run, "evidence" | "state">,
-  submission: SubmissionState,
+  { state: submission, isKnown }: SubmissionControl,
   recorded: readonly Evidence[],
 ): StageProgress {
   const { judged } = submission;
@@ -89,7 +98,8 @@ export function useStages(
   const done = new Set(standing.filter((id) => written.includes(id)));
   const passedLast = last && listVisiblyPassedStages(last.report);
   const passing = [...done].filter((id) => passedLast?.includes(id) ?? true);
-  const unearned = isSent ? undefined : findGoalToSubmit(goals, status, passing);
+  const unsent = isKnown && !isSent ? goals : [];
+  const unearned = findGoalToSubmit(unsent, status, passing);
   return {
     evidence,
     status,
@@ -105,6 +115,9 @@ export function useStages(
       goal: unearned,
       stages: unearned.stages.filter((id) => passing.includes(id)),
     },
+    unsubmitted: listCompleteGoals(unsent, passing).flatMap(
+      ({ assignment }) => assignment?.id ?? [],
+    ),
     current: inGoalOrder(lab.groups, lab).find(({ id }) => !done.has(id)),
   };
 }

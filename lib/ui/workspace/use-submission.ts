@@ -1,43 +1,47 @@
 "use client";
-import { useCallback, useEffect, useReducer } from "react";
+import { useCallback, useEffect, useReducer, useState } from "react";
 import { useRestoreCount } from "../loading/use-restore-count";
+import { keepAsking } from "@/lib/browser/keep-asking";
 import type { SourceFiles } from "@/lib/contract/report";
 import { type SubmissionState, submissionReducer } from "./submission-state";
 import type { WorkspaceSubmissions } from "./types";
 
 export interface SubmissionControl {
   readonly state: SubmissionState;
+  /** Whether the earlier submissions have loaded. Until then, any code may have been submitted. */
+  readonly isKnown: boolean;
   send(files: SourceFiles, traceHash?: string): void;
 }
 
+/** @param isWanted whether to load submissions and their grades */
 export function useSubmission(
   submissions: WorkspaceSubmissions,
-  signedIn: boolean,
+  isWanted: boolean,
   fit: (files: SourceFiles) => SourceFiles,
 ): SubmissionControl {
   const [state, dispatch] = useReducer(submissionReducer, { phase: "none" });
+  const [isKnown, setKnown] = useState(false);
   const restoreCount = useRestoreCount();
 
   useEffect(() => {
-    if (!signedIn) return;
-    let isUnmounted = false;
-    void submissions.latest().then((latest) => {
-      if (isUnmounted) return;
-      for (const found of latest) dispatch({ type: "found", ...found, files: fit(found.files) });
-    });
-    return () => {
-      isUnmounted = true;
-    };
-  }, [submissions, signedIn, fit, restoreCount]);
+    if (!isWanted) return;
+    return keepAsking(
+      () => submissions.latest(),
+      (latest) => {
+        for (const found of latest) dispatch({ type: "found", ...found, files: fit(found.files) });
+        setKnown(true);
+      },
+    );
+  }, [submissions, isWanted, fit, restoreCount]);
 
   const waitingFor =
     state.phase === "stored" && state.submission.state !== "graded"
       ? state.submission.id
       : undefined;
   useEffect(() => {
-    if (waitingFor)
-      return submissions.watch(waitingFor, (submission) => dispatch({ type: "news", submission }));
-  }, [submissions, waitingFor]);
+    if (!waitingFor || !isWanted) return;
+    return submissions.watch(waitingFor, (submission) => dispatch({ type: "news", submission }));
+  }, [submissions, waitingFor, isWanted]);
 
   const send = useCallback(
     (files: SourceFiles, traceHash?: string) => {
@@ -50,5 +54,5 @@ export function useSubmission(
     [submissions],
   );
 
-  return { state, send };
+  return { state, isKnown, send };
 }

@@ -1,9 +1,19 @@
 "use client";
 import { useState } from "react";
+import { isAsked } from "./asked-stages";
 import type { ReportView } from "./results/view";
 import { overview } from "./task-pages";
 import type { WorkspaceLab } from "./types";
 import type { StageProgress } from "./use-stages";
+
+/** The current stage. While assigned work waits to be submitted, no optional stage takes its place. */
+export function findShownStage(
+  lab: WorkspaceLab,
+  { current, toSubmit }: StageProgress,
+): string | undefined {
+  const isOptional = current !== undefined && !isAsked(lab, current.id);
+  return isOptional && toSubmit ? toSubmit.stages.at(-1) : current?.id;
+}
 
 /**
  * The page of the task that is shown, and a way to choose one. It follows the student's work: the unfinished stage with the first
@@ -13,12 +23,15 @@ import type { StageProgress } from "./use-stages";
  */
 export function useTaskPage(
   lab: WorkspaceLab,
-  { current, done }: StageProgress,
+  stages: StageProgress,
   view: ReportView | undefined,
   hasRun: boolean,
 ): readonly [string, (page: string) => void] {
   const failing = lab.tests.find(({ id }) => id === view?.firstFailure?.id)?.group;
-  const activeStage = failing && !done.has(failing) ? failing : (current ?? lab.groups.at(-1))?.id;
+  const activeStage =
+    failing && !stages.done.has(failing)
+      ? failing
+      : (findShownStage(lab, stages) ?? lab.groups.at(-1)?.id);
   const [chosen, choose] = useState<string>();
   const [seenStage, setSeenStage] = useState(activeStage);
   if (seenStage !== activeStage) {

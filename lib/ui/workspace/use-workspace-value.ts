@@ -23,6 +23,7 @@ import { viewReport } from "./results/view";
 import { lastRun } from "./run-state";
 import { useStored } from "./stored";
 import type {
+  AssignmentsRequest,
   EditorSetup,
   InCluster,
   LabAssignments,
@@ -46,7 +47,7 @@ import { useRun } from "./use-run";
 import { useRunNews } from "./use-run-news";
 import { useStages } from "./use-stages";
 import { useSubmission } from "./use-submission";
-import { useTaskPage } from "./use-task-page";
+import { findShownStage, useTaskPage } from "./use-task-page";
 import { useValues } from "./values/use-values";
 
 export interface WorkspaceInput {
@@ -57,6 +58,8 @@ export interface WorkspaceInput {
   readonly progressHref: string;
   /** The reader's next step, unless it is a stage of this lab or the course is finished. */
   readonly next?: NextAction | undefined;
+  /** Set while `next` is missing only because the reader's classes are not known. */
+  readonly isNextPending?: boolean;
   readonly trackStep?: LabOnTrack | undefined;
   /** "Step 4 of 17", for the header. */
   readonly position?: ReactNode;
@@ -68,6 +71,7 @@ export interface WorkspaceInput {
   readonly evidence: readonly Evidence[];
   readonly inCluster?: InCluster | undefined;
   readonly assignments?: LabAssignments | undefined;
+  readonly assignmentsRequest: AssignmentsRequest;
   /** @param afterGrade the id of a submission that has been graded */
   readonly reloadAssignments?: (afterGrade: string) => void;
 }
@@ -77,7 +81,7 @@ export function useWorkspaceValue(
   input: WorkspaceInput,
   announce: (message: string) => void,
 ): WorkspaceValue {
-  const { services, setup, viewer, assignments, reloadAssignments } = input;
+  const { services, setup, viewer, assignments, assignmentsRequest, reloadAssignments } = input;
   const { lab, goals } = useLabWithGoals(input);
   const locale = useLocale() === "zh" ? "zh" : "en";
   const t = useTranslations("workspace");
@@ -95,8 +99,10 @@ export function useWorkspaceValue(
 
   const drafts = useDrafts(services.drafts, files);
   const run = useRun(lab, services, files);
-  const submission = useSubmission(services.submissions, viewer.signedIn, files.fit);
-  const stages = useStages(lab, goals, files, run, submission.state, input.evidence);
+  // A grade is judged by the assigned stages, and could look like a failure without them.
+  const wantsGrades = viewer.signedIn && assignmentsRequest !== "waiting";
+  const submission = useSubmission(services.submissions, wantsGrades, files.fit);
+  const stages = useStages(lab, goals, files, run, submission, input.evidence);
   const gradeId = stages.grade?.submission.id;
   const isAssigned = assignments !== undefined;
   useEffect(() => {
@@ -153,7 +159,7 @@ export function useWorkspaceValue(
   useOpeningPlace(
     lab,
     files,
-    drafts.loaded && run.evidence ? stages.current?.id : undefined,
+    drafts.loaded && run.evidence ? findShownStage(lab, stages) : undefined,
     navigation,
   );
 
@@ -220,6 +226,10 @@ export function useWorkspaceValue(
     else submit();
   }, [drafts.loaded, start, submit]);
 
+  const areScoresKnown = !isAssigned || (submission.isKnown && assignments.afterGrade === gradeId);
+  const isNextPending =
+    input.isNextPending === true || assignmentsRequest === "waiting" || !areScoresKnown;
+
   const edit = useEditCommands({
     files,
     drafts: services.drafts,
@@ -241,6 +251,7 @@ export function useWorkspaceValue(
     stages,
     showsCard: hasCard && showsResults,
     setHasCard,
+    isNextPending,
     demonstration,
     goToStage,
     taskPage,

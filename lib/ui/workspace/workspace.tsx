@@ -23,6 +23,7 @@ import { ResultsPane } from "./results/results-pane";
 import { SubmitReminder } from "./submit-reminder";
 import { useCommands } from "./use-commands";
 import { presentPanes } from "./use-panes";
+import { useSubmitRequest } from "./use-submit-request";
 import { useWorkspaceValue, type WorkspaceInput } from "./use-workspace-value";
 import styles from "./workspace.module.css";
 
@@ -38,6 +39,7 @@ export function Workspace({
   const { announce, region } = useAnnouncer();
   const value = useWorkspaceValue(input, announce);
   useCommands(value);
+  useSubmitRequest(value);
   const hasHints = guide.hints.length > 0;
   const guideTabs: GuideTab[] = ["task"];
   if (hasHints) guideTabs.push("hints");

@@ -4,12 +4,15 @@ import { csvFormats } from "@/lib/classes/reports/csv";
 import { filters, sectionsOf, selectRows } from "@/lib/classes/reports/filter";
 import { getStudentRecord } from "@/lib/classes/reports/student-record";
 import { getGradebook } from "@/lib/classes/scoring/gradebook";
+import { getCourse } from "@/lib/content";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import * as plan from "@/lib/i18n/messages/class-plan";
 import { Button } from "@/lib/ui/primitives/button";
 import { classNames } from "@/lib/ui/primitives/class-names";
 import { EmptyState } from "@/lib/ui/primitives/empty-state";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
+import { ClassButton } from "../../_progress/class-button.client";
+import { studyPlan } from "../../_progress/study-plan";
 import styles from "../_parts/classes.module.css";
 import { Choice, Input } from "../_parts/fields.client";
 import { ClassFrame } from "../_parts/frame";
@@ -27,8 +30,12 @@ export const generateMetadata = createTitleMetadata((t) => t.nav.gradebook);
 export default async function GradebookPage(props: PageProps<"id">) {
   const page = await openClass(props);
   const { t, locale, query, base, scope } = page;
-  if (!page.staff)
-    return <StudentRecord page={page} record={await getStudentRecord(scope, page.me.id)} />;
+  if (!page.staff) {
+    const record = await getStudentRecord(scope, page.me.id);
+    const action = <ClassButton plan={studyPlan(await getCourse(locale), locale)} size="small" />;
+    return <StudentRecord page={page} record={record} action={action} />;
+  }
+
   const book = await getGradebook(scope);
   const notices = (
     <GradebookNotices

@@ -7,9 +7,9 @@ import { PartFailure } from "@/lib/ui/loading/part-failure";
 import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import { Link } from "@/lib/ui/primitives/link";
 import { Notice } from "@/lib/ui/primitives/notice";
-import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import type { AgendaView } from "./agenda-view";
 import styles from "./agenda.module.css";
+import { OwnStatus } from "./own-status.client";
 
 async function fetchAgenda(locale: Locale): Promise<AgendaView> {
   const view = await getJson<AgendaView>(`/api/classes/agenda?locale=${locale}`);
@@ -48,7 +48,12 @@ export default function Agenda({ locale }: { locale: Locale }) {
             <li key={each.id}>
               <Link href={each.href}>{each.title}</Link>
               <small>{each.note}</small>
-              <StatusMark status={each.mark}>{each.status}</StatusMark>
+              <OwnStatus
+                locale={locale}
+                assignment={each.id}
+                mark={each.mark}
+                status={each.status}
+              />
             </li>
           ))}
         </ul>

@@ -30,6 +30,7 @@ import { findLatePenalty, findUsualPenalty } from "./late-rules";
 import { ColumnTitle, RubricScores } from "./marked-work";
 import { flagsOf, getShownStatus, markOf } from "./marks";
 import type { ClassPage } from "./open-page";
+import { OwnStatus } from "./own-status.client";
 import { describeShares, lateRule, percentText } from "./messages";
 import { CategoryNote, CategoryTotals, percentLabel } from "./weighted-total";
 
@@ -41,7 +42,12 @@ interface Props {
 /**
  * A student's record. They see the same page as their instructors, so they know what is visible.
  */
-export function StudentRecord({ page, record, notice }: Props & { notice?: ReactNode }) {
+export function StudentRecord({
+  page,
+  record,
+  notice,
+  action,
+}: Props & { notice?: ReactNode; action?: ReactNode }) {
   const { t, locale, staff, time } = page;
   const { student, comments } = record;
   const words = grades[locale];
@@ -63,6 +69,7 @@ export function StudentRecord({ page, record, notice }: Props & { notice?: React
       {notice}
       <div className={styles.bar}>
         <h2>{page.nameOf(student)}</h2>
+        {action}
         {!staff && (
           <a
             className={buttonClass({ size: "small" })}
@@ -193,9 +200,7 @@ function Work({ page, record }: Props) {
             )}
           </td>
           <td>
-            <StatusMark status={markOf[getShownStatus(assignment, result)]}>
-              {t.status[getShownStatus(assignment, result)]}
-            </StatusMark>
+            <WorkStatus page={page} assignment={assignment} result={result} />
             <small>{flagsOf(page, result).join(" · ")}</small>
           </td>
           <td data-label={work.stages} data-empty={!result.stageCount}>
@@ -252,6 +257,24 @@ function Work({ page, record }: Props) {
         </tr>
       ))}
     </DataTable>
+  );
+}
+
+function WorkStatus({
+  page,
+  assignment,
+  result,
+}: { page: ClassPage } & RecordData["work"][number]): ReactNode {
+  const shown = getShownStatus(assignment, result);
+  const status = page.t.status[shown];
+  if (page.staff) return <StatusMark status={markOf[shown]}>{status}</StatusMark>;
+  return (
+    <OwnStatus
+      locale={page.locale}
+      assignment={assignment.id}
+      mark={markOf[shown]}
+      status={status}
+    />
   );
 }
 

@@ -1,53 +1,57 @@
 "use client";
-import { useCallback, useEffect, useRef, useState } from "react";
-import { onPageRestored } from "@/lib/browser/page-restored";
+import { useEffect, useMemo, useState } from "react";
+import { keepAsking } from "@/lib/browser/keep-asking";
 import type { Locale } from "@/lib/i18n/locales";
 import { getJson } from "@/lib/progress/client/http";
-import type { LabAssignments } from "@/lib/ui/workspace/types";
+import { useRestoreCount } from "@/lib/ui/loading/use-restore-count";
+import type { AssignmentsRequest, LabAssignments } from "@/lib/ui/workspace/types";
+
+interface Loaded {
+  readonly viewerId: string;
+  readonly restoreCount: number;
+  readonly assignments: LabAssignments | undefined;
+}
+
+interface Assignments {
+  readonly assignments: LabAssignments | undefined;
+  readonly request: AssignmentsRequest;
+  /** Loads them again, with the scores after this submission's grade. */
+  readonly reload: (afterGrade: string) => void;
+}
 
 /** The viewer's assignments for a lab. No request is sent for guests. */
-export function useAssignments(lab: string, locale: Locale, viewerId: string | undefined) {
-  const [loaded, setLoaded] = useState<{ viewerId: string; assignments?: LabAssignments }>();
-  /** The latest request. An earlier one's response may lack a grade. */
-  const requests = useRef(0);
-  const latestGrade = useRef<string>(undefined);
-  const reload = useCallback(
-    (afterGrade = latestGrade.current) => {
-      if (!viewerId) return;
-      latestGrade.current = afterGrade;
-      const request = ++requests.current;
-      const url = `/api/classes/labs/${lab}?locale=${locale}`;
-      void getJson<{ assignments?: LabAssignments }>(url).then((response) => {
-        if (!response || request !== requests.current) return;
-        const { assignments } = response;
+export function useAssignments(
+  lab: string,
+  locale: Locale,
+  viewerId: string | undefined,
+): Assignments {
+  const [loaded, setLoaded] = useState<Loaded>();
+  const [hasFailed, setFailed] = useState(false);
+  const [afterGrade, reload] = useState<string>();
+  const restoreCount = useRestoreCount();
+
+  useEffect(() => {
+    if (!viewerId) return;
+    return keepAsking(
+      () => getJson<{ assignments?: LabAssignments }>(`/api/classes/labs/${lab}?locale=${locale}`),
+      ({ assignments }) => {
         setLoaded({
           viewerId,
-          ...(assignments && { assignments: { ...assignments, afterGrade } }),
+          restoreCount,
+          assignments: assignments && { ...assignments, afterGrade },
         });
-      });
-    },
-    [lab, locale, viewerId],
-  );
-  useEffect(() => {
-    const load = (): void => reload();
-    load();
-    window.addEventListener("online", load);
-    return () => window.removeEventListener("online", load);
-  }, [reload]);
-  useEffect(
-    () =>
-      onPageRestored(() => {
-        // The scores may be old. The lab still counts as assigned while they load.
-        setLoaded(
-          (old) =>
-            old?.assignments && {
-              ...old,
-              assignments: { ...old.assignments, items: [], afterGrade: undefined },
-            },
-        );
-        reload();
-      }),
-    [reload],
-  );
-  return { assignments: loaded?.viewerId === viewerId ? loaded?.assignments : undefined, reload };
+      },
+      () => setFailed(true),
+    );
+  }, [lab, locale, viewerId, afterGrade, restoreCount]);
+
+  const own = loaded?.viewerId === viewerId ? loaded : undefined;
+  const assignments = useMemo(() => {
+    if (!own?.assignments || own.restoreCount === restoreCount) return own?.assignments;
+    // On a restored page, the scores may be old. The lab still counts as assigned while they load.
+    return { ...own.assignments, items: [], afterGrade: undefined };
+  }, [own, restoreCount]);
+
+  if (own || !viewerId) return { assignments, request: "answered", reload };
+  return { assignments, request: hasFailed ? "failed" : "waiting", reload };
 }

@@ -1,7 +1,7 @@
 "use client";
 import { useEffect, useState } from "react";
 import { isMissionDone } from "@/lib/contract/mission";
-import type { StepLink } from "@/lib/contract/track";
+import type { NextAction, StepLink } from "@/lib/contract/track";
 import type { BrowserGraderOptions } from "@/lib/grader/browser/client";
 import type { Locale } from "@/lib/i18n/locales";
 import * as goalWords from "@/lib/i18n/messages/goals";
@@ -14,7 +14,15 @@ import type {
   WorkspaceLab,
 } from "@/lib/ui/workspace/types";
 import { Workspace } from "@/lib/ui/workspace/workspace";
-import { isDone, nextStep, stepsOf, type StudyPlan } from "../../_progress/next-step";
+import {
+  chosenTrack,
+  isDone,
+  isLedByClass,
+  isLocked,
+  nextStep,
+  stepsOf,
+  type StudyPlan,
+} from "../../_progress/next-step";
 import { labOnTrack, nextAction } from "../../_progress/on-track";
 import { stepLink } from "../../_progress/step-link";
 import { useLearner } from "../../_progress/use-learner";
@@ -70,7 +78,8 @@ export function LabWorkspace({
     (one) =>
       one.kind === "mission" &&
       one.lesson.labs.some(({ id }) => id === lab.id) &&
-      !isMissionDone(one.id, learner),
+      !isMissionDone(one.id, learner) &&
+      !isLocked(one, learner),
   );
   const action = nextAction(plan, learner, { kind: "lab", id: lab.id });
   const trackStep = labOnTrack(plan, learner, lab.id);
@@ -79,10 +88,16 @@ export function LabWorkspace({
   const isPracticing =
     goals[0].kind === "lab" &&
     stepsOf(plan).some((one) => one.kind === "lab" && one.id === lab.id && !isDone(one, learner));
-  const nextOnRoute = (isInThisLab || isPracticing) && !action?.finished ? undefined : action;
-  // The default path would lead a class's student to work that they were not given.
-  const next =
-    reader.assignments && !trackStep ? linkToClass(reader.assignments, locale) : nextOnRoute;
+
+  function chooseNext(): NextAction | undefined {
+    if (isLedByClass(learner)) return isInThisLab ? undefined : action;
+    // The default path would lead a class's student to work that they were not given.
+    if (reader.assignments && !chosenTrack(plan, learner))
+      return linkToClass(reader.assignments, locale);
+    return (isInThisLab || isPracticing) && !action?.finished ? undefined : action;
+  }
+
+  const next = chooseNext();
   const afterScore = stepLink(plan, hardestMission, "tryMission") ?? next;
   useEffect(() => services.start(), [services]);
   return (
@@ -93,6 +108,7 @@ export function LabWorkspace({
       setup={setup}
       {...reader}
       next={next}
+      isNextPending={learner.classwork === "pending"}
       trackStep={trackStep}
       position={
         <LabPosition positions={positions} track={learner.track} step={trackStep?.number} />

@@ -11,7 +11,7 @@ import { WhyLinks } from "./why-links.client";
 
 export interface AssignedPageProps extends Pick<
   AssignedProps,
-  "locale" | "mission" | "back" | "isWithheld"
+  "locale" | "mission" | "back" | "isWithheld" | "afterPass"
 > {
   /** The route of the student's assignment. */
   readonly url: string;

@@ -13,7 +13,7 @@ import type { Locale } from "@/lib/i18n/locales";
 import { attemptStorage } from "@/lib/progress/client/attempts";
 import { openRecords } from "@/lib/progress/client/reader-records";
 import { useHydrated } from "@/lib/ui/primitives/use-hydrated";
-import { nextStep, type StudyPlan } from "../../_progress/next-step";
+import { nextOwnStep, type StudyPlan } from "../../_progress/next-step";
 import { linkAfterEnding } from "../../_progress/on-track";
 import { stepLink } from "../../_progress/step-link";
 import { useLearner } from "../../_progress/use-learner";
@@ -69,7 +69,7 @@ export function OwnCluster({
   const [compiler] = useState(() => createPartCompiler(urls, locale));
   const [storage] = useState(() => attemptStorage(freeClusterName, openRecords, mostSavedClusters));
   const learner = useLearner();
-  const suggestion = stepLink(plan, nextStep(plan, learner, "mission"), "tryMission");
+  const suggestion = stepLink(plan, nextOwnStep(plan, learner, "mission"), "tryMission");
   const isHydrated = useHydrated();
   const moved = isHydrated ? movedMission(locale, missions) : undefined;
   useEffect(() => {

@@ -1,8 +1,9 @@
 "use client";
 
 import type { ReactNode } from "react";
+import { useChosenTrack } from "@/lib/progress/client/chosen-track";
+import { useReader } from "@/lib/progress/client/use-reader";
 import { useLoaded } from "@/lib/ui/loading/use-loaded";
-import { useLearner } from "../../_progress/use-learner";
 import type { NextCardProps } from "./next-card";
 
 interface Props extends Omit<NextCardProps, "learner"> {
@@ -10,13 +11,14 @@ interface Props extends Omit<NextCardProps, "learner"> {
   readonly children: ReactNode;
 }
 
-const loadCard = () => import("./next-card");
+const loadCard = () => import("./live-next-card.client");
 
-/** Loads the card's code only for a reader with progress or a track, which keeps it out of a lesson's script budget. */
+/** Loads the card's code only for a reader with an account, progress or a track, which keeps it out of a lesson's script budget. */
 export function ReadersNextCard({ children, ...props }: Props) {
-  const learner = useLearner();
+  const { viewer, doneAt, evidence } = useReader();
+  const track = useChosenTrack();
   const hasBegun =
-    learner.doneAt > 0 || Object.keys(learner.evidence).length > 0 || learner.track !== "";
+    Boolean(viewer) || doneAt > 0 || Object.keys(evidence).length > 0 || track !== "";
   const loaded = useLoaded(loadCard, hasBegun).value;
-  return loaded ? <loaded.NextCard {...props} learner={learner} /> : children;
+  return loaded ? <loaded.LiveNextCard {...props} /> : children;
 }

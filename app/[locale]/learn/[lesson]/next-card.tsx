@@ -18,6 +18,8 @@ export interface NextCardProps {
   /** The id of the next lesson in the contents. */
   readonly follower: string | undefined;
   readonly learner: Learner;
+  /** It is called when the reader takes one of the steps. */
+  readonly onContinue?: (() => void) | undefined;
 }
 
 /** The steps after a lesson, or the ending of the reader's track. */
@@ -38,14 +40,16 @@ export function NextCard(props: NextCardProps) {
 }
 
 /** One lesson and one exercise. The first of them is the main action. */
-function StepCards({ plan, lesson, follower, learner }: NextCardProps) {
+function StepCards({ plan, lesson, follower, learner, onContinue }: NextCardProps) {
   const { words } = plan;
   const steps = stepsAfterLesson(plan, learner, lesson, follower);
 
   return (
     <div className={styles.next}>
-      {steps.map(({ key, kind, href, title, minutes, lesson: { lang } }, index) => {
+      {steps.map((step, index) => {
+        const { key, kind, href, title, minutes = 0 } = step;
         const isMain = index === 0;
+        const main = step.assignment ? words.assignedCard : words.card;
         const alternative = kind === "lesson" ? words.orRead : words.orPractice;
 
         return (
@@ -53,12 +57,11 @@ function StepCards({ plan, lesson, follower, learner }: NextCardProps) {
             key={key}
             href={href}
             className={styles.card}
+            onClick={onContinue}
             data-next-step={isMain ? "" : undefined}
           >
-            <small>
-              {fill(isMain ? words.card : alternative, { kind: words.kinds[kind], minutes })}
-            </small>{" "}
-            <span lang={kind === "lesson" ? lang : undefined}>{title}</span>
+            <small>{fill(isMain ? main : alternative, { kind: words.kinds[kind], minutes })}</small>{" "}
+            <span lang={kind === "lesson" ? step.lesson?.lang : undefined}>{title}</span>
           </Link>
         );
       })}

@@ -24,9 +24,9 @@ export default function LabOpening({ grader, plan, ...rest }: LabOpeningProps) {
   const learner = useLearner();
   const step = nextStep(plan, learner);
   let next = nextAction(plan, learner, { kind: "lab", id: rest.lab.id });
-  const isOfThisLesson = !next?.finished && step?.lesson.labs[0]?.id === rest.lab.id;
+  const isOfThisLesson = !next?.finished && step?.lesson?.labs[0]?.id === rest.lab.id;
   if (isOfThisLesson && step.kind === "lesson")
     next = { href: `/${plan.locale}/learn/${step.id}#lesson-text`, label: rest.words.read };
-  if (isOfThisLesson && step.kind === "lab") next = undefined;
+  if (isOfThisLesson && step.kind === "lab" && !step.assignment) next = undefined;
   return <Opening {...rest} services={services} next={next} />;
 }

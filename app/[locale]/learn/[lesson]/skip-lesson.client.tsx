@@ -1,12 +1,12 @@
 "use client";
 
 import { fill } from "@/lib/i18n/fill";
-import { readerProgress } from "@/lib/progress/client/reader";
 import styles from "@/lib/ui/lesson/next-card.module.css";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { withCompleted, nextStep, type StudyPlan } from "../../_progress/next-step";
 import { trackEnding } from "../../_progress/on-track";
 import { useLearner } from "../../_progress/use-learner";
+import { markReadOnLeaving } from "./mark-read.client";
 
 export interface SkipLessonProps {
   readonly plan: StudyPlan;
@@ -20,15 +20,10 @@ export default function SkipLesson({ plan, lesson }: SkipLessonProps) {
   const ending = trackEnding(plan, afterwards, { kind: "lesson", id: lesson });
   const step = ending ? { name: ending.label, href: ending.href } : nextStep(plan, afterwards);
   if (!step || learner.lessons.includes(lesson)) return null;
-  // Without storage, the link still leads on.
-  const markRead = () =>
-    void readerProgress()
-      .then((progress) => progress.markLessonRead(lesson))
-      .catch(() => undefined);
   return (
     <p className={styles.skip}>
       {plan.words.known}{" "}
-      <LinkButton href={step.href} onClick={markRead}>
+      <LinkButton href={step.href} onClick={() => markReadOnLeaving(lesson)}>
         {fill(plan.words.skip, { name: step.name })}
       </LinkButton>
     </p>

@@ -1,6 +1,12 @@
 import type { CourseMission } from "@/lib/content/model/types";
 import { difficulties } from "@/lib/contract/mission";
-import { nextStep, type Learner, type Step, type StudyPlan } from "../../_progress/next-step";
+import {
+  nextOwnStep,
+  nextStep,
+  type Learner,
+  type Step,
+  type StudyPlan,
+} from "../../_progress/next-step";
 
 type Mission = Pick<CourseMission, "id" | "difficulty" | "needsCode">;
 
@@ -25,6 +31,7 @@ export function anotherMission(
 ): Step | undefined {
   const step = nextStep(plan, learner);
   if (step?.kind === "mission" && fitting.includes(step.id)) return undefined;
-  const another = nextStep(plan, learner, "mission", fitting) ?? nextStep(plan, learner, "mission");
+  const another =
+    nextOwnStep(plan, learner, "mission", fitting) ?? nextOwnStep(plan, learner, "mission");
   return another?.key === step?.key ? undefined : another;
 }

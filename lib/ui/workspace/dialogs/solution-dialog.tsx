@@ -20,11 +20,21 @@ type Fetched = NonNullable<Awaited<ReturnType<Solutions["fetch"]>>> | "failed";
  */
 export function SolutionDialog({ hasHints }: { readonly hasHints: boolean }) {
   const t = useTranslations("workspace");
-  const { dialog, showDialog, showGuide, showPane, assignments, submit, stages } = useWorkspace();
+  const {
+    dialog,
+    showDialog,
+    showGuide,
+    showPane,
+    assignments,
+    assignmentsRequest,
+    submit,
+    stages,
+  } = useWorkspace();
   const { pass } = stages;
   const [hasAgreed, setAgreed] = useState(false);
+  const isUnassigned = assignmentsRequest === "answered" && !assignments;
   // A class sees who opened the reference before a submission had passed, so its students are asked until then.
-  const isShown = hasAgreed || pass === "verified" || (pass === "passed" && !assignments);
+  const isShown = hasAgreed || pass === "verified" || (pass === "passed" && isUnassigned);
   const isOpen = dialog === "solution";
   const [fetched, retry] = useSolutions(isOpen && isShown);
   const close = () => showDialog(undefined);

@@ -20,11 +20,11 @@ interface Props extends Pick<CardContents, "next" | "stage" | "mayExperiment"> {
 /** The card's buttons. The main one submits, or else leads to the next step, or else to the next stage. */
 export function CardActions({ next, stage, mayExperiment, isSubmitNeeded }: Props): ReactNode {
   const words = goalWords[useLocale() === "zh" ? "zh" : "en"];
-  const { lab, stages, submit, showDialog, afterChallenge } = useWorkspace();
+  const { lab, stages, submit, showDialog, afterChallenge, isNextPending } = useWorkspace();
   const continueButton = stage && (
     <ContinueButton
       stage={stage.id}
-      isMain={!next && !isSubmitNeeded}
+      isMain={!next && !isSubmitNeeded && !isNextPending}
       isEarlier={stage.isEarlier}
     />
   );

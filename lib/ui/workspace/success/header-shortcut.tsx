@@ -12,17 +12,22 @@ import styles from "./success.module.css";
 import { usePassWords } from "./use-card-contents";
 
 /** One button that stands in for the card while that is out of sight. The menu has the other offers. */
-export function HeaderShortcut(): ReactNode {
+export function HeaderShortcut({ isMain }: { readonly isMain: boolean }): ReactNode {
   const t = useTranslations("workspace");
   const { showsCard, trackStep, stages, next, inCluster, demonstration, showDialog } =
     useWorkspace();
   const { begun } = useExperiment();
   const words = usePassWords();
-  if (showsCard || begun) return null;
+  if (showsCard || begun || stages.unsubmitted.length > 0) return null;
 
-  if (trackStep?.isDone && !stages.toSubmit && next) {
+  if (next && (isMain || (trackStep?.isDone && !stages.toSubmit))) {
     return (
-      <LinkButton size="small" href={next.href} title={next.label}>
+      <LinkButton
+        size="small"
+        kind={isMain ? "primary" : "secondary"}
+        href={next.href}
+        title={next.label}
+      >
         <span className={header.label}>{next.finished ? next.label : t("stage.nextStep")}</span>{" "}
         <Icon of={ArrowRight} />
       </LinkButton>

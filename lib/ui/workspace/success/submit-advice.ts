@@ -5,7 +5,7 @@ export interface SubmitFacts {
   readonly isGraded: boolean;
   /** Whether assigned stages pass here, and submitting them would earn points. */
   readonly earnsPoints: boolean;
-  readonly isAssigned: boolean;
+  readonly mayBeAssigned: boolean;
   /** Whether the student has submitted this code, or has signed in to do so. */
   readonly hasChosenToSubmit: boolean;
 }
@@ -17,5 +17,5 @@ export function findSubmitAdvice(facts: SubmitFacts): SubmitAdvice {
   if (!facts.isGraded) return undefined;
   if (facts.earnsPoints) return "needed";
   // The assignment's own bar says what counts.
-  return facts.isAssigned || facts.hasChosenToSubmit ? undefined : "optional";
+  return facts.mayBeAssigned || facts.hasChosenToSubmit ? undefined : "optional";
 }

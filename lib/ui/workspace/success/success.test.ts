@@ -47,11 +47,16 @@ describe("the card's news", () => {
 
 it.each<[Partial<SubmitFacts>, string | undefined]>([
   [{}, "optional"],
-  [{ isAssigned: true, earnsPoints: true }, "needed"],
-  [{ isAssigned: true }, undefined],
+  [{ mayBeAssigned: true, earnsPoints: true }, "needed"],
+  [{ mayBeAssigned: true }, undefined],
   [{ hasChosenToSubmit: true }, undefined],
   [{ isGraded: false }, undefined],
 ])("the advice about submitting with %o is %s", (facts, advice) => {
-  const usual = { isGraded: true, earnsPoints: false, isAssigned: false, hasChosenToSubmit: false };
+  const usual = {
+    isGraded: true,
+    earnsPoints: false,
+    mayBeAssigned: false,
+    hasChosenToSubmit: false,
+  };
   expect(findSubmitAdvice({ ...usual, ...facts })).toBe(advice);
 });

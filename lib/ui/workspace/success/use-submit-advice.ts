@@ -7,12 +7,12 @@ import { leftToSignIn } from "../submit-reminder";
 import { findSubmitAdvice, type SubmitAdvice } from "./submit-advice";
 
 export function useSubmitAdvice(): SubmitAdvice {
-  const { lab, stages, assignments, viewer } = useWorkspace();
+  const { lab, stages, assignments, assignmentsRequest, viewer } = useWorkspace();
   const [leftLabId] = useStored(leftToSignIn);
   return findSubmitAdvice({
     isGraded: !isStaticSite() && !isPracticeBug(lab.id),
     earnsPoints: stages.toSubmit !== undefined,
-    isAssigned: assignments !== undefined,
+    mayBeAssigned: assignments !== undefined || assignmentsRequest !== "answered",
     hasChosenToSubmit: stages.isSubmitted || (viewer.signedIn && leftLabId === lab.id),
   });
 }

@@ -14,6 +14,7 @@ import { areFinished, computeLabStatus, findPass } from "@/lib/contract/stage-st
 import * as breakIt from "@/lib/i18n/messages/break-it";
 import * as challenges from "@/lib/i18n/messages/challenges";
 import { readerProgress } from "@/lib/progress/client/reader";
+import { useAccountId } from "@/lib/progress/client/use-account-id";
 import { useReader } from "@/lib/progress/client/use-reader";
 import { Button } from "@/lib/ui/primitives/button";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
@@ -21,7 +22,7 @@ import { Select } from "@/lib/ui/primitives/select";
 import { mainId } from "@/lib/ui/shell/skip-link";
 import { NextButtons } from "@/lib/ui/tracks/next-buttons";
 import { createStored, useStored } from "@/lib/ui/workspace/stored";
-import type { StudyPlan } from "../../../_progress/next-step";
+import { isLedByClass, isSamePage, nextStep, type StudyPlan } from "../../../_progress/next-step";
 import { labOnTrack, nextAction } from "../../../_progress/on-track";
 import { useLearner } from "../../../_progress/use-learner";
 import type { Position } from "../../../_tracks/positions";
@@ -61,14 +62,14 @@ const ownBugValue = "own";
 const neverChanges = () => () => {};
 const bugInUrl = (): string | null => new URLSearchParams(location.search).get("bug");
 
-function useStudent({ parent, locale }: Props, isOnTrack: boolean): Student {
-  const { viewer, evidence } = useReader();
+/** On a track, an assignment decides which bug opens, so `isKnown` waits for the assignments. */
+function useStudent({ parent, locale }: Props, isOnTrack: boolean): Student & { isKnown: boolean } {
+  const { evidence } = useReader();
   const status = computeLabStatus(parent, evidence);
-  // Outside a track, an assignment changes nothing about the offered bugs.
-  const assignmentViewerId = isOnTrack ? viewer?.id : undefined;
-  const { assignments } = useAssignments(breakItId(parent.id), locale, assignmentViewerId);
+  const { assignments, request } = useAssignments(breakItId(parent.id), locale, useAccountId());
   const hasMilestone = parent.basics !== undefined && areFinished(status, parent.basics);
-  return { status, isOnTrack, hasMilestone, isAssigned: assignments !== undefined };
+  const isKnown = !isOnTrack || request === "answered";
+  return { isKnown, status, isOnTrack, hasMilestone, isAssigned: assignments !== undefined };
 }
 
 /** Lets the reader's track continue without the exercise. If storing fails, the next visit tries again. */
@@ -88,8 +89,11 @@ export function BreakItExercise(props: Props): ReactNode {
   const trackStep = labOnTrack(plan, learner, parent.id, "break-it");
   const isOnTrack = trackStep !== undefined;
   const here = { kind: "break-it", id: parent.id } as const;
-  const next = trackStep?.isDone ? nextAction(plan, learner, here) : undefined;
   const student = useStudent(props, isOnTrack);
+  const step = nextStep(plan, learner);
+  const isForClass = student.isAssigned || isLedByClass(learner);
+  const leadsOn = isForClass ? !(step && isSamePage(step, here)) : trackStep?.isDone;
+  const next = leadsOn ? nextAction(plan, learner, here) : undefined;
   // The stored value names the reader who has agreed, because several may share a browser.
   const [stored] = useState(() => createStored(`reconcile.break-it.${parent.id}`, "", String));
   const [agreedReader, agree] = useStored(stored);
@@ -102,7 +106,7 @@ export function BreakItExercise(props: Props): ReactNode {
   const chosen = props.bugs.find(({ number }) => String(number) === (pickedBug ?? linkedBug));
   const { bugs, hasOwn } = offerBugs(props.bugs, student, chosen);
   const url = chosen?.url ?? (hasOwn ? props.ownUrl : listFirstBugs(bugs)[0]?.url);
-  const [loaded, retry] = useFaultyVersion(hasStarted ? url : undefined);
+  const [loaded, retry] = useFaultyVersion(hasStarted && student.isKnown ? url : undefined);
 
   const isWithheld = isOnTrack && isRefusal(loaded);
   useEffect(() => {
@@ -123,7 +127,7 @@ export function BreakItExercise(props: Props): ReactNode {
     return (
       <StartPage
         {...{ locale, title, parent, positions, isOnTrack, next }}
-        state={url === undefined ? "early" : (loaded ?? waiting)}
+        state={url === undefined && student.isKnown ? "early" : (loaded ?? waiting)}
         onStart={isReaderKnown ? () => agree(readerId) : undefined}
         skipHref={trackStep && findSkipTarget(plan, learner, trackStep.number)}
         onRetry={retry}
@@ -153,7 +157,7 @@ export function BreakItExercise(props: Props): ReactNode {
         {another && (
           <Button
             size="small"
-            kind={isOnTrack ? "secondary" : "primary"}
+            kind={isOnTrack || isForClass ? "secondary" : "primary"}
             onClick={() => choose(String(another.number))}
           >
             {nextBug}

@@ -1,6 +1,7 @@
 import { trackSummaryPath } from "@/lib/contract/track";
 import {
   chosenTrack,
+  isLocked,
   listStepsLeft,
   stepsAt,
   type Learner,
@@ -13,6 +14,7 @@ import {
  */
 export function findSkipTarget(plan: StudyPlan, learner: Learner, number: number): string {
   const later = chosenTrack(plan, learner)?.steps.slice(number) ?? [];
-  const [next] = listStepsLeft(stepsAt(plan, later.flat()), learner);
+  const left = listStepsLeft(stepsAt(plan, later.flat()), learner);
+  const next = left.find((step) => !isLocked(step, learner));
   return next?.href ?? trackSummaryPath(plan.locale, learner.track);
 }

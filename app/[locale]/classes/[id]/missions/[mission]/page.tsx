@@ -1,9 +1,12 @@
 import { redirect } from "next/navigation";
+import { ClassButton } from "@/app/[locale]/_progress/class-button.client";
+import { studyPlan } from "@/app/[locale]/_progress/study-plan";
 import { AssignedMission } from "@/app/[locale]/labs/cluster/assigned";
 import { listAssignments } from "@/lib/classes/model/assignments";
 import { isExam, missionIdOf } from "@/lib/classes/model/kinds";
 import { isAnswerWithheld } from "@/lib/classes/secrecy/mission-answers";
 import { requireOwnMission } from "@/lib/classes/work/missions";
+import { getCourse } from "@/lib/content";
 import * as messages from "@/lib/i18n/messages/class-missions";
 import { requireMission } from "@/lib/site/assigned-missions";
 import { mainId } from "@/lib/ui/shell/skip-link";
@@ -44,6 +47,7 @@ export default async function AssignedMissionPage(props: PageProps<"id" | "missi
         isWithheld={await isAnswerWithheld(scope.db, scope.viewer, id)}
         url={`/api/classes/${scope.classId}/missions/${id}`}
         owner={`${me.id}/${assignment.id}`}
+        afterPass={<ClassButton plan={studyPlan(await getCourse(locale), locale)} size="small" />}
         back={{ href: base, label: me.class.name }}
       />
     </main>

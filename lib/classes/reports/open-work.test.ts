@@ -1,0 +1,56 @@
+import { expect, it } from "vitest";
+import { onEachDatabase } from "@/tests/helpers/databases";
+import { actions } from "../actions";
+import { dayMs, toLocalTime } from "../basics/time";
+import { listMemberships } from "../members/classes";
+import type { Scope } from "../model/access";
+import { attempt, enroll, newClass } from "../testing";
+import { examOf } from "../testing/exams";
+import { listOpenWork } from "./open-work";
+
+const inDays = (days: number): string => toLocalTime(Date.now() + days * dayMs, "Asia/Shanghai");
+
+async function listDue(student: Scope): Promise<string[]> {
+  const seats = await listMemberships(student.db, student.viewer);
+  const work = await listOpenWork(student, student.viewer, seats);
+  return work.filter(({ isDue }) => isDue).map(({ id }) => id);
+}
+
+onEachDatabase("a student's open work", (databases) => {
+  it("is due while it can earn points, in the order of their own dates in all classes", async () => {
+    const db = await databases.fresh();
+    const teacher = await newClass(db);
+    const otherTeacher = await newClass(db);
+    const student = await enroll(teacher);
+    await enroll(otherTeacher, student.viewer);
+
+    await actions.assign(teacher, { item: "mission:outage" });
+    await actions.assign(teacher, { item: "mission:bug-hunt", opens: inDays(1), due: inDays(2) });
+    await actions.assign(teacher, { item: "lesson:intro", due: inDays(-1) });
+    await actions.assign(otherTeacher, { item: "lab:queue", due: inDays(-2.5), latePenalty: 30 });
+    const lost = await actions.assign(teacher, {
+      item: "lab:other",
+      due: inDays(-3.5),
+      latePenalty: 25,
+    });
+    expect(await listDue(student)).toEqual(["queue", "outage"]);
+
+    await actions.extend(teacher, {
+      assignmentId: lost.id,
+      memberId: student.memberId,
+      due: inDays(1),
+    });
+    expect(await listDue(student)).toEqual(["queue", "other", "outage"]);
+
+    await attempt(student, new Date().toISOString());
+    expect(await listDue(student)).toEqual(["other", "outage"]);
+  });
+
+  it("has an open exam before overdue homework", async () => {
+    const teacher = await newClass(await databases.fresh());
+    const student = await enroll(teacher);
+    await actions.assign(teacher, { item: "lab:queue", due: inDays(-1), latePenalty: 10 });
+    const { examId } = await examOf(teacher);
+    expect(await listDue(student)).toEqual([examId, "queue"]);
+  });
+});
