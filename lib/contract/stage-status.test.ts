@@ -45,8 +45,14 @@ it.each<[string, Evidence[], string, string | undefined]>([
   ["only a part", [browser("store")], "passed open open", undefined],
   ["a stage that the lab has lost", [server("gone")], "open open open", undefined],
   [
-    "all stages in a browser",
+    "all stages in a browser, but never in one run",
     [browser("indexer"), browser("queue")],
+    "passed passed passed",
+    "separately",
+  ],
+  [
+    "all stages in a browser, before accounts stored its passes of a lab",
+    [browser("indexer", { labVersion: "" }), browser("queue")],
     "passed passed passed",
     "passed",
   ],
@@ -54,7 +60,7 @@ it.each<[string, Evidence[], string, string | undefined]>([
     "all stages, but never in one submission",
     [server("indexer"), server("queue")],
     "verified verified verified",
-    "passed",
+    "separately",
   ],
   [
     "a pass of the lab",
@@ -96,7 +102,8 @@ it.each<[string, Evidence[], string, string | undefined]>([
   for (const given of [evidence, evidence.toReversed(), summarizeEvidence(evidence)]) {
     const status = computeStatus(lab, given);
     expect([...status.stages.values()].join(" ")).toBe(expected);
-    expect(status.pass).toBe(pass);
+    expect(status.pass).toBe(pass === "separately" ? undefined : pass);
+    expect(status.hasPassedSeparately).toBe(pass === "separately");
   }
 });
 

@@ -18,10 +18,12 @@ export interface LabStatus {
   readonly done: readonly string[];
   /** Those of `done` that have passed only in other versions of the lab. */
   readonly outdated: readonly string[];
-  /** Set if the student has finished the whole lab. `verified` needs one submission that passed. */
+  /** Set if the whole lab has passed. As in a class, the stages of different runs don't add up to that. */
   readonly pass: PassStatus | undefined;
   /** Whether a single run has passed the whole lab. */
   readonly hasPassedAtOnce: boolean;
+  /** Every stage has passed, but the lab has not, because no run has passed them together. */
+  readonly hasPassedSeparately: boolean;
 }
 
 export interface StatusLab {
@@ -53,9 +55,26 @@ export function computeStatus(lab: StatusLab, evidence: readonly Evidence[]): La
     );
     if (!isCurrent) outdated.push(stage.id);
   }
+
+  const pass = findBestPass(labPasses) ?? findEarlyBrowserPass(lab, stagePasses);
   const areAllDone = done.length > 0 && done.length === lab.stages.length;
-  const pass = findBestPass(labPasses) ?? (areAllDone ? "passed" : undefined);
-  return { stages, done, outdated, pass, hasPassedAtOnce: labPasses.length > 0 };
+  const hasPassedSeparately = areAllDone && pass === undefined;
+  return {
+    stages,
+    done,
+    outdated,
+    pass,
+    hasPassedAtOnce: labPasses.length > 0,
+    hasPassedSeparately,
+  };
+}
+
+/** Before release 1.4, an account stored a browser's pass of a lab only as passes of all its stages. */
+function findEarlyBrowserPass(lab: StatusLab, passes: readonly Evidence[]): PassStatus | undefined {
+  const inBrowser = passes.filter(({ source }) => source === "browser");
+  const isEarly = inBrowser.some(({ labVersion }) => labVersion === "");
+  const hasAll = lab.stages.every((stage) => inBrowser.some((pass) => covers(pass, stage)));
+  return isEarly && hasAll ? "passed" : undefined;
 }
 
 /** A pass of a stage also counts for the stages that were split from it. */
@@ -90,4 +109,9 @@ export const findPass = (evidence: readonly Evidence[]): PassStatus | undefined 
 /** Whether none of these stages is left to do. */
 export function areFinished(status: LabStatus, stages: readonly string[]): boolean {
   return stages.every((id) => (status.stages.get(id) ?? "open") !== "open");
+}
+
+/** Whether none of the lab's stages is left to do, even if they have passed in different runs. */
+export function areAllFinished(status: LabStatus): boolean {
+  return status.pass !== undefined || status.hasPassedSeparately;
 }

@@ -1,9 +1,9 @@
 import { hasExposedBug, wasRefused } from "./break-it";
 import type { EvidenceByLab } from "./evidence";
-import type { FinaleId } from "./finale";
+import type { EndingChapterId, FinaleId } from "./finale";
 import { isMissionDone } from "./mission";
 import type { StageReference } from "./split-stages";
-import { areFinished, computeLabStatus } from "./stage-status";
+import { areAllFinished, areFinished, computeLabStatus } from "./stage-status";
 
 /** A path through a part of the course, in one language. */
 export interface Track {
@@ -22,7 +22,7 @@ export interface Track {
 
 /** A final mission is the track's last step. A demonstration or a finale follows the steps. */
 export type TrackEnding = { readonly title: string; readonly href: string } & (
-  | { readonly kind: "finale"; readonly id: FinaleId }
+  | { readonly kind: "finale"; readonly id: FinaleId; readonly chapter?: EndingChapterId }
   | { readonly kind: "mission" | "demonstration"; readonly id: string }
 );
 
@@ -78,7 +78,7 @@ export function isStepDone(step: StepReference, progress: TrackProgress): boolea
   if (step.kind === "break-it") return hasExposedBug(step.id, progress.evidence);
   const stages = step.stages ?? step.allStages ?? [];
   const status = computeLabStatus({ id: step.id, stages }, progress.evidence);
-  return step.stages ? areFinished(status, [...status.stages.keys()]) : status.pass !== undefined;
+  return step.stages ? areFinished(status, [...status.stages.keys()]) : areAllFinished(status);
 }
 
 /** Whether the reader still has to do a step. An exercise that was withheld from them is passed over. */

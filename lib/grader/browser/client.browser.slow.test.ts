@@ -185,6 +185,7 @@ describe("the browser's grader", () => {
   it.each([
     ["loops", "add(item: T): void {", "for (;;);"],
     ["loops while it loads", "", "for (;;);"],
+    ["throws while it loads", "", "JSON.parse('');"],
   ])("runs the other stages as the server does, if one file %s", async (_, after, loop) => {
     const files = { ...reference, "queue.ts": reference["queue.ts"]!.replace(after, after + loop) };
     const results = (report: Report) => ({
@@ -195,7 +196,9 @@ describe("the browser's grader", () => {
     });
     const here = results((await run(files)).report);
     expect(here.passed).toEqual(expect.arrayContaining(listTests("bucket")));
-    expect(here).toEqual(results(await gradeLab(pool, { lab: "workqueue", files, seed: 7 })));
+    expect(here).toEqual(
+      results(await gradeLab(pool, manifest, { lab: "workqueue", files, seed: 7 })),
+    );
   });
 
   it("tells which test was running when a loop was stopped, and when promises had no end", async () => {

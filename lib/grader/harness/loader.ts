@@ -26,8 +26,8 @@ interface EvaluatedModule {
   readonly namespace: object;
 }
 
-/** Thrown when a module whose file does not compile is requested. */
-class NotCompiled extends Error {}
+/** Thrown when a broken module is requested. */
+class BrokenModule extends Error {}
 
 /** Only a module itself can change its exports. Without a `get` trap, reading costs no call. */
 const readOnly: ProxyHandler<object> = {
@@ -62,9 +62,10 @@ export class Loader {
   readonly sources = new Map<string, Source>();
   protected readonly api: object;
   private readonly nodeModules: ReadonlyMap<string, object>;
-  /** Modules whose files do not compile. */
+  /** Modules that do not compile, or that could not be loaded before the tests. */
   private readonly broken = new Set<string>();
   private missed = false;
+  private isBeforeTests = false;
 
   /** @param api the exports of `@reconcile/api` */
   constructor(api: object, nodeModules: ReadonlyMap<string, object> = new Map()) {
@@ -92,16 +93,23 @@ export class Loader {
     if (origin) this.sources.set(origin.address, { file, asyncBounds: origin.asyncBounds });
   }
 
-  /** Evaluates all modules that do not depend on a broken one. Their exceptions propagate. */
-  evaluateAll(): void {
+  /**
+   * Evaluates all modules that do not depend on a broken one. A module that throws becomes broken.
+   * @returns their exceptions
+   */
+  evaluateAll(): unknown[] {
     const student = this.evaluate(new UnawaitedPromises());
+    const exceptions: unknown[] = [];
+    this.isBeforeTests = true;
     for (const id of this.definitions.keys()) {
       try {
         void student[id];
       } catch (thrown) {
-        if (!(thrown instanceof NotCompiled)) throw thrown;
+        if (!(thrown instanceof BrokenModule)) exceptions.push(thrown);
       }
     }
+    this.isBeforeTests = false;
+    return exceptions;
   }
 
   /**
@@ -124,12 +132,12 @@ export class Loader {
   ): Record<string, object> {
     const evaluated = new Map<string, EvaluatedModule>();
     const load = (id: string): EvaluatedModule => {
-      const known = evaluated.get(id);
-      if (known) return known;
       if (this.broken.has(id)) {
         this.missed = true;
-        throw new NotCompiled(`${toFileName(id)} does not compile.`);
+        throw new BrokenModule(`${toFileName(id)} could not be loaded.`);
       }
+      const known = evaluated.get(id);
+      if (known) return known;
       const definition = this.definitions.get(id);
       const exports = {};
       const module = { exports, namespace: new Proxy(exports, readOnly) };
@@ -146,12 +154,17 @@ export class Loader {
           return this.nodeModules.get(target) ?? load(target).namespace;
         };
         require.timers = timers;
-        factory(exports, require, pow, promises.observer(definition.file), threw);
+        try {
+          factory(exports, require, pow, promises.observer(definition.file), threw);
+        } catch (thrown) {
+          if (this.isBeforeTests) this.broken.add(id);
+          throw thrown;
+        }
       }
       return module;
     };
     const student: Record<string, object> = {};
-    for (const id of [...this.definitions.keys(), ...this.broken]) {
+    for (const id of new Set([...this.definitions.keys(), ...this.broken])) {
       let module: object | undefined;
       Object.defineProperty(student, id, {
         enumerable: true,

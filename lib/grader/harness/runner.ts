@@ -22,7 +22,7 @@ const maxTraceCharacters = 1_900_000;
 interface TestRunResult {
   readonly running: TestRun;
   readonly failure: Failure | undefined;
-  /** Whether it requested a module that does not compile. */
+  /** Whether it requested a module that does not compile or load. */
   readonly missedModule: boolean;
 }
 
@@ -195,8 +195,12 @@ export class Runner {
         ? only.flatMap((id) => candidates.filter((test) => test.id === id))
         : candidates;
     if (failFast) this.traces = tracesKept;
-    if (loadsLazily || (await this.loads())) {
-      if (first !== undefined) await this.runAhead(first, seed);
+
+    const loadStop = loadsLazily ? undefined : await this.loadModules();
+    // A stage can pass although another stage's file does not load.
+    const hasStages = this.tests.some(({ group }) => group !== this.tests[0]?.group);
+    if (!loadStop || (loadStop.code === "load-error" && hasStages)) {
+      if (first !== undefined && !loadStop) await this.runAhead(first, seed);
       for (let i = 0; i < tests.length; i++) {
         const test = tests[i] as TestDefinition;
         if (only && !only.includes(test.id)) continue;
@@ -209,7 +213,7 @@ export class Runner {
         if (failed && failFast) break;
       }
     }
-    this.end(this.exhausted);
+    this.end(this.exhausted ?? loadStop);
   }
 
   private end(stop?: Stop): void {
@@ -220,17 +224,14 @@ export class Runner {
   }
 
   /** Evaluates the modules before the tests, so that a load error is reported only once. */
-  private async loads(): Promise<boolean> {
-    try {
-      this.loader.evaluateAll();
-      await this.drainRejections();
-      return true;
-    } catch (thrown) {
-      this.exhausted = outOfMemory(thrown, this.loader.sources);
-      if (this.exhausted) return false;
-      this.events.push({ type: "stopped", stop: loadError(thrown, this.loader.sources) });
-      return false;
-    }
+  private async loadModules(): Promise<Stop | undefined> {
+    const { sources } = this.loader;
+    const exceptions = this.loader.evaluateAll();
+    const exhausted = exceptions.map((thrown) => outOfMemory(thrown, sources)).find(Boolean);
+    if (exhausted) return exhausted;
+
+    await this.drainRejections();
+    return exceptions.length > 0 ? loadError(exceptions[0], sources) : undefined;
   }
 
   /**

@@ -21,6 +21,8 @@ it("passes a stage although a later one ends the run", async () => {
 const informer = (await findLab("informer"))!;
 const solution = await readSolution(informer);
 const reflector = solution["reflector.ts"]!;
+const stages = informer.groups.map(({ id }) => id);
+const withoutReflector = stages.slice(stages.indexOf("deltas"), stages.indexOf("informer"));
 const inList = (statement: string) => reflector.replace(/async #list\(.*\{$/m, `$&\n${statement}`);
 
 it.each([
@@ -35,8 +37,6 @@ it.each([
   const files = { ...solution, ...changed };
   const report = await gradableLab(informer).grade(pool, { files, seed: 1 });
   expect(report).toMatchObject({ verdict: "failed", stop: { code } });
-  const stages = informer.groups.map(({ id }) => id);
-  const withoutReflector = stages.slice(stages.indexOf("deltas"), stages.indexOf("informer"));
   expect(listPassingStages(report)).toEqual(withoutReflector);
   expect(findStop(report, ["failures"])?.code).toBe(code);
   expect(report.fuel).toBeLessThanOrEqual(4 * informer.fuel.limit);
@@ -49,4 +49,28 @@ it("passes the stage after one that fills the memory", async () => {
   const report = await gradableLab(informer).grade(pool, { files, seed: 1 });
   expect(findStop(report, ["handlers"])?.code).toBe("out-of-memory");
   expect(listPassingStages(report)).toContain("indexer");
+});
+
+it("passes the stages that don't use a file which throws while it loads", async () => {
+  const files = { ...solution, "reflector.ts": `${reflector}\nthrow new Error("trial");` };
+  const report = await gradableLab(informer).grade(pool, { files, seed: 1 });
+  expect(report).toMatchObject({
+    verdict: "failed",
+    stop: { code: "load-error", at: { file: "reflector.ts" } },
+  });
+  expect(listPassingStages(report)).toEqual(withoutReflector);
+});
+
+it.each([
+  ["throws while it loads", 'throw new Error("trial");'],
+  ["does not compile", "const x = (;"],
+  ["loops while it loads", "for (;;);"],
+])("passes the earlier stages if a given file imports a later one that %s", async (_, line) => {
+  const lab = (await findLab("raft-log"))!;
+  const snapshot = `${lab.starter["snapshot.ts"]}\n${line}`;
+  const files = { ...(await readSolution(lab)), "snapshot.ts": snapshot };
+  const report = await gradableLab(lab).grade(pool, { files, seed: 1 });
+  const ids = lab.groups.map(({ id }) => id);
+  expect(report.verdict).toBe("failed");
+  expect(listPassingStages(report)).toEqual(ids.slice(0, ids.indexOf("snapshot")));
 });

@@ -27,7 +27,7 @@ export function gradableLab(lab: LabManifest, gradeKey?: string): Gradable {
     submittable: () => lab,
     async grade(pool, job) {
       const request = { ...job, lab: id };
-      const graded = await gradeLab(pool, request);
+      const graded = await gradeLab(pool, lab, request);
       const report = { ...graded, splitStages: listSplitStages(groups) };
       if (!hasAttempted(lab, job.files)) return report;
       const seed = unseenSeed(gradeKey ?? secrets().grade, id, job.files);

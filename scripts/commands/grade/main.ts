@@ -56,7 +56,7 @@ async function grade(given: Request): Promise<number> {
   const pool = createGraderPool({ size: 1, buildDir: `${root}/build`, revealHidden: canBuild });
   try {
     const request = { lab: given.lab, files, seed: given.seed ?? defaultSeed };
-    let report = await gradeLab(pool, request);
+    let report = await gradeLab(pool, manifest, request);
     if (hasAttempted(manifest, files))
       report = await withOpenProblem(manifest, report, (only) => pool.grade({ ...request, only }));
     const color = process.stdout.isTTY === true && !process.env.NO_COLOR;

@@ -59,7 +59,7 @@ export async function test(
   const run = async (signal?: AbortSignal) => {
     const files = codeIn(folder, lab);
     const request = { lab: lab.id, files, ...start };
-    let report = await gradeLab(pool, request);
+    let report = await gradeLab(pool, lab, request);
     if (!only && hasAttempted(lab, files))
       report = await withOpenProblem(lab, report, (ids) => pool.grade({ ...request, only: ids }));
     if (signal?.aborted) return;

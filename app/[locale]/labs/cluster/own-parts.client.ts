@@ -9,7 +9,7 @@ import {
 } from "@/lib/contract/partial-solution";
 import type { SourceFiles } from "@/lib/contract/report";
 import { listVisiblyPassedStages } from "@/lib/contract/report-stages";
-import { computeLabStatus } from "@/lib/contract/stage-status";
+import { areAllFinished, computeLabStatus } from "@/lib/contract/stage-status";
 import type { CompiledFor, CompileResult } from "@/lib/grader/compile";
 import type { OwnedProgress } from "@/lib/progress/client";
 import { currentReader, knownProgress } from "@/lib/progress/client/reader";
@@ -64,10 +64,11 @@ export async function ownParts(
       startedLabs.map(async (id) => {
         const lab = (await labsById)[id];
         if (!lab) return;
-        const { pass, done } = computeLabStatus({ id, stages: lab.groups }, evidence);
+        const status = computeLabStatus({ id, stages: lab.groups }, evidence);
+        const { done } = status;
         const search = { progress, id, lab, urls, done, onTracks: trackStages?.[id] ?? [] };
         let versions: FoundCode[] = [];
-        if (pass) versions = await findWhole(search);
+        if (areAllFinished(status)) versions = await findWhole(search);
         else if (runsPartialSolutions) versions = await findPartialSolutions(search);
         if (versions.length === 0) withoutCode.add(id);
         for (const { files, own: finished, origin } of versions) {
