@@ -10,7 +10,6 @@ import { writeCommentTexts } from "../../shared/derived-files/comments";
 import { writeEditorProject } from "../../shared/derived-files/editor-project";
 import { writeDerived } from "../../shared/derived-files/lab";
 import { formatLab, measureLabs } from "./named-labs";
-import { removeSampleHiddenTest } from "./sample-hidden-test";
 import { beginStarters } from "./starter";
 import { BuildFailed, builtApiTypes, root } from "../../shared/built-labs";
 import { isVitestLab } from "@/lib/grader/publish/vitest/folder";
@@ -39,10 +38,6 @@ async function generate(named: readonly string[], allFuel: boolean): Promise<voi
   for (const id of named) {
     const folder = path.join("labs", id);
     const definition = await readDefinition(root, id);
-    if (removeSampleHiddenTest(path.join(root, folder), definition))
-      console.log(
-        `${path.join(folder, "hidden.ts")} deleted, because it tested the sample. To write your own, see "Hidden tests" in docs/authoring-labs.md.`,
-      );
     const { written, left } = beginStarters(path.join(root, folder), definition);
     for (const file of written)
       console.log(`${path.join(folder, file)} generated from the solution`);

@@ -11,7 +11,6 @@ import path from "node:path";
 import * as prettier from "prettier";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { readLab } from "@/lib/lab-folder/sources";
-import { costProblem } from "../../shared/checks/grades";
 import { applyMutant } from "@/lib/grader/mutant";
 import { stageFindings } from "../check/stages";
 import { textFindings } from "../check/texts";
@@ -23,7 +22,6 @@ import { gradeHere, publishLab } from "@/lib/grader/publish/publish-lab";
 import { diskFiles } from "@/lib/content/files/files";
 import { checkContent } from "@/lib/content/assemble/check-content";
 import { apiTypes } from "@/scripts/build-tools/api-types";
-import { measuredLab } from "../generate/measured";
 import { scaffoldLab, scaffoldLesson } from "./begin";
 import { CourseError, CourseText } from "../../shared/course/course-entry";
 
@@ -46,15 +44,6 @@ modules:
     lessons: 
       - id: kubelet
         planned: { en: kubelet, zh: kubelet }
-`;
-const sorts = `killed-by: basics.order
-mistake: Sorts the keys.
-
---- a/solution/store.ts
-+++ b/solution/store.ts
-@@ -3,1 +3,1 @@
--  return [...new Set(keys)];
-+  return [...new Set(keys)].sort();
 `;
 let root: string;
 const course = () => readFileSync(path.join(root, "content/course.yaml"), "utf8");
@@ -117,13 +106,10 @@ it("begins a lab, type-checked, whose reference passes, whose starter fails and 
   scaffoldLab(root, "store", "etcd");
   scaffoldLab(root, "second", "etcd");
   expect(course()).toContain("      - id: etcd\n        labs: [store, second]\n  # The last one.");
-  // A new lab has no mistake yet. This is the one that the docs make in it.
-  mkdirSync(path.join(root, "labs/store/mutants"));
-  writeFileSync(path.join(root, "labs/store/mutants/sorts.patch"), sorts);
   const lab = await readLab(root, "store");
   const [mutant] = lab.mutants;
   if (mutant === undefined || lab.spoiled.length > 0)
-    throw new Error("its mistake is no patch of its solution");
+    throw new Error("its mistake does not fit its solution");
   const mistaken = applyMutant(lab.solution, mutant);
   expect([
     ...(
@@ -157,41 +143,25 @@ it("begins a lab, type-checked, whose reference passes, whose starter fails and 
     gradeHere(await engineFor(built("full.js")), manifest, files, 1);
   const firstFailure = async (files: Record<string, string>) =>
     (await graded(files)).tests.find(({ status }) => status === "failed")?.id;
-  const { verdict, fuel } = await graded({ ...lab.solution });
+  const { verdict } = await graded({ ...lab.solution });
   expect(verdict).toBe("passed");
   expect(stageFindings(manifest).filter((one) => one.problem ?? one.suggestion)).toEqual([]);
-  expect(JSON.stringify(await graded(mistaken))).toContain(JSON.stringify('unique(["b","a","b"])'));
-  // One hint will do for its five minutes, and for no longer lab.
+  // One hint will do for five minutes, and for no longer lab.
+  mkdirSync(path.join(lab.folder, "hints"));
+  writeFileSync(path.join(lab.folder, "hints/en.mdx"), "## Stage 1: The idea\n");
   const hintProblem = (minutes: number) =>
     textFindings(lab, { ...manifest, minutes }).find(({ what }) => what.endsWith("enough hints"))
       ?.problem;
-  expect([manifest.minutes, 6, 11, 90].map(hintProblem)).toEqual([
+  expect([5, 6, 11, 90].map(hintProblem)).toEqual([
     undefined,
     expect.stringContaining("at least 2,"),
     expect.stringContaining("at least 3,"),
     expect.stringContaining("at least 3,"),
   ]);
-  expect(costProblem(lab.definition.referenceFuel, fuel)).toBeUndefined();
   expect([await firstFailure({ ...lab.starter }), await firstFailure(mistaken)]).toEqual([
-    lab.definition.startsAt,
+    "basics.drops-repeated-keys",
     mutant.killedBy,
   ]);
-
-  // npm run generate corrects what is out of date in lab.ts, and nothing else.
-  const source = readFileSync(path.join(lab.folder, "lab.ts"), "utf8");
-  const engine = await engineFor(built("full.js"));
-  const measure = (text: string, stated: object, files = lab.solution) =>
-    measuredLab(text, { ...manifest, ...stated }, files, engine);
-  expect(await measure(source, {})).toEqual({ source });
-  const outdated = source.replace('"basics.repeats"', '"gone"').replace("Fuel: 0", "Fuel: 9_000");
-  const written = await measure(outdated, { startsAt: "gone", referenceFuel: 9_000 });
-  expect(written.source.replace(/Fuel: \d{1,3},/, "Fuel: 0,")).toBe(source);
-  const without = source.replace("  referenceFuel: 0,\n", "");
-  expect(await measure(without, { referenceFuel: undefined })).toEqual(written);
-  expect(await measure(outdated, { referenceFuel: 9_000 }, mistaken)).toEqual({
-    source: outdated,
-    problem: expect.stringContaining("basics.order"),
-  });
 });
 
 it.each([

@@ -1,12 +1,28 @@
 import { toWrite } from "@/lib/content/check/placeholders";
-import { sameCode } from "@/lib/contract/stage-code";
+import type { Text } from "@/lib/contract/text";
+import { toId } from "@/lib/contract/title-ids";
 import { commentsFile } from "../derived-files/comments";
-import { derivedFiles } from "../derived-files/lab";
 
 const comment = {
   en: "Each key once, in the order in which they came.",
   zh: "每个键只留一个，按出现的先后排列。",
 };
+
+const titles = {
+  repeats: { en: "drops repeated keys", zh: "去掉重复的键" },
+  order: { en: "keeps the order of the keys", zh: "键的顺序不变" },
+  otherKeys: { en: "works with other keys", zh: "其他键" },
+  crashes: { en: "keeps what it has acknowledged", zh: "已经确认的键不会丢失" },
+  otherCrash: { en: "survives a crash after its reply", zh: "回复之后立即崩溃" },
+};
+
+const crashTestId = {
+  en: `durable.${toId(titles.crashes.en, 60)}`,
+  zh: `durable.${toId(titles.crashes.zh, 60)}`,
+};
+
+/** A Vitest file has one language. A Chinese course gets these texts in place of the English ones. */
+export const labTestTexts: readonly Text[] = [...Object.values(titles), crashTestId];
 
 const starterWith = (text: string) => `/** ${text} */
 export function unique(keys: readonly string[]): string[] {
@@ -20,115 +36,148 @@ export const sampleStarter = starterWith(comment.en);
 export const isSampleStarter = (source: string): boolean =>
   Object.values(comment).some((text) => source === starterWith(text));
 
-const sampleSolution = `/** ${comment.en} */
+/** A complete small lab in two stages: a plain function, and a store that crashes. */
+export function labFiles(lab: string): Record<string, string> {
+  // Without hyphens, this name cannot be that of the second stage's module.
+  const name = lab.replaceAll("-", "_");
+  return {
+    ...readmes(lab, name),
+    ...functionStage(name),
+    ...crashStage,
+    "comments.zh.yaml": commentsFile([comment]),
+  };
+}
+
+const readmes = (lab: string, name: string): Record<string, string> => ({
+  "README.md": `# ${toWrite.en} ${lab}
+
+${toWrite.en} What the student builds, and what it is good for.
+
+## Stage 1: The basics
+
+Write \`unique(keys)\` in \`${name}.ts\`. It returns each key once, in the order of first appearance.
+
+## Stage 2: A durable store
+
+${toWrite.en} If your lab needs no simulation, delete this section, \`mutants.yaml\`, and the four files with "durable" in their names.
+
+The store in \`durable-store.ts\` receives a key, and acknowledges it by sending it back. It must keep every key that it has acknowledged. A crash can come at any moment, and loses whatever was written after the last \`disk.sync()\`.
+`,
+  "README.zh.md": `# ${toWrite.zh}${lab}
+
+${toWrite.zh}学生要实现什么，有什么用。
+
+## 阶段 1：基础
+
+在 \`${name}.ts\` 里实现 \`unique(keys)\`：每个键只返回一次，按首次出现的先后排列。
+
+## 阶段 2：持久存储
+
+${toWrite.zh}如果实验用不到模拟，请删掉这一节、\`mutants.yaml\`，以及名字里带 durable 的四个文件。
+
+\`durable-store.ts\` 里的存储服务收到一个键后，把它原样发回，表示确认。已经确认的键不能丢失。崩溃随时可能发生，最后一次 \`disk.sync()\` 之后写入的内容都会丢失。
+`,
+});
+
+const functionStage = (name: string): Record<string, string> => ({
+  [`starter/${name}.ts`]: sampleStarter,
+  [`solution/${name}.ts`]: `/** ${comment.en} */
 export function unique(keys: readonly string[]): string[] {
   return [...new Set(keys)];
 }
-`;
+`,
+  "1-basics.test.ts": `import { expect, it } from "vitest";
+import { unique } from "./${name}";
 
-export const isSampleSolution = (source: string): boolean => sameCode(source, sampleSolution);
-
-export const sampleStage = "basics";
-
-const moduleOf = (lab: string): string => lab.replaceAll("-", "_");
-
-/** The hidden test's title as source code: in both languages, and in each one alone. */
-const hiddenTitles = ['{ en: "Other keys", zh: "其他键" }', '"Other keys"', '"其他键"'] as const;
-
-const hiddenTestWith = (
-  lab: string,
-  title: string,
-): string => `import { hiddenCase } from "@/labs/world/testing/hidden-case";
-import { suite } from "@/lib/grader/harness/api";
-import type * as solution from "./solution";
-
-export default suite<typeof solution>((lab) => {
-  hiddenCase(lab, "${sampleStage}", ${title}, (t, same) => {
-    const { unique } = t.student.${moduleOf(lab)};
-    same(unique(["z", "y", "z", "x"]), ["z", "y", "x"]);
-  });
+it("${titles.repeats.en}", () => {
+  expect(unique(["a", "a"])).toEqual(["a"]);
 });
-`;
 
-export const isSampleHiddenTest = (lab: string, source: string): boolean =>
-  hiddenTitles.some((title) => source === hiddenTestWith(lab, title));
+it("${titles.order.en}", () => {
+  expect(unique(["b", "a", "b"])).toEqual(["b", "a"]);
+});
+`,
+  "1-basics.hidden.test.ts": `import { expect, it } from "vitest";
+import { unique } from "./${name}";
 
-/**
- * A complete small lab: one function, two visible tests and a hidden one. The author replaces its placeholder texts and its code. Its file
- * has the lab's name and its stage a neutral one, so that nothing needs renaming.
- */
-export function labFiles(lab: string): Record<string, string> {
-  const name = moduleOf(lab);
-  const file = `${name}.ts`;
+it("${titles.otherKeys.en}", () => {
+  expect(unique(["z", "y", "z", "x"])).toEqual(["z", "y", "x"]);
+});
+`,
+});
+
+const store = `import type { Capabilities } from "@reconcile/api";
+
+export function createStore({ disk, net }: Capabilities) {
   return {
-    "lab.ts": `import { defineLab } from "@/lib/contract/lab";
-
-export default defineLab({
-  id: ${JSON.stringify(lab)},
-  title: { en: "${toWrite.en} Build the …", zh: "${toWrite.zh}实现……" },
-  summary: {
-    en: "${toWrite.en} What the student builds, and what it is good for.",
-    zh: "${toWrite.zh}学生要实现什么，有什么用。",
-  },
-  stages: { basics: 5 }, // minutes
-  points: 10,
-  files: [{ path: "${file}" }],
-  buildsOn: [],
-  // \`npm run generate -- ${lab}\` sets these: the first test, and the solution's cost in computation.
-  startsAt: "basics.repeats",
-  referenceFuel: 0,
-});
-`,
-    [`starter/${file}`]: sampleStarter,
-    "comments.zh.yaml": commentsFile([comment]),
-    [`solution/${file}`]: sampleSolution,
-    "hidden.ts": hiddenTestWith(lab, hiddenTitles[0]),
-    "tests.ts": `import { suite, type TestContext } from "@/lib/grader/harness/api";
-import type * as solution from "./solution";
-
-export default suite<typeof solution>((lab) => {
-  lab.group("basics", { en: "Stage 1: the basics", zh: "阶段 1：基础" }, () => {
-    lab.test("basics.repeats", { en: "Repeats are dropped", zh: "去掉重复的键" }, (t) => {
-      const { unique } = t.student.${name};
-      expectCall(t, unique, ["a", "a"]).toEqual(["a"]);
-    });
-    lab.test("basics.order", { en: "Keys keep their order", zh: "键的顺序不变" }, (t) => {
-      const { unique } = t.student.${name};
-      expectCall(t, unique, ["b", "a", "b"]).toEqual(["b", "a"]);
-    });
-  });
-});
-
-/** Calls a function and shows that call above a failure. */
-function expectCall<Args extends unknown[], Result>(
-  t: TestContext<typeof solution>,
-  call: (...args: Args) => Result,
-  ...args: Args
-) {
-  const code = \`\${call.name}(\${args.map((arg) => JSON.stringify(arg)).join(", ")})\`;
-  return t.expect(call(...args), { en: code, zh: code });
-}
-`,
-    ...derivedFiles({ id: lab, files: [{ path: file }] }),
-    "instructions/en.mdx": `Fill in the blanks in \`${file}\`.
-
-## Stage 1 · The basics
-
-- ${toWrite.en} Each rule that the tests check.
-`,
-    "instructions/zh.mdx": `补全 \`${file}\` 中留空的部分。
-
-## 阶段 1 · 基础
-
-- ${toWrite.zh}测试会检查的每一条规则。
-`,
-    "hints/en.mdx": `## Stage 1: The idea
-
-${toWrite.en} What gets a stuck student going again.
-`,
-    "hints/zh.mdx": `## 阶段 1：思路
-
-${toWrite.zh}学生卡住时，怎样点拨一下。
-`,
+    onMessage(from: string, key: string) {
+      disk.write(key, true);
+      disk.sync();
+      net.send(from, key);
+    },
+    has: (key: string) => disk.read(key) === true,
   };
 }
+`;
+
+const storeImports = `import { simulate } from "@reconcile/vitest";
+import { expect, it } from "vitest";
+import { createStore } from "./durable-store";`;
+
+const crashStage: Readonly<Record<string, string>> = {
+  "starter/durable-store.ts": store.replace(/.*sync.*\n/, ""),
+  "solution/durable-store.ts": store,
+  "2-durable.test.ts": `${storeImports}
+
+const plan = {
+  count: 30,
+  processes: ["store"],
+  faults: { kinds: ["crash", "crash-after-send"], count: 3, horizon: 500 },
+  until: 1000,
+} as const;
+
+it("${titles.crashes.en}", () =>
+  simulate((t) =>
+    t.schedules(plan, async (schedule, sim) => {
+      const store = sim.spawn("store", (cap) => createStore(cap));
+      const client = sim.client("client");
+      for (let n = 0; n < 12; n++) sim.at(50 * n, () => client.send("store", "k" + n));
+
+      sim.inject(schedule.faults);
+      await sim.run({ until: schedule.until });
+
+      const acknowledged = client.take().map(({ message }) => message as string);
+      expect(acknowledged).not.toEqual([]);
+      for (const key of acknowledged) expect(store.component?.has(key), key).toBe(true);
+    }),
+  ));
+`,
+  "2-durable.hidden.test.ts": `${storeImports}
+
+it("${titles.otherCrash.en}", () =>
+  simulate(async (t) => {
+    const sim = t.sim();
+    const store = sim.spawn("store", (cap) => createStore(cap));
+    sim.client("client").send("store", "apple");
+
+    sim.inject([{ kind: "crash", process: "store", at: 0, for: 500, afterSends: 1 }]);
+    await sim.advance(1000);
+
+    expect(store.component?.has("apple")).toBe(true);
+    expect(store.component?.has("pear")).toBe(false);
+  }));
+`,
+  "mutants.yaml": `replies-first:
+  killed-by: ${crashTestId.en}
+  mistake:
+    en: Replies before it syncs, so a crash can lose an acknowledged key.
+    zh: 还没落盘就回复，崩溃后已经确认的键可能丢失。
+  changes:
+    - file: durable-store.ts
+      from: disk.sync();
+      to: ""
+    - file: durable-store.ts
+      from: net.send(from, key);
+      to: net.send(from, key); disk.sync();
+`,
+};

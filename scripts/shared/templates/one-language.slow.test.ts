@@ -6,6 +6,7 @@ import { formatIssue } from "@/lib/content/issues/issue";
 import { diskFiles } from "@/lib/content/files/files";
 import { readLabKit } from "@/lib/content/read/lab-kit";
 import type { LabManifest } from "@/lib/contract/lab";
+import { toId } from "@/lib/contract/title-ids";
 import { loadQuickJs } from "@/lib/grader/engine/quickjs";
 import { commentTexts } from "@/lib/grader/publish/comments";
 import { engineCode } from "@/lib/grader/publish/engine-code";
@@ -17,7 +18,7 @@ import { stageFindings } from "../../commands/check/stages";
 import { textFindings } from "../../commands/check/texts";
 import { scaffoldLab, scaffoldLesson, scaffoldMission } from "../../commands/new/begin";
 import { scaffoldCourse } from "./course";
-import { isSampleHiddenTest, isSampleStarter } from "./lab-files";
+import { isSampleStarter } from "./lab-files";
 
 const checkout = path.join(import.meta.dirname, "..", "..", "..");
 let root: string;
@@ -58,7 +59,8 @@ it.each([
         expect(/\p{Script=Han}/u.test(comment), comment).toBe(locale === "zh");
   expect(existsSync(path.join(root, "labs/keys/comments.zh.yaml"))).toBe(false);
   expect(isSampleStarter(read("labs/keys/starter/keys.ts"))).toBe(true);
-  expect(isSampleHiddenTest("keys", read("labs/keys/hidden.ts"))).toBe(true);
+  const [, title = ""] = /^it\("(.*?)"/m.exec(read("labs/keys/2-durable.test.ts")) ?? [];
+  expect(read("labs/keys/mutants.yaml")).toContain(`killed-by: durable.${toId(title, 60)}\n`);
   const { issues } = await checkContent(files);
   expect(issues.filter(({ code }) => code !== "text-unwritten").map(formatIssue)).toEqual([]);
 });

@@ -4,23 +4,15 @@ import type { Text } from "@/lib/contract/text";
 import { translationsFile } from "@/lib/grader/publish/translations";
 import type { Languages, Locale } from "@/lib/i18n/locales";
 import { editableYaml } from "@/lib/yaml/document";
+import { labTestTexts } from "./lab-files";
 
 type Files = Readonly<Record<string, string>>;
 
-/** The comments in tests.ts, which students can read, and in lab.ts. comments.zh.yaml does not cover these files. */
+/** The comments in tests.ts, which students can read. comments.zh.yaml does not cover that file. */
 const otherComments: readonly Text[] = [
-  {
-    en: "Calls a function and shows that call above a failure.",
-    zh: "调用函数。如果断言失败，会在失败信息上方显示这次调用。",
-  },
   {
     en: "Sends deposits to a bank that runs the student's code, and returns its answers.",
     zh: "向运行学生代码的银行发送存款请求，返回银行的回复。",
-  },
-  { en: "// minutes", zh: "// 单位：分钟" },
-  {
-    en: "sets these: the first test, and the solution's cost in computation.",
-    zh: "会填写下面两项：第一个测试，以及参考答案的计算量。",
   },
 ];
 
@@ -35,19 +27,18 @@ export function inLanguages(files: Files, languages: Languages): Files {
   const comments = entries
     .filter(([file]) => file.endsWith(translationsFile))
     .flatMap(([, text]) => editableYaml(text).toJS() as Text[])
-    .concat(otherComments);
+    .concat(otherComments, labTestTexts);
   const isOtherLanguage = (file: string) =>
-    file.endsWith(locale === "en" ? "/README.zh.md" : "/README.md") ||
+    file.split("/").at(-1) === (locale === "en" ? "README.zh.md" : "README.md") ||
     file.endsWith(translationsFile) ||
     (file.endsWith(".mdx") && !file.endsWith(`${locale}.mdx`));
   const reduce = (file: string, source: string): string => {
-    if (file.endsWith(".yaml")) return plainYaml(source, locale);
     if (file.endsWith(".mdx")) return withoutStamps(source);
     const code = comments.reduce(
       (text, comment) => text.replaceAll(comment.en, comment[locale]),
       source,
     );
-    return plainCode(code, locale);
+    return file.endsWith(".yaml") ? plainYaml(code, locale) : plainCode(code, locale);
   };
   return Object.fromEntries(
     entries
