@@ -3,7 +3,12 @@ import { availableParallelism } from "node:os";
 import path from "node:path";
 import { configDefaults, defineConfig } from "vitest/config";
 import { parseCLI } from "vitest/node";
-import { isUnitTest, sourceFiles, sourceFolders } from "./scripts/build-tools/project-files.ts";
+import {
+  listUnitTests,
+  listVitestLabFolders,
+  sourceFiles,
+  sourceFolders,
+} from "./scripts/build-tools/project-files.ts";
 import { isSlowFile, quickTitlePattern } from "./scripts/dev-tools/validate/slow.ts";
 import { optimizeLate, shortLivedFlags } from "./scripts/shared/short-lived.ts";
 
@@ -37,7 +42,10 @@ const needsOwnProcess =
 /** A glob would read Next's `[param]` as a set of characters. */
 const escapeGlob = (file: string): string => file.replace(/[[\]()]/g, "\\$&");
 
-const files = sourceFiles(root).filter(isUnitTest);
+const sources = sourceFiles(root);
+const files = listUnitTests(sources);
+/** `npm run check` runs these. */
+const labTests = listVitestLabFolders(sources).map((folder) => `${folder}**`);
 const leftOut = isQuickRun ? files.filter(isSlowFile).map(escapeGlob) : [];
 const isolated = files
   .filter((file) => needsOwnProcess.test(readFileSync(path.join(root, file), "utf8")))
@@ -53,7 +61,7 @@ process.once("exit", () => rmSync(fsModuleCachePath, { recursive: true, force: t
 export default defineConfig({
   resolve: { alias: { "@reconcile/api": path.join(root, "labs/api/index.ts"), "@": root } },
   test: {
-    exclude: [...configDefaults.exclude, ...leftOut],
+    exclude: [...configDefaults.exclude, ...labTests, ...leftOut],
     testNamePattern: isQuickRun ? quickTitlePattern : undefined,
     globalSetup: needsAssets ? "tests/helpers/build-assets.ts" : [],
     // Vitest's own number leaves a core free: of two, half.

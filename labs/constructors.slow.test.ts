@@ -1,20 +1,18 @@
 /** Puts a mistake into each class of each reference, and checks that the first failure names it. */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import path from "node:path";
 import ts from "typescript";
 import { expect, test } from "vitest";
 import type { LabManifest } from "@/lib/contract/lab";
 import { gradeInV8 } from "@/lib/grader/__fixtures__/grading";
 import { root } from "@/scripts/launcher/root.mjs";
+import { builtInLabIds } from "@/tests/helpers/built-in-course";
 
 const read = (...parts: string[]): string => readFileSync(path.join(root, ...parts), "utf8");
-const labs = readdirSync(path.join(root, "labs")).filter((id) =>
-  existsSync(path.join(root, "labs", id, "lab.ts")),
-);
 
 const mistakes = ["misspelledName", "(() => { throw new Error('misspelledName'); })()"];
 
-test.each(labs)(
+test.each(builtInLabIds)(
   "%s shows a constructor's exception with its line",
   { timeout: 300_000 },
   async (id) => {

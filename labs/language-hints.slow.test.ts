@@ -3,10 +3,11 @@ import path from "node:path";
 import { expect, it } from "vitest";
 import { parseTree } from "@/lib/grader/compile/parse";
 import { findLanguageHints, readLabContext } from "@/lib/grader/language-hints";
-import { labIds, labSources } from "@/lib/lab-folder/sources";
+import { labSources } from "@/lib/lab-folder/sources";
 import { readManifest, root } from "@/scripts/shared/built-labs";
+import { builtInLabIds } from "@/tests/helpers/built-in-course";
 
-it.each(labIds(root))("finds no Python or Go in the code of %s", (id) => {
+it.each(builtInLabIds)("finds no Python or Go in the code of %s", (id) => {
   const manifest = readManifest(id)!;
   const { starter, solution, alternative = {} } = labSources(path.join(root, "labs", id), manifest);
   const files = [starter, solution, alternative].flatMap((each) => Object.entries(each));

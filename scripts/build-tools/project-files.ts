@@ -1,5 +1,7 @@
 /** Defines which of the project's files are sources, and which the build writes. Paths have forward slashes. */
 import { type Dirent, readdirSync, statSync } from "node:fs";
+// Vite loads this file before any alias exists.
+import { hasVitestLayout } from "../../lib/contract/lab-layout.ts";
 
 export const sourceFolders = [
   ...["app", "bench", "cluster", "content", "labs", "lib"],
@@ -26,6 +28,22 @@ export function isOutput(name: string): boolean {
 
 /** Whether this is a unit test, which no build reads. */
 export const isUnitTest = (name: string): boolean => /\.test\.tsx?$/.test(name);
+
+/** Lists the folders of the labs whose tests are Vitest files, each with a slash at its end. */
+export function listVitestLabFolders(files: readonly string[]): string[] {
+  const folders = new Set(files.flatMap((file) => /^labs\/[^/]+\//.exec(file) ?? []));
+
+  return [...folders].filter((folder) => {
+    const inFolder = files.filter((file) => file.startsWith(folder));
+    return hasVitestLayout(inFolder.map((file) => file.slice(folder.length)));
+  });
+}
+
+/** Lists the platform's unit tests. A lab's Vitest files are its graded tests, and not among them. */
+export function listUnitTests(files: readonly string[]): string[] {
+  const labs = listVitestLabFolders(files);
+  return files.filter((file) => isUnitTest(file) && !labs.some((lab) => file.startsWith(lab)));
+}
 
 /**
  * Lists the named files and the files below the named folders, in a fixed order. It follows links, and

@@ -2,7 +2,7 @@ import { expect, test } from "@playwright/test";
 import { labBundleUrl, readSandboxIndex, sandboxUrls } from "@/lib/grader/browser/assets.server";
 import type { BrowserGraderOptions } from "@/lib/grader/browser/client";
 import { startSite } from "@/lib/grader/browser/testing/site";
-import { labIds, readLab } from "@/lib/lab-folder/sources";
+import { readLab } from "@/lib/lab-folder/sources";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { EventLine, Failure, LogLine, Report, SourceFiles } from "@/lib/contract/report";
 import { createGraderPool } from "@/lib/grader/server/pool";
@@ -15,6 +15,7 @@ import { Firefox } from "../browsers/firefox";
 import type { Tab } from "../browsers/tab";
 import { WebKit } from "../browsers/webkit";
 import { manifestOf } from "./helpers/lab";
+import { builtInLabIds } from "@/tests/helpers/built-in-course";
 
 interface Case {
   readonly name: string;
@@ -32,7 +33,7 @@ const absent = [Firefox, WebKit].flatMap(({ missing }) => missing ?? []);
 test(`every browser makes the server's reports and Node's traces, and links events to the same lines${absent.map((missing) => ` (${missing})`).join("")}`, async ({
   page,
 }) => {
-  const cases = (await Promise.all(labIds(root).map(casesOf)))
+  const cases = (await Promise.all(builtInLabIds.map(casesOf)))
     .map((ofLab, i) => (everyProgram ? ofLab : [ofLab[i % ofLab.length] as Case]))
     .flat();
   const site = await startSite();

@@ -7,13 +7,13 @@ import { checkTracks } from "@/lib/content/check/tracks";
 import { memoryFiles } from "@/lib/content/files/files";
 import { readCourseList } from "@/lib/content/course/course-list";
 import { readProject } from "@/lib/content/read/project";
-import { openBuilt } from "@/lib/content/store/built";
 import { combine } from "@/scripts/shared/course/combine";
 import { platform, treeOf } from "@/scripts/shared/course/testing";
 import type { ReleasedCourse } from "./v1.2/labs";
+import { readBuiltInCourse } from "@/tests/helpers/built-in-course";
 
 export async function remixCourse(released: ReleasedCourse) {
-  const course = await openBuilt().course("en");
+  const course = await readBuiltInCourse();
   const tracks = released.tracks.map((track) => ({ ...track, id: `own-${track.id}` }));
   const texts = Object.entries(released.labs).flatMap(([id, lab]) =>
     Object.entries(lab.texts).map(([file, text]) => [`labs/${id}/${file}`, text]),

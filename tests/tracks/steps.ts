@@ -1,12 +1,12 @@
 /** The lab steps of the built-in tracks, and the work of a student who has done only those. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { openBuilt } from "@/lib/content/store/built";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { StepReference } from "@/lib/contract/track";
 import { readManifest, root } from "@/scripts/shared/built-labs";
+import { readBuiltInCourse } from "@/tests/helpers/built-in-course";
 
-export const course = await openBuilt().course("en");
+export const course = await readBuiltInCourse();
 
 export interface LabStep {
   readonly lab: string;

@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { labsOf, missionsOf, readyLessons } from "@/lib/content";
 import { stepKeysOf } from "@/lib/content/course/default-path";
-import { openBuilt } from "@/lib/content/store/built";
 import { stepsOf, type Step } from "./next-step";
 import { studyPlan } from "./study-plan";
 import { finish, follow, newLearner } from "./testing";
+import { readBuiltInCourse } from "@/tests/helpers/built-in-course";
 
-const course = await openBuilt().course("en");
+const course = await readBuiltInCourse();
 const lessons = readyLessons(course)
   .filter(({ optional }) => !optional)
   .map((lesson) => ({ ...lesson, labs: lesson.labs.filter(({ isPractice }) => !isPractice) }));

@@ -1,10 +1,11 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { beforeAll, expect, it } from "vitest";
 import { root } from "@/scripts/launcher/root.mjs";
 import { publishFiles, type PublishedLab } from "../__fixtures__/vitest-lab";
 import { findMissingMembers } from "./compare";
 import { readOutline } from "./outline";
+import { builtInLabIds } from "@/tests/helpers/built-in-course";
 
 const solution = `export class Stack {
   items: number[] = [];
@@ -65,8 +66,9 @@ function readFolder(folder: string): Record<string, string> {
 }
 
 it("finds no misnamed member in the built-in labs' correct solutions", () => {
-  const folders = readdirSync(path.join(root, "labs"), { recursive: true, encoding: "utf8" });
-  const solutions = folders.filter((name) => /^[^\\/]+[\\/](?:solution|alternative)$/.test(name));
+  const solutions = builtInLabIds
+    .flatMap((id) => [`${id}/solution`, `${id}/alternative`])
+    .filter((name) => existsSync(path.join(root, "labs", name)));
   const missed = solutions.flatMap((name) => {
     const folder = path.join(root, "labs", name);
     const starter = readFolder(path.join(folder, "../starter"));

@@ -4,14 +4,15 @@ import path from "node:path";
 import { expect, it } from "vitest";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { SourceFiles } from "@/lib/contract/report";
-import { labIds, labSources } from "@/lib/lab-folder/sources";
+import { labSources } from "@/lib/lab-folder/sources";
 import { ensureLabsBuilt, readManifest, root } from "@/scripts/shared/built-labs";
 import { applyMutant } from "../mutant";
 import { type BundledLab, inspectInV8 } from "./testing/inspect";
+import { builtInLabIds } from "@/tests/helpers/built-in-course";
 
 await ensureLabsBuilt();
 
-it.each(labIds(root))("looking changes no result of %s, or of a mutant", async (id) => {
+it.each(builtInLabIds)("looking changes no result of %s, or of a mutant", async (id) => {
   const manifest = readManifest(id) as LabManifest;
   const bundle = readFileSync(path.join(root, "build/labs", id, manifest.bundles.visible), "utf8");
   const lab = { manifest, bundle };

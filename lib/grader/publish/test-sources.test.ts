@@ -3,8 +3,8 @@ import path from "node:path";
 import ts from "typescript";
 import { expect, it } from "vitest";
 import { ensureLabsBuilt, readManifest, root } from "@/scripts/shared/built-labs";
-import { labIds } from "@/lib/lab-folder/sources";
 import { declarationOf, rowsIn, type TestSources } from "../../contract/test-sources";
+import { builtInLabIds } from "@/tests/helpers/built-in-course";
 
 await ensureLabsBuilt();
 
@@ -14,7 +14,7 @@ function sourcesOf(lab: string): TestSources {
 }
 
 it("has the source of every visible test of every lab, and of no hidden test", () => {
-  const wrong = labIds(root).flatMap((lab) => {
+  const wrong = builtInLabIds.flatMap((lab) => {
     const sources = sourcesOf(lab);
     return (readManifest(lab)?.tests ?? [])
       .filter(({ id, hidden }) => hidden === (declarationOf(sources, id) !== undefined))
@@ -31,7 +31,7 @@ const chineseData: Readonly<Record<string, RegExp>> = {
 };
 
 it("shows every lab's tests in one language, with each line of the file in its row", () => {
-  const wrong = labIds(root).flatMap((lab) =>
+  const wrong = builtInLabIds.flatMap((lab) =>
     sourcesOf(lab).files.flatMap((file) => {
       const lines = file.text.split("\n");
       return (["en", "zh"] as const).flatMap((language) => {
@@ -52,7 +52,7 @@ it("shows every lab's tests in one language, with each line of the file in its r
 });
 
 it("leaves valid TypeScript in each language @slow", () => {
-  const wrong = labIds(root).flatMap((lab) =>
+  const wrong = builtInLabIds.flatMap((lab) =>
     sourcesOf(lab).files.flatMap((file) =>
       (["en", "zh"] as const).flatMap((language) => {
         const text = rowsIn(file, language)

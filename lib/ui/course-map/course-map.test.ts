@@ -1,19 +1,15 @@
-import { readFileSync } from "node:fs";
 import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { describe, expect, it } from "vitest";
-import { parse } from "yaml";
+import { builtInLessons, builtInModules } from "@/lib/content/schema/built-in";
 import { CourseMap, bands, regions } from "./course-map";
 import { drawnLessons, Glyph } from "./glyphs/glyph";
 
-const course = parse(readFileSync("content/course.yaml", "utf8")) as {
-  modules: { id: string; lessons: { id: string }[] }[];
-};
-const lessons = course.modules.flatMap((module) => module.lessons.map((lesson) => lesson.id));
+const lessons = [...builtInLessons.keys()];
 
 describe("the map of the course", () => {
   it("has a region for every module, and no region without one", () => {
-    expect([...regions, ...bands].sort()).toEqual(course.modules.map((module) => module.id).sort());
+    expect([...regions, ...bands].sort()).toEqual(Object.keys(builtInModules).sort());
   });
 
   it.each([

@@ -46,6 +46,6 @@ async function previewContent(): Promise<ChildProcess> {
   locateEsbuild();
   return startNode([...roomForGarbage, toolFile("preview-server.mjs")], {
     stdio: ["ignore", "inherit", "inherit", "ipc"],
-    env: { ...process.env, RECONCILE_ROOT: root },
+    env: { ...process.env, RECONCILE_ROOT: root, NODE_ENV: "production" },
   });
 }

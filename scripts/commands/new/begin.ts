@@ -57,7 +57,7 @@ export async function scaffoldMission(
 ): Promise<string> {
   const id = checkedId(mission);
   const manifest = (await readCourseList(diskFiles(root))).value;
-  if (!manifest) throw new CourseError(`${courseFile} has errors. Run npm run check-content.`);
+  if (!manifest) throw new CourseError(`${courseFile} has errors. Run npm run check.`);
   const written = manifest.modules.flatMap(({ lessons }) => lessons).filter((one) => !one.planned);
   const builtIn = builtInLessons.get(lesson ?? "");
   // With `builtIn`, a course has lessons that it does not list.

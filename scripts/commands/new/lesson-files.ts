@@ -32,7 +32,7 @@ ${toWrite.en} Ask what will happen, where intuition is wrong. How many replicas 
 
 ${consoleBlock}
 
-${toWrite.en} Explain the result. \`npm run check-content\` runs the command and proves the answer.
+${toWrite.en} Explain the result. \`npm run check\` runs the command and proves the answer.
 
 </Predict>
 
@@ -61,7 +61,7 @@ ${toWrite.zh}在直觉容易出错的地方，请读者先猜。这个 Deploymen
 
 ${consoleBlock}
 
-${toWrite.zh}解释这个结果。\`npm run check-content\` 会实际运行命令，验证答案。
+${toWrite.zh}解释这个结果。\`npm run check\` 会实际运行命令，验证答案。
 
 </Predict>
 

@@ -36,7 +36,7 @@ export default async function main(id: string, values: Options, command: Command
     else if (kind === "mission" || kind === "try-it") await createMission(id, kind, values.lesson);
     else if (kind === "lesson") {
       await createLesson(id, values.module);
-      printNextSteps(lessonChecks(id));
+      printNextSteps([...stampSteps(id), `check -- ${id}`]);
     } else await createLab(id, values);
   } catch (error) {
     if (!(error instanceof CourseError)) throw error;
@@ -67,8 +67,9 @@ async function createLab(id: string, { module, lesson = id }: Options): Promise<
     await createLesson(lesson, module);
   }
   console.log(newMessages[mainLanguage()].lab(scaffoldLab(projectRoot(), id, lesson)));
-  const textChecks = module === undefined ? [`check-content -- ${id}`] : lessonChecks(lesson);
-  printNextSteps([`generate -- ${id}`, ...textChecks, `check -- ${id}`]);
+
+  const ids = module === undefined || lesson === id ? id : `${lesson} ${id}`;
+  printNextSteps([...(module === undefined ? [] : stampSteps(lesson)), `check -- ${ids}`]);
 }
 
 async function createMission(id: string, kind: string, lesson: string | undefined): Promise<void> {
@@ -88,12 +89,18 @@ function mainLanguage(): Locale {
   return courseLanguages(projectRoot())[0];
 }
 
-function lessonChecks(lesson: string): string[] {
+function stampSteps(lesson: string): string[] {
   const isBilingual = courseLanguages(projectRoot()).length > 1;
-  return [...(isBilingual ? [`stamp-translation -- ${lesson}`] : []), `check-content -- ${lesson}`];
+  return isBilingual ? [`stamp-translation -- ${lesson}`] : [];
 }
 
-function printNextSteps(commands: readonly string[], guide = quickStart(mainLanguage())): void {
+function mainGuide(): string {
+  return process.env.RECONCILE_IN_COURSE
+    ? quickStart(mainLanguage())
+    : "docs/change-this-course.md";
+}
+
+function printNextSteps(commands: readonly string[], guide = mainGuide()): void {
   const messages = newMessages[mainLanguage()];
   // A course has its own copy of the guides.
   const hasCopy = existsSync(path.join(projectRoot(), guidesFolder));

@@ -33,7 +33,7 @@ export default async function main(lesson: string, only: string[]): Promise<void
   }
   if (stamped.length === 0) {
     console.error(
-      "Nothing was stamped: one of the texts cannot be read. Run npm run check-content to see them.",
+      "Nothing was stamped: one of the texts cannot be read. Run npm run check to see them.",
     );
     process.exit(1);
   }

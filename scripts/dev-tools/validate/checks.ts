@@ -4,7 +4,7 @@ import path from "node:path";
 import { expectsData } from "@/tests/conformance/data-folder";
 import { otherNodePaths } from "./other-node";
 import { hasSlowTests, isSlowFile } from "./slow";
-import { sourceFiles } from "../../build-tools/project-files";
+import { listUnitTests, sourceFiles } from "../../build-tools/project-files";
 
 /** How a check is run. parts.ts has the command for each kind. */
 export type Kind =
@@ -40,8 +40,7 @@ const createChecks = (kind: Kind, files: readonly string[]): Check[] =>
 export function findChecks(root: string): CheckoutChecks {
   const files = sourceFiles(root);
   const matching = (pattern: RegExp) => files.filter((file) => pattern.test(file));
-  const findTests = (runner: "unit" | "e2e", pattern: RegExp): Checks => {
-    const all = matching(pattern);
+  const findTests = (runner: "unit" | "e2e", all: readonly string[]): Checks => {
     const quick = all.filter((file) => !isSlowFile(file));
     const marked = quick.filter((file) =>
       hasSlowTests(readFileSync(path.join(root, file), "utf8")),
@@ -58,8 +57,8 @@ export function findChecks(root: string): CheckoutChecks {
       ],
     };
   };
-  const unit = findTests("unit", /\.test\.tsx?$/);
-  const e2e = findTests("e2e", /^tests\/e2e\/.*\.spec\.ts$/);
+  const unit = findTests("unit", listUnitTests(files));
+  const e2e = findTests("e2e", matching(/^tests\/e2e\/.*\.spec\.ts$/));
   const missions = matching(/^content\/.*\/missions\/[^/]+\/mission\.yaml$/);
   const sample = missions.filter((_, index) => index % quickMissionShare === 0);
   const checkoutKinds = ["assets", "types", "lint", "content", "build"] as const;

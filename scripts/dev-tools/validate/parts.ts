@@ -1,8 +1,10 @@
 /** The command for each kind of check. A *part* is one such command, with its files. */
 import { readFileSync } from "node:fs";
 import path from "node:path";
+import { sourceFiles } from "../../build-tools/project-files";
 import { root } from "../../launcher/root.mjs";
 import { shortLivedFlags } from "../../shared/short-lived";
+import { listAuthorsFolders } from "../authors-folders";
 import type { Check, Kind } from "./checks";
 import { parseCountLine, playwrightCounts, vitestCounts, type Counts } from "./counts";
 import { failedFindings, playwrightFailures, vitestFailures } from "./failures";
@@ -34,6 +36,7 @@ type Tests = "all" | "marked" | "unmarked";
 
 const node = process.execPath;
 const inNodeModules = (file: string) => path.join(root, "node_modules", file);
+const checkCode = [node, "--import", "tsx", "scripts/dev-tools/check-code.ts"];
 const progressReporter = "./scripts/dev-tools/validate/progress-reporter.ts";
 const titlePatterns = { marked: slowMark, unmarked: quickTitlePattern };
 
@@ -120,6 +123,7 @@ const format: MakePart = () => ({
       inNodeModules("prettier/bin/prettier.cjs"),
     ],
     ...["--check", "--log-level=warn", "."],
+    ...listAuthorsFolders(sourceFiles(root)).map((folder) => `!${folder}**`),
     ...["--cache", "--cache-strategy=content", "--cache-location=build/prettier.cache"],
   ],
   inBackground: true,
@@ -129,10 +133,10 @@ const format: MakePart = () => ({
 const makers: Readonly<Record<Kind, MakeParts>> = {
   format,
   assets: () => reconcile("build", "--assets"),
-  lint: () => ({ command: [node, inNodeModules("oxlint/bin/oxlint")], inBackground: true }),
+  lint: () => ({ command: [...checkCode, "lint"], inBackground: true }),
   // Each further checker would repeat part of the work, and lint keeps the other cores busy.
   types: () => ({
-    command: [node, inNodeModules("typescript7/bin/tsc"), "--noEmit", "--checkers", "1"],
+    command: [...checkCode, "types", "--checkers", "1"],
   }),
   content: () => withCountLine(reconcile("check-content", "--replay=none")),
   replays: () => withCountLine(reconcile("check-content")),

@@ -2,6 +2,7 @@ import { expect, it } from "vitest";
 import { readFigureNames } from "@/lib/content/read/figures";
 import { memoryFiles } from "@/lib/content/files/files";
 import { parseManifest } from "@/lib/content/course/manifest";
+import { findLabIds } from "@/lib/contract/lab-layout";
 import { combine } from "./combine";
 import { readTree, type Tree } from "./mirror";
 
@@ -34,6 +35,18 @@ it("keeps the built-in course before or after its own modules", () => {
     `\ufeffbuiltIn: after\n${manifest}`.replaceAll("\n", "\r\n"),
   );
   expect(modulesOf(after)).toEqual(["storage", ...modulesOf(platform)]);
+});
+
+it("has a checkout's Vitest lab only in a remix", () => {
+  const files = ["labs/added/1-basics.test.ts", "labs/added/solution/added.ts"];
+  const checkout = new Map([...platform, ...files.map((file) => [file, Buffer.of()] as const)]);
+  const remix = new Map(example).set(
+    "content/course.yaml",
+    Buffer.from(`builtIn: before\n${manifest}`),
+  );
+
+  expect(findLabIds([...combine(checkout, example).keys()])).not.toContain("added");
+  expect(findLabIds([...combine(checkout, remix).keys()])).toContain("added");
 });
 
 it("forwards a relative import of a module that has moved", () => {

@@ -39,8 +39,8 @@ export function combine(platform: Tree, course: Tree): Tree {
 
   const remix = remixOf(platform, course);
   // A remix keeps every built-in lab, because the cluster and old assignments need those that it does not list.
-  // Otherwise a built-in lab loses its lab.ts, and is only code that other labs and figures can import.
-  const dropped = remix ? /^content\// : /^content\/|^labs\/[^/]+\/lab\.ts$/;
+  // Otherwise a built-in lab loses its lab.ts and its Vitest files, and is only code that other labs and figures can import.
+  const dropped = remix ? /^content\// : /^content\/|^labs\/[^/]+\/(lab\.ts|.*\.(test|spec)\.\w+)$/;
   const site = new Map([...platform].filter(([file]) => !dropped.test(file)));
   const taken = new Set([...site.keys(), ...reservedLabIds.map((id) => `labs/${id}`)].map(unitOf));
   for (const [file, bytes] of course) {

@@ -1,6 +1,7 @@
 /**
  * The prebuilt site, reading the content's files instead of compiled content. preview.ts starts it
- * for a course's workspace, and `dev --content` for a checkout.
+ * for a course's workspace, and `dev --content` for a checkout. Both set NODE_ENV to "production",
+ * because React reads it while the imports below load.
  */
 import { processState } from "@/lib/config/process-state";
 import { diskFiles } from "@/lib/content/files/files";
@@ -30,7 +31,7 @@ processState.preview = {
   failure: () => lastMessage.failure,
 };
 // Further web processes would not have the object above.
-Object.assign(process.env, { NODE_ENV: "production", WEB_PROCESSES: "1" });
+process.env.WEB_PROCESSES = "1";
 process.env.GRADER_SIZE ||= "1";
 await importFromServer("serve.mjs");
 tellHost(

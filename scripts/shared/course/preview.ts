@@ -27,7 +27,11 @@ export async function preview(workspace: Workspace, onlyContent: boolean): Promi
   const server = startNode(program, {
     cwd: workspace.folder,
     stdio: ["ignore", "inherit", "inherit", "ipc"],
-    env: { ...process.env, RECONCILE_ROOT: workspace.folder },
+    env: {
+      ...process.env,
+      RECONCILE_ROOT: workspace.folder,
+      ...(!workspace.hasFigures && { NODE_ENV: "production" }),
+    },
   });
   let shownFailure: string | undefined;
   function notifyServer(failure: string | undefined): void {

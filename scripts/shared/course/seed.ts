@@ -1,15 +1,8 @@
-import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-} from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync } from "node:fs";
 import path from "node:path";
 import { digest, readText, writeFileAtomic } from "@/lib/files";
 import { platformRecord } from "@/lib/grader/publish/tool-digests";
+import { labIds } from "@/lib/lab-folder/ids";
 import { copyTree } from "../../build-tools/copy-tree";
 import { toolFile } from "../../build-tools/project";
 import { seedSteps } from "./run";
@@ -32,9 +25,7 @@ export function seedBuild({ folder, own }: Workspace): void {
   }
   for (const name of ["api", "engine", "grader", "roster", "sandbox"])
     copy(folder, `build/${name}`);
-  for (const id of readdirSync(path.join(folder, "labs")))
-    if (!own.labs.includes(id) && existsSync(path.join(folder, "labs", id, "lab.ts")))
-      copy(folder, `build/labs/${id}`);
+  for (const id of labIds(folder)) if (!own.labs.includes(id)) copy(folder, `build/labs/${id}`);
 }
 
 /** Copies a folder unless it is there. An interrupted copy does not count. */

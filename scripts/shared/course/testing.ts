@@ -1,9 +1,10 @@
 /** Fixtures for the tests of remixes. Not part of the product. */
-import { builtInLabs } from "@/lib/content/schema/built-in";
 import { formatIssue } from "@/lib/content/issues/issue";
 import { checkTracks } from "@/lib/content/check/tracks";
 import { memoryFiles } from "@/lib/content/files/files";
 import { buildCourse, readProject } from "@/lib/content/read/project";
+import { labIds } from "@/lib/lab-folder/ids";
+import { isBuiltInLab } from "../checks/recorded-cost";
 import { readTree, type Tree } from "./mirror";
 
 const labParts = ["lab.ts", "instructions", "hints", "mutants.yaml"];
@@ -12,7 +13,9 @@ const labParts = ["lab.ts", "instructions", "hints", "mutants.yaml"];
 export const platform: Tree = readTree(".", [
   "content",
   "labs/views.ts",
-  ...[...builtInLabs].flatMap((lab) => labParts.map((part) => `labs/${lab}/${part}`)),
+  ...labIds(".").flatMap((lab) =>
+    isBuiltInLab(lab) ? labParts.map((part) => `labs/${lab}/${part}`) : `labs/${lab}`,
+  ),
 ]);
 
 export function treeOf(files: Readonly<Record<string, string>>, base: Tree = new Map()): Tree {

@@ -3,7 +3,7 @@ import path from "node:path";
 import { courseRecordFile, type CourseRecord } from "@/lib/content/bundle/course-record";
 import { figuresFile } from "@/lib/content/read/figures";
 import { manifestFile } from "@/lib/content/course/manifest";
-import { isUnitTest, sourcesOf } from "../../build-tools/project-files";
+import { listUnitTests, sourcesOf } from "../../build-tools/project-files";
 import { courseSteps } from "../../build-tools/course-steps";
 import { ownFilesRecord } from "@/lib/content/check/strictness";
 import { type OwnParts, readOwnParts } from "../../build-tools/project";
@@ -56,12 +56,7 @@ export class Workspace {
     if (!this.#ownFiles.refresh() && this.#mirrored) return false;
     const courseFiles = this.#ownFiles.files;
     this.#validateCourse(courseFiles);
-    // For figures, Next builds the whole site in the workspace.
-    this.#platformFiles ??= new Map(
-      [...readTree(platform, this.hasFigures ? sourcesOf(platform) : sharedPlatformPaths)].filter(
-        ([file]) => !isUnitTest(file),
-      ),
-    );
+    this.#platformFiles ??= this.#readPlatform();
     const files = combine(this.#platformFiles, courseFiles);
     files.set(".gitignore", Buffer.from("*\n"));
     files.set(ownFilesRecord, Buffer.from(JSON.stringify([...courseFiles.keys()])));
@@ -73,6 +68,14 @@ export class Workspace {
     this.#providePackages();
     this.#mirrored = files;
     return true;
+  }
+
+  #readPlatform(): Tree {
+    // For figures, Next builds the whole site in the workspace.
+    const files = readTree(platform, this.hasFigures ? sourcesOf(platform) : sharedPlatformPaths);
+    for (const file of listUnitTests([...files.keys()])) files.delete(file);
+
+    return files;
   }
 
   #providePackages(): void {

@@ -1,10 +1,11 @@
 import { expect, it } from "vitest";
-import { labIds, readLab } from "@/lib/lab-folder/sources";
+import { readLab } from "@/lib/lab-folder/sources";
 import { builtApiTypes, root } from "../built-labs";
 import { listUntranslatedTexts } from "./comments";
+import { builtInLabIds } from "@/tests/helpers/built-in-course";
 
 it("a Chinese reader gets every comment and exception in Chinese", async () => {
-  const labs = await Promise.all(labIds(root).map((id) => readLab(root, id)));
+  const labs = await Promise.all(builtInLabIds.map((id) => readLab(root, id)));
   expect(
     listUntranslatedTexts(
       root,

@@ -2,13 +2,13 @@ import { describe, expect, it } from "vitest";
 import { showcaseOf, swappableParts } from "@/cluster/ui/parts";
 import { centralShowcases } from "@/cluster/ui/showcase/showcases";
 import { builtInDemonstrations } from "@/lib/content/schema/built-in";
-import { openBuilt } from "@/lib/content/store/built";
 import { finishedFiles, finishingStage } from "@/lib/contract/partial-solution";
 import { stubsOf } from "@/lib/contract/stage-code";
 import type { StepReference } from "@/lib/contract/track";
 import { readManifest } from "@/scripts/shared/built-labs";
+import { readBuiltInCourse } from "@/tests/helpers/built-in-course";
 
-const { tracks } = await openBuilt().course("en");
+const { tracks } = await readBuiltInCourse();
 const centralLabs = Object.keys(centralShowcases);
 const shownFiles = (lab: string) =>
   showcaseOf(lab)?.demonstrations.flatMap(({ file }) => file ?? []) ?? [];

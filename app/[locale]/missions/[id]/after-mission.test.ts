@@ -1,12 +1,12 @@
 import { expect, it } from "vitest";
 import { lessonOfMission, missionsOf } from "@/lib/content";
-import { openBuilt } from "@/lib/content/store/built";
 import { nextStep } from "../../_progress/next-step";
 import { studyPlan } from "../../_progress/study-plan";
 import { finish, newLearner } from "../../_progress/testing";
 import { anotherMission, fittingMissions } from "./after-mission";
+import { readBuiltInCourse } from "@/tests/helpers/built-in-course";
 
-const course = await openBuilt().course("en");
+const course = await readBuiltInCourse();
 const missions = missionsOf(course);
 
 it.each([
