@@ -45,8 +45,8 @@
   zh: 以成员的名字为键，按名字排序。
 - en: Undefined if no member responds.
   zh: 没有成员响应时是 undefined。
-- en: Reads the cluster's observed state. As in a real operator, Kubernetes objects are listed from a cache, so they can be slightly stale. `get` calls and etcd's member list are always current.
-  zh: 读取集群的实际状态。和真实的 Operator 一样，Kubernetes 对象的列表来自缓存，可能略有滞后。`get` 的结果和 etcd 的成员列表总是最新的。
+- en: Reads the cluster's observed state. Kubernetes objects are listed from a cache, so they can be slightly stale. In this lab, `get` calls and etcd's member list are always current. In controller-runtime, `Get` reads the cache too, unless you call it on `mgr.GetAPIReader()`.
+  zh: 读取集群的实际状态。Kubernetes 对象的列表来自缓存，可能略有滞后。在本实验里，`get` 的结果和 etcd 的成员列表总是最新的。而在 controller-runtime 里，`Get` 读的也是缓存，除非通过 `mgr.GetAPIReader()` 调用。
 - en: "Returns the name shared by a member, its pod and its claim: `db-0`, `db-1`, and so on."
   zh: 成员的名字，也是它的 Pod 和 PVC 的名字：`db-0`、`db-1`……
 - en: Builds the Service that clients use to reach the members.

@@ -102,8 +102,9 @@ export interface Seen {
 }
 
 /**
- * Reads the cluster's observed state. As in a real operator, Kubernetes objects are listed from a
- * cache, so they can be slightly stale. `get` calls and etcd's member list are always current.
+ * Reads the cluster's observed state. Kubernetes objects are listed from a cache, so they can be
+ * slightly stale. In this lab, `get` calls and etcd's member list are always current. In
+ * controller-runtime, `Get` reads the cache too, unless you call it on `mgr.GetAPIReader()`.
  */
 export async function look(api: Api, cluster: EtcdCluster): Promise<Seen> {
   const labelSelector = `etcd=${nameOf(cluster)}`;
