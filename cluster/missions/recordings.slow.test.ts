@@ -3,8 +3,8 @@
  * Those since 0.4.0 include the review of the fix, and some end with a diagnosis, as an exam's task
  * does. Releases 1.0.0 and 1.1.0 added no mission, so they have those that they changed most, and
  * 1.1.0 also those with failing probes or lookups. Those of 1.2.0 are the first with the second
- * version of the cluster's behavior, and 1.3.0 has the missions of the weekend's track. Never record
- * these again.
+ * version of the cluster's behavior, and 1.3.0 has the missions of the weekend's track. Those of
+ * 1.4.0 are in Chinese, and first read the events and the nodes. Never record these again.
  */
 import { describe, expect, it } from "vitest";
 import { applyGradingRules, labOfBug, revisionName } from "@/lib/contract/mission";
@@ -20,6 +20,7 @@ import { replay } from "@/cluster/session/recording";
 import eighth from "./recordings/v1.3.json";
 import fifth from "./recordings/v1.0.json";
 import fourth from "./recordings/v0.4.json";
+import ninth from "./recordings/v1.4.json";
 import second from "./recordings/v0.2.json";
 import seventh from "./recordings/v1.2.json";
 import sixth from "./recordings/v1.1.json";
@@ -45,6 +46,7 @@ describe.each([
   ["1.1.0", sixth],
   ["1.2.0", seventh],
   ["1.3.0", eighth],
+  ["1.4.0", ninth],
 ])("a recording of release %s", (_version, recordings) => {
   it.each(Object.entries(recordings))("still verifies %s", async (id, json) => {
     const recording = json as Recording;

@@ -25,7 +25,7 @@ import {
 } from "./probes";
 import { Site } from "./site";
 
-const previousRelease = "72a92d2b";
+const previousRelease = "806aa842";
 const [folder = "", registryPath = "/"] = process.argv.slice(2);
 const site = new Site(path.join(folder, "reconcile"), "workqueue");
 const course = new Site(path.join(folder, "我的课程"), "bank-account");

@@ -16,51 +16,28 @@
  *   submitted all of hers, and Lei two. Another attempt of Noor's ended in an endless loop.
  */
 import { expect, it, vi } from "vitest";
-import { GET as progressRoute } from "@/app/api/progress/route";
-import { GET as submissionRoute } from "@/app/api/submissions/[id]/route";
-import { GET as submissionsRoute } from "@/app/api/submissions/route";
-import { type Viewer, viewerOf } from "@/lib/auth/viewer";
-import { listCourseProblems } from "@/lib/classes/course/problems";
-import { recordPublished } from "@/lib/classes/course/published";
-import { listChanges } from "@/lib/classes/history/list";
 import type { Scope } from "@/lib/classes/model/access";
-import { createCatalog } from "@/lib/classes/model/catalog";
-import { csvWriters } from "@/lib/classes/reports/csv";
 import { listStuckStudents } from "@/lib/classes/reports/help";
 import { getGradebook } from "@/lib/classes/scoring/gradebook";
-import { examContent } from "@/lib/classes/testing/exams";
 import { computeLabStatus } from "@/lib/contract/stage-status";
 import { filterFiles } from "@/lib/contract/starter-changes";
 import { getDraft, getProgress } from "@/lib/progress";
 import { readManifest } from "@/scripts/shared/built-labs";
-import { callRoute } from "../helpers/routes";
 import { centralLabs } from "./v1.3/labs";
-import { expectSameReports, type Reported } from "./released-report";
-import { asJson, describeRelease, expectWorkFile, totalsOf } from "./released-site";
+import {
+  expectAnswers,
+  expectSameAfterUpgrade,
+  findUser,
+  type ReportedWithAnswers,
+} from "./released-term";
+import { expectSameReports } from "./released-report";
+import { describeRelease, expectWorkFile, totalsOf } from "./released-site";
 import { openDraft } from "./v1.2/labs";
 
 // The routes check signatures with the sites' own key.
 vi.stubEnv("GRADE_SECRET", "a secret that is only for tests, 2");
 
-/** The API's responses to one student. */
-interface Answers {
-  readonly progress: object;
-  readonly submissions: object;
-  /** By the submission's id. */
-  readonly details: Readonly<Record<string, object>>;
-}
-
-interface EighthReported extends Reported {
-  readonly history: readonly object[];
-  /** By e-mail address. */
-  readonly answers: Readonly<Record<string, Answers>>;
-}
-
-async function findUser({ db }: Scope, email: string): Promise<Viewer> {
-  return viewerOf(await db.user.findUniqueOrThrow({ where: { email } }));
-}
-
-async function expectScores(teacher: Scope, reported: EighthReported): Promise<void> {
+async function expectScores(teacher: Scope, reported: ReportedWithAnswers): Promise<void> {
   const totals = totalsOf(await expectSameReports(teacher, reported));
   expect(totals).toEqual({
     // A mark of 9 out of 10.
@@ -73,22 +50,11 @@ async function expectScores(teacher: Scope, reported: EighthReported): Promise<v
     Lei: "47.48/119",
     Noor: "61.11/121",
   });
-  expect(asJson(await listChanges(teacher))).toMatchObject(reported.history);
   await expectAnswers(teacher, reported);
   await expectFinishedSteps(teacher);
 
-  const lessons = reported.lessons.map((lesson) => ({
-    ...lesson,
-    labs: lesson.labs.map(({ id }) => readManifest(id)!),
-  }));
-  const upgraded = { ...teacher, catalog: createCatalog(lessons), examContent };
-  await recordPublished(upgraded);
-  // An earlier step has built the transcripts without any lab, so they have no failures.
-  await teacher.db.transcript.deleteMany();
+  const upgraded = await expectSameAfterUpgrade(teacher, reported);
   const book = await getGradebook(upgraded);
-  expect(totalsOf(book)).toEqual(totals);
-  for (const [format, write] of Object.entries(csvWriters))
-    expect(write(book, book.rows, "en")).toBe(reported.during.csv[format]);
   // The release also listed overdue work, and stages that were not begun.
   const stuck = listStuckStudents(book).map(({ student, blocker }) => [student.name, blocker.test]);
   expect(stuck).toEqual([
@@ -96,25 +62,9 @@ async function expectScores(teacher: Scope, reported: EighthReported): Promise<v
     // She has written `Raft.campaign`, which is a part of that stage.
     ["Noor", "campaign.timeout"],
   ]);
-  // The instructor may be offered a re-grade, but no assignment has lost its stages.
-  const problems = await listCourseProblems(upgraded);
-  expect(problems.filter(({ kind }) => kind !== "tests")).toEqual([]);
 
   await expectHalfDoneDrafts(teacher, "noor@example.org", "en");
   await expectHalfDoneDrafts(teacher, "lei@example.org", "zh");
-}
-
-async function expectAnswers(teacher: Scope, { answers }: EighthReported): Promise<void> {
-  const { db } = teacher;
-  for (const [email, { progress, submissions, details }] of Object.entries(answers)) {
-    const viewer = await findUser(teacher, email);
-    expect((await callRoute(db, progressRoute, { viewer })).body).toMatchObject(progress);
-    expect((await callRoute(db, submissionsRoute, { viewer })).body).toMatchObject(submissions);
-    for (const [id, detail] of Object.entries(details)) {
-      const { body } = await callRoute(db, submissionRoute, { viewer, params: { id } });
-      expect(body).toMatchObject(detail);
-    }
-  }
 }
 
 /** The grades have no evidence yet, and the browsers' records have no versions. */
