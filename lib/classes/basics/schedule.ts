@@ -2,6 +2,7 @@
  * Date calculations for the page that spreads a course's work over the weeks of a term. They run in
  * the browser, on dates without a time zone.
  */
+import { sum } from "d3-array";
 
 /** Adds days to a date such as `2027-03-01`. It returns "" if `date` is not a valid date. */
 export function addToDate(date: string, days: number): string {
@@ -49,45 +50,74 @@ export function periodsOf({ start, weeks, every, weekday }: SemesterPlan): Perio
   });
 }
 
+/** Work that cannot be divided. */
+export interface Piece {
+  readonly minutes: number;
+  /**
+   * The harm of beginning a period with this piece. At 1, it is as bad as one period that takes
+   * twice the mean time.
+   */
+  readonly cutCost?: number;
+  /** The index of a piece that has to be due before this one, if the term has enough periods. */
+  readonly after?: number | undefined;
+}
+
+/** The cost of each minute above a period's limit. It outweighs any `cutCost`. */
+const overtimeCost = 10;
+/** The cost of ignoring a piece's `after`. It outweighs any overtime. */
+const conflictCost = 100_000;
+
 /**
  * Splits work into periods of similar length, in order. Returns the period of each piece.
  * No period stays empty while another has two pieces, and the last piece is in the last period.
+ * @param limit the minutes that a period exceeds only if there is no other way
  */
-export function spread(minutes: readonly number[], periods: number): number[] {
+export function spread(pieces: readonly Piece[], periods: number, limit = Infinity): number[] {
   // With enough periods, each piece gets its own, at even distances.
-  if (minutes.length <= periods)
-    return minutes.map((_, index) => Math.ceil(((index + 1) * periods) / minutes.length) - 1);
-  let best: BestSplits = [{ cost: 0, periodOfPiece: [] }];
-  for (let period = 0; period < periods; period++) best = addPeriod(best, minutes, period);
-  return best[minutes.length]?.periodOfPiece ?? [];
+  if (pieces.length <= periods)
+    return pieces.map((_, index) => Math.ceil(((index + 1) * periods) / pieces.length) - 1);
+
+  const costUnit = Math.round(sum(pieces, ({ minutes }) => minutes) / periods) ** 2;
+  let best: BestSplits = [{ cost: 0, starts: [] }];
+  for (let period = 0; period < periods; period++) best = addPeriod(best, pieces, costUnit, limit);
+
+  const starts = best[pieces.length]?.starts ?? [0];
+  return pieces.map((_, index) => starts.findLastIndex((start) => start <= index));
 }
 
 interface Split {
-  /** The sum of the squares of the periods' minutes. The most even split has the least. */
+  /** The squares of the periods' minutes, which an even split minimizes, plus the pieces' costs. */
   readonly cost: number;
-  readonly periodOfPiece: number[];
+  /** The index of each period's first piece. */
+  readonly starts: readonly number[];
 }
 
-/**
- * At index n, the most even split of the first n pieces among the periods so far, if there is one.
- */
+/** At index n, the best split of the first n pieces among the periods so far, if there is one. */
 type BestSplits = (Split | undefined)[];
 
 /** Tries each run of pieces, from `start` up to `end`, as the work of one more period. */
-function addPeriod(earlier: BestSplits, minutes: readonly number[], period: number): BestSplits {
+function addPeriod(
+  earlier: BestSplits,
+  pieces: readonly Piece[],
+  costUnit: number,
+  limit: number,
+): BestSplits {
   const best: BestSplits = [];
-  for (let end = 1; end <= minutes.length; end++) {
+  for (let end = 1; end <= pieces.length; end++) {
     let periodMinutes = 0;
+    let lastNeeded = -1;
     for (let start = end - 1; start >= 0; start--) {
-      periodMinutes += minutes[start] ?? 0;
+      const { minutes, cutCost = 0, after = -1 } = pieces[start]!;
+      periodMinutes += minutes;
+      lastNeeded = Math.max(lastNeeded, after);
       const before = earlier[start];
       if (!before) continue;
-      const cost = before.cost + periodMinutes ** 2;
+
+      const overtime = Math.max(0, periodMinutes - limit);
+      const harm = cutCost + overtime * overtimeCost + (start <= lastNeeded ? conflictCost : 0);
+      const cost = before.cost + periodMinutes ** 2 + Math.round(harm * costUnit);
       const leastCost = best[end]?.cost ?? Infinity;
-      if (cost < leastCost) {
-        const added = Array<number>(end - start).fill(period);
-        best[end] = { cost, periodOfPiece: [...before.periodOfPiece, ...added] };
-      }
+      if (cost < leastCost) best[end] = { cost, starts: [...before.starts, start] };
     }
   }
   return best;

@@ -130,3 +130,21 @@ it("counts today's stages for an assignment from before the split, also once arc
   ]);
   expect(listShares(teacher.catalog, assignments[0]!)).toEqual([[1, 3], [2]]);
 });
+
+it.each([
+  ["start", 10],
+  ["one", 5],
+])("assigns a stage without its parts, so a failure in %s earns %i", async (failing, score) => {
+  const { teacher, student } = await classBeforeSplit();
+  await publish([teacher], courseOf([recut]));
+  await actions.assign(teacher, { ...homework, item: "lab:queue:two,one.alone", points: 10 });
+
+  await submit(teacher.db, student.viewer, recut, { files: { "queue.ts": "// mine" } });
+  await gradeStages(teacher, () => [failing]);
+
+  expect(await scoresIn(teacher)).toEqual([score]);
+  expect((await getGradebook(teacher)).assignments).toMatchObject([
+    { title: { en: "Queue · stages 2–3" }, assignedStages: [{ id: "two" }, { id: "one" }] },
+  ]);
+  expect(await listCourseProblems(teacher)).toEqual([]);
+});

@@ -2,7 +2,12 @@
  * The stages that an assignment asks for, as its lab has them today. Pages count and name these.
  * Scores use the stages that the lab had when it was assigned (see ./given.ts).
  */
-import { selectStages, type StageReference, toStageReference } from "@/lib/contract/split-stages";
+import {
+  aloneId,
+  selectStages,
+  type StageReference,
+  toStageReference,
+} from "@/lib/contract/split-stages";
 import { type Catalog, findLabOf, listStageNumbers } from "./catalog";
 import type { AssignedVersion } from "./given";
 import { isLabWork, type KindFields } from "./kinds";
@@ -20,7 +25,10 @@ export function findAssignedStages(
   const ids = work.kind === "stage" ? [work.stage] : work.stages;
   const lab = findLabOf(catalog, work);
   if (!lab) return ids.map((id) => ({ id }));
-  const selected = selectStages(lab.groups, ids);
+
+  const named = work.kind === "lab" ? work.selectedStages : undefined;
+  const selectingIds = ids.map((id) => (named?.includes(aloneId(id)) ? aloneId(id) : id));
+  const selected = selectStages(lab.groups, selectingIds);
   // If the lab has lost all of the stages, only a pass of the whole lab completes the assignment.
   return (selected.length > 0 ? selected : lab.groups).map(toStageReference);
 }

@@ -10,12 +10,18 @@ import { sum } from "d3-array";
 import { parseBreakItId } from "@/lib/contract/break-it";
 import type { LabFile, LabManifest } from "@/lib/contract/lab";
 import type { MissionListing } from "@/lib/contract/mission";
-import { listSplitStages, selectStages, type StageReference } from "@/lib/contract/split-stages";
+import {
+  listSplitStages,
+  plainId,
+  selectStages,
+  type StageReference,
+} from "@/lib/contract/split-stages";
 import type { Text } from "@/lib/contract/text";
 import type { Locale } from "@/lib/i18n/locales";
 import * as trackMessages from "@/lib/i18n/messages/tracks";
 import {
   breakItItem,
+  findSelectedIds,
   labItem,
   labPartItem,
   labPartPrefix,
@@ -107,11 +113,12 @@ function outlineOf(
 
 /**
  * The lab's points are divided among the stages that it had before any was split. A stage that was
- * split off from another gets an equal part of that stage's points.
+ * split off from another gets an equal part of that stage's points, and so does the rest of it.
  */
-function pointsOfStage({ groups, points }: CatalogLab, { splitFrom }: StageReference): number {
+function pointsOfStage({ groups, points }: CatalogLab, id: string): number {
   const wholeStages = groups.filter((stage) => stage.splitFrom === undefined);
-  const parts = splitFrom === undefined ? 1 : selectStages(groups, [splitFrom]).length;
+  const original = groups.find((stage) => stage.id === id)?.splitFrom ?? plainId(id);
+  const parts = original === id ? 1 : selectStages(groups, [original]).length;
   return Math.ceil(points / wholeStages.length / parts);
 }
 
@@ -131,7 +138,7 @@ function itemsOfLab(lab: CatalogLab): Item[] {
         en: `${lab.title.en} · ${stage.title.en}`,
         zh: `${lab.title.zh} · ${stage.title.zh}`,
       },
-      points: pointsOfStage(lab, stage),
+      points: pointsOfStage(lab, stage.id),
       ...outlineOf(lab, stage.id),
     })),
     ...(exercise ? [{ id: breakItItem(lab.id), ...exercise, sourceLabs: [lab.id] }] : []),
@@ -193,16 +200,20 @@ export function describeItem(catalog: Catalog, { id, title }: Item, locale: Loca
 
 /** Combines stages into one item. Its id leaves out the stages that the lab does not have. */
 function createLabPart(lab: CatalogLab, ids: readonly string[]): Item | undefined {
-  const named = [...new Set(ids)].flatMap((id) => lab.groups.find((each) => each.id === id) ?? []);
-  if (named.length === 0) return undefined;
-  const namedIds = named.map(({ id }) => id);
+  const namedIds = [...new Set(ids)].filter((id) =>
+    lab.groups.some((stage) => stage.id === plainId(id)),
+  );
+  if (namedIds.length === 0) return undefined;
+
   const stages = selectStages(lab.groups, namedIds);
+  const hasStageAlone = namedIds.some((id) => id !== plainId(id));
   return {
     id: labPartItem(lab.id, namedIds),
     title: nameStages(lab, namedIds),
-    points: sum(named, (stage) => pointsOfStage(lab, stage)),
+    points: sum(namedIds, (id) => pointsOfStage(lab, id)),
     stages: stages.map(({ id }) => id),
-    splitStages: listSplitStages(stages),
+    // Scoring judges each stage by its own tests only if the snapshot has this list.
+    splitStages: listSplitStages(hasStageAlone ? lab.groups : stages),
     files: [...new Set(namedIds.flatMap((id) => outlineOf(lab, id).files ?? []))],
   };
 }
@@ -234,7 +245,7 @@ function listSelectedStages(catalog: Catalog, item: string): string[] {
   const target = parseItem(item);
   const lab = findLabOf(catalog, target);
   if (!lab) return [];
-  const named = target.kind === "stage" ? [target.stage] : (parseLabPart(item)?.stages ?? []);
+  const named = findSelectedIds(item) ?? [];
   return selectStages(lab.groups, named).map(({ id }) => stageItem(lab.id, id));
 }
 

@@ -4,6 +4,7 @@
  */
 import { breakItId, breakItPath } from "@/lib/contract/break-it";
 import { missionLab } from "@/lib/contract/mission";
+import { listSelectingIds, type StageReference } from "@/lib/contract/split-stages";
 
 /**
  * The limit is generous, because an item that combines several stages contains all of their ids.
@@ -91,9 +92,24 @@ export function pathOfItem(item: string, classId?: string): string {
   }
 }
 
-/** The item for one or more stages of a lab. */
-export function itemOfStages(lab: string, stages: readonly string[]): string {
-  return stages.length === 1 ? stageItem(lab, stages[0]!) : labPartItem(lab, stages);
+/** The item that grades exactly the chosen ones of a lab's stages. */
+export function itemOfStages(
+  lab: string,
+  stages: readonly StageReference[],
+  chosen: readonly StageReference[],
+): string {
+  if (chosen.length === stages.length) return labItem(lab);
+
+  const ids = listSelectingIds(stages, chosen);
+  // An item of one stage has no partial credit, and includes the stages that were split from it.
+  const isOneStage = chosen.length === 1 && ids[0] === chosen[0]!.id;
+  return isOneStage ? stageItem(lab, ids[0]!) : labPartItem(lab, ids);
+}
+
+/** The ids with which an item selects stages of its lab. Undefined if it selects none. */
+export function findSelectedIds(item: string): readonly string[] | undefined {
+  const target = parseItem(item);
+  return target.kind === "stage" ? [target.stage] : parseLabPart(item)?.stages;
 }
 
 /** The lab and the stages of an item that combines several stages. Undefined for any other item. */

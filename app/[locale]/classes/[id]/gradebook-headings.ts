@@ -1,6 +1,7 @@
 /** The texts above the gradebook's columns. */
 import { findLabOf, listStageNumbers } from "@/lib/classes/model/catalog";
 import type { Assignment } from "@/lib/classes/model/assignments";
+import { findSelectedIds } from "@/lib/classes/model/item";
 import type { TableColumn } from "@/lib/classes/reports/table-columns";
 import * as tracks from "@/lib/i18n/messages/tracks";
 import type { ClassPage } from "../_parts/open-page";
@@ -13,15 +14,10 @@ export interface ColumnHeading {
   readonly details: readonly string[];
 }
 
-function listSelectedStages(assignment: Assignment): readonly string[] {
-  if (assignment.kind === "stage") return [assignment.stage];
-  return assignment.kind === "lab" ? (assignment.selectedStages ?? []) : [];
-}
-
 /** Divides an assignment's name into the lab's title and the stages' numbers. */
 export function splitTitle({ locale, scope }: Page, assignment: Assignment): ColumnHeading {
   const lab = findLabOf(scope.catalog, assignment);
-  const numbers = lab ? listStageNumbers(lab, listSelectedStages(assignment)) : [];
+  const numbers = lab ? listStageNumbers(lab, findSelectedIds(assignment.item) ?? []) : [];
   if (!lab || numbers.length === 0) return { title: assignment.title[locale], details: [] };
   return { title: lab.title[locale], details: [tracks[locale].stages(numbers)] };
 }

@@ -1,10 +1,11 @@
 import { expect, it } from "vitest";
 import { catalogOf, lab } from "@/lib/classes/testing";
+import { labWith } from "@/lib/classes/testing/course";
 import type { Course, CourseLesson } from "@/lib/content";
 import type { TrackStep } from "@/lib/contract/track";
 import { planModules, planTrack } from "./choices";
 
-it("offers a track's lessons, stages and missions in its order, with their points", () => {
+it("offers a track's lessons, stages and missions in its order, with points for their minutes", () => {
   const step = (kind: TrackStep["kind"], id: string) => ({
     kind,
     id,
@@ -16,10 +17,7 @@ it("offers a track's lessons, stages and missions in its order, with their point
     step("lesson", "intro"),
     {
       ...step("lab", "queue"),
-      stages: [
-        { id: "one", number: 1, minutes: 5, splitFrom: "two" },
-        { id: "two", number: 2, minutes: 10 },
-      ],
+      stages: [{ id: "two", number: 2, minutes: 15 }],
     },
     step("mission", "outage"),
   ];
@@ -27,9 +25,9 @@ it("offers a track's lessons, stages and missions in its order, with their point
   expect(planTrack(track, catalogOf(lab), "en").lessons).toEqual([
     [
       { item: "lesson:intro", title: "intro", minutes: 20 },
-      { item: "stage:queue:two", title: "Queue · stage 2", minutes: 15, points: 5 },
+      { item: "stage:queue:two", title: "Queue · stage 2", minutes: 15, points: 3 },
     ],
-    [{ item: "mission:outage", title: "outage", minutes: 20, points: 10 }],
+    [{ item: "mission:outage", title: "outage", minutes: 20, points: 4 }],
   ]);
 });
 
@@ -37,8 +35,8 @@ it("makes a step's stages of one lab one assignment", () => {
   const stages = ["one", "two"].map((id, index) => ({ id, number: index + 1, minutes: 10 }));
   const step: TrackStep = { kind: "lab", id: "queue", title: "", href: "", minutes: 20, stages };
   const track = { id: "t", title: "", audience: "", minutes: 20, steps: [step], needsCode: true };
-  expect(planTrack(track, catalogOf(lab), "en").lessons).toEqual([
-    [{ item: "lab:queue:one,two", title: "Queue · stages 1–2", minutes: 20, points: 10 }],
+  expect(planTrack(track, catalogOf(labWith(["one", "two", "three"])), "en").lessons).toEqual([
+    [{ item: "lab:queue:one,two", title: "Queue · stages 1–2", minutes: 20, points: 4 }],
   ]);
 });
 
@@ -47,7 +45,7 @@ it("offers a track's exercise as an assignment of its own", () => {
   const track = { id: "t", title: "", audience: "", minutes: 20, steps: [step], needsCode: true };
   const breakIt = { ...lab, id: "queue--break-it", points: 3 };
   expect(planTrack(track, catalogOf({ ...lab, breakIt }), "en").lessons).toEqual([
-    [{ item: "break-it:queue", title: "Bug", minutes: 20, points: 3 }],
+    [{ item: "break-it:queue", title: "Bug", minutes: 20, points: 4 }],
   ]);
 });
 

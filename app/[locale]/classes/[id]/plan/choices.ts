@@ -1,12 +1,5 @@
 /** Converts the course's modules and tracks to items that the planner can assign. */
-import { sum } from "d3-array";
-import {
-  listAssignableItems,
-  type Catalog,
-  findItem,
-  findLabOf,
-  listStageNumbers,
-} from "@/lib/classes/model/catalog";
+import { listAssignableItems, type Catalog, findItem } from "@/lib/classes/model/catalog";
 import {
   breakItItem,
   itemOfStages,
@@ -17,12 +10,13 @@ import {
   stageItem,
 } from "@/lib/classes/model/item";
 import { hasScore } from "@/lib/classes/model/kinds";
-import type { Course } from "@/lib/content";
+import type { Course, CourseLab } from "@/lib/content";
 import { breakItMinutes } from "@/lib/contract/break-it";
-import { selectStages } from "@/lib/contract/split-stages";
-import type { Track, TrackStage, TrackStep } from "@/lib/contract/track";
+import { selectStages, toStageReference } from "@/lib/contract/split-stages";
+import type { Track, TrackStep } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
-import type { PlanItem, PlanModule } from "./draft";
+import type { PlanModule } from "./draft";
+import { type PlanItem, type PlanStage, sumMinutes } from "./plan-items";
 
 const itemsByKind = {
   lesson: lessonItem,
@@ -37,7 +31,10 @@ function itemOf(
   { items }: Catalog,
 ): PlanItem {
   const item = itemsByKind[kind](id);
-  return { item, title, minutes, ...(kind !== "lesson" && { points: items.get(item)?.points }) };
+  if (kind === "lesson") return { item, title, minutes };
+
+  const { points, sourceLabs } = items.get(item) ?? {};
+  return { item, title, minutes, points, ...(kind === "mission" && { sourceLabs }) };
 }
 
 export function planModules({ modules }: Course, catalog: Catalog): PlanModule[] {
@@ -56,53 +53,61 @@ export function planModules({ modules }: Course, catalog: Catalog): PlanModule[]
     .filter(({ lessons }) => lessons.length > 0);
 }
 
-/** An assigned stage includes the stages that were split from it. */
-function minutesOfStage(stages: readonly Omit<TrackStage, "number">[], id: string): number {
-  return selectStages(stages, [id]).reduce((sum, { minutes }) => sum + minutes, 0);
+function listPlanStages(lab: CourseLab, catalog: Catalog): PlanStage[] {
+  const groups = catalog.labs.get(lab.id)?.groups ?? [];
+  return lab.stages.map((stage, index) => ({
+    ...toStageReference(stage),
+    number: index + 1,
+    minutes: stage.minutes,
+    ...(groups.some(({ id, isGiven }) => id === stage.id && isGiven) && { isGiven: true }),
+  }));
 }
 
 /** Every item that a syllabus can name, including optional lessons and single stages. */
 export function assignableItems({ modules }: Course, catalog: Catalog, locale: Locale): PlanItem[] {
+  const lessons = modules.flatMap((each) => each.lessons);
+  const labs = new Map(lessons.flatMap((each) => each.labs).map((lab) => [labItem(lab.id), lab]));
   const durations = new Map(
-    modules
-      .flatMap(({ lessons }) => lessons)
-      .flatMap((lesson): (readonly [item: string, minutes: number])[] => [
-        [lessonItem(lesson.id), lesson.minutes],
-        ...lesson.missions.map(({ id, minutes }) => [missionItem(id), minutes] as const),
-        ...lesson.labs.flatMap((lab) => [
-          [labItem(lab.id), lab.minutes] as const,
-          [breakItItem(lab.id), breakItMinutes] as const,
-          ...lab.stages.map(
-            ({ id }) => [stageItem(lab.id, id), minutesOfStage(lab.stages, id)] as const,
-          ),
-        ]),
+    lessons.flatMap((lesson): (readonly [item: string, minutes: number])[] => [
+      [lessonItem(lesson.id), lesson.minutes],
+      ...lesson.missions.map(({ id, minutes }) => [missionItem(id), minutes] as const),
+      ...lesson.labs.flatMap((lab) => [
+        [labItem(lab.id), lab.minutes] as const,
+        [breakItItem(lab.id), breakItMinutes] as const,
+        ...lab.stages.map(
+          ({ id }) => [stageItem(lab.id, id), sumMinutes(selectStages(lab.stages, [id]))] as const,
+        ),
       ]),
+    ]),
   );
   return listAssignableItems(catalog).map(({ id, title, points }) => {
-    const target = parseItem(id);
-    const lab = findLabOf(catalog, target);
+    const lab = labs.get(id);
     return {
       item: id,
       title: title[locale],
       minutes: durations.get(id) ?? 0,
-      ...(hasScore(target) && { points }),
-      ...(lab &&
-        target.kind === "stage" && { stageNumbers: listStageNumbers(lab, [target.stage]) }),
+      ...(hasScore(parseItem(id)) && { points }),
+      ...(lab && { stages: listPlanStages(lab, catalog) }),
     };
   });
 }
 
-/** A step that is part of a lab becomes one assignment, with all of its stages. */
+/** A step that is part of a lab becomes one item, with all of its stages. */
 function itemsOf(step: TrackStep, catalog: Catalog, locale: Locale): PlanItem[] {
   const { stages } = step;
   if (!stages) return [itemOf(step.kind, step, catalog)];
-  // A stage's id also stands for the stages that were split from it.
-  const isIncluded = ({ splitFrom }: TrackStage) => stages.some(({ id }) => id === splitFrom);
-  const ids = stages.filter((stage) => !isIncluded(stage)).map(({ id }) => id);
-  const found = findItem(catalog, itemOfStages(step.id, ids));
-  if (!found) return [];
-  const minutes = sum(stages, (stage) => stage.minutes);
-  return [{ item: found.id, title: found.title[locale], minutes, points: found.points }];
+
+  const allStages = catalog.labs.get(step.id)?.groups ?? [];
+  const found = findItem(catalog, itemOfStages(step.id, allStages, stages));
+  return found ? [{ item: found.id, title: found.title[locale], minutes: sumMinutes(stages) }] : [];
+}
+
+const minutesPerPoint = 5;
+
+/** The course's own points are for whole labs, so they would not fit the parts that a track takes. */
+function withPointsByTime(work: PlanItem): PlanItem {
+  if (!hasScore(parseItem(work.item))) return work;
+  return { ...work, points: Math.max(1, Math.round(work.minutes / minutesPerPoint)) };
 }
 
 export function planTrack(
@@ -114,7 +119,7 @@ export function planTrack(
   for (const [index, step] of steps.entries()) {
     // Work stays with the lesson just before it. Other steps can go to any week.
     if (step.kind === "lesson" || steps[index - 1]?.kind !== "lesson") lessons.push([]);
-    lessons.at(-1)?.push(...itemsOf(step, catalog, locale));
+    lessons.at(-1)?.push(...itemsOf(step, catalog, locale).map(withPointsByTime));
   }
   return { id, title, lessons };
 }

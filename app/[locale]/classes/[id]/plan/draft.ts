@@ -1,19 +1,9 @@
 /** The planner's table: computed from its settings, with the instructor's edits on top. */
 import { type Period, periodsOf, spread } from "@/lib/classes/basics/schedule";
-import { parseItem, parseLabPart, stageItem } from "@/lib/classes/model/item";
+import { parseItem } from "@/lib/classes/model/item";
 import type { TermsFields } from "@/lib/classes/model/terms-form";
-
-export interface PlanItem {
-  readonly item: string;
-  readonly title: string;
-  readonly minutes: number;
-  /** Missing for reading. */
-  readonly points?: number;
-  /** Its week in a syllabus, from 1. */
-  readonly week?: number;
-  /** For a stage: its place in the lab, and those of the stages that were split from it. */
-  readonly stageNumbers?: readonly number[];
-}
+import { balance, type PlacedItem } from "./balance";
+import type { PlanCourse, PlanItem } from "./plan-items";
 
 export const isMission = (item: string): boolean => parseItem(item).kind === "mission";
 
@@ -21,7 +11,7 @@ export const isMission = (item: string): boolean => parseItem(item).kind === "mi
 export interface PlanModule {
   readonly id: string;
   readonly title: string;
-  /** Each lesson followed by its labs and missions. They start out in the same week. */
+  /** Each lesson followed by its labs and missions. They share a week where they fit. */
   readonly lessons: readonly (readonly PlanItem[])[];
 }
 
@@ -75,40 +65,52 @@ export interface PlanPeriod extends Period {
 
 export const maxWeeks = 52;
 
-/**
- * @param dueDates the instructor's own, by the date that they replace
- * @param topics one for each week of a syllabus. A term of that length keeps the syllabus's weeks
- */
+/** The work to plan. */
+export interface PlanWork extends Pick<PlanModule, "lessons"> {
+  /** One for each week of a syllabus. A term of that length keeps the syllabus's weeks. */
+  readonly topics?: readonly string[] | undefined;
+  /** With it, labs are divided at their stages. A syllabus has none, and keeps its assignments. */
+  readonly course?: PlanCourse | undefined;
+}
+
+/** @param dueDates the instructor's own, by the date that they replace */
 export function draftOf(
-  lessons: readonly (readonly PlanItem[])[],
+  { lessons, topics = [], course }: PlanWork,
   settings: Settings,
   edits: Readonly<Record<string, RowEdit>>,
   dueDates: Readonly<Record<string, string>>,
-  topics: readonly string[] = [],
 ): PlanPeriod[] {
   const weeks = Math.min(maxWeeks, Math.max(1, Math.floor(Number(settings.weeks))));
   const every = Number(settings.every);
   const weekday = Number(settings.weekday);
   const periods = periodsOf({ start: settings.start, weeks, every, weekday });
   const followsSyllabus = topics.length === weeks;
-  const periodByLesson = followsSyllabus
-    ? lessons.map(([first]) => Math.floor(((first?.week ?? 1) - 1) / every))
-    : spread(
-        lessons.map((items) => totalsOf(items).minutes),
-        periods.length,
-      );
+
+  function placeWork(): PlacedItem[] {
+    if (followsSyllabus) {
+      return lessons
+        .flat()
+        .map((each) => ({ ...each, period: Math.floor(((each.week ?? 1) - 1) / every) }));
+    }
+    if (!course) return spreadLessons(lessons, periods.length);
+    return balance(lessons, course, {
+      periods: periods.length,
+      keptWhole: Object.keys(edits),
+      withholdsReferences: settings.withholdReference === "true",
+    });
+  }
+
   const topicOf = ({ firstWeek, lastWeek }: Period) =>
     topics
       .slice(firstWeek - 1, lastWeek)
       .filter(Boolean)
       .join(" · ");
-  const rows = lessons.flatMap((items, index) =>
-    items.map((each): PlanRow => {
-      const edit = edits[each.item];
-      const period = Math.min(edit?.period ?? periodByLesson[index] ?? 0, periods.length - 1);
-      return { ...each, points: each.points?.toString(), ...edit, period };
-    }),
-  );
+  const rows = placeWork().map((each): PlanRow => {
+    const edit = edits[each.item];
+    const period = Math.min(edit?.period ?? each.period, periods.length - 1);
+    return { ...each, points: each.points?.toString(), ...edit, period };
+  });
+
   return periods.map((period, index) => ({
     ...period,
     usualDue: period.due,
@@ -116,6 +118,13 @@ export function draftOf(
     due: dueDates[period.due] ?? period.due,
     rows: rows.filter((row) => row.period === index),
   }));
+}
+
+function spreadLessons(lessons: PlanModule["lessons"], periods: number): PlacedItem[] {
+  const periodByLesson = spread(lessons.map(totalsOf), periods);
+  return lessons.flatMap((items, index) =>
+    items.map((each) => ({ ...each, period: periodByLesson[index]! })),
+  );
 }
 
 export function totalsOf(
@@ -152,10 +161,4 @@ export function assignmentsOf(periods: readonly PlanPeriod[], settings: Settings
         opens: opensWeekly === "true" ? `${start}T06:00` : "",
       })),
   );
-}
-
-/** For an item that combines stages: their own items. Empty for any other item. */
-export function listStageItems(item: string): string[] {
-  const part = parseLabPart(item);
-  return part?.stages.map((stage) => stageItem(part.lab, stage)) ?? [];
 }

@@ -15,12 +15,12 @@ import {
   assignmentsOf,
   draftOf,
   isMission,
-  type PlanItem,
   type PlanModule,
   type RowEdit,
   toHours,
   totalsOf,
 } from "./draft";
+import { createPlanCourse, type PlanItem } from "./plan-items";
 import { PlanTable } from "./plan-table";
 import styles from "./plan.module.css";
 import { ScheduleFields, type ScheduleProps } from "./schedule-fields";
@@ -89,15 +89,12 @@ export function Planner(props: PlannerProps) {
     (each) => each.lessons,
   );
   const lessons = selectWork(offered);
+  const work = syllabus
+    ? { lessons, topics: syllabus.topics }
+    : { lessons, course: createPlanCourse(assignable, locale) };
   const plans = schedules.map((schedule) => ({
     schedule,
-    periods: draftOf(
-      lessons,
-      { ...settings, ...schedule },
-      edits,
-      schedule.dueDates,
-      syllabus?.topics,
-    ),
+    periods: draftOf(work, { ...settings, ...schedule }, edits, schedule.dueDates),
   }));
   const { periods } = plans[0]!;
   const assignments = plans.flatMap((plan, index) => {

@@ -3,43 +3,25 @@ import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { actions } from "@/lib/classes/actions";
 import { listAssignments } from "@/lib/classes/model/assignments";
-import { createCatalog } from "@/lib/classes/model/catalog";
 import { newClass } from "@/lib/classes/testing";
 import { missionsOf, readyLessons } from "@/lib/content";
-import { diskFiles } from "@/lib/content/files/files";
-import { projectPath, projectRoot } from "@/lib/content/files/root";
+import { projectPath } from "@/lib/content/files/root";
 import { listMissions } from "@/lib/content/read/missions";
-import { buildCourse, readProject } from "@/lib/content/read/project";
-import { labsWithBreakIt } from "@/lib/site/break-it";
 import { onSqlite } from "@/tests/helpers/databases";
-import { assignableItems } from "./choices";
 import { assignmentsOf, draftOf, totalsOf } from "./draft";
 import { sampleSyllabus } from "./sample-syllabus";
 import { planSyllabus } from "./syllabus";
 import { formatSyllabus, loadSyllabus, parseSyllabus } from "./syllabus-file";
 import { termOf } from "./testing";
+import { assignable, catalog, course, project } from "./testing-course";
 
-const files = diskFiles(projectRoot());
-const project = await readProject(files);
-const course = await buildCourse(files, project, "en");
-const manifests = await labsWithBreakIt();
-const text = (en: string) => ({ en, zh: en });
-const catalog = createCatalog(
-  readyLessons(course).map(({ id, title, labs, missions }) => ({
-    id,
-    title: text(title),
-    labs: labs.flatMap((lab) => manifests.find((each) => each.id === lab.id) ?? []),
-    missions: missions.map((mission) => ({ ...mission, title: text(mission.title) })),
-  })),
-);
-const assignable = assignableItems(course, catalog, "en");
 const sample = planSyllabus(
   { id: "sample", title: "Sample" },
   sampleSyllabus("en"),
   assignable,
   "en",
 );
-const periods = draftOf(sample.lessons, termOf(12), {}, {}, sample.topics);
+const periods = draftOf(sample, termOf(12), {}, {});
 const order = sample.lessons.flat().map(({ item }) => item);
 const databases = onSqlite();
 

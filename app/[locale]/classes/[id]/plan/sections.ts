@@ -1,7 +1,8 @@
 /** Applies one plan to several sections, each with its own due dates. */
 import { sectionKey } from "@/lib/classes/basics/sections";
 import type { Locale } from "@/lib/i18n/locales";
-import type { PlanItem, PlanPeriod } from "./draft";
+import type { PlanPeriod } from "./draft";
+import type { PlanItem } from "./plan-items";
 import { leaveOutAssigned } from "./unassigned";
 
 /** When a section's work is due. An empty section is the whole class. */

@@ -9,7 +9,8 @@ import field from "@/lib/ui/primitives/field.module.css";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { download } from "@/lib/ui/workspace/download";
 import shared from "../../_parts/classes.module.css";
-import type { PlanItem, PlanPeriod } from "./draft";
+import type { PlanPeriod } from "./draft";
+import type { PlanItem } from "./plan-items";
 import styles from "./plan.module.css";
 import { type MissingItem, type PlanSyllabus, syllabusOf } from "./syllabus";
 

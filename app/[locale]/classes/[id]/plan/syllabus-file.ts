@@ -10,7 +10,8 @@ import * as messages from "@/lib/i18n/messages/class-syllabus";
 import { parseTyped, textCutAtComma, typedText } from "@/lib/yaml/document";
 import { type Fault, mistypedField } from "@/lib/yaml/faults";
 import { labPartItem, parseItem, parseLabPart, stageItem } from "@/lib/classes/model/item";
-import { maxWeeks, type PlanItem } from "./draft";
+import { maxWeeks } from "./draft";
+import type { PlanItem } from "./plan-items";
 import {
   type MissingItem,
   type PlanSyllabus,

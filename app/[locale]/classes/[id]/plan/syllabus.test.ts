@@ -1,15 +1,21 @@
 import { describe, expect, it } from "vitest";
-import { draftOf, type PlanItem, type PlanPeriod } from "./draft";
+import { draftOf, type PlanPeriod } from "./draft";
+import type { PlanItem } from "./plan-items";
 import { syllabusOf } from "./syllabus";
 import { formatSyllabus, loadSyllabus, parseSyllabus } from "./syllabus-file";
 import { termOf } from "./testing";
 
+const stages = [
+  { id: "start", number: 1, minutes: 10, splitFrom: "one" },
+  { id: "one", number: 2, minutes: 10 },
+  { id: "two", number: 3, minutes: 20 },
+];
 const assignable: PlanItem[] = [
   { item: "lesson:intro", title: "Intro", minutes: 10 },
   ...["lab:queue", "mission:outage"].map((item) => ({ item, title: item, minutes: 20, points: 5 })),
-  { item: "lab:store", title: "Store", minutes: 40, points: 10 },
-  { item: "stage:store:one", title: "One", minutes: 20, points: 5, stageNumbers: [1, 2] },
-  { item: "stage:store:two", title: "Two", minutes: 20, points: 5, stageNumbers: [3] },
+  { item: "lab:store", title: "Store", minutes: 40, points: 10, stages },
+  { item: "stage:store:one", title: "One", minutes: 20, points: 5 },
+  { item: "stage:store:two", title: "Two", minutes: 20, points: 5 },
 ];
 const load = (content: BlobPart, locale: "en" | "zh" = "en") =>
   loadSyllabus(new File([content], "fall.yaml"), assignable, locale);
@@ -37,7 +43,7 @@ const firstWeek = ["lesson:intro", "lab:queue", "stage:store:one", "stage:store:
 describe("a syllabus in the planner", () => {
   it("keeps its weeks, topics and points, also from a file that was saved on Windows", async () => {
     const { lessons, topics, missing } = await load(`\ufeff${source.replaceAll("\n", "\r\n")}`);
-    const periods = draftOf(lessons, termOf(4), {}, {}, topics);
+    const periods = draftOf({ lessons, topics }, termOf(4), {}, {});
     expect(missing).toEqual([]);
     expect(itemsOf(periods)).toEqual([firstWeek, [], [], ["mission:outage"]]);
     expect(periods.map(({ topic }) => topic)).toEqual(["队列", "1.10", "", ""]);
@@ -76,7 +82,7 @@ describe("a syllabus in the planner", () => {
 
   it("joins two weeks if work is due every two weeks", async () => {
     const { lessons, topics } = await load(source);
-    const periods = draftOf(lessons, termOf(4, 2), {}, {}, topics);
+    const periods = draftOf({ lessons, topics }, termOf(4, 2), {}, {});
     expect(itemsOf(periods)).toEqual([firstWeek, ["mission:outage"]]);
     expect(periods[0]?.topic).toBe("队列 · 1.10");
     expect(syllabusOf(periods, assignable).map((week) => week.work.length)).toEqual([0, 4, 0, 1]);
@@ -84,7 +90,7 @@ describe("a syllabus in the planner", () => {
 
   it("is spread evenly over a term of another length, without its topics", async () => {
     const { lessons, topics } = await load(source);
-    const periods = draftOf(lessons, termOf(2), {}, {}, topics);
+    const periods = draftOf({ lessons, topics }, termOf(2), {}, {});
     expect(itemsOf(periods)).toEqual([
       ["lesson:intro", "lab:queue", "stage:store:one"],
       ["stage:store:two", "mission:outage"],
@@ -99,7 +105,7 @@ describe("a syllabus in the planner", () => {
       "mission:outage": { period: 1, points: "30" },
     };
     const saved = formatSyllabus(
-      syllabusOf(draftOf(lessons, termOf(4), edits, {}, topics), assignable),
+      syllabusOf(draftOf({ lessons, topics }, termOf(4), edits, {}), assignable),
     );
     expect(saved.match(/lab: store/g)).toHaveLength(1);
     expect(parseSyllabus(saved, "en")).toEqual([
@@ -124,7 +130,7 @@ describe("a syllabus in the planner", () => {
       { item: "lab:store:one,two", title: "Store · stages 1–3", minutes: 40, points: 10 },
     ]);
     expect(missing).toEqual([{ week: 1, item: "stage:store:tow", similar: "two" }]);
-    const saved = formatSyllabus(syllabusOf(draftOf(lessons, termOf(1), {}, {}), assignable));
+    const saved = formatSyllabus(syllabusOf(draftOf({ lessons }, termOf(1), {}, {}), assignable));
     expect((await load(saved)).lessons).toEqual(lessons);
   });
 

@@ -1,9 +1,16 @@
 /** A syllabus is a term's work, week by week. This file converts it to the planner's table and back. */
 import { sum } from "d3-array";
-import { nameLabPart } from "@/lib/classes/model/catalog";
-import { labItem, labPartItem, parseLabPart, stageItem } from "@/lib/classes/model/item";
+import { labPartItem, parseLabPart, stageItem } from "@/lib/classes/model/item";
+import { plainId } from "@/lib/contract/split-stages";
 import type { Locale } from "@/lib/i18n/locales";
-import { listStageItems, type PlanItem, type PlanModule, type PlanPeriod } from "./draft";
+import type { PlanModule, PlanPeriod } from "./draft";
+import {
+  createPlanCourse,
+  describePart,
+  listGradedStages,
+  type PlanCourse,
+  type PlanItem,
+} from "./plan-items";
 
 export interface SyllabusStep {
   /** The id in the catalog, such as `lab:informer`. */
@@ -38,28 +45,27 @@ export interface PlanSyllabus extends PlanModule {
 }
 
 /** Finds an item of the course. One that combines stages is made of those that the course has. */
-export function findPlanItem(
-  known: ReadonlyMap<string, PlanItem>,
-  item: string,
-  locale: Locale,
-): PlanItem | undefined {
+function findPlanItem(course: PlanCourse, item: string): PlanItem | undefined {
   const part = parseLabPart(item);
-  if (!part) return known.get(item);
-  const lab = known.get(labItem(part.lab));
-  const ids = part.stages.filter((id) => known.has(stageItem(part.lab, id)));
-  if (!lab || ids.length === 0) return undefined;
-  const stages = ids.map((id) => known.get(stageItem(part.lab, id))!);
-  const numbers = new Set(stages.flatMap(({ stageNumbers = [] }) => stageNumbers));
-  return {
-    item: labPartItem(part.lab, ids),
-    title: nameLabPart(
-      lab.title,
-      [...numbers].sort((a, b) => a - b),
-      locale,
-    ),
-    minutes: sum(stages, ({ minutes }) => minutes),
-    points: sum(stages, ({ points }) => points),
-  };
+  if (!part) return course.items.get(item);
+
+  const findStage = (id: string) => course.items.get(stageItem(part.lab, plainId(id)));
+  const ids = part.stages.filter(findStage);
+  if (ids.length === 0) return undefined;
+
+  const points = sum(ids, (id) => {
+    const stage = findStage(id)!;
+    const shares = id === plainId(id) ? 1 : listGradedStages(course, stage.item).length;
+    return Math.ceil((stage.points ?? 0) / shares);
+  });
+  const { title, minutes } = describePart(course, part.lab, listGradedStages(course, item));
+  return { item: labPartItem(part.lab, ids), title, minutes, points };
+}
+
+/** The item itself or, if it combines stages, their own items. */
+function listNamedItems(item: string): string[] {
+  const part = parseLabPart(item);
+  return part?.stages.map((id) => stageItem(part.lab, plainId(id))) ?? [item];
 }
 
 /** @param assignable every item of the course */
@@ -69,16 +75,16 @@ export function planSyllabus(
   assignable: readonly PlanItem[],
   locale: Locale,
 ): PlanSyllabus {
-  const known = new Map(assignable.map((each) => [each.item, each]));
+  const course = createPlanCourse(assignable, locale);
   const lessons: PlanItem[][] = [];
   const missing: MissingItem[] = [];
   for (const [index, { work }] of syllabus.entries()) {
     const week = index + 1;
     let isAfterLesson = false;
     for (const { item, points } of work) {
-      const named = parseLabPart(item) ? listStageItems(item) : [item];
-      for (const each of named) if (!known.has(each)) missing.push({ week, item: each });
-      const found = findPlanItem(known, item, locale);
+      const named = listNamedItems(item);
+      for (const each of named) if (!course.items.has(each)) missing.push({ week, item: each });
+      const found = findPlanItem(course, item);
       if (!found) continue;
       const isLesson = found.points === undefined;
       // As in a track, work stays with the lesson just before it when the planner spreads it.
