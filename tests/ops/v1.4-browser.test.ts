@@ -5,7 +5,7 @@
  */
 import "fake-indexeddb/auto";
 import { expect, it, onTestFinished } from "vitest";
-import { computeLabStatus } from "@/lib/contract/stage-status";
+import { computeStatus } from "@/lib/contract/stage-status";
 import { labDrafts } from "@/lib/progress/client";
 import { labRuns } from "@/lib/progress/client/runs";
 import { readManifest } from "@/scripts/shared/built-labs";
@@ -17,7 +17,7 @@ async function readStatus(id: string) {
   const { progress } = await openBrowser(profile, id);
   const { version, groups } = readManifest(id)!;
   const { evidence } = await labRuns({ progress, lab: id, labVersion: version }).load();
-  return computeLabStatus({ id, stages: groups }, evidence);
+  return computeStatus({ stages: groups }, evidence);
 }
 
 it("opens the unsent draft, and sends it", async () => {
