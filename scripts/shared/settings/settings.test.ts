@@ -151,3 +151,28 @@ describe("outside the file", () => {
     expect(readSettings(folder, {}).problems).toMatchObject([{ fatal: true }]);
   });
 });
+
+describe("a value that still has its quotes", () => {
+  it.each(serverSettings)("is reported for %s, without the value", (name) => {
+    const { warnings, refusals } = read("", { [name]: '"hunter2"' });
+    expect(warnings).toEqual(
+      one(`The environment: The quotes around ${name} are part of its value`),
+    );
+    expect(warnings[0]).not.toContain("hunter2");
+    expect(refusals).toEqual([]);
+  });
+
+  it.each([
+    ["DATA_DIR", "move its files"],
+    ["BACKUP_DIR", "move its files"],
+    ["GRADE_SECRET", "keep them"],
+    ["NEXTAUTH_SECRET", "signs everybody out"],
+  ])("says what a running site would lose without those of %s", (name, advice) => {
+    expect(read("", { [name]: "'x' " }).warnings).toEqual(one(advice));
+  });
+
+  it("is not confused with other quotes", () => {
+    const environment = { MAIL_FROM: '"Lovelace, Ada" <a@example.org>', PS1: '"$"' };
+    expect(read('OIDC_NAME="Campus"', environment).warnings).toEqual([]);
+  });
+});

@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { type Entry, parseEnvFile, type Problem } from "./env-file";
+import { findQuotedValues } from "./quoted-values";
 import {
   isForAnotherProgram,
   isSecuritySetting,
@@ -12,6 +13,8 @@ import {
 
 export type SettingProblem = Problem & { readonly source: string };
 type Variables = Readonly<Record<string, string | undefined>>;
+
+const environmentSource = "The environment";
 
 /** Notepad adds `.txt`, and other Next.js sites read the other two. */
 const filesNotRead = [".env.txt", ".env.local", ".env.production"];
@@ -47,6 +50,10 @@ export function readSettings(
     problems: [
       ...problems.map((problem) => ({ ...problem, source: file })),
       ...misspelledVariables(environment, values, effectiveValues),
+      ...findQuotedValues(environment).map((problem) => ({
+        ...problem,
+        source: environmentSource,
+      })),
       ...filesNotRead.flatMap((name) => misplacedFile(path.join(folder, name), effectiveValues)),
     ],
   };
@@ -116,7 +123,7 @@ function misspelledVariables(
       : setting && isAboutSignUp(setting);
     if (!setting || !likely || isHarmlessLoss(setting, value, effectiveValues)) return [];
     return {
-      source: "The environment",
+      source: environmentSource,
       message: `${name} is not a setting of Reconcile. Did you mean ${setting}?`,
       setting,
       fatal: misspelled !== undefined && isAboutSignUp(setting),
