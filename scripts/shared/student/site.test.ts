@@ -7,6 +7,7 @@ import { execFile } from "node:child_process";
 import { text } from "node:stream/consumers";
 import { promisify } from "node:util";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
+import { version } from "@/package.json";
 import { opensslMissing, privateCa } from "@/tests/helpers/certificates";
 import { serve, startProxy } from "@/tests/helpers/proxy";
 import { freePort } from "../free-port";
@@ -48,6 +49,13 @@ it("goes through the proxy, and explains its refusals without printing the passw
   expect(await outcome(site)).toMatch(/^http_proxy is not a valid proxy URL/);
   vi.stubEnv("no_proxy", "127.0.0.1");
   expect(await outcome(site)).toMatchObject({ as: "Bearer t" });
+});
+
+it("states the release of the commands", async () => {
+  const site = await answering((request, response) =>
+    response.end(JSON.stringify(request.headers)),
+  );
+  expect(await outcome(site)).toMatchObject({ "user-agent": `reconcile/${version}` });
 });
 
 it("says what to do when the site does not answer as it should", async () => {

@@ -3,6 +3,7 @@ import { homedir } from "node:os";
 import path from "node:path";
 import * as z from "zod";
 import { readText } from "@/lib/files";
+import { version } from "@/package.json";
 import { type Reply, send, createUnreachableError } from "./network";
 import { message, Refusal } from "./messages";
 
@@ -54,7 +55,12 @@ export async function ask<Answer>(
   body?: object,
 ): Promise<Answer> {
   const url = new URL(site + route);
-  const headers = { authorization: `Bearer ${token}`, "content-type": "application/json" };
+  const headers = {
+    authorization: `Bearer ${token}`,
+    "content-type": "application/json",
+    // Installed commands outlive a site's updates, so a later site must be able to tell their release.
+    "user-agent": `reconcile/${version}`,
+  };
   const reply = await send(url, headers, body && JSON.stringify(body));
   const answer = parseJson(reply.body);
   if (reply.status >= 200 && reply.status < 300 && answer) return answer as Answer;
