@@ -8,12 +8,13 @@ spec:
     matchLabels: { app.kubernetes.io/name: reconcile }
   policyTypes: [Ingress, Egress]
   egress:
-    - to:
-        - namespaceSelector:
-            matchLabels: { kubernetes.io/metadata.name: kube-system }
-      ports:
+    # This rule for DNS has no `to`, because a node-local cache is on the node's network, which no
+    # selector matches. OpenShift's DNS pods listen on 5353.
+    - ports:
         - { port: 53, protocol: UDP }
         - { port: 53, protocol: TCP }
+        - { port: 5353, protocol: UDP }
+        - { port: 5353, protocol: TCP }
     # PostgreSQL and PgBouncer. The port in DATABASE_URL must be listed here, or the pods time out as they start.
     # Add a `to` with your database's address or labels.
     - ports:

@@ -55,13 +55,14 @@ describe.skipIf(apiServerMissing)(
       );
     });
 
-    it("has an Ingress with a class, and lets pods reach PostgreSQL and PgBouncer", () => {
+    it("has an Ingress with a class, and lets pods reach any DNS server, PostgreSQL and PgBouncer", () => {
       expect(list<V1Ingress>("ingress")[0]?.spec?.ingressClassName).toBe("traefik");
       const policy = list<V1NetworkPolicy>("netpol").find(
         (each) => each.metadata?.name === "database-only",
       );
       const ports = policy?.spec?.egress?.flatMap((rule) => rule.ports?.map(({ port }) => port));
-      expect(ports).toEqual([53, 53, 5432, 6432]);
+      expect(ports).toEqual([53, 53, 5353, 5353, 5432, 6432]);
+      expect(policy?.spec?.egress?.filter((rule) => rule.to)).toEqual([]);
     });
 
     it("keeps backups on a persistent volume once that component is turned on", () => {
