@@ -2,6 +2,7 @@
 import type { LabFile } from "./lab";
 import type { SourceFiles } from "./report";
 import type { StageReference } from "./split-stages";
+import { findStub, sameCode, stubsOf, type StagedLab } from "./stage-code";
 
 /** A partial solution that has passed its lab's visible tests. It holds none of the reference. */
 export interface PartialSolution {
@@ -21,6 +22,9 @@ export interface LabWithFiles {
   readonly groups: readonly { readonly id: string }[];
   readonly files: readonly Omit<LabFile, "from">[];
 }
+
+export const listEditable = ({ files }: Pick<StagedLab, "files">): string[] =>
+  files.flatMap(({ path, readonly }) => (readonly ? [] : path));
 
 /** The paths of the files that no later stage extends. @param done the ids of the stages whose tests pass */
 export function finishedFiles(lab: LabWithFiles, done: readonly string[]): string[] {
@@ -44,6 +48,20 @@ export function filesAfterMilestone(lab: LabWithMilestone, done: readonly string
   const basics = stages.slice(0, stages.indexOf(lab.milestoneStage ?? "") + 1);
   const isReached = basics.length > 0 && basics.every((stage) => done.includes(stage));
   return isReached ? finishedFiles(lab, done) : [];
+}
+
+/** The editable files whose code differs from the starter's. */
+export function changedFiles(starter: SourceFiles, draft: SourceFiles): SourceFiles {
+  const changed = Object.entries(draft).filter(
+    ([path, text]) => path in starter && !sameCode(text, starter[path]),
+  );
+  return Object.fromEntries(changed);
+}
+
+/** The paths of the files that differ from the starter and have none of its stubs left. */
+export function listWritten(lab: StagedLab, draft: SourceFiles): string[] {
+  const withStubs = stubsOf(lab).flatMap((stub) => (findStub(stub, draft) ? stub.file : []));
+  return Object.keys(changedFiles(lab.starter, draft)).filter((path) => !withStubs.includes(path));
 }
 
 /** The id of the stage that finishes a file. */

@@ -33,7 +33,7 @@ function writersSources({ table }: ClusterBundle): Record<string, string> {
   );
 }
 
-/** The starter of a lab's editable files, with which the page compares a student's draft. */
+/** The starter of a lab's editable files, with which the page and the commands compare a student's code. */
 function starterFile({ definition, starter }: LabSources): [name: string, text: string] {
   const editable = definition.files.filter((file) => !file.readonly);
   const texts = Object.fromEntries(editable.map((file) => [file.path, starter[file.path]]));
@@ -63,11 +63,11 @@ export async function publishCluster(
     "labs.json": labs,
     "worker.js": worker,
     "finale.js": finale,
+    ...Object.fromEntries(parts.map(starterFile)),
   };
   const served = {
     ...data,
     ...writersSources(bundle),
-    ...Object.fromEntries(parts.map(starterFile)),
     "bugs.json": JSON.stringify(bugChanges(bundle, parts)),
   };
   const version = digest(...Object.values(served));

@@ -51,7 +51,7 @@ async function start(flags: Options): Promise<void> {
   if (problems.length > 0) throw new Error(problems.join("\n"));
   if (partsPath && changed.length === 0)
     throw new Error(words.noParts(partsPath, swappableParts.map(({ lab }) => lab).join(", ")));
-  if (partsPath || !mission) console.log(words.parts(changed.join(", ")));
+  if (partsPath || !mission) console.log(words.parts(folder?.describe() ?? ""));
 
   // A promise that a student's part forgot about must not end the cluster.
   process.on("unhandledRejection", (reason) => console.error(reason));

@@ -95,8 +95,6 @@ async function runPart(
   await labs.refresh();
   const own = Object.keys(labs.replacements);
   const references = part.labs.filter((lab) => !own.includes(lab));
-  for (const lab of own)
-    output.say(message("ownLab", { lab, folder: labs.folders.get(lab) ?? "" }));
   if (references.length > 0) output.say(message("references", { labs: references.join(", ") }));
   if (labs.folders.size === 0) output.say(message("noLabs", { folder: given.parts ?? folder }));
   // A bare kubectl would use the student's current context, which may be another cluster.

@@ -28,3 +28,25 @@ it("follows edits, and keeps the last good version while a file doesn't compile"
   expect(parts.refresh()).toEqual(changed);
   expect(parts.replacements).toEqual({});
 });
+
+it("leaves out the unwritten files of a lab that is only begun", () => {
+  const folder = mkdtempSync(path.join(tmpdir(), "parts-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const lab = path.join(folder, "workqueue");
+  cpSync(path.join(root, "labs/workqueue/starter"), lab, { recursive: true });
+  const parts = new PartsFolder(folder, "en");
+  parts.refresh();
+  expect(Object.keys(parts.replacements)).toEqual([]);
+
+  cpSync(path.join(root, "labs/workqueue/solution/queue.ts"), path.join(lab, "queue.ts"));
+  appendFileSync(path.join(lab, "delaying.ts"), "export const begun = true;\n");
+  parts.refresh();
+  expect(parts.describe()).toBe("workqueue (queue.ts)");
+
+  // A finished lab may keep a stub that its design never calls.
+  cpSync(path.join(root, "labs/workqueue/solution"), lab, { recursive: true });
+  const stub = 'export function unused() { throw new Error("not written yet: Queue.add"); }';
+  appendFileSync(path.join(lab, "queue.ts"), stub);
+  parts.refresh();
+  expect(parts.describe()).toBe("workqueue");
+});

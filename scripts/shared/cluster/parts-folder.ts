@@ -1,12 +1,26 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import type { Replacements } from "@/cluster/live/linker/link";
+import { listEditable, listWritten } from "@/lib/contract/partial-solution";
+import type { SourceFiles } from "@/lib/contract/report";
+import { sameCode, stubsOf, type StagedLab } from "@/lib/contract/stage-code";
 import { compile } from "@/lib/grader/compile";
 import { limits } from "@/lib/grader/compile/limits";
 import type { Locale } from "@/lib/i18n/locales";
 import { readSubmission } from "../grading/files";
 import { UsageError, wordsOf } from "../grading/messages";
-import { builtLabs } from "./built";
+import { builtLabs, readStarter } from "./built";
+
+/**
+ * Until the student has begun every file, the reference stands in for those that still have a stub.
+ * After that, a stub may just be a helper that their design does not call.
+ */
+function listRunnable(lab: StagedLab, files: SourceFiles): string[] {
+  const hasUntouchedFile = stubsOf(lab).some(({ file }) =>
+    sameCode(files[file], lab.starter[file]),
+  );
+  return hasUntouchedFile ? listWritten(lab, files) : listEditable(lab);
+}
 
 /** A student's files on disk: one folder per lab, named after it. */
 export class PartsFolder {
@@ -46,7 +60,9 @@ export class PartsFolder {
         if (!this.#isNew(id, JSON.stringify(files))) continue;
         const result = compile(files, lab);
         if (result.ok) {
-          this.replacements[id] = result.modules.filter((module) => !(module.path in lab.starter));
+          const own = listRunnable({ ...lab, starter: readStarter(id) }, files);
+          if (own.length === 0) delete this.replacements[id];
+          else this.replacements[id] = result.modules.filter((module) => own.includes(module.path));
           changed.push(id);
         } else {
           const { at, explanation, message } = result.stop;
@@ -61,6 +77,16 @@ export class PartsFolder {
       }
     }
     return { changed, problems };
+  }
+
+  /** Names the labs that have replacements, and the files of those that have only some. */
+  describe(): string {
+    const names = Object.entries(this.replacements).map(([lab, modules]) => {
+      const own = modules.map(({ id }) => `${id}.ts`);
+      const isWhole = own.length === listEditable(this.#labs[lab]!).length;
+      return isWhole ? lab : `${lab} (${own.join(", ")})`;
+    });
+    return names.join(", ");
   }
 
   #isNew(id: string, state: string): boolean {

@@ -56,12 +56,14 @@ const en = {
   loadFailed: "Cannot load your code: {reason}",
   noPartsFolder: "The folder {folder} does not exist. Check the path after --parts.",
   notCompiled: "Cannot load your lab: {reason}",
-  testing: "Testing your code for {labs} …",
+  testing: "Testing your code for {lab} …",
   notPassed:
     'Your {lab} lab in {folder} does not pass its tests yet, so the reference runs instead. "reconcile test" shows why, and --skip-tests runs your code anyway.',
   notTested:
     "The grader failed to test your {lab} lab, so the reference runs instead. Try again, or add --skip-tests.",
   ownLab: "Your code: {lab} ({folder})",
+  ownFiles:
+    "Your code: part of {lab} ({folder})\n  Your files: {own}\n  The reference's, until you finish them: {others}",
   references: "Reference code: {labs}",
   noLabs:
     'Found none of these labs in {folder}. Download yours with "reconcile get <lab>", or name their folder with --parts.',
@@ -136,12 +138,14 @@ const zh: typeof en = {
   loadFailed: "无法加载你的代码：{reason}",
   noPartsFolder: "目录 {folder} 不存在。请检查 --parts 后面的路径。",
   notCompiled: "无法加载你的实验代码：{reason}",
-  testing: "正在测试你的代码：{labs}……",
+  testing: "正在测试你的代码：{lab}……",
   notPassed:
     '{folder} 中的 {lab} 实验还没通过测试，因此改用参考实现。"reconcile test" 可以查看原因；加上 --skip-tests 则仍然运行你的代码。',
   notTested:
     "评测程序出错，没能测试你的 {lab} 实验，因此改用参考实现。请重试，或者加上 --skip-tests。",
   ownLab: "你的代码：{lab}（{folder}）",
+  ownFiles:
+    "你的代码：{lab} 的一部分（{folder}）\n  你的文件：{own}\n  尚未完成、暂用参考实现的文件：{others}",
   references: "参考实现：{labs}",
   noLabs:
     '在 {folder} 中没有找到这些实验。可以用 "reconcile get <实验>" 下载你的代码，或者用 --parts 指定目录。',

@@ -2,14 +2,14 @@ import { existsSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Replacements } from "@/cluster/live/linker/link";
+import { listEditable } from "@/lib/contract/partial-solution";
 import { writeFileAtomic } from "@/lib/files";
-import { createGraderPool } from "@/lib/grader/server/pool";
-import { ensureLabsBuilt, readManifest, root } from "../built-labs";
+import { ensureLabsBuilt, readManifest } from "../built-labs";
 import { builtLabs } from "../cluster/built";
 import { PartsFolder } from "../cluster/parts-folder";
-import { defaultSeed } from "../grading/messages";
 import { codeIn, labIn } from "../student/lab-folder";
 import { Refusal } from "../student/messages";
+import { findFinishedFiles } from "./finished-files";
 import { message } from "./messages";
 import type { Output } from "./output";
 import { mainFile } from "./project";
@@ -47,29 +47,37 @@ function findLabs(labs: readonly string[], { parts, folder }: Search): Map<strin
 }
 
 /**
- * The student's code for a part. A lab replaces the reference once its folder has passed the lab's
- * tests. Later edits are not tested again, so that the student can experiment.
+ * The student's code for a part. A file replaces the reference's once the tests show that it is
+ * finished. Later edits to it are not tested again, so that the student can experiment.
  */
 export class StudentLabs {
   readonly folders: ReadonlyMap<string, string>;
   readonly #files: PartsFolder;
   readonly #output: Output;
-  readonly #accepted = new Set<string>();
+  readonly #labs = builtLabs();
+  /** By lab, the paths of the files that need no further test. */
+  readonly #accepted = new Map<string, readonly string[]>();
+  /** By lab, the code of the other files when they were last tested. */
+  readonly #rejected = new Map<string, string>();
+  /** By lab, the last message that named the student's files. */
+  readonly #announced = new Map<string, string>();
 
   constructor(labs: readonly string[], search: Search, output: Output) {
     this.folders = findLabs(labs, search);
     this.#files = new PartsFolder(search.folder, output.locale, (lab) => this.folders.get(lab));
     this.#output = output;
-    for (const [lab, folder] of this.folders)
-      if (search.skipTests || existsSync(passMarker(folder))) this.#accepted.add(lab);
+    for (const [lab, folder] of this.folders) {
+      if (search.skipTests || existsSync(passMarker(folder)))
+        this.#accepted.set(lab, this.#listEditable(lab));
+    }
   }
 
-  /** The compiled files of the accepted labs. Stack traces show their paths. */
+  /** The accepted files, compiled. Stack traces show their paths. */
   get replacements(): Replacements {
     const replacements: Record<string, Replacements[string]> = {};
     for (const [lab, folder] of this.folders) {
-      const modules = this.#files.replacements[lab];
-      if (!modules || !this.#accepted.has(lab)) continue;
+      const modules = this.#files.replacements[lab]?.filter(({ id }) => this.#isAccepted(lab, id));
+      if (!modules?.length) continue;
       replacements[lab] = modules.map((module) => {
         const url = pathToFileURL(path.join(folder, `${module.id}.ts`));
         return { ...module, code: `${String(module.code)}\n//# sourceURL=${url.href}` };
@@ -78,38 +86,63 @@ export class StudentLabs {
     return replacements;
   }
 
-  /** Reads the files again, prints their problems, and returns the accepted labs that have changed. */
+  /** Reads the files again, prints their problems and which of them run, and returns the changed labs that have accepted files. */
   async refresh(): Promise<string[]> {
     const { changed, problems } = this.#files.refresh();
     for (const reason of problems) this.#output.complain(message("notCompiled", { reason }));
-    await this.#test(
-      changed.filter((lab) => lab in this.#files.replacements && !this.#accepted.has(lab)),
-    );
+
+    for (const [lab, folder] of this.folders) {
+      if (!changed.includes(lab) || !existsSync(folder)) continue;
+      if (this.#needsTest(lab)) await this.#test(lab, folder);
+      this.#announce(lab, folder);
+    }
     return changed.filter((lab) => this.#accepted.has(lab));
   }
 
-  async #test(labs: readonly string[]): Promise<void> {
-    if (labs.length === 0) return;
-    this.#output.say(message("testing", { labs: labs.join(", ") }));
-    await ensureLabsBuilt(labs);
-    const pool = createGraderPool({ size: 1, buildDir: path.join(root, "build") });
-    try {
-      for (const [lab, folder] of this.folders) {
-        const manifest = labs.includes(lab) && readManifest(lab);
-        if (!manifest) continue;
-        const files = codeIn(folder, manifest);
-        const { verdict } = await pool.grade({ lab, files, seed: defaultSeed });
-        if (verdict === "passed") {
-          this.#accepted.add(lab);
-          writeFileAtomic(passMarker(folder), "");
-        } else {
-          const code = verdict === "error" ? "notTested" : "notPassed";
-          this.#output.complain(message(code, { lab, folder }));
-        }
-      }
-    } finally {
-      await pool.close();
-    }
+  #listEditable(lab: string): string[] {
+    return listEditable(this.#labs[lab] ?? { files: [] });
+  }
+
+  #isAccepted(lab: string, moduleId: string): boolean {
+    return this.#accepted.get(lab)?.includes(`${moduleId}.ts`) ?? false;
+  }
+
+  /** Returns the code of the files that are written, but not accepted. */
+  #readPending(lab: string): string {
+    const modules = this.#files.replacements[lab] ?? [];
+    return modules.flatMap(({ id, code }) => (this.#isAccepted(lab, id) ? [] : code)).join("");
+  }
+
+  #needsTest(lab: string): boolean {
+    if (!this.#accepted.has(lab)) return true;
+    return this.#readPending(lab) !== (this.#rejected.get(lab) ?? "");
+  }
+
+  async #test(lab: string, folder: string): Promise<void> {
+    this.#output.say(message("testing", { lab }));
+    await ensureLabsBuilt([lab]);
+    const manifest = readManifest(lab);
+    if (!manifest) return;
+
+    const { verdict, finished } = await findFinishedFiles(lab, codeIn(folder, manifest));
+    if (verdict === "error") return this.#output.complain(message("notTested", { lab }));
+    if (verdict === "passed") writeFileAtomic(passMarker(folder), "");
+
+    const accepted = new Set([...(this.#accepted.get(lab) ?? []), ...finished]);
+    if (accepted.size === 0) return this.#output.complain(message("notPassed", { lab, folder }));
+    this.#accepted.set(lab, [...accepted]);
+    this.#rejected.set(lab, this.#readPending(lab));
+  }
+
+  #announce(lab: string, folder: string): void {
+    const own = this.replacements[lab]?.map(({ id }) => `${id}.ts`);
+    if (!own) return;
+
+    const others = this.#listEditable(lab).filter((file) => !own.includes(file));
+    const values = { lab, folder, own: own.join(", "), others: others.join(", ") };
+    const text = message(others.length > 0 ? "ownFiles" : "ownLab", values);
+    if (text.en !== this.#announced.get(lab)) this.#output.say(text);
+    this.#announced.set(lab, text.en);
   }
 }
 

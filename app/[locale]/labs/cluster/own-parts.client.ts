@@ -4,6 +4,8 @@ import { evidenceOf } from "@/lib/contract/evidence";
 import {
   filesAfterMilestone,
   finishedFiles,
+  listEditable,
+  listWritten,
   type LabWithMilestone,
   type PartialSolution,
 } from "@/lib/contract/partial-solution";
@@ -14,7 +16,7 @@ import type { CompiledFor, CompileResult } from "@/lib/grader/compile";
 import type { OwnedProgress } from "@/lib/progress/client";
 import { currentReader, knownProgress } from "@/lib/progress/client/reader";
 import { loadPartialSolution } from "@/lib/progress/client/runs";
-import { fetchStarter, listWritten } from "./draft-files.client";
+import { fetchStarter } from "./draft-files.client";
 import type { TrackStages } from "./ending-stages";
 import { openWorker } from "./open-worker.client";
 import {
@@ -108,9 +110,6 @@ function listFinished({ lab, onTracks }: Search, done: readonly string[]): strin
   const isTrackDone = onTracks.some((stages) => stages.every((stage) => done.includes(stage)));
   return isTrackDone ? finishedFiles(lab, done) : filesAfterMilestone(lab, done);
 }
-
-const listEditable = ({ files }: PartLab): string[] =>
-  files.flatMap(({ path, readonly }) => (readonly ? [] : path));
 
 /** The student may have reset a file since they passed the lab, so a draft runs only if it is complete. */
 async function findWhole({ progress, id, lab, urls }: Search): Promise<FoundCode[]> {

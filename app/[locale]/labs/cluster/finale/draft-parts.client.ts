@@ -2,10 +2,11 @@
 import type { DraftError, Drafts } from "@/cluster/ui/finale/services";
 import { listOwnFiles, packPartialSolution } from "@/cluster/ui/store/partial-solution-files";
 import type { Compiled } from "@/cluster/ui/store/services";
+import { listWritten } from "@/lib/contract/partial-solution";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { StagedLab } from "@/lib/contract/stage-code";
 import type { CompiledFor, CompileResult } from "@/lib/grader/compile";
-import { fetchStarter, listWritten } from "../draft-files.client";
+import { fetchStarter } from "../draft-files.client";
 import { openWorker } from "../open-worker.client";
 import { fetchEntries } from "../part-source.client";
 import { loadDraft } from "../passing-files.client";
