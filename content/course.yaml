@@ -87,7 +87,7 @@ modules:
         labs: [fair-queuing]
       - id: crd-operator
         short: { en: "CRDs, operators", zh: CRD 与 Operator }
-        assumes: [why-kubernetes, apiserver-chain]
+        assumes: [why-kubernetes]
         labs: [crd, operator]
         practice: [crd]
 
@@ -420,27 +420,23 @@ tracks:
   - id: weekend
     title: { en: A weekend tour, zh: 周末速览 }
     audience:
-      en: For anyone who uses kubectl and wonders what happens next. Visit every main component, write a few small pieces in TypeScript, and reboot a node without an outage.
-      zh: 适合会用 kubectl、想知道命令背后发生了什么的人。把主要组件都走一遍，用 TypeScript 写几小段，最后在不中断服务的前提下重启一个节点。
+      en: For anyone who uses kubectl and wonders what happens next. Follow one command through the main components, write a few small pieces in TypeScript, and reboot a node without an outage.
+      zh: 适合会用 kubectl、想知道命令背后发生了什么的人。跟着一条命令走过各个主要组件，用 TypeScript 写几小段，最后在不中断服务的前提下重启一个节点。
     steps:
       - lesson: why-kubernetes
       - lab: reconcile-loop
         stages: [missing, drift, events, scaling]
       - mission: deploy
       - lesson: kubectl-apply
-      - lesson: apiserver-chain
       - mission: pods-come-back
-      - lesson: etcd
-      - lesson: informer
       - mission: pod-vanishes
-      - lesson: workqueue
-      - lab: workqueue
-        stages: [queue, shutdown]
       - lesson: scheduler
+      - mission: pods-stay-pending
       - lab: scheduler
         stages: [filter, taint-count, normalize]
       - lesson: dockershim
       - lesson: kubelet
+      - mission: restarts-without-errors
       - lab: kubelet
         stages: [restarts]
       - lesson: cni
@@ -450,7 +446,6 @@ tracks:
       - mission: bad-release
       - lab: rolling-update
         stages: [server, traffic]
-      - lesson: capstone
       - mission: lost-node
       - mission: drain
     ending: { mission: drain }
@@ -464,27 +459,14 @@ tracks:
       - lesson: why-kubernetes
       - lab: reconcile-loop
         stages: [missing, drift, events, scaling]
-      - lesson: apiserver-chain
-      - lesson: client-objects
-      - mission: release-conflicts
       - lesson: workqueue
-      - lab: workqueue
-      - break-it: workqueue
       - mission: scaling-ignored
       - lesson: etcd
       - lesson: informer
-      - lab: informer
-        stages: [reflector, failures, queue, store, process-deltas]
-      - break-it: informer
-      - lesson: resync
-      - lesson: ownership
-      - lab: ownership
-        stages: [expectations]
       - lab: reconcile-loop
         stages: [deletion, status, bounded]
-      - lesson: high-availability
+      - lesson: ownership
       - lesson: crd-operator
-      - mission: namespace-terminating
       - mission: setting-disappears
       - lab: operator
     ending: { finale: operator }
@@ -505,7 +487,6 @@ tracks:
       - mission: rollout-never-finishes
       - lesson: scheduler
       - mission: pods-stay-pending
-      - mission: drain
       - lesson: dockershim
       - lesson: kubelet
       - mission: restarts-without-errors
@@ -535,7 +516,6 @@ tracks:
       - lesson: etcd
       - lesson: high-availability
       - mission: etcd-partition
-      - mission: everything-fails-at-once
       - mission: on-call
     ending: { mission: on-call }
 
@@ -637,7 +617,7 @@ tracks:
       - lab: gpus
       - lesson: scheduler-architecture
       - lesson: scheduler-framework
-      - mission: training-never-starts
+      - mission: zone-without-replica
       - lesson: preemption
       - mission: writes-fail-after-onboarding
       - lesson: flow-control
@@ -667,12 +647,11 @@ tracks:
       - lesson: preemption
       - lab: preemption
         stages: [cost, victims]
-      - mission: drain
       - mission: wrong-pod-preempted
       - lesson: gpus
-      - mission: training-never-starts
       - lab: gpus
-    ending: { demonstration: gpus }
+      - mission: training-never-starts
+    ending: { mission: training-never-starts }
 
   - id: node
     title: { en: Understand the node, zh: 吃透节点 }
@@ -729,10 +708,10 @@ tracks:
       - lab: leader-lease
         stages: [lock, acquire, lead, release, cluster]
       - mission: standby-never-leads
-    ending: { demonstration: leader-lease }
+    ending: { finale: components, chapter: etcd }
 
-# A student who finished a released track stays finished. Each track is here in its shortest released version:
-# a student who finished another version has done these steps too.
+# A student who finished a released track stays finished, and a remix that offered it still does.
+# The first ten are each track's shortest version up to 1.3, whose steps the other versions had too.
 formerTracks:
   - id: five-components
     steps:
@@ -968,3 +947,154 @@ formerTracks:
       - lesson: zookeeper
       - mission: etcd-partition
       - mission: standby-never-leads
+
+  # These are the versions of 1.4.
+  - id: weekend
+    steps:
+      - lesson: why-kubernetes
+      - { lab: reconcile-loop, stages: [missing, drift, events, scaling] }
+      - mission: deploy
+      - lesson: kubectl-apply
+      - lesson: apiserver-chain
+      - mission: pods-come-back
+      - lesson: etcd
+      - lesson: informer
+      - mission: pod-vanishes
+      - lesson: workqueue
+      - { lab: workqueue, stages: [queue, shutdown] }
+      - lesson: scheduler
+      - { lab: scheduler, stages: [filter, taint-count, normalize] }
+      - lesson: dockershim
+      - lesson: kubelet
+      - { lab: kubelet, stages: [restarts] }
+      - lesson: cni
+      - lesson: service
+      - mission: connection-refused
+      - lesson: rolling-update
+      - mission: bad-release
+      - { lab: rolling-update, stages: [server, traffic] }
+      - lesson: capstone
+      - mission: lost-node
+      - mission: drain
+
+  - id: operators
+    steps:
+      - lesson: why-kubernetes
+      - { lab: reconcile-loop, stages: [missing, drift, events, scaling] }
+      - lesson: apiserver-chain
+      - lesson: client-objects
+      - mission: release-conflicts
+      - lesson: workqueue
+      - lab: workqueue
+      - break-it: workqueue
+      - mission: scaling-ignored
+      - lesson: etcd
+      - lesson: informer
+      - { lab: informer, stages: [reflector, failures, queue, store, process-deltas] }
+      - break-it: informer
+      - lesson: resync
+      - lesson: ownership
+      - { lab: ownership, stages: [expectations] }
+      - { lab: reconcile-loop, stages: [deletion, status, bounded] }
+      - lesson: high-availability
+      - lesson: crd-operator
+      - mission: namespace-terminating
+      - mission: setting-disappears
+      - lab: operator
+
+  - id: on-call
+    steps:
+      - lesson: kubectl-basics
+      - mission: deploy
+      - lesson: why-kubernetes
+      - mission: pods-come-back
+      - lesson: kubectl-apply
+      - lesson: rolling-update
+      - mission: bad-release
+      - mission: rollout-never-finishes
+      - lesson: scheduler
+      - mission: pods-stay-pending
+      - mission: drain
+      - lesson: dockershim
+      - lesson: kubelet
+      - mission: restarts-without-errors
+      - lesson: node-health
+      - mission: node-drops-out
+      - mission: lost-node
+      - lesson: pod-diagnosis
+      - mission: worker-keeps-exiting
+      - mission: stuck-pod
+      - lesson: cni
+      - mission: requests-time-out
+      - lesson: service
+      - mission: connection-refused
+      - lesson: dns
+      - mission: host-not-found
+      - mission: slow-payments
+      - lesson: csi
+      - mission: database-stays-down
+      - lesson: apiserver-chain
+      - lesson: access-control
+      - mission: pipeline-forbidden
+      - lesson: admission
+      - mission: deployment-without-pods
+      - mission: nothing-can-be-deployed
+      - lesson: flow-control
+      - mission: flood
+      - lesson: etcd
+      - lesson: high-availability
+      - mission: etcd-partition
+      - mission: everything-fails-at-once
+      - mission: on-call
+
+  - id: platform
+    steps:
+      - lesson: why-kubernetes
+      - lesson: rolling-update
+      - mission: bad-release
+      - lesson: autoscaling
+      - mission: never-scales-down
+      - lesson: etcd
+      - lesson: server-side-apply
+      - mission: setting-never-goes
+      - lab: server-side-apply
+      - mission: cleanup-commit
+      - lesson: apiserver-chain
+      - lesson: access-control
+      - mission: secrets-readable
+      - lesson: informer
+      - lesson: watch-cache
+      - mission: ghost-objects
+      - lesson: scheduler
+      - lesson: gpus
+      - mission: idle-gpus
+      - lab: gpus
+      - lesson: scheduler-architecture
+      - lesson: scheduler-framework
+      - mission: training-never-starts
+      - lesson: preemption
+      - mission: writes-fail-after-onboarding
+      - lesson: flow-control
+      - mission: locked-out
+
+  - id: scheduler
+    steps:
+      - lesson: why-kubernetes
+      - lesson: scheduler
+      - mission: pods-stay-pending
+      - { lab: scheduler, stages: [filter, taint-count, normalize, fit, total, select, message, neighbours] }
+      - break-it: scheduler
+      - mission: pending-with-room
+      - lesson: etcd
+      - lesson: informer
+      - mission: zone-without-replica
+      - lesson: scheduler-architecture
+      - { lab: scheduling-queue, stages: [order, backoff, events, flight, cache, binding] }
+      - lesson: scheduler-framework
+      - lesson: preemption
+      - { lab: preemption, stages: [cost, victims] }
+      - mission: drain
+      - mission: wrong-pod-preempted
+      - lesson: gpus
+      - mission: training-never-starts
+      - lab: gpus

@@ -44,9 +44,23 @@ export type FinaleId = keyof typeof finales;
 
 export const finaleIds = Object.keys(finales) as readonly FinaleId[];
 
-/** Returns the labs whose code runs in a finale. */
-export function listFinaleLabs(finale: FinaleId): string[] {
-  return Object.values(finales[finale].parts).flatMap(Object.keys);
+/** The chapters that can end a track by themselves. Each has its finale, and the parts that it shows. */
+export const endingChapters = {
+  etcd: {
+    title: { en: "Break etcd, with your Raft inside", zh: "让 etcd 宕机，考验你的 Raft" },
+    finale: "components",
+    parts: { raft: finales.components.parts.raft },
+  },
+} as const;
+
+export type EndingChapterId = keyof typeof endingChapters;
+
+export const endingChapterIds = Object.keys(endingChapters) as readonly EndingChapterId[];
+
+/** Returns the labs whose code a finale shows, or one chapter of it. */
+export function listFinaleLabs(finale: FinaleId, chapter?: EndingChapterId): string[] {
+  const { parts } = chapter ? endingChapters[chapter] : finales[finale];
+  return Object.values(parts).flatMap(Object.keys);
 }
 
 /** The labs of the five components' finale. */

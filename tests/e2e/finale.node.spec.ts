@@ -65,6 +65,6 @@ test("a guest who has done the node's track starts a pod, crashes it, and sees i
   });
 
   await page.locator("[data-main]").press("Enter");
-  await expect(page.locator("main a[href$='/tracks/node/summary']")).toBeInViewport();
+  await expect(page).toHaveURL("/en/tracks/node/summary");
   expect(requests.filter((url) => url.includes("/solution"))).toEqual([]);
 });

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "@playwright/test";
 import { finaleWords } from "@/cluster/ui/finale/words";
+import { en as summaryWords } from "@/lib/i18n/messages/track-summary";
 import { writeWork } from "@/lib/progress/client/work-file/format";
 import { expectAccessibleInBothThemes } from "./helpers/axe";
 import { button } from "./helpers/controls";
@@ -35,6 +36,8 @@ test("a guest's operator builds a cluster, survives a kill and a lost disk, and 
   const title = page.locator("[aria-live] h2");
   const predict = (name: string) => page.getByRole("radio", { name }).check();
   await expect(title).toHaveText(words.start.title(0, 3));
+  const labLinks = page.locator("[aria-live]").getByRole("link");
+  await expect(labLinks).toHaveText([/^Optional lab/, /^Optional lab/, /^Continue with Stage 1/]);
   await button(page, words.draft.run).click();
   await expect(title).toHaveText(words.start.title(1, 3));
   await expect(button(page, /^Delete$/)).toHaveAttribute("aria-disabled", "true");
@@ -76,6 +79,9 @@ test("a guest's operator builds a cluster, survives a kill and a lost disk, and 
   await expect(page.getByText(words.question.right)).toBeVisible();
 
   await page.locator("[data-main]").press("Enter");
+  await expect(page).toHaveURL("/en/tracks/operators/summary");
+  const otherLabs = page.getByRole("region", { name: summaryWords.otherLabs.title });
+  await expect(otherLabs.getByRole("link")).toHaveText([/informer/, /work queue/]);
   await expect(page.getByText(/reconcile new controller/)).toBeVisible();
   expect(requests.filter((url) => url.includes("/solution"))).toEqual([]);
 });

@@ -24,7 +24,6 @@ test("a student runs kubectl apply on their five parts, breaks the cluster, and 
   const main = page.locator("[data-main]");
   const title = page.locator("[aria-live] h2");
   const dialog = page.getByRole("dialog");
-  const toSummary = page.getByRole("link", { name: "See your track’s summary" });
   async function advanceTo(...titles: string[]): Promise<void> {
     for (const text of titles) {
       await expect(main).not.toHaveAttribute("aria-busy");
@@ -112,9 +111,7 @@ test("a student runs kubectl apply on their five parts, breaks the cluster, and 
     await advanceTo("reconcile fails", "Your work queue scheduled", "it succeeded", "recovered");
     await expect(page.getByText(words.question.right)).toBeVisible();
     await main.press("Enter");
-    await expect(page.getByRole("heading", { name: words.closing.title })).toBeInViewport();
-    await expect(toSummary).toBeInViewport();
-    await expect(toSummary).toHaveAttribute("href", "/en/tracks/five-components/summary");
+    await expect(page).toHaveURL("/en/tracks/five-components/summary");
   });
 
   await test.step("the download has all that they wrote, and its tests run", async () => {
@@ -141,6 +138,7 @@ test("a student runs kubectl apply on their five parts, breaks the cluster, and 
   });
 
   await test.step("the free cluster runs the same parts", async () => {
+    await page.goBack();
     await page.getByRole("link", { name: words.closing.freeCluster }).click();
     await expect(page.getByRole("radio", { name: /: Mine$/ })).toHaveCount(centralLabs.length);
   });

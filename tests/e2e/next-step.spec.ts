@@ -175,8 +175,8 @@ test("a track says where the student is, from its first step to its finale", asy
     await page.goto("/en/tracks/operators");
     await hydrated(suggestion(page));
     await suggestion(page).click();
-    await page.goto("/en/labs/workqueue");
-    await writeFiles(page, referenceOf("workqueue"));
+    await page.goto("/en/labs/operator");
+    await writeFiles(page, referenceOf("operator"));
     await run(page);
     await expect(suggestion(page)).toBeInViewport({ ratio: 1 });
     const { stage, guide } = messages.en.workspace;
@@ -190,8 +190,8 @@ test("a track says where the student is, from its first step to its finale", asy
   });
 
   await test.step("a mission has its step too, and a page outside the track has none", async () => {
-    await page.goto("/en/missions/release-conflicts");
-    await expect(page.getByRole("link", { name: /^Step 5 of 22/ })).toBeInViewport();
+    await page.goto("/en/missions/setting-disappears");
+    await expect(page.getByRole("link", { name: /^Step 10 of 11/ })).toBeInViewport();
     await page.goto("/en/learn/helm");
     await expect(page.getByRole("link", { name: /^Module \d/ })).toBeVisible();
     await expect(page.getByRole("link", { name: /^Step \d/ })).toHaveCount(0);

@@ -5,6 +5,7 @@ import { breakItId } from "@/lib/contract/break-it";
 import type { Track, TrackStep } from "@/lib/contract/track";
 import { en as words, zh } from "@/lib/i18n/messages/track-summary";
 import { expectAccessibleInBothThemes } from "./helpers/axe";
+import { advanceTo } from "./helpers/finale";
 import { hydrated } from "./helpers/hydrated";
 import { seedProgress } from "./helpers/progress-page";
 
@@ -12,7 +13,7 @@ const { tracks } = await openBuilt().course("en");
 const suggestion = (page: Page) => page.locator("[data-next-step]:visible");
 const section = (page: Page, name: string) => page.getByRole("region", { name });
 const card = (page: Page, { id }: Track) => page.locator(`li:has(h3 a[href$="/tracks/${id}"])`);
-const findTrack = (kind: string): Track => tracks.find(({ ending }) => ending?.kind === kind)!;
+const findTrack = (id: string): Track => tracks.find((track) => track.id === id)!;
 
 async function startTrack(page: Page, { id }: Track): Promise<void> {
   await page.goto(`/en/tracks/${id}`);
@@ -32,10 +33,10 @@ async function doSteps(page: Page, steps: readonly TrackStep[]): Promise<void> {
   await seedProgress(page, { lessons, stages, passes });
 }
 
-test("a track leads through its demonstration to its summary, and on to the next track", async ({
+test("a track leads through a finale's chapter to its summary, and on to the next track", async ({
   page,
 }) => {
-  const track = findTrack("demonstration");
+  const track = findTrack("consensus");
   const summary = `/en/tracks/${track.id}/summary`;
   await startTrack(page, track);
 
@@ -53,8 +54,12 @@ test("a track leads through its demonstration to its summary, and on to the next
     await doSteps(page, track.steps.slice(-1));
     await expect(suggestion(page)).toHaveAttribute("href", track.ending!.href);
     await suggestion(page).click();
-    await expect(suggestion(page)).toHaveAttribute("href", summary);
-    await suggestion(page).click();
+    await page.getByRole("radio", { name: ", the leader" }).check();
+    await page.locator("[data-choices=answers] input").first().check();
+    await expect(page.getByRole("link", { name: track.title })).toBeVisible();
+    await advanceTo(page, "lost its leader", "as the new leader", "one member down", "up to date");
+    await page.locator("[data-main]").click();
+    await expect(page).toHaveURL(summary);
     await expect(page.getByText(words.finished)).toBeVisible();
     await expect(section(page, words.left)).toHaveCount(0);
     const labs = track.steps.filter(({ kind }) => kind === "lab").map(({ title }) => title);
@@ -86,17 +91,19 @@ test.describe("on a phone", () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, reducedMotion: "reduce" });
 
   test("a final incident is marked, and then leads to the summary", async ({ page }) => {
-    const track = findTrack("mission");
+    const track = findTrack("weekend");
     await startTrack(page, track);
     await doSteps(page, track.steps.slice(0, -1));
     await page.goto(`/en/tracks/${track.id}`);
     const incident = page.locator(`main a[href="${track.ending!.href}"]`).last();
     await expect(incident.locator("..")).toContainText("The track ends with this incident");
+    await expect(page.locator("main")).not.toContainText("Finale");
     await doSteps(page, track.steps.slice(-1));
     await page.goto("/zh");
     await expect(suggestion(page)).toHaveAttribute("href", `/zh/tracks/${track.id}/summary`);
     await suggestion(page).tap();
     await expect(page.getByText(zh.finished)).toBeInViewport();
+    await expect(section(page, zh.ending).getByRole("link")).toHaveAttribute("href", /drain$/);
     const missions = track.steps.filter(({ kind }) => kind === "mission" || kind === "break-it");
     await expect(section(page, zh.solved).getByRole("link")).toHaveCount(missions.length);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);

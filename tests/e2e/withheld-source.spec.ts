@@ -36,7 +36,7 @@ test("everybody is told that a mission's source is withheld, until the student c
     await teacher.goto("/en/admin/settings");
     await expect(teacher.getByText(/only after a pass.*Scaling has no effect/)).toBeVisible();
     await teacher.goto(`/en${classroom.path}/plan`);
-    await teacher.getByLabel(plan.source).selectOption("operators");
+    await teacher.getByLabel(plan.source).selectOption("workloads");
     await expect(teacher.getByText(sources.staff.afterPass).first()).toBeVisible();
   });
 

@@ -4,6 +4,7 @@ import { listEndingStages } from "@/app/[locale]/labs/cluster/ending-stages";
 import { removeWithheldSteps } from "@/lib/content/course/tracks";
 import { openBuilt } from "@/lib/content/store/built";
 import { finishedFiles } from "@/lib/contract/partial-solution";
+import type { Track, TrackStep } from "@/lib/contract/track";
 import { readManifest } from "@/scripts/shared/built-labs";
 import { course, listLabSteps } from "./steps";
 
@@ -59,26 +60,69 @@ describe.each(journeys)("$id", ({ steps, stagesByLab }) => {
   });
 });
 
-it("gives every track an ending", () => {
-  expect(course.tracks.filter(({ ending }) => !ending).map(({ id }) => id)).toEqual([]);
+const findTrack = (id: string): Track => course.tracks.find((track) => track.id === id)!;
+const sumMinutes = (steps: readonly TrackStep[]): number =>
+  steps.reduce((sum, { minutes }) => sum + minutes, 0);
+
+/** By track, the first lab or mission on the subject that its title names. */
+const subjects: Record<string, string> = {
+  "five-components": "workqueue",
+  weekend: "deploy",
+  operators: "operator",
+  "on-call": "bad-release",
+  workloads: "ownership",
+  traffic: "connection-refused",
+  platform: "server-side-apply",
+  scheduler: "scheduler",
+  node: "kubelet",
+  consensus: "mvcc-store",
+};
+
+describe.each(course.tracks)("the track $id", ({ id, steps, ending }) => {
+  it("reaches its subject within about four hours", () => {
+    const index = steps.findIndex((step) => step.kind !== "lesson" && step.id === subjects[id]);
+    expect(index).toBeGreaterThan(-1);
+    expect(sumMinutes(steps.slice(0, index))).toBeLessThanOrEqual(260);
+  });
+
+  it("ends with a finale or an incident", () => {
+    expect(["finale", "mission"]).toContain(ending?.kind);
+  });
+
+  it("shares its ending with no other track", () => {
+    const sharing = course.tracks.filter((track) =>
+      [...track.steps, track.ending].some((each) => each?.href === ending?.href),
+    );
+    expect(sharing.map((track) => track.id)).toEqual([id]);
+  });
+});
+
+it("keeps the weekend tour's reading under four hours", () => {
+  const reading = findTrack("weekend").steps.filter(({ kind }) => kind === "lesson");
+  expect(sumMinutes(reading)).toBeLessThan(240);
 });
 
 it("tells the cluster which stages put a student's code into an ending", () => {
   const stages = listEndingStages(course.tracks);
   const stagesOn = (track: string) => journeys.find(({ id }) => id === track)!.stagesByLab;
-  expect(stages["leader-lease"]).toEqual([stagesOn("consensus").get("leader-lease")]);
   expect(stages.kubelet).toEqual([stagesOn("node").get("kubelet")]);
-  // Two tracks take the informer to their endings, and finishing either one is enough.
-  const informers = ["five-components", "operators"].map((id) => stagesOn(id).get("informer"));
-  expect(stages.informer).toEqual(informers);
+  // Two tracks take Raft's log to their endings, and finishing either one is enough.
+  const logs = ["five-components", "consensus"].map((id) => stagesOn(id).get("raft-log"));
+  expect(stages["raft-log"]).toEqual(logs);
   // The first is on its track as a whole, and no ending runs the second.
-  expect([stages.gpus, stages.preemption]).toEqual([undefined, undefined]);
+  expect([stages.csi, stages.preemption]).toEqual([undefined, undefined]);
+
+  const ending = { kind: "demonstration", id: "leader-lease", title: "", href: "" } as const;
+  expect(listEndingStages([{ ...findTrack("consensus"), ending }])).toEqual({
+    "leader-lease": [stagesOn("consensus").get("leader-lease")],
+  });
 });
 
-it("teaches the authors of operators the relist and stale caches", () => {
-  const { stagesByLab } = journeys.find(({ id }) => id === "operators")!;
-  expect(stagesByLab.get("informer")).toEqual(expect.arrayContaining(["relist", "process-deltas"]));
-  expect(stagesByLab.get("ownership")).toContain("expectations");
+it("teaches the authors of operators retries, relists and stale caches, without client-go's labs", () => {
+  const listIds = (kind: string): string[] =>
+    findTrack("operators").steps.flatMap((step) => (step.kind === kind ? step.id : []));
+  expect(listIds("lesson")).toEqual(expect.arrayContaining(["workqueue", "informer", "ownership"]));
+  expect(new Set(listIds("lab"))).toEqual(new Set(["reconcile-loop", "operator"]));
 });
 
 const listOnTracks = (kind: string) =>
@@ -99,7 +143,7 @@ describe("on a site that withholds references, a track", async () => {
 
   it.each([
     ["never", []],
-    ["after-pass", ["scaling-ignored", "too-many-job-pods"]],
+    ["after-pass", ["too-many-job-pods"]],
   ] as const)("keeps only the missions whose source it unlocks: %s", (policy, kept) => {
     const { tracks } = removeWithheldSteps(course, missions, policy);
     const ids = tracks.flatMap(({ steps }) => steps.map(({ id }) => id));

@@ -127,9 +127,32 @@ it("leads from the last step to the finale, and to the summary that lists a skip
   expect(nextAction(plan, learner, steps[0])?.other).toBeUndefined();
 });
 
-it("suggests no introductory tour to a student who has written a track's code", () => {
-  for (const { id } of course.tracks.filter(({ needsCode }) => needsCode))
-    expect(suggestTrack(plan, having(id, stepsOn(id)), id), id).not.toBe("weekend");
+describe("the suggested track", () => {
+  /** The tracks of a student who finishes one, and then each that is suggested. */
+  function followSuggestions(first: string, learner = newLearner): string[] {
+    const after = stepsOn(first)
+      .map(({ key }) => key)
+      .reduce(finish, learner);
+    const next = suggestTrack(plan, after, first);
+    return next ? [next, ...followSuggestions(next, after)] : [];
+  }
+
+  it.each(course.tracks)("is never the introductory tour after $id", ({ id }) => {
+    const suggested = followSuggestions(id);
+    expect(suggested).not.toEqual([]);
+    expect(suggested).not.toContain("weekend");
+  });
+
+  it("has a final incident that the student has not solved", () => {
+    const learner = finish(newLearner, "mission:locked-out");
+    expect(followSuggestions("scheduler")).toContain("platform");
+    expect(followSuggestions("scheduler", learner)).not.toContain("platform");
+  });
+
+  it("does not end with a chapter of a finale that the student has reached", () => {
+    expect(followSuggestions("five-components")).not.toContain("consensus");
+    expect(followSuggestions("consensus")).toContain("five-components");
+  });
 });
 
 it.each(course.tracks)("leads forward on $id after a skipped mission or exercise", ({ id }) => {
@@ -145,7 +168,7 @@ it.each(course.tracks)("leads forward on $id after a skipped mission or exercise
 it("doesn't jump to a lab's later step if the reader has done its stages early", () => {
   const steps = stepsOn("operators");
   const early = [steps[0]!, ...steps.filter(({ id }) => id === "reconcile-loop")];
-  expect(nextOnTrack(plan, having("operators", early))?.key).toBe("lesson:apiserver-chain");
+  expect(nextOnTrack(plan, having("operators", early))?.key).toBe("lesson:workqueue");
 });
 
 it("keeps a lab's earlier step until the reader gets to the later one", () => {
@@ -155,8 +178,8 @@ it("keeps a lab's earlier step until the reader gets to the later one", () => {
     return labOnTrack(plan, having("operators", done), "reconcile-loop");
   };
   expect(placeAfter("lab:reconcile-loop/scaling")).toMatchObject({ number: 2, isDone: true });
-  expect(placeAfter("lab:ownership/expectations")).toMatchObject({ number: 17, isDone: false });
-  expect(placeAfter("lab:reconcile-loop/bounded")).toMatchObject({ number: 17, isDone: true });
+  expect(placeAfter("lesson:informer")).toMatchObject({ number: 7, isDone: false });
+  expect(placeAfter("lab:reconcile-loop/bounded")).toMatchObject({ number: 7, isDone: true });
 });
 
 it.each(["", "removed", "constructor"])("has no place and no ending on the track %j", (track) => {

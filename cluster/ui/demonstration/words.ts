@@ -9,7 +9,7 @@ const en = {
   origins: {
     run: "This version passed the tests in this browser.",
     submission: "This version is from a submission that passed.",
-    draft: "This is a draft, which may not pass the tests.",
+    draft: "This is your saved draft, with any changes since your last test run.",
     mix: "This combination passed the tests.",
   },
   edited:
@@ -62,7 +62,7 @@ const zh: typeof en = {
   origins: {
     run: "这个版本在当前浏览器里通过了测试。",
     submission: "这个版本来自一次已通过的提交。",
-    draft: "这是一份草稿，不一定能通过测试。",
+    draft: "这是你保存的草稿，上次测试之后如有改动，也包含在内。",
     mix: "这个组合通过了测试。",
   },
   edited: "实验里的草稿和这里运行的代码不一样。等草稿通过测试，再重新演示即可。",

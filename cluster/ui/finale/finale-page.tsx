@@ -2,7 +2,6 @@
 import { useMemo, useState, type ReactNode } from "react";
 import type { FinaleOutline } from "@/cluster/finale/outline";
 import type { CodeLine } from "@/cluster/finale/protocol";
-import type { StepLink } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
 import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import type { OwnParts } from "../store/services";
@@ -11,7 +10,7 @@ import { FinaleContext, type FinaleSetting } from "./context";
 import { haveDraftsChanged, withDrafts } from "./draft";
 import { CodeDialog } from "./own-code";
 import { Player } from "./player";
-import type { FinaleLabs, FinaleServices } from "./services";
+import type { EndedTrack, FinaleLabs, FinaleServices } from "./services";
 import { useRun } from "./use-run";
 
 interface Props {
@@ -19,15 +18,12 @@ interface Props {
   readonly locale: Locale;
   readonly services: FinaleServices;
   readonly labs: FinaleLabs;
-  /** The track that ends here. */
-  readonly track: StepLink | undefined;
-  /** The button to that track's summary. */
-  readonly toSummary: ReactNode;
+  readonly track: EndedTrack | undefined;
   /** The URL of the free cluster, if the course has one. */
   readonly freeCluster: string | undefined;
 }
 
-/** Runs a finale's chapters on the student's parts, and sums up what they built. */
+/** Runs a finale's chapters on the student's parts, and lists what each part did. */
 export function FinalePage(props: Props): ReactNode {
   const { services } = props;
   const [attempt, setAttempt] = useState<AttemptState>({
@@ -65,7 +61,7 @@ interface AttemptState extends Pick<FinaleSetting, "setAside" | "drafts"> {
 
 type AttemptProps = Props & Actions & AttemptState & Pick<FinaleSetting, "found">;
 
-function Attempt({ track, toSummary, freeCluster, count, ...given }: AttemptProps): ReactNode {
+function Attempt({ track, freeCluster, count, ...given }: AttemptProps): ReactNode {
   const { outline, services, found, setAside } = given;
   const running = useMemo(() => found && without(found, setAside), [found, setAside]);
   const run = useRun(outline.id, services, running?.own);
@@ -73,7 +69,7 @@ function Attempt({ track, toSummary, freeCluster, count, ...given }: AttemptProp
   return (
     <FinaleContext value={{ ...given, running, showLine }}>
       <Player run={run} track={track} takesFocus={count > 0} />
-      <Closing chapters={Object.values(run.chapters)} {...{ toSummary, freeCluster }} />
+      <Closing chapters={Object.values(run.chapters)} freeCluster={freeCluster} />
       {shownLine && <CodeDialog at={shownLine} onClose={() => showLine(undefined)} />}
     </FinaleContext>
   );

@@ -57,6 +57,8 @@ function LabNote({ part, id }: { readonly part: Part; readonly id: string }): Re
   if (!running) return null;
   if (!lab) return <span>{words.notInCourse}</span>;
   if (setAside.includes(id)) return <span>{words.setAside}</span>;
+  if (lab.next && lab.isOptional)
+    return <Link href={lab.href}>{words.optionalLab(lab.title)}</Link>;
   if (lab.next) return <Link href={lab.next.href}>{words.continueLab(lab.next.label)}</Link>;
   const gap = findGap(part, id, running, isEdited);
   return (

@@ -1,12 +1,12 @@
 import { ArrowDown, ArrowRight, ChevronLeft, Play } from "lucide";
 import { useEffect, useMemo, useRef, useState, type ReactNode } from "react";
 import { firstChapter } from "@/cluster/finale/outline";
-import type { StepLink } from "@/lib/contract/track";
 import { Button, type ButtonProps } from "@/lib/ui/primitives/button";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { Link } from "@/lib/ui/primitives/link";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { MovingPicture } from "@/lib/ui/scene/moving-picture";
+import { openPage } from "@/lib/ui/shell/open-page";
 import { Stage } from "@/lib/ui/tour/stage";
 import { ChapterBar, iconOf } from "./chapter-bar";
 import { closingId } from "./closing";
@@ -17,13 +17,14 @@ import styles from "./player.module.css";
 import { ProblemNotice } from "./problem-notice";
 import { QuestionPanel, Verdict, type Prediction } from "./question-panel";
 import { listStops, scriptOf } from "./script";
+import type { EndedTrack } from "./services";
 import { StartPanel, StopPanel } from "./stop-panel";
 import { useChapterInUrl } from "./use-chapter-in-url";
 import type { Run } from "./use-run";
 
 interface Props {
   readonly run: Run;
-  readonly track: StepLink | undefined;
+  readonly track: EndedTrack | undefined;
   /** The button that restarted the run is gone. */
   readonly takesFocus: boolean;
 }
@@ -143,15 +144,16 @@ export function Player({ run, track, takesFocus }: Props): ReactNode {
       const label = next && next.id !== stop?.part ? words.nextPart(words.name(next)) : words.next;
       return { children: withIcon(ArrowRight, label), onClick: onward };
     }
-    const unseen = outline.chapters.find(
-      ({ id }) => id !== chapter && !seen.includes(id) && canAsk(id),
-    );
+    const asked = outline.chapters.filter(({ id }) => !track?.chapter || id === track.chapter);
+    const unseen = asked.find(({ id }) => id !== chapter && !seen.includes(id) && canAsk(id));
     if (unseen)
       return {
         children: withIcon(ArrowRight, words.nextPart(unseen.label[locale])),
         onClick: () => open(unseen.id),
       };
-    return { children: withIcon(ArrowDown, words.toClosing), onClick: showClosing };
+    if (!track) return { children: withIcon(ArrowDown, words.toParts), onClick: showClosing };
+    const { label, href } = track.summary;
+    return { children: withIcon(ArrowRight, label), onClick: () => openPage(href) };
   }
 
   return (

@@ -28,21 +28,30 @@ export interface FinaleServices {
   readonly ownParts: () => Promise<OwnParts>;
   /** Compiles with `rounds: 0` too. */
   readonly compileDrafts: (finished: Compiled["files"]) => Promise<Drafts>;
-  /** Packs the student's files, by lab, with all that their tests need. */
-  readonly zipProject: (own: Readonly<Record<string, SourceFiles>>) => Promise<Blob>;
+  /** Packs the student's finished files and the rest of their drafts, with all that their tests need. */
+  readonly zipProject: (finished: Compiled["files"]) => Promise<Blob>;
   readonly loadDraft: (lab: string) => Promise<SourceFiles | undefined>;
-  /** The files of a lab's draft that differ from the starter. */
-  readonly loadChangedFiles: (lab: string) => Promise<SourceFiles>;
 }
 
-/** A lab of the course, with the stages that this reader has not finished. */
+/** A lab of the course, with the place where this reader continues. */
 export interface FinaleLab {
   readonly title: string;
   readonly href: string;
   /** The first unfinished stage of those that the part needs. */
   readonly next: StepLink | undefined;
-  /** The unfinished stages after those. */
-  readonly deeper: readonly StepLink[];
+  /** The track that ends here leaves this lab out. */
+  readonly isOptional: boolean;
+}
+
+/** A track that ends with the finale. */
+export interface EndedTrack extends StepLink {
+  readonly id: string;
+  /** Its closing page. */
+  readonly summary: StepLink;
+  /** Set if it ends with only this chapter. */
+  readonly chapter: string | undefined;
+  /** The ids of its labs. */
+  readonly labs: readonly string[];
 }
 
 /** By id. A course may lack some of the labs. */

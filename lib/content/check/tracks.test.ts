@@ -203,6 +203,9 @@ tracks:
     ["{ demonstration: store }", /^8 .*"store" has no demonstration/],
     ["{ finale: node }", /^8 .*course lacks: kubelet/],
     ["{ finale: nodes }", /components.*operator.*node/],
+    ["{ finale: components, chapter: etcd }", /^8 .*course lacks: raft-election, raft-log\./],
+    ["{ finale: node, chapter: etcd }", /needs the `finale` that has it/],
+    ["{ mission: drain, chapter: etcd }", /needs the `finale` that has it/],
     ["{ finale: node, mission: drain }", /exactly one/],
     ["{ mission: drain }\n    finale: true", /one ending/],
   ])("cannot be %j", (written, issue) => {

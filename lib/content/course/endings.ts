@@ -1,5 +1,11 @@
 import { demonstrationPath } from "@/lib/contract/demonstration";
-import { finales, listFinaleLabs } from "@/lib/contract/finale";
+import {
+  endingChapters,
+  finales,
+  listFinaleLabs,
+  type EndingChapterId,
+  type FinaleId,
+} from "@/lib/contract/finale";
 import type { TrackEnding, TrackStep } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
 import { builtInDemonstrations } from "../schema/built-in";
@@ -20,28 +26,38 @@ export function hasClusterPage(lessons: readonly CourseLesson[]): boolean {
 
 export function resolveEnding(
   locale: Locale,
-  { mission, demonstration, finale }: EndingEntry,
+  { mission, demonstration, finale, chapter }: EndingEntry,
   steps: readonly TrackStep[],
   lessons: readonly CourseLesson[],
 ): ResolvedEnding {
   if (demonstration) return resolveDemonstration(locale, demonstration, steps, lessons);
-  if (finale) {
-    const written = lessons.filter(({ status }) => status === "ready");
-    const labs = written.flatMap((lesson) => lesson.labs.map(({ id }) => id));
-    const missing = listFinaleLabs(finale).filter((id) => !labs.includes(id));
-    if (missing.length > 0)
-      return {
-        problem: `the finale needs labs that the course lacks: ${missing.join(", ")}. Add them, or remove \`finale\``,
-      };
-    const { title, path } = finales[finale];
-    return {
-      ending: { kind: "finale", id: finale, title: title[locale], href: `/${locale}${path}` },
-    };
-  }
+  if (finale) return resolveFinale(locale, finale, chapter, lessons);
   const last = steps.at(-1);
   if (last?.kind !== "mission" || last.id !== mission)
     return { problem: `the track ends with mission "${mission}". Make that its last step` };
   return { ending: { kind: "mission", id: last.id, title: last.title, href: last.href } };
+}
+
+function resolveFinale(
+  locale: Locale,
+  id: FinaleId,
+  chapter: EndingChapterId | undefined,
+  lessons: readonly CourseLesson[],
+): ResolvedEnding {
+  const written = lessons.filter(({ status }) => status === "ready");
+  const labs = written.flatMap((lesson) => lesson.labs.map((lab) => lab.id));
+  const missing = listFinaleLabs(id, chapter).filter((lab) => !labs.includes(lab));
+  if (missing.length > 0) {
+    return {
+      problem: `the finale needs labs that the course lacks: ${missing.join(", ")}. Add them, or remove \`finale\``,
+    };
+  }
+
+  const href = `/${locale}${finales[id].path}`;
+  if (!chapter) return { ending: { kind: "finale", id, title: finales[id].title[locale], href } };
+
+  const title = endingChapters[chapter].title[locale];
+  return { ending: { kind: "finale", id, chapter, title, href: `${href}#${chapter}` } };
 }
 
 function resolveDemonstration(

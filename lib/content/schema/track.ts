@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { finaleIds } from "@/lib/contract/finale";
+import { endingChapterIds, endingChapters, finaleIds } from "@/lib/contract/finale";
 import { builtInTracks } from "./built-in";
 import { requiredUnlessBuiltIn } from "./entry";
 import { id, text, words } from "./text";
@@ -49,12 +49,21 @@ const endingEntry = z
         "The id of a built-in lab on the track, whose code is shown at work in the cluster.",
       ),
     finale: z.enum(finaleIds).optional().describe("A run of the student's code from several labs."),
+    chapter: z
+      .enum(endingChapterIds)
+      .optional()
+      .describe("With `finale`: the track ends with only this chapter."),
   })
   .refine(
     ({ mission, demonstration, finale }) =>
       [mission, demonstration, finale].filter(Boolean).length === 1,
     "an ending needs exactly one of `mission`, `demonstration` and `finale`",
-  );
+  )
+  .refine(({ finale, chapter }) => !chapter || endingChapters[chapter].finale === finale, {
+    path: ["chapter"],
+    message:
+      "a chapter needs the `finale` that has it, as in `{ finale: components, chapter: etcd }`",
+  });
 
 export type EndingEntry = z.output<typeof endingEntry>;
 

@@ -48,7 +48,7 @@ export const en = {
   steps: "Steps",
   allSteps: "All steps",
   position: (number: number, all: number) => `Step ${number} of ${all}`,
-  ending: "Finale",
+  endings: { finale: "Finale", demonstration: "Demo", mission: "Incident" },
   toEnding: {
     finale: (title: string) => `Finale: ${title}`,
     demonstration: (title: string) => `Watch your code run: ${title}`,
@@ -64,6 +64,7 @@ export const en = {
       "Follow one `kubectl apply` through your five components, then break the cluster and watch them recover.",
     operator:
       "Apply an `EtcdCluster` and watch your code build it. Then scale it, kill the operator, lose a disk and delete it.",
+    etcd: "Your Raft runs in a cluster’s etcd. Kill its leader, and predict what happens to the next write.",
     node: "Watch your code give a pod a container, an IP address and a disk, and bring it back after a crash.",
   },
   done: "done",
@@ -115,7 +116,7 @@ export const zh: typeof en = {
   steps: "学习步骤",
   allSteps: "全部步骤",
   position: (number, all) => `第 ${number} 步，共 ${all} 步`,
-  ending: "终点站",
+  endings: { finale: "终点站", demonstration: "演示", mission: "故障" },
   toEnding: {
     finale: (title) => `终点站：${title}`,
     demonstration: (title) => `看你的代码运行：${title}`,
@@ -130,6 +131,7 @@ export const zh: typeof en = {
     components: "跟着一次 `kubectl apply` 走过你写的五个组件，再制造故障，看它们怎样恢复。",
     operator:
       "提交一个 `EtcdCluster`，看你的代码把它建起来。然后给它扩容，杀掉 Operator，弄丢一块磁盘，最后删除它。",
+    etcd: "集群的 etcd 里运行着你写的 Raft。杀掉 Leader，猜猜下一次写入会怎样。",
     node: "看你的代码给 Pod 配上容器、IP 地址和磁盘，并在它崩溃之后让它恢复。",
   },
   done: "已完成",

@@ -88,10 +88,12 @@ interface EndingProps {
 export function TrackEndingCard({ locale, ending }: EndingProps): ReactNode {
   const text = messages[locale];
   const about =
-    ending.kind === "finale" ? text.aboutFinale[ending.id] : text.aboutEnding[ending.kind];
+    ending.kind === "finale"
+      ? text.aboutFinale[ending.chapter ?? ending.id]
+      : text.aboutEnding[ending.kind];
   return (
     <div className={styles.ending}>
-      <Icon of={Flag} size={15} /> <span className={styles.kind}>{text.ending}</span>{" "}
+      <Icon of={Flag} size={15} /> <span className={styles.kind}>{text.endings[ending.kind]}</span>{" "}
       <div>
         <Link href={ending.href}>{ending.title}</Link>
         <p>

@@ -45,7 +45,7 @@ export async function recordFinale({ page, locale, hold }: Recording): Promise<v
   await advance(3500);
 }
 
-/** Runs each lab's tests, as a student has. Otherwise the finale warns that each part is an untested draft. */
+/** Runs each lab's tests, as a student has. Otherwise the finale says that each part comes from a draft. */
 async function runTests(page: Page): Promise<void> {
   // The results offer the cluster once the files that passed are stored.
   const offer = page.locator('#workspace-results a[href*="/labs/cluster?lab="]');

@@ -9,6 +9,7 @@ import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { Button } from "@/lib/ui/primitives/button";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { Link } from "@/lib/ui/primitives/link";
+import { isAsked } from "../asked-stages";
 import { useWorkspace } from "../context";
 import { useCanExperiment } from "../experiment/invitation";
 import styles from "./success.module.css";
@@ -115,6 +116,7 @@ function DemonstrationText(): ReactNode {
         <Link href={inCluster.href}>{inlineMarkup(t("ready", { file: offer.file }))}</Link>
       )
     );
+  if (!isAsked(lab, offer.neededStage)) return null;
   const stage = lab.groups.find(({ id }) => id === offer.neededStage);
   return stage && t("needs", { stage: stageName(say(stage.title)) });
 }

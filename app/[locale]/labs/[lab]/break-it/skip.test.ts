@@ -8,6 +8,6 @@ const plan = studyPlan(await openBuilt().course("en"), "en");
 
 it("leads to the first later step that is left, or else to the summary", () => {
   const learner = finish({ ...newLearner, track: "operators" }, "mission:scaling-ignored");
-  expect(findSkipTarget(plan, learner, 8)).toBe("/en/learn/etcd");
-  expect(findSkipTarget(plan, learner, 22)).toBe("/en/tracks/operators/summary");
+  expect(findSkipTarget(plan, learner, 3)).toBe("/en/learn/etcd");
+  expect(findSkipTarget(plan, learner, 11)).toBe("/en/tracks/operators/summary");
 });

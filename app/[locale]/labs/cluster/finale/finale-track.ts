@@ -3,10 +3,12 @@ import type { FinaleId } from "@/lib/contract/finale";
 import type { Track } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
 
-/** The track that ends with a finale, if the course has one. */
-export type FinaleTrack = Track | undefined;
-
-export async function findFinaleTrack(id: FinaleId, locale: Locale): Promise<FinaleTrack> {
+/** Lists the tracks that end with a finale. Those that end with only a chapter come last. */
+export async function listFinaleTracks(id: FinaleId, locale: Locale): Promise<Track[]> {
   const { tracks } = await getCourse(locale);
-  return tracks.find(({ ending }) => ending?.kind === "finale" && ending.id === id);
+  const found = tracks.filter(({ ending }) => ending?.kind === "finale" && ending.id === id);
+  return [...found.filter((track) => !chapterOf(track)), ...found.filter(chapterOf)];
 }
+
+export const chapterOf = ({ ending }: Track): string | undefined =>
+  ending?.kind === "finale" ? ending.chapter : undefined;

@@ -6,7 +6,7 @@ import { readPublicKit } from "@/lib/site/lab-kit";
 import { findOfferedLab } from "@/lib/site/labs";
 import { writeProjectLab } from "@/lib/student-folder/project-lab";
 import { listTrackStages } from "../ending-stages";
-import { findFinaleTrack } from "./finale-track";
+import { listFinaleTracks } from "./finale-track";
 
 /** By lab, the folder that `reconcile get` would write, for a finale's download. It is public, like the labs' pages. */
 export async function listFolders(
@@ -14,7 +14,7 @@ export async function listFolders(
   locale: Locale,
 ): Promise<Record<string, SourceFiles>> {
   const labs = await Promise.all(listFinaleLabs(finale).map((id) => findOfferedLab(id, locale)));
-  const track = await findFinaleTrack(finale, locale);
+  const [track] = await listFinaleTracks(finale, locale);
   const folders = labs
     .filter((lab) => lab !== null)
     .map(async (lab) => {

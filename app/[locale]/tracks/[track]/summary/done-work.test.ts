@@ -9,18 +9,27 @@ const results = [
 ];
 const work: TrackWork = {
   lessons: ["etcd", "raft"],
-  labs: ["queue", "store"].map((id) => ({ id, title: id, href: "", stages, results })),
+  labs: ["queue", "store"].map((id) => ({
+    id,
+    title: id,
+    href: "",
+    stages,
+    asked: ["two", "three"],
+    results,
+  })),
   problems: ["drain", "flood"].map((id) => ({ kind: "mission", id, title: id, href: "" })),
 };
 const select = (...passed: string[]) =>
   selectDoneWork(work, { lessons: ["etcd", "helm"], evidence: passesOf({ stages: passed }) });
 
 it("lists only the track's work that the reader has done", () => {
-  expect(select("queue/three", "dns/one", "cluster/flood")).toMatchObject({
-    lessons: ["etcd"],
-    labs: [{ id: "queue", passed: [{ id: "three" }] }],
-    problems: [{ id: "flood" }],
-  });
+  expect(select("queue/one", "queue/three", "store/one", "dns/one", "cluster/flood")).toMatchObject(
+    {
+      lessons: ["etcd"],
+      labs: [{ id: "queue", passed: [{ id: "three" }] }],
+      problems: [{ id: "flood" }],
+    },
+  );
 });
 
 it.each([

@@ -9,6 +9,8 @@ export interface LabWork {
   readonly href: string;
   /** All of the lab's stages, also those that are not on the track. */
   readonly stages: readonly (StageReference & { readonly title: string })[];
+  /** The ids of the stages on the track. */
+  readonly asked: readonly string[];
   /** The lab's descriptions of what a student has built, each with the stages that it needs. The largest is first. */
   readonly results: readonly { readonly stages: readonly string[]; readonly text: string }[];
 }
@@ -42,7 +44,7 @@ export function selectDoneWork(work: TrackWork, progress: TrackProgress): DoneWo
   const labs = work.labs.map((lab): BuiltLab => {
     const { done } = computeLabStatus(lab, progress.evidence);
     const result = lab.results.find(({ stages }) => stages.every((id) => done.includes(id)));
-    const passed = lab.stages.filter(({ id }) => done.includes(id));
+    const passed = lab.stages.filter(({ id }) => lab.asked.includes(id) && done.includes(id));
     return { ...lab, passed, description: result?.text };
   });
   return {

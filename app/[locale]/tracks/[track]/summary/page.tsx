@@ -13,6 +13,7 @@ import type { LocaleProps } from "../../../page-locale";
 import { planWithFormerSteps } from "../../../_progress/study-plan";
 import { TrackList } from "../../../_tracks/track-list";
 import { findTrack } from "../find-track";
+import { AfterFinale } from "./after-finale";
 import { TrackSummary } from "./summary.client";
 import { listTrackWork } from "./track-work";
 
@@ -28,6 +29,8 @@ export default async function TrackSummaryPage(props: LocaleProps<"track">): Pro
   setRequestLocale(locale);
   const course = await getCourse(locale);
   const plan = planWithFormerSteps(course, locale);
+  const labs = await allLabs();
+  const withFormerSteps = [track.steps, ...(track.formerSteps ?? [])].flat();
   const cards = course.tracks.map((each) => [
     each.id,
     <TrackList key={each.id} plan={plan} tracks={[each]} />,
@@ -43,7 +46,9 @@ export default async function TrackSummaryPage(props: LocaleProps<"track">): Pro
       <noscript>{messages[locale].needsScript}</noscript>
       <TrackSummary
         {...{ plan, track }}
-        work={listTrackWork(track, course, await allLabs(), locale)}
+        work={listTrackWork(track.steps, course, labs, locale)}
+        workOfAllVersions={listTrackWork(withFormerSteps, course, labs, locale)}
+        afterFinale={<AfterFinale locale={locale} track={track} />}
         cards={Object.fromEntries(cards)}
       />
     </Page>

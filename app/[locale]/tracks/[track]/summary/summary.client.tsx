@@ -10,7 +10,13 @@ import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import { useHydrated } from "@/lib/ui/primitives/use-hydrated";
 import { TrackEndingCard, TrackSteps } from "@/lib/ui/tracks/track-steps";
 import trackStyles from "@/lib/ui/tracks/tracks.module.css";
-import { nextStep, type Learner, type StudyPlan } from "../../../_progress/next-step";
+import { ClassButton } from "../../../_progress/class-button.client";
+import {
+  isLedByClass,
+  nextOwnStep,
+  type Learner,
+  type StudyPlan,
+} from "../../../_progress/next-step";
 import { computeTrackStatus, findStepToOpen, suggestTrack } from "../../../_progress/track-status";
 import { useLearner } from "../../../_progress/use-learner";
 import { TrackButton } from "../../../_tracks/track-button";
@@ -23,18 +29,28 @@ interface Props {
   readonly plan: StudyPlan;
   readonly track: Track;
   readonly work: TrackWork;
+  /** A reader who finished an earlier version sees this instead. */
+  readonly workOfAllVersions: TrackWork;
+  readonly afterFinale: ReactNode;
   /** The card of each track, by its id. */
   readonly cards: Readonly<Record<string, ReactNode>>;
 }
 
 /** Shows the reader's work on a track, the steps that are left, and their next track. */
-export function TrackSummary({ plan, track, work, cards }: Props): ReactNode {
+export function TrackSummary({
+  plan,
+  track,
+  work,
+  workOfAllVersions,
+  afterFinale,
+  cards,
+}: Props): ReactNode {
   const { locale } = plan;
   const text = messages[locale];
   const learner = useLearner();
   const { isFinished, firstLeft, steps: statuses } = computeTrackStatus(plan, learner, track.id);
   const next = findStepToOpen(plan, learner, track.id);
-  const done = selectDoneWork(work, learner);
+  const done = selectDoneWork(isFinished && firstLeft ? workOfAllVersions : work, learner);
   const hasBegun = done.lessons.length + done.labs.length + done.problems.length > 0;
   const isChosen = learner.track === track.id;
   // The server doesn't know the reader, so its version of this page would be wrong.
@@ -53,7 +69,15 @@ export function TrackSummary({ plan, track, work, cards }: Props): ReactNode {
           <p>{hasBegun ? text.unfinished : text.notBegun}</p>
         )}
         <Totals locale={locale} done={done} />
-        {!isFinished && <TrackButton {...{ plan, learner }} id={track.id} />}
+        <ClassButton plan={plan} />
+        {!isFinished && (
+          <TrackButton
+            plan={plan}
+            learner={learner}
+            id={track.id}
+            isMain={!isLedByClass(learner)}
+          />
+        )}
       </div>
       <div className={styles.work}>
         <WorkSections locale={locale} done={done} />
@@ -63,14 +87,19 @@ export function TrackSummary({ plan, track, work, cards }: Props): ReactNode {
             <TrackSteps {...{ locale, track, statuses, isChosen, next }} only={["open", "new"]} />
           </section>
         )}
-        {track.ending && track.ending.kind !== "mission" && (
+        {track.ending && (
           <section aria-labelledby="ending">
             <h2 id="ending">{text.ending}</h2>
             <TrackEndingCard locale={locale} ending={track.ending} />
+            {afterFinale}
           </section>
         )}
       </div>
-      <NextTrack {...{ plan, learner, cards }} current={track.id} isMain={isFinished} />
+      <NextTrack
+        {...{ plan, learner, cards }}
+        current={track.id}
+        isMain={isFinished && !isLedByClass(learner)}
+      />
     </div>
   );
 }
@@ -85,7 +114,7 @@ function NextTrack({ plan, learner, cards, current, isMain }: NextProps): ReactN
   const { locale, tracks } = plan;
   const text = messages[locale];
   const id = suggestTrack(plan, learner, current);
-  const inCourse = nextStep(plan, { ...learner, track: "" });
+  const inCourse = nextOwnStep(plan, { ...learner, track: "" });
   return (
     <section className={styles.next} aria-labelledby="next">
       <h2 id="next">{text.next}</h2>

@@ -66,8 +66,7 @@ export function WorkSections({ locale, done: { labs, problems } }: Props): React
 
 function LabRow({ locale, lab }: { readonly locale: Locale; readonly lab: BuiltLab }): ReactNode {
   const text = messages[locale];
-  const { title, href, stages, passed, description } = lab;
-  const isWhole = passed.length === stages.length;
+  const { title, href, asked, passed, description } = lab;
   return (
     <li>
       <h3>
@@ -76,7 +75,7 @@ function LabRow({ locale, lab }: { readonly locale: Locale; readonly lab: BuiltL
       {description && <p>{inlineMarkup(description)}</p>}
       {/* Without a description, only the stages say what the reader has built. */}
       <details open={!description}>
-        <summary>{isWhole ? text.wholeLab : text.stages(passed.length, stages.length)}</summary>
+        <summary>{text.stages(passed.length, asked.length)}</summary>
         <ul className={styles.checks}>
           {passed.map((stage) => (
             <li key={stage.id}>
