@@ -50,8 +50,15 @@ export interface FinaleOutline {
   readonly initial?: Stop["places"];
   readonly parts: readonly Part[];
   readonly chapters: readonly ChapterOutline[];
-  /** The student's next commands on their own machine. Without them, the page offers the free cluster. */
-  readonly onward?: { readonly title: Text; readonly say: Text; readonly commands: string };
+  /** Ways to continue outside the course. Without them, the page offers the free cluster. */
+  readonly onward?: readonly OnwardStep[];
+}
+
+/** It links to a lesson, which has the commands together with their setup. */
+export interface OnwardStep {
+  readonly title: Text;
+  readonly say: Text;
+  readonly link: { readonly label: Text; readonly lesson: string; readonly section: string };
 }
 
 export const linkUpstream = (

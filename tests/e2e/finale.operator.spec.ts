@@ -82,8 +82,18 @@ test("a guest's operator builds a cluster, survives a kill and a lost disk, and 
   await expect(page).toHaveURL("/en/tracks/operators/summary");
   const otherLabs = page.getByRole("region", { name: summaryWords.otherLabs.title });
   await expect(otherLabs.getByRole("link")).toHaveText([/informer/, /work queue/]);
-  await expect(page.getByText(/reconcile new controller/)).toBeVisible();
+  await expect(page.getByText("mgr.GetAPIReader()")).toBeVisible();
   expect(requests.filter((url) => url.includes("/solution"))).toEqual([]);
+});
+
+test("the ways onward lead to the Go, and to the template's commands", async ({ page }) => {
+  await page.goto("/en/labs/cluster/finale/operator");
+  await page.getByRole("link", { name: "Read a reconciler in Go" }).click();
+  await expect(page.getByRole("heading", { name: /The Go that you/ })).toBeInViewport();
+
+  await page.goBack();
+  await page.getByRole("link", { name: /Install the full package/ }).click();
+  await expect(page.getByText(/reconcile new controller/)).toBeVisible();
 });
 
 test("a reload returns to the open chapter", async ({ page }) => {

@@ -31,8 +31,8 @@ export const operatorOutline: FinaleOutline = {
     "三个组件合成一个进程，运行在装好了 `EtcdCluster` CRD 的集群里。Pod 的调度和磁盘的供应都由集群完成，Pod 里的 etcd 则是实验中用过的那个模型。",
   ),
   closing: say(
-    "An operator that is written with controller-runtime has the same three parts.",
-    "用 controller-runtime 写的 Operator，也是由这三部分组成的。",
+    "An operator that is written with controller-runtime has the same three parts, but its Get reads the cache, unlike the lab's.",
+    "用 controller-runtime 写的 Operator，也由这三部分组成；但与实验不同，它的 Get 读的是缓存。",
   ),
   command: applyCommand,
   setting: {
@@ -80,14 +80,30 @@ export const operatorOutline: FinaleOutline = {
       ),
     },
   ],
-  onward: {
-    title: say("Write a controller of your own", "写一个你自己的控制器"),
-    say: say(
-      "The first command creates a project with a CRD, a controller and tests. The second runs it against a real cluster, such as one from kind. Both need Reconcile's full package, or a checkout of its repository.",
-      "第一条命令会生成一个项目，里面有 CRD、控制器和测试；第二条命令让它连上真实的集群运行，比如用 kind 建的集群。两条命令都需要完整的 Reconcile 软件包，或者一份仓库的检出。",
-    ),
-    commands: `$ npx --no-install reconcile new controller my-controller
-$ npx --no-install reconcile run controller my-controller --kubeconfig kind.kubeconfig
-`,
-  },
+  onward: [
+    {
+      title: say("Write it in Go", "用 Go 来写"),
+      say: say(
+        "controller-runtime provides the informers and the queue, and you write `Reconcile`. Where your operator confirms with `get` that a disk is gone, use `mgr.GetAPIReader()`. The default client would only ask the same stale cache again.",
+        "Informer 和队列由 controller-runtime 提供，你只需要写 `Reconcile`。你的 Operator 用 `get` 确认磁盘已丢失的地方，要改用 `mgr.GetAPIReader()`，默认客户端只会把过期的缓存再读一遍。",
+      ),
+      link: {
+        label: say("Read a reconciler in Go", "阅读 Go 写的调和器"),
+        lesson: "crd-operator",
+        section: "go",
+      },
+    },
+    {
+      title: say("Run a controller on a real cluster", "在真实集群上运行控制器"),
+      say: say(
+        "Your operator needs the lab's model of etcd. For a real cluster, start from our TypeScript template, which has a CRD, a controller and tests. It comes with Reconcile's full package, and not with this page's download.",
+        "你的 Operator 依赖实验里的 etcd 模型。要连真实的集群，可以从我们的 TypeScript 模板开始，里面有 CRD、控制器和测试。模板在 Reconcile 的完整软件包里，不在本页下载的文件中。",
+      ),
+      link: {
+        label: say("Install the full package, and use the template", "安装完整软件包并使用模板"),
+        lesson: "capstone",
+        section: "template",
+      },
+    },
+  ],
 };

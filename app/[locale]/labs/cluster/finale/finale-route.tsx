@@ -12,6 +12,7 @@ import { OwnFinale } from "./finale.client";
 import styles from "./finale.module.css";
 import { readFinaleSetup } from "./finale-setup";
 import { chapterOf, listFinaleTracks } from "./finale-track";
+import { withoutMissingLessons } from "./offered-outline";
 
 export const describeFinale = ({ title, summary }: FinaleOutline, locale: Locale): Metadata => ({
   title: title[locale],
@@ -27,7 +28,7 @@ export async function renderFinale(outline: FinaleOutline, locale: Locale): Prom
   return (
     <Page className={styles.page}>
       <OwnFinale
-        outline={outline}
+        outline={await withoutMissingLessons(outline, locale)}
         setup={setup}
         tracks={tracks.map((track) => describeTrack(track, locale))}
         freeCluster={(await hasCluster(locale)) ? `/${locale}/labs/cluster` : undefined}

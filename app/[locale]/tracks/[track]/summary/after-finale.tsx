@@ -5,6 +5,7 @@ import { listFinaleLabs } from "@/lib/contract/finale";
 import type { Track } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
 import { readFinaleSetup } from "../../../labs/cluster/finale/finale-setup";
+import { withoutMissingLessons } from "../../../labs/cluster/finale/offered-outline";
 import { CodeDownload, OtherLabs } from "./after-finale.client";
 
 interface Props {
@@ -24,7 +25,7 @@ export async function AfterFinale({ locale, track: { ending, steps } }: Props): 
   return (
     <>
       <CodeDownload setup={setup} />
-      {outline && <Onward outline={outline} locale={locale} />}
+      {outline && <Onward outline={await withoutMissingLessons(outline, locale)} locale={locale} />}
       <OtherLabs locale={locale} labs={setup.labs.filter(({ id }) => leftOut.includes(id))} />
     </>
   );
