@@ -3,15 +3,20 @@ import type {
   AdmissionAttributes,
   AdmissionPlugin,
   AdmissionRequest,
-  AdmissionResponse,
-  HttpResponse,
   Pod,
   RoundTripper,
   ValidatingWebhook,
 } from "@reconcile/api";
+import {
+  newPod,
+  patched,
+  pluginConfig,
+  podWebhook,
+  reviewed,
+  runChain,
+} from "@/labs/world/testing/webhooks";
 import { AdmissionChain } from "./solution/admission_chain";
 import { encodeBase64 } from "./solution/base64";
-import type { WebhookPluginConfig } from "./solution/config";
 import { DefaultTolerationSeconds } from "./solution/default_toleration_seconds";
 import { MutatingAdmissionWebhook } from "./solution/mutating_webhook";
 import { NamespaceLifecycle } from "./solution/namespace_lifecycle";
@@ -57,9 +62,6 @@ type Writable<T> = { -readonly [K in keyof T]: T[K] };
 
 const registry = "mirror.local/";
 const thinking: Readonly<Record<Behaviour, number>> = { up: 20, slow: 15_000, down: 0, denies: 20 };
-const rules: ValidatingWebhook["rules"] = [
-  { operations: ["CREATE"], apiGroups: [""], apiVersions: ["v1"], resources: ["pods"] },
-];
 
 /** What each webhook does if its server is up. */
 const servers: Readonly<Record<HookName, (pod: Pod) => Pod | string | undefined>> = {
@@ -103,50 +105,12 @@ export async function admitFigure(
   const attributes = newPod();
   const chain = chainOf(choice, clock, steps, attributes);
 
-  let error: string | undefined;
-  let took: number | undefined;
-  void chain
-    .admit(attributes)
-    .then(() => chain.validate(attributes))
-    .catch((thrown: unknown) => {
-      error = thrown instanceof Error ? thrown.message : String(thrown);
-    })
-    .finally(() => {
-      took = clock.now();
-    });
-  await settled();
-  while (took === undefined && clock.next() < Infinity) {
-    clock.advanceTo(clock.next());
-    await settled();
-  }
-  const end = took ?? clock.now();
+  const { took, error } = await runChain(chain, attributes, clock, settled);
   return {
-    steps: steps.map((step) => ({ ...step, to: Math.min(step.to, end) })),
+    steps: steps.map((step) => ({ ...step, to: Math.min(step.to, took) })),
     object: linesOf(attributes.object as Pod),
-    took: end,
+    took,
     ...(error === undefined ? {} : { error }),
-  };
-}
-
-function newPod(): AdmissionAttributes {
-  const object: Pod = {
-    apiVersion: "v1",
-    kind: "Pod",
-    metadata: { name: "web", namespace: "shop" },
-    spec: { containers: [{ name: "app", image: "app:1" }] },
-  };
-  return {
-    operation: "CREATE",
-    kind: { group: "", version: "v1", kind: "Pod" },
-    resource: { group: "", version: "v1", resource: "pods" },
-    subresource: "",
-    namespace: "shop",
-    name: "web",
-    object,
-    oldObject: undefined,
-    userInfo: { username: "alice" },
-    dryRun: false,
-    warnings: [],
   };
 }
 
@@ -157,35 +121,17 @@ function chainOf(
   attributes: AdmissionAttributes,
 ): AdmissionChain {
   const webhook = (name: HookName): ValidatingWebhook => ({
-    name: `${name}.example.com`,
-    clientConfig: { url: `https://${name}/` },
+    ...podWebhook(name),
     failurePolicy: hooks[name].failurePolicy,
-    rules,
-    sideEffects: "None",
-    admissionReviewVersions: ["v1"],
   });
   const round = () => (attributes.reinvocation?.isReinvoke ? 2 : 1);
-  const base = (kind: "mutating" | "validating") => {
-    let uid = 0;
-    return {
-      clock,
-      log: { info() {}, warn() {}, state() {} },
-      namespaces: { get: () => ({ metadata: { name: "shop" } }) },
-      versions: {
-        equivalentResourcesFor: () => [],
-        kindFor: () => undefined,
-        convert: (object) => object,
-      },
-      newUID: () => String(++uid),
-      connect: ({ url = "" }) => {
-        const name = url.slice("https://".length, -1) as HookName;
-        return serve(name, hooks[name].behaviour, clock, (step) => {
-          steps.push({ ...step, kind, round: kind === "mutating" ? round() : 1 });
-          return steps.at(-1) as Writable<FigureStep>;
-        });
-      },
-    } satisfies Omit<WebhookPluginConfig<unknown>, "configurations">;
-  };
+  const base = (kind: "mutating" | "validating") =>
+    pluginConfig(clock, (name) =>
+      serve(name as HookName, hooks[name as HookName].behaviour, clock, (step) => {
+        steps.push({ ...step, kind, round: kind === "mutating" ? round() : 1 });
+        return steps.at(-1) as Writable<FigureStep>;
+      }),
+    );
   const watched = (plugin: AdmissionPlugin): AdmissionPlugin => ({
     name: plugin.name,
     handles: (operation) => plugin.handles(operation),
@@ -267,20 +213,8 @@ function serve(
     step.outcome = result === undefined ? "allowed" : step.changes.length > 0 ? "changed" : "same";
     if (result === undefined || step.outcome === "same")
       return reviewed({ uid: request.uid, allowed: true });
-    return reviewed({
-      uid: request.uid,
-      allowed: true,
-      patchType: "JSONPatch",
-      patch: encodeBase64(JSON.stringify([{ op: "replace", path: "/spec", value: result.spec }])),
-    });
-  };
-}
-
-function reviewed(response: AdmissionResponse): HttpResponse {
-  return {
-    status: 200,
-    headers: { "content-type": "application/json" },
-    body: JSON.stringify({ apiVersion: "admission.k8s.io/v1", kind: "AdmissionReview", response }),
+    const patch = [{ op: "replace", path: "/spec", value: result.spec }];
+    return patched(request.uid, encodeBase64(JSON.stringify(patch)));
   };
 }
 

@@ -74,6 +74,7 @@ export interface Generated {
 
 /** The default export of a generator's script, which is an ES module that needs neither the DOM nor Node. Authors make one with ./generator.ts. */
 export interface QuestionGenerator {
+  readonly title?: Text | undefined;
   /** The id of the lesson's heading that teaches the idea. */
   readonly section: string;
   readonly examOnly?: boolean | undefined;

@@ -44,6 +44,8 @@ export interface QuizDraft extends Draft {
 }
 
 export interface GeneratorDefinition<Variant extends string> {
+  /** Names the question in an exam's results. The default is the text of the heading `section`. */
+  readonly title?: WrittenText;
   /** The id of the lesson's heading that teaches the idea. */
   readonly section: string;
   /** Keeps it for exams, so that no browser gets its script. */
@@ -62,8 +64,9 @@ const mostDraws = 1000;
 export function generator<const Variant extends string = "">(
   definition: GeneratorDefinition<Variant>,
 ): QuestionGenerator {
-  const { section, examOnly, variants = ["" as Variant] } = definition;
+  const { title, section, examOnly, variants = ["" as Variant] } = definition;
   return {
+    title: title ? toText(title) : undefined,
     section,
     examOnly,
     async generate(seed) {
@@ -79,11 +82,15 @@ export function generator<const Variant extends string = "">(
   };
 }
 
+function removeRepeated(options: readonly DraftOption[]): DraftOption[] {
+  return options.filter(
+    (option, index) => options.findIndex(({ value }) => value === option.value) === index,
+  );
+}
+
 /** Separates the question from its solution. Ids are given after shuffling, so they reveal nothing. */
 function finish(draft: Draft & Pick<QuizDraft, "several">, random: Random): Generated {
-  const distinct = draft.options.filter(
-    (option, index, all) => all.findIndex(({ value }) => value === option.value) === index,
-  );
+  const distinct = removeRepeated(draft.options);
   const options = (draft.keepOrder ? distinct : shuffled(random, distinct)).map(
     (option, index) => ({ ...option, id: String.fromCharCode(97 + index) }),
   );
@@ -129,6 +136,77 @@ function toQuestionText(written: WrittenText | QuestionText): QuestionText {
 export function shuffled<T>(random: Random, items: readonly T[]): T[] {
   const rest = [...items];
   return items.flatMap(() => rest.splice(random.int(0, rest.length - 1), 1));
+}
+
+/** An outcome, and the reasoning that leads to it. */
+export type Reasoned<Outcome> = readonly [outcome: Outcome, reason: WrittenText];
+
+/**
+ * Offers the right outcome and those of three mistakes. It returns undefined if fewer than three
+ * mistakes lead to different wrong outcomes, because such a case tests too little.
+ */
+export function offerOutcomes<Outcome>(
+  random: Random,
+  describe: (outcome: Outcome) => WrittenText,
+  right: Reasoned<Outcome>,
+  mistakes: readonly Reasoned<Outcome>[],
+): Pick<Draft, "answer" | "options"> | undefined {
+  const all = [right, ...mistakes].map(([outcome, reason]) => {
+    const text = toText(describe(outcome));
+    return { value: text.en, text, reason };
+  });
+  const [key, ...wrong] = removeRepeated(all);
+  if (!key || wrong.length < 3) return undefined;
+
+  // The key's rank among the options varies, so that choosing the middle value is no strategy.
+  const isLower = ({ value }: DraftOption) =>
+    value.length === key.value.length ? value < key.value : value.length < key.value.length;
+  const lower = shuffled(random, wrong.filter(isLower));
+  const higher = shuffled(random, wrong).filter((option) => !isLower(option));
+  const rank = random.int(Math.max(0, 3 - higher.length), Math.min(3, lower.length));
+  return {
+    answer: key.value,
+    options: [key, ...lower.slice(0, rank), ...higher.slice(0, 3 - rank)],
+  };
+}
+
+/**
+ * Offers an outcome that has several parts. If each wrong option had one mistake, a majority vote on
+ * each part would reveal the key. So two mistakes in different parts are offered, alone and together.
+ */
+export function offerCombinations<Part>(
+  random: Random,
+  describe: (parts: readonly Part[]) => WrittenText,
+  right: Reasoned<readonly Part[]>,
+  mistakes: readonly Reasoned<readonly Part[]>[],
+): Pick<Draft, "answer" | "options"> | undefined {
+  const [key] = right;
+  const isWrong = (part: Part | undefined, index: number) => part !== key[index];
+  const visible = mistakes.filter(([parts]) => parts.some(isWrong));
+  const pairs = visible
+    .flatMap((first, index) => visible.slice(index + 1).map((second) => [first, second] as const))
+    .filter(
+      ([[a], [b]]) => !a.some((part, index) => isWrong(part, index) && isWrong(b[index], index)),
+    );
+  if (pairs.length === 0) return undefined;
+
+  const [first, second] = random.pick(pairs);
+  const both = first[0].map((part, index) => (isWrong(part, index) ? part : second[0][index]!));
+  const reason = sentences(
+    { en: "That has two mistakes.", zh: "这里有两处错误。" },
+    toText(first[1]),
+    toText(second[1]),
+  );
+  return offerOutcomes(random, describe, right, [first, second, [both, reason]]);
+}
+
+/** A table whose rows are numbered from 1, in a column before `columns`. */
+export function numbered({ caption, columns, rows }: DraftTable): DraftTable {
+  return {
+    caption,
+    columns: [{ en: "No.", zh: "序号" }, ...columns],
+    rows: rows.map((row, index) => [`${index + 1}`, ...row]),
+  };
 }
 
 /** "a, b and c" in each language. It does without `Intl`, whose output differs between engines. */

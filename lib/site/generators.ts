@@ -14,7 +14,7 @@ import { referencePolicy } from "./reference-policy";
 
 /** The generators that a page may offer. The list is the same for everybody, so the page can be cached. */
 export async function offeredGenerators(): Promise<GeneratorListing[]> {
-  return (await allowedGenerators()).map(({ ownReferences: _, ...listing }) => ({
+  return (await allowedGenerators()).map(({ ownReferences: _, title: _title, ...listing }) => ({
     ...listing,
     script: siteUrl(`/generators/${listing.id}.js`),
   }));

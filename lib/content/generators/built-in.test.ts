@@ -61,6 +61,7 @@ describe("on 200 seeds @slow", () => {
 
   test.for(files.map((file) => [idOf(file), file] as const))("%s", async ([, file], context) => {
     const { generator } = await compileGenerator(root, file);
+    expect(generator.title?.zh).toMatch(/\p{Script=Han}/u);
     const all: Generated[] = [];
     for (let seed = 1; seed <= seeds; seed++) all.push(await generator.generate(seed));
     // A second copy of the script starts with another seed, so any state between calls would show.

@@ -52,9 +52,20 @@ test("a generator is listed with its lesson, its section and the course's own re
   const { found, issues } = await check({ [file]: source });
   expect(issues).toEqual([]);
   expect(found.map(({ entry }) => entry)).toEqual([
-    { id: "double", lesson: "loop", section: "second", ownReferences: ["loop-lab"] },
+    {
+      id: "double",
+      title: { en: "Second", zh: "第二" },
+      lesson: "loop",
+      section: "second",
+      ownReferences: ["loop-lab"],
+    },
   ]);
   expect(found[0]?.script).not.toContain("secret");
+});
+
+test("a generator's own title replaces that of its section", async () => {
+  const { found } = await check({ [file]: source.replace("section:", 'title: "Twice", section:') });
+  expect(found[0]?.entry.title).toEqual({ en: "Twice", zh: "Twice" });
 });
 
 test("a generator can be for exams only", async () => {

@@ -1,6 +1,8 @@
 /** Finds the lessons' question generators, and compiles each into a script for the browser. */
 import path from "node:path";
 import { messageOf } from "@/lib/contract/message-of";
+import { toText } from "@/lib/contract/text";
+import type { Locale } from "@/lib/i18n/locales";
 import { errorAt, type ContentIssue } from "../issues/issue";
 import { didYouMean } from "../issues/suggest";
 import type { ContentFiles } from "../files/files";
@@ -48,7 +50,8 @@ export async function readGenerators(
     try {
       const { script, generator, ownReferences } = await compileGenerator(root, file, files);
       const { section, examOnly } = generator;
-      const documents = Object.values(project.lessons.get(lesson)?.documents ?? {});
+      const translations = project.lessons.get(lesson)?.documents ?? {};
+      const documents = Object.values(translations);
       const headings = documents.flatMap(({ outline }) => outline.headings.map((one) => one.id));
       const hasSection = headings.includes(section);
       // A remix may replace a lesson's text, and drop the heading of a built-in generator.
@@ -56,8 +59,13 @@ export async function readGenerators(
         const message = `the lesson has no heading "${section}"${didYouMean(section, headings)}`;
         return errorAt("reference-unknown", file, 1, message);
       }
+
+      const headingIn = (locale: Locale) =>
+        translations[locale]?.outline.headings.find((one) => one.id === section)?.text;
+      const heading = hasSection ? toText({ en: headingIn("en"), zh: headingIn("zh") }) : undefined;
       const entry = {
         id,
+        title: generator.title ?? heading,
         lesson,
         ...(hasSection && { section }),
         ...(examOnly && { examOnly }),

@@ -81,6 +81,7 @@ export interface CourseMission extends Pick<MissionListing, "id" | "minutes" | "
 }
 
 export interface CourseGenerator extends Omit<GeneratorListing, "script"> {
+  readonly title?: Text | undefined;
   /** The ids of the course's own labs whose reference solution its script contains. */
   readonly ownReferences: readonly string[];
   readonly examOnly?: boolean;

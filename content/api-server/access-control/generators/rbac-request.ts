@@ -135,6 +135,7 @@ function permission({ role, subject, namespace }: Grant, request: AuthorizerAttr
 }
 
 export default generator({
+  title: { en: "Which request RBAC allows", zh: "RBAC 允许哪个请求" },
   section: "objects",
   async draw(random) {
     const grants = drawGrants(random);

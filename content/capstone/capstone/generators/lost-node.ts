@@ -57,6 +57,7 @@ async function podsAfter(seconds: number, workloads: readonly Workload[]): Promi
 }
 
 export default generator({
+  title: { en: "The pods of a lost node", zh: "失联节点上的 Pod" },
   section: "lost-node",
   variants: ["ready", "waiting", "one", "both"],
   async draw(random, variant) {

@@ -67,6 +67,7 @@ function findings(pod: string): Record<string, Text> {
 }
 
 export default generator({
+  title: { en: "Handler calls after a reconnection", zh: "重连后调用哪些处理函数" },
   section: "tombstone",
   variants: ["lost", "lost", "lost", "kept"],
   async draw(random, variant) {

@@ -36,6 +36,7 @@ const option = (keys: readonly string[], reason: Text) => ({
 });
 
 export default generator({
+  title: { en: "The order of keys in the work queue", zh: "工作队列中 key 的顺序" },
   section: "lost-update",
   variants: ["done", "in-progress"],
   async draw(random, variant) {

@@ -14,6 +14,7 @@ type Move = { readonly by: string; readonly text: string } | { readonly push: st
 const code = (text: string): string => `\`${text}\``;
 
 export default generator({
+  title: { en: "A pull request's labels", zh: "PR 的标签" },
   section: "commands",
   variants: ["", "lgtm", "approved", "lgtm,approved"],
   draw(random, variant) {

@@ -30,6 +30,7 @@ function when({ from, to }: Period): Text {
 }
 
 export default generator({
+  title: { en: "Replicas within the stabilization window", zh: "稳定窗口内的副本数" },
   section: "stabilization",
   // A variant is the number of options above the answer.
   variants: ["0", "1", "2", "3"],

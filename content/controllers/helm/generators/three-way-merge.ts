@@ -66,6 +66,7 @@ function explain({ key, values: [previous, live] }: Row, result: string | undefi
 }
 
 export default generator({
+  title: { en: "The result of a three-way merge", zh: "三方合并的结果" },
   section: "merge",
   draw(random) {
     const chosen = shuffled(random, histories).slice(0, 2);

@@ -30,6 +30,7 @@ function sync(deployment: Deployment, { old, fresh, ready }: Sizes): Sizes {
 }
 
 export default generator({
+  title: { en: "A rolling update's next step", zh: "滚动更新的下一步" },
   section: "limits",
   variants: ["up", "up", "down", "down", "wait"],
   draw(random, variant) {

@@ -7,6 +7,7 @@ import type { Text } from "@/lib/contract/text";
 const names = ["api", "cache", "report", "backup", "search", "mailer"];
 
 export default generator({
+  title: { en: "Which pod is evicted first", zh: "先驱逐哪个 Pod" },
   section: "ending",
   variants: ["within-request", "within-request", "within-request", "lowest"],
   draw(random, variant) {

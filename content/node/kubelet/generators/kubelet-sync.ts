@@ -146,6 +146,7 @@ function about(name: string, state: State, isInit: boolean, starts: boolean, pol
 }
 
 export default generator({
+  title: { en: "The kubelet's next sync", zh: "kubelet 的下一轮同步" },
   section: "actions",
   variants: ["init", "app", "nothing", "reboot"],
   draw(random, variant) {

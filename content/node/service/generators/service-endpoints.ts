@@ -39,6 +39,7 @@ function label([first, ...others]: readonly string[]): Text {
 }
 
 export default generator({
+  title: { en: "Which pods get a Service's connections", zh: "哪些 Pod 会收到 Service 的连接" },
   section: "endpoints",
   variants: ["ready", "ready", "fallback", "fallback", "drop", "reject"],
   draw(random, variant) {

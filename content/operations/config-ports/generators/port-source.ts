@@ -53,6 +53,7 @@ function portOf({ name }: Setting, lines: readonly Line[]): number | undefined {
 }
 
 export default generator({
+  title: { en: "Which source of a setting wins", zh: "哪个来源的配置生效" },
   section: "precedence",
   variants: ["flag", "env", "envFrom", "file"],
   draw(random, variant) {

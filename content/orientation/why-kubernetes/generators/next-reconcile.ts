@@ -28,6 +28,7 @@ function atRest(loop: Loop): Loop {
 }
 
 export default generator({
+  title: { en: "Reconciling after missed events", zh: "错过事件之后的调和" },
   section: "level-triggered",
   variants: ["create", "create", "delete", "delete", "nothing"],
   draw(random, variant) {

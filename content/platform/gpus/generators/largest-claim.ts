@@ -5,6 +5,7 @@ import { generator } from "@/lib/contract/generator";
 const sum = (counts: readonly number[]): number => counts.reduce((a, b) => a + b, 0);
 
 export default generator({
+  title: { en: "The largest GPU claim that fits", zh: "最多能申领多少 GPU" },
   section: "fragments",
   variants: ["island", "node"],
   draw(random, variant) {

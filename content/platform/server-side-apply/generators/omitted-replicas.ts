@@ -22,6 +22,7 @@ const reasons: Readonly<Record<(typeof variants)[number], Text>> = {
 };
 
 export default generator({
+  title: { en: "Applying a manifest without replicas", zh: "应用不含 replicas 的清单" },
   section: "last-owner",
   variants,
   draw(random, variant) {

@@ -12,6 +12,7 @@ function lowestFirst(pods: readonly Workload[], needed: number): Workload[] {
 }
 
 export default generator({
+  title: { en: "Which pods are preempted", zh: "哪些 Pod 被抢占" },
   section: "victims",
   variants: ["reprieve", "reprieve", "reprieve", "lowest", "nobody"],
   draw(random, variant) {

@@ -53,6 +53,7 @@ function refusal(plugin: string, { name, requested, disk, team }: Machine, wish:
 }
 
 export default generator({
+  title: { en: "Which node passes the filters", zh: "哪个节点能通过过滤" },
   section: "node",
   variants: ["fits", "fits", "fits", "fits", "full"],
   draw(random, variant) {

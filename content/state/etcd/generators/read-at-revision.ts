@@ -23,6 +23,7 @@ function read(store: Store, key: string, revision: number): string {
 }
 
 export default generator({
+  title: { en: "Reading a key at a revision", zh: "读取 key 的历史版本" },
   section: "two-structures",
   variants: ["replaced", "replaced", "older-than-compaction", "missing", "compacted"],
   draw(random, variant) {

@@ -79,6 +79,7 @@ const faults = {
 } satisfies Record<Story["fault"], Text[]>;
 
 export default generator({
+  title: { en: "Who holds the lease", zh: "谁持有租约" },
   section: "clocks",
   variants: ["harmless", "gap", "takeover", "overlap"],
   async draw(random, variant) {

@@ -45,6 +45,7 @@ function label(servers: readonly string[]): Text {
 }
 
 export default generator({
+  title: { en: "Who can win an election", zh: "谁能赢得选举" },
   section: "up-to-date",
   variants: ["0", "1", "1", "2", "2"],
   draw(random, variant) {

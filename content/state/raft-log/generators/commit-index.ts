@@ -7,6 +7,7 @@ import type { Text } from "@/lib/contract/text";
 const names = ["n1", "n2", "n3", "n4", "n5"];
 
 export default generator({
+  title: { en: "How far a leader can commit", zh: "Leader 能提交到哪里" },
   section: "commit",
   // A variant is the number of options below the answer. With none, only an old entry is on a majority.
   variants: ["0", "1", "2", "3"],

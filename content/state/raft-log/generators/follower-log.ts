@@ -6,6 +6,10 @@ import type { Text } from "@/lib/contract/text";
 const repeated = (term: number, count: number): number[] => Array<number>(count).fill(term);
 
 export default generator({
+  title: {
+    en: "A follower's log after AppendEntries",
+    zh: "收到 AppendEntries 后 Follower 的日志",
+  },
   section: "append",
   variants: ["conflict", "conflict", "refused", "late"],
   draw(random, variant) {

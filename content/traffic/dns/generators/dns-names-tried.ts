@@ -3,6 +3,7 @@ import { generator } from "@/lib/contract/generator";
 import type { Text } from "@/lib/contract/text";
 
 export default generator({
+  title: { en: "The names that a resolver tries", zh: "解析器会尝试哪些域名" },
   section: "search",
   variants: ["1", "2", "3", "4", "5"],
   draw(random, variant) {

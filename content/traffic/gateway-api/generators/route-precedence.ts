@@ -44,6 +44,7 @@ function outcomeOf(entry: Entry, winner: Entry, requested: string): keyof typeof
 }
 
 export default generator({
+  title: { en: "Which route gets a request", zh: "请求匹配哪条路由" },
   section: "precedence",
   variants: ["hostname", "exact", "length", "age"],
   draw(random, variant) {

@@ -31,6 +31,7 @@ function ruleText(direction: Direction, peer: string | undefined): Text {
 }
 
 export default generator({
+  title: { en: "Which end forbids a connection", zh: "哪一端禁止了连接" },
   section: "egress",
   variants: ["open", "Egress", "Ingress", "both"],
   draw(random, variant) {

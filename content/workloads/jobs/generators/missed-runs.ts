@@ -4,6 +4,7 @@ import { timestamp } from "@/labs/world/apiserver/timestamp";
 import { generator } from "@/lib/contract/generator";
 
 export default generator({
+  title: { en: "A CronJob's missed runs", zh: "CronJob 错过的运行" },
   section: "missed",
   variants: ["no deadline", "in time", "too late"],
   draw(random, variant) {

@@ -53,6 +53,7 @@ const reasons = {
 } satisfies Record<string, Text>;
 
 export default generator({
+  title: { en: "The eviction rate in a failing zone", zh: "故障可用区的驱逐速率" },
   section: "zones",
   // Two variants lead to each rate.
   variants: ["few", "zone", "large", "large", "small", "all"],

@@ -49,6 +49,7 @@ function bringAbout(store: Store, at: string, fate: Fate): Text {
 }
 
 export default generator({
+  title: { en: "The garbage collector's decision", zh: "垃圾回收器的决定" },
   section: "policies",
   variants,
   async draw(random, variant) {

@@ -37,6 +37,7 @@ function ruleFor(pod: string, state: State | undefined, hasExtra: boolean): Text
 }
 
 export default generator({
+  title: { en: "A StatefulSet's next step", zh: "StatefulSet 的下一步" },
   section: "updates",
   variants: ["create", "delete", "delete", "wait"],
   draw(random, variant) {
