@@ -307,12 +307,20 @@ test("a class of labs gets an exam of questions, which the instructor searches, 
     await teacher.getByLabel(setup.needsRoomCode).uncheck();
     await expect(teacher.getByText(setup.noMissions)).toBeVisible();
     await expect(pools).toHaveText([/admission/i, /work queue/i]);
+    await expect(teacher.getByText(setup.duration(21))).toBeVisible();
   });
 
   await test.step("a quiz's question is found by its Chinese text, and picked in its preview", async () => {
     await press(teacher, setup.removeAll);
     await press(teacher, setup.add.question);
     await pools.click();
+    // The new pool starts with both lessons' generated questions, of which only one stays.
+    await expect(teacher.getByRole("checkbox", { name: /^Idle workers/ })).toBeChecked();
+    for (const all of await teacher.getByLabel(/^All of “/).all()) {
+      await all.check();
+      await all.uncheck();
+    }
+    await teacher.getByRole("checkbox", { name: /^Idle workers/ }).check();
     await search.fill("准入控制 验证型webhook 一律拒绝");
     await search.press("Enter");
     await expect(teacher.getByText(setup.matches(1))).toBeVisible();
@@ -332,7 +340,6 @@ test("a class of labs gets an exam of questions, which the instructor searches, 
     await button(dialog, setup.preview.another).click();
     await expect(dialog.getByRole("table")).not.toHaveText(sample, { useInnerText: true });
     await teacher.keyboard.press("Escape");
-    // The new pool started with this question.
     await teacher.getByLabel(/^All found in/).uncheck();
     await search.clear();
     await expect(teacher.getByRole("checkbox", { name: prompt })).toBeChecked();
@@ -349,4 +356,48 @@ test("a class of labs gets an exam of questions, which the instructor searches, 
     await question.getByRole("radio", { name: answer }).check();
     await expect(student.getByText(sitting.saved, { exact: true })).toBeVisible();
   });
+});
+
+test("the first track's labs fill an hour, and the results name the questions and the mistakes", async ({
+  page: teacher,
+  request: student,
+  classroom,
+}) => {
+  await classroom.enroll(student, "Ada");
+  const labs = [
+    "reconcile-loop",
+    "workqueue",
+    "informer:reflector,failures",
+    "scheduler",
+    "admission-chain",
+    "raft-election",
+    "raft-log",
+  ];
+  const done = labs.map((lab) => ({ item: `lab:${lab}`, due: inMinutes(-600) }));
+  const later = { item: "lab:informer:queue,store", due: inMinutes(600) };
+  await classroom.act("assign-many", { assignments: [...done, later] });
+
+  await teacher.goto(`/en${classroom.path}/exams/new`);
+  await field(teacher, setup.opens).fill(inMinutes(0));
+  await teacher.getByLabel(setup.needsRoomCode).uncheck();
+  await expect(teacher.getByText(`${words.size(20, 200)} · ${setup.duration(60)}`)).toBeVisible();
+  await press(teacher, setup.submit);
+  await expect(teacher.getByText(words.times.sharedClock)).toBeVisible();
+
+  const examUrl = teacher.url();
+  const api = examUrl.replace("/en/", "/api/");
+  const { tasks, standing } = await post<ExamPaper>(student, api, {});
+  const answers = tasks.map(({ id }) => ({ taskId: id, option: "a", answeredAt: Date.now() }));
+  await expect(
+    await student.put(api, { data: { sittingId: standing.sittingId, answers } }),
+  ).toBeOK();
+  await teacher.goto(`${examUrl}/edit`);
+  await field(teacher, setup.opens).fill(inMinutes(-120));
+  await press(teacher, t.save);
+
+  const results = teacher.getByRole("table").filter({ hasText: words.results.choices });
+  await expect(results).toContainText("Reconciling after missed events");
+  await expect(results).not.toContainText("next-reconcile");
+  await expect(results).toContainText(words.results.commonMistakes);
+  await expectAccessibleFromTop(teacher);
 });

@@ -112,7 +112,7 @@ export function parseWindow(
 
 /**
  * Lists the missions and questions that a pool can have. A fixed question's title is its prompt. A
- * generated question has no fixed prompt, so it gets the title of its lesson.
+ * generator without a title gets that of its lesson.
  */
 export async function listTaskSources(
   scope: Scope,
@@ -124,7 +124,7 @@ export async function listTaskSources(
     missions: [...items.values()].filter(({ id }) => parseItem(id).kind === "mission"),
     generators: generators.flatMap((each) => {
       const lesson = items.get(lessonItem(each.lesson));
-      return lesson ? { ...each, title: each.prompt ?? lesson.title } : [];
+      return lesson ? { ...each, title: each.prompt ?? each.title ?? lesson.title } : [];
     }),
   };
 }

@@ -13,6 +13,8 @@ export interface QuestionSource {
    * has none here, because it writes a new prompt for each random seed.
    */
   readonly prompt?: Text | undefined;
+  /** Only a generator has a title. */
+  readonly title?: Text | undefined;
 }
 
 /** The parts of the course that an exam's tasks are drawn from. */

@@ -18,16 +18,16 @@ export function shortenPrompt(prompt: string): string {
 }
 
 /**
- * Returns the prompt of a fixed question. Despite its name, `generators()` lists the fixed
- * questions too. For a real generator the result is undefined, because it writes a different prompt
- * for each student.
+ * Returns the prompt of a fixed question. A generator writes a different prompt for each student,
+ * so its title stands in. Despite its name, `generators()` lists the fixed questions too.
  */
 export async function findPrompt(
   content: ExamContent | undefined,
   source: string,
 ): Promise<Text | undefined> {
   const questions = await content?.generators();
-  return questions?.find(({ id }) => id === source)?.prompt;
+  const question = questions?.find(({ id }) => id === source);
+  return question?.prompt ?? question?.title;
 }
 
 /**

@@ -4,7 +4,7 @@
  * its right options.
  *
  * Only the fixed questions from the lessons' quizzes are counted. Generated questions have
- * different options for each student, so there is nothing to add up.
+ * different options for each student, so ./common-mistakes.ts groups their answers.
  */
 import { group } from "d3-array";
 import { splitOptions } from "@/lib/contract/chosen-options";
@@ -59,7 +59,7 @@ export interface WordingTally {
 }
 
 /** One variant of a question, with the final answers of the students who had it. */
-interface Paper {
+export interface Paper {
   readonly question: Question;
   readonly key: Solution | undefined;
   readonly answers: readonly (string | undefined)[];
@@ -80,7 +80,18 @@ export async function tallyAnswers(
   exam: ExamOverview,
   sources: readonly string[],
 ): Promise<Map<string, WordingTally[]>> {
-  const questions = sources.filter(isFixedQuestion);
+  const tallies = new Map<string, WordingTally[]>();
+  for (const [source, papers] of await loadPapers(scope, exam, sources.filter(isFixedQuestion)))
+    tallies.set(source, await withImages(scope, source, tallyPapers(papers)));
+  return tallies;
+}
+
+/** Loads the papers of these questions, by question id. */
+export async function loadPapers(
+  scope: Scope,
+  exam: ExamOverview,
+  questions: readonly string[],
+): Promise<Map<string, Paper[]>> {
   const tasks = questions.flatMap((source) => findTasksWith(exam.tasks, "question", source));
   const taskIds = [...new Set(tasks.map(({ id }) => id))];
   const readable = await loadVariants(scope.db, taskIds, questions, tryParseDrawnQuestion);
@@ -88,13 +99,12 @@ export async function tallyAnswers(
   const variantsBySource = group(variants, ({ source }) => source);
   const finalResults = indexFinalResults(exam.rows);
 
-  const tallies = new Map<string, WordingTally[]>();
+  const papers = new Map<string, Paper[]>();
   for (const source of questions) {
     const drawn = variantsBySource.get(source) ?? [];
-    const papers = await listPapers(scope, exam, source, drawn, finalResults);
-    tallies.set(source, await withImages(scope, source, tallyPapers(papers)));
+    papers.set(source, await listPapers(scope, exam, source, drawn, finalResults));
   }
-  return tallies;
+  return papers;
 }
 
 /** The final results in the sittings that count, by `<sitting id> <task id>`. */
@@ -107,8 +117,8 @@ function indexFinalResults(rows: readonly ExamRow[]): Map<string, TaskResult> {
 }
 
 /**
- * Lists a question's papers, starting with the one that has the most answers. The last one is the
- * question as the course has it today, and has no answers.
+ * Lists a question's papers, starting with the one that has the most answers. The last paper of a
+ * quiz's question is the one that the course has today, and has no answers.
  */
 async function listPapers(
   { examContent }: Scope,
@@ -117,7 +127,7 @@ async function listPapers(
   variants: readonly QuestionVariant[],
   finalResults: ReadonlyMap<string, TaskResult>,
 ): Promise<Paper[]> {
-  const today = await generateToday(examContent, source);
+  const today = isFixedQuestion(source) ? await generateToday(examContent, source) : undefined;
   // An instructor's correction applies to every task that has the question, so any task will do.
   const [task] = findTasksWith(tasks, "question", source);
   const correction = task?.repairs.get(source)?.correction;

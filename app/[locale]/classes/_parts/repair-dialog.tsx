@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import { shortenPrompt } from "@/lib/classes/model/question-names";
 import type { WordingTally } from "@/lib/classes/reports/answer-tally";
+import { isFixedQuestion } from "@/lib/contract/exam-pools";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import { renderQuestionText } from "@/lib/ui/question-generators/markup";
@@ -15,7 +16,7 @@ export type RepairChoice = keyof typeof messages.en.correction.choices;
 interface Props {
   page: ClassPage;
   entry: { examId: string | undefined; taskId?: string; source: string; notice?: string };
-  /** The text of a quiz's question. Other entries are named by their id. */
+  /** The text of a quiz's question, or a generator's title. Other entries are named by their id. */
   prompt: string | undefined;
   /** The first one is preselected. */
   choices: readonly RepairChoice[];
@@ -66,7 +67,7 @@ export function RepairDialog({
         isRepaired={choices.includes("none")}
         words={words.fields}
       />
-      {prompt === undefined && choices.indexOf("new-key") > 0 && (
+      {!isFixedQuestion(entry.source) && choices.indexOf("new-key") > 0 && (
         <p className={styles.note}>{words.keyHint}</p>
       )}
     </ActionDialog>

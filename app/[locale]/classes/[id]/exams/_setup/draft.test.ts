@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import {
   type ExamModule,
+  expandTasks,
   longestDraw,
   narrowedTo,
   type PoolEntry,
@@ -33,7 +34,7 @@ const question = (id: string, rest: Partial<PoolEntry> = {}): PoolEntry => ({
 });
 const moduleOf = (...entries: PoolEntry[]): ExamModule => ({ id: "m", title: "M", entries });
 const poolsOf = (...entries: PoolEntry[]) =>
-  proposeTasks([moduleOf(...entries)], true).map(({ pool }) => pool.join(" "));
+  proposeTasks([moduleOf(...entries)], true, 60).map(({ pool }) => pool.join(" "));
 
 describe("the proposed tasks", () => {
   it("are two missions and two questions, with missions of similar length in one pool", () => {
@@ -41,7 +42,7 @@ describe("the proposed tasks", () => {
       moduleOf(mission("long", 25), mission("short", 5), question("q1")),
       moduleOf(mission("longer", 30), mission("brief", 8), question("q2"), question("q3")),
     ];
-    const tasks = proposeTasks(modules, true);
+    const tasks = proposeTasks(modules, true, 60);
     expect(tasks).toEqual([
       { kind: "mission", points: "40", pool: ["short", "brief"] },
       { kind: "mission", points: "40", pool: ["long", "longer"] },
@@ -54,7 +55,7 @@ describe("the proposed tasks", () => {
     const questions = ["q1", "q2", "q3", "q4"].map((id) => question(id));
     const missions = ["a", "b", "c", "d"].map((id) => mission(id));
     expect(poolsOf(mission("a"), ...questions)).toEqual(["a", "q1 q2 q3 q4"]);
-    expect(proposeTasks([moduleOf(mission("a"), ...questions)], true)[1]?.count).toBe("3");
+    expect(proposeTasks([moduleOf(mission("a"), ...questions)], true, 60)[1]?.count).toBe("3");
     expect(poolsOf(...missions, question("q1"))).toEqual(["a b", "c", "d", "q1"]);
     expect(poolsOf(mission("a"), question("q1"))).toEqual(["a", "q1"]);
     expect(poolsOf()).toEqual([]);
@@ -76,7 +77,7 @@ describe("the tasks that are proposed without missions", () => {
   const quizOf = (lesson: string, size: number, rest: Partial<PoolEntry> = { isInLesson: true }) =>
     Array.from({ length: size }, (_, n) => question(`${lesson}/${n}`, { lesson, ...rest }));
   const propose = (...entries: PoolEntry[]) =>
-    proposeTasks([moduleOf(...entries)], false).map(({ count, pool }) => `${count} of ${pool}`);
+    proposeTasks([moduleOf(...entries)], false, 60).map(({ count, pool }) => `${count} of ${pool}`);
 
   it("ask about each lesson, from its quiz only if it has no other question", () => {
     const queue = [
@@ -96,14 +97,28 @@ describe("the tasks that are proposed without missions", () => {
     expect(propose(released)).toEqual([]);
   });
 
-  it("are ten questions, whether the course has one lesson or many", () => {
+  it("fill the time limit, whether the course has one lesson or many", () => {
     expect(propose(...quizOf("a", 100, { examOnly: true }))).toEqual([
-      expect.stringMatching(/^10 of a\/0,.*,a\/99$/),
+      expect.stringMatching(/^20 of a\/0,.*,a\/99$/),
     ]);
     const many = Array.from({ length: 23 }, (_, n) => question(`q${n}`));
-    const tasks = proposeTasks([moduleOf(...many)], false);
-    expect(tasks.map(({ count }) => count)).toEqual(Array(10).fill("1"));
+    const tasks = proposeTasks([moduleOf(...many)], false, 60);
+    expect(tasks.map(({ count }) => count)).toEqual(Array(10).fill("2"));
     expect(tasks.flatMap(({ pool }) => pool)).toEqual(many.map(({ id }) => id));
+  });
+
+  it.each([10, 45, 60])("fill %i minutes, mostly with questions that are not public", (minutes) => {
+    const quiz = quizOf("quiz", 8, { isInLesson: true, minutes: 1 });
+    const modules = [moduleOf(...quiz, ...quizOf("a", 2, {}), ...quizOf("b", 30, {}))];
+    const tasks = proposeTasks(modules, false, minutes);
+    expect(longestDraw(tasks, modules)).toBe(minutes);
+    expect(Number(tasks[0]?.count)).toBeLessThanOrEqual(3);
+  });
+
+  it("stay within a short time limit, and within the most tasks that an exam can have", () => {
+    const modules = [moduleOf(...Array.from({ length: 200 }, (_, n) => question(`q${n}`)))];
+    const countIn = (minutes: number) => expandTasks(proposeTasks(modules, false, minutes)).length;
+    expect([0, 15, 1440].map(countIn)).toEqual([1, 5, 100]);
   });
 });
 
@@ -119,11 +134,11 @@ describe("what an exam covers", () => {
   const exam = (day: number, section = "") => ({ section, opens: onDay(day), closes: "" });
   const unscheduled = { section: "", opens: "", closes: "" };
 
-  it("is the lessons whose work is all due, also of a module that continues after it", () => {
+  it("is the lessons with work that is due, even if their lab or module continues after it", () => {
     const assigned = [work("past", 10), work("begun", 10), work("begun", 20), work("later", 20)];
     const modules = [moduleOf(mission("past"), mission("later")), moduleOf(mission("unassigned"))];
     const { lessons } = findCoverage(assigned, [exam(15)]);
-    expect([...lessons]).toEqual(["past"]);
+    expect([...lessons]).toEqual(["past", "begun"]);
     expect(narrowedTo(modules, lessons)).toEqual([moduleOf(mission("past"))]);
     expect([...findCoverage(assigned, [unscheduled]).lessons]).toEqual(["past", "begun", "later"]);
   });
@@ -136,6 +151,16 @@ describe("what an exam covers", () => {
     ];
     expect([...findCoverage(assigned, [exam(11, "A"), exam(13, "b")]).lessons]).toEqual(["both"]);
     expect([...findCoverage(assigned, [exam(11)]).lessons]).toEqual(["other"]);
+  });
+
+  it("needs some of a lesson's work to be due in each section that has any", () => {
+    const cover = (...assigned: AssignedWork[]) => [
+      ...findCoverage(assigned, [exam(15)], ["A", "B"]).lessons,
+    ];
+    const earlyA = work("lab", 10, { section: "A" });
+    expect(cover(earlyA, work("lab", 12, { section: "B" }), work("lab", 20))).toEqual(["lab"]);
+    expect(cover(work("lab", 10), work("lab", 20, { section: "B" }))).toEqual(["lab"]);
+    expect(cover(earlyA, work("lab", 20))).toEqual([]);
   });
 
   it("has missions only after the class has done one, or if it has no assignments", () => {

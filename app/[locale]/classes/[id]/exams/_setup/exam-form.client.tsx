@@ -69,10 +69,11 @@ export function ExamForm(props: Props): ReactNode {
   const pick = (lessons: ReadonlySet<string>) => setPickedLessons([...lessons]);
   const change = (part: Partial<ExamFormState>) => setDraft({ ...draft, ...part });
 
-  const coverage = findCoverage(assigned, draft.times);
+  const coverage = findCoverage(assigned, draft.times, sections);
   const coveredLessons = pickedLessons ? new Set(pickedLessons) : coverage.lessons;
   const coveredModules = narrowedTo(modules, coveredLessons);
-  const tasks = draft.tasks ?? proposeTasks(coveredModules, coverage.includesMissions);
+  const timeLimit = Number(draft.timeLimit) || Number(initial.timeLimit);
+  const tasks = draft.tasks ?? proposeTasks(coveredModules, coverage.includesMissions, timeLimit);
   const askedTasks = expandTasks(tasks);
   const points = askedTasks.reduce((sum, task) => sum + Number(task.points), 0);
   const minutes = longestDraw(tasks, modules);

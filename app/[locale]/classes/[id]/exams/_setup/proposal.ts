@@ -1,7 +1,7 @@
 /** Proposes a new exam's lessons and tasks from the work that the class was assigned. */
-import { groups } from "d3-array";
+import { groups, least, max, sum } from "d3-array";
 import { sectionKey } from "@/lib/classes/basics/sections";
-import type { TaskKind } from "@/lib/contract/exam";
+import { examLimits, type TaskKind } from "@/lib/contract/exam";
 import {
   type DraftTask,
   type DraftTime,
@@ -24,8 +24,8 @@ export interface AssignedWork {
 
 export interface Coverage {
   /**
-   * The ids of the lessons whose assignments are all done. A term rarely finishes a module before
-   * it starts the next, so whole modules would leave a midterm almost empty.
+   * The ids of the lessons that have an assignment which is done. A lesson is read before the first
+   * stages of its lab, so later stages do not keep it out of a midterm.
    */
   readonly lessons: ReadonlySet<string>;
   /** Whether the class has done a mission. A class without assignments may get any kind of task. */
@@ -33,26 +33,44 @@ export interface Coverage {
 }
 
 const tasksWithMissions = 4;
-const tasksWithoutMissions = 10;
+const mostQuestionPools = 10;
+/** A lesson's public quiz supplies at most its share of ten questions, or two if that is more. */
+const publicQuestions = { shared: 10, perPool: 2 };
 
-function sharesStudents(work: AssignedWork, time: DraftTime): boolean {
-  if (work.section === "" || time.section === "") return true;
-  return sectionKey(work.section) === sectionKey(time.section);
+function sharesStudents(section: string, other: string): boolean {
+  return section === "" || other === "" || sectionKey(section) === sectionKey(other);
 }
 
-/** Finds what each section has done when its exam opens. Without an opening time, all work counts. */
+/**
+ * Finds what each section has done when its exam opens. Without an opening time, all work counts.
+ * @param sections those of the class's members
+ */
 export function findCoverage(
   assigned: readonly AssignedWork[],
   times: readonly DraftTime[],
+  sections: readonly string[] = [],
 ): Coverage {
   const scheduled = times.filter(({ opens }) => opens !== "");
-  const listTimes = (work: AssignedWork) => scheduled.filter((time) => sharesStudents(work, time));
-  const isDone = (work: AssignedWork) => listTimes(work).every(({ opens }) => work.doneAt <= opens);
-  const relevant = assigned.filter((work) => scheduled.length === 0 || listTimes(work).length > 0);
-  const lessons = groups(relevant, ({ lesson }) => lesson).flatMap(([lesson, work]) =>
-    lesson !== undefined && work.every(isDone) ? lesson : [],
+  const named = [...sections, ...assigned.map(({ section }) => section)].filter(Boolean);
+  const everybody = named.length > 0 ? [...new Set(named)] : [""];
+  const sittings = scheduled.flatMap((time) =>
+    time.section === "" ? everybody.map((section) => ({ ...time, section })) : time,
   );
-  const hasDoneMission = relevant.some((work) => work.isMission && isDone(work));
+
+  /** Whether each section that has some of this work has done a part of it. */
+  function isBegun(work: readonly AssignedWork[]): boolean {
+    if (scheduled.length === 0) return true;
+    const verdicts = sittings.flatMap(({ section, opens }) => {
+      const own = work.filter((each) => sharesStudents(each.section, section));
+      return own.length > 0 ? own.some(({ doneAt }) => doneAt <= opens) : [];
+    });
+    return verdicts.length > 0 && verdicts.every(Boolean);
+  }
+
+  const lessons = groups(assigned, ({ lesson }) => lesson).flatMap(([lesson, work]) =>
+    lesson !== undefined && isBegun(work) ? lesson : [],
+  );
+  const hasDoneMission = assigned.some((work) => work.isMission && isBegun([work]));
   return { lessons: new Set(lessons), includesMissions: hasDoneMission || assigned.length === 0 };
 }
 
@@ -94,11 +112,42 @@ function proposeMixedTasks(
   ];
 }
 
+const longestOf = (entries: readonly PoolEntry[]): number =>
+  max(entries, ({ minutes }) => minutes) ?? 0;
+
+/**
+ * Asks one question of each pool, and then more in turn until the time or the questions run out.
+ * Public quizzes get only the time that the other pools leave.
+ */
+function fillTime(pools: readonly PoolEntry[][], timeLimit: number): DraftTask[] {
+  const publicShare = Math.max(
+    publicQuestions.perPool,
+    Math.floor(publicQuestions.shared / pools.length),
+  );
+  const plans = pools.map((pool) => {
+    const isPublic = pool.every(({ isInLesson }) => isInLesson);
+    const most = Math.min(pool.length, isPublic ? publicShare : Infinity);
+    return { pool, isPublic, most, minutes: longestOf(pool), count: 1 };
+  });
+
+  for (let asked = plans.length; asked < examLimits.tasks; asked++) {
+    const minutesLeft = timeLimit - sum(plans, ({ count, minutes }) => count * minutes);
+    const open = plans.filter(({ count, most, minutes }) => count < most && minutes <= minutesLeft);
+    const next = least(
+      open,
+      (a, b) => Number(a.isPublic) - Number(b.isPublic) || a.count - b.count,
+    );
+    if (!next) break;
+    next.count++;
+  }
+  return plans.flatMap(({ pool, count }) => askQuestions(pool, count));
+}
+
 /**
  * Gives each lesson a pool, so that every student is asked about it. If there are more lessons than
- * tasks, neighbors share one. A lesson uses its quiz only if it has no question that is less known.
+ * pools, neighbors share one. A lesson uses its quiz only if it has no question that is less known.
  */
-function proposeQuestions(modules: readonly ExamModule[]): DraftTask[] {
+function proposeQuestions(modules: readonly ExamModule[], timeLimit: number): DraftTask[] {
   const suitable = new Set(suitableEntries(modules, "question"));
   const lessons = groups(entriesOf(modules), ({ lesson }) => lesson)
     .map(([, entries]) => {
@@ -106,16 +155,22 @@ function proposeQuestions(modules: readonly ExamModule[]): DraftTask[] {
       return preferred.length > 0 ? preferred : entries.filter(({ isInLesson }) => isInLesson);
     })
     .filter((questions) => questions.length > 0);
-  const pools = splitEvenly(lessons, Math.min(lessons.length, tasksWithoutMissions));
-  const countPerPool = Math.floor(tasksWithoutMissions / pools.length);
-  return pools.flatMap((pool) => askQuestions(pool.flat(), countPerPool));
+  if (lessons.length === 0) return [];
+
+  const fitting = Math.max(1, Math.floor(timeLimit / longestOf(lessons.flat())));
+  const pools = splitEvenly(lessons, Math.min(lessons.length, mostQuestionPools, fitting));
+  return fillTime(
+    pools.map((pool) => pool.flat()),
+    timeLimit,
+  );
 }
 
 export function proposeTasks(
   modules: readonly ExamModule[],
   includesMissions: boolean,
+  timeLimit: number,
 ): DraftTask[] {
   const missions = includesMissions ? suitableEntries(modules, "mission") : [];
-  if (missions.length === 0) return proposeQuestions(modules);
+  if (missions.length === 0) return proposeQuestions(modules, timeLimit);
   return proposeMixedTasks(missions, suitableEntries(modules, "question"));
 }

@@ -5,6 +5,7 @@ import type { Entry } from "@/lib/classes/model/available-entries";
 import { findTasksWith } from "@/lib/classes/model/exam";
 import { missionItem } from "@/lib/classes/model/item";
 import { tallyAnswers, type WordingTally } from "@/lib/classes/reports/answer-tally";
+import { type MistakeTally, tallyMistakes } from "@/lib/classes/reports/common-mistakes";
 import type { Correction, TaskKind } from "@/lib/contract/exam";
 import { isFixedQuestion } from "@/lib/contract/exam-pools";
 import * as messages from "@/lib/i18n/messages/class-exams";
@@ -17,7 +18,7 @@ import { percentText } from "../../../_parts/messages";
 import { type ClassPage, withQuery } from "../../../_parts/open-page";
 import { type RepairChoice, RepairDialog } from "../../../_parts/repair-dialog";
 import { examPath, type ExamProps } from "./frame";
-import { doubtsKey, OptionBars } from "./option-tally";
+import { doubtsKey, MistakeBars, OptionBars } from "./option-tally";
 import styles from "./results.module.css";
 import type { EntrySummary } from "./summary";
 
@@ -49,6 +50,7 @@ export async function EntryTable(props: Props): Promise<ReactNode> {
   const getTitle = await loadEntryTitles(page);
   const sources = entries.map(({ source }) => source);
   const tallies = await tallyAnswers(page.scope, exam, sources);
+  const mistakes = await tallyMistakes(page.scope, exam, sources);
   return (
     <DataTable
       label={results.byEntry}
@@ -60,7 +62,12 @@ export async function EntryTable(props: Props): Promise<ReactNode> {
         const wordings = tallies.get(source);
         // The students may have had an earlier wording than the course has now.
         const title = wordings?.[0]?.prompt[page.locale] ?? getTitle(kind, source);
-        const row = { entry, title, wordings };
+        const row = {
+          entry,
+          title,
+          wordings,
+          mistakes: kind === "question" ? mistakes.get(source) : undefined,
+        };
         return <EntryRow key={`${kind} ${source}`} {...props} {...row} />;
       })}
     </DataTable>
@@ -72,9 +79,11 @@ interface RowProps extends Props {
   title: string;
   /** Only a quiz's question has them. */
   wordings: readonly WordingTally[] | undefined;
+  /** Only a generated question has them. */
+  mistakes: MistakeTally | undefined;
 }
 
-function EntryRow({ page, exam, released, problems, entry, title, wordings }: RowProps) {
+function EntryRow({ page, exam, released, problems, entry, title, wordings, mistakes }: RowProps) {
   const { locale } = page;
   const { correction, results, setup } = messages[locale];
   const { kind, source, drawn, graded, fullMarks, percent } = entry;
@@ -84,7 +93,7 @@ function EntryRow({ page, exam, released, problems, entry, title, wordings }: Ro
   const applied = [...new Set(tasks.map(({ repairs }) => repairs.get(source)?.correction))];
   const current = applied.filter((each) => each !== undefined);
   const facts = [
-    kind === "question" && source,
+    isFixedQuestion(source) && source,
     released.has(source) && setup.released,
     ...current.map((each) => correction.applied[each]),
     applied.length > 1 && correction.partly,
@@ -110,7 +119,10 @@ function EntryRow({ page, exam, released, problems, entry, title, wordings }: Ro
       </td>
       <td className={styles.choices}>
         {drawn === 0 && <span className={styles.quiet}>{results.nobody}</span>}
-        {drawn > 0 && !wordings && <span className={styles.quiet}>{results.varies}</span>}
+        {drawn > 0 && !wordings && !mistakes && (
+          <span className={styles.quiet}>{results.varies}</span>
+        )}
+        {mistakes && <MistakeBars locale={locale} tally={mistakes} />}
         {wordings && <OptionBars locale={locale} wordings={wordings} />}
       </td>
       {page.editable && (
@@ -118,7 +130,7 @@ function EntryRow({ page, exam, released, problems, entry, title, wordings }: Ro
           <RepairDialog
             page={page}
             entry={{ examId: exam.id, taskId, source }}
-            prompt={wordings && title}
+            prompt={kind === "question" ? title : undefined}
             choices={listChoices(entry, current, problems)}
             wordings={wordings}
             look={{ kind: "secondary" }}

@@ -1,6 +1,7 @@
 import { max, min } from "d3-array";
 import type { ReactNode } from "react";
 import type { OptionTally, WordingTally } from "@/lib/classes/reports/answer-tally";
+import type { MistakeTally } from "@/lib/classes/reports/common-mistakes";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import { markup, renderQuestionText } from "@/lib/ui/question-generators/markup";
@@ -50,6 +51,27 @@ export function OptionBars({ locale, wordings }: Props): ReactNode {
       </ul>
     </div>
   ));
+}
+
+/** A bar for each of a generated question's common mistakes, with one student's answer. */
+export function MistakeBars({ locale, tally }: { locale: Locale; tally: MistakeTally }): ReactNode {
+  const { results } = messages[locale];
+  return (
+    <>
+      <small>{results.commonMistakes}</small>
+      <ul className={styles.options}>
+        {tally.mistakes.map(({ answer, reason, chosen }, index) => (
+          <Bar key={index} count={chosen} total={tally.answers} isKey={false}>
+            {reason && renderQuestionText(reason, locale)}
+            <div className={styles.quiet}>
+              {results.example}
+              {renderQuestionText(answer, locale)}
+            </div>
+          </Bar>
+        ))}
+      </ul>
+    </>
+  );
 }
 
 interface BarProps {
