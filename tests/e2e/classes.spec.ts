@@ -112,7 +112,7 @@ test("a class of thirty: the table, the CSV and the LMS agree", async ({
         await page.getByLabel(t.assignments.points).fill("50");
         await page.getByLabel(t.assignments.penalty).fill("10");
         await confirmDialog(page, t.assignments.submit);
-        await expect(page.getByRole("rowheader", { name: section })).toBeVisible();
+        await expect(page.getByRole("row", { name: section })).toBeVisible();
       }
     });
 

@@ -134,8 +134,8 @@ test("two sections: one plan, their own due dates, and one column", async ({
     await expect(due).toHaveValue("2099-01-09");
     await expectAccessibleFromTop(page);
     await page.getByRole("button", { name: /^Create \d+ assignments$/ }).click();
-    await openDialog(page, `${t.edit} · ${title} · B`);
-    await expect(page.getByLabel(t.work.due)).toHaveValue("2099-01-09T18:00");
+    await openDialog(page, `${t.edit} · ${title} · A, B`);
+    await expect(page.getByLabel(`${t.work.due} · B`)).toHaveValue("2099-01-09T18:00");
   });
 
   await test.step("each student sees their section's date", async () => {
@@ -171,5 +171,49 @@ test("two sections: one plan, their own due dates, and one column", async ({
     await expect(
       page.locator("option", { hasText: new RegExp(`^${title}( · [AB])?$`) }),
     ).toHaveCount(1);
+  });
+});
+
+test("a range of stages is one row, with a date for each section", async ({ page, classroom }) => {
+  for (const section of ["A", "B", "C"])
+    await classroom.act("invite", { name: `Student ${section}`, role: "student", section });
+  const part = `${title} · stages 3–6`;
+  const row = page.getByRole("row").filter({ hasText: part });
+  const dueOf = (section: string) => page.getByLabel(`${t.work.due} · ${section}`);
+  await page.goto(`/en${classroom.path}/assignments`);
+
+  await test.step("it is assigned in one dialog", async () => {
+    await openDialog(page, t.assignments.add);
+    await page.getByLabel(t.assignments.item).selectOption("lab:workqueue");
+    await page.getByLabel(t.assignments.lastStage).selectOption({ index: 5 });
+    await page.getByLabel(t.assignments.firstStage).selectOption({ index: 2 });
+    await page.getByLabel(t.person.section).selectOption({ label: t.assignments.eachSection });
+    await dueOf("A").fill("2099-01-06T12:00");
+    await dueOf("B").fill("2099-01-08T12:00");
+    await expectAccessibleFromTop(page);
+    await confirmDialog(page, t.assignments.submit);
+    await expect(row).toHaveText(/A · Jan 6.*B · Jan 8.*C · –/);
+  });
+
+  await test.step("one edit moves two dates", async () => {
+    await openDialog(page, `${t.edit} · ${part} · A, B, C`);
+    await dueOf("A").fill("2099-01-13T12:00");
+    await dueOf("C").fill("2099-01-15T12:00");
+    await confirmDialog(page, t.save);
+    await expect(row).toHaveText(/A · Jan 13.*B · Jan 8.*C · Jan 15/);
+  });
+
+  await test.step("a section with other points gets its own row", async () => {
+    await openDialog(page, `${t.edit} · ${part} · A, B, C`);
+    await page.getByLabel(t.person.section).selectOption("C");
+    await page.getByLabel(t.assignments.points).fill("77");
+    await confirmDialog(page, t.save);
+    await expect(row).toHaveText([/A · Jan 13.*B · Jan 8/, /Jan 15.*77/]);
+  });
+
+  await test.step("removing the shared row leaves that section's", async () => {
+    await openDialog(page, `${t.remove} · ${part} · A, B`);
+    await confirmDialog(page, t.remove);
+    await expect(row).toHaveText([/Jan 15.*77/]);
   });
 });

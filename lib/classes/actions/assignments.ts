@@ -9,8 +9,7 @@ import { visibleText } from "@/lib/i18n/names";
 import { Problem } from "@/lib/i18n/problem";
 import { maxPlannedAssignments } from "../basics/schedule";
 import { requireEditable, type Scope } from "../model/access";
-import { loadAssignmentRows } from "../model/assignment-rows";
-import { getAssignment } from "../model/assignments";
+import { type AssignmentRow, loadAssignmentRows } from "../model/assignment-rows";
 import { appliesTo } from "../model/audience";
 import { findItem } from "../model/catalog";
 import { serializeGiven } from "../model/given";
@@ -21,10 +20,22 @@ import { findSourceConflicts, type PlannedAssignment } from "../secrecy/source-c
 import { getDefaultTerms, resolveTerms } from "./resolve-terms";
 import { asksForExam, syncMissionExam } from "./single-mission";
 
+/** Empty for the whole class. */
+const sectionSchema = z.string().max(200).overwrite(visibleText).default("");
+
+/** Applies a request to several sections' assignments of the same work, each with its own dates. */
+export const bySectionSchema = z.object({
+  bySection: z
+    .array(termsSchema.pick({ due: true, opens: true }).extend({ section: sectionSchema }))
+    .min(1)
+    .max(maxPlannedAssignments)
+    .optional(),
+});
+type BySection = z.infer<typeof bySectionSchema>;
+
 export const assignSchema = termsSchema.extend({
   item: z.string().max(maxItemLength),
-  /** Empty for the whole class. */
-  section: z.string().max(200).overwrite(visibleText).default(""),
+  section: sectionSchema,
 });
 type NewAssignment = z.infer<typeof assignSchema>;
 
@@ -81,10 +92,11 @@ export async function previewAssignments(
 
 export async function assign(
   scope: Scope,
-  input: NewAssignment,
-): Promise<{ id: string } & WithWarnings> {
-  const { ids, warnings } = await assignMany(scope, { assignments: [input] });
-  return { id: ids[0]!, warnings };
+  { bySection, ...input }: NewAssignment & BySection,
+): Promise<{ id: string; ids?: string[] } & WithWarnings> {
+  const assignments = bySection?.map((dates) => ({ ...input, ...dates })) ?? [input];
+  const { ids, warnings } = await assignMany(scope, { assignments });
+  return { id: ids[0]!, ...(bySection && { ids }), warnings };
 }
 
 /** Creates all of the assignments, or none. */
@@ -138,24 +150,45 @@ function isAlreadyAssigned(
   return ofItem.some((each) => appliesTo(each, { section }));
 }
 
+/** The assignments that a request names, each with the dates that the request has for it. */
+async function loadNamedRows(
+  { db, classId }: Scope,
+  { assignmentId, bySection }: { assignmentId: string } & BySection,
+): Promise<{ row: AssignmentRow; dates?: Pick<TermsInput, "due" | "opens"> }[]> {
+  const rows = await loadAssignmentRows(db, classId);
+  const named = rows.find(({ id }) => id === assignmentId);
+  if (!named) throw new Problem("not-found");
+  if (!bySection) return [{ row: named }];
+
+  const datesBySection = new Map(bySection.map(({ section, ...dates }) => [section, dates]));
+  return [...datesBySection].map(([section, dates]) => {
+    const row = rows.find((each) => each.item === named.item && each.section === section);
+    if (!row) throw new Problem("not-found");
+    return { row, dates };
+  });
+}
+
 export async function updateAssignment(
   scope: Scope,
-  input: TermsInput & { assignmentId: string },
+  input: TermsInput & { assignmentId: string } & BySection,
 ): Promise<WithWarnings> {
-  const { id: classId, timeZone } = await requireEditable(scope);
-  const rows = await loadAssignmentRows(scope.db, classId);
-  const current = rows.find(({ id }) => id === input.assignmentId);
-  // A hand-marked column has no dates, and its points come from its rubric.
-  if (!current || current.kind === "manual") throw new Problem("not-found");
-  const values = resolveTerms(input, current, timeZone);
-  const warnings = await checkReferences(scope, [toPlanned({ ...current, ...values })], timeZone);
+  const { timeZone } = await requireEditable(scope);
+  const edits = (await loadNamedRows(scope, input)).map(({ row, dates }) => {
+    // A hand-marked column has no dates, and its points come from its rubric.
+    if (row.kind === "manual") throw new Problem("not-found");
+    return { row, values: resolveTerms({ ...input, ...dates }, row, timeZone) };
+  });
+  const planned = edits.map(({ row, values }) => toPlanned({ ...row, ...values }));
+  const warnings = await checkReferences(scope, planned, timeZone);
 
-  const staysExam = isExam(current) && asksForExam(values);
-  const shiftMs = staysExam ? Number(values.dueAt) - Number(current.dueAt) : 0;
   await scope.db.$transaction(async (tx) => {
-    const updated = await tx.assignment.update({ where: { id: current.id }, data: values });
-    await syncMissionExam(tx, updated);
-    await shiftExtensions(tx, current.id, shiftMs);
+    for (const { row, values } of edits) {
+      const staysExam = isExam(row) && asksForExam(values);
+      const shiftMs = staysExam ? Number(values.dueAt) - Number(row.dueAt) : 0;
+      const updated = await tx.assignment.update({ where: { id: row.id }, data: values });
+      await syncMissionExam(tx, updated);
+      await shiftExtensions(tx, row.id, shiftMs);
+    }
   });
   return { warnings };
 }
@@ -180,15 +213,16 @@ export async function shiftExtensions(
 /** Deletes an assignment. With `allSections`, it deletes an exam for every section. */
 export async function unassign(
   scope: Scope,
-  input: { assignmentId: string; allSections?: boolean },
+  input: { assignmentId: string; allSections?: boolean } & BySection,
 ): Promise<void> {
   await requireEditable(scope);
-  const assignment = await getAssignment(scope, input.assignmentId);
-  const examId = examIdOf(assignment);
-  const deletesWholeExam = examId !== undefined && input.allSections === true;
-  const where = deletesWholeExam ? { examId } : { id: assignment.id };
-  await scope.db.assignment.deleteMany({ where });
-  // An exam is deleted with the last section that has it.
-  if (examId !== undefined)
-    await scope.db.exam.deleteMany({ where: { id: examId, assignments: { none: {} } } });
+  for (const { row } of await loadNamedRows(scope, input)) {
+    const examId = examIdOf(row);
+    const deletesWholeExam = examId !== undefined && input.allSections === true;
+    const where = deletesWholeExam ? { examId } : { id: row.id };
+    await scope.db.assignment.deleteMany({ where });
+    // An exam is deleted with the last section that has it.
+    if (examId !== undefined)
+      await scope.db.exam.deleteMany({ where: { id: examId, assignments: { none: {} } } });
+  }
 }

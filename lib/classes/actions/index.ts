@@ -16,6 +16,7 @@ import {
   assign,
   assignMany,
   assignSchema,
+  bySectionSchema,
   previewAssignments,
   previewSchema,
   unassign,
@@ -130,22 +131,29 @@ export const actions = {
   }),
 
   "preview-assignments": defineAction(previewSchema, previewAssignments, { history: "none" }),
-  assign: defineAction(assignSchema, assign, { history: "assign", asksReason: false }),
+  assign: defineAction(assignSchema.extend(bySectionSchema.shape), assign, {
+    history: "assign",
+    asksReason: false,
+  }),
   "assign-many": defineAction(
     z.object({ assignments: z.array(assignSchema).max(maxPlannedAssignments) }),
     assignMany,
     { history: "assign-many", asksReason: false },
   ),
-  "update-assignment": defineAction(termsSchema.extend({ assignmentId: text }), updateAssignment, {
-    history: "update-assignment",
-    canAskFirst: true,
-  }),
+  "update-assignment": defineAction(
+    termsSchema.extend({ assignmentId: text, ...bySectionSchema.shape }),
+    updateAssignment,
+    {
+      history: "update-assignment",
+      canAskFirst: true,
+    },
+  ),
   "adopt-lab": defineAction(adoptSchema, adoptLab, { history: "adopt-lab" }),
   "keep-stages": defineAction(z.object({ assignmentId: text }), keepStages, {
     history: "keep-stages",
   }),
   unassign: defineAction(
-    z.object({ assignmentId: text, allSections: z.boolean().optional() }),
+    bySectionSchema.extend({ assignmentId: text, allSections: z.boolean().optional() }),
     unassign,
     { history: "unassign" },
   ),

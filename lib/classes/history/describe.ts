@@ -1,6 +1,8 @@
 /** Describes an action for the history, by comparing the class's settings before and after it. */
+import { groups } from "d3-array";
 import * as z from "zod";
 import type { Member, Scope } from "../model/access";
+import { listAssignedStages } from "../model/assigned-stages";
 import { type Assignment, loadAssignments } from "../model/assignments";
 import { categoriesOf } from "../model/categories";
 import { isExam } from "../model/kinds";
@@ -27,10 +29,12 @@ function listCreatedIds(output: unknown): string[] {
 
 async function describeAssignment(
   { db }: Scope,
-  { id, stages }: Assignment,
+  assignment: Assignment,
   timeZone: string,
 ): Promise<Values> {
-  const row = await db.assignment.findUniqueOrThrow({ where: { id } });
+  const row = await db.assignment.findUniqueOrThrow({ where: { id: assignment.id } });
+  // The snapshot of a single stage lists all stages of its lab.
+  const stages = assignment.kind === "stage" ? listAssignedStages(assignment) : assignment.stages;
   return { ...describeTerms(row, timeZone), stages: stages.join(", ") };
 }
 
@@ -46,15 +50,19 @@ async function loadState(scope: Scope, kind: ChangeKind, request: ActionRequest)
   const named = all.filter(({ id }) => request.assignmentIds.includes(id));
   // Extending several assignments skips exams.
   const assignments = kind === "extend-many" ? named.filter((each) => !isExam(each)) : named;
-  // An assignment's settings, such as its due date, are compared only if the action concerns a
-  // single assignment.
-  const only = assignments.length === 1 ? assignments[0] : undefined;
+
+  // Settings, such as the due date, are compared only if the action concerns one piece of work.
+  const isOneItem = new Set(assignments.map(({ item }) => item)).size === 1;
+  const termsBySection = new Map<string, Values>();
+  for (const each of isOneItem ? assignments : [])
+    termsBySection.set(each.section, await describeAssignment(scope, each, classRow.timeZone));
+
   const weights = categoriesOf(classRow, []).map(({ name, weight }) => `${name} ${weight}%`);
-  const terms = only ? await describeAssignment(scope, only, classRow.timeZone) : {};
   return {
     titles: assignments.map(nameAssignment),
     seats: new Map(seats.map((seat) => [seat.id, seat])),
-    values: { ...terms, timeZone: classRow.timeZone, weights: weights.join(", ") },
+    termsBySection,
+    values: { timeZone: classRow.timeZone, weights: weights.join(", ") },
   };
 }
 
@@ -63,6 +71,20 @@ function compareValues(before: Values, after: Values): Detail["values"] {
   return (Object.entries(after) as [Field, string][])
     .filter(([field, value]) => value !== (before[field] ?? ""))
     .map(([field, value]) => ({ field, before: before[field], after: value }));
+}
+
+/** Lists a change that all sections got once, and any other change with its section. */
+function compareSections(
+  before: ReadonlyMap<string, Values>,
+  after: ReadonlyMap<string, Values>,
+): Detail["values"] {
+  const changes = [...after].flatMap(([section, terms]) =>
+    compareValues(before.get(section) ?? {}, terms).map((value) => ({ section, value })),
+  );
+  return groups(changes, ({ value }) => JSON.stringify(value)).flatMap(([, equal]) => {
+    if (equal.length === after.size) return [equal[0]!.value];
+    return equal.map(({ section, value }) => ({ ...value, section }));
+  });
 }
 
 /** The kind of an action's entry, and the values that cannot be read from the class afterward. */
@@ -111,7 +133,11 @@ export async function describeAction<Output>(
     reason: request.reason,
     // Deleted work has a title only before the action, and new work only after it.
     titles: before.titles.length > 0 ? before.titles : after.titles,
-    values: [...compareValues({}, asked), ...compareValues(before.values, after.values)],
+    values: [
+      ...compareValues({}, asked),
+      ...compareSections(before.termsBySection, after.termsBySection),
+      ...compareValues(before.values, after.values),
+    ],
   };
   const seats = [...before.seats.values()];
   const memberEntries = seats.map((seat) =>

@@ -24,6 +24,8 @@ export interface Detail {
     after: string;
     /** The text to show if `after` is an id. */
     label?: Text;
+    /** Set if the entry is about several sections, and they did not all get this change. */
+    section?: string;
   }[];
 }
 

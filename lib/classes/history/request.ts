@@ -15,6 +15,7 @@ const inputSchema = z.object({
   item: text,
   assignments: z.array(z.object({ item: z.string() })).default([]),
   allSections: z.unknown().optional(),
+  bySection: z.array(z.object({ section: z.string() })).optional(),
   archived: z.boolean().optional(),
   comment: text,
   mode: text,
@@ -51,7 +52,7 @@ export async function readRequest(
   const { assignmentId, memberId } = adjustment ?? input;
   const ids = assignmentId ? [assignmentId] : input.assignmentIds;
 
-  const select = { id: true, item: true, examId: true };
+  const select = { id: true, item: true, section: true, examId: true };
   const all = await db.assignment.findMany({ where: { classId }, select });
   const isOfNamedExam = (examId: string | null) => examId !== null && examId === input.examId;
   const named = all.filter(({ id, examId }) => ids.includes(id) || isOfNamedExam(examId));
@@ -60,7 +61,10 @@ export async function readRequest(
   if (input.item !== undefined) newItems.push(input.item);
   const items = [...named.map(({ item }) => item), ...newItems];
   const inAllSections = all.filter(({ item }) => items.includes(item));
-  const assignments = input.allSections ? inAllSections : named;
+  const sections = input.bySection?.map(({ section }) => section);
+  const inNamedSections =
+    sections && inAllSections.filter(({ section }) => sections.includes(section));
+  const assignments = input.allSections ? inAllSections : (inNamedSections ?? named);
   return {
     ...input,
     reason: input.comment ?? reason,

@@ -106,6 +106,12 @@ export function itemOfStages(
   return isOneStage ? stageItem(lab, ids[0]!) : labPartItem(lab, ids);
 }
 
+/** The lab of a whole lab's item, of a stage's, or of one that combines stages. */
+export function labOf(item: string): string | undefined {
+  const target = parseItem(item);
+  return target.kind === "lab" || target.kind === "stage" ? target.lab : undefined;
+}
+
 /** The ids with which an item selects stages of its lab. Undefined if it selects none. */
 export function findSelectedIds(item: string): readonly string[] | undefined {
   const target = parseItem(item);

@@ -12,7 +12,7 @@ import { getLabWork } from "./lab-work";
  * vary with the random seed. Using the best would reward resubmitting until a seed is lucky.
  */
 export async function listScores(scope: Scope, assignmentId: string) {
-  const { lab, students } = await getLabWork(scope, assignmentId);
+  const { lab, students } = await getLabWork(scope, assignmentId, { allSections: true });
   if (!lab.openProblem) throw new Problem("not-found");
   const rows = students.flatMap(({ student, attempts }) => {
     const scored = attempts.flatMap(({ id, at, score, regraded }) =>

@@ -1,5 +1,6 @@
 "use client";
 
+import { groups } from "d3-array";
 import { type ComponentProps, type ReactNode, useContext, useId } from "react";
 import { Field, TextInput } from "@/lib/ui/primitives/field";
 import field from "@/lib/ui/primitives/field.module.css";
@@ -88,6 +89,14 @@ interface ChoiceProps extends ComponentProps<"select"> {
   options: readonly Option[];
 }
 
+function renderOption({ value, label }: Option): ReactNode {
+  return (
+    <option key={value} value={value}>
+      {label}
+    </option>
+  );
+}
+
 /** A native select: it copes with hundreds of options, and works before the script has loaded. */
 export function Choice({ label, options, ...select }: ChoiceProps) {
   const id = useId();
@@ -98,11 +107,15 @@ export function Choice({ label, options, ...select }: ChoiceProps) {
         {label}
       </label>
       <select id={id} className={field.control} {...select} {...draftProps}>
-        {options.map((option) => (
-          <option key={option.value} value={option.value}>
-            {option.label}
-          </option>
-        ))}
+        {groups(options, ({ group }) => group).map(([group, inGroup]) =>
+          group === undefined ? (
+            inGroup.map(renderOption)
+          ) : (
+            <optgroup key={group} label={group}>
+              {inGroup.map(renderOption)}
+            </optgroup>
+          ),
+        )}
       </select>
     </div>
   );

@@ -82,7 +82,7 @@ export interface ActionFormProps {
 }
 
 /** Fields whose name ends in `[]` are collected into a list. One whose name ends in `{}` holds JSON. */
-function fieldsOf(form: HTMLFormElement): object {
+export function fieldsOf(form: HTMLFormElement): object {
   const data = new FormData(form);
   return Object.fromEntries(
     [...new Set(data.keys())].map((name): [string, unknown] => {

@@ -62,8 +62,9 @@ export async function HistoryTable({
           <tr key={id}>
             <th scope="row">
               {words.kinds[kind]}
-              {values.map(({ field, before, after, label }) => (
-                <small key={field}>
+              {values.map(({ field, before, after, label, section }) => (
+                <small key={`${field} ${section}`}>
+                  {section && `${section} · `}
                   {words.fields[field]}
                   {before !== undefined && `${before || "–"} → `}
                   {label?.[locale] ?? (after || "–")}

@@ -1,12 +1,6 @@
 import { listShares } from "@/lib/classes/model/assigned-stages";
 import type { Assignment } from "@/lib/classes/model/assignments";
-import {
-  listAssignableItems,
-  type Catalog,
-  type CatalogLab,
-  describeItem,
-} from "@/lib/classes/model/catalog";
-import { type ItemKind, parseItem } from "@/lib/classes/model/item";
+import type { Catalog, CatalogLab } from "@/lib/classes/model/catalog";
 import type { Locale } from "@/lib/i18n/locales";
 import * as classes from "@/lib/i18n/messages/classes";
 import * as grading from "@/lib/i18n/messages/grading";
@@ -65,21 +59,7 @@ export function blockerTitle(locale: Locale, lab: CatalogLab | undefined, blocke
   return stop?.[1].title ?? lab?.tests.find(({ id }) => id === blocker)?.title[locale] ?? blocker;
 }
 
-/** The course as an indented list: each lesson, its labs with their stages, and its missions. */
-export function itemOptions(catalog: Catalog, locale: Locale) {
-  const { kinds } = classes[locale].assignments;
-  const prefixes: Record<ItemKind, string> = {
-    lesson: kinds.lesson,
-    lab: `\u2003${kinds.lab}`,
-    mission: `\u2003${kinds.mission}`,
-    stage: "\u2003\u2003",
-    "break-it": "\u2003\u2003",
-    // The catalog has neither of these.
-    exam: "",
-    manual: "",
-  };
-  return listAssignableItems(catalog).map((item) => ({
-    value: item.id,
-    label: prefixes[parseItem(item.id).kind] + describeItem(catalog, item, locale),
-  }));
+export function nameSections(locale: Locale, assignments: readonly Assignment[]): string {
+  const sections = assignments.map(({ section }) => section);
+  return new Intl.ListFormat(locale, { style: "narrow" }).format(sections);
 }

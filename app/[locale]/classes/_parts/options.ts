@@ -1,6 +1,8 @@
 export interface Option {
   readonly value: string;
   readonly label: string;
+  /** The heading under which a long list shows it. */
+  readonly group?: string;
 }
 
 export function optionsOf(labels: Readonly<Record<string, string>>): Option[] {

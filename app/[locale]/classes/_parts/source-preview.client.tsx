@@ -4,7 +4,7 @@
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import type { Text } from "@/lib/contract/text";
 import type { Locale } from "@/lib/i18n/locales";
-import { send } from "./forms.client";
+import { fieldsOf, send } from "./forms.client";
 import { SourceWarnings } from "./source-warnings";
 
 interface Props {
@@ -42,7 +42,7 @@ export function SourcePreview({
 /** Follows the fields of the form around it. `values` are sent along with them. */
 export function FormSourcePreview({ values, ...props }: Props & { values: object }): ReactNode {
   const marker = useRef<HTMLSpanElement>(null);
-  const [fields, setFields] = useState<object>();
+  const [fields, setFields] = useState<{ bySection?: object[] }>();
   useEffect(() => {
     const form = marker.current?.closest("form");
     if (!form) return;
@@ -50,7 +50,7 @@ export function FormSourcePreview({ values, ...props }: Props & { values: object
     // A change can add or remove other fields, so the form is read after it has been rendered.
     const read = () => {
       cancelAnimationFrame(frame);
-      frame = requestAnimationFrame(() => setFields(Object.fromEntries(new FormData(form))));
+      frame = requestAnimationFrame(() => setFields(fieldsOf(form)));
     };
     read();
     form.addEventListener("input", read);
@@ -59,10 +59,13 @@ export function FormSourcePreview({ values, ...props }: Props & { values: object
       form.removeEventListener("input", read);
     };
   }, []);
+
+  const { bySection, ...terms } = fields ?? {};
+  const assignments = bySection?.map((dates) => ({ ...terms, ...dates, ...values }));
   return (
     <>
       <span ref={marker} hidden />
-      {fields && <SourcePreview {...props} assignments={[{ ...fields, ...values }]} />}
+      {assignments && <SourcePreview {...props} assignments={assignments} />}
     </>
   );
 }

@@ -2,47 +2,80 @@ import type { ReactNode } from "react";
 import { toLocalTime } from "@/lib/classes/basics/time";
 import type { Assignment } from "@/lib/classes/model/assignments";
 import { type FormTerm, kindsWithTerm } from "@/lib/classes/model/terms-form";
-import { Choice, Input, NumberField } from "./fields.client";
-import { type Option, optionsOf } from "./options";
+import { Choice, NumberField } from "./fields.client";
+import { ItemChoice } from "./item-choice.client";
+import { listItemOptions } from "./item-options";
+import { nameSections } from "./messages";
+import { optionsOf } from "./options";
 import type { ClassPage } from "./open-page";
+import { type AudienceOption, SectionDateFields, type SectionDates } from "./section-dates.client";
 import { FormSourcePreview } from "./source-preview.client";
-import { ItemChoice, OnlyFor, OpensInput, Terms } from "./terms.client";
+import { OnlyFor, Terms } from "./terms.client";
 import { WithholdField } from "./withhold-field";
 
 interface Props {
   page: ClassPage;
-  assignment?: Assignment;
-  /** The lessons, labs, stages and missions that can be assigned. */
-  items?: readonly Option[];
-  /** Fields that follow the choice of the item. */
-  children?: ReactNode;
+  /** For an edit: the assignments of one row, which differ only in their sections and dates. */
+  assignments?: readonly Assignment[];
+  /** For new work: the class's sections. */
+  sections?: readonly string[];
+}
+
+/** No section has this name, because names are trimmed. */
+const eachSection = " ";
+
+/** Offers the sections together, if there are several, and then each by itself. */
+function offerSections(sections: readonly SectionDates[], label: string): AudienceOption[] {
+  const single = sections.map((each) => ({
+    value: each.section,
+    label: each.section,
+    sections: [each],
+  }));
+  return sections.length > 1 ? [{ value: eachSection, label, sections }, ...single] : single;
+}
+
+function listAudiences({ page, assignments, sections = [] }: Props): AudienceOption[] {
+  const { t, me, locale } = page;
+  if (!assignments) {
+    const undated = (section: string) => ({ section, due: "", opens: "" });
+    const wholeClass = { value: "", label: t.table.allSections, sections: [undated("")] };
+    return [wholeClass, ...offerSections(sections.map(undated), t.assignments.eachSection)];
+  }
+
+  const local = (at: number | null) => (at ? toLocalTime(at, me.class.timeZone) : "");
+  const stored = assignments.map(({ id, section, dueAt, opensAt }) => ({
+    section,
+    assignmentId: id,
+    due: local(dueAt),
+    opens: local(opensAt),
+  }));
+  return offerSections(stored, nameSections(locale, assignments));
 }
 
 /** The dates and the scoring of a new or an existing assignment. Only the fields that apply to it are shown. */
-export function TermsFields({ page, assignment, items, children }: Props) {
-  const { t, me } = page;
-  const { timeZone } = me.class;
-  const local = (at?: number | null) => (at ? toLocalTime(at, timeZone) : "");
+export function TermsFields(props: Props): ReactNode {
+  const { page } = props;
+  const { t, me, scope, locale } = page;
+  const assignment = props.assignments?.[0];
+  const items = assignment ? undefined : listItemOptions(scope.catalog, locale);
+  const { item, firstStage, lastStage } = t.assignments;
+
   const fields: Record<FormTerm, ReactNode> = {
     dueAt: (
-      <Input
-        name="due"
-        type="datetime-local"
-        label={t.work.due}
-        note={t.optional}
-        hint={t.zone(timeZone)}
-        defaultValue={local(assignment?.dueAt)}
+      <SectionDateFields
+        audiences={listAudiences(props)}
+        opensHints={t.assignments.opensHint}
+        words={{
+          section: t.person.section,
+          due: t.work.due,
+          opens: t.work.opens,
+          optional: t.optional,
+          zone: t.zone(me.class.timeZone),
+        }}
       />
     ),
-    opensAt: (
-      <OpensInput
-        label={t.work.opens}
-        note={t.optional}
-        hints={t.assignments.opensHint}
-        zone={t.zone(timeZone)}
-        defaultValue={local(assignment?.opensAt)}
-      />
-    ),
+    // Its field is beside each due date.
+    opensAt: null,
     points: (
       <NumberField
         name="points"
@@ -78,9 +111,8 @@ export function TermsFields({ page, assignment, items, children }: Props) {
     timeLimit: null,
   };
   return (
-    <Terms item={assignment?.item ?? items?.[0]?.value ?? ""}>
-      {items && <ItemChoice label={t.assignments.item} options={items} />}
-      {children}
+    <Terms item={assignment?.item ?? items?.options[0]?.value ?? ""}>
+      {items && <ItemChoice {...items} labels={{ item, firstStage, lastStage }} />}
       {(Object.keys(fields) as FormTerm[]).map((name) => (
         <OnlyFor key={name} kinds={kindsWithTerm(name)}>
           {fields[name]}
@@ -88,9 +120,9 @@ export function TermsFields({ page, assignment, items, children }: Props) {
       ))}
       <OnlyFor kinds={["lab", "stage", "break-it", "mission"]}>
         <FormSourcePreview
-          locale={page.locale}
+          locale={locale}
           url={page.action("preview-assignments").url}
-          values={assignment ? { assignmentId: assignment.id, item: assignment.item } : {}}
+          values={assignment ? { item: assignment.item } : {}}
         />
       </OnlyFor>
     </Terms>

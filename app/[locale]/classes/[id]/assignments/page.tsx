@@ -1,8 +1,7 @@
-import { groups } from "d3-array";
 import { listCourseProblems } from "@/lib/classes/course/problems";
 import { type Assignment, listAssignments } from "@/lib/classes/model/assignments";
 import { findLabOf } from "@/lib/classes/model/catalog";
-import { examIdOf, hasLatePenalty, hasScore, isExam } from "@/lib/classes/model/kinds";
+import { hasLatePenalty, hasScore, isExam } from "@/lib/classes/model/kinds";
 import { listChangedLabs } from "@/lib/classes/reports/regrades";
 import { listSourceWarnings } from "@/lib/classes/secrecy/source-conflicts";
 import * as missions from "@/lib/i18n/messages/class-missions";
@@ -13,6 +12,7 @@ import styles from "../../_parts/classes.module.css";
 import { AssignmentLink } from "../../_parts/assignment-link";
 import { CourseChanges } from "../../_parts/course-changes";
 import { DataTable } from "../../_parts/data-table";
+import { Choice } from "../../_parts/fields.client";
 import { ActionDialog } from "../../_parts/forms.client";
 import { ClassFrame } from "../../_parts/frame";
 import {
@@ -22,12 +22,13 @@ import {
   type PageProps,
   createTitleMetadata,
 } from "../../_parts/open-page";
-import { describeShares, lateRule } from "../../_parts/messages";
+import { describeShares, lateRule, nameSections } from "../../_parts/messages";
 import { SourceWarnings } from "../../_parts/source-warnings";
 import { TermsFields } from "../../_parts/terms-fields";
 import { UncategorizedNotice } from "../../_parts/weighted-total";
 import { ColumnRow } from "./column-row";
 import { ExamButtons } from "./exam-buttons";
+import { groupIntoRows } from "./rows";
 import { Toolbar } from "./toolbar";
 
 export const generateMetadata = createTitleMetadata((t) => t.nav.assignments);
@@ -52,8 +53,8 @@ export default async function AssignmentsPage(props: PageProps<"id">) {
           label={t.nav.assignments}
           head={[t.work.assignment, t.work.due, t.assignments.points, t.work.lateRule, t.actions]}
         >
-          {groups(assignments, (each) => examIdOf(each) ?? each.id).map(([id, sections]) => (
-            <Row key={id} page={page} sections={sections} changedLabs={changedLabs} />
+          {groupIntoRows(assignments).map((sections) => (
+            <Row key={sections[0]!.id} page={page} sections={sections} changedLabs={changedLabs} />
           ))}
         </DataTable>
       )}
@@ -82,29 +83,57 @@ function describeKind({ t, locale }: ClassPage, assignment: Assignment): string[
 
 interface RowProps {
   page: ClassPage;
-  /** One assignment, or those of an exam that has a time for each section. */
+  /** One assignment, or one for each section that has the same work. */
   sections: readonly Assignment[];
   changedLabs: readonly string[];
 }
 
-function Row({ page, sections, changedLabs }: RowProps) {
+/** The pages about a row's lab. Their paths are relative to this page. */
+function listTools({ page, sections, changedLabs }: RowProps): { path: string; label: string }[] {
+  const first = sections[0]!;
+  const lab = findLabOf(page.scope.catalog, first);
+  if (!lab) return [];
+
+  const { similarity, regrade } = insights[page.locale];
+  const tools = [];
+  // Students have different bugs, and their tests are a few lines, so similarity would say nothing.
+  if (first.kind !== "break-it")
+    tools.push({ path: `${first.id}/similarity`, label: similarity.title });
+  if (changedLabs.includes(lab.id)) {
+    for (const { id, section } of sections) {
+      const label = sections.length > 1 ? `${regrade.title} · ${section}` : regrade.title;
+      tools.push({ path: `${id}/regrade`, label });
+    }
+  }
+  if (lab.openProblem)
+    tools.push({ path: `${first.id}/scores`, label: score[page.locale].class.title });
+  return tools;
+}
+
+/** Chooses between all of a row's sections and one of them. */
+function SectionChoice({ page, sections }: RowProps) {
+  const options = [sections, ...sections.map((each) => [each])].map((chosen) => ({
+    value: JSON.stringify(chosen.map(({ section }) => ({ section }))),
+    label: nameSections(page.locale, chosen),
+  }));
+  return <Choice name="bySection{}" label={page.t.person.section} options={options} />;
+}
+
+function Row(props: RowProps) {
+  const { page, sections } = props;
   const assignment = sections[0]!;
   const { t, locale } = page;
-  const { id: assignmentId, dueAt } = assignment;
+  const { id: assignmentId } = assignment;
   if (assignment.kind === "manual") return <ColumnRow page={page} column={assignment} />;
-  // Each section's assignment of the same work has its own row and buttons.
-  const subject = [assignment.title[locale], assignment.section].filter(Boolean).join(" · ");
+  const subject = [assignment.title[locale], nameSections(locale, sections)]
+    .filter(Boolean)
+    .join(" · ");
   const facts = [
     sections.length === 1 && assignment.section,
     ...describeKind(page, assignment),
     describeShares(page.scope.catalog, assignment, locale),
   ];
-  const lab = findLabOf(page.scope.catalog, assignment);
-  const tools: ("similarity" | "regrade")[] = [];
-  // Students have different bugs, and their tests are a few lines, so similarity would say nothing.
-  if (assignment.kind !== "break-it") tools.push("similarity");
-  if (lab && changedLabs.includes(lab.id)) tools.push("regrade");
-  const hasLateRule = hasLatePenalty(assignment) && dueAt !== null;
+  const hasLateRule = hasLatePenalty(assignment) && sections.some(({ dueAt }) => dueAt !== null);
   return (
     <tr>
       <th scope="row">
@@ -130,26 +159,16 @@ function Row({ page, sections, changedLabs }: RowProps) {
       </td>
       <td>{hasLateRule ? lateRule(locale, assignment.latePenalty) : "–"}</td>
       <td className={styles.tight}>
-        {lab &&
-          tools.map((tool) => (
-            <LinkButton
-              key={tool}
-              kind="quiet"
-              size="small"
-              href={`${page.base}/assignments/${assignmentId}/${tool}`}
-            >
-              {insights[locale][tool].title}
-            </LinkButton>
-          ))}
-        {lab?.openProblem && (
+        {listTools(props).map(({ path, label }) => (
           <LinkButton
+            key={path}
             kind="quiet"
             size="small"
-            href={`${page.base}/assignments/${assignmentId}/scores`}
+            href={`${page.base}/assignments/${path}`}
           >
-            {score[locale].class.title}
+            {label}
           </LinkButton>
-        )}
+        ))}
         {page.editable && isExam(assignment) && <ExamButtons page={page} assignment={assignment} />}
         {page.editable && !isExam(assignment) && (
           <>
@@ -159,7 +178,7 @@ function Row({ page, sections, changedLabs }: RowProps) {
               subject={subject}
               submit={t.save}
             >
-              <TermsFields page={page} assignment={assignment} />
+              <TermsFields page={page} assignments={sections} />
             </ActionDialog>
             <ActionDialog
               {...page.action("unassign", { assignmentId })}
@@ -171,7 +190,9 @@ function Row({ page, sections, changedLabs }: RowProps) {
                   : t.assignments.removeText
               }
               kind="danger"
-            />
+            >
+              {sections.length > 1 && <SectionChoice {...props} />}
+            </ActionDialog>
           </>
         )}
       </td>

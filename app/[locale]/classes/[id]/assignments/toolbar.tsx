@@ -9,7 +9,6 @@ import { LinkButton } from "@/lib/ui/primitives/link-button";
 import shared from "../../_parts/classes.module.css";
 import { Choice } from "../../_parts/fields.client";
 import { ActionDialog } from "../../_parts/forms.client";
-import { itemOptions } from "../../_parts/messages";
 import type { ClassPage } from "../../_parts/open-page";
 import { TermsFields } from "../../_parts/terms-fields";
 import { ColumnFields } from "./column-fields.client";
@@ -31,12 +30,12 @@ export async function Toolbar({ page, isEmpty }: Props): Promise<ReactNode> {
   );
   if (!page.editable) return note;
   const { column, weights } = marking[locale];
-  const sections = sectionsOf(await listMembers(scope)).map((value) => ({ value, label: value }));
+  const sections = sectionsOf(await listMembers(scope));
   const sectionChoice = sections.length > 0 && (
     <Choice
       name="section"
       label={t.person.section}
-      options={[{ value: "", label: t.table.allSections }, ...sections]}
+      options={["", ...sections].map((value) => ({ value, label: value || t.table.allSections }))}
     />
   );
   return (
@@ -51,9 +50,7 @@ export async function Toolbar({ page, isEmpty }: Props): Promise<ReactNode> {
             label={t.assignments.add}
             submit={t.assignments.submit}
           >
-            <TermsFields page={page} items={itemOptions(scope.catalog, locale)}>
-              {sectionChoice}
-            </TermsFields>
+            <TermsFields page={page} sections={sections} />
           </ActionDialog>
           <LinkButton href={`${base}/exams/new`}>{exams[locale].setup.title}</LinkButton>
         </div>

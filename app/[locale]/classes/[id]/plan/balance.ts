@@ -1,9 +1,8 @@
 /** Gives each period of a term about the same amount of work, by dividing labs at their stages. */
 import { flatGroup, max } from "d3-array";
 import { type Piece, spread } from "@/lib/classes/basics/schedule";
-import { parseItem } from "@/lib/classes/model/item";
+import { labOf, parseItem } from "@/lib/classes/model/item";
 import {
-  labOf,
   listGradedStages,
   type PlanCourse,
   type PlanItem,

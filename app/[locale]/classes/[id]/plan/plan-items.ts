@@ -1,7 +1,7 @@
 /** The course's work as the planner knows it in the browser, and the parts of its labs. */
 import { sum } from "d3-array";
 import { nameLabPart } from "@/lib/classes/model/catalog";
-import { findSelectedIds, itemOfStages, labItem, parseItem } from "@/lib/classes/model/item";
+import { findSelectedIds, itemOfStages, labItem, labOf } from "@/lib/classes/model/item";
 import { selectStages } from "@/lib/contract/split-stages";
 import type { TrackStage } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
@@ -37,12 +37,6 @@ export function createPlanCourse(assignable: readonly PlanItem[], locale: Locale
 
 export const sumMinutes = (work: readonly { minutes: number }[]): number =>
   sum(work, ({ minutes }) => minutes);
-
-/** The lab of a whole lab's item, of a stage's, or of one that combines stages. */
-export function labOf(item: string): string | undefined {
-  const target = parseItem(item);
-  return target.kind === "lab" || target.kind === "stage" ? target.lab : undefined;
-}
 
 /** The stages that an item grades. The list is empty for work other than a lab. */
 export function listGradedStages({ items }: PlanCourse, item: string): readonly PlanStage[] {
