@@ -1,9 +1,7 @@
-/** The built exercises "Break it", and who may open them. Their code is nearly a lab's reference solution. */
-import type { Viewer } from "@/lib/auth/viewer";
+/** The built exercises "Break it". ./break-it-access.ts decides who may open them. */
 import { isStaticSite } from "@/lib/browser/site-url";
 import type { CatalogLab } from "@/lib/classes/model/catalog";
 import { ensureBug } from "@/lib/classes/work/break-it";
-import { checkAndRecordReferenceView } from "@/lib/classes/secrecy/references";
 import { projectRoot } from "@/lib/config/root";
 import { diskFiles } from "@/lib/content/files/files";
 import {
@@ -16,11 +14,8 @@ import {
   testFile,
 } from "@/lib/contract/break-it";
 import type { LabManifest } from "@/lib/contract/lab";
-import { areFinished, computeLabStatus } from "@/lib/contract/stage-status";
-import { milestoneStages } from "@/lib/contract/stages";
-import { database, type Database } from "@/lib/db";
+import type { Database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
-import { getProgress } from "@/lib/progress";
 import { allLabs, findLab } from "./labs";
 import { referencePolicy } from "./reference-policy";
 
@@ -68,13 +63,6 @@ export async function offersBreakIt(lab: LabManifest): Promise<boolean> {
   return isReachable && (await breakItOf(lab)) !== undefined;
 }
 
-/** Throws unless the viewer may open the lab's reference solution. It counts as a view of that solution. */
-export async function admitToBreakIt(viewer: Viewer | null, exercise: BreakIt): Promise<void> {
-  const policy = await referencePolicy();
-  if (!isStaticSite()) await checkAndRecordReferenceView(database(), viewer, exercise.lab, policy);
-  else if (policy !== "always") throw new Problem("reference-never");
-}
-
 const numbersOf = (bugs: readonly Bug[]): number[] => bugs.map(({ number }) => number);
 
 /** @param drawable the bugs that a user without one may get */
@@ -87,20 +75,6 @@ export async function ownBug(
   const candidates = numbersOf(listFirstBugs(drawable));
   const drawn = await ensureBug(db, userId, lab, numbersOf(bugs), candidates);
   return bugs.find(({ number }) => number === drawn)!;
-}
-
-/** A track, or a class that follows one, may stop at a lab's milestone. Its students get no bug of a later stage. */
-export async function listDrawableBugs(
-  db: Database,
-  viewer: Viewer,
-  { lab: id, bugs }: BreakIt,
-): Promise<readonly Bug[]> {
-  const lab = await findLab(id);
-  if (!lab?.milestone) return bugs;
-  const { evidence } = await getProgress(db, viewer);
-  const status = computeLabStatus({ id, stages: lab.groups }, evidence);
-  const reached = bugs.filter(({ neededStages }) => areFinished(status, neededStages));
-  return areFinished(status, milestoneStages(lab)) && reached.length > 0 ? reached : bugs;
 }
 
 /** The script that grades the exercise. It contains the solutions, so the caller must admit the viewer. */

@@ -1,12 +1,13 @@
 import { group } from "d3-array";
 import type { Viewer } from "@/lib/auth/viewer";
 import { isStaticSite } from "@/lib/browser/site-url";
-import { findReferenceAccess } from "@/lib/classes/secrecy/references";
+import { findReferenceAccess, findWithheldUntil } from "@/lib/classes/secrecy/references";
 import { isNeverShown } from "@/lib/config/references";
 import { getCourse, labIdsOf } from "@/lib/content";
 import { database } from "@/lib/db";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/mission-sources";
+import * as withheld from "@/lib/i18n/messages/withheld";
 import { findLab } from "./labs";
 import { referencePolicy } from "./reference-policy";
 
@@ -39,8 +40,12 @@ export async function sourceRefusals(
   const refusals: Record<string, string> = {};
   for (const [access, alike] of group(labs, (lab) => lab.access)) {
     if (access === "staff" || access === "student") continue;
-    const sentences = [words.needs(alike.map(({ title }) => title)), words[access]];
-    for (const { id } of alike) refusals[id] = sentences.join(locale === "zh" ? "" : " ");
+    const ids = alike.map(({ id }) => id);
+    const until =
+      access === "reference-withheld" && (await findWithheldUntil(database(), viewer, ids));
+    const reason = until ? withheld[locale].mission(until[locale]) : words[access];
+    const sentences = [words.needs(alike.map(({ title }) => title)), reason];
+    for (const id of ids) refusals[id] = sentences.join(locale === "zh" ? "" : " ");
   }
   return refusals;
 }

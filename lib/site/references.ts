@@ -1,7 +1,9 @@
 import { LRUCache } from "lru-cache";
 import type { Viewer } from "@/lib/auth/viewer";
+import { missionItem } from "@/lib/classes/model/item";
 import { checkAndRecordReferenceView } from "@/lib/classes/secrecy/references";
 import { referenceMatcher } from "@/lib/classes/scoring/reference-share";
+import { getAllMissions } from "@/lib/content";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { LabSolutions } from "@/lib/contract/solutions";
@@ -15,7 +17,10 @@ export async function solutionsFor(
   lab: LabManifest,
   locale: string,
 ): Promise<LabSolutions> {
-  await checkAndRecordReferenceView(database(), viewer, lab.id, await referencePolicy());
+  const policy = await referencePolicy();
+  const missions = (await getAllMissions()).filter((each) => each.sourceLabs?.includes(lab.id));
+  const neededBy = missions.map(({ id }) => missionItem(id));
+  await checkAndRecordReferenceView(database(), viewer, lab.id, policy, new Date(), neededBy);
   return readSolutions(lab, locale);
 }
 

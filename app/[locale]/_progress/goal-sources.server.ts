@@ -5,7 +5,7 @@ import type { GoalSources } from "@/lib/contract/goal";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { Locale } from "@/lib/i18n/locales";
 import { classSite } from "@/lib/site/classes";
-import { listAssignedGoals } from "../classes/_parts/assigned-goals";
+import { listAssignedGoals } from "@/lib/classes/reports/assigned-goals";
 import { listGoalSources } from "./lab-goals";
 import { studyPlan } from "./study-plan";
 

@@ -1,10 +1,12 @@
 import type { ReactNode } from "react";
 import type { Viewer } from "@/lib/auth";
+import { readGradeCaches } from "@/lib/classes/scoring/grade-cache";
 import { summarizeEvidence } from "@/lib/contract/evidence";
 import { toStageReference } from "@/lib/contract/split-stages";
 import { database } from "@/lib/db";
 import type { Locale } from "@/lib/i18n/locales";
 import { listGradeEvidence } from "@/lib/progress";
+import { classSite } from "@/lib/site/classes";
 import { findLab } from "@/lib/site/labs";
 import { loadGoalSources } from "../_progress/goal-sources.server";
 import { type LabWithGoals, SubmissionVerdict } from "./submission-verdict.client";
@@ -29,6 +31,12 @@ export async function renderGoalMarks(
   const failed = new Set(
     submissions.filter(({ verdict }) => verdict === "failed").map(({ id }) => id),
   );
+  if (failed.size === 0) return new Map();
+
+  // The grade cache knows each attempt's mistakes, so no report has to be read again.
+  const caches = await readGradeCaches(await classSite(), [viewer.id], "attempts");
+  const faultyById = new Map(caches.get(viewer.id)?.map(({ id, faulty }) => [id, faulty]));
+
   const labs = new Map<string, LabWithGoals | undefined>();
   const marks = new Map<string, ReactNode>();
   for (const { submissionId, lab: id, evidence } of await listGradeEvidence(database(), viewer)) {
@@ -36,11 +44,17 @@ export async function renderGoalMarks(
     if (!labs.has(id)) labs.set(id, await loadLabWithGoals(viewer, id, locale));
     const lab = labs.get(id);
     const passes = summarizeEvidence(evidence);
-    if (lab)
-      marks.set(
-        submissionId,
-        <SubmissionVerdict {...{ locale, lab }} submission={submissionId} evidence={passes} />,
-      );
+    if (!lab) continue;
+    marks.set(
+      submissionId,
+      <SubmissionVerdict
+        locale={locale}
+        lab={lab}
+        submission={submissionId}
+        evidence={passes}
+        faulty={faultyById.get(submissionId) ?? []}
+      />,
+    );
   }
   return marks;
 }

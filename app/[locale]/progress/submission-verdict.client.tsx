@@ -20,11 +20,13 @@ interface Props {
   readonly submission: string;
   /** The evidence of this submission's grade. */
   readonly evidence: readonly Evidence[];
+  /** The ids of the stages in which it has a mistake. */
+  readonly faulty: readonly string[];
 }
 
 /** A graded submission's verdict. It depends on the track, which only the browser knows. */
-export function SubmissionVerdict({ locale, lab, submission, evidence }: Props): ReactNode {
+export function SubmissionVerdict({ locale, lab, submission, evidence, faulty }: Props): ReactNode {
   const goals = listGoals(lab.sources, useChosenTrack());
-  const verdict = judgeGoal(goals, computeStatus(lab, evidence), { submission });
+  const verdict = judgeGoal(goals, computeStatus(lab, evidence), { faulty, submission });
   return <GoalMark locale={locale} verdict={verdict} stages={lab.stages} />;
 }

@@ -8,6 +8,7 @@ import { onSqlite } from "@/tests/helpers/databases";
 import { actions } from "../actions";
 import { dayMs, toLocalTime } from "../basics/time";
 import { getGradebook } from "../scoring/gradebook";
+import { hasPassedSeparately } from "../scoring/stage-progress";
 import { enroll, newClass } from "../testing";
 import { courseOf, publish } from "../testing/course";
 import {
@@ -31,7 +32,7 @@ const inDays = (days: number) => toLocalTime(Date.now() + days * dayMs, "Asia/Sh
 const queue = { item: "lab:queue:add,dedup", due: inDays(3) };
 const store = { item: "lab:queue:store,index", due: inDays(10) };
 
-async function setUp(...assignments: { item: string; due?: string }[]) {
+async function setUp(...assignments: { item: string; due?: string; latePenalty?: number }[]) {
   const teacher = await newClass(await databases.fresh());
   const { db, gradeKey } = teacher;
   await publish([teacher], courseOf([stagedLab]));
@@ -69,7 +70,7 @@ it("shows no failure for an attempt that completes its assignment", async () => 
   const { teacher, handIn, getResults, listStuck } = await setUp(queue, store);
   const { attempt, work } = await handIn(write("add()"), storeUnwritten);
   const assignments = work.map(({ assignment }) => assignment);
-  expect(chooseAssignment(teacher.catalog, attempt, assignments).item).toBe(queue.item);
+  expect(chooseAssignment(teacher.catalog, attempt, work).item).toBe(queue.item);
   expect(assignments.map((each) => judgeAttempt(attempt, each).result)).toEqual([
     "complete",
     "unfinished",
@@ -79,6 +80,26 @@ it("shows no failure for an attempt that completes its assignment", async () => 
     { passed: 0, total: 2 },
   ]);
   expect(await listStuck()).toEqual([]);
+});
+
+it("judges an attempt by the assignment that it completes, although it fails the next", async () => {
+  const { teacher, handIn } = await setUp(queue, store);
+  const failing = { "store.a": "0", "index.a": "0" };
+  const first = await handIn(write("add()", "put(0)"), failing, 2);
+  expect(first.attempt.faulty).toEqual(["store"]);
+  expect(chooseAssignment(teacher.catalog, first.attempt, first.work).item).toBe(queue.item);
+  const second = await handIn(write("add()", "put(1)"), failing, 1);
+  expect(chooseAssignment(teacher.catalog, second.attempt, second.work).item).toBe(store.item);
+});
+
+it("says when the assigned stages have passed only in different submissions", async () => {
+  const { handIn } = await setUp(queue);
+  const answers = [];
+  for (const failing of ["add.a", "dedup.a", "store.a"]) {
+    const { work } = await handIn(write(failing), { [failing]: "0" });
+    answers.push(hasPassedSeparately(work[0]!.result));
+  }
+  expect(answers).toEqual([false, true, false]);
 });
 
 it("neither counts nor examines the stages that are not assigned", async () => {
@@ -101,7 +122,7 @@ it("lists a student once, with the work that is due first", async () => {
 });
 
 it("has one row for a student who is both stuck and overdue, above those who are only overdue", async () => {
-  const { teacher, handIn } = await setUp({ ...queue, due: inDays(-1) }, store);
+  const { teacher, handIn } = await setUp({ ...queue, due: inDays(-1), latePenalty: 100 }, store);
   const idle = await enroll(teacher);
   await handIn(write("add(0)", "put(0)"), { "add.a": "0", "store.a": "0" });
   expect(listStudentsInNeed(await getGradebook(teacher))).toMatchObject([
@@ -119,7 +140,9 @@ it("offers a re-grade only after a lab with submissions has changed", async () =
 });
 
 it.each([
-  ["is past its due date", { due: inDays(-1) }, 2, false],
+  ["is late, and can still earn points", { due: inDays(-1.5), latePenalty: 10 }, 2, true],
+  ["is too late to earn points", { due: inDays(-1.5), latePenalty: 50 }, 2, false],
+  ["is late, and was last tried long ago", { due: inDays(-18) }, 20, false],
   ["is not open yet", { opens: inDays(1) }, 2, false],
   ["has no due date", { due: "" }, 2, true],
   ["has no due date, and was last tried long ago", { due: "" }, 20, false],

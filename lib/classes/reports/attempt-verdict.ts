@@ -1,13 +1,13 @@
 /** Judges an attempt by the stages that a class has assigned. Other stages don't count. */
-import type { Goal } from "@/lib/contract/goal";
 import { judgeGoal } from "@/lib/contract/goal-verdict";
 import { listAssignedStages } from "../model/assigned-stages";
 import type { Assignment } from "../model/assignments";
 import type { Catalog } from "../model/catalog";
 import { findFirstFailure, type StageFailure } from "../scoring/failures";
 import { computeAttemptStatus, listPassedStages } from "../scoring/passed-stages";
-import { fulfills } from "../scoring/result";
+import { fulfills, isOpen } from "../scoring/result";
 import type { Attempt } from "../scoring/summary";
+import { type AssignedWork, listAssignedGoals } from "./assigned-goals";
 
 export interface AttemptVerdict {
   readonly assignment: Assignment;
@@ -28,18 +28,17 @@ export function judgeAttempt(attempt: Attempt, assignment: Assignment): AttemptV
 
 /**
  * Finds the assignment that an attempt is about, by the same rule as the lab's page.
- * @param assignments the student's assignments of the attempt's lab, by due date. There is at least one
+ * @param work the student's assignments of the attempt's lab, by due date. There is at least one
  */
 export function chooseAssignment(
   catalog: Catalog,
   attempt: Attempt,
-  assignments: readonly Assignment[],
+  work: readonly AssignedWork[],
 ): Assignment {
-  const goals = assignments.map((each): Goal => {
-    return { kind: "assignment", stages: listAssignedStages(each) };
-  });
+  const open = work.filter(({ assignment }) => isOpen(assignment, Date.now()));
+  const [first, ...others] = listAssignedGoals(open.length > 0 ? open : work);
   const status = computeAttemptStatus(catalog.labs.get(attempt.lab)?.groups ?? [], [attempt]);
-  const faulty = attempt.failures.filter(({ isBegun }) => isBegun).map(({ stage }) => stage);
-  const { goal } = judgeGoal([goals[0]!, ...goals.slice(1)], status, { faulty });
-  return assignments[goals.indexOf(goal)]!;
+  const facts = { faulty: attempt.faulty, submission: attempt.id };
+  const { goal } = judgeGoal([first!, ...others], status, facts);
+  return work.find(({ assignment }) => assignment.id === goal.assignment?.id)!.assignment;
 }

@@ -152,5 +152,6 @@ it("counts the same work once for all sections, and names the students who have 
   expect(listCommonMistakes(work, { starter: {}, mutants })).toMatchObject([
     { students: [{ assignmentId: a.id }, { assignmentId: b.id }] },
   ]);
+  expect((await findSimilar(teacher, b.id, {})).compared).toBe(2);
   expect((await getLabWork(teacher, b.id)).students).toHaveLength(1);
 });

@@ -3,12 +3,13 @@ import { sort } from "d3-array";
 import type { Viewer } from "@/lib/auth/viewer";
 import type { OpenWork } from "@/lib/contract/classwork";
 import type { SittingPhase } from "@/lib/contract/exam";
-import { dayMs, daysLate, isPastDue } from "../basics/time";
+import { dayMs } from "../basics/time";
 import type { ClassSite, Membership } from "../model/access";
 import { type Assignment, linkTo } from "../model/assignments";
 import { computeSittingClock, phaseOf, withSittingTerms } from "../model/exam-clock";
-import { hasLatePenalty, isExam, isLabWork } from "../model/kinds";
+import { isExam, isLabWork } from "../model/kinds";
 import { isOpen } from "../scoring/result";
+import { canStillEarn } from "../scoring/stage-progress";
 import { type Agenda, loadOwnWork } from "./agenda";
 
 /** `phase` is that of the student's latest sitting, if the work is an exam and they have one. */
@@ -62,13 +63,7 @@ function isDue({ assignment, result, phase, class: { timeZone } }: Entry, now: n
   // The student has handed it in, and the server or an instructor has yet to decide.
   if (result.hold) return false;
 
-  // With partial credit, stages that passed in different submissions have earned all that they can.
-  const { stageCount, dueAt } = result;
-  if (assignment.partialCredit && stageCount && stageCount.passed === stageCount.total)
-    return false;
-
-  if (!hasLatePenalty(assignment)) return !isPastDue(now, dueAt);
-  return daysLate(now, dueAt, timeZone) * assignment.latePenalty < 100;
+  return canStillEarn(assignment, result, now, timeZone);
 }
 
 /** An exam cannot be handed in late, so on its last day it comes before overdue homework. */

@@ -25,11 +25,11 @@ import { getLabWork } from "./lab-work";
 const minShare = 0.6;
 
 /**
- * Compares the attempts that count for an assignment. A match tells the staff which code to read,
- * but is no proof of copying.
+ * Compares the attempts that count for an assignment, in all sections that have the same work. A
+ * match tells the staff which code to read, but is no proof of copying.
  */
 export async function findSimilar(scope: Scope, assignmentId: string, reference: SourceFiles) {
-  const { lab, students } = await getLabWork(scope, assignmentId);
+  const { lab, students } = await getLabWork(scope, assignmentId, { allSections: true });
   const match = referenceMatcher(lab, reference);
   const entries = students.flatMap(({ student, result: { attemptId } }) =>
     attemptId ? { student, attemptId } : [],

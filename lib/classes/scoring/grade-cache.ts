@@ -6,6 +6,7 @@
 import { setImmediate as yieldToRequests } from "node:timers/promises";
 import { group } from "d3-array";
 import { readReport } from "@/lib/progress/stored-report";
+import { listFaultyStages } from "@/lib/contract/stages";
 import { tryUnpackFiles } from "@/lib/progress/files";
 import { gradeIsGenuine } from "@/lib/progress/signature";
 import { splitIntoBatches } from "../basics/batches";
@@ -107,8 +108,8 @@ async function refreshGradeCache(store: Store, userId: string): Promise<GradeCac
     unseal(gradeKey, userId, "attempts", row.attempts, format);
   const stored = readAttempts();
   const verified = await loadVerifiedAttempts(store, userId, stored ?? []);
-  // The numbers 2 and 1 are the earlier versions of the stored format (see ./seal.ts).
-  const earlier = stored ? undefined : (readAttempts(2) ?? readAttempts(1));
+  // These numbers are the earlier versions of the stored format (see ./seal.ts).
+  const earlier = stored ? undefined : (readAttempts(3) ?? readAttempts(2) ?? readAttempts(1));
   const dated = await withRegrades(store, userId, withEarlierShares(verified, earlier));
   const attempts = await withReferenceShares(store, markBegunStages(dated));
   const cache = { attempts, labs: summarize(attemptsIn(everyClass, attempts)) };
@@ -233,7 +234,8 @@ async function verifyGrades({ db, gradeKey, catalog }: Store, ids: string[]): Pr
     // The score comes from the signed report alone, so it stays right if the files are damaged.
     const sources = lab && tryUnpackFiles(files, `submission ${row.id}`);
     const failures = lab && sources ? listFailures(report, lab, sources) : [];
+    const faulty = lab && sources ? listFaultyStages(lab, sources, report) : [];
     const at = row.createdAt.getTime();
-    return { id: row.id, lab: row.lab, at, ...outcomeOf(report), failures };
+    return { id: row.id, lab: row.lab, at, ...outcomeOf(report), failures, faulty };
   });
 }

@@ -261,7 +261,7 @@ export function resultOf(
   else if (hasWorkToCount && isOpen(assignment, now)) basis = "work";
 
   const settled = doneAt !== undefined || adjustment !== undefined;
-  const isRunning = isOpen(assignment, now) && !isPastDue(now, dueAt);
+  const situation = { now, timeZone, settled, dueAt, isOpen: isOpen(assignment, now) };
   return {
     status,
     basis,
@@ -279,7 +279,7 @@ export function resultOf(
     attemptId: pass?.id ?? lab?.latest,
     regraded: pass?.regraded,
     hold,
-    ...describeProgress(assignment, lab, { now, settled, isRunning }),
+    ...describeProgress(assignment, lab, situation),
     mostlyReference: milestones.some(
       (each) =>
         (assignment.partialCredit || each === pass) &&

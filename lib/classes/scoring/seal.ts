@@ -20,7 +20,7 @@ export interface Sealed {
  * stored values. `labs` and `attempts` are the grade cache, and are then rebuilt from the
  * grades. Archived results cannot be rebuilt, so their old versions must stay readable.
  */
-const formats: Record<keyof Sealed, number> = { labs: 3, attempts: 3, archived: 1 };
+const formats: Record<keyof Sealed, number> = { labs: 4, attempts: 4, archived: 1 };
 
 const columns = {
   labs: "Transcript.labs",

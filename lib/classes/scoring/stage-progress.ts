@@ -1,8 +1,8 @@
 /** How far a student is with the assigned stages of a lab. None of this affects a score. */
-import { dayMs } from "../basics/time";
+import { dayMs, daysLate, isPastDue } from "../basics/time";
 import { listAssignedStages } from "../model/assigned-stages";
 import type { Assignment } from "../model/assignments";
-import { isLabWork } from "../model/kinds";
+import { hasLatePenalty, isLabWork } from "../model/kinds";
 import { listPassedStages } from "./passed-stages";
 import type { Blocker, LabSummary } from "./summary";
 
@@ -18,17 +18,19 @@ export interface StageProgress {
 interface Situation {
   readonly now: number;
   readonly settled: boolean;
-  /** The assignment is open, and not past the student's due date. */
-  readonly isRunning: boolean;
+  readonly timeZone: string;
+  readonly isOpen: boolean;
+  /** The student's own due date. */
+  readonly dueAt: number | null;
 }
 
-/** Work without a due date is current for this long after the student's last attempt. */
+/** Late work, and work without a due date, is current for this long after the student's last attempt. */
 const currentForMs = 14 * dayMs;
 
 export function describeProgress(
   assignment: Assignment,
   lab: LabSummary | undefined,
-  { now, settled, isRunning }: Situation,
+  { now, timeZone, settled, isOpen, dueAt }: Situation,
 ): StageProgress {
   if (!isLabWork(assignment)) return { stuck: false };
   const stages = listAssignedStages(assignment);
@@ -37,7 +39,35 @@ export function describeProgress(
   const blocker = lab?.blockers?.find(({ stage }) => stages.includes(stage));
   if (!lab || !blocker || settled || assignment.leftOut) return { stageCount, stuck: false };
 
-  const isAbandoned = assignment.dueAt === null && now - lab.lastAt > currentForMs;
+  const isAhead = dueAt !== null && !isPastDue(now, dueAt);
+  const isRecent = now - lab.lastAt <= currentForMs;
+  const canEarn = canStillEarn(assignment, { dueAt, stageCount }, now, timeZone);
+  const isCurrent = isOpen && (isAhead || (isRecent && canEarn));
   const isLasting = blocker.attempts >= 3 || now - blocker.since >= dayMs;
-  return { stageCount, blocker, stuck: isRunning && !isAbandoned && isLasting };
+  return { stageCount, blocker, stuck: isCurrent && isLasting };
+}
+
+type Counted = Pick<StageProgress, "stageCount">;
+
+function hasAllStages({ stageCount }: Counted): boolean {
+  return stageCount !== undefined && stageCount.total > 0 && stageCount.passed === stageCount.total;
+}
+
+/** Whether every assigned stage has passed, but no submission has passed them together. */
+export function hasPassedSeparately(result: Counted & Pick<Situation, "settled">): boolean {
+  return !result.settled && hasAllStages(result);
+}
+
+/** Whether finishing an unfinished assignment now would earn more points. */
+export function canStillEarn(
+  assignment: Assignment,
+  result: Counted & Pick<Situation, "dueAt">,
+  now: number,
+  timeZone: string,
+): boolean {
+  // With partial credit, stages that passed in different submissions have earned all that they can.
+  if (assignment.partialCredit && hasAllStages(result)) return false;
+
+  if (!hasLatePenalty(assignment)) return !isPastDue(now, result.dueAt);
+  return daysLate(now, result.dueAt, timeZone) * assignment.latePenalty < 100;
 }

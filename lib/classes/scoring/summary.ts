@@ -10,6 +10,8 @@ export interface Attempt extends AttemptOutcome {
   readonly id: string;
   readonly lab: string;
   readonly failures: readonly StageFailure[];
+  /** The ids of the stages in which the lab's page reports a mistake. Verdicts depend on these. */
+  readonly faulty?: readonly string[];
   /**
    * When the code was first submitted. Waiting in the queue or for a re-grade makes no one late.
    */

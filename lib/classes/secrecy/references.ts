@@ -2,17 +2,24 @@
  * Decides who may open a lab's reference solution, or "reference" for short. Both the site's policy
  * and a class's assignments can withhold it. A seat is an entry of a class's roster.
  */
+import { greatest } from "d3-array";
 import type { Viewer } from "@/lib/auth/viewer";
 import type { ReferencePolicy } from "@/lib/config/references";
+import type { Text } from "@/lib/contract/text";
 import type { Database } from "@/lib/db";
+import * as messages from "@/lib/i18n/messages/withheld";
 import { Problem } from "@/lib/i18n/problem";
 import { isStaff } from "../model/access";
+import { loadAssignmentRows } from "../model/assignment-rows";
 import { notYetDue } from "../model/assignments";
+import { appliesTo } from "../model/audience";
 import { assignmentsOfLab } from "../model/catalog";
+import { withPoolsExpanded } from "../model/exam";
 import { selectSeatsOf } from "../model/own-seats";
 
 /** The role in which somebody may open a reference, or the reason why they may not. */
-type Access = "staff" | "student" | `reference-${"never" | "after-pass" | "sign-in" | "withheld"}`;
+type Access = "staff" | "student" | ReferenceRefusal;
+export type ReferenceRefusal = `reference-${"never" | "after-pass" | "sign-in" | "withheld"}`;
 
 /**
  * A query filter for the assignments that withhold a lab's reference, in classes that are
@@ -28,6 +35,13 @@ const selectWithholding = (lab: string) => ({
 const inClassesOf = (seats: readonly { classId: string }[]) => ({
   classId: { in: seats.map(({ classId }) => classId) },
 });
+
+function loadSeats(db: Database, viewer: Viewer) {
+  return db.classMember.findMany({
+    where: { ...selectSeatsOf(viewer), removedAt: null, class: { archivedAt: null } },
+    select: { id: true, classId: true, role: true, section: true },
+  });
+}
 
 export async function findReferenceAccess(
   db: Database,
@@ -63,10 +77,7 @@ async function findUserAccess(
   policy: ReferencePolicy,
   now: Date,
 ): Promise<Access> {
-  const seats = await db.classMember.findMany({
-    where: { ...selectSeatsOf(viewer), removedAt: null, class: { archivedAt: null } },
-    select: { id: true, classId: true, role: true },
-  });
+  const seats = await loadSeats(db, viewer);
   const asStudent = seats.filter((seat) => !isStaff(seat));
   const hasStaffAccount = viewer.role !== "student";
   // An instructor's account can also be a student in somebody else's class.
@@ -90,22 +101,97 @@ async function findUserAccess(
   return passes > 0 ? "student" : "reference-after-pass";
 }
 
-/** Throws unless the viewer may open the lab's reference now. Records a student's first view. */
-export async function checkAndRecordReferenceView(
+/**
+ * The time until which the viewer's classes withhold these references: the last due date of any
+ * section, or the viewer's extension. It is undefined if one of the assignments has no due date.
+ */
+export async function findWithheldUntil(
+  db: Database,
+  viewer: Viewer | null,
+  labs: readonly string[],
+): Promise<Text | undefined> {
+  if (!viewer) return undefined;
+  const seats = (await loadSeats(db, viewer)).filter((seat) => !isStaff(seat));
+  const assignments = await db.assignment.findMany({
+    where: { OR: labs.map(selectWithholding), ...inClassesOf(seats) },
+    select: {
+      dueAt: true,
+      class: { select: { timeZone: true } },
+      extensions: { where: { memberId: { in: seats.map(({ id }) => id) } } },
+    },
+  });
+
+  const ends = assignments.flatMap((each) =>
+    [each, ...each.extensions].map(({ dueAt }) => ({ dueAt, timeZone: each.class.timeZone })),
+  );
+  const last = greatest(ends, ({ dueAt }) => dueAt?.getTime() ?? Infinity);
+  if (!last?.dueAt) return undefined;
+  const { dueAt, timeZone } = last;
+  return { en: messages.en.time(dueAt, timeZone), zh: messages.zh.time(dueAt, timeZone) };
+}
+
+/** The error for a viewer who may not open a reference. It has the date, if there is one. */
+export async function explainRefusal(
   db: Database,
   viewer: Viewer | null,
   lab: string,
-  policy: ReferencePolicy,
+  code: ReferenceRefusal,
+): Promise<Problem> {
+  const until = code === "reference-withheld" && (await findWithheldUntil(db, viewer, [lab]));
+  if (!until) return new Problem(code);
+  const text = { en: messages.en.solution(until.en), zh: messages.zh.solution(until.zh) };
+  return new Problem(code, {}, text);
+}
+
+/** Whether the viewer has an open assignment of any of these items, or an exam that may draw one. */
+async function isAssigned(
+  db: Database,
+  viewer: Viewer,
+  items: readonly string[],
+  now: Date,
+): Promise<boolean> {
+  if (items.length === 0) return false;
+  const seats = (await loadSeats(db, viewer)).filter((seat) => !isStaff(seat));
+  for (const seat of seats) {
+    const rows = await loadAssignmentRows(db, seat.classId);
+    const own = rows.filter((row) => appliesTo(row, seat) && (row.opensAt ?? now) <= now);
+    const expanded = await withPoolsExpanded(db, seat.classId, own);
+    if (expanded.some(({ item }) => items.includes(item))) return true;
+  }
+  return false;
+}
+
+/**
+ * Records a student's first view of a reference, which the gradebook may flag.
+ * @param neededBy the items that need this view. Nothing is recorded if one of them is assigned
+ */
+export async function recordReferenceView(
+  db: Database,
+  viewer: Viewer,
+  lab: string,
+  neededBy: readonly string[],
   now = new Date(),
 ): Promise<void> {
-  const access = await findReferenceAccess(db, viewer, lab, policy, now);
-  if (access === "staff") return;
-  if (access !== "student") throw new Problem(access);
-  if (!viewer) return;
+  if (await isAssigned(db, viewer, neededBy, now)) return;
   const key = { userId: viewer.id, lab };
   await db.referenceView.upsert({
     where: { userId_lab: key },
     create: { ...key, openedAt: now },
     update: key,
   });
+}
+
+/** Throws unless the viewer may open the lab's reference now. See {@link recordReferenceView}. */
+export async function checkAndRecordReferenceView(
+  db: Database,
+  viewer: Viewer | null,
+  lab: string,
+  policy: ReferencePolicy,
+  now = new Date(),
+  neededBy: readonly string[] = [],
+): Promise<void> {
+  const access = await findReferenceAccess(db, viewer, lab, policy, now);
+  if (access === "staff") return;
+  if (access !== "student") throw await explainRefusal(db, viewer, lab, access);
+  if (viewer) await recordReferenceView(db, viewer, lab, neededBy, now);
 }

@@ -4,7 +4,8 @@
  * be withholding the same reference, and students then cannot do the mission. This file finds such
  * conflicts.
  *
- * The exercise "Break it" shows a reference too, and is treated like such a mission.
+ * The exercise "Break it" shows a reference too, but only the site's policy can close it. While a
+ * class withholds the reference, it opens on each student's verified stages.
  */
 import { isNeverShown } from "@/lib/config/references";
 import type { Text } from "@/lib/contract/text";
@@ -57,6 +58,8 @@ interface Conflict {
   /** The assignments that withhold the lab's reference, if they are the obstacle. */
   readonly withholding: readonly PlannedAssignment[];
 }
+
+const isBreakIt = ({ item }: PlannedAssignment): boolean => parseItem(item).kind === "break-it";
 
 const dueOf = ({ dueAt }: Pick<PlannedAssignment, "dueAt">): number => dueAt?.getTime() ?? Infinity;
 
@@ -136,7 +139,9 @@ function findConflicts(
     const withholding = assignments.filter(
       ({ item, withholdReference }) => withholdReference && labIdOf(parseItem(item)) === lab,
     );
-    const obstacles = findClassObstacles(mission, withholding, extensions, now);
+    const obstacles = isBreakIt(mission)
+      ? []
+      : findClassObstacles(mission, withholding, extensions, now);
     const conflicts = obstacles.map((obstacle): Conflict => ({
       mission,
       lab,
@@ -200,9 +205,8 @@ function describeObstacle(
 }
 
 /** "Break it" has its own wording for some of the messages. */
-function wordsFor({ item }: PlannedAssignment, locale: Locale) {
-  const isBreakIt = parseItem(item).kind === "break-it";
-  return { ...messages[locale].staff, ...(isBreakIt && breakIt[locale].staff) };
+function wordsFor(assignment: PlannedAssignment, locale: Locale) {
+  return { ...messages[locale].staff, ...(isBreakIt(assignment) && breakIt[locale].staff) };
 }
 
 function describeConflicts(

@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { onEachDatabase } from "@/tests/helpers/databases";
 import { actions } from "../actions";
+import { listSourceWarnings } from "../secrecy/source-conflicts";
 import { catalogOf, enroll, hireAssistant, lab, newClass } from "../testing";
 import { ensureBug, findMemberBug } from "./break-it";
 
@@ -42,13 +43,15 @@ onEachDatabase("the draw of a bug", (databases) => {
     await expect(findMemberBug(ada, ada.memberId, "queue")).rejects.toThrow();
   });
 
-  it("warns an instructor who assigns the exercise while the lab's reference is withheld", async () => {
+  it("warns of the site's policy on references, but not of the class's withholding", async () => {
     const breakIt = { ...lab, id: `${lab.id}--break-it` };
     const db = await databases.fresh();
     const teacher = { ...(await newClass(db)), catalog: catalogOf({ ...lab, breakIt }) };
     await actions.assign(teacher, { item: `lab:${lab.id}`, withholdReference: true });
-    expect(await actions.assign(teacher, { item: `break-it:${lab.id}` })).toMatchObject({
-      warnings: [{ en: expect.stringContaining("as long as the exercise is open") }],
-    });
+    await actions.assign(teacher, { item: `break-it:${lab.id}` });
+    expect(await listSourceWarnings(teacher)).toEqual([]);
+    expect(await listSourceWarnings({ ...teacher, references: "never" })).toMatchObject([
+      { en: expect.stringContaining("cannot start the exercise") },
+    ]);
   });
 });

@@ -55,6 +55,16 @@ export async function ensureBug(
   );
 }
 
+/** The number of the user's bug, if one has been drawn. */
+export async function findOwnBug(
+  db: Database,
+  userId: string,
+  lab: string,
+): Promise<number | undefined> {
+  const draw = await db.bugDraw.findUnique({ where: { userId_lab: { userId, lab } } });
+  return draw ? Number(draw.bug) : undefined;
+}
+
 /** Chooses at random among the bugs that were drawn least often. */
 function chooseRarest(bugs: readonly number[], taken: readonly { bug: string }[]): number {
   const countUses = (bug: number) => taken.filter((draw) => draw.bug === String(bug)).length;

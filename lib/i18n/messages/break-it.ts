@@ -13,7 +13,7 @@ export const en = {
       `The bugs are in stages of “${lab}” that you have not finished yet. Do your track’s step in that lab first.`,
     skipped: "Your track continues without this step. You can come back to it later.",
     recorded:
-      "Starting counts as opening that solution. If you are in a class and have not passed the lab, your instructor can see that.",
+      "Starting counts as opening that solution, unless the exercise is assigned to you or the server has verified its stages. If you are in a class, your instructor can see that.",
     button: "Start",
     toLab: "Go to the lab",
     skip: "Skip this step",
@@ -26,7 +26,7 @@ export const en = {
     "reference-after-pass":
       "The exercise opens after you sign in and submit a passing solution to that lab.",
     "reference-withheld":
-      "Your class withholds that solution until the lab is due. If this exercise is due before then, tell your instructor.",
+      "Your class withholds that solution. Submit your work in the lab first: the exercise opens on the stages that the server has verified.",
     "reference-sign-in": "A class is working on that lab, so sign in to open the exercise.",
   },
   bugs: {
@@ -69,12 +69,6 @@ export const en = {
       `“${exercise}” shows code that is nearly the reference solution of “${lab}”.`,
     never:
       "This site never shows that to students, so they cannot start the exercise. Ask the site’s admin to set REFERENCES=always.",
-    withheld:
-      "This class withholds it for as long as the exercise is open, so students cannot start in time. Stop withholding it, or make the lab due earlier.",
-    delayed: (time: string) =>
-      `This class withholds it until ${time}, so students cannot start before then.`,
-    extended: (names: readonly string[]) =>
-      `It stays withheld during an extension for that lab, so these students cannot start in time: ${new Intl.ListFormat("en").format(names)}. Shorten the extension, or stop withholding the solution.`,
   },
 };
 
@@ -90,7 +84,7 @@ export const zh: typeof en = {
       `这些 bug 位于实验“${lab}”中你还没完成的阶段。请先完成路线中该实验的那一步。`,
     skipped: "你的学习路线会跳过这一步，以后可以再回来做。",
     recorded:
-      "开始练习等同于查看参考实现。如果你加入了班级，而且还没有通过该实验，教师会看到这条记录。",
+      "如果这个练习不是你的作业，相关阶段也还没通过服务器验证，开始练习就等同于查看参考实现，你所在班级的教师会看到这条记录。",
     button: "开始",
     toLab: "前往实验",
     skip: "跳过这一步",
@@ -102,7 +96,7 @@ export const zh: typeof en = {
     "reference-never": "本站不公开参考实现，所以不提供这个练习。",
     "reference-after-pass": "登录并提交通过该实验后，才能开始这个练习。",
     "reference-withheld":
-      "你的班级在该实验截止前不公开参考实现。如果本练习的截止时间更早，请告诉老师。",
+      "你的班级暂不公开参考实现。请先提交实验：相关阶段通过服务器验证后，练习就会开放。",
     "reference-sign-in": "有班级正在做该实验，登录后才能开始这个练习。",
   },
   bugs: {
@@ -143,10 +137,5 @@ export const zh: typeof en = {
     open: "打开这个版本",
     needs: (exercise, lab) => `练习“${exercise}”展示的代码与实验“${lab}”的参考实现几乎相同。`,
     never: "本站不向学生公开参考实现，所以他们无法开始练习。请让站点管理员设置 REFERENCES=always。",
-    withheld:
-      "练习开放期间，本班一直不公开这份参考实现，所以学生无法按时开始。请改为公开，或提前实验的截止时间。",
-    delayed: (time) => `本班在 ${time} 之前不公开这份参考实现，学生要等到那时才能开始。`,
-    extended: (names) =>
-      `实验延期期间，参考实现仍不公开，所以这些学生无法按时开始：${names.join("、")}。请缩短延期，或改为公开参考实现。`,
   },
 };

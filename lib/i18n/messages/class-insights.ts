@@ -6,7 +6,7 @@ export const en = {
     noneInNeed: "No one is stuck or has overdue work.",
     stuckOn: "Stuck on",
     stuckText:
-      "A student is stuck who has begun a stage of current work, and has failed the same test in three consecutive submissions or for more than a day.",
+      "A student is stuck who has begun a stage of work that can still earn points, and has failed the same test in three consecutive submissions or for more than a day.",
     overdue: "Overdue",
     missing: (titles: readonly string[]) => `Never submitted: ${titles.join("; ")}`,
     unfinished: (n: number) => `${n} submitted, but not passed`,
@@ -72,7 +72,7 @@ export const zh: typeof en = {
     noneInNeed: "目前没有学生卡住或逾期。",
     stuckOn: "卡住的测试",
     stuckText:
-      "“卡住”是指在当前作业已经动手的阶段里，连续三次提交都没过同一项测试，或在同一项测试上停留超过一天。",
+      "“卡住”是指在仍可得分的作业中已经动手的阶段里，连续三次提交都没过同一项测试，或在同一项测试上停留超过一天。",
     overdue: "逾期未完成",
     missing: (titles) => `从未提交：${titles.join("；")}`,
     unfinished: (n) => `${n} 项提交过但未通过`,

@@ -6,7 +6,7 @@ export const en = {
   general:
     "Later labs, lesson figures and the cluster also send some reference solutions to the browser.",
   laterLabs: (titles: string) =>
-    `These labs build on this one, so they include its reference solution: ${titles}.`,
+    `These labs build on this one, so they send its reference solution to the browser, although their editor hides it: ${titles}.`,
   cluster:
     "The cluster runs this reference solution in the browser, where a student can read it in compiled form.",
   preview: "The lab’s preview also runs it in the browser, in compiled form.",
@@ -21,7 +21,8 @@ export const zh: typeof en = {
   limits:
     "这项限制只对本班成员和访客生效。学生仍可另外注册账号查看，而且内置实验的参考实现就在公开的代码仓库和命令行工具的安装包里。",
   general: "后续实验、课程插图和集群也会把部分参考实现发送到浏览器。",
-  laterLabs: (titles) => `以下实验以本实验为基础，会直接提供它的参考实现：${titles}。`,
+  laterLabs: (titles) =>
+    `以下实验以本实验为基础，编辑器虽然不显示它的参考实现，但浏览器仍会收到：${titles}。`,
   cluster: "集群会在浏览器中运行这份参考实现，学生可以读到编译后的代码。",
   preview: "实验的预览也会在浏览器中运行它编译后的代码。",
   figures: "课程插图也可能在浏览器中运行它。",

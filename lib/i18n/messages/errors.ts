@@ -14,7 +14,7 @@ export const en = {
   "reference-after-pass":
     "On this site, the reference solution opens after you sign in and submit a passing solution.",
   "reference-withheld":
-    "Your class withholds this reference solution until the due date. The hints are still available.",
+    "Your class withholds this reference solution until your instructor releases it. The hints are still available.",
   "reference-never": "This site does not show reference solutions. The hints are still available.",
   forbidden: "You do not have permission to do this.",
   "too-large": "This is too large for the site to accept. Shorten it and try again.",
@@ -78,7 +78,7 @@ export const zh: Messages = {
   "account-changed": "打开此页面后，浏览器登录了另一个账号，因此本次操作没有执行。请刷新页面。",
   "reference-sign-in": "有班级正在做这个实验，请登录后再查看参考实现。",
   "reference-after-pass": "在本站，登录并提交通过后才能查看参考实现。",
-  "reference-withheld": "你的班级在截止日期前不公开这份参考实现。你仍然可以查看提示。",
+  "reference-withheld": "你的班级暂不公开这份参考实现，开放时间由老师决定。你仍然可以查看提示。",
   "reference-never": "本站不提供参考实现。你仍然可以查看提示。",
   forbidden: "你的账号没有这个权限。",
   "too-large": "内容太大，网站无法接收。请缩短后重试。",

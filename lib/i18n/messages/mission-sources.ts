@@ -36,7 +36,7 @@ export const en = {
     "reference-never": "This site does not show it, so choose another mission.",
     "reference-after-pass": "It opens after you sign in and submit a passing solution to that lab.",
     "reference-withheld":
-      "Your class withholds it until that lab is due. If this mission is due before then, tell your instructor.",
+      "Your class withholds it until your instructor releases it. If this mission is assigned, tell them.",
     "reference-sign-in": "A class is working on that lab, so sign in to open it.",
   },
 };
@@ -71,7 +71,7 @@ export const zh: typeof en = {
       `你可能需要修改${new Intl.ListFormat("zh", { type: "disjunction" }).format(labs.map((lab) => `“${lab}”`))}的参考实现。`,
     "reference-never": "本站不提供这份参考实现，请选择其他任务。",
     "reference-after-pass": "登录并提交通过该实验后才能打开它。",
-    "reference-withheld": "你的班级在该实验截止前不公开它。如果本任务的截止时间更早，请告诉老师。",
+    "reference-withheld": "你的班级暂不公开它，开放时间由老师决定。如果本任务是作业，请告诉老师。",
     "reference-sign-in": "有班级正在做该实验，登录后才能打开它。",
   },
 };

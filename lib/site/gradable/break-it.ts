@@ -1,6 +1,7 @@
 import { breakItId, breakItPath } from "@/lib/contract/break-it";
 import { breakItSuite } from "@/lib/grader/server/suite";
-import { admitToBreakIt, type ChosenBreakIt, ownBug, submittedLab } from "../break-it";
+import { type ChosenBreakIt, ownBug, submittedLab } from "../break-it";
+import { admitToBreakIt } from "../break-it-access";
 import type { Gradable } from "./gradable";
 import { isCostlyRun } from "./lab";
 
@@ -13,7 +14,9 @@ export function gradableBreakIt({ exercise, bug }: ChosenBreakIt): Gradable {
     kind: "break-it",
     page: breakItPath(exercise.lab, bug?.number),
     // A test can import the faulty version, and print what it learns into its report.
-    admit: (viewer) => admitToBreakIt(viewer, exercise),
+    async admit(viewer) {
+      await admitToBreakIt(viewer, exercise, bug ?? "own");
+    },
     submittable: () => lab,
     async grade(pool, job, sender) {
       const faulty = bug ?? (sender && (await ownBug(sender.db, sender.userId, exercise)));

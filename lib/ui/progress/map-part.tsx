@@ -3,6 +3,7 @@ import { computeLabStatus } from "@/lib/contract/stage-status";
 import { fill } from "@/lib/i18n/fill";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/progress";
+import * as separateRuns from "@/lib/i18n/messages/separate-runs";
 import { Glyph } from "../course-map/glyphs/glyph";
 import type { CourseMapPart } from "../course-map/region";
 import { Icon } from "../primitives/icon";
@@ -47,6 +48,7 @@ export function MapPart({ locale, part, lesson, done, solved, isStart }: Props) 
     hasBasics && text.basics,
     underWay &&
       fill(text.stages, { done: underWay.status.done.length, all: underWay.stages.length }),
+    underWay?.status.hasPassedSeparately && separateRuns[locale].label,
   ]
     .filter(Boolean)
     .join(", ");

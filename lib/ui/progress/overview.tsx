@@ -5,6 +5,7 @@ import type { CourseHas } from "@/lib/i18n/course-has";
 import { fill } from "@/lib/i18n/fill";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/progress";
+import * as separateRuns from "@/lib/i18n/messages/separate-runs";
 import * as trackMessages from "@/lib/i18n/messages/tracks";
 import { Link } from "../primitives/link";
 import { ProgressBar } from "../primitives/progress-bar";
@@ -176,7 +177,7 @@ function quizMark(lesson: ProgressLesson, done: LearnerProgress, locale: Locale)
 
 function labMark(lab: ProgressLab, done: LearnerProgress, locale: Locale) {
   const text = messages[locale];
-  const { pass, done: finished } = computeLabStatus(lab, done.evidence);
+  const { pass, done: finished, hasPassedSeparately } = computeLabStatus(lab, done.evidence);
   const count = stageCount(lab, finished.length, locale);
   // A lab that has gained a stage since the pass shows both facts.
   if (pass)
@@ -185,6 +186,13 @@ function labMark(lab: ProgressLab, done: LearnerProgress, locale: Locale) {
         {passMark(pass, locale)} {finished.length < lab.stages.length && count}
       </>
     );
+  if (hasPassedSeparately) {
+    return (
+      <>
+        <StatusMark status="open">{count}</StatusMark> <small>{separateRuns[locale].run}</small>
+      </>
+    );
+  }
   if (finished.length > 0) return <StatusMark status="open">{count}</StatusMark>;
   return <StatusMark status="planned">{text.unread}</StatusMark>;
 }

@@ -13,6 +13,7 @@ import type {
   LabAssignments,
   LabOnTrack,
   Viewer,
+  WithheldFiles,
   WorkspaceLab,
   WorkspaceServices,
 } from "./types";
@@ -52,6 +53,7 @@ export interface WorkspaceValue extends Navigation, PaneControl {
   readonly trackStep?: LabOnTrack | undefined;
   readonly position?: ReactNode;
   readonly afterChallenge?: ReactNode;
+  readonly withheld?: WithheldFiles;
   readonly inCluster?: InCluster | undefined;
   readonly assignments?: LabAssignments | undefined;
   readonly assignmentsRequest: AssignmentsRequest;

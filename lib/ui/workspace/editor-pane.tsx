@@ -11,6 +11,7 @@ import styles from "./editor-pane.module.css";
 import { EditorStatus } from "./editor-status";
 import { ExperimentBar } from "./experiment/under-way";
 import { FileBar } from "./files/file-bar";
+import { WithheldNote } from "./files/withheld-note";
 import { ProblemsPanel } from "./problems-panel";
 import { SaveNotice } from "./save-notice";
 import { StarterNotice } from "./starter-notice";
@@ -20,7 +21,7 @@ import { Icon } from "../primitives/icon";
 /** The pane with the file tabs, the editor and the list of problems. */
 export function EditorPane() {
   const t = useTranslations("workspace");
-  const { activePath, openFile } = useWorkspace();
+  const { activePath, openFile, withheld } = useWorkspace();
   return (
     <section
       aria-label={t("pane.editor")}
@@ -41,7 +42,7 @@ export function EditorPane() {
         <SaveNotice />
         <StarterNotice />
         <Tabs.Panel value={activePath} className={styles.panel} tabIndex={-1}>
-          <CodeEditor />
+          {withheld?.paths.includes(activePath) ? <WithheldNote /> : <CodeEditor />}
         </Tabs.Panel>
       </Tabs.Root>
       <div className={styles.foot}>

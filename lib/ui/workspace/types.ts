@@ -57,6 +57,13 @@ export interface WorkspaceLab {
   readonly askedStages?: readonly string[] | undefined;
 }
 
+/** The given files that the editor hides, because they are an earlier lab's withheld reference. */
+export interface WithheldFiles {
+  readonly paths: readonly string[];
+  /** False until the server has answered. Meanwhile, `paths` has all files that could be withheld. */
+  readonly isKnown: boolean;
+}
+
 /** A lab as a step of the reader's track. */
 export interface LabOnTrack {
   /** The step's number, from 1. */

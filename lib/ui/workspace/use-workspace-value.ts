@@ -29,6 +29,7 @@ import type {
   LabAssignments,
   LabOnTrack,
   Viewer,
+  WithheldFiles,
   WorkspaceLab,
   WorkspaceServices,
 } from "./types";
@@ -69,6 +70,7 @@ export interface WorkspaceInput {
   readonly goals?: Goals;
   /** The lab's evidence in the student's records, from any device. */
   readonly evidence: readonly Evidence[];
+  readonly withheld?: WithheldFiles;
   readonly inCluster?: InCluster | undefined;
   readonly assignments?: LabAssignments | undefined;
   readonly assignmentsRequest: AssignmentsRequest;

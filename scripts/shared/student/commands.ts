@@ -12,6 +12,7 @@ import { computeLabStatus } from "@/lib/contract/stage-status";
 import { editedFiles } from "@/lib/contract/starter-changes";
 import type { DraftText } from "@/lib/contract/work";
 import { localeAmong } from "@/lib/i18n/locales";
+import * as separateRuns from "@/lib/i18n/messages/separate-runs";
 import type { SubmissionDetail } from "@/lib/progress";
 import { labsInOrder } from "../checks/order";
 import { ensureLabsBuilt, builtApiTypes, readManifest, root } from "../built-labs";
@@ -105,20 +106,22 @@ export async function status(terminal: Terminal): Promise<void> {
     if (hasOwnLabs()) console.log(labsInOrder(root).join("\n"));
     return terminal.say(message("notSignedIn"));
   }
-  const { viewer, passes, evidence = {} } = await ask<Progress>(account, "/api/progress");
+  const { viewer, passes, evidence } = await ask<Progress>(account, "/api/progress");
   const { labs } = await ask<{ labs: ListedLab[] }>(account, `/api/labs?lang=${terminal.lang}`);
-  const passed = labs.filter(({ id }) => passes.some(({ lab }) => lab === id));
   const width = Math.max(...labs.map(({ id }) => id.length));
   terminal.say(message("signedIn", { site: account.site, name: viewer.name }));
-  for (const lab of labs) {
-    const { id, title, stages = [] } = lab;
-    const isPassed = passed.includes(lab);
-    const { done } = computeLabStatus({ id, stages }, evidence);
+
+  let passed = 0;
+  for (const { id, title, stages = [] } of labs) {
+    const { done, pass, hasPassedSeparately } = computeLabStatus({ id, stages }, evidence ?? {});
+    const isPassed = evidence ? pass === "verified" : passes.some(({ lab }) => lab === id);
+    if (isPassed) passed += 1;
     const count = message("stagesDone", { done: done.length, all: stages.length })[terminal.lang];
     const note = done.length > 0 && (!isPassed || done.length < stages.length) ? `  ${count}` : "";
     console.log(`  ${isPassed ? "✓" : "·"} ${id.padEnd(width)}  ${title}${note}`);
+    if (hasPassedSeparately) console.log(`    ${separateRuns[terminal.lang].run}`);
   }
-  terminal.say(message("passedLabs", { passed: passed.length, total: labs.length }));
+  terminal.say(message("passedLabs", { passed, total: labs.length }));
 }
 
 /** The students' package has no labs, and gets them only from a site. */

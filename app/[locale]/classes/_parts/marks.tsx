@@ -3,7 +3,9 @@ import type { Assignment } from "@/lib/classes/model/assignments";
 import { hasScore } from "@/lib/classes/model/kinds";
 import { type AttemptVerdict, judgeAttempt } from "@/lib/classes/reports/attempt-verdict";
 import type { Result, Status } from "@/lib/classes/scoring/result";
+import { hasPassedSeparately } from "@/lib/classes/scoring/stage-progress";
 import type { Attempt } from "@/lib/classes/scoring/summary";
+import * as separateRuns from "@/lib/i18n/messages/separate-runs";
 import { StatusMark, type Status as Mark } from "@/lib/ui/primitives/status-mark";
 import type { ClassPage } from "./open-page";
 
@@ -27,12 +29,13 @@ export function getShownStatus(assignment: Assignment, { status }: Result): Stat
 }
 
 /** The notes on a result, such as an override, a hold or an extension. */
-export function flagsOf({ t, time }: ClassPage, result: Result): string[] {
+export function flagsOf({ t, time, locale }: ClassPage, result: Result): string[] {
   const flags = (["stuck", "extended", "regraded", "mostlyReference", "openedReference"] as const)
     // A make-up also moves the due date, but it has a flag of its own.
     .filter((flag) => result[flag] && !(flag === "extended" && result.makeUpOpensAt))
     .map((flag) => t.work[flag]);
   if (result.makeUpOpensAt) flags.push(t.work.makeUp(time(result.makeUpOpensAt)));
+  if (hasPassedSeparately(result)) flags.push(separateRuns[locale].submit);
   if (result.hold) flags.unshift(t.work.holds[result.hold]);
   return result.basis === "override" ? [t.work.overridden, ...flags] : flags;
 }

@@ -9,6 +9,7 @@ import { allStages } from "@/lib/contract/open-problem";
 import { isLocale } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
 import { mainId } from "@/lib/ui/shell/skip-link";
+import { listGuardedFiles } from "@/lib/site/borrowed-files";
 import { offersBreakIt } from "@/lib/site/break-it";
 import { findOfferedLab } from "@/lib/site/labs";
 import { reportUrl } from "@/lib/site/report-url";
@@ -76,6 +77,7 @@ export default async function LabPage({ params }: LocaleProps<"lab">) {
           lab={{ ...workspaceLab(lab, locale), breakItHref }}
           grader={{ bundleUrl: labBundleUrl(lab.id, lab.version), sandbox: sandboxUrls(sandbox) }}
           solutionUrl={solutionUrl(locale, lab.id)}
+          guardedFiles={await listGuardedFiles(lab)}
           inCluster={await inCluster(lab.id, locale)}
           setup={setup}
           locale={locale}

@@ -31,11 +31,13 @@ import { LabPosition } from "./lab-position.client";
 import { createServices } from "./services.client";
 import { useGoals } from "./use-goals.client";
 import { useReaderInput } from "./use-reader-input.client";
+import { useWithheldFiles } from "./use-withheld-files.client";
 
 interface Props extends GuideContents {
   readonly lab: WorkspaceLab;
   readonly grader: Pick<BrowserGraderOptions, "bundleUrl" | "sandbox">;
   readonly solutionUrl: string;
+  readonly guardedFiles: readonly string[];
   readonly setup: EditorSetup;
   readonly locale: Locale;
   readonly plan: StudyPlan;
@@ -55,6 +57,7 @@ export function LabWorkspace({
   lab,
   grader,
   solutionUrl,
+  guardedFiles,
   setup,
   locale,
   plan,
@@ -69,6 +72,7 @@ export function LabWorkspace({
   const [services] = useState(() =>
     createServices({ lab, grader, solutionUrl, inCluster, locale }),
   );
+  const withheld = useWithheldFiles(lab.id, guardedFiles);
   const reader = useReaderInput(lab.id, locale, `/labs/${lab.id}`);
   const learner = useLearner();
   const step = nextStep(plan, learner);
@@ -121,6 +125,7 @@ export function LabWorkspace({
         )
       }
       inCluster={inCluster}
+      withheld={withheld}
       guide={{ instructions, assumes, hints, lesson, reports }}
     />
   );

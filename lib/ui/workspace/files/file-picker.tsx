@@ -10,15 +10,21 @@ import { useKeys } from "../use-keyboard";
 import { FileLabel } from "./file-label";
 import { apiPath, type FileGroup, fileGroups, findFiles } from "./file-list";
 import styles from "./file-picker.module.css";
+import { WithheldNote } from "./withheld-note";
 
 /** All files of the lab, grouped by stage. Typing filters them, so it is also the quick open. */
 export function FilePicker(): ReactNode {
   const t = useTranslations("workspace.files");
-  const { lab, say, monaco, activePath, openFile, editorRef, dialog, showDialog } = useWorkspace();
+  const { lab, say, monaco, activePath, openFile, editorRef, dialog, showDialog, withheld } =
+    useWorkspace();
   const keys = useKeys();
   const [query, setQuery] = useState("");
   const hasApi = monaco.phase === "ready";
-  const groups = useMemo(() => fileGroups(lab, hasApi ? [apiPath] : []), [lab, hasApi]);
+  const hidden = withheld?.paths;
+  const groups = useMemo(() => {
+    const files = lab.files.filter(({ path }) => !hidden?.includes(path));
+    return fileGroups({ ...lab, files }, hasApi ? [apiPath] : []);
+  }, [lab, hidden, hasApi]);
   const filter = useMemo(() => {
     const found = findFiles(
       groups.flatMap(({ items }) => items),
@@ -83,6 +89,7 @@ export function FilePicker(): ReactNode {
                 </Combobox.Group>
               )}
             </Combobox.List>
+            <WithheldNote />
           </Combobox.Popup>
         </Combobox.Positioner>
       </Combobox.Portal>

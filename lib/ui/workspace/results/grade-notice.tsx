@@ -2,6 +2,7 @@
 import { useLocale, useTranslations } from "next-intl";
 import type { ReactNode } from "react";
 import * as goalWords from "@/lib/i18n/messages/goals";
+import * as separateRuns from "@/lib/i18n/messages/separate-runs";
 import { describeVerdict, type VerdictText } from "@/lib/ui/progress/verdict-text";
 import { Link } from "@/lib/ui/primitives/link";
 import { Notice } from "@/lib/ui/primitives/notice";
@@ -40,8 +41,11 @@ export function GradeNotice({ grade }: Props): ReactNode {
 
   if (!stages.isGradeCurrent) return <p className={styles.quiet}>{t("results.failedEarlier")}</p>;
   const hadPassed = verdict.left.every((id) => stages.status.stages.get(id) === "verified");
+  const { assignment } = verdict.goal;
+  const lacksPass = assignment ? !assignment.isSettled : stages.status.hasPassedSeparately;
   const stillCounts = hadPassed || stages.status.pass === "verified";
-  const help = stillCounts ? goalWords[locale].stillCounts : t("results.failedOnServerHelp");
+  let help = stillCounts ? goalWords[locale].stillCounts : t("results.failedOnServerHelp");
+  if (hadPassed && lacksPass && verdict.left.length > 0) help = separateRuns[locale].submit;
   return (
     <Notice tone="fail" title={title}>
       {[...details, help].join(" ")} <Link href={progressHref}>{t("submit.progressLink")}</Link>

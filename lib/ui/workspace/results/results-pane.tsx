@@ -1,6 +1,7 @@
 "use client";
 import { useTranslations } from "next-intl";
 import { listVisiblyPassedStages } from "@/lib/contract/report-stages";
+import * as separateRuns from "@/lib/i18n/messages/separate-runs";
 import { classNames } from "@/lib/ui/primitives/class-names";
 import { useWorkspace } from "../context";
 import { DebugContext } from "../debug/context";
@@ -28,7 +29,7 @@ import { type ShownRun, viewReport } from "./view";
 /** Shows the results of the newest run, from this browser or from the server. */
 export function ResultsPane() {
   const t = useTranslations("workspace");
-  const { lab, run, submission, stages, isAtOpenProblem } = useWorkspace();
+  const { lab, run, submission, stages, isAtOpenProblem, say } = useWorkspace();
   const { grade, rejected } = stages;
   const stored = submission.state.phase === "stored" ? submission.state : undefined;
   const browserRun = lastRun(run.state);
@@ -106,6 +107,11 @@ export function ResultsPane() {
               <CancelledRun />
               <Preview />
               <SubmissionNotice here={browserRun} tellsSuccess={!success && !effect} />
+              {stages.status.hasPassedSeparately && rejected.length === 0 && (
+                <p className={styles.quiet}>
+                  {say({ en: separateRuns.en.run, zh: separateRuns.zh.run })}
+                </p>
+              )}
               {isAtOpenProblem && openProblem}
               {success && <SuccessCard success={success} />}
               {shown && (

@@ -79,7 +79,7 @@ function recordRefusal(lab: string): void {
     .catch(() => undefined);
 }
 
-/** Asks before it fetches the faulty version, because the server records that as a view of the reference solution. */
+/** Asks before it fetches the faulty version, because the server may record that as a view of the reference solution. */
 export function BreakItExercise(props: Props): ReactNode {
   const { locale, title, parent, plan, positions } = props;
   const words = breakIt[locale];
@@ -122,7 +122,7 @@ export function BreakItExercise(props: Props): ReactNode {
     );
   }
 
-  if (typeof loaded !== "object") {
+  if (typeof loaded !== "object" || isRefusal(loaded)) {
     const waiting = hasStarted ? "loading" : "asking";
     return (
       <StartPage
@@ -140,7 +140,8 @@ export function BreakItExercise(props: Props): ReactNode {
     value: String(bug ?? ownBugValue),
     label: isExposed(bug) ? words.bugs.exposed(name) : name,
   });
-  const unexposed = bugs.filter(({ number }) => number !== loaded.bug && !isExposed(number));
+  const openBugs = bugs.filter(({ number }) => loaded.openBugs.includes(number));
+  const unexposed = openBugs.filter(({ number }) => number !== loaded.bug && !isExposed(number));
   const another = unexposed.find(({ number }) => number > (loaded.bug ?? 0)) ?? unexposed[0];
   const { nextBug, others } = challenges[locale].breakIt;
   const nextSteps = (
@@ -174,7 +175,7 @@ export function BreakItExercise(props: Props): ReactNode {
   const isOwn = loaded.bug === undefined;
   const options = [
     ...((viewer && hasOwn) || isOwn ? [option(words.bugs.own)] : []),
-    ...bugs.map(({ number }) => option(words.bugs.numbered(number), number)),
+    ...openBugs.map(({ number }) => option(words.bugs.numbered(number), number)),
   ];
   const hiddenFiles = listHiddenFiles(props.stagesByFile, loaded, student);
   return (

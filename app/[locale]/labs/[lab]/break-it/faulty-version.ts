@@ -11,6 +11,8 @@ import type { WorkspaceLab } from "@/lib/ui/workspace/types";
 export interface FaultyVersion extends Pick<Bug, "source" | "neededStages"> {
   /** The bug's number if it is for practice, and absent for the viewer's own bug. */
   readonly bug?: number;
+  /** The numbers of the bugs that the viewer may open. */
+  readonly openBugs: readonly number[];
   readonly lab: WorkspaceLab;
 }
 
@@ -20,7 +22,7 @@ export function faultyVersion(
   bug: Bug,
   isOwn: boolean,
   locale: string,
-): FaultyVersion {
+): Omit<FaultyVersion, "openBugs"> {
   const { version, title, files, groups, tests, api } = exercise;
   return {
     ...(!isOwn && { bug: bug.number }),

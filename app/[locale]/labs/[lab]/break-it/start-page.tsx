@@ -33,7 +33,7 @@ interface Props {
 /** The page before the workspace. It asks whether to start, or says why the exercise cannot open. */
 export function StartPage(props: Props): ReactNode {
   const { locale, parent, state, isOnTrack, onStart } = props;
-  const { lead, start, refusals } = breakIt[locale];
+  const { lead, start } = breakIt[locale];
   const describeCode = isOnTrack ? start.finishedOnly : start.spoiler;
   const next = isRefusal(state) ? props.next : undefined;
   return (
@@ -51,7 +51,7 @@ export function StartPage(props: Props): ReactNode {
       )}
       {isRefusal(state) && (
         <Notice tone="info" role="alert">
-          {refusals[state]} {next && start.skipped}
+          {state.refusal[locale]} {next && isOnTrack && start.skipped}
         </Notice>
       )}
       <div className={styles.row}>
@@ -63,7 +63,7 @@ export function StartPage(props: Props): ReactNode {
         {state === "failed" && <Button onClick={props.onRetry}>{start.retry}</Button>}
         {next && <NextButtons next={next} />}
         <LinkButton
-          kind={state === "early" ? "primary" : "secondary"}
+          kind={state === "early" || (isRefusal(state) && !next) ? "primary" : "secondary"}
           href={`/${locale}/labs/${parent.id}`}
         >
           {start.toLab}

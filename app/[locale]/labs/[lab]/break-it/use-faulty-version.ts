@@ -1,23 +1,26 @@
 "use client";
 import { useCallback } from "react";
+import type { Text } from "@/lib/contract/text";
 import * as breakIt from "@/lib/i18n/messages/break-it";
 import { call } from "@/lib/progress/client/http";
 import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import type { FaultyVersion } from "./faulty-version";
 
-export type Refusal = keyof typeof breakIt.en.refusals;
+export interface Refusal {
+  readonly refusal: Text;
+}
 
 /** Undefined while there is no URL, and while it loads. */
 export type Loaded = FaultyVersion | Refusal | "failed" | undefined;
 
-export const isRefusal = (code: unknown): code is Refusal =>
-  typeof code === "string" && Object.hasOwn(breakIt.en.refusals, code);
+export const isRefusal = (loaded: object | string | undefined): loaded is Refusal =>
+  typeof loaded === "object" && "refusal" in loaded;
 
 async function fetchVersion(url: string): Promise<FaultyVersion | Refusal> {
   const response = await call<FaultyVersion>((...args) => fetch(...args), "GET", url);
   if (response.kind === "ok") return response.value;
-  const code = response.kind === "problem" && response.body["code"];
-  if (isRefusal(code)) return code;
+  const { code, message } = response.kind === "problem" ? response.body : {};
+  if (Object.hasOwn(breakIt.en.refusals, String(code))) return { refusal: message as Text };
   throw new Error(`${url} could not be fetched.`);
 }
 

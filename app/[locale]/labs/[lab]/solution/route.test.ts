@@ -81,6 +81,37 @@ describe("the second solution and the trade-offs", () => {
     expect(await db.referenceView.count()).toBe(0);
   });
 
+  it("are refused with the date of the last section, or of the student's extension", async () => {
+    const { db, teacher, ada, open } = await setUp();
+    const { memberId } = ada;
+    const bo = await enroll(teacher);
+    await db.classMember.update({ where: { id: memberId }, data: { section: "A" } });
+    await db.classMember.update({ where: { id: bo.memberId }, data: { section: "B" } });
+    const terms = { item: `lab:${id}`, withholdReference: true };
+    const own = await actions.assign(teacher, { ...terms, section: "A", due: "2020-03-01T23:59" });
+    await actions.assign(teacher, { ...terms, section: "B", due: "2099-03-04T01:00" });
+    const read = async (viewer: Viewer) => JSON.stringify((await open(viewer)).body);
+    expect(await read(ada.viewer)).toMatch(/Mar 4, 2099, 1:00.AM \(Asia\/Shanghai\)/);
+
+    const dueAt = new Date("2099-03-09");
+    await db.extension.create({ data: { assignmentId: own.id, memberId, dueAt } });
+    expect(await read(ada.viewer)).toContain("Mar 9, 2099");
+    expect(await read(bo.viewer)).toContain("Mar 4, 2099");
+  });
+
+  it("are not flagged for a student whose assigned mission needs them", async () => {
+    const { db, teacher, ada, open } = await setUp();
+    const { id: assigned } = await actions.assign(teacher, { item: "mission:bug-hunt" });
+    const change = (data: object) => db.assignment.update({ where: { id: assigned }, data });
+    await change({ item: "mission:scaling-ignored" });
+    expect(await open(ada.viewer)).toEqual(everything);
+    expect(await db.referenceView.count()).toBe(0);
+
+    await change({ section: "another" });
+    await open(ada.viewer);
+    expect(await db.referenceView.count()).toBe(1);
+  });
+
   it("are flagged in the gradebook only if they were opened before a verified pass", async () => {
     const { teacher, ada, open, pass } = await setUp();
     const bo = await enroll(teacher);

@@ -1,4 +1,4 @@
-import { listAssignedGoals } from "@/app/[locale]/classes/_parts/assigned-goals";
+import { listAssignedGoals } from "@/lib/classes/reports/assigned-goals";
 import { labAssignmentsView } from "@/app/[locale]/classes/_parts/lab-view";
 import { getLabAgenda } from "@/lib/classes/reports/agenda";
 import { askedLocale, classSite } from "@/lib/site/classes";

@@ -50,7 +50,7 @@ export default async function AttemptPage(props: PageProps<"id" | "attempt">) {
   const lab = scope.catalog.labs.get(attempt.lab);
   const assignments = detail.work.map(({ assignment }) => assignment);
   const asked = assignments.find((each) => each.id === page.query[assignmentParam]);
-  const chosen = asked ?? chooseAssignment(scope.catalog, attempt, assignments);
+  const chosen = asked ?? chooseAssignment(scope.catalog, attempt, detail.work);
   const review = reviewAttempt(detail, chosen, lab);
   const index = history.indexOf(attempt);
   const neighbors = page.staff

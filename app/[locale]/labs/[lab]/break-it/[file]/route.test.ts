@@ -2,12 +2,23 @@ import { beforeEach, expect, it, vi } from "vitest";
 import { POST as submit } from "@/app/api/submissions/route";
 import type { Viewer } from "@/lib/auth/viewer";
 import { actions } from "@/lib/classes/actions";
-import { attempt, catalogOf, enroll, hireAssistant, lab, newClass } from "@/lib/classes/testing";
+import {
+  attempt,
+  catalogOf,
+  enroll,
+  gradeWith,
+  hireAssistant,
+  lab,
+  newClass,
+  reportWith,
+} from "@/lib/classes/testing";
 import type { ReferencePolicy } from "@/lib/config/references";
 import { breakItId } from "@/lib/contract/break-it";
 import { milestoneStages } from "@/lib/contract/stages";
 import { mergeProgress, mergeSchema } from "@/lib/progress";
+import { submit as storeSubmission } from "@/lib/progress/submissions";
 import { findBreakIt, offersBreakIt } from "@/lib/site/break-it";
+import { canOpenBreakIt } from "@/lib/site/break-it-access";
 import { requireLab } from "@/lib/site/require-lab";
 import { onSqlite } from "@/tests/helpers/databases";
 import { callRoute } from "@/tests/helpers/routes";
@@ -21,14 +32,23 @@ vi.mock("@/lib/browser/site-url", async (original) => ({
   isStaticSite: () => site.isStatic,
 }));
 
+// `callRoute` reads every response as JSON.
+vi.mock("@/lib/site/break-it", async (original) => ({
+  ...(await original<object>()),
+  readBreakItBundle: async () => "{}",
+}));
+
 const databases = onSqlite();
 const id = "workqueue";
 
 beforeEach(() => void Object.assign(site, { policy: "always", isStatic: false }));
 
-async function setUp() {
+async function setUp(id = "workqueue") {
   const db = await databases.fresh();
-  const teacher = { ...(await newClass(db)), catalog: catalogOf({ ...lab, id }) };
+  const teacher = {
+    ...(await newClass(db)),
+    catalog: catalogOf({ ...lab, id, breakIt: { ...lab, id: breakItId(id) } }),
+  };
   const ada = await enroll(teacher);
   const open = (file: string, viewer?: Viewer) =>
     callRoute(db, GET, { ...(viewer && { viewer }), params: { locale: "en", lab: id, file } });
@@ -43,7 +63,16 @@ async function setUp() {
     ];
     return [...new Set(responses.map((response) => response.body["code"]))];
   }
-  return { db, teacher, ada, open, version, refusals };
+  /** The server verifies Ada's stages up to the lab's milestone. */
+  async function verifyMilestone(): Promise<void> {
+    const manifest = await requireLab(id);
+    const later = manifest.tests.filter(({ group }) => !milestoneStages(manifest).includes(group));
+    const failing = Object.fromEntries(later.map((test) => [test.id, ""]));
+    const { verdict, tests } = reportWith(failing, undefined, manifest.tests);
+    await storeSubmission(db, ada.viewer, manifest, { files: manifest.starter });
+    await gradeWith(db, { verdict, tests });
+  }
+  return { db, teacher, ada, open, version, refusals, verifyMilestone };
 }
 
 it("gives classmates different bugs, the same one after a reload, and records the view", async () => {
@@ -115,6 +144,47 @@ it("is closed to a class's students and to guests while it withholds the referen
   expect(await db.bugDraw.count()).toBe(0);
   for (const { viewer } of [teacher, await hireAssistant(teacher)])
     expect((await open("1", viewer)).status).toBe(200);
+});
+
+it("opens on the verified stages alone while the reference is withheld", async () => {
+  const { db, teacher, ada, open, version, refusals, verifyMilestone } = await setUp("informer");
+  const exercise = (await findBreakIt("informer"))!;
+  const due = "2099-03-01T23:59";
+  await actions.assign(teacher, { item: "lab:informer", withholdReference: true, due });
+  const stages = [{ lab: "informer", stage: ":all", doneAt: 1 }];
+  await mergeProgress(db, ada.viewer, mergeSchema.parse({ device: "laptop", stages }));
+  expect(await refusals(ada.viewer)).toEqual(["reference-withheld"]);
+  expect(await canOpenBreakIt(ada.viewer, exercise)).toBe(false);
+
+  await verifyMilestone();
+  expect(await canOpenBreakIt(ada.viewer, exercise)).toBe(true);
+  expect(await refusals(ada.viewer)).toEqual([undefined]);
+  const own = await version("own", ada.viewer);
+  expect(own.openBugs).toEqual([1, 2, 4, 5, 6]);
+  expect(own.lab.starter).toHaveProperty(["delta_fifo.ts"]);
+  expect(own.lab.starter).not.toHaveProperty(["indexer.ts"]);
+  expect((await open("3", ada.viewer)).body).toMatchObject({
+    message: { en: expect.stringContaining("Mar 1, 2099") },
+  });
+  expect(await db.referenceView.count()).toBe(0);
+
+  for (const policy of ["never", "after-pass"] as const) {
+    site.policy = policy;
+    expect(await refusals(ada.viewer)).toEqual([`reference-${policy}`]);
+  }
+});
+
+it("records a view only for an unverified stage of an exercise that is not assigned", async () => {
+  const { db, teacher, ada, open, refusals, verifyMilestone } = await setUp("informer");
+  await verifyMilestone();
+  expect(await refusals(ada.viewer)).toEqual([undefined]);
+  expect(await db.referenceView.count()).toBe(0);
+  await open("3", ada.viewer);
+  expect(await db.referenceView.count()).toBe(1);
+
+  await actions.assign(teacher, { item: "break-it:informer" });
+  expect(await refusals((await enroll(teacher)).viewer)).toEqual([undefined]);
+  expect(await db.referenceView.count()).toBe(1);
 });
 
 it("has files with an extension only in an export, and only if the policy is `always`", async () => {

@@ -1,0 +1,29 @@
+/** Tells a student that a reference solution is withheld, and until when. */
+const format = (locale: string, time: Date, timeZone: string): string =>
+  time.toLocaleString(locale, { timeZone, dateStyle: "medium", timeStyle: "short" });
+
+export const en = {
+  time: (time: Date, zone: string) => `${format("en", time, zone)} (${zone})`,
+  solution: (time: string) =>
+    `Your class withholds this reference solution until ${time}, the lab’s last due date. The hints are still available.`,
+  files:
+    "Some given files are hidden, because they are an earlier lab’s reference solution, which is not open to you. Your code still runs with them.",
+  filesUnknown:
+    "Some given files are hidden until the server confirms that you may read them. If this takes long, reload the page.",
+  mission: (time: string) =>
+    `Your class withholds it until ${time}. If this mission is due before then, tell your instructor.`,
+  exercise: (time: string) =>
+    `Your class withholds that solution until ${time}. To start sooner, submit your work in the lab: the exercise opens on the stages that the server has verified.`,
+};
+
+export const zh: typeof en = {
+  time: (time, zone) => `${format("zh", time, zone)}（${zone}）`,
+  solution: (time) =>
+    `这个实验最晚在 ${time}截止，在此之前你的班级不公开参考实现。你仍然可以查看提示。`,
+  files:
+    "部分已提供的文件是前面实验的参考实现，目前不对你公开，所以不显示。你的代码仍可正常调用它们。",
+  filesUnknown: "部分已提供的文件要等服务器确认你有权查看后才会显示。如果等待太久，请刷新页面。",
+  mission: (time) => `你的班级在 ${time}之前不公开它。如果本任务的截止时间更早，请告诉老师。`,
+  exercise: (time) =>
+    `你的班级在 ${time}之前不公开参考实现。想提前开始，请先提交实验：相关阶段通过服务器验证后，练习就会开放。`,
+};

@@ -1,0 +1,44 @@
+/** A lab can be given files that are the reference solution of an earlier lab. */
+import { group } from "d3-array";
+import type { Viewer } from "@/lib/auth/viewer";
+import { isStaticSite } from "@/lib/browser/site-url";
+import { findReferenceAccess } from "@/lib/classes/secrecy/references";
+import type { LabManifest } from "@/lib/contract/lab";
+import { database } from "@/lib/db";
+import { allLabs } from "./labs";
+import { referencePolicy } from "./reference-policy";
+
+interface BorrowedFile {
+  readonly path: string;
+  /** The id of the lab in which students write it. */
+  readonly owner: string;
+}
+
+async function listBorrowedFiles({ files }: LabManifest): Promise<BorrowedFile[]> {
+  const labs = await allLabs();
+  return files.flatMap(({ path, from }) => {
+    const owner = labs.find(({ id }) => from === `${id}/solution`);
+    const isWritten = owner?.files.some((file) => file.path === path && !file.readonly);
+    return owner && isWritten ? { path, owner: owner.id } : [];
+  });
+}
+
+/** The files that may be withheld from some reader. The list is the same for all, so pages can be cached. */
+export async function listGuardedFiles(lab: LabManifest): Promise<string[]> {
+  if (isStaticSite() && (await referencePolicy()) === "always") return [];
+  return (await listBorrowedFiles(lab)).map(({ path }) => path);
+}
+
+/** The files whose reference the viewer may not open now. Asking is no view of it. */
+export async function listWithheldFiles(
+  viewer: Viewer | null,
+  lab: LabManifest,
+): Promise<string[]> {
+  const policy = await referencePolicy();
+  const withheld: string[] = [];
+  for (const [owner, files] of group(await listBorrowedFiles(lab), (file) => file.owner)) {
+    const access = await findReferenceAccess(database(), viewer, owner, policy);
+    if (access !== "staff" && access !== "student") withheld.push(...files.map(({ path }) => path));
+  }
+  return withheld;
+}
