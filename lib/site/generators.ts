@@ -5,7 +5,7 @@
  */
 import type { Viewer } from "@/lib/auth/viewer";
 import { isStaticSite, siteUrl } from "@/lib/browser/site-url";
-import { findReferenceAccess } from "@/lib/classes/secrecy/references";
+import { explainRefusal, findReferenceAccess } from "@/lib/classes/secrecy/references";
 import { getGenerators, getGeneratorScript, type CourseGenerator } from "@/lib/content";
 import type { GeneratorListing } from "@/lib/contract/generated-question";
 import { database } from "@/lib/db";
@@ -30,8 +30,11 @@ export async function scriptFor(viewer: () => Promise<Viewer | null>, id: string
   const script = generator && (await getGeneratorScript(id));
   if (!script) throw new Problem("not-found");
   for (const lab of isStaticSite() ? [] : generator.ownReferences) {
-    const access = await findReferenceAccess(database(), await viewer(), lab, "always");
-    if (access !== "student" && access !== "staff") throw new Problem(access);
+    const visitor = await viewer();
+    const access = await findReferenceAccess(database(), visitor, lab, "always");
+    if (access !== "student" && access !== "staff") {
+      throw await explainRefusal(database(), visitor, lab, access);
+    }
   }
   return script;
 }
