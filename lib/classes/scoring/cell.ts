@@ -71,10 +71,10 @@ function withProgress(
   archived: Result,
   assignment: Assignment,
   { labs }: StudentWork,
-  { now }: ClassClock,
+  clock: ClassClock,
 ): Result {
   if (!isLabWork(assignment)) return archived;
-  const situation = { now, settled: archived.settled, isRunning: false };
+  const situation = { ...clock, settled: archived.settled, dueAt: archived.dueAt, isOpen: false };
   const progress = describeProgress(assignment, labs[assignment.lab], situation);
   return { ...archived, blocker: undefined, ...progress };
 }

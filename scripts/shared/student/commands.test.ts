@@ -5,8 +5,9 @@ import { beforeEach, expect, it, vi } from "vitest";
 import { memoryFiles } from "@/lib/content/files/files";
 import { readLabKit, type LabKit } from "@/lib/content/read/lab-kit";
 import type { LabManifest } from "@/lib/contract/lab";
+import { passesOf } from "@/lib/contract/testing";
 import { goalsFile } from "@/lib/student-folder/lab-files";
-import { submit } from "./commands";
+import { status, submit } from "./commands";
 import { fetchGoals } from "./goals";
 import { writeLab } from "./lab-folder";
 import { Refusal } from "./messages";
@@ -68,6 +69,15 @@ it("says that the server recorded a pass, but not after a failure or in JSON", a
   expect(await submitWithVerdict("passed")).toMatch(/verified and recorded your pass\.$/);
   expect(await submitWithVerdict("failed")).not.toContain("recorded");
   expect(JSON.parse(await submitWithVerdict("passed", true))).toMatchObject({ verdict: "passed" });
+});
+
+it("ticks a lab that one submission passed, and explains stages from different runs", async () => {
+  const labs = ["one", "two"].map((id) => ({ id, title: id, stages: [{ id: "a" }, { id: "b" }] }));
+  const evidence = passesOf({ verified: ["one", "two/a", "two/b"] });
+  vi.mocked(ask).mockResolvedValue({ viewer: { name: "Ada" }, passes: [], evidence, labs });
+  const log = vi.spyOn(console, "log").mockReturnValue();
+  await status(new Terminal("en", false));
+  expect(log.mock.calls.join("\n")).toMatch(/✓ one.*\n.*· two.*\n.*in different runs/);
 });
 
 it("shows no points if the site does not send the current ones", async () => {

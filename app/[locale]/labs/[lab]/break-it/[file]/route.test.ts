@@ -32,6 +32,10 @@ vi.mock("@/lib/browser/site-url", async (original) => ({
   isStaticSite: () => site.isStatic,
 }));
 
+vi.mock("@/lib/site/startup", async (original) => ({
+  ...(await original<object>()),
+  wakeQueue: async () => {},
+}));
 // `callRoute` reads every response as JSON.
 vi.mock("@/lib/site/break-it", async (original) => ({
   ...(await original<object>()),
