@@ -122,9 +122,7 @@ function Modules({ locale, course }: { locale: Locale; course: Course }) {
       </div>
       {course.home ? <Outline modules={modules} /> : <Topics modules={modules} />}
       <div className={styles.more}>
-        <LinkButton kind="primary" href={`/${locale}/course`}>
-          {text.toCourse}
-        </LinkButton>
+        <LinkButton href={`/${locale}/course`}>{text.toCourse}</LinkButton>
       </div>
     </section>
   );

@@ -7,6 +7,8 @@ import { listOpenWork } from "@/lib/classes/reports/open-work";
 import type { Classwork } from "@/lib/contract/classwork";
 import { stepKey } from "@/lib/contract/track";
 import { database } from "@/lib/db";
+import { findBreakIt } from "./break-it";
+import { canOpenBreakIt } from "./break-it-access";
 import { classSite } from "./classes";
 import { sourceRefusals } from "./mission-sources";
 
@@ -32,7 +34,11 @@ async function listLocked({ catalog }: ClassSite, viewer: Viewer): Promise<strin
 
     const target = parseItem(id);
     if (target.kind === "mission") locked.push(stepKey("mission", target.mission));
-    if (target.kind === "break-it") locked.push(stepKey("break-it", target.breakIt));
+    if (target.kind !== "break-it") continue;
+
+    const exercise = await findBreakIt(target.breakIt);
+    const canOpen = exercise && (await canOpenBreakIt(viewer, exercise));
+    if (!canOpen) locked.push(stepKey("break-it", target.breakIt));
   }
   return locked;
 }

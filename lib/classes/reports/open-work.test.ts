@@ -46,6 +46,18 @@ onEachDatabase("a student's open work", (databases) => {
     expect(await listDue(student)).toEqual(["other", "outage"]);
   });
 
+  it("opens a lab at an earlier part that is unfinished, even if that earns nothing", async () => {
+    const teacher = await newClass(await databases.fresh());
+    const student = await enroll(teacher);
+    await actions.assign(teacher, { item: "stage:queue:one", due: inDays(-1), latePenalty: 100 });
+    await actions.assign(teacher, { item: "stage:queue:two", due: inDays(1) });
+    const seats = await listMemberships(student.db, student.viewer);
+    expect(await listOpenWork(student, student.viewer, seats)).toMatchObject([
+      { isDue: false },
+      { isDue: true, path: "/labs/queue" },
+    ]);
+  });
+
   it("has an open exam before overdue homework", async () => {
     const teacher = await newClass(await databases.fresh());
     const student = await enroll(teacher);

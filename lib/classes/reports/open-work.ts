@@ -5,7 +5,7 @@ import type { OpenWork } from "@/lib/contract/classwork";
 import type { SittingPhase } from "@/lib/contract/exam";
 import { dayMs } from "../basics/time";
 import type { ClassSite, Membership } from "../model/access";
-import { type Assignment, linkTo } from "../model/assignments";
+import type { Assignment } from "../model/assignments";
 import { computeSittingClock, phaseOf, withSittingTerms } from "../model/exam-clock";
 import { isExam, isLabWork } from "../model/kinds";
 import { isOpen } from "../scoring/result";
@@ -103,7 +103,8 @@ export async function listOpenWork(
       ...step,
       assignment: assignment.id,
       title: assignment.title,
-      path: linkTo(assignment),
+      // The link names no assignment, because a lab's later part needs the code of its earlier ones.
+      path: assignment.path,
       isDue: isDue(entry, now),
     };
     if (!isLabWork(assignment)) return work;
