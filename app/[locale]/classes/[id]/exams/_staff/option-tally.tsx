@@ -62,11 +62,11 @@ export function MistakeBars({ locale, tally }: { locale: Locale; tally: MistakeT
       <ul className={styles.options}>
         {tally.mistakes.map(({ answer, reason, chosen }, index) => (
           <Bar key={index} count={chosen} total={tally.answers} isKey={false}>
-            {reason && renderQuestionText(reason, locale)}
             <div className={styles.quiet}>
               {results.example}
               {renderQuestionText(answer, locale)}
             </div>
+            {reason && renderQuestionText(reason, locale)}
           </Bar>
         ))}
       </ul>
