@@ -45,7 +45,7 @@ test("everybody is told that a mission's source is withheld, until the student c
     await teacher.goto(`/en${classroom.path}/assignments`);
     await openDialog(teacher, t.assignments.add);
     await expect(dialog).not.toContainText(/exam/i);
-    await dialog.locator('[name="item"]').selectOption("mission:scaling-ignored");
+    await dialog.getByLabel(t.assignments.item).selectOption("mission:scaling-ignored");
     await expect(dialog).toContainText(sources.staff.withheld);
     await expectAccessibleInBothThemes(teacher);
     await confirmDialog(teacher, t.assignments.submit);

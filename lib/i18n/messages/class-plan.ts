@@ -42,7 +42,7 @@ export const en = {
   idle: (empty: number, all: number) =>
     `Nothing is due on ${empty} of the ${all} due dates. Add more work, or choose fewer weeks.`,
   tooMany: (most: number) =>
-    `One plan can create at most ${most} assignments. Choose less work now, and plan the rest afterwards.`,
+    `One plan can create at most ${most} assignments, counting each section’s separately. Choose less work now, and plan the rest afterwards.`,
   submit: (n: number) => `Create ${n} ${n === 1 ? "assignment" : "assignments"}`,
 };
 
@@ -85,6 +85,7 @@ export const zh: typeof en = {
     `这些作业约需 ${hours} 小时，平均每周 ${weekly} 小时，共 ${points} 分。`,
   moreReading: (hours) => `阅读课文另需 ${hours} 小时。`,
   idle: (empty, all) => `${all} 个截止日中有 ${empty} 个没有作业。可以增加内容，或减少周数。`,
-  tooMany: (most) => `一次最多布置 ${most} 项作业。请先少选一些，其余的稍后再安排。`,
+  tooMany: (most) =>
+    `一次最多布置 ${most} 项作业（各分班分别计数）。请先少选一些，其余的稍后再安排。`,
   submit: (n) => `布置 ${n} 项作业`,
 };

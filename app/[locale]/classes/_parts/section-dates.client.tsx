@@ -2,7 +2,6 @@
 
 /** The fields that choose the sections to which an assignment's dialog applies, and their dates. */
 import { type ReactNode, useContext } from "react";
-import styles from "./classes.module.css";
 import { Choice, Input } from "./fields.client";
 import { JsonField } from "./forms.client";
 import type { Option } from "./options";
@@ -63,22 +62,20 @@ export function SectionDateFields({ audiences, words, opensHints }: Props): Reac
           onChange={({ target }) => choose(target.value)}
         />
       )}
-      {bySection.map((dates) => (
-        <div key={dates.section} className={styles.pair}>
-          {dateFields.map((field) => (
-            <Input
-              key={field}
-              name={nameOf(dates, field)}
-              type="datetime-local"
-              label={areApart ? `${words[field]} · ${dates.section}` : words[field]}
-              note={words.optional}
-              hint={dates === bySection.at(-1) ? hints[field] : undefined}
-              value={dates[field]}
-              onChange={({ currentTarget }) => draft.set(nameOf(dates, field), currentTarget.value)}
-            />
-          ))}
-        </div>
-      ))}
+      {dateFields.flatMap((field) =>
+        bySection.map((dates, index) => (
+          <Input
+            key={nameOf(dates, field)}
+            name={nameOf(dates, field)}
+            type="datetime-local"
+            label={areApart ? `${words[field]} · ${dates.section}` : words[field]}
+            note={words.optional}
+            hint={index === 0 ? hints[field] : undefined}
+            value={dates[field]}
+            onChange={({ currentTarget }) => draft.set(nameOf(dates, field), currentTarget.value)}
+          />
+        )),
+      )}
       <JsonField name="bySection" value={bySection} />
     </>
   );

@@ -74,7 +74,7 @@ export function TermsFields(props: Props): ReactNode {
         }}
       />
     ),
-    // Its field is beside each due date.
+    // `SectionDateFields` has the opening dates too.
     opensAt: null,
     points: (
       <NumberField

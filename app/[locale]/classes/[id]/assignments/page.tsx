@@ -142,7 +142,7 @@ function Row(props: RowProps) {
       </th>
       <td>
         {sections.map((each) => (
-          <div key={each.id}>
+          <div key={each.id} className={styles.oneLine}>
             {sections.length > 1 && `${each.section} · `}
             {page.time(each.dueAt)}
             {each.opensAt !== null && (

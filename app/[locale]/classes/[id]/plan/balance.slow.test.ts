@@ -73,7 +73,7 @@ describe("the first track", () => {
     expect(delays).toEqual([0, 0, 0, 0, 0]);
   });
 
-  it.each(["false"])(
+  it.each(["false", "true"])(
     "is assigned without a warning (withholding: %s)",
     async (withholdReference) => {
       const teacher = { ...(await newClass(await databases.fresh())), catalog };

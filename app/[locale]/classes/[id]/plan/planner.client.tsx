@@ -139,7 +139,7 @@ export function Planner(props: PlannerProps) {
       draft={storedDraft}
       next={props.next}
       values={{ assignments }}
-      submit={t.submit(assignments.length)}
+      submit={t.submit(new Set(assignments.map(({ item }) => item)).size)}
     >
       <div className={shared.sides}>
         <fieldset className={shared.group} disabled={!hydrated}>
