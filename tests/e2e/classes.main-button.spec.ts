@@ -1,0 +1,150 @@
+/** Students take three weeks of the default plan. They press only the main button, and reload often. */
+import { expect, type Page } from "@playwright/test";
+import { dayMs, toLocalTime } from "@/lib/classes/basics/time";
+import type { Classwork, OpenWork } from "@/lib/contract/classwork";
+import type { SourceFiles } from "@/lib/contract/report";
+import { en as breakIt } from "@/lib/i18n/messages/break-it";
+import { en as plan } from "@/lib/i18n/messages/class-plan";
+import { en as t } from "@/lib/i18n/messages/classes";
+import { en as goals } from "@/lib/i18n/messages/goals";
+import { readBreakIt } from "@/lib/lab-folder/break-it";
+import { labSources } from "@/lib/lab-folder/sources";
+import { firstTrack } from "@/tests/first-track/track";
+import { listLabSteps, readWrittenFiles } from "@/tests/tracks/steps";
+import { follow } from "./helpers/controls";
+import { testWithOwnServer as test } from "./helpers/fixtures";
+import { hydrated } from "./helpers/hydrated";
+import { manifestOf } from "./helpers/lab";
+import { mainButton, pressMain } from "./helpers/main-button";
+import { preferPlainEditor, replaceFile } from "./helpers/plain-editor";
+
+const sourcesOf = (lab: string) => labSources(`labs/${lab}`, manifestOf(lab));
+
+/** Creates the first track's plan, and returns the titles of its first three weeks' assignments. */
+async function planTerm(page: Page, home: string, daysAgo: number): Promise<string[]> {
+  await page.goto(`${home}/plan`);
+  await hydrated(page.getByLabel(plan.source));
+  await page.getByLabel(plan.source).selectOption(firstTrack.id);
+  const start = toLocalTime(Date.now() - daysAgo * dayMs, "UTC").slice(0, 10);
+  await page.getByLabel(plan.start).fill(start);
+
+  const titles: string[] = [];
+  for (const week of await page.getByLabel(`${plan.week} · `).all()) {
+    const chosen = await week.locator("option:checked").innerText();
+    const label = await week.getAttribute("aria-label");
+    if (/^Week [123]$/.test(chosen)) titles.push(label!.slice(`${plan.week} · `.length));
+  }
+
+  await page.getByRole("button", { name: /^Create \d+ assignments$/ }).click();
+  await expect(page).toHaveURL(/\/assignments$/);
+  return titles;
+}
+
+/** An honest student's code for the assignment. The reference alone would raise a flag. */
+async function solve(page: Page, { kind, id, code }: OpenWork): Promise<SourceFiles> {
+  if (kind === "break-it") {
+    const { lab } = await (await page.request.get(`/en/labs/${id}/break-it/own`)).json();
+    const { bugs } = readBreakIt(sourcesOf(id))!;
+    return { "test.ts": bugs.find(({ debrief }) => debrief.en === lab.built.en)!.test };
+  }
+
+  const step = listLabSteps(firstTrack.steps).find(({ lab }) => lab === id)!;
+  const written = { ...sourcesOf(id).solution, ...readWrittenFiles(step) };
+  const assigned = manifestOf(id).files.filter(
+    ({ stage, readonly }) => !readonly && code!.stages.some((each) => each.id === stage),
+  );
+  return Object.fromEntries(assigned.map(({ path }) => [path, written[path]!]));
+}
+
+/** Follows the main button to the work's page. A lab's lesson comes before its first assignment. */
+async function goToWork(page: Page, work: OpenWork): Promise<void> {
+  const href = `/en${work.path}`;
+  if (work.kind === "break-it") {
+    await expect(mainButton(page)).toHaveAttribute("href", href);
+    await mainButton(page).click();
+    await expect(page).toHaveURL(href);
+    await page.reload();
+    // A student who has passed the whole lab is not asked whether to start.
+    const { passes } = await (await page.request.get("/api/progress")).json();
+    const hasPassed = passes.some(({ lab }: { lab: string }) => lab === work.id);
+    if (!hasPassed) await pressMain(page, breakIt.start.button);
+    return;
+  }
+
+  await expect(mainButton(page)).toHaveAttribute("href", /\/learn\//);
+  await mainButton(page).click();
+  await expect(page).toHaveURL(/\/learn\//);
+  await page.reload();
+  const card = page.locator("[data-next-step]").last();
+  await expect(card).toHaveAttribute("href", href);
+  await card.click();
+  await expect(page).toHaveURL(href);
+}
+
+async function handIn(page: Page, work: OpenWork): Promise<void> {
+  await expect(page.locator("#workspace-editor textarea:visible")).toBeVisible();
+  for (const [file, text] of Object.entries(await solve(page, work))) {
+    await replaceFile(page, file, text);
+  }
+  await pressMain(page, "Run");
+  await expect(mainButton(page)).toHaveText([/Submit/]);
+
+  await page.reload();
+  await expect(page.getByText(goals.unsubmitted, { exact: true }).first()).toBeVisible();
+  await pressMain(page, /Submit/);
+  await expect
+    .poll(async () => (await listWork(page)).map(({ assignment }) => assignment))
+    .not.toContain(work.assignment);
+  await page.reload();
+}
+
+async function listWork(page: Page): Promise<Classwork["work"]> {
+  return (await (await page.request.get("/api/classes/next")).json()).classwork.work;
+}
+
+for (const { name, daysAgo, status } of [
+  { name: "on time", daysAgo: -1, status: t.status.done },
+  { name: "late", daysAgo: 23, status: t.status.late },
+]) {
+  test(`a student who is ${name} ends with full points and no flag`, async ({
+    page,
+    classroom,
+    newPage,
+  }) => {
+    const home = `/en${classroom.path}`;
+    const titles = await planTerm(page, home, daysAgo);
+    expect(titles.length).toBeGreaterThanOrEqual(3);
+
+    const student = await newPage({ viewport: { width: 1366, height: 650 } });
+    await classroom.enroll(student.request, "Ada");
+    await preferPlainEditor(student);
+    const planned = (await listWork(student)).slice(0, titles.length);
+    expect(planned.map(({ title }) => title.en).toSorted()).toEqual(titles.toSorted());
+
+    await student.goto("/en/progress");
+    await expect(mainButton(student)).toHaveText([/^Continue/]);
+    for (const work of planned) {
+      await test.step(work.title.en, async () => {
+        // One submission can complete two parts of a lab, if they are in the same file.
+        const [due] = await listWork(student);
+        if (due?.assignment !== work.assignment) return;
+
+        const isInLab =
+          work.kind === "lab" && new URL(student.url()).pathname === `/en/labs/${work.id}`;
+        if (!isInLab) await goToWork(student, work);
+        await handIn(student, work);
+      });
+    }
+
+    await test.step("the instructor sees the points, and no flag", async () => {
+      await page.goto(home);
+      await follow(page, "Ada");
+      for (const { assignment } of planned) {
+        const cells = page.locator(`tr[id="${assignment}"] td`);
+        await expect(cells.nth(1)).toHaveText(status);
+        await expect(cells.nth(4)).toHaveText(/^([1-9]\d*)\/\1$/);
+      }
+      await expect(page.getByText(t.work.openedReference)).toHaveCount(0);
+    });
+  });
+}
