@@ -83,6 +83,7 @@ const shared = `import type { MDXComponents } from "mdx/types";
 import { useId } from "react";
 import { useLocale } from "@reconcile/lesson";
 import styles from "./storage/durability/parts.module.css";
+import { writeReleasedLab } from "@/tests/helpers/released-lab";
 
 function Chart() {
   return (
@@ -132,6 +133,7 @@ test.beforeAll(async () => {
     /^/,
     `${importCounter}\n\nThe story begins.\n\n<Counter name="Story" />\n\n${switchedOff}\n\n`,
   );
+  writeReleasedLab(course, "en");
   edit(
     "labs/bank-account/instructions/en.mdx",
     /$/,

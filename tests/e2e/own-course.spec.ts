@@ -31,6 +31,8 @@ import { button, confirmDialog, follow, openDialog, press } from "./helpers/cont
 import { hydrated } from "./helpers/hydrated";
 import { expectNoLabsOrMissions, labsOrMissions } from "./helpers/mentions";
 import { installPackedFile } from "./helpers/packed";
+import { writeReleasedLab } from "@/tests/helpers/released-lab";
+import { copyTree } from "@/scripts/build-tools/copy-tree";
 
 // Each test goes on with the course that the one before it left.
 test.describe.configure({ mode: "serial" });
@@ -105,8 +107,6 @@ test("an author with one language and no checkout makes a course and checks it",
   const mission = "content/storage/durability/missions/outage";
   for (const file of ["mission.yaml", "en.mdx"])
     edit(`${mission}/${file}`, /\(to be written\) /g, "");
-  rmSync(inCourse("labs/bank-account/solution/index.ts"));
-  await reconcile("course", ["generate"]).ends(0, "index.ts written");
 
   // The track names a lab that no command has built yet.
   const steps = "[{ lesson: durability }, { lab: bank-account }]";
@@ -116,6 +116,8 @@ test("an author with one language and no checkout makes a course and checks it",
   edit("content/course.yaml", track, "");
   const checked = await reconcile("course", ["check"]).ends(0, "✓ mutant no-sync is caught");
   expect(checked.match(/^[a-z-]+$/gm)).toEqual(["bank-account", "split-bill", "outage"]);
+  expect(checked).toMatch(/^The texts\n[^]*files have no errors/m);
+  expect(checked).not.toMatch(/^ +! /m);
   await reconcile("course", ["mission", "--", "outage", "--solution"]).ends(
     0,
     "the mission is passed",
@@ -128,14 +130,23 @@ test("an author with one language and no checkout makes a course and checks it",
     await play(".", "connection-refused", "hint\nkubectl delete svc --all\n").ends(1, "[1/2]");
   });
 
-  await test.step("its labs can use the imports of earlier releases", async () => {
+  await test.step("its labs can use the form and the imports of earlier releases", async () => {
     const values = Object.values(await loadReleasedImports(inCourse(".reconcile"), "package"));
     expect(values).not.toContain(undefined);
+
+    const sample = inCourse("labs/bank-account");
+    copyTree(sample, inCourse("sample"));
+    writeReleasedLab(inCourse("."), "en");
+    rmSync(inCourse("labs/bank-account/solution/index.ts"));
+    await reconcile("course", ["generate"]).ends(0, "index.ts written");
+
     const tests = "labs/bank-account/tests.ts";
     const moved = 'import { messageOf } from "../world/printers/format";\nvoid messageOf;\n';
     edit(tests, /^/, moved);
     await reconcile("course", ["check", "--quick", "bank-account"]).ends(0, " 0 failed");
-    edit(tests, moved, "");
+
+    rmSync(sample, { recursive: true });
+    renameSync(inCourse("sample"), sample);
   });
 
   await test.step("a mission can name a bug that the finished cluster does not have", async () => {
@@ -191,9 +202,9 @@ test("the preview follows edits, and shows their errors", async ({ page }) => {
   const failure = page
     .getByRole("alert")
     .filter({ hasText: messages.en.lesson.problems.buildFailed });
-  edit("labs/bank-account/tests.ts", /^/, "const = 1;\n");
-  await expect(failure).toContainText("labs/bank-account/tests.ts:1");
-  edit("labs/bank-account/tests.ts", "const = 1;\n", "");
+  edit("labs/bank-account/1-deposit.test.ts", /^/, "const = 1;\n");
+  await expect(failure).toContainText("labs/bank-account/1-deposit.test.ts:1");
+  edit("labs/bank-account/1-deposit.test.ts", "const = 1;\n", "");
   await expect(failure).toBeHidden();
   await preview.stop();
 });
@@ -318,6 +329,7 @@ test("an instructor corrects a test, adds a stage and renames a file in mid-term
   browser,
 }) => {
   await reconcile(".", ["new", "course", "term", "--language", "en"]).ends(0, "small course");
+  writeReleasedLab(inCourse("../term"), "en");
   const lab = "../term/labs/bank-account";
   function addStage(number: number, id: string, balance: number): void {
     const check = `t.expect(play(t, first), answers).toEqual([${balance}]);`;
@@ -346,7 +358,7 @@ test("an instructor corrects a test, adds a stage and renames a file in mid-term
   edit(`${lab}/lab.ts`, "account.ts", "ledger.ts");
   edit(`${lab}/solution/index.ts`, /account/g, "ledger");
   edit(`${lab}/tests.ts`, /\.account\b/g, ".ledger");
-  rmSync(inCourse(`${lab}/mutants.yaml`));
+  rmSync(inCourse(`${lab}/mutants`), { recursive: true });
   edit(`${lab}/tests.ts`, "[49]", "[50]");
   addStage(3, "interest", 51);
   async function expectScore(score: string): Promise<void> {

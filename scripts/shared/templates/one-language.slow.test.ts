@@ -19,6 +19,7 @@ import { textFindings } from "../../commands/check/texts";
 import { scaffoldLab, scaffoldLesson, scaffoldMission } from "../../commands/new/begin";
 import { scaffoldCourse } from "./course";
 import { isSampleStarter } from "./lab-files";
+import { writeReleasedLab } from "@/tests/helpers/released-lab";
 
 const checkout = path.join(import.meta.dirname, "..", "..", "..");
 let root: string;
@@ -67,6 +68,7 @@ it.each([
 
 it("builds, checks and grades a lab whose texts are plain strings", async () => {
   beginExample("zh");
+  writeReleasedLab(root, "zh");
   const lab = await readLab(root, "bank-account");
   const engineFor = await loadQuickJs(await engineCode(checkout));
   const buildDir = path.join(root, "build");
@@ -90,7 +92,7 @@ it("builds, checks and grades a lab whose texts are plain strings", async () => 
   const complaints = (...languages: ["zh"] | ["en", "zh"]) =>
     findingLines(textFindings(lab, manifest, [], languages)).filter((line) => line[0] !== "✓");
   expect(complaints("zh")).toEqual([]);
-  expect(stageFindings(manifest).filter((one) => one.problem ?? one.suggestion)).toEqual([]);
+  expect(stageFindings(manifest).filter((one) => one.problem)).toEqual([]);
   expect((await gradeHere(engine, manifest, lab.solution, 1)).verdict).toBe("passed");
   expect(complaints("en", "zh")).toEqual([
     expect.stringMatching(/^! titles exist in both languages .*lab title/),

@@ -8,12 +8,16 @@ import { labTestTexts } from "./lab-files";
 
 type Files = Readonly<Record<string, string>>;
 
-/** The comments in tests.ts, which students can read. comments.zh.yaml does not cover that file. */
-const otherComments: readonly Text[] = [
+/** The comments and titles in the example's tests, which comments.zh.yaml does not cover. */
+const exampleTestTexts: readonly Text[] = [
   {
     en: "Sends deposits to a bank that runs the student's code, and returns its answers.",
     zh: "向运行学生代码的银行发送存款请求，返回银行的回复。",
   },
+  { en: "Deposits add up", zh: "存款会累加" },
+  { en: "A crash loses nothing", zh: "崩溃不丢账" },
+  { en: "A retry counts once", zh: "重试不重复入账" },
+  { en: "Other deposits", zh: "其他存款" },
 ];
 
 /**
@@ -27,7 +31,7 @@ export function inLanguages(files: Files, languages: Languages): Files {
   const comments = entries
     .filter(([file]) => file.endsWith(translationsFile))
     .flatMap(([, text]) => editableYaml(text).toJS() as Text[])
-    .concat(otherComments, labTestTexts);
+    .concat(exampleTestTexts, labTestTexts);
   const isOtherLanguage = (file: string) =>
     file.split("/").at(-1) === (locale === "en" ? "README.zh.md" : "README.md") ||
     file.endsWith(translationsFile) ||

@@ -1,16 +1,16 @@
-import { defineLab } from "@/lib/contract/lab";
+import type { LabSettings } from "@/lib/contract/lab";
 
-export default defineLab({
-  id: "bank-account",
-  title: { en: "Build the bank account", zh: "实现银行账户" },
-  summary: {
-    en: "Count each deposit exactly once, through crashes and retries.",
-    zh: "无论崩溃还是重试，每笔存款都恰好入账一次。",
-  },
+export default {
   stages: { deposit: 10 },
-  points: 10,
-  files: [{ path: "account.ts" }],
-  buildsOn: [],
-  startsAt: "deposit.adds",
-  referenceFuel: 0,
-});
+  tests: {
+    "Deposits add up": { id: "deposit.adds", title: { en: "Deposits add up", zh: "存款会累加" } },
+    "A crash loses nothing": {
+      id: "deposit.crash",
+      title: { en: "A crash loses nothing", zh: "崩溃不丢账" },
+    },
+    "A retry counts once": {
+      id: "deposit.retry",
+      title: { en: "A retry counts once", zh: "重试不重复入账" },
+    },
+  },
+} satisfies LabSettings;

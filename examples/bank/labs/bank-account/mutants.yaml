@@ -19,3 +19,16 @@ no-sync:
       from: |2
           disk.sync();
       to: ""
+
+id-not-synced:
+  killed-by: deposit.retry
+  mistake:
+    en: Writes the id after the sync, so a crash forgets it.
+    zh: 在 sync 之后才写入 id，崩溃后就不记得这笔存款了。
+  changes:
+    - file: account.ts
+      from: disk.sync();
+      to: ""
+    - file: account.ts
+      from: disk.write(`seen/
+      to: disk.sync(); disk.write(`seen/

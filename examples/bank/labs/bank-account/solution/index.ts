@@ -1,2 +1,0 @@
-// Written from lab.ts by `npm run generate`.
-export * as account from "./account";
