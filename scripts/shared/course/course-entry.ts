@@ -1,4 +1,4 @@
-import { isMap, isSeq, type Node, type YAMLMap, type YAMLSeq } from "yaml";
+import { isMap, isSeq, stringify, type Node, type YAMLMap, type YAMLSeq } from "yaml";
 import { builtInLessons, builtInModules } from "@/lib/content/schema/built-in";
 import { placeholderTitle, toWrite } from "@/lib/content/check/placeholders";
 import { didYouMean } from "@/lib/content/issues/suggest";
@@ -97,12 +97,28 @@ export class CourseText {
     const languages = languagesIn(this.#source);
     const text = (written: Text) => (languages.length > 1 ? written : written[languages[0]]);
     const document = editableYaml(this.#source);
-    const modules = blockList(document, document.get("modules"));
     const title = text(placeholderTitle(id));
     const entry = { id, title, summary: text({ ...toWrite }), lessons: [{ id: lesson }] };
+
+    // Writing the whole document would reformat it, and a later `git pull` would have conflicts.
+    const listed = document.get("modules");
+    if (isSeq(listed) && !listed.flow) return this.#append(listed, entry);
+
+    const modules = blockList(document, listed);
     modules.add(document.createNode(entry));
     document.set("modules", modules);
     this.#source = document.toString({ lineWidth: 0, flowCollectionPadding: false });
+  }
+
+  /** Adds an item to a list that has a dash before each. */
+  #append(list: YAMLSeq, item: object): void {
+    const column = startOf(list) - this.#source.lastIndexOf("\n", startOf(list)) - 1;
+    const text = stringify([item], { lineWidth: 0 }).trimEnd().replace(/^/gm, " ".repeat(column));
+    const last = endOf(list) - 1;
+    // A comment at the end of that line stays with its item.
+    const at = last + this.#source.slice(last).search(/$/m);
+
+    this.#replace(at, at, `\n${text}`);
   }
 
   #modules(): YAMLMap[] {
