@@ -6,7 +6,7 @@ import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { writeFileAtomic } from "@/lib/files";
 import { licenseSection } from "./licenses";
-import { sourceFiles } from "./project-files";
+import { listVitestLabFolders, sourceFiles } from "./project-files";
 
 interface LockEntry {
   readonly name?: string;
@@ -81,7 +81,12 @@ export function shippedPackages(root: string): ShippedPackage[] {
 }
 
 function importedPackages(root: string): string[] {
-  return sourceFiles(root, shippedFolders)
+  const files = sourceFiles(root, shippedFolders);
+  // The grader has its own stand-in for the "vitest" that these import.
+  const labTests = [...listVitestLabFolders(files), "scripts/shared/templates/lab-files.ts"];
+
+  return files
+    .filter((file) => !labTests.some((start) => file.startsWith(start)))
     .filter((file) => /\.(tsx?|css)$/.test(file) && !notShipped.test(file))
     .flatMap((file) => {
       const pattern = file.endsWith(".css") ? urlPattern : importPattern;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { openBuilt } from "@/lib/content/store/built";
+import { readBuiltInCourse } from "@/tests/helpers/built-in-course";
 import { breakItId, createRefusal } from "@/lib/contract/break-it";
 import { stepKey } from "@/lib/contract/track";
 import { readManifest } from "@/scripts/shared/built-labs";
@@ -10,7 +10,7 @@ import { planWithFormerSteps, studyPlan } from "./study-plan";
 import { computeTrackStatus, suggestTrack } from "./track-status";
 import { finish, follow, newLearner } from "./testing";
 
-const course = await openBuilt().course("en");
+const course = await readBuiltInCourse();
 const plan = studyPlan(course, "en");
 const stepsOn = (track: string) => follow({ ...plan, path: [] }, { ...newLearner, track });
 

@@ -6,8 +6,20 @@ import type { Locale } from "@/lib/i18n/locales";
 import { Searcher } from "@/lib/search/searcher";
 import { projectPath } from "../files/root";
 import { builtFile } from "../files/built-files";
+import { labsOf, readyLessons } from "../course/course";
+import { builtInLabs, builtInLessons } from "../schema/built-in";
+import { openBuilt } from "../store/built";
 
 const readJson = (...file: string[]) => JSON.parse(readFileSync(projectPath(...file), "utf8"));
+
+const lessons = readyLessons(await openBuilt().course("en"));
+/** The pages that an instructor has added to this checkout. */
+const addedPages = [
+  ...lessons.filter(({ id }) => !builtInLessons.has(id)).map(({ id }) => `/learn/${id}`),
+  ...labsOf(lessons)
+    .filter(({ id }) => !builtInLabs.has(id))
+    .map(({ id }) => `/labs/${id}`),
+];
 
 /** Opens the index that the build has published. */
 function open(locale: Locale) {
@@ -21,7 +33,11 @@ function open(locale: Locale) {
   const searcher = new Searcher(index["index.json"], index["spellings.json"]);
   return {
     index,
-    paths: (query: string) => searcher.search(query).map(({ path }) => path.slice(3)),
+    paths: (query: string) =>
+      searcher
+        .search(query)
+        .map(({ path }) => path.slice(3))
+        .filter((path) => !addedPages.includes(path.replace(/#.*/, ""))),
   };
 }
 const site = { en: open("en"), zh: open("zh") };
@@ -47,9 +63,12 @@ describe.each([
     expect(missed.slice(asked.length / 10), missed.join("\n")).toEqual([]);
   });
 
-  it("leaves 100 kB of the first query's 400 for the code and the snippets", () => {
-    expect(gzipSync(JSON.stringify(index["index.json"])).length).toBeLessThan(300_000);
-  });
+  it.runIf(addedPages.length === 0)(
+    "leaves 100 kB of the first query's 400 for the code and the snippets",
+    () => {
+      expect(gzipSync(JSON.stringify(index["index.json"])).length).toBeLessThan(300_000);
+    },
+  );
 
   it("has no text from the hints", () => {
     const hints = readFileSync(`labs/workqueue/hints/${locale}.mdx`, "utf8");

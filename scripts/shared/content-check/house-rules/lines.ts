@@ -51,7 +51,7 @@ export function findLineProblems(file: string, source: string, platform: Platfor
     report(
       importStatement,
       (name) => !alwaysPublicImport.test(name) && !platform.releasedImports.includes(name),
-      'is not a public module of a release. See "Public imports" in docs/lab-reference.md',
+      "is not a public module of a release. Use another, or promise to keep it in tests/ops/released-imports.json",
     );
   }
 

@@ -5,12 +5,13 @@ import { diskFiles } from "@/lib/content/files/files";
 import { projectRoot } from "@/lib/content/files/root";
 import { buildCourse, readProject } from "@/lib/content/read/project";
 import { labsWithBreakIt } from "@/lib/site/break-it";
+import { withoutAdditions } from "@/tests/helpers/built-in-course";
 import { assignableItems } from "./choices";
 import type { PlanItem } from "./plan-items";
 
 const files = diskFiles(projectRoot());
 export const project = await readProject(files);
-export const course: Course = await buildCourse(files, project, "en");
+export const course: Course = withoutAdditions(await buildCourse(files, project, "en"));
 const manifests = await labsWithBreakIt();
 const text = (en: string) => ({ en, zh: en });
 export const catalog: Catalog = createCatalog(

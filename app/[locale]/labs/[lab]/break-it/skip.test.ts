@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
-import { openBuilt } from "@/lib/content/store/built";
+import { readBuiltInCourse } from "@/tests/helpers/built-in-course";
 import { studyPlan } from "../../../_progress/study-plan";
 import { finish, newLearner } from "../../../_progress/testing";
 import { findSkipTarget } from "./skip";
 
-const plan = studyPlan(await openBuilt().course("en"), "en");
+const plan = studyPlan(await readBuiltInCourse(), "en");
 
 it("leads to the first later step that is left, or else to the summary", () => {
   const learner = finish({ ...newLearner, track: "operators" }, "mission:scaling-ignored");

@@ -1,12 +1,12 @@
 import { expect, it } from "vitest";
 import { labsOf, readyLessons } from "@/lib/content";
-import { openBuilt } from "@/lib/content/store/built";
+import { readBuiltInCourse } from "@/tests/helpers/built-in-course";
 import { passesOf } from "@/lib/contract/testing";
 import { readManifest } from "@/scripts/shared/built-labs";
 import { selectDoneWork } from "./done-work";
 import { listTrackWork } from "./track-work";
 
-const course = await openBuilt().course("en");
+const course = await readBuiltInCourse();
 const manifests = labsOf(readyLessons(course)).map(({ id }) => readManifest(id)!);
 
 it.each(course.tracks)("names no stage that the track $id leaves out", ({ steps }) => {
