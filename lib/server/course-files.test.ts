@@ -43,6 +43,16 @@ it("sends a course's SVG with a policy that blocks its scripts", async () => {
   });
 });
 
+it("sends a file with a Chinese name, but decodes no dot or slash", async () => {
+  const { write, get } = await startSite();
+  write("public/_reconcile/files/1/第一讲-讲义.pdf", "slides");
+  write("public/other.txt", "other");
+
+  expect(await (await get("/_reconcile/files/1/第一讲-讲义.pdf")).text()).toBe("slides");
+  expect(await (await get("/_reconcile/%2E%2E%2Fother.txt")).text()).toBe("from Next");
+  expect((await get("/_reconcile/files/1/%E7.pdf")).status).toBe(404);
+});
+
 it("says that a range varies by encoding, because the whole file may be compressed", async () => {
   const { write, get } = await startSite();
   write("public/_reconcile/labs/queue/1.js", "tests");

@@ -1,12 +1,13 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
+import { unescape } from "node:querystring";
 import send from "send";
 import { fileHeaders } from "@/lib/config/file-headers.mjs";
 import { projectRoot } from "@/lib/config/root";
 import type { RequestHandler } from "./http";
 
-/** No segment starts with a dot, so a path cannot leave the folder. */
-const publishedFile = /^\/_reconcile(?:\/[\w~-][\w.~-]*)+\.\w+$/;
+/** No segment starts with a dot, and only bytes outside ASCII are escaped, so a path cannot leave the folder. */
+const publishedFile = /^\/_reconcile(?:\/(?!\.)(?:[\w.~-]|%[89A-Fa-f][\dA-Fa-f])+)+\.\w+$/;
 
 /**
  * Serves the published files in the project's own folder: labs' bundles, images and search index.
@@ -26,7 +27,7 @@ export function withCourseFiles(
     const file = request.url?.split("?", 1)[0] ?? "";
     const isRead = request.method === "GET" || request.method === "HEAD";
     if (!isRead || !publishedFile.test(file)) return site(request, response);
-    const folder = [root, builtIn].find((each) => existsSync(path.join(each, file)));
+    const folder = [root, builtIn].find((each) => existsSync(path.join(each, unescape(file))));
     if (folder && folder !== root && !isPrivate) return site(request, response);
     for (const [prefix, headers] of Object.entries(fileHeaders))
       if (file.startsWith(prefix)) response.setHeaders(new Map(Object.entries(headers)));
