@@ -1,7 +1,7 @@
 /**
  * The finales: the runs on the cluster with which a track can end. Each has a title, the path of its
  * page without the language, and its parts. A part lists its labs, and in each the files whose
- * decisions the run shows. The stages of the finale's track finish all of these files.
+ * decisions the run shows. A track's stages in a lab finish all of that lab's files here.
  */
 export const finales = {
   components: {

@@ -2,6 +2,7 @@ import { expect, it } from "vitest";
 import { centralLabs } from "./track";
 import { onSqlite } from "@/tests/helpers/databases";
 import { callRoute } from "@/tests/helpers/routes";
+import { listFolders } from "@/app/[locale]/labs/cluster/finale/folders";
 import { GET } from "@/app/[locale]/labs/cluster/finale/folders.json/route";
 
 const databases = onSqlite();
@@ -20,4 +21,10 @@ it("gives a guest each lab's starter and the track's stages, and no solution or 
     const hidden = manifest.tests.filter((test) => test.hidden);
     expect(hidden.filter((test) => everything.includes(test.id))).toEqual([]);
   }
+});
+
+it("asks only for the stages that a finale needs, in a lab that its track leaves out", async () => {
+  const { informer } = await listFolders("operator", "en");
+  const { stages } = centralLabs.find(({ id }) => id === "informer")!;
+  expect(JSON.parse(informer![".reconcile/goals.json"]!)).toEqual([{ kind: "track", stages }]);
 });

@@ -5,10 +5,9 @@ import { toStageReference, type StageReference } from "@/lib/contract/split-stag
 import type { Track } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
 import { findOfferedLab } from "@/lib/site/labs";
-import { listTrackStages } from "../ending-stages";
 import type { ClusterUrls } from "../services.client";
 import { clusterUrls } from "../urls.server";
-import { listFinaleTracks } from "./finale-track";
+import { listFinaleTracks, listNeededStages } from "./finale-track";
 import type { ProjectUrls } from "./project.client";
 
 export interface LabOutline {
@@ -51,10 +50,7 @@ async function outlineLab(
     ...toStageReference(group),
     title: group.title[locale],
   }));
-  const ids = stages.map((stage) => stage.id);
-  const onTrack = listTrackStages(track, id).flat();
-  const toMilestone = ids.slice(0, ids.indexOf(lab.milestone?.stage ?? "") + 1);
-  const needed = [onTrack, toMilestone].find((list) => list.length > 0) ?? ids;
+  const needed = listNeededStages(lab, track);
   const minutes = needed.reduce((sum, stage) => sum + (lab.stages[stage] ?? 0), 0);
   return [{ id, title: lab.title[locale], stages, needed, minutes }];
 }

@@ -6,7 +6,7 @@ import { readPublicKit } from "@/lib/site/lab-kit";
 import { findOfferedLab } from "@/lib/site/labs";
 import { writeProjectLab } from "@/lib/student-folder/project-lab";
 import { listTrackStages } from "../ending-stages";
-import { listFinaleTracks } from "./finale-track";
+import { listFinaleTracks, listNeededStages } from "./finale-track";
 
 /** By lab, the folder that `reconcile get` would write, for a finale's download. It is public, like the labs' pages. */
 export async function listFolders(
@@ -19,10 +19,11 @@ export async function listFolders(
     .filter((lab) => lab !== null)
     .map(async (lab) => {
       const kit = await readPublicKit(lab, locale);
-      const goals = listTrackStages(track, lab.id).map((stages): Goal => ({
-        kind: "track",
-        stages,
-      }));
+      const isOnTrack = track?.steps.some(({ kind, id }) => kind === "lab" && id === lab.id);
+      const steps = isOnTrack ? listTrackStages(track, lab.id) : [listNeededStages(lab, track)];
+      const goals = steps
+        .filter((stages) => stages.length < lab.groups.length)
+        .map((stages): Goal => ({ kind: "track", stages }));
       return [lab.id, writeProjectLab(kit, goals, locale)] as const;
     });
   return Object.fromEntries(await Promise.all(folders));
