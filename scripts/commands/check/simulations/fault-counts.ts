@@ -36,6 +36,10 @@ export class FaultCounts {
     return this.#byKind.get(kind) ?? 0;
   }
 
+  hasCrashed(process: string): boolean {
+    return this.#crashes.has(process);
+  }
+
   describe(): string {
     const crashed = [...this.#crashes].map(([name, count]) => `${name} ${count}`).sort();
     const faults = Object.entries(nouns).flatMap(([kind, [one, many]]) => {

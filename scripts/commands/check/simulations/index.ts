@@ -45,7 +45,7 @@ export async function checkSimulations(
   const slips = [...audit.tests].flatMap(([id, test]) =>
     test.listSlips().map(({ at, message }) => `${namePlace(lab, id, at)}: ${message}`),
   );
-  slips.push(...(await findUnneededDisk(lab, audit)));
+  slips.push(...findSparedStores(lab, audit), ...(await findUnneededDisk(lab, audit)));
 
   return [
     ...(await judgeFaults(lab, audit, trials)),
@@ -105,6 +105,22 @@ async function judgeInvariants(
   return [
     warning("each invariant catches a mistake", problems.length > 0 ? [...problems, advice] : []),
   ];
+}
+
+/** A mutant has its mistake in every process, so it fails even if the crashes always spare one of them. */
+function findSparedStores(lab: AuditedLab, { tests }: Audit): string[] {
+  const crashing = [...tests].filter(([, { counts }]) => counts.count("crash") > 0);
+  const isSpared = (name: string) => crashing.every(([, { counts }]) => !counts.hasCrashed(name));
+
+  return crashing.flatMap(([id, test]) =>
+    test
+      .listStores()
+      .filter(isSpared)
+      .map(
+        (name) =>
+          `${namePlace(lab, id)}: No test crashes "${name}", although the solution stores data there. Crash it too, or add it to the plan's \`processes\`.`,
+      ),
+  );
 }
 
 /** Repeats the tests in which a process recovers, with disks that forget everything. One must fail. */

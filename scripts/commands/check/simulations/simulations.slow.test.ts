@@ -52,6 +52,12 @@ const mistakes: [body: string, said: string][] = [
     unneeded,
   ],
   [inSimulation("await sim.run(); s.crash; expect(s.component.value).toBe(7)"), unneeded],
+  [
+    inSimulation(
+      'sim.spawn("tail", (cap) => new Store(cap)); sim.client("d").send("tail", 7); await sim.run(); s.crash()',
+    ),
+    'No test crashes "tail"',
+  ],
   [inSimulation(""), "never runs"],
   [inSimulation("sim.advance(5)"), "Add `await`"],
   [inSimulation("sim.advanceSync(5)"), "uses promises"],

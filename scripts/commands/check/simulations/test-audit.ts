@@ -69,6 +69,9 @@ export class TestAudit implements SimulationObserver {
   /** Whether a process has restarted with data on its disk. */
   hasRecovered = false;
   readonly #host: AuditHost;
+  /** The names of the processes that start the student's code, and of those that sync. */
+  readonly #ofStudent = new Set<string>();
+  readonly #syncing = new Set<string>();
   readonly #slips: Slip[] = [];
   readonly #expectations = new Map<string, Expectation>();
   /** The faults of the running call of `t.schedules`. */
@@ -84,6 +87,11 @@ export class TestAudit implements SimulationObserver {
       ({ checks }) => !checks.some((holds) => holds()),
     );
     return [...this.#slips, ...unmet.filter((each) => !isDeadline(each))];
+  }
+
+  /** Lists the processes that run the student's code and store data. */
+  listStores(): string[] {
+    return [...this.#syncing].filter((name) => this.#ofStudent.has(name));
   }
 
   async watchSearch(plan: SchedulePlan, search: () => Promise<void>): Promise<void> {
@@ -115,6 +123,7 @@ export class TestAudit implements SimulationObserver {
       search?.add(event);
       this.events++;
       if (event.kind === "send") activity.hasWork = true;
+      if (event.kind === "sync") this.#syncing.add(event.process);
     };
     const sim = create({ ...options, trace: { ...options.trace, listener } });
     this.runs++;
@@ -226,6 +235,7 @@ export class TestAudit implements SimulationObserver {
       const copies = this.#host.listCopiesUsed(() => (component = factory(capabilities)));
       if ([...copies].some((copy) => previous?.has(copy)))
         this.#expect(`${slipMessages.sameModules} ${remedy}`, () => false, at);
+      if (copies.size > 0) this.#ofStudent.add(capabilities.name);
       previous = copies;
       return component;
     };
