@@ -97,9 +97,6 @@ export function malformedMeta(metadata: unknown): string | undefined {
   return wrong === undefined ? undefined : `cannot unmarshal ObjectMeta.${wrong[0]}`;
 }
 
-/** Names of fields that metadata has. */
-export const metaFieldNames: readonly string[] = Object.keys(metaTypes);
-
 function objectMetaErrors(path: string, metadata: unknown): FieldError[] {
   const malformed = malformedMeta(metadata);
   if (malformed !== undefined) return [fieldInvalid(path, metadata, malformed)];
