@@ -65,6 +65,15 @@ test("a passed lab runs in the cluster, which completes a mission that the serve
   await runCommand(page, "kubectl edit deploy guestbook");
   const editor = page.getByRole("textbox", { name: "deployment.apps/guestbook" });
   await expect(editor).toBeFocused();
+  await editor.fill("unsaved");
+  await button(page, words.editor.cancel).click();
+  await expect(screenOf(page)).toContainText("kubectl-edit.yaml.bak");
+  await input.press("ArrowUp");
+  await input.pressSequentially(" -n default");
+  await input.press("ArrowUp");
+  await input.press("ArrowDown");
+  await expect(input).toHaveValue("kubectl edit deploy guestbook -n default");
+  await input.press("Enter");
   const text = await editor.inputValue();
   await editor.fill(text.replace("replicas: 3", "replicas: -1"));
   await button(page, words.editor.save).click();

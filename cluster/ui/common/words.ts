@@ -112,6 +112,7 @@ const en = {
     save: "Save and apply",
     cancel: "Cancel",
     refused: "The change was not applied",
+    kept: (file: string) => `Your unsaved text is in the file ${file}.`,
   },
   tabs: {
     label: "Mission, cluster and files",
@@ -305,6 +306,7 @@ const zh: typeof en = {
     save: "保存并应用",
     cancel: "取消",
     refused: "修改没有生效",
+    kept: (file) => `尚未保存的内容已存入文件 ${file}。`,
   },
   tabs: {
     label: "任务、集群与文件",

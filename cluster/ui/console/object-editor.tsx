@@ -1,4 +1,5 @@
 import { useEffect, useRef } from "react";
+import { registerSaver } from "@/lib/browser/savers";
 import { Button } from "@/lib/ui/primitives/button";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { commandOf, useIsMac } from "@/lib/ui/workspace/use-keyboard";
@@ -16,9 +17,22 @@ export function ObjectEditor({
   draft,
 }: Omit<PanelProps, "state"> & { readonly draft: EditorText }) {
   const words = consoleWords[locale].editor;
-  const [text, setText] = useKeptText(store, "edit", draft.text);
+  // The editor is also unmounted while the student looks back, or at another branch.
+  const unsaved = store.unsavedEdit?.name === draft.name ? store.unsavedEdit.text : undefined;
+  const [text, setText] = useKeptText(store, "edit", draft.text, unsaved);
   const section = useRef<HTMLElement>(null);
   const mac = useIsMac();
+
+  function change(next: string): void {
+    store.noteEdit(draft, next);
+    setText(next);
+  }
+
+  useEffect(() => {
+    // An exam stores each keystroke.
+    const holdsWork = () => !store.isExam && store.unsavedEdit !== undefined;
+    return registerSaver({ holdsWork, send: async () => !holdsWork() });
+  }, [store]);
 
   useEffect(() => {
     const previous = document.activeElement as HTMLElement | null;
@@ -47,7 +61,7 @@ export function ObjectEditor({
           </p>
         </Notice>
       )}
-      <FileText name={draft.name} text={text} save={setText} />
+      <FileText name={draft.name} text={text} save={change} />
       <div className={styles.row}>
         <Button size="small" kind="primary" onClick={() => store.send({ type: "edit", text })}>
           {words.save}
@@ -55,6 +69,7 @@ export function ObjectEditor({
         <Button
           size="small"
           onClick={() => {
+            store.noteEdit(draft, text);
             setText(draft.text);
             store.send({ type: "edit" });
           }}

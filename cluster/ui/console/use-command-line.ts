@@ -21,8 +21,8 @@ export function useCommandLine(store: ConsoleStore, screen: RefObject<Screen | u
   const [text, setText] = useKeptText(store, "command");
   const undo = useUndo(field, text, setText);
   const mac = useIsMac();
-  /** How many commands back the line is, and what was typed before. */
-  const recalled = useRef({ back: 0, draft: "" });
+  /** How many commands back the line is, and the text that was left at each such position. */
+  const recalled = useRef({ back: 0, drafts: new Map<number, string>() });
   /** The text that was cut last, which Ctrl+Y inserts. */
   const killed = useRef("");
   const lastKey = useRef("");
@@ -48,7 +48,7 @@ export function useCommandLine(store: ConsoleStore, screen: RefObject<Screen | u
   }
 
   function clear(): void {
-    recalled.current.back = 0;
+    recalled.current = { back: 0, drafts: new Map() };
     write("");
     screen.current?.terminal.clearSelection();
     screen.current?.terminal.scrollToBottom();
@@ -69,9 +69,9 @@ export function useCommandLine(store: ConsoleStore, screen: RefObject<Screen | u
   function recall(step: number): void {
     const { history } = store;
     const recallState = recalled.current;
-    if (recallState.back === 0) recallState.draft = read().text;
+    recallState.drafts.set(recallState.back, read().text);
     recallState.back = Math.max(0, Math.min(history.length, recallState.back + step));
-    write(history[history.length - recallState.back] ?? recallState.draft);
+    write(recallState.drafts.get(recallState.back) ?? history.at(-recallState.back) ?? "");
   }
 
   async function complete(line: Line): Promise<void> {

@@ -22,6 +22,7 @@ export function useKeptText(
   store: ConsoleStore,
   field: string,
   initial = "",
+  typedBefore?: string,
 ): [string, (text: string) => void] {
   const { variant } = store.state();
   const items = store.isExam && variant ? store.items : undefined;
@@ -31,7 +32,7 @@ export function useKeptText(
     () => items?.state().texts[key],
     () => undefined,
   );
-  const [typed, setTyped] = useState<string>();
+  const [typed, setTyped] = useState(typedBefore);
   const change = useCallback(
     (next: string): void => {
       setTyped(next);

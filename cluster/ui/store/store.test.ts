@@ -133,3 +133,16 @@ it("resumes with the recorded code, and takes the student's newer code after a r
   expect(store.compiled.files).toEqual(parts.files);
   expect(store.state().sources.hpa).toBe("mine");
 });
+
+it.each([
+  [{ type: "edit" }, "typed"],
+  [{ type: "interrupt" }, "typed"],
+  [{ type: "edit", text: "typed" }, undefined],
+] as const)("keeps the editor's text in a file unless it was saved: %j", async (request, kept) => {
+  const { store, inSandbox, endScript } = open();
+  await endScript();
+  store.noteEdit({ name: "pod/web", text: "original", problem: undefined }, "typed");
+  store.send(request);
+  await endScript();
+  expect(inSandbox["kubectl-edit.yaml.bak"]).toBe(kept);
+});

@@ -11,7 +11,7 @@ import {
 import type { SourceFiles } from "@/lib/contract/report";
 import type { AttemptNotes } from "@/lib/contract/saved-attempt";
 import type { Text } from "@/lib/contract/text";
-import type { WorkItems } from "@/lib/contract/work-items";
+import { freeBackupName, type WorkItems } from "@/lib/contract/work-items";
 import type { Locale } from "@/lib/i18n/locales";
 import type { Trace } from "@/lib/sim";
 import type { Replacements } from "@/cluster/live/linker/link";
@@ -19,8 +19,10 @@ import type { Answer, Request, BootConfig } from "@/cluster/session/worker/proto
 import { swappableParts } from "@/cluster/live/swappable-parts";
 import { sourcesOf, submissionOf } from "@/cluster/missions/submission";
 import { extendHistory, noPast } from "@/cluster/session/timeline/history";
+import type { EditorText } from "@/cluster/tools/kubectl/command";
 import type { Question, WhyResult } from "@/cluster/tools/why/explanation";
 import { questionLine } from "@/cluster/tools/why/words";
+import { consoleWords } from "../common/words";
 import { commandsOf, sameInputs } from "./recordings";
 import { DisclosureGate } from "./gate";
 import { WhyTrail } from "./trail";
@@ -54,6 +56,8 @@ export class ConsoleStore extends Store<ConsoleState> {
   standIn: (() => Promise<ConsoleStore | undefined> | undefined) | undefined;
   /** Gets each request first, and returns true if this cluster is not to get it. */
   divert: ((request: Request) => boolean) | undefined;
+  /** The text in the editor of `kubectl edit`, while it has changes that kubectl has not received. */
+  unsavedEdit: { readonly name: string; readonly text: string } | undefined;
   readonly #services: ClusterServices;
   readonly #locale: Locale;
   readonly #files: TerminalFiles;
@@ -251,6 +255,7 @@ export class ConsoleStore extends Store<ConsoleState> {
   send(request: Request): void {
     if (this.divert?.(request)) return;
     this.#isUntouched = false;
+    if (request.type === "edit" && request.text !== undefined) this.unsavedEdit = undefined;
     this.#connection?.send(request);
   }
 
@@ -271,6 +276,10 @@ export class ConsoleStore extends Store<ConsoleState> {
     if (this.divert?.({ type: "interrupt" })) return;
     this.queue.clear();
     this.#interrupt(typed);
+  }
+
+  noteEdit(draft: EditorText, text: string): void {
+    this.unsavedEdit = text === draft.text ? undefined : { name: draft.name, text };
   }
 
   saveFiles(changed: Files): void {
@@ -356,6 +365,7 @@ export class ConsoleStore extends Store<ConsoleState> {
     if (!this.state().isReplay) await this.#saveAttempt(recording ?? progress);
     if (connection !== this.#connection) return;
     this.transcript.add(output);
+    if (!status.isBooting && status.draft?.name !== this.unsavedEdit?.name) this.#keepUnsavedEdit();
     if (news && this.#services.hasTimeline) {
       const past = extendHistory(this.state().past, { ...news, output });
       if (past !== this.state().past) this.#set({ past });
@@ -368,6 +378,17 @@ export class ConsoleStore extends Store<ConsoleState> {
     else if (queuedInput?.type === "interrupt") this.#interrupt();
     else if (queuedInput) this.send(queuedInput);
     if (JSON.stringify(status) !== JSON.stringify(this.state().status)) this.#set({ status });
+  }
+
+  /** The editor has closed, by its Cancel button or by Ctrl+C, so its text becomes a file. */
+  #keepUnsavedEdit(): void {
+    if (!this.unsavedEdit) return;
+    const name = freeBackupName("kubectl-edit.yaml", this.state().files);
+    this.saveFiles({ [name]: this.unsavedEdit.text });
+    this.unsavedEdit = undefined;
+    this.transcript.add([
+      { kind: "text", text: `${consoleWords[this.#locale].editor.kept(name)}\n` },
+    ]);
   }
 
   #takeReplayedFiles({ status, written, removed }: Tick): void {
