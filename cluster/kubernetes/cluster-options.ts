@@ -42,8 +42,10 @@ export interface ClusterOptions {
    * ask for 10Gi or more, because that function repeats CreateVolume with this size.
    */
   readonly mountsThroughDriver?: boolean | undefined;
-  /** Whether a mission provides a container. Its stand-in is then meant to keep running, so the cluster doesn't warn of that. */
+  /** Whether a mission provides a container. Its stand-in is then meant to keep running, so it gets no event about that. */
   readonly isProvided?: ContainerFilter | undefined;
+  /** Whether a write gets a warning if the cluster replaces a workload's program or ignores its field. */
+  readonly warnsOfReplacements?: boolean | undefined;
   /** A recording depends on the Events, logs and reviews of the version that it began with. The default is the latest. */
   readonly behaviorVersion?: number | undefined;
   /** The add-ons to run, by default all. A trace with fewer processes is easier to read. */

@@ -86,6 +86,7 @@ export class Cluster {
       hasRealPorts = false,
       mountsThroughDriver = false,
       isProvided = () => false,
+      warnsOfReplacements = false,
       behaviorVersion = latestBehaviorVersion,
       addons = everyAddon,
       autoscaling,
@@ -118,7 +119,9 @@ export class Cluster {
     const fixedNodes = nodes.length + hollowNodes.length;
     this.#nodeGroups = this.#newNodeGroups(autoscaling?.nodeGroups ?? [], fixedNodes, proxies);
     this.etcdMembers = etcd?.members ?? ["etcd"];
-    this.#startControlPlane(etcd, Boolean(autoscaling ?? interactive), nodes.length > 0);
+    // In an older recording, a command may have captured the warnings.
+    const warns = warnsOfReplacements && behaviorVersion >= 3;
+    this.#startControlPlane(etcd, Boolean(autoscaling ?? interactive), warns);
     if (addons.includes("cloud")) this.#startCloud(autoscaling?.nodeGroups !== undefined);
     for (const [i, node] of nodes.entries()) this.#startNode(node, i + 1, i < proxies);
     if (hollowNodes.length > 0) this.#startHollowNodes(hollowNodes, nodes.length + 1);
@@ -169,10 +172,8 @@ export class Cluster {
   #startControlPlane(
     replicated: ReplicatedEtcd | undefined,
     scalesPods: boolean,
-    hasMachines: boolean,
+    warnsOfReplacements: boolean,
   ): void {
-    // Only machines run stand-ins. In an older recording, a command may have captured the warnings.
-    const warnsOfStandIns = hasMachines && this.behaviorVersion >= 3;
     if (replicated)
       for (const name of replicated.members)
         this.#spawn(name, (cap) => replicated.newMember(cap, this.parts));
@@ -194,7 +195,7 @@ export class Cluster {
           this.#interactive?.mirrorPods,
           this.statsOf,
           this.#interactive?.listRate,
-          warnsOfStandIns ? { isProvided: this.#isProvided } : undefined,
+          warnsOfReplacements,
         ),
       (server) => ({ ...server.served }),
     );
@@ -282,6 +283,8 @@ export class Cluster {
         capacity,
         usage: this.#usage,
         hasRealPorts: this.hasRealPorts,
+        // With a list rate, a recording's timing depends on the length of each Event.
+        hasPullNotices: this.behaviorVersion < 3 || Boolean(this.#interactive?.listRate),
         mountsThroughDriver: this.#mountsThroughDriver,
         isProvided: this.#isProvided,
         behaviorVersion: this.behaviorVersion,
@@ -356,10 +359,17 @@ export function newNode(
     cpu = "4",
     memory = "16Gi",
     pods = "110",
+    disk,
     labels = {},
-  }: { cpu?: string; memory?: string; pods?: string; labels?: Record<string, string> } = {},
+  }: {
+    cpu?: string;
+    memory?: string;
+    pods?: string;
+    disk?: string;
+    labels?: Record<string, string>;
+  } = {},
 ): Node {
-  const amounts = { cpu, memory, pods };
+  const amounts = { cpu, ...(disk && { "ephemeral-storage": disk }), memory, pods };
   return {
     metadata: {
       name,

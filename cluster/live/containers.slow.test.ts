@@ -367,16 +367,15 @@ describe("what isn't simulated", () => {
   });
 
   it.each([
-    ["wrong-tag", "nginx:no-such-tag", "Running", true],
-    ["other-registry", "registry.k8s.io/guestbook:v3", "Running", true],
-    ["other-owner", "somebody/guestbook:2.0", "Running", true],
-    ["catalog", "docker.io/library/guestbook:1.0", "Running", false],
-    ["advised", "hello-world:unknown", "Pending", false],
-  ])("says whether it made an image up: %s", async (name, image, phase, isMadeUp) => {
+    ["wrong-tag", "nginx:no-such-tag", "Running"],
+    ["other-registry", "registry.k8s.io/guestbook:v3", "Running"],
+    ["other-owner", "somebody/guestbook:2.0", "Running"],
+    ["catalog", "docker.io/library/guestbook:1.0", "Running"],
+    ["advised", "hello-world:unknown", "Pending"],
+  ])("makes up any image outside its catalog: %s", async (name, image, phase) => {
     await create(pod(name, { image }));
     expect(await read(`pod ${name}`, ".status.phase")).toBe(phase);
-    const events = await run(`kubectl events --for pod/${name}`);
-    expect(/Pulled .*simulated.*hello-world:unknown/.test(events), events).toBe(isMadeUp);
+    expect(await run(`kubectl events --for pod/${name}`)).not.toContain("simulated");
   });
 
   it("says that there is no internet, but not of a missing Service", async () => {
@@ -396,7 +395,6 @@ describe("what isn't simulated", () => {
     await create(pod("scripted", script("sleep 1d")));
     const notice = /stand-in.*any port.*never exits/;
     expect(await run("kubectl logs bare")).toMatch(notice);
-    expect(await run("kubectl events --for pod/bare")).toMatch(notice);
     expect(await run("kubectl logs scripted; kubectl describe pod scripted")).not.toMatch(notice);
   });
 

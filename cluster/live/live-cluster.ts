@@ -35,7 +35,8 @@ export interface LiveOptions extends Partial<ClusterShape> {
   readonly newSimulation?: (options: SimulationOptions) => Simulation;
   readonly seed?: number;
   readonly replacements?: Replacements;
-  /** `ClusterOptions` describes these four. */
+  /** `ClusterOptions` describes these five. */
+  readonly warnsOfReplacements?: boolean;
   readonly hasRealPorts?: boolean;
   readonly mountsThroughDriver?: boolean;
   readonly isProvided?: ContainerFilter | undefined;
@@ -57,13 +58,15 @@ const smallCluster = 10;
 /** Above this size, all nodes but the first {@link smallCluster} are hollow. */
 const mostMachines = 100;
 
+const nodeDisk = "100Gi";
+
 /** The cluster autoscaler's nodes. They are tainted, so that other pods that don't fit stay Pending. */
 const burstPool: NodeGroupSpec = {
   id: "burst",
   minSize: 0,
   maxSize: 3,
   template: {
-    ...newNode("burst", { labels: { pool: "burst" } }),
+    ...newNode("burst", { disk: nodeDisk, labels: { pool: "burst" } }),
     spec: { taints: [{ key: "burst", effect: "NoSchedule" }] },
   },
 };
@@ -125,6 +128,7 @@ export class LiveCluster {
     hasRealPorts,
     mountsThroughDriver,
     isProvided,
+    warnsOfReplacements,
     behaviorVersion = latestBehaviorVersion,
     listRate,
     addons = ["raft", "standby", "autoscaler"],
@@ -156,17 +160,20 @@ export class LiveCluster {
       causes === false ? undefined : new CauseRecorder(() => this.sim.now - startAt, causes);
     const machines = nodes > mostMachines ? smallCluster : nodes;
     const names = Array.from({ length: nodes }, (_, i) => `n${i + 1}`);
+    // With a list rate, a longer Node would change the timing of released recordings.
+    const disk = listRate ? undefined : nodeDisk;
     this.cluster = new Cluster(this.sim, {
       programs: this.#link(replacements),
-      nodes: names.slice(0, machines).map((name) => newNode(name, { cpu, memory })),
+      nodes: names.slice(0, machines).map((name) => newNode(name, { cpu, memory, disk })),
       addons: ["kube-proxy", "cloud", ...(addons.includes("standby") ? ["standby" as const] : [])],
       hollowNodes: names
         .slice(machines)
-        .map((name) => newNode(name, { labels: { type: "hollow" } })),
+        .map((name) => newNode(name, { disk, labels: { type: "hollow" } })),
       usage,
       hasRealPorts,
       mountsThroughDriver,
       isProvided,
+      warnsOfReplacements,
       behaviorVersion,
       proxies: smallCluster,
       connector: this.network,

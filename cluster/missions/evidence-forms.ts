@@ -3,6 +3,7 @@
  * functions spell kubectl's data in all forms, so that the pattern finds the fact in any output.
  */
 import type { Probe } from "@reconcile/api";
+import { longestEvidence } from "@/lib/contract/mission-diagnosis";
 import type { PrintedRow } from "@/cluster/tools/kubectl/command";
 import { probeText } from "@/cluster/tools/kubectl/describe/pods";
 import { isMap } from "@/labs/world/patch/strategic";
@@ -201,3 +202,17 @@ export function spellingsOfRow({ kind, namespace, columns }: PrintedRow): string
 /** A line of `kubectl logs` without the additions of `--prefix` and `--timestamps`. */
 export const withoutLogPrefix = (line: string): string =>
   line.replace(/^(\[pod\/\S+\] )?(\d{4}-\d\d-\d\dT\S+Z )?/, "");
+
+/** Removes the padding of a line, and the details that only some releases print. */
+function normalizeLine(line: string): string {
+  const text = line.replace(/\(x\d+ over \w+\)|\(simulated[:)].*|\s/g, "");
+  return text.startsWith("Endpoints:") ? text.replace(/(\.\d+):\d+/g, "$1") : text;
+}
+
+/** Whether a line that a student chose, perhaps in an earlier release, is this printed one. */
+export function isSameLine(chosen: string, printed: string): boolean {
+  // A long line is cut off, and loses more of its end if its columns have become wider.
+  const isCut = printed.length >= longestEvidence - 1;
+  const text = normalizeLine(chosen);
+  return isCut ? text.startsWith(normalizeLine(printed)) : text === normalizeLine(printed);
+}

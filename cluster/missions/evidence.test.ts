@@ -212,3 +212,26 @@ it("ignores a cause that the mission does not offer", () => {
   log.diagnose({ cause: "other", line });
   expect(log.diagnosis).toBeUndefined();
 });
+
+const long = `${line} ${"x".repeat(longestEvidence)}`;
+
+it.each([
+  [`5s   Warning   ${line}`, `5s (x3 over 2m1s)   Warning   ${line}`],
+  [`5s   Warning   ${line}`, `5s                  Warning   ${line}`],
+  [`5s   ${long}`, `5s (x3 over 9s)   ${long}`],
+  [`Pulled ${line} (simulated: any name and tag works here)`, `Pulled ${line}`],
+  [`Endpoints:  10.0.0.1,10.0.0.2 ${line}`, `Endpoints:  10.0.0.1:80,10.0.0.2:80 ${line}`],
+])("recognizes a line that was chosen in an earlier release (%#)", (chosen, printed) => {
+  const log = newLog();
+  look(log, `${printed}\n`);
+  fix(log);
+  log.diagnose({ cause: "port", line: chosen });
+  expect([log.judge(), log.isLineBeforeFix]).toEqual(["shown", true]);
+});
+
+it("gives an earlier release's line no credit for a detail that it lacked", () => {
+  const possibleCauses = [{ id: "port", label, evidence: ":81" }];
+  const log = new EvidenceLog({ causes: ["port"], possibleCauses, files: {} });
+  look(log, "Endpoints: 10.0.0.1:81\n");
+  expect(log.judge({ cause: "port", line: "Endpoints: 10.0.0.1" })).toBe("unsupported");
+});

@@ -9,7 +9,13 @@ import {
 } from "@/lib/contract/mission-diagnosis";
 import type { Variant } from "@/lib/contract/mission-variant";
 import type { Printed } from "@/cluster/tools/kubectl/command";
-import { matchingFields, spellingsOfRow, withoutLogPrefix, type Field } from "./evidence-forms";
+import {
+  isSameLine,
+  matchingFields,
+  spellingsOfRow,
+  withoutLogPrefix,
+  type Field,
+} from "./evidence-forms";
 
 /** The student chooses among the latest `lines`. Each cause remembers its first `matches`. */
 const limits = { lines: 5_000, matches: 1_000, commandCharacters: 200, lineCharacters: 20_000 };
@@ -84,6 +90,13 @@ function showsCause(
     // A short value can be in the command by chance, as 0 is in `.items[0]`.
     return found !== undefined && (!isTyped || found === text);
   });
+}
+
+/** An earlier release's form of a line counts too, unless the cause is in a detail that it lacked. */
+function findShownAt({ lines, pattern }: TrueCause, chosen: string): number | undefined {
+  const isEquivalent = (line: string) =>
+    isSameLine(chosen, line) && (pattern.test(chosen) || !pattern.test(line));
+  return lines.get(chosen) ?? [...lines].find(([line]) => isEquivalent(line))?.[1];
 }
 
 export class EvidenceLog {
@@ -207,11 +220,7 @@ export class EvidenceLog {
     const chosen = shorten(String(line));
     if (chosen !== this.diagnosis?.line) this.#chosenAt = undefined;
     // Old output is dropped, so the line is looked up while the student can still see it.
-    this.#chosenAt ??= this.#printed.find(
-      (each) =>
-        each.line.trim() === chosen.trim() &&
-        !withoutQuotes(each.command.printable).includes(withoutQuotes(chosen)),
-    )?.begun;
+    this.#chosenAt ??= this.#findPrintedAt(chosen);
     this.diagnosis = { cause, line: chosen, ...(isDraft === true && { isDraft }) };
   }
 
@@ -225,10 +234,21 @@ export class EvidenceLog {
     const cause = this.#causes.get(diagnosis.cause);
     if (!cause) return "wrong";
     const line = diagnosis.line.trim();
-    const commandsBefore = cause.lines.get(line);
+    const commandsBefore = findShownAt(cause, line);
     if (commandsBefore === undefined || this.#otherPatterns.some((other) => other.test(line)))
       return "unsupported";
     return commandsBefore < this.#fixCommandNumber ? "shown" : "late";
+  }
+
+  #findPrintedAt(chosen: string): number | undefined {
+    const find = (matches: (line: string) => boolean) =>
+      this.#printed.find(
+        ({ line, command }) =>
+          matches(line) && !withoutQuotes(command.printable).includes(withoutQuotes(line)),
+      )?.begun;
+    return (
+      find((line) => line.trim() === chosen.trim()) ?? find((line) => isSameLine(chosen, line))
+    );
   }
 
   #noteLine(command: Command, printed: string): void {

@@ -14,7 +14,14 @@ import { Session } from "./session";
 
 export type Stage = Pick<
   LiveOptions,
-  "kit" | "drain" | "newSimulation" | "nodes" | "causes" | "tracesMessages" | "startAt"
+  | "kit"
+  | "drain"
+  | "newSimulation"
+  | "nodes"
+  | "causes"
+  | "tracesMessages"
+  | "startAt"
+  | "warnsOfReplacements"
 > & {
   /** True by default. */
   readonly hasEditor?: boolean;
@@ -39,6 +46,7 @@ export class RecordedSession {
     this.#stage = stage;
     this.#opening = { seed, locale, lineup, behaviorVersion };
     this.session = new Session({
+      warnsOfReplacements: !stage.mission,
       ...stage,
       seed,
       locale,

@@ -113,7 +113,6 @@ export class Session {
     };
     this.shell = new Shell(this.live, locale, {
       hasEditor,
-      explainsIdleCpu: !mission,
       files,
       tools,
       keyboard: this.#keyboard,

@@ -49,25 +49,45 @@ const deploy = (image: string) => [
 ];
 
 describe("a program that is not simulated", () => {
-  const { run, apply } = start();
+  const { run, apply } = start({ warnsOfReplacements: true });
+
+  it.each([
+    ["run box --image=busybox", /"busybox".*never exits/],
+    ["run typo --image=ngnix", /"ngnix".*always starts/],
+    ["run tag --image=nginx:none", /"nginx:none".*port 80/],
+    ["run typo --image=busybx -- sleep 9", /"busybx".*any name/],
+    ["create deployment shop --image=shop:1", /any port, uses no CPU/],
+    ["run loop --image=busybox -- sh -c 'while true; do shuf a; done'", /"shuf"/],
+    ["create cronjob report --schedule=@hourly --image=python -- python a.py", /"python"/],
+  ])("is named in one line by %s", async (command, notice) => {
+    const output = await run(`kubectl ${command.replace("--image", "--dry-run=server --image")}`);
+    expect(output).toMatch(/^Warning: .*\n.* created .*$/);
+    expect(output).toMatch(notice);
+  });
+
+  it("shares its line with the fields that have no effect", async () => {
+    const lifecycle = { postStart: { exec: { command: ["true"] } } };
+    const containers = [{ name: "web", image: "nginx", lifecycle }];
+    const pod = { containers, securityContext: { runAsUser: 1000, fsGroup: 1 } };
+    expect(await apply(job("fields", pod, { suspend: true }))).toMatch(
+      /^Warning: .*"nginx".*fsGroup, runAsUser.*postStart.*\n.* created$/,
+    );
+  });
+
+  it("is named again only when it changes", async () => {
+    expect(await run("kubectl create deploy app --image=guestbook:1.0")).not.toContain("Warning");
+    expect(await run("kubectl set image deploy/app guestbook=app:2")).toContain('"app:2"');
+    expect(await run("kubectl set env deploy/app A=1")).not.toContain("Warning");
+  });
 
   it.each([
     ["pi", "--image=perl -- perl -e 'print 3'", '"perl" is not a simulated command'],
     ["own", "--image=report:1", "the program of the image report:1 is not simulated"],
   ])("is named by create, describe and why in the Job %s", async (name, flags, reason) => {
     const notice = new RegExp(`will never exit.*${reason}`);
-    expect(await run(`kubectl create job ${name} ${flags}`, "sleep 3")).toMatch(notice);
+    expect(await run(`kubectl create job ${name} ${flags}`, "sleep 3")).toMatch(/never exits/);
     expect(await run(`kubectl describe job ${name}`)).toMatch(notice);
     expect(await run(`why job/${name}`)).toMatch(/In short:[^]*is not simulated. A stand-in/);
-  });
-
-  it("is named when a CronJob or a single pod is created", async () => {
-    const flags = "--image=python --dry-run=server";
-    for (const line of [
-      `kubectl create cronjob report --schedule=@hourly ${flags} -- python report.py`,
-      `kubectl run once --restart=Never ${flags} -- python report.py`,
-    ])
-      expect(await run(line)).toMatch(/^Warning: .*will never exit.*"python"/);
   });
 
   it("is named in an init container, and beside a container that has finished", async () => {
@@ -77,7 +97,7 @@ describe("a program that is not simulated", () => {
       beside: { containers: [script("true"), python] },
     };
     for (const [name, pod] of Object.entries(pods)) {
-      expect(await apply(job(name, pod))).toContain("container load will never exit");
+      expect(await apply(job(name, pod))).toMatch(/container load.*never exits/);
       expect(await run("sleep 5", `why job/${name}`)).toMatch(/container load .* is not simulated/);
     }
   });
@@ -90,7 +110,7 @@ describe("a program that is not simulated", () => {
         containers: [{ ...script("echo $(item)"), env: [{ name: "item", value: "a" }] }],
       },
       sidecar: {
-        initContainers: [{ name: "proxy", image: "proxy", restartPolicy: "Always" }],
+        initContainers: [{ name: "proxy", image: "logship-sidecar:2.1", restartPolicy: "Always" }],
         containers: [script("true")],
       },
       mounted: {
@@ -111,7 +131,7 @@ describe("a program that is not simulated", () => {
   });
 });
 
-it("takes a mission's own Jobs for long ones, and still warns of a learner's", async () => {
+it("takes a mission's own Jobs for long ones, and records an event for a learner's", async () => {
   const { mission } = await playable("training-never-starts");
   const stages = [{ setup: ["kubectl apply -f gpus.yaml"] }];
   const { run, session } = start({ mission: { ...variantOf(mission, 1), stages } });
@@ -125,9 +145,20 @@ it("takes a mission's own Jobs for long ones, and still warns of a learner's", a
   const answer = await run(`why job/${created.split(/[/ ]/)[1]}`);
   expect(answer).toContain("has not completed");
   expect(answer).not.toMatch(notice);
-  expect(await run("kubectl create job a --image=report:1")).toMatch(notice);
   const image = "registry.example/trainer:4.2";
-  expect(await run(`kubectl create job b --image=${image} -- perl b.pl`)).toMatch(notice);
+  for (const [name, flags] of Object.entries({ a: "report:1", b: `${image} -- perl b.pl` })) {
+    expect(await run(`kubectl create job ${name} --image=${flags}`, "sleep 5")).not.toMatch(notice);
+    expect(await run(`kubectl describe job ${name}`)).toMatch(notice);
+  }
+});
+
+it("runs a pod whose ephemeral storage fits on a node", async () => {
+  const { run, apply } = start();
+  for (const [name, size] of Object.entries({ small: "50Mi", huge: "100Ti" })) {
+    const resources = { limits: { "ephemeral-storage": size } };
+    await apply(job(name, { containers: [{ ...script("sleep 1d"), resources }] }));
+  }
+  expect(await run("sleep 5", "kubectl get pods")).toMatch(/huge.*Pending.*\nsmall.*Running/);
 });
 
 describe("the tasks on Jobs", () => {
@@ -177,7 +208,6 @@ describe("the walkthrough of autoscaling", () => {
     expect(await interrupt(generator, 60_000, 5_000)).toContain('pod "load" deleted');
     expect(await run("kubectl get pod load")).toContain("NotFound");
     expect(await replicas()).toBeGreaterThan(3);
-    expect(await run("kubectl top pods")).not.toContain("(simulated)");
     await run("sleep 60");
     expect(await run("why hpa/web")).toMatch(/cpu at 0%.*does not scale down yet.*300 seconds/);
     await run("sleep 300");
@@ -201,16 +231,10 @@ describe("the walkthrough of autoscaling", () => {
     );
   });
 
-  it("says in every command why a stand-in uses no CPU", async () => {
+  it("says when asked why a stand-in uses no CPU", async () => {
     const { run } = start();
     await run(...deploy("nginx"));
-    for (const line of [
-      "kubectl top pods",
-      "kubectl get hpa",
-      "kubectl describe hpa",
-      "why hpa/web",
-    ])
-      expect(await run(line)).toMatch(/stand-in server uses no CPU.*load\.reconcile\/cpu/);
+    expect(await run("why hpa/web")).toMatch(/stand-in server uses no CPU.*load\.reconcile\/cpu/);
   });
 
   it("shows the value of a custom metric that it scales by", async () => {
@@ -231,13 +255,12 @@ describe("the walkthrough of autoscaling", () => {
 });
 
 describe("a run of release 1.3, whose commands may have captured any output", () => {
-  const { run, apply } = start({ behaviorVersion: 2 });
+  const { run, apply } = start({ behaviorVersion: 2, warnsOfReplacements: true });
 
   it("leaves idle pods unmeasured and unexplained, and records no rescale", async () => {
     await run(...deploy("nginx"), `kubectl patch hpa web -p '{"spec":{"minReplicas":2}}'`);
     expect(await run("sleep 20", "kubectl get hpa")).toMatch(/cpu: <unknown>\/50% +2 +10 +2 /);
     expect(await run("kubectl events")).not.toContain("SuccessfulRescale");
-    expect(await run("kubectl top pods")).not.toContain("(simulated)");
   });
 
   it("gets no warning of a stand-in", async () => {

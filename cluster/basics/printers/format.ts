@@ -1,3 +1,4 @@
+import type { Event } from "@reconcile/api";
 import { timeOf } from "@/labs/world/apiserver/timestamp";
 
 export const none = "<none>";
@@ -19,6 +20,14 @@ export function humanDuration(ms: number): string {
 
 export const ageOf = (timestamp: string | undefined, now: number) =>
   timestamp ? humanDuration(now - timeOf(timestamp)) : "<unknown>";
+
+/** Returns ` (x3 over 2m)`, or nothing for an event that happened once. */
+export function formatRepeats(event: Event, now: number): string {
+  const count = event.series?.count ?? event.count ?? 1;
+  return count > 1
+    ? ` (x${count} over ${ageOf(event.eventTime ?? event.firstTimestamp, now)})`
+    : "";
+}
 
 /** `["app=web", "tier=front"]` */
 export const pairsOf = (map: Readonly<Record<string, string>> = {}) =>

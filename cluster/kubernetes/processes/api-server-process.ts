@@ -32,7 +32,7 @@ import {
   type AdmissionConfig,
 } from "../apiserver/admission/admission";
 import { metricsAPI } from "../controllers/hpa/metrics-api";
-import { warnOfEndlessContainers, type ContainerFilter } from "../node/endless-containers";
+import { addReplacementWarning } from "../node/replacement-warning";
 import type { StatsSource } from "../node/kernel/kernel";
 import { keepKubernetesService } from "../apiserver/kubernetes-service";
 import { ServiceAllocator } from "../apiserver/service-allocator";
@@ -108,8 +108,7 @@ export class ApiServerProcess implements AsyncComponent {
     statsOf: StatsSource = () => [],
     /** The bytes of lists that it can encode in a second. There is no limit if it is absent. */
     listRate?: number,
-    /** If it is given, the server warns of containers that never exit, except for the provided ones. */
-    standIns?: { readonly isProvided: ContainerFilter },
+    warnsOfReplacements = false,
   ) {
     const { clock, log, random } = capabilities;
     this.#clock = clock;
@@ -159,7 +158,7 @@ export class ApiServerProcess implements AsyncComponent {
         admission: withKindWarnings(
           this.#services.around(admission),
           kindOf,
-          standIns && ((...write) => warnOfEndlessContainers(standIns.isProvided, ...write)),
+          warnsOfReplacements ? addReplacementWarning : undefined,
         ),
         identity: { clock, random },
       });

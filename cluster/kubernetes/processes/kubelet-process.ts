@@ -121,7 +121,8 @@ export class KubeletProcess implements AsyncComponent {
       ),
       record: (pod, reason, message) => {
         log.info(`${pod.metadata?.name}: ${reason}`, { message });
-        const text = reason === "Pulled" ? withMadeUpNotice(message, pod, machine) : message;
+        const hasNotice = reason === "Pulled" && machine.hasPullNotices;
+        const text = hasNotice ? withMadeUpNotice(message, pod, machine) : message;
         record(pod, /Failed|Err/.test(reason) ? "Warning" : "Normal", reason, text);
       },
       probe: async (type, first, { name }) => {

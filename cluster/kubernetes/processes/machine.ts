@@ -39,6 +39,8 @@ export interface MachineOptions {
   readonly capacity: ResourceList | undefined;
   readonly usage: readonly ImageUsage[];
   readonly hasRealPorts?: boolean;
+  /** Whether `Pulled` events say that an image is made up, as they did up to release 1.4. */
+  readonly hasPullNotices?: boolean;
   readonly mountsThroughDriver?: boolean;
   readonly isProvided?: ContainerFilter;
   readonly behaviorVersion?: number;
@@ -67,6 +69,7 @@ export class Machine {
   /** The memory and CPU that the programs of images use. */
   readonly usage: readonly ImageUsage[];
   readonly hasRealPorts: boolean;
+  readonly hasPullNotices: boolean;
   readonly isProvided: ContainerFilter;
   readonly behaviorVersion: number;
   readonly isBehaviorVersion1: boolean;
@@ -95,6 +98,7 @@ export class Machine {
       capacity,
       usage,
       hasRealPorts = false,
+      hasPullNotices = false,
       mountsThroughDriver = false,
       isProvided = () => false,
       behaviorVersion = latestBehaviorVersion,
@@ -119,6 +123,7 @@ export class Machine {
     this.capacity = capacity;
     this.usage = usage;
     this.hasRealPorts = hasRealPorts;
+    this.hasPullNotices = hasPullNotices;
     this.isProvided = isProvided;
     this.behaviorVersion = behaviorVersion;
     this.isBehaviorVersion1 = behaviorVersion === 1;

@@ -162,8 +162,9 @@ async function answer(request: Request): Promise<Answer | void> {
     case "boot": {
       const { bootConfig, locale, lineup, behaviorVersion, own } = request;
       activity = bootConfig.observed && new ActivityRecorder(bootConfig.observed);
+      const warnsOfReplacements = !bootConfig.mission && !activity;
       recorded = new RecordedSession(
-        { ...bootConfig, kit: activity?.instrument(kit) ?? kit, drain },
+        { ...bootConfig, kit: activity?.instrument(kit) ?? kit, drain, warnsOfReplacements },
         { ...bootConfig, locale, lineup, behaviorVersion },
         own,
       );

@@ -187,6 +187,10 @@ export const applyCommands: Commands = {
     flags: `${applying} validate ${writing}`,
     defaults: { validate: "strict", "field-manager": undefined },
     async run(call) {
+      if (call.args[0]?.endsWith("-last-applied"))
+        throw new Error(
+          `"kubectl apply ${call.args[0]}" is not simulated. "kubectl get -o yaml" shows the annotation.`,
+        );
       checkFlags(call);
       const printsObjects = (call.flag("output") ?? "name") !== "name";
       const objects: KubernetesObject[] = [];

@@ -36,8 +36,13 @@ export interface Environment {
   readonly files: ReadonlyMap<string, string>;
   /** The names in a directory. Undefined for any other path. */
   readonly listDirectory?: ((path: string) => readonly string[] | undefined) | undefined;
-  /** Whether `top` and `get hpa` say why no CPU is used. A mission declares its own load. */
-  readonly explainsIdleCpu?: boolean | undefined;
+  /** Writes a file in /tmp. Without a text, it removes the file. */
+  readonly setTemporaryFile?: (path: string, text: string | undefined) => void;
+  /**
+   * Lists objects without a request, by a path such as `apps/replicasets/default`. One more request
+   * in an existing command would change the names of later pods in released recordings.
+   */
+  readonly listStored?: <T extends KubernetesObject>(path: string) => T[];
   /** Whether descriptions are those of release 1.3. A recording may have piped one, or chosen its line as evidence. */
   readonly hasLegacyDescriptions?: boolean | undefined;
   readonly locale: keyof Text;

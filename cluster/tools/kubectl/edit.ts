@@ -1,7 +1,7 @@
 import type { KubernetesObject } from "@reconcile/api";
 import type { Commands, Invocation } from "./command";
 import { ExplainedError } from "@/cluster/basics/explained-error";
-import { errorText, forEach } from "./errors";
+import { errorText, ExitError, forEach } from "./errors";
 import { parseManifests } from "./manifests";
 import { visiblePart } from "./output";
 import { toYaml } from "@/cluster/basics/serializer/to-yaml";
@@ -18,7 +18,15 @@ function parseEdited(text: string, original: KubernetesObject): KubernetesObject
   return edited;
 }
 
-/** Opens the editor until the server accepts the text, or the person gives up. */
+/** kubectl's number is random, but drawing one here would change the rest of a recorded run. */
+function chooseCopyPath({ files }: Invocation): string {
+  for (let number = 1; ; number++) {
+    const path = `/tmp/kubectl-edit-${number}.yaml`;
+    if (files.get(path) === undefined) return path;
+  }
+}
+
+/** Opens the editor until the server accepts the text, or the person gives up. A refused text stays in a file. */
 async function edit(call: Invocation, found: Target): Promise<void> {
   const { openEditor, warn } = call;
   if (!openEditor)
@@ -27,18 +35,29 @@ async function edit(call: Invocation, found: Target): Promise<void> {
       zh: "这个终端没有编辑器。请用 kubectl patch，或者用真正的 kubectl 运行 kubectl edit。",
     });
   const target = { ...found, object: visiblePart(call, found.object) };
+  const copyPath = chooseCopyPath(call);
   let text = toYaml(target.object);
-  for (let problem: string | undefined; ;) {
+  let problem: string | undefined;
+
+  for (;;) {
     const saved = await openEditor({ name: target.label, text, problem });
-    if (!saved?.trim()) return warn("Edit cancelled, no changes made.");
+    if (!saved?.trim()) break;
     text = saved;
     try {
+      // The copy comes first, so that it also survives Ctrl+C during the request.
+      call.setTemporaryFile?.(copyPath, text);
       const result = await patchTo(call, target, parseEdited(text, target.object));
+      call.setTemporaryFile?.(copyPath, undefined);
       return result ? report(call, result, "edited") : warn("Edit cancelled, no changes made.");
     } catch (error) {
       problem = errorText(error, call.locale);
+      if (call.files.get(copyPath) === text)
+        problem += `\nA copy of your changes has been stored to "${copyPath}"`;
     }
   }
+
+  if (!problem) return warn("Edit cancelled, no changes made.");
+  throw new ExitError(`${problem}\nerror: Edit cancelled, no valid changes were saved.`);
 }
 
 export const editCommands: Commands = {

@@ -2,6 +2,7 @@ import {
   isNotFound,
   parseQuantity,
   StatusError,
+  type Event,
   type KubernetesObject,
   type List,
   type Status,
@@ -13,14 +14,13 @@ import {
   hasExactTime,
   type TimedEvent,
 } from "@/cluster/basics/client/event-time";
-import { joined, pairsOf } from "@/cluster/basics/printers/format";
+import { formatRepeats, joined, pairsOf } from "@/cluster/basics/printers/format";
 import { isMap } from "@/labs/world/patch/strategic";
 import { select } from "@/cluster/basics/printers/jsonpath";
-import type { Event } from "@/cluster/kubernetes/apiserver/registry/core/event";
 import { apiVersionOf, pathOf, qualifiedKind, type Resource } from "./api";
 import { withFlags, type Commands, type Invocation } from "./command";
 import { forEach } from "./errors";
-import { alignColumns, printing, printObject, warnNothingFound, warnOfIdleCpu } from "./output";
+import { alignColumns, printing, printObject, warnNothingFound } from "./output";
 import {
   fetchAll,
   pathFor,
@@ -41,16 +41,18 @@ type CellsOf = (
   columns: Table["columnDefinitions"],
 ) => readonly string[];
 
-/** `kubectl events` prints `Pod/web` where the server's table, and so `kubectl get events`, has `pod/web`. */
-const eventCells: CellsOf = ({ cells, object }, columns) => {
-  const { kind = "", name = "" } = (object as Event).involvedObject ?? {};
-  return cells.map((cell, i) => (columns[i]?.name === "Object" ? `${kind}/${name}` : cell));
-};
-
-/** Whether the table has a HorizontalPodAutoscaler that has measured no CPU usage at all. */
-const showsIdleAutoscaler = ({ kind }: Resource, rows: Table["rows"]): boolean =>
-  kind === "HorizontalPodAutoscaler" &&
-  rows.some(({ cells }) => cells.some((cell) => /\bcpu: 0%?\//.test(String(cell))));
+/** Unlike the server's table, and so `kubectl get events`, `kubectl events` counts repeats and prints `Pod/web`. */
+function eventCells(call: Invocation): CellsOf {
+  return ({ cells, object }, columns) => {
+    const event = object as Event;
+    const { kind = "", name = "" } = event.involvedObject ?? {};
+    const repeats = call.hasLegacyDescriptions ? "" : formatRepeats(event, call.now());
+    return cells.map((cell, i) => {
+      if (columns[i]?.name === "Object") return `${kind}/${name}`;
+      return columns[i]?.name === "Last Seen" ? cell + repeats : cell;
+    });
+  };
+}
 
 /** The order of `kubectl events`. It is no path, because an Event has its last time in one of several fields. */
 const byLastSeen = "(last seen)";
@@ -122,7 +124,6 @@ function tablePrinter(
   cellsOf: CellsOf,
 ): (table: Table) => void {
   const widths: number[] = [];
-  let hasWarned = false;
   const labelKeys = call.list("label-columns");
   return ({ columnDefinitions: columns, rows }) => {
     if (rows.length === 0) return;
@@ -166,9 +167,6 @@ function tablePrinter(
         ),
       );
     call.print(alignColumns(lines, 3, widths));
-    if (hasWarned || !showsIdleAutoscaler(resource, rows)) return;
-    hasWarned = true;
-    warnOfIdleCpu(call);
   };
 }
 
@@ -290,13 +288,16 @@ export const getCommands: Commands = {
         about && `involvedObject.kind=${about.resource.kind}`,
         about && `involvedObject.apiVersion=${apiVersionOf(about.resource)}`,
         about?.name && `involvedObject.name=${about.name}`,
-        types.length === 1 && `type=${types[0]}`,
+        types.length === 1 &&
+          `type=${types[0]!.toLowerCase().replace(/^./, (first) => first.toUpperCase())}`,
       ];
       const implied = {
         "sort-by": byLastSeen,
         "field-selector": fields.filter(Boolean).join(","),
       };
-      await get({ ...withFlags(call, implied), args: ["events"] }, eventCells);
+      const warn = (line: string) =>
+        call.warn(line.replace(/^No resources (.*?)\.?$/, "No events $1."));
+      await get({ ...withFlags(call, implied), args: ["events"], warn }, eventCells(call));
     },
   },
 };

@@ -105,7 +105,7 @@ function lookUp([first = "", second = "", third = ""]: readonly string[]) {
   };
 }
 
-/** The terminal's kubectl. Like the real one, it only knows what the API server tells it over HTTP. */
+/** The terminal's kubectl. Like the real one, it asks the API server over HTTP, except in `listStored`. */
 export class Kubectl {
   readonly #cache: DiscoveryCache = { resources: [] };
 

@@ -2,7 +2,6 @@ import type { KubernetesObject } from "@reconcile/api";
 import { isMap } from "@/labs/world/patch/strategic";
 import { escapeHtml, render } from "@/cluster/basics/printers/jsonpath";
 import { toYaml } from "@/cluster/basics/serializer/to-yaml";
-import { describeIdleCpu } from "@/cluster/basics/idle-notice";
 import type { Invocation } from "./command";
 import { printTemplate } from "./go-template/print";
 import { readFile } from "./manifests";
@@ -89,8 +88,3 @@ export const warnNothingFound = ({ warn, namespace }: Invocation, isNamespaced =
 
 // Courses import this name from here.
 export { toYaml } from "@/cluster/basics/serializer/to-yaml";
-
-/** Says why pods use no CPU, although they may be getting requests. */
-export function warnOfIdleCpu(call: Invocation): void {
-  if (call.explainsIdleCpu) call.warn(describeIdleCpu()[call.locale]);
-}

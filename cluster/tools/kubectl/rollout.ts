@@ -13,7 +13,7 @@ import { alignColumns } from "./output";
 import { rolloutProgress } from "./rollout-status";
 import { targets, type Target } from "./targets";
 import { poll } from "./waiting";
-import { jsonPatch, patch, report } from "./writes";
+import { dryRunOf, jsonPatch, patch, report } from "./writes";
 
 /** StatefulSets and DaemonSets also have the fields of a Deployment that are used here, apart from `paused`. */
 type Workload = Target<Deployment>;
@@ -65,13 +65,23 @@ function findRevision(allRevisions: readonly Revision[], number: number): Revisi
   return found;
 }
 
+const formatTemplate = (call: Invocation, template: PodTemplateSpec): string =>
+  formatFields(call, templateFields(call, template));
+
 const history: Action = async (call, target) => {
   const allRevisions = await listRevisions(call, target);
   const number = integer(call.flag("revision") ?? "0");
-  if (number > 0)
+  if (number > 0) {
+    const { template, cause } = allRevisions.find((one) => one.number === number) ?? {};
+    if (!template) throw new Error("unable to find the specified revision");
+    if (cause && isDeployment(target)) {
+      const annotations = { ...template.metadata?.annotations, [changeCause]: cause };
+      template.metadata = { ...template.metadata, annotations };
+    }
     return call.print(
-      `${target.label} with revision #${number}\n${formatFields(call, templateFields(findRevision(allRevisions, number).template))}`,
+      `${target.label} with revision #${number}\n${formatTemplate(call, template)}`,
     );
+  }
   const rows = allRevisions.map((one) => [String(one.number), one.cause ?? none]);
   call.print(`${target.label}\n${alignColumns([["REVISION", "CHANGE-CAUSE"], ...rows], 2)}`);
 };
@@ -98,6 +108,7 @@ const undo: Action = async (call, target) => {
       target,
       `skipped rollback (current template already matches revision ${wanted.number})`,
     );
+  const preview = `${isDeployment(target) ? "" : "will roll back to "}${formatTemplate(call, template)}\n`;
   delete template.metadata?.labels?.["pod-template-hash"];
   const annotations = { ...metadata?.annotations, [changeCause]: cause };
   const operations = [
@@ -106,7 +117,11 @@ const undo: Action = async (call, target) => {
       ? [{ op: "add", path: "/metadata/annotations", value: annotations }]
       : []),
   ];
-  report(call, await patch(call, target, operations, jsonPatch), "rolled back");
+  report(
+    call,
+    await patch(call, target, operations, jsonPatch),
+    dryRunOf(call) === "client" ? preview : "rolled back",
+  );
 };
 
 const workloadError = ({ resource, name }: Workload, problem: string) =>

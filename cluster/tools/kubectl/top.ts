@@ -1,7 +1,7 @@
 import { parseQuantity, type KubernetesObject, type Node, type ResourceList } from "@reconcile/api";
 import { pathOf } from "./api";
 import type { Commands, Invocation } from "./command";
-import { alignColumns, warnNothingFound, warnOfIdleCpu } from "./output";
+import { alignColumns, warnNothingFound } from "./output";
 
 interface Metrics extends KubernetesObject {
   readonly usage?: ResourceList;
@@ -48,7 +48,6 @@ function printRows(
   else if (sortBy !== undefined) throw new Error("--sort-by accepts only cpu or memory");
   const lines = rows.map(({ cells }) => cells);
   call.print(alignColumns(call.has("no-headers") ? lines : [header, ...lines]));
-  if (rows.length > 0 && rows.every(({ usage }) => usage.cpu === 0)) warnOfIdleCpu(call);
 }
 
 async function topPods(call: Invocation): Promise<void> {

@@ -14,7 +14,6 @@ export interface JobOptions {
   readonly locale: keyof Text;
   readonly kubeconfig: Environment["kubeconfig"];
   readonly hasEditor: boolean;
-  readonly explainsIdleCpu: boolean;
   readonly origin: Origin;
   readonly keyboard: Keyboard | undefined;
   readonly ports: ForwardedPorts;
@@ -68,7 +67,6 @@ export class Job {
       locale,
       kubeconfig,
       hasEditor,
-      explainsIdleCpu,
       origin,
       keyboard,
       ports,
@@ -124,7 +122,12 @@ export class Job {
       // In an older recording, a command with a directory failed, and changed nothing.
       listDirectory: (path) =>
         live.cluster.behaviorVersion >= 3 ? call.files.list(call.path(path)) : undefined,
-      explainsIdleCpu,
+      setTemporaryFile: (path, text) => {
+        if (text === undefined) return call.files.remove(path);
+        call.files.makeDirectory("/tmp");
+        call.files.write(path, text);
+      },
+      listStored: (path) => live.stored.list(path),
       hasLegacyDescriptions: live.cluster.behaviorVersion < 3,
       print: (line) => write(`${line}\n`),
       now: () => live.sim.now,

@@ -39,6 +39,19 @@ describe("kubectl edit", () => {
     expect(await again.play(["kubectl get cm -l a=edited -o name"])).toContain("configmap/menu");
   });
 
+  it.each(["edit", "interrupt"] as const)("keeps a refused text for replace (%s)", async (type) => {
+    await run(`kubectl run ${type} --image=busybox -- sleep 100; kubectl edit pod ${type}`);
+    await save('"100"', '"200"');
+    const [path] = /\/tmp\/kubectl-edit-\d+\.yaml/.exec(session.shell.draft!.problem!) ?? [];
+    const ending = `A copy of your changes has been stored to "${path}"\nerror: Edit cancelled, no valid changes were saved.\n`;
+    expect((await send({ type })).endsWith(ending)).toBe(type === "edit");
+
+    expect(await session.play([`kubectl replace --force -f ${path}`])).toContain("replaced");
+    expect(await run(`kubectl get pod ${type} -o jsonpath={..args}`)).toContain("200");
+    await session.play([`kubectl delete -f ${path}; rm ${path}`]);
+    expect(await run("ls /tmp")).toBe("");
+  });
+
   it("changes nothing when it is cancelled or interrupted", async () => {
     await run("kubectl edit node n1");
     expect(await send({ type: "edit" })).toBe("Edit cancelled, no changes made.\n");

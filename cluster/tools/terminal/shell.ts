@@ -29,7 +29,6 @@ export interface ShellOptions {
   readonly kubectl?: Kubectl;
   /** Whether somebody shows {@link Shell.draft} and calls {@link Shell.closeEditor}. */
   readonly hasEditor?: boolean;
-  readonly explainsIdleCpu?: Environment["explainsIdleCpu"];
   /** Whose commands these are, for `why`. */
   readonly actor?: Actor;
   /** The command that this shell carries out. `why` names it in place of the shell's own. */
@@ -62,7 +61,6 @@ export class Shell {
   /** How often a command has looked at {@link files}. */
   fileReads = 0;
   readonly #hasEditor: boolean;
-  readonly #explainsIdleCpu: boolean;
   readonly #actor: Actor;
   readonly #origin: Origin | undefined;
   readonly #tools: Readonly<Record<string, Tool>>;
@@ -88,7 +86,6 @@ export class Shell {
     this.kubeconfig = options.kubeconfig ?? { namespace: "default" };
     this.kubectl = options.kubectl ?? new Kubectl();
     this.#hasEditor = options.hasEditor ?? false;
-    this.#explainsIdleCpu = Boolean(options.explainsIdleCpu) && live.cluster.behaviorVersion >= 3;
     this.#actor = options.actor ?? "you";
     this.#origin = options.origin;
     this.#tools = { ...tools, ...options.tools };
@@ -272,7 +269,6 @@ export class Shell {
       locale: this.#locale,
       kubeconfig: this.kubeconfig,
       hasEditor: this.#hasEditor,
-      explainsIdleCpu: this.#explainsIdleCpu,
       origin: this.#origin ?? { actor: this.#actor, command: commandLine(name, call.args) },
       keyboard: call.isTerminal && this.isInteractive ? this.#keyboard : undefined,
       ports: this.#ports,

@@ -20,18 +20,17 @@ export function indexKinds(kinds: readonly ServedKind[]): KindOf {
       ?.find(({ strategy }) => !version || strategy.version === version);
 }
 
-/** Gives warnings about an object of a built-in kind, such as `Job`. */
-export type WarningSource = (
-  kind: string,
-  object: KubernetesObject,
-  old: KubernetesObject | undefined,
-) => string[];
+/** Changes the warnings about an object of a built-in kind, such as `Job`. */
+export type WarningRewriter = (
+  warnings: readonly string[],
+  write: { kind: string; object: KubernetesObject; old: KubernetesObject | undefined },
+) => readonly string[];
 
-/** Adds each kind's own warnings, and those of another source, to a write that has passed validation. */
+/** Adds each kind's own warnings to a write that has passed validation. */
 export function withKindWarnings(
   admission: Admission,
   kindOf: KindOf,
-  source?: WarningSource,
+  rewrite?: WarningRewriter,
 ): Admission {
   return {
     handles: (operation) => admission.handles(operation),
@@ -40,11 +39,9 @@ export function withKindWarnings(
       const { resource, subresource, object, oldObject } = attributes;
       if (object && subresource !== "status" && subresource !== "binding") {
         const kind = kindOf(resource.group, resource.resource, resource.version);
-        attributes.warnings.push(
-          ...(kind?.warnings?.(object as WithSpec, oldObject as WithSpec | undefined) ?? []),
-        );
-        if (kind && source && !subresource)
-          attributes.warnings.push(...source(attributes.kind.kind, object, oldObject));
+        const own = kind?.warnings?.(object as WithSpec, oldObject as WithSpec | undefined) ?? [];
+        const write = { kind: attributes.kind.kind, object, old: oldObject };
+        attributes.warnings.push(...(kind && rewrite ? rewrite(own, write) : own));
       }
       return admission.validate(attributes);
     },

@@ -19,7 +19,7 @@ import { condition, explain, mergeConditions, metricStatus, type Measurement } f
 import type { Autoscaler } from "@/labs/hpa/solution/autoscaler";
 import type { propose } from "@/labs/hpa/solution/proposals";
 import { explainRescale } from "./rescale-reason";
-import { explainIdleLoad, readLoad, type MetricsSource } from "./simulated-load";
+import { readLoad, type MetricsSource } from "./simulated-load";
 
 /** The replaceable parts of the controller. */
 export interface PodAutoscalingParts {
@@ -145,12 +145,11 @@ export class HorizontalController extends Controller {
       this.#record?.(hpa, "Normal", "SuccessfulRescale", message, now);
     }
     const { reportsEveryMetric } = this.#metrics;
-    const notice = reportsEveryMetric ? explainIdleLoad(measurements, kind, workload) : undefined;
     return {
       currentReplicas: current,
       desiredReplicas: replicas,
       currentMetrics: measurements.map((one) => metricStatus(one, reportsEveryMetric)),
-      conditions: explain(current, decision, measurements, notice),
+      conditions: explain(current, decision, measurements),
       ...(replicas !== current && { lastScaleTime: timestamp(now) }),
     };
   }

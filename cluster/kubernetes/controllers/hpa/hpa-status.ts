@@ -24,15 +24,11 @@ export function condition(
   return { type, status: holds ? "True" : "False", reason, ...(message && { message }) };
 }
 
-/**
- * The conditions that explain a decision once it has been applied.
- * @param notice what the cluster has to say about the simulated metrics
- */
+/** The conditions that explain a decision once it has been applied. */
 export function explain(
   current: number,
   { replicas, reason }: Decision,
   measurements: readonly Measurement[],
-  notice?: string,
 ): Condition[] {
   const gotScale = condition("AbleToScale", true, "SucceededGetScale");
   if (reason === "ScalingDisabled") return [gotScale, condition("ScalingActive", false, reason)];
@@ -51,8 +47,7 @@ export function explain(
   const proposals = measurements.flatMap(({ proposal }) => proposal?.replicas ?? []);
   const limited = reason !== "DesiredWithinRange";
   const conditions = [condition("ScalingLimited", limited, reason)];
-  if (proposals.length > 0)
-    conditions.push(condition("ScalingActive", true, "ValidMetricFound", notice));
+  if (proposals.length > 0) conditions.push(condition("ScalingActive", true, "ValidMetricFound"));
   if (replicas !== current) {
     const zero = condition(
       "ScaledToZero",

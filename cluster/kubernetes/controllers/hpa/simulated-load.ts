@@ -2,10 +2,8 @@ import { parseQuantity, type KubernetesObject, type MetricSpec, type Pod } from 
 import { syncPeriod } from "@/labs/hpa/solution/config";
 import type { Reading } from "@/labs/hpa/solution/proposals";
 import type { StatsSource } from "../../node/kernel/kernel";
-import { describeIdleCpu } from "@/cluster/basics/idle-notice";
 import { isReady } from "@/cluster/basics/objects/pod-state";
 import { quantityOf } from "../../apiserver/registry/validation/quantities";
-import type { Measurement } from "./hpa-status";
 
 export const loadAnnotation = (metric: string) => `load.reconcile/${metric}`;
 
@@ -50,20 +48,6 @@ export function readLoad(
     );
   const total = parseQuantity(declared).milliValue();
   return shared ? total : readingOf(shareOfLoad(name, workload, () => pods));
-}
-
-/** Explains a CPU usage of zero, unless the workload has declared it. */
-export function explainIdleLoad(
-  measurements: readonly Measurement[],
-  kind: string,
-  { metadata }: KubernetesObject,
-): string | undefined {
-  const isIdle = measurements.some(
-    ({ metric, proposal }) =>
-      (metric.resource ?? metric.containerResource)?.name === "cpu" && proposal?.value === 0,
-  );
-  if (!isIdle || metadata?.annotations?.[loadAnnotation("cpu")] !== undefined) return undefined;
-  return describeIdleCpu(`${kind.toLowerCase()} ${metadata?.name}`).en;
 }
 
 /** The usage of each pod that has a running container, in thousandths. */

@@ -1,24 +1,47 @@
 import { allContainers, type PodSpec } from "../../apiserver/registry/pod-spec/types";
 
-/**
- * The fields of a pod that a real node would act on and a simulated one doesn't, each with what happens instead. They are too
- * common in manifests for a warning from the API server, so the kubelet records an event when the pod starts.
- */
-export function ignoredFields(spec: PodSpec): string[] {
+/** The fields of a pod that a real node would act on and a simulated one doesn't, sorted by name. */
+export function listIgnoredFields(spec: PodSpec): string[] {
   const containers = allContainers(spec);
-  const contexts = [spec, ...containers].map(({ securityContext }) => securityContext);
   const hasHostPort = containers.some(({ ports }) => ports?.some(({ hostPort }) => hostPort));
-  return [
-    hasHostPort &&
-      !spec.hostNetwork &&
-      "hostPort only affects scheduling and carries no traffic. Use a NodePort Service.",
-    spec.activeDeadlineSeconds !== undefined &&
-      "activeDeadlineSeconds doesn't stop a pod. Set it on a Job.",
-    contexts.some((one) => one?.runAsNonRoot || one?.runAsUser) &&
-      "runAsUser and runAsNonRoot are not enforced, because simulated containers have no users.",
-    spec.volumes?.some(({ emptyDir }) => emptyDir?.sizeLimit) &&
-      "emptyDir.sizeLimit is not enforced.",
-    spec.setHostnameAsFQDN && "setHostnameAsFQDN doesn't change the hostname.",
-    spec.runtimeClassName && "runtimeClassName is ignored, because nodes have one runtime.",
-  ].filter((text): text is string => Boolean(text));
+  const settings = Object.entries({
+    hostPort: hasHostPort && !spec.hostNetwork,
+    activeDeadlineSeconds: spec.activeDeadlineSeconds,
+    "emptyDir.sizeLimit": spec.volumes?.some(({ emptyDir }) => emptyDir?.sizeLimit),
+    setHostnameAsFQDN: spec.setHostnameAsFQDN,
+    runtimeClassName: spec.runtimeClassName,
+    shareProcessNamespace: spec.shareProcessNamespace,
+    hostPID: spec.hostPID,
+    hostIPC: spec.hostIPC,
+    "eviction at the ephemeral-storage limit": containers.some(
+      ({ resources }) => resources?.limits?.["ephemeral-storage"],
+    ),
+  });
+  const securitySettings = [spec, ...containers]
+    .flatMap(({ securityContext }) => Object.entries(securityContext ?? {}))
+    .filter(([name]) => name !== "readOnlyRootFilesystem");
+
+  const names = [...settings, ...securitySettings].flatMap(([name, value]) => (value ? name : []));
+  return [...new Set(names)].sort();
+}
+
+const noUsers =
+  "runAsUser and runAsNonRoot are not enforced, because simulated containers have no users.";
+
+/** Recordings depend on the number and the order of these events, so a new field gets none. */
+const eventMessages = {
+  hostPort: "hostPort only affects scheduling and carries no traffic. Use a NodePort Service.",
+  activeDeadlineSeconds: "activeDeadlineSeconds doesn't stop a pod. Set it on a Job.",
+  runAsUser: noUsers,
+  runAsNonRoot: noUsers,
+  "emptyDir.sizeLimit": "emptyDir.sizeLimit is not enforced.",
+  setHostnameAsFQDN: "setHostnameAsFQDN doesn't change the hostname.",
+  runtimeClassName: "runtimeClassName is ignored, because nodes have one runtime.",
+};
+
+/** The messages of the events that the kubelet records when the pod starts. */
+export function ignoredFields(spec: PodSpec): string[] {
+  const names = listIgnoredFields(spec);
+  const found = Object.entries(eventMessages).filter(([name]) => names.includes(name));
+  return [...new Set(found.map(([, message]) => message))];
 }

@@ -1,4 +1,5 @@
 import type {
+  KubernetesObject,
   LimitRange,
   PersistentVolumeClaim,
   Pod,
@@ -12,7 +13,7 @@ import { joined } from "@/cluster/basics/printers/format";
 import { base64Bytes } from "@/cluster/basics/serializer/base64";
 import { storageClassOf } from "@/labs/world/storage/storage-class";
 import { ruleHeader, ruleRows } from "../auth";
-import { table, type Describers } from "./fields";
+import { describeAnyKind, listRelated, table, type Describers, type Fields } from "./fields";
 
 const role = ({ rules }: Role) => ({ PolicyRule: table(ruleHeader, ruleRows(rules ?? [])) });
 
@@ -24,6 +25,43 @@ const binding = ({ roleRef, subjects = [] }: RoleBinding) => ({
   ),
 });
 
+const quota = ({ spec, status }: ResourceQuota) => ({
+  Scopes: spec?.scopes?.join(", "),
+  Quota: table(
+    ["Resource", "Used", "Hard"],
+    Object.entries(status?.hard ?? {}).map(([name, hard]) => [name, status?.used?.[name], hard]),
+  ),
+});
+
+const limitRange = ({ spec }: LimitRange) => ({
+  Limits: table(
+    [
+      "Type",
+      "Resource",
+      "Min",
+      "Max",
+      "Default Request",
+      "Default Limit",
+      "Max Limit/Request Ratio",
+    ],
+    (spec?.limits ?? []).flatMap((item) => {
+      const lists = [
+        item.min,
+        item.max,
+        item.defaultRequest,
+        item.default,
+        item.maxLimitRequestRatio,
+      ];
+      const names = new Set(lists.flatMap((list) => Object.keys(list ?? {})));
+      return [...names].map((name) => [
+        item.type,
+        name,
+        ...lists.map((list) => list?.[name] ?? "-"),
+      ]);
+    }),
+  ),
+});
+
 export const configurationDescribers: Describers = {
   Secret: ({ type, data = {} }: Secret) => ({
     Type: type,
@@ -31,41 +69,19 @@ export const configurationDescribers: Describers = {
       Object.entries(data).map(([key, value]) => [key, `${base64Bytes(value)?.length} bytes`]),
     ),
   }),
-  ResourceQuota: ({ spec, status }: ResourceQuota) => ({
-    Scopes: spec?.scopes?.join(", "),
-    Quota: table(
-      ["Resource", "Used", "Hard"],
-      Object.entries(status?.hard ?? {}).map(([name, hard]) => [name, status?.used?.[name], hard]),
-    ),
-  }),
-  LimitRange: ({ spec }: LimitRange) => ({
-    Limits: table(
-      [
-        "Type",
-        "Resource",
-        "Min",
-        "Max",
-        "Default Request",
-        "Default Limit",
-        "Max Limit/Request Ratio",
-      ],
-      (spec?.limits ?? []).flatMap((item) => {
-        const lists = [
-          item.min,
-          item.max,
-          item.defaultRequest,
-          item.default,
-          item.maxLimitRequestRatio,
-        ];
-        const names = new Set(lists.flatMap((list) => Object.keys(list ?? {})));
-        return [...names].map((name) => [
-          item.type,
-          name,
-          ...lists.map((list) => list?.[name] ?? "-"),
-        ]);
-      }),
-    ),
-  }),
+  ResourceQuota: quota,
+  LimitRange: limitRange,
+  Namespace(namespace: KubernetesObject, call) {
+    function describeAll<T extends KubernetesObject>(type: string, describe: (one: T) => Fields) {
+      const all = listRelated<T>(call, `${type}/${namespace.metadata?.name}`);
+      return all && Object.fromEntries(all.map((one) => [one.metadata?.name ?? "", describe(one)]));
+    }
+    return {
+      ...describeAnyKind(namespace),
+      "Resource Quotas": describeAll("resourcequotas", quota),
+      "Resource Limits": describeAll("limitranges", limitRange),
+    };
+  },
   async PersistentVolumeClaim({ metadata, spec, status }: PersistentVolumeClaim, { api }) {
     const pods = await api.list<Pod>(`/api/v1/namespaces/${metadata?.namespace}/pods`);
     const users = pods.filter((pod) =>

@@ -1,6 +1,7 @@
 import { labelSelectorAsSelector, type KubernetesObject, type LabelSelector } from "@reconcile/api";
 import { none } from "@/cluster/basics/printers/format";
 import { select } from "@/cluster/basics/printers/jsonpath";
+import { dateAt, parseTime } from "@/cluster/basics/time";
 import type { Invocation } from "../command";
 import { alignColumns } from "../output";
 import { toYaml } from "@/cluster/basics/serializer/to-yaml";
@@ -77,3 +78,29 @@ export const yamlBlock = (value: unknown) =>
 
 export const selectorText = (selector: LabelSelector | undefined) =>
   labelSelectorAsSelector(selector).toString() || none;
+
+export const dateText = (time: string | undefined) =>
+  time && dateAt(parseTime(time)).toUTCString().replace("GMT", "+0000");
+
+/** Leaves out a field that release 1.3 did not show, if the run began there. */
+export const unlessLegacy = <T>(call: Invocation, value: T): T | undefined =>
+  call.hasLegacyDescriptions ? undefined : value;
+
+/** Returns undefined with `--as`, because that user may not be allowed to list the objects. */
+export const listRelated = <T extends KubernetesObject>(
+  call: Invocation,
+  path: string,
+): T[] | undefined => (call.has("as") ? undefined : unlessLegacy(call, call.listStored?.<T>(path)));
+
+export const describeAnyKind = ({
+  metadata: _metadata,
+  kind: _kind,
+  apiVersion: _apiVersion,
+  ...rest
+}: KubernetesObject): Fields =>
+  Object.fromEntries(
+    Object.entries(rest).map(([name, value]) => [
+      name.replace(/^./, (first) => first.toUpperCase()),
+      typeof value === "object" ? yamlBlock(value) : String(value),
+    ]),
+  );

@@ -1,11 +1,18 @@
-import { getControllerOf, isNotFound, type Event, type KubernetesObject } from "@reconcile/api";
+import { getControllerOf, isNotFound, type Event } from "@reconcile/api";
 import { compareLastSeen, hasExactTime } from "@/cluster/basics/client/event-time";
-import { ageOf, pairsOf } from "@/cluster/basics/printers/format";
+import { ageOf, formatRepeats, pairsOf } from "@/cluster/basics/printers/format";
 import type { Commands, Invocation } from "../command";
 import { warnNothingFound } from "../output";
 import { fetchAll, readReferences, type Reference, type Target } from "../targets";
 import { configurationDescribers } from "./configuration";
-import { formatFields, table, yamlBlock, type Describers, type Fields } from "./fields";
+import {
+  dateText,
+  describeAnyKind,
+  formatFields,
+  table,
+  unlessLegacy,
+  type Describers,
+} from "./fields";
 import { networkingDescribers } from "./networking";
 import { nodeDescribers } from "./nodes";
 import { podDescribers } from "./pods";
@@ -19,31 +26,20 @@ const describers: Describers = {
   ...configurationDescribers,
 };
 
-const describeAnyKind = ({
-  metadata: _metadata,
-  kind: _kind,
-  apiVersion: _apiVersion,
-  ...rest
-}: KubernetesObject): Fields =>
-  Object.fromEntries(
-    Object.entries(rest).map(([name, value]) => [
-      name.replace(/^./, (first) => first.toUpperCase()),
-      typeof value === "object" ? yamlBlock(value) : String(value),
-    ]),
-  );
+/** The kinds for which kubectl shows a `CreationTimestamp`. */
+const datedKinds = ["Deployment", "StatefulSet", "HorizontalPodAutoscaler", "Node"];
 
 function formatEventAge(event: Event, now: number): string {
   const first = event.eventTime ?? event.firstTimestamp;
   const last = event.series?.lastObservedTime ?? event.lastTimestamp ?? first;
-  const count = event.series?.count ?? event.count ?? 1;
-  return ageOf(last, now) + (count > 1 ? ` (x${count} over ${ageOf(first, now)})` : "");
+  return ageOf(last, now) + formatRepeats(event, now);
 }
 
 async function describe(
   call: Invocation,
   { resource, object, name, namespace }: Target,
 ): Promise<string> {
-  const { uid, labels, annotations } = object.metadata ?? {};
+  const { uid, labels, annotations, creationTimestamp } = object.metadata ?? {};
   const events = await call.api.list<Event>(`/api/v1/namespaces/${namespace || "default"}/events`, {
     fieldSelector: `involvedObject.uid=${uid}`,
   });
@@ -56,6 +52,9 @@ async function describe(
   return formatFields(call, {
     Name: name,
     Namespace: namespace || undefined,
+    CreationTimestamp: datedKinds.includes(resource.kind)
+      ? unlessLegacy(call, dateText(creationTimestamp))
+      : undefined,
     Labels: pairsOf(labels),
     Annotations: pairsOf(annotations).filter(
       (pair) => !pair.includes("/last-applied-configuration="),

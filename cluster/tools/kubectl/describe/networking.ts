@@ -8,7 +8,7 @@ import type {
 import { joined, pairsOf } from "@/cluster/basics/printers/format";
 import { select } from "@/cluster/basics/printers/jsonpath";
 import type { Invocation } from "../command";
-import { selectorText, table, type Describers, type Fields } from "./fields";
+import { selectorText, table, unlessLegacy, type Describers, type Fields } from "./fields";
 
 interface Backend {
   readonly service?: { name: string; port: { number?: number; name?: string } };
@@ -44,14 +44,26 @@ interface NetworkPolicy {
   };
 }
 
-async function readyAddresses({ api }: Invocation, namespace = "", service = ""): Promise<string> {
-  const slices = await api.list<EndpointSlice>(
+function listSlices({ api }: Invocation, namespace = "", service = ""): Promise<EndpointSlice[]> {
+  return api.list<EndpointSlice>(
     `/apis/discovery.k8s.io/v1/namespaces/${namespace}/endpointslices`,
     {
       labelSelector: `kubernetes.io/service-name=${service}`,
     },
   );
-  return joined(select(slices, "[*].endpoints[?(@.conditions.ready==true)].addresses[0]"));
+}
+
+const readyAddresses = (slice: EndpointSlice): unknown[] =>
+  select(slice, ".endpoints[?(@.conditions.ready==true)].addresses[0]");
+
+/** Returns the ready endpoints of one of a Service's ports, such as `10.244.1.2:8080`. */
+function endpointsOf(slices: readonly EndpointSlice[], portName = ""): string {
+  return joined(
+    slices.flatMap((slice) => {
+      const found = slice.ports?.find(({ name = "" }) => name === portName);
+      return found ? readyAddresses(slice).map((address) => `${address}:${found.port}`) : [];
+    }),
+  );
 }
 
 const loadBalancerOf = (object: KubernetesObject) =>
@@ -61,7 +73,7 @@ async function describeIngress(ingress: Ingress, call: Invocation): Promise<Fiel
   const { spec, metadata } = ingress;
   const backendText = async ({ service }: Backend) =>
     service &&
-    `${service.name}:${service.port.number ?? service.port.name} (${await readyAddresses(call, metadata?.namespace, service.name)})`;
+    `${service.name}:${service.port.number ?? service.port.name} (${joined((await listSlices(call, metadata?.namespace, service.name)).flatMap(readyAddresses))})`;
   const rows = (spec.rules ?? []).flatMap(({ host = "*", http }) =>
     (http?.paths ?? []).map(async ({ path, backend }) => [host, path, await backendText(backend)]),
   );
@@ -100,6 +112,8 @@ function allowedTraffic({ spec }: NetworkPolicy, type: "Ingress" | "Egress"): st
 export const networkingDescribers: Describers = {
   async Service(service: Service, call) {
     const { metadata, spec } = service;
+    const slices = await listSlices(call, metadata?.namespace, metadata?.name);
+    const byPort = spec?.ports?.map(({ name }) => endpointsOf(slices, name));
     const nodePorts = spec?.ports?.flatMap(({ nodePort, protocol }) =>
       nodePort ? `${nodePort}/${protocol}` : [],
     );
@@ -112,8 +126,10 @@ export const networkingDescribers: Describers = {
       Port: spec?.ports?.map(({ port, protocol }) => `${port}/${protocol}`),
       TargetPort: spec?.ports?.map(({ targetPort, protocol }) => `${targetPort}/${protocol}`),
       NodePort: nodePorts?.length ? nodePorts : undefined,
-      Endpoints: await readyAddresses(call, metadata?.namespace, metadata?.name),
+      Endpoints: unlessLegacy(call, byPort) ?? joined(slices.flatMap(readyAddresses)),
       "Session Affinity": spec?.sessionAffinity,
+      "External Traffic Policy": unlessLegacy(call, spec?.externalTrafficPolicy),
+      "Internal Traffic Policy": unlessLegacy(call, spec?.internalTrafficPolicy),
     };
   },
   Endpoints: ({ subsets = [] }: Endpoints) => ({

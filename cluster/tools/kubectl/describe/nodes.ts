@@ -7,15 +7,15 @@ import {
   type Pod,
   type Quantities,
 } from "@reconcile/api";
-import { conditionsOf, table, type Describers } from "./fields";
+import { conditionsOf, table, unlessLegacy, type Describers } from "./fields";
 import { taintText } from "./pods";
 
 const sum = (amounts: readonly Quantities[]): Quantities =>
   amounts.reduce((total, one) => addQuantities(total, one), {});
 
 export const nodeDescribers: Describers = {
-  async Node(node: Node, { api }) {
-    const pods = await api.list<Pod>("/api/v1/pods", {
+  async Node(node: Node, call) {
+    const pods = await call.api.list<Pod>("/api/v1/pods", {
       fieldSelector: `spec.nodeName=${node.metadata?.name},status.phase!=Succeeded,status.phase!=Failed`,
     });
     /** An amount with its share of what the node can allocate: `250m (12%)`. */
@@ -27,10 +27,12 @@ export const nodeDescribers: Describers = {
     };
     const requests = sum(pods.map((pod) => podRequests(pod)));
     const limits = sum(pods.map((pod) => podLimits(pod)));
+    const addresses = (node.status?.addresses ?? []).map(({ type, address }) => [type, address]);
     return {
       Taints: (node.spec?.taints ?? []).map(taintText),
       Unschedulable: node.spec?.unschedulable ?? false,
       Conditions: conditionsOf(node),
+      Addresses: unlessLegacy(call, Object.fromEntries(addresses)),
       Capacity: node.status?.capacity,
       Allocatable: node.status?.allocatable,
       PodCIDR: node.spec?.podCIDR,
@@ -47,11 +49,9 @@ export const nodeDescribers: Describers = {
       ),
       "Allocated resources": table(
         ["Resource", "Requests", "Limits"],
-        [...new Set(["cpu", "memory", ...Object.keys(requests)])].map((resource) => [
-          resource,
-          share(requests, resource),
-          share(limits, resource),
-        ]),
+        [...new Set(["cpu", "memory", "ephemeral-storage", ...Object.keys(requests)])].map(
+          (resource) => [resource, share(requests, resource), share(limits, resource)],
+        ),
       ),
     };
   },

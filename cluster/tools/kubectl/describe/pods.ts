@@ -9,14 +9,24 @@ import type {
   Toleration,
 } from "@reconcile/api";
 import { joined, none, pairsOf } from "@/cluster/basics/printers/format";
-import { dateAt, parseTime } from "@/cluster/basics/time";
-import { conditionsOf, Detailed, yamlBlock, type Describers, type Fields } from "./fields";
+import type { Invocation } from "../command";
+import {
+  conditionsOf,
+  dateText,
+  Detailed,
+  unlessLegacy,
+  yamlBlock,
+  type Describers,
+  type Fields,
+} from "./fields";
 
 export const taintText = ({ key = "", value, effect }: Toleration) =>
   `${key}${value ? `=${value}` : ""}${effect ? `:${effect}` : ""}`;
 
-const dateText = (time: string | undefined) =>
-  time && dateAt(parseTime(time)).toUTCString().replace("GMT", "+0000");
+const tolerationText = (one: Toleration): string =>
+  taintText(one) +
+  (one.operator === "Exists" ? " op=Exists" : "") +
+  (one.tolerationSeconds === undefined ? "" : ` for ${one.tolerationSeconds}s`);
 
 function stateText({ running, waiting, terminated }: ContainerState = {}): Detailed | undefined {
   if (running) return new Detailed("Running", { Started: dateText(running.startedAt) });
@@ -116,27 +126,37 @@ function containerFields(
   );
 }
 
-export const templateFields = ({ metadata, spec }: PodTemplateSpec = {}): Fields => ({
+export const templateFields = (
+  call: Invocation,
+  { metadata, spec }: PodTemplateSpec = {},
+): Fields => ({
   "Pod Template": {
     Labels: pairsOf(metadata?.labels),
+    Annotations: unlessLegacy(
+      call,
+      metadata?.annotations && pairsOf(metadata.annotations).map((pair) => pair.replace("=", ": ")),
+    ),
     "Service Account": spec?.serviceAccountName,
     "Init Containers": containerFields(spec?.initContainers),
     Containers: containerFields(spec?.containers),
     Volumes: yamlBlock(spec?.volumes),
     "Node-Selectors": pairsOf(spec?.nodeSelector),
+    Tolerations: unlessLegacy(call, (spec?.tolerations ?? []).map(tolerationText)),
   },
 });
 
 export const podDescribers: Describers = {
-  Pod: (pod: Pod) => ({
+  Pod: (pod: Pod, call) => ({
     Priority: pod.spec?.priority,
     "Priority Class Name": pod.spec?.priorityClassName,
     "Service Account": pod.spec?.serviceAccountName,
     Node: pod.spec?.nodeName ?? none,
+    "Start Time": unlessLegacy(call, dateText(pod.status?.startTime)),
     Status: pod.metadata?.deletionTimestamp ? "Terminating" : pod.status?.phase,
     Reason: pod.status?.reason,
     Message: pod.status?.message,
     IP: pod.status?.podIP,
+    NominatedNodeName: unlessLegacy(call, pod.status?.nominatedNodeName),
     "Init Containers": containerFields(pod.spec?.initContainers, pod.status?.initContainerStatuses),
     Containers: containerFields(pod.spec?.containers, pod.status?.containerStatuses),
     "Ephemeral Containers": containerFields(
@@ -147,11 +167,6 @@ export const podDescribers: Describers = {
     Volumes: yamlBlock(pod.spec?.volumes),
     "QoS Class": pod.status?.qosClass,
     "Node-Selectors": pairsOf(pod.spec?.nodeSelector),
-    Tolerations: (pod.spec?.tolerations ?? []).map(
-      (one) =>
-        taintText(one) +
-        (one.operator === "Exists" ? " op=Exists" : "") +
-        (one.tolerationSeconds === undefined ? "" : ` for ${one.tolerationSeconds}s`),
-    ),
+    Tolerations: (pod.spec?.tolerations ?? []).map(tolerationText),
   }),
 };

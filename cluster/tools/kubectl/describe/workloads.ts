@@ -12,12 +12,15 @@ import type {
 } from "@reconcile/api";
 import { findIgnoredJobFields } from "@/cluster/basics/objects/ignored-job-fields";
 import { joined, none, pairsOf } from "@/cluster/basics/printers/format";
+import { equalTemplates } from "@/labs/rolling-update/solution/templates";
 import { storageClassOf } from "@/labs/world/storage/storage-class";
 import type { Invocation } from "../command";
 import {
   conditionsOf,
+  listRelated,
   selectorText,
   table,
+  unlessLegacy,
   yamlBlock,
   type Describers,
   type Fields,
@@ -53,9 +56,22 @@ async function podsStatus(owner: KubernetesObject, { api }: Invocation): Promise
     .join(" / ");
 }
 
-/** Leaves out a field that release 1.3 did not show, if the run began there. */
-const unlessLegacy = <T>(call: Invocation, value: T): T | undefined =>
-  call.hasLegacyDescriptions ? undefined : value;
+function replicaSetFields(deployment: Deployment, call: Invocation): Fields {
+  const all = listRelated<ReplicaSet>(call, `apps/replicasets/${deployment.metadata?.namespace}`);
+  if (!all) return {};
+  const sets = all.filter((set) => isControlledBy(set, deployment));
+  const isNew = ({ spec }: ReplicaSet) => equalTemplates(spec?.template, deployment.spec?.template);
+  const format = ({ metadata, spec, status }: ReplicaSet) =>
+    `${metadata?.name} (${status?.replicas ?? 0}/${spec?.replicas} replicas created)`;
+  return {
+    OldReplicaSets:
+      sets
+        .filter((set) => !isNew(set))
+        .map(format)
+        .join(", ") || none,
+    NewReplicaSet: sets.filter(isNew).map(format).join(", ") || none,
+  };
+}
 
 const jobFields = (spec: JobSpec | undefined, call: Invocation): Fields => ({
   Parallelism: spec?.parallelism,
@@ -70,12 +86,12 @@ const jobFields = (spec: JobSpec | undefined, call: Invocation): Fields => ({
 const replicaFields = async (set: ReplicaSet, call: Invocation): Promise<Fields> => ({
   Replicas: `${set.status?.replicas ?? 0} current / ${set.spec?.replicas} desired`,
   "Pods Status": await podsStatus(set, call),
-  ...templateFields(set.spec?.template),
+  ...templateFields(call, set.spec?.template),
   Conditions: set.status?.conditions && conditionsOf(set),
 });
 
 export const workloadDescribers: Describers = {
-  Deployment(deployment: Deployment) {
+  Deployment(deployment: Deployment, call) {
     const {
       spec,
       status: {
@@ -90,10 +106,12 @@ export const workloadDescribers: Describers = {
       Selector: selectorText(spec?.selector),
       Replicas: `${spec?.replicas} desired | ${updatedReplicas} updated | ${replicas} total | ${availableReplicas} available | ${unavailableReplicas} unavailable`,
       StrategyType: spec?.strategy?.type,
+      MinReadySeconds: unlessLegacy(call, spec?.minReadySeconds ?? 0),
       RollingUpdateStrategy:
         limits && `${limits.maxUnavailable} max unavailable, ${limits.maxSurge} max surge`,
-      ...templateFields(spec?.template),
+      ...templateFields(call, spec?.template),
       Conditions: conditionsOf(deployment),
+      ...replicaSetFields(deployment, call),
     };
   },
   ReplicaSet: async (set: ReplicaSet, call) => ({
@@ -113,7 +131,7 @@ export const workloadDescribers: Describers = {
     "Update Strategy": set.spec?.updateStrategy?.type,
     Partition: set.spec?.updateStrategy?.rollingUpdate?.partition,
     "Pods Status": await podsStatus(set, call),
-    ...templateFields(set.spec?.template),
+    ...templateFields(call, set.spec?.template),
     "Volume Claims": table(
       ["Name", "StorageClass", "Capacity", "Access Modes"],
       (set.spec?.volumeClaimTemplates ?? []).map(({ metadata, spec }) => [
@@ -131,7 +149,7 @@ export const workloadDescribers: Describers = {
     "Number of Nodes Scheduled with Up-to-date Pods": set.status?.updatedNumberScheduled ?? 0,
     "Number of Nodes Scheduled with Available Pods": set.status?.numberAvailable ?? 0,
     "Pods Status": await podsStatus(set, call),
-    ...templateFields(set.spec?.template),
+    ...templateFields(call, set.spec?.template),
   }),
   Job(job: Job, call) {
     const {
@@ -150,7 +168,7 @@ export const workloadDescribers: Describers = {
       "Completed At": completionTime,
       "Pods Statuses": `${active} Active (${ready} Ready) / ${succeeded} Succeeded / ${failed} Failed`,
       "Completed Indexes": unlessLegacy(call, job.status?.completedIndexes),
-      ...templateFields(job.spec?.template),
+      ...templateFields(call, job.spec?.template),
       Conditions: conditionsOf(job),
     };
   },
@@ -164,7 +182,7 @@ export const workloadDescribers: Describers = {
     "Starting Deadline Seconds":
       spec.startingDeadlineSeconds === undefined ? "<unset>" : `${spec.startingDeadlineSeconds}s`,
     ...jobFields(spec.jobTemplate.spec, call),
-    ...templateFields(spec.jobTemplate.spec?.template),
+    ...templateFields(call, spec.jobTemplate.spec?.template),
     "Last Schedule Time": status?.lastScheduleTime ?? none,
     "Last Successful Time": status?.lastSuccessfulTime,
     "Active Jobs": joined(status?.active?.map(({ name }) => name)),

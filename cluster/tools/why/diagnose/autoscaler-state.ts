@@ -1,10 +1,14 @@
 /** Describes a healthy autoscaler: its current metrics, and why it has not scaled yet. */
 import type { HorizontalPodAutoscaler } from "@reconcile/api";
 import type { Text } from "@/lib/contract/text";
-import { describeIdleCpu } from "@/cluster/basics/idle-notice";
 import { say } from "../words";
 
 const defaultWindowSeconds = 300;
+
+const describeIdleCpu = (workload: string): Text => ({
+  en: `(simulated) A stand-in server uses no CPU, even when it answers requests. To simulate load, run "kubectl annotate ${workload} load.reconcile/cpu=500m", or send requests to a pod of registry.k8s.io/hpa-example.`,
+  zh: `（模拟）替身服务器即使在处理请求，也不消耗 CPU。要模拟负载，可以运行 kubectl annotate ${workload} load.reconcile/cpu=500m，或者向镜像为 registry.k8s.io/hpa-example 的 Pod 发送请求。`,
+});
 
 /** Returns one sentence for each resource metric that has a value. */
 export function describeMeasurements({ spec, status }: HorizontalPodAutoscaler): Text[] {
@@ -39,6 +43,9 @@ export function describeAutoscalerState(hpa: HorizontalPodAutoscaler): Text[] {
     );
   }
   const { kind = "", name } = spec?.scaleTargetRef ?? {};
-  const notice = describeIdleCpu(`${kind.toLowerCase()} ${name}`);
-  return conditions.some(({ message }) => message === notice.en) ? [...texts, notice] : texts;
+  const isIdle = status?.currentMetrics?.some(({ resource, containerResource }) => {
+    const metric = resource ?? containerResource;
+    return metric?.name === "cpu" && metric.current.averageValue === "0";
+  });
+  return isIdle ? [...texts, describeIdleCpu(`${kind.toLowerCase()} ${name}`)] : texts;
 }

@@ -131,8 +131,9 @@ export function explainRejectedNodes(
       );
       const details = (plugin === "NodeResourcesFit" ? nodes.slice(0, 1) : []).map(
         ({ tracked, object }) => {
-          const { cpu, memory, pods } = object.status?.allocatable ?? {};
-          const allocatableText = `cpu ${cpu}, memory ${memory}, pods ${pods}`;
+          const allocatableText = Object.entries(object.status?.allocatable ?? {})
+            .map((entry) => entry.join(" "))
+            .join(", ");
           return say(
             `All pods on ${tracked.name} together may request: ${allocatableText}`,
             `${tracked.name} 上所有 Pod 合计最多可以请求：${allocatableText}`,

@@ -91,7 +91,9 @@ causes:
     evidence:
       - '[tT]argetPort\W+server\b'
       - 'IPv4\s+<unset>\s+10\.'
-    sharedEvidence: '"name":"((portName))"'
+    sharedEvidence:
+      - '"name":"((portName))"'
+      - '^Endpoints:\s+<none>'
     why:
       reaches: service/((app)) .spec.ports
     setup:
