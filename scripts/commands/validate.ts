@@ -4,12 +4,13 @@ import { importSource } from "../launcher/load.mjs";
 import { wholeNumber } from "../cli/options";
 
 // Tests must not see the settings of a site that runs from this checkout.
-export default command("validate", "runs the tests, as npm test (see CONTRIBUTING.md)", {
+export default command("validate", "runs the tests (see CONTRIBUTING.md)", {
   settings: false,
   checkout: true,
 })
   .helpGroup(groups.contributors)
   .argument("[name...]", "slices and parts. The default is the quick tests")
+  .option("--basic", "as npm test: by default, only the quick unit tests, the content and the labs")
   .option("--quick", "adds the quick tests")
   .addOption(
     new Option(

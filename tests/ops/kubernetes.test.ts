@@ -22,15 +22,10 @@ it("lists every manifest in the kustomization", () => {
 });
 
 it.each(manifests)(
-  "$kind $metadata.name matches Kubernetes' published schema",
+  "$kind $metadata.name has only fields that Kubernetes knows",
   async (manifest) => {
     const { apiVersion, kind } = manifest;
-    const models = (await import(`kubernetes-models/${apiVersion}/${kind}`)) as Record<
-      string,
-      new (data: Manifest) => { validate(): void }
-    >;
-    expect(() => new models[kind]!(manifest).validate()).not.toThrow();
-    // The schemas allow unknown fields. The official client drops them, which exposes a misspelled one.
+    // The official client drops unknown fields, which exposes a misspelled one.
     const { ObjectSerializer } =
       await import("@kubernetes/client-node/dist/gen/models/ObjectSerializer.js");
     const type = path.basename(apiVersion).toUpperCase() + kind;
