@@ -9,7 +9,7 @@ import {
   sourceFiles,
   sourceFolders,
 } from "./scripts/build-tools/project-files.ts";
-import { isSlowFile, quickTitlePattern } from "./scripts/dev-tools/validate/slow.ts";
+import { isCoreFile, isSlowFile, quickTitlePattern } from "./scripts/dev-tools/validate/slow.ts";
 import { optimizeLate, shortLivedFlags } from "./scripts/shared/short-lived.ts";
 
 optimizeLate();
@@ -46,7 +46,8 @@ const sources = sourceFiles(root);
 const files = listUnitTests(sources);
 /** `npm run check` runs these. */
 const labTests = listVitestLabFolders(sources).map((folder) => `${folder}**`);
-const leftOut = isQuickRun ? files.filter(isSlowFile).map(escapeGlob) : [];
+const slowFiles = files.filter((file) => isSlowFile(file) || isCoreFile(file));
+const leftOut = isQuickRun ? slowFiles.map(escapeGlob) : [];
 const isolated = files
   .filter((file) => needsOwnProcess.test(readFileSync(path.join(root, file), "utf8")))
   .map(escapeGlob);

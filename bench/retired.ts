@@ -12,7 +12,7 @@ export const replacements: ReadonlyMap<string, string> = new Map([
   ["kernel", "npm run bench -- grader"],
   ["queue", "npm run bench -- load 1000 60 crowded"],
   ["rush", "npm run bench -- load 300 60"],
-  ["sign-ups", "npx vitest run lib/auth/accounts.test.ts"],
+  ["sign-ups", "npx vitest run lib/auth/accounts.core.test.ts"],
 ]);
 
 /** Exits if the benchmark is retired. Some were documented as files, which remain to call this. */

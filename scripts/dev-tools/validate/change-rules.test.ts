@@ -45,10 +45,10 @@ test("the rules name every slice, and nothing that does not exist", () => {
 });
 
 test("a source file selects the slice of the slow test beside it", () => {
-  const missed = divide(checks.slow).flatMap((slice) =>
+  const missed = divide(checks.slow.filter(({ kind }) => kind !== "unit-core")).flatMap((slice) =>
     slice.checks
       .filter(({ kind }) => !kind.endsWith("-other-node"))
-      .map(({ file = "" }) => file.replace(/(\.slow)?\.test\./, "."))
+      .map(({ file = "" }) => file.replace(/(\.slow|\.core)?\.test\./, "."))
       .filter((source) => /^(app|cluster|lib|scripts)\//.test(source))
       .filter((source) => !findRule(source)?.run.includes(slice.name))
       .map((source) => `${source} does not select ${slice.name}`),

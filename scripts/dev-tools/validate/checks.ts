@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { expectsData } from "@/tests/conformance/data-folder";
 import { otherNodePaths } from "./other-node";
-import { hasSlowTests, isSlowFile } from "./slow";
+import { hasSlowTests, isCoreFile, isSlowFile } from "./slow";
 import { listUnitTests, sourceFiles } from "../../build-tools/project-files";
 
 /** How a check is run. parts.ts has the command for each kind. */
@@ -11,7 +11,7 @@ export type Kind =
   | ("format" | "assets" | "types" | "lint" | "content" | "replays" | "conformance" | "build")
   | `${"labs" | "missions"}-${"quick" | "deep"}`
   | `${"unit" | "e2e"}${"" | "-quick" | "-marked" | "-other-node"}`
-  | "unit-browser";
+  | `unit-${"browser" | "core"}`;
 
 export interface Check {
   readonly kind: Kind;
@@ -20,7 +20,7 @@ export interface Check {
 }
 
 export interface Checks {
-  /** `npm test` runs these. */
+  /** `npm run validate` runs these, and `npm test` those that need no built site. */
   readonly quick: readonly Check[];
   /** Each of these is in the core or in one slice. */
   readonly slow: readonly Check[];
@@ -47,8 +47,12 @@ export function findChecks(root: string): CheckoutChecks {
     );
     const repeated = all.filter((file) => otherNodePaths.some((start) => file.startsWith(start)));
     return {
-      quick: createChecks(`${runner}-quick`, quick),
+      quick: createChecks(
+        `${runner}-quick`,
+        quick.filter((file) => !isCoreFile(file)),
+      ),
       slow: [
+        ...createChecks("unit-core", quick.filter(isCoreFile)),
         ...all.filter(isSlowFile).map((file): Check => {
           return { kind: file.includes(".browser.") ? "unit-browser" : runner, file };
         }),

@@ -8,7 +8,7 @@ import { listAuthorsFolders } from "../authors-folders";
 import type { Check, Kind } from "./checks";
 import { parseCountLine, playwrightCounts, vitestCounts, type Counts } from "./counts";
 import { failedFindings, playwrightFailures, vitestFailures } from "./failures";
-import { hasSlowTests, quickTitlePattern, slowMark } from "./slow";
+import { hasSlowTests, isCoreFile, quickTitlePattern, slowMark } from "./slow";
 
 export interface Part {
   /** The command, without a shell. */
@@ -56,9 +56,9 @@ function vitest(tests: Tests, binary = node): MakePart {
         "--reporter=json",
       ],
       ...[`--reporter=${progressReporter}`, `--outputFile.json=${results}.json`],
-      ...(tests === "marked" ? [`--testNamePattern=${slowMark}`] : []),
-      // Without paths, Vitest's configuration selects the quick tests.
-      ...(tests === "unmarked" ? [] : files),
+      ...(tests === "all" ? [] : [`--testNamePattern=${titlePatterns[tests]}`]),
+      // Without paths, Vitest's configuration selects the quick files.
+      ...(tests === "unmarked" ? files.filter(isCoreFile) : files),
     ],
     count: () => vitestCounts(readFileSync(`${results}.json`, "utf8"), files, isLeftOut),
     failures: vitestFailures,
@@ -146,6 +146,7 @@ const makers: Readonly<Record<Kind, MakeParts>> = {
   "missions-deep": check(),
   "labs-deep": check(),
   "unit-quick": vitest("unmarked"),
+  "unit-core": vitest("unmarked"),
   "unit-marked": vitest("marked"),
   unit: vitest("all"),
   "unit-browser": (files, results) => ({ ...vitest("all")(files, results), needsChromium: true }),
@@ -162,7 +163,7 @@ const kinds = Object.keys(makers) as Kind[];
 
 /** The name that selects a kind on the command line. */
 export function partNameOf(kind: Kind): string {
-  return kind === "replays" ? "content" : kind.replace(/-(quick|deep|marked|browser)$/, "");
+  return kind === "replays" ? "content" : kind.replace(/-(quick|deep|marked|browser|core)$/, "");
 }
 
 export const partNames: readonly string[] = [...new Set(kinds.map(partNameOf))];

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { root } from "../../launcher/root.mjs";
-import { findChecks } from "./checks";
+import { type Check, findChecks } from "./checks";
 import { parse } from "@/tests/helpers/command-line";
 import { readOptions } from "./options";
 import { currentTurn, planOf } from "./plan";
@@ -29,11 +29,29 @@ test.each([
   ["classes core", ["setup", "core", "classes"]],
   ["--ci classes", ["quick", "core", "classes"]],
   ["--ci --only core", ["setup", "core"]],
+  ["toolchain", ["setup", "toolchain-server", "toolchain-grader", "toolchain-hosting"]],
   ["--all", sliceNames],
 ])('"npm test -- %s" runs %j', (args, names) => {
   expect(namesIn(args)).toEqual(names);
   expect(plan(args).left).toEqual(sliceNames.filter((name) => !names.includes(name)));
 });
+
+test("npm run validate adds the slower kinds to a bare npm test", () => {
+  const basic = kindsIn("--basic");
+  expect(basic).toEqual(expect.arrayContaining(["content", "labs-quick", "unit-quick"]));
+
+  const added = kindsIn("").filter((kind) => !basic.includes(kind));
+  expect(added).toEqual(["build", "e2e-quick", "lint", "types", "unit-core"]);
+});
+
+test.each(["--quick", "--changed", "--ci", "--all", "core", "unit"])(
+  '"npm test -- %s" is the same as with npm run validate, and runs each longer unit test once',
+  (args) => {
+    const isLonger = ({ kind }: Check) => kind === "unit-core";
+    expect(plan(`--basic ${args}`)).toEqual(plan(args));
+    expect(checksIn(args).filter(isLonger)).toEqual(checks.slow.filter(isLonger));
+  },
+);
 
 test("CI runs the quick tests, the core and one slice, and reaches each slice in turn", () => {
   const others = sliceNames.slice(2);
@@ -51,8 +69,8 @@ test("--all leaves out only the quick checks that its deep ones repeat", () => {
 
 test.each([
   ["types lint", ["lint", "types"]],
-  ["unit", ["unit", "unit-browser", "unit-marked", "unit-quick"]],
-  ["unit --quick", ["unit-quick"]],
+  ["unit", ["unit", "unit-browser", "unit-core", "unit-marked", "unit-quick"]],
+  ["unit --quick", ["unit-core", "unit-quick"]],
   ["labs missions", ["labs-deep", "missions-deep"]],
   ["labs missions --quick", ["labs-quick", "missions-quick"]],
   ["content", ["content", "replays"]],

@@ -1,7 +1,7 @@
 /** Selects what a run of `npm test` checks. */
 import { spawnSync } from "node:child_process";
 import type { Selection } from "./change-rules";
-import type { Check, CheckoutChecks } from "./checks";
+import type { Check, CheckoutChecks, Kind } from "./checks";
 import { UsageError, type Options } from "./options";
 import { partNameOf } from "./parts";
 import { core, divide, quick, sliceNames, type Slice } from "./slices";
@@ -11,6 +11,9 @@ export interface Plan {
   /** The names of the slices that do not run. */
   readonly left: readonly string[];
 }
+
+/** A bare `npm test` leaves these to `npm run validate`. */
+const notBasic: readonly Kind[] = ["types", "lint", "build", "e2e-quick"];
 
 /** CI's turn, which is the number of commits. */
 export function currentTurn(root: string): number {
@@ -28,8 +31,17 @@ export function planOf(
   turn: number,
   selections: readonly Selection[] = [],
 ): Plan {
-  const all = [{ name: quick, checks: checks.quick }, ...divide(checks.slow)];
+  if (options.isBasic) {
+    const basic = checks.quick.filter(({ kind }) => !notBasic.includes(kind));
+    return { slices: [{ name: "basic", checks: basic }], left: [] };
+  }
+
   const wanted = [...wantedSlices(options, turn), ...selections.flatMap(({ slices }) => slices)];
+  const fromCore = wanted.includes(core)
+    ? []
+    : checks.slow.filter(({ kind }) => kind === "unit-core");
+  const all = [{ name: quick, checks: [...checks.quick, ...fromCore] }, ...divide(checks.slow)];
+
   const left = sliceNames.filter((name) => !wanted.includes(name));
   const wholeSlices =
     left.length > 0 ? all.filter(({ name }) => wanted.includes(name)) : withoutQuickChecks(all);

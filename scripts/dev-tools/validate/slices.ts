@@ -17,6 +17,11 @@ export const core = "core";
 
 export const sliceNames: readonly string[] = [quick, ...Object.keys(definitions)];
 
+/** The name of a slice that has been split selects all of its pieces. */
+export function expandName(name: string): string[] {
+  return name === "toolchain" ? sliceNames.filter((each) => each.startsWith("toolchain-")) : [name];
+}
+
 /** A check is named by its file, or else by its kind. A repeat on the second Node has a prefix. */
 export function nameOf({ kind, file = kind }: Check): string {
   return kind.endsWith("-other-node") ? `other-node:${file}` : file;
@@ -32,6 +37,8 @@ export function divide(checks: readonly Check[], listed: Definitions = definitio
     .flatMap(([slice, starts]) => starts.map((start) => ({ slice, start })))
     .sort((a, b) => b.start.length - a.start.length);
   const sliceOf = (check: Check): string => {
+    if (check.kind === "unit-core") return core;
+
     const entry = entries.find(({ start }) => nameOf(check).startsWith(start));
     if (entry) return entry.slice;
     throw new Error(`${nameOf(check)} is in no slice. Add it or its folder to tests/slices.json.`);

@@ -18,6 +18,12 @@ export function isSlowFile(file: string): boolean {
   return named ? named === "slow" : slowFolders.some((folder) => file.startsWith(folder));
 }
 
+/**
+ * A file of unit tests that takes a few seconds is named like `exams.core.test.ts`. It is in the
+ * core, and `npm run validate` runs it too.
+ */
+export const isCoreFile = (file: string): boolean => /\.core\.test\.tsx?$/.test(file);
+
 /** Whether a file marks tests as slow, by itself or through the helpers for PostgreSQL. */
 export function hasSlowTests(source: string): boolean {
   return [slowMark, "onEachDatabase", "postgresSuffix"].some((word) => source.includes(word));
