@@ -8,9 +8,9 @@ const stopWords = new Set(
   work works would you your`.split(/\s+/),
 );
 
-/** Question words, particles and pronouns, which are never part of a technical term. */
+/** Question words, conjunctions, particles and pronouns, which are never part of a technical term. */
 const chineseStopWords =
-  /为什么|什么|怎么办|怎么|怎样|如何|为何|哪些|哪里|可以|能否|是否|不是|一个|这些|这样|没有|以及|如果|因为|所以|但是|它们|我们|已经|时候|之后|之前|一直|意思|原理|区别|到底|多少|[的了是在和与或也都就还把被让给它这那你我吗呢吧啊着哪很又才]/g;
+  /为什么|什么|怎么办|怎么|怎样|如何|为何|哪些|哪里|可以|能否|是否|不是|一个|这些|这样|没有|以及|如果|因为|所以|但是|而且|并且|然后|于是|因此|否则|仍然|它们|我们|已经|时候|之后|之前|一直|意思|原理|区别|到底|多少|[的了是在和与或也都就还把被让给它这那你我吗呢吧啊着哪很又才而但却]/g;
 
 export const hasChinese = (text: string): boolean => /\p{Script=Han}/u.test(text);
 
