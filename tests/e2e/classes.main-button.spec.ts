@@ -4,6 +4,7 @@ import { dayMs, toLocalTime } from "@/lib/classes/basics/time";
 import type { Classwork, OpenWork } from "@/lib/contract/classwork";
 import type { SourceFiles } from "@/lib/contract/report";
 import { en as breakIt } from "@/lib/i18n/messages/break-it";
+import { en as grades } from "@/lib/i18n/messages/class-grades";
 import { en as plan } from "@/lib/i18n/messages/class-plan";
 import { en as t } from "@/lib/i18n/messages/classes";
 import { en as goals } from "@/lib/i18n/messages/goals";
@@ -90,7 +91,8 @@ async function handIn(page: Page, work: OpenWork): Promise<void> {
   await expect(mainButton(page)).toHaveText([/Submit/]);
 
   await page.reload();
-  await expect(page.getByText(goals.unsubmitted, { exact: true }).first()).toBeVisible();
+  const bar = page.getByRole("complementary", { name: grades.lab.label });
+  await expect(bar).toContainText(goals.unsubmitted);
   await pressMain(page, /Submit/);
   await expect
     .poll(async () => (await listWork(page)).map(({ assignment }) => assignment))
