@@ -26,7 +26,7 @@ function writeProject(): string {
 const command =
   tool === "types"
     ? ["node_modules/typescript7/bin/tsc", "--noEmit", "--project", writeProject()]
-    : ["node_modules/oxlint/bin/oxlint", ...leftOut.map((name) => `--ignore-pattern=${name}`)];
+    : ["node_modules/oxlint/bin/oxlint", ...leftOut.map((name) => `--ignore-pattern=${name}**`)];
 
 process.exitCode = await finished(
   startNode([...command, ...args], { cwd: root, stdio: "inherit" }),

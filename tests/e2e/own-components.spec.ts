@@ -14,6 +14,7 @@ import { startCommand, stopCommands } from "./helpers/command";
 import { button } from "./helpers/controls";
 import { fillSignUp } from "./helpers/sign-up";
 import { watchForProblems } from "./helpers/watch-for-problems";
+import { writeReleasedLab } from "@/tests/helpers/released-lab";
 
 const launcher = path.resolve("scripts", "reconcile.mjs");
 const lesson = "content/storage/durability";
@@ -83,7 +84,6 @@ const shared = `import type { MDXComponents } from "mdx/types";
 import { useId } from "react";
 import { useLocale } from "@reconcile/lesson";
 import styles from "./storage/durability/parts.module.css";
-import { writeReleasedLab } from "@/tests/helpers/released-lab";
 
 function Chart() {
   return (

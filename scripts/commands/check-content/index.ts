@@ -1,9 +1,13 @@
 import { Option } from "commander";
 import { command, groups, lazily } from "../../cli/command";
 
-export default command("check-content", "does only the part of check that concerns texts", {
-  course: "built",
-})
+export default command(
+  "check-content",
+  "checks only the texts, and also replays their commands on a real API server",
+  {
+    course: "built",
+  },
+)
   .helpGroup(groups.authors)
   .argument("[id...]", "lessons, labs and missions. The default is all content")
   .addOption(

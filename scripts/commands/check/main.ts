@@ -70,7 +70,8 @@ async function check(named: readonly string[], options: Options, tally: Tally): 
   }
   if (takesTexts) {
     const { checkTexts } = await import("../../shared/content-check");
-    await tally.reportTexts(() => checkTexts(named, options.quick ? "none" : undefined));
+    // A real API server takes minutes, so only check-content replays commands on one.
+    await tally.reportTexts(() => checkTexts(named, options.quick ? "none" : "simulated"));
   }
 }
 

@@ -37,16 +37,19 @@ it("keeps the built-in course before or after its own modules", () => {
   expect(modulesOf(after)).toEqual(["storage", ...modulesOf(platform)]);
 });
 
-it("has a checkout's Vitest lab only in a remix", () => {
+it("has a lab that was added to the checkout only in a remix that lists it", () => {
   const files = ["labs/added/1-basics.test.ts", "labs/added/solution/added.ts"];
   const checkout = new Map([...platform, ...files.map((file) => [file, Buffer.of()] as const)]);
-  const remix = new Map(example).set(
-    "content/course.yaml",
-    Buffer.from(`builtIn: before\n${manifest}`),
-  );
+  const remix = `builtIn: before\n${manifest}`;
 
-  expect(findLabIds([...combine(checkout, example).keys()])).not.toContain("added");
-  expect(findLabIds([...combine(checkout, remix).keys()])).toContain("added");
+  function labsWith(text: string): string[] {
+    const course = new Map(example).set("content/course.yaml", Buffer.from(text));
+    return findLabIds([...combine(checkout, course).keys()]);
+  }
+
+  expect(labsWith(manifest)).not.toContain("added");
+  expect(labsWith(remix)).not.toContain("added");
+  expect(labsWith(remix.replace("split-bill", "added"))).toContain("added");
 });
 
 it("forwards a relative import of a module that has moved", () => {

@@ -6,6 +6,7 @@ import { glossaryFile } from "@/lib/content/schema/glossary";
 import { formatIssues, hasErrors } from "@/lib/content/issues/issue";
 import { languagesIn } from "@/lib/content/course/languages";
 import { manifestFile, parseManifest } from "@/lib/content/course/manifest";
+import { builtInLabs } from "@/lib/content/schema/built-in";
 import { reservedLabIds } from "@/lib/contract/lab";
 import { locales } from "@/lib/i18n/locales";
 import { CourseError } from "./course-entry";
@@ -13,7 +14,7 @@ import { combineGlossaries } from "./glossary";
 import { filesIn, textIn, type Tree } from "./mirror";
 import { forwardMovedImports } from "./moved-imports";
 import { labTextFile, overrideWarnings, recordsFolder, replacementOf } from "./overrides";
-import { remixOf, type UsedLesson } from "./remix";
+import { remixOf, type Remix, type UsedLesson } from "./remix";
 
 const figureHeightsFile = "labs/figure-room.json";
 /** Matches `export const views = { … };`. The groups are the text up to the brace, and the entries. */
@@ -38,10 +39,7 @@ export function combine(platform: Tree, course: Tree): Tree {
     throw new CourseError(formatIssues(issues, languagesIn(courseText(manifestFile))));
 
   const remix = remixOf(platform, course);
-  // A remix keeps every built-in lab, because the cluster and old assignments need those that it does not list.
-  // Otherwise a built-in lab loses its lab.ts and its Vitest files, and is only code that other labs and figures can import.
-  const dropped = remix ? /^content\// : /^content\/|^labs\/[^/]+\/(lab\.ts|.*\.(test|spec)\.\w+)$/;
-  const site = new Map([...platform].filter(([file]) => !dropped.test(file)));
+  const site = withoutUnusedParts(platform, remix);
   const taken = new Set([...site.keys(), ...reservedLabIds.map((id) => `labs/${id}`)].map(unitOf));
   for (const [file, bytes] of course) {
     if (taken.has(unitOf(file)) && !mergedFiles.includes(file) && !labTextFile.test(file))
@@ -98,6 +96,21 @@ export function combine(platform: Tree, course: Tree): Tree {
     );
   }
   return site;
+}
+
+/**
+ * A remix keeps every built-in lab, because the cluster and old assignments need those that it does
+ * not list. Of the labs that were added to a checkout, it keeps the listed ones. Any other lab loses
+ * its lab.ts and its Vitest files, and is only code that other labs and figures can import.
+ */
+function withoutUnusedParts(platform: Tree, remix: Remix | undefined): Tree {
+  const keptLabs = remix ? [...builtInLabs, ...remix.labs] : [];
+  const used = [...platform].filter(([file]) => {
+    const lab = /^labs\/([^/]+)\/(?:lab\.ts|.*\.(?:test|spec)\.\w+)$/.exec(file)?.[1];
+    return lab ? keptLabs.includes(lab) : !file.startsWith("content/");
+  });
+
+  return new Map(used);
 }
 
 /** The files of the built-in lessons that the course does not replace, at their places in the course. */

@@ -62,6 +62,8 @@ export interface Remix extends Pick<Combined, "lessonLines" | "trackLines"> {
   /** course.yaml with every inherited field filled in. */
   readonly manifest: Manifest;
   readonly lessons: readonly UsedLesson[];
+  /** The labs that its lessons list. */
+  readonly labs: readonly string[];
 }
 
 const parse = memoizePerObject((bytes: Buffer) =>
@@ -135,7 +137,7 @@ export function remixOf(platform: Tree, course: Tree): Remix | undefined {
     formerTracks: listFormerTracks(builtIn, courseManifest),
     path,
   };
-  return { manifest, lessons, ...linesIn(course, modules) };
+  return { manifest, lessons, labs, ...linesIn(course, modules) };
 }
 
 /** The labs that the course's own missions put a bug into. */
@@ -206,7 +208,10 @@ function listFormerTracks(builtIn: Manifest, courseManifest: Manifest): Track[] 
 }
 
 /** Where the author wrote each entry, so that the check's messages point into their file. */
-function linesIn(course: Tree, resolved: readonly Module[]): Omit<Remix, "manifest" | "lessons"> {
+function linesIn(
+  course: Tree,
+  resolved: readonly Module[],
+): Pick<Remix, "lessonLines" | "trackLines"> {
   const { lineOf } = parsedIn(course);
   const { modules = [], tracks = [] } = manifestIn(course);
   const lessonLines = modules

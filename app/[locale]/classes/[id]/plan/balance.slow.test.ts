@@ -13,7 +13,7 @@ import { createPlanCourse, listGradedStages } from "./plan-items";
 import { syllabusOf } from "./syllabus";
 import { formatSyllabus, loadSyllabus } from "./syllabus-file";
 import { termOf } from "./testing";
-import { assignable, catalog, course } from "./testing-course";
+import { assignable, catalog, course } from "@/tests/helpers/planner-course";
 
 const databases = onSqlite();
 const planCourse = createPlanCourse(assignable, "en");

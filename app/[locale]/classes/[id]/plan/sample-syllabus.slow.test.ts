@@ -13,7 +13,7 @@ import { sampleSyllabus } from "./sample-syllabus";
 import { planSyllabus } from "./syllabus";
 import { formatSyllabus, loadSyllabus, parseSyllabus } from "./syllabus-file";
 import { termOf } from "./testing";
-import { assignable, catalog, course, project } from "./testing-course";
+import { assignable, catalog, course, project } from "@/tests/helpers/planner-course";
 
 const sample = planSyllabus(
   { id: "sample", title: "Sample" },

@@ -6,8 +6,8 @@ import { projectRoot } from "@/lib/content/files/root";
 import { buildCourse, readProject } from "@/lib/content/read/project";
 import { labsWithBreakIt } from "@/lib/site/break-it";
 import { withoutAdditions } from "@/tests/helpers/built-in-course";
-import { assignableItems } from "./choices";
-import type { PlanItem } from "./plan-items";
+import { assignableItems } from "@/app/[locale]/classes/[id]/plan/choices";
+import type { PlanItem } from "@/app/[locale]/classes/[id]/plan/plan-items";
 
 const files = diskFiles(projectRoot());
 export const project = await readProject(files);
