@@ -13,7 +13,7 @@ I wrote {own} of the cluster's {all} replaceable components. The course supplies
 You need Node 24 or 26, and the file of the course's package. It is not the package named \`reconcile\` on the npm registry.
 
 \`\`\`sh
-npm install --no-save --ignore-scripts ./reconcile-1.4.0.tgz
+npm install --no-save --ignore-scripts ./reconcile-1.5.0.tgz
 npm start
 \`\`\`
 
@@ -64,7 +64,7 @@ export const zh: typeof en = {
 需要 Node 24 或 26，以及课程的软件包文件。npm 上名为 \`reconcile\` 的包与本课程无关。
 
 \`\`\`sh
-npm install --no-save --ignore-scripts ./reconcile-1.4.0.tgz
+npm install --no-save --ignore-scripts ./reconcile-1.5.0.tgz
 npm start
 \`\`\`
 
