@@ -30,6 +30,23 @@ it("saves", async () => {
   await save();
   expect(isSafe).toBe(true);
 });
+
+const faults = { kinds: ["crash-after-send"], count: 1, horizon: 100 };
+
+it("survives a crash after a send", () =>
+  simulate((t) =>
+    t.schedules({ count: 5, processes: ["a"], until: 100, faults }, async (schedule, sim) => {
+      let lives = 0;
+      sim.spawn("a", ({ net }) => {
+        lives++;
+        setInterval(() => net.send("a", 1), 1);
+        return {};
+      });
+      sim.inject(schedule.faults);
+      await sim.run({ until: schedule.until });
+      expect(isSafe || lives === 1).toBe(true);
+    }),
+  ));
 `;
 
 let lab: Awaited<ReturnType<typeof publishFiles>>;
@@ -71,6 +88,19 @@ it("still gives a host of 1.4 the fields of that release", async () => {
   const { tests } = await lab.run({ "safe.ts": starter }, { eventsVersion: 2 });
   expect(tests[0]?.schedule).toHaveProperty("happened");
   expect(tests[1]?.failure).toHaveProperty("missingAwaits");
+});
+
+it("reports a crash after a send as a plain crash to a host of 1.4 or before", async () => {
+  const files = { "safe.ts": starter };
+  const crashes = [{ kind: "crash", afterSends: expect.any(Number) }];
+  const current = await lab.run(files);
+  expect(current.tests[2]?.schedule).toMatchObject({ faults: crashes, happened: crashes });
+
+  for (const host of [olderHost, { eventsVersion: 2 }]) {
+    const { tests } = await lab.run(files, host);
+    expect(tests[2]?.schedule?.faults).toMatchObject([{ kind: "crash" }]);
+    expect(JSON.stringify(tests[2]?.schedule)).not.toContain("afterSends");
+  }
 });
 
 it("names a missing await in the failure's message", async () => {

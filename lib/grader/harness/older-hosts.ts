@@ -1,4 +1,5 @@
 /** A host rejects fields that it doesn't know, so it gets the events of the version that it names. */
+import type { ListedFault } from "../../contract/fault-list";
 import { describeMissingAwait } from "../../contract/missing-await";
 import type { Failure, Stop } from "../../contract/report";
 import type { EarlyEvent, GuestEvent } from "./protocol";
@@ -8,7 +9,7 @@ type Event = GuestEvent | EarlyEvent;
 /** @param eventsVersion the version that the host can parse */
 export function removeNewerFields(event: Event, eventsVersion = 1): Event {
   if (eventsVersion >= 3) return event;
-  const ofVersion2 = removeStory(event);
+  const ofVersion2 = removeSendCounts(removeStory(event));
   return eventsVersion === 2 ? ofVersion2 : toVersion1(ofVersion2);
 }
 
@@ -16,6 +17,24 @@ function removeStory(event: Event): Event {
   if (!("report" in event) || !event.report.story) return event;
   const { story: _story, ...report } = event.report;
   return { ...event, report };
+}
+
+/** A crash after a send becomes a plain crash. */
+function removeSendCounts(event: Event): Event {
+  if (!("report" in event) || !event.report.schedule) return event;
+
+  const { faults, happened } = event.report.schedule;
+  const schedule = {
+    ...event.report.schedule,
+    faults: faults.map(removeSendCount),
+    ...(happened && { happened: happened.map(removeSendCount) }),
+  };
+  return { ...event, report: { ...event.report, schedule } };
+}
+
+/** Events are sent as JSON, which leaves out an undefined field. */
+function removeSendCount<F extends ListedFault>(fault: F): F {
+  return { ...fault, afterSends: undefined };
 }
 
 /**
