@@ -36,7 +36,9 @@ export function textFindings(
   ];
   const listTitlesWhere = (isWrong: (text: Text) => boolean) =>
     texts.flatMap(([name, text]) => (isWrong(text) ? [name] : [])).join(", ");
-  const usesReadme = !existsSync(path.join(lab.folder, "instructions"));
+  const usesReadme = !locales
+    .flatMap((lang) => textFileNames(path.join(lab.folder, "instructions"), lang))
+    .some(existsSync);
   const listReadmes = (lang: Locale) => readmeNames(lab.folder, lang, lang === languages[0]);
   const isReadme = (kind: string) => usesReadme && kind === "instructions";
   const writtenIn = (kind: string) =>
@@ -167,8 +169,8 @@ function commentProblem(lab: string, untranslated: readonly string[]): string | 
 
 /** The path of a text within the lab's folder, or the path to create if the text is missing. */
 function findText(folder: string, kind: string, lang: Locale): string {
-  const listTitlesWhere = textFileNames(kind, lang);
-  return listTitlesWhere.find((name) => existsSync(path.join(folder, name))) ?? listTitlesWhere[0]!;
+  const names = textFileNames(kind, lang);
+  return names.find((name) => existsSync(path.join(folder, name))) ?? names[0]!;
 }
 
 function read(folder: string, kind: string, lang: Locale): string | undefined {

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, rmdirSync, rmSync } from "node:fs";
 import path from "node:path";
 import { decodeText } from "@/lib/content/files/decode";
 import { memoizePerObject } from "@/lib/content/files/reuse";
@@ -58,10 +58,24 @@ export function mirror(target: string, tree: Tree, previous?: Tree): void {
   const namesOf = (files: Tree) => JSON.stringify([...files.keys()]);
   if (recorded !== namesOf(tree)) {
     for (const name of JSON.parse(recorded) as string[])
-      if (!tree.has(name)) rmSync(path.join(target, name), { force: true });
+      if (!tree.has(name)) removeFile(target, name);
     writeFileAtomic(record, namesOf(tree));
   }
   // The folder may have been deleted, or written by another command.
   const present = previous && recorded === namesOf(previous) ? previous : undefined;
   writeTree(target, new Map([...tree].filter(([name, bytes]) => present?.get(name) !== bytes)));
+}
+
+/** Also removes the folders that this leaves empty, because a folder's existence can decide how a lab is read. */
+function removeFile(target: string, name: string): void {
+  rmSync(path.join(target, name), { force: true });
+
+  for (let folder = path.dirname(name); folder !== "."; folder = path.dirname(folder)) {
+    try {
+      rmdirSync(path.join(target, folder));
+    } catch {
+      // The folder has other files, or another command has removed it.
+      return;
+    }
+  }
 }
