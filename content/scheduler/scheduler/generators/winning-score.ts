@@ -141,8 +141,8 @@ export default generator({
     return {
       given: [
         {
-          en: `A pod has no tolerations. Its node affinity prefers three labels, with these weights: ${wishes.join(", ")}.`,
-          zh: `一个 Pod 没有任何容忍。它的节点亲和性偏好三个标签，括号里是权重：${wishes.join("、")}。`,
+          en: `A pod has no tolerations. Its node affinity has one preferred term for each of three labels, with these weights: ${wishes.join(", ")}.`,
+          zh: `一个 Pod 没有任何容忍。它的节点亲和性有三条偏好，各对应一个标签，括号里是权重：${wishes.join("、")}。`,
         },
         {
           en: "The plugin NodeAffinity has the weight 2. TaintToleration has the weight 3, and here scores 0 for a node with a `PreferNoSchedule` taint and 100 for one without.",
