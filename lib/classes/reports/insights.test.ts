@@ -155,3 +155,19 @@ it("counts the same work once for all sections, and names the students who have 
   expect((await findSimilar(teacher, b.id, {})).compared).toBe(2);
   expect((await getLabWork(teacher, b.id)).students).toHaveLength(1);
 });
+
+it("compares each student once with the sections that have the same stages in other parts", async () => {
+  const teacher = await newClass(await databases.fresh());
+  for (const section of ["A", "B", "C"]) {
+    const student = await enroll(teacher);
+    await teacher.db.classMember.update({ where: { id: student.memberId }, data: { section } });
+    await attempt(student, "2020-01-01");
+  }
+  const whole = await actions.assign(teacher, { item: "lab:queue", section: "A" });
+  const first = await actions.assign(teacher, { item: "stage:queue:one", section: "B" });
+  await actions.assign(teacher, { item: "stage:queue:two", section: "B" });
+  await actions.assign(teacher, { item: "stage:queue:two", section: "C" });
+
+  expect((await findSimilar(teacher, whole.id, {})).compared).toBe(3);
+  expect((await findSimilar(teacher, first.id, {})).compared).toBe(2);
+});

@@ -1,18 +1,28 @@
 import { Problem } from "@/lib/i18n/problem";
 import type { Scope } from "../model/access";
-import { findLabOf } from "../model/catalog";
-import { columnOf, getGradebook } from "../scoring/gradebook";
+import type { Assignment } from "../model/assignments";
+import { type CatalogLab, findLabOf } from "../model/catalog";
+import { columnOf, getGradebook, type Gradebook } from "../scoring/gradebook";
 import { loadAttempts } from "../scoring/visible-attempts";
+
+/** Loads the gradebook, and finds an assignment of a lab in it. Only the staff may call it. */
+export async function getLabAssignment(
+  scope: Scope,
+  assignmentId: string,
+): Promise<{ book: Gradebook; assignment: Assignment; lab: CatalogLab }> {
+  const book = await getGradebook(scope);
+  const assignment = book.assignments.find(({ id }) => id === assignmentId);
+  const lab = assignment && findLabOf(scope.catalog, assignment);
+  if (!assignment || !lab) throw new Problem("not-found");
+  return { book, assignment, lab };
+}
 
 /**
  * Loads every student's attempts at the lab of one assignment. Only the staff may call it.
  * @param allSections adds the students who have another section's assignment of the same work
  */
 export async function getLabWork(scope: Scope, assignmentId: string, { allSections = false } = {}) {
-  const book = await getGradebook(scope);
-  const assignment = book.assignments.find(({ id }) => id === assignmentId);
-  const lab = assignment && findLabOf(scope.catalog, assignment);
-  if (!assignment || !lab) throw new Problem("not-found");
+  const { book, assignment, lab } = await getLabAssignment(scope, assignmentId);
   const included = allSections
     ? book.assignments.filter(({ item }) => item === assignment.item)
     : [assignment];

@@ -9,6 +9,10 @@ import { unpackFiles } from "@/lib/progress/files";
 import { splitIntoBatches } from "../basics/batches";
 import { gramsOf } from "../basics/winnow";
 import { requireStaff, type Scope } from "../model/access";
+import { listAssignedStages } from "../model/assigned-stages";
+import type { Assignment } from "../model/assignments";
+import { isLabWork } from "../model/kinds";
+import { workOf } from "../scoring/gradebook";
 import {
   allHashes,
   minPrints,
@@ -17,23 +21,33 @@ import {
   writtenFiles,
 } from "../scoring/reference-share";
 import { getAttempt } from "./attempts";
-import { getLabWork } from "./lab-work";
+import { getLabAssignment } from "./lab-work";
 
 /**
  * A pair is listed if it has at least this share of the shorter solution's fingerprints in common.
  */
 const minShare = 0.6;
 
+function shareStages(one: Assignment, other: Assignment): boolean {
+  if (!isLabWork(one) || !isLabWork(other) || one.lab !== other.lab) return false;
+  return listAssignedStages(one).some((id) => listAssignedStages(other).includes(id));
+}
+
 /**
- * Compares the attempts that count for an assignment, in all sections that have the same work. A
- * match tells the staff which code to read, but is no proof of copying.
+ * Compares the attempts that count for an assignment, in all sections that have any of its stages.
+ * A match tells the staff which code to read, but is no proof of copying.
  */
 export async function findSimilar(scope: Scope, assignmentId: string, reference: SourceFiles) {
-  const { lab, students } = await getLabWork(scope, assignmentId, { allSections: true });
+  const { book, assignment: asked, lab } = await getLabAssignment(scope, assignmentId);
   const match = referenceMatcher(lab, reference);
-  const entries = students.flatMap(({ student, result: { attemptId } }) =>
-    attemptId ? { student, attemptId } : [],
-  );
+  const entries = book.rows.flatMap((row) => {
+    // Another section may have the lab in other parts. Its last one has the most code.
+    const parts = workOf(book, row).filter(({ assignment }) => shareStages(assignment, asked));
+    const part = parts.find(({ assignment }) => assignment.item === asked.item) ?? parts.at(-1);
+    const attemptId = part?.result.attemptId;
+    return attemptId ? { student: row.student, attemptId } : [];
+  });
+
   const originals = [];
   const likeReference = [];
   for (const batch of splitIntoBatches(entries, 20)) {
