@@ -5,7 +5,7 @@ import { dayMs, toLocalTime } from "../basics/time";
 import { listMemberships } from "../members/classes";
 import type { Scope } from "../model/access";
 import { attempt, enroll, newClass } from "../testing";
-import { examOf } from "../testing/exams";
+import { examOf, inMinutes, sit } from "../testing/exams";
 import { listOpenWork } from "./open-work";
 
 const inDays = (days: number): string => toLocalTime(Date.now() + days * dayMs, "Asia/Shanghai");
@@ -64,5 +64,15 @@ onEachDatabase("a student's open work", (databases) => {
     await actions.assign(teacher, { item: "lab:queue", due: inDays(-1), latePenalty: 10 });
     const { examId } = await examOf(teacher);
     expect(await listDue(student)).toEqual([examId, "queue"]);
+  });
+
+  it("has a running exam, although a make-up is scheduled", async () => {
+    const teacher = await newClass(await databases.fresh());
+    const student = await enroll(teacher);
+    const { examId, assignmentId } = await examOf(teacher);
+    await sit(student, examId);
+    const { memberId } = student;
+    await actions["make-up"](teacher, { assignmentId, memberId, opens: inMinutes(100) });
+    expect(await listDue(student)).toEqual([examId]);
   });
 });

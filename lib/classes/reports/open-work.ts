@@ -12,7 +12,7 @@ import { isOpen } from "../scoring/result";
 import { canStillEarn } from "../scoring/stage-progress";
 import { type Agenda, loadOwnWork } from "./agenda";
 
-/** `phase` is that of the student's latest sitting, if the work is an exam and they have one. */
+/** `phase` is that of the student's running or latest sitting, if the work is an exam and they have one. */
 type Entry = Agenda["work"][number] & { readonly phase: SittingPhase | undefined };
 
 async function loadEntries(
@@ -28,8 +28,11 @@ async function loadEntries(
   });
 
   return work.map((entry) => {
-    const sitting = sittings.find(({ assignmentId }) => assignmentId === entry.assignment.id);
-    return { ...entry, phase: sitting && phaseOf(computeSittingClock(sitting), now) };
+    const own = sittings.filter(({ assignmentId }) => assignmentId === entry.assignment.id);
+    const phases = own.map((sitting) => phaseOf(computeSittingClock(sitting), now));
+    // A make-up interrupts a running sitting only once it opens.
+    const isStillRunning = phases[0] === "waiting" && phases.includes("running");
+    return { ...entry, phase: isStillRunning ? "running" : phases[0] };
   });
 }
 
