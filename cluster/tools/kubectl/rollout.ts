@@ -102,12 +102,9 @@ const undo: Action = async (call, target) => {
         : "no last revision to roll back to",
     );
   const { template, cause } = wanted;
-  if (equalTemplates(template, spec?.template))
-    return report(
-      call,
-      target,
-      `skipped rollback (current template already matches revision ${wanted.number})`,
-    );
+  const skipped = `skipped rollback (current template already matches revision ${wanted.number})`;
+  if (equalTemplates(template, spec?.template)) return report(call, target, skipped);
+
   const preview = `${isDeployment(target) ? "" : "will roll back to "}${formatTemplate(call, template)}\n`;
   delete template.metadata?.labels?.["pod-template-hash"];
   const annotations = { ...metadata?.annotations, [changeCause]: cause };
@@ -117,11 +114,10 @@ const undo: Action = async (call, target) => {
       ? [{ op: "add", path: "/metadata/annotations", value: annotations }]
       : []),
   ];
-  report(
-    call,
-    await patch(call, target, operations, jsonPatch),
-    dryRunOf(call) === "client" ? preview : "rolled back",
-  );
+  // Released recordings depend on a Deployment's patch, even if it changes nothing.
+  const patched = await patch(call, target, operations, jsonPatch);
+  const outcome = equalTemplates(template, spec?.template) ? skipped : "rolled back";
+  report(call, patched, dryRunOf(call) === "client" ? preview : outcome);
 };
 
 const workloadError = ({ resource, name }: Workload, problem: string) =>

@@ -84,6 +84,9 @@
       fails: true
       output: |
         error: unable to find the specified revision
+    - kubectl: rollout undo deployment/web --to-revision=2
+      output: |
+        deployment.apps/web skipped rollback (current template already matches revision 2)
     - kubectl: rollout undo deployment/web --dry-run=client
       keep: .*Pod Template:|(?<=Image:\s+)\S+|\(dry run\)
       output: |

@@ -12,7 +12,7 @@ import type {
 } from "@reconcile/api";
 import { findIgnoredJobFields } from "@/cluster/basics/objects/ignored-job-fields";
 import { joined, none, pairsOf } from "@/cluster/basics/printers/format";
-import { equalTemplates } from "@/labs/rolling-update/solution/templates";
+import { findNewReplicaSet } from "@/labs/rolling-update/solution/revisions";
 import { storageClassOf } from "@/labs/world/storage/storage-class";
 import type { Invocation } from "../command";
 import {
@@ -60,16 +60,16 @@ function replicaSetFields(deployment: Deployment, call: Invocation): Fields {
   const all = listRelated<ReplicaSet>(call, `apps/replicasets/${deployment.metadata?.namespace}`);
   if (!all) return {};
   const sets = all.filter((set) => isControlledBy(set, deployment));
-  const isNew = ({ spec }: ReplicaSet) => equalTemplates(spec?.template, deployment.spec?.template);
+  const newSet = findNewReplicaSet(deployment, sets);
   const format = ({ metadata, spec, status }: ReplicaSet) =>
     `${metadata?.name} (${status?.replicas ?? 0}/${spec?.replicas} replicas created)`;
   return {
     OldReplicaSets:
       sets
-        .filter((set) => !isNew(set))
+        .filter((set) => set !== newSet)
         .map(format)
         .join(", ") || none,
-    NewReplicaSet: sets.filter(isNew).map(format).join(", ") || none,
+    NewReplicaSet: newSet ? format(newSet) : none,
   };
 }
 
