@@ -94,7 +94,7 @@ export const zh: typeof en = {
   bySectionHint: "不填开放时间的分班，以及没有分班的学生，都不参加这场考试。",
   needsRoomCode: "学生须输入考场码才能开始",
   modules: "考试范围",
-  modulesHint: "有作业在考前截止的各课会自动选入。",
+  modulesHint: "某一课只要有作业在考前截止，就会自动选入。",
   editedHint: "修改范围不会改动现有的题目，只在添加题目或重新组卷时生效。",
   wholeCourse: "整门课程",
   supply: (missions, questions) => `${missions ? `${missions} 个任务，` : ""}${questions} 种选择题`,

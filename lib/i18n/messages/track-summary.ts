@@ -52,7 +52,7 @@ export const zh: typeof en = {
   otherLabs: {
     title: "把其余组件也换成自己写的",
     lead: "这些实验是选做的。终点站先用它们的参考实现配合你的代码，你写完之后就换成你的。",
-    minutes: (minutes) => `写到能替换约需 ${minutes} 分钟`,
+    minutes: (minutes) => `约 ${minutes} 分钟就能换上自己的实现`,
   },
   next: "下一条路线",
   start: (track) => `开始“${track}”`,
