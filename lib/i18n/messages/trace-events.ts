@@ -72,6 +72,8 @@ const en = {
     since: (from: string, what: string) => `From ${from} on, ${what}.`,
     at: (time: string, what: string) => `At ${time}, ${what}.`,
     instant: (time: string, what: string) => `For an instant at ${time}, ${what}.`,
+    atSend: (time: string, what: string) =>
+      `At ${time}, directly after sending a message, ${what}.`,
     crashAndRestart: (p: string, time: string) => `${p} crashes, and restarts at ${time}`,
     crashAndRestartAtOnce: (p: string) => `${p} crashes, and restarts at once`,
     crashForGood: (p: string) => `${p} crashes, and is still down when the run ends`,
@@ -140,6 +142,7 @@ const zh: typeof en = {
     since: (from, what) => `从 ${from} 起：${what}。`,
     at: (time, what) => `${time}：${what}。`,
     instant: (time, what) => `${time} 的一瞬间：${what}。`,
+    atSend: (time, what) => `${time}：消息刚一发出，${what}。`,
     crashAndRestart: (p, time) => `${p} 崩溃，在 ${time} 重启`,
     crashAndRestartAtOnce: (p) => `${p} 崩溃，随即重启`,
     crashForGood: (p) => `${p} 崩溃，到运行结束时仍未重启`,

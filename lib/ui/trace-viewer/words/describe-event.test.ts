@@ -130,6 +130,11 @@ describe("a fault as a sentence", () => {
       "120 ms：n2 崩溃，在 450 ms 重启。",
     ],
     [
+      { kind: "crash", at: 120, for: 330, process: "n2", afterSends: 1 },
+      "At 120 ms, directly after sending a message, n2 crashes, and restarts at 450 ms.",
+      "120 ms：消息刚一发出，n2 崩溃，在 450 ms 重启。",
+    ],
+    [
       { kind: "crash", at: 85, for: 0, process: "n2" },
       "At 85 ms, n2 crashes, and restarts at once.",
       "85 ms：n2 崩溃，随即重启。",

@@ -38,9 +38,10 @@ export function tellFaultSpan(fault: ListedFault, locale: Locale): string {
   if (fault.kind === "described") return words.at(from, fault.text[locale]);
   const to = ms(fault.at + fault.for, locale);
   if (fault.kind === "crash") {
-    if (fault.isUnended) return words.at(from, words.crashForGood(fault.process));
-    if (fault.for === 0) return words.at(from, words.crashAndRestartAtOnce(fault.process));
-    return words.at(from, words.crashAndRestart(fault.process, to));
+    const at = fault.afterSends ? words.atSend : words.at;
+    if (fault.isUnended) return at(from, words.crashForGood(fault.process));
+    if (fault.for === 0) return at(from, words.crashAndRestartAtOnce(fault.process));
+    return at(from, words.crashAndRestart(fault.process, to));
   }
   const what = tellFault(fault, locale);
   if (fault.isUnended) return words.since(from, what);
