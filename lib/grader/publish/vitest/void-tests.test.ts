@@ -32,6 +32,8 @@ it.each([
   ["expect(size === 3)", "no matcher"],
   ['it("a", () => expect(size).not.toBeNull)', "no matcher"],
   ['simulate(() => { vi.spyOn(Stack.prototype, "push"); })', "own copy"],
+  ["try { expect(size).toBe(3); } catch (error) { console.log(error); }", "drops the failure"],
+  ["try { mine([]); assert.fail(); } catch {}", "drops the failure"],
 ])("warns about %s", async (line, reason) => {
   expect(await findIn(line)).toEqual([expect.stringMatching(`^a.test.ts:2: .*${reason}`)]);
 });
@@ -41,6 +43,11 @@ it.each([
   "async () => { const start = Date.now(); await wait(); Date.now() - start }",
   "const start = Date.now(); vi.advanceTimersByTime(5); Date.now() - start",
   "Date.now() - 1000",
+  "try { mine([]); } catch {}",
+  "try { expect(size).toBe(3); } catch (error) { console.log(size); throw error; }",
+  "try { expect(size).toBe(3); } catch (error) { errors.push(error); }",
+  "for (;;) try { expect(size).toBe(3); break; } catch {}",
+  "let holds = false; try { expect(size).toBe(3); holds = true; } catch {}",
   "const expectSize = () => expect(size); expectSize().toBe(3)",
   "expect(size).to.be.ok; expect(size).not.toBeNull()",
   'it("is in time", async () => { await wait(); }, 100)',

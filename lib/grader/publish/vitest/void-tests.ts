@@ -10,6 +10,8 @@ const reasons = {
   source: "reads a function's source, which a lab hides. Test what the function does.",
   time: "measures how long code runs, but in a lab only timers take time. Count calls or comparisons, or rely on the limit on fuel.",
   matcher: "calls no matcher, so it checks nothing. Add one, as in expect(value).toBe(true).",
+  caught:
+    "`catch` drops the failure of the assertion before it. Remove it, or use toThrow() if you expect an error.",
   prototype:
     "spies on a class, but inside simulate() each process has its own copy of that. Spy on the process's component.",
   frozen: "asks a matcher whether a value is frozen, which it cannot see. Use Object.isFrozen.",
@@ -35,6 +37,7 @@ export function findVoidTests(
   const findReason = (node: ts.Node): string | undefined => {
     if (readsSource(node, checker)) return reasons.source;
     if (lacksMatcher(node)) return reasons.matcher;
+    if (dropsFailure(node)) return reasons.caught;
     if (spiesOnPrototype(node) && /\bsimulate\b/.test(node.getSourceFile().text))
       return reasons.prototype;
     if (measuresWork(node, checker, hasTimers) || limitsSyncTest(node)) return reasons.time;
@@ -106,6 +109,15 @@ function lacksMatcher(node: ts.Node): boolean {
   return (
     chain !== undefined && ts.isCallExpression(chain) && chain.expression.getText() === "expect"
   );
+}
+
+/** Whether this is a `catch` after which the test cannot tell whether its last assertion has held. */
+function dropsFailure(node: ts.Node): boolean {
+  if (!ts.isCatchClause(node)) return false;
+
+  const last = node.parent.tryBlock.statements.at(-1)?.getText() ?? "";
+  const onlyLogs = node.block.statements.every((each) => each.getText().startsWith("console."));
+  return onlyLogs && /\b(expect|assert)[.(]/.test(last);
 }
 
 function spiesOnPrototype(node: ts.Node): boolean {
