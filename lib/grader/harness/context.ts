@@ -2,6 +2,7 @@ import { Simulation, type Schedule, type SimulationOptions, type Trace } from "@
 import type { Failure, TestReport } from "../../contract/report";
 import { toText } from "../../contract/text";
 import type { SchedulePlan, TestContext } from "./api";
+import type { AssertionObserver } from "./assertion-observer";
 import { CaughtExceptions, type Recent } from "./caught";
 import { exceptionOf } from "./exceptions";
 import { type Difference, expectation } from "./expect";
@@ -261,6 +262,10 @@ export class TestRun {
 
   /** Only an observed run has a use for this. */
   noteNoAssertion(): void {}
+
+  findAssertionObserver(): AssertionObserver | undefined {
+    return undefined;
+  }
 
   /** Returns a function that drops the log and the simulations of whatever has run since. */
   mark(): () => void {

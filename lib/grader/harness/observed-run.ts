@@ -3,6 +3,7 @@ import type { Moment, Printed } from "../../contract/inspection";
 import type { LogLine } from "../../contract/report";
 import { type ManualClock, observeManualClocks } from "../../sim/manual-clock";
 import type { SchedulePlan } from "./api";
+import type { AssertionObserver } from "./assertion-observer";
 import type { ConsoleTarget } from "./console";
 import { TestRun } from "./context";
 import { Lines } from "./lines";
@@ -20,7 +21,7 @@ export interface RunObserver {
 }
 
 /** Watches how one run of a test uses simulations. */
-export interface SimulationObserver {
+export interface SimulationObserver extends AssertionObserver {
   createSimulation(
     options: Partial<SimulationOptions>,
     create: (options: Partial<SimulationOptions>) => Simulation,
@@ -96,6 +97,10 @@ export class ObservedRun extends TestRun {
 
   override noteNoAssertion(): void {
     this.simulations?.noteNoAssertion();
+  }
+
+  override findAssertionObserver(): AssertionObserver | undefined {
+    return this.simulations;
   }
 
   protected override sim(options: Partial<SimulationOptions> = {}): Simulation {

@@ -77,6 +77,7 @@ export class Runner {
       mark: () => this.running?.mark() ?? (() => {}),
       runPart: async (body, options) => this.running?.runPart(body, this.idle, options),
       noteNoAssertion: () => this.running?.noteNoAssertion(),
+      findAssertionObserver: () => this.running?.findAssertionObserver(),
       findSimulation: () => this.running?.lastSimulation,
       takeRejection: async () => {
         await this.drainRejections();

@@ -3,6 +3,7 @@ import type { Failure } from "../../contract/report";
 import type { Score } from "../../contract/score";
 import { toText, type Text } from "../../contract/text";
 import type { Suite, SuiteBuilder, TestContext } from "./api";
+import type { AssertionObserver } from "./assertion-observer";
 import type { Loader } from "./loader";
 import type { ModuleTimers } from "./module-timers";
 import type { Sources } from "./stack";
@@ -24,6 +25,7 @@ export interface TestHost {
   ) => Promise<void>;
   /** Call this for a test that has simulated without any assertion. */
   readonly noteNoAssertion: () => void;
+  readonly findAssertionObserver: () => AssertionObserver | undefined;
   readonly findSimulation: () => Simulation | undefined;
   /** Returns the running test's first unhandled rejection, and forgets it. */
   readonly takeRejection: () => Promise<Pick<Failure, "thrown" | "at"> | undefined>;

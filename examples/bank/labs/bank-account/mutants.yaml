@@ -1,3 +1,13 @@
+answers-the-amount:
+  killed-by: deposit.adds
+  mistake:
+    en: Answers with the deposit's amount, and not with the balance.
+    zh: 回复的是这笔存款的金额，而不是余额。
+  changes:
+    - file: account.ts
+      from: return balance + amount;
+      to: return amount;
+
 counts-twice:
   killed-by: deposit.retry
   mistake:

@@ -2,6 +2,7 @@
 import { chai } from "@vitest/expect";
 import { stringify } from "@vitest/utils/display";
 import type { Failure } from "../../../contract/report";
+import type { AssertionObserver } from "../assertion-observer";
 import { exceptionOf } from "../exceptions";
 import { AssertionFailed } from "../failures";
 import { print } from "../print";
@@ -37,6 +38,7 @@ export class Assertions {
   /** Whether the test's own function has called `expect` or `assert`. */
   hasAsserted = false;
   hasSimulated = false;
+  observer: AssertionObserver | undefined;
   /** The number that `expect.assertions` or `expect.hasAssertions` asked for. */
   wanted: number | "some" | undefined;
   /** The promises of `resolves` and `rejects`, which a test may forget to await. */

@@ -32,6 +32,8 @@ function guard(link: unknown, owner: unknown, path: string[], isSoft: boolean): 
   const follow = (names: string[], step: () => unknown): unknown => {
     const assertions = Assertions.current;
     const fail = (thrown: unknown): void => {
+      if (assertions.observer?.muteFailure) return assertions.observer.muteFailure();
+
       const error = assertions.record(thrown, names.join("."));
       if (!isSoft || assertions.explain(error) === error) throw error;
     };
@@ -56,6 +58,7 @@ function guard(link: unknown, owner: unknown, path: string[], isSoft: boolean): 
       const next = follow(path, () => Reflect.apply(link as Callable, owner, args.map(toView)));
       // Only Chai's style continues a chain. A chain gives access to the value that it is about.
       const endsChain = /^to[A-Z]/.test(path.at(-1) ?? "") && !(next instanceof Promise);
+      if (endsChain) Assertions.current.observer?.noteMatcher?.(path);
       return endsChain ? undefined : next;
     },
   });

@@ -50,6 +50,7 @@ export class FileRun {
     FileRun.running = { t, host: this.host };
     const test = this.tests[this.position++] as CollectedTest;
     const assertions = new Assertions(this.host.sources, exceptions);
+    assertions.observer = this.host.findAssertionObserver();
     Assertions.current = assertions;
     startTest();
     const context = createContext(test.titles.at(-1) ?? "");

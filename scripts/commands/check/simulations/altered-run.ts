@@ -3,11 +3,12 @@ import type { SourceFiles } from "@/lib/contract/report";
 import type { SimulationObserver } from "@/lib/grader/harness/observed-run";
 import type { LinkOptions, Simulation } from "@/lib/sim";
 import { locateCaller, runObserved, type AuditedLab } from "./audit";
-import { identifyInvariant } from "./calls";
+import { identifyInvariant, nameLine } from "./calls";
 import { intercept } from "./intercept";
 
 /** Changes a simulation that a test has just created. */
-interface Alteration {
+export interface Alteration {
+  readonly muteFailure?: () => void;
   network?(options: LinkOptions): LinkOptions;
   apply(sim: Simulation): void;
 }
@@ -67,6 +68,17 @@ export function withMutedInvariants(lab: AuditedLab, report: (key: string) => vo
   };
 }
 
+/** The same for assertions. Invariants still run, because they may contain some. */
+export function withMutedAssertions(lab: AuditedLab, report: (line: string) => void): Alteration {
+  return {
+    ...withMutedInvariants(lab, doNothing),
+    muteFailure() {
+      const at = locateCaller(lab);
+      if (at) report(nameLine(at));
+    },
+  };
+}
+
 /** An invariant may also assert or throw. A starter's unwritten function shows nothing about it. */
 function findsViolation(check: () => unknown): boolean {
   try {
@@ -93,6 +105,7 @@ export function runAltered(
   const observer: SimulationObserver = {
     watchSearch: (_plan, search) => search(),
     noteNoAssertion: doNothing,
+    muteFailure: alteration.muteFailure,
     createSimulation(options, create) {
       const network = alteration.network?.(options.network ?? {});
       const sim = create({ ...options, ...(network && { network }) });

@@ -21,6 +21,8 @@ export function findCall(
   });
 }
 
+export const nameLine = ({ path, line }: TestLine): string => `${path}:${line}`;
+
 /** Tests share an invariant through a helper, and a loop may give it several names, so its line identifies it. */
 export const identifyInvariant = (name: string, at: Place | undefined): string =>
-  at ? `${at.path}:${at.line}` : name;
+  at ? nameLine(at) : name;

@@ -8,9 +8,10 @@ import { readText } from "@/lib/files";
 import { applyMutant } from "@/lib/grader/mutant";
 import { authorNotesFile, type AuthorNotes } from "@/lib/grader/publish/exempt-tests";
 import type { LabSources } from "@/lib/lab-folder/sources";
-import { warning, type Finding } from "../../../shared/checks/finding";
+import { advice, warning, type Finding } from "../../../shared/checks/finding";
 import { runAltered, withErasedDisks } from "./altered-run";
 import { auditLab, type Audit, type AuditedLab } from "./audit";
+import { nameLine } from "./calls";
 import { MistakeTrials, type FailsTest } from "./mistake-trials";
 
 export function readAuditedLab(
@@ -50,6 +51,7 @@ export async function checkSimulations(
   return [
     ...(await judgeFaults(lab, audit, trials)),
     ...(await judgeInvariants(lab, audit, trials)),
+    ...(await judgeAssertions(trials)),
     // No list of slips is complete, so their absence earns no tick.
     ...(slips.length > 0 ? [warning("simulations are set up as intended", slips)] : []),
   ];
@@ -57,7 +59,7 @@ export async function checkSimulations(
 
 function namePlace({ lines }: AuditedLab, test: string, line?: TestLine): string {
   const at = line ?? (lines && declarationOf(lines, test));
-  return at ? `${at.path}:${at.line}` : test;
+  return at ? nameLine(at) : test;
 }
 
 async function judgeFaults(
@@ -83,8 +85,8 @@ async function judgeFaults(
   }
   if (unneeded.length === 0) return findings;
 
-  const advice = `Add a mistake that only those faults reveal to ${mutantsFile}. If it passes, see that the faults are injected, hit a busy process and last long enough, and that the test asserts after them.`;
-  return [...findings, warning("each test's faults catch a mistake", [...unneeded, advice])];
+  const remedy = `Add a mistake that only those faults reveal to ${mutantsFile}. If it passes, see that the faults are injected, hit a busy process and last long enough, and that the test asserts after them.`;
+  return [...findings, warning("each test's faults catch a mistake", [...unneeded, remedy])];
 }
 
 async function judgeInvariants(
@@ -101,9 +103,23 @@ async function judgeInvariants(
   const problems = all
     .filter(({ key }) => !violated.has(key))
     .map(({ name, place }) => `${place}: no mistake violates "${name}".`);
-  const advice = `Add such a mistake to ${mutantsFile}. If it passes, see that the invariant is added before the run, and returns a string when it is violated. A boolean or a promise never counts.`;
+  const remedy = `Add such a mistake to ${mutantsFile}. If it passes, see that the invariant is added before the run, and returns a string when it is violated. A boolean or a promise never counts.`;
   return [
-    warning("each invariant catches a mistake", problems.length > 0 ? [...problems, advice] : []),
+    warning("each invariant catches a mistake", problems.length > 0 ? [...problems, remedy] : []),
+  ];
+}
+
+/** This is only advice, because most labs have sound assertions for which nobody has written a mistake. */
+async function judgeAssertions(trials: MistakeTrials): Promise<Finding[]> {
+  const idle = await trials.listIdleAssertions();
+  if (idle.length === 0) return [];
+
+  const remedy = `Add such a mistake to ${mutantsFile}. If it passes, the assertion is too weak.`;
+  return [
+    advice(
+      "each simulation's assertions catch a mistake",
+      `no mistake fails at ${idle.join(", ")}. ${remedy}`,
+    ),
   ];
 }
 

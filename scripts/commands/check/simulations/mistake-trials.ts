@@ -1,6 +1,12 @@
 /** Judges a lab's simulated tests by its wrong solutions, which are its mutants and its starter. */
 import type { SourceFiles } from "@/lib/contract/report";
-import { runAltered, withMutedInvariants, withoutFaults } from "./altered-run";
+import {
+  runAltered,
+  withMutedAssertions,
+  withMutedInvariants,
+  withoutFaults,
+  type Alteration,
+} from "./altered-run";
 import type { Audit, AuditedLab } from "./audit";
 
 export interface WrongSolution {
@@ -12,6 +18,9 @@ export interface WrongSolution {
 
 /** Tells whether the files fail the test as it is written. It is false for code that had to be stopped. */
 export type FailsTest = (files: SourceFiles, test: string) => Promise<boolean>;
+
+/** A test, with the keys of its invariants or its assertions. */
+type TestKeys = readonly [test: string, keys: readonly string[]];
 
 export class MistakeTrials {
   readonly #lab: AuditedLab;
@@ -44,12 +53,34 @@ export class MistakeTrials {
   }
 
   /** Returns the keys of the invariants that a wrong solution violates, in any of the tests that share them. */
-  async findViolatedInvariants(): Promise<Set<string>> {
-    const violated = new Set<string>();
-    const alteration = withMutedInvariants(this.#lab, (key) => violated.add(key));
+  findViolatedInvariants(): Promise<Set<string>> {
+    const keys = [...this.#audit.tests].map(([test, { invariants }]): TestKeys => [
+      test,
+      [...invariants.keys()],
+    ]);
+    return this.#findViolated(keys, withMutedInvariants);
+  }
 
-    for (const [test, { invariants }] of this.#audit.tests) {
-      const isDone = () => [...invariants.keys()].every((key) => violated.has(key));
+  /** Lists the lines of the assertions that hold for every wrong solution. Mutants aim only at visible tests. */
+  async listIdleAssertions(): Promise<string[]> {
+    const lines = this.#lab.manifest.tests
+      .filter(({ hidden }) => !hidden)
+      .map(({ id }): TestKeys => [id, [...(this.#audit.tests.get(id)?.assertions ?? [])]]);
+    const failed = await this.#findViolated(lines, withMutedAssertions);
+
+    const all = new Set(lines.flatMap(([, ofTest]) => ofTest));
+    return [...all].filter((line) => !failed.has(line));
+  }
+
+  async #findViolated(
+    tests: readonly TestKeys[],
+    mute: (lab: AuditedLab, report: (key: string) => void) => Alteration,
+  ): Promise<Set<string>> {
+    const violated = new Set<string>();
+    const alteration = mute(this.#lab, (key) => violated.add(key));
+
+    for (const [test, keys] of tests) {
+      const isDone = () => keys.every((key) => violated.has(key));
       if (isDone()) continue;
 
       for await (const { files } of this.#listFailing(test)) {

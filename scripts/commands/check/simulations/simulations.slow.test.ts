@@ -17,7 +17,7 @@ const header = `import { simulate } from "@reconcile/vitest"; import { Store } f
   const plan = { count: 10, processes: ["c", "s"], until: 200, faults: { kinds: ["crash"], count: 2, horizon: 100 } };
   const withFaults = (changes) => ({ ...plan, faults: { ...plan.faults, ...changes } });
   const none = new Map();
-  const setUp = (sim) => { sim.client("c").send("s", 7); expect(sim.now).toBe(0); return sim.spawn("s", (cap) => new Store(cap)); };
+  const setUp = (sim) => { sim.client("c").send("s", 7); expect(sim.now).not.toBeGreaterThan(0); return sim.spawn("s", (cap) => new Store(cap)); };
   const play = async ({ faults, until }, sim) => { setUp(sim); sim.inject(faults); await sim.run({ until }); };`;
 
 const inSimulation = (code: string) => `const sim = t.sim(), s = setUp(sim); ${code}`;
@@ -186,6 +186,23 @@ it("says what the faults of sound tests catch, and warns about none", async () =
       what: `the starter fails a.${test} because of its faults (1 run with 1 crash [s 1])`,
     })),
     { what: "each invariant catches a mistake" },
+  ]);
+});
+
+it("names the assertions that no mistake fails, but not one that an earlier failure hides", async () => {
+  const assertions = [
+    "expect(s.component.value).toBe(7)",
+    "expect([s.component.value]).toBeTruthy()",
+    "expect(s.component.value).toBe(s.component.value)",
+    "expect(s.component.value).toBeDefined()",
+    "expect(s.component).not.toBeUndefined()",
+  ];
+  const findings = await check([
+    `const sim = t.sim(), s = setUp(sim); ${restart} ${assertions.join(";\n")}`,
+  ]);
+
+  expect(findings.flatMap(({ suggestion }) => suggestion ?? [])).toEqual([
+    expect.stringContaining(`fails at a.test.ts:${firstLine + 1}, a.test.ts:${firstLine + 2}. `),
   ]);
 });
 

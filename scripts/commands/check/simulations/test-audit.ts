@@ -9,7 +9,7 @@ import type {
   Simulation,
   SimulationOptions,
 } from "@/lib/sim";
-import { findCall, identifyInvariant, type Place } from "./calls";
+import { findCall, identifyInvariant, nameLine, type Place } from "./calls";
 import { FaultCounts } from "./fault-counts";
 import { intercept } from "./intercept";
 import { findLinkSlips, findMissingFaults, findPlanSlips, findUnknownOptions } from "./plans";
@@ -62,6 +62,8 @@ export class TestAudit implements SimulationObserver {
   readonly counts = new FaultCounts();
   /** By the result of `identifyInvariant`. */
   readonly invariants = new Map<string, Invariant>();
+  /** The lines of the assertions that were reached once a simulation existed. */
+  readonly assertions = new Set<string>();
   runs = 0;
   events = 0;
   /** Whether the test has asked for a fault in any way, even if none has happened. */
@@ -105,6 +107,12 @@ export class TestAudit implements SimulationObserver {
       this.#search = undefined;
     }
     this.#report([...findPlanSlips(plan), ...findMissingFaults(plan, counts)], at);
+  }
+
+  /** A negated assertion, such as "the list is not empty", usually guards the test itself. */
+  noteMatcher(path: readonly string[]): void {
+    const at = this.runs > 0 && !path.includes("not") && this.#host.locate();
+    if (at) this.assertions.add(nameLine(at));
   }
 
   noteNoAssertion(): void {
