@@ -43,7 +43,7 @@ export class WatchedMachine implements StateMachine {
         {
           server: name,
           index,
-          deed: {
+          mistake: {
             en: `${name} applies entry ${index} again`,
             zh: `${name} 再次应用第 ${index} 条`,
           },
@@ -58,7 +58,7 @@ export class WatchedMachine implements StateMachine {
         {
           server: name,
           index: applied + 1,
-          deed: {
+          mistake: {
             en: `${name} skips entry ${applied + 1}, and applies entry ${index}`,
             zh: `${name} 跳过第 ${applied + 1} 条，应用了第 ${index} 条`,
           },
@@ -77,7 +77,7 @@ export class WatchedMachine implements StateMachine {
         {
           server: name,
           index,
-          deed: {
+          mistake: {
             en: `${name} applies entry ${index} from term ${entry.term}. ${before.by} had applied one from term ${before.term}`,
             zh: `${name} 应用任期 ${entry.term} 的第 ${index} 条，而 ${before.by} 先前应用的来自任期 ${before.term}`,
           },
@@ -103,7 +103,7 @@ export class WatchedMachine implements StateMachine {
         {
           server: this.#name,
           index: this.applied,
-          deed: {
+          mistake: {
             en: `${this.#name} installs a snapshot that ends at entry ${applied}`,
             zh: `${this.#name} 安装了截至第 ${applied} 条的快照`,
           },

@@ -16,7 +16,7 @@ export interface Breach {
   readonly server: string;
   readonly index: number;
   /** The server's mistake, which is the story's last line. */
-  readonly deed: Text;
+  readonly mistake: Text;
 }
 
 /** The detail of a sending or of a delivery. */
@@ -55,7 +55,7 @@ export function tellEntry(
   const delivery = events.findLast(({ kind }) => kind === "deliver");
   if (delivery?.process === breach.server && delivery.time === now)
     history.addLastMessage(delivery);
-  return [...history.listLast(room), { time: now, process: breach.server, text: breach.deed }];
+  return [...history.listLast(room), { time: now, process: breach.server, text: breach.mistake }];
 }
 
 class EntryHistory {

@@ -79,7 +79,7 @@ export class Watch {
         {
           server: name,
           index: commitIndex,
-          deed: {
+          mistake: {
             en: `${name} commits entry ${commitIndex}, which is not in its log`,
             zh: `${name} 提交了第 ${commitIndex} 条，而它的日志里没有这一条`,
           },
@@ -103,7 +103,7 @@ export class Watch {
           {
             server: name,
             index,
-            deed: {
+            mistake: {
               en: `${name} commits its own entry ${index}, which is from term ${term}`,
               zh: `${name} 提交了自己日志里的第 ${index} 条，它来自任期 ${term}`,
             },
@@ -128,7 +128,7 @@ export class Watch {
         {
           server: name,
           index,
-          deed: {
+          mistake: {
             en: `${name} becomes the leader of term ${hardState.currentTerm}, without entry ${index} from term ${term}`,
             zh: `${name} 成为任期 ${hardState.currentTerm} 的 Leader，却没有任期 ${term} 的第 ${index} 条`,
           },
@@ -153,7 +153,7 @@ export class Watch {
           {
             server: a.name,
             index,
-            deed: {
+            mistake: {
               en: `${a.name} now agrees with ${b.name} on a later entry, but not on entry ${index}`,
               zh: `${a.name} 与 ${b.name} 在后面的条目上一致了，第 ${index} 条却仍不同`,
             },
