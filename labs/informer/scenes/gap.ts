@@ -7,7 +7,7 @@ export default scene({
   layout: ["server store"],
   phone: ["server", "store"],
   places: {
-    server: { kind: "process", label: "API server" },
+    server: { kind: "process", label: { en: "API server", zh: "API Server" } },
     store: { kind: "store", label: { en: "Your store", zh: "你的本地缓存" } },
   },
   links: ["server - store"],

@@ -11,7 +11,7 @@ const popTime = 100;
 export default scene({
   layout: ["server queue", "worker store"],
   places: {
-    server: { kind: "process", label: "API server" },
+    server: { kind: "process", label: { en: "API server", zh: "API Server" } },
     queue: { kind: "queue", label: "DeltaFIFO" },
     store: { kind: "store", label: { en: "Store", zh: "本地缓存" } },
     worker: { kind: "process", label: "worker" },

@@ -69,7 +69,7 @@ export default scene({
           client: pod ? [] : { note: "connection refused", tone: "fail" },
           pod: pod ? [{ label: pod, from: "rule" }] : [],
         },
-        { send: [{ from: "client", to: "rule", label: "connect" }] },
+        { send: [{ from: "client", to: "rule", label: { en: "connect", zh: "连接" } }] },
       );
       return pod || ending;
     });

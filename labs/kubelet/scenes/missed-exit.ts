@@ -38,7 +38,7 @@ export default scene({
     show(
       { en: "The container crashes, and nobody is listening.", zh: "容器崩溃了，可是没有人在听。" },
       await node.draw(pod),
-      { send: [{ from: "running", to: "kubelet", label: "exit", lost: true }] },
+      { send: [{ from: "running", to: "kubelet", label: { en: "exit", zh: "退出" }, lost: true }] },
     );
     show(
       compares

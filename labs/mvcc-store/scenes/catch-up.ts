@@ -80,7 +80,15 @@ export default scene({
         zh: `客户端已经收到 revision ${seen}，于是请求从 ${seen + 1} 开始的全部改动。`,
       },
       {},
-      { send: [{ from: "client", to: "backend", label: `watch from ${seen + 1}` }] },
+      {
+        send: [
+          {
+            from: "client",
+            to: "backend",
+            label: { en: `watch from ${seen + 1}`, zh: `从 ${seen + 1} 起 watch` },
+          },
+        ],
+      },
     );
     clock.advanceTo(resyncPeriod);
     if ((await receive(second)).canceled) {
@@ -90,7 +98,16 @@ export default scene({
           zh: "再发下去就会漏事件，所以存储取消了这个 watch。",
         },
         { client: { items: received, tone: "fail" } },
-        { send: [{ from: "backend", to: "client", label: "compacted", tone: "fail" }] },
+        {
+          send: [
+            {
+              from: "backend",
+              to: "client",
+              label: { en: "compacted", zh: "已压缩" },
+              tone: "fail",
+            },
+          ],
+        },
       );
       return;
     }

@@ -72,8 +72,8 @@ export default scene({
       );
     show(
       {
-        en: "Nobody has a vote left to give, so every request is refused.",
-        zh: "谁都没有多余的票，所有请求都被拒绝。",
+        en: "Nobody has a vote left to give, so all three lose and become followers again.",
+        zh: "谁都没有多余的票，三台全部落选，退回 Follower。",
       },
       places(),
       { send: refusals, ...now() },
@@ -87,11 +87,12 @@ export default scene({
       places(),
       now(),
     );
-    trio.sim.advanceSync(8500);
+    // The scene ends during an election, because a candidate that has lost is a follower again.
+    trio.until(() => trio.term("n1") === 10);
     show(
       {
-        en: `After ${trio.term("n1")} elections, the cluster has ${trio.leaders.length} leaders.`,
-        zh: `选了 ${trio.term("n1")} 次，选出的 Leader 是 ${trio.leaders.length} 个。`,
+        en: `Election ${trio.term("n1")} starts the same way. The cluster still has ${trio.leaders.length} leaders.`,
+        zh: `第 ${trio.term("n1")} 次选举还是这样开场，Leader 仍是 ${trio.leaders.length} 个。`,
       },
       places(),
       now(),

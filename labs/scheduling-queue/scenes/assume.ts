@@ -17,7 +17,7 @@ export default scene({
     cycle: { kind: "process", label: { en: "Scheduling cycle", zh: "调度周期" } },
     binding: { kind: "process", label: { en: "Binding cycles", zh: "绑定周期" } },
     cache: { kind: "store", label: { en: "Cache", zh: "缓存" } },
-    api: { kind: "store", label: "API server" },
+    api: { kind: "store", label: { en: "API server", zh: "API Server" } },
   },
   links: ["queue > cycle", "cycle > binding", "cycle - cache", "binding > api", "api > cache"],
   controls: {

@@ -2,7 +2,7 @@ import type { KubernetesObject } from "@reconcile/api";
 import type { Item, Tone } from "@/lib/contract/scene";
 import { referencesOf, uidOf } from "../../starter/objects";
 
-export const server = { kind: "store", label: "API server" } as const;
+export const server = { kind: "store", label: { en: "API server", zh: "API Server" } } as const;
 export const collector = { kind: "process", label: { en: "Collector", zh: "回收器" } } as const;
 
 /** Objects as the items of one place. An arrow leads from an object's name to its owners. */

@@ -5,7 +5,7 @@ import { apply } from "../../solution/apply";
 import { recordUpdate } from "../../solution/owners";
 import { idOf } from "../../starter/gitops";
 
-export const server = { kind: "store", label: "API server" } as const;
+export const server = { kind: "store", label: { en: "API server", zh: "API Server" } } as const;
 export const pipeline = {
   kind: "process",
   label: { en: "Pipeline (ci)", zh: "流水线（ci）" },
