@@ -103,7 +103,7 @@ export default generator({
         [
           misreading({ lastLogTerm: lastTerm + 1 }),
           {
-            en: "That votes for whoever asks first. A server refuses a log that is behind its own.",
+            en: "That votes for the first candidate that asks. A server refuses a log that is behind its own.",
             zh: "这是谁先请求就投给谁。服务器不会投给日志比自己旧的 Candidate。",
           },
         ],

@@ -12,7 +12,7 @@ files:
     spec:
       storageClassName: disks
       accessModes: [ReadWriteOnce]
-      resources: { requests: { storage: 5Gi } }
+      resources: { requests: { storage: 10Gi } }
     ---
     apiVersion: v1
     kind: Pod
